@@ -7,7 +7,7 @@ use stateright::Checker;
 use stateright::Model;
 use stateright::actor::Network;
 use std::time::Instant;
-use wavetank::explore::{Granularity, SearchBounds, SearchConfig, StopReason, search};
+use wavetank::explore::{SearchBounds, SearchConfig, SearchStepGranularity, SearchStopReason, search};
 
 #[allow(dead_code, clippy::all)]
 mod stateright_raft {
@@ -74,10 +74,10 @@ fn our_search(threads: usize) -> u64 {
         threads,
         symmetry: false,
         bytes_max: 8 << 30,
-        ..SearchConfig::new(SERVERS, Granularity::Message, goal)
+        ..SearchConfig::new(SERVERS, SearchStepGranularity::Message, goal)
     };
     let found = search(&within, |_| true);
-    assert_eq!((found.run, found.ended), (None, StopReason::Steps));
+    assert_eq!((found.run, found.ended), (None, SearchStopReason::Steps));
     found.progress.states
 }
 

@@ -7,13 +7,13 @@ use std::sync::Arc;
 use std::time::Instant;
 use wavetank::check::PropertyChecker;
 use wavetank::check::goal::Goal;
-use wavetank::explore::{Granularity, SearchConfig, search, threads};
-use wavetank::import::{ClusterLogView, StreamReader, merge_files};
+use wavetank::explore::{SearchConfig, SearchStepGranularity, search, threads};
+use wavetank::import::{ClusterLogView, StreamingLogImporter, merge_files};
 use wavetank::raft::{
     Configuration, DurableState, Effect, Entries, Guard, GuardObserver, HeartbeatRound, Index, Input,
     Message, MessageBody, Node, Rules, ServerId, Term, Unobserved,
 };
-use wavetank::sim::{Event, SamplePurpose, Seed, ServerSummary, Setup, SimOptions, World, sample};
+use wavetank::sim::{Event, RandomSamplePurpose, Seed, ServerSummary, Setup, SimOptions, World, sample};
 use wavetank::timeline::{Run, RunDriver, SeekTarget, StartState, Timeline};
 
 /// How often each variant is measured.
@@ -220,8 +220,9 @@ fn bench_seeks() {
         let mut times = [const { Vec::new() }; 3];
         for n in 0..SEEKS {
             // Three targets: a random event, the event before it, and one nearby.
-            let far = sample(Seed(1), SamplePurpose::Latency, 0, 0, n) % events;
-            let near = (far + sample(Seed(2), SamplePurpose::Latency, 0, 0, n) % 1000).saturating_sub(500);
+            let far = sample(Seed(1), RandomSamplePurpose::Latency, 0, 0, n) % events;
+            let near =
+                (far + sample(Seed(2), RandomSamplePurpose::Latency, 0, 0, n) % 1000).saturating_sub(500);
             for (times, to) in times.iter_mut().zip([far, far.saturating_sub(1), near.min(events)]) {
                 let seconds = time_seconds(|| while !timeline.seek(SeekTarget::Events(to), u64::MAX / 2) {});
                 times.push(seconds * 1e3);
@@ -241,7 +242,8 @@ fn bench_seeks() {
 fn bench_searches() {
     println!("| search, three servers | states | distinct states per second |\n|---|---:|---:|");
     let goal: Goal = "violated".parse().expect("it is a goal");
-    for (name, granularity) in [("gestures", Granularity::Gesture), ("single messages", Granularity::Message)]
+    for (name, granularity) in
+        [("gestures", SearchStepGranularity::Gesture), ("single messages", SearchStepGranularity::Message)]
     {
         for (names, symmetry) in [("every state", false), ("states up to names", true)] {
             let cores = threads();
@@ -286,7 +288,7 @@ fn bench_log_import() {
     let seconds: Vec<f64> = (0..ROUNDS)
         .map(|_| {
             time_seconds(|| {
-                let mut reader = StreamReader::new("n1.log");
+                let mut reader = StreamingLogImporter::new("n1.log");
                 log.chunks(1 << 20).for_each(|piece| reader.take(piece).expect("it can be read"));
                 let cluster_logs = merge_files(vec![reader.finish().expect("it is a log")]);
                 black_box(cluster_logs.iter().map(ClusterLogView::of).collect::<Vec<_>>());

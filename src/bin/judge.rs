@@ -6,7 +6,7 @@ use std::cell::{Cell, RefCell};
 use std::time::Duration;
 use wasm_bindgen::prelude::*;
 use wavetank_base::i18n::{self, say};
-use wavetank_guest::page_jobs::{JudgeJob, JudgeProgress};
+use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestProgress};
 use wavetank_guest::{GuestProgram, GuestTestSuite};
 
 /// The real time that one step may take. The sandbox enforces it.
@@ -16,7 +16,7 @@ thread_local! {
     /// The `ask` and `progress` callbacks of the current job. JavaScript's functions can't be part of a
     /// [`GuestProgram`].
     static CALLBACKS: RefCell<Option<(Function, Function)>> = const { RefCell::new(None) };
-    static LAST_PROGRESS: Cell<Option<JudgeProgress>> = const { Cell::new(None) };
+    static LAST_PROGRESS: Cell<Option<SandboxTestProgress>> = const { Cell::new(None) };
     /// The test suite outlives a job, so that a later job can continue the run that the learner is watching.
     static SUITE: GuestTestSuite<'static> = GuestTestSuite::new(&|| Ok(Box::new(LearnerProgram)), STEP_LIMIT, 1).stopping_early();
 }
@@ -33,7 +33,7 @@ impl GuestProgram for LearnerProgram {
     }
 }
 
-fn report_progress(done: JudgeProgress) {
+fn report_progress(done: SandboxTestProgress) {
     if LAST_PROGRESS.replace(Some(done)) != Some(done) {
         let json = serde_json::to_string(&done).unwrap_or_default();
         CALLBACKS
@@ -49,7 +49,7 @@ fn report_progress(done: JudgeProgress) {
 #[wasm_bindgen]
 pub fn work(job: &str, words: &str, ask: Function, progress: Function) -> Result<String, JsError> {
     i18n::set_catalogue(words);
-    let job: JudgeJob = serde_json::from_str(job)?;
+    let job: SandboxTestJob = serde_json::from_str(job)?;
     CALLBACKS.set(Some((ask, progress)));
     Ok(serde_json::to_string(&SUITE.with(|suite| job.run(suite, &report_progress)))?)
 }

@@ -1,6 +1,6 @@
 //! Short labels for servers, entries, messages and faults, shared by pictures and panels.
 
-use crate::i18n::{LocalizedText, TextArgument, all, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::kv::{KvCommand, Op};
 use crate::raft::{
     AppendOutcome, Message, MessageBody, Payload, ReadMode, ReportedTerm, RoleName, SnapshotOutcome, Term,
@@ -10,15 +10,18 @@ use crate::sim::{ClientReply, FaultSchedule, PacketContent, RequestOutcome, Sche
 use std::fmt::Display;
 
 /// A label and a value, as listed in a panel. The names of Raft's fields are not translated.
-pub type LabelledValue = (TextArgument, TextArgument);
+pub type LabelledValue = (LocalizedTextArgument, LocalizedTextArgument);
 
-pub fn line(name: impl Into<TextArgument>, value: impl Into<TextArgument>) -> LabelledValue {
+pub fn line(
+    name: impl Into<LocalizedTextArgument>,
+    value: impl Into<LocalizedTextArgument>,
+) -> LabelledValue {
     (name.into(), value.into())
 }
 
 /// Turns a clause into a sentence, by capitalising it and adding a full stop.
 #[must_use]
-pub fn sentence(clause: impl Display) -> String {
+pub fn clause_to_sentence(clause: impl Display) -> String {
     let clause = clause.to_string();
     let mut letters = clause.chars();
     let first = letters.next().map(|first| first.to_ascii_uppercase().to_string()).unwrap_or_default();
@@ -90,7 +93,7 @@ pub fn speed_text(speed: f64) -> String {
 
 /// Shortens a text to at most `most` characters, ending it with an ellipsis.
 #[must_use]
-pub fn clip(text: &str, most: usize) -> String {
+pub fn truncate_with_ellipsis(text: &str, most: usize) -> String {
     if text.chars().count() <= most {
         return text.to_owned();
     }
@@ -102,7 +105,11 @@ pub fn clip(text: &str, most: usize) -> String {
 #[must_use]
 pub fn clip_name(name: &str, most: usize) -> String {
     let backwards = |text: &str| text.chars().rev().collect::<String>();
-    if name.contains(':') { backwards(&clip(&backwards(name), most)) } else { clip(name, most) }
+    if name.contains(':') {
+        backwards(&truncate_with_ellipsis(&backwards(name), most))
+    } else {
+        truncate_with_ellipsis(name, most)
+    }
 }
 
 /// Formats the payload of a log entry.
@@ -258,7 +265,7 @@ fn message_lines(message: &Message) -> Vec<LabelledValue> {
             lines.push(line("prevLogIndex", *prev_index));
             lines.push(line("prevLogTerm", *prev_term));
             let listed = (prev_index.0 + 1..).zip(entries.iter()).take(ENTRIES_MAX).map(|(index, entry)| {
-                let what = clip(&payload_text(&entry.payload), 24);
+                let what = truncate_with_ellipsis(&payload_text(&entry.payload), 24);
                 say!("panel-entry", index, what, term = entry.term)
             });
             let more = entries.len().saturating_sub(ENTRIES_MAX);
@@ -342,9 +349,9 @@ pub fn fault_text(fault: ScheduledFault) -> (LocalizedText, LocalizedText) {
 #[must_use]
 pub fn schedule_text(schedule: &FaultSchedule) -> LocalizedText {
     let fault = fault_text(schedule.fault).0;
-    let every = TextArgument::Time(schedule.every_us);
+    let every = LocalizedTextArgument::Time(schedule.every_us);
     match schedule.for_us {
-        Some(us) => say!("panel-schedule-for", fault, every, length = TextArgument::Time(us)),
+        Some(us) => say!("panel-schedule-for", fault, every, length = LocalizedTextArgument::Time(us)),
         None => say!("panel-schedule", fault, every),
     }
 }

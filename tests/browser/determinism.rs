@@ -3,7 +3,7 @@
 use super::golden_fault_runs;
 use wasm_bindgen_test::wasm_bindgen_test;
 use wavetank::check::Property;
-use wavetank::explore::{Granularity, SearchConfig, new_manual_run, replay, search};
+use wavetank::explore::{SearchConfig, SearchStepGranularity, new_manual_run, replay, search};
 use wavetank::raft::{Rule, Rules};
 use wavetank::timeline::{Recording, Run};
 
@@ -30,13 +30,14 @@ fn the_golden_recording_reads_back_to_its_own_text_and_replays() {
 fn a_search_finds_in_the_browser_what_it_finds_natively() {
     let rules = Rules::without(&[Rule::VoteSurvivesCrash]);
     let goal = "violated(ElectionSafety)".parse().expect("it is a goal");
-    let within = SearchConfig { rules, threads: 1, ..SearchConfig::new(3, Granularity::Gesture, goal) };
+    let within =
+        SearchConfig { rules, threads: 1, ..SearchConfig::new(3, SearchStepGranularity::Gesture, goal) };
     let found = search(&within, |_| true);
     let way = found.run.expect("two leaders in a term");
     assert_eq!(way.len(), 5);
     let start = new_manual_run(3, rules).expect("it makes a run");
-    let replayed =
-        replay(start, Granularity::Gesture, &way, |_| {}).expect("every gesture is possible in the world");
+    let replayed = replay(start, SearchStepGranularity::Gesture, &way, |_| {})
+        .expect("every gesture is possible in the world");
     let two_leaders = replayed.violations().iter().any(|one| one.property == Property::ElectionSafety);
     assert!(two_leaders, "{:?}", replayed.violations());
 }

@@ -1,7 +1,7 @@
 //! In every command, `-` is standard input or output, and no output overwrites an input.
 
-use super::class::{typed, write};
-use super::guests::in_folder;
+use super::grade_platform_downloads::{typed, write};
+use super::new_and_test_server::in_folder;
 use super::{BROKEN, command, decode_output, file, folder};
 use std::fs::{self, File};
 use std::path::PathBuf;

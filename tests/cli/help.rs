@@ -1,7 +1,7 @@
 //! The help lists every command, fits a terminal, and has examples that work.
 
 use super::file_arguments::create_inputs;
-use super::guests::in_folder;
+use super::new_and_test_server::in_folder;
 use super::{command, decode_output, expect_exit, file};
 use std::fs;
 

@@ -3,7 +3,7 @@
 use super::{BROKEN, HOLDS, expect_exit, file, folder, wavetank};
 use serde_json::Value;
 use std::fs;
-use wavetank::timeline::{ReplayStatus, RunDocument};
+use wavetank::timeline::{ReplayMatchStatus, RunDocument};
 
 fn made(name: &str) -> String {
     file(&format!("tests/foreign/made/{name}"))
@@ -173,9 +173,9 @@ fn a_run_is_written_with_digests_on_request() {
     let mut branch = RunDocument::from_text(&fs::read_to_string(&path).unwrap()).unwrap().branches.remove(0);
     let digest = json(&["run", &path, "--json"], 0)["digest"].clone();
     assert_eq!(digest, branch.marks.last().unwrap().digest.to_string());
-    assert_eq!(branch.replay_status(), Ok(ReplayStatus::Own));
+    assert_eq!(branch.replay_status(), Ok(ReplayMatchStatus::Own));
     branch.marks.last_mut().unwrap().digest.0 ^= 1;
-    assert_ne!(branch.replay_status(), Ok(ReplayStatus::Own));
+    assert_ne!(branch.replay_status(), Ok(ReplayMatchStatus::Own));
 }
 
 #[test]

@@ -2,28 +2,28 @@
 
 mod atomic_writes;
 mod bad_input;
-mod campaign;
-mod class;
+mod broken_rules_doc;
 mod detection_time;
 mod file_arguments;
+mod fuzz_campaign;
 mod go_lab;
 mod grade;
-mod guests;
+mod grade_platform_downloads;
+mod gradebook_export;
 mod help;
 mod input_formats;
-mod installed;
 #[cfg(target_os = "linux")]
 mod interrupts;
-mod lesson;
-mod manual;
-mod marks;
+mod lesson_check;
 mod measure;
+mod new_and_test_server;
 mod older_semantics;
 mod open;
-mod states;
+mod python_kit_udp;
+mod state_reachability;
 #[cfg(target_os = "linux")]
 mod terminal;
-mod udp;
+mod without_checkout;
 
 use std::fs;
 use std::io::{Read, Write};

@@ -1,7 +1,7 @@
 //! Checks that stored links still open and replay to their recorded results. The browser tests include this
 //! file by `#[path]`, so it imports no other helper.
 
-use wavetank::timeline::{BranchData, Divergence, ReplayStatus, Run, RunDocument, SEMANTICS};
+use wavetank::timeline::{BranchData, ReplayDivergenceRange, ReplayMatchStatus, Run, RunDocument, SEMANTICS};
 
 /// The golden links, one per line: digest, number of events, name and link, separated by tabs.
 pub const LINKS: &str = include_str!("../golden/links.txt");
@@ -46,8 +46,8 @@ pub fn end_of(branch: &BranchData) -> String {
 /// so a divergence is given as a range.
 pub fn verdict(branch: &BranchData) -> String {
     match branch.replay_status().expect("it makes a run") {
-        ReplayStatus::Own => "same".into(),
-        ReplayStatus::Differs(Divergence { same_until, by }) => {
+        ReplayMatchStatus::Own => "same".into(),
+        ReplayMatchStatus::Differs(ReplayDivergenceRange { same_until, by }) => {
             format!("differs from event {} on, at the latest by event {}", same_until.events, by.events)
         }
         other => panic!("every link has a digest: {other:?}"),

@@ -3,7 +3,7 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use wavetank::raft::{Rule, Rules, ServerId, Timer};
-use wavetank::sim::{Action, SamplePurpose, Seed, Setup, chaos, sample};
+use wavetank::sim::{Action, RandomSamplePurpose, Seed, Setup, chaos, sample};
 use wavetank::timeline::{BranchId, Recording, ReplayCursor, Run, RunDriver, SeekTarget, Timeline};
 
 /// Counts of the comparisons made.
@@ -20,7 +20,7 @@ struct SeekRng(Seed, u64);
 impl SeekRng {
     fn below(&mut self, most: u64) -> u64 {
         self.1 += 1;
-        sample(self.0, SamplePurpose::Latency, 99, 0, self.1) % most.max(1)
+        sample(self.0, RandomSamplePurpose::Latency, 99, 0, self.1) % most.max(1)
     }
 }
 

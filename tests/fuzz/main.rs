@@ -4,7 +4,7 @@
 //! `WAVETANK_FUZZ=50000 cargo test --test fuzz` sets the number of inputs of each kind. `WAVETANK_LONG` tries
 //! a million lessons and a million submissions.
 
-mod runs;
+mod documents_and_links;
 
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
@@ -15,7 +15,7 @@ use std::sync::Arc;
 use wavetank::check::goal::{Goal, GoalMemory, words};
 use wavetank::check::history::ClientHistory;
 use wavetank::check::linearizability::{LinearizabilityLimits, LinearizabilityVerdict, judge};
-use wavetank::explore::FaultPlan;
+use wavetank::explore::FuzzFeatureSet;
 use wavetank::learn::grade::AssignmentGrader;
 use wavetank::learn::lesson::{Lesson, parse};
 use wavetank::learn::progress::{CourseProgress, LessonProgress, RecordedAnswer, SubmittedSolution};
@@ -222,9 +222,12 @@ fn no_goal_panics_and_what_is_none_says_where() {
 /// Returns recordings that contain every kind of random fault.
 fn recordings() -> Vec<String> {
     let mut texts = vec![include_str!("../golden/run.json").to_string()];
-    for (seed, plan) in
-        [(1, FaultPlan::Figure2), (2, FaultPlan::All), (3, FaultPlan::All), (4, FaultPlan::All)]
-    {
+    for (seed, plan) in [
+        (1, FuzzFeatureSet::Figure2),
+        (2, FuzzFeatureSet::All),
+        (3, FuzzFeatureSet::All),
+        (4, FuzzFeatureSet::All),
+    ] {
         let (setup, actions) = plan.sample(seed, 0, 3_000_000, Rules::ALL_ON, |_| {});
         let stamped = |(at_us, action)| TimedAction { when: RunTimestamp { at_us, k: 0 }, action };
         let actions = actions.into_iter().map(stamped).collect();

@@ -11,7 +11,7 @@ mod slow {
     use std::sync::LazyLock;
     use wavetank::timeline::Run;
     use wavetank_guest::GuestTestFailure;
-    use wavetank_guest::go_lab::{LabPart, LabTestOutcome, LabTestSuite};
+    use wavetank_guest::go_lab::{GoLabPart, GoLabTestOutcome, GoLabTestSuite};
 
     const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
@@ -24,31 +24,31 @@ mod slow {
         out.join("server").into()
     });
 
-    fn with_suite<T>(variant: &str, fields: &[(&str, &str)], work: impl FnOnce(&LabTestSuite) -> T) -> T {
+    fn with_suite<T>(variant: &str, fields: &[(&str, &str)], work: impl FnOnce(&GoLabTestSuite) -> T) -> T {
         let start: ProgramLauncher =
             &process(&["env".into(), format!("LAB_VARIANT={variant}").into(), SERVER.clone()]);
         let fields: BTreeMap<_, _> =
             fields.iter().map(|(name, path)| (name.to_string(), path.to_string())).collect();
-        work(&LabTestSuite::new(start, fields, 1).unwrap())
+        work(&GoLabTestSuite::new(start, fields, 1).unwrap())
     }
 
-    fn test(suite: &LabTestSuite, part: LabPart, run_numbers: Range<u64>) -> LabTestOutcome {
+    fn test(suite: &GoLabTestSuite, part: GoLabPart, run_numbers: Range<u64>) -> GoLabTestOutcome {
         suite.test(part, run_numbers, false, &mut |_| true).unwrap()
     }
 
     /// Tries all seeds until one fails, beginning with `likely`. An outdated `likely` only costs time.
-    fn find_failure(suite: &LabTestSuite, part: LabPart, likely: u64) -> Option<GuestTestFailure> {
+    fn find_failure(suite: &GoLabTestSuite, part: GoLabPart, likely: u64) -> Option<GuestTestFailure> {
         let first = if is_long() { 0 } else { likely };
-        (first..LabTestSuite::FAULT_RUNS)
+        (first..GoLabTestSuite::FAULT_RUNS)
             .chain(0..first)
             .find_map(|run_number| test(suite, part, run_number..run_number + 1).outcome.failure)
     }
 
     /// The name, the first part and the expected checks of each variant of a kind.
-    fn variants(kind: &str) -> Vec<(&'static str, LabPart, Vec<&'static str>)> {
+    fn variants(kind: &str) -> Vec<(&'static str, GoLabPart, Vec<&'static str>)> {
         let read = |line: &'static str| {
             let words: Vec<&str> = line.split(' ').collect();
-            let part = LabPart::ALL.into_iter().find(|part| format!("{part:?}") == words[2]).unwrap();
+            let part = GoLabPart::ALL.into_iter().find(|part| format!("{part:?}") == words[2]).unwrap();
             (words[1] == kind).then(|| (words[0], part, words[3].split('|').collect()))
         };
         let all: Vec<_> = include_str!("../lab/variants.txt").lines().filter_map(read).collect();
@@ -75,8 +75,10 @@ mod slow {
                 _ => 0,
             };
             let failure = with_suite(name, &[], |suite| find_failure(suite, part, run_number));
-            let Some(GuestTestFailure { verdict, run, faults, .. }) = failure else { panic!("{name} is not found") };
-assert!(!faults.concat().contains(" S1"), "the lab numbers its servers from 0: {faults:?}");
+            let Some(GuestTestFailure { verdict, run, faults, .. }) = failure else {
+                panic!("{name} is not found")
+            };
+            assert!(!faults.concat().contains(" S1"), "the lab numbers its servers from 0: {faults:?}");
             assert!(checks.contains(&verdict.check.as_str()), "{name}: {verdict:?}");
             assert!(
                 find_marked_line(name).is_none_or(|line| verdict.sentence.contains(&line)),
@@ -98,7 +100,7 @@ assert!(!faults.concat().contains(" S1"), "the lab numbers its servers from 0: {
     /// Returns the seeds for the nth habit. Only the long tier has the time for all of them.
     fn choose_seeds(nth: u64, is_first_part: bool) -> Range<u64> {
         if is_long() {
-            0..LabTestSuite::FAULT_RUNS
+            0..GoLabTestSuite::FAULT_RUNS
         } else if is_first_part {
             // The seed modulo 5 selects the cluster's size: these give five, three and four servers.
             5 * nth + 1..5 * nth + 4
@@ -109,9 +111,9 @@ assert!(!faults.concat().contains(" S1"), "the lab numbers its servers from 0: {
 
     #[test]
     fn no_habit_is_an_error() {
-        let correct = ("", LabPart::A, vec!["-"]);
+        let correct = ("", GoLabPart::A, vec!["-"]);
         for (nth, (name, first, notes)) in (0..).zip(variants("habit").into_iter().chain([correct])) {
-            let mut parts: Vec<_> = LabPart::ALL.into_iter().filter(|part| *part >= first).collect();
+            let mut parts: Vec<_> = GoLabPart::ALL.into_iter().filter(|part| *part >= first).collect();
             // Outside the long tier, the habits take turns with the later parts.
             if !is_long() && !name.is_empty() && parts.len() > 2 {
                 parts = vec![first, parts[1 + nth as usize % (parts.len() - 1)]];
@@ -119,7 +121,7 @@ assert!(!faults.concat().contains(" S1"), "the lab numbers its servers from 0: {
             with_suite(name, &[], |suite| {
                 for part in parts {
                     let seeds = choose_seeds(nth, part == first);
-                    let LabTestOutcome { outcome, obstacle, .. } = test(suite, part, seeds.clone());
+                    let GoLabTestOutcome { outcome, obstacle, .. } = test(suite, part, seeds.clone());
                     assert_eq!(
                         outcome.failure.map(|failure| failure.to_terminal_text()),
                         None,
@@ -128,7 +130,7 @@ assert!(!faults.concat().contains(" S1"), "the lab numbers its servers from 0: {
                     assert_eq!(outcome.storms, seeds.end - seeds.start, "{name} in {part:?}");
                     assert!(outcome.steps > 500 * outcome.storms, "{name} in {part:?}");
                     let is_black_box =
-                        part == LabPart::D || ["termStartsAtMinusOne", "leadsInsideLock"].contains(&name);
+                        part == GoLabPart::D || ["termStartsAtMinusOne", "leadsInsideLock"].contains(&name);
                     assert_eq!(obstacle.is_some(), is_black_box, "{name} in {part:?}: {obstacle:?}");
                     let is_noted = |check: &&str| outcome.notes.iter().any(|note| note.check == **check);
                     assert!(notes == ["-"] || notes.iter().all(is_noted), "{name}: {:?}", outcome.notes);
@@ -140,8 +142,8 @@ assert!(!faults.concat().contains(" S1"), "the lab numbers its servers from 0: {
     #[test]
     fn a_black_box_still_shows_two_leaders_and_different_commands() {
         for (name, part, run_number, property) in [
-            ("voteClearedInTerm", LabPart::A, 42, "Election Safety"),
-            ("logNotSaved", LabPart::C, 2, "State Machine Safety"),
+            ("voteClearedInTerm", GoLabPart::A, 42, "Election Safety"),
+            ("logNotSaved", GoLabPart::C, 2, "State Machine Safety"),
         ] {
             let failure =
                 with_suite(name, &[("log", "nowhere")], |suite| find_failure(suite, part, run_number))
@@ -165,7 +167,7 @@ assert!(!faults.concat().contains(" S1"), "the lab numbers its servers from 0: {
             ("matchIndex", "nextIndex", "may not mean what they do"),
             ("log", "snapshot", "no field of it fits log"),
         ] {
-            let tested = with_suite("", &[(field, path)], |suite| test(suite, LabPart::B, 0..1));
+            let tested = with_suite("", &[(field, path)], |suite| test(suite, GoLabPart::B, 0..1));
             assert_eq!((tested.judged, tested.outcome.failure), (0, None), "{field}");
             assert!(
                 tested.obstacle.as_ref().is_some_and(|it| it.contains(why)),

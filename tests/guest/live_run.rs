@@ -1,13 +1,13 @@
 //! Tests live runs, in which a learner's servers are simulated ahead of the page.
 
 use crate::LIMIT;
-use crate::own_server::own;
+use crate::builtin_server_as_guest::own;
 use wavetank::raft::{Options, Rule, ServerId, ServerSet};
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::{Run, RunDriver, Timeline};
-use wavetank_guest::failure_diagram::FailureRowKind;
+use wavetank_guest::failure_diagram::FailureDiagramRowKind;
 use wavetank_guest::live_run::{LiveRunRequest, LiveRunResult};
-use wavetank_guest::page_jobs::{JudgeJob, JudgeReply};
+use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestResult};
 use wavetank_guest::{CourseStage, GuestTestSuite};
 
 const AHEAD_US: u64 = 500_000;
@@ -21,8 +21,8 @@ fn play(suite: &GuestTestSuite, timeline: Option<&Timeline>, until_us: u64) -> L
         actions,
         until_us,
     };
-    match JudgeJob::Watch(Box::new(watch)).run(suite, &|_| ()) {
-        JudgeReply::Watched(watched) => *watched,
+    match SandboxTestJob::Watch(Box::new(watch)).run(suite, &|_| ()) {
+        SandboxTestResult::Watched(watched) => *watched,
         other => panic!("{other:?}"),
     }
 }
@@ -72,17 +72,24 @@ fn a_run_waits_for_answers_and_refuses_those_that_contradict_it() {
 fn a_mistake_has_a_picture_and_a_fault_run_that_shows_its_cost() {
     let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
     let suite = GuestTestSuite::new(&start, LIMIT, 1);
-    let JudgeReply::Failed(report) = JudgeJob::Test(vec![CourseStage::Follow]).run(&suite, &|_| ()) else {
+    let SandboxTestResult::Failed(report) =
+        SandboxTestJob::Test(vec![CourseStage::Follow]).run(&suite, &|_| ())
+    else {
         panic!("it passes")
     };
-    let parts: Vec<FailureRowKind> = report.picture.iter().map(|row| row.part).collect();
+    let parts: Vec<FailureDiagramRowKind> = report.picture.iter().map(|row| row.part).collect();
     assert_eq!(
         parts,
-        [FailureRowKind::Before, FailureRowKind::Input, FailureRowKind::After, FailureRowKind::Allowed]
+        [
+            FailureDiagramRowKind::Before,
+            FailureDiagramRowKind::Input,
+            FailureDiagramRowKind::After,
+            FailureDiagramRowKind::Allowed
+        ]
     );
     assert!(report.picture[2].cells.iter().any(|cell| cell.is_deleted));
-    let JudgeReply::Failed(cost) =
-        JudgeJob::Cost(CourseStage::Follow, report.verdict.check).run(&suite, &|_| ())
+    let SandboxTestResult::Failed(cost) =
+        SandboxTestJob::Cost(CourseStage::Follow, report.verdict.check).run(&suite, &|_| ())
     else {
         panic!("no storm shows it")
     };

@@ -1,19 +1,20 @@
 //! Tests `wavetank test` on correct servers, on servers with a planted mistake, and on third-party libraries.
 
+mod builtin_server_as_guest;
+mod failure_recordings;
 #[cfg(unix)]
 mod go_lab;
 mod live_run;
-mod own_server;
-mod patches;
 mod planted_mistakes;
-mod replay;
+mod solution_patches;
 mod third_party;
 mod unusual_servers;
 
 use std::ffi::OsString;
 use std::time::Duration;
 use wavetank_guest::{
-    CourseStage, GuestProgram, GuestTestFailure, GuestTestKind, GuestTestSuite, LaunchConfig, StageOutcome,
+    CourseStage, GuestLaunchConfig, GuestProgram, GuestTestFailure, GuestTestKind, GuestTestSuite,
+    StageOutcome,
 };
 
 /// The time limit for one step. It is ample even on a machine that runs many tests at once.
@@ -28,7 +29,7 @@ fn is_long() -> bool {
 }
 
 fn process(words: &[OsString]) -> impl Fn() -> Result<Box<dyn GuestProgram>, String> + Sync + use<> {
-    let launch = LaunchConfig { words: words.to_vec(), limit: LIMIT, stop: Default::default() };
+    let launch = GuestLaunchConfig { words: words.to_vec(), limit: LIMIT, stop: Default::default() };
     move || Ok(Box::new(launch.start()?) as Box<dyn GuestProgram>)
 }
 

@@ -1,9 +1,9 @@
 //! Tests patched Python solutions in every timer style: legal variants pass, harmless deviations get notes,
 //! and mistakes are diagnosed.
 
-use crate::patches::{SolutionPatch, read};
+use crate::solution_patches::{SolutionPatch, read};
 use crate::{LIMIT, process, stage};
-use wavetank_guest::page_jobs::{JudgeJob, JudgeReply};
+use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestResult};
 use wavetank_guest::{CourseStage, GuestTestSuite};
 
 fn variants() -> Vec<SolutionPatch> {
@@ -41,7 +41,9 @@ fn the_picture_of_a_leaders_step_has_the_index_that_it_changed() {
     let mistake = mistakes().into_iter().find(|it| it.name == "nextIndexFallsBelowOne").unwrap();
     let start = process(&mistake.command());
     let suite = GuestTestSuite::new(&start, LIMIT, 2).stopping_early();
-    let JudgeReply::Failed(report) = JudgeJob::Test(vec![CourseStage::Commit]).run(&suite, &|_| ()) else {
+    let SandboxTestResult::Failed(report) =
+        SandboxTestJob::Test(vec![CourseStage::Commit]).run(&suite, &|_| ())
+    else {
         panic!("it passes")
     };
     let lines = &report.picture[2].lines;
@@ -50,13 +52,13 @@ fn the_picture_of_a_leaders_step_has_the_index_that_it_changed() {
 
 mod slow {
     use super::*;
-    use crate::patches::{OTHER_STYLES, PLAIN, TimerStyle};
+    use crate::solution_patches::{OTHER_STYLES, PLAIN, ServerTimerStyle};
     use crate::{assert_sample_passes, is_long, passed_steps, sample};
     use wavetank_guest::StageOutcome;
 
     /// Returns the timer styles for the nth patch: all in the long tier, and otherwise one for a sample of
     /// the patches.
-    fn styles(nth: usize, every: usize) -> Vec<TimerStyle> {
+    fn styles(nth: usize, every: usize) -> Vec<ServerTimerStyle> {
         let sampled = nth.is_multiple_of(every).then_some(OTHER_STYLES[nth / every % OTHER_STYLES.len()]);
         if is_long() { OTHER_STYLES.into() } else { sampled.into_iter().collect() }
     }
@@ -82,7 +84,7 @@ mod slow {
     }
 
     /// Tests a planted mistake. Returns the number of inputs in its report, or why the verdict is wrong.
-    fn find_mistake(mistake: &SolutionPatch, style: TimerStyle, seed: u64) -> Result<usize, String> {
+    fn find_mistake(mistake: &SolutionPatch, style: ServerTimerStyle, seed: u64) -> Result<usize, String> {
         let SolutionPatch { name, checks, stage, .. } = mistake;
         let start = process(&mistake.styled_command(style));
         let suite = GuestTestSuite::new(&start, LIMIT, 1).stopping_early();

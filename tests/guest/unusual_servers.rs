@@ -1,11 +1,11 @@
 //! Tests that reports stay helpful for servers whose design differs from the starter code.
 
-use crate::own_server::own;
-use crate::patches::{SolutionPatch, read};
+use crate::builtin_server_as_guest::own;
+use crate::solution_patches::{SolutionPatch, read};
 use crate::{LIMIT, failure_in, process, sample, stage};
 use serde_json::Value;
 use wavetank::raft::Options;
-use wavetank_guest::page_jobs::{JudgeJob, JudgeReply};
+use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestResult};
 use wavetank_guest::{CourseStage, GuestProgram, GuestTestFailure, GuestTestSuite};
 
 fn patch(hunks: &str) -> SolutionPatch {
@@ -22,9 +22,9 @@ fn assert_says(failure: &GuestTestFailure, piece: &str) {
 }
 
 /// Wraps a server, and passes each of its answers through a function that changes it.
-struct AlteredServer<F>(Box<dyn GuestProgram>, F);
+struct ReplyRewritingServer<F>(Box<dyn GuestProgram>, F);
 
-impl<F: FnMut(&Value, &mut Value) + Send> GuestProgram for AlteredServer<F> {
+impl<F: FnMut(&Value, &mut Value) + Send> GuestProgram for ReplyRewritingServer<F> {
     fn ask(&mut self, line: &str) -> Result<String, String> {
         let mut answer = serde_json::from_str(&self.0.ask(line)?).unwrap();
         self.1(&serde_json::from_str(line).unwrap(), &mut answer);
@@ -60,7 +60,8 @@ fn an_undeclared_extension_is_named_with_the_line_that_declares_it() {
                 (answer["uses"], answer["language"]) = (Value::Null, language.into());
             }
         };
-        let start = || Ok(Box::new(AlteredServer(own(options, &[])()?, undeclare)) as Box<dyn GuestProgram>);
+        let start =
+            || Ok(Box::new(ReplyRewritingServer(own(options, &[])()?, undeclare)) as Box<dyn GuestProgram>);
         assert_says(&failure_in(&start, one, 0).expect(line), line);
     }
 }
@@ -70,7 +71,7 @@ fn a_declared_election_timeout_sets_the_time_scale() {
     let simulated_us = |declared: Value| {
         let declare = move |_: &Value, answer: &mut Value| answer["electionTimeout"] = declared.clone();
         let start = || {
-            Ok(Box::new(AlteredServer(own(Options::default(), &[])()?, declare.clone()))
+            Ok(Box::new(ReplyRewritingServer(own(Options::default(), &[])()?, declare.clone()))
                 as Box<dyn GuestProgram>)
         };
         GuestTestSuite::new(&start, LIMIT, 1).test_fault_run(0, false).simulated_us
@@ -102,11 +103,11 @@ fn the_parts_of_a_job_give_the_reply_of_the_whole() {
     let start = own(Options::default(), &[wavetank::raft::Rule::CommitOnlyCurrentTerm]);
     let (suite, job) = (
         GuestTestSuite::new(&start, LIMIT, 2).stopping_early(),
-        JudgeJob::Test(vec![CourseStage::Vote, CourseStage::Storm]),
+        SandboxTestJob::Test(vec![CourseStage::Vote, CourseStage::Storm]),
     );
     let parts = job.split();
-    let merged = JudgeReply::merge(parts.iter().map(|part| part.run(&suite, &|_| ())));
-    assert!(parts.len() > 2 && matches!(merged, JudgeReply::Failed(_)));
+    let merged = SandboxTestResult::merge(parts.iter().map(|part| part.run(&suite, &|_| ())));
+    assert!(parts.len() > 2 && matches!(merged, SandboxTestResult::Failed(_)));
     assert_eq!(merged, job.run(&suite, &|_| ()));
 }
 

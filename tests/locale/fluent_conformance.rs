@@ -5,7 +5,7 @@ use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternEl
 use fluent_syntax::parser;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use wavetank::i18n::{LocalizedText, TextArgument};
+use wavetank::i18n::{LocalizedText, LocalizedTextArgument};
 
 /// The arguments of a message, each with the keys of the variants that it selects among.
 type ArgumentVariants = BTreeMap<String, BTreeSet<String>>;
@@ -57,7 +57,7 @@ fn collect(pattern: &Pattern<&str>, all: &MessagePatterns, found: &mut ArgumentV
 
 /// Returns the same argument value for both readers. `round` cycles through the variant keys, a plain text
 /// and some numbers.
-fn value(variants: &BTreeSet<String>, round: usize) -> (TextArgument, FluentValue<'static>) {
+fn value(variants: &BTreeSet<String>, round: usize) -> (LocalizedTextArgument, FluentValue<'static>) {
     const NUMBERS: [u64; 5] = [0, 1, 2, 5, 21];
     let texts: Vec<String> = variants
         .iter()
@@ -68,10 +68,10 @@ fn value(variants: &BTreeSet<String>, round: usize) -> (TextArgument, FluentValu
     let counts = variants.is_empty() || variants.iter().any(|key| key == "one" || key.parse::<u64>().is_ok());
     let at = round % (texts.len() + if counts { NUMBERS.len() } else { 0 });
     match texts.get(at) {
-        Some(text) => (TextArgument::from(text.as_str()), FluentValue::from(text.clone())),
+        Some(text) => (LocalizedTextArgument::from(text.as_str()), FluentValue::from(text.clone())),
         None => {
             let number = NUMBERS[at - texts.len()];
-            (TextArgument::from(number), FluentValue::from(number))
+            (LocalizedTextArgument::from(number), FluentValue::from(number))
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Tests that messages use the singular for a count of 1.
 
-use wavetank::i18n::{LocalizedText, TextArgument, names};
+use wavetank::i18n::{LocalizedText, LocalizedTextArgument, names};
 
 /// The arguments that count something of which there may be just one.
 const COUNTS: &str = "actions depth entries events_a keys moments of of_old rate states steps tries votes";
@@ -18,7 +18,7 @@ fn no_message_has_a_plural_for_one_thing() {
     for name in names().into_iter().filter(|name| !NEVER_ONE.contains(&name.as_str())) {
         for flag in [false, true] {
             let mut message = LocalizedText::new(name.clone().leak());
-            COUNTS.split(' ').for_each(|count| message.set(count, TextArgument::Number(1)));
+            COUNTS.split(' ').for_each(|count| message.set(count, LocalizedTextArgument::Number(1)));
             ["advised", "joint", "majority"].into_iter().for_each(|name| message.set(name, flag.into()));
             message.set("voters", "S1".into());
             let text = message.to_string();

@@ -98,7 +98,7 @@ export function harness({ newTabs = false, wheel = false } = {}) {
 /** For each open page, the function that ends its use. */
 const closers = new WeakMap();
 
-/** Records a message of the catalogue that the page has written (crates/base/src/i18n/coverage.rs). */
+/** Records a message of the catalogue that the page has written (crates/base/src/i18n/message_coverage.rs). */
 function recordMessage(line) {
   const name = /^said (.+)/.exec(line.text())?.[1];
   if (name) appendFileSync(process.env.WAVETANK_SAID, `${name} page\n`);

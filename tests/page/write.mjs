@@ -19,7 +19,7 @@ export function patch(source, old, replacement) {
 export const truncating = (language) =>
   patch(SOLUTIONS[language], { python: " and self.term_at(index) != entry.term", javascript: " && this.termAt(index) !== entry.term" }[language], "");
 
-/** The Python servers of mistakes.txt or variants.txt, in the format that tests/guest/patches.rs reads. */
+/** The Python servers of mistakes.txt or variants.txt, in the format that tests/guest/solution_patches.rs reads. */
 export function patched(file) {
   return read(file).split("\n## ").slice(1).map((block) => {
     const [head, ...body] = block.split("\n");

@@ -22,8 +22,8 @@ use wavetank::raft::{
     ConfigChange, Configuration, Guard, GuardObserver, Payload, Rule, ServerId, ServerSet, quorum,
 };
 use wavetank::sim::{
-    Action, ClientId, Event, FinishedRequest, RequestOutcome, Seed, Server, Setup, SimOptions, StepReport,
-    World, WorldObserver, chaos, notation,
+    Action, ClientId, Event, FinishedRequest, RequestOutcome, Seed, Server, Setup, SimOptions,
+    StepFactsForChecker, World, WorldObserver, chaos, notation,
 };
 
 const SEEDS: u64 = 2000;
@@ -45,7 +45,7 @@ struct ClientResultChecker {
     increments_done: u64,
     increments_unknown: u64,
     /// A description of an impossible result that a client received.
-    wrong: Option<String>,
+    failure: Option<String>,
 }
 
 impl GuardObserver for ClientResultChecker {
@@ -59,7 +59,7 @@ impl GuardObserver for ClientResultChecker {
 }
 
 impl WorldObserver for ClientResultChecker {
-    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
+    fn happened(&mut self, world: &World, step: &StepFactsForChecker, event: Option<Event>) {
         self.checker.check_step(world, step);
         let event = event.expect("one who watches is told");
         self.counts.happened(&event);
@@ -84,7 +84,7 @@ impl ClientResultChecker {
                 let known = self.acknowledged.get(key).into_iter().flatten();
                 let least = known.filter(|(at_us, _)| at_us < called_us).map(|(_, value)| *value).max();
                 if self.sessions && least > Some(value) {
-                    self.wrong = Some(format!(
+                    self.failure = Some(format!(
                         "{key} was read as {value} at {called_us}–{returned_us}, after {least:?} was acknowledged"
                     ));
                 }
@@ -319,7 +319,7 @@ fn witness(checker: PropertyChecker, sessions: bool) -> ClientResultChecker {
         acknowledged: BTreeMap::new(),
         increments_done: 0,
         increments_unknown: 0,
-        wrong: None,
+        failure: None,
     }
 }
 
@@ -328,7 +328,7 @@ fn run_seed(seed: u64) -> EventCounts {
         return survive(seed, |checker, _| checker).0;
     }
     let (mut counts, judge, world) = survive(seed, witness);
-    assert_eq!(judge.wrong, None, "seed {seed}");
+    assert_eq!(judge.failure, None, "seed {seed}");
     if judge.sessions && counts.of("seeds that recovered") == 1 {
         counts.count("seeds with sessions throughout", 1);
         judge.check_counter(seed, &world, leader(&world).expect("a cluster that recovered has one"));

@@ -24,7 +24,7 @@
 //! - a transfer to a server that is reachable and caught up ends with it leading, if no message is lost and nobody
 //!   times out meanwhile; else some server leads within two election timeouts, split votes not counted;
 //! - a client's request ends in bounded time, if only by the client knowing that the outcome is unknown; what an
-//!   administrator is told is true ([`administration`]);
+//!   administrator is told is true ([`admin_request_checks`]);
 //! - the checker finds nothing.
 //!
 //! Each combination counts how often each premise held, and fails if one never did.
@@ -33,7 +33,7 @@
 //! `WAVETANK_CELL='transfer × joint'` selects combinations by name, and `WAVETANK_STORM=17` a single run. The
 //! recording of a failed run is saved in `target/seams`.
 
-mod administration;
+mod admin_request_checks;
 mod client_replies;
 mod fault_run;
 mod feature_actions;
@@ -42,9 +42,9 @@ mod leadership;
 mod observer;
 mod transfers;
 
-use fault_run::{CombinationRunResult, run_combination};
+use fault_run::{FeaturePairRunResult, run_combination};
 use features::{FeatureCombination, RaftFeature};
-use observer::PremiseCounts;
+use observer::CheckPremiseCounts;
 use std::time::Instant;
 use wavetank::explore::{for_seeds, threads};
 
@@ -69,27 +69,27 @@ fn fault_run_numbers() -> std::ops::Range<u64> {
 
 /// The results of all runs of one feature combination.
 #[derive(Default)]
-struct CombinationResults {
+struct FeaturePairResults {
     fault_runs: u64,
-    held: PremiseCounts,
+    premise_counts: CheckPremiseCounts,
     failed: Vec<(u64, String)>,
 }
 
-impl CombinationResults {
-    fn add(&mut self, run_number: u64, result: CombinationRunResult) {
+impl FeaturePairResults {
+    fn add(&mut self, run_number: u64, result: FeaturePairRunResult) {
         self.fault_runs += 1;
-        self.held.add(&result.held);
-        self.failed.extend(result.wrong.map(|wrong| (run_number, wrong)));
+        self.premise_counts.add(&result.premise_counts);
+        self.failed.extend(result.failure.map(|wrong| (run_number, wrong)));
     }
 
     /// Returns the premises that must hold at least once for this combination, but never did.
     fn never_held(&self, cell: FeatureCombination) -> Vec<&'static str> {
         let hands_over = cell.has(RaftFeature::Transfer);
         let premises = [
-            ("a leader that is heard", self.held.reigns),
-            ("a majority without a leader", self.held.unled),
-            ("a request", self.held.requests),
-            ("a transfer that nothing disturbs", if hands_over { self.held.transfers } else { 1 }),
+            ("a leader that is heard", self.premise_counts.stable_leaders),
+            ("a majority without a leader", self.premise_counts.leaderless_periods),
+            ("a request", self.premise_counts.requests),
+            ("a transfer that nothing disturbs", if hands_over { self.premise_counts.transfers } else { 1 }),
         ];
         premises.into_iter().filter(|(_, times)| *times == 0).map(|(premise, _)| premise).collect()
     }
@@ -102,7 +102,7 @@ fn every_two_features_work_together() {
         FeatureCombination::all().filter(|cell| cell.to_string().contains(&wanted)).collect();
     let (run_numbers, began) = (fault_run_numbers(), Instant::now());
     let each = run_numbers.end - run_numbers.start;
-    let mut rows: Vec<CombinationResults> = cells.iter().map(|_| CombinationResults::default()).collect();
+    let mut rows: Vec<FeaturePairResults> = cells.iter().map(|_| FeaturePairResults::default()).collect();
     for_seeds(
         0..cells.len() as u64 * each,
         threads(),
@@ -114,7 +114,7 @@ fn every_two_features_work_together() {
     );
     let mut wrong = Vec::new();
     for (cell, row) in cells.iter().zip(&rows) {
-        println!("{cell}: {} storms, {} failed; {}", row.fault_runs, row.failed.len(), row.held);
+        println!("{cell}: {} storms, {} failed; {}", row.fault_runs, row.failed.len(), row.premise_counts);
         wrong.extend(
             row.failed.iter().map(|(run_number, failure)| format!("{cell}, storm {run_number}: {failure}")),
         );

@@ -3,7 +3,9 @@
 
 use std::sync::Arc;
 use wavetank::check::goal::{Goal, GoalMonitor};
-use wavetank::explore::{ENDING_US, FaultPlan, FuzzConfig, FuzzFinding, FuzzReport, FuzzTarget, fuzz_seeds};
+use wavetank::explore::{
+    ENDING_US, FuzzConfig, FuzzExampleRun, FuzzFeatureSet, FuzzReport, FuzzTarget, fuzz_seeds,
+};
 use wavetank::raft::{Rule, Rules, ServerId};
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::{Recording, Run};
@@ -16,7 +18,7 @@ fn go(what: &FuzzConfig, threads: usize) -> FuzzReport {
     fuzz_seeds(what, threads, |_| {}, |_| true)
 }
 
-fn first(report: &FuzzReport) -> &FuzzFinding {
+fn first(report: &FuzzReport) -> &FuzzExampleRun {
     report.first.as_ref().expect("something was found")
 }
 
@@ -27,7 +29,7 @@ fn again(recording: &Recording) -> Run {
 
 #[test]
 fn a_broken_rule_is_found_and_its_recording_ends_where_the_property_is_violated() {
-    for plan in [FaultPlan::Figure2, FaultPlan::All] {
+    for plan in [FuzzFeatureSet::Figure2, FuzzFeatureSet::All] {
         let off = Rules::without(&[Rule::OneVotePerTerm]);
         let report = go(&FuzzConfig { plan, off, ..seeds(200) }, 2);
         let hit = first(&report);
@@ -61,7 +63,7 @@ fn nothing_of_a_report_depends_on_the_threads() {
 
 #[test]
 fn with_every_rule_on_nothing_falls_and_it_was_not_idle() {
-    for plan in [FaultPlan::Figure2, FaultPlan::All] {
+    for plan in [FuzzFeatureSet::Figure2, FuzzFeatureSet::All] {
         let report = go(&FuzzConfig { plan, ..seeds(40) }, 2);
         assert_eq!((report.runs, report.hits, report.first.as_ref()), (40, 0, None));
         assert_eq!(report.simulated_us, 40 * (20_000_000 + ENDING_US));
@@ -77,7 +79,7 @@ fn with_every_rule_on_nothing_falls_and_it_was_not_idle() {
         let work = ["second copies that arrived", "writes", "requests done", "entries committed"];
         let endings = ["storms that ended for everyone", "storms that ended for a majority", "leaders due"];
         let more = ["changes begun", "pieces of snapshots", "clocks set", "leases run out"];
-        let more = more.iter().filter(|_| plan == FaultPlan::All);
+        let more = more.iter().filter(|_| plan == FuzzFeatureSet::All);
         for what in trouble.iter().chain(&work).chain(&endings).chain(more) {
             assert!(report.counts.of(what) > 0, "{what}: {:#?}", report.counts);
         }
@@ -106,7 +108,7 @@ fn a_goal_is_hunted_for_and_holds_where_the_recording_ends_and_not_before() {
 #[test]
 fn options_can_be_had_otherwise_in_every_run_and_in_every_switch_of_them() {
     let what = FuzzConfig {
-        plan: FaultPlan::All,
+        plan: FuzzFeatureSet::All,
         target: FuzzTarget::Goal("leaders >= 1".parse().unwrap()),
         ..seeds(20)
     };
@@ -122,7 +124,7 @@ fn options_can_be_had_otherwise_in_every_run_and_in_every_switch_of_them() {
     let without = fuzz_seeds(&loss, 2, |options| options.link.loss_ppm = 0, |_| true);
     assert!(without.counts.of("messages lost") < drawn.counts.of("messages lost"));
     let (_, actions) =
-        FaultPlan::All.sample(3, 0, 60_000_000, Rules::ALL_ON, |options| options.max_entries = 77);
+        FuzzFeatureSet::All.sample(3, 0, 60_000_000, Rules::ALL_ON, |options| options.max_entries = 77);
     let switched = actions.iter().filter_map(|(_, action)| match action {
         Action::SetOptions { options } => Some(options.max_entries),
         _ => None,

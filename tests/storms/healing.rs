@@ -4,15 +4,15 @@
 use crate::common::{least, seeds};
 use wavetank::check::{Property, PropertyChecker};
 use wavetank::explore::{
-    FaultPlan, FuzzConfig, FuzzReport, FuzzTarget, HealingMode, fuzz_seeds, inject_faults,
+    FuzzConfig, FuzzFeatureSet, FuzzReport, FuzzTarget, HealingMode, fuzz_seeds, inject_faults,
 };
 use wavetank::raft::{Configuration, Rule, Rules, ServerId, ServerSet, quorum};
-use wavetank::sim::chaos::{self, MajorityHealing};
+use wavetank::sim::chaos::{self, MajorityHealingPlan};
 use wavetank::sim::{Action, Endpoint, LinkOptions, PacketName, Seed, SimOptions, World};
 
 const FAULT_DURATION_US: u64 = 15_000_000;
 
-fn endings(seeds: u64, plan: FaultPlan, ending: HealingMode, off: &[Rule]) -> FuzzConfig {
+fn endings(seeds: u64, plan: FuzzFeatureSet, ending: HealingMode, off: &[Rule]) -> FuzzConfig {
     let off = Rules::without(off);
     let target = FuzzTarget::Any;
     FuzzConfig {
@@ -40,9 +40,9 @@ fn go(what: &FuzzConfig, adjust: fn(&mut SimOptions)) -> FuzzReport {
 fn liveness_holds_for_those_for_whom_a_fault_run_has_ended() {
     let nothing: fn(&mut SimOptions) = |_| {};
     let table = [
-        ("Figure 2", FaultPlan::Figure2, nothing, seeds(500)),
-        ("all of Raft", FaultPlan::All, nothing, seeds(500)),
-        ("all of Raft, with others heard", FaultPlan::All, ignoring, seeds(1200)),
+        ("Figure 2", FuzzFeatureSet::Figure2, nothing, seeds(500)),
+        ("all of Raft", FuzzFeatureSet::All, nothing, seeds(500)),
+        ("all of Raft, with others heard", FuzzFeatureSet::All, ignoring, seeds(1200)),
     ];
     for (what, plan, adjust, seeds) in table {
         let report = go(&endings(seeds, plan, HealingMode::Majority, &[]), adjust);
@@ -55,7 +55,7 @@ fn liveness_holds_for_those_for_whom_a_fault_run_has_ended() {
 
 /// Returns the number of runs whose first violation is of Liveness.
 fn violated(rule: Rule, ending: HealingMode) -> u64 {
-    let report = go(&endings(300, FaultPlan::Figure2, ending, &[rule]), ignoring);
+    let report = go(&endings(300, FuzzFeatureSet::Figure2, ending, &[rule]), ignoring);
     report.violations.get(&Property::Liveness).copied().unwrap_or(0)
 }
 
@@ -69,7 +69,7 @@ fn a_leader_that_does_not_step_down_is_in_the_way_of_the_others() {
 }
 
 /// Returns the world of a seed after fault injection, before healing.
-fn after_faults(seed: u64, plan: FaultPlan, adjust: fn(&mut SimOptions)) -> World {
+fn after_faults(seed: u64, plan: FuzzFeatureSet, adjust: fn(&mut SimOptions)) -> World {
     let (setup, actions) = plan.sample(seed, 0, FAULT_DURATION_US, Rules::ALL_ON, adjust);
     let mut world = World::new(&setup);
     let mut checker = PropertyChecker::new(&world);
@@ -114,9 +114,9 @@ fn a_majority_heals_and_all_other_faults_stay() {
     let (mut seen, mut heard, mut crashed, mut faulty) = (0, 0, 0, 0);
     for seed in 0..seeds(240) {
         let adjust = if seed % 3 == 0 { ignoring } else { nothing };
-        let plan = if seed % 2 == 0 { FaultPlan::All } else { FaultPlan::Figure2 };
+        let plan = if seed % 2 == 0 { FuzzFeatureSet::All } else { FuzzFeatureSet::Figure2 };
         let mut world = after_faults(seed, plan, adjust);
-        let Some(MajorityHealing { majority, disturbed, actions }) = chaos::heal_majority(&world) else {
+        let Some(MajorityHealingPlan { majority, disturbed, actions }) = chaos::heal_majority(&world) else {
             continue;
         };
         let before = UnhealedFaults::of(&world, majority);
@@ -173,7 +173,7 @@ fn assert_majority_is_well(world: &World, majority: ServerSet, seed: u64) {
 fn every_other_fault_run_ends_for_a_majority_and_always_the_same_one() {
     let majorities = (0..1000).filter(|&seed| chaos::heals_a_majority_only(Seed(seed))).count();
     assert!((450..550).contains(&majorities), "{majorities}");
-    let drawn = |seed| chaos::heal_majority(&after_faults(seed, FaultPlan::All, |_| {}));
+    let drawn = |seed| chaos::heal_majority(&after_faults(seed, FuzzFeatureSet::All, |_| {}));
     let first: Vec<_> = (0..20).map(drawn).collect();
     assert_eq!(first, (0..20).map(drawn).collect::<Vec<_>>());
     let sets: std::collections::BTreeSet<_> = first.iter().flatten().map(|calm| calm.majority).collect();

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use wavetank::check::Property;
 use wavetank::check::goal::{Goal, GoalContext, GoalMemory};
 use wavetank::explore::{
-    Granularity, ModelServer, ModelState, SearchBounds, SearchConfig, StopReason, search,
+    ModelServer, ModelState, SearchBounds, SearchConfig, SearchStepGranularity, SearchStopReason, search,
 };
 use wavetank::raft::{Index, Message, Node, Rule, Rules, ServerId, Term};
 
@@ -173,13 +173,17 @@ fn agree(rules: Rules, bounds: SearchBounds) {
     assert!(expected.iter().flatten().count() > 10 && expected.contains(&None), "{expected:?}");
     for (goal, expected) in goals.iter().zip(expected) {
         let found = search(
-            &SearchConfig { rules, bounds, ..SearchConfig::new(3, Granularity::Gesture, goal.clone()) },
+            &SearchConfig {
+                rules,
+                bounds,
+                ..SearchConfig::new(3, SearchStepGranularity::Gesture, goal.clone())
+            },
             |_| true,
         );
         assert_eq!(found.run.as_ref().map(Vec::len), expected, "{goal}: {:?}", found.progress);
         assert_eq!(
             found.ended,
-            if expected.is_some() { StopReason::Found } else { StopReason::Exhausted },
+            if expected.is_some() { SearchStopReason::Found } else { SearchStopReason::Exhausted },
             "{goal}"
         );
     }
@@ -191,7 +195,7 @@ fn bounds(restarts_max: u8, messages_max: u8) -> SearchBounds {
         log_max: 2,
         restarts_max,
         messages_max,
-        ..SearchBounds::of(Granularity::Gesture)
+        ..SearchBounds::of(SearchStepGranularity::Gesture)
     }
 }
 

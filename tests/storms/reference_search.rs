@@ -7,8 +7,8 @@ mod both_searches;
 
 use both_searches::{PROPERTIES, ViolationDepths, ViolationQuery, ours, rules, theirs};
 use wavetank::check::Property;
-use wavetank::explore::rule_pairs::{PairSearchResult, rows};
-use wavetank::explore::{Granularity, SearchBounds};
+use wavetank::explore::rule_pairs::{RulePairSearchResult, rows};
+use wavetank::explore::{SearchBounds, SearchStepGranularity};
 use wavetank::raft::Rule;
 
 fn both(off: &[Rule], bounds: SearchBounds, steps_max: u32) -> (ViolationDepths, ViolationDepths) {
@@ -28,7 +28,7 @@ fn both(off: &[Rule], bounds: SearchBounds, steps_max: u32) -> (ViolationDepths,
 fn every_rule_of_figure_2_alone_is_off_for_both() {
     assert_eq!(rules().len(), 25);
     for rule in rules() {
-        let (ours, theirs) = both(&[rule], SearchBounds::of(Granularity::Gesture), 7);
+        let (ours, theirs) = both(&[rule], SearchBounds::of(SearchStepGranularity::Gesture), 7);
         assert!(ours.agrees(&theirs), "without {rule}: {ours:?}, and of figure2 {theirs:?}");
     }
 }
@@ -44,7 +44,7 @@ fn heartbeats_and_names_of_commands_give_the_same_disasters() {
         (Rule::VoteKeptWithinTerm, Property::ElectionSafety, 5),
     ];
     for (rule, property, step_count) in cases {
-        let (ours, theirs) = both(&[rule], SearchBounds::of(Granularity::Gesture), step_count);
+        let (ours, theirs) = both(&[rule], SearchBounds::of(SearchStepGranularity::Gesture), step_count);
         let place = PROPERTIES.iter().position(|(known, _)| *known == property).unwrap();
         let expected = Some(step_count as usize);
         assert_eq!((ours.fewest[place], theirs.fewest[place]), (expected, expected), "without {rule}");
@@ -54,12 +54,13 @@ fn heartbeats_and_names_of_commands_give_the_same_disasters() {
 /// The pairs of docs/broken-rules.md.
 #[test]
 fn rules_that_need_each_other_do_so_for_both() {
-    let fact = |line| serde_json::from_str::<PairSearchResult>(line).expect("a fact");
-    let facts: Vec<PairSearchResult> = include_str!("../../docs/together.ndjson").lines().map(fact).collect();
+    let fact = |line| serde_json::from_str::<RulePairSearchResult>(line).expect("a fact");
+    let facts: Vec<RulePairSearchResult> =
+        include_str!("../../docs/together.ndjson").lines().map(fact).collect();
     let rows = rows(&facts);
     assert!(!rows.is_empty());
     for row in rows {
-        let shows = |fact: &&PairSearchResult| {
+        let shows = |fact: &&RulePairSearchResult| {
             fact.off == row.off && fact.violated.get(&row.property) == Some(&row.gestures)
         };
         let within = facts.iter().find(shows).expect("a fact that shows it").within;
@@ -76,8 +77,12 @@ fn rules_that_need_each_other_do_so_for_both() {
 
 #[test]
 fn all_runs_within_small_bounds_give_the_same_answers() {
-    let bounds =
-        SearchBounds { term_max: 2, log_max: 1, restarts_max: 1, ..SearchBounds::of(Granularity::Gesture) };
+    let bounds = SearchBounds {
+        term_max: 2,
+        log_max: 1,
+        restarts_max: 1,
+        ..SearchBounds::of(SearchStepGranularity::Gesture)
+    };
     let pairs: [&[Rule]; 4] = [
         &[],
         &[Rule::LogUpToDate, Rule::CommitOnlyCurrentTerm],

@@ -4,15 +4,17 @@
 use std::collections::BTreeSet;
 use wavetank::check::Property;
 use wavetank::explore::rule_pairs::{
-    EXTENTS, PROPERTIES, PairSearchBounds, PairSearchResult, RULES, RulePair, RulePairKind, SERVERS,
-    fewest_steps, is_harmless, rows, search_without,
+    EXTENTS, InterdependentRulePair, PROPERTIES, RULES, RuleDependencyKind, RulePairSearchBounds,
+    RulePairSearchResult, SERVERS, fewest_steps, is_harmless, rows, search_without,
 };
-use wavetank::explore::{Granularity, SearchBounds, SearchConfig, StopReason, first_violations, search};
+use wavetank::explore::{
+    SearchBounds, SearchConfig, SearchStepGranularity, SearchStopReason, first_violations, search,
+};
 use wavetank::learn::lesson::{FewestMoves, GoalTracker, experiment};
 use wavetank::raft::{Rule, Rules};
 use wavetank::timeline::{Recording, Run};
 
-fn facts() -> Vec<PairSearchResult> {
+fn facts() -> Vec<RulePairSearchResult> {
     let read = |line: &str| serde_json::from_str(line).unwrap_or_else(|why| panic!("{line}: {why}"));
     include_str!("../../docs/together.ndjson").lines().map(read).collect()
 }
@@ -20,11 +22,11 @@ fn facts() -> Vec<PairSearchResult> {
 fn plain() -> SearchConfig {
     SearchConfig {
         threads: 1,
-        ..SearchConfig::new(SERVERS, Granularity::Gesture, "violated".parse().unwrap())
+        ..SearchConfig::new(SERVERS, SearchStepGranularity::Gesture, "violated".parse().unwrap())
     }
 }
 
-fn recording(row: &RulePair) -> Recording {
+fn recording(row: &InterdependentRulePair) -> Recording {
     let path = format!("{}/../../static/together/{}.json", env!("CARGO_MANIFEST_DIR"), row.name());
     let text = std::fs::read_to_string(&path).unwrap_or_else(|why| panic!("{path}: {why}"));
     Recording::from_json(&text).unwrap_or_else(|why| panic!("{path}: {why}"))
@@ -58,7 +60,7 @@ fn every_row_has_a_run_and_needs_both_rules_off() {
 /// Checks the index of pairs that the page loads. `WAVETANK_GOLDEN=write` rewrites it.
 #[test]
 fn the_index_has_every_row_with_its_fewest_moves() {
-    let line = |row: &RulePair| {
+    let line = |row: &InterdependentRulePair| {
         let (recording, rules) = (format!("{}.json", row.name()), row.off.map(Rule::name));
         serde_json::json!({ "recording": recording, "rules": rules, "property": row.property, "par": row.gestures })
             .to_string()
@@ -108,7 +110,7 @@ fn the_facts_are_what_a_search_finds() {
 
 #[test]
 fn each_property_falls_as_soon_as_a_search_for_it_alone_says() {
-    let extent = PairSearchBounds { terms: 2, logs: 1, restarts: 1, held: 1 };
+    let extent = RulePairSearchBounds { terms: 2, logs: 1, restarts: 1, held: 1 };
     for off in [Rule::OneVotePerTerm, Rule::QuorumOfAll, Rule::LogSurvivesCrash] {
         let rules = Rules::without(&[off]);
         let within = SearchConfig { rules, bounds: extent.bounds(), steps_max: 10, ..plain() };
@@ -126,11 +128,11 @@ fn each_property_falls_as_soon_as_a_search_for_it_alone_says() {
     let (violations, found) =
         first_violations(&SearchConfig { bounds: tiny, ..plain() }, &PROPERTIES, |_| true);
     assert!(violations.is_empty());
-    assert_eq!(found.ended, StopReason::Exhausted);
+    assert_eq!(found.ended, SearchStopReason::Exhausted);
 }
 
-fn fact(off: &[Rule], violated: &[(Property, u32)]) -> PairSearchResult {
-    PairSearchResult {
+fn fact(off: &[Rule], violated: &[(Property, u32)]) -> RulePairSearchResult {
+    RulePairSearchResult {
         off: off.to_vec(),
         within: EXTENTS[0],
         wanted: PROPERTIES.to_vec(),
@@ -147,12 +149,17 @@ fn rows_follow_from_facts() {
     use Property::{ElectionSafety, LogMatching};
     let [one, other] = [RULES[0], RULES[1]];
     for (alone, others, both, kind) in [
-        (&[][..], &[][..], &[(ElectionSafety, 5)][..], Some(RulePairKind::Together)),
-        (&[], &[(ElectionSafety, 7)], &[(ElectionSafety, 5)], Some(RulePairKind::Masked)),
+        (&[][..], &[][..], &[(ElectionSafety, 5)][..], Some(RuleDependencyKind::Together)),
+        (&[], &[(ElectionSafety, 7)], &[(ElectionSafety, 5)], Some(RuleDependencyKind::Masked)),
         (&[], &[(ElectionSafety, 5)], &[(ElectionSafety, 5)], None),
-        (&[], &[(ElectionSafety, 5)], &[(ElectionSafety, 5), (LogMatching, 9)], Some(RulePairKind::Masked)),
+        (
+            &[],
+            &[(ElectionSafety, 5)],
+            &[(ElectionSafety, 5), (LogMatching, 9)],
+            Some(RuleDependencyKind::Masked),
+        ),
         (&[(LogMatching, 3)], &[(LogMatching, 4)], &[(LogMatching, 2)], None),
-        (&[(LogMatching, 3)], &[(LogMatching, 4)], &[(ElectionSafety, 6)], Some(RulePairKind::Besides)),
+        (&[(LogMatching, 3)], &[(LogMatching, 4)], &[(ElectionSafety, 6)], Some(RuleDependencyKind::Besides)),
         (&[(LogMatching, 3)], &[(ElectionSafety, 4)], &[(ElectionSafety, 3)], None),
         (&[], &[], &[], None),
     ] {

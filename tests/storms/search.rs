@@ -4,8 +4,8 @@
 use wavetank::check::Property;
 use wavetank::check::goal::{Goal, GoalMemory};
 use wavetank::explore::{
-    BoundKind, Granularity, ModelState, RpcKind, SearchBounds, SearchConfig, SearchResult, SearchStep,
-    StopReason, bring_to_rest, new_manual_run, replay, search, suggest_bounds,
+    ModelState, RpcToSend, SearchBoundKind, SearchBounds, SearchConfig, SearchResult, SearchStep,
+    SearchStepGranularity, SearchStopReason, bring_to_rest, new_manual_run, replay, search, suggest_bounds,
 };
 use wavetank::raft::{Index, Message, MessageBody, Rule, Rules, ServerId, Term};
 use wavetank::sim::{Action, LinkOptions, Setup, SimOptions};
@@ -24,7 +24,7 @@ fn violated(property: Property) -> Goal {
 }
 
 /// Returns a search on three servers with one rule off.
-fn without(rule: Rule, granularity: Granularity, bounds: SearchBounds, goal: Goal) -> SearchConfig {
+fn without(rule: Rule, granularity: SearchStepGranularity, bounds: SearchBounds, goal: Goal) -> SearchConfig {
     SearchConfig { rules: Rules::without(&[rule]), bounds, ..SearchConfig::new(3, granularity, goal) }
 }
 
@@ -43,7 +43,13 @@ fn done_again(within: &SearchConfig, steps: &[SearchStep]) -> Run {
 }
 
 /// Asserts that the shortest violation of `property` without `rule` has `steps` steps, and replays it.
-fn falls(rule: Rule, granularity: Granularity, bounds: SearchBounds, property: Property, steps: usize) {
+fn falls(
+    rule: Rule,
+    granularity: SearchStepGranularity,
+    bounds: SearchBounds,
+    property: Property,
+    steps: usize,
+) {
     let within = without(rule, granularity, bounds, violated(property));
     let found = run(&within);
     let way = found.run.clone().unwrap_or_else(|| panic!("{rule}: {found:?}"));
@@ -60,7 +66,7 @@ fn falls(rule: Rule, granularity: Granularity, bounds: SearchBounds, property: P
 }
 
 fn coarse_bounds() -> SearchBounds {
-    SearchBounds::of(Granularity::Gesture)
+    SearchBounds::of(SearchStepGranularity::Gesture)
 }
 
 fn neither() -> SearchBounds {
@@ -69,17 +75,29 @@ fn neither() -> SearchBounds {
 
 #[test]
 fn two_votes_in_a_term_make_two_leaders_in_four_steps() {
-    falls(Rule::OneVotePerTerm, Granularity::Gesture, coarse_bounds(), Property::ElectionSafety, 4);
+    falls(Rule::OneVotePerTerm, SearchStepGranularity::Gesture, coarse_bounds(), Property::ElectionSafety, 4);
 }
 
 #[test]
 fn a_forgotten_vote_makes_two_leaders_in_five_steps() {
-    falls(Rule::VoteSurvivesCrash, Granularity::Gesture, coarse_bounds(), Property::ElectionSafety, 5);
+    falls(
+        Rule::VoteSurvivesCrash,
+        SearchStepGranularity::Gesture,
+        coarse_bounds(),
+        Property::ElectionSafety,
+        5,
+    );
 }
 
 #[test]
 fn a_vote_forgotten_within_its_term_makes_two_leaders_in_five_steps() {
-    falls(Rule::VoteKeptWithinTerm, Granularity::Gesture, coarse_bounds(), Property::ElectionSafety, 5);
+    falls(
+        Rule::VoteKeptWithinTerm,
+        SearchStepGranularity::Gesture,
+        coarse_bounds(),
+        Property::ElectionSafety,
+        5,
+    );
 }
 
 /// An AppendEntries carries everything from nextIndex, or nothing.
@@ -90,7 +108,7 @@ fn heartbeats_without_the_entries_that_wait_make_shorter_runs() {
         (Rule::HeartbeatChecked, Property::StateMachineSafety, 8),
         (Rule::MatchFromRequest, Property::LeaderCompleteness, 6),
     ] {
-        falls(rule, Granularity::Gesture, coarse_bounds(), property, steps);
+        falls(rule, SearchStepGranularity::Gesture, coarse_bounds(), property, steps);
     }
 }
 
@@ -98,35 +116,53 @@ fn heartbeats_without_the_entries_that_wait_make_shorter_runs() {
 #[test]
 fn two_leaders_of_a_term_take_two_commands() {
     for (rule, steps) in [(Rule::OneVotePerTerm, 8), (Rule::VoteSurvivesCrash, 9)] {
-        falls(rule, Granularity::Gesture, coarse_bounds(), Property::StateMachineSafety, steps);
+        falls(rule, SearchStepGranularity::Gesture, coarse_bounds(), Property::StateMachineSafety, steps);
     }
 }
 
 #[test]
 fn a_vote_for_any_log_loses_a_committed_entry_in_six_steps() {
-    falls(Rule::LogUpToDate, Granularity::Gesture, neither(), Property::LeaderCompleteness, 6);
+    falls(Rule::LogUpToDate, SearchStepGranularity::Gesture, neither(), Property::LeaderCompleteness, 6);
 }
 
 #[test]
 fn counting_copies_of_old_entries_loses_one_as_in_figure_8() {
-    falls(Rule::CommitOnlyCurrentTerm, Granularity::Gesture, neither(), Property::LeaderCompleteness, 14);
+    falls(
+        Rule::CommitOnlyCurrentTerm,
+        SearchStepGranularity::Gesture,
+        neither(),
+        Property::LeaderCompleteness,
+        14,
+    );
 }
 
 #[test]
 fn a_vote_that_is_not_on_disk_makes_two_leaders() {
-    falls(Rule::ReplyAfterFsync, Granularity::Gesture, coarse_bounds(), Property::ElectionSafety, 5);
+    falls(
+        Rule::ReplyAfterFsync,
+        SearchStepGranularity::Gesture,
+        coarse_bounds(),
+        Property::ElectionSafety,
+        5,
+    );
 }
 
 #[test]
 fn a_term_without_its_vote_on_disk_makes_two_leaders() {
-    falls(Rule::TermAndVoteTogether, Granularity::Gesture, coarse_bounds(), Property::ElectionSafety, 5);
+    falls(
+        Rule::TermAndVoteTogether,
+        SearchStepGranularity::Gesture,
+        coarse_bounds(),
+        Property::ElectionSafety,
+        5,
+    );
 }
 
 #[test]
 fn a_copy_that_is_not_on_disk_is_lost_after_it_was_counted() {
     falls(
         Rule::LeaderCountsSelfWhenDurable,
-        Granularity::Gesture,
+        SearchStepGranularity::Gesture,
         coarse_bounds(),
         Property::LeaderCompleteness,
         7,
@@ -135,27 +171,27 @@ fn a_copy_that_is_not_on_disk_is_lost_after_it_was_counted() {
 
 #[test]
 fn message_by_message_two_votes_in_a_term_make_two_leaders() {
-    let bounds = SearchBounds { restarts_max: 0, ..SearchBounds::of(Granularity::Message) };
-    falls(Rule::OneVotePerTerm, Granularity::Message, bounds, Property::ElectionSafety, 6);
+    let bounds = SearchBounds { restarts_max: 0, ..SearchBounds::of(SearchStepGranularity::Message) };
+    falls(Rule::OneVotePerTerm, SearchStepGranularity::Message, bounds, Property::ElectionSafety, 6);
 }
 
 #[test]
 fn message_by_message_a_forgotten_vote_makes_two_leaders() {
-    let bounds = SearchBounds { restarts_max: 1, ..SearchBounds::of(Granularity::Message) };
-    falls(Rule::VoteSurvivesCrash, Granularity::Message, bounds, Property::ElectionSafety, 7);
+    let bounds = SearchBounds { restarts_max: 1, ..SearchBounds::of(SearchStepGranularity::Message) };
+    falls(Rule::VoteSurvivesCrash, SearchStepGranularity::Message, bounds, Property::ElectionSafety, 7);
 }
 
 /// Returns a search whose bounds are small enough to exhaust.
 fn small(text: &str) -> SearchConfig {
     let bounds = SearchBounds { term_max: 3, log_max: 2, restarts_max: 1, ..neither() };
-    SearchConfig { bounds, ..SearchConfig::new(3, Granularity::Gesture, goal(text)) }
+    SearchConfig { bounds, ..SearchConfig::new(3, SearchStepGranularity::Gesture, goal(text)) }
 }
 
 #[test]
 fn with_every_rule_on_no_property_is_violated_within_small_bounds() {
     let found = run(&small("violated"));
     println!("{:?}", found.progress);
-    assert_eq!((found.run, found.ended), (None, StopReason::Exhausted));
+    assert_eq!((found.run, found.ended), (None, SearchStopReason::Exhausted));
     assert!(found.progress.states > 5_000);
 }
 
@@ -171,7 +207,7 @@ fn names_of_commands_make_no_states_where_every_rule_is_on() {
     ] {
         let bounds = SearchBounds { heartbeats: false, ..bounds };
         let found = run(&SearchConfig { bounds, ..small("violated") });
-        assert_eq!((found.ended, found.progress.states), (StopReason::Exhausted, states));
+        assert_eq!((found.ended, found.progress.states), (SearchStopReason::Exhausted, states));
     }
 }
 
@@ -181,16 +217,27 @@ fn a_search_that_finds_nothing_says_which_bounds_kept_steps_back() {
     let tiny = SearchBounds { term_max: 1, log_max: 1, ..neither() };
     let within = |bounds, text: &str| SearchConfig { bounds, ..small(text) };
     // Every bound excluded a step, so each should be raised by one.
-    let all =
-        [(BoundKind::Terms, 2), (BoundKind::Logs, 2), (BoundKind::Restarts, 1), (BoundKind::Messages, 1)];
+    let all = [
+        (SearchBoundKind::Terms, 2),
+        (SearchBoundKind::Logs, 2),
+        (SearchBoundKind::Restarts, 1),
+        (SearchBoundKind::Messages, 1),
+    ];
     assert_eq!(advice_of(&within(tiny, "violated")), all);
     // Without elections there are no entries or requests, so their bounds excluded nothing.
     let no_terms = SearchBounds { term_max: 0, ..tiny };
-    assert_eq!(advice_of(&within(no_terms, "violated")), [(BoundKind::Terms, 1), (BoundKind::Restarts, 1)]);
+    assert_eq!(
+        advice_of(&within(no_terms, "violated")),
+        [(SearchBoundKind::Terms, 1), (SearchBoundKind::Restarts, 1)]
+    );
     // After the limit of states is reached, tighter bounds should be suggested.
     let full = SearchConfig { states_max: 1_000, bounds: coarse_bounds(), ..small("violated") };
-    let tighter =
-        [(BoundKind::Terms, 1), (BoundKind::Logs, 1), (BoundKind::Restarts, 0), (BoundKind::Messages, 0)];
+    let tighter = [
+        (SearchBoundKind::Terms, 1),
+        (SearchBoundKind::Logs, 1),
+        (SearchBoundKind::Restarts, 0),
+        (SearchBoundKind::Messages, 0),
+    ];
     assert_eq!(advice_of(&full), tighter);
     assert_eq!(advice_of(&SearchConfig { steps_max: 2, ..full }), []);
 }
@@ -199,7 +246,7 @@ fn a_search_that_finds_nothing_says_which_bounds_kept_steps_back() {
 fn how_many_threads_work_changes_nothing() {
     let within = without(
         Rule::LogUpToDate,
-        Granularity::Gesture,
+        SearchStepGranularity::Gesture,
         coarse_bounds(),
         violated(Property::LeaderCompleteness),
     );
@@ -215,7 +262,7 @@ fn how_many_threads_work_changes_nothing() {
 fn states_that_differ_only_in_names_count_as_one() {
     let named = run(&SearchConfig { symmetry: false, ..small("violated") });
     let nameless = run(&small("violated"));
-    assert_eq!((named.ended, nameless.ended), (StopReason::Exhausted, StopReason::Exhausted));
+    assert_eq!((named.ended, nameless.ended), (SearchStopReason::Exhausted, SearchStopReason::Exhausted));
     assert_eq!(named.progress.depth, nameless.progress.depth);
     let (all, kept) = (named.progress.states, nameless.progress.states);
     println!("{all} states, {kept} up to names");
@@ -248,12 +295,16 @@ fn a_search_goes_on_from_where_a_run_has_come() {
     let from = ModelState::of(rest.world(), rest.checker());
     let term = from.servers.iter().map(|server| server.node.term().0).max().unwrap();
     let bounds = SearchBounds { term_max: term + 2, log_max: 3, ..coarse_bounds() };
-    let within =
-        SearchConfig { from, bounds, ..SearchConfig::new(3, Granularity::Gesture, goal("committed(1)")) };
+    let within = SearchConfig {
+        from,
+        bounds,
+        ..SearchConfig::new(3, SearchStepGranularity::Gesture, goal("committed(1)"))
+    };
     let found = run(&within);
     let way = found.run.unwrap();
     let mut last = None;
-    let replayed = replay(rest, Granularity::Gesture, &way, |run| last = Some(run.recording())).unwrap();
+    let replayed =
+        replay(rest, SearchStepGranularity::Gesture, &way, |run| last = Some(run.recording())).unwrap();
     assert_eq!(replayed.checker().committed(), Index(1));
     // The result is an ordinary recording, from the start of the run to the goal.
     let again = Run::replay(&last.unwrap()).unwrap();
@@ -262,12 +313,12 @@ fn a_search_goes_on_from_where_a_run_has_come() {
 
 #[test]
 fn a_search_ends_where_it_is_asked_to() {
-    let full = SearchConfig::new(3, Granularity::Gesture, goal("violated"));
-    assert_eq!(run(&SearchConfig { states_max: 40_000, ..full.clone() }).ended, StopReason::States);
-    assert_eq!(run(&SearchConfig { steps_max: 4, ..full.clone() }).ended, StopReason::Steps);
-    assert_eq!(search(&full, |progress| progress.states < 100_000).ended, StopReason::Cancelled);
+    let full = SearchConfig::new(3, SearchStepGranularity::Gesture, goal("violated"));
+    assert_eq!(run(&SearchConfig { states_max: 40_000, ..full.clone() }).ended, SearchStopReason::States);
+    assert_eq!(run(&SearchConfig { steps_max: 4, ..full.clone() }).ended, SearchStopReason::Steps);
+    assert_eq!(search(&full, |progress| progress.states < 100_000).ended, SearchStopReason::Cancelled);
     let memory = run(&SearchConfig { bytes_max: 64 << 20, ..full });
-    assert_eq!(memory.ended, StopReason::Memory);
+    assert_eq!(memory.ended, SearchStopReason::Memory);
     assert!(memory.progress.bytes <= 64 << 20);
     assert!(memory.progress.bytes > 16 << 20, "{:?}", memory.progress);
 }
@@ -275,24 +326,29 @@ fn a_search_ends_where_it_is_asked_to() {
 #[test]
 fn a_wrong_next_index_does_no_harm_within_small_bounds() {
     let bounds = SearchBounds { term_max: 3, log_max: 2, misled_max: 2, ..neither() };
-    let found = run(&SearchConfig { bounds, ..SearchConfig::new(3, Granularity::Gesture, goal("violated")) });
+    let found = run(&SearchConfig {
+        bounds,
+        ..SearchConfig::new(3, SearchStepGranularity::Gesture, goal("violated"))
+    });
     println!("{:?}", found.progress);
-    assert_eq!((found.run, found.ended), (None, StopReason::Exhausted));
+    assert_eq!((found.run, found.ended), (None, SearchStopReason::Exhausted));
 }
 
 #[test]
 fn a_vote_for_an_old_term_does_no_harm_within_small_bounds() {
     let bounds = SearchBounds { term_max: 2, log_max: 2, restarts_max: 1, ..coarse_bounds() };
-    let found = run(&without(Rule::RefuseStaleVoteRequest, Granularity::Gesture, bounds, goal("violated")));
+    let found =
+        run(&without(Rule::RefuseStaleVoteRequest, SearchStepGranularity::Gesture, bounds, goal("violated")));
     println!("{:?}", found.progress);
-    assert_eq!((found.run, found.ended), (None, StopReason::Exhausted));
+    assert_eq!((found.run, found.ended), (None, SearchStopReason::Exhausted));
 }
 
 #[test]
 fn in_which_term_something_was_committed_is_remembered_where_a_goal_asks() {
     let bounds = SearchBounds { term_max: 2, log_max: 1, ..neither() };
     let steps = |text: &str| {
-        let within = SearchConfig { bounds, ..SearchConfig::new(3, Granularity::Gesture, goal(text)) };
+        let within =
+            SearchConfig { bounds, ..SearchConfig::new(3, SearchStepGranularity::Gesture, goal(text)) };
         let way = run(&within).run.unwrap_or_else(|| panic!("{text}"));
         done_again(&within, &way);
         way.len()
@@ -320,12 +376,15 @@ fn goes_on(so_far: &Run, text: &str) -> SearchResult {
         ..coarse_bounds()
     };
     let servers = from.servers.len() as u8;
-    let within =
-        SearchConfig { from, bounds, ..SearchConfig::new(servers, Granularity::Gesture, goal(text)) };
+    let within = SearchConfig {
+        from,
+        bounds,
+        ..SearchConfig::new(servers, SearchStepGranularity::Gesture, goal(text))
+    };
     let found = run(&within);
     if let Some(way) = &found.run {
-        let again =
-            replay(rest, Granularity::Gesture, way, |_| {}).unwrap_or_else(|why| panic!("{why}: {way:?}"));
+        let again = replay(rest, SearchStepGranularity::Gesture, way, |_| {})
+            .unwrap_or_else(|why| panic!("{why}: {way:?}"));
         let scene = (again.world(), again.checker());
         assert!(goal(text).holds(&scene, GoalMemory::default()), "{text}: {way:?}");
     }
@@ -353,7 +412,7 @@ fn a_server_that_lost_its_disk_for_good_does_not_come_back() {
     let mut so_far = Run::new(&Setup::new(3, 7)).unwrap();
     so_far.run_until(1_000_000);
     so_far.act(Action::Wipe { server: s(3) }).unwrap();
-    assert_eq!(goes_on(&so_far, "up(S3)").ended, StopReason::Exhausted);
+    assert_eq!(goes_on(&so_far, "up(S3)").ended, SearchStopReason::Exhausted);
     so_far.act(Action::Crash { server: s(2) }).unwrap();
     assert_eq!(goes_on(&so_far, "not up(S2)").run, Some(Vec::new()));
     assert_eq!(goes_on(&so_far, "up(S2)").run, Some(vec![SearchStep::Restart(s(2))]));
@@ -380,14 +439,14 @@ fn a_run_that_sends_one_entry_at_a_time_is_not_searched_from() {
 fn many_messages_may_be_on_their_way() {
     let message = Message { from: s(1), to: s(2), term: Term(0), body: MessageBody::TimeoutNow };
     let from = ModelState { messages: vec![message; 200], ..ModelState::new(3) };
-    let bounds = SearchBounds { messages_max: 255, ..SearchBounds::of(Granularity::Message) };
+    let bounds = SearchBounds { messages_max: 255, ..SearchBounds::of(SearchStepGranularity::Message) };
     let within = SearchConfig {
         from,
         bounds,
         steps_max: 2,
-        ..SearchConfig::new(3, Granularity::Message, goal("leaders = 9"))
+        ..SearchConfig::new(3, SearchStepGranularity::Message, goal("leaders = 9"))
     };
-    assert_eq!(run(&within).ended, StopReason::Steps);
+    assert_eq!(run(&within).ended, SearchStopReason::Steps);
 }
 
 /// Where servers answer before they have written, a crash may take them back to a term that all had left.
@@ -395,20 +454,24 @@ fn many_messages_may_be_on_their_way() {
 fn what_a_crash_can_bring_back_is_not_forgotten() {
     let way = [
         SearchStep::Timeout(s(1)),
-        SearchStep::Rpc(RpcKind::all(s(1), s(2))),
-        SearchStep::Rpc(RpcKind::all(s(1), s(3))),
+        SearchStep::Rpc(RpcToSend::all(s(1), s(2))),
+        SearchStep::Rpc(RpcToSend::all(s(1), s(3))),
         SearchStep::Restart(s(1)),
         SearchStep::Timeout(s(1)),
-        SearchStep::Rpc(RpcKind::all(s(1), s(2))),
-        SearchStep::Rpc(RpcKind::all(s(1), s(3))),
+        SearchStep::Rpc(RpcToSend::all(s(1), s(2))),
+        SearchStep::Rpc(RpcToSend::all(s(1), s(3))),
         SearchStep::Restart(s(2)),
         SearchStep::Restart(s(3)),
         SearchStep::Timeout(s(2)),
-        SearchStep::Rpc(RpcKind::all(s(2), s(3))),
+        SearchStep::Rpc(RpcToSend::all(s(2), s(3))),
     ];
     let bounds = SearchBounds { restarts_max: 3, ..coarse_bounds() };
-    let within =
-        without(Rule::ReplyAfterFsync, Granularity::Gesture, bounds, violated(Property::ElectionSafety));
+    let within = without(
+        Rule::ReplyAfterFsync,
+        SearchStepGranularity::Gesture,
+        bounds,
+        violated(Property::ElectionSafety),
+    );
     let states = wavetank::explore::states(&within, &way);
     assert_eq!(states.len(), way.len());
     let replayed = done_again(&within, &way);

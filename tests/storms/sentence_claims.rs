@@ -6,12 +6,12 @@
 //! `WAVETANK_CLAIMS_US` their length, and `WAVETANK_CLAIMS_SHOWN` how many failures are printed.
 
 mod observer;
-mod situations;
+mod situation_captions;
 mod verify;
 
 use crate::common::seeds;
-use observer::ClaimObserver;
-use wavetank::explore::{FaultPlan, FaultScript, HealingMode, heal_and_settle, inject_faults};
+use observer::SentenceClaimChecker;
+use wavetank::explore::{FaultScript, FuzzFeatureSet, HealingMode, heal_and_settle, inject_faults};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::World;
 
@@ -24,11 +24,11 @@ fn number_from_env(name: &str, usual: u64) -> u64 {
 }
 
 /// Simulates one run with faults, and returns the observer that checked its claims.
-fn run_with_faults(plan: FaultPlan, seed: u64, off: Rules) -> ClaimObserver {
+fn run_with_faults(plan: FuzzFeatureSet, seed: u64, off: Rules) -> SentenceClaimChecker {
     let until_us = number_from_env("WAVETANK_CLAIMS_US", UNTIL_US);
     let (setup, actions): FaultScript = plan.sample(seed, 0, until_us, off, |_| {});
     let mut world = World::new(&setup);
-    let mut witness = ClaimObserver::new(&world);
+    let mut witness = SentenceClaimChecker::new(&world);
     let mut done = inject_faults(&mut world, actions, until_us, &mut witness);
     if seed.is_multiple_of(2) {
         heal_and_settle(&mut world, HealingMode::Drawn, &mut witness, &mut done);
@@ -43,13 +43,13 @@ fn holds(cases: &[(Option<Rule>, u64)]) {
     let (mut wrong, mut claims) = (Vec::new(), 0);
     for &(rule, first) in cases {
         let off = rule.map_or(Rules::ALL_ON, |rule| Rules::without(&[rule]));
-        let plans = [FaultPlan::All, FaultPlan::Figure2];
+        let plans = [FuzzFeatureSet::All, FuzzFeatureSet::Figure2];
         for (plan, seed) in
             plans.into_iter().flat_map(|plan| (first..first + seeds).map(move |seed| (plan, seed)))
         {
             let witness = run_with_faults(plan, seed, off);
             let name = rule.map_or("all rules on", |rule| rule.name());
-            wrong.extend(witness.wrong.into_iter().map(|text| format!("{plan:?} {seed}, {name}: {text}")));
+            wrong.extend(witness.failures.into_iter().map(|text| format!("{plan:?} {seed}, {name}: {text}")));
             claims += witness.claims;
         }
     }
@@ -86,9 +86,9 @@ fn two_leaders_of_a_term_are_reported_to_be_elected_only_where_they_were() {
     for (seed, rule) in
         (0..seeds(40)).flat_map(|seed| [(seed, Rule::StepDownOnHigherTerm), (seed, Rule::OneVotePerTerm)])
     {
-        let witness = run_with_faults(FaultPlan::Figure2, seed, Rules::without(&[rule]));
+        let witness = run_with_faults(FuzzFeatureSet::Figure2, seed, Rules::without(&[rule]));
         found += witness.two_leaders;
-        wrong.extend(witness.wrong);
+        wrong.extend(witness.failures);
     }
     assert!(found > 0, "no term had two leaders");
     assert!(wrong.is_empty(), "{wrong:#?}");

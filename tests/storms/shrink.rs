@@ -3,7 +3,8 @@
 use wavetank::check::Property;
 use wavetank::check::goal::GoalMonitor;
 use wavetank::explore::{
-    FaultPlan, FuzzConfig, FuzzTarget, ShrinkError, ShrinkResult, ViolationFingerprint, fuzz_seeds, shrink,
+    FuzzConfig, FuzzFeatureSet, FuzzTarget, ShrinkError, ShrinkResult, ViolationFingerprint, fuzz_seeds,
+    shrink,
 };
 use wavetank::raft::{Rule, Rules, ServerId, Timer};
 use wavetank::sim::{Action, Setup, SimOptions};
@@ -12,7 +13,7 @@ use wavetank::timeline::{Recording, Run, RunTimestamp, StartState};
 const REPLAYS: u32 = 20_000;
 
 /// Returns a fuzzed run that violates a property with this rule off.
-fn failing_run(plan: FaultPlan, rule: Rule) -> Recording {
+fn failing_run(plan: FuzzFeatureSet, rule: Rule) -> Recording {
     let off = Rules::without(&[rule]);
     let report = fuzz_seeds(&FuzzConfig { plan, off, ..FuzzConfig::new(0..300) }, 2, |_| {}, |_| true);
     report.first.unwrap_or_else(|| panic!("no storm notices that {rule} is off")).recording
@@ -41,10 +42,10 @@ fn one_less(recording: &Recording) -> impl Iterator<Item = Recording> {
 #[test]
 fn a_fault_run_shrinks_to_a_recording_of_which_no_action_can_be_left_out() {
     let rules = [
-        (FaultPlan::Figure2, Rule::OneVotePerTerm),
-        (FaultPlan::Figure2, Rule::LogUpToDate),
-        (FaultPlan::Figure2, Rule::LogSurvivesCrash),
-        (FaultPlan::All, Rule::SnapshotOnlyIfNewer),
+        (FuzzFeatureSet::Figure2, Rule::OneVotePerTerm),
+        (FuzzFeatureSet::Figure2, Rule::LogUpToDate),
+        (FuzzFeatureSet::Figure2, Rule::LogSurvivesCrash),
+        (FuzzFeatureSet::All, Rule::SnapshotOnlyIfNewer),
     ];
     for (plan, rule) in rules {
         let large = failing_run(plan, rule);
@@ -151,7 +152,7 @@ fn a_recording_that_begins_in_a_state_shrinks_as_well() {
 
 #[test]
 fn it_stops_on_request_or_at_its_limit_with_what_it_has() {
-    let large = failing_run(FaultPlan::Figure2, Rule::OneVotePerTerm);
+    let large = failing_run(FuzzFeatureSet::Figure2, Rule::OneVotePerTerm);
     let first = violated_properties(&large)[0];
     let mut shown = Vec::new();
     let stopped = shrink(&large, &FuzzTarget::Property(first), REPLAYS, |best, replays| {
@@ -170,7 +171,7 @@ fn it_stops_on_request_or_at_its_limit_with_what_it_has() {
 
 #[test]
 fn what_does_not_happen_can_not_be_shrunk() {
-    let large = failing_run(FaultPlan::Figure2, Rule::OneVotePerTerm);
+    let large = failing_run(FuzzFeatureSet::Figure2, Rule::OneVotePerTerm);
     let error_text = |recording: &Recording, target: &FuzzTarget| {
         shrink(recording, target, REPLAYS, |_, _| true).unwrap_err().to_string()
     };

@@ -3,18 +3,18 @@
 #[path = "../common/mod.rs"]
 mod common;
 
-mod campaign;
+mod answer_sheet;
 mod campaign_all;
-mod decide_logs;
+mod campaign_basic_raft;
 mod feature_pairs;
 mod fuzzer;
 mod healing;
+mod log_reachability;
 mod naive_search;
-mod reach;
 mod reference_search;
 mod rule_pairs;
 mod search;
 mod sentence_claims;
-mod sheet;
 mod shrink;
 mod term_history;
+mod unreachable_states;

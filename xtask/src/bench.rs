@@ -3,7 +3,7 @@
 use crate::options::TaskArguments;
 use crate::setup;
 use crate::subprocess::{NamedSubtask, TaskResult, cargo, command, run};
-use crate::{browser, compare_builds, project, trunk};
+use crate::{browser_setup, compare_builds, repo_files, trunk};
 use std::path::{Path, PathBuf};
 
 /// Benchmarks the native simulator, the page in a browser, and other implementations. With `--against` or
@@ -42,14 +42,14 @@ fn native() -> TaskResult {
 
 fn page() -> TaskResult {
     setup::node_modules("tests/page")?;
-    let chrome = browser::chrome()?;
+    let chrome = browser_setup::ensure_chrome()?;
     trunk::build_release(None)?;
     run(command("node").args(["tests/page/bench.mjs", "dist"]).env("CHROME", chrome))
 }
 
 fn peers() -> TaskResult {
     let manifest = "peers/Cargo.toml";
-    if !project::root().join(manifest).exists() {
+    if !repo_files::root().join(manifest).exists() {
         println!("xtask: there is no {manifest}, so there are no peers to measure.");
         return Ok(());
     }
@@ -62,7 +62,7 @@ fn compare_pages(other: &str, rounds: u32) -> TaskResult {
     setup::node_modules("tests/page")?;
     let mut measure = command("node");
     measure.arg("tests/page/against.mjs").args(pages).arg(rounds.to_string());
-    run(measure.env("CHROME", browser::chrome()?))
+    run(measure.env("CHROME", browser_setup::ensure_chrome()?))
 }
 
 fn rounds(text: &str) -> TaskResult<u32> {
@@ -75,13 +75,13 @@ fn lighthouse(folder: &str, against: Option<&str>) -> TaskResult {
     let pages = [folder].into_iter().chain(against).map(page_in).collect::<TaskResult<Vec<_>>>()?;
     setup::node_modules("tests/page")?;
     let mut measure = command("node");
-    measure.arg("tests/page/lighthouse.mjs").arg(setup::lighthouse()?).args(pages);
-    run(measure.env("CHROME", browser::chrome()?))
+    measure.arg("tests/page/lighthouse.mjs").arg(setup::ensure_lighthouse()?).args(pages);
+    run(measure.env("CHROME", browser_setup::ensure_chrome()?))
 }
 
 /// Returns the full path of a folder, or an error if it holds no built page.
 fn page_in(folder: &str) -> TaskResult<PathBuf> {
-    let page = project::root().join(folder);
+    let page = repo_files::root().join(folder);
     if page.join("index.html").is_file() {
         return Ok(page);
     }

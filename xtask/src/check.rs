@@ -3,8 +3,8 @@
 use crate::options::TaskArguments;
 use crate::subprocess::{NamedSubtask, TaskResult, cargo, command, format_duration, npm, output, run};
 use crate::{
-    doc_links, import_cycles, layers, machine_paths, project, python_kit, setup, translations, versions,
-    view_separation,
+    doc_links, import_cycles, layer_check, machine_paths, python_kit, repo_files, setup, translation_check,
+    view_separation, wasm_tool_versions,
 };
 use std::path::Path;
 use std::time::Instant;
@@ -13,21 +13,21 @@ use std::time::Instant;
 pub fn check(options: &TaskArguments) -> TaskResult {
     let only = options.value("--only");
     if only.is_none() {
-        setup::components()?;
+        setup::ensure_rustup_components()?;
         setup::wasm_target()?;
     }
     let checks: [NamedSubtask; 18] = [
         ("versions agree", versions_agree),
-        ("lock files", locks),
-        ("layers", layers::check),
+        ("lock files", check_lockfiles),
+        ("layers", layer_check::check),
         ("cycles", import_cycles::check),
         ("views", view_separation::check),
         ("links", doc_links::check),
-        ("words", translations::check),
+        ("words", translation_check::check),
         ("no machine paths, no registry addresses", machine_paths::check),
         ("fmt", fmt),
-        ("javascript lint", || javascript("lint")),
-        ("javascript types", || javascript("types")),
+        ("javascript lint", || run_lint_script("lint")),
+        ("javascript types", || run_lint_script("types")),
         ("python kit", python_kit::check),
         ("python lint", python_lint),
         ("python types", python_types),
@@ -63,7 +63,7 @@ pub fn check(options: &TaskArguments) -> TaskResult {
 /// Checks that the project's files pin the same wasm-bindgen. Another version on the PATH is only mentioned,
 /// since we install our own.
 fn versions_agree() -> TaskResult {
-    let wanted = versions::read()?.wasm_bindgen;
+    let wanted = wasm_tool_versions::read()?.wasm_bindgen;
     match setup::tool_version("wasm-bindgen".as_ref()) {
         Some(found) if found != wanted => println!(
             "xtask: wasm-bindgen on PATH is {found}; plain `trunk serve` needs {wanted}: \
@@ -76,7 +76,7 @@ fn versions_agree() -> TaskResult {
 
 /// Checks that every Cargo.lock is up to date. Otherwise cargo would choose new versions, or fail under
 /// `--locked`.
-fn locks() -> TaskResult {
+fn check_lockfiles() -> TaskResult {
     let listed = output(command("git").args(["ls-files", "--", "Cargo.lock", "*/Cargo.lock"]));
     let listed =
         listed.filter(|list| !list.is_empty()).ok_or("`git ls-files` has not listed the lock files.")?;
@@ -114,19 +114,19 @@ fn python_lint() -> TaskResult {
 fn python_types() -> TaskResult {
     let sources = ["crates/guest/kits", "static/write/host.py"];
     let mut mypy = command(setup::from_pypi("mypy", "2.5.0")?);
-    run(mypy.args(["--strict", "--cache-dir"]).arg(project::target().join("mypy")).args(sources))
+    run(mypy.args(["--strict", "--cache-dir"]).arg(repo_files::target_dir().join("mypy")).args(sources))
 }
 
 fn go_lint() -> TaskResult {
     let modules = [setup::GO_KIT, "tests/lab/src"];
-    match output(command(setup::go()?.join("gofmt")).arg("-l").args(modules)).as_deref() {
+    match output(command(setup::ensure_go()?.join("gofmt")).arg("-l").args(modules)).as_deref() {
         Some("") => modules.into_iter().try_for_each(|module| run(&mut setup::go_command("vet", module)?)),
         files => Err(format!("run `gofmt -w` on {}.", files.unwrap_or("the Go files"))),
     }
 }
 
 /// Runs a script of tools/lint.
-fn javascript(script: &str) -> TaskResult {
+fn run_lint_script(script: &str) -> TaskResult {
     setup::node_modules("tools/lint")?;
     // The type check needs the declarations in the code editor's npm package.
     setup::node_modules(".")?;

@@ -2,7 +2,7 @@
 //! program (peers/builds) is built against both, and they run alternately, so that other load on the machine
 //! affects both alike.
 
-use crate::project;
+use crate::repo_files;
 use crate::subprocess::{TaskResult, cargo, command, output, run};
 use std::collections::BTreeMap;
 use std::fs;
@@ -27,13 +27,13 @@ const MEASUREMENTS: [(&str, &str, bool); 9] = [
 
 /// Benchmarks both checkouts `rounds` times, and prints a table.
 pub fn compare(other: &str, rounds: u32) -> TaskResult {
-    let theirs = project::root().join(other);
+    let theirs = repo_files::root().join(other);
     if !theirs.join("src/lib.rs").is_file() {
         return Err(format!(
             "{other} is no checkout of the project: `git worktree add DIR COMMIT` makes one."
         ));
     }
-    let programs = [build("ours", &project::root())?, build("theirs", &theirs)?];
+    let programs = [build("ours", &repo_files::root())?, build("theirs", &theirs)?];
     let recordings = recordings(&programs)?;
     println!("{rounds} rounds. Median (least to greatest); × is ours against theirs, round by round.\n");
     println!("| | ours | theirs | × |\n|---|---:|---:|---:|");
@@ -67,8 +67,8 @@ pub fn compare(other: &str, rounds: u32) -> TaskResult {
 
 /// Builds the benchmark program against a checkout's library, with this project's build settings.
 fn build(name: &str, checkout: &Path) -> TaskResult<PathBuf> {
-    let folder = project::target().join("builds").join(name);
-    let source = project::root().join("peers/builds/src/main.rs");
+    let folder = repo_files::target_dir().join("builds").join(name);
+    let source = repo_files::root().join("peers/builds/src/main.rs");
     // Here the checkout's crates are dependencies, which would be built for size.
     let crates = fs::read_dir(checkout.join("crates")).into_iter().flatten().flatten();
     let crates = crates.map(|folder| format!("wavetank-{}", folder.file_name().display()));
@@ -85,17 +85,17 @@ fn build(name: &str, checkout: &Path) -> TaskResult<PathBuf> {
          {fast}[workspace]\n"
     );
     let path = folder.join("Cargo.toml");
-    project::write(&path, &manifest)?;
+    repo_files::write(&path, &manifest)?;
     let lock = fs::copy(checkout.join("Cargo.lock"), folder.join("Cargo.lock"));
     lock.map_err(|error| format!("the lock file of {} cannot be copied: {error}.", checkout.display()))?;
-    let target = project::target().join("builds").join("target");
+    let target = repo_files::target_dir().join("builds").join("target");
     run(cargo().args(["build", "--release", "--manifest-path"]).arg(&path).env("CARGO_TARGET_DIR", &target))?;
     Ok(target.join("release").join(name))
 }
 
 /// Records fault runs with the other build, and keeps those that both builds replay to the same digest.
 fn recordings([ours, theirs]: &[PathBuf; 2]) -> TaskResult<PathBuf> {
-    let folder = project::target().join("builds").join("storms");
+    let folder = repo_files::target_dir().join("builds").join("storms");
     let _ = fs::remove_dir_all(&folder);
     run(command(theirs).arg("storms").arg(&folder).arg(FAULT_RUNS))?;
     let digests = |program: &PathBuf| -> TaskResult<BTreeMap<String, String>> {

@@ -1,6 +1,6 @@
 //! Checks that each relative link in the Markdown files points to an existing file and anchor.
 
-use crate::project;
+use crate::repo_files;
 use crate::subprocess::{TaskResult, command, output};
 use std::path::Path;
 
@@ -17,7 +17,7 @@ pub fn check() -> TaskResult {
     };
     for file in listed.lines().filter(|file| !is_lesson(file)) {
         // Skip a file that was just deleted.
-        let Ok(text) = project::read(file) else { continue };
+        let Ok(text) = repo_files::read(file) else { continue };
         for (line, link) in links_in(&text).filter(|(_, link)| !target_exists(file, link)) {
             eprintln!("{file}:{line}: {link} leads nowhere.");
             dead += 1;
@@ -53,8 +53,8 @@ fn target_exists(from: &str, link: &str) -> bool {
         "" => Path::new(from).to_path_buf(),
         path => Path::new(from).with_file_name("").join(path),
     };
-    let has = |place| project::read(&path).is_ok_and(|text| has_anchor(&text, place));
-    project::root().join(&path).exists() && place.is_none_or(has)
+    let has = |place| repo_files::read(&path).is_ok_and(|text| has_anchor(&text, place));
+    repo_files::root().join(&path).exists() && place.is_none_or(has)
 }
 
 /// Whether a document has an anchor of that name, or a heading that GitHub gives that name.

@@ -4,8 +4,8 @@
 //!
 //! A lesson's line `par:` is the only place for its number: the index, the page and the tests read it there.
 
-use crate::project;
-use crate::subprocess::{TaskResult, cargo, command, line, output, run};
+use crate::repo_files;
+use crate::subprocess::{TaskResult, cargo, command, format_command_line, output, run};
 use std::path::Path;
 
 const LESSONS: &str = "static/lessons";
@@ -18,21 +18,23 @@ pub fn update_lessons() -> TaskResult {
     // Building this test, which is run below, also builds the command line.
     let test = ["test", "--quiet", "--features", "cli", "--test", "it", "learn::fewest_moves::"];
     run(cargo().args(test).arg("--no-run"))?;
-    let program = project::target().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX));
-    let folder = project::root().join(LESSONS);
+    let program =
+        repo_files::target_dir().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX));
+    let folder = repo_files::root().join(LESSONS);
     let mut changed = 0;
-    for path in project::files(&folder.join(SEARCHED), ".md") {
-        let Some(declared) = par_of(&project::read(&path)?) else { continue };
+    for path in repo_files::files(&folder.join(SEARCHED), ".md") {
+        let Some(declared) = par_of(&repo_files::read(&path)?) else { continue };
         let name = path.file_name().unwrap_or_default();
         let mut search = command(&program);
         search.args(["lesson", "par"]).arg(&path);
         let found = output(&mut search).and_then(|text| par_of(&text));
-        let found = found.ok_or_else(|| format!("`{}` has found no par.", line(&search)))?;
+        let found = found.ok_or_else(|| format!("`{}` has found no par.", format_command_line(&search)))?;
         println!("{:<24} {found}", name.to_string_lossy());
         if found != declared {
             changed += 1;
             println!("  It was {declared}.");
-            for lesson in project::files(&folder, ".md").iter().filter(|file| file.file_name() == Some(name))
+            for lesson in
+                repo_files::files(&folder, ".md").iter().filter(|file| file.file_name() == Some(name))
             {
                 correct(lesson, &found)?;
             }
@@ -53,7 +55,7 @@ fn par_of(text: &str) -> Option<String> {
 }
 
 fn correct(path: &Path, par: &str) -> TaskResult {
-    project::write(path, &with_par(&project::read(path)?, par))
+    repo_files::write(path, &with_par(&repo_files::read(path)?, par))
 }
 
 fn with_par(text: &str, par: &str) -> String {

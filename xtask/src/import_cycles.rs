@@ -4,7 +4,7 @@
 //! of one of its re-exports counts as an import of the module that defines the item.
 
 use crate::imports::{ModulePath, imports, module_of};
-use crate::project;
+use crate::repo_files;
 use crate::subprocess::TaskResult;
 use crate::tokens::{RustToken, RustTokenKind, tokens};
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,7 +23,7 @@ struct ModuleImports {
 /// Reads every source file, and reports the import cycles.
 pub fn check() -> TaskResult {
     let files: Vec<_> =
-        project::sources()?.into_iter().map(|(path, text)| (module_of(&path), text)).collect();
+        repo_files::sources()?.into_iter().map(|(path, text)| (module_of(&path), text)).collect();
     let rings = find_cycles(&read_all(&files));
     rings.iter().for_each(|ring| eprintln!("{ring}"));
     match rings.len() {

@@ -37,7 +37,7 @@ pub fn imports(tokens: &[RustToken], module: &[String], children: &[String]) -> 
             }
             Some(start) if reader.is_start() => {
                 let start = start.to_string();
-                reader.follow(&start, &here);
+                reader.scan_path(&start, &here);
             }
             _ => {
                 match reader.mark(0) {
@@ -86,7 +86,7 @@ impl<'a> ImportScanner<'a> {
     }
 
     /// Follows the path that starts here with the name `start`.
-    fn follow(&mut self, start: &str, here: &[String]) {
+    fn scan_path(&mut self, start: &str, here: &[String]) {
         let base = match start {
             "crate" => here[..1].to_vec(),
             "self" => here.to_vec(),
@@ -102,18 +102,18 @@ impl<'a> ImportScanner<'a> {
             }
         };
         self.at += 1;
-        self.branch(base);
+        self.scan_path_rest(base);
     }
 
     /// Parses the rest of an import whose resolved prefix is `path`, including any groups.
-    fn branch(&mut self, mut path: Vec<String>) {
+    fn scan_path_rest(&mut self, mut path: Vec<String>) {
         let line = self.tokens[self.at - 1].line;
         if self.kind(0) != Some(&RustTokenKind::Separator) {
             return self.found.push((line, path));
         }
         self.at += 1;
         if self.mark(0) == Some('{') {
-            return self.group(&path);
+            return self.scan_group(&path);
         }
         match self.name(0) {
             Some("self") => {}
@@ -123,11 +123,11 @@ impl<'a> ImportScanner<'a> {
             None => return self.found.push((line, path)),
         }
         self.at += 1;
-        self.branch(path);
+        self.scan_path_rest(path);
     }
 
     /// Reads `{a, b::c, …}` after a path.
-    fn group(&mut self, path: &[String]) {
+    fn scan_group(&mut self, path: &[String]) {
         let line = self.tokens[self.at].line;
         self.at += 1;
         while let Some(kind) = self.kind(0) {
@@ -147,7 +147,7 @@ impl<'a> ImportScanner<'a> {
                         longer.push(name.clone());
                     }
                     self.at += 1;
-                    self.branch(longer);
+                    self.scan_path_rest(longer);
                 }
                 _ => self.at += 1,
             }

@@ -1,7 +1,7 @@
 //! Checks that no committed file contains a path of a developer's machine, or the address of a package
 //! registry.
 
-use crate::project;
+use crate::repo_files;
 use crate::subprocess::{TaskResult, command, output};
 
 /// The one source that Cargo.lock may name: crates.io under its usual name.
@@ -15,7 +15,7 @@ pub fn check() -> TaskResult {
     let mut count = 0;
     for file in list.lines() {
         // Skip binary files, and files that were just deleted.
-        let Ok(text) = project::read(file) else { continue };
+        let Ok(text) = repo_files::read(file) else { continue };
         for (line, what) in find_leaks(file, &text, &machine) {
             eprintln!("{file}:{line}: {what}");
             count += 1;
@@ -29,7 +29,7 @@ pub fn check() -> TaskResult {
 
 /// Returns the forbidden paths: this checkout, the user's home folder, and the usual parents of home folders.
 fn machine_paths() -> Vec<String> {
-    let here = project::root().display().to_string();
+    let here = repo_files::root().display().to_string();
     let home = std::env::var("HOME").unwrap_or_default();
     // These paths are assembled at run time, so that this file passes its own check.
     let general = ["home", "Users", "root"].map(|folder| format!("/{folder}/"));

@@ -3,31 +3,31 @@
 //! Every command first installs the tools that it lacks. An error is one sentence that says what to do.
 
 mod bench;
-mod browser;
-mod campaign_examples;
-mod catalogue;
+mod browser_setup;
+mod campaign_doc_tests;
 mod check;
 mod compare_builds;
 mod doc_links;
 mod fewest_moves;
 mod import_cycles;
 mod imports;
-mod layers;
+mod layer_check;
 mod machine_paths;
+mod message_catalogue;
 mod npm;
 mod options;
-mod project;
 mod python_kit;
+mod repo_files;
 mod screenshots;
 mod setup;
 mod subprocess;
 mod testing;
 mod tokens;
-mod tools;
-mod translations;
+mod translation_check;
 mod trunk;
-mod versions;
 mod view_separation;
+mod wasm_build_tools;
+mod wasm_tool_versions;
 
 use options::TaskArguments;
 use std::process::ExitCode;
@@ -58,7 +58,7 @@ Usage: cargo xtask <command>
 Each command sets up what it needs and is missing. It asks before it installs a system package, unless you add --yes.";
 
 fn main() -> ExitCode {
-    let arguments: Vec<String> = std::env::args().skip(1).filter(|word| word != browser::YES).collect();
+    let arguments: Vec<String> = std::env::args().skip(1).filter(|word| word != browser_setup::YES).collect();
     match dispatch(&arguments) {
         Ok(()) => ExitCode::SUCCESS,
         Err(sentence) => {
@@ -83,8 +83,8 @@ fn dispatch(arguments: &[String]) -> TaskResult {
         "kit" => TaskArguments::parse(rest, &[], &[]).and_then(|_| python_kit::write()),
         "pars" => TaskArguments::parse(rest, &[], &[]).and_then(|_| fewest_moves::update_lessons()),
         "words" => match rest {
-            [flag, file] if flag == "--unsaid" => translations::print_untested(file),
-            [code] => translations::print_untranslated(code),
+            [flag, file] if flag == "--unsaid" => translation_check::print_untested(file),
+            [code] => translation_check::print_untranslated(code),
             _ => Err("name a language, such as `zh`.".into()),
         },
         "dist" => trunk::dist(&TaskArguments::parse(rest, &[], &["--public-url"])?),

@@ -1,11 +1,11 @@
 //! `cargo xtask npm`: the npm package with the library, the page and the program that serves it, in target/npm/wavetank.
 
 use crate::options::TaskArguments;
-use crate::project::{self, copy};
+use crate::repo_files::{self, copy};
 use crate::setup::{self, WASM};
-use crate::subprocess::{TaskResult, cargo, command, run, step};
-use crate::tools::BuildTool;
-use crate::{trunk, versions};
+use crate::subprocess::{TaskResult, cargo, command, run, run_timed_step};
+use crate::wasm_build_tools::BuildTool;
+use crate::{trunk, wasm_tool_versions};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -25,7 +25,7 @@ const COPIED: [(&str, &str); 5] = [
 /// Builds the page and the package. `--out` names a folder that gets a copy.
 pub fn npm(options: &TaskArguments) -> TaskResult {
     let mut package = build(&trunk::build_release(None)?)?;
-    if let Some(out) = options.value("--out").map(|out| project::root().join(out)) {
+    if let Some(out) = options.value("--out").map(|out| repo_files::root().join(out)) {
         copy(&package, &out)?;
         package = out;
     }
@@ -38,26 +38,26 @@ pub fn npm(options: &TaskArguments) -> TaskResult {
 
 /// Where the package is built.
 pub fn folder() -> PathBuf {
-    project::target().join("npm").join("wavetank")
+    repo_files::target_dir().join("npm").join("wavetank")
 }
 
 /// Builds the package around a built page, and returns its folder.
 pub fn build(page: &Path) -> TaskResult<PathBuf> {
     setup::wasm_target()?;
     let folder = folder();
-    step("building the package for JavaScript into target/npm", "2 minutes", || {
+    run_timed_step("building the package for JavaScript into target/npm", "2 minutes", || {
         // Remove the files of earlier builds, which would otherwise be published too.
         let _ = fs::remove_dir_all(&folder);
         build_wasm_module(&folder)?;
         run(command("node").args(["tools/licences.mjs", "package"]).arg(folder.join("LICENSES.txt")))?;
-        let manifest = project::read("Cargo.toml")?;
+        let manifest = repo_files::read("Cargo.toml")?;
         for name in TEMPLATES {
-            let text = project::read(Path::new(SOURCE).join(name))?;
-            project::write(&folder.join(name), &fill_template(&text, &manifest)?)?;
+            let text = repo_files::read(Path::new(SOURCE).join(name))?;
+            repo_files::write(&folder.join(name), &fill_template(&text, &manifest)?)?;
         }
-        project::write(&folder.join("README.md"), &rebase_links(&project::read("docs/npm.md")?))?;
+        repo_files::write(&folder.join("README.md"), &rebase_links(&repo_files::read("docs/npm.md")?))?;
         copy(page, &folder.join("page"))?;
-        COPIED.iter().try_for_each(|(from, to)| copy(&project::root().join(from), &folder.join(to)))
+        COPIED.iter().try_for_each(|(from, to)| copy(&repo_files::root().join(from), &folder.join(to)))
     })?;
     Ok(folder)
 }
@@ -70,13 +70,13 @@ fn build_wasm_module(folder: &Path) -> TaskResult {
     build.args(["rustc", "--quiet", "--lib", "--crate-type", "cdylib", "--features", "npm"]);
     build.args(setup::FOR_WASM);
     run(build.arg("--release"))?;
-    let built = project::target().join(WASM).join("release").join("wavetank.wasm");
-    let mut bind = command(BuildTool::WasmBindgen.provide()?);
+    let built = repo_files::target_dir().join(WASM).join("release").join("wavetank.wasm");
+    let mut bind = command(BuildTool::WasmBindgen.find_or_install()?);
     bind.args(["--target", "web", "--no-typescript", "--out-name", "core", "--out-dir"]);
     run(bind.arg(folder).arg(built))?;
     let wasm = folder.join("core_bg.wasm");
     // Higher optimisation levels take much longer, for about the same size and speed.
-    run(command(BuildTool::WasmOpt.provide()?).arg("-O1").arg(&wasm).arg("-o").arg(&wasm))
+    run(command(BuildTool::WasmOpt.find_or_install()?).arg("-O1").arg(&wasm).arg("-o").arg(&wasm))
 }
 
 /// Rewrites the links of a page in docs/, so that they work from the package's root.
@@ -95,7 +95,7 @@ fn rebase_links(text: &str) -> String {
 /// Replaces the placeholders VERSION, DESCRIPTION and LICENSE with the values in Cargo.toml.
 fn fill_template(text: &str, manifest: &str) -> TaskResult<String> {
     ["version", "description", "license"].iter().try_fold(text.to_string(), |text, name| {
-        let value = versions::value(manifest, name).ok_or(format!("Cargo.toml has no {name}."))?;
+        let value = wasm_tool_versions::value(manifest, name).ok_or(format!("Cargo.toml has no {name}."))?;
         Ok(text.replace(&format!("\"{}\"", name.to_uppercase()), &format!("{value:?}")))
     })
 }

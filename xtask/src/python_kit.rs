@@ -2,7 +2,7 @@
 //!
 //! That file is committed, so that cargo and the page's bundler read it without a build step, and the linters check it too.
 
-use crate::project;
+use crate::repo_files;
 use crate::subprocess::TaskResult;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,12 +15,12 @@ const MODULES: &str =
 
 /// Writes the joined file.
 pub fn write() -> TaskResult {
-    project::write(&project::root().join(JOINED), &join_modules()?)
+    repo_files::write(&repo_files::root().join(JOINED), &join_modules()?)
 }
 
 /// Fails if the joined file differs from its sources.
 pub fn check() -> TaskResult {
-    if project::read(JOINED)? == join_modules()? {
+    if repo_files::read(JOINED)? == join_modules()? {
         Ok(())
     } else {
         Err(format!("{JOINED} differs from its sources: edit {SOURCES}, and run `cargo xtask kit`."))
@@ -28,7 +28,7 @@ pub fn check() -> TaskResult {
 }
 
 fn join_modules() -> TaskResult<String> {
-    let mut imports = StandardImports::default();
+    let mut imports = PythonStdlibImports::default();
     let (introduction, mut code) = read_module("__init__", &mut imports)?;
     for name in MODULES.split(' ') {
         let (heading, body) = read_module(name, &mut imports)?;
@@ -43,9 +43,9 @@ fn join_modules() -> TaskResult<String> {
 }
 
 /// Returns a module's docstring, and its code without the imports.
-fn read_module(name: &str, imports: &mut StandardImports) -> TaskResult<(String, String)> {
+fn read_module(name: &str, imports: &mut PythonStdlibImports) -> TaskResult<(String, String)> {
     let path = format!("{SOURCES}/{name}.py");
-    let text = project::read(&path)?;
+    let text = repo_files::read(&path)?;
     let parts = text.strip_prefix("\"\"\"").and_then(|rest| rest.split_once("\"\"\"\n\n"));
     let (docstring, mut code) = parts.ok_or(format!("{path} must begin with a docstring."))?;
 
@@ -62,14 +62,14 @@ fn read_module(name: &str, imports: &mut StandardImports) -> TaskResult<(String,
 
 /// The imports of all modules from Python's standard library.
 #[derive(Default)]
-struct StandardImports {
+struct PythonStdlibImports {
     /// Lines such as `import os`.
     modules: BTreeSet<String>,
     /// The imported names for each beginning such as `from typing`.
     names: BTreeMap<String, BTreeSet<String>>,
 }
 
-impl StandardImports {
+impl PythonStdlibImports {
     fn add(&mut self, line: &str) {
         if let Some((from, names)) = line.split_once(" import ") {
             self.names.entry(from.into()).or_default().extend(names.split(", ").map(String::from));

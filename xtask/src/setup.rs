@@ -1,10 +1,10 @@
-//! Installs missing development tools. System packages are left to `browser`, and Trunk's tools to `tools`.
+//! Installs missing development tools. System packages are left to `browser_setup`, and Trunk's tools to `wasm_build_tools`.
 //!
 //! An installed tool of the right version is used as it is. Otherwise it is installed below target/tools/, in
 //! a folder named after its version. Nothing outside is upgraded or replaced.
 
-use crate::project;
-use crate::subprocess::{TaskResult, cargo, command, npm, output, run, step};
+use crate::repo_files;
+use crate::subprocess::{TaskResult, cargo, command, npm, output, run, run_timed_step};
 use std::env;
 use std::ffi::OsString;
 use std::fs;
@@ -22,8 +22,8 @@ const LIGHTHOUSE: &str = "12.8.2";
 
 /// Makes other `cargo xtask` commands wait, until the result is dropped, before they install the same thing.
 pub fn lock(name: &str) -> TaskResult<fs::File> {
-    let path = project::tools().join(format!("{name}.lock"));
-    let file = fs::create_dir_all(project::tools()).and_then(|()| fs::File::create(&path));
+    let path = repo_files::tools_dir().join(format!("{name}.lock"));
+    let file = fs::create_dir_all(repo_files::tools_dir()).and_then(|()| fs::File::create(&path));
     file.and_then(|file| file.lock().map(|()| file))
         .map_err(|error| format!("{} cannot be locked: {error}.", path.display()))
 }
@@ -32,17 +32,17 @@ pub fn lock(name: &str) -> TaskResult<fs::File> {
 fn remap_paths() -> TaskResult {
     let home = env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| env::home_dir().map(|home| home.join(".cargo"))).unwrap_or_default();
-    let mut folders = project::entries(&home.join("registry").join("src"));
+    let mut folders = repo_files::entries(&home.join("registry").join("src"));
     folders.sort();
     folders.extend(output(command("rustc").args(["--print", "sysroot"])).map(PathBuf::from));
 
-    let file = project::root().join("target/remap-paths.toml");
+    let file = repo_files::root().join("target/remap-paths.toml");
     let config = format_remap_config(&folders);
     // Leave an up-to-date file alone, since another build may be reading it.
-    if project::read(&file).as_ref() == Ok(&config) {
+    if repo_files::read(&file).as_ref() == Ok(&config) {
         return Ok(());
     }
-    project::write(&file, &config)
+    repo_files::write(&file, &config)
 }
 
 fn format_remap_config(folders: &[PathBuf]) -> String {
@@ -61,7 +61,7 @@ pub fn wasm_target() -> TaskResult {
     if folder.is_some_and(|folder| Path::new(&folder).exists()) {
         return Ok(());
     }
-    step("adding Rust's parts for wasm32", "20 seconds", || {
+    run_timed_step("adding Rust's parts for wasm32", "20 seconds", || {
         run(command("rustup").args(["target", "add", WASM])).map_err(|_| {
             format!("the target {WASM} is missing and rustup could not add it: install it with your Rust.")
         })
@@ -69,10 +69,10 @@ pub fn wasm_target() -> TaskResult {
 }
 
 /// Installs rustfmt and clippy with rustup, if they are missing.
-pub fn components() -> TaskResult {
+pub fn ensure_rustup_components() -> TaskResult {
     for (tool, component) in [("fmt", "rustfmt"), ("clippy", "clippy")] {
         if output(cargo().args([tool, "--version"])).is_none() {
-            step(&format!("adding {component}"), "20 seconds", || {
+            run_timed_step(&format!("adding {component}"), "20 seconds", || {
                 run(command("rustup").args(["component", "add", component]))
             })?;
         }
@@ -82,8 +82,8 @@ pub fn components() -> TaskResult {
 
 /// Installs a package from npm into a folder.
 pub fn from_npm(folder: &Path, package: &str, version: &str) -> TaskResult {
-    node()?;
-    step(&format!("installing {package} {version} into target/tools"), "20 seconds", || {
+    require_node()?;
+    run_timed_step(&format!("installing {package} {version} into target/tools"), "20 seconds", || {
         fs::create_dir_all(folder)
             .map_err(|error| format!("{} cannot be made: {error}.", folder.display()))?;
         let mut install = npm();
@@ -93,8 +93,8 @@ pub fn from_npm(folder: &Path, package: &str, version: &str) -> TaskResult {
 }
 
 /// Installs Lighthouse from npm, and returns the path of its script. Only benchmarks need it.
-pub fn lighthouse() -> TaskResult<PathBuf> {
-    let folder = project::tools().join(format!("lighthouse-{LIGHTHOUSE}"));
+pub fn ensure_lighthouse() -> TaskResult<PathBuf> {
+    let folder = repo_files::tools_dir().join(format!("lighthouse-{LIGHTHOUSE}"));
     let script = folder.join("node_modules/lighthouse/cli/index.js");
     if !script.is_file() {
         from_npm(&folder, "lighthouse", LIGHTHOUSE)?;
@@ -103,7 +103,7 @@ pub fn lighthouse() -> TaskResult<PathBuf> {
 }
 
 /// Checks that a recent enough Node is installed. xtask never installs it.
-pub fn node() -> TaskResult {
+pub fn require_node() -> TaskResult {
     let version = output(command("node").arg("--version")).unwrap_or_default();
     let major = version.trim_start_matches('v').split('.').next().and_then(|number| number.parse().ok());
     match major {
@@ -114,13 +114,13 @@ pub fn node() -> TaskResult {
 }
 
 /// Makes sure that Python is available, for the tests of `wavetank test` and the Python linters.
-pub fn python() -> TaskResult {
+pub fn ensure_python() -> TaskResult {
     let is_there = || {
         output(command("python3").args(["-c", "import sys, ensurepip; assert sys.version_info >= (3, 9)"]))
             .is_some()
     };
-    if !is_there() && crate::browser::may_install() {
-        crate::browser::install(&["python3-venv"])?;
+    if !is_there() && crate::browser_setup::may_install() {
+        crate::browser_setup::install(&["python3-venv"])?;
     }
     if is_there() {
         Ok(())
@@ -131,11 +131,11 @@ pub fn python() -> TaskResult {
 
 /// Installs a program from PyPI into its own environment below target/tools/, and returns its path.
 pub fn from_pypi(name: &str, version: &str) -> TaskResult<PathBuf> {
-    let folder = project::tools().join(format!("{name}-{version}"));
+    let folder = repo_files::tools_dir().join(format!("{name}-{version}"));
     let programs = folder.join(if cfg!(windows) { "Scripts" } else { "bin" });
     if on_path(&programs.join(name)).is_none() {
-        python()?;
-        step(&format!("installing {name} into target/tools"), "20 seconds", || {
+        ensure_python()?;
+        run_timed_step(&format!("installing {name} into target/tools"), "20 seconds", || {
             run(command("python3").args(["-m", "venv"]).arg(&folder))?;
             run(command(programs.join("pip")).args(["install", "--quiet", &format!("{name}=={version}")]))
         })?;
@@ -145,22 +145,22 @@ pub fn from_pypi(name: &str, version: &str) -> TaskResult<PathBuf> {
 
 /// Installs what a folder needs from npm, as its lock file says.
 pub fn node_modules(name: &str) -> TaskResult {
-    node()?;
+    require_node()?;
     let _lock = lock("npm")?;
-    let folder = project::root().join(name);
-    let lock = project::read(folder.join("package-lock.json"))?;
+    let folder = repo_files::root().join(name);
+    let lock = repo_files::read(folder.join("package-lock.json"))?;
     // A copy of the installed lock file lets later runs skip the installation.
     let note = folder.join("node_modules").join(".installed-lock.json");
     if fs::read_to_string(&note).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
-    step(&format!("installing {name}/node_modules"), "10 seconds", || {
+    run_timed_step(&format!("installing {name}/node_modules"), "10 seconds", || {
         let mut install = npm();
         install.args(["ci", "--no-audit", "--no-fund", "--loglevel=error"]);
         // The root's `prepare` script would build the whole package.
         install.args((name == ".").then_some("--ignore-scripts"));
         run(install.current_dir(&folder))?;
-        project::write(&note, &lock)
+        repo_files::write(&note, &lock)
     })
 }
 
@@ -188,11 +188,11 @@ pub fn on_path(program: &Path) -> Option<PathBuf> {
 pub const GO_KIT: &str = "crates/guest/kits/go";
 
 /// The folder with `go` and `gofmt`: those on the PATH, or else conda-forge's.
-pub fn go() -> TaskResult<PathBuf> {
+pub fn ensure_go() -> TaskResult<PathBuf> {
     let installed = on_path(Path::new("go")).filter(|_| on_path(Path::new("gofmt")).is_some());
     match installed.as_deref().and_then(Path::parent) {
         Some(folder) => Ok(folder.into()),
-        None => conda("go", &["go-nocgo=1.26"])
+        None => ensure_conda_packages("go", &["go-nocgo=1.26"])
             .map(|folder| folder.join("bin"))
             .map_err(|why| format!("install Go 1.23 or later, or else: {why}")),
     }
@@ -201,21 +201,23 @@ pub fn go() -> TaskResult<PathBuf> {
 /// The PATH with Go on it.
 pub fn add_go_to_path() -> TaskResult<OsString> {
     let usual = env::var_os("PATH").unwrap_or_default();
-    let path = env::join_paths([go()?].into_iter().chain(env::split_paths(&usual)));
+    let path = env::join_paths([ensure_go()?].into_iter().chain(env::split_paths(&usual)));
     path.map_err(|why| format!("Go's folder can't be put on the PATH: {why}."))
 }
 
 /// A Go command in one of the project's modules. With `-trimpath`, it shares what `--lab` has compiled.
 pub fn go_command(verb: &str, module: &str) -> TaskResult<Command> {
-    let mut go = command(go()?.join("go"));
-    go.args([verb, "-trimpath", "./..."]).current_dir(project::root().join(module)).env("CGO_ENABLED", "0");
+    let mut go = command(ensure_go()?.join("go"));
+    go.args([verb, "-trimpath", "./..."])
+        .current_dir(repo_files::root().join(module))
+        .env("CGO_ENABLED", "0");
     go.env("PATH", add_go_to_path()?);
     Ok(go)
 }
 
 /// A folder below target/tools/ with packages of conda-forge, whose programs are in its `bin`.
-pub fn conda(name: &str, packages: &[&str]) -> TaskResult<PathBuf> {
-    let folder = project::tools().join(name);
+pub fn ensure_conda_packages(name: &str, packages: &[&str]) -> TaskResult<PathBuf> {
+    let folder = repo_files::tools_dir().join(name);
     let _lock = lock(name)?;
     if !folder.join("conda-meta").exists() {
         from_conda(&folder, packages)?;
@@ -229,7 +231,7 @@ pub fn from_conda(folder: &Path, packages: &[&str]) -> TaskResult {
     if on_path(Path::new("micromamba")).is_none() {
         return Err(format!("install micromamba, which brings {packages_told}, and try again."));
     }
-    step(&format!("installing {packages_told} into target/tools"), "20 seconds", || {
+    run_timed_step(&format!("installing {packages_told} into target/tools"), "20 seconds", || {
         let mut install = command("micromamba");
         install.args(["create", "--yes", "--quiet", "-c", "conda-forge", "-p"]);
         run(install.arg(folder).args(packages))

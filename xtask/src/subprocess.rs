@@ -15,7 +15,7 @@ pub type NamedSubtask = (&'static str, fn() -> TaskResult);
 /// Creates a command that runs in the repository's root, without standard input.
 pub fn command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
-    command.current_dir(crate::project::root()).stdin(Stdio::null());
+    command.current_dir(crate::repo_files::root()).stdin(Stdio::null());
     command
 }
 
@@ -35,7 +35,7 @@ pub fn npm() -> Command {
 }
 
 /// The command line as one would type it, for messages.
-pub fn line(command: &Command) -> String {
+pub fn format_command_line(command: &Command) -> String {
     let program = Path::new(command.get_program());
     let program = program.file_name().unwrap_or(program.as_os_str());
     std::iter::once(program)
@@ -47,12 +47,13 @@ pub fn line(command: &Command) -> String {
 
 /// Runs a command with its output shown.
 pub fn run(command: &mut Command) -> TaskResult {
-    let status =
-        command.status().map_err(|error| format!("`{}` cannot be started: {error}.", line(command)))?;
+    let status = command
+        .status()
+        .map_err(|error| format!("`{}` cannot be started: {error}.", format_command_line(command)))?;
     if status.success() {
         Ok(())
     } else {
-        Err(format!("`{}` failed; what it says stands above.", line(command)))
+        Err(format!("`{}` failed; what it says stands above.", format_command_line(command)))
     }
 }
 
@@ -61,7 +62,7 @@ pub fn exec(command: &mut Command) -> TaskResult {
     #[cfg(unix)]
     {
         let error = std::os::unix::process::CommandExt::exec(command);
-        Err(format!("`{}` cannot be started: {error}.", line(command)))
+        Err(format!("`{}` cannot be started: {error}.", format_command_line(command)))
     }
     #[cfg(not(unix))]
     run(command)
@@ -76,7 +77,7 @@ pub fn output(command: &mut Command) -> Option<String> {
 
 /// Runs a command, prints its output, and passes each line to `see`. Returns whether it succeeded.
 pub fn run_streaming(command: &mut Command, mut see: impl FnMut(&str)) -> TaskResult<bool> {
-    let name = line(command);
+    let name = format_command_line(command);
     let cannot = |error| format!("`{name}` cannot be run: {error}.");
     let (pipe, writer) = std::io::pipe().map_err(cannot)?;
     let child = command.stdout(writer.try_clone().map_err(cannot)?).stderr(writer).spawn();
@@ -98,7 +99,7 @@ pub fn run_streaming(command: &mut Command, mut see: impl FnMut(&str)) -> TaskRe
 }
 
 /// Runs a setup step. Prints its description and expected duration before, and its actual duration after.
-pub fn step<T>(what: &str, about: &str, work: impl FnOnce() -> TaskResult<T>) -> TaskResult<T> {
+pub fn run_timed_step<T>(what: &str, about: &str, work: impl FnOnce() -> TaskResult<T>) -> TaskResult<T> {
     println!("xtask: {what} (about {about}) …");
     let start = Instant::now();
     let result = work()?;
@@ -123,7 +124,7 @@ mod tests {
     #[test]
     fn a_command_is_named_as_one_would_type_it() {
         let mut command = Command::new("/somewhere/else/trunk");
-        assert_eq!(line(command.args(["build", "--release"])), "trunk build --release");
+        assert_eq!(format_command_line(command.args(["build", "--release"])), "trunk build --release");
     }
 
     #[test]

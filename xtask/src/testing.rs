@@ -10,7 +10,7 @@ mod slowest;
 
 use crate::options::TaskArguments;
 use crate::subprocess::{TaskResult, format_duration};
-use crate::{project, trunk};
+use crate::{repo_files, trunk};
 use counts::TestCounts;
 use slowest::TestFileDurations;
 use std::path::PathBuf;
@@ -58,7 +58,7 @@ impl TestSelection<'_> {
 
 /// Returns the prebuilt folder that an environment variable names, which is tested instead of a new build.
 fn find_prebuilt(variable: &str) -> Option<TaskResult<PathBuf>> {
-    let folder = project::root().join(std::env::var_os(variable)?);
+    let folder = repo_files::root().join(std::env::var_os(variable)?);
     if !folder.is_dir() {
         return Some(Err(format!("{variable} names {}, which is no folder.", folder.display())));
     }
@@ -73,7 +73,7 @@ const PHASES: [TestPhase; 8] = [
     ("native", TestTier::Quick, rust::native),
     ("wasm", TestTier::Quick, rust::wasm),
     ("slow", TestTier::Full, rust::slow),
-    ("package", TestTier::Full, node::package),
+    ("package", TestTier::Full, node::test_npm_package),
     ("page", TestTier::Full, page::all),
     ("journeys", TestTier::Long, page::journeys),
     ("trunk", TestTier::Long, page::trunk),
@@ -87,8 +87,8 @@ pub fn test(arguments: &[String]) -> TaskResult {
     let site = OnceLock::new();
     let times = TestFileDurations::default();
     let selection = selection(&options, &site, &times)?;
-    for (name, _, run) in phases(selection.tier, options.value("--only"))? {
-        total += timed(name, &times, || run(selection));
+    for (name, _, run) in select_phases(selection.tier, options.value("--only"))? {
+        total += run_timed_phase(name, &times, || run(selection));
     }
     if total.passed + total.failed == 0 {
         return Err("no test was run: check the filter.".into());
@@ -126,7 +126,7 @@ fn shard(text: &str) -> TaskResult<(usize, usize)> {
 }
 
 /// Returns the phases in the comma-separated list `only`, or else all phases of the tier.
-fn phases(tier: TestTier, only: Option<&str>) -> TaskResult<Vec<TestPhase>> {
+fn select_phases(tier: TestTier, only: Option<&str>) -> TaskResult<Vec<TestPhase>> {
     let Some(only) = only else {
         return Ok(PHASES.into_iter().filter(|(_, first, _)| *first <= tier).collect());
     };
@@ -142,7 +142,7 @@ fn phases(tier: TestTier, only: Option<&str>) -> TaskResult<Vec<TestPhase>> {
 }
 
 /// Runs a phase, and prints its result, its time and its slowest files.
-fn timed(
+fn run_timed_phase(
     name: &str,
     times: &TestFileDurations,
     tests: impl FnOnce() -> TaskResult<TestCounts>,
@@ -162,7 +162,8 @@ mod tests {
     use super::*;
 
     fn names(tier: TestTier, only: Option<&str>) -> TaskResult<String> {
-        phases(tier, only).map(|phases| phases.iter().map(|phase| phase.0).collect::<Vec<_>>().join(" "))
+        select_phases(tier, only)
+            .map(|phases| phases.iter().map(|phase| phase.0).collect::<Vec<_>>().join(" "))
     }
 
     #[test]
@@ -176,7 +177,7 @@ mod tests {
 
     #[test]
     fn ci_runs_every_phase_of_the_full_tier() {
-        let script = project::read(".ci/run").unwrap();
+        let script = repo_files::read(".ci/run").unwrap();
         assert!(script.contains("\ncargo xtask test </dev/null"));
         let lists = script.split("cargo xtask test --full --only ").skip(1);
         let added: Vec<&str> = lists.filter_map(|rest| rest.split(' ').next()).collect();

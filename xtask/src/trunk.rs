@@ -1,9 +1,9 @@
 //! The commands that build the site. Trunk does the building, as `Trunk.toml` and `index.html` describe.
 
 use crate::options::TaskArguments;
-use crate::subprocess::{TaskResult, command, exec, run, step};
-use crate::tools::{self, BuildTool};
-use crate::{catalogue, project, setup};
+use crate::subprocess::{TaskResult, command, exec, run, run_timed_step};
+use crate::wasm_build_tools::{self, BuildTool};
+use crate::{message_catalogue, repo_files, setup};
 use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::Command;
@@ -12,7 +12,7 @@ use std::process::Command;
 pub fn serve(options: &TaskArguments) -> TaskResult {
     let port = options.value("--port").unwrap_or("8080");
     check_port(port)?;
-    let mut trunk = prepare("serve", options.has("--release"))?;
+    let mut trunk = trunk_command("serve", options.has("--release"))?;
     trunk.args(["--port", port, "--dist", "target/serve"]);
     exec(trunk.args(options.has("--open").then_some("--open")))
 }
@@ -25,10 +25,10 @@ pub fn dist(options: &TaskArguments) -> TaskResult {
 
 /// `cargo xtask weigh`: the sizes of the files in dist/.
 pub fn print_sizes() -> TaskResult {
-    if !project::root().join("dist").is_dir() {
+    if !repo_files::root().join("dist").is_dir() {
         return Err("there is no page in dist/ to weigh: `cargo xtask dist` builds it.".into());
     }
-    setup::node()?;
+    setup::require_node()?;
     run(command("node").args(["tests/page/sizes.mjs", "dist"]))
 }
 
@@ -38,41 +38,43 @@ pub fn prepare_assets() -> TaskResult {
     setup::node_modules(".")?;
     run(command("node").args(["static/write/build.mjs", "target/write"]))?;
     run(command("node").args(["tools/site/bundle.mjs", "target/assets"]))?;
-    for code in catalogue::languages()? {
-        let file = project::root().join(format!("target/assets/words-{code}.ftl"));
-        project::write(&file, &catalogue::language(&code)?.concat())?;
+    for code in message_catalogue::languages()? {
+        let file = repo_files::root().join(format!("target/assets/words-{code}.ftl"));
+        repo_files::write(&file, &message_catalogue::read_language(&code)?.concat())?;
     }
     Ok(())
 }
 
 /// Builds dist/ and returns its path. Without `public_url`, all paths are relative, so the folder works anywhere.
 pub fn build_release(public_url: Option<&str>) -> TaskResult<PathBuf> {
-    let mut trunk = prepare("build", true)?;
+    let mut trunk = trunk_command("build", true)?;
     if let Some(url) = public_url {
         trunk.args(["--public-url", url]);
     }
-    step("building the optimised page into dist/", "14 minutes on two busy cores", || run(&mut trunk))?;
-    Ok(project::root().join("dist"))
+    run_timed_step("building the optimised page into dist/", "14 minutes on two busy cores", || {
+        run(&mut trunk)
+    })?;
+    Ok(repo_files::root().join("dist"))
 }
 
 /// Builds the development page and returns its folder.
 pub fn build_development() -> TaskResult<PathBuf> {
-    let folder = project::root().join("target/site");
-    run(prepare("build", false)?.arg("--dist").arg(&folder))?;
+    let folder = repo_files::root().join("target/site");
+    run(trunk_command("build", false)?.arg("--dist").arg(&folder))?;
     Ok(folder)
 }
 
 /// Creates a Trunk command with its tools on the PATH, so that Trunk downloads none.
-fn prepare(verb: &str, is_release: bool) -> TaskResult<Command> {
-    setup::node()?;
+fn trunk_command(verb: &str, is_release: bool) -> TaskResult<Command> {
+    setup::require_node()?;
     let mut needed = vec![BuildTool::WasmBindgen];
     if is_release {
         needed.push(BuildTool::WasmOpt);
     }
 
-    let mut trunk = command(BuildTool::Trunk.provide()?);
+    let mut trunk = command(BuildTool::Trunk.find_or_install()?);
     trunk.args([verb, "--skip-version-check"]).args(is_release.then_some("--release"));
-    trunk.env("PATH", tools::extend_path(&needed)?);
+    trunk.env("PATH", wasm_build_tools::extend_path(&needed)?);
     // Trunk accepts only `true` and `false` for `NO_COLOR`, whose usual value is 1.
     if std::env::var_os("NO_COLOR").is_some() {
         trunk.env("NO_COLOR", "true");

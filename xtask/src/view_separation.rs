@@ -1,7 +1,7 @@
 //! Checks that the page's drawing code is separate from the simulation: only files called `source.rs` read
 //! the run, and they draw nothing.
 
-use crate::project;
+use crate::repo_files;
 use crate::subprocess::TaskResult;
 use crate::tokens::{RustToken, RustTokenKind, tokens};
 
@@ -13,13 +13,16 @@ const FOLDERS: [&str; 3] = ["src/ui/picture", "src/ui/panels", "src/ui/screens"]
 
 /// Reports drawing code that accesses the run, and `source.rs` files that draw.
 pub fn check() -> TaskResult {
-    let files = FOLDERS.into_iter().map(project::rust_files).collect::<TaskResult<Vec<_>>>()?;
+    let files = FOLDERS.into_iter().map(repo_files::rust_files).collect::<TaskResult<Vec<_>>>()?;
     let mut count = 0;
     for (file, text) in files.concat().into_iter().filter(|(file, _)| !file.ends_with("tests.rs")) {
         let (found, what) = if file.ends_with("source.rs") {
-            (lines(&text, is_drawing), "draws: return plain data, and leave the drawing to the component")
+            (
+                matching_lines(&text, is_drawing),
+                "draws: return plain data, and leave the drawing to the component",
+            )
         } else {
-            (lines(&text, is_run_access), "looks at the run: move that to a source.rs")
+            (matching_lines(&text, is_run_access), "looks at the run: move that to a source.rs")
         };
         for line in found {
             eprintln!("{}:{line}: {what}.", file.display());
@@ -33,7 +36,7 @@ pub fn check() -> TaskResult {
 }
 
 /// Returns the lines on which a token sequence begins that `is_it` matches.
-fn lines(source: &str, is_it: fn(&[RustToken]) -> bool) -> Vec<u32> {
+fn matching_lines(source: &str, is_it: fn(&[RustToken]) -> bool) -> Vec<u32> {
     let all = tokens(source);
     let mut lines: Vec<u32> = (0..all.len()).filter(|at| is_it(&all[*at..])).map(|at| all[at].line).collect();
     lines.dedup();
@@ -82,7 +85,7 @@ mod tests {
             ("run_store.select(None); // Not the Run.", false),
         ];
         for (source, found) in cases {
-            assert_eq!(lines(source, is_run_access).contains(&1), found, "{source}");
+            assert_eq!(matching_lines(source, is_run_access).contains(&1), found, "{source}");
         }
     }
 
@@ -97,7 +100,7 @@ mod tests {
             ("say!(\"yew\") // No html! here.", false),
         ];
         for (source, found) in cases {
-            assert_eq!(lines(source, is_drawing).contains(&1), found, "{source}");
+            assert_eq!(matching_lines(source, is_drawing).contains(&1), found, "{source}");
         }
     }
 }

@@ -11,7 +11,7 @@ pub mod file_type {
 
 pub mod i18n {
     pub use crate::i18n::{
-        LocalizedText as Said, TextArgument as Arg, current_catalogue as spoken,
+        LocalizedText as Said, LocalizedTextArgument as Arg, current_catalogue as spoken,
         load_from_source as take_more, set_catalogue as speak,
     };
 }

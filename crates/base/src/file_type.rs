@@ -108,14 +108,14 @@ pub fn recognise(text: &str) -> FileType {
     {
         return FileType::Tlc;
     }
-    if lines().any(|line| level(line).is_some_and(|level| NATS.contains(&level))) {
+    if lines().any(|line| bracketed_log_level(line).is_some_and(|level| NATS.contains(&level))) {
         return FileType::Nats;
     }
 
     // A leading bracket alone does not mean JSON, since many logs begin with one.
     let is_array = |rest: &str| rest.trim_start().chars().next().is_none_or(|next| "{[]\"".contains(next));
     if head.starts_with('{') || head.strip_prefix('[').is_some_and(is_array) {
-        return json(head);
+        return detect_json_type(head);
     }
     if head.starts_with('<') && head.contains("<title>Porcupine") {
         return FileType::Porcupine;
@@ -124,7 +124,10 @@ pub fn recognise(text: &str) -> FileType {
     let words = lines().next().is_some_and(|line| line.starts_with("Wavetank: ") && line.contains(" seed "));
     match words {
         true => FileType::Words,
-        false if lines().any(|line| level(line).is_some_and(|level| HASHICORP.contains(&level))) => {
+        false
+            if lines()
+                .any(|line| bracketed_log_level(line).is_some_and(|level| HASHICORP.contains(&level))) =>
+        {
             FileType::Hashicorp
         }
         false if head.starts_with("(?<") || lines().any(has_a_clock) => FileType::Shiviz,
@@ -133,9 +136,9 @@ pub fn recognise(text: &str) -> FileType {
 }
 
 /// Classifies a text that begins like JSON. It may be truncated, or have one value per line.
-fn json(head: &str) -> FileType {
+fn detect_json_type(head: &str) -> FileType {
     let has = |names: &[&str]| names.iter().all(|name| head.contains(&format!("\"{name}\"")));
-    match format(head) {
+    match leading_format_field(head) {
         Some("wavetank-trace") => FileType::Trace,
         Some("wavetank-fuzz" | "wavetank-shard" | "wavetank-merge") => FileType::Hunt,
         Some("wavetank-reach") => FileType::Way,
@@ -166,7 +169,7 @@ const HASHICORP: [&str; 5] = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"];
 
 /// Returns the log level in brackets after a line's time, as in `[1234] 2026/12/18 18:48:03.496114 [INF]
 /// Starting nats-server`.
-fn level(line: &str) -> Option<&str> {
+fn bracketed_log_level(line: &str) -> Option<&str> {
     let (time, level) = line.split_once(" [")?;
     let time = time.split_once("] ").map_or(time, |(_, time)| time);
     let begins = time.get(..11)?.bytes().enumerate();
@@ -177,7 +180,7 @@ fn level(line: &str) -> Option<&str> {
 }
 
 /// Returns the value of the leading field `format`, which identifies Wavetank's own JSON files.
-fn format(head: &str) -> Option<&str> {
+fn leading_format_field(head: &str) -> Option<&str> {
     let field = head.strip_prefix('{')?.trim_start().strip_prefix("\"format\"")?;
     let value = field.trim_start().strip_prefix(':')?.trim_start().strip_prefix('"')?;
     value.split('"').next()

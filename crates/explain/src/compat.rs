@@ -8,30 +8,32 @@ use crate::layout::diagram::DiagramViewport;
 pub mod explain {
     pub use crate::explain::{
         ClusterProblem as Situation, DiskWriteKind as Written, ElectionForecast as Ballot,
-        EntryOutcome as Fate, EventCategory as Kind, EventFilter as Filter, EventSentence as Sentence,
-        KeyEventGroup as StoryItem, LatestHeadline as Headline, RoleChangeCause as Because,
-        SentenceClaim as Claim, SentenceSubject as About, TraceContext as Scene, VoteExplanation as Vote,
-        VoteForecast as Verdict, describe_guard as because, describe_replay_status as standing,
-        describe_workload as load, forecast_election as ballot, is_key_event as matters,
+        EventCategory as Kind, EventFilter as Filter, EventSentence as Sentence,
+        HeadlineEventLookup as Headline, KeyEventGroup as StoryItem, LogEntriesChange as Fate,
+        RoleChangeCause as Because, SentenceClaim as Claim, SentenceSubject as About, TraceContext as Scene,
+        VoteExplanation as Vote, VoteForecast as Verdict, describe_guard as because,
+        describe_replay_status as standing, describe_workload as load, forecast_election as ballot,
+        is_key_event as matters,
     };
 }
 
 pub mod layout_diagram {
     pub use crate::layout::diagram::{
         CausalCone as Cone, CausalRelation as Relation, DashPattern as Dash, DeliveryOutcome as End,
-        DiagramColour as Colour, DiagramDrawList as Picture, DiagramHighlight as Light, DiagramHit as Hit,
-        DiagramLabel as Words, DiagramRow as Row, DiagramViewport as Sheet, EntryPath as Follow,
-        EntryPathStep as Step, EntryPathStepKind as StepKind, EventPoint as Point,
-        EventPointKind as PointKind, FoldPlaceholder as Fold, FoldedTimeAxis as Axis, IdlePeriod as Band,
-        MarkShape as Shape, MarkStyle as MarkLook, MessageLine as Line, MessageLineKind as MessageKind,
-        RoleSpan as Span, SpaceTimeDiagram as Diagram, StrokeStyle as StrokeLook,
+        DiagramColour as Colour, DiagramDrawList as Picture, DiagramEventPoint as Point,
+        DiagramHighlight as Light, DiagramHit as Hit, DiagramLabel as Words, DiagramMarkerShape as Shape,
+        DiagramMarkerStyle as MarkLook, DiagramMessageLine as Line, DiagramRow as Row,
+        DiagramViewport as Sheet, EntryLifecycle as Follow, EntryLifecycleEvent as Step,
+        EntryLifecycleEventKind as StepKind, EventPointKind as PointKind, FoldedTimeAxis as Axis,
+        IdlePeriod as Band, IdlePeriodPlaceholder as Fold, MessageLineKind as MessageKind, RoleSpan as Span,
+        SpaceTimeDiagram as Diagram, StrokeStyle as StrokeLook,
     };
 }
 
 pub mod layout_history {
     pub use crate::layout::history::{
-        AnnotationBand as Band, HistoryPicture as Picture, LinearizationPoint as Point, OperationBar as Bar,
-        OperationStatus as Look,
+        AnnotatedHistoryInterval as Band, ClientHistoryDiagram as Picture, LinearizationPoint as Point,
+        OperationBar as Bar, OperationBarStatus as Look,
     };
 }
 
@@ -41,17 +43,18 @@ pub mod layout {
 
 pub mod layout_term_history {
     pub use crate::layout::term_history::{
-        AxisTick as Tick, AxisUnit as Measure, PlacedMark as Spot, StateSegment as Stretch,
-        TermHistoryPicture as Picture, VisibleRange as Window,
+        AxisTick as Tick, PositionedEventMarker as Spot, TermHistoryAxisUnit as Measure,
+        TermHistoryLayout as Picture, TermHistorySegment as Stretch, VisibleAxisRange as Window,
     };
 }
 
 pub mod questions {
     pub use crate::questions::{
-        DemonstrationRun as Shown, EntryHistory as Story, Figure2Line as Line, LogEntryRef as Slot,
-        OccurrenceKind as Occasion, QuestionAnswer as Answer, QuestionAtEvent as Asked,
-        RunHeadline as Status, RunQuestion as Question, SearchMatch as Meant, ServerQuestion as AboutServer,
-        WhatIfDelivery as Fate, entry_before as had, entry_history as story, request_events as life,
+        AnswerDemonstrationRun as Shown, AskableEventKind as Occasion, EntryOriginAndReplicas as Story,
+        Figure2Line as Line, LogEntryRef as Slot, QuestionAnswer as Answer, QuestionAtEvent as Asked,
+        QuestionSearchMatch as Meant, RunHeadline as Status, RunQuestion as Question,
+        ServerQuestion as AboutServer, WhatIfDelivery as Fate, entry_before as had, entry_history as story,
+        request_events as life,
     };
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Each module below is re-exported, hidden from the docs, by the module that had those names.
 
-use crate::{EventCounts, FaultPlan, FaultScript, HealedServers, ModelServer, SearchStep};
+use crate::{EventCounts, FaultScript, FuzzFeatureSet, HealedServers, ModelServer, SearchStep};
 use wavetank_base::i18n::LocalizedText;
 use wavetank_raft::message::Message;
 use wavetank_raft::rules::Rules;
@@ -11,42 +11,44 @@ use wavetank_sim::sim::options::SimOptions;
 pub mod measure {
     pub use crate::measure::{
         CumulativePlot as Plot, ExperimentResults as Results, ParameterSlider as Slider,
-        RankStatistic as Statistic, SettingCurve as Curve, TrialDistribution as Distribution,
+        PercentileStatistic as Statistic, SettingTrialResults as Curve, TrialDistribution as Distribution,
         TrialMetric as Metric,
     };
 }
 
 pub mod sheet {
     pub use crate::sheet::{
-        CandidateOutlook as Candidacy, LogRepair as Repair, RepairRequest as Request, SheetSection as Section,
+        AnswerSheetSection as Section, LogRepair as Repair, LogRepairRequest as Request,
+        ServerElectability as Candidacy,
     };
 }
 
 pub mod rule_pairs {
     pub use crate::rule_pairs::{
-        PairSearchBounds as Extent, PairSearchResult as Fact, RulePair as Row, RulePairKind as Kind,
-        fewest_steps as fewest, plan_search as worth, rule_sets as sets, search_without as look,
+        InterdependentRulePair as Row, RuleDependencyKind as Kind, RulePairSearchBounds as Extent,
+        RulePairSearchResult as Fact, fewest_steps as fewest, plan_search as worth, rule_sets as sets,
+        search_without as look,
     };
 }
 
 pub mod root {
     pub use crate::{
-        BoundKind as Bound, EventCounts as Counts, FAULT_DURATION_US as STORM_US, FaultPlan as Plan,
-        FaultRunObserver as Judge, FaultScript as Script, FuzzConfig as Hunt, FuzzFinding as Hit,
-        FuzzReport as Report, FuzzTarget as Target, Granularity as Grain, HealedServers as Calmed,
-        HealingMode as Ending, ModelServer as Local, ModelState as Model, ModelStateView as View,
-        ReachabilityAnswer as Answer, RpcKind as Ask, SafetyHistory as Past, SearchBounds as Bounds,
+        EventCounts as Counts, FAULT_DURATION_US as STORM_US, FaultRunObserver as Judge,
+        FaultScript as Script, FuzzConfig as Hunt, FuzzExampleRun as Hit, FuzzFeatureSet as Plan,
+        FuzzReport as Report, FuzzTarget as Target, HealedServers as Calmed, HealingMode as Ending,
+        ModelServer as Local, ModelState as Model, ModelStateView as View, ReachabilityAnswer as Answer,
+        RpcToSend as Ask, SafetyHistory as Past, SearchBoundKind as Bound, SearchBounds as Bounds,
         SearchConfig as Search, SearchProgress as Progress, SearchResult as Found, SearchStep as Gesture,
-        ShrinkError as NotShrunk, ShrinkResult as Shrunk, StepReplayError as ReplayError,
-        StopReason as Ended, UnsyncedDisk as Dirty, ViolationFingerprint as Fingerprint,
-        bring_to_rest as at_rest, check_reachability as answer, construct_run as way, fuzz_seeds as hunt,
-        heal_and_settle as subside, inject_faults as weather, new_manual_run as fresh,
-        replay_to_state as arrive, rule_pairs as together, suggest_bounds as advice,
+        SearchStepGranularity as Grain, SearchStepReplayError as ReplayError, SearchStopReason as Ended,
+        ShrinkError as NotShrunk, ShrinkResult as Shrunk, UnsyncedDisk as Dirty,
+        ViolationFingerprint as Fingerprint, bring_to_rest as at_rest, check_reachability as answer,
+        construct_run as way, fuzz_seeds as hunt, heal_and_settle as subside, inject_faults as weather,
+        new_manual_run as fresh, replay_to_state as arrive, rule_pairs as together, suggest_bounds as advice,
     };
 }
 
 #[doc(hidden)]
-impl FaultPlan {
+impl FuzzFeatureSet {
     pub fn draw(
         self,
         seed: u64,

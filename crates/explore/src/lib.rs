@@ -2,7 +2,7 @@
 //!
 //! - [`search()`] finds a shortest run that reaches a goal. It explores a small model ([`ModelState`]) that uses
 //!   the same [`raft::Node`] as the simulator, without clocks and links. A step is a single message or a
-//!   whole RPC ([`Granularity`]). [`replay()`] repeats the result in the simulator, to equal states.
+//!   whole RPC ([`SearchStepGranularity`]). [`replay()`] repeats the result in the simulator, to equal states.
 //! - [`fuzz_seeds()`] simulates runs with random faults, and [`shrink()`] minimises a run that fails.
 //! - [`sheet`] answers exam questions about a state, such as whether Raft can reach it ([`check_reachability()`]).
 //! - [`measure`] runs experiments on failover time, commit time and availability.
@@ -12,12 +12,12 @@
 //! If a server may vote twice in a term, two leaders can be elected.
 //!
 //! ```
-//! use wavetank_explore::{Granularity, SearchConfig, search};
+//! use wavetank_explore::{SearchStepGranularity, SearchConfig, search};
 //! use wavetank_raft::{Rule, Rules};
 //!
 //! let goal = "violated(ElectionSafety)".parse().expect("it is a goal");
 //! let rules = Rules::without(&[Rule::OneVotePerTerm]);
-//! let found = search(&SearchConfig { rules, ..SearchConfig::new(3, Granularity::Gesture, goal) }, |_| true);
+//! let found = search(&SearchConfig { rules, ..SearchConfig::new(3, SearchStepGranularity::Gesture, goal) }, |_| true);
 //! assert!(found.run.is_some());
 //! ```
 
@@ -29,30 +29,30 @@ pub mod sheet;
 
 pub use fuzz::event_counts::EventCounts;
 pub use fuzz::fault_run::{
-    ENDING_US, FAULT_DURATION_US, FaultPlan, FaultRunObserver, FaultScript, HealedServers, HealingMode,
+    ENDING_US, FAULT_DURATION_US, FaultRunObserver, FaultScript, FuzzFeatureSet, HealedServers, HealingMode,
     heal_and_settle, inject_faults,
 };
-pub use fuzz::fingerprint::ViolationFingerprint;
-pub use fuzz::fuzzer::{FuzzConfig, FuzzFinding, FuzzReport, fuzz_seeds};
+pub use fuzz::fuzzer::{FuzzConfig, FuzzExampleRun, FuzzReport, fuzz_seeds};
 pub use fuzz::parallel_seeds::for_seeds;
 #[doc(hidden)]
 pub use fuzz::shrink::shrink_with;
 pub use fuzz::shrink::{ShrinkError, ShrinkResult, shrink};
 pub use fuzz::target::FuzzTarget;
-pub use search::bound::{BoundKind, BoundSet};
+pub use fuzz::violation_fingerprint::ViolationFingerprint;
+pub use search::bound::{BoundSet, SearchBoundKind};
 pub use search::bound_advice::suggest_bounds;
 pub use search::breadth_first::{
-    SearchConfig, SearchProgress, SearchResult, StopReason, first_violations, search, states, threads,
+    SearchConfig, SearchProgress, SearchResult, SearchStopReason, first_violations, search, states, threads,
 };
 pub use search::model::{ModelState, SearchBounds};
 pub use search::model_server::{ModelServer, UnsyncedDisk};
-pub use search::replay::{StepReplayError, bring_to_rest, new_manual_run, replay};
+pub use search::replay::{SearchStepReplayError, bring_to_rest, new_manual_run, replay};
 pub use search::rule_pairs;
 pub use search::safety_history::SafetyHistory;
 pub use search::state_view::ModelStateView;
-pub use search::step::{Granularity, RpcKind, SearchStep};
-pub use sheet::construct::construct_run;
+pub use search::step::{RpcToSend, SearchStep, SearchStepGranularity};
 pub use sheet::reachability::{ReachabilityAnswer, check_reachability};
+pub use sheet::run_to_state::construct_run;
 pub use sheet::state_goal::{crashed, extent, goal_of, replay_to_state, search_for};
 
 use wavetank_base::{collections, i18n, json, spelling};

@@ -3,16 +3,16 @@
 //! Each module below is re-exported, hidden from the docs, by the module that had those names.
 
 use crate::export::ExportFormat;
-use crate::import::cluster_log::LogFormat;
+use crate::import::cluster_log::ImportedLogFormat;
 use wavetank_base::i18n::LocalizedText;
 use wavetank_sim::timeline::Recording;
 
 pub mod export_history {
-    pub use crate::export::history::{BufferedHistoryExporter as Whole, HistoryExporter as History};
+    pub use crate::export::history::{BufferedHistoryExporter as Whole, ClientHistoryExporter as History};
 }
 
 pub mod export_itf {
-    pub use crate::export::itf::{ItfExporter as Itf, StateTraceNotation as Notation};
+    pub use crate::export::itf::{ItfExporter as Itf, TlaJsonNotation as Notation};
 }
 
 pub mod export_perfetto {
@@ -20,7 +20,9 @@ pub mod export_perfetto {
 }
 
 pub mod export_sequence {
-    pub use crate::export::sequence::{DiagramDialect as Dialect, SequenceDiagramExporter as Sequence};
+    pub use crate::export::sequence::{
+        SequenceDiagramDialect as Dialect, SequenceDiagramExporter as Sequence,
+    };
 }
 
 pub mod export_shiviz {
@@ -33,30 +35,32 @@ pub mod export_trace {
 
 pub mod export {
     pub use crate::export::{
-        EventReplayError as TellError, ExportFormat as Form, ReplayListener as Listener,
-        ReplaySummary as Told, ReplayedEvent as Moment, TextExporter as Telling, describe_event as in_words,
-        replay_into as tell,
+        EventReplayError as TellError, ExportFormat as Form, ReplayFinalState as Told,
+        ReplayListener as Listener, ReplayedEvent as Moment, TextExporter as Telling,
+        describe_event as in_words, replay_into as tell,
     };
 }
 
 pub mod import {
     pub use crate::import::{
-        ClusterLog as Account, ClusterLogView as View, ImportedKeyEvent as Line,
-        ImportedServerState as Standing, LogCheck as Question, LogCheckResult as Judgement, LogFact as Fact,
-        LogFactKind as What, LogFormat as System, LogGoalResult as Sought, LogVerdict as Verdict,
-        ParsedFile as Reading, ServerIndex as Server, ServerStateField as Field, StreamReader as Intake,
-        cluster_log as account, final_states as standings, find_goal as seek,
-        first_and_last_key_events as story_ends, is_supported as is_read, key_events as story,
-        merge_files as together, unsupported_log_hint as other_log,
+        ClusterLogView as View, ImportedClusterLog as Account, ImportedKeyEvent as Line,
+        ImportedLogCheck as Question, ImportedLogFormat as System, ImportedServerState as Standing,
+        LogCheckResult as Judgement, LogFact as Fact, LogFactKind as What, LogGoalSearchResult as Sought,
+        LogPropertyVerdict as Verdict, ParsedLogFile as Reading, ServerIndex as Server,
+        ServerStateField as Field, StreamingLogImporter as Intake, cluster_log as account,
+        final_states as standings, find_goal as seek, first_and_last_key_events as story_ends,
+        is_supported as is_read, key_events as story, merge_files as together,
+        unsupported_log_hint as other_log,
     };
 }
 
 pub mod import_cluster_log {
     pub use crate::import::cluster_log::{
-        ClockCorrection as Shift, ClusterLog as Account, FileDamage as Damage, ImportedEntryKind as Kind,
-        ImportedFile as File, ImportedLeader as Leader, ImportedMessage as Message, ImportedRole as Role,
-        IndexAndTerm as Last, LogFact as Fact, LogFactKind as What, LogFormat as System,
-        ServerIdentity as Named, ServerIndex as Server, SkippedInput as LeftOut,
+        ClockCorrection as Shift, FileDamage as Damage, ImportedClusterLog as Account,
+        ImportedEntryKind as Kind, ImportedFile as File, ImportedLeader as Leader,
+        ImportedLogFormat as System, ImportedMessage as Message, ImportedRole as Role, IndexAndTerm as Last,
+        LogFact as Fact, LogFactKind as What, ServerIdentity as Named, ServerIndex as Server,
+        SkippedInputCount as LeftOut,
     };
 }
 
@@ -70,8 +74,8 @@ pub mod import_history {
 
 pub mod import_view {
     pub use crate::import::view::{
-        ClusterLogView as View, GoalResultView as Found, ImportedServerView as Row, ImportedStepView as Step,
-        LogCheckView as Judged, describe_file as told,
+        ClusterLogView as View, GoalResultView as Found, ImportedKeyEventView as Step,
+        ImportedServerView as Row, LogCheckView as Judged, describe_file as told,
     };
 }
 
@@ -87,7 +91,7 @@ impl ExportFormat {
 }
 
 #[doc(hidden)]
-impl LogFormat {
+impl ImportedLogFormat {
     pub fn is_a_log(self) -> bool {
         self.records_disk_state()
     }

@@ -4,12 +4,12 @@
 //! require. A student without a mark gets no line, because an empty cell would clear the grade that Canvas has.
 
 use super::csv::{self, escape_formula};
-use super::learning_platform::{LearningPlatform, Submitter};
+use super::learning_platform::{LearningPlatform, PlatformStudentIdentity};
 use crate::i18n::{LocalizedText, say};
 
 /// The points that one file has earned.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub struct FileMark {
+pub struct SubmissionScore {
     /// The file's name in messages.
     pub file: String,
     /// The path in which the student's ID is looked for.
@@ -33,10 +33,15 @@ pub struct GradebookCsv {
 impl GradebookCsv {
     /// Builds the file for an assignment in which `most` points can be earned.
     #[must_use]
-    pub fn new(platform: LearningPlatform, title: &str, most: u32, marks: &[FileMark]) -> GradebookCsv {
-        let mut students: Vec<(Submitter, Vec<u32>)> = Vec::new();
+    pub fn new(
+        platform: LearningPlatform,
+        title: &str,
+        most: u32,
+        marks: &[SubmissionScore],
+    ) -> GradebookCsv {
+        let mut students: Vec<(PlatformStudentIdentity, Vec<u32>)> = Vec::new();
         let mut left_out = Vec::new();
-        for FileMark { file, whole_path, points } in marks {
+        for SubmissionScore { file, whole_path, points } in marks {
             let Some(student) = platform.submitter(whole_path) else {
                 left_out.push(say!("grade-no-id", file = file.as_str(), platform = platform.name()));
                 continue;
@@ -49,7 +54,7 @@ impl GradebookCsv {
 
         let mut table = header_rows(platform, title, most);
         let heads = table.len();
-        for (Submitter { id, name }, all) in students {
+        for (PlatformStudentIdentity { id, name }, all) in students {
             match all.first().filter(|first| all.iter().all(|other| other == *first)) {
                 Some(points) => table.push(student_row(platform, id, &name, *points)),
                 None => left_out.push(say!("grade-no-mark", name, id, has_several = !all.is_empty())),

@@ -1,6 +1,6 @@
 //! Grading for the npm package's program. It is no part of the package's interface.
 
-use super::{ClassFile, ClassGrades, workbook};
+use super::{ClassGrades, SubmittedFile, workbook};
 use crate::i18n::say;
 use crate::import;
 use crate::learn::lesson::TEXT_MAX;
@@ -25,7 +25,7 @@ impl Grader {
     /// See [`ClassGrades::add_files`]. `files` is JSON. `read` returns a file's bytes, or else why it can't be read.
     #[wasm_bindgen(js_name = addFiles)]
     pub fn add_files(&mut self, files: &str, read: &Function) -> Result<(), String> {
-        let files: Vec<ClassFile> = serde_json::from_str(files).map_err(|why| why.to_string())?;
+        let files: Vec<SubmittedFile> = serde_json::from_str(files).map_err(|why| why.to_string())?;
         let read = |at: usize| match read
             .call1(&JsValue::UNDEFINED, &at.into())
             .and_then(JsCast::dyn_into::<Uint8Array>)

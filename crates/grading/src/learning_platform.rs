@@ -2,7 +2,7 @@
 //!
 //! The names are those of `lib/content_zipper.rb` in Canvas, and of `mod/assign/classes/downloader.php` in Moodle.
 
-use super::class_file::is_archive;
+use super::submitted_file::is_archive;
 
 /// A learning platform.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub enum LearningPlatform {
 
 /// A student as a platform names them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Submitter<'a> {
+pub(super) struct PlatformStudentIdentity<'a> {
     pub(super) id: &'a str,
     pub(super) name: String,
 }
@@ -39,7 +39,7 @@ impl LearningPlatform {
     }
 
     /// Finds the student in a file's whole path. `None` if the path names no student, or several, or is ambiguous.
-    pub(super) fn submitter(self, path: &str) -> Option<Submitter<'_>> {
+    pub(super) fn submitter(self, path: &str) -> Option<PlatformStudentIdentity<'_>> {
         let mut parts = Vec::new();
         for part in path.split('/') {
             if part == ".." {
@@ -49,7 +49,7 @@ impl LearningPlatform {
             }
         }
 
-        let named: Vec<Submitter> = match self {
+        let named: Vec<PlatformStudentIdentity> = match self {
             LearningPlatform::Moodle => parts.into_iter().filter_map(parse_moodle_name).collect(),
             LearningPlatform::Canvas if path.contains("_assignsubmission_") => return None,
             LearningPlatform::Canvas => list_canvas_submitters(&parts)?,
@@ -59,7 +59,7 @@ impl LearningPlatform {
 }
 
 /// Returns the students that the parts of a path name, outermost first. `None` if a name is anonymous or ambiguous.
-fn list_canvas_submitters<'a>(parts: &[&'a str]) -> Option<Vec<Submitter<'a>>> {
+fn list_canvas_submitters<'a>(parts: &[&'a str]) -> Option<Vec<PlatformStudentIdentity<'a>>> {
     let (file, parents) = parts.split_last()?;
     let mut named = Vec::new();
     // Canvas makes no folders, so only archives and the file itself can have its names.
@@ -82,7 +82,7 @@ fn is_date(year: &str, month: &str) -> bool {
 }
 
 /// Parses a Canvas file name. `Some(None)` if it has Canvas's form, but is anonymous or ambiguous.
-fn parse_canvas_name(file: &str) -> Option<Option<Submitter<'_>>> {
+fn parse_canvas_name(file: &str) -> Option<Option<PlatformStudentIdentity<'_>>> {
     let words: Vec<&str> = file.split('_').collect();
     let has_ids = |at: &usize| is_number(words[*at]) && is_number(words[at + 1]);
     let at = (1..words.len().saturating_sub(2)).find(has_ids)?;
@@ -94,10 +94,12 @@ fn parse_canvas_name(file: &str) -> Option<Option<Submitter<'_>>> {
     // A third number may end the student's name, or begin that of the file.
     let is_ambiguous = !is_late && words.len() > at + 3 && is_number(words[at + 2]);
     let name = words[..at - usize::from(is_late)].join("_");
-    Some((!is_ambiguous && words[at - 1] != "anon").then_some(Submitter { id: words[at], name }))
+    Some(
+        (!is_ambiguous && words[at - 1] != "anon").then_some(PlatformStudentIdentity { id: words[at], name }),
+    )
 }
 
-fn parse_moodle_name(part: &str) -> Option<Submitter<'_>> {
+fn parse_moodle_name(part: &str) -> Option<PlatformStudentIdentity<'_>> {
     let (name, id) = part.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
-    is_number(id).then(|| Submitter { id, name: name.into() })
+    is_number(id).then(|| PlatformStudentIdentity { id, name: name.into() })
 }

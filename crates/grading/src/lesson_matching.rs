@@ -3,7 +3,7 @@
 //! The version hash is not enough: that of the students' copy omits prose and answer keys, so all quizzes of
 //! one shape share it. Work stored under different addresses is therefore never merged.
 
-use super::lesson_address::NormalisedLessonPath;
+use super::lesson_path::NormalisedLessonPath;
 use crate::i18n::{LocalizedText, all, say};
 use crate::learn::custom_lessons::{OWN, name_of, version_of};
 use crate::learn::grade::AssignmentGrader;
@@ -23,7 +23,7 @@ const RELEASED: &str = "\
 
 /// The names under which progress in a lesson is stored.
 #[derive(Debug)]
-pub(super) struct LessonMatcher {
+pub(super) struct LessonProgressMatcher {
     /// The teacher's file, or where students opened the lesson.
     file: NormalisedLessonPath,
     /// Whether `file` is the address that students opened.
@@ -38,7 +38,7 @@ pub(super) struct LessonMatcher {
 
 /// How closely stored progress matches the graded lesson, from weakest to strongest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum MatchStrength {
+enum LessonMatchStrength {
     /// The same file name, in another folder.
     OtherFolder,
     /// The same file name or title, with no folder to compare.
@@ -50,16 +50,16 @@ enum MatchStrength {
 }
 
 /// A student's work on the lesson.
-pub(super) struct MatchedProgress {
+pub(super) struct MatchedLessonProgress {
     pub(super) progress: LessonProgress,
     /// A note for the teacher if the match is uncertain.
-    pub(super) doubt: Option<LocalizedText>,
+    pub(super) uncertainty_note: Option<LocalizedText>,
     /// Whether only the file name matched, which another lesson of the course may share.
     pub(super) is_by_name: bool,
 }
 
 /// `week5` of `course/week5.zh.md`.
-fn stem(path: &str) -> String {
+fn lesson_file_stem(path: &str) -> String {
     NormalisedLessonPath::of(path).stem
 }
 
@@ -69,18 +69,18 @@ fn split_version(stored: &str) -> (&str, Option<&str>) {
     (name, stored.get(name.len() + 1..))
 }
 
-impl LessonMatcher {
+impl LessonProgressMatcher {
     pub(super) fn of(
         file: &str,
         text: &str,
         lesson: &Lesson,
         presentation: &LessonPresentation,
-    ) -> LessonMatcher {
+    ) -> LessonProgressMatcher {
         let versions = [presentation.version.clone(), presentation.students_version.clone()];
         let title = version_of(lesson, presentation)[presentation.version.len()..].into();
         let own_names =
             [Ok(text.into()), without_solutions(text)].iter().flatten().map(|it| name_of(it)).collect();
-        LessonMatcher {
+        LessonProgressMatcher {
             file: NormalisedLessonPath::of(file),
             is_published: false,
             versions,
@@ -120,14 +120,15 @@ impl LessonMatcher {
         &self,
         saved: &StoredProgress,
         assignment: &AssignmentGrader,
-    ) -> Result<MatchedProgress, LocalizedText> {
-        let is_this = |stored: &str| self.match_strength(stored, true) > Some(MatchStrength::OtherFolder);
+    ) -> Result<MatchedLessonProgress, LocalizedText> {
+        let is_this =
+            |stored: &str| self.match_strength(stored, true) > Some(LessonMatchStrength::OtherFolder);
         if let Some((_, why)) = saved.unread().find(|(stored, _)| is_this(stored)) {
             return Err(say!("grade-unread", why));
         }
 
         let lessons = &saved.record.lessons;
-        let alike: Vec<(MatchStrength, &LessonProgress)> = lessons
+        let alike: Vec<(LessonMatchStrength, &LessonProgress)> = lessons
             .iter()
             .filter_map(|one| Some((self.match_strength(&one.lesson, assignment.fits(one))?, one)))
             .collect();
@@ -137,18 +138,18 @@ impl LessonMatcher {
 
         let works =
             merge_by_address(alike.iter().filter(|(likeness, _)| *likeness == best).map(|(_, one)| *one));
-        if best == MatchStrength::OtherFolder {
+        if best == LessonMatchStrength::OtherFolder {
             let names = all(works.iter().map(|work| unversioned(&work.lesson)));
             return Err(say!("grade-other-folder", names, is_published = self.is_published));
         }
 
         let progress = pick_if_equivalent(works, assignment)?;
-        let has_namesake = best > MatchStrength::SameName
-            && alike.iter().any(|(likeness, _)| *likeness == MatchStrength::SameName);
-        let is_own = |(_, one): &(MatchStrength, &LessonProgress)| one.lesson.starts_with(OWN);
-        Ok(MatchedProgress {
-            doubt: (has_namesake && alike.iter().any(is_own)).then(|| say!("grade-other-copy")),
-            is_by_name: best == MatchStrength::SameName && !progress.lesson.starts_with(OWN),
+        let has_namesake = best > LessonMatchStrength::SameName
+            && alike.iter().any(|(likeness, _)| *likeness == LessonMatchStrength::SameName);
+        let is_own = |(_, one): &(LessonMatchStrength, &LessonProgress)| one.lesson.starts_with(OWN);
+        Ok(MatchedLessonProgress {
+            uncertainty_note: (has_namesake && alike.iter().any(is_own)).then(|| say!("grade-other-copy")),
+            is_by_name: best == LessonMatchStrength::SameName && !progress.lesson.starts_with(OWN),
             progress,
         })
     }
@@ -159,7 +160,7 @@ impl LessonMatcher {
         &self,
         lessons: &[LessonProgress],
         assignment: &AssignmentGrader,
-    ) -> Result<MatchedProgress, LocalizedText> {
+    ) -> Result<MatchedLessonProgress, LocalizedText> {
         let is_old_own =
             |one: &&LessonProgress| one.lesson.starts_with(OWN) && split_version(&one.lesson).1.is_none();
         let works = merge_by_address(
@@ -168,21 +169,23 @@ impl LessonMatcher {
         if works.is_empty() {
             return Err(self.explain_no_match(lessons));
         }
-        Ok(MatchedProgress {
+        Ok(MatchedLessonProgress {
             progress: pick_if_equivalent(works, assignment)?,
-            doubt: Some(say!("grade-other-text")),
+            uncertainty_note: Some(say!("grade-other-text")),
             is_by_name: false,
         })
     }
 
     /// Rates the progress stored under a name; `None` if it belongs to another lesson. `fits` is whether its
     /// content suits this lesson.
-    fn match_strength(&self, stored: &str, fits: bool) -> Option<MatchStrength> {
+    fn match_strength(&self, stored: &str, fits: bool) -> Option<LessonMatchStrength> {
         let (name, version) = split_version(stored);
         if name.starts_with(OWN) {
             let has_title = self.has_version(version) && self.has_title(version);
             let is_same = self.own_names.iter().any(|own| own == name);
-            return is_same.then_some(MatchStrength::Same).or(has_title.then_some(MatchStrength::SameName));
+            return is_same
+                .then_some(LessonMatchStrength::Same)
+                .or(has_title.then_some(LessonMatchStrength::SameName));
         }
 
         let released = || RELEASED.split(' ').map(split_version).find(|(released, _)| *released == name);
@@ -193,23 +196,24 @@ impl LessonMatcher {
 
         let address = NormalisedLessonPath::of(name);
         (has_steps && address.stem == self.file.stem).then(|| match address.folders_in_course() {
-            _ if address == self.file => MatchStrength::Same,
-            _ if self.is_published => MatchStrength::OtherFolder,
-            [] => MatchStrength::SameName,
-            folders if self.file.folders.ends_with(folders) => MatchStrength::Folders(folders.len()),
-            _ => MatchStrength::OtherFolder,
+            _ if address == self.file => LessonMatchStrength::Same,
+            _ if self.is_published => LessonMatchStrength::OtherFolder,
+            [] => LessonMatchStrength::SameName,
+            folders if self.file.folders.ends_with(folders) => LessonMatchStrength::Folders(folders.len()),
+            _ => LessonMatchStrength::OtherFolder,
         })
     }
 
     fn explain_no_match(&self, all: &[LessonProgress]) -> LocalizedText {
         let stored = || all.iter().map(|one| split_version(&one.lesson));
-        let is_namesake = |(name, version)| stem(name) == self.file.stem || self.has_title(version);
+        let is_namesake =
+            |(name, version)| lesson_file_stem(name) == self.file.stem || self.has_title(version);
         let lesson = self.file.stem.as_str();
         let twin = stored().find(|(_, version)| self.has_version(*version));
         match twin {
             _ if stored().any(is_namesake) => say!("grade-other-version", lesson),
             Some((name, _)) if name.starts_with(OWN) => say!("grade-other-title"),
-            Some((name, _)) => say!("grade-other-name", name = stem(name)),
+            Some((name, _)) => say!("grade-other-name", name = lesson_file_stem(name)),
             None if stored().any(|(name, _)| name.starts_with(OWN)) => say!("grade-other-lesson", lesson),
             None => say!("grade-not-begun", lesson),
         }

@@ -1,37 +1,37 @@
 //! Grades a whole class: files, folders and archives in, a row for each file out. The page, the command line and the npm package share it.
 
-mod class_file;
 mod csv;
+mod grade_table;
 mod gradebook;
 #[cfg(feature = "npm")]
 mod js;
 mod learning_platform;
-mod lesson_address;
 mod lesson_matching;
+mod lesson_path;
 mod report;
 mod submission_walker;
+mod submitted_file;
 #[cfg(feature = "servers")]
 pub mod submitted_servers;
-mod table;
 mod workbook;
 mod zip_reader;
 
-pub use class_file::ClassFile;
-pub use gradebook::{FileMark, GradebookCsv};
+pub use grade_table::SUMMARY_COLUMNS;
+pub use gradebook::{GradebookCsv, SubmissionScore};
 pub use learning_platform::LearningPlatform;
 pub use report::{GradeReport, GradeReportFormat};
 pub use submission_walker::FILES_MAX;
-pub use table::SUMMARY_COLUMNS;
+pub use submitted_file::SubmittedFile;
 pub use workbook::workbook;
 pub use zip_reader::{ARCHIVE_MAX, is_zip};
 
 use crate::i18n::{LocalizedText, all, say};
-use crate::learn::grade::{AssignmentGrader, QuestionStatistics, StudentGrade, TaskOutcome};
+use crate::learn::grade::{AssignmentGrader, QuestionStatistics, StudentGrade, TaskGradingOutcome};
 use crate::learn::lesson::parse_presented;
-use crate::learn::progress::{FileIntegrity, RECORD_MAX};
+use crate::learn::progress::{ProgressFileIntegrity, RECORD_MAX};
 use crate::learn::stored_progress::StoredProgress;
-use lesson_address::NormalisedLessonPath;
-use lesson_matching::{LessonMatcher, MatchedProgress};
+use lesson_matching::{LessonProgressMatcher, MatchedLessonProgress};
+use lesson_path::NormalisedLessonPath;
 use submission_walker::{SubmissionWalker, UnpackTotals};
 use wavetank_base::{collections, i18n};
 use wavetank_formats::import;
@@ -75,7 +75,7 @@ pub struct ClassGrades {
     pub title: String,
     /// Where students have done a lesson with this file's name and these steps.
     pub addresses: Vec<String>,
-    identity: LessonMatcher,
+    identity: LessonProgressMatcher,
     totals: UnpackTotals,
 }
 
@@ -90,7 +90,7 @@ impl ClassGrades {
             return Err(say!("grade-students-copy").into());
         }
 
-        let identity = LessonMatcher::of(file, text, &lesson, &presentation);
+        let identity = LessonProgressMatcher::of(file, text, &lesson, &presentation);
         let title = lesson.title.clone();
         let assignment =
             AssignmentGrader::presented(lesson, presentation).map_err(|error| error.to_string())?;
@@ -116,7 +116,7 @@ impl ClassGrades {
     /// When the class exceeds the limits, or its only archive can't be read.
     pub fn add_files(
         &mut self,
-        files: &[ClassFile],
+        files: &[SubmittedFile],
         read: &dyn Fn(usize) -> Result<Vec<u8>, LocalizedText>,
         progress: &dyn Fn(usize),
     ) -> Result<(), LocalizedText> {
@@ -154,10 +154,10 @@ impl ClassGrades {
 
     /// Returns the mark of each row, for a [`GradebookCsv`].
     #[must_use]
-    pub fn marks(&self) -> Vec<FileMark> {
+    pub fn marks(&self) -> Vec<SubmissionScore> {
         self.rows
             .iter()
-            .map(|row| FileMark {
+            .map(|row| SubmissionScore {
                 file: row.file.clone(),
                 whole_path: row.whole_path.clone(),
                 points: row.grade.as_ref().map(|grade| self.points(grade).0),
@@ -181,14 +181,15 @@ impl ClassGrades {
             }
         }
 
-        let MatchedProgress { progress, doubt, is_by_name } = self.identity.find(&saved, &self.assignment)?;
+        let MatchedLessonProgress { progress, uncertainty_note: doubt, is_by_name } =
+            self.identity.find(&saved, &self.assignment)?;
         row.is_by_name = is_by_name;
         let grade = self.assignment.grade(&progress);
 
         let edited = match saved.seal(&text) {
-            FileIntegrity::Whole => None,
-            FileIntegrity::Changed => Some(say!("grade-edited")),
-            FileIntegrity::None => Some(say!("grade-no-digest")),
+            ProgressFileIntegrity::Whole => None,
+            ProgressFileIntegrity::Changed => Some(say!("grade-edited")),
+            ProgressFileIntegrity::None => Some(say!("grade-no-digest")),
         };
         let tasks = self
             .assignment
@@ -214,14 +215,14 @@ pub fn is_progress(text: &str) -> bool {
 }
 
 /// Explains why the student's run in a step earns no points. `None` if it reached the goal or is missing.
-fn explain_outcome(step: usize, outcome: &TaskOutcome) -> Option<LocalizedText> {
+fn explain_outcome(step: usize, outcome: &TaskGradingOutcome) -> Option<LocalizedText> {
     let (outcome, why) = match outcome {
-        TaskOutcome::Reached | TaskOutcome::Missing => return None,
-        TaskOutcome::Elsewhere => ("elsewhere", ""),
-        TaskOutcome::OtherRules => ("rules", ""),
-        TaskOutcome::OtherTools => ("tools", ""),
-        TaskOutcome::NotReached => ("missed", ""),
-        TaskOutcome::Broken { why } => ("broken", why.as_str()),
+        TaskGradingOutcome::Reached | TaskGradingOutcome::Missing => return None,
+        TaskGradingOutcome::Elsewhere => ("elsewhere", ""),
+        TaskGradingOutcome::OtherRules => ("rules", ""),
+        TaskGradingOutcome::OtherTools => ("tools", ""),
+        TaskGradingOutcome::NotReached => ("missed", ""),
+        TaskGradingOutcome::Broken { why } => ("broken", why.as_str()),
     };
     Some(say!("grade-outcome", step = step + 1, outcome, why))
 }

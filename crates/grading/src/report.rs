@@ -2,7 +2,7 @@
 
 use super::csv::{self, escape_formula};
 use super::{ClassGrades, GradebookCsv, GradedFile, LearningPlatform};
-use crate::learn::grade::{QuestionStatistics, StudentGrade, TaskOutcome};
+use crate::learn::grade::{QuestionStatistics, StudentGrade, TaskGradingOutcome};
 use serde::Serialize;
 use std::fmt::Write as _;
 
@@ -149,7 +149,9 @@ fn format_csv(class: &ClassGrades, rows: &[&GradedFile]) -> String {
             line.extend(
                 answers.map(|(step, it)| it.map(|it| class.answer_text(*step, it)).unwrap_or_default()),
             );
-            line.extend(grade.tasks.iter().map(|it| u8::from(*it == TaskOutcome::Reached).to_string()));
+            line.extend(
+                grade.tasks.iter().map(|it| u8::from(*it == TaskGradingOutcome::Reached).to_string()),
+            );
         }
         line.resize(columns, String::new());
         [line, vec![escape_formula(&row.notes.join("; "))]].concat()

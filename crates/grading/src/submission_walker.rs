@@ -1,7 +1,7 @@
 //! Walks through the files of a class, and through the archives among them.
 
-use super::class_file::{ClassFile, SubmissionPath, is_archive, name_files};
 use super::learning_platform::LearningPlatform;
+use super::submitted_file::{SubmissionPath, SubmittedFile, is_archive, name_files};
 use super::zip_reader::{self, ARCHIVE_MAX};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::progress::RECORD_MAX;
@@ -60,7 +60,7 @@ impl SubmissionWalker<'_> {
     /// Visits all files of a class. `read` takes an index into `files`, and `progress` a percentage.
     pub fn visit_all(
         &mut self,
-        files: &[ClassFile],
+        files: &[SubmittedFile],
         read: &dyn Fn(usize) -> FileReadResult,
         progress: &dyn Fn(usize),
     ) -> Result<(), LocalizedText> {

@@ -1,7 +1,7 @@
 //! Extracts the source code of students' Raft servers from their files. Nothing here runs it.
 
-use super::class_file::SubmissionPath;
 use super::submission_walker::{SubmissionWalker, UnpackTotals};
+use super::submitted_file::SubmissionPath;
 use crate::i18n::{LocalizedText, say};
 use crate::import;
 use crate::learn::progress::RECORD_MAX;
@@ -60,7 +60,10 @@ pub fn normalise_code(code: &str) -> Result<String, LocalizedText> {
 }
 
 /// The student's name, and the servers in a file of code or of progress.
-fn read(path: &str, bytes: &[u8]) -> Result<(String, Vec<(ProgrammingLanguage, String)>), LocalizedText> {
+fn extract_student_servers(
+    path: &str,
+    bytes: &[u8],
+) -> Result<(String, Vec<(ProgrammingLanguage, String)>), LocalizedText> {
     let text = import::text(bytes, RECORD_MAX)?;
     if let Some(language) = ProgrammingLanguage::of_file(path) {
         return Ok((String::new(), vec![(language, normalise_code(&text)?)]));
@@ -89,7 +92,7 @@ pub fn find(
         let mut add = |student: &str, server| {
             rows.push(ServerSubmission { file: path.into(), student: student.into(), server });
         };
-        match bytes.and_then(|bytes| read(path, &bytes)) {
+        match bytes.and_then(|bytes| extract_student_servers(path, &bytes)) {
             // A student may hand in the kit beside the server, and platforms rename files.
             Ok((_, servers)) if ProgrammingLanguage::of_file(path).is_some() && is_kit(&servers[0].1) => {}
             Ok((student, servers)) if servers.is_empty() => {

@@ -1,8 +1,8 @@
 //! Converts between the simulator's types and the JSON lines that a server under test exchanges
 //! (`docs/protocol.md`).
 
+use crate::field_naming::FieldNaming;
 use crate::kv::{KvCommand, Op};
-use crate::naming::FieldNaming;
 use crate::raft::{
     AppendOutcome, DurableState, Entry, HardState, HeartbeatRound, Index, Log, Message, MessageBody, Payload,
     RoleName, ServerId, Term, TimerRange,
@@ -61,7 +61,7 @@ fn text<'a>(object: &'a Value, name: &str) -> DecodeResult<&'a str> {
 
 /// Reads a list field. Null or a missing field counts as empty, since many JSON libraries write an empty list
 /// that way.
-fn list<'a>(object: &'a Value, name: &str) -> DecodeResult<&'a [Value]> {
+fn read_list_field<'a>(object: &'a Value, name: &str) -> DecodeResult<&'a [Value]> {
     match &object[name] {
         Value::Array(list) => Ok(list),
         Value::Null => Ok(&[]),
@@ -87,7 +87,7 @@ pub fn read_hello(line: &str) -> DecodeResult<GuestHandshake> {
     }
 
     let mut uses = DeclaredExtensions::default();
-    for name in list(&answer, "uses")? {
+    for name in read_list_field(&answer, "uses")? {
         *match name.as_str() {
             Some("preVote") => &mut uses.pre_vote,
             Some("stickiness") => &mut uses.stickiness,
@@ -206,7 +206,7 @@ impl ProtocolCodec {
     }
 
     fn entries(&mut self, object: &Value) -> DecodeResult<Vec<Entry>> {
-        list(object, "entries")?.iter().map(|entry| self.entry(entry)).collect()
+        read_list_field(object, "entries")?.iter().map(|entry| self.entry(entry)).collect()
     }
 
     fn log(&mut self, change: &Value, before: &Log) -> DecodeResult<Log> {
@@ -237,7 +237,7 @@ impl ProtocolCodec {
 
     /// Reads nextIndex or matchIndex. Negative values are accepted, so that a later check can name the
     /// mistake.
-    fn indexes(&self, state: &Value, name: &str) -> DecodeResult<BTreeMap<ServerId, i64>> {
+    fn read_peer_indexes(&self, state: &Value, name: &str) -> DecodeResult<BTreeMap<ServerId, i64>> {
         let expected = r#"like {"S2":4,"S3":1}, with whole numbers up to 1,000,000,000"#;
         let one = |(peer, index): (&String, &Value)| match index.as_i64() {
             Some(index) if index.unsigned_abs() <= NUMBER_MAX => {
@@ -269,18 +269,18 @@ impl ProtocolCodec {
                 format!("{why}. Log indexes begin at 1, so it is 0 until an entry is committed")
             })?),
             leader: self.optional_server(state, "leader")?,
-            next: self.indexes(state, "nextIndex")?,
-            matched: self.indexes(state, "matchIndex")?,
+            next: self.read_peer_indexes(state, "nextIndex")?,
+            matched: self.read_peer_indexes(state, "matchIndex")?,
         })
     }
 
     pub fn read_effects(
         &mut self,
         answer: &Value,
-        sender: &mut SenderContext,
+        sender: &mut MessageDecodingContext,
         disk: &DurableState,
     ) -> DecodeResult<Vec<GuestEffect>> {
-        let listed = list(answer, "do")?;
+        let listed = read_list_field(answer, "do")?;
         if listed.len() > EFFECTS_MAX {
             return Err(format!("it has {} effects, and the limit is {EFFECTS_MAX}", listed.len()));
         }
@@ -291,7 +291,7 @@ impl ProtocolCodec {
     fn read_effect(
         &mut self,
         effect: &Value,
-        sender: &mut SenderContext,
+        sender: &mut MessageDecodingContext,
         disk: &mut DurableState,
     ) -> DecodeResult<GuestEffect> {
         let has = |name| effect.get(name).is_some();
@@ -332,7 +332,7 @@ impl ProtocolCodec {
     fn read_message(
         &mut self,
         json: &Value,
-        sender: &mut SenderContext,
+        sender: &mut MessageDecodingContext,
         to: ServerId,
         earlier: Option<&UnansweredRequest>,
     ) -> DecodeResult<GuestMessage> {
@@ -396,7 +396,7 @@ impl ProtocolCodec {
 }
 
 /// The facts about a server that are needed to decode the messages it sends in one step.
-pub struct SenderContext<'a> {
+pub struct MessageDecodingContext<'a> {
     pub id: ServerId,
     pub term: Term,
     /// The number of the step, which is the `id` of its input.
@@ -407,7 +407,7 @@ pub struct SenderContext<'a> {
     pub answered: Vec<u64>,
 }
 
-impl<'a> SenderContext<'a> {
+impl<'a> MessageDecodingContext<'a> {
     /// Returns this step's input, if it is a message from `peer`.
     fn request_of(&self, peer: ServerId) -> Option<&'a GuestMessage> {
         match self.input {

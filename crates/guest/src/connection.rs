@@ -1,9 +1,9 @@
 //! The connection to a guest, which is the program under test: sends it an input, and classifies its failures
 //! to answer.
 
-use crate::checks::JudgeCheck;
 use crate::codec::excerpt;
 use crate::process::GuestProgram;
+use crate::stages_and_checks::JudgeCheck;
 use crate::step::GuestHandshake;
 use crate::verdict_text::say;
 use serde_json::Value;

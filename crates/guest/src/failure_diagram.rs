@@ -1,12 +1,12 @@
 //! Builds the data for the diagram of a failed test: the state before the step, the input, the state after
 //! it, and the correct log.
 
-use crate::checks::FindingSeverity;
-use crate::judge::{JudgeFinding, allowed_log};
+use crate::field_naming::FieldNaming;
+use crate::judge::{GuestTestFinding, allowed_log};
 use crate::kv::KvCommand;
-use crate::naming::FieldNaming;
-use crate::protocol_host::GuestExchange;
+use crate::protocol_host::GuestInputAndAnswer;
 use crate::raft::{Entry, Log, MessageBody, Payload, RoleName, ServerId, Term};
+use crate::stages_and_checks::FindingSeverity;
 use crate::step::{GuestEffect, GuestInput, GuestMessage, ReportedState, common_prefix};
 use crate::test_run::GuestTestRun;
 use crate::transcript;
@@ -19,7 +19,7 @@ const CONTEXT: u64 = 4;
 
 /// The meaning of a row in the diagram of a failed test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum FailureRowKind {
+pub enum FailureDiagramRowKind {
     /// The server before the step.
     Before,
     /// The input that the server received.
@@ -36,7 +36,7 @@ pub enum FailureRowKind {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FailureDiagramRow {
     /// Whether the row shows a state, an input or the correct log.
-    pub part: FailureRowKind,
+    pub part: FailureDiagramRowKind,
     /// The server that the row is about.
     pub server: ServerId,
     /// Role, term, vote and commitIndex.
@@ -77,7 +77,7 @@ fn cells<'a>(first: u64, entries: impl Iterator<Item = &'a Entry>) -> Vec<Failur
     (first..).zip(entries).map(cell).collect()
 }
 
-fn log_row(part: FailureRowKind, server: ServerId, log: &Log) -> FailureDiagramRow {
+fn log_row(part: FailureDiagramRowKind, server: ServerId, log: &Log) -> FailureDiagramRow {
     FailureDiagramRow {
         part,
         server,
@@ -89,7 +89,7 @@ fn log_row(part: FailureRowKind, server: ServerId, log: &Log) -> FailureDiagramR
     }
 }
 
-fn state_row(part: FailureRowKind, server: ServerId, state: &ReportedState) -> FailureDiagramRow {
+fn state_row(part: FailureDiagramRowKind, server: ServerId, state: &ReportedState) -> FailureDiagramRow {
     FailureDiagramRow {
         state: Some((state.role, state.term, state.vote, state.commit.0)),
         ..log_row(part, server, &state.log)
@@ -110,13 +110,13 @@ fn changed_indexes(before: &ReportedState, after: &ReportedState, naming: FieldN
 }
 
 /// Returns the rows for one step, and the log index that must be visible.
-fn step_rows(turn: &GuestExchange, naming: FieldNaming) -> (Vec<FailureDiagramRow>, u64) {
+fn step_rows(turn: &GuestInputAndAnswer, naming: FieldNaming) -> (Vec<FailureDiagramRow>, u64) {
     let (server, before) = (turn.server, &turn.before);
     let lines = vec![transcript::describe_input(server, &turn.input, naming).into()];
     let lists_entries = matches!(&turn.input, GuestInput::Message(GuestMessage { json, .. })
         if transcript::lists_entries(json) || transcript::lists_entries(&json["request"]));
     let mut input = FailureDiagramRow {
-        part: FailureRowKind::Input,
+        part: FailureDiagramRowKind::Input,
         server,
         state: None,
         lines,
@@ -132,7 +132,7 @@ fn step_rows(turn: &GuestExchange, naming: FieldNaming) -> (Vec<FailureDiagramRo
         input.prev = Some((prev_index.0, *prev_term));
     }
 
-    let mut rows = vec![state_row(FailureRowKind::Before, server, before), input];
+    let mut rows = vec![state_row(FailureDiagramRowKind::Before, server, before), input];
     let Some(step) = &turn.step else { return (rows, focus) };
     let mut lines = changed_indexes(before, &step.after, naming);
     lines.extend(transcript::describe_effects(step, naming).iter().map(|line| line.format_with(&naming)));
@@ -140,15 +140,18 @@ fn step_rows(turn: &GuestExchange, naming: FieldNaming) -> (Vec<FailureDiagramRo
         .effects
         .iter()
         .any(|effect| matches!(effect, GuestEffect::Send(mail) if transcript::lists_entries(&mail.json)));
-    let mut after =
-        FailureDiagramRow { lines, lists_entries, ..state_row(FailureRowKind::After, server, &step.after) };
+    let mut after = FailureDiagramRow {
+        lines,
+        lists_entries,
+        ..state_row(FailureDiagramRowKind::After, server, &step.after)
+    };
     let deleted = rows[0].cells.iter().skip(after.cells.len());
     after.cells.extend(deleted.map(|cell| FailureDiagramEntry { is_deleted: true, ..cell.clone() }));
     rows.push(after);
 
     if let Some(allowed) = allowed_log(step).filter(|allowed| *allowed != step.after.log) {
         focus = common_prefix(&allowed, &step.after.log).0;
-        rows.push(log_row(FailureRowKind::Allowed, server, &allowed));
+        rows.push(log_row(FailureDiagramRowKind::Allowed, server, &allowed));
     }
     (rows, focus)
 }
@@ -157,16 +160,16 @@ fn cluster_rows(trial: &GuestTestRun) -> (Vec<FailureDiagramRow>, u64) {
     let nodes = || trial.world.servers().iter().filter(|server| server.up).map(|server| &server.node);
     let rows = nodes().map(|node| FailureDiagramRow {
         state: Some((node.role().name(), node.term(), node.voted_for(), node.commit().0)),
-        ..log_row(FailureRowKind::Stuck, node.id(), node.log())
+        ..log_row(FailureDiagramRowKind::Stuck, node.id(), node.log())
     });
     (rows.collect(), nodes().map(|node| node.commit().0).min().unwrap_or(0))
 }
 
 /// Returns the rows for the faulty step, or for the final cluster if no single step is at fault.
-pub fn build_rows(trial: &GuestTestRun, finding: &JudgeFinding) -> Vec<FailureDiagramRow> {
+pub fn build_rows(trial: &GuestTestRun, finding: &GuestTestFinding) -> Vec<FailureDiagramRow> {
     let naming = trial.host().hello.naming;
     let last = trial.host().exchanges.last().cloned();
-    let is_culprit = |turn: &GuestExchange| {
+    let is_culprit = |turn: &GuestInputAndAnswer| {
         finding.kind == FindingSeverity::Error
             && finding.server == Some(turn.server)
             && turn.at_us == trial.world.now_us()

@@ -1,13 +1,13 @@
 //! Fault runs ("storms" in reports): the random faults of `wavetank fuzz` hit a cluster of servers under
 //! test, which must recover afterwards.
 
-use crate::checks::{CourseStage, JudgeCheck};
 use crate::explore::shrink_with;
 use crate::liveness::{SECOND_US, replicate};
 use crate::protocol_host::GuestUnderTest;
 use crate::raft::ServerSet;
 use crate::sim::chaos::{self, heal_all, perturb_message};
 use crate::sim::{Action, Seed, Setup, SimOptions, Workload};
+use crate::stages_and_checks::{CourseStage, JudgeCheck};
 use crate::test_run::{GuestTestRun, empty_followers};
 use crate::timeline::{Recording, RunTimestamp, StartState, TimedAction};
 
@@ -18,7 +18,7 @@ const SHRINK_STEPS_MAX: usize = 60_000;
 
 /// The replayable faults of one run, without the servers' start and the final healing.
 #[derive(Clone, Debug)]
-pub struct GuestFaultRun(Recording);
+pub struct GuestFaultScript(Recording);
 
 fn begin(examinee: GuestUnderTest, setup: &Setup) -> GuestTestRun {
     // A learner's server that can only vote, or only follow, needs built-in servers as candidates and
@@ -38,7 +38,7 @@ fn begin(examinee: GuestUnderTest, setup: &Setup) -> GuestTestRun {
 
 /// Runs until `end_us` or the first error, heals all faults, and checks recovery. Returns the faults that
 /// were injected.
-fn finish(trial: &mut GuestTestRun, end_us: u64) -> GuestFaultRun {
+fn run_and_check_recovery(trial: &mut GuestTestRun, end_us: u64) -> GuestFaultScript {
     trial.advance_by(end_us.saturating_sub(trial.world.now_us()));
     let end = RunTimestamp { at_us: trial.world.now_us(), k: 0 };
     let setup = trial.world.setup().clone();
@@ -51,11 +51,11 @@ fn finish(trial: &mut GuestTestRun, end_us: u64) -> GuestFaultRun {
     if !trial.host().tolerates_errors() {
         replicate(trial, true);
     }
-    GuestFaultRun(Recording { actions, end, ..Recording::new(setup, StartState::Empty) })
+    GuestFaultScript(Recording { actions, end, ..Recording::new(setup, StartState::Empty) })
 }
 
-impl GuestFaultRun {
-    pub fn sample(examinee: GuestUnderTest, seed: u64) -> (GuestFaultRun, GuestTestRun) {
+impl GuestFaultScript {
+    pub fn sample(examinee: GuestUnderTest, seed: u64) -> (GuestFaultScript, GuestTestRun) {
         let (setup, plan) =
             chaos::plan(Seed(seed), if seed.is_multiple_of(2) { 3 } else { 5 }, FAULTS_DURATION_US);
         // The plan's other options only apply to built-in servers.
@@ -90,35 +90,35 @@ impl GuestFaultRun {
             }
             perturb_message(&trial.world).map(|action| trial.act(action));
         }
-        (finish(&mut trial, timing.scale_long(FAULTS_DURATION_US)), trial)
+        (run_and_check_recovery(&mut trial, timing.scale_long(FAULTS_DURATION_US)), trial)
     }
 
-    fn play(&self, examinee: GuestUnderTest) -> (GuestFaultRun, GuestTestRun) {
+    fn play(&self, examinee: GuestUnderTest) -> (GuestFaultScript, GuestTestRun) {
         let mut trial = begin(examinee, &self.0.setup);
         for TimedAction { when: RunTimestamp { at_us, .. }, action } in &self.0.actions {
             trial.advance_to(*at_us);
             trial.act(action.clone());
         }
-        (finish(&mut trial, self.0.end.at_us), trial)
+        (run_and_check_recovery(&mut trial, self.0.end.at_us), trial)
     }
 
     pub fn replay(&self, examinee: GuestUnderTest) -> GuestTestRun {
         self.play(examinee).1
     }
 
-    pub fn shrink(self, examinee: GuestUnderTest, check: JudgeCheck) -> GuestFaultRun {
+    pub fn shrink(self, examinee: GuestUnderTest, check: JudgeCheck) -> GuestFaultScript {
         let mut steps = 0;
         let mut attempt = |simpler: &Recording, _: &Recording, _| {
             if simpler.setup.servers < 3 || simpler.setup.check().is_err() {
                 return (None, true);
             }
 
-            let (GuestFaultRun(played), trial) = GuestFaultRun(simpler.clone()).play(examinee);
+            let (GuestFaultScript(played), trial) = GuestFaultScript(simpler.clone()).play(examinee);
             let host = trial.host();
             steps += host.answers.0.len();
             let fails = host.finding.as_ref().is_some_and(|finding| finding.check == check);
             (fails.then_some(played), steps < SHRINK_STEPS_MAX)
         };
-        GuestFaultRun(shrink_with(self.0, u32::MAX, &mut attempt).recording)
+        GuestFaultScript(shrink_with(self.0, u32::MAX, &mut attempt).recording)
     }
 }

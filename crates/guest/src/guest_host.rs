@@ -1,23 +1,23 @@
 //! The interface between a test run and the adapter for its servers under test.
 
 use crate::check::Violation;
-use crate::judge::JudgeFinding;
+use crate::judge::GuestTestFinding;
 use crate::raft::ServerId;
 use crate::sim::Event;
-use crate::sim::guest::{GuestCall, GuestStepResult};
+use crate::sim::guest::{GuestStepInput, GuestStepResult};
 use crate::time_scale::GuestTimeScale;
-use crate::timeline::guest_answers::RecordedGuestSteps;
+use crate::timeline::recorded_guest_steps::RecordedGuestSteps;
 
 /// Connects the servers under test to a simulated cluster, and collects the problems found in them.
 pub trait GuestHost: Send + 'static {
     /// Passes an input to a server under test, and returns its reaction. `None` if that ends the run.
-    fn answer(&mut self, call: &GuestCall) -> Option<GuestStepResult>;
+    fn answer(&mut self, call: &GuestStepInput) -> Option<GuestStepResult>;
     /// Called after each event of the simulation.
     fn on_event(&mut self, event: &Event);
     /// Called after a step of `server`, with all property violations so far.
     fn on_violations(&mut self, violations: &[Violation], server: Option<ServerId>);
     /// Records a finding. Depending on its severity, this may end the run.
-    fn record(&mut self, finding: JudgeFinding);
+    fn record(&mut self, finding: GuestTestFinding);
     fn is_over(&self) -> bool;
     fn timing(&self) -> GuestTimeScale;
     fn answers(&self) -> &RecordedGuestSteps;

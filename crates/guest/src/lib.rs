@@ -6,13 +6,12 @@
 //!
 //! This crate serves the command line and the page. Its interface is not stable.
 
-mod checks;
 mod codec;
 mod connection;
-mod coverage;
-mod failure;
 pub mod failure_diagram;
+mod failure_report;
 mod fault_runs;
+mod field_naming;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod go_lab;
 mod guest_host;
@@ -20,13 +19,14 @@ mod judge;
 mod language;
 pub mod live_run;
 mod liveness;
-mod naming;
 pub mod page_jobs;
 mod process;
 mod protocol_host;
 mod scenarios;
 mod server_state;
+mod situation_coverage;
 mod stage_outcome;
+mod stages_and_checks;
 mod step;
 mod step_tests;
 mod suite;
@@ -36,13 +36,13 @@ mod timeout_probe;
 mod transcript;
 mod verdict_text;
 
-pub use checks::{CourseStage, FindingSeverity};
-pub use failure::{GuestTestFailure, JudgeVerdict};
+pub use failure_report::{FindingDescription, GuestTestFailure};
 pub use fault_runs::FAULTS_DURATION_US;
+pub use field_naming::FieldNaming;
 pub use language::{LANGUAGES, ProgrammingLanguage};
-pub use naming::FieldNaming;
-pub use process::{GuestProcess, GuestProgram, LaunchConfig};
+pub use process::{GuestLaunchConfig, GuestProcess, GuestProgram};
 pub use stage_outcome::StageOutcome;
+pub use stages_and_checks::{CourseStage, FindingSeverity};
 pub use suite::{GuestTestKind, GuestTestSuite, TestProgressCallback};
 
 use wavetank_base::i18n;

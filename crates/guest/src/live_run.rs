@@ -1,11 +1,11 @@
 //! A live run of a learner's code, which the learner steers on the page. The sandbox simulates ahead of the
 //! page, and broken rules do not end the run.
 
-use crate::checks::CourseStage;
-use crate::failure::JudgeVerdict;
+use crate::failure_report::FindingDescription;
 use crate::protocol_host::GuestUnderTest;
 use crate::raft::ServerSet;
 use crate::sim::Setup;
+use crate::stages_and_checks::CourseStage;
 use crate::test_run::{GuestTestRun, empty_followers};
 use crate::timeline::{Recording, RunTimestamp, TimedAction, moment};
 use serde::{Deserialize, Serialize};
@@ -63,7 +63,7 @@ impl LiveRunRequest {
     }
 
     /// Whether `trial` is a prefix of the requested run, and so can be continued.
-    pub(crate) fn continues(&self, trial: &GuestTestRun) -> bool {
+    pub(crate) fn extends_run(&self, trial: &GuestTestRun) -> bool {
         let is_ahead =
             |rest: &[TimedAction]| rest.first().is_none_or(|next| next.when >= moment(&trial.world));
         (trial.world.setup(), trial.world.guest_ids()) == (&self.setup, self.seats)
@@ -87,7 +87,7 @@ impl LiveRunRequest {
             recording,
             events: trial.world.events(),
             printed: printed.map(|turn| (turn.event.0, turn.printed.clone())).collect(),
-            error: host.finding.as_ref().map(|finding| JudgeVerdict::of(finding).sentence),
+            error: host.finding.as_ref().map(|finding| FindingDescription::of(finding).sentence),
             line: host.exchanges.last().and_then(|turn| turn.line),
             is_full,
         }

@@ -1,12 +1,12 @@
 //! Liveness checks: a healthy cluster must elect a leader and replicate a command, and a stall is diagnosed.
 //! These checks wait for states and not for particular messages, so they fit any implementation.
 
-use crate::checks::{FindingSeverity, JudgeCheck};
 use crate::guest_host::GuestHost;
 use crate::i18n::{LocalizedText, all};
 use crate::kv::Op;
 use crate::raft::{Index, Payload, ServerId, Term};
 use crate::sim::{Action, Server};
+use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
 use crate::step::common_prefix;
 use crate::test_run::GuestTestRun;
 use crate::transcript::terms;

@@ -1,11 +1,11 @@
 //! The test jobs that the page sends to its sandbox, and their replies. Both travel as JSON.
 
-use crate::checks::CourseStage;
-use crate::failure::{GuestTestFailure, JudgeVerdict};
 use crate::failure_diagram::FailureDiagramRow;
+use crate::failure_report::{FindingDescription, GuestTestFailure};
 use crate::live_run::{LiveRunRequest, LiveRunResult};
 use crate::raft::Rule;
 use crate::stage_outcome::StageOutcome;
+use crate::stages_and_checks::CourseStage;
 use crate::suite::{FAULT_RUNS, GuestTestKind, GuestTestSuite};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -15,7 +15,7 @@ const FAULT_RUNS_PER_PART: u64 = 10;
 
 /// A request from the page to test or run a learner's server.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum JudgeJob {
+pub enum SandboxTestJob {
     /// Runs these stages, up to the first failure.
     Test(Vec<CourseStage>),
     /// Plays the last stage's fault runs with these seeds, up to the first failure.
@@ -27,13 +27,13 @@ pub enum JudgeJob {
 }
 
 /// A job's progress: the current stage of the course, and the percentage of it that is done.
-pub type JudgeProgress = (CourseStage, u64);
+pub type SandboxTestProgress = (CourseStage, u64);
 
 /// The result of testing or running a learner's server.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum JudgeReply {
+pub enum SandboxTestResult {
     /// The tests passed, with these notes.
-    Passed(Vec<JudgeVerdict>),
+    Passed(Vec<FindingDescription>),
     /// A stage failed.
     Failed(Box<PageFailureReport>),
     /// A live run was advanced.
@@ -46,7 +46,7 @@ pub struct PageFailureReport {
     /// The stage that failed.
     pub stage: CourseStage,
     /// The description of the problem.
-    pub verdict: JudgeVerdict,
+    pub verdict: FindingDescription,
     /// The broken rule, in one sentence.
     pub rule: String,
     /// The rule whose example recording shows the mistake's consequence.
@@ -61,7 +61,7 @@ pub struct PageFailureReport {
     pub run: Option<String>,
 }
 
-fn failed(stage: CourseStage, failure: GuestTestFailure) -> JudgeReply {
+fn failed(stage: CourseStage, failure: GuestTestFailure) -> SandboxTestResult {
     let mut script = failure.faults;
     for line in failure.script {
         script.push(line.input);
@@ -69,7 +69,7 @@ fn failed(stage: CourseStage, failure: GuestTestFailure) -> JudgeReply {
         script.extend(line.outcome.iter().map(|text| format!("    {text}")));
     }
 
-    JudgeReply::Failed(Box::new(PageFailureReport {
+    SandboxTestResult::Failed(Box::new(PageFailureReport {
         stage,
         verdict: failure.verdict,
         rule: failure.rule,
@@ -81,44 +81,48 @@ fn failed(stage: CourseStage, failure: GuestTestFailure) -> JudgeReply {
     }))
 }
 
-impl JudgeReply {
-    fn of(stage: CourseStage, outcome: StageOutcome) -> JudgeReply {
-        outcome.failure.map_or(JudgeReply::Passed(outcome.notes), |failure| failed(stage, failure))
+impl SandboxTestResult {
+    fn of(stage: CourseStage, outcome: StageOutcome) -> SandboxTestResult {
+        outcome.failure.map_or(SandboxTestResult::Passed(outcome.notes), |failure| failed(stage, failure))
     }
 
     /// Merges the replies to a job's parts, stopping at the first that does not pass.
-    pub fn merge(parts: impl Iterator<Item = JudgeReply>) -> JudgeReply {
-        let mut notes: Vec<JudgeVerdict> = Vec::new();
+    pub fn merge(parts: impl Iterator<Item = SandboxTestResult>) -> SandboxTestResult {
+        let mut notes: Vec<FindingDescription> = Vec::new();
         for part in parts {
-            let JudgeReply::Passed(mut more) = part else { return part };
+            let SandboxTestResult::Passed(mut more) = part else { return part };
             more.retain(|note| notes.iter().all(|known| known.check != note.check));
             notes.append(&mut more);
         }
-        JudgeReply::Passed(notes)
+        SandboxTestResult::Passed(notes)
     }
 }
 
-impl JudgeJob {
+impl SandboxTestJob {
     /// Splits the job into parts that can run in parallel.
     #[must_use]
-    pub fn split(&self) -> Vec<JudgeJob> {
+    pub fn split(&self) -> Vec<SandboxTestJob> {
         let fault_run_jobs = (0..FAULT_RUNS / FAULT_RUNS_PER_PART)
-            .map(|nth| JudgeJob::Storms(nth * FAULT_RUNS_PER_PART..(nth + 1) * FAULT_RUNS_PER_PART));
+            .map(|nth| SandboxTestJob::Storms(nth * FAULT_RUNS_PER_PART..(nth + 1) * FAULT_RUNS_PER_PART));
         let parts = |&stage: &CourseStage| {
             if stage == CourseStage::Storm {
                 fault_run_jobs.clone().collect()
             } else {
-                vec![JudgeJob::Test(vec![stage])]
+                vec![SandboxTestJob::Test(vec![stage])]
             }
         };
         match self {
-            JudgeJob::Test(stages) => stages.iter().flat_map(parts).collect(),
+            SandboxTestJob::Test(stages) => stages.iter().flat_map(parts).collect(),
             other => vec![other.clone()],
         }
     }
 
     /// Runs the job, and reports its progress to `tell`.
-    pub fn run(&self, suite: &GuestTestSuite, tell: &(dyn Fn(JudgeProgress) + Sync)) -> JudgeReply {
+    pub fn run(
+        &self,
+        suite: &GuestTestSuite,
+        tell: &(dyn Fn(SandboxTestProgress) + Sync),
+    ) -> SandboxTestResult {
         let progress = |stage| {
             move |kind: GuestTestKind, done: u64, all: u64| {
                 // Step tests and scenarios each take about half of a stage's time.
@@ -133,25 +137,25 @@ impl JudgeJob {
         };
 
         match self {
-            JudgeJob::Test(stages) => JudgeReply::merge(stages.iter().map(|&stage| {
+            SandboxTestJob::Test(stages) => SandboxTestResult::merge(stages.iter().map(|&stage| {
                 tell((stage, 0));
-                JudgeReply::of(stage, suite.stage(stage, 0, &mut progress(stage)))
+                SandboxTestResult::of(stage, suite.stage(stage, 0, &mut progress(stage)))
             })),
-            JudgeJob::Storms(seeds) => {
+            SandboxTestJob::Storms(seeds) => {
                 tell((CourseStage::Storm, 100 * seeds.start / FAULT_RUNS));
-                JudgeReply::of(
+                SandboxTestResult::of(
                     CourseStage::Storm,
                     suite.test_fault_run_range(seeds.clone(), &mut progress(CourseStage::Storm)),
                 )
             }
-            JudgeJob::Cost(stage, check) => {
+            SandboxTestJob::Cost(stage, check) => {
                 match suite.find_violation_after(*stage, check, &mut progress(*stage)) {
                     Some(failure) => failed(*stage, failure),
-                    None => JudgeReply::Passed(Vec::new()),
+                    None => SandboxTestResult::Passed(Vec::new()),
                 }
             }
-            JudgeJob::Watch(watch) => match suite.play_live(watch) {
-                Ok(watched) => JudgeReply::Watched(Box::new(watched)),
+            SandboxTestJob::Watch(watch) => match suite.play_live(watch) {
+                Ok(watched) => SandboxTestResult::Watched(Box::new(watched)),
                 Err(failure) => failed(watch.stage(), *failure),
             },
         }

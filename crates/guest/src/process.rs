@@ -30,7 +30,7 @@ pub trait GuestProgram: Send {
 
 /// The command and the limits with which a server under test is started.
 #[derive(Clone, Debug)]
-pub struct LaunchConfig {
+pub struct GuestLaunchConfig {
     /// The program and its arguments.
     pub words: Vec<OsString>,
     /// The wall-clock time limit for one answer.
@@ -62,7 +62,7 @@ pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl LaunchConfig {
+impl GuestLaunchConfig {
     /// Starts the program.
     ///
     /// # Errors
@@ -156,7 +156,7 @@ impl Drop for GuestProcess {
 
 impl GuestProcess {
     /// Reads the next line of output. `None` if the output has ended.
-    fn read(&mut self) -> Result<Option<String>, String> {
+    fn read_line(&mut self) -> Result<Option<String>, String> {
         let mut line = Vec::new();
         let length = (&mut self.stdout).take(LINE_MAX).read_until(b'\n', &mut line).unwrap_or(0);
         match line.last() {
@@ -169,12 +169,12 @@ impl GuestProcess {
     }
 
     fn read_answer(&mut self) -> Result<Option<String>, String> {
-        let mut line = self.read()?;
+        let mut line = self.read_line()?;
         for _ in 0..BANNER_LINES_MAX {
             if self.has_answered || line.as_ref().is_none_or(|line| line.starts_with('{')) {
                 return Ok(line);
             }
-            line = self.read()?;
+            line = self.read_line()?;
         }
         Err(format!(
             "wrote {BANNER_LINES_MAX} lines that are no answer, up to `{}`",

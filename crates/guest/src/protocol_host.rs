@@ -2,23 +2,23 @@
 //! answer, and converts it into effects.
 
 use crate::check::Violation;
-use crate::checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
-use crate::codec::{ProtocolCodec, SenderContext};
+use crate::codec::{MessageDecodingContext, ProtocolCodec};
 use crate::connection::{GuestConnection, PRINTED_MAX, describe_error};
 use crate::guest_host::GuestHost;
-use crate::judge::{JudgeContext, JudgeFinding, judge};
+use crate::judge::{GuestTestFinding, StepCheckContext, judge};
 use crate::process::lock;
 use crate::raft::{
     self, DiskWrite, DurableState, Index, Message, MessageBody, MessageProtocol, ServerId, WriteToken,
 };
 use crate::server_state::GuestServerState;
-use crate::sim::guest::{GuestCall, GuestStepResult};
-use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName, SamplePurpose, World, sample};
+use crate::sim::guest::{GuestStepInput, GuestStepResult};
+use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName, RandomSamplePurpose, World, sample};
+use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
 use crate::step::{
     DeclaredExtensions, ELECTION, GuestHandshake, GuestInput, GuestMessage, GuestStep, ReportedState, suffix,
 };
 use crate::time_scale::GuestTimeScale;
-use crate::timeline::guest_answers::{RecordedGuestStep, RecordedGuestSteps};
+use crate::timeline::recorded_guest_steps::{RecordedGuestStep, RecordedGuestSteps};
 use crate::transcript;
 use crate::verdict_text::say;
 use serde_json::{Value, json};
@@ -58,7 +58,7 @@ struct JsonMessage {
 
 /// One input to a server under test, and the server's answer.
 #[derive(Clone, Debug)]
-pub struct GuestExchange {
+pub struct GuestInputAndAnswer {
     pub event: EventId,
     pub at_us: u64,
     pub server: ServerId,
@@ -72,7 +72,7 @@ pub struct GuestExchange {
 }
 
 /// Drives and checks all servers under test in one run.
-pub struct ProtocolHost {
+pub struct JsonProtocolGuestHost {
     guest: Arc<Mutex<GuestConnection>>,
     pub hello: GuestHandshake,
     stage: CourseStage,
@@ -90,19 +90,19 @@ pub struct ProtocolHost {
     requests: HashMap<EventId, Arc<Value>>,
     committed: Index,
     /// All steps except idle ticks.
-    pub exchanges: Vec<GuestExchange>,
+    pub exchanges: Vec<GuestInputAndAnswer>,
     pub answers: RecordedGuestSteps,
     /// The finding that ended the run.
-    pub finding: Option<JudgeFinding>,
-    pub notes: Vec<JudgeFinding>,
+    pub finding: Option<GuestTestFinding>,
+    pub notes: Vec<GuestTestFinding>,
     /// Whether property violations are ignored, for example because the server lacks a rule of a later stage.
     pub ignores_properties: bool,
     /// The checks that were broken without ending the run.
     pub tolerated: BTreeSet<JudgeCheck>,
 }
 
-impl GuestHost for ProtocolHost {
-    fn answer(&mut self, call: &GuestCall) -> Option<GuestStepResult> {
+impl GuestHost for JsonProtocolGuestHost {
+    fn answer(&mut self, call: &GuestStepInput) -> Option<GuestStepResult> {
         let report = self.step(call).map_err(|finding| self.finding = Some(finding)).ok()?;
         let at_us = call.world.now_us();
         self.answers.0.push(RecordedGuestStep {
@@ -114,7 +114,7 @@ impl GuestHost for ProtocolHost {
         Some(report)
     }
 
-    fn record(&mut self, mut finding: JudgeFinding) {
+    fn record(&mut self, mut finding: GuestTestFinding) {
         finding.sentence = finding.sentence.format_with(&self.hello.naming).into();
         if finding.habit.is_some() && self.tolerance == FindingTolerance::Strict {
             finding.kind = FindingSeverity::Error;
@@ -148,7 +148,7 @@ impl GuestHost for ProtocolHost {
 
     fn on_violations(&mut self, violations: &[Violation], server: Option<ServerId>) {
         if let Some(violation) = violations.first().filter(|_| !self.ignores_properties) {
-            self.finding.get_or_insert_with(|| JudgeFinding::of_violation(violation, server));
+            self.finding.get_or_insert_with(|| GuestTestFinding::of_violation(violation, server));
         }
     }
 
@@ -165,10 +165,10 @@ impl GuestHost for ProtocolHost {
     }
 }
 
-impl ProtocolHost {
-    pub fn new(examinee: GuestUnderTest, servers: u8, committed: Index) -> ProtocolHost {
+impl JsonProtocolGuestHost {
+    pub fn new(examinee: GuestUnderTest, servers: u8, committed: Index) -> JsonProtocolGuestHost {
         let GuestUnderTest { guest, stage, timing, tolerance } = examinee;
-        ProtocolHost {
+        JsonProtocolGuestHost {
             guest: Arc::clone(guest),
             hello: lock(guest).hello.clone(),
             stage,
@@ -194,13 +194,13 @@ impl ProtocolHost {
         self.tolerance == FindingTolerance::Errors
     }
 
-    fn step(&mut self, call: &GuestCall) -> Result<GuestStepResult, JudgeFinding> {
+    fn step(&mut self, call: &GuestStepInput) -> Result<GuestStepResult, GuestTestFinding> {
         let (id, disk) = (call.server, &call.world.servers()[call.server.slot()].disk.durable);
         if *call.input == raft::Input::Started {
             self.servers.insert(id, GuestServerState::new(disk, self.servers.get(&id)));
         }
         let Some(mut server_state) = self.servers.remove(&id) else {
-            return Err(JudgeFinding::new(
+            return Err(GuestTestFinding::new(
                 JudgeCheck::Protocol,
                 id,
                 say!("verdict-never-started", server = id).into(),
@@ -228,7 +228,7 @@ impl ProtocolHost {
         first <= self.stage || self.hello.uses != DeclaredExtensions::default()
     }
 
-    fn input(&mut self, call: &GuestCall, server_state: &mut GuestServerState) -> Option<GuestInput> {
+    fn input(&mut self, call: &GuestStepInput, server_state: &mut GuestServerState) -> Option<GuestInput> {
         Some(match call.input {
             raft::Input::Started => GuestInput::Start,
             raft::Input::Fired(timer) => GuestInput::Timer(server_state.fire(*timer, call.world.now_us())?),
@@ -258,7 +258,7 @@ impl ProtocolHost {
 
     fn encode_input(
         &mut self,
-        call: &GuestCall,
+        call: &GuestStepInput,
         server_state: &GuestServerState,
         input: &GuestInput,
         disk: &DurableState,
@@ -270,7 +270,7 @@ impl ProtocolHost {
                 // The seed has 31 bits, so that it fits an integer in every language.
                 let seed = sample(
                     world.setup().seed,
-                    SamplePurpose::ElectionTimeout,
+                    RandomSamplePurpose::ElectionTimeout,
                     0,
                     id.number().into(),
                     world.now_us(),
@@ -303,16 +303,16 @@ impl ProtocolHost {
 
     fn handle_input(
         &mut self,
-        call: &GuestCall,
+        call: &GuestStepInput,
         server_state: &mut GuestServerState,
         input: GuestInput,
         disk: &DurableState,
-    ) -> Result<GuestStepResult, JudgeFinding> {
+    ) -> Result<GuestStepResult, GuestTestFinding> {
         let (id, at_us) = (call.server, call.world.now_us());
         server_state.inputs += 1;
         let line = self.encode_input(call, server_state, &input, disk);
         let (before, printed) = (server_state.state.clone(), String::new());
-        let mut turn = GuestExchange {
+        let mut turn = GuestInputAndAnswer {
             event: call.id,
             at_us,
             server: id,
@@ -324,8 +324,8 @@ impl ProtocolHost {
         };
 
         let step = self.exchange(&line, &mut turn, server_state, disk);
-        let report = step.as_ref().map_err(JudgeFinding::clone).and_then(|step| {
-            self.report(step, server_state, call.world)
+        let report = step.as_ref().map_err(GuestTestFinding::clone).and_then(|step| {
+            self.check_and_convert_step(step, server_state, call.world)
                 .map_err(|what| self.handler_finding(&turn, JudgeCheck::Protocol, what))
         });
         turn.step = step.ok();
@@ -337,27 +337,32 @@ impl ProtocolHost {
         report
     }
 
-    fn handler_finding(&self, turn: &GuestExchange, check: JudgeCheck, what: String) -> JudgeFinding {
+    fn handler_finding(
+        &self,
+        turn: &GuestInputAndAnswer,
+        check: JudgeCheck,
+        what: String,
+    ) -> GuestTestFinding {
         let message = say!(
             "verdict-in-handler",
             handler = handler(&turn.input),
             input = self.describe_input(turn),
             what
         );
-        JudgeFinding::new(check, turn.server, message.into())
+        GuestTestFinding::new(check, turn.server, message.into())
     }
 
-    fn describe_input(&self, turn: &GuestExchange) -> String {
+    fn describe_input(&self, turn: &GuestInputAndAnswer) -> String {
         transcript::describe_input(turn.server, &turn.input, self.hello.naming).into()
     }
 
     fn exchange(
         &mut self,
         line: &str,
-        turn: &mut GuestExchange,
+        turn: &mut GuestInputAndAnswer,
         server_state: &GuestServerState,
         disk: &DurableState,
-    ) -> Result<GuestStep, JudgeFinding> {
+    ) -> Result<GuestStep, GuestTestFinding> {
         if self.exchanges.len() >= STEPS_MAX || self.answers.0.len() >= TICKS_MAX {
             let what = say!("verdict-step-limit", limit = self.answers.0.len()).into();
             return Err(self.handler_finding(turn, JudgeCheck::Protocol, what));
@@ -376,13 +381,14 @@ impl ProtocolHost {
         let has_known_cause = self.stage >= CourseStage::Commit && after.as_ref().is_ok_and(is_before_log);
         if !answer["error"].is_null() && !has_known_cause {
             let sentence = describe_error(&answer["error"], handler(&turn.input), self.describe_input(turn));
-            return Err(JudgeFinding::new(JudgeCheck::HandlerFails, turn.server, sentence.into()));
+            return Err(GuestTestFinding::new(JudgeCheck::HandlerFails, turn.server, sentence.into()));
         }
 
         let read = after.and_then(|after| {
             let (id, step, input, open) =
                 (turn.server, server_state.inputs, &turn.input, &server_state.observed.open);
-            let mut sender = SenderContext { id, term: after.term, step, input, open, answered: Vec::new() };
+            let mut sender =
+                MessageDecodingContext { id, term: after.term, step, input, open, answered: Vec::new() };
             let effects = self.codec.read_effects(&answer, &mut sender, disk);
             Ok((after, if has_known_cause { effects.unwrap_or_default() } else { effects? }))
         });
@@ -397,7 +403,7 @@ impl ProtocolHost {
     }
 
     fn judge(&mut self, step: &GuestStep, server_state: &mut GuestServerState, world: &World) {
-        let context = JudgeContext {
+        let context = StepCheckContext {
             servers: world.servers().len() as u8,
             uses: self.hello.uses,
             naming: self.hello.naming,
@@ -419,7 +425,7 @@ impl ProtocolHost {
     }
 
     /// Checks a step against Figure 2, and converts it into state and effects for the simulator.
-    fn report(
+    fn check_and_convert_step(
         &mut self,
         step: &GuestStep,
         server_state: &mut GuestServerState,
@@ -453,7 +459,7 @@ impl ProtocolHost {
         }
 
         let (seed, server) = (world.setup().seed, u64::from(step.server.number()));
-        let draw = |nth| sample(seed, SamplePurpose::ElectionTimeout, nth + 1, server, step.at_us);
+        let draw = |nth| sample(seed, RandomSamplePurpose::ElectionTimeout, nth + 1, server, step.at_us);
         report.effects.extend(server_state.translate_effects(step, draw)?);
 
         // Sort by receiver, so that the iteration order of the server's map of peers does not affect the run.

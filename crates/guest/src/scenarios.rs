@@ -1,13 +1,13 @@
 //! Scenarios ("scenes" in reports): scripted tests in simulated time. They wait for states and not for
 //! particular messages, so they fit any implementation.
 
-mod clusters;
 mod initial_clusters;
 mod timeouts;
+mod whole_cluster;
 
-use crate::checks::CourseStage;
 use crate::i18n::LocalizedText;
 use crate::protocol_host::GuestUnderTest;
+use crate::stages_and_checks::CourseStage;
 use crate::test_run::GuestTestRun;
 use crate::verdict_text::say;
 
@@ -31,26 +31,26 @@ const fn scenario(
 }
 
 const SCENARIOS: [TestScenario; 20] = [
-    scenario("neededVote", CourseStage::Vote, 2, clusters::needed_vote),
+    scenario("neededVote", CourseStage::Vote, 2, whole_cluster::needed_vote),
     scenario("timeouts", CourseStage::Win, 1, timeouts::all_isolated),
     scenario("grantedVotes", CourseStage::Win, 1, timeouts::granted_votes),
     scenario("refusedVotes", CourseStage::Win, 2, timeouts::refused_votes),
     scenario("deposed", CourseStage::Win, 1, timeouts::deposed),
-    scenario("roughElection", CourseStage::Win, 12, clusters::election_on_bad_network),
-    scenario("singleServer", CourseStage::Win, 1, clusters::single_server),
+    scenario("roughElection", CourseStage::Win, 12, whole_cluster::election_on_bad_network),
+    scenario("singleServer", CourseStage::Win, 1, whole_cluster::single_server),
     scenario("heartbeats", CourseStage::Lead, 1, timeouts::heartbeats),
     scenario("oldLeader", CourseStage::Lead, 1, timeouts::old_leader),
-    scenario("lostLeaders", CourseStage::Lead, 6, clusters::lost_leaders),
+    scenario("lostLeaders", CourseStage::Lead, 6, whole_cluster::lost_leaders),
     scenario("heartbeats", CourseStage::Follow, 1, timeouts::heartbeats),
-    scenario("repaired", CourseStage::Follow, 2, clusters::followers_are_repaired),
-    scenario("repairs", CourseStage::Commit, 2, clusters::leader_repairs_logs),
-    scenario("ownRepairs", CourseStage::Commit, 1, clusters::guests_repair_each_other),
-    scenario("figure8", CourseStage::Commit, 2, clusters::figure_8),
-    scenario("bareMajority", CourseStage::Commit, 3, clusters::bare_majority),
-    scenario("clients", CourseStage::Commit, 6, clusters::clients),
-    scenario("singleServer", CourseStage::Commit, 1, clusters::single_server),
-    scenario("crash", CourseStage::Survive, 40, clusters::crash),
-    scenario("singleServer", CourseStage::Survive, 1, clusters::single_server),
+    scenario("repaired", CourseStage::Follow, 2, whole_cluster::followers_are_repaired),
+    scenario("repairs", CourseStage::Commit, 2, whole_cluster::leader_repairs_logs),
+    scenario("ownRepairs", CourseStage::Commit, 1, whole_cluster::guests_repair_each_other),
+    scenario("figure8", CourseStage::Commit, 2, whole_cluster::figure_8),
+    scenario("bareMajority", CourseStage::Commit, 3, whole_cluster::bare_majority),
+    scenario("clients", CourseStage::Commit, 6, whole_cluster::clients),
+    scenario("singleServer", CourseStage::Commit, 1, whole_cluster::single_server),
+    scenario("crash", CourseStage::Survive, 40, whole_cluster::crash),
+    scenario("singleServer", CourseStage::Survive, 1, whole_cluster::single_server),
 ];
 
 pub fn scenarios_of(stage: CourseStage) -> impl Iterator<Item = &'static TestScenario> {

@@ -1,9 +1,9 @@
 //! Combines the results of all test runs in a stage of the course.
 
-use crate::checks::CourseStage;
-use crate::coverage::{CoveragePoint, find_gap};
-use crate::failure::{GuestTestFailure, JudgeVerdict};
-use crate::judge::JudgeFinding;
+use crate::failure_report::{FindingDescription, GuestTestFailure};
+use crate::judge::GuestTestFinding;
+use crate::situation_coverage::{RequiredTestSituation, find_gap};
+use crate::stages_and_checks::CourseStage;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -22,20 +22,20 @@ pub struct StageOutcome {
     /// How much time was simulated.
     pub simulated_us: u64,
     /// Findings that fail no stage, one of each check, the most harmful first.
-    pub notes: Vec<JudgeVerdict>,
+    pub notes: Vec<FindingDescription>,
     /// Why the stage failed.
     pub failure: Option<GuestTestFailure>,
     /// The other checks that step tests broke, the most harmful first. They may have the same cause as
     /// `failure`.
-    pub others: Vec<JudgeVerdict>,
+    pub others: Vec<FindingDescription>,
 }
 
 /// The findings and statistics of one finished test run.
 pub struct TestRunSummary<T> {
     pub steps: u64,
     pub simulated_us: u64,
-    pub notes: Vec<JudgeFinding>,
-    pub situations: BTreeSet<CoveragePoint>,
+    pub notes: Vec<GuestTestFinding>,
+    pub situations: BTreeSet<RequiredTestSituation>,
     pub found: Option<DetectedFailure<T>>,
 }
 
@@ -43,22 +43,22 @@ pub struct TestRunSummary<T> {
 #[derive(Default)]
 pub struct StageOutcomeBuilder {
     pub outcome: StageOutcome,
-    notes: Vec<JudgeFinding>,
-    situations: BTreeSet<CoveragePoint>,
+    notes: Vec<GuestTestFinding>,
+    situations: BTreeSet<RequiredTestSituation>,
     /// Whether the caller stopped the tests early.
     is_cancelled: bool,
 }
 
 pub enum DetectedFailure<T> {
     /// A finding that a replay reproduced, with the test and its number of inputs.
-    Repeatable(JudgeFinding, T, usize),
+    Repeatable(GuestTestFinding, T, usize),
     /// A failure that can't be replayed and shrunk.
     Final(Box<GuestTestFailure>),
 }
 
 impl StageOutcomeBuilder {
     /// Adds a run's statistics and notes, and returns its finding if that is reproducible.
-    pub fn add<T>(&mut self, ran: TestRunSummary<T>) -> Option<(JudgeFinding, T, usize)> {
+    pub fn add<T>(&mut self, ran: TestRunSummary<T>) -> Option<(GuestTestFinding, T, usize)> {
         self.outcome.steps += ran.steps;
         self.outcome.simulated_us += ran.simulated_us;
         self.situations.extend(ran.situations);
@@ -88,7 +88,7 @@ impl StageOutcomeBuilder {
         let gap = stage.filter(|_| !self.is_cancelled).and_then(|stage| find_gap(stage, &self.situations));
         self.notes.sort_by_key(|note| note.cost().rank());
         StageOutcome {
-            notes: self.notes.iter().map(JudgeVerdict::of).collect(),
+            notes: self.notes.iter().map(FindingDescription::of).collect(),
             failure: self.outcome.failure.take().or_else(|| gap.as_ref().map(GuestTestFailure::without_run)),
             ..self.outcome
         }

@@ -1,6 +1,6 @@
 //! The data of one step of a server under test: its input, its state before and after, and its effects.
 
-use crate::naming::FieldNaming;
+use crate::field_naming::FieldNaming;
 use crate::raft::{
     DurableState, HardState, Index, Log, LogSuffix, Message, MessageBody, MessageProtocol, Payload, RoleName,
     ServerId, Term, TimerRange,

@@ -5,13 +5,13 @@
 pub mod fixed_cases;
 mod random_cases;
 
-use crate::checks::JudgeCheck;
 use crate::kv::Op;
 use crate::protocol_host::GuestUnderTest;
 use crate::raft::{Index, RoleName, ServerId, ServerSet, Timer};
 use crate::server_state::GuestServerState;
 use crate::sim::notation::{self, ServerShorthand};
 use crate::sim::{Action, Endpoint, PacketName, Setup};
+use crate::stages_and_checks::JudgeCheck;
 use crate::test_run::GuestTestRun;
 use std::collections::BTreeMap;
 
@@ -35,7 +35,7 @@ enum StepTestMove {
     },
     /// Delivers a message. With `again`, a duplicate stays in flight.
     Deliver {
-        message: MessageOrigin,
+        message: StableMessageId,
         again: bool,
     },
     /// The server under test crashes and restarts.
@@ -44,7 +44,7 @@ enum StepTestMove {
 
 /// Identifies a message by the move that sent it, which stays valid when shrinking drops other moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct MessageOrigin {
+struct StableMessageId {
     number: usize,
     from: ServerId,
     to: ServerId,
@@ -62,10 +62,10 @@ pub struct StepTest {
 
 /// Executes the moves of a step test in a simulated cluster.
 struct StepTestRunner {
-    trial: GuestTestRun,
+    test_run: GuestTestRun,
     guest: ServerId,
     /// The messages in flight to and from the server under test.
-    in_flight: BTreeMap<MessageOrigin, PacketName>,
+    in_flight: BTreeMap<StableMessageId, PacketName>,
     /// Whether the server under test missed its election timeout. The timed scenarios report that, so this
     /// test just stops.
     is_stuck: bool,
@@ -80,14 +80,15 @@ impl StepTestRunner {
         let guest = first_server();
         let guest_ids: ServerSet = has_guest.then_some(guest).into_iter().collect();
         let trial = GuestTestRun::new(examinee, &step_test.setup, &step_test.start, guest_ids, true);
-        let mut table = StepTestRunner { trial, guest, in_flight: BTreeMap::new(), is_stuck: false };
+        let mut table =
+            StepTestRunner { test_run: trial, guest, in_flight: BTreeMap::new(), is_stuck: false };
         table.name_messages(0);
         table
     }
 
     fn name_messages(&mut self, number: usize) {
         let guest = Endpoint::Server(self.guest);
-        let names = self.trial.world.network().packets().map(|packet| packet.name);
+        let names = self.test_run.world.network().packets().map(|packet| packet.name);
         let mut unnamed: Vec<PacketName> = names.filter(|it| it.from == guest || it.to == guest).collect();
         unnamed.sort();
 
@@ -97,17 +98,17 @@ impl StepTestRunner {
             let (Some(from), Some(to)) = (name.from.server(), name.to.server()) else { continue };
             let nth =
                 self.in_flight.keys().filter(|it| (it.number, it.from, it.to) == (number, from, to)).count();
-            self.in_flight.insert(MessageOrigin { number, from, to, nth }, name);
+            self.in_flight.insert(StableMessageId { number, from, to, nth }, name);
         }
     }
 
     fn newest(&self, from: ServerId, to: ServerId) -> Option<PacketName> {
-        let between = self.trial.world.network().between(Endpoint::Server(from), Endpoint::Server(to));
+        let between = self.test_run.world.network().between(Endpoint::Server(from), Endpoint::Server(to));
         between.map(|packet| packet.name).max()
     }
 
     fn play(&mut self, number: usize, step: StepTestMove) {
-        let (trial, guest) = (&mut self.trial, self.guest);
+        let (trial, guest) = (&mut self.test_run, self.guest);
         match step {
             _ if self.is_stuck => return,
             StepTestMove::Fire(server, timer) => {
@@ -146,24 +147,24 @@ impl StepTestRunner {
     }
 
     fn with_guest_server<T>(&self, read: impl FnOnce(&mut GuestServerState) -> T) -> Option<T> {
-        self.trial.host().servers.get_mut(&self.guest).map(read)
+        self.test_run.host().servers.get_mut(&self.guest).map(read)
     }
 
     fn role(&self, id: ServerId) -> RoleName {
-        self.trial.server(id).node.role().name()
+        self.test_run.server(id).node.role().name()
     }
 
     /// Fires the next timer of the server under test. Returns whether there was one.
     fn fire_next(&mut self, may_time_out: bool) -> bool {
-        let may_time_out = may_time_out || self.trial.timing().polls;
+        let may_time_out = may_time_out || self.test_run.timing().polls;
         let timer = self.with_guest_server(|server_state| {
             server_state.next_timer(|timer| may_time_out || timer != Timer::Election)
         });
-        timer.flatten().is_some_and(|timer| self.trial.act(Action::Fire { server: self.guest, timer }))
+        timer.flatten().is_some_and(|timer| self.test_run.act(Action::Fire { server: self.guest, timer }))
     }
 
     fn wait(&mut self, number: usize) {
-        let (timing, leads) = (self.trial.timing(), self.role(self.guest) == RoleName::Leader);
+        let (timing, leads) = (self.test_run.timing(), self.role(self.guest) == RoleName::Leader);
         // Jumping the clock saves most ticks of a server that polls a deadline. A server that counts ticks
         // still gets them all.
         let pause_us = if leads { timing.shortest_us / 2 } else { timing.longest_us };
@@ -178,7 +179,7 @@ impl StepTestRunner {
             && self.fire_next(!leads)
         {
             self.name_messages(number);
-            if self.trial.has_timed_out() || leads && self.in_flight.keys().any(|it| it.number == number) {
+            if self.test_run.has_timed_out() || leads && self.in_flight.keys().any(|it| it.number == number) {
                 return;
             }
         }
@@ -186,9 +187,9 @@ impl StepTestRunner {
     }
 
     fn exchange(&mut self, from: ServerId, to: ServerId) {
-        if self.trial.act(Action::Send { from, to, empty: false }) {
+        if self.test_run.act(Action::Send { from, to, empty: false }) {
             for (from, to) in [(from, to), (to, from)] {
-                self.newest(from, to).map(|message| self.trial.act(Action::Deliver { message }));
+                self.newest(from, to).map(|message| self.test_run.act(Action::Deliver { message }));
             }
         }
     }
@@ -196,7 +197,7 @@ impl StepTestRunner {
     /// Returns the cluster's state as the start of another test. The notation has no votes, so all but
     /// built-in leaders become followers in the latest term, and no election can be held twice.
     fn as_start(&self) -> Vec<ServerShorthand> {
-        let mut states = notation::of_world(&self.trial.world);
+        let mut states = notation::of_world(&self.test_run.world);
         let latest = states.iter().map(|state| state.term).max().unwrap_or_default();
         for state in &mut states {
             if state.role != Some(RoleName::Leader) || state.server == self.guest {
@@ -208,14 +209,17 @@ impl StepTestRunner {
 }
 
 /// Plays moves, and keeps them for a replay.
-struct MoveRecorder {
+struct StepTestMoveRecorder {
     runner: StepTestRunner,
     moves: Vec<(usize, StepTestMove)>,
 }
 
-impl MoveRecorder {
-    fn new(examinee: GuestUnderTest, step_test: &StepTest, has_guest: bool) -> MoveRecorder {
-        MoveRecorder { runner: StepTestRunner::new(examinee, step_test, has_guest), moves: Vec::new() }
+impl StepTestMoveRecorder {
+    fn new(examinee: GuestUnderTest, step_test: &StepTest, has_guest: bool) -> StepTestMoveRecorder {
+        StepTestMoveRecorder {
+            runner: StepTestRunner::new(examinee, step_test, has_guest),
+            moves: Vec::new(),
+        }
     }
 
     fn play(&mut self, step: StepTestMove) {
@@ -226,18 +230,22 @@ impl MoveRecorder {
 
     /// Returns the built-in servers.
     fn peers(&self) -> Vec<ServerId> {
-        let world = &self.runner.trial.world;
+        let world = &self.runner.test_run.world;
         world.ids().filter(|id| !world.guest_ids().contains(*id)).collect()
     }
 
     /// Returns the messages in flight from one server to another, the oldest first.
-    fn between(&self, from: ServerId, to: ServerId) -> impl DoubleEndedIterator<Item = MessageOrigin> {
+    fn in_flight_between(
+        &self,
+        from: ServerId,
+        to: ServerId,
+    ) -> impl DoubleEndedIterator<Item = StableMessageId> {
         self.runner.in_flight.keys().filter(move |it| (it.from, it.to) == (from, to)).copied()
     }
 
     /// Lets the election timeout of the server under test elapse.
     fn time_out(&mut self) {
-        let StepTestRunner { trial, guest, .. } = &self.runner;
+        let StepTestRunner { test_run: trial, guest, .. } = &self.runner;
         let has_timer = !trial.timing().polls && trial.server(*guest).timer(Timer::Election).is_some();
         self.play(if has_timer { StepTestMove::Fire(*guest, Timer::Election) } else { StepTestMove::Wait });
     }
@@ -253,7 +261,7 @@ impl MoveRecorder {
     }
 
     fn finish(self, step_test: StepTest) -> (StepTest, GuestTestRun) {
-        (StepTest { moves: self.moves, ..step_test }, self.runner.trial)
+        (StepTest { moves: self.moves, ..step_test }, self.runner.test_run)
     }
 }
 
@@ -265,7 +273,7 @@ impl StepTest {
     }
 
     pub fn replay(&self, examinee: GuestUnderTest) -> GuestTestRun {
-        self.play(examinee).trial
+        self.play(examinee).test_run
     }
 
     /// Returns the shortest variant found of this test that breaks `check` with an ambiguity of at most

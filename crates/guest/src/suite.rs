@@ -1,20 +1,20 @@
 //! Runs the tests of a stage of the course in parallel. The result does not depend on the number of threads.
 
-use crate::checks::{CourseStage, JudgeCheck};
 use crate::codec;
 use crate::connection::GuestConnection;
-use crate::coverage::reached_points;
 use crate::explore::for_seeds;
-use crate::failure::{GuestTestFailure, JudgeVerdict, count_inputs};
-use crate::fault_runs::GuestFaultRun;
+use crate::failure_report::{FindingDescription, GuestTestFailure, count_inputs};
+use crate::fault_runs::GuestFaultScript;
 use crate::i18n::LocalizedText;
-use crate::judge::JudgeFinding;
+use crate::judge::GuestTestFinding;
 use crate::live_run::{LiveRunRequest, LiveRunResult};
 use crate::process::{GuestProgram, lock};
 use crate::protocol_host::{FindingTolerance, GuestUnderTest};
 use crate::scenarios::scenarios_of;
 use crate::sim::Digest;
+use crate::situation_coverage::reached_points;
 use crate::stage_outcome::{DetectedFailure, StageOutcome, StageOutcomeBuilder, TestRunSummary};
+use crate::stages_and_checks::{CourseStage, JudgeCheck};
 use crate::step_tests::StepTest;
 use crate::step_tests::fixed_cases::cases;
 use crate::test_run::GuestTestRun;
@@ -111,7 +111,7 @@ impl<'a> GuestTestSuite<'a> {
         let idle = lock(&self.idle).pop();
         let guest = idle.map_or_else(|| self.greet(), Ok);
         let guest = guest.map_err(|why| {
-            GuestTestFailure::without_run(&JudgeFinding::new(JudgeCheck::Protocol, None, why.into()))
+            GuestTestFailure::without_run(&GuestTestFinding::new(JudgeCheck::Protocol, None, why.into()))
         })?;
 
         let result = work(&guest);
@@ -193,7 +193,7 @@ impl<'a> GuestTestSuite<'a> {
         &self,
         stage: CourseStage,
         name: String,
-        known: &JudgeFinding,
+        known: &GuestTestFinding,
         play: impl FnOnce(GuestUnderTest) -> GuestTestRun,
     ) -> GuestTestFailure {
         let shown = self.with_guest(stage, |examinee| {
@@ -261,7 +261,7 @@ impl<'a> GuestTestSuite<'a> {
             !has_verdict && tally.continues(progress(GuestTestKind::StepTest, nth + 1, all))
         });
 
-        let rank = |(finding, _, inputs): &(JudgeFinding, StepTest, usize)| {
+        let rank = |(finding, _, inputs): &(GuestTestFinding, StepTest, usize)| {
             (finding.cost().rank(), finding.ambiguity, finding.check, *inputs)
         };
         let later = failing.split_off(failing.len().min(compared));
@@ -272,7 +272,7 @@ impl<'a> GuestTestSuite<'a> {
         let mut others: Vec<_> =
             failing.iter().chain(&later).filter(|(it, ..)| it.check != best.check).collect();
         others.sort_by_key(|other| rank(other));
-        for other in others.into_iter().map(|(finding, ..)| JudgeVerdict::of(finding)) {
+        for other in others.into_iter().map(|(finding, ..)| FindingDescription::of(finding)) {
             if outcome.others.iter().all(|known| known.check != other.check) {
                 outcome.others.push(other);
             }
@@ -348,12 +348,12 @@ impl<'a> GuestTestSuite<'a> {
         }
     }
 
-    fn play_fault_run(&self, seed: u64) -> TestRunSummary<GuestFaultRun> {
+    fn play_fault_run(&self, seed: u64) -> TestRunSummary<GuestFaultScript> {
         self.run(
             CourseStage::Storm,
             &say!("verdict-test-storm", seed),
             seed.is_multiple_of(TWICE_EVERY),
-            |it| GuestFaultRun::sample(it, seed),
+            |it| GuestFaultScript::sample(it, seed),
         )
     }
 
@@ -377,7 +377,7 @@ impl<'a> GuestTestSuite<'a> {
                 !lock(examinee.guest).is_broken && progress(GuestTestKind::FaultRun, *seed, COST_FAULT_RUNS)
             });
             seeds.find_map(|seed| {
-                let (fault_run, trial) = GuestFaultRun::sample(examinee, seed);
+                let (fault_run, trial) = GuestFaultScript::sample(examinee, seed);
                 violation(&trial)?;
                 let short = fault_run.shrink(examinee, JudgeCheck::Property).replay(examinee);
                 let shown = |trial| Some(GuestTestFailure::of(trial, &violation(trial)?, String::new()));
@@ -397,7 +397,7 @@ impl<'a> GuestTestSuite<'a> {
                 tolerance: FindingTolerance::Errors,
             };
             let mut watched = lock(&self.live_run);
-            watched.take_if(|trial| !watch.continues(trial));
+            watched.take_if(|trial| !watch.extends_run(trial));
             watch.play(watched.get_or_insert_with(|| watch.begin(examinee)))
         })
     }
@@ -410,7 +410,7 @@ impl<'a> GuestTestSuite<'a> {
         let mut digest = Digest::default();
         for seed in 0..4 {
             let recording =
-                self.with_guest(CourseStage::Storm, |it| GuestFaultRun::sample(it, seed).1.recording())?;
+                self.with_guest(CourseStage::Storm, |it| GuestFaultScript::sample(it, seed).1.recording())?;
             digest.bytes(recording.to_json().as_bytes());
         }
         Ok(digest)
@@ -441,7 +441,7 @@ fn seeds(seed: u64, count: u64) -> Range<u64> {
 }
 
 /// Reports the first step in which two runs of the same test differ.
-fn find_nondeterminism(first: &GuestTestRun, second: &GuestTestRun) -> Option<JudgeFinding> {
+fn find_nondeterminism(first: &GuestTestRun, second: &GuestTestRun) -> Option<GuestTestFinding> {
     let (first, second) = (first.host(), second.host());
     let naming = first.hello.naming;
     let same = first.answers.0.iter().zip(&second.answers.0).take_while(|(one, other)| one == other).count();
@@ -464,5 +464,5 @@ fn find_nondeterminism(first: &GuestTestRun, second: &GuestTestRun) -> Option<Ju
         say!("verdict-differs-second", outcome = that),
         say!("verdict-differs-hint")
     );
-    Some(JudgeFinding::new(JudgeCheck::Deterministic, one.server, sentence.into()))
+    Some(GuestTestFinding::new(JudgeCheck::Deterministic, one.server, sentence.into()))
 }

@@ -2,16 +2,16 @@
 //! at the first fatal finding.
 
 use crate::check::PropertyChecker;
-use crate::checks::{FindingSeverity, JudgeCheck};
 use crate::guest_host::GuestHost;
-use crate::i18n::TextArgument;
-use crate::judge::JudgeFinding;
+use crate::i18n::LocalizedTextArgument;
+use crate::judge::GuestTestFinding;
 use crate::process::lock;
-use crate::protocol_host::{GuestExchange, GuestUnderTest, ProtocolHost};
+use crate::protocol_host::{GuestInputAndAnswer, GuestUnderTest, JsonProtocolGuestHost};
 use crate::raft::{Guard, ServerId, ServerSet};
-use crate::sim::guest::{GuestCall, GuestDriver, GuestStepResult};
+use crate::sim::guest::{GuestDriver, GuestStepInput, GuestStepResult};
 use crate::sim::notation::ServerShorthand;
-use crate::sim::{Action, DynEventSink, Event, EventSink, Server, Setup, StepReport, World};
+use crate::sim::{Action, DynEventSink, Event, EventSink, Server, Setup, StepFactsForChecker, World};
+use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
 use crate::step::GuestStep;
 use crate::time_scale::GuestTimeScale;
 use crate::timeline::{Recording, RunTimestamp, TimedAction, moment};
@@ -19,7 +19,7 @@ use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 /// A simulated cluster with servers under test, and the actions applied to it so far.
-pub struct GuestTestRun<H = ProtocolHost> {
+pub struct GuestTestRun<H = JsonProtocolGuestHost> {
     pub world: World,
     watcher: TestRunObserver<H>,
     start: Vec<ServerShorthand>,
@@ -35,7 +35,7 @@ impl<H> fmt::Debug for SharedHost<H> {
 }
 
 impl<H: GuestHost> GuestDriver for SharedHost<H> {
-    fn step(&self, call: &GuestCall) -> Option<GuestStepResult> {
+    fn step(&self, call: &GuestStepInput) -> Option<GuestStepResult> {
         let host = &mut *lock(&self.0);
         if host.is_over() { None } else { host.answer(call) }
     }
@@ -51,7 +51,7 @@ impl<H: GuestHost> EventSink for TestRunObserver<H> {
         true
     }
 
-    fn hear(&mut self, world: &World, step: &StepReport, event: Option<Event>, _: &mut Vec<Guard>) {
+    fn hear(&mut self, world: &World, step: &StepFactsForChecker, event: Option<Event>, _: &mut Vec<Guard>) {
         let host = &mut *lock(&self.host.0);
         event.inspect(|event| host.on_event(event));
         self.checker.check_step(world, step);
@@ -90,7 +90,7 @@ impl GuestTestRun {
 
         let world = World::in_state(setup, &start).expect("tests have 1 to 7 servers");
         GuestTestRun::begin(
-            ProtocolHost::new(examinee, start.len() as u8, committed),
+            JsonProtocolGuestHost::new(examinee, start.len() as u8, committed),
             world,
             start,
             guest_ids,
@@ -100,7 +100,7 @@ impl GuestTestRun {
 
     /// Whether a server under test acted on an election timeout in the last event.
     pub fn has_timed_out(&self) -> bool {
-        let is_last = |turn: &&GuestExchange| turn.event.0 + 1 == self.world.events();
+        let is_last = |turn: &&GuestInputAndAnswer| turn.event.0 + 1 == self.world.events();
         self.host()
             .exchanges
             .last()
@@ -151,9 +151,9 @@ impl<H: GuestHost> GuestTestRun<H> {
         kind: FindingSeverity,
         check: JudgeCheck,
         server: impl Into<Option<ServerId>>,
-        sentence: TextArgument,
+        sentence: LocalizedTextArgument,
     ) {
-        self.host().record(JudgeFinding { kind, ..JudgeFinding::new(check, server, sentence) });
+        self.host().record(GuestTestFinding { kind, ..GuestTestFinding::new(check, server, sentence) });
     }
 
     pub fn timing(&self) -> GuestTimeScale {

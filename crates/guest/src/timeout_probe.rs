@@ -1,10 +1,10 @@
 //! Measures a server's election timeout before the tests: the server is started alone, and its timers run
 //! until it starts an election. Nothing is checked here, and a server that fails gives no measurement.
 
-use crate::checks::CourseStage;
 use crate::codec::timer_range;
 use crate::connection::GuestConnection;
 use crate::raft::TimerRange;
+use crate::stages_and_checks::CourseStage;
 use crate::step::ELECTION;
 use crate::time_scale::{GuestTimeScale, SUPPORTED_TIMEOUTS};
 use serde_json::{Value, json};
@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 const SAMPLES: u64 = 12;
 
 /// The server under test, running as S1 of three servers without a network.
-struct IsolatedServer<'a> {
+struct ElectionTimeoutProbe<'a> {
     guest: &'a mut GuestConnection,
     stage: CourseStage,
     /// Whether each timer runs for the upper end of its range, and not for the lower one.
@@ -26,13 +26,13 @@ struct IsolatedServer<'a> {
 }
 
 /// How long a server took to start an election.
-struct TimeoutSample {
+struct ElectionTimeoutSample {
     waited_us: u64,
     polls: bool,
 }
 
 pub fn measure_timing(guest: &mut GuestConnection, stage: CourseStage) -> GuestTimeScale {
-    let mut samples: Vec<TimeoutSample> =
+    let mut samples: Vec<ElectionTimeoutSample> =
         (0..SAMPLES).map_while(|seed| sample(guest, stage, seed, None)).collect();
 
     // Also measure after a message. The first timeout may be longer than the others, and a server that sleeps
@@ -63,9 +63,9 @@ fn sample(
     stage: CourseStage,
     seed: u64,
     message: Option<Value>,
-) -> Option<TimeoutSample> {
+) -> Option<ElectionTimeoutSample> {
     let (is_slow, due_us) = (seed % 2 == 1, BTreeMap::new());
-    let mut server = IsolatedServer { guest, stage, is_slow, now_us: 0, due_us, term: Value::Null };
+    let mut server = ElectionTimeoutProbe { guest, stage, is_slow, now_us: 0, due_us, term: Value::Null };
     let disk = json!({"currentTerm": 0, "votedFor": null, "log": []});
     // Spread the seeds, since similar ones give similar first random numbers in some languages.
     let seed = (seed + 1) * 2_654_435_761 % (1 << 31);
@@ -76,8 +76,8 @@ fn sample(
     server.wait()
 }
 
-impl IsolatedServer<'_> {
-    fn wait(mut self) -> Option<TimeoutSample> {
+impl ElectionTimeoutProbe<'_> {
+    fn wait(mut self) -> Option<ElectionTimeoutSample> {
         let mut timeouts = 0;
         loop {
             let (name, due_us) = self.due_us.iter().min_by_key(|(_, due_us)| **due_us)?;
@@ -92,7 +92,10 @@ impl IsolatedServer<'_> {
             if is_election && self.stage == CourseStage::Vote
                 || self.step(json!({"in": "timer", "name": name}))?
             {
-                return Some(TimeoutSample { waited_us: self.now_us, polls: !is_election || timeouts > 1 });
+                return Some(ElectionTimeoutSample {
+                    waited_us: self.now_us,
+                    polls: !is_election || timeouts > 1,
+                });
             }
         }
     }

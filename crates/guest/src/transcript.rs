@@ -1,8 +1,8 @@
 //! Describes the steps of a server under test, for the transcript in a failure report.
 
 use crate::codec::excerpt;
-use crate::i18n::{LocalizedText, TextArgument, all};
-use crate::naming::FieldNaming;
+use crate::field_naming::FieldNaming;
+use crate::i18n::{LocalizedText, LocalizedTextArgument, all};
 use crate::raft::{Index, Log, RoleName, ServerId, TimerRange};
 use crate::step::{GuestEffect, GuestInput, GuestMessage, GuestStep, ReportedState};
 use crate::verdict_text::{concat_text, in_braces, join_clauses, say};
@@ -24,7 +24,7 @@ pub fn role(role: RoleName) -> LocalizedText {
     say!("verdict-role", role = format!("{role:?}"))
 }
 
-fn list(terms: Vec<String>) -> TextArgument {
+fn list(terms: Vec<String>) -> LocalizedTextArgument {
     match terms.len().saturating_sub(TERMS_SHOWN) {
         0 => format!("[{}]", terms.join(" ")).into(),
         hidden => say!("verdict-long-log", hidden, terms = terms[hidden..].join(" ")).into(),
@@ -32,7 +32,7 @@ fn list(terms: Vec<String>) -> TextArgument {
 }
 
 /// Describes a log by the terms of its entries, such as `[1 1 2]`.
-pub fn terms(log: &Log) -> TextArgument {
+pub fn terms(log: &Log) -> LocalizedTextArgument {
     list(log.iter().map(|entry| entry.term.to_string()).collect())
 }
 
@@ -78,8 +78,9 @@ pub fn describe_input(server: ServerId, input: &GuestInput, naming: FieldNaming)
     }
 }
 
-fn describe_state(state: &ReportedState, naming: FieldNaming) -> TextArgument {
-    let vote: TextArgument = state.vote.map_or_else(|| say!("verdict-nobody").into(), TextArgument::from);
+fn describe_state(state: &ReportedState, naming: FieldNaming) -> LocalizedTextArgument {
+    let vote: LocalizedTextArgument =
+        state.vote.map_or_else(|| say!("verdict-nobody").into(), LocalizedTextArgument::from);
     let (term, commit, log) = (state.term, state.commit, terms(&state.log));
     let mut parts = vec![say!("verdict-step-state", role = role(state.role), term, vote, log, commit).into()];
     for (name, indexes) in [("nextIndex", &state.next), ("matchIndex", &state.matched)] {
@@ -97,7 +98,7 @@ fn format_range_ms(TimerRange { min_us, max_us }: TimerRange) -> String {
 }
 
 /// Describes the effects of a step, one per line.
-pub fn describe_effects(step: &GuestStep, naming: FieldNaming) -> Vec<TextArgument> {
+pub fn describe_effects(step: &GuestStep, naming: FieldNaming) -> Vec<LocalizedTextArgument> {
     // Equal messages to several servers share a line.
     let mut deeds: Vec<(String, Vec<ServerId>)> = Vec::new();
     let mut applied: Option<(Index, Index)> = None;
@@ -133,20 +134,20 @@ pub fn describe_effects(step: &GuestStep, naming: FieldNaming) -> Vec<TextArgume
 
     let line = |(deed, to): (String, Vec<ServerId>)| {
         if to.is_empty() {
-            TextArgument::from(deed)
+            LocalizedTextArgument::from(deed)
         } else {
             say!("verdict-step-sends", message = deed, to = all(to)).into()
         }
     };
     let hidden = deeds.len().saturating_sub(EFFECTS_SHOWN);
-    let mut lines: Vec<TextArgument> = deeds.into_iter().take(EFFECTS_SHOWN).map(line).collect();
+    let mut lines: Vec<LocalizedTextArgument> = deeds.into_iter().take(EFFECTS_SHOWN).map(line).collect();
     lines.extend((hidden > 0).then(|| say!("verdict-step-more", hidden).into()));
     lines
 }
 
 /// Describes a step's effects, and then the server's state if it changed or this is the transcript's first
 /// step.
-pub fn describe_outcome(step: &GuestStep, is_first: bool, naming: FieldNaming) -> Vec<TextArgument> {
+pub fn describe_outcome(step: &GuestStep, is_first: bool, naming: FieldNaming) -> Vec<LocalizedTextArgument> {
     let mut lines = describe_effects(step, naming);
     let after = describe_state(&step.after, naming);
     if is_first

@@ -3,7 +3,7 @@
 //! A [`LocalizedText`] is cheap to build, but formatting it takes a lock and a search. So it is formatted only for a
 //! finding.
 
-use crate::i18n::{LocalizedText, TextArgument};
+use crate::i18n::{LocalizedText, LocalizedTextArgument};
 
 /// Like the usual `say!`, but without thousands separators, so that numbers look as in the learner's own
 /// output.
@@ -14,17 +14,20 @@ pub(crate) use say;
 
 /// Joins strings, servers and messages into one text. Unlike `format!`, it leaves the spelling of names open.
 macro_rules! concat_text {
-    ($only:expr $(,)?) => { $crate::i18n::TextArgument::from($only) };
+    ($only:expr $(,)?) => { $crate::i18n::LocalizedTextArgument::from($only) };
     ($first:expr, $($rest:tt)+) => { $crate::verdict_text::concat($first, $crate::verdict_text::concat_text!($($rest)+)) };
 }
 pub(crate) use concat_text;
 
-pub fn concat(first: impl Into<TextArgument>, second: TextArgument) -> TextArgument {
+pub fn concat(
+    first: impl Into<LocalizedTextArgument>,
+    second: LocalizedTextArgument,
+) -> LocalizedTextArgument {
     say!("verdict-concat", first = first.into(), second).into()
 }
 
 /// Returns the items as a set, such as `{S1, S2}`.
-pub fn in_braces(items: impl Iterator<Item = TextArgument>) -> TextArgument {
+pub fn in_braces(items: impl Iterator<Item = LocalizedTextArgument>) -> LocalizedTextArgument {
     let items = items.reduce(|some, next| concat_text!(some, ", ", next));
     concat_text!("{", items.unwrap_or_else(|| "".into()), "}")
 }
@@ -36,7 +39,11 @@ pub fn ungrouped(message: LocalizedText) -> LocalizedText {
     for (name, arg) in message.args() {
         plain.set(
             name,
-            if let TextArgument::Number(number) = arg { number.to_string().into() } else { arg.clone() },
+            if let LocalizedTextArgument::Number(number) = arg {
+                number.to_string().into()
+            } else {
+                arg.clone()
+            },
         );
     }
     plain
@@ -48,7 +55,7 @@ pub fn with_hint(finding: LocalizedText, hint: LocalizedText) -> LocalizedText {
 }
 
 /// Joins clauses with the current language's comma.
-pub fn join_clauses(clauses: Vec<TextArgument>) -> TextArgument {
+pub fn join_clauses(clauses: Vec<LocalizedTextArgument>) -> LocalizedTextArgument {
     clauses
         .into_iter()
         .reduce(|some, next| say!("clause-next", some, next).into())

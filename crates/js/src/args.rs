@@ -80,7 +80,7 @@ fn expand_shorthand(asked: Value, options: &SimOptions) -> Value {
         }
         ("heal" | "calm", Value::Bool(true)) => return name.as_str().into(),
         ("setOptions", Value::Object(changes)) if !changes.contains_key("options") => {
-            object(&[("options", &changed(options, changes))])
+            object(&[("options", &with_option_changes(options, changes))])
         }
         _ => return asked,
     };
@@ -95,7 +95,7 @@ fn object(fields: &[(&str, &Value)]) -> Value {
 
 /// Returns `options` with `changes` applied. Nested objects, such as a range or a link, are merged field by
 /// field.
-fn changed(options: &SimOptions, changes: &Map<String, Value>) -> Value {
+fn with_option_changes(options: &SimOptions, changes: &Map<String, Value>) -> Value {
     let mut changed = json::value_of(options).unwrap_or_default();
     for (name, change) in changes {
         match (changed.get_mut(name), change) {
@@ -193,7 +193,7 @@ pub fn run_arguments(text: &str) -> Result<RunArguments, String> {
         |why: serde_json::Error| String::from(say!("error-not-a-setup", why = error_without_position(&why)));
     let mut asked: Value = serde_json::from_str(text).map_err(not_one)?;
     if let Value::Object(fields) = &mut asked {
-        let seed = seed(fields.get("seed"))?;
+        let seed = seed_to_string(fields.get("seed"))?;
         fields.insert("seed".into(), seed);
         if let Some(Value::String(state)) = fields.get("start")
             && state != "empty"
@@ -206,7 +206,7 @@ pub fn run_arguments(text: &str) -> Result<RunArguments, String> {
 
     let asked: RawRunArguments = read(&asked).map_err(not_one)?;
     let options = match &asked.options {
-        Value::Object(changes) => changed(&SimOptions::default(), changes),
+        Value::Object(changes) => with_option_changes(&SimOptions::default(), changes),
         other => other.clone(),
     };
     let options = read(&options).map_err(not_one)?;
@@ -239,7 +239,7 @@ impl RunArguments {
 }
 
 /// Converts the seed argument to the string that recordings use.
-fn seed(asked: Option<&Value>) -> Result<Value, String> {
+fn seed_to_string(asked: Option<&Value>) -> Result<Value, String> {
     match asked {
         None | Some(Value::Null) => Ok(SEED.into()),
         Some(Value::Number(number)) => match number.as_u64() {

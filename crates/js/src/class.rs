@@ -10,7 +10,7 @@ use crate::explain::{self, EventSentence, TraceContext, sentence};
 use crate::i18n::{LocalizedText, say};
 use crate::sim::{Action, Event};
 use crate::timeline::{
-    DigestMark, EVENTS_MAX, RUN_US_MAX, Recording, RecordingError, ReplayStatus, RunDocument, RunDriver,
+    DigestMark, EVENTS_MAX, RUN_US_MAX, Recording, RecordingError, ReplayMatchStatus, RunDocument, RunDriver,
     RunPosition, RunStateDump, RunTimestamp, SEMANTICS, SeekTarget, Timeline,
 };
 use serde::Serialize;
@@ -29,13 +29,13 @@ pub struct Core {
     timeline: Timeline,
     noted: PanicRecording,
     /// Set if an opened recording replays differently than it was recorded.
-    differs: Option<DivergenceReport>,
+    differs: Option<ReplayDivergenceReport>,
 }
 
 /// Tells JavaScript callers that a recording replays differently in this version, and where.
 #[derive(Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct DivergenceReport {
+struct ReplayDivergenceReport {
     sentence: String,
     /// The version of the simulator's behaviour that made the recording.
     semantics: u32,
@@ -52,19 +52,19 @@ struct JsRunPosition {
     ms: f64,
 }
 
-impl DivergenceReport {
+impl ReplayDivergenceReport {
     /// Returns the report for the current branch, or `None` if there is nothing to report.
-    fn of(timeline: &Timeline) -> Option<DivergenceReport> {
+    fn for_current_branch(timeline: &Timeline) -> Option<ReplayDivergenceReport> {
         let status = timeline.branch().replay_status();
         let semantics = timeline.branch().recorded_semantics();
         let places = match status {
-            ReplayStatus::Differs(differs) => Some((differs.same_until, differs.by)),
+            ReplayMatchStatus::Differs(differs) => Some((differs.same_until, differs.by)),
             _ => None,
         };
         let spot =
             |RunPosition { events, at_us }: RunPosition| JsRunPosition { events, ms: at_us as f64 / 1000.0 };
         let (same_until, by) = places.map(|(same_until, by)| (spot(same_until), spot(by))).unzip();
-        Some(DivergenceReport {
+        Some(ReplayDivergenceReport {
             sentence: explain::describe_replay_status(status, semantics)?,
             semantics,
             same_until,
@@ -98,14 +98,14 @@ impl Core {
 
         let to = document.open.events.map_or(SeekTarget::End, SeekTarget::Events);
         // Replay a recording from another version to its end first, to learn whether it diverges.
-        let first = (timeline.branch().replay_status() == ReplayStatus::Open).then_some(SeekTarget::End);
+        let first = (timeline.branch().replay_status() == ReplayMatchStatus::Open).then_some(SeekTarget::End);
         for to in first.into_iter().chain([to]) {
             if !timeline.seek(to, EVENTS_MAX) {
                 return Err(bad_recording(RecordingError::TooManyEvents(EVENTS_MAX)));
             }
         }
 
-        let differs = DivergenceReport::of(&timeline);
+        let differs = ReplayDivergenceReport::for_current_branch(&timeline);
         Ok(Core { differs, ..Core::of(timeline) })
     }
 
@@ -395,7 +395,7 @@ impl Core {
             // An action in the past starts a branch, which drops the later actions.
             self.noted = PanicRecording::begin(self.timeline.run().recording());
         }
-        self.noted.act(self.timeline.run().stamp(), action.clone());
+        self.noted.record_action(self.timeline.run().stamp(), action.clone());
     }
 
     fn go_to(&mut self, to: SeekTarget) {

@@ -20,7 +20,7 @@ pub mod bridge;
 pub mod class;
 mod compat;
 #[cfg(feature = "npm")]
-mod lessons;
+mod lesson_validation;
 #[cfg(feature = "npm")]
 mod panic_report;
 pub mod reach;

@@ -26,7 +26,7 @@ impl PanicRecording {
     }
 
     /// Records an action that is about to be performed.
-    pub(super) fn act(&self, when: RunTimestamp, action: Action) {
+    pub(super) fn record_action(&self, when: RunTimestamp, action: Action) {
         self.0.borrow_mut().actions.push(TimedAction { when, action });
         self.extend_to(when);
     }

@@ -2,12 +2,12 @@
 //! the reasons why none can.
 
 use crate::explore::{
-    self, BoundKind, Granularity, SearchBounds, SearchConfig, SearchResult, SearchStep, StopReason,
-    suggest_bounds,
+    self, SearchBoundKind, SearchBounds, SearchConfig, SearchResult, SearchStep, SearchStepGranularity,
+    SearchStopReason, suggest_bounds,
 };
 use crate::i18n::{LocalizedText, say};
 use crate::raft::Rules;
-use crate::sim::notation::{self, StatePattern};
+use crate::sim::notation::{self, ClusterStatePattern};
 use crate::spelling::shortened;
 use crate::timeline::{Recording, Run, StartState};
 use serde::{Deserialize, Serialize};
@@ -29,7 +29,7 @@ const HIGHEST: u64 = 1000;
 /// The caller's bounds on the search. Missing ones have defaults.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct ReachLimits {
+struct ReachabilitySearchLimits {
     terms: Option<u64>,
     logs: Option<u64>,
     restarts: Option<u8>,
@@ -54,7 +54,7 @@ pub struct ReachabilityResult {
 #[must_use]
 pub fn objections(start: &StartState) -> Vec<String> {
     let Some(text) = start.shorthand() else { return Vec::new() };
-    StatePattern::parse(text)
+    ClusterStatePattern::parse(text)
         .map_or_else(|_| Vec::new(), |pattern| sentences(&pattern.objections_at_any_size()))
 }
 
@@ -74,8 +74,8 @@ fn sentences(all: &[impl ToString]) -> Vec<String> {
 /// A sentence that says what is wrong with the state or the limits.
 pub fn reach(state: &str, limits: &str) -> Result<ReachabilityResult, String> {
     let pattern =
-        StatePattern::parse(state).map_err(|why| String::from(say!("error-state-unreadable", why)))?;
-    let limits: ReachLimits = serde_json::from_str(limits).map_err(|why| {
+        ClusterStatePattern::parse(state).map_err(|why| String::from(say!("error-state-unreadable", why)))?;
+    let limits: ReachabilitySearchLimits = serde_json::from_str(limits).map_err(|why| {
         let why = why.to_string();
         let words = why.rsplit_once(" at line ").map_or(why.as_str(), |(words, _)| words);
         shortened(say!("error-limits-unreadable", why = words).into())
@@ -117,7 +117,7 @@ pub fn reach(state: &str, limits: &str) -> Result<ReachabilityResult, String> {
         }
     };
 
-    let (recording, steps) = replayed(start, &states, &search_steps)?;
+    let (recording, steps) = replay_search_steps(start, &states, &search_steps)?;
     Ok(ReachabilityResult {
         recording: Some(recording),
         steps,
@@ -127,20 +127,21 @@ pub fn reach(state: &str, limits: &str) -> Result<ReachabilityResult, String> {
 }
 
 /// Replays the steps that a search found. Returns the recording, and a description of each step.
-fn replayed(
+fn replay_search_steps(
     start: Run,
     states: &[notation::ServerShorthand],
     search_steps: &[SearchStep],
 ) -> Result<(Recording, Vec<String>), String> {
     let mut steps = Vec::new();
-    let run = explore::replay_to_state(start, states, Granularity::Gesture, search_steps, |_, step| {
-        steps.push(format!("{step}."))
-    });
+    let run =
+        explore::replay_to_state(start, states, SearchStepGranularity::Gesture, search_steps, |_, step| {
+            steps.push(format!("{step}."))
+        });
     let run = run.map_err(|why| String::from(say!("error-run-not-repeated", why = why.to_string())))?;
     Ok((run.recording(), steps))
 }
 
-impl ReachLimits {
+impl ReachabilitySearchLimits {
     /// Checks that the limits are in range and allow the target state, even if no search will be needed.
     fn check(self, states: &[notation::ServerShorthand]) -> Result<(), String> {
         let (term, log) = explore::extent(states);
@@ -158,8 +159,11 @@ impl ReachLimits {
 }
 
 /// Configures a search for `states` within the caller's limits.
-fn bounded_search(states: &[notation::ServerShorthand], limits: ReachLimits) -> Result<SearchConfig, String> {
-    let search = explore::search_for(states, Granularity::Gesture)
+fn bounded_search(
+    states: &[notation::ServerShorthand],
+    limits: ReachabilitySearchLimits,
+) -> Result<SearchConfig, String> {
+    let search = explore::search_for(states, SearchStepGranularity::Gesture)
         .map_err(|why| String::from(say!("error-state-not-searchable", why)))?;
     let usual = search.bounds;
     let bounds = SearchBounds {
@@ -177,13 +181,13 @@ fn bounded_search(states: &[notation::ServerShorthand], limits: ReachLimits) -> 
 fn not_found(within: &SearchConfig, found: &SearchResult) -> LocalizedText {
     let states = found.progress.states;
     let depth = found.progress.depth;
-    let fields = fields(within, found);
+    let fields = format_suggested_limits(within, found);
     let advised = fields.is_some();
     let bounds = fields.unwrap_or_default();
     match found.ended {
-        StopReason::Exhausted => say!("goal-no-run-within", states, advised, bounds),
-        StopReason::Steps => say!("goal-no-run-of-steps", depth, states),
-        StopReason::Memory => {
+        SearchStopReason::Exhausted => say!("goal-no-run-within", states, advised, bounds),
+        SearchStopReason::Steps => say!("goal-no-run-of-steps", depth, states),
+        SearchStopReason::Memory => {
             say!("goal-no-run-in-memory", depth, states, mib = within.bytes_max >> 20, advised, bounds)
         }
         _ => say!("goal-no-run-of-states", depth, states, advised, bounds),
@@ -191,8 +195,8 @@ fn not_found(within: &SearchConfig, found: &SearchResult) -> LocalizedText {
 }
 
 /// Formats the suggested bounds as fields of `limits`. Returns `None` if there is no suggestion.
-fn fields(within: &SearchConfig, found: &SearchResult) -> Option<String> {
-    let field = |(bound, value): (BoundKind, u64)| format!("{}: {value}", bound.name());
+fn format_suggested_limits(within: &SearchConfig, found: &SearchResult) -> Option<String> {
+    let field = |(bound, value): (SearchBoundKind, u64)| format!("{}: {value}", bound.name());
     let fields: Vec<String> = suggest_bounds(within, found).into_iter().map(field).collect();
     (!fields.is_empty()).then(|| fields.join(", "))
 }
@@ -205,8 +209,10 @@ mod tests {
     #[test]
     fn a_search_that_runs_out_of_memory_says_how_much_it_had() {
         let states = notation::parse("S1:L4 1234 / S2:F4 1234 / S3:F4 1234").unwrap();
-        let search =
-            SearchConfig { bytes_max: 1 << 20, ..bounded_search(&states, ReachLimits::default()).unwrap() };
+        let search = SearchConfig {
+            bytes_max: 1 << 20,
+            ..bounded_search(&states, ReachabilitySearchLimits::default()).unwrap()
+        };
         let why = not_found(&search, &explore::search(&search, |_| true)).to_string();
         assert!(why.replace('\u{a0}', " ").contains("Then the search ran out of memory (1 MiB, "), "{why}");
     }
@@ -215,7 +221,8 @@ mod tests {
     fn a_search_step_that_cannot_be_replayed_is_reported_as_a_bug() {
         let start = explore::new_manual_run(3, Rules::ALL_ON).unwrap();
         // A follower has no heartbeat timer.
-        let why = replayed(start, &[], &[SearchStep::Beat(ServerId::new(1).unwrap())]).unwrap_err();
+        let why =
+            replay_search_steps(start, &[], &[SearchStep::Beat(ServerId::new(1).unwrap())]).unwrap_err();
         assert!(why.starts_with("The run that was found cannot be replayed (S1"), "{why}");
     }
 }

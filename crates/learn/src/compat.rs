@@ -3,27 +3,29 @@
 //! Each module below is re-exported, hidden from the docs, by the module that had those names.
 
 use crate::learn::authoring::LessonDraft;
-use crate::learn::lesson::{Disqualification, GoalTracker, Lesson, LessonError, LessonStep, LessonTask};
+use crate::learn::lesson::{
+    GoalTracker, Lesson, LessonError, LessonStep, LessonTask, RunDisqualificationReason,
+};
 use wavetank_explore::SearchConfig;
 use wavetank_sim::timeline::{Recording, RecordingError, Run};
 
 pub mod console {
     pub use crate::console::{
         CommandHelp as Help, ConsoleCommand as Command, ConsoleOutput as Line, ConsoleShell as Shell,
-        OptionAssignment as Setting, ParsedRequest as Request, TargetRole as Target,
+        OptionAssignment as Setting, ParsedClientRequest as Request, TargetRole as Target,
     };
 }
 
 pub mod learn {
     pub use crate::learn::{
         authoring as author, broken_rules as broken, custom_lessons as own, progress as record,
-        rule_pairs as together, stored_progress as saved,
+        rule_pairs_report as together, stored_progress as saved,
     };
 }
 
 pub mod learn_authoring {
     pub use crate::learn::authoring::{
-        AuthoringStep as Part, DraftCondition as Aim, GoalProposal as Proposal, LessonDraft as Draft,
+        DraftLessonGoal as Aim, GoalProposal as Proposal, LessonAuthoringStage as Part, LessonDraft as Draft,
     };
 }
 
@@ -32,33 +34,34 @@ pub mod learn_broken_rules {
 }
 
 pub mod learn_figure2 {
-    pub use crate::learn::figure2::SourceExcerpt as Excerpt;
+    pub use crate::learn::figure2::RaftSourceExcerpt as Excerpt;
 }
 
 pub mod learn_grade {
     pub use crate::learn::grade::{
         AssignmentGrader as Assignment, QuestionStatistics as Item, StudentGrade as Grade,
-        TaskOutcome as Outcome,
+        TaskGradingOutcome as Outcome,
     };
 }
 
 pub mod learn_lesson {
     pub use crate::learn::lesson::{
-        AnswerChoice as Choice, ChoiceCorrectness as Right, Disqualification as Foul, EventTrigger as Cause,
-        EvidenceRun as Evidence, ExperimentStep as MeasureStep, FewestMoves as Par, GeneratedQuiz as Quiz,
-        GoalTracker as Watch, InlineSpan as Span, LabelledGoal as Part, LessonControl as Control,
+        AnswerChoice as Choice, ChoiceCorrectness as Right, ExperimentLessonStep as MeasureStep,
+        FewestMoves as Par, GeneratedQuizQuestion as Quiz, GoalTracker as Watch,
+        InFlightMessageAction as Hand, InlineReferenceTarget as Thing, InlineSpan as Span,
+        LabelledGoal as Part, LearnerStuckReason as Stuck, LessonButtonOrSlider as Control,
         LessonError as Flaw, LessonImage as Picture, LessonPresentation as Presentation,
-        LessonScript as Script, LessonStep as Step, LessonTask as Task, MessageAction as Hand,
-        OrderVerdict as Verdict, OrderingPuzzle as Sorting, Paragraph as Text,
-        PredictionQuestion as Question, PuzzleEvent as Happening, ReferenceTarget as Thing,
-        ScriptCommand as Move, StartBlock as Opening, StuckReason as Stuck, TaskAttempt as Attempt,
-        parse_presented as parse_built_in,
+        LessonScript as Script, LessonStartBlock as Opening, LessonStep as Step, LessonTask as Task,
+        OrderingPuzzle as Sorting, OrderingPuzzleVerdict as Verdict, Paragraph as Text,
+        PredictionQuestion as Question, PuzzleEvent as Happening, PuzzleEventTrigger as Cause,
+        QuizEvidenceRun as Evidence, RunDisqualificationReason as Foul, ScriptCommand as Move,
+        TaskAttempt as Attempt, parse_presented as parse_built_in,
     };
 }
 
 pub mod learn_progress {
     pub use crate::learn::progress::{
-        CourseProgress as Record, FileIntegrity as Seal, LessonProgress as Progress,
+        CourseProgress as Record, LessonProgress as Progress, ProgressFileIntegrity as Seal,
         RecordedAnswer as Answer, SubmittedSolution as Work,
     };
 }
@@ -106,7 +109,7 @@ impl Lesson {
 
 #[doc(hidden)]
 impl LessonTask {
-    pub fn foul(&self, run: &Recording) -> Option<Disqualification> {
+    pub fn foul(&self, run: &Recording) -> Option<RunDisqualificationReason> {
         self.disqualification(run)
     }
 

@@ -4,7 +4,7 @@
 //! configurations always overlap, so two disjoint groups can't each elect a leader in the same term.
 
 use super::types::{ServerId, ServerSet};
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -223,7 +223,7 @@ impl Configuration {
         let set = |servers: ServerSet| servers.to_string();
         let voters = match self.is_joint() {
             true => say!("property-joint-voters", new = set(self.voters), old = set(self.outgoing)).into(),
-            false => TextArgument::Name(set(self.voters)),
+            false => LocalizedTextArgument::Name(set(self.voters)),
         };
         match self.learners.is_empty() {
             true => say!("property-voters", voters),
@@ -238,9 +238,9 @@ impl fmt::Display for Configuration {
     }
 }
 
-impl From<Configuration> for TextArgument {
-    fn from(configuration: Configuration) -> TextArgument {
-        TextArgument::Said(configuration.said())
+impl From<Configuration> for LocalizedTextArgument {
+    fn from(configuration: Configuration) -> LocalizedTextArgument {
+        LocalizedTextArgument::Said(configuration.said())
     }
 }
 

@@ -1,7 +1,7 @@
 //! The protocol's basic types: terms, indexes, server IDs and their sets, timers, and IDs of writes and
 //! reads.
 
-use crate::i18n::{self, TextArgument, say};
+use crate::i18n::{self, LocalizedTextArgument, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -56,26 +56,26 @@ impl fmt::Display for Index {
     }
 }
 
-impl From<Term> for TextArgument {
-    fn from(term: Term) -> TextArgument {
-        TextArgument::Number(term.0)
+impl From<Term> for LocalizedTextArgument {
+    fn from(term: Term) -> LocalizedTextArgument {
+        LocalizedTextArgument::Number(term.0)
     }
 }
 
-impl From<Index> for TextArgument {
-    fn from(index: Index) -> TextArgument {
-        TextArgument::Number(index.0)
+impl From<Index> for LocalizedTextArgument {
+    fn from(index: Index) -> LocalizedTextArgument {
+        LocalizedTextArgument::Number(index.0)
     }
 }
 
-impl From<ServerId> for TextArgument {
-    fn from(server: ServerId) -> TextArgument {
-        TextArgument::Name(server.to_string())
+impl From<ServerId> for LocalizedTextArgument {
+    fn from(server: ServerId) -> LocalizedTextArgument {
+        LocalizedTextArgument::Name(server.to_string())
     }
 }
 
-impl From<ServerSet> for TextArgument {
-    fn from(servers: ServerSet) -> TextArgument {
+impl From<ServerSet> for LocalizedTextArgument {
+    fn from(servers: ServerSet) -> LocalizedTextArgument {
         i18n::all(servers.iter())
     }
 }

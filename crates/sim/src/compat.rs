@@ -3,16 +3,16 @@
 //! Each module below is re-exported, hidden from the docs, by the module that had those names.
 
 use crate::check::PropertyChecker;
-use crate::check::goal::{GoalContext, GoalMonitor, PartialClusterState, PartialGoalMonitor};
+use crate::check::goal::{GoalContext, GoalMonitor, PartialClusterState, ThreeValuedGoalMonitor};
 use crate::check::history::HistoryOperation;
 use crate::check::imported_history::ImportedHistory;
 use crate::sim::client::{ClientNextStep, RetryPolicy};
-use crate::sim::notation::{ServerPattern, StatePattern};
-use crate::sim::{Client, ClientId, ClientReply, Server, ServerSummary, StepReport, World};
+use crate::sim::notation::{ClusterStatePattern, ServerPattern};
+use crate::sim::{Client, ClientId, ClientReply, Server, ServerSummary, StepFactsForChecker, World};
 use crate::timeline::compare::{RunComparer, RunComparison};
 use crate::timeline::term_history::TermHistory;
 use crate::timeline::{
-    Branch, BranchData, BranchId, Caption, Divergence, RecordingError, ReplayStatus, Timeline,
+    Branch, BranchData, BranchId, Caption, RecordingError, ReplayDivergenceRange, ReplayMatchStatus, Timeline,
 };
 use wavetank_raft::types::{ServerId, ServerSet};
 
@@ -20,7 +20,7 @@ pub mod check_goal {
     pub use crate::check::goal::{
         GoalContext as Scene, GoalMemory as Memory, GoalMonitor as Lookout, GoalParseError as GoalError,
         NumericGoalExpr as Quantity, PartialClusterState as Evidence, PartialCommitInfo as Committed,
-        PartialGoalMonitor as Inquiry, PartialServerState as Known,
+        PartialServerState as Known, ThreeValuedGoalMonitor as Inquiry,
     };
 }
 
@@ -56,20 +56,20 @@ pub mod kv {
 
 pub mod sim_chaos {
     pub use crate::sim::chaos::{
-        Adversary as Hand, MajorityHealing as Calm, final_fault as last_blow, heal_all as calm,
+        Adversary as Hand, MajorityHealingPlan as Calm, final_fault as last_blow, heal_all as calm,
         heal_majority as calm_majority, perturb_message as meddle, plan_with_extensions as plan_of_all,
     };
 }
 
 pub mod sim_notation {
     pub use crate::sim::notation::{
-        ServerShorthand as Shorthand, StatePattern as Pattern, UnreachableReason as Objection,
+        ClusterStatePattern as Pattern, ServerShorthand as Shorthand, UnreachableReason as Objection,
     };
 }
 
 pub mod sim_options {
     pub use crate::sim::options::{
-        EnumOption as Choice, LinkOptions as Link, NamedVariants as Named, OptionField as Field,
+        EnumOption as Choice, LinkOptions as Link, NamedVariants as Named, OptionFieldAccessor as Field,
         OptionSpec as Row, SimOptions as Options,
     };
 }
@@ -79,48 +79,49 @@ pub mod sim {
         ActionRefusal as Refusal, ActiveRequest as Call, ClientReply as Answer, CutLinks as Cuts,
         DistributionShape as Shape, DynEventSink as Anyone, EventKind as What, EventSink as Audience,
         ExecutedCommand as TookEffect, FaultSchedule as Schedule, FaultSchedules as Schedules,
-        FinishedRequest as Finished, GuardList as Guards, LinkOptions as Link,
+        FinishedRequest as Finished, GuardList as Guards, LinkOptions as Link, LinkPresetServers as Places,
         MessageAwaitingWrite as Waiting, PacketContent as Content, PendingClientRead as Read,
-        PendingWrite as Pending, PresetRoles as Places, ProposedRequest as Request, QueuedRequest as Wish,
-        RequestOutcome as Outcome, RunningTimer as Running, SamplePurpose as Purpose,
-        ScheduledFault as Fault, ScheduledRecovery as Ending, SentPackets as Sent, ServerChange as Change,
-        ServerSummary as Brief, SimOptions as Options, StepReport as Stepped, WorldObserver as Watch,
-        sample as draw,
+        PendingWrite as Pending, ProposedRequest as Request, QueuedRequest as Wish,
+        RandomSamplePurpose as Purpose, RequestOutcome as Outcome, RunningTimer as Running,
+        ScheduledFault as Fault, ScheduledRecovery as Ending, SentPackets as Sent,
+        ServerStateChange as Change, ServerSummary as Brief, SimOptions as Options,
+        StepFactsForChecker as Stepped, WorldObserver as Watch, sample as draw,
     };
 }
 
 pub mod timeline_compare {
     pub use crate::timeline::compare::{
-        FinalDifference as Difference, FirstDifference as Parting, PerRun as Pair, RequestProgress as Knows,
-        RoleAndTerm as Is, RunComparer as Comparing, RunComparison as Comparison,
+        ComparedRequestStatus as Knows, FinalStateDifference as Difference, FirstRunDifference as Parting,
+        PerComparedRun as Pair, RoleAndTerm as Is, RunComparer as Comparing, RunComparison as Comparison,
     };
 }
 
 pub mod timeline_link {
-    pub use crate::timeline::link::LinkTooLong as TooLong;
+    pub use crate::timeline::link::ShareLinkTooLong as TooLong;
 }
 
 pub mod timeline {
     pub use crate::timeline::{
-        ActionJournal as Journal, ClientDump as ClientState, Divergence as Differs,
-        InitialPlayback as Opening, JournalPosition as Moment, JsonParseError as Unread,
-        JumpTarget as Landmark, LogEntryDump as EntryState, MessageDump as MessageState,
-        PlaybackObserver as Viewer, PlaybackResult as Played, ReplayCursor as Script,
-        ReplayStatus as Standing, RunDocument as Document, RunDriver as Actor, RunPosition as Place,
-        RunStateDump as State, RunTimestamp as Stamp, SeekTarget as Target, SeriesPoint as Point,
-        ServerDump as ServerState, StartState as Start, TermHistory as Tape, TimeSeries as Row,
-        TimedAction as Stamped, run_list as shelf,
+        ActionJournal as Journal, ClientDump as ClientState, InitialPlayback as Opening,
+        JournalPlaybackPosition as Moment, JsonParseError as Unread, JumpEventKind as Landmark,
+        LogEntryDump as EntryState, MessageDump as MessageState, ReplayCursor as Script,
+        ReplayDivergenceRange as Differs, ReplayMatchStatus as Standing, RunDocument as Document,
+        RunDriver as Actor, RunPosition as Place, RunStateDump as State, RunTimestamp as Stamp,
+        SeekTarget as Target, SeriesPoint as Point, ServerDump as ServerState, StartState as Start,
+        StoppableReplayObserver as Viewer, TermHistory as Tape, TimeSeries as Row, TimedAction as Stamped,
+        UntracedReplayResult as Played, saved_run_list as shelf,
     };
 }
 
 pub mod timeline_run_list {
-    pub use crate::timeline::run_list::{SavedRunMetadata as Record, runs_to_evict as surplus};
+    pub use crate::timeline::saved_run_list::{SavedRunMetadata as Record, runs_to_evict as surplus};
 }
 
 pub mod timeline_term_history {
     pub use crate::timeline::term_history::{
-        HistoryMark as Mark, LeaderConfiguration as InForce, MarkClass as Class, ProcessStatus as Life,
-        RecordedCuts as Cuts, ServerLaneState as Standing, TermHistory as Tape,
+        LeaderConfiguration as InForce, NotableEvent as MarkKind, NotableEventKind as Class,
+        RecordedCutLinks as Cuts, ServerProcessStatus as Life, ServerStatusRoleTerm as Standing,
+        TermHistory as Tape, TimedNotableEvent as Mark,
     };
 }
 
@@ -132,7 +133,7 @@ impl GoalMonitor {
 }
 
 #[doc(hidden)]
-impl<'a> PartialGoalMonitor<'a> {
+impl<'a> ThreeValuedGoalMonitor<'a> {
     pub fn look(&mut self, evidence: &dyn PartialClusterState) -> Option<bool> {
         self.observe(evidence)
     }
@@ -158,7 +159,7 @@ impl ImportedHistory {
 
 #[doc(hidden)]
 impl PropertyChecker {
-    pub fn look(&mut self, world: &World, step: &StepReport) {
+    pub fn look(&mut self, world: &World, step: &StepFactsForChecker) {
         self.check_step(world, step)
     }
 
@@ -201,11 +202,15 @@ impl World {
 
 #[doc(hidden)]
 impl Branch {
-    pub fn differs(&self) -> Option<Divergence> {
-        if let ReplayStatus::Differs(divergence) = self.replay_status() { Some(divergence) } else { None }
+    pub fn differs(&self) -> Option<ReplayDivergenceRange> {
+        if let ReplayMatchStatus::Differs(divergence) = self.replay_status() {
+            Some(divergence)
+        } else {
+            None
+        }
     }
 
-    pub fn standing(&self) -> ReplayStatus {
+    pub fn standing(&self) -> ReplayMatchStatus {
         self.replay_status()
     }
 
@@ -220,7 +225,7 @@ impl Branch {
 
 #[doc(hidden)]
 impl Timeline {
-    pub fn differs(&self) -> Option<Divergence> {
+    pub fn differs(&self) -> Option<ReplayDivergenceRange> {
         self.branch().differs()
     }
 
@@ -250,13 +255,13 @@ impl RunComparer {
 
 #[doc(hidden)]
 impl BranchData {
-    pub fn standing(&self) -> Result<ReplayStatus, RecordingError> {
+    pub fn standing(&self) -> Result<ReplayMatchStatus, RecordingError> {
         self.replay_status()
     }
 }
 
 #[doc(hidden)]
-impl StatePattern {
+impl ClusterStatePattern {
     /// Replaces S1, S2 and so on in finished text with the names that were typed.
     pub fn with_labels(&self, sentence: &str) -> String {
         let words = sentence.split_inclusive(|letter: char| !letter.is_ascii_alphanumeric());

@@ -3,7 +3,7 @@
 use std::time::Instant;
 
 /// Returns the CPU seconds that `work` takes, or wall-clock seconds if the system does not report CPU time.
-pub fn seconds(work: impl FnOnce()) -> f64 {
+pub fn measure_seconds(work: impl FnOnce()) -> f64 {
     let (before, start) = (thread_cpu_ns(), Instant::now());
     work();
     match (before, thread_cpu_ns()) {

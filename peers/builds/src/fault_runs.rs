@@ -9,7 +9,7 @@ use wavetank::sim::World;
 use wavetank::timeline::{Recording, Start, moment};
 
 /// Writes `count` recordings into a folder, one for each seed from 0.
-pub fn make(folder: &Path, count: u64) -> ExitCode {
+pub fn write_recordings(folder: &Path, count: u64) -> ExitCode {
     std::fs::create_dir_all(folder).expect("the folder can be made");
     for seed in 0..count {
         let (setup, actions) = Plan::All.draw(seed, 0, STORM_US, Rules::ALL_ON, |_| {});

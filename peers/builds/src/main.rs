@@ -6,7 +6,7 @@
 mod cpu_time;
 mod fault_runs;
 
-use cpu_time::seconds;
+use cpu_time::measure_seconds;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Instant;
@@ -36,7 +36,9 @@ fn main() -> ExitCode {
     let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let number = |text: Option<&&str>| text.and_then(|text| text.parse().ok()).unwrap_or(1);
     let measured = match words[..] {
-        ["storms", folder, count] => return fault_runs::make(Path::new(folder), number(Some(&count))),
+        ["storms", folder, count] => {
+            return fault_runs::write_recordings(Path::new(folder), number(Some(&count)));
+        }
         ["digests", folder] => return digests(folder),
         ["checks", folder] => replayed(folder, checked),
         ["replay", folder] => replayed(folder, |recording| drop(Run::replay(recording))),
@@ -87,7 +89,7 @@ fn digests(folder: &str) -> ExitCode {
 fn replayed(folder: &str, replay: impl Fn(&Recording)) -> f64 {
     let recordings = recordings(folder);
     let us: u64 = recordings.iter().map(|(_, recording)| recording.end.at_us).sum();
-    us as f64 / 60e6 / seconds(|| recordings.iter().for_each(|(_, recording)| replay(recording)))
+    us as f64 / 60e6 / measure_seconds(|| recordings.iter().for_each(|(_, recording)| replay(recording)))
 }
 
 /// Replays a recording with the property checker, but without a trace.
@@ -117,12 +119,12 @@ fn go_to((at_us, k): (u64, u32), world: &mut World, checker: &mut Checker) {
 
 fn unobserved(setup: &Setup) -> f64 {
     let mut world = World::new(setup);
-    SECONDS as f64 / seconds(|| world.run_until(SECONDS * 1_000_000, &mut Unobserved))
+    SECONDS as f64 / measure_seconds(|| world.run_until(SECONDS * 1_000_000, &mut Unobserved))
 }
 
 fn traced(setup: &Setup) -> f64 {
     let mut run = Run::new(setup).expect("the setup makes a run");
-    SECONDS as f64 / seconds(|| run.run_until(SECONDS * 1_000_000))
+    SECONDS as f64 / measure_seconds(|| run.run_until(SECONDS * 1_000_000))
 }
 
 /// Returns the distinct states per wall-clock second of an exhaustive search of Figure 2 within small bounds.
@@ -142,7 +144,7 @@ fn seek() -> f64 {
     let mut times: Vec<f64> = Vec::new();
     for n in 0..SEEKS {
         let to = n.wrapping_mul(0x9e37_79b9_7f4a_7c15) % events;
-        times.push(1e3 * seconds(|| while !timeline.seek(Target::Events(to), u64::MAX / 2) {}));
+        times.push(1e3 * measure_seconds(|| while !timeline.seek(Target::Events(to), u64::MAX / 2) {}));
     }
     times.sort_by(f64::total_cmp);
     times[times.len() * 95 / 100]

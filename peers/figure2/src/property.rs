@@ -76,8 +76,8 @@ impl PropertySet {
 }
 
 /// Returns the properties that a state and its recorded history violate. Two others are checked during a
-/// step: Leader Append-Only by [`overwritten`], and State Machine Safety when commitIndex advances.
-pub fn violated(state: &ClusterState, servers: u8) -> PropertySet {
+/// step: Leader Append-Only by [`leader_overwrote_entry`], and State Machine Safety when commitIndex advances.
+pub fn violated_properties(state: &ClusterState, servers: u8) -> PropertySet {
     let logs = &state.servers[..usize::from(servers)];
     let mut violated = PropertySet::default();
     if state.leaders.iter().any(|leaders| leaders.ids().len() > 1) {
@@ -106,7 +106,7 @@ fn lacks_committed_entry(state: &ClusterState, leader: &Server) -> bool {
 }
 
 /// Whether a server that stayed leader during a step has lost or replaced an entry.
-pub fn overwritten(before: &ClusterState, after: &ClusterState, id: ServerId) -> bool {
+pub fn leader_overwrote_entry(before: &ClusterState, after: &ClusterState, id: ServerId) -> bool {
     let (before, after) = (before.server(id), after.server(id));
     before.leads() && after.leads() && !after.log.begins_with(&before.log)
 }

@@ -1,7 +1,7 @@
 //! Figure 2: what a server does when it times out, restarts, takes a command, sends and receives. Each
 //! function is named after the place in the figure that it follows.
 
-use crate::property::{Property, PropertySet, overwritten, violated};
+use crate::property::{Property, PropertySet, leader_overwrote_entry, violated_properties};
 use crate::rules::{Rule, Rules};
 use crate::state::{
     ClusterState, CommittedEntry, Entry, Index, Log, Message, MessageBody, Role, SERVERS, Server, ServerId,
@@ -9,7 +9,7 @@ use crate::state::{
 };
 
 /// A state being changed by one step, under a set of rules.
-pub struct Cluster {
+pub struct ClusterTransition {
     pub rules: Rules,
     /// How many servers there are.
     pub servers: u8,
@@ -21,9 +21,9 @@ pub struct Cluster {
 /// The index and the term of a log's last entry.
 type LogPosition = (Index, Term);
 
-impl Cluster {
-    pub fn new(rules: Rules, servers: u8, state: ClusterState) -> Cluster {
-        Cluster { rules, servers, state, violated: PropertySet::default() }
+impl ClusterTransition {
+    pub fn new(rules: Rules, servers: u8, state: ClusterState) -> ClusterTransition {
+        ClusterTransition { rules, servers, state, violated: PropertySet::default() }
     }
 
     fn on(&self, rule: Rule) -> bool {
@@ -76,7 +76,7 @@ impl Cluster {
     }
 
     /// Leaders: "If command received from client: append entry to local log".
-    pub fn request(&mut self, id: ServerId) {
+    pub fn append_client_command(&mut self, id: ServerId) {
         let term = self.server(id).term;
         let place = self.state.leaders[usize::from(term)].place_of(id);
         let log = &mut self.server(id).log;
@@ -119,27 +119,33 @@ impl Cluster {
     pub fn receive(&mut self, message: &Message) -> Option<Message> {
         let before = self.state.clone();
         let id = message.to;
-        self.adopt(id, message.term);
+        self.adopt_higher_term(id, message.term);
         let answer = match message.body {
             MessageBody::RequestVote { last_index, last_term } => {
-                Some(self.vote(id, message.from, message.term, (last_index, last_term)))
+                Some(self.handle_request_vote(id, message.from, message.term, (last_index, last_term)))
             }
             MessageBody::Vote { asked, granted } => {
-                self.count(id, message.from, asked, granted);
+                self.handle_vote_reply(id, message.from, asked, granted);
                 None
             }
             // Figure 2 has no rule for AppendEntries from a second leader of the same term.
             MessageBody::AppendEntries { .. } if self.is_not_for_a_leader(id, message.term) => None,
             MessageBody::AppendEntries { prev_index, prev_term, entries, leader_commit } => {
-                let up_to = self.append(id, message.term, (prev_index, prev_term), &entries, leader_commit);
+                let up_to = self.handle_append_entries(
+                    id,
+                    message.term,
+                    (prev_index, prev_term),
+                    &entries,
+                    leader_commit,
+                );
                 Some(MessageBody::Appended { asked: message.term, up_to })
             }
             MessageBody::Appended { asked, up_to } => {
-                self.acknowledge(id, message, asked, up_to);
+                self.handle_append_reply(id, message, asked, up_to);
                 None
             }
         };
-        if overwritten(&before, &self.state, id) {
+        if leader_overwrote_entry(&before, &self.state, id) {
             self.violated = self.violated.with(Property::LeaderAppendOnly);
         }
         self.check_properties();
@@ -148,7 +154,7 @@ impl Cluster {
 
     /// All servers: "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
     /// follower" (§5.1). A leader that keeps its role leads in the term that it takes.
-    fn adopt(&mut self, id: ServerId, term: Term) {
+    fn adopt_higher_term(&mut self, id: ServerId, term: Term) {
         let steps_down = self.on(Rule::StepDownOnHigherTerm);
         let server = self.server(id);
         if term <= server.term {
@@ -160,12 +166,12 @@ impl Cluster {
             server.role = Role::Follower;
         }
         if server.leads() {
-            self.state.leaders[usize::from(term)].note(id);
+            self.state.leaders[usize::from(term)].record_leader(id);
         }
     }
 
     /// RequestVote RPC, receiver implementation.
-    fn vote(
+    fn handle_request_vote(
         &mut self,
         id: ServerId,
         candidate: ServerId,
@@ -196,9 +202,9 @@ impl Cluster {
     }
 
     /// A vote or a refusal reaches the candidate.
-    fn count(&mut self, id: ServerId, voter: ServerId, asked: Term, granted: bool) {
+    fn handle_vote_reply(&mut self, id: ServerId, voter: ServerId, asked: Term, granted: bool) {
         let (once, of_all) = (self.on(Rule::CountVotesOnce), self.on(Rule::QuorumOfAll));
-        if self.stale(id, asked) {
+        if self.is_stale_reply(id, asked) {
             return;
         }
         let servers = self.servers;
@@ -220,7 +226,7 @@ impl Cluster {
     }
 
     /// Whether a reply is dropped because its request was from an earlier term.
-    fn stale(&mut self, id: ServerId, asked: Term) -> bool {
+    fn is_stale_reply(&mut self, id: ServerId, asked: Term) -> bool {
         asked < self.server(id).term && self.on(Rule::DropStaleReplies)
     }
 
@@ -238,7 +244,7 @@ impl Cluster {
         };
         if elected {
             self.server(id).role = Role::Leader { next: [log.last() + 1; SERVERS], matched: [0; SERVERS] };
-            self.state.leaders[usize::from(term)].note(id);
+            self.state.leaders[usize::from(term)].record_leader(id);
             self.commit_what_is_stored(id);
         }
     }
@@ -252,7 +258,7 @@ impl Cluster {
     }
 
     /// AppendEntries RPC, receiver implementation. Returns the request's last index, or `None` for a refusal.
-    fn append(
+    fn handle_append_entries(
         &mut self,
         id: ServerId,
         term: Term,
@@ -265,11 +271,11 @@ impl Cluster {
         }
         self.hear_leader(id);
         let skips = entries.last() == 0 && !self.on(Rule::HeartbeatChecked);
-        if !skips && !self.consistent(id, prev) {
+        if !skips && !self.matches_previous_entry(id, prev) {
             return None;
         }
         let up_to = prev.0 + entries.last();
-        self.store(id, prev.0, entries);
+        self.store_entries(id, prev.0, entries);
         let server = *self.server(id);
         // The last new entry of a heartbeat is that at prevLogIndex. One that skips the check has none.
         let limited = self.on(Rule::CommitUpToLastNew) && !skips;
@@ -294,7 +300,7 @@ impl Cluster {
     }
 
     /// "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm".
-    fn consistent(&mut self, id: ServerId, prev: LogPosition) -> bool {
+    fn matches_previous_entry(&mut self, id: ServerId, prev: LogPosition) -> bool {
         let log = self.server(id).log;
         if prev.0 > log.last() {
             !self.on(Rule::PrevLogIndex)
@@ -305,7 +311,7 @@ impl Cluster {
 
     /// "If an existing entry conflicts with a new one (same index but different terms), delete the existing
     /// entry and all that follow it. Append any new entries not already in the log."
-    fn store(&mut self, id: ServerId, prev_index: Index, entries: &Log) {
+    fn store_entries(&mut self, id: ServerId, prev_index: Index, entries: &Log) {
         let rules = self.rules;
         let log = &mut self.server(id).log;
         // prevLogIndex exceeds the log only if its check is off. The entries are then appended at the end.
@@ -333,8 +339,8 @@ impl Cluster {
 
     /// Leaders: "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of
     /// log inconsistency: decrement nextIndex". Neither goes back by an answer that comes late.
-    fn acknowledge(&mut self, id: ServerId, answer: &Message, asked: Term, up_to: Option<Index>) {
-        if self.stale(id, asked) {
+    fn handle_append_reply(&mut self, id: ServerId, answer: &Message, asked: Term, up_to: Option<Index>) {
+        if self.is_stale_reply(id, asked) {
             return;
         }
         let from_request = self.on(Rule::MatchFromRequest);
@@ -390,7 +396,7 @@ impl Cluster {
     }
 
     fn check_properties(&mut self) {
-        let now = violated(&self.state, self.servers);
+        let now = violated_properties(&self.state, self.servers);
         self.violated = now.iter().fold(self.violated, PropertySet::with);
     }
 }

@@ -5,7 +5,7 @@ use crate::rules::Rules;
 use crate::search_step::{SearchStep, apply, enabled_steps};
 use crate::state::{ClusterState, ENTRIES, SERVERS, TERMS};
 use crate::state_encoding::StateEncoder;
-use crate::visited_states::{InsertOutcome, StateOffset, VisitedStates};
+use crate::visited_states::{StateInsertOutcome, VisitedStateOffset, VisitedStates};
 
 /// Limits that keep the state space finite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,44 +120,44 @@ pub fn search(setup: &SearchConfig) -> Result<SearchResult, String> {
     within("entries", entries, 1, ENTRIES)?;
     within("restarts", restarts, 0, 15)?;
     within("held messages", held, 0, 7)?;
-    Ok(Search::new(setup).run())
+    Ok(BreadthFirstSearcher::new(setup).run())
 }
 
-struct Search<'a> {
-    setup: &'a SearchConfig,
-    packer: StateEncoder,
-    store: VisitedStates,
+struct BreadthFirstSearcher<'a> {
+    config: &'a SearchConfig,
+    encoder: StateEncoder,
+    visited: VisitedStates,
     /// Each violated property, with the state just before the violation.
-    violations: Vec<(Property, StateOffset)>,
+    violations: Vec<(Property, VisitedStateOffset)>,
     /// The wanted properties that have not been violated yet.
     missing: PropertySet,
 }
 
-impl<'a> Search<'a> {
-    fn new(setup: &'a SearchConfig) -> Search<'a> {
+impl<'a> BreadthFirstSearcher<'a> {
+    fn new(setup: &'a SearchConfig) -> BreadthFirstSearcher<'a> {
         let (SearchGoal::AnyOf(missing) | SearchGoal::AllOf(missing)) = setup.wanted;
-        Search {
-            setup,
-            packer: StateEncoder::new(setup),
-            store: VisitedStates::new(setup.bytes_max),
+        BreadthFirstSearcher {
+            config: setup,
+            encoder: StateEncoder::new(setup),
+            visited: VisitedStates::new(setup.bytes_max),
             violations: Vec::new(),
             missing,
         }
     }
 
     fn run(mut self) -> SearchResult {
-        let mut end = self.keep(&ClusterState::new(), 0);
+        let mut end = self.store_if_new(&ClusterState::new(), 0);
         let (mut depth, mut from) = (0, 0);
         while end.is_none() {
-            let to = self.store.end();
+            let to = self.visited.end();
             if self.missing.is_empty() {
                 end = Some(StopReason::Found);
             } else if from == to {
                 end = Some(StopReason::Exhausted);
-            } else if depth == self.setup.depth_max {
+            } else if depth == self.config.depth_max {
                 end = Some(StopReason::Depth);
             } else {
-                end = self.layer(from, to);
+                end = self.expand_layer(from, to);
                 depth += u32::from(end.is_none());
                 from = to;
             }
@@ -169,66 +169,68 @@ impl<'a> Search<'a> {
         SearchResult {
             violations: violations.collect(),
             end: end.unwrap_or(StopReason::Exhausted),
-            states: self.store.len,
+            states: self.visited.len,
             depth,
         }
     }
 
     /// Expands all states of one depth, which lie at the offsets `from..to`.
-    fn layer(&mut self, from: StateOffset, to: StateOffset) -> Option<StopReason> {
+    fn expand_layer(&mut self, from: VisitedStateOffset, to: VisitedStateOffset) -> Option<StopReason> {
         let mut place = from;
         while place < to {
-            let state = self.packer.unpack(self.store.bytes(place));
-            for step in enabled_steps(self.setup, &state) {
-                let (next, violated) = apply(self.setup, &state, &step);
+            let state = self.encoder.decode(self.visited.bytes(place));
+            for step in enabled_steps(self.config, &state) {
+                let (next, violated) = apply(self.config, &state, &step);
                 let newly_violated = violated.and(self.missing);
                 if !newly_violated.is_empty() {
                     self.violations.extend(newly_violated.iter().map(|property| (property, place)));
                     self.missing = self.missing.without(newly_violated);
-                    if self.missing.is_empty() || matches!(self.setup.wanted, SearchGoal::AnyOf(_)) {
+                    if self.missing.is_empty() || matches!(self.config.wanted, SearchGoal::AnyOf(_)) {
                         return Some(StopReason::Found);
                     }
                 }
-                let end = self.keep(&next, place);
+                let end = self.store_if_new(&next, place);
                 if end.is_some() {
                     return end;
                 }
             }
-            place = self.store.next(place);
+            place = self.visited.next(place);
         }
         None
     }
 
     /// Stores a state unless it is known. Returns a reason to stop if a limit is reached.
-    fn keep(&mut self, state: &ClusterState, parent: StateOffset) -> Option<StopReason> {
-        match self.store.put(self.packer.pack(state), parent) {
-            InsertOutcome::Known => None,
-            InsertOutcome::New => (self.store.len > self.setup.states_max).then_some(StopReason::States),
-            InsertOutcome::Full => Some(StopReason::Memory),
+    fn store_if_new(&mut self, state: &ClusterState, parent: VisitedStateOffset) -> Option<StopReason> {
+        match self.visited.put(self.encoder.encode(state), parent) {
+            StateInsertOutcome::Known => None,
+            StateInsertOutcome::New => {
+                (self.visited.len > self.config.states_max).then_some(StopReason::States)
+            }
+            StateInsertOutcome::Full => Some(StopReason::Memory),
         }
     }
 
     /// Reconstructs the run to a violation. Stored states have permuted server ids, so this replays from the
     /// start, choosing the steps whose encodings match.
-    fn reconstruct_run(&self, property: Property, last: StateOffset) -> Vec<SearchStep> {
+    fn reconstruct_run(&self, property: Property, last: VisitedStateOffset) -> Vec<SearchStep> {
         let mut places = vec![last];
         while let Some(&place) = places.last().filter(|place| **place != 0) {
-            places.push(self.store.parent(place));
+            places.push(self.visited.parent(place));
         }
-        let mut packer = StateEncoder::new(self.setup);
+        let mut packer = StateEncoder::new(self.config);
         let (mut state, mut way) = (ClusterState::new(), Vec::new());
         for place in places.iter().rev().skip(1) {
-            let mut offered = enabled_steps(self.setup, &state).into_iter();
+            let mut offered = enabled_steps(self.config, &state).into_iter();
             let step = offered.find_map(|search_step| {
-                let next = apply(self.setup, &state, &search_step).0;
-                (packer.pack(&next) == self.store.bytes(*place)).then_some((search_step, next))
+                let next = apply(self.config, &state, &search_step).0;
+                (packer.encode(&next) == self.visited.bytes(*place)).then_some((search_step, next))
             });
             let Some((search_step, next)) = step else { break };
             way.push(search_step);
             state = next;
         }
-        let violates = |search_step: &SearchStep| apply(self.setup, &state, search_step).1.has(property);
-        way.extend(enabled_steps(self.setup, &state).into_iter().find(violates));
+        let violates = |search_step: &SearchStep| apply(self.config, &state, search_step).1.has(property);
+        way.extend(enabled_steps(self.config, &state).into_iter().find(violates));
         way
     }
 }

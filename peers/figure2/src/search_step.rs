@@ -2,7 +2,7 @@
 
 use crate::SearchConfig;
 use crate::property::PropertySet;
-use crate::protocol::Cluster;
+use crate::protocol::ClusterTransition;
 use crate::rules::Rule;
 use crate::state::{ClusterState, Message, MessageBody, Role, Server, ServerId, Term, TermLeaders};
 use std::fmt;
@@ -88,27 +88,27 @@ pub fn enabled_steps(setup: &SearchConfig, state: &ClusterState) -> Vec<SearchSt
 
 /// Applies one of the [`enabled_steps`]. Returns the next state, and the properties that the step violated.
 pub fn apply(setup: &SearchConfig, state: &ClusterState, step: &SearchStep) -> (ClusterState, PropertySet) {
-    let mut cluster = Cluster::new(setup.rules, setup.servers, state.clone());
+    let mut cluster = ClusterTransition::new(setup.rules, setup.servers, state.clone());
     match *step {
         SearchStep::TimeOut(id) => cluster.time_out(id),
         SearchStep::Restart(id) => cluster.restart(id),
-        SearchStep::Request(id) => cluster.request(id),
+        SearchStep::Request(id) => cluster.append_client_command(id),
         SearchStep::Ask { candidate, voter, passage } => {
             let request = cluster.request_vote(candidate, voter);
-            pass(&mut cluster, &request, passage);
+            deliver_or_hold(&mut cluster, &request, passage);
         }
         SearchStep::Append { leader, follower, passage } => {
             let request = cluster.append_entries(leader, follower, false);
-            request.iter().for_each(|request| pass(&mut cluster, request, passage));
+            request.iter().for_each(|request| deliver_or_hold(&mut cluster, request, passage));
         }
         SearchStep::Heartbeat { leader, follower, passage } => {
             let request = cluster.append_entries(leader, follower, true);
-            request.iter().for_each(|request| pass(&mut cluster, request, passage));
+            request.iter().for_each(|request| deliver_or_hold(&mut cluster, request, passage));
         }
         SearchStep::Release(message) => {
             let place = cluster.state.held.iter().position(|held| *held == message);
             place.map(|place| cluster.state.held.remove(place));
-            pass(&mut cluster, &message, RpcDelivery::Whole);
+            deliver_or_hold(&mut cluster, &message, RpcDelivery::Whole);
         }
     }
     normalise(setup, &mut cluster.state);
@@ -116,7 +116,7 @@ pub fn apply(setup: &SearchConfig, state: &ClusterState, step: &SearchStep) -> (
 }
 
 /// Delivers or holds a request, and then its reply.
-fn pass(cluster: &mut Cluster, message: &Message, passage: RpcDelivery) {
+fn deliver_or_hold(cluster: &mut ClusterTransition, message: &Message, passage: RpcDelivery) {
     if passage == RpcDelivery::RequestHeld {
         cluster.state.held.push(*message);
         return;

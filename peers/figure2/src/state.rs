@@ -215,7 +215,7 @@ impl TermLeaders {
     }
 
     /// Notes that `id` leads.
-    pub fn note(&mut self, id: ServerId) {
+    pub fn record_leader(&mut self, id: ServerId) {
         if self.place_of(id).is_none() {
             self.ids[usize::from(self.len)] = id;
             self.len += 1;

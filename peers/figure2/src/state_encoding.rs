@@ -11,16 +11,16 @@ use crate::state::{
 pub struct StateEncoder {
     servers: u8,
     /// The bit widths of a server id (with a spare value for none), a term, and an index or length.
-    bits: FieldWidths,
+    bits: EncodingBitWidths,
     /// The permutations of the servers to try, starting with the identity. An unreduced search has only that
     /// one.
-    orders: Vec<Vec<ServerId>>,
+    permutations: Vec<Vec<ServerId>>,
     best: BitWriter,
     other: BitWriter,
 }
 
 #[derive(Clone, Copy)]
-struct FieldWidths {
+struct EncodingBitWidths {
     server: u32,
     term: u32,
     index: u32,
@@ -32,12 +32,12 @@ impl StateEncoder {
         let own: Vec<ServerId> = (0..setup.servers).collect();
         StateEncoder {
             servers: setup.servers,
-            bits: FieldWidths {
+            bits: EncodingBitWidths {
                 server: bits(setup.servers),
                 term: bits(setup.bounds.terms),
                 index: bits(setup.bounds.entries),
             },
-            orders: if setup.reduced { orders_of(&own) } else { vec![own] },
+            permutations: if setup.reduced { orders_of(&own) } else { vec![own] },
             best: BitWriter::default(),
             other: BitWriter::default(),
         }
@@ -47,15 +47,15 @@ impl StateEncoder {
     ///
     /// Only permutations that sort the servers by [`symmetry_key`] are tried, which picks the same set for all
     /// symmetric states.
-    pub fn pack(&mut self, state: &ClusterState) -> &[u8] {
+    pub fn encode(&mut self, state: &ClusterState) -> &[u8] {
         let mut found = false;
-        for order in &self.orders {
+        for order in &self.permutations {
             let servers = || order.iter().map(|id| symmetry_key(state.server(*id)));
-            if self.orders.len() > 1 && !servers().is_sorted() {
+            if self.permutations.len() > 1 && !servers().is_sorted() {
                 continue;
             }
             self.other.clear();
-            write(&mut self.other, self.bits, state, order);
+            encode_permuted(&mut self.other, self.bits, state, order);
             if !found || self.other.bytes < self.best.bytes {
                 std::mem::swap(&mut self.best, &mut self.other);
                 found = true;
@@ -65,7 +65,7 @@ impl StateEncoder {
     }
 
     /// Decodes a state.
-    pub fn unpack(&self, bytes: &[u8]) -> ClusterState {
+    pub fn decode(&self, bytes: &[u8]) -> ClusterState {
         read(&mut BitReader { bytes, at: 0 }, self.bits, self.servers)
     }
 }
@@ -93,7 +93,7 @@ fn symmetry_key(server: &Server) -> (u8, u8, u8, Log) {
 }
 
 /// Encodes the state with server `order[i]` renamed to `i`.
-fn write(to: &mut BitWriter, bits: FieldWidths, state: &ClusterState, order: &[ServerId]) {
+fn encode_permuted(to: &mut BitWriter, bits: EncodingBitWidths, state: &ClusterState, order: &[ServerId]) {
     let mut names = [0; 8];
     (0..).zip(order).for_each(|(new, old)| names[usize::from(*old)] = new);
     let servers = order.len() as u8;
@@ -145,18 +145,18 @@ fn write(to: &mut BitWriter, bits: FieldWidths, state: &ClusterState, order: &[S
     to.end();
 }
 
-fn write_entry(to: &mut BitWriter, bits: FieldWidths, entry: Entry) {
+fn write_entry(to: &mut BitWriter, bits: EncodingBitWidths, entry: Entry) {
     to.put(entry.term, bits.term);
     to.put(entry.index, bits.index);
     to.put(entry.leader, bits.server);
 }
 
-fn write_log(to: &mut BitWriter, bits: FieldWidths, log: &Log) {
+fn write_log(to: &mut BitWriter, bits: EncodingBitWidths, log: &Log) {
     to.put(log.last(), bits.index);
     log.entries().iter().for_each(|entry| write_entry(to, bits, *entry));
 }
 
-fn write_message(to: &mut BitWriter, bits: FieldWidths, message: &Message) {
+fn write_message(to: &mut BitWriter, bits: EncodingBitWidths, message: &Message) {
     to.put(message.from, bits.server);
     to.put(message.to, bits.server);
     to.put(message.term, bits.term);
@@ -187,7 +187,7 @@ fn write_message(to: &mut BitWriter, bits: FieldWidths, message: &Message) {
     }
 }
 
-fn read(from: &mut BitReader, bits: FieldWidths, servers: u8) -> ClusterState {
+fn read(from: &mut BitReader, bits: EncodingBitWidths, servers: u8) -> ClusterState {
     let mut state = ClusterState::new();
     for id in 0..servers {
         *state.server_mut(id) = read_server(from, bits, servers, id);
@@ -195,7 +195,7 @@ fn read(from: &mut BitReader, bits: FieldWidths, servers: u8) -> ClusterState {
     state.restarts = from.take(4);
     for leaders in &mut state.leaders[1..1 << bits.term] {
         *leaders = TermLeaders::default();
-        (0..from.take(bits.server)).for_each(|_| leaders.note(from.take(bits.server)));
+        (0..from.take(bits.server)).for_each(|_| leaders.record_leader(from.take(bits.server)));
     }
     for _ in 0..from.take(8) {
         let (index, entry) = (from.take(bits.index), read_entry(from, bits));
@@ -207,7 +207,7 @@ fn read(from: &mut BitReader, bits: FieldWidths, servers: u8) -> ClusterState {
     state
 }
 
-fn read_server(from: &mut BitReader, bits: FieldWidths, servers: u8, id: ServerId) -> Server {
+fn read_server(from: &mut BitReader, bits: EncodingBitWidths, servers: u8, id: ServerId) -> Server {
     let mut server = *ClusterState::new().server(id);
     server.term = from.take(bits.term);
     server.voted_for = Some(from.take(bits.server)).filter(|id| *id < servers);
@@ -233,17 +233,17 @@ fn read_server(from: &mut BitReader, bits: FieldWidths, servers: u8, id: ServerI
     server
 }
 
-fn read_entry(from: &mut BitReader, bits: FieldWidths) -> Entry {
+fn read_entry(from: &mut BitReader, bits: EncodingBitWidths) -> Entry {
     Entry { term: from.take(bits.term), index: from.take(bits.index), leader: from.take(bits.server) }
 }
 
-fn read_log(from: &mut BitReader, bits: FieldWidths) -> Log {
+fn read_log(from: &mut BitReader, bits: EncodingBitWidths) -> Log {
     let mut log = Log::default();
     (0..from.take(bits.index)).for_each(|_| log.push(read_entry(from, bits)));
     log
 }
 
-fn read_message(from: &mut BitReader, bits: FieldWidths) -> Message {
+fn read_message(from: &mut BitReader, bits: EncodingBitWidths) -> Message {
     Message {
         from: from.take(bits.server),
         to: from.take(bits.server),
@@ -344,8 +344,8 @@ mod tests {
     fn renamed(state: &ClusterState, setup: &SearchConfig, order: &[ServerId]) -> ClusterState {
         let packer = StateEncoder::new(&SearchConfig { reduced: false, ..*setup });
         let mut writer = BitWriter::default();
-        write(&mut writer, packer.bits, state, order);
-        packer.unpack(&writer.bytes)
+        encode_permuted(&mut writer, packer.bits, state, order);
+        packer.decode(&writer.bytes)
     }
 
     #[test]
@@ -354,9 +354,9 @@ mod tests {
             let setup = SearchConfig { reduced, ..SearchConfig::default() };
             let mut packer = StateEncoder::new(&setup);
             walk(&setup, 40, |state| {
-                let bytes = packer.pack(state).to_vec();
-                let again = packer.unpack(&bytes);
-                assert_eq!(packer.pack(&again), bytes, "{state:?}");
+                let bytes = packer.encode(state).to_vec();
+                let again = packer.decode(&bytes);
+                assert_eq!(packer.encode(&again), bytes, "{state:?}");
                 if !reduced {
                     assert_eq!(again.committed, state.committed);
                     assert_eq!(again.held, state.held);
@@ -371,9 +371,9 @@ mod tests {
         let setup = SearchConfig::default();
         let mut packer = StateEncoder::new(&setup);
         walk(&setup, 40, |state| {
-            let bytes = packer.pack(state).to_vec();
+            let bytes = packer.encode(state).to_vec();
             for order in orders_of(&[0, 1, 2]) {
-                assert_eq!(packer.pack(&renamed(state, &setup, &order)), bytes, "{order:?} of {state:?}");
+                assert_eq!(packer.encode(&renamed(state, &setup, &order)), bytes, "{order:?} of {state:?}");
             }
         });
     }

@@ -1,7 +1,7 @@
 //! The set of visited states, in the order of their discovery.
 
 /// The position of a stored state. Later states have higher offsets.
-pub type StateOffset = u32;
+pub type VisitedStateOffset = u32;
 
 /// The size of a chunk. It is a power of two, so an offset splits into a chunk number and a position.
 const CHUNK: usize = 1 << 24;
@@ -9,11 +9,11 @@ const CHUNK: usize = 1 << 24;
 const CHUNKS: usize = 1 << 8;
 /// The size of a record's header: its length, and the offset of its parent state.
 const HEAD: usize = 5;
-const EMPTY: StateOffset = StateOffset::MAX;
+const EMPTY: VisitedStateOffset = VisitedStateOffset::MAX;
 
 /// The result of inserting a state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum InsertOutcome {
+pub enum StateInsertOutcome {
     New,
     Known,
     /// The memory limit is reached.
@@ -23,7 +23,7 @@ pub enum InsertOutcome {
 /// Encoded states in large chunks, with a hash table of their offsets.
 pub struct VisitedStates {
     chunks: Vec<Vec<u8>>,
-    table: Vec<StateOffset>,
+    table: Vec<VisitedStateOffset>,
     /// How many states there are.
     pub len: u64,
     bytes_max: u64,
@@ -36,55 +36,55 @@ impl VisitedStates {
     }
 
     /// Inserts a state, unless it is present.
-    pub fn put(&mut self, bytes: &[u8], parent: StateOffset) -> InsertOutcome {
-        let mut slot = self.slot(bytes);
+    pub fn put(&mut self, bytes: &[u8], parent: VisitedStateOffset) -> StateInsertOutcome {
+        let mut slot = self.find_slot(bytes);
         if self.table[slot] != EMPTY {
-            return InsertOutcome::Known;
+            return StateInsertOutcome::Known;
         }
         // A table three quarters full is doubled.
         if 4 * self.len >= 3 * self.table.len() as u64 {
             if !self.grow() {
-                return InsertOutcome::Full;
+                return StateInsertOutcome::Full;
             }
-            slot = self.slot(bytes);
+            slot = self.find_slot(bytes);
         }
-        let Some(place) = self.append(bytes, parent) else { return InsertOutcome::Full };
+        let Some(place) = self.append(bytes, parent) else { return StateInsertOutcome::Full };
         self.table[slot] = place;
         self.len += 1;
-        InsertOutcome::New
+        StateInsertOutcome::New
     }
 
     /// Returns the encoded state at an offset.
-    pub fn bytes(&self, place: StateOffset) -> &[u8] {
+    pub fn bytes(&self, place: VisitedStateOffset) -> &[u8] {
         let (record, len) = self.record(place);
         &record[HEAD..HEAD + len]
     }
 
     /// Returns the offset of a state's parent. The initial state is its own parent.
-    pub fn parent(&self, place: StateOffset) -> StateOffset {
+    pub fn parent(&self, place: VisitedStateOffset) -> VisitedStateOffset {
         let (record, _) = self.record(place);
-        StateOffset::from_le_bytes([record[1], record[2], record[3], record[4]])
+        VisitedStateOffset::from_le_bytes([record[1], record[2], record[3], record[4]])
     }
 
     /// Returns the offset that the next inserted state will get.
-    pub fn end(&self) -> StateOffset {
+    pub fn end(&self) -> VisitedStateOffset {
         let chunk = self.chunks.len() - 1;
         next_place(chunk, self.chunks[chunk].len())
     }
 
     /// Returns the offset of the following state, or [`VisitedStates::end`] after the last.
-    pub fn next(&self, place: StateOffset) -> StateOffset {
+    pub fn next(&self, place: VisitedStateOffset) -> VisitedStateOffset {
         let (chunk, offset) = (place as usize / CHUNK, place as usize % CHUNK);
         next_place(chunk, offset + HEAD + self.record(place).1)
     }
 
-    fn record(&self, place: StateOffset) -> (&[u8], usize) {
+    fn record(&self, place: VisitedStateOffset) -> (&[u8], usize) {
         let record = &self.chunks[place as usize / CHUNK][place as usize % CHUNK..];
         (record, usize::from(record[0]))
     }
 
     /// Where in the table the state is, or would be.
-    fn slot(&self, bytes: &[u8]) -> usize {
+    fn find_slot(&self, bytes: &[u8]) -> usize {
         let mask = self.table.len() - 1;
         let mut slot = hash(bytes) as usize & mask;
         while self.table[slot] != EMPTY && self.bytes(self.table[slot]) != bytes {
@@ -93,11 +93,11 @@ impl VisitedStates {
         slot
     }
 
-    fn append(&mut self, bytes: &[u8], parent: StateOffset) -> Option<StateOffset> {
+    fn append(&mut self, bytes: &[u8], parent: VisitedStateOffset) -> Option<VisitedStateOffset> {
         let len = u8::try_from(bytes.len()).ok()?;
         let place = self.end();
         if place as usize / CHUNK == self.chunks.len() {
-            if self.chunks.len() == CHUNKS - 1 || self.memory() + CHUNK as u64 > self.bytes_max {
+            if self.chunks.len() == CHUNKS - 1 || self.memory_bytes() + CHUNK as u64 > self.bytes_max {
                 return None;
             }
             self.chunks.push(Vec::with_capacity(CHUNK));
@@ -112,13 +112,13 @@ impl VisitedStates {
     /// Doubles the hash table, if the old and the new one fit in memory together.
     fn grow(&mut self) -> bool {
         let size = 2 * self.table.len();
-        if self.memory() + (size * size_of::<StateOffset>()) as u64 > self.bytes_max {
+        if self.memory_bytes() + (size * size_of::<VisitedStateOffset>()) as u64 > self.bytes_max {
             return false;
         }
         self.table = vec![EMPTY; size];
         let mut place = 0;
         while place < self.end() {
-            let slot = self.slot(self.bytes(place));
+            let slot = self.find_slot(self.bytes(place));
             self.table[slot] = place;
             place = self.next(place);
         }
@@ -126,16 +126,16 @@ impl VisitedStates {
     }
 
     /// Returns the memory in use, in bytes.
-    fn memory(&self) -> u64 {
-        (self.chunks.len() * CHUNK + self.table.len() * size_of::<StateOffset>()) as u64
+    fn memory_bytes(&self) -> u64 {
+        (self.chunks.len() * CHUNK + self.table.len() * size_of::<VisitedStateOffset>()) as u64
     }
 }
 
 /// Returns where the record after `offset` starts. It moves to the next chunk if the longest record might not
 /// fit.
-fn next_place(chunk: usize, offset: usize) -> StateOffset {
+fn next_place(chunk: usize, offset: usize) -> VisitedStateOffset {
     let fits = offset + HEAD + usize::from(u8::MAX) <= CHUNK;
-    (if fits { chunk * CHUNK + offset } else { (chunk + 1) * CHUNK }) as StateOffset
+    (if fits { chunk * CHUNK + offset } else { (chunk + 1) * CHUNK }) as VisitedStateOffset
 }
 
 /// Hashes eight bytes at a time, by multiplying and folding.
@@ -169,7 +169,7 @@ mod tests {
         let mut last = 0;
         for number in 0..COUNT {
             let place = store.end();
-            assert_eq!(store.put(&state(number), last), InsertOutcome::New);
+            assert_eq!(store.put(&state(number), last), StateInsertOutcome::New);
             last = place;
         }
         assert!(store.chunks.len() > 1);
@@ -181,14 +181,14 @@ mod tests {
             (before, place) = (place, store.next(place));
         }
         assert_eq!(place, store.end());
-        assert_eq!(store.put(&state(17), 0), InsertOutcome::Known);
+        assert_eq!(store.put(&state(17), 0), StateInsertOutcome::Known);
     }
 
     #[test]
     fn a_full_store_says_so() {
         let mut store = VisitedStates::new((CHUNK + (1 << 20)) as u64);
-        let full = (0..).find(|number| store.put(&state(*number), 0) == InsertOutcome::Full);
+        let full = (0..).find(|number| store.put(&state(*number), 0) == StateInsertOutcome::Full);
         assert!(full.is_some_and(|number| number > 10_000));
-        assert!(store.memory() <= store.bytes_max);
+        assert!(store.memory_bytes() <= store.bytes_max);
     }
 }

@@ -12,7 +12,7 @@ fn is_long() -> bool {
 }
 
 /// Configures a search for all properties, with three servers, the default bounds and these rules off.
-fn without(rules: &[Rule], depth_max: u32) -> SearchConfig {
+fn config_without_rules(rules: &[Rule], depth_max: u32) -> SearchConfig {
     SearchConfig {
         rules: Rules::without(rules),
         wanted: SearchGoal::AllOf(PropertySet::of(&Property::ALL)),
@@ -25,7 +25,7 @@ fn without(rules: &[Rule], depth_max: u32) -> SearchConfig {
 const SMALL: SearchBounds = SearchBounds { terms: 2, entries: 2, restarts: 1, held: 1 };
 
 /// Returns the fewest steps to each violation, in the order of Figure 3.
-fn depths(setup: &SearchConfig) -> Vec<(Property, usize)> {
+fn violation_depths(setup: &SearchConfig) -> Vec<(Property, usize)> {
     let outcome = search(setup).expect("the setup is within the bounds");
     let mut depths: Vec<_> =
         outcome.violations.iter().map(|(property, run)| (*property, run.len())).collect();
@@ -61,7 +61,7 @@ fn a_rule_that_is_off_violates_these_properties_in_so_many_steps() {
         (Rule::LogSurvivesCrash, &[(LeaderCompleteness, 7)]),
     ];
     for (rule, expected) in cases {
-        assert_eq!(depths(&without(&[rule], 8)), expected, "without {}", rule.name());
+        assert_eq!(violation_depths(&config_without_rules(&[rule], 8)), expected, "without {}", rule.name());
     }
 }
 
@@ -70,17 +70,19 @@ fn a_vote_that_a_crash_or_a_heartbeat_erases_lets_two_commands_commit_in_nine() 
     for rule in [Rule::VoteSurvivesCrash, Rule::VoteKeptWithinTerm] {
         let setup = SearchConfig {
             wanted: SearchGoal::AnyOf(PropertySet::of(&[StateMachineSafety])),
-            ..without(&[rule], u32::MAX)
+            ..config_without_rules(&[rule], u32::MAX)
         };
-        assert_eq!(depths(&setup), [(StateMachineSafety, 9)], "without {}", rule.name());
+        assert_eq!(violation_depths(&setup), [(StateMachineSafety, 9)], "without {}", rule.name());
     }
 }
 
 #[test]
 fn with_all_rules_on_no_property_is_violated() {
-    let outcome =
-        search(&SearchConfig { bounds: SearchBounds { restarts: 0, ..SMALL }, ..without(&[], u32::MAX) })
-            .unwrap();
+    let outcome = search(&SearchConfig {
+        bounds: SearchBounds { restarts: 0, ..SMALL },
+        ..config_without_rules(&[], u32::MAX)
+    })
+    .unwrap();
     assert_eq!(outcome.end, StopReason::Exhausted);
     assert!(outcome.violations.is_empty());
     assert!(outcome.states > 10_000, "{} states", outcome.states);
@@ -95,16 +97,16 @@ fn what_is_taken_for_one_state_changes_no_answer() {
         vec![Rule::VoteSurvivesCrash, Rule::TermSurvivesCrash],
     ];
     for rules in rules.into_iter().chain(pairs) {
-        let setup = without(&rules, if is_long() { 7 } else { 6 });
+        let setup = config_without_rules(&rules, if is_long() { 7 } else { 6 });
         let plain = SearchConfig { reduced: false, ..setup };
-        assert_eq!(depths(&setup), depths(&plain), "without {rules:?}");
+        assert_eq!(violation_depths(&setup), violation_depths(&plain), "without {rules:?}");
     }
     // Search exhaustively, so that an unsound reduction would show.
     let bounds = SearchBounds { restarts: 0, entries: 1, ..SMALL };
     for rules in [&[][..], &[Rule::VoteKeptWithinTerm], &[Rule::LogUpToDate, Rule::CommitOnlyCurrentTerm]] {
-        let setup = SearchConfig { bounds, ..without(rules, u32::MAX) };
+        let setup = SearchConfig { bounds, ..config_without_rules(rules, u32::MAX) };
         let plain = SearchConfig { reduced: false, ..setup };
-        assert_eq!(depths(&setup), depths(&plain), "without {rules:?}");
+        assert_eq!(violation_depths(&setup), violation_depths(&plain), "without {rules:?}");
         let states = |setup| search(&setup).map(|outcome| (outcome.end, outcome.states)).unwrap();
         assert!(states(plain).1 > 4 * states(setup).1, "without {rules:?}");
     }
@@ -115,7 +117,7 @@ fn a_run_that_was_found_can_be_done_again_and_its_last_step_violates() {
     for rule in
         [Rule::StepDownOnHigherTerm, Rule::DropStaleReplies, Rule::TermSurvivesCrash, Rule::DeleteConflicts]
     {
-        let setup = without(&[rule], if is_long() { 9 } else { 8 });
+        let setup = config_without_rules(&[rule], if is_long() { 9 } else { 8 });
         for (property, run) in search(&setup).unwrap().violations {
             let mut state = ClusterState::new();
             for (place, step) in run.iter().enumerate() {
@@ -176,16 +178,16 @@ fn copies_of_a_vote_elect_only_where_one_vote_is_no_majority() {
     let setup = SearchConfig {
         bounds,
         wanted: SearchGoal::AnyOf(PropertySet::of(&[ElectionSafety])),
-        ..without(&[Rule::CountVotesOnce], 10)
+        ..config_without_rules(&[Rule::CountVotesOnce], 10)
     };
-    assert_eq!(depths(&setup), []);
+    assert_eq!(violation_depths(&setup), []);
     // With five servers, one candidate wins by a duplicated vote, and the other by two real ones.
-    assert_eq!(depths(&SearchConfig { servers: 5, ..setup }), [(ElectionSafety, 7)]);
+    assert_eq!(violation_depths(&SearchConfig { servers: 5, ..setup }), [(ElectionSafety, 7)]);
 }
 
 #[test]
 fn bounds_end_a_search_and_say_which() {
-    let setup = without(&[], 3);
+    let setup = config_without_rules(&[], 3);
     let outcome = search(&setup).unwrap();
     assert_eq!((outcome.end, outcome.depth), (StopReason::Depth, 3));
     let outcome = search(&SearchConfig { states_max: 1000, depth_max: u32::MAX, ..setup }).unwrap();

@@ -2,7 +2,7 @@
 
 use wavetank::check::history::{ClientHistory, HistoryOperation, OperationResult, OperationReturn};
 use wavetank::kv::{KvOutput, KvStore, Op};
-use wavetank::sim::{SamplePurpose, Seed, sample};
+use wavetank::sim::{RandomSamplePurpose, Seed, sample};
 
 /// Random numbers from the simulator's hash, which are the same on every machine.
 pub struct HistoryRng {
@@ -32,7 +32,7 @@ impl HistoryRng {
 
     fn below(&mut self, n: u64) -> u64 {
         self.drawn += 1;
-        sample(self.seed, SamplePurpose::Latency, 0, self.drawn, 0) % n
+        sample(self.seed, RandomSamplePurpose::Latency, 0, self.drawn, 0) % n
     }
 
     fn op(&mut self, kind: &HistoryParameters) -> Op {

@@ -4,7 +4,9 @@
 use wavetank::check::history::{ClientHistory, HistoryOperation, OperationReturn};
 use wavetank::kv::Op;
 use wavetank::raft::{Guard, GuardObserver, ReadMode, Rule, Rules};
-use wavetank::sim::{Action, Client, Event, RequestOutcome, Seed, StepReport, World, WorldObserver, chaos};
+use wavetank::sim::{
+    Action, Client, Event, RequestOutcome, Seed, StepFactsForChecker, World, WorldObserver, chaos,
+};
 
 /// How long a run lasts.
 const RUN_US: u64 = 20_000_000;
@@ -27,7 +29,7 @@ impl GuardObserver for HistoryRecorder {
 }
 
 impl WorldObserver for HistoryRecorder {
-    fn happened(&mut self, world: &World, step: &StepReport, _: Option<Event>) {
+    fn happened(&mut self, world: &World, step: &StepFactsForChecker, _: Option<Event>) {
         let client = step.client.and_then(|id| world.clients().iter().find(|client| client.id == id));
         if let Some(client) = client {
             self.hear(client);

@@ -2,7 +2,9 @@
 
 use figure2::{PropertySet, SearchGoal};
 use wavetank::check::Property;
-use wavetank::explore::{Granularity, SearchBounds, SearchConfig, SearchStep, StopReason, first_violations};
+use wavetank::explore::{
+    SearchBounds, SearchConfig, SearchStep, SearchStepGranularity, SearchStopReason, first_violations,
+};
 use wavetank::raft::{Rule, Rules};
 
 /// Lists the rules that both searches know.
@@ -65,7 +67,7 @@ pub fn ours(question: &ViolationQuery) -> (ViolationDepths, Vec<(Property, Vec<S
         threads,
         ..SearchConfig::new(
             3,
-            Granularity::Gesture,
+            SearchStepGranularity::Gesture,
             "violated(ElectionSafety)".parse().expect("it is a goal"),
         )
     };
@@ -73,7 +75,7 @@ pub fn ours(question: &ViolationQuery) -> (ViolationDepths, Vec<(Property, Vec<S
     let run = |property| told.iter().find(|(violated, _)| *violated == property);
     let answer = ViolationDepths {
         fewest: PROPERTIES.map(|(property, _)| run(property).map(|(_, run)| run.len())),
-        cut: matches!(found.ended, StopReason::Memory | StopReason::States),
+        cut: matches!(found.ended, SearchStopReason::Memory | SearchStopReason::States),
         depth: found.progress.depth,
         states: found.progress.states,
     };

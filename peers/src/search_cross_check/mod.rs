@@ -4,7 +4,7 @@
 mod both_searches;
 
 use both_searches::{PROPERTIES, ViolationDepths, ViolationQuery, ours, rules, theirs};
-use wavetank::explore::{Granularity, SearchBounds, threads};
+use wavetank::explore::{SearchBounds, SearchStepGranularity, threads};
 use wavetank::raft::Rule;
 
 /// The maximum number of steps with one rule off, and with two.
@@ -45,7 +45,7 @@ struct QueryTotals {
 
 impl QueryTotals {
     fn add(&mut self, off: Vec<Rule>, steps_max: u32) {
-        let bounds = SearchBounds::of(Granularity::Gesture);
+        let bounds = SearchBounds::of(SearchStepGranularity::Gesture);
         let question = ViolationQuery { off, bounds, steps_max, bytes_max: BYTES, threads: threads() };
         let ((ours, our_runs), (theirs, their_runs)) = (ours(&question), theirs(&question));
         self.asked += 1;

@@ -1,8 +1,8 @@
 //! Extends clap's help with groups of commands, examples, and pages of the manual.
 
 mod examples;
-pub mod manual;
 mod markdown;
+pub mod topic_pages;
 
 use crate::formatting::HELP_WIDTH;
 use clap::Command;
@@ -43,7 +43,7 @@ pub fn extend(program: Command) -> Command {
         commands.push('\n');
     }
 
-    let topics = manual::list_topics();
+    let topics = topic_pages::list_topics();
     let footer = format!(
         "{header}Exit codes:{header:#}{EXIT_CODES}\n\n\
          FILE can be `-` for standard input or output.\n\n\

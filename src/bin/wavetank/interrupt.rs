@@ -49,7 +49,7 @@ impl fmt::Display for InterruptedError {
 impl std::error::Error for InterruptedError {}
 
 /// Returns an error after Ctrl-C, so that a listener can abort its replay.
-pub fn check() -> io::Result<()> {
+pub fn fail_if_interrupted() -> io::Result<()> {
     if is_requested() { Err(io::Error::other(InterruptedError)) } else { Ok(()) }
 }
 

@@ -39,19 +39,19 @@ enum CliCommand {
     /// Look for violations under random faults, one run per seed
     Fuzz(fuzz::FuzzArgs),
     /// Add up a fuzzing campaign's shards, and shrink its findings
-    Merge(merge_shards::MergeArgs),
+    Merge(merge_shards::MergeShardsArgs),
     /// Compare settings by failover time, commit time or availability
     Measure(measure::MeasureArgs),
     /// Find the shortest run that reaches a goal
     Search(search::SearchArgs),
     /// Find a run that leads to a state, or explain why none does
-    Reach(reach_state::ReachArgs),
+    Reach(reach_state::ReachStateArgs),
     /// Answer exam questions about logs: elections, safety, repairs
     Sheet(answer_sheet::AnswerSheetArgs),
     /// Write starter code for a Raft server in Python or JavaScript
-    New(new_server::NewArgs),
+    New(new_server::NewServerArgs),
     /// Test your own Raft server, in any language, against Figure 2
-    Test(test_server::TestArgs),
+    Test(test_server::TestServerArgs),
     /// Reduce a recording to a small one with the same violation
     Shrink(shrink::ShrinkArgs),
     /// Export a recorded run for other programs
@@ -59,7 +59,7 @@ enum CliCommand {
     /// Check whether a history of client operations is linearizable
     CheckHistory(check_history::CheckHistoryArgs),
     /// Summarise and check the logs of etcd, OVSDB, NATS and others
-    Open(open_logs::OpenArgs),
+    Open(open_logs::OpenLogsArgs),
     /// Check, list and export lessons for the page
     Lesson(lesson::LessonArgs),
     /// Grade what learners have saved of a lesson
@@ -102,9 +102,9 @@ fn run_command_line() -> CliResult {
     let words: Vec<_> = std::env::args_os().skip(1).collect();
     if let [first, topic] = &words[..]
         && first == "help"
-        && let Some(page) = help::manual::render_topic(&topic.to_string_lossy())
+        && let Some(page) = help::topic_pages::render_topic(&topic.to_string_lossy())
     {
-        return help::manual::print_paged(&page).map(|()| CliOutcome::Success);
+        return help::topic_pages::print_paged(&page).map(|()| CliOutcome::Success);
     }
     if let Some(name @ ("serve" | "course")) = words.first().and_then(|word| word.to_str()) {
         return Err(CliError::Message(format!(

@@ -2,7 +2,7 @@
 
 use crate::exit::{CliError, write_error};
 use crate::interrupt;
-use crate::terminal::{StyledText, print_report};
+use crate::terminal::{StyledTerminalText, print_report};
 use clap::builder::{PathBufValueParser, TypedValueParser, ValueParser, ValueParserFactory};
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
@@ -45,16 +45,16 @@ impl OutputFile {
         Some(target.parent()?.canonicalize().ok()?.join(target.file_name()?))
     }
 
-    pub fn create(&self) -> Result<OutputWriter, CliError> {
+    pub fn create(&self) -> Result<AtomicOutputWriter, CliError> {
         if self.is_stdout() {
-            let out = BufWriter::new(WriteTarget::Direct(Box::new(io::stdout())));
-            return Ok(OutputWriter { path: "standard output".into(), out });
+            let out = BufWriter::new(OutputFileTarget::Direct(Box::new(io::stdout())));
+            return Ok(AtomicOutputWriter { path: "standard output".into(), out });
         }
 
         // Ctrl-C must no longer exit at once, or the temporary file would stay behind.
         interrupt::enable_graceful_stop();
-        let out = WriteTarget::open(self).map_err(|why| write_error(self, &why))?;
-        Ok(OutputWriter { path: self.0.clone(), out: BufWriter::new(out) })
+        let out = OutputFileTarget::open(self).map_err(|why| write_error(self, &why))?;
+        Ok(AtomicOutputWriter { path: self.0.clone(), out: BufWriter::new(out) })
     }
 
     /// Writes a text. On standard output, control characters are escaped.
@@ -71,7 +71,7 @@ impl OutputFile {
 
 /// Prints a command's report: on standard output, or on standard error if one of `outputs` is `-`.
 pub fn print_beside<'a>(
-    text: &StyledText,
+    text: &StyledTerminalText,
     outputs: impl IntoIterator<Item = &'a OutputFile>,
 ) -> Result<(), CliError> {
     if !outputs.into_iter().any(OutputFile::is_stdout) {
@@ -85,35 +85,35 @@ pub fn print_beside<'a>(
 ///
 /// **A file is written completely or not at all**: the data goes to a temporary file in the same folder,
 /// which replaces the old file at the end.
-pub struct OutputWriter {
+pub struct AtomicOutputWriter {
     path: PathBuf,
-    out: BufWriter<WriteTarget>,
+    out: BufWriter<OutputFileTarget>,
 }
 
-enum WriteTarget {
+enum OutputFileTarget {
     /// Standard output, a device or a pipe, which can't be replaced atomically.
     Direct(Box<dyn Write>),
     /// A temporary file, and the path to rename it to.
     Temporary(NamedTempFile, PathBuf),
 }
 
-impl Write for WriteTarget {
+impl Write for OutputFileTarget {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         match self {
-            WriteTarget::Direct(out) => out.write(bytes),
-            WriteTarget::Temporary(file, _) => file.write(bytes),
+            OutputFileTarget::Direct(out) => out.write(bytes),
+            OutputFileTarget::Temporary(file, _) => file.write(bytes),
         }
     }
 
     fn flush(&mut self) -> io::Result<()> {
         match self {
-            WriteTarget::Direct(out) => out.flush(),
-            WriteTarget::Temporary(file, _) => file.flush(),
+            OutputFileTarget::Direct(out) => out.flush(),
+            OutputFileTarget::Temporary(file, _) => file.flush(),
         }
     }
 }
 
-impl OutputWriter {
+impl AtomicOutputWriter {
     /// Turns a failed write into an error that names this file.
     pub fn write_error(&self, why: &io::Error) -> CliError {
         write_error(&self.path, why)
@@ -121,14 +121,15 @@ impl OutputWriter {
 
     /// Flushes the data, and replaces the old file.
     pub fn finish(self) -> Result<(), CliError> {
-        let OutputWriter { path, out } = self;
-        let written = out.into_inner().map_err(io::IntoInnerError::into_error).and_then(WriteTarget::finish);
+        let AtomicOutputWriter { path, out } = self;
+        let written =
+            out.into_inner().map_err(io::IntoInnerError::into_error).and_then(OutputFileTarget::finish);
         written.map_err(|why| write_error(&path, &why))
     }
 }
 
-impl WriteTarget {
-    fn open(path: &Path) -> io::Result<WriteTarget> {
+impl OutputFileTarget {
+    fn open(path: &Path) -> io::Result<OutputFileTarget> {
         // Replace the target of a symbolic link, not the link.
         let target = follow_links(path)?;
         let old = match File::options().append(true).open(&target) {
@@ -140,7 +141,7 @@ impl WriteTarget {
         if let Some(old) = old
             && (is_descriptor_path(&target) || !metadata.as_ref().is_some_and(fs::Metadata::is_file))
         {
-            return Ok(WriteTarget::Direct(Box::new(old)));
+            return Ok(OutputFileTarget::Direct(Box::new(old)));
         }
 
         let folder = target.parent().filter(|folder| !folder.as_os_str().is_empty());
@@ -156,13 +157,13 @@ impl WriteTarget {
         if let Some(metadata) = metadata {
             file.as_file().set_permissions(metadata.permissions())?;
         }
-        Ok(WriteTarget::Temporary(file, target))
+        Ok(OutputFileTarget::Temporary(file, target))
     }
 
     /// Syncs the file before renaming it, so that neither a full disk nor a power loss leaves half a file.
     fn finish(mut self) -> io::Result<()> {
         self.flush()?;
-        let WriteTarget::Temporary(file, target) = self else { return Ok(()) };
+        let OutputFileTarget::Temporary(file, target) = self else { return Ok(()) };
         file.as_file().sync_all()?;
         file.persist(target).map(drop).map_err(|why| why.error)
     }
@@ -190,7 +191,7 @@ fn follow_links(path: &Path) -> io::Result<PathBuf> {
     Err(io::Error::other("too many symbolic links"))
 }
 
-impl Write for &mut OutputWriter {
+impl Write for &mut AtomicOutputWriter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.out.write(bytes)
     }

@@ -11,34 +11,34 @@ use wavetank::import::printable;
 /// A report in which verdicts are marked for colouring. Styles are kept apart from the text, so that a quoted file can't
 /// forge them.
 #[derive(Default)]
-pub struct StyledText(Vec<(Style, String)>);
+pub struct StyledTerminalText(Vec<(Style, String)>);
 
-impl StyledText {
-    pub fn plain(text: impl Into<String>) -> StyledText {
-        StyledText(vec![(Style::new(), text.into())])
+impl StyledTerminalText {
+    pub fn plain(text: impl Into<String>) -> StyledTerminalText {
+        StyledTerminalText(vec![(Style::new(), text.into())])
     }
 
     /// Returns a text whose first line is a verdict: green for success, red for a negative result, and otherwise yellow.
-    pub fn verdict(outcome: CliOutcome, text: &str) -> StyledText {
+    pub fn verdict(outcome: CliOutcome, text: &str) -> StyledTerminalText {
         let colour = match outcome {
             CliOutcome::Success => AnsiColor::Green,
             CliOutcome::Negative => AnsiColor::Red,
             CliOutcome::LimitReached | CliOutcome::Interrupted => AnsiColor::Yellow,
         };
         let (first, rest) = text.split_at(text.find('\n').unwrap_or(text.len()));
-        StyledText(vec![(colour.on_default().bold(), first.into()), (Style::new(), rest.into())])
+        StyledTerminalText(vec![(colour.on_default().bold(), first.into()), (Style::new(), rest.into())])
     }
 
-    pub fn append(&mut self, other: StyledText) {
+    pub fn append(&mut self, other: StyledTerminalText) {
         self.0.extend(other.0);
     }
 
     pub fn push_str(&mut self, text: &str) {
-        self.append(StyledText::plain(text));
+        self.append(StyledTerminalText::plain(text));
     }
 
     pub fn push_verdict(&mut self, outcome: CliOutcome, text: &str) {
-        self.append(StyledText::verdict(outcome, text));
+        self.append(StyledTerminalText::verdict(outcome, text));
     }
 
     /// Prints on standard output. A closed pipe is no error, so that the command keeps its exit code.
@@ -66,7 +66,7 @@ impl StyledText {
     }
 }
 
-impl fmt::Write for StyledText {
+impl fmt::Write for StyledTerminalText {
     fn write_str(&mut self, text: &str) -> fmt::Result {
         self.push_str(text);
         Ok(())
@@ -80,12 +80,12 @@ pub fn is_dumb() -> bool {
 
 /// Prints plain text on standard output.
 pub fn print_report(text: &str) -> Result<(), CliError> {
-    StyledText::plain(text).print()
+    StyledTerminalText::plain(text).print()
 }
 
 /// Prints an error or a warning on standard error.
 pub fn print_diagnostic(message: &str) {
-    StyledText::plain(format!("wavetank: {message}\n")).eprint();
+    StyledTerminalText::plain(format!("wavetank: {message}\n")).eprint();
 }
 
 /// Escapes control characters other than line breaks and tabs, since the text may quote a file. JSON keeps

@@ -1,7 +1,7 @@
 //! Explains why Raft can't reach a state that the user has typed.
 
 use crate::terminal::print_diagnostic;
-use wavetank::sim::notation::{self, StatePattern, UnreachableReason};
+use wavetank::sim::notation::{self, ClusterStatePattern, UnreachableReason};
 use wavetank::timeline::StartState;
 
 /// The maximum number of reasons that are printed.
@@ -24,7 +24,7 @@ pub fn format_objections(objections: &[UnreachableReason]) -> String {
 /// Explains why a run's start state is unreachable. `None` if no reason is known.
 pub fn explain_unreachable_start(start: &StartState) -> Option<String> {
     let text = start.shorthand()?;
-    let objections = StatePattern::parse(text).ok()?.objections_at_any_size();
+    let objections = ClusterStatePattern::parse(text).ok()?.objections_at_any_size();
     (!objections.is_empty()).then(|| format_objections(&objections))
 }
 

@@ -46,7 +46,7 @@ async fn call_async(object: &JsValue, name: &str) -> Option<JsValue> {
 }
 
 /// Returns the dropped files, including those inside dropped folders. Must be called during the drop event.
-pub fn dropped(data: &DataTransfer) -> impl Future<Output = Vec<File>> + use<> {
+pub fn dropped_files(data: &DataTransfer) -> impl Future<Output = Vec<File>> + use<> {
     let none = JsValue::UNDEFINED;
     let plain = data.files().as_ref().map(list).unwrap_or_default();
     let items = Array::from(&get_property(data, "items")).to_vec();
@@ -90,19 +90,19 @@ pub fn dropped(data: &DataTransfer) -> impl Future<Output = Vec<File>> + use<> {
 ///
 /// # Errors
 /// When the browser can't read it.
-pub async fn bytes(file: &Blob) -> Result<Vec<u8>, LocalizedText> {
+pub async fn read_bytes(file: &Blob) -> Result<Vec<u8>, LocalizedText> {
     let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| say!("run-file-unreadable"))?;
     Ok(Uint8Array::new(&bytes).to_vec())
 }
 
 /// Reads a file of at most `bytes_max` bytes as text, in any form that [`import::text`] supports. An error is
 /// a message for the user.
-pub async fn text(file: &File, bytes_max: usize) -> Result<String, LocalizedText> {
+pub async fn read_text(file: &File, bytes_max: usize) -> Result<String, LocalizedText> {
     // UTF-16 can take twice as many bytes as the decoded text.
     if file.size() > 2.0 * bytes_max as f64 {
         return Err(say!("file-too-long", most = bytes_max.to_string()));
     }
-    import::text(&bytes(file).await?, bytes_max)
+    import::text(&read_bytes(file).await?, bytes_max)
 }
 
 /// Opens the file dialog of the input with this id.
@@ -117,7 +117,7 @@ pub fn open_picker(id: &str) {
 ///
 /// # Errors
 /// When the browser has no room for it.
-pub fn blob(parts: &Array, kind: &str) -> Result<Blob, JsValue> {
+pub fn blob_from_parts(parts: &Array, kind: &str) -> Result<Blob, JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(kind);
     // Despite its name, this constructor also accepts blobs as parts.
@@ -141,10 +141,10 @@ pub fn download_json(text: &str, name: &str) -> Result<(), JsValue> {
 
 /// Downloads text or bytes of the media type `kind` as a file called `name`.
 pub fn download_as(content: &JsValue, kind: &str, name: &str) -> Result<(), JsValue> {
-    download_blob(&blob(&Array::of1(content), kind)?, name)
+    download_blob(&blob_from_parts(&Array::of1(content), kind)?, name)
 }
 
 /// Returns an object URL for an SVG. The caller must revoke it.
 pub fn svg_url(svg: &str) -> Result<String, JsValue> {
-    Url::create_object_url_with_blob(&blob(&Array::of1(&svg.into()), "image/svg+xml")?)
+    Url::create_object_url_with_blob(&blob_from_parts(&Array::of1(&svg.into()), "image/svg+xml")?)
 }

@@ -8,7 +8,7 @@ use wasm_bindgen::closure::Closure;
 
 type FrameCallback = Closure<dyn Fn(f64)>;
 
-struct FrameLoopState {
+struct AnimationFrameLoopState {
     /// The id of the pending frame request.
     request_id: Cell<Option<i32>>,
     /// The time of the previous frame, in real milliseconds. `None` after the loop has slept.
@@ -17,13 +17,13 @@ struct FrameLoopState {
 }
 
 /// Calls a function once per animation frame, until it asks to sleep or the loop is dropped.
-pub struct FrameLoop(Rc<FrameLoopState>);
+pub struct AnimationFrameLoop(Rc<AnimationFrameLoopState>);
 
-impl FrameLoop {
+impl AnimationFrameLoop {
     /// Creates a sleeping loop. `frame` gets the real milliseconds since the previous frame, and returns
     /// whether it wants another.
-    pub fn new(frame: impl Fn(f64) -> bool + 'static) -> FrameLoop {
-        FrameLoop(Rc::new_cyclic(|weak: &Weak<FrameLoopState>| {
+    pub fn new(frame: impl Fn(f64) -> bool + 'static) -> AnimationFrameLoop {
+        AnimationFrameLoop(Rc::new_cyclic(|weak: &Weak<AnimationFrameLoopState>| {
             let weak = weak.clone();
             let closure = FrameCallback::new(move |now_ms: f64| {
                 let Some(inner) = weak.upgrade() else { return };
@@ -36,7 +36,7 @@ impl FrameLoop {
                     inner.last_ms.set(None);
                 }
             });
-            FrameLoopState { request_id: Cell::new(None), last_ms: Cell::new(None), closure }
+            AnimationFrameLoopState { request_id: Cell::new(None), last_ms: Cell::new(None), closure }
         }))
     }
 
@@ -46,7 +46,7 @@ impl FrameLoop {
     }
 }
 
-impl FrameLoopState {
+impl AnimationFrameLoopState {
     fn request_frame(&self) {
         if self.request_id.get().is_none() {
             self.request_id.set(window().request_animation_frame(self.closure.as_ref().unchecked_ref()).ok());
@@ -54,7 +54,7 @@ impl FrameLoopState {
     }
 }
 
-impl Drop for FrameLoop {
+impl Drop for AnimationFrameLoop {
     fn drop(&mut self) {
         if let Some(asked) = self.0.request_id.get() {
             // Nothing can be done about a failure here.

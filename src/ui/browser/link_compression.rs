@@ -38,7 +38,7 @@ async fn compress(text: &str) -> Result<Vec<u8>, JsValue> {
     let packer: ReadableWritablePair =
         Reflect::construct(&class, &Array::of1(&"deflate".into()))?.unchecked_into();
 
-    let text = files::blob(&Array::of1(&text.into()), "text/plain")?;
+    let text = files::blob_from_parts(&Array::of1(&text.into()), "text/plain")?;
     let stream = text.stream().pipe_through(&packer);
     let response = Response::new_with_opt_readable_stream(Some(&stream))?;
     let bytes = JsFuture::from(response.array_buffer()?).await?;

@@ -1,9 +1,8 @@
 //! Wrappers of browser APIs. This is the page's lowest layer, and knows nothing of the application's state.
 
 pub mod canvas;
-pub mod clock;
 pub mod dom;
-pub mod events;
+pub mod event_listeners;
 pub mod fetch;
 pub mod files;
 pub mod frame_loop;
@@ -14,3 +13,4 @@ pub mod panic_flag;
 pub mod preferences;
 pub mod resize_observer;
 pub mod scrolling;
+pub mod wall_clock;

@@ -1,7 +1,7 @@
 //! The user's preferences, such as the theme and reduced motion, from local storage and media queries.
 
 use super::dom;
-use super::events::listen;
+use super::event_listeners::listen;
 use super::files::{call_method, get_property};
 use std::cell::Cell;
 use wasm_bindgen::JsValue;
@@ -90,7 +90,7 @@ pub fn write(name: &str, value: &str) {
 }
 
 /// Asks the browser, once, not to delete this page's storage by itself. Some ask the user, so this waits for work worth keeping.
-pub fn persist() {
+pub fn request_persistent_storage() {
     thread_local! {
         static ASKED: Cell<bool> = const { Cell::new(false) };
     }

@@ -1,13 +1,13 @@
 //! Buttons for page commands. An unavailable command's button is disabled, and shows the reason.
 
 use super::{
-    ButtonLocation, CommandButtonState, CommandContext, CommandEffect, CommandTarget, PageCommand,
+    CommandButtonLocation, CommandButtonState, CommandContext, CommandEffect, CommandTarget, PageCommand,
     at_location,
 };
 use crate::i18n::LocalizedText;
 use crate::sim::Action;
 use crate::ui::browser::hooks::clone;
-use crate::ui::labels::sentence;
+use crate::ui::labels::clause_to_sentence;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ pub fn CommandButton(props: &CommandButtonProps) -> Html {
 
     let hint = hint.map(String::from).unwrap_or_default();
     let sentence = match &why_not {
-        Some(why) => sentence(why),
+        Some(why) => clause_to_sentence(why),
         None if !has_key || shows_key => hint,
         None => format!("{hint} ({})", act.key),
     };
@@ -69,16 +69,16 @@ fn draw(act: &'static PageCommand) -> Html {
 }
 
 /// Renders the buttons at a location, for commands that need no target.
-pub fn draw_at(place: ButtonLocation) -> Html {
+pub fn draw_at(place: CommandButtonLocation) -> Html {
     at_location(place).map(draw).collect()
 }
 
 pub fn draw_named(name: &str) -> Html {
-    super::named(name).map(draw).unwrap_or_default()
+    super::find_by_name(name).map(draw).unwrap_or_default()
 }
 
 /// Renders the buttons at a location for one target, as a labelled group.
-pub fn group(name: LocalizedText, place: ButtonLocation, on: CommandTarget) -> Html {
+pub fn button_group(name: LocalizedText, place: CommandButtonLocation, on: CommandTarget) -> Html {
     html! {
         <div class="actions" role="group" aria-label={name.to_string()}>
             { for at_location(place).map(|act| html! { <CommandButton key={act.name} {act} {on} shows_key=true /> }) }
@@ -109,7 +109,7 @@ pub struct ActionButtonProps {
 pub fn ActionButton(props: &ActionButtonProps) -> Html {
     let run_store = use_run_store();
     let why = use_view_of(run_store.clone(), props.action.clone(), |run_store, action| {
-        super::refusal(run_store, action).map(|why| why.to_string())
+        super::refusal_reason(run_store, action).map(|why| why.to_string())
     });
     let onclick =
         clone!([action = props.action.clone(), why, done = props.done.clone()], move |_: MouseEvent| {
@@ -119,7 +119,7 @@ pub fn ActionButton(props: &ActionButtonProps) -> Html {
             }
         });
 
-    let sentence = why.as_deref().map_or(props.hint.to_string(), sentence);
+    let sentence = why.as_deref().map_or(props.hint.to_string(), clause_to_sentence);
     html! {
         <button type="button" class={classes!("button", props.class.clone())} data-do={props.name.clone()} aria-disabled={why.is_some().to_string()}
             title={sentence.clone()} aria-description={sentence} {onclick}>{ &props.label }</button>

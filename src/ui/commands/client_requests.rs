@@ -11,7 +11,7 @@ use crate::ui::state::run_store::{NoticeKind, RunStore};
 
 /// Returns the default request for an empty field: writes to x, y and z in turn, with increasing values.
 #[must_use]
-pub fn next(run_store: &RunStore) -> String {
+pub fn default_request(run_store: &RunStore) -> String {
     let asked = run_store.with_run(|run| {
         let client = &run.world().clients()[0];
         client.serial as usize + client.queue.len()
@@ -35,7 +35,7 @@ pub fn submit_request(
     to: Option<ServerId>,
     mode: Option<ReadMode>,
 ) -> bool {
-    let text = if text.trim().is_empty() { next(run_store) } else { text.to_owned() };
+    let text = if text.trim().is_empty() { default_request(run_store) } else { text.to_owned() };
     let (op, own_to, own_mode) = match request(&text) {
         Ok(request) => request,
         Err(why) => {
@@ -65,7 +65,7 @@ pub fn submit_request(
         waits.then(|| run.event(sent).map(|event| sentence(event, TraceContext::of(run)).text)).flatten()
     });
     if let Some(waits) = waits {
-        run_store.notify(NoticeKind::Note, labels::sentence(waits));
+        run_store.notify(NoticeKind::Note, labels::clause_to_sentence(waits));
     }
     if let Some(note) = note {
         run_store.notify(NoticeKind::Note, note);

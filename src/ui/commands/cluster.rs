@@ -1,17 +1,19 @@
 //! Commands for the whole cluster: crashing the leader, partitions, manual mode and client requests.
 
-use super::{ButtonLocation, CommandContext, CommandEffect, CommandText, DEFAULTS, PageCommand};
+use super::{
+    CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, DEFAULTS, PageCommand,
+};
 use crate::i18n::{all, say};
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::{Action, World};
 use crate::ui::labels::schedule_text;
 use crate::ui::state::page_state::PageStateChange;
 
-const CLUSTER: PageCommand = PageCommand { location: ButtonLocation::Cluster, ..DEFAULTS };
+const CLUSTER: PageCommand = PageCommand { location: CommandButtonLocation::Cluster, ..DEFAULTS };
 
 /// Returns the two sides of the partition being built, or `None` if one is empty.
-fn sides(context: &CommandContext) -> Option<Vec<ServerSet>> {
-    let all = ServerSet::first(context.world(|world| world.servers().len() as u8));
+fn partition_sides(context: &CommandContext) -> Option<Vec<ServerSet>> {
+    let all = ServerSet::first(context.with_world(|world| world.servers().len() as u8));
     let side = context.page.partition.filter(|side| !side.is_empty() && *side != all)?;
     Some(vec![all.minus(side), side])
 }
@@ -42,9 +44,9 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "crash-leader",
         console_command: "kill",
-        label: CommandText::Fixed(|| say!("act-crash-leader")),
-        hint: CommandText::Fixed(|| say!("act-crash-leader-hint")),
-        disabled_if: |context, _| context.world(leader).is_none().then(|| say!("act-no-leader")),
+        label: CommandLabelSource::Fixed(|| say!("act-crash-leader")),
+        hint: CommandLabelSource::Fixed(|| say!("act-crash-leader-hint")),
+        disabled_if: |context, _| context.with_world(leader).is_none().then(|| say!("act-no-leader")),
         effect: CommandEffect::Actions(|world, _| {
             leader(world).map(|server| vec![Action::Crash { server }]).unwrap_or_default()
         }),
@@ -54,7 +56,7 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "restart-leader",
         key: "R",
         key_help: Some(|| say!("act-restart-leader-key")),
-        disabled_if: |context, _| context.world(leader).is_none().then(|| say!("act-no-leader")),
+        disabled_if: |context, _| context.with_world(leader).is_none().then(|| say!("act-no-leader")),
         effect: CommandEffect::Actions(|world, _| {
             leader(world)
                 .map(|server| vec![Action::Crash { server }, Action::Restart { server }])
@@ -65,9 +67,9 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "bring-all-back",
         key: "B",
-        label: CommandText::Fixed(|| say!("act-bring-all-back")),
-        hint: CommandText::Fixed(|| say!("act-bring-all-back-key")),
-        disabled_if: |context, _| context.world(bring_all_back).is_empty().then(|| say!("act-all-run")),
+        label: CommandLabelSource::Fixed(|| say!("act-bring-all-back")),
+        hint: CommandLabelSource::Fixed(|| say!("act-bring-all-back-key")),
+        disabled_if: |context, _| context.with_world(bring_all_back).is_empty().then(|| say!("act-all-run")),
         effect: CommandEffect::Actions(|world, _| bring_all_back(world)),
         ..DEFAULTS
     },
@@ -75,8 +77,8 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "partition",
         key: "P",
         console_command: "partition",
-        label: CommandText::Fixed(|| say!("act-partition")),
-        hint: CommandText::Fixed(|| say!("act-partition-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-partition")),
+        hint: CommandLabelSource::Fixed(|| say!("act-partition-hint")),
         key_help: Some(|| say!("act-partition-key")),
         is_visible: |context, _| context.page.partition.is_none(),
         effect: CommandEffect::Callback(|context, _| context.page.dispatch(PageStateChange::Partition(true))),
@@ -86,24 +88,24 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "heal",
         key: "H",
         console_command: "heal",
-        label: CommandText::Fixed(|| say!("act-heal")),
-        hint: CommandText::Fixed(|| say!("act-heal-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-heal")),
+        hint: CommandLabelSource::Fixed(|| say!("act-heal-hint")),
         is_visible: |context, _| context.page.partition.is_none(),
         effect: CommandEffect::Actions(|_, _| vec![Action::Heal]),
         ..CLUSTER
     },
     PageCommand {
         name: "cut",
-        location: ButtonLocation::Partition,
+        location: CommandButtonLocation::Partition,
         key: "Enter",
         console_command: "partition",
-        label: CommandText::Fixed(|| say!("act-cut")),
-        hint: CommandText::Fixed(|| say!("act-cut-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-cut")),
+        hint: CommandLabelSource::Fixed(|| say!("act-cut-hint")),
         class: "primary",
         is_visible: |context, _| context.page.partition.is_some(),
-        disabled_if: |context, _| sides(context).is_none().then(|| say!("act-no-side")),
+        disabled_if: |context, _| partition_sides(context).is_none().then(|| say!("act-no-side")),
         effect: CommandEffect::Callback(|context, _| {
-            if let Some(groups) = sides(context) {
+            if let Some(groups) = partition_sides(context) {
                 super::dispatch_action(context.run_store, Action::Partition { groups });
                 context.page.dispatch(PageStateChange::Partition(false));
             }
@@ -112,9 +114,9 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "cancel-partition",
-        location: ButtonLocation::Partition,
-        label: CommandText::Fixed(|| say!("act-cancel-partition")),
-        hint: CommandText::Fixed(|| say!("act-cancel-partition-hint")),
+        location: CommandButtonLocation::Partition,
+        label: CommandLabelSource::Fixed(|| say!("act-cancel-partition")),
+        hint: CommandLabelSource::Fixed(|| say!("act-cancel-partition-hint")),
         is_visible: |context, _| context.page.partition.is_some(),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Partition(false))
@@ -124,24 +126,25 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "calm",
         console_command: "schedule",
-        label: CommandText::Computed(|context, _| {
-            say!("act-calm", count = context.world(|world| world.schedules().running().len()))
+        label: CommandLabelSource::Computed(|context, _| {
+            say!("act-calm", count = context.with_world(|world| world.schedules().running().len()))
         }),
-        hint: CommandText::Computed(|context, _| {
-            let running = context.world(|world| all(world.schedules().running().iter().map(schedule_text)));
+        hint: CommandLabelSource::Computed(|context, _| {
+            let running =
+                context.with_world(|world| all(world.schedules().running().iter().map(schedule_text)));
             say!("act-calm-hint", running)
         }),
-        is_visible: |context, _| context.world(|world| !world.schedules().running().is_empty()),
+        is_visible: |context, _| context.with_world(|world| !world.schedules().running().is_empty()),
         effect: CommandEffect::Actions(|_, _| vec![Action::Calm]),
         ..CLUSTER
     },
     PageCommand {
         name: "manual",
         key: "G",
-        label: CommandText::Fixed(|| say!("act-manual")),
-        hint: CommandText::Fixed(|| say!("act-manual-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-manual")),
+        hint: CommandLabelSource::Fixed(|| say!("act-manual-hint")),
         key_help: Some(|| say!("act-manual-key")),
-        pressed: Some(|context| context.world(World::is_manual)),
+        pressed: Some(|context| context.with_world(World::is_manual)),
         effect: CommandEffect::Actions(|world, _| vec![Action::Manual { on: !world.is_manual() }]),
         ..CLUSTER
     },

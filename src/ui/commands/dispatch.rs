@@ -9,7 +9,7 @@ use crate::ui::state::run_store::{NoticeKind, RunStore};
 
 /// Returns why an action would be refused now, or `None` if it would be applied.
 #[must_use]
-pub fn refusal(run_store: &RunStore, action: &Action) -> Option<ActionRefusal> {
+pub fn refusal_reason(run_store: &RunStore, action: &Action) -> Option<ActionRefusal> {
     run_store.with_timeline(|timeline| {
         let world = timeline.run().world();
         if let Err(refusal) = timeline.check_guests(action) {

@@ -4,7 +4,7 @@
 //! The chosen preset is not stored. Choosing one applies ordinary actions, and it counts as active while
 //! choosing it again would change nothing.
 
-use super::{ButtonLocation, CommandEffect, CommandText, DEFAULTS, PageCommand};
+use super::{CommandButtonLocation, CommandEffect, CommandLabelSource, DEFAULTS, PageCommand};
 use crate::i18n::say;
 use crate::raft::TimerRange;
 use crate::sim::{Action, LinkOptions, ScheduledFault, SimOptions, World};
@@ -76,13 +76,13 @@ pub const FAULT_PRESETS: [FaultPreset; 4] = [
 impl FaultPreset {
     /// Returns the preset that matches a world's settings, if any.
     #[must_use]
-    pub fn of(world: &World) -> Option<&'static FaultPreset> {
-        FAULT_PRESETS.iter().find(|preset| preset.changes(world).is_empty())
+    pub fn matching(world: &World) -> Option<&'static FaultPreset> {
+        FAULT_PRESETS.iter().find(|preset| preset.switch_actions(world).is_empty())
     }
 
     /// Returns `others` with this preset's network and disks.
     #[must_use]
-    pub fn options(&self, others: &SimOptions) -> SimOptions {
+    pub fn apply_to_options(&self, others: &SimOptions) -> SimOptions {
         let link = LinkOptions {
             latency: self.latency,
             loss_ppm: self.loss_percent * 10_000,
@@ -93,7 +93,7 @@ impl FaultPreset {
     }
 
     /// Returns the actions that schedule this preset's faults.
-    pub fn schedules(&self) -> impl Iterator<Item = Action> {
+    pub fn schedule_actions(&self) -> impl Iterator<Item = Action> {
         self.faults.iter().map(|&(fault, every_ms, for_ms)| Action::Schedule {
             fault,
             every_us: every_ms * 1000,
@@ -103,9 +103,9 @@ impl FaultPreset {
 
     /// Returns the actions that switch a world to this preset. The user's own schedules stay, unless the
     /// preset has the same fault.
-    fn changes(&self, world: &World) -> Vec<Action> {
+    fn switch_actions(&self, world: &World) -> Vec<Action> {
         let mut actions = Vec::new();
-        let options = self.options(world.options());
+        let options = self.apply_to_options(world.options());
         if options != *world.options() {
             actions.push(Action::SetOptions { options: options.into() });
         }
@@ -114,14 +114,15 @@ impl FaultPreset {
         for schedule in running {
             let is_from_preset = FAULT_PRESETS
                 .iter()
-                .flat_map(FaultPreset::schedules)
+                .flat_map(FaultPreset::schedule_actions)
                 .any(|action| action == schedule.action());
             if is_from_preset && self.faults.iter().all(|(fault, ..)| *fault != schedule.fault) {
                 actions.push(Action::Schedule { fault: schedule.fault, every_us: 0, for_us: None });
             }
         }
 
-        actions.extend(self.schedules().filter(|action| running.iter().all(|it| it.action() != *action)));
+        actions
+            .extend(self.schedule_actions().filter(|action| running.iter().all(|it| it.action() != *action)));
         actions
     }
 }
@@ -130,11 +131,13 @@ impl FaultPreset {
 const fn preset_command<const AT: usize>(name: &'static str) -> PageCommand {
     PageCommand {
         name,
-        location: ButtonLocation::FaultPresets,
-        label: CommandText::Fixed(|| say!("act-sea", sea = FAULT_PRESETS[AT].name)),
-        hint: CommandText::Fixed(|| say!("act-sea-hint", sea = FAULT_PRESETS[AT].name)),
-        pressed: Some(|context| context.world(|world| FAULT_PRESETS[AT].changes(world).is_empty())),
-        effect: CommandEffect::Actions(|world, _| FAULT_PRESETS[AT].changes(world)),
+        location: CommandButtonLocation::FaultPresets,
+        label: CommandLabelSource::Fixed(|| say!("act-sea", sea = FAULT_PRESETS[AT].name)),
+        hint: CommandLabelSource::Fixed(|| say!("act-sea-hint", sea = FAULT_PRESETS[AT].name)),
+        pressed: Some(|context| {
+            context.with_world(|world| FAULT_PRESETS[AT].switch_actions(world).is_empty())
+        }),
+        effect: CommandEffect::Actions(|world, _| FAULT_PRESETS[AT].switch_actions(world)),
         ..DEFAULTS
     }
 }
@@ -153,16 +156,16 @@ mod tests {
     use crate::timeline::Run;
 
     fn choose(run: &mut Run, preset: &FaultPreset) {
-        for action in preset.changes(run.world()) {
+        for action in preset.switch_actions(run.world()) {
             assert_eq!(run.act(action).err(), None, "{}", preset.name);
         }
-        assert_eq!(FaultPreset::of(run.world()).map(|it| it.name), Some(preset.name));
+        assert_eq!(FaultPreset::matching(run.world()).map(|it| it.name), Some(preset.name));
     }
 
     #[test]
     fn a_new_run_has_no_faults() {
         let run = Run::new(&Setup::new(5, 1)).unwrap();
-        assert_eq!(FaultPreset::of(run.world()).map(|it| it.name), Some("calm"));
+        assert_eq!(FaultPreset::matching(run.world()).map(|it| it.name), Some("calm"));
     }
 
     #[test]

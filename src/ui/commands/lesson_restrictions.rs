@@ -7,7 +7,7 @@ use crate::ui::state::run_store::RunStore;
 use std::rc::Rc;
 
 /// The commands and actions that a step of a lesson allows.
-pub struct AllowedCommands {
+pub struct LessonAllowedCommands {
     /// The names of the allowed commands.
     pub commands: Vec<String>,
     /// The step's task, which can forbid individual actions from any control.
@@ -15,25 +15,25 @@ pub struct AllowedCommands {
 }
 
 /// Sets the restrictions, or lifts them with `None`.
-pub fn restrict(run_store: &RunStore, offer: Option<AllowedCommands>) {
-    run_store.store().update(|current| *current = offer);
+pub fn restrict(run_store: &RunStore, offer: Option<LessonAllowedCommands>) {
+    run_store.panel_store().update(|current| *current = offer);
 }
 
 /// Whether a lesson restricts the commands.
 pub(super) fn is_restricted(run_store: &RunStore) -> bool {
-    run_store.store::<Option<AllowedCommands>>().read().is_some()
+    run_store.panel_store::<Option<LessonAllowedCommands>>().read().is_some()
 }
 
 /// Whether the command with this name is allowed.
 pub(super) fn is_offered(run_store: &RunStore, act: &str) -> bool {
-    let offer = run_store.store::<Option<AllowedCommands>>();
+    let offer = run_store.panel_store::<Option<LessonAllowedCommands>>();
     offer.read().as_ref().is_none_or(|offer| offer.commands.iter().any(|name| name == act))
 }
 
 /// Refuses an action that the step's task forbids.
 pub(super) fn check_allowed(run_store: &RunStore, action: &Action) -> Result<(), ActionRefusal> {
     match run_store
-        .store::<Option<AllowedCommands>>()
+        .panel_store::<Option<LessonAllowedCommands>>()
         .read()
         .as_ref()
         .and_then(|offer| offer.task.as_ref()?.forbids(action))

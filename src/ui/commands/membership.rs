@@ -1,24 +1,24 @@
 //! Commands that add and remove servers, and transfer leadership.
 
 use super::{
-    ButtonLocation, CommandContext, CommandEffect, CommandTarget, CommandTargetKind, CommandText, DEFAULTS,
-    PageCommand,
+    CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, CommandTarget,
+    CommandTargetKind, DEFAULTS, PageCommand,
 };
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{ConfigChange, ServerId};
 use crate::sim::{Action, ActionRefusal, World};
-use crate::ui::labels::sentence;
+use crate::ui::labels::clause_to_sentence;
 use crate::ui::state::run_store::membership::displayed_configuration;
 use crate::ui::state::run_store::{NoticeKind, SelectedItem};
 
 const MEMBERSHIP: PageCommand = PageCommand {
     target_kind: CommandTargetKind::Server,
-    location: ButtonLocation::Membership,
+    location: CommandButtonLocation::Membership,
     class: "small",
     ..DEFAULTS
 };
 const ADD: PageCommand = PageCommand {
-    location: ButtonLocation::Members,
+    location: CommandButtonLocation::Members,
     console_command: "add",
     is_visible: |context, _| next_server(context).is_some(),
     disabled_if: change_in_progress,
@@ -27,27 +27,29 @@ const ADD: PageCommand = PageCommand {
 
 /// Returns the id of the next server to add, or `None` if the cluster is full.
 fn next_server(context: &CommandContext) -> Option<ServerId> {
-    ServerId::new(context.world(|world| world.servers().len() as u8) + 1)
+    ServerId::new(context.with_world(|world| world.servers().len() as u8) + 1)
 }
 
 /// Returns the name of the next server to add, for labels.
-fn next_name(context: &CommandContext) -> TextArgument {
-    next_server(context).map_or_else(|| "".into(), TextArgument::from)
+fn next_name(context: &CommandContext) -> LocalizedTextArgument {
+    next_server(context).map_or_else(|| "".into(), LocalizedTextArgument::from)
 }
 
 fn change_in_progress(context: &CommandContext, _: CommandTarget) -> Option<LocalizedText> {
-    context.world(|world| displayed_configuration(world).is_joint()).then(|| say!("act-change-under-way"))
+    context
+        .with_world(|world| displayed_configuration(world).is_joint())
+        .then(|| say!("act-change-under-way"))
 }
 
 /// Boots a new server, selects it, and asks the leader to add it. If the leader refuses, the server stays
 /// outside the cluster and a notice says why.
-fn add(context: &CommandContext, learner: bool) {
+fn add_new_server(context: &CommandContext, learner: bool) {
     let run_store = context.run_store;
     let Some(server) = next_server(context) else {
-        return run_store.notify(NoticeKind::Error, sentence(ActionRefusal::Full));
+        return run_store.notify(NoticeKind::Error, clause_to_sentence(ActionRefusal::Full));
     };
     if let Err(why) = super::try_dispatch(run_store, Action::Boot { server }) {
-        return run_store.notify(NoticeKind::Error, sentence(why));
+        return run_store.notify(NoticeKind::Error, clause_to_sentence(why));
     }
     let change = if learner { ConfigChange::Learner(server) } else { ConfigChange::Add(server) };
     if let Err(why) = super::try_dispatch(run_store, Action::Change { change, at: None }) {
@@ -58,7 +60,7 @@ fn add(context: &CommandContext, learner: bool) {
 }
 
 /// Returns the membership change for the target server.
-fn change(on: CommandTarget, change: fn(ServerId) -> ConfigChange) -> Vec<Action> {
+fn membership_change(on: CommandTarget, change: fn(ServerId) -> ConfigChange) -> Vec<Action> {
     if let CommandTarget::Server(id) = on {
         vec![Action::Change { change: change(id), at: None }]
     } else {
@@ -69,13 +71,13 @@ fn change(on: CommandTarget, change: fn(ServerId) -> ConfigChange) -> Vec<Action
 /// Whether the displayed configuration allows this change for the target server.
 fn can_change(context: &CommandContext, on: CommandTarget, change: fn(ServerId) -> ConfigChange) -> bool {
     let CommandTarget::Server(id) = on else { return false };
-    context.world(|world| displayed_configuration(world).changed_by(change(id)).is_ok())
+    context.with_world(|world| displayed_configuration(world).changed_by(change(id)).is_ok())
 }
 
 /// Whether the server is a member already.
 fn is_member(context: &CommandContext, on: CommandTarget) -> bool {
     let CommandTarget::Server(id) = on else { return false };
-    context.world(|world| displayed_configuration(world).members().contains(id))
+    context.with_world(|world| displayed_configuration(world).members().contains(id))
 }
 
 /// Whether leadership can be transferred to the target: a running voter that is not the leader.
@@ -83,54 +85,60 @@ fn may_lead(context: &CommandContext, on: CommandTarget) -> bool {
     let CommandTarget::Server(id) = on else { return false };
     let follows =
         |world: &World| world.server(id).is_some_and(|server| server.up && !server.node.is_leader());
-    context.world(|world| displayed_configuration(world).voters.contains(id) && follows(world))
+    context.with_world(|world| displayed_configuration(world).voters.contains(id) && follows(world))
 }
 
 pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "add",
-        location: ButtonLocation::ClusterTools,
+        location: CommandButtonLocation::ClusterTools,
         key: "+",
-        label: CommandText::Computed(|context, _| say!("act-add", server = next_name(context))),
-        hint: CommandText::Computed(|context, _| say!("act-add-hint", server = next_name(context))),
+        label: CommandLabelSource::Computed(|context, _| say!("act-add", server = next_name(context))),
+        hint: CommandLabelSource::Computed(|context, _| say!("act-add-hint", server = next_name(context))),
         key_help: Some(|| say!("act-add-key")),
         class: "small",
-        effect: CommandEffect::Callback(|context, _| add(context, false)),
+        effect: CommandEffect::Callback(|context, _| add_new_server(context, false)),
         ..ADD
     },
     PageCommand {
         name: "members",
-        location: ButtonLocation::ClusterTools,
+        location: CommandButtonLocation::ClusterTools,
         key: "E",
         console_command: "config",
-        label: CommandText::Fixed(|| say!("act-members")),
-        hint: CommandText::Fixed(|| say!("act-members-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-members")),
+        hint: CommandLabelSource::Fixed(|| say!("act-members-hint")),
         class: "small",
         effect: CommandEffect::Callback(|context, _| context.run_store.select(Some(SelectedItem::Members))),
         ..DEFAULTS
     },
     PageCommand {
         name: "add-voter",
-        label: CommandText::Computed(|context, _| say!("act-add-voter", server = next_name(context))),
-        hint: CommandText::Computed(|context, _| say!("act-add-voter-hint", server = next_name(context))),
-        effect: CommandEffect::Callback(|context, _| add(context, false)),
+        label: CommandLabelSource::Computed(|context, _| say!("act-add-voter", server = next_name(context))),
+        hint: CommandLabelSource::Computed(|context, _| {
+            say!("act-add-voter-hint", server = next_name(context))
+        }),
+        effect: CommandEffect::Callback(|context, _| add_new_server(context, false)),
         ..ADD
     },
     PageCommand {
         name: "add-learner",
         console_command: "learner",
-        label: CommandText::Computed(|context, _| say!("act-add-learner", server = next_name(context))),
-        hint: CommandText::Computed(|context, _| say!("act-add-learner-hint", server = next_name(context))),
-        effect: CommandEffect::Callback(|context, _| add(context, true)),
+        label: CommandLabelSource::Computed(|context, _| {
+            say!("act-add-learner", server = next_name(context))
+        }),
+        hint: CommandLabelSource::Computed(|context, _| {
+            say!("act-add-learner-hint", server = next_name(context))
+        }),
+        effect: CommandEffect::Callback(|context, _| add_new_server(context, true)),
         ..ADD
     },
     PageCommand {
         name: "leave-joint",
-        location: ButtonLocation::Members,
+        location: CommandButtonLocation::Members,
         console_command: "leave",
-        label: CommandText::Fixed(|| say!("act-leave")),
-        hint: CommandText::Fixed(|| say!("act-leave-hint")),
-        is_visible: |context, _| context.world(|world| displayed_configuration(world).is_joint()),
+        label: CommandLabelSource::Fixed(|| say!("act-leave")),
+        hint: CommandLabelSource::Fixed(|| say!("act-leave-hint")),
+        is_visible: |context, _| context.with_world(|world| displayed_configuration(world).is_joint()),
         effect: CommandEffect::Actions(|_, _| vec![Action::Change { change: ConfigChange::Leave, at: None }]),
         ..DEFAULTS
     },
@@ -138,8 +146,8 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "make-leader",
         key: ">",
         console_command: "transfer",
-        label: CommandText::Fixed(|| say!("act-make-leader")),
-        hint: CommandText::Fixed(|| say!("act-make-leader-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-make-leader")),
+        hint: CommandLabelSource::Fixed(|| say!("act-make-leader-hint")),
         key_help: Some(|| say!("act-make-leader-key")),
         effect: CommandEffect::Actions(|_, on| {
             if let CommandTarget::Server(to) = on {
@@ -154,37 +162,41 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "make-learner",
         console_command: "learner",
-        label: CommandText::Computed(|context, on| say!("act-make-learner", member = is_member(context, on))),
-        hint: CommandText::Fixed(|| say!("act-make-learner-hint")),
+        label: CommandLabelSource::Computed(|context, on| {
+            say!("act-make-learner", member = is_member(context, on))
+        }),
+        hint: CommandLabelSource::Fixed(|| say!("act-make-learner-hint")),
         is_visible: |context, on| can_change(context, on, ConfigChange::Learner),
-        effect: CommandEffect::Actions(|_, on| change(on, ConfigChange::Learner)),
+        effect: CommandEffect::Actions(|_, on| membership_change(on, ConfigChange::Learner)),
         ..MEMBERSHIP
     },
     PageCommand {
         name: "promote",
         console_command: "add",
-        label: CommandText::Computed(|context, on| say!("act-promote", member = is_member(context, on))),
-        hint: CommandText::Fixed(|| say!("act-promote-hint")),
+        label: CommandLabelSource::Computed(|context, on| {
+            say!("act-promote", member = is_member(context, on))
+        }),
+        hint: CommandLabelSource::Fixed(|| say!("act-promote-hint")),
         is_visible: |context, on| can_change(context, on, ConfigChange::Add),
-        effect: CommandEffect::Actions(|_, on| change(on, ConfigChange::Add)),
+        effect: CommandEffect::Actions(|_, on| membership_change(on, ConfigChange::Add)),
         ..MEMBERSHIP
     },
     PageCommand {
         name: "remove",
         console_command: "remove",
-        label: CommandText::Fixed(|| say!("act-remove")),
-        hint: CommandText::Fixed(|| say!("act-remove-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-remove")),
+        hint: CommandLabelSource::Fixed(|| say!("act-remove-hint")),
         is_visible: |context, on| can_change(context, on, ConfigChange::Remove),
-        effect: CommandEffect::Actions(|_, on| change(on, ConfigChange::Remove)),
+        effect: CommandEffect::Actions(|_, on| membership_change(on, ConfigChange::Remove)),
         ..MEMBERSHIP
     },
     PageCommand {
         name: "leave",
         console_command: "leave",
-        label: CommandText::Fixed(|| say!("act-leave")),
-        hint: CommandText::Fixed(|| say!("act-leave-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-leave")),
+        hint: CommandLabelSource::Fixed(|| say!("act-leave-hint")),
         is_visible: |context, on| can_change(context, on, |_| ConfigChange::Leave),
-        effect: CommandEffect::Actions(|_, on| change(on, |_| ConfigChange::Leave)),
+        effect: CommandEffect::Actions(|_, on| membership_change(on, |_| ConfigChange::Leave)),
         ..MEMBERSHIP
     },
 ];

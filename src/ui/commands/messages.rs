@@ -1,19 +1,22 @@
 //! Commands for messages in flight and for network links.
 
 use super::{
-    ButtonLocation, CommandContext, CommandEffect, CommandTarget, CommandTargetKind, CommandText, DEFAULTS,
-    PageCommand, shortcut,
+    CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, CommandTarget,
+    CommandTargetKind, DEFAULTS, PageCommand, shortcut_command,
 };
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::ServerId;
 use crate::sim::{Action, Endpoint, PacketName, World};
 use crate::ui::state::run_store::{NoticeKind, SelectedItem};
 
-const MESSAGE: PageCommand =
-    PageCommand { target_kind: CommandTargetKind::Message, location: ButtonLocation::Message, ..DEFAULTS };
+const MESSAGE: PageCommand = PageCommand {
+    target_kind: CommandTargetKind::Message,
+    location: CommandButtonLocation::Message,
+    ..DEFAULTS
+};
 const LINK: PageCommand = PageCommand {
     target_kind: CommandTargetKind::Link,
-    location: ButtonLocation::Link,
+    location: CommandButtonLocation::Link,
     class: "small",
     ..DEFAULTS
 };
@@ -30,27 +33,32 @@ fn on_link(on: CommandTarget, action: impl FnOnce(ServerId, ServerId) -> Action)
 
 fn is_held(context: &CommandContext, on: CommandTarget) -> bool {
     let CommandTarget::Message(name) = on else { return false };
-    context.world(|world| world.network().packet(name).is_some_and(|packet| packet.held))
+    context.with_world(|world| world.network().packet(name).is_some_and(|packet| packet.held))
 }
 
 fn is_cut(context: &CommandContext, on: CommandTarget) -> bool {
     let CommandTarget::Link(from, to) = on else { return false };
-    context.world(|world: &World| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to)))
+    context.with_world(|world: &World| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to)))
 }
 
 /// Returns the name of the target link's sender, for labels.
-fn sender(on: CommandTarget) -> TextArgument {
+fn sender_name(on: CommandTarget) -> LocalizedTextArgument {
     if let CommandTarget::Link(from, _) = on { from.into() } else { "".into() }
 }
 
 /// Returns the name of the target link's receiver, for labels.
-fn receiver(on: CommandTarget) -> TextArgument {
+fn receiver_name(on: CommandTarget) -> LocalizedTextArgument {
     if let CommandTarget::Link(_, to) = on { to.into() } else { "".into() }
 }
 
 pub const COMMANDS: &[PageCommand] = &[
-    shortcut("next-message", "M", || say!("act-next-message-key"), |context, _| select_next(context, 1)),
-    shortcut(
+    shortcut_command(
+        "next-message",
+        "M",
+        || say!("act-next-message-key"),
+        |context, _| select_next(context, 1),
+    ),
+    shortcut_command(
         "previous-message",
         "N",
         || say!("act-previous-message-key"),
@@ -60,8 +68,8 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "deliver",
         is_quick_action: true,
         key: "V",
-        label: CommandText::Fixed(|| say!("act-deliver")),
-        hint: CommandText::Fixed(|| say!("act-deliver-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-deliver")),
+        hint: CommandLabelSource::Fixed(|| say!("act-deliver-hint")),
         key_help: Some(|| say!("act-deliver-key")),
         effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Deliver { message })),
         ..MESSAGE
@@ -70,8 +78,8 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "drop",
         is_quick_action: true,
         key: "D",
-        label: CommandText::Fixed(|| say!("act-drop")),
-        hint: CommandText::Fixed(|| say!("act-drop-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-drop")),
+        hint: CommandLabelSource::Fixed(|| say!("act-drop-hint")),
         key_help: Some(|| say!("act-drop-key")),
         class: "danger",
         effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Drop { message })),
@@ -80,8 +88,8 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "duplicate",
         key: "U",
-        label: CommandText::Fixed(|| say!("act-duplicate")),
-        hint: CommandText::Fixed(|| say!("act-duplicate-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-duplicate")),
+        hint: CommandLabelSource::Fixed(|| say!("act-duplicate-hint")),
         key_help: Some(|| say!("act-duplicate-key")),
         effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Duplicate { message })),
         ..MESSAGE
@@ -89,8 +97,8 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "hold",
         key: ";",
-        label: CommandText::Fixed(|| say!("act-hold")),
-        hint: CommandText::Fixed(|| say!("act-hold-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-hold")),
+        hint: CommandLabelSource::Fixed(|| say!("act-hold-hint")),
         key_help: Some(|| say!("act-hold-key")),
         is_visible: |context, on| !is_held(context, on),
         effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Hold { message })),
@@ -100,8 +108,8 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "release",
         is_quick_action: true,
         key: ";",
-        label: CommandText::Fixed(|| say!("act-release")),
-        hint: CommandText::Fixed(|| say!("act-release-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-release")),
+        hint: CommandLabelSource::Fixed(|| say!("act-release-hint")),
         is_visible: is_held,
         effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Release { message })),
         ..MESSAGE
@@ -109,8 +117,10 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "cut-way",
         console_command: "cut",
-        label: CommandText::Fixed(|| say!("act-cut-way")),
-        hint: CommandText::Computed(|_, on| say!("act-cut-way-hint", from = sender(on), to = receiver(on))),
+        label: CommandLabelSource::Fixed(|| say!("act-cut-way")),
+        hint: CommandLabelSource::Computed(|_, on| {
+            say!("act-cut-way-hint", from = sender_name(on), to = receiver_name(on))
+        }),
         is_visible: |context, on| !is_cut(context, on),
         effect: CommandEffect::Actions(|_, on| on_link(on, |from, to| Action::Cut { from, to })),
         ..LINK
@@ -118,8 +128,10 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "mend-way",
         console_command: "mend",
-        label: CommandText::Fixed(|| say!("act-mend-way")),
-        hint: CommandText::Computed(|_, on| say!("act-mend-way-hint", from = sender(on), to = receiver(on))),
+        label: CommandLabelSource::Fixed(|| say!("act-mend-way")),
+        hint: CommandLabelSource::Computed(|_, on| {
+            say!("act-mend-way-hint", from = sender_name(on), to = receiver_name(on))
+        }),
         class: "small is-cut",
         is_visible: is_cut,
         effect: CommandEffect::Actions(|_, on| on_link(on, |from, to| Action::Mend { from, to })),
@@ -127,10 +139,10 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "send",
-        location: ButtonLocation::Sends,
+        location: CommandButtonLocation::Sends,
         console_command: "send",
-        label: CommandText::Computed(|_, on| say!("act-send", to = receiver(on))),
-        hint: CommandText::Fixed(|| say!("act-send-hint")),
+        label: CommandLabelSource::Computed(|_, on| say!("act-send", to = receiver_name(on))),
+        hint: CommandLabelSource::Fixed(|| say!("act-send-hint")),
         effect: CommandEffect::Actions(|_, on| {
             on_link(on, |from, to| Action::Send { from, to, empty: false })
         }),
@@ -138,10 +150,10 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "send-heartbeat",
-        location: ButtonLocation::Sends,
+        location: CommandButtonLocation::Sends,
         console_command: "send",
-        label: CommandText::Computed(|_, on| say!("act-send-heartbeat", to = receiver(on))),
-        hint: CommandText::Fixed(|| say!("act-send-heartbeat-hint")),
+        label: CommandLabelSource::Computed(|_, on| say!("act-send-heartbeat", to = receiver_name(on))),
+        hint: CommandLabelSource::Fixed(|| say!("act-send-heartbeat-hint")),
         effect: CommandEffect::Actions(|_, on| {
             on_link(on, |from, to| Action::Send { from, to, empty: true })
         }),
@@ -151,7 +163,7 @@ pub const COMMANDS: &[PageCommand] = &[
 
 /// Selects the next (`by` = 1) or previous (-1) message in flight, by arrival time.
 fn select_next(context: &CommandContext, by: isize) {
-    let names = context.world(|world| {
+    let names = context.with_world(|world| {
         let names = world.network().packets().map(|packet| (packet.arrives_us, packet.name));
         crate::collections::by_key(names, |name| *name)
     });

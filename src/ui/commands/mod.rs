@@ -19,18 +19,18 @@ mod page;
 mod playback;
 mod servers;
 
-pub use button::{ActionButton, CommandButton, draw_at, draw_named, group};
-pub use client_requests::{is_console_command, next as next_request, submit_request};
-pub use dispatch::{dispatch_action, execute_console_line, refusal, try_dispatch};
+pub use button::{ActionButton, CommandButton, button_group, draw_at, draw_named};
+pub use client_requests::{default_request as next_request, is_console_command, submit_request};
+pub use dispatch::{dispatch_action, execute_console_line, refusal_reason, try_dispatch};
 pub use fault_presets::{FAULT_PRESETS, FaultPreset};
-pub use lesson_restrictions::{AllowedCommands, restrict};
+pub use lesson_restrictions::{LessonAllowedCommands, restrict};
 pub use page::FILES_ID;
 
 use crate::i18n::{LocalizedText, all as list, say};
 use crate::learn::lesson::TOOLS;
 use crate::raft::ServerId;
 use crate::sim::{Action, PacketName, World};
-use crate::ui::labels::{clip, sentence};
+use crate::ui::labels::{clause_to_sentence, truncate_with_ellipsis};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::{NoticeKind, RunStore, SelectedItem};
 use lesson_restrictions::is_offered;
@@ -76,7 +76,7 @@ impl CommandTargetKind {
 
 /// Where a command's button appears.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ButtonLocation {
+pub enum CommandButtonLocation {
     /// In no group of buttons. The command has a shortcut.
     Nowhere,
     /// The playback controls.
@@ -122,26 +122,26 @@ pub struct CommandContext<'a> {
 
 impl CommandContext<'_> {
     /// Calls `read` with the world at the current moment.
-    fn world<T>(&self, read: impl FnOnce(&World) -> T) -> T {
+    fn with_world<T>(&self, read: impl FnOnce(&World) -> T) -> T {
         self.run_store.with_run(|run| read(run.world()))
     }
 }
 
 /// A command's label or tooltip.
 #[derive(Clone, Copy)]
-pub enum CommandText {
+pub enum CommandLabelSource {
     None,
     Fixed(fn() -> LocalizedText),
     /// Depends on the state and the target.
     Computed(fn(&CommandContext, CommandTarget) -> LocalizedText),
 }
 
-impl CommandText {
+impl CommandLabelSource {
     fn resolve(self, context: &CommandContext, target: CommandTarget) -> Option<LocalizedText> {
         match self {
-            CommandText::None => None,
-            CommandText::Fixed(text) => Some(text()),
-            CommandText::Computed(text) => Some(text(context, target)),
+            CommandLabelSource::None => None,
+            CommandLabelSource::Fixed(text) => Some(text()),
+            CommandLabelSource::Computed(text) => Some(text(context, target)),
         }
     }
 }
@@ -161,7 +161,7 @@ pub struct PageCommand {
     /// The command's id in `data-do`, `?do=` and `window.wavetank.do`.
     pub name: &'static str,
     pub target_kind: CommandTargetKind,
-    pub location: ButtonLocation,
+    pub location: CommandButtonLocation,
     /// Whether the command also appears right beside the selected server or message.
     pub is_quick_action: bool,
     /// The keyboard shortcut, spelled as in the list of shortcuts. Empty if there is none.
@@ -169,9 +169,9 @@ pub struct PageCommand {
     /// The equivalent console command. Empty if there is none.
     pub console_command: &'static str,
     /// The text on the button.
-    pub label: CommandText,
+    pub label: CommandLabelSource,
     /// The tooltip: a sentence without a full stop.
-    pub hint: CommandText,
+    pub hint: CommandLabelSource,
     /// The description in the list of shortcuts, if it differs from the hint.
     pub key_help: Option<fn() -> LocalizedText>,
     /// Additional CSS classes for the button.
@@ -193,12 +193,12 @@ pub struct PageCommand {
 const DEFAULTS: PageCommand = PageCommand {
     name: "",
     target_kind: CommandTargetKind::All,
-    location: ButtonLocation::Nowhere,
+    location: CommandButtonLocation::Nowhere,
     is_quick_action: false,
     key: "",
     console_command: "",
-    label: CommandText::None,
-    hint: CommandText::None,
+    label: CommandLabelSource::None,
+    hint: CommandLabelSource::None,
     key_help: None,
     class: "",
     icon: None,
@@ -210,7 +210,7 @@ const DEFAULTS: PageCommand = PageCommand {
 };
 
 /// Defines a command that has a shortcut and no button.
-const fn shortcut(
+const fn shortcut_command(
     name: &'static str,
     key: &'static str,
     help: fn() -> LocalizedText,
@@ -242,12 +242,12 @@ pub fn all() -> impl Iterator<Item = &'static PageCommand> {
 }
 
 /// Finds a command by name.
-pub fn named(name: &str) -> Option<&'static PageCommand> {
+pub fn find_by_name(name: &str) -> Option<&'static PageCommand> {
     all().find(|command| command.name == name)
 }
 
 /// Lists the commands whose buttons are at a location.
-pub fn at_location(place: ButtonLocation) -> impl Iterator<Item = &'static PageCommand> {
+pub fn at_location(place: CommandButtonLocation) -> impl Iterator<Item = &'static PageCommand> {
     all().filter(move |command| command.location == place)
 }
 
@@ -305,15 +305,17 @@ impl PageCommand {
         }
 
         let CommandEffect::Actions(actions) = self.effect else { return None };
-        let first = context.world(|world| actions(world, target).into_iter().next());
-        first.and_then(|action| dispatch::refusal(context.run_store, &action)).map(|why| why.to_string())
+        let first = context.with_world(|world| actions(world, target).into_iter().next());
+        first
+            .and_then(|action| dispatch::refusal_reason(context.run_store, &action))
+            .map(|why| why.to_string())
     }
 
     /// Returns the command's description for the list of shortcuts.
     #[must_use]
     pub fn key_description(&self, context: &CommandContext) -> String {
         self.key_help
-            .map_or(self.hint, CommandText::Fixed)
+            .map_or(self.hint, CommandLabelSource::Fixed)
             .resolve(context, CommandTarget::All)
             .map(String::from)
             .unwrap_or_default()
@@ -322,13 +324,13 @@ impl PageCommand {
     /// Runs the command, or shows a notice that says why it is unavailable.
     pub fn perform(&self, context: &CommandContext, target: CommandTarget) {
         if let Some(why) = self.disabled_reason(context, target) {
-            return context.run_store.notify(NoticeKind::Error, sentence(why));
+            return context.run_store.notify(NoticeKind::Error, clause_to_sentence(why));
         }
 
         match self.effect {
             CommandEffect::Callback(callback) => callback(context, target),
             CommandEffect::Actions(actions) => {
-                for action in context.world(|world| actions(world, target)) {
+                for action in context.with_world(|world| actions(world, target)) {
                     dispatch::dispatch_action(context.run_store, action);
                 }
             }
@@ -355,10 +357,10 @@ impl PageCommand {
 pub fn perform_named(context: &CommandContext, text: &str) -> Result<(), String> {
     let mut words = text.split([' ', ':', '+']).filter(|word| !word.is_empty());
     let name = words.next().unwrap_or_default();
-    let command = named(name).ok_or_else(|| {
+    let command = find_by_name(name).ok_or_else(|| {
         say!(
             "act-unknown",
-            name = clip(name, QUOTED_COMMAND_MAX),
+            name = truncate_with_ellipsis(name, QUOTED_COMMAND_MAX),
             names = list(all().map(|command| command.name))
         )
         .to_string()
@@ -385,8 +387,8 @@ pub fn perform_named(context: &CommandContext, text: &str) -> Result<(), String>
 fn parse_server(context: &CommandContext, name: &str, word: Option<&str>) -> Result<ServerId, String> {
     let word = word.ok_or_else(|| say!("act-needs-server", name).to_string())?;
     match word.to_ascii_uppercase().parse::<ServerId>() {
-        Ok(id) if context.world(|world| world.server(id).is_some()) => Ok(id),
-        _ => Err(say!("act-no-server", server = clip(word, QUOTED_SERVER_MAX)).into()),
+        Ok(id) if context.with_world(|world| world.server(id).is_some()) => Ok(id),
+        _ => Err(say!("act-no-server", server = truncate_with_ellipsis(word, QUOTED_SERVER_MAX)).into()),
     }
 }
 
@@ -406,7 +408,7 @@ mod tests {
     #[test]
     fn what_has_no_button_has_a_key() {
         let lost: Vec<&str> = all()
-            .filter(|command| command.location == ButtonLocation::Nowhere && command.key.is_empty())
+            .filter(|command| command.location == CommandButtonLocation::Nowhere && command.key.is_empty())
             .map(|command| command.name)
             .collect();
         assert_eq!(lost, [""; 0]);
@@ -438,7 +440,7 @@ mod tests {
     #[test]
     fn every_command_that_a_lesson_can_offer_is_there() {
         for (name, _) in TOOLS {
-            assert!(named(name).is_some(), "{name}");
+            assert!(find_by_name(name).is_some(), "{name}");
         }
     }
 
@@ -458,16 +460,17 @@ mod tests {
     fn every_button_has_words_and_says_what_it_is_for() {
         for command in all() {
             assert!(
-                !matches!(command.label, CommandText::None) || command.location == ButtonLocation::Nowhere,
+                !matches!(command.label, CommandLabelSource::None)
+                    || command.location == CommandButtonLocation::Nowhere,
                 "{}",
                 command.name
             );
             assert!(
-                !matches!(command.hint, CommandText::None) || command.key_help.is_some(),
+                !matches!(command.hint, CommandLabelSource::None) || command.key_help.is_some(),
                 "{}",
                 command.name
             );
-            if let CommandText::Fixed(hint) = command.hint {
+            if let CommandLabelSource::Fixed(hint) = command.hint {
                 let hint = hint().to_string();
                 assert!(!hint.ends_with('.'), "{}: {hint}", command.name);
             }

@@ -1,24 +1,24 @@
 //! Commands for the page itself: dialogs, tabs, themes, and starting, opening and saving runs.
 
 use super::{
-    ButtonLocation, CommandContext, CommandEffect, CommandTarget, CommandText, DEFAULTS, PageCommand,
-    shortcut,
+    CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, CommandTarget, DEFAULTS,
+    PageCommand, shortcut_command,
 };
-use crate::explain::{LatestHeadline, headline};
+use crate::explain::{HeadlineEventLookup, headline};
 use crate::i18n::say;
 use crate::questions::latest;
 use crate::sim::{EventId, Setup};
 use crate::timeline::StartState;
 use crate::ui::browser::{files, language};
 use crate::ui::runs::new_run;
-use crate::ui::state::page_state::{DialogKind, PageLayout, PageStateChange, ServerArrangement};
+use crate::ui::state::page_state::{DialogKind, PageDisplayMode, PageStateChange, ServerArrangement};
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::state::sidebar_tab::SidebarTab;
 use wasm_bindgen_futures::spawn_local;
 
-const HEADER: PageCommand = PageCommand { location: ButtonLocation::Header, ..DEFAULTS };
-const TOOLBAR: PageCommand = PageCommand { location: ButtonLocation::Toolbar, ..DEFAULTS };
-const FILE: PageCommand = PageCommand { location: ButtonLocation::File, ..DEFAULTS };
+const HEADER: PageCommand = PageCommand { location: CommandButtonLocation::Header, ..DEFAULTS };
+const TOOLBAR: PageCommand = PageCommand { location: CommandButtonLocation::Toolbar, ..DEFAULTS };
+const FILE: PageCommand = PageCommand { location: CommandButtonLocation::File, ..DEFAULTS };
 
 /// RaftScope's log replication scenario: only the leader has three entries, and three servers are down.
 const REPLICATION: &str = "S1:L2 222 / S2:F2 / S3:x2 / S4:x2 / S5:x2";
@@ -29,12 +29,12 @@ pub const FILES_ID: &str = "open-files";
 pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "diagram",
-        location: ButtonLocation::Play,
+        location: CommandButtonLocation::Play,
         // Three servers' lines, and a message between them.
         icon: Some(|_| "M2 2h2v16H2zM9 2h2v16H9zM16 2h2v16h-2zM4 4l5 4v2L4 6zM11 10l5 4v2l-5-4z"),
         key: "W",
-        label: CommandText::Fixed(|| say!("act-diagram")),
-        hint: CommandText::Fixed(|| say!("act-diagram-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-diagram")),
+        hint: CommandLabelSource::Fixed(|| say!("act-diagram-hint")),
         key_help: Some(|| say!("act-diagram-key")),
         pressed: Some(|context| context.page.diagram_open),
         effect: CommandEffect::Callback(|context, _| {
@@ -44,11 +44,11 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "reset",
-        location: ButtonLocation::Begin,
+        location: CommandButtonLocation::Begin,
         key: "0",
-        label: CommandText::Fixed(|| say!("act-reset")),
-        hint: CommandText::Computed(|context, _| {
-            say!("act-reset-hint", seed = context.world(|world| world.setup().seed.to_string()))
+        label: CommandLabelSource::Fixed(|| say!("act-reset")),
+        hint: CommandLabelSource::Computed(|context, _| {
+            say!("act-reset-hint", seed = context.with_world(|world| world.setup().seed.to_string()))
         }),
         key_help: Some(|| say!("act-reset-key")),
         effect: CommandEffect::Callback(|context, _| new_run::restart(context.run_store)),
@@ -56,13 +56,13 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "new-seed",
-        location: ButtonLocation::Begin,
-        label: CommandText::Fixed(|| say!("act-new-seed")),
-        hint: CommandText::Fixed(|| say!("act-new-seed-hint")),
+        location: CommandButtonLocation::Begin,
+        label: CommandLabelSource::Fixed(|| say!("act-new-seed")),
+        hint: CommandLabelSource::Fixed(|| say!("act-new-seed-hint")),
         effect: CommandEffect::Callback(|context, _| new_run::restart_with_new_seed(context.run_store)),
         ..DEFAULTS
     },
-    shortcut(
+    shortcut_command(
         "replication-scenario",
         "L",
         || say!("act-replication-scenario-key"),
@@ -73,7 +73,7 @@ pub const COMMANDS: &[PageCommand] = &[
             }
         },
     ),
-    shortcut(
+    shortcut_command(
         "console",
         "/",
         || say!("act-console-key"),
@@ -81,8 +81,8 @@ pub const COMMANDS: &[PageCommand] = &[
     ),
     PageCommand {
         name: "show-examples",
-        label: CommandText::Fixed(|| say!("page-tab", name = "examples")),
-        hint: CommandText::Fixed(|| say!("act-show-examples-hint")),
+        label: CommandLabelSource::Fixed(|| say!("page-tab", name = "examples")),
+        hint: CommandLabelSource::Fixed(|| say!("act-show-examples-hint")),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Tab(SidebarTab::Examples))
         }),
@@ -90,8 +90,8 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "show-rules",
-        label: CommandText::Fixed(|| say!("page-tab", name = "rules")),
-        hint: CommandText::Fixed(|| say!("act-show-rules-hint")),
+        label: CommandLabelSource::Fixed(|| say!("page-tab", name = "rules")),
+        hint: CommandLabelSource::Fixed(|| say!("act-show-rules-hint")),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Tab(SidebarTab::Rules))
         }),
@@ -99,8 +99,8 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "show-search",
-        label: CommandText::Fixed(|| say!("page-tab", name = "search")),
-        hint: CommandText::Fixed(|| say!("act-show-search-hint")),
+        label: CommandLabelSource::Fixed(|| say!("page-tab", name = "search")),
+        hint: CommandLabelSource::Fixed(|| say!("act-show-search-hint")),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Tab(SidebarTab::Search))
         }),
@@ -109,8 +109,8 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "palette",
         key: "Ctrl K",
-        label: CommandText::Fixed(|| say!("act-palette")),
-        hint: CommandText::Fixed(|| say!("act-palette-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-palette")),
+        hint: CommandLabelSource::Fixed(|| say!("act-palette-hint")),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Open(DialogKind::Palette))
         }),
@@ -123,7 +123,7 @@ pub const COMMANDS: &[PageCommand] = &[
         disabled_if: |context, _| {
             let has_news = context
                 .run_store
-                .with_run(|run| matches!(headline(run, EventId(0)), LatestHeadline::Found(_)));
+                .with_run(|run| matches!(headline(run, EventId(0)), HeadlineEventLookup::Found(_)));
             (!has_news).then(|| say!("act-nothing-happened"))
         },
         effect: CommandEffect::Callback(|context, _| {
@@ -134,8 +134,8 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "setup",
         key: "S",
-        label: CommandText::Fixed(|| say!("act-setup")),
-        hint: CommandText::Fixed(|| say!("act-setup-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-setup")),
+        hint: CommandLabelSource::Fixed(|| say!("act-setup-hint")),
         key_help: Some(|| say!("act-setup-key")),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Open(DialogKind::Setup))
@@ -144,8 +144,8 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "runs",
-        label: CommandText::Fixed(|| say!("act-runs")),
-        hint: CommandText::Fixed(|| say!("act-runs-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-runs")),
+        hint: CommandLabelSource::Fixed(|| say!("act-runs-hint")),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Open(DialogKind::Runs))
         }),
@@ -153,23 +153,23 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "open",
-        label: CommandText::Fixed(|| say!("act-open")),
-        hint: CommandText::Fixed(|| say!("act-open-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-open")),
+        hint: CommandLabelSource::Fixed(|| say!("act-open-hint")),
         effect: CommandEffect::Callback(|_, _| files::open_picker(FILES_ID)),
         ..FILE
     },
     PageCommand {
         name: "save",
-        label: CommandText::Fixed(|| say!("act-save")),
-        hint: CommandText::Fixed(|| say!("act-save-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-save")),
+        hint: CommandLabelSource::Fixed(|| say!("act-save-hint")),
         effect: CommandEffect::Callback(|context, _| new_run::download(context.run_store)),
         ..FILE
     },
     PageCommand {
         name: "share",
         key: "Y",
-        label: CommandText::Fixed(|| say!("act-share")),
-        hint: CommandText::Fixed(|| say!("act-share-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-share")),
+        hint: CommandLabelSource::Fixed(|| say!("act-share-hint")),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Open(DialogKind::Share))
         }),
@@ -177,8 +177,8 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "tools",
-        label: CommandText::Fixed(|| say!("act-tools")),
-        hint: CommandText::Computed(|context, _| {
+        label: CommandLabelSource::Fixed(|| say!("act-tools")),
+        hint: CommandLabelSource::Computed(|context, _| {
             if context.page.screen.is_lesson() { say!("learn-tools-hint") } else { say!("act-tools-hint") }
         }),
         pressed: Some(|context| context.page.tools),
@@ -189,25 +189,25 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "ring",
-        label: CommandText::Fixed(|| say!("act-ring")),
-        hint: CommandText::Fixed(|| say!("act-ring-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-ring")),
+        hint: CommandLabelSource::Fixed(|| say!("act-ring-hint")),
         pressed: Some(|context| context.page.arrangement == Some(ServerArrangement::Ring)),
-        effect: CommandEffect::Callback(|context, _| arrange(context, ServerArrangement::Ring)),
+        effect: CommandEffect::Callback(|context, _| toggle_arrangement(context, ServerArrangement::Ring)),
         ..TOOLBAR
     },
     PageCommand {
         name: "rows",
-        label: CommandText::Fixed(|| say!("act-rows")),
-        hint: CommandText::Fixed(|| say!("act-rows-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-rows")),
+        hint: CommandLabelSource::Fixed(|| say!("act-rows-hint")),
         pressed: Some(|context| context.page.arrangement == Some(ServerArrangement::Rows)),
-        effect: CommandEffect::Callback(|context, _| arrange(context, ServerArrangement::Rows)),
+        effect: CommandEffect::Callback(|context, _| toggle_arrangement(context, ServerArrangement::Rows)),
         ..TOOLBAR
     },
     PageCommand {
         name: "export",
         key: "O",
-        label: CommandText::Fixed(|| say!("act-export")),
-        hint: CommandText::Fixed(|| say!("act-export-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-export")),
+        hint: CommandLabelSource::Fixed(|| say!("act-export-hint")),
         key_help: Some(|| say!("act-export-key")),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Open(DialogKind::Export))
@@ -216,8 +216,10 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "theme",
-        label: CommandText::Computed(|context, _| say!("act-theme", theme = context.page.theme.name())),
-        hint: CommandText::Computed(|context, _| {
+        label: CommandLabelSource::Computed(|context, _| {
+            say!("act-theme", theme = context.page.theme.name())
+        }),
+        hint: CommandLabelSource::Computed(|context, _| {
             say!("act-theme-hint", next = context.page.theme.next().name())
         }),
         aria_label: Some(|context| say!("act-theme-spoken", theme = context.page.theme.name())),
@@ -229,10 +231,10 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "language",
         // Label the button in the target language, since its user may not read the current one.
-        label: CommandText::Computed(|context, _| {
+        label: CommandLabelSource::Computed(|context, _| {
             say!("act-language", name = context.page.language.next().name)
         }),
-        hint: CommandText::Computed(|context, _| {
+        hint: CommandLabelSource::Computed(|context, _| {
             say!("act-language-hint", next = context.page.language.next().code)
         }),
         effect: CommandEffect::Callback(switch_language),
@@ -241,8 +243,8 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "keys",
         key: "?",
-        label: CommandText::Fixed(|| say!("act-keys")),
-        hint: CommandText::Fixed(|| say!("act-keys-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-keys")),
+        hint: CommandLabelSource::Fixed(|| say!("act-keys-hint")),
         key_help: Some(|| say!("act-keys-key")),
         aria_label: Some(|_| say!("act-keys-spoken")),
         effect: CommandEffect::Callback(|context, _| {
@@ -253,35 +255,37 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "present",
         key: "I",
-        label: CommandText::Computed(|context, _| {
-            say!("act-present", on = context.page.layout == PageLayout::Present)
+        label: CommandLabelSource::Computed(|context, _| {
+            say!("act-present", on = context.page.layout == PageDisplayMode::Present)
         }),
-        hint: CommandText::Computed(|context, _| {
-            say!("act-present-hint", on = context.page.layout == PageLayout::Present)
+        hint: CommandLabelSource::Computed(|context, _| {
+            say!("act-present-hint", on = context.page.layout == PageDisplayMode::Present)
         }),
         key_help: Some(|| say!("act-present-key")),
-        is_visible: |context, _| context.page.layout != PageLayout::Embed,
+        is_visible: |context, _| context.page.layout != PageDisplayMode::Embed,
         effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Present(context.page.layout == PageLayout::Workbench));
+            context
+                .page
+                .dispatch(PageStateChange::Present(context.page.layout == PageDisplayMode::Workbench));
         }),
         ..FILE
     },
     PageCommand {
         name: "glossary",
         key: "J",
-        label: CommandText::Fixed(|| say!("term-glossary")),
-        hint: CommandText::Fixed(|| say!("term-glossary-hint")),
+        label: CommandLabelSource::Fixed(|| say!("term-glossary")),
+        hint: CommandLabelSource::Fixed(|| say!("term-glossary-hint")),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Open(DialogKind::Glossary))
         }),
         ..DEFAULTS
     },
-    shortcut(
+    shortcut_command(
         "close",
         "Esc",
         || say!("act-close-key"),
         |context, _| {
-            if context.page.layout == PageLayout::Present {
+            if context.page.layout == PageDisplayMode::Present {
                 context.page.dispatch(PageStateChange::Present(false));
             } else if context.page.partition.is_some() {
                 context.page.dispatch(PageStateChange::Partition(false));
@@ -293,7 +297,7 @@ pub const COMMANDS: &[PageCommand] = &[
 ];
 
 /// Chooses an arrangement. Choosing it again leaves the choice to the page.
-fn arrange(context: &CommandContext, arrangement: ServerArrangement) {
+fn toggle_arrangement(context: &CommandContext, arrangement: ServerArrangement) {
     context.page.dispatch(PageStateChange::Arrange(
         Some(arrangement).filter(|it| context.page.arrangement != Some(*it)),
     ));

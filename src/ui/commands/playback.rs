@@ -1,9 +1,11 @@
 //! Commands that control playback: play, pause, step, undo and speed.
 
-use super::{ButtonLocation, CommandEffect, CommandText, DEFAULTS, PageCommand, shortcut};
+use super::{
+    CommandButtonLocation, CommandEffect, CommandLabelSource, DEFAULTS, PageCommand, shortcut_command,
+};
 use crate::i18n::say;
-use crate::timeline::{JumpTarget, Timeline};
-use crate::ui::state::page_state::PageLayout;
+use crate::timeline::{JumpEventKind, Timeline};
+use crate::ui::state::page_state::PageDisplayMode;
 
 /// The factor by which a shortcut changes the speed.
 const SPEED_FACTOR: f64 = 1.3;
@@ -11,10 +13,14 @@ const SPEED_FACTOR: f64 = 1.3;
 pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "play",
-        location: ButtonLocation::Play,
+        location: CommandButtonLocation::Play,
         key: "Space",
-        label: CommandText::Computed(|context, _| say!("act-play", playing = context.run_store.is_playing())),
-        hint: CommandText::Computed(|context, _| say!("act-play", playing = context.run_store.is_playing())),
+        label: CommandLabelSource::Computed(|context, _| {
+            say!("act-play", playing = context.run_store.is_playing())
+        }),
+        hint: CommandLabelSource::Computed(|context, _| {
+            say!("act-play", playing = context.run_store.is_playing())
+        }),
         key_help: Some(|| say!("act-play-key")),
         class: "primary play",
         disabled_if: |context, _| {
@@ -32,49 +38,49 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "step",
-        location: ButtonLocation::Play,
+        location: CommandButtonLocation::Play,
         key: ".",
-        label: CommandText::Fixed(|| say!("act-step")),
-        hint: CommandText::Fixed(|| say!("act-step-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-step")),
+        hint: CommandLabelSource::Fixed(|| say!("act-step-hint")),
         icon: Some(|_| "M4 3l9 7-9 7zM14 3h3v14h-3z"),
         effect: CommandEffect::Callback(|context, _| context.run_store.step_event()),
         ..DEFAULTS
     },
     PageCommand {
         name: "undo-move",
-        location: ButtonLocation::Play,
-        label: CommandText::Fixed(|| say!("learn-undo")),
-        hint: CommandText::Fixed(|| say!("act-undo-key")),
+        location: CommandButtonLocation::Play,
+        label: CommandLabelSource::Fixed(|| say!("learn-undo")),
+        hint: CommandLabelSource::Fixed(|| say!("act-undo-key")),
         icon: Some(|_| "M8 2 1 7.5 8 13V9h4a3.5 3.5 0 0 1 0 7H9v3h3a6.5 6.5 0 0 0 0-13H8z"),
         is_visible: |context, _| context.run_store.is_manual() && !context.run_store.has_guests(),
         effect: CommandEffect::Callback(|context, _| context.run_store.undo_action()),
         ..DEFAULTS
     },
-    shortcut(
+    shortcut_command(
         "back",
         ",",
         || say!("act-back-key"),
-        |context, _| context.run_store.go_to(JumpTarget::Event, false),
+        |context, _| context.run_store.go_to(JumpEventKind::Event, false),
     ),
     PageCommand {
         name: "previous-step",
         // Presentation remotes send PageUp and PageDown.
         key: "PageUp",
-        label: CommandText::Fixed(|| say!("act-previous-step")),
-        hint: CommandText::Fixed(|| say!("act-previous-step-hint")),
-        is_visible: |context, _| context.page.layout != PageLayout::Workbench,
+        label: CommandLabelSource::Fixed(|| say!("act-previous-step")),
+        hint: CommandLabelSource::Fixed(|| say!("act-previous-step-hint")),
+        is_visible: |context, _| context.page.layout != PageDisplayMode::Workbench,
         effect: CommandEffect::Callback(|context, _| match context.run_store.walkthrough() {
             Some(_) => context.run_store.previous_step(),
-            None => context.run_store.go_to(JumpTarget::Event, false),
+            None => context.run_store.go_to(JumpEventKind::Event, false),
         }),
         ..DEFAULTS
     },
     PageCommand {
         name: "next-step",
         key: "PageDown",
-        label: CommandText::Fixed(|| say!("act-next-step")),
-        hint: CommandText::Fixed(|| say!("act-next-step-hint")),
-        is_visible: |context, _| context.page.layout != PageLayout::Workbench,
+        label: CommandLabelSource::Fixed(|| say!("act-next-step")),
+        hint: CommandLabelSource::Fixed(|| say!("act-next-step-hint")),
+        is_visible: |context, _| context.page.layout != PageDisplayMode::Workbench,
         disabled_if: |context, _| {
             let is_last = context
                 .run_store
@@ -88,7 +94,7 @@ pub const COMMANDS: &[PageCommand] = &[
         }),
         ..DEFAULTS
     },
-    shortcut("undo", "Ctrl Z", || say!("act-undo-key"), |context, _| context.run_store.undo_action()),
+    shortcut_command("undo", "Ctrl Z", || say!("act-undo-key"), |context, _| context.run_store.undo_action()),
     PageCommand {
         name: "fork",
         key: "F",
@@ -99,13 +105,13 @@ pub const COMMANDS: &[PageCommand] = &[
         effect: CommandEffect::Callback(|context, _| context.run_store.fork()),
         ..DEFAULTS
     },
-    shortcut(
+    shortcut_command(
         "slower",
         "[",
         || say!("act-slower-key"),
         |context, _| context.run_store.set_speed(context.run_store.speed() / SPEED_FACTOR),
     ),
-    shortcut(
+    shortcut_command(
         "faster",
         "]",
         || say!("act-faster-key"),

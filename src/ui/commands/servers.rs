@@ -1,11 +1,11 @@
 //! Commands for one server: crashes, timeouts, isolation, and faults of its disk and clock.
 
 use super::{
-    ButtonLocation, CommandContext, CommandEffect, CommandTarget, CommandTargetKind, CommandText, DEFAULTS,
-    PageCommand,
+    CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, CommandTarget,
+    CommandTargetKind, DEFAULTS, PageCommand,
 };
 use crate::collections;
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvCommand, Op};
 use crate::layout::term_history::sides;
 use crate::raft::{Index, Payload, ServerId, ServerSet, Timer, TimerRange};
@@ -19,11 +19,14 @@ const STALL_US: u64 = 1_000_000;
 /// How much slower a slow clock runs, and how much faster a fast one, in millionths.
 const CLOCKS_PPM: (i32, i32) = (-300_000, 400_000);
 
-const SERVER: PageCommand =
-    PageCommand { target_kind: CommandTargetKind::Server, location: ButtonLocation::Server, ..DEFAULTS };
+const SERVER: PageCommand = PageCommand {
+    target_kind: CommandTargetKind::Server,
+    location: CommandButtonLocation::Server,
+    ..DEFAULTS
+};
 const FAULT: PageCommand = PageCommand {
     target_kind: CommandTargetKind::Server,
-    location: ButtonLocation::Faults,
+    location: CommandButtonLocation::Faults,
     class: "small",
     ..DEFAULTS
 };
@@ -31,23 +34,23 @@ const CLOCK: PageCommand = PageCommand { console_command: "clock", ..FAULT };
 const DISK: PageCommand = PageCommand { console_command: "disk", ..FAULT };
 
 /// Returns the target server's id.
-fn id(on: CommandTarget) -> Option<ServerId> {
+fn target_id(on: CommandTarget) -> Option<ServerId> {
     if let CommandTarget::Server(id) = on { Some(id) } else { None }
 }
 
 /// Returns the target server's name, for labels.
-fn name(on: CommandTarget) -> TextArgument {
-    id(on).map_or_else(|| "".into(), TextArgument::from)
+fn target_name(on: CommandTarget) -> LocalizedTextArgument {
+    target_id(on).map_or_else(|| "".into(), LocalizedTextArgument::from)
 }
 
 /// Builds an action for the target server.
 fn on_server(on: CommandTarget, action: impl FnOnce(ServerId) -> Action) -> Vec<Action> {
-    id(on).map(action).into_iter().collect()
+    target_id(on).map(action).into_iter().collect()
 }
 
 /// Whether the target server satisfies a predicate.
 fn server_is(context: &CommandContext, on: CommandTarget, so: impl FnOnce(&Server) -> bool) -> bool {
-    context.world(|world| id(on).and_then(|id| world.server(id)).is_some_and(so))
+    context.with_world(|world| target_id(on).and_then(|id| world.server(id)).is_some_and(so))
 }
 
 fn leads(server: &Server) -> bool {
@@ -55,12 +58,12 @@ fn leads(server: &Server) -> bool {
 }
 
 /// Returns the action that applies `change` to the target server's disk settings.
-fn disk(
+fn disk_change_action(
     world: &World,
     on: CommandTarget,
     change: impl FnOnce(&mut bool, &mut Option<TimerRange>),
 ) -> Vec<Action> {
-    let Some((server, disk)) = id(on).and_then(|id| Some((id, &world.server(id)?.disk))) else {
+    let Some((server, disk)) = target_id(on).and_then(|id| Some((id, &world.server(id)?.disk))) else {
         return Vec::new();
     };
     let mut lies = disk.lies;
@@ -70,20 +73,20 @@ fn disk(
 }
 
 fn wipes_outside_the_model(context: &CommandContext, on: CommandTarget) -> bool {
-    id(on).is_some_and(|server| {
-        context.world(|world| Action::Wipe { server }.is_outside_fault_model(world.rules()))
+    target_id(on).is_some_and(|server| {
+        context.with_world(|world| Action::Wipe { server }.is_outside_fault_model(world.rules()))
     })
 }
 
 /// Whether the target server is cut off from all others.
 fn is_alone(world: &World, on: CommandTarget) -> bool {
-    sides(world.network().cuts(), world.servers().len() as u8).contains(&id(on).into_iter().collect())
+    sides(world.network().cuts(), world.servers().len() as u8).contains(&target_id(on).into_iter().collect())
 }
 
 /// Returns the network's partitions, largest first, without the target server.
 fn sides_without(world: &World, on: CommandTarget) -> Vec<ServerSet> {
     let sides = sides(world.network().cuts(), world.servers().len() as u8);
-    let rest = sides.into_iter().map(|side| side.minus(id(on).into_iter().collect()));
+    let rest = sides.into_iter().map(|side| side.minus(target_id(on).into_iter().collect()));
     rest.filter(|side| !side.is_empty()).collect()
 }
 
@@ -99,7 +102,7 @@ fn next_timeouts(world: &World, count: usize) -> Vec<Action> {
 
 /// Why no election timer can expire.
 fn no_timer(context: &CommandContext) -> Option<LocalizedText> {
-    context.world(|world| next_timeouts(world, 1).is_empty()).then(|| say!("act-no-timer"))
+    context.with_world(|world| next_timeouts(world, 1).is_empty()).then(|| say!("act-no-timer"))
 }
 
 /// A number above every value of x that a server has applied or has yet to apply, so that competing entries differ.
@@ -125,7 +128,7 @@ pub const COMMANDS: &[PageCommand] = &[
         key: "1 … 9",
         key_help: Some(|| say!("act-select-key")),
         effect: CommandEffect::Callback(|context, on| {
-            context.run_store.select(id(on).map(SelectedItem::Server))
+            context.run_store.select(target_id(on).map(SelectedItem::Server))
         }),
         ..DEFAULTS
     },
@@ -134,8 +137,8 @@ pub const COMMANDS: &[PageCommand] = &[
         is_quick_action: true,
         key: "X",
         console_command: "kill",
-        label: CommandText::Fixed(|| say!("act-crash")),
-        hint: CommandText::Fixed(|| say!("act-crash-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-crash")),
+        hint: CommandLabelSource::Fixed(|| say!("act-crash-hint")),
         key_help: Some(|| say!("act-crash-key")),
         class: "danger",
         is_visible: |context, on| server_is(context, on, |server| server.up),
@@ -147,8 +150,8 @@ pub const COMMANDS: &[PageCommand] = &[
         is_quick_action: true,
         key: "X",
         console_command: "restart",
-        label: CommandText::Fixed(|| say!("act-restart")),
-        hint: CommandText::Fixed(|| say!("act-restart-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-restart")),
+        hint: CommandLabelSource::Fixed(|| say!("act-restart-hint")),
         is_visible: |context, on| server_is(context, on, |server| !server.up),
         effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Restart { server })),
         ..SERVER
@@ -157,8 +160,8 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "pause-server",
         key: "Z",
         console_command: "pause",
-        label: CommandText::Fixed(|| say!("act-pause-server")),
-        hint: CommandText::Fixed(|| say!("act-pause-server-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-pause-server")),
+        hint: CommandLabelSource::Fixed(|| say!("act-pause-server-hint")),
         key_help: Some(|| say!("act-pause-server-key")),
         is_visible: |context, on| server_is(context, on, |server| !server.paused),
         effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Pause { server })),
@@ -169,8 +172,8 @@ pub const COMMANDS: &[PageCommand] = &[
         is_quick_action: true,
         key: "Z",
         console_command: "resume",
-        label: CommandText::Fixed(|| say!("act-resume-server")),
-        hint: CommandText::Fixed(|| say!("act-resume-server-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-resume-server")),
+        hint: CommandLabelSource::Fixed(|| say!("act-resume-server-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.paused),
         effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Resume { server })),
         ..SERVER
@@ -180,13 +183,15 @@ pub const COMMANDS: &[PageCommand] = &[
         is_quick_action: true,
         key: "T",
         console_command: "timeout",
-        label: CommandText::Computed(|context, on| say!("act-fire", leads = server_is(context, on, leads))),
-        hint: CommandText::Computed(|context, on| {
+        label: CommandLabelSource::Computed(|context, on| {
+            say!("act-fire", leads = server_is(context, on, leads))
+        }),
+        hint: CommandLabelSource::Computed(|context, on| {
             say!("act-fire-hint", leads = server_is(context, on, leads))
         }),
         key_help: Some(|| say!("act-fire-key")),
         effect: CommandEffect::Actions(|world, on| {
-            let leads = id(on).and_then(|id| world.server(id)).is_some_and(leads);
+            let leads = target_id(on).and_then(|id| world.server(id)).is_some_and(leads);
             let timer = if leads { Timer::Heartbeat } else { Timer::Election };
             on_server(on, |server| Action::Fire { server, timer })
         }),
@@ -211,25 +216,25 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "step-down",
         console_command: "state",
-        label: CommandText::Fixed(|| say!("act-step-down")),
-        hint: CommandText::Fixed(|| say!("act-step-down-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-step-down")),
+        hint: CommandLabelSource::Fixed(|| say!("act-step-down-hint")),
         effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::StepDown { server })),
         ..SERVER
     },
     PageCommand {
         name: "ask-server",
         console_command: "submit",
-        label: CommandText::Computed(|_, on| say!("act-ask-server", server = name(on))),
-        hint: CommandText::Computed(|_, on| say!("act-ask-server-hint", server = name(on))),
+        label: CommandLabelSource::Computed(|_, on| say!("act-ask-server", server = target_name(on))),
+        hint: CommandLabelSource::Computed(|_, on| say!("act-ask-server-hint", server = target_name(on))),
         effect: CommandEffect::Callback(|context, on| {
-            _ = super::submit_request(context.run_store, "", id(on), None)
+            _ = super::submit_request(context.run_store, "", target_id(on), None)
         }),
         ..SERVER
     },
     PageCommand {
         name: "propose",
-        label: CommandText::Fixed(|| say!("act-propose")),
-        hint: CommandText::Fixed(|| say!("act-propose-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-propose")),
+        hint: CommandLabelSource::Fixed(|| say!("act-propose-hint")),
         // The client sends one request at a time, so a write that can't commit would block it.
         is_visible: |context, on| server_is(context, on, leads),
         effect: CommandEffect::Actions(|world, on| {
@@ -244,12 +249,14 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "cut-off",
         is_quick_action: true,
         console_command: "partition",
-        label: CommandText::Fixed(|| say!("act-cut-off")),
-        hint: CommandText::Fixed(|| say!("act-cut-off-hint")),
-        is_visible: |context, on| context.world(|world| world.servers().len() > 1 && !is_alone(world, on)),
+        label: CommandLabelSource::Fixed(|| say!("act-cut-off")),
+        hint: CommandLabelSource::Fixed(|| say!("act-cut-off-hint")),
+        is_visible: |context, on| {
+            context.with_world(|world| world.servers().len() > 1 && !is_alone(world, on))
+        },
         effect: CommandEffect::Actions(|world, on| {
             let mut groups = sides_without(world, on);
-            groups.push(id(on).into_iter().collect());
+            groups.push(target_id(on).into_iter().collect());
             vec![Action::Partition { groups }]
         }),
         ..SERVER
@@ -258,12 +265,14 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "reconnect",
         is_quick_action: true,
         console_command: "partition",
-        label: CommandText::Fixed(|| say!("act-reconnect")),
-        hint: CommandText::Fixed(|| say!("act-reconnect-hint")),
-        is_visible: |context, on| context.world(|world| world.servers().len() > 1 && is_alone(world, on)),
+        label: CommandLabelSource::Fixed(|| say!("act-reconnect")),
+        hint: CommandLabelSource::Fixed(|| say!("act-reconnect-hint")),
+        is_visible: |context, on| {
+            context.with_world(|world| world.servers().len() > 1 && is_alone(world, on))
+        },
         effect: CommandEffect::Actions(|world, on| {
             let mut groups = sides_without(world, on);
-            if let (Some(largest), Some(server)) = (groups.first_mut(), id(on)) {
+            if let (Some(largest), Some(server)) = (groups.first_mut(), target_id(on)) {
                 largest.insert(server);
             }
             vec![if groups.len() > 1 { Action::Partition { groups } } else { Action::Heal }]
@@ -274,8 +283,8 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "snapshot",
         key: "K",
         console_command: "snapshot",
-        label: CommandText::Fixed(|| say!("act-snapshot")),
-        hint: CommandText::Fixed(|| say!("act-snapshot-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-snapshot")),
+        hint: CommandLabelSource::Fixed(|| say!("act-snapshot-hint")),
         key_help: Some(|| say!("act-snapshot-key")),
         effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Snapshot { server })),
         ..FAULT
@@ -283,15 +292,15 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "tear",
         console_command: "tear",
-        label: CommandText::Fixed(|| say!("act-tear")),
-        hint: CommandText::Fixed(|| say!("act-tear-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-tear")),
+        hint: CommandLabelSource::Fixed(|| say!("act-tear-hint")),
         effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Tear { server })),
         ..FAULT
     },
     PageCommand {
         name: "slow-clock",
-        label: CommandText::Fixed(|| say!("act-slow-clock")),
-        hint: CommandText::Fixed(|| say!("act-slow-clock-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-slow-clock")),
+        hint: CommandLabelSource::Fixed(|| say!("act-slow-clock-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.clock_ppm != CLOCKS_PPM.0),
         effect: CommandEffect::Actions(|_, on| {
             on_server(on, |server| Action::SetClock { server, ppm: CLOCKS_PPM.0 })
@@ -300,16 +309,16 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "exact-clock",
-        label: CommandText::Fixed(|| say!("act-exact-clock")),
-        hint: CommandText::Fixed(|| say!("act-exact-clock-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-exact-clock")),
+        hint: CommandLabelSource::Fixed(|| say!("act-exact-clock-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.clock_ppm != 0),
         effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::SetClock { server, ppm: 0 })),
         ..CLOCK
     },
     PageCommand {
         name: "fast-clock",
-        label: CommandText::Fixed(|| say!("act-fast-clock")),
-        hint: CommandText::Fixed(|| say!("act-fast-clock-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-fast-clock")),
+        hint: CommandLabelSource::Fixed(|| say!("act-fast-clock-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.clock_ppm != CLOCKS_PPM.1),
         effect: CommandEffect::Actions(|_, on| {
             on_server(on, |server| Action::SetClock { server, ppm: CLOCKS_PPM.1 })
@@ -318,24 +327,26 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "common-disk",
-        label: CommandText::Fixed(|| say!("act-common-disk")),
-        hint: CommandText::Fixed(|| say!("act-common-disk-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-common-disk")),
+        hint: CommandLabelSource::Fixed(|| say!("act-common-disk-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.disk.fsync.is_some()),
-        effect: CommandEffect::Actions(|world, on| disk(world, on, |_, fsync| *fsync = None)),
+        effect: CommandEffect::Actions(|world, on| disk_change_action(world, on, |_, fsync| *fsync = None)),
         ..DISK
     },
     PageCommand {
         name: "slow-disk",
-        label: CommandText::Fixed(|| say!("act-slow-disk")),
-        hint: CommandText::Fixed(|| say!("act-slow-disk-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-slow-disk")),
+        hint: CommandLabelSource::Fixed(|| say!("act-slow-disk-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.disk.fsync.is_none()),
-        effect: CommandEffect::Actions(|world, on| disk(world, on, |_, fsync| *fsync = Some(SLOW))),
+        effect: CommandEffect::Actions(|world, on| {
+            disk_change_action(world, on, |_, fsync| *fsync = Some(SLOW))
+        }),
         ..DISK
     },
     PageCommand {
         name: "stall-disk",
-        label: CommandText::Fixed(|| say!("act-stall-disk")),
-        hint: CommandText::Fixed(|| say!("act-stall-disk-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-stall-disk")),
+        hint: CommandLabelSource::Fixed(|| say!("act-stall-disk-hint")),
         effect: CommandEffect::Actions(|_, on| {
             on_server(on, |server| Action::StallDisk { server, for_us: STALL_US })
         }),
@@ -344,10 +355,10 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "wipe",
         console_command: "wipe",
-        label: CommandText::Computed(|context, on| {
+        label: CommandLabelSource::Computed(|context, on| {
             say!("act-wipe", outside = wipes_outside_the_model(context, on))
         }),
-        hint: CommandText::Computed(|context, on| {
+        hint: CommandLabelSource::Computed(|context, on| {
             say!("act-wipe-hint", outside = wipes_outside_the_model(context, on))
         }),
         class: "small danger",
@@ -356,20 +367,20 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "honest-disk",
-        label: CommandText::Fixed(|| say!("act-honest-disk")),
-        hint: CommandText::Fixed(|| say!("act-honest-disk-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-honest-disk")),
+        hint: CommandLabelSource::Fixed(|| say!("act-honest-disk-hint")),
         class: "small danger",
         is_visible: |context, on| server_is(context, on, |server| server.disk.lies),
-        effect: CommandEffect::Actions(|world, on| disk(world, on, |lies, _| *lies = false)),
+        effect: CommandEffect::Actions(|world, on| disk_change_action(world, on, |lies, _| *lies = false)),
         ..DISK
     },
     PageCommand {
         name: "lying-disk",
-        label: CommandText::Fixed(|| say!("act-lying-disk")),
-        hint: CommandText::Fixed(|| say!("act-lying-disk-hint")),
+        label: CommandLabelSource::Fixed(|| say!("act-lying-disk")),
+        hint: CommandLabelSource::Fixed(|| say!("act-lying-disk-hint")),
         class: "small danger",
         is_visible: |context, on| server_is(context, on, |server| !server.disk.lies),
-        effect: CommandEffect::Actions(|world, on| disk(world, on, |lies, _| *lies = true)),
+        effect: CommandEffect::Actions(|world, on| disk_change_action(world, on, |lies, _| *lies = true)),
         ..DISK
     },
 ];

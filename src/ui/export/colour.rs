@@ -11,7 +11,7 @@ pub struct HexColour {
 
 impl HexColour {
     /// Creates a colour from components between 0 and 1.
-    fn of([red, green, blue]: [f64; 3], alpha: f64) -> HexColour {
+    fn from_components([red, green, blue]: [f64; 3], alpha: f64) -> HexColour {
         let byte = |value: f64| (value * 255.0).round().clamp(0.0, 255.0) as u8;
         let hex = format!("#{:02x}{:02x}{:02x}", byte(red), byte(green), byte(blue));
         HexColour { hex, alpha: alpha.clamp(0.0, 1.0) }
@@ -31,9 +31,9 @@ pub fn parse(text: &str) -> Option<HexColour> {
     let alpha = rest.first().copied().unwrap_or(1.0);
 
     match notation {
-        "rgb" | "rgba" => Some(HexColour::of(three.map(|part| part / 255.0), alpha)),
-        "color" => Some(HexColour::of(three, alpha)),
-        "oklab" => Some(HexColour::of(of_oklab(three), alpha)),
+        "rgb" | "rgba" => Some(HexColour::from_components(three.map(|part| part / 255.0), alpha)),
+        "color" => Some(HexColour::from_components(three, alpha)),
+        "oklab" => Some(HexColour::from_components(of_oklab(three), alpha)),
         _ => None,
     }
 }

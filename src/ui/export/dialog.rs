@@ -2,11 +2,11 @@
 
 use super::form_fields::ExportFields;
 use super::handout::Handout;
-use super::logs_picture::LogsPicture;
+use super::logs_picture::ExportedLogsPicture;
 use super::settings::{self, ExportSettings, ExportSubject};
 use super::standalone_svg::StandaloneSvg;
 use super::worker_job::{self, ExportJobSlot};
-use super::{create_blob, picture, png_and_clipboard, recording};
+use super::{build_picture, create_blob, png_and_clipboard, recording_to_export};
 use crate::i18n::{self, say};
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::{clone, use_svg_url};
@@ -75,7 +75,7 @@ const CLUSTER_SIZE: PixelSize = PixelSize { width: 720.0, height: 560.0 };
 #[component]
 fn ExportForm() -> Html {
     let run_store = use_run_store();
-    let store = use_store(run_store.store::<ExportSettings>());
+    let store = use_store(run_store.panel_store::<ExportSettings>());
     let choice = store.read().clone();
     let status = use_state(|| ExportStatus::Idle);
     let job_slot = use_mut_ref(|| None);
@@ -84,8 +84,8 @@ fn ExportForm() -> Html {
     // Cancel a running export when the dialog closes.
     use_effect_with((), clone!([job_slot], |()| move || worker_job::cancel(&job_slot)));
 
-    let last = use_view(|run_store| logs::source::extent(run_store).last);
-    let ((first, end), columns_note) = settings::columns(choice.columns, *last);
+    let last = use_view(|run_store| logs::source::index_range(run_store).last);
+    let ((first, end), columns_note) = settings::clamp_index_range(choice.columns, *last);
     let shown = use_picture(&run_store, &choice, &room);
     let preview = shown.as_ref().and_then(|shown| shown.as_ref().ok());
     let src = use_svg_url(preview.map(|picture| picture.svg.clone()));
@@ -98,22 +98,22 @@ fn ExportForm() -> Html {
     };
     let cancel = clone!([job_slot], move |_: MouseEvent| worker_job::cancel(&job_slot));
     let busy = matches!(*status, ExportStatus::Busy(_));
-    let end_us = recording(&run_store, &choice).end.at_us;
+    let end_us = recording_to_export(&run_store, &choice).end.at_us;
     let follows = use_view(|run_store| run_store.with_timeline(|timeline| !timeline.is_at_end()));
 
     html! {
         <div class="export">
             <ExportFields run_store={run_store.clone()} choice={choice.clone()} last={*last} follows={*follows} size={preview.map(|it| (it.width, it.height))} />
-            if choice.what.is_picture() {
+            if choice.subject.is_picture() {
                 <div class="export-preview">
-                    <img {src} alt={say!("export-preview", what = choice.what.name()).to_string()} />
+                    <img {src} alt={say!("export-preview", what = choice.subject.name()).to_string()} />
                     if let Some(Err(why)) = &*shown { <p class="trouble">{ why }</p> }
-                    if let Some(note) = columns_note.filter(|_| choice.what.has_logs()) { <p class="warning">{ note.into_html() }</p> }
+                    if let Some(note) = columns_note.filter(|_| choice.subject.has_logs()) { <p class="warning">{ note.into_html() }</p> }
                 </div>
             }
             <div class="export-room" aria-hidden="true" ref={room.clone()}>
-                if choice.what.has_cluster_view() { <ClusterPanel layout={ClusterLayout::ring(CLUSTER_SIZE)} detailed=true /> }
-                if choice.what.has_logs() { <LogsPicture {first} last={end} /> }
+                if choice.subject.has_cluster_view() { <ClusterPanel layout={ClusterLayout::ring(CLUSTER_SIZE)} detailed=true /> }
+                if choice.subject.has_logs() { <ExportedLogsPicture {first} last={end} /> }
             </div>
             <div class="export-end">
                 <p role="status" class="export-said">
@@ -152,7 +152,10 @@ fn use_picture(
     use_effect_with((choice.clone(), *revision), move |(choice, _)| {
         let choice = choice.clone();
         let making = Timeout::new(SETTLED_MS, move || {
-            let made = choice.what.is_picture().then(|| picture(&run_store, &choice, room.cast::<Element>()));
+            let made = choice
+                .subject
+                .is_picture()
+                .then(|| build_picture(&run_store, &choice, room.cast::<Element>()));
             setter.set(made);
         });
         move || drop(making)
@@ -173,7 +176,7 @@ fn export(
     let progress = Callback::from(clone!([status], move |at_us| status.set(ExportStatus::Busy(at_us))));
     let (end, kind) = file_of(choice);
     let kind = if to_clipboard && kind != "image/png" { "text/plain" } else { kind };
-    let run = recording(run_store, choice);
+    let run = recording_to_export(run_store, choice);
     let name = settings::file_name(run.setup.seed, run.end.at_us, &end);
     let made = create_blob(run_store.clone(), choice.clone(), room, kind, Rc::clone(job_slot), progress);
 
@@ -217,7 +220,7 @@ fn export(
 
 /// Returns the file name suffix and the media type of the export.
 fn file_of(choice: &ExportSettings) -> (String, &'static str) {
-    match (choice.what, choice.form) {
+    match (choice.subject, choice.image_format) {
         (ExportSubject::Text(text), _) => {
             let (_, end, kind) = text.file();
             (end.to_owned(), kind)

@@ -27,22 +27,22 @@ pub struct ExportFieldsProps {
 #[component]
 pub fn ExportFields(props: &ExportFieldsProps) -> Html {
     let choice = &props.choice;
-    let (texts, tools) = ExportSubject::texts();
+    let (texts, tools) = ExportSubject::text_formats();
     html! {
         <div class="export-fields">
-            { kinds(props, say!("export-pictures"), &ExportSubject::PICTURES) }
-            { kinds(props, say!("export-texts"), &texts) }
-            { kinds(props, say!("export-tools"), &tools) }
-            <p class="export-about">{ choice.what.description().into_html() }</p>
-            if choice.what.is_picture() {
+            { subject_radio_group(props, say!("export-pictures"), &ExportSubject::PICTURES) }
+            { subject_radio_group(props, say!("export-texts"), &texts) }
+            { subject_radio_group(props, say!("export-tools"), &tools) }
+            <p class="export-about">{ choice.subject.description().into_html() }</p>
+            if choice.subject.is_picture() {
                 { of_picture(props) }
             } else {
                 <a class="export-reference" href="formats.md" download="wavetank-formats.md">{ say!("export-reference").into_html() }</a>
             }
-            if !choice.what.is_picture() && props.follows {
-                { check(props, say!("export-whole"), choice.whole, |choice, on| choice.whole = on) }
+            if !choice.subject.is_picture() && props.follows {
+                { check(props, say!("export-whole"), choice.includes_whole_run, |choice, on| choice.includes_whole_run = on) }
             }
-            if matches!(choice.what, ExportSubject::Text(Text::Words(_))) {
+            if matches!(choice.subject, ExportSubject::Text(Text::Words(_))) {
                 { check(props, say!("export-filtered"), choice.filtered, |choice, on| choice.filtered = on) }
             }
         </div>
@@ -50,14 +50,14 @@ pub fn ExportFields(props: &ExportFieldsProps) -> Html {
 }
 
 /// Draws a titled group of radio buttons, one for each kind of export.
-fn kinds(props: &ExportFieldsProps, legend: LocalizedText, kinds: &[ExportSubject]) -> Html {
+fn subject_radio_group(props: &ExportFieldsProps, legend: LocalizedText, kinds: &[ExportSubject]) -> Html {
     let kind = |what: &ExportSubject| {
         let what = *what;
         let choice = &props.choice;
-        let onchange = change(props, move |choice, _| choice.what = what);
+        let onchange = change_handler(props, move |choice, _| choice.subject = what);
         html! {
             <label key={what.key()} class="export-kind">
-                <input type="radio" name="export-what" value={what.key()} checked={what == choice.what} {onchange} />
+                <input type="radio" name="export-what" value={what.key()} checked={what == choice.subject} {onchange} />
                 { what.name() }
             </label>
         }
@@ -72,15 +72,15 @@ fn kinds(props: &ExportFieldsProps, legend: LocalizedText, kinds: &[ExportSubjec
 
 fn of_picture(props: &ExportFieldsProps) -> Html {
     let choice = &props.choice;
-    if choice.what == ExportSubject::Diagram {
+    if choice.subject == ExportSubject::Diagram {
         // The diagram has its own colours and caption, so only its format can be chosen.
         return html! { <div class="setup-grid">{ forms(props) }</div> };
     }
 
-    let title = change(props, |choice, text| choice.title = text);
+    let title = change_handler(props, |choice, text| choice.title = text);
     html! {
         <>
-            if choice.what.has_logs() { { columns(props) } }
+            if choice.subject.has_logs() { { index_range_fields(props) } }
             <div class="setup-grid">
                 { forms(props) }
                 { colours(props) }
@@ -88,15 +88,18 @@ fn of_picture(props: &ExportFieldsProps) -> Html {
                     <input class="field" type="text" value={choice.title.clone()} maxlength="300" oninput={title.reform(|event: InputEvent| event.into())} autocomplete="off" />
                 </label>
             </div>
-            { check(props, say!("export-with-facts"), choice.facts, |choice, on| choice.facts = on) }
+            { check(props, say!("export-with-facts"), choice.shows_run_details, |choice, on| choice.shows_run_details = on) }
             { check(props, say!("export-transparent"), choice.transparent, |choice, on| choice.transparent = on) }
         </>
     }
 }
 
 /// Returns a change handler that applies a field's value to the settings.
-fn change(props: &ExportFieldsProps, set: impl Fn(&mut ExportSettings, String) + 'static) -> Callback<Event> {
-    bind(&props.run_store.store(), set)
+fn change_handler(
+    props: &ExportFieldsProps,
+    set: impl Fn(&mut ExportSettings, String) + 'static,
+) -> Callback<Event> {
+    bind(&props.run_store.panel_store(), set)
 }
 
 fn check(
@@ -105,7 +108,7 @@ fn check(
     on: bool,
     set: fn(&mut ExportSettings, bool),
 ) -> Html {
-    let onchange = change(props, move |choice, value| set(choice, value == "yes"));
+    let onchange = change_handler(props, move |choice, value| set(choice, value == "yes"));
     html! { <label class="check"><input type="checkbox" checked={on} {onchange} />{ text }</label> }
 }
 
@@ -117,9 +120,9 @@ const FORMS: [(ImageFormat, &str); 4] = [
 ];
 
 fn forms(props: &ExportFieldsProps) -> Html {
-    let onchange = change(props, |choice, value| {
+    let onchange = change_handler(props, |choice, value| {
         if let Some((form, _)) = FORMS.into_iter().find(|(_, name)| *name == value) {
-            choice.form = form;
+            choice.image_format = form;
         }
     });
     let label = |form: ImageFormat| match (form, props.size) {
@@ -135,7 +138,7 @@ fn forms(props: &ExportFieldsProps) -> Html {
             Err(_) => say!("export-png-too-large", scale = u32::from(scale)),
         },
     };
-    let why = props.size.and_then(|(width, height)| match props.choice.form {
+    let why = props.size.and_then(|(width, height)| match props.choice.image_format {
         ImageFormat::Svg => None,
         ImageFormat::Png(scale) => bitmap_size(width, height, scale).err(),
     });
@@ -145,7 +148,7 @@ fn forms(props: &ExportFieldsProps) -> Html {
             <label>{ say!("export-format") }
                 <select class="field" data-field="form" {onchange}>
                     { for FORMS.into_iter().map(|(form, name)| html! {
-                        <option key={name} value={name} selected={form == props.choice.form}>{ label(form).into_html() }</option>
+                        <option key={name} value={name} selected={form == props.choice.image_format}>{ label(form).into_html() }</option>
                     }) }
                 </select>
             </label>
@@ -160,7 +163,7 @@ fn colours(props: &ExportFieldsProps) -> Html {
         (ExportColourScheme::Light, "light"),
         (ExportColourScheme::Dark, "dark"),
     ];
-    let onchange = change(props, |choice, value| {
+    let onchange = change_handler(props, |choice, value| {
         choice.colours =
             COLOURS.iter().find(|(_, name)| *name == value).map_or(ExportColourScheme::Screen, |it| it.0);
     });
@@ -176,7 +179,7 @@ fn colours(props: &ExportFieldsProps) -> Html {
 }
 
 /// Draws the fields for the first and last log index. An empty field means the default.
-fn columns(props: &ExportFieldsProps) -> Html {
+fn index_range_fields(props: &ExportFieldsProps) -> Html {
     let field = |label: LocalizedText, value: Option<u64>, onchange: Callback<Event>| {
         html! {
             <label>{ label }
@@ -188,8 +191,8 @@ fn columns(props: &ExportFieldsProps) -> Html {
     let (from, to) = props.choice.columns;
     html! {
         <div class="setup-grid">
-            { field(say!("export-from"), from, change(props, |choice, text| choice.columns.0 = text.trim().parse().ok())) }
-            { field(say!("export-to"), to, change(props, |choice, text| choice.columns.1 = text.trim().parse().ok())) }
+            { field(say!("export-from"), from, change_handler(props, |choice, text| choice.columns.0 = text.trim().parse().ok())) }
+            { field(say!("export-to"), to, change_handler(props, |choice, text| choice.columns.1 = text.trim().parse().ok())) }
         </div>
     }
 }

@@ -3,7 +3,7 @@
 
 mod exercise_text;
 
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::layout::diagram::{DiagramViewport, SpaceTimeDiagram, svg, svg_size};
 use crate::sim::{Event, Server};
 use crate::timeline::{Recording, Run, RunTimestamp};
@@ -15,8 +15,8 @@ use crate::ui::state::run_store::RunStore;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::dialog::use_paused;
 use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::html_builders::{list, print_only, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
-use crate::ui::widgets::markup::{around, list, print_only};
 use std::rc::Rc;
 use std::sync::Arc;
 use yew::prelude::*;
@@ -99,7 +99,7 @@ struct HandoutRunExcerpt {
 
 impl HandoutRunExcerpt {
     /// Starts the excerpt at `from_ms`. By default it covers the last [`EVENTS`] events.
-    fn timed(run_store: &RunStore, from_ms: Option<u64>) -> HandoutRunExcerpt {
+    fn from_time(run_store: &RunStore, from_ms: Option<u64>) -> HandoutRunExcerpt {
         let (now, to_us) = run_store.with_run(|run| (run.world().events(), run.world().now_us()));
         let known = run_store
             .with_timeline(|timeline| timeline.trace(now.saturating_sub(EVENTS_MAX as u64), now, EVENTS_MAX));
@@ -125,7 +125,7 @@ impl HandoutRunExcerpt {
 
     /// Starts the excerpt after `from` actions. By default it covers a walkthrough's current step, or else
     /// the last [`ACTIONS`] actions.
-    fn manual(run_store: &RunStore, from: Option<u64>) -> HandoutRunExcerpt {
+    fn from_action_count(run_store: &RunStore, from: Option<u64>) -> HandoutRunExcerpt {
         let (now, all) = run_store.with_run(|run| (run.world().events(), run.actions().len()));
         let since = |event: u64| run_store.with_timeline(|timeline| timeline.trace(event, now, EVENTS_MAX));
         let step = run_store
@@ -156,13 +156,13 @@ impl HandoutContent {
     fn of(run_store: &RunStore, from: Option<u64>) -> HandoutContent {
         let is_manual = run_store.with_run(|run| run.world().is_manual());
         let HandoutRunExcerpt { before, events, from, to, times_us } = if is_manual {
-            HandoutRunExcerpt::manual(run_store, from)
+            HandoutRunExcerpt::from_action_count(run_store, from)
         } else {
-            HandoutRunExcerpt::timed(run_store, from)
+            HandoutRunExcerpt::from_time(run_store, from)
         };
         let (servers, after) =
             run_store.with_run(|run| (run.world().servers().len() as u8, HandoutLogRow::all(run)));
-        let steps = exercise_text::steps(&events, is_manual);
+        let steps = exercise_text::describe_actions(&events, is_manual);
 
         let diagram = if is_manual {
             SpaceTimeDiagram::by_steps(&events, servers)
@@ -172,7 +172,7 @@ impl HandoutContent {
         let height = ROW * (diagram.rows().len() as f64 + 1.0);
         let sheet = DiagramViewport::new(Rc::new(diagram), WIDTH, height, !is_manual);
 
-        let givens = before.as_ref().map(exercise_text::state).unwrap_or_default();
+        let givens = before.as_ref().map(exercise_text::describe_given_state).unwrap_or_default();
         let before = before.as_ref().map(HandoutLogRow::all).unwrap_or_default();
         let last = before.iter().chain(&after).map(HandoutLogRow::last).max().unwrap_or_default();
         let last = (last + 2).max(COLUMNS_LEAST);
@@ -234,7 +234,7 @@ pub fn Handout() -> Html {
 /// Draws the exercise page and the answer key.
 fn pages(paper: &HandoutContent, title: &str, picture: &AttrValue) -> Html {
     let title = if title.trim().is_empty() { say!("handout-title").into() } else { title.to_owned() };
-    let at = |us: u64| say!("handout-at", time = TextArgument::Moment(us));
+    let at = |us: u64| say!("handout-at", time = LocalizedTextArgument::Moment(us));
     let (from, to) = match paper.times_us {
         Some((from_us, to_us)) => (at(from_us), at(to_us)),
         None => (say!("handout-at-start"), say!("handout-at-end")),
@@ -247,18 +247,18 @@ fn pages(paper: &HandoutContent, title: &str, picture: &AttrValue) -> Html {
                 <h1>{ &title }</h1>
                 <p class="paper-name">{ say!("handout-name").into_html() }</p>
                 <h2>{ say!("handout-before", time = from).into_html() }</h2>
-                { table(&paper.before, paper.columns, true) }
-                { around("p", "", format!("{} {}", say!("handout-committed"), paper.givens.join(" ")).into()) }
+                { logs_table(&paper.before, paper.columns, true) }
+                { wrap_in_element("p", "", format!("{} {}", say!("handout-committed"), paper.givens.join(" ")).into()) }
                 <h2>{ say!("handout-happens").into_html() }</h2>
                 <img src={picture.clone()} alt={say!("handout-happens").to_string()} width={width.to_string()} height={height.to_string()} />
                 { list(if paper.times_us.is_some() { "ul" } else { "ol" }, &paper.steps) }
                 <h2>{ say!("handout-after", time = to.clone()).into_html() }</h2>
-                { table(&paper.after, paper.columns, false) }
+                { logs_table(&paper.after, paper.columns, false) }
             </section>
             <section class="paper-page paper-key">
                 <h1>{ say!("handout-key", title).into_html() }</h1>
                 <h2>{ say!("handout-solution", time = to).into_html() }</h2>
-                { table(&paper.after, paper.columns, true) }
+                { logs_table(&paper.after, paper.columns, true) }
                 <p>{ say!("handout-committed").into_html() }</p>
             </section>
         </>
@@ -266,7 +266,7 @@ fn pages(paper: &HandoutContent, title: &str, picture: &AttrValue) -> Html {
 }
 
 /// Logs as a table, filled in or blank.
-fn table(rows: &[HandoutLogRow], (first, last): (u64, u64), filled: bool) -> Html {
+fn logs_table(rows: &[HandoutLogRow], (first, last): (u64, u64), filled: bool) -> Html {
     let cell = |row: &HandoutLogRow, index: u64| {
         let place = index.checked_sub(row.first).and_then(|place| usize::try_from(place).ok());
         let entry = place.and_then(|place| row.entries.get(place)).filter(|_| filled);

@@ -5,9 +5,9 @@ use crate::raft::ReplicationMode;
 use crate::ui::labels::term_class;
 use crate::ui::picture::geometry::LogRowSize;
 use crate::ui::picture::logs;
-use crate::ui::picture::logs::columns::LogColumns;
+use crate::ui::picture::logs::columns::LogColumnLayout;
 use crate::ui::picture::logs::row::LogRow;
-use crate::ui::picture::logs::view::{LogRowView, LogViewOptions};
+use crate::ui::picture::logs::view_model::{LogRowView, LogViewOptions};
 use crate::ui::state::hooks::{use_run_store, use_view_of};
 use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
@@ -20,7 +20,7 @@ const NOTES: f64 = 210.0;
 const SIZE: LogRowSize = LogRowSize { head: 22.0, pitch: 62.0, cell: 44.0 };
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct LogsPictureProps {
+pub struct ExportedLogsPictureProps {
     /// The first log index to draw.
     pub first: u64,
     /// The last log index to draw.
@@ -29,16 +29,16 @@ pub struct LogsPictureProps {
 
 /// The logs as a picture.
 #[component]
-pub fn LogsPicture(props: &LogsPictureProps) -> Html {
-    let &LogsPictureProps { first, last } = props;
+pub fn ExportedLogsPicture(props: &ExportedLogsPictureProps) -> Html {
+    let &ExportedLogsPictureProps { first, last } = props;
     let run_store = use_run_store();
     let rows = use_view_of(
         run_store,
         LogViewOptions { first, last, by_sides: false, detailed: true },
         logs::source::rows,
     );
-    let columns = Rc::new(LogColumns::fit(&rows, first..=last, SIZE, NAMES, f64::MAX));
-    let notes = if rows.iter().any(|row| row.waiting.is_some()) { NOTES } else { 24.0 };
+    let columns = Rc::new(LogColumnLayout::fit(&rows, first..=last, SIZE, NAMES, f64::MAX));
+    let notes = if rows.iter().any(|row| row.commit_blocker.is_some()) { NOTES } else { 24.0 };
     let width = columns.end_of(last) + notes;
     let height = SIZE.top(rows.len());
     let choose = use_callback((), |_, ()| {});
@@ -51,7 +51,7 @@ pub fn LogsPicture(props: &LogsPictureProps) -> Html {
                 <g key={row.id.number()} transform={format!("translate(0 {})", SIZE.top(n))}>
                     <circle class={classes!("picture-dot", term_class(row.term))} cx="5" cy="14" r="5" />
                     <text class="picture-name" x="16" y="19">{ row.id.to_string() }</text>
-                    <text class="picture-note" x="0" y="36">{ note(row) }</text>
+                    <text class="picture-note" x="0" y="36">{ server_note(row) }</text>
                     <LogRow row={Rc::clone(row)} columns={Rc::clone(&columns)} size={SIZE} choose={choose.clone()} />
                 </g>
             }) }
@@ -77,7 +77,7 @@ fn mode_word(row: &LogRowView) -> Option<LocalizedText> {
 }
 
 /// Returns the note beside a server's log: its term and its status.
-fn note(row: &LogRowView) -> String {
+fn server_note(row: &LogRowView) -> String {
     let term = row.term;
     match mode_word(row) {
         _ if row.retired => say!("log-disk-lost"),
@@ -113,9 +113,9 @@ mod tests {
     fn a_servers_note_says_its_term_and_what_it_is() {
         // Normal replication adds nothing to the note.
         let row = row(1, 2);
-        assert_eq!(note(&row), "term 3");
-        assert_eq!(note(&LogRowView { leads: true, ..row.clone() }), "term 3, leader");
-        assert_eq!(note(&LogRowView { up: false, ..row.clone() }), "term 3, crashed");
-        assert_eq!(note(&LogRowView { progress: None, ..row }), "term 3");
+        assert_eq!(server_note(&row), "term 3");
+        assert_eq!(server_note(&LogRowView { leads: true, ..row.clone() }), "term 3, leader");
+        assert_eq!(server_note(&LogRowView { up: false, ..row.clone() }), "term 3, crashed");
+        assert_eq!(server_note(&LogRowView { progress: None, ..row }), "term 3");
     }
 }

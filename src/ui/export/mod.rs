@@ -1,6 +1,6 @@
 //! The page's export feature: pictures for slides and print, and a run as text or for other programs.
 //!
-//! **A picture is a copy of the page's SVG** with its computed styles inlined ([`picture`]), so there is one
+//! **A picture is a copy of the page's SVG** with its computed styles inlined ([`build_picture`]), so there is one
 //! drawing and one palette. **Text comes from a replay** in the worker, so a long run does not block the
 //! page.
 
@@ -18,14 +18,14 @@ mod worker_job;
 pub use dialog::ExportDialog;
 
 use crate::export;
-use crate::i18n::{TextArgument, all, say};
+use crate::i18n::{LocalizedTextArgument, all, say};
 use crate::timeline::Recording;
 use crate::ui::browser::files;
 use crate::ui::jobs::run_export::ExportRequest;
-use crate::ui::picture::diagram;
+use crate::ui::picture::space_time_diagram;
 use crate::ui::state::run_store::RunStore;
 use settings::{ExportColourScheme, ExportSettings, ExportSubject, ImageFormat};
-use standalone_svg::{PictureOptions, StandaloneSvg};
+use standalone_svg::{PictureExportOptions, StandaloneSvg};
 use web_sys::{Blob, Element};
 use worker_job::ExportJobSlot;
 use yew::Callback;
@@ -34,7 +34,7 @@ use yew::Callback;
 fn run_caption(run_store: &RunStore) -> String {
     run_store.with_run(|run| {
         let world = run.world();
-        let time = TextArgument::Moment(run_store.view_us() as u64);
+        let time = LocalizedTextArgument::Moment(run_store.view_us() as u64);
         let seed = world.setup().seed.to_string();
         let servers = world.servers().len();
         let mut off = world.rules().off().map(crate::raft::Rule::name).peekable();
@@ -46,19 +46,22 @@ fn run_caption(run_store: &RunStore) -> String {
 }
 
 /// Builds the chosen picture from its rendering in the hidden element `room`.
-fn picture(
+fn build_picture(
     run_store: &RunStore,
     choice: &ExportSettings,
     room: Option<Element>,
 ) -> Result<StandaloneSvg, String> {
-    if choice.what == ExportSubject::Diagram {
+    if choice.subject == ExportSubject::Diagram {
         // The page draws the diagram on a canvas, so there is no SVG to copy.
-        let made =
-            diagram::export_svg(run_store).map(|(svg, width, height)| StandaloneSvg { svg, width, height });
+        let made = space_time_diagram::export_svg(run_store).map(|(svg, width, height)| StandaloneSvg {
+            svg,
+            width,
+            height,
+        });
         return made.ok_or_else(|| say!("export-no-diagram").into());
     }
 
-    let look = PictureOptions {
+    let look = PictureExportOptions {
         scheme: match choice.colours {
             ExportColourScheme::Screen => None,
             ExportColourScheme::Light => Some("light"),
@@ -66,23 +69,23 @@ fn picture(
         },
         transparent: choice.transparent,
         title: choice.title.trim().to_owned(),
-        facts: if choice.facts { run_caption(run_store) } else { String::new() },
+        subtitle: if choice.shows_run_details { run_caption(run_store) } else { String::new() },
     };
 
     let find = |name| room.as_ref()?.query_selector(name).ok()?;
     let names = [
-        choice.what.has_cluster_view().then_some("svg.stage"),
-        choice.what.has_logs().then_some(".log-grid"),
+        choice.subject.has_cluster_view().then_some("svg.stage"),
+        choice.subject.has_logs().then_some(".log-grid"),
     ];
     let sources: Option<Vec<Element>> = names.into_iter().flatten().map(find).collect();
     sources
-        .and_then(|sources| standalone_svg::of(&sources, &look).ok())
+        .and_then(|sources| standalone_svg::from_elements(&sources, &look).ok())
         .ok_or_else(png_and_clipboard::picture_failed_message)
 }
 
 /// Returns the recording to export: up to the current moment, or the whole run.
-fn recording(run_store: &RunStore, choice: &ExportSettings) -> Recording {
-    if choice.whole && !choice.what.is_picture() {
+fn recording_to_export(run_store: &RunStore, choice: &ExportSettings) -> Recording {
+    if choice.includes_whole_run && !choice.subject.is_picture() {
         run_store.whole_recording()
     } else {
         run_store.recording()
@@ -99,16 +102,16 @@ async fn create_blob(
     progress: Callback<u64>,
 ) -> Result<Blob, String> {
     let text = |text: &str| {
-        files::blob(&js_sys::Array::of1(&text.into()), kind)
+        files::blob_from_parts(&js_sys::Array::of1(&text.into()), kind)
             .map_err(|_| png_and_clipboard::out_of_memory_message())
     };
-    let form = match choice.what {
-        ExportSubject::Recording => return text(&recording(&run_store, &choice).to_json()),
+    let form = match choice.subject {
+        ExportSubject::Recording => return text(&recording_to_export(&run_store, &choice).to_json()),
         ExportSubject::Stage | ExportSubject::Logs | ExportSubject::StageAndLogs | ExportSubject::Diagram => {
-            let picture = picture(&run_store, &choice, room)?;
-            return match choice.form {
+            let picture = build_picture(&run_store, &choice, room)?;
+            return match choice.image_format {
                 ImageFormat::Svg => text(&picture.svg),
-                ImageFormat::Png(scale) => png_and_clipboard::png(picture, scale).await,
+                ImageFormat::Png(scale) => png_and_clipboard::render_png(picture, scale).await,
             };
         }
         ExportSubject::Text(export::ExportFormat::Words(_)) if choice.filtered => {
@@ -117,9 +120,10 @@ async fn create_blob(
         ExportSubject::Text(form) => form,
     };
 
-    let order = ExportRequest { recording: recording(&run_store, &choice), form };
+    let order = ExportRequest { recording: recording_to_export(&run_store, &choice), form };
     let blob =
-        wasm_bindgen_futures::JsFuture::from(worker_job::write(order, kind, &job_slot, progress)).await;
+        wasm_bindgen_futures::JsFuture::from(worker_job::start_export(order, kind, &job_slot, progress))
+            .await;
     blob.map(Into::into)
         .map_err(|why| why.as_string().unwrap_or_else(png_and_clipboard::picture_failed_message))
 }

@@ -40,7 +40,7 @@ pub async fn copy(kind: &str, promise: &Promise) -> Result<(), JsValue> {
 ///
 /// # Errors
 /// A sentence, when it is too large, or the browser does not draw it.
-pub async fn png(picture: StandaloneSvg, scale: u8) -> Result<Blob, String> {
+pub async fn render_png(picture: StandaloneSvg, scale: u8) -> Result<Blob, String> {
     let size = bitmap_size(picture.width, picture.height, scale)?;
     rasterise(&picture.svg, size).await.map_err(|_| picture_failed_message())
 }

@@ -31,7 +31,7 @@ impl ExportSubject {
 
     /// Returns the text formats in two groups: Wavetank's own, and those of other tools.
     #[must_use]
-    pub fn texts() -> (Vec<ExportSubject>, Vec<ExportSubject>) {
+    pub fn text_formats() -> (Vec<ExportSubject>, Vec<ExportSubject>) {
         let (own, tools): (Vec<Text>, Vec<Text>) = Text::ALL
             .into_iter()
             .partition(|text| matches!(text, Text::Words(_) | Text::Trace | Text::History));
@@ -117,13 +117,13 @@ pub enum ExportColourScheme {
 /// What is exported, and how.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExportSettings {
-    pub what: ExportSubject,
-    pub form: ImageFormat,
+    pub subject: ExportSubject,
+    pub image_format: ImageFormat,
     pub colours: ExportColourScheme,
     /// Whether a picture has no background.
     pub transparent: bool,
     /// Whether a picture's caption states the time, the seed and the number of servers.
-    pub facts: bool,
+    pub shows_run_details: bool,
     /// The title below a picture; may be empty.
     pub title: String,
     /// The first and the last log index to draw, if the user has set them.
@@ -131,21 +131,21 @@ pub struct ExportSettings {
     /// Whether the plain text has only the events that pass the event feed's filter.
     pub filtered: bool,
     /// Whether a text export continues past the current moment to the end of the run.
-    pub whole: bool,
+    pub includes_whole_run: bool,
 }
 
 impl Default for ExportSettings {
     fn default() -> ExportSettings {
         ExportSettings {
-            what: ExportSubject::default(),
-            form: ImageFormat::Png(2),
+            subject: ExportSubject::default(),
+            image_format: ImageFormat::Png(2),
             colours: ExportColourScheme::default(),
             transparent: false,
-            facts: true,
+            shows_run_details: true,
             title: String::new(),
             columns: (None, None),
             filtered: false,
-            whole: false,
+            includes_whole_run: false,
         }
     }
 }
@@ -158,7 +158,10 @@ const COLUMNS_USUAL: u64 = 20;
 /// Clamps the requested range of log indexes to `last` and to [`COLUMNS_MAX`]. Also returns a warning if that
 /// changed it.
 #[must_use]
-pub fn columns((from, to): (Option<u64>, Option<u64>), last: u64) -> ((u64, u64), Option<LocalizedText>) {
+pub fn clamp_index_range(
+    (from, to): (Option<u64>, Option<u64>),
+    last: u64,
+) -> ((u64, u64), Option<LocalizedText>) {
     let last = last.max(1);
     let end = to.unwrap_or(last).clamp(1, last);
     let begin = from.unwrap_or_else(|| (end + 1).saturating_sub(COLUMNS_USUAL)).clamp(1, end);
@@ -207,19 +210,19 @@ mod tests {
             ((None, Some(30)), 90, (11, 30)),
             ((Some(5), Some(6)), 90, (5, 6)),
         ] {
-            assert_eq!(columns(asked, last), (drawn, None), "{asked:?}");
+            assert_eq!(clamp_index_range(asked, last), (drawn, None), "{asked:?}");
         }
     }
 
     #[test]
     fn columns_that_are_not_there_or_too_many_are_reported() {
-        let (drawn, why) = columns((Some(1), None), 1000);
+        let (drawn, why) = clamp_index_range((Some(1), None), 1000);
         assert_eq!(drawn, (801, 1000));
         assert_eq!(why.unwrap().to_string(), "One picture holds up to 200 columns. Showing 801 to 1,000.");
-        let (drawn, why) = columns((Some(0), Some(99)), 9);
+        let (drawn, why) = clamp_index_range((Some(0), Some(99)), 9);
         assert_eq!(drawn, (1, 9));
         assert_eq!(why.unwrap().to_string(), "The range must ascend and lie within 1 to 9. Showing 1 to 9.");
-        assert_eq!(columns((Some(8), Some(3)), 9).0, (3, 3));
+        assert_eq!(clamp_index_range((Some(8), Some(3)), 9).0, (3, 3));
     }
 
     #[test]

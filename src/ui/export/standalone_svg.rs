@@ -5,7 +5,7 @@
 //! style sheet or script.
 
 use super::colour::{self, HexColour};
-use super::svg_helpers::{attribute, dashes, length, number, wrap_lines};
+use super::svg_helpers::{format_number, parse_length, scale_dash_array, wrap_lines, write_attribute};
 use crate::layout::escape_xml;
 use crate::ui::browser::dom;
 use wasm_bindgen::{JsCast, JsValue};
@@ -13,7 +13,7 @@ use web_sys::{CssStyleDeclaration, Document, Element, HtmlElement, Node};
 
 /// The colours and caption of an exported picture.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct PictureOptions {
+pub struct PictureExportOptions {
     /// `light` or `dark`; `None` for the page's current scheme.
     pub scheme: Option<&'static str>,
     /// Whether to omit the background.
@@ -21,7 +21,7 @@ pub struct PictureOptions {
     /// The bold first line of the caption; may be empty.
     pub title: String,
     /// The second line of the caption; may be empty.
-    pub facts: String,
+    pub subtitle: String,
 }
 
 /// A self-contained SVG image with its size.
@@ -42,7 +42,7 @@ const MARGIN: f64 = 12.0;
 ///
 /// # Errors
 /// When the browser fails to clone or measure an element.
-pub fn of(sources: &[Element], look: &PictureOptions) -> Result<StandaloneSvg, JsValue> {
+pub fn from_elements(sources: &[Element], look: &PictureExportOptions) -> Result<StandaloneSvg, JsValue> {
     let document = gloo_utils::document();
     let room = hidden_container(&document, look)?;
     let mut copies = Vec::new();
@@ -63,7 +63,7 @@ pub fn of(sources: &[Element], look: &PictureOptions) -> Result<StandaloneSvg, J
 }
 
 /// Creates an invisible container with the chosen colour scheme.
-fn hidden_container(document: &Document, look: &PictureOptions) -> Result<HtmlElement, JsValue> {
+fn hidden_container(document: &Document, look: &PictureExportOptions) -> Result<HtmlElement, JsValue> {
     let room: HtmlElement = document.create_element("div")?.dyn_into()?;
     room.set_class_name("export-room");
     room.set_attribute("aria-hidden", "true")?;
@@ -82,11 +82,11 @@ impl ComputedStyle {
     }
 
     fn number(&self, name: &str) -> f64 {
-        length(&self.get(name)).unwrap_or(1.0)
+        parse_length(&self.get(name)).unwrap_or(1.0)
     }
 
     /// Returns the colour of `fill` or `stroke`, or `None` if it is invisible.
-    fn paint(&self, name: &str) -> Option<HexColour> {
+    fn paint_colour(&self, name: &str) -> Option<HexColour> {
         let colour = colour::parse(&self.get(name))?;
         let alpha = colour.alpha * self.number(&format!("{name}-opacity"));
         Some(HexColour { alpha, ..colour }).filter(|colour| colour.alpha > 0.0)
@@ -95,8 +95,8 @@ impl ComputedStyle {
     /// Writes an element's fill and stroke as attributes. Returns whether either is visible.
     fn write_paint(&self, name: &str, out: &mut String, dash_scale: f64) -> bool {
         // A `<line>` has no area to fill.
-        let fill = if name == "line" { None } else { self.paint("fill") };
-        let stroke = self.paint("stroke");
+        let fill = if name == "line" { None } else { self.paint_colour("fill") };
+        let stroke = self.paint_colour("stroke");
         let width = self.number("stroke-width");
         let stroke = stroke.filter(|_| width > 0.0);
 
@@ -105,11 +105,11 @@ impl ComputedStyle {
         }
         if let Some(stroke) = &stroke {
             write_colour(out, "stroke", Some(stroke));
-            attribute(out, "stroke-width", &number(width));
-            if let Some(dashes) = dashes(&self.get("stroke-dasharray"), dash_scale) {
-                attribute(out, "stroke-dasharray", &dashes);
-                let offset = length(&self.get("stroke-dashoffset")).unwrap_or(0.0) * dash_scale;
-                self.write_unless(out, "stroke-dashoffset", &number(offset), "0");
+            write_attribute(out, "stroke-width", &format_number(width));
+            if let Some(dashes) = scale_dash_array(&self.get("stroke-dasharray"), dash_scale) {
+                write_attribute(out, "stroke-dasharray", &dashes);
+                let offset = parse_length(&self.get("stroke-dashoffset")).unwrap_or(0.0) * dash_scale;
+                self.write_unless(out, "stroke-dashoffset", &format_number(offset), "0");
             }
             self.write_unless(out, "stroke-linecap", &self.get("stroke-linecap"), "butt");
             self.write_unless(out, "stroke-linejoin", &self.get("stroke-linejoin"), "miter");
@@ -118,10 +118,10 @@ impl ComputedStyle {
     }
 
     fn write_font(&self, out: &mut String) {
-        attribute(out, "font-size", &number(self.number("font-size")));
+        write_attribute(out, "font-size", &format_number(self.number("font-size")));
         self.write_unless(out, "font-weight", &self.get("font-weight"), "400");
         if self.get("font-family").contains("mono") {
-            attribute(out, "font-family", "monospace");
+            write_attribute(out, "font-family", "monospace");
         }
         for (name, usual) in
             [("text-anchor", "start"), ("dominant-baseline", "auto"), ("paint-order", "normal")]
@@ -131,26 +131,26 @@ impl ComputedStyle {
     }
 
     fn write_opacity(&self, out: &mut String) {
-        self.write_unless(out, "opacity", &number(self.number("opacity")), "1");
+        self.write_unless(out, "opacity", &format_number(self.number("opacity")), "1");
     }
 
     /// Whether the element and its children are hidden.
-    fn hides(&self) -> bool {
+    fn is_hidden(&self) -> bool {
         self.get("display") == "none" || self.number("opacity") == 0.0
     }
 
     fn write_unless(&self, out: &mut String, name: &str, value: &str, usual: &str) {
         if value != usual && !value.is_empty() {
-            attribute(out, name, value);
+            write_attribute(out, name, value);
         }
     }
 }
 
 fn write_colour(out: &mut String, name: &str, colour: Option<&HexColour>) {
-    let Some(colour) = colour else { return attribute(out, name, "none") };
-    attribute(out, name, &colour.hex);
+    let Some(colour) = colour else { return write_attribute(out, name, "none") };
+    write_attribute(out, name, &colour.hex);
     if colour.alpha < 1.0 {
-        attribute(out, &format!("{name}-opacity"), &number(colour.alpha));
+        write_attribute(out, &format!("{name}-opacity"), &format_number(colour.alpha));
     }
 }
 
@@ -171,7 +171,7 @@ fn geometry_attributes(name: &str) -> Option<&'static [&'static str]> {
 fn copy_attributes(from: &Element, names: &[&str], out: &mut String) {
     for name in names {
         if let Some(value) = from.get_attribute(name) {
-            attribute(out, name, &value);
+            write_attribute(out, name, &value);
         }
     }
 }
@@ -183,7 +183,7 @@ fn read_style(element: &Element) -> Option<ComputedStyle> {
 fn write_picture(
     room: &Element,
     copies: &[Element],
-    look: &PictureOptions,
+    look: &PictureExportOptions,
 ) -> Result<StandaloneSvg, JsValue> {
     let parts: Vec<[f64; 4]> = copies.iter().map(view_box).collect::<Option<_>>().ok_or(JsValue::NULL)?;
     let wide = parts.iter().map(|[_, _, wide, _]| *wide).fold(0.0, f64::max);
@@ -194,11 +194,11 @@ fn write_picture(
     let height = (high + 2.0 * MARGIN + caption_high).ceil();
 
     let mut svg = String::from("<svg xmlns=\"http://www.w3.org/2000/svg\"");
-    attribute(&mut svg, "viewBox", &format!("0 0 {width} {height}"));
-    attribute(&mut svg, "width", &number(width));
-    attribute(&mut svg, "height", &number(height));
+    write_attribute(&mut svg, "viewBox", &format!("0 0 {width} {height}"));
+    write_attribute(&mut svg, "width", &format_number(width));
+    write_attribute(&mut svg, "height", &format_number(height));
     svg += " font-family=\"sans-serif\">\n";
-    svg += &format!("<title>{}</title>\n", escape_xml(format!("{} {}", look.title, look.facts).trim()));
+    svg += &format!("<title>{}</title>\n", escape_xml(format!("{} {}", look.title, look.subtitle).trim()));
     if !look.transparent
         && let Some(ground) = colour::parse(&style.get("background-color"))
     {
@@ -210,7 +210,8 @@ fn write_picture(
     let mut top = MARGIN;
     for (copy, [x, y, own_wide, own_high]) in copies.iter().zip(parts) {
         let left = MARGIN + (wide - own_wide) / 2.0;
-        svg += &format!("<g transform=\"translate({} {})\">\n", number(left - x), number(top - y));
+        svg +=
+            &format!("<g transform=\"translate({} {})\">\n", format_number(left - x), format_number(top - y));
         write_children(copy, &mut svg);
         svg += "</g>\n";
         top += own_high;
@@ -229,7 +230,7 @@ fn write_children(of: &Element, out: &mut String) {
 }
 
 fn write_element(element: &Element, out: &mut String) {
-    let Some(style) = read_style(element).filter(|style| !style.hides()) else { return };
+    let Some(style) = read_style(element).filter(|style| !style.is_hidden()) else { return };
     match element.local_name().as_str() {
         "g" => write_group(element, &style, out),
         "text" => write_text("text", element, &style, out),
@@ -300,7 +301,7 @@ fn write_text(name: &str, element: &Element, style: &ComputedStyle, out: &mut St
 /// Returns the factor from a circle's `pathLength` units to real lengths, since some viewers ignore
 /// `pathLength` for dashes.
 fn dash_scale(element: &Element) -> f64 {
-    let value = |name| element.get_attribute(name).and_then(|text| length(&text));
+    let value = |name| element.get_attribute(name).and_then(|text| parse_length(&text));
     match (value("pathLength"), value("r")) {
         (Some(called), Some(radius)) if called > 0.0 => std::f64::consts::TAU * radius / called,
         _ => 1.0,
@@ -310,17 +311,17 @@ fn dash_scale(element: &Element) -> f64 {
 /// Returns an SVG's view box: x, y, width, height.
 fn view_box(svg: &Element) -> Option<[f64; 4]> {
     let Some(view) = svg.get_attribute("viewBox") else {
-        let side = |name| svg.get_attribute(name).and_then(|text| length(&text));
+        let side = |name| svg.get_attribute(name).and_then(|text| parse_length(&text));
         return Some([0.0, 0.0, side("width")?, side("height")?]);
     };
-    let parts: Option<Vec<f64>> = view.split_whitespace().map(length).collect();
+    let parts: Option<Vec<f64>> = view.split_whitespace().map(parse_length).collect();
     parts?.try_into().ok()
 }
 
 /// Returns the SVG of the caption, starting at `top`, and its height.
-fn caption(look: &PictureOptions, width: f64, top: f64, style: &ComputedStyle) -> (String, f64) {
+fn caption(look: &PictureExportOptions, width: f64, top: f64, style: &ComputedStyle) -> (String, f64) {
     let size = (width / 62.0).clamp(13.0, 22.0);
-    let parts = [(&look.title, size * 1.25, "700", "color"), (&look.facts, size, "400", "caret-color")];
+    let parts = [(&look.title, size * 1.25, "700", "color"), (&look.subtitle, size, "400", "caret-color")];
     let mut out = String::new();
     let mut high = 0.0;
     for (text, size, weight, ink) in parts {
@@ -329,10 +330,10 @@ fn caption(look: &PictureOptions, width: f64, top: f64, style: &ComputedStyle) -
         for line in wrap_lines(text, letters) {
             high += size * 1.4;
             out += "<text";
-            attribute(&mut out, "x", &number(MARGIN));
-            attribute(&mut out, "y", &number(top + high - size * 0.4));
-            attribute(&mut out, "font-size", &number(size));
-            attribute(&mut out, "font-weight", weight);
+            write_attribute(&mut out, "x", &format_number(MARGIN));
+            write_attribute(&mut out, "y", &format_number(top + high - size * 0.4));
+            write_attribute(&mut out, "font-size", &format_number(size));
+            write_attribute(&mut out, "font-weight", weight);
             write_colour(&mut out, "fill", colour::parse(&style.get(ink)).as_ref());
             out += &format!(">{}</text>\n", escape_xml(&line));
         }

@@ -5,14 +5,14 @@ use crate::layout::escape_xml;
 use std::fmt::Write as _;
 
 /// Writes ` name="value"`.
-pub fn attribute(out: &mut String, name: &str, value: &str) {
+pub fn write_attribute(out: &mut String, name: &str, value: &str) {
     // Writing to a string does not fail.
     let _ = write!(out, " {name}=\"{}\"", escape_xml(value));
 }
 
 /// Formats a number with at most two decimals and no trailing zeros.
 #[must_use]
-pub fn number(value: f64) -> String {
+pub fn format_number(value: f64) -> String {
     let text = format!("{value:.2}");
     let text = text.trim_end_matches('0').trim_end_matches('.');
     if text == "-0" { "0".into() } else { text.to_owned() }
@@ -20,17 +20,17 @@ pub fn number(value: f64) -> String {
 
 /// Parses a CSS length such as `2px`.
 #[must_use]
-pub fn length(text: &str) -> Option<f64> {
+pub fn parse_length(text: &str) -> Option<f64> {
     text.trim().trim_end_matches("px").parse().ok().filter(|length: &f64| length.is_finite())
 }
 
 /// Scales a dash array such as `3px, 9px`. Returns `None` for a solid line.
 #[must_use]
-pub fn dashes(text: &str, scale: f64) -> Option<String> {
+pub fn scale_dash_array(text: &str, scale: f64) -> Option<String> {
     let parts: Option<Vec<String>> = text
         .split([',', ' '])
         .filter(|part| !part.is_empty())
-        .map(|part| Some(number(length(part)? * scale)))
+        .map(|part| Some(format_number(parse_length(part)? * scale)))
         .collect();
     parts.map(|parts| parts.join(" "))
 }
@@ -96,22 +96,22 @@ mod tests {
         let text = escape_xml("<script>\"a\" & b\u{1}\u{8}\u{85}\u{fffe}\n🦀</script>");
         assert_eq!(text, "&lt;script&gt;&quot;a&quot; &amp; b     🦀&lt;/script&gt;");
         let mut out = String::new();
-        attribute(&mut out, "d", "M0 0\" onload=\"x");
+        write_attribute(&mut out, "d", "M0 0\" onload=\"x");
         assert_eq!(out, " d=\"M0 0&quot; onload=&quot;x\"");
     }
 
     #[test]
     fn numbers_are_short() {
         for (value, text) in [(1.0, "1"), (-0.001, "0"), (12.345, "12.35"), (100.0, "100"), (0.5, "0.5")] {
-            assert_eq!(number(value), text);
+            assert_eq!(format_number(value), text);
         }
     }
 
     #[test]
     fn dashes_lose_their_unit_and_grow_with_the_scale() {
-        assert_eq!(dashes("3px, 9px", 1.0).as_deref(), Some("3 9"));
-        assert_eq!(dashes("100, 100", 3.125).as_deref(), Some("312.5 312.5"));
-        assert_eq!(dashes("none", 1.0), None);
+        assert_eq!(scale_dash_array("3px, 9px", 1.0).as_deref(), Some("3 9"));
+        assert_eq!(scale_dash_array("100, 100", 3.125).as_deref(), Some("312.5 312.5"));
+        assert_eq!(scale_dash_array("none", 1.0), None);
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use super::png_and_clipboard::out_of_memory_message;
 use crate::i18n::say;
-use crate::ui::browser::files::blob;
+use crate::ui::browser::files::blob_from_parts;
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::jobs::run_export::ExportRequest;
@@ -33,7 +33,12 @@ pub fn cancel(job_slot: &ExportJobSlot) {
 
 /// Starts an export. The promise resolves to a blob with the media type `kind`, or is rejected with a
 /// message. `progress` receives the simulated time reached.
-pub fn write(order: ExportRequest, kind: &str, job_slot: &ExportJobSlot, progress: Callback<u64>) -> Promise {
+pub fn start_export(
+    order: ExportRequest,
+    kind: &str,
+    job_slot: &ExportJobSlot,
+    progress: Callback<u64>,
+) -> Promise {
     cancel(job_slot);
     let job = WorkerJob::Export(order);
     Promise::new(&mut |resolve, reject| {
@@ -52,12 +57,12 @@ pub fn write(order: ExportRequest, kind: &str, job_slot: &ExportJobSlot, progres
 
         let report = move |update| match update {
             // Store each chunk as a blob, outside the page's own memory.
-            JobUpdate::Piece(piece) => match blob(&Array::of1(&piece.into()), "") {
+            JobUpdate::Piece(piece) => match blob_from_parts(&Array::of1(&piece.into()), "") {
                 Ok(piece) => drop(parts.push(&piece)),
                 Err(_) => finish(Err(out_of_memory_message())),
             },
             JobUpdate::Writing { at_us } => progress.emit(at_us),
-            JobUpdate::Written => finish(blob(&parts, &kind).map_err(|_| out_of_memory_message())),
+            JobUpdate::Written => finish(blob_from_parts(&parts, &kind).map_err(|_| out_of_memory_message())),
             JobUpdate::Failed(why) => finish(Err(why)),
             _ => {}
         };

@@ -55,7 +55,7 @@ extern "C" {
 }
 
 /// Adds an element to the head, and waits for its file.
-async fn add(tag: &str, attributes: [(&str, &str); 2]) -> Result<(), JsValue> {
+async fn load_head_element(tag: &str, attributes: [(&str, &str); 2]) -> Result<(), JsValue> {
     let element: HtmlElement = gloo_utils::document().create_element(tag)?.unchecked_into();
     attributes.iter().try_for_each(|(name, value)| element.set_attribute(name, value))?;
     let loaded = Promise::new(&mut |done, fail| {
@@ -71,10 +71,10 @@ pub async fn load() -> Result<(), String> {
     // The build names the folder by its contents, so that builds can't mix.
     let folder = dom::read_meta("page-write").unwrap_or_default();
     let fetch = async {
-        add("link", [("rel", "stylesheet"), ("href", &format!("{folder}/main.css"))]).await?;
+        load_head_element("link", [("rel", "stylesheet"), ("href", &format!("{folder}/main.css"))]).await?;
         // A browser remembers a module that failed by its address. A fragment changes that, but not the key in the HTTP cache.
         let address = format!("{folder}/main.js#{}", js_sys::Date::now());
-        add("script", [("type", "module"), ("src", &address)]).await
+        load_head_element("script", [("type", "module"), ("src", &address)]).await
     };
     let is_missing = || get_property(&js_sys::global(), "wavetankWrite").is_undefined();
     if is_missing() && (fetch.await.is_err() || is_missing()) {

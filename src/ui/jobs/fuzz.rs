@@ -1,7 +1,7 @@
 //! The fuzzing job: continues a run under random faults, with one seed after another.
 
 use super::job_update::{FuzzJobFinding, FuzzJobProgress, JobUpdate};
-use crate::explore::{FaultPlan, FuzzConfig, FuzzFinding, fuzz_seeds};
+use crate::explore::{FuzzConfig, FuzzExampleRun, FuzzFeatureSet, fuzz_seeds};
 use crate::i18n::say;
 use crate::timeline::{Recording, Run};
 use serde::{Deserialize, Serialize};
@@ -14,7 +14,7 @@ pub struct FuzzRequest {
     /// The run that each attempt continues.
     pub from: Recording,
     /// Which faults occur.
-    pub plan: FaultPlan,
+    pub plan: FuzzFeatureSet,
     /// The maximum number of runs. Each run's number is its seed.
     pub runs: u64,
     /// How long each run's faults last, in simulated seconds.
@@ -45,7 +45,7 @@ pub(super) fn run_fuzzer(request: &FuzzRequest, report: &dyn Fn(JobUpdate)) -> R
             runs: totals.runs + 1,
             seconds: totals.seconds + outcome.simulated_us / 1_000_000,
         };
-        if let Some(FuzzFinding { violation: Some(violation), recording, .. }) = outcome.first {
+        if let Some(FuzzExampleRun { violation: Some(violation), recording, .. }) = outcome.first {
             let property = violation.property;
             let until = violation.event.0 + 1;
             let sentence = violation.sentence.to_string();

@@ -9,14 +9,15 @@ use super::{experiment_trials, teaching};
 use crate::check::Property;
 use crate::check::goal::Goal;
 use crate::explore::{
-    self, BoundKind, FuzzTarget, Granularity, ModelState, SearchBounds, SearchConfig, SearchStep, StopReason,
+    self, FuzzTarget, ModelState, SearchBoundKind, SearchBounds, SearchConfig, SearchStep,
+    SearchStepGranularity, SearchStopReason,
 };
 use crate::export::ExportFormat;
-use crate::i18n::{LocalizedText, TextArgument, all, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::raft::Rules;
-use crate::sim::notation::{self, ServerShorthand, StatePattern};
+use crate::sim::notation::{self, ClusterStatePattern, ServerShorthand};
 use crate::timeline::{Caption, Recording, Run};
-use crate::ui::labels::sentence;
+use crate::ui::labels::clause_to_sentence;
 use serde::{Deserialize, Serialize};
 use web_sys::File;
 
@@ -30,7 +31,7 @@ const DEFAULT_MEMORY_MB: u32 = 500;
 #[serde(rename_all = "camelCase")]
 pub enum WorkerJob {
     /// Searches the state space for a run that reaches a goal.
-    Search(SearchRequest),
+    Search(StateSearchRequest),
     /// Shrinks a recording to a smaller one that violates the same property.
     Shrink(Recording, Property),
     /// Continues a run under random faults, looking for a violation.
@@ -64,7 +65,7 @@ impl WorkerJob {
 /// The goal and the bounds of a search job.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct SearchRequest {
+pub struct StateSearchRequest {
     /// The goal, as it was typed.
     pub goal: String,
     /// The recording from whose end to search. `None` starts with new servers.
@@ -91,12 +92,12 @@ pub struct SearchRequest {
     pub state: Option<String>,
 }
 
-impl SearchRequest {
+impl StateSearchRequest {
     /// Requests the fewest moves from the end of a recording to a goal, within the bounds of a challenge.
     #[must_use]
-    pub fn fewest_moves(from: Recording, goal: String) -> SearchRequest {
-        let bounds = SearchBounds::of(Granularity::Gesture);
-        SearchRequest {
+    pub fn fewest_moves(from: Recording, goal: String) -> StateSearchRequest {
+        let bounds = SearchBounds::of(SearchStepGranularity::Gesture);
+        StateSearchRequest {
             goal,
             servers: from.setup.servers,
             rules_off: from.setup.rules_off,
@@ -113,15 +114,15 @@ impl SearchRequest {
     }
 
     /// Requests a run to a state typed in shorthand. An error is a message for the user.
-    pub fn state(text: &str) -> Result<SearchRequest, String> {
-        SearchRequest::for_complete_state(&notation::parse(text)?, text)
+    pub fn for_typed_state(text: &str) -> Result<StateSearchRequest, String> {
+        StateSearchRequest::for_complete_state(&notation::parse(text)?, text)
     }
 
     /// Requests a run to `states`, the fully specified form of the typed `text`.
-    fn for_complete_state(states: &[ServerShorthand], text: &str) -> Result<SearchRequest, String> {
+    fn for_complete_state(states: &[ServerShorthand], text: &str) -> Result<StateSearchRequest, String> {
         let goal = explore::goal_of(states)?.to_string();
         let (terms, entries) = explore::extent(states);
-        Ok(SearchRequest {
+        Ok(StateSearchRequest {
             goal,
             from: None,
             servers: states.len() as u8,
@@ -147,36 +148,36 @@ pub fn run(job: WorkerJob, files: &[File], report: &dyn Fn(JobUpdate)) {
         WorkerJob::Export(order) => run_export::write(&order, report),
         WorkerJob::Judge(text, initial) => check_history(&text, initial.as_deref(), report),
         WorkerJob::Open(goal) => import_logs(files, goal.as_deref(), report),
-        WorkerJob::Sheet(state) => teaching::sheet(&state),
-        WorkerJob::Servers => teaching::servers(files),
+        WorkerJob::Sheet(state) => teaching::build_answer_sheet(&state),
+        WorkerJob::Servers => teaching::extract_servers(files),
         WorkerJob::Grade(name, lesson, address) => {
             teaching::grade(&name, &lesson, address.as_deref(), files, report)
         }
-        WorkerJob::Lesson(text) => Ok(teaching::check(&text)),
+        WorkerJob::Lesson(text) => Ok(teaching::list_lesson_errors(&text)),
         WorkerJob::Measure(text, setting, first) => experiment_trials::run_trials(&text, setting, first),
     };
     report(result.unwrap_or_else(JobUpdate::Failed));
 }
 
 /// Returns the run from which a search starts, brought to rest because the search makes every step itself.
-fn starting_run(request: &SearchRequest) -> Result<Run, String> {
+fn starting_run(request: &StateSearchRequest) -> Result<Run, String> {
     let Some(recording) = &request.from else {
         return explore::new_manual_run(request.servers, request.rules_off)
             .map_err(|error| error.to_string());
     };
     let run = Run::replay(recording).map_err(|error| error.to_string())?;
-    explore::bring_to_rest(&run).map_err(sentence)
+    explore::bring_to_rest(&run).map_err(clause_to_sentence)
 }
 
-fn goal_error(why: impl Into<TextArgument>) -> String {
+fn goal_error(why: impl Into<LocalizedTextArgument>) -> String {
     say!("run-goal", why = why.into()).into()
 }
 
 /// Runs a search job. For a typed state, first tries to refute it or to construct a run without searching.
-fn search(request: &SearchRequest, report: &dyn Fn(JobUpdate)) -> Result<JobUpdate, String> {
+fn search(request: &StateSearchRequest, report: &dyn Fn(JobUpdate)) -> Result<JobUpdate, String> {
     let Some(text) = &request.state else { return search_for(request, &[], None, report) };
 
-    let pattern = StatePattern::parse(text)?;
+    let pattern = ClusterStatePattern::parse(text)?;
     let explore::ReachabilityAnswer { state, steps, objections, choices, .. } =
         explore::check_reachability(&pattern);
     let choices: Vec<String> = choices.into_iter().map(String::from).collect();
@@ -188,7 +189,10 @@ fn search(request: &SearchRequest, report: &dyn Fn(JobUpdate)) -> Result<JobUpda
             pattern.describe_objection(why)
         )),
         None => search_for(
-            &SearchRequest { from: request.from.clone(), ..SearchRequest::for_complete_state(&state, text)? },
+            &StateSearchRequest {
+                from: request.from.clone(),
+                ..StateSearchRequest::for_complete_state(&state, text)?
+            },
             &state,
             steps,
             report,
@@ -204,7 +208,7 @@ fn search(request: &SearchRequest, report: &dyn Fn(JobUpdate)) -> Result<JobUpda
 
 /// Searches for the goal unless its steps are `known`, and replays the steps into a captioned recording.
 fn search_for(
-    request: &SearchRequest,
+    request: &StateSearchRequest,
     state: &[ServerShorthand],
     known: Option<Vec<SearchStep>>,
     report: &dyn Fn(JobUpdate),
@@ -212,7 +216,8 @@ fn search_for(
     let goal = request.goal.parse::<Goal>().map_err(|why| goal_error(why.to_string()))?;
     goal.fits_search().map_err(goal_error)?;
     let run = starting_run(request)?;
-    let granularity = if request.messages { Granularity::Message } else { Granularity::Gesture };
+    let granularity =
+        if request.messages { SearchStepGranularity::Message } else { SearchStepGranularity::Gesture };
     let search = configure_search(request, &run, granularity, goal);
 
     let (steps, states) = match known {
@@ -248,9 +253,9 @@ fn search_for(
 
 /// Builds the search from a run's state. The request's limits on terms and entries are relative to that state.
 fn configure_search(
-    request: &SearchRequest,
+    request: &StateSearchRequest,
     run: &Run,
-    granularity: Granularity,
+    granularity: SearchStepGranularity,
     goal: Goal,
 ) -> SearchConfig {
     let from = ModelState::of(run.world(), run.checker());
@@ -312,14 +317,16 @@ fn explain_not_found(search: &SearchConfig, found: &explore::SearchResult) -> St
         explore::suggest_bounds(search, found).into_iter().map(|(bound, _)| bound_label(bound)).collect();
 
     match (found.ended, bounds.is_empty()) {
-        (StopReason::Found | StopReason::Exhausted, true) => say!("run-search-no", states),
-        (StopReason::Found | StopReason::Exhausted, false) => {
+        (SearchStopReason::Found | SearchStopReason::Exhausted, true) => say!("run-search-no", states),
+        (SearchStopReason::Found | SearchStopReason::Exhausted, false) => {
             say!("run-search-no-within", states, bounds = all(bounds))
         }
         // The page cancels a search by ending its worker, so it never reads this for a cancelled one.
-        (StopReason::Steps | StopReason::Cancelled, _) => say!("run-search-steps", steps, states),
-        (StopReason::States | StopReason::Memory, true) => say!("run-search-memory", steps, states),
-        (StopReason::States | StopReason::Memory, false) => {
+        (SearchStopReason::Steps | SearchStopReason::Cancelled, _) => say!("run-search-steps", steps, states),
+        (SearchStopReason::States | SearchStopReason::Memory, true) => {
+            say!("run-search-memory", steps, states)
+        }
+        (SearchStopReason::States | SearchStopReason::Memory, false) => {
             say!("run-search-memory-or", steps, states, bounds = all(bounds))
         }
     }
@@ -327,12 +334,12 @@ fn explain_not_found(search: &SearchConfig, found: &explore::SearchResult) -> St
 }
 
 /// Returns a bound's label in the search form.
-fn bound_label(bound: BoundKind) -> LocalizedText {
+fn bound_label(bound: SearchBoundKind) -> LocalizedText {
     let bound = match bound {
-        BoundKind::Terms => "terms",
-        BoundKind::Logs => "entries",
-        BoundKind::Restarts => "restarts",
-        BoundKind::Messages => "messages",
+        SearchBoundKind::Terms => "terms",
+        SearchBoundKind::Logs => "entries",
+        SearchBoundKind::Restarts => "restarts",
+        SearchBoundKind::Messages => "messages",
     };
     say!("run-search-bound", bound)
 }
@@ -343,12 +350,12 @@ mod tests {
     use crate::explore::BoundSet;
 
     /// A search for something that never happens, with no memory to do it in.
-    fn without_memory() -> SearchRequest {
+    fn without_memory() -> StateSearchRequest {
         let from = explore::new_manual_run(3, Rules::ALL_ON).unwrap().recording();
-        SearchRequest { memory_mb: 0, ..SearchRequest::fewest_moves(from, "leaders = 3".into()) }
+        StateSearchRequest { memory_mb: 0, ..StateSearchRequest::fewest_moves(from, "leaders = 3".into()) }
     }
 
-    fn why_not(request: &SearchRequest) -> String {
+    fn why_not(request: &StateSearchRequest) -> String {
         match search(request, &drop) {
             Ok(JobUpdate::NotFound(why)) | Err(why) => why,
             other => panic!("{other:?}"),
@@ -357,23 +364,23 @@ mod tests {
 
     #[test]
     fn a_search_that_runs_out_of_memory_names_the_limits_that_can_be_lowered() {
-        let least = SearchRequest { terms: 1, entries: 1, restarts: 0, held: 0, ..without_memory() };
+        let least = StateSearchRequest { terms: 1, entries: 1, restarts: 0, held: 0, ..without_memory() };
         let why = why_not(&least);
         assert!(why.contains("Memory ran out after") && why.ends_with(": allow more memory."), "{why}");
-        let why = why_not(&SearchRequest { restarts: 1, ..least });
+        let why = why_not(&StateSearchRequest { restarts: 1, ..least });
         assert!(
-            why.ends_with(&format!("or lower the limits for {}.", bound_label(BoundKind::Restarts))),
+            why.ends_with(&format!("or lower the limits for {}.", bound_label(SearchBoundKind::Restarts))),
             "{why}"
         );
     }
 
     #[test]
     fn a_search_that_no_limit_stopped_says_so() {
-        let search = SearchConfig::new(3, Granularity::Gesture, "leaders = 3".parse().unwrap());
+        let search = SearchConfig::new(3, SearchStepGranularity::Gesture, "leaders = 3".parse().unwrap());
         let progress = explore::SearchProgress { states: 12, ..Default::default() };
         let found = explore::SearchResult {
             run: None,
-            ended: StopReason::Exhausted,
+            ended: SearchStopReason::Exhausted,
             progress,
             met: BoundSet::default(),
         };
@@ -383,7 +390,7 @@ mod tests {
 
     #[test]
     fn a_goal_that_cannot_be_read_is_refused() {
-        let why = why_not(&SearchRequest { goal: "leaders =".into(), ..without_memory() });
+        let why = why_not(&StateSearchRequest { goal: "leaders =".into(), ..without_memory() });
         assert!(why.starts_with("The goal cannot be used (column 10"), "{why}");
     }
 
@@ -394,8 +401,8 @@ mod tests {
         for server in crate::raft::ServerId::first(3) {
             run.act(crate::sim::Action::Crash { server }).unwrap();
         }
-        let request = SearchRequest::state("S1:L1 / S2:F1 / S3:F1").unwrap();
-        let why = why_not(&SearchRequest { from: Some(run.recording()), ..request });
+        let request = StateSearchRequest::for_typed_state("S1:L1 / S2:F1 / S3:F1").unwrap();
+        let why = why_not(&StateSearchRequest { from: Some(run.recording()), ..request });
         assert!(why.starts_with("A run was found, but it cannot be replayed: "), "{why}");
     }
 }

@@ -1,7 +1,7 @@
 //! The messages that the web worker sends to the page: progress and results.
 
 use crate::check::Property;
-use crate::grading::FileMark;
+use crate::grading::SubmissionScore;
 use crate::grading::submitted_servers::ServerSubmission;
 use crate::import::ClusterLogView;
 use crate::timeline::{Caption, Recording};
@@ -32,9 +32,9 @@ pub enum JobUpdate {
     /// The export is complete.
     Written,
     /// The progress of a linearizability check.
-    Judging(HistoryCheckProgress),
+    Judging(LinearizabilityJobProgress),
     /// The result of a linearizability check.
-    Judged(Box<HistoryCheckReport>),
+    Judged(Box<LinearizabilityJobReport>),
     /// The progress of reading the attached files.
     Reading { percent: u32 },
     /// The imported logs, as one view per cluster.
@@ -44,7 +44,7 @@ pub enum JobUpdate {
     /// Rows of texts, and remarks on them: an answer sheet.
     Table(Vec<Vec<String>>, Vec<String>),
     /// The grades of a class.
-    Graded(Box<GradeSheet>),
+    Graded(Box<ClassGradeReport>),
     /// The servers in the files of a class.
     Servers(Vec<ServerSubmission>),
     /// The values of some trials. The worker waits for the next job.
@@ -55,7 +55,7 @@ pub enum JobUpdate {
 
 /// The grades of a class.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct GradeSheet {
+pub struct ClassGradeReport {
     /// The heads of the columns, and a row for each file.
     pub rows: Vec<Vec<String>>,
     /// A summary, and then warnings and statistics.
@@ -66,7 +66,7 @@ pub struct GradeSheet {
     /// The URLs at which students took a matching lesson.
     pub addresses: Vec<String>,
     /// The points of each file, for a platform's gradebook.
-    pub marks: Vec<FileMark>,
+    pub marks: Vec<SubmissionScore>,
 }
 
 impl JobUpdate {
@@ -90,7 +90,7 @@ impl JobUpdate {
 /// The progress of a linearizability check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct HistoryCheckProgress {
+pub struct LinearizabilityJobProgress {
     /// The number of keys for which an order was found.
     pub judged: usize,
     /// The number of keys.
@@ -102,7 +102,7 @@ pub struct HistoryCheckProgress {
 /// The result of a linearizability check.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct HistoryCheckReport {
+pub struct LinearizabilityJobReport {
     /// The verdict.
     pub title: String,
     /// The explanation, if the history is not linearizable or the check was undecided.

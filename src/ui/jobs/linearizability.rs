@@ -1,6 +1,6 @@
 //! The job that checks a history of client operations for linearizability.
 
-use super::job_update::{HistoryCheckProgress, HistoryCheckReport, JobUpdate};
+use super::job_update::{JobUpdate, LinearizabilityJobProgress, LinearizabilityJobReport};
 use crate::check::linearizability::{LinearizabilityLimits, LinearizabilityVerdict, judge as search};
 use crate::i18n::say;
 use crate::import::history::read_from;
@@ -31,14 +31,14 @@ fn check_history_within(
     let history =
         read_from(text, initial).map_err(|why| if why.ends_with(['.', '?']) { why } else { why + "." })?;
 
-    let mut reported = HistoryCheckProgress::default();
+    let mut reported = LinearizabilityJobProgress::default();
     let judgement =
         search(&history.history, LinearizabilityLimits { bytes, ..LinearizabilityLimits::default() }, |at| {
             if at.steps >= reported.steps + REPORT_EVERY_STEPS
                 || at.judged >= reported.judged + REPORT_EVERY_KEYS
                 || reported.keys == 0
             {
-                reported = HistoryCheckProgress { judged: at.judged, keys: at.keys, steps: at.steps };
+                reported = LinearizabilityJobProgress { judged: at.judged, keys: at.keys, steps: at.steps };
                 report(JobUpdate::Judging(reported));
             }
             true
@@ -57,7 +57,7 @@ fn check_history_within(
     notes.extend(is_assumed.then(|| say!("history-assumed-empty").into()));
 
     let reason = shown.reason.or(undecided);
-    Ok(JobUpdate::Judged(Box::new(HistoryCheckReport {
+    Ok(JobUpdate::Judged(Box::new(LinearizabilityJobReport {
         title: shown.title,
         reason,
         notes,

@@ -4,7 +4,7 @@
 use super::job_update::JobUpdate;
 use crate::check::goal::Goal;
 use crate::i18n::say;
-use crate::import::{ClusterLogView, ParsedFile, StreamReader, merge_files, nothing_read};
+use crate::import::{ClusterLogView, ParsedLogFile, StreamingLogImporter, merge_files, nothing_read};
 use js_sys::Uint8Array;
 use wasm_bindgen::JsValue;
 use web_sys::{File, FileReaderSync};
@@ -42,8 +42,8 @@ pub fn import_logs(
     ))
 }
 
-fn read(file: &File, progress: &dyn Fn(f64)) -> Result<ParsedFile, String> {
-    let mut reader = StreamReader::new(&file.name());
+fn read(file: &File, progress: &dyn Fn(f64)) -> Result<ParsedLogFile, String> {
+    let mut reader = StreamingLogImporter::new(&file.name());
     let mut at = 0.0;
     while at < file.size() {
         let piece =

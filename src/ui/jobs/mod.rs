@@ -3,12 +3,12 @@
 pub mod editor_bindings;
 mod experiment_trials;
 pub mod fuzz;
+pub mod guest_lookahead;
 pub mod job_hook;
 pub mod job_manager;
 pub mod job_runner;
 pub mod job_update;
 mod linearizability;
-pub mod live_guests;
 pub mod log_import;
 pub mod run_export;
 pub mod sandbox;

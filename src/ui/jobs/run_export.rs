@@ -2,7 +2,7 @@
 
 use super::job_update::JobUpdate;
 use crate::export::{self, EventReplayError, ExportFormat, ReplayListener, ReplayedEvent};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::sim::World;
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
@@ -36,7 +36,7 @@ fn write_at_most(
     report: &dyn Fn(JobUpdate),
 ) -> Result<JobUpdate, String> {
     let at_us = Cell::new(0);
-    let mut out = ChunkWriter { report, waiting: Vec::new(), written: 0, bytes_max };
+    let mut out = ExportChunkWriter { report, waiting: Vec::new(), written: 0, bytes_max };
     if let Some(why) = order.form.unsupported_reason(&order.recording) {
         return Err(why.into());
     }
@@ -52,8 +52,8 @@ fn write_at_most(
         Ok(()) => Ok(JobUpdate::Written),
         Err(EventReplayError::Recording(why)) => Err(why.to_string()),
         Err(EventReplayError::Listener(_)) => {
-            let reached = TextArgument::Moment(at_us.get());
-            let end = TextArgument::Moment(order.recording.end.at_us);
+            let reached = LocalizedTextArgument::Moment(at_us.get());
+            let end = LocalizedTextArgument::Moment(order.recording.end.at_us);
             Err(say!("export-too-long", megabytes = bytes_max >> 20, reached, end).into())
         }
     }
@@ -86,14 +86,14 @@ impl ReplayListener for ExportProgressReporter<'_> {
 }
 
 /// Buffers exported bytes, and sends them to the page in chunks.
-struct ChunkWriter<'a> {
+struct ExportChunkWriter<'a> {
     report: &'a dyn Fn(JobUpdate),
     waiting: Vec<u8>,
     written: u64,
     bytes_max: u64,
 }
 
-impl ChunkWriter<'_> {
+impl ExportChunkWriter<'_> {
     /// Sends the buffered text, keeping back an incomplete UTF-8 character at its end.
     fn send_chunk(&mut self) -> io::Result<()> {
         let rest = match std::str::from_utf8(&self.waiting) {
@@ -108,7 +108,7 @@ impl ChunkWriter<'_> {
     }
 }
 
-impl Write for ChunkWriter<'_> {
+impl Write for ExportChunkWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.written += bytes.len() as u64;
         if self.written > self.bytes_max {
@@ -167,7 +167,8 @@ mod tests {
     fn a_letter_that_is_written_in_two_parts_stays_whole() {
         let pieces = RefCell::new(Vec::new());
         let report = |update| pieces.borrow_mut().push(update);
-        let mut out = ChunkWriter { report: &report, waiting: Vec::new(), written: 0, bytes_max: 1 << 30 };
+        let mut out =
+            ExportChunkWriter { report: &report, waiting: Vec::new(), written: 0, bytes_max: 1 << 30 };
         let filler = "x".repeat(CHUNK_BYTES - 1);
         for part in [filler.as_bytes(), &"é".as_bytes()[..1], &"é".as_bytes()[1..]] {
             out.write_all(part).unwrap();

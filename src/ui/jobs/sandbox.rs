@@ -6,12 +6,12 @@ use crate::grading::submitted_servers::normalise_code;
 use crate::i18n::say;
 use crate::ui::browser::files::get_property;
 use crate::ui::browser::language;
-use crate::ui::labels::clip;
+use crate::ui::labels::truncate_with_ellipsis;
 use js_sys::Array;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use wavetank_guest::ProgrammingLanguage;
-use wavetank_guest::page_jobs::{JudgeJob, JudgeProgress, JudgeReply};
+use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestProgress, SandboxTestResult};
 
 /// The longest message of an error that is shown, in characters.
 const MESSAGE_MAX: usize = 2000;
@@ -42,7 +42,7 @@ pub enum SandboxError {
 impl SandboxError {
     fn of(error: &JsValue) -> SandboxError {
         let text = |name| get_property(error, name).as_string().unwrap_or_default();
-        let why = clip(&text("message"), MESSAGE_MAX);
+        let why = truncate_with_ellipsis(&text("message"), MESSAGE_MAX);
         match text("code").as_str() {
             "closed" => SandboxError::Closed,
             "load" => SandboxError::Code(why, get_property(error, "line").as_f64().map(|line| line as u64)),
@@ -64,19 +64,19 @@ impl CodeSandbox {
     }
 
     /// Starts a job. `report` gets its progress.
-    pub fn begin<F: Fn(JudgeProgress) + 'static>(
+    pub fn start_job<F: Fn(SandboxTestProgress) + 'static>(
         &self,
         code: &str,
-        job: &JudgeJob,
+        job: &SandboxTestJob,
         report: F,
-    ) -> impl Future<Output = Result<JudgeReply, SandboxError>> + use<F> {
+    ) -> impl Future<Output = Result<SandboxTestResult, SandboxError>> + use<F> {
         let progress = Closure::<dyn Fn(JsValue)>::new(move |json: JsValue| {
             if let Some(done) = json.as_string().and_then(|json| serde_json::from_str(&json).ok()) {
                 report(done);
             }
         });
 
-        let write = |part: &JudgeJob| JsValue::from(serde_json::to_string(part).unwrap_or_default());
+        let write = |part: &SandboxTestJob| JsValue::from(serde_json::to_string(part).unwrap_or_default());
         let parts: Array = job.split().iter().map(write).collect();
         let begun = normalise_code(code)
             .map(|code| self.0.run(&code, &parts, &language::copy_translation(), progress.into_js_value()));
@@ -85,9 +85,9 @@ impl CodeSandbox {
             let begun = begun.map_err(|why| SandboxError::Code(why.into(), None))?;
             let replies = JsFuture::from(begun).await.map_err(|error| SandboxError::of(&error))?;
             let read = |reply: JsValue| serde_json::from_str(&reply.as_string().unwrap_or_default());
-            let replies: Result<Vec<JudgeReply>, _> = Array::from(&replies).iter().map(read).collect();
+            let replies: Result<Vec<SandboxTestResult>, _> = Array::from(&replies).iter().map(read).collect();
             replies
-                .map(|replies| JudgeReply::merge(replies.into_iter()))
+                .map(|replies| SandboxTestResult::merge(replies.into_iter()))
                 .map_err(|why| SandboxError::Page(say!("write-failed", why = why.to_string()).into()))
         }
     }

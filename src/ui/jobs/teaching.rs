@@ -1,19 +1,19 @@
 //! A teacher's jobs in the worker: an answer sheet, the check of a lesson, and the grades of a class.
 
-use super::job_update::{GradeSheet, JobUpdate};
+use super::job_update::{ClassGradeReport, JobUpdate};
 use super::log_import::read_range;
 use crate::explore::sheet::AnswerSheet;
-use crate::grading::{ARCHIVE_MAX, ClassFile, ClassGrades, submitted_servers};
+use crate::grading::{ARCHIVE_MAX, ClassGrades, SubmittedFile, submitted_servers};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::{judge_presented, parse_presented};
-use crate::sim::notation::StatePattern;
+use crate::sim::notation::ClusterStatePattern;
 use std::cell::Cell;
 use web_sys::File;
 
 /// Builds an answer sheet: one row per question, followed by its answers. The remarks are the assumptions,
 /// and then the steps of a run.
-pub fn sheet(state: &str) -> Result<JobUpdate, String> {
-    let pattern = StatePattern::parse_lenient(state)?;
+pub fn build_answer_sheet(state: &str) -> Result<JobUpdate, String> {
+    let pattern = ClusterStatePattern::parse_lenient(state)?;
     let sheet = AnswerSheet::of(&pattern);
     let steps = sheet.labelled_steps();
     let rows = sheet.sections().map(|section| [vec![section.question.into()], section.answers].concat());
@@ -21,7 +21,7 @@ pub fn sheet(state: &str) -> Result<JobUpdate, String> {
 }
 
 /// Lists the errors in a lesson.
-pub fn check(text: &str) -> JobUpdate {
+pub fn list_lesson_errors(text: &str) -> JobUpdate {
     let errors = parse_presented(text)
         .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
     JobUpdate::Lesson(errors.into_iter().map(|error| (error.line, error.sentence())).collect())
@@ -45,12 +45,12 @@ pub fn grade(
         }
     };
     let listed: Vec<_> =
-        files.iter().map(|file| ClassFile::dropped(&file.name(), file.size() as u64)).collect();
+        files.iter().map(|file| SubmittedFile::dropped(&file.name(), file.size() as u64)).collect();
     class.add_files(&listed, &|at| read(&files[at]), &progress)?;
     let remarks = [vec![class.summary().into()], class.warnings(), class.statistics()].concat();
     let rows = class.table();
     let most = class.most_points();
-    Ok(JobUpdate::Graded(Box::new(GradeSheet {
+    Ok(JobUpdate::Graded(Box::new(ClassGradeReport {
         rows,
         remarks,
         marks: class.marks(),
@@ -61,7 +61,7 @@ pub fn grade(
 }
 
 /// Extracts the students' servers from the files. Nothing is run.
-pub fn servers(files: &[File]) -> Result<JobUpdate, String> {
+pub fn extract_servers(files: &[File]) -> Result<JobUpdate, String> {
     let sizes: Vec<_> = files.iter().map(|file| (file.name(), file.size() as u64)).collect();
     Ok(JobUpdate::Servers(submitted_servers::find(&sizes, &|at| read(&files[at]))?))
 }

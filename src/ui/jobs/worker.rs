@@ -4,7 +4,7 @@
 use super::job_runner::{self, WorkerJob};
 use super::job_update::JobUpdate;
 use crate::i18n::{self, say};
-use crate::ui::browser::events::listen;
+use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::files::get_property;
 use crate::ui::browser::language::{ENGLISH, PageLanguage};
 use crate::ui::browser::{dom, fetch};

@@ -7,10 +7,10 @@ use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::commands::{self, CommandContext};
 use crate::ui::export::ExportDialog;
-use crate::ui::labels::clip;
+use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::page::header::Header;
 use crate::ui::page::hover_highlight::HoverHighlight;
-use crate::ui::page::keyboard::{KeysDialog, use_keys};
+use crate::ui::page::keyboard::{ShortcutsDialog, use_keys};
 use crate::ui::page::presentation::{self, PresentationScreen};
 use crate::ui::page::toolbar_focus::ToolbarFocus;
 use crate::ui::panels::examples;
@@ -20,17 +20,17 @@ use crate::ui::panels::property_status::PropertyDialog;
 use crate::ui::panels::saved_runs::RunsDialog;
 use crate::ui::panels::setup_form::SetupDialog;
 use crate::ui::panels::share::{PrintedLink, ShareDialog};
-use crate::ui::panels::shorthand::use_paste;
+use crate::ui::panels::state_shorthand::use_paste;
 use crate::ui::runs::address_bar;
 use crate::ui::screens::explore::ExploreScreen;
 use crate::ui::screens::import::ImportDialog;
 use crate::ui::screens::learn::{CourseScreen, LessonErrors, LessonScreen};
 use crate::ui::screens::measure::MeasureScreen;
 use crate::ui::screens::teach::{GradesDialog, draw_course_map};
-use crate::ui::screens::write::WriteYourOwn;
+use crate::ui::screens::write_server::WriteYourOwn;
 use crate::ui::state::hooks::use_signal;
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::page_state::{DialogKind, PageLayout};
+use crate::ui::state::page_state::{DialogKind, PageDisplayMode};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::state::setup::url_query::UrlQuery;
@@ -65,7 +65,7 @@ fn use_url_query(props: &AppProps, page: &PageHandle) {
             if let Err(why) =
                 commands::perform_named(&CommandContext { run_store: &run_store, page: &page.latest() }, text)
             {
-                let act = clip(text, 40);
+                let act = truncate_with_ellipsis(text, 40);
                 run_store.notify(NoticeKind::Error, say!("page-address-act", act, why));
             }
         }
@@ -88,7 +88,7 @@ fn use_language(page: &PageHandle) -> &'static str {
 fn dialog(open: DialogKind) -> Html {
     match open {
         DialogKind::Setup => html! { <SetupDialog /> },
-        DialogKind::Keys => html! { <KeysDialog /> },
+        DialogKind::Keys => html! { <ShortcutsDialog /> },
         DialogKind::Export => html! { <ExportDialog /> },
         DialogKind::Runs => html! { <RunsDialog /> },
         DialogKind::Share => html! { <ShareDialog /> },
@@ -101,7 +101,7 @@ fn dialog(open: DialogKind) -> Html {
 }
 
 fn draw_screen(page: &PageHandle) -> Html {
-    let is_whole = page.layout == PageLayout::Workbench;
+    let is_whole = page.layout == PageDisplayMode::Workbench;
     match &page.screen {
         // The lesson of the initial URL is still loading.
         ScreenRoute::Explore
@@ -146,7 +146,7 @@ pub fn App(props: &AppProps) -> Html {
     let dropping = use_drop(&page);
     use_paste(&page);
 
-    let is_whole = page.layout == PageLayout::Workbench;
+    let is_whole = page.layout == PageDisplayMode::Workbench;
     html! {
         <ContextProvider<RunStore> key={format!("{language}{}", page.layout.class().unwrap_or_default())} context={run_store}>
         <ContextProvider<PageHandle> context={page.clone()}>

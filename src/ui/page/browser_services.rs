@@ -1,10 +1,10 @@
 //! Connects the page to the browser's storage and history.
 
-use crate::ui::browser::events::listen;
+use crate::ui::browser::event_listeners::listen;
 use crate::ui::runs::{address_bar, saved_runs};
 use crate::ui::screens::learn::course_title;
 use crate::ui::state::page_handle::{AddressBar, BrowserServices, PageHandle};
-use crate::ui::state::store::storage::{BrowserStorage, KeyValueStorage};
+use crate::ui::state::store::storage::{BrowserStorage, NamespacedStorage};
 use gloo_utils::window;
 use std::rc::Rc;
 use web_sys::StorageEvent;
@@ -24,7 +24,8 @@ impl AddressBar for BrowserHistory {
 }
 
 pub fn create() -> BrowserServices {
-    let wrap = |storage: Result<_, _>| KeyValueStorage::new(Rc::new(BrowserStorage(storage.ok().flatten())));
+    let wrap =
+        |storage: Result<_, _>| NamespacedStorage::new(Rc::new(BrowserStorage(storage.ok().flatten())));
     BrowserServices {
         storage: wrap(window().local_storage()),
         tab_storage: wrap(window().session_storage()),

@@ -11,7 +11,7 @@ mod tokenizer;
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
 use crate::ui::browser::scrolling::scroll_into_view;
-use crate::ui::commands::{ButtonLocation, CommandContext};
+use crate::ui::commands::{CommandButtonLocation, CommandContext};
 use crate::ui::panels::{examples, search_panel};
 use crate::ui::state::hooks::{use_page, use_run_store, use_store};
 use crate::ui::state::page_handle::PageHandle;
@@ -22,35 +22,35 @@ use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::widgets::dialog::{page_dialog, use_paused};
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
-use corpus::{SearchCorpus, fetch_corpus};
-use source::{PaletteResult, PaletteTarget, find_results};
+use corpus::{PaletteSearchCorpus, fetch_corpus};
+use source::{CommandPaletteResult, CommandPaletteTarget, find_results};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// Closes the palette, and opens the chosen result.
-fn follow(run_store: &RunStore, page: &PageHandle, goal: PaletteTarget) {
+fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarget) {
     page.dispatch(PageStateChange::Close(DialogKind::Palette));
     match goal {
-        PaletteTarget::Question(asked) => {
+        CommandPaletteTarget::Question(asked) => {
             // Only Explore has a place for the answer.
             page.continue_in_explore(RunAuthor::Page);
             page.run_store().select(Some(SelectedItem::Question(asked)));
         }
-        PaletteTarget::Command(act, on) => {
+        CommandPaletteTarget::Command(act, on) => {
             // The map of the course would hide what happens to the run.
             if matches!(page.screen, ScreenRoute::Course | ScreenRoute::Measure(_))
-                && !matches!(act.location, ButtonLocation::Header | ButtonLocation::Toolbar)
+                && !matches!(act.location, CommandButtonLocation::Header | CommandButtonLocation::Toolbar)
             {
                 page.show(ScreenRoute::Explore);
             }
             act.perform(&CommandContext { run_store: run_store, page }, on);
         }
-        PaletteTarget::Example(name) => examples::show(&page.enter_explore(), name, 0),
-        PaletteTarget::Lesson(link) => page.open_link(link),
-        PaletteTarget::Panel(tab) => page.dispatch(PageStateChange::Tab(tab)),
-        PaletteTarget::Search(at) => {
+        CommandPaletteTarget::Example(name) => examples::show(&page.enter_explore(), name, 0),
+        CommandPaletteTarget::Lesson(link) => page.open_link(link),
+        CommandPaletteTarget::Panel(tab) => page.dispatch(PageStateChange::Tab(tab)),
+        CommandPaletteTarget::Search(at) => {
             page.dispatch(PageStateChange::Tab(SidebarTab::Search));
             search_panel::search_preset_goal(&page.run_store(), at);
         }
@@ -75,7 +75,7 @@ fn PaletteCombobox() -> Html {
     let chosen = use_state(|| 0_usize);
     let list = use_node_ref();
 
-    let store = use_store(page.store::<SearchCorpus>());
+    let store = use_store(page.store::<PaletteSearchCorpus>());
     let owner = page.clone();
     use_effect_with((), move |()| spawn_local(fetch_corpus(owner)));
     let corpus = store.read();
@@ -97,7 +97,7 @@ fn PaletteCombobox() -> Html {
         chosen.set(0);
     });
     let go = Rc::new(clone!([found], move |at: usize| if let Some(find) = found.get(at) {
-        follow(&run_store, &page, find.goal.clone());
+        open_result(&run_store, &page, find.target.clone());
     }));
     let onkeydown = {
         let chosen = chosen.clone();
@@ -129,7 +129,7 @@ fn PaletteCombobox() -> Html {
     }
 }
 
-fn option(at: usize, find: &PaletteResult, chosen: bool, go: &Rc<impl Fn(usize) + 'static>) -> Html {
+fn option(at: usize, find: &CommandPaletteResult, chosen: bool, go: &Rc<impl Fn(usize) + 'static>) -> Html {
     let go = Rc::clone(go);
     let onclick = move |_: MouseEvent| go(at);
     html! {
@@ -137,11 +137,11 @@ fn option(at: usize, find: &PaletteResult, chosen: bool, go: &Rc<impl Fn(usize) 
             aria-disabled={find.why_not.is_some().then_some("true")} {onclick}>
             <span class="palette-label">
                 { &find.label }
-                if let Some(place) = &find.place { <span class="faint">{ place }</span> }
+                if let Some(place) = &find.lesson_location { <span class="faint">{ place }</span> }
                 if let Some(why) = &find.why_not { <span class="faint">{ say!("palette-why-not", why = why.as_str()).into_html() }</span> }
             </span>
             if !find.key.is_empty() { <kbd>{ find.key }</kbd> }
-            <span class="faint">{ find.kind().into_html() }</span>
+            <span class="faint">{ find.category_label().into_html() }</span>
         </li>
     }
 }

@@ -1,7 +1,7 @@
 //! Listens for files that are dropped on the page or chosen in a dialog.
 
 use super::file_routing::open_files;
-use crate::ui::browser::events::listen;
+use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::files;
 use crate::ui::state::page_handle::PageHandle;
 use gloo_utils::document;
@@ -29,7 +29,7 @@ pub fn use_drop(page: &PageHandle) -> bool {
                     if data.files().is_some_and(|files| files.length() > 0) {
                         event.prevent_default();
                         let page = page.clone();
-                        let files = files::dropped(&data);
+                        let files = files::dropped_files(&data);
                         spawn_local(async move { open_files(&page, files.await) });
                     }
                 }

@@ -10,9 +10,9 @@ use crate::ui::browser::files;
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::panels::saved_runs;
 use crate::ui::runs::saved_runs::run_list;
-use crate::ui::screens::{self, learn, teach, write};
+use crate::ui::screens::{self, learn, teach, write_server};
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::page_state::{DialogKind, PageLayout};
+use crate::ui::state::page_state::{DialogKind, PageDisplayMode};
 use crate::ui::state::run_store::NoticeKind;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use wasm_bindgen_futures::spawn_local;
@@ -51,20 +51,20 @@ fn classify(name: &str, head: &[u8]) -> OpenedFileKind {
 }
 
 #[derive(Debug, PartialEq)]
-enum FileRoute {
+enum OpenedFileDestination {
     Editor,
     Grading,
     /// Each file goes to the screen for its kind.
     ByKind,
 }
 
-fn route(screen: &ScreenRoute, kinds: &[OpenedFileKind]) -> FileRoute {
+fn route(screen: &ScreenRoute, kinds: &[OpenedFileKind]) -> OpenedFileDestination {
     match screen {
-        _ if kinds.iter().all(|kind| *kind == OpenedFileKind::Run) => FileRoute::ByKind,
-        ScreenRoute::Write(_) => FileRoute::Editor,
-        ScreenRoute::Teach => FileRoute::Grading,
-        _ if kinds.contains(&OpenedFileKind::Submission) => FileRoute::Grading,
-        _ => FileRoute::ByKind,
+        _ if kinds.iter().all(|kind| *kind == OpenedFileKind::Run) => OpenedFileDestination::ByKind,
+        ScreenRoute::Write(_) => OpenedFileDestination::Editor,
+        ScreenRoute::Teach => OpenedFileDestination::Grading,
+        _ if kinds.contains(&OpenedFileKind::Submission) => OpenedFileDestination::Grading,
+        _ => OpenedFileDestination::ByKind,
     }
 }
 
@@ -75,7 +75,7 @@ pub fn open_files(page: &PageHandle, files: Vec<File>) {
         for file in &files {
             let kind = classify(&file.name(), &read_head(file).await.unwrap_or_default());
             // An embedded page has no dialogs.
-            kinds.push(if page.layout == PageLayout::Embed && kind != OpenedFileKind::Lesson {
+            kinds.push(if page.layout == PageDisplayMode::Embed && kind != OpenedFileKind::Lesson {
                 OpenedFileKind::Run
             } else {
                 kind
@@ -83,15 +83,15 @@ pub fn open_files(page: &PageHandle, files: Vec<File>) {
         }
 
         match route(&page.latest().screen, &kinds) {
-            FileRoute::Editor => write::open_files(&page, files),
-            FileRoute::Grading => teach::open_class(&page, files).await,
-            FileRoute::ByKind => open_by_kind(&page, files, kinds).await,
+            OpenedFileDestination::Editor => write_server::open_files(&page, files),
+            OpenedFileDestination::Grading => teach::open_class(&page, files).await,
+            OpenedFileDestination::ByKind => open_by_kind(&page, files, kinds).await,
         }
     });
 }
 
 async fn read_head(file: &File) -> Option<Vec<u8>> {
-    files::bytes(&file.slice_with_f64_and_f64(0.0, import::PREVIEW as f64).ok()?).await.ok()
+    files::read_bytes(&file.slice_with_f64_and_f64(0.0, import::PREVIEW as f64).ok()?).await.ok()
 }
 
 async fn open_by_kind(page: &PageHandle, files: Vec<File>, kinds: Vec<OpenedFileKind>) {
@@ -184,13 +184,14 @@ mod tests {
 
     #[test]
     fn the_editor_and_grading_take_everything_but_runs() {
-        for (screen, own) in
-            [(ScreenRoute::Write(None), FileRoute::Editor), (ScreenRoute::Teach, FileRoute::Grading)]
-        {
+        for (screen, own) in [
+            (ScreenRoute::Write(None), OpenedFileDestination::Editor),
+            (ScreenRoute::Teach, OpenedFileDestination::Grading),
+        ] {
             assert_eq!(route(&screen, &[Lesson, Other, Run]), own);
-            assert_eq!(route(&screen, &[Run]), FileRoute::ByKind);
+            assert_eq!(route(&screen, &[Run]), OpenedFileDestination::ByKind);
         }
-        assert_eq!(route(&ScreenRoute::Course, &[Lesson, Submission]), FileRoute::Grading);
-        assert_eq!(route(&ScreenRoute::Explore, &[Lesson, Log]), FileRoute::ByKind);
+        assert_eq!(route(&ScreenRoute::Course, &[Lesson, Submission]), OpenedFileDestination::Grading);
+        assert_eq!(route(&ScreenRoute::Explore, &[Lesson, Log]), OpenedFileDestination::ByKind);
     }
 }

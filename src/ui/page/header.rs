@@ -4,21 +4,21 @@ use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::clone;
-use crate::ui::commands::{self, ButtonLocation, FILES_ID};
+use crate::ui::commands::{self, CommandButtonLocation, FILES_ID};
 use crate::ui::page::status_bar::{LiveRegion, StatusBar};
 use crate::ui::panels::membership::ClusterTools;
 use crate::ui::panels::rules_panel::RulesOffButton;
 use crate::ui::panels::violation::EarlierRunButton;
 use crate::ui::screens::learn;
-use crate::ui::screens::write::GuestServersBadge;
+use crate::ui::screens::write_server::GuestServersBadge;
 use crate::ui::state::hooks::{use_page, use_view};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageStateChange;
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::button::page_button;
+use crate::ui::widgets::html_builders::{join, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
-use crate::ui::widgets::markup::{around, join};
 use crate::ui::widgets::menu::Menu;
 use yew::prelude::*;
 
@@ -30,7 +30,7 @@ fn file_menu() -> Html {
     html! {
         <>
         <button type="button" class="button" popovertarget={FILE_MENU} data-do="files" title={say!("page-files-hint").to_string()}>{ say!("page-files").into_html() }</button>
-        <Menu id={FILE_MENU} label={say!("page-files").to_string()}>{ commands::draw_at(ButtonLocation::File) }<EarlierRunButton /></Menu>
+        <Menu id={FILE_MENU} label={say!("page-files").to_string()}>{ commands::draw_at(CommandButtonLocation::File) }<EarlierRunButton /></Menu>
         </>
     }
 }
@@ -56,7 +56,7 @@ fn Navigation() -> Html {
         let onclick = move |_: MouseEvent| open(&page);
         html! { <button type="button" class="place" data-do={name} aria-current={current.then_some("page")} {onclick}>{ label }</button> }
     };
-    let write = |class, is_short| around("span", class, say!("page-write", is_short).into_html());
+    let write = |class, is_short| wrap_in_element("span", class, say!("page-write", is_short).into_html());
 
     html! {
         <>
@@ -64,13 +64,13 @@ fn Navigation() -> Html {
                 { place("show-lessons", say!("page-place", name = "learn").into_html(), !explores && !writes, |page| page.show(ScreenRoute::Course)) }
                 { place("explore", say!("page-explore").into_html(), explores, |page| { page.show(ScreenRoute::Explore); page.dispatch(PageStateChange::Explore) }) }
                 { place("write", join(vec![write("long", false), write("short", true)]), writes, |page| page.show(ScreenRoute::Write(None))) }
-                if !writes { <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ commands::draw_at(ButtonLocation::Header) }</div> }
+                if !writes { <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ commands::draw_at(CommandButtonLocation::Header) }</div> }
             </nav>
             if explores && has_guests {
                 <GuestServersBadge />
             } else if !in_lesson && !writes {
                 if explores { <RulesOffButton /> }
-                { page_button(&page, "start-course", say!("page-course", begun), "primary course", learn::course::continue_course) }
+                { page_button(&page, "start-course", say!("page-course", begun), "primary course", learn::course_index::continue_course) }
             }
         </>
     }
@@ -81,7 +81,7 @@ fn toolbar() -> Html {
         <div class="toolbar">
             <StatusBar />
             <ClusterTools />
-            <div class="row" role="toolbar" aria-label={say!("page-header").to_string()}>{ file_menu() }{ commands::draw_at(ButtonLocation::Toolbar) }</div>
+            <div class="row" role="toolbar" aria-label={say!("page-header").to_string()}>{ file_menu() }{ commands::draw_at(CommandButtonLocation::Toolbar) }</div>
         </div>
     }
 }

@@ -4,7 +4,7 @@
 //! sheet compares the two, so nothing is re-rendered.
 
 use crate::ui::browser::dom;
-use crate::ui::browser::events::listen;
+use crate::ui::browser::event_listeners::listen;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 

@@ -3,13 +3,13 @@
 use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::ui::browser::dom;
-use crate::ui::browser::events::listen;
+use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandContext};
 use crate::ui::screens::learn;
 use crate::ui::state::hooks::{use_page, use_run_store};
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::page_state::{BASIC_KEYS, DialogKind, PageLayout, PageStateChange};
+use crate::ui::state::page_state::{BASIC_KEYS, DialogKind, PageDisplayMode, PageStateChange};
 use crate::ui::state::run_store::{NoticeKind, SelectedItem};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::state::sidebar_tab::SidebarTab;
@@ -88,8 +88,8 @@ fn type_into_field(key: &str) -> Option<()> {
 }
 
 /// Handles a key press. Returns whether it was used.
-fn handle(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) -> bool {
-    let name = name_of(event, page.layout != PageLayout::Workbench);
+fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) -> bool {
+    let name = name_of(event, page.layout != PageDisplayMode::Workbench);
     let run_store = &page.run_store();
     let opens_palette = name == "Ctrl K";
     let chord = opens_palette || name == "Ctrl Z" && !event.shift_key();
@@ -116,11 +116,11 @@ fn handle(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) -> bool {
     }
 
     let turns_lesson =
-        page.layout != PageLayout::Workbench && name.starts_with("Page") && page.screen.is_lesson();
-    if turns_lesson && learn::steps::turn(page, name == "PageDown") {
+        page.layout != PageDisplayMode::Workbench && name.starts_with("Page") && page.screen.is_lesson();
+    if turns_lesson && learn::step_navigation::move_as_presenter(page, name == "PageDown") {
         return true;
     }
-    if page.layout == PageLayout::Embed && forward_to_parent_page(page, &name) || turns_lesson {
+    if page.layout == PageDisplayMode::Embed && forward_to_parent_page(page, &name) || turns_lesson {
         return true;
     }
 
@@ -178,7 +178,7 @@ pub fn use_keys(page: &PageHandle) {
         let reset = Rc::clone(&has_tabbed);
         let on_key = move |event: &KeyboardEvent| {
             has_tabbed.set(has_tabbed.get() || event.key() == "Tab");
-            if handle(event, &page.latest(), has_tabbed.get()) {
+            if handle_key_press(event, &page.latest(), has_tabbed.get()) {
                 event.prevent_default();
             }
         };
@@ -191,7 +191,7 @@ pub fn use_keys(page: &PageHandle) {
 
 /// The help dialog, with the list of shortcuts.
 #[component]
-pub fn KeysDialog() -> Html {
+pub fn ShortcutsDialog() -> Html {
     let run_store = use_run_store();
     let page = use_page();
     let toggle = clone!([page], move |_: Event| page.dispatch(PageStateChange::Shortcuts(!page.shortcuts)));

@@ -11,7 +11,7 @@ pub mod hover_highlight;
 pub mod keyboard;
 pub mod presentation;
 #[cfg(all(test, not(target_arch = "wasm32")))]
-mod random_walk_tests;
+mod random_navigation_tests;
 mod router;
 pub mod startup;
 pub mod status_bar;

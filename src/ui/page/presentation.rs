@@ -3,19 +3,19 @@
 use crate::i18n::say;
 use crate::ui::commands::{self};
 use crate::ui::panels::caption::CaptionPanel;
-use crate::ui::picture::cluster_and_logs::ClusterPicture;
+use crate::ui::picture::cluster_and_logs::ClusterAndLogs;
 use crate::ui::runs::address_bar;
 use crate::ui::state::hooks::{use_page, use_view};
-use crate::ui::state::page_state::PageLayout;
+use crate::ui::state::page_state::PageDisplayMode;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::Notices;
 use yew::prelude::*;
 
 /// Renders the button that leads to the full page.
-pub fn exit_button(layout: PageLayout) -> Html {
+pub fn exit_button(layout: PageDisplayMode) -> Html {
     html! {
         <span class="show-end">
-            if layout == PageLayout::Present {
+            if layout == PageDisplayMode::Present {
                 { commands::draw_named("present") }
             } else {
                 <a class="button" target="_blank" rel="noopener" href={address_bar::standalone_url()}>{ say!("page-open-outside").into_html() }</a>
@@ -32,7 +32,7 @@ pub fn PresentationScreen() -> Html {
     html! {
         <>
             <main class={classes!("show", page.layout.class())} id="main">
-                <ClusterPicture detailed={walkthrough.is_some()} />
+                <ClusterAndLogs detailed={walkthrough.is_some()} />
                 if let Some(view) = &*walkthrough {
                     <section class="caption" aria-label={say!("panel-recording").to_string()}>
                         <b class="show-title">{ &*view.title }</b>

@@ -1,8 +1,8 @@
 //! Follows the browser's history, and loads the lessons that the page asks for.
 
-use crate::ui::browser::events::listen;
+use crate::ui::browser::event_listeners::listen;
 use crate::ui::runs::{address_bar, saved_runs};
-use crate::ui::screens::learn::{load, steps};
+use crate::ui::screens::learn::{lesson_loading, step_navigation};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use wasm_bindgen_futures::spawn_local;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub fn follow_address(page: &PageHandle) {
     match (page.addressed_screen(), &page.latest().screen) {
         (ScreenRoute::Lesson(link), ScreenRoute::Lesson(open)) if link.is_same_lesson(open) => {
-            steps::go_to(page, link.step.saturating_sub(1))
+            step_navigation::go_to(page, link.step.saturating_sub(1))
         }
         _ => page.open_address(),
     }
@@ -22,7 +22,9 @@ pub fn follow_address(page: &PageHandle) {
 /// Opens the run that Explore showed at this entry of the history, or else the one in the address.
 fn follow_run(page: &PageHandle) {
     let run_store = page.run_store();
-    let Some(id) = saved_runs::run_of_history_entry() else { return address_bar::open(&run_store) };
+    let Some(id) = saved_runs::run_of_history_entry() else {
+        return address_bar::open_linked_run(&run_store);
+    };
     let page = page.clone();
     spawn_local(async move {
         if let Err(why) = saved_runs::run_list::open(&run_store, &id).await {
@@ -56,7 +58,7 @@ pub fn use_lesson_loader(page: &PageHandle) {
 fn load_lesson(page: PageHandle) {
     spawn_local(async move {
         let Some(link) = &page.loading else { return };
-        let found = load::find(&page, link).await;
-        steps::open_loaded(&page, found);
+        let found = lesson_loading::find(&page, link).await;
+        step_navigation::open_loaded(&page, found);
     });
 }

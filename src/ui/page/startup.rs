@@ -13,7 +13,7 @@ use crate::ui::picture::cluster_and_logs;
 use crate::ui::runs::saved_runs::BrowserAutosave;
 use crate::ui::runs::{address_bar, new_run, panic_screen, saved_runs};
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::page_state::PageLayout;
+use crate::ui::state::page_state::PageDisplayMode;
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::state::setup::url_query::UrlQuery;
@@ -35,7 +35,7 @@ pub fn start() {
     language::init();
     panic_screen::install_panic_hook();
     ColourTheme::from_name(preferences::read("theme").as_deref()).apply();
-    wasm_bindgen_futures::spawn_local(open(saved_runs::session()));
+    wasm_bindgen_futures::spawn_local(open(saved_runs::run_id_to_resume()));
 }
 
 /// Starts the page once its run is ready. After a reload, it continues the tab's run.
@@ -91,7 +91,7 @@ fn create_run(wanted: &UrlQuery) -> Option<RunStore> {
         run_store.notify(NoticeKind::Error, String::from(error.clone()));
     }
 
-    address_bar::open(&run_store);
+    address_bar::open_linked_run(&run_store);
     Some(run_store)
 }
 
@@ -102,14 +102,14 @@ async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
 
     saved_runs::install(&run_store);
     let is_embedded = wanted.as_ref().is_some_and(|wanted| wanted.embed);
-    let layout = if is_embedded { PageLayout::Embed } else { PageLayout::Workbench };
+    let layout = if is_embedded { PageDisplayMode::Embed } else { PageDisplayMode::Workbench };
     let page = PageHandle::new(browser_services::create(), run_store.clone(), layout);
 
     if wanted.is_none() && page.addressed_screen() != ScreenRoute::Explore {
         // The restored run is off screen. If it has no actions, let it play when Explore opens, as on a first
         // visit.
-        if let Some(note) = run_store.notice().filter(|notice| notice.tone == NoticeKind::Note) {
-            run_store.dismiss(note.id);
+        if let Some(note) = run_store.notice().filter(|notice| notice.kind == NoticeKind::Note) {
+            run_store.dismiss_notice(note.id);
         }
         if run_store.whole_recording().actions.is_empty() {
             run_store.play();
@@ -123,7 +123,7 @@ async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
 
     let Some(root) = dom::query("#app") else { return };
     if let Ok(Some(picture)) = root.query_selector(".picture") {
-        cluster_and_logs::measure(&page, &picture);
+        cluster_and_logs::store_measured_size(&page, &picture);
     }
     root.set_inner_html("");
     yew::Renderer::<App>::with_root_and_props(root, AppProps { page, wanted }).render();

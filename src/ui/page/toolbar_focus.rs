@@ -2,7 +2,7 @@
 //! the page's tab order short.
 
 use crate::ui::browser::dom;
-use crate::ui::browser::events::listen;
+use crate::ui::browser::event_listeners::listen;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, FocusEvent, HtmlElement, KeyboardEvent};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! `window.wavetank`, the page's interface for scripts. It reads the run that the page shows, and changes it
 //! by the same actions. `docs/page-api.md` documents every call.
 
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::js::bridge::{self, EVENTS_MAX, JsResult, error, number, plain};
 use crate::raft::Unobserved;
 use crate::sim::{DynEventSink, Setup, SimOptions, World};
@@ -81,25 +81,26 @@ fn call_method(page: &PageHandle, name: &str, argument: &JsValue, options: &JsVa
 }
 
 /// Builds the JavaScript error for a refused action or command.
-fn refused(why: impl Into<TextArgument>) -> JsValue {
+fn refusal_error(why: impl Into<LocalizedTextArgument>) -> JsValue {
     error("REFUSED", &say!("page-refused", why = why.into()).to_string())
 }
 
 fn act(run_store: &RunStore, action: &JsValue) -> JsResult {
     let action = run_store.with_run(|run| bridge::action(action, run.world().options()))?;
-    let event = commands::try_dispatch(run_store, action).map_err(|refusal| refused(refusal.to_string()))?;
+    let event =
+        commands::try_dispatch(run_store, action).map_err(|refusal| refusal_error(refusal.to_string()))?;
     Ok((event.0 as f64).into())
 }
 
 fn perform(context: &CommandContext, what: &JsValue) -> JsResult {
     let text = what.as_string().ok_or_else(|| error("BAD_ARGUMENT", &say!("page-do-what").to_string()))?;
-    commands::perform_named(context, &text).map(|()| JsValue::UNDEFINED).map_err(refused)
+    commands::perform_named(context, &text).map(|()| JsValue::UNDEFINED).map_err(refusal_error)
 }
 
 /// A command, as returned by `window.wavetank.acts()`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct CommandDescription {
+struct WindowApiCommandInfo {
     name: &'static str,
     on: &'static str,
     key: &'static str,
@@ -109,7 +110,7 @@ struct CommandDescription {
 }
 
 fn list_commands(context: &CommandContext) -> JsResult {
-    let all = commands::all().map(|act| CommandDescription {
+    let all = commands::all().map(|act| WindowApiCommandInfo {
         name: act.name,
         on: act.target_kind.name(),
         key: act.key,

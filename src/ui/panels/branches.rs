@@ -2,8 +2,8 @@
 
 mod source;
 
-use crate::i18n::{TextArgument, say};
-use crate::layout::term_history::{AxisUnit, VisibleRange};
+use crate::i18n::{LocalizedTextArgument, say};
+use crate::layout::term_history::{TermHistoryAxisUnit, VisibleAxisRange};
 use crate::timeline::{BranchId, NAME_MAX};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
@@ -56,8 +56,17 @@ struct BranchRowProps {
 fn BranchRow(props: &BranchRowProps) -> Html {
     let run_store = use_run_store();
     let naming = use_state(|| false);
-    let BranchRowView { id, name, depth, current, leaves, actions, grows, end_us, differs } =
-        props.row.clone();
+    let BranchRowView {
+        id,
+        name,
+        depth,
+        current,
+        forked_from: leaves,
+        actions,
+        grows,
+        end_us,
+        divergence_warning: differs,
+    } = props.row.clone();
 
     let does = |what: fn(&RunStore, BranchId)| clone!([run_store], move |_: MouseEvent| what(&run_store, id));
     let done = Callback::from(clone!([run_store, naming], move |name: Option<String>| {
@@ -67,12 +76,14 @@ fn BranchRow(props: &BranchRowProps) -> Html {
         naming.set(false);
     }));
 
-    let end = say!("panel-branch-end", grows, at = TextArgument::Moment(end_us));
+    let end = say!("panel-branch-end", grows, at = LocalizedTextArgument::Moment(end_us));
     let length = say!("panel-branch-length", actions, end);
     let facts = match leaves {
         None => length,
         Some((from, 0)) => say!("panel-branch-from-start", from, length),
-        Some((from, at_us)) => say!("panel-branch-from", from, at = TextArgument::Moment(at_us), length),
+        Some((from, at_us)) => {
+            say!("panel-branch-from", from, at = LocalizedTextArgument::Moment(at_us), length)
+        }
     };
     let indent = format!("branch-row depth-{}", depth.min(4));
 
@@ -145,8 +156,8 @@ struct BranchThumbnailProps {
 #[component]
 fn BranchThumbnail(props: &BranchThumbnailProps) -> Html {
     let run_store = use_run_store();
-    let window = VisibleRange::whole(AxisUnit::Time, props.span_us as f64, THUMB_WIDTH);
-    let Some((picture, known)) = source::picture(&run_store, props.id, &window) else {
+    let window = VisibleAxisRange::whole(TermHistoryAxisUnit::Time, props.span_us as f64, THUMB_WIDTH);
+    let Some((picture, known)) = source::term_history_layout(&run_store, props.id, &window) else {
         return Html::default();
     };
     let label = say!("panel-branch-thumb", branch = props.name.clone(), known).into();

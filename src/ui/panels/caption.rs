@@ -45,7 +45,7 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
     let status = use_view(move |run_store| {
         let mut latest = latest.borrow_mut();
         latest.begin_at(since);
-        let status = if *pointed { latest.frozen(run_store) } else { latest.update(run_store) };
+        let status = if *pointed { latest.previous_caption(run_store) } else { latest.update(run_store) };
         status.ok_or_else(|| if since.is_some() { String::new() } else { source::initial_caption(run_store) })
     });
 
@@ -65,7 +65,9 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
         (None, Ok(status)) => ((status.text.as_str(), status.detail.as_str()), Some(Rc::clone(status))),
     };
     let why = explained.filter(|_| props.explains).map(|status| {
-        move |_: MouseEvent| run_store.select(Some(SelectedItem::Question(source::why(&run_store, &status))))
+        move |_: MouseEvent| {
+            run_store.select(Some(SelectedItem::Question(source::explaining_question(&run_store, &status))))
+        }
     });
 
     let line = |text: &str| {

@@ -3,11 +3,11 @@
 mod source;
 
 use crate::explain::difference;
-use crate::i18n::{LocalizedText, TextArgument, say};
-use crate::layout::term_history::{StateSegment, TermHistoryPicture};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
+use crate::layout::term_history::{TermHistoryLayout, TermHistorySegment};
 use crate::raft::RoleName;
-use crate::timeline::compare::{COMPARED_MAX, PerRun};
-use crate::timeline::tape::{ProcessStatus, ServerLaneState};
+use crate::timeline::compare::{COMPARED_MAX, PerComparedRun};
+use crate::timeline::tape::{ServerProcessStatus, ServerStatusRoleTerm};
 use crate::timeline::{BranchId, SeekTarget};
 use crate::ui::browser::hooks::clone;
 use crate::ui::labels::term_class;
@@ -29,19 +29,19 @@ const LEFT: f64 = 24.0;
 
 /// A running or finished comparison, with the names and IDs of its branches.
 #[derive(Default)]
-struct ComparePanelState {
+struct BranchComparisonPanelState {
     comparer: BranchComparisonTask,
-    names: PerRun<String>,
-    ids: Option<PerRun<BranchId>>,
+    names: PerComparedRun<String>,
+    ids: Option<PerComparedRun<BranchId>>,
 }
 
 /// Lets the user choose two branches and compare them.
 #[component]
-pub fn ComparePanel() -> Html {
+pub fn BranchComparisonPanel() -> Html {
     let run_store = use_run_store();
     let known = use_view(source::branches);
     let chosen = use_state(|| [None::<BranchId>; 2]);
-    let work = use_mut_ref(ComparePanelState::default);
+    let work = use_mut_ref(BranchComparisonPanelState::default);
     let update = use_force_update();
 
     // Each rendering schedules the next slice, so the work ends with the panel.
@@ -80,8 +80,8 @@ pub fn ComparePanel() -> Html {
             let name = all.iter().find(|(other, _)| *other == id).map(|(_, name)| name.clone());
             say!("quoted", text = name.unwrap_or_default()).into()
         });
-        let comparer = BranchComparisonTask::of(&run_store, ids);
-        *work.borrow_mut() = ComparePanelState { comparer, names, ids: Some(ids) };
+        let comparer = BranchComparisonTask::start(&run_store, ids);
+        *work.borrow_mut() = BranchComparisonPanelState { comparer, names, ids: Some(ids) };
         update.force_update();
     });
 
@@ -116,11 +116,11 @@ pub fn ComparePanel() -> Html {
 fn draw_comparison(
     run_store: &RunStore,
     result: &BranchComparisonView,
-    ids: PerRun<BranchId>,
-    names: &PerRun<String>,
+    ids: PerComparedRun<BranchId>,
+    names: &PerComparedRun<String>,
 ) -> Html {
     let [a, b] = names.each_ref().map(String::as_str);
-    let parted = result.parted.as_ref();
+    let parted = result.divergence.as_ref();
     html! {
         <div class="compare-result" data-parted={parted.map(|parted| parted.same.to_string())}>
             { match parted {
@@ -143,8 +143,8 @@ fn draw_comparison(
 fn draw_divergence(
     run_store: &RunStore,
     parted: &BranchDivergenceView,
-    ids: PerRun<BranchId>,
-    names: &PerRun<String>,
+    ids: PerComparedRun<BranchId>,
+    names: &PerComparedRun<String>,
 ) -> Html {
     let BranchDivergenceView { same, same_until_us, next } = parted;
     let row = |at: usize| {
@@ -159,7 +159,12 @@ fn draw_divergence(
         let branch = names[at].clone();
         let words = match &next[at] {
             Some((at_us, what)) => {
-                say!("panel-compare-next", branch, at = TextArgument::Moment(*at_us), what = what.clone())
+                say!(
+                    "panel-compare-next",
+                    branch,
+                    at = LocalizedTextArgument::Moment(*at_us),
+                    what = what.clone()
+                )
             }
             None => say!("panel-compare-over", branch),
         };
@@ -172,24 +177,25 @@ fn draw_divergence(
         }
     };
 
-    let until = say!("panel-compare-until", events = *same, at = TextArgument::Moment(*same_until_us));
+    let until =
+        say!("panel-compare-until", events = *same, at = LocalizedTextArgument::Moment(*same_until_us));
     html! { <><p>{ until.into_html() }</p><ul>{ row(0) }{ row(1) }</ul></> }
 }
 
 /// Draws both term histories on one time axis, and marks where they diverge.
-fn draw_term_histories(result: &BranchComparisonView, names: &PerRun<String>) -> Html {
-    let BranchComparisonView { pictures, window, end_us, .. } = result;
-    let parted = result.parted.as_ref().map(|parted| window.x(parted.same_until_us as f64));
+fn draw_term_histories(result: &BranchComparisonView, names: &PerComparedRun<String>) -> Html {
+    let BranchComparisonView { term_histories: pictures, window, end_us, .. } = result;
+    let parted = result.divergence.as_ref().map(|parted| window.x(parted.same_until_us as f64));
     html! {
         <>
             { for pictures.iter().enumerate().map(|(at, picture)| draw_term_history(at, picture, &names[at], parted)) }
-            <p class="faint compare-axis"><span>{ "0" }</span><span>{ TextArgument::Moment(*end_us).to_string() }</span></p>
+            <p class="faint compare-axis"><span>{ "0" }</span><span>{ LocalizedTextArgument::Moment(*end_us).to_string() }</span></p>
             <p class="faint">{ say!("panel-compare-key").into_html() }</p>
         </>
     }
 }
 
-fn draw_term_history(at: usize, picture: &TermHistoryPicture, name: &str, parted: Option<f64>) -> Html {
+fn draw_term_history(at: usize, picture: &TermHistoryLayout, name: &str, parted: Option<f64>) -> Html {
     let height = LANE * picture.lanes.len() as f64;
     html! {
         <figure key={at} class="compare-tape">
@@ -210,10 +216,10 @@ fn draw_term_history(at: usize, picture: &TermHistoryPicture, name: &str, parted
     }
 }
 
-fn draw_role_bar(n: usize, y: f64, stretch: &StateSegment<ServerLaneState>) -> Html {
-    let StateSegment { x, end, point, .. } = *stretch;
+fn draw_role_bar(n: usize, y: f64, stretch: &TermHistorySegment<ServerStatusRoleTerm>) -> Html {
+    let TermHistorySegment { x, end, point, .. } = *stretch;
     let height = match (point.what.life, point.what.role) {
-        (ProcessStatus::Down | ProcessStatus::Retired, _) => 0.0,
+        (ServerProcessStatus::Down | ServerProcessStatus::Retired, _) => 0.0,
         (_, RoleName::Leader) => LANE - 2.0,
         (_, RoleName::Candidate | RoleName::PreCandidate) => LANE / 2.0,
         (_, RoleName::Follower) => 3.0,

@@ -8,7 +8,7 @@ use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::commands;
-use crate::ui::panels::{fuzz_panel, shorthand};
+use crate::ui::panels::{fuzz_panel, state_shorthand};
 use crate::ui::state::hooks::{use_page, use_run_store, use_store};
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::store::StoreRef;
@@ -69,7 +69,7 @@ impl ConsoleStore {
     }
 
     /// Executes a command line, and prints its output.
-    fn enter(&mut self, run_store: &RunStore, line: &str) {
+    fn execute_line(&mut self, run_store: &RunStore, line: &str) {
         self.completions.clear();
         if !line.trim().is_empty() {
             self.add(ConsoleEntry::Typed(line.trim().to_string()));
@@ -77,9 +77,8 @@ impl ConsoleStore {
 
         for answer in commands::execute_console_line(run_store, self.shell.get_mut(), line) {
             let answer = match answer {
-                ConsoleOutput::Begin(state) => {
-                    shorthand::open(run_store, &state).map_or_else(ConsoleOutput::Error, ConsoleOutput::Text)
-                }
+                ConsoleOutput::Begin(state) => state_shorthand::open(run_store, &state)
+                    .map_or_else(ConsoleOutput::Error, ConsoleOutput::Text),
                 ConsoleOutput::Hunt(plan, runs) => {
                     fuzz_panel::start(run_store, plan, runs);
                     self.awaits_fuzzing = true;
@@ -92,7 +91,7 @@ impl ConsoleStore {
     }
 
     /// Returns `line` after tab completion, or `None` if there are no completions.
-    fn completed(&mut self, run_store: &RunStore, line: &str) -> Option<String> {
+    fn tab_complete(&mut self, run_store: &RunStore, line: &str) -> Option<String> {
         let mut offers = source::completions(run_store, line);
         let common = match offers.as_slice() {
             [] => return None,
@@ -121,7 +120,7 @@ fn common_prefix(lines: &[String]) -> String {
 
 /// Prints anything new since the last call: a new run, replies to client C1, or the result of fuzzing.
 fn poll(run_store: &RunStore) {
-    let store = run_store.store::<ConsoleStore>();
+    let store = run_store.panel_store::<ConsoleStore>();
     if store.read().generation != Some(run_store.generation()) {
         return store.update(|state| {
             source::attach(run_store, state.shell.get_mut());
@@ -133,10 +132,15 @@ fn poll(run_store: &RunStore) {
 
     let mut replies = source::poll_replies(run_store, &mut store.read().shell.borrow_mut());
     // Fuzzing may have finished, or have been cancelled or replaced by another job.
-    if store.read().awaits_fuzzing && fuzz_panel::task(run_store).is_none_or(|task| task.result.is_some()) {
+    if store.read().awaits_fuzzing
+        && fuzz_panel::latest_fuzz_job(run_store).is_none_or(|task| task.result.is_some())
+    {
         store.update(|state| state.awaits_fuzzing = false);
         replies.extend(
-            fuzz_panel::task(run_store).as_ref().and_then(fuzz_panel::outcome).map(ConsoleOutput::Text),
+            fuzz_panel::latest_fuzz_job(run_store)
+                .as_ref()
+                .and_then(fuzz_panel::describe_outcome)
+                .map(ConsoleOutput::Text),
         );
     }
 
@@ -153,11 +157,11 @@ fn use_console(run_store: &RunStore) -> StoreRef<ConsoleStore> {
         let subscription = run_store.subscribe(clone!([run_store], move || poll(&run_store)));
         move || drop(subscription)
     });
-    use_store(run_store.store())
+    use_store(run_store.panel_store())
 }
 
 /// Handles a line from the write field: a command, or else a client's request. Returns whether the line was accepted.
-/// `on_answer` gets the number of a command's first line, for a [`CommandAnswer`].
+/// `on_answer` gets the number of a command's first line, for a [`CommandOutputPopover`].
 pub fn submit(run_store: &RunStore, line: &str, on_answer: &Callback<Option<u64>>) -> bool {
     // These change nothing, so every step of a lesson allows them.
     let is_query = matches!(
@@ -171,16 +175,16 @@ pub fn submit(run_store: &RunStore, line: &str, on_answer: &Callback<Option<u64>
 
     // Flush earlier output first, so that it does not appear in this command's answer.
     poll(run_store);
-    let store = run_store.store::<ConsoleStore>();
+    let store = run_store.panel_store::<ConsoleStore>();
     let from = store.read().next;
-    store.update(|state| state.enter(run_store, line));
+    store.update(|state| state.execute_line(run_store, line));
     let has_answer = !store.read().lines.is_empty();
     on_answer.emit(has_answer.then_some(from));
     true
 }
 
 #[derive(PartialEq, Properties)]
-pub struct CommandAnswerProps {
+pub struct CommandOutputPopoverProps {
     /// The number of the answer's first line in the scrollback.
     pub from: u64,
     pub on_close: Callback<()>,
@@ -188,7 +192,7 @@ pub struct CommandAnswerProps {
 
 /// The answer to a command, in a popover beside its parent element.
 #[component]
-pub fn CommandAnswer(props: &CommandAnswerProps) -> Html {
+pub fn CommandOutputPopover(props: &CommandOutputPopoverProps) -> Html {
     let run_store = use_run_store();
     let store = use_console(&run_store);
     let on_close = props.on_close.clone();
@@ -240,7 +244,7 @@ pub fn ConsolePanel() -> Html {
 
     let onsubmit = on_submit(clone!([run_store, store, input], move || {
         let Some(input) = input.cast::<HtmlInputElement>() else { return };
-        store.update(|state| state.enter(&run_store, &input.value()));
+        store.update(|state| state.execute_line(&run_store, &input.value()));
         input.set_value("");
     }));
     let onkeydown = clone!([store], move |event| store.update(|state| press_key(state, &run_store, &event)));
@@ -282,7 +286,7 @@ fn press_key(state: &mut ConsoleStore, run_store: &RunStore, event: &KeyboardEve
     let line = match event.key().as_str() {
         "ArrowUp" => state.shell.get_mut().older(&typed),
         "ArrowDown" => state.shell.get_mut().newer(),
-        "Tab" if !typed.is_empty() && !event.shift_key() && !with => state.completed(run_store, &typed),
+        "Tab" if !typed.is_empty() && !event.shift_key() && !with => state.tab_complete(run_store, &typed),
         "Escape" if !typed.is_empty() => {
             state.completions.clear();
             Some(String::new())

@@ -8,7 +8,7 @@ mod source;
 #[cfg(test)]
 mod tests;
 
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::ServerId;
 use crate::sim::options::numbers::{percent_text, range, range_text};
 use crate::sim::{Action, EventId, LinkOptions};
@@ -17,14 +17,14 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::commands;
 use crate::ui::labels::{LabelledValue, line};
 use crate::ui::panels::membership::MembershipPanel;
-use crate::ui::panels::questions::{AnswerDetails, QuestionList};
+use crate::ui::panels::why_questions::{WhyAnswerDetails, WhyQuestionList};
 use crate::ui::state::hooks::{use_run_store, use_view, use_view_of};
 use crate::ui::state::run_store::{NoticeKind, RunStore, SelectedItem};
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::glossary_tooltip::with_tooltips;
 use crate::ui::widgets::localized_html::IntoHtml;
 use client::ClientDetails;
-use entry::EntryDetails;
+use entry::LogEntryDetails;
 use message::MessageDetails;
 use server::{ServerDetails, link_direction_buttons};
 use source::LinkDirectionView;
@@ -73,10 +73,10 @@ pub fn DetailsPanel() -> Html {
             (say!("panel-details-client", client = id), html! { <ClientDetails {id} /> })
         }
         Some(SelectedItem::Entry(id, index)) => {
-            (say!("panel-details-entry", server = id, index), html! { <EntryDetails {id} {index} /> })
+            (say!("panel-details-entry", server = id, index), html! { <LogEntryDetails {id} {index} /> })
         }
         Some(SelectedItem::Question(asked)) => {
-            (run_store.question_text(asked), html! { <AnswerDetails {asked} /> })
+            (run_store.question_text(asked), html! { <WhyAnswerDetails {asked} /> })
         }
         Some(SelectedItem::Members) => (say!("panel-members"), html! { <MembershipPanel /> }),
         Some(SelectedItem::Event(id)) => {
@@ -112,7 +112,7 @@ fn EventDetails(props: &EventDetailsProps) -> Html {
     let id = props.id;
     let run_store = use_run_store();
     // Acting in the past keeps the selection, but leads to a branch with other events.
-    let branch = use_view(source::branch);
+    let branch = use_view(source::shown_branch);
     let details = use_memo((id, *branch), |(id, _)| source::event(&run_store, *id));
     let Some((event, text)) = &*details else {
         return html! { <p class="faint">{ say!("panel-event-unknown").into_html() }</p> };
@@ -120,8 +120,8 @@ fn EventDetails(props: &EventDetailsProps) -> Html {
 
     html! {
         <>
-            <p class="event-sentence">{ say!("panel-event", at = TextArgument::Moment(event.at_us), what = text.clone()).into_html() }</p>
-            <QuestionList asked={vec![run_store.why_question(id)]} />
+            <p class="event-sentence">{ say!("panel-event", at = LocalizedTextArgument::Moment(event.at_us), what = text.clone()).into_html() }</p>
+            <WhyQuestionList asked={vec![run_store.why_question(id)]} />
             { crate::ui::panels::event_feed::draw_decisions(event) }
         </>
     }

@@ -7,7 +7,7 @@ mod source;
 mod stall_warning;
 
 use crate::explain::{EventCategory, EventFilter, decides, describe_guard};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::{Guard, ServerId, Term};
 use crate::sim::{Event, EventId};
 use crate::timeline::SeekTarget;
@@ -22,7 +22,7 @@ use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::glossary_tooltip::with_tooltips;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::nowrap_durations::with_nowrap_durations;
-use source::{EventFeedCache, EventFeedView, FeedLine, FeedLineKind};
+use source::{EventFeedCache, EventFeedLine, EventFeedLineKind, EventFeedView};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;
@@ -40,7 +40,7 @@ struct ChosenEventFilter(Option<EventFilter>);
 /// Returns the feed's current filter, which defaults to key events.
 #[must_use]
 pub fn filter(run_store: &RunStore) -> EventFilter {
-    run_store.store::<ChosenEventFilter>().read().0.unwrap_or(EventFilter::STORY)
+    run_store.panel_store::<ChosenEventFilter>().read().0.unwrap_or(EventFilter::STORY)
 }
 
 /// The list of events, with its filter and paging buttons.
@@ -48,7 +48,7 @@ pub fn filter(run_store: &RunStore) -> EventFilter {
 pub fn EventFeed() -> Html {
     let run_store = use_run_store();
     let cache = use_mut_ref(EventFeedCache::default);
-    let chosen = use_store(run_store.store::<ChosenEventFilter>());
+    let chosen = use_store(run_store.panel_store::<ChosenEventFilter>());
     let filter = filter(&run_store);
 
     // A stack with the last event of each page that the user went back to. Empty while following new events.
@@ -80,19 +80,20 @@ pub fn EventFeed() -> Html {
     }));
 
     let last = shown.rows.last().map(|row| row.event());
-    let toggle = Callback::from(clone!([open, election, pages], move |FeedLine { row, kind }: FeedLine| {
-        if let FeedLineKind::Election { open, .. } = kind {
-            election.set(if open { None } else { row.election });
-        } else if *open == Some(row.event()) {
-            open.set(None);
-        } else {
-            // Freeze the list, so that new events do not push the expanded row away.
-            if pages.is_empty() {
-                pages.set(last.into_iter().collect());
+    let toggle =
+        Callback::from(clone!([open, election, pages], move |EventFeedLine { row, kind }: EventFeedLine| {
+            if let EventFeedLineKind::Election { open, .. } = kind {
+                election.set(if open { None } else { row.election });
+            } else if *open == Some(row.event()) {
+                open.set(None);
+            } else {
+                // Freeze the list, so that new events do not push the expanded row away.
+                if pages.is_empty() {
+                    pages.set(last.into_iter().collect());
+                }
+                open.set(Some(row.event()));
             }
-            open.set(Some(row.event()));
-        }
-    }));
+        }));
 
     let reading = use_mut_ref(|| false);
     let note_reading =
@@ -119,15 +120,15 @@ pub fn EventFeed() -> Html {
 
     // Only one row is a tab stop. The arrow keys reach the others.
     let lines = shown.lines(*election);
-    let is_open = |line: &FeedLine| match line.kind {
-        FeedLineKind::Election { open, .. } => open,
+    let is_open = |line: &EventFeedLine| match line.kind {
+        EventFeedLineKind::Election { open, .. } => open,
         _ => *open == Some(line.row.event()),
     };
     let stop = lines.iter().rposition(is_open).or(lines.len().checked_sub(1));
 
     html! {
         <div class="feed">
-            <FeedFilter {filter} servers={shown.servers} on_change={set_filter.clone()} />
+            <EventFeedFilter {filter} servers={shown.servers} on_change={set_filter.clone()} />
             <stall_warning::StallWarning />
             <div class="feed-scroll" ref={list.clone()} {onscroll} {onkeydown}
                 {onwheel} ontouchmove={note_reading.reform(|_| true)} onpointerdown={note_reading.reform(|_| true)} tabindex="0"
@@ -137,7 +138,7 @@ pub fn EventFeed() -> Html {
                     { draw_earlier_button(&pages, &shown) }
                     <ol class="feed-rows">
                         { for lines.iter().enumerate().map(|(at, line)| html! {
-                            <FeedRow key={key(line)} line={line.clone()} open={is_open(line)} stop={stop == Some(at)}
+                            <EventFeedRow key={line_key(line)} line={line.clone()} open={is_open(line)} stop={stop == Some(at)}
                                 exact={!filter.story} on_toggle={toggle.clone()} />
                         }) }
                     </ol>
@@ -154,8 +155,8 @@ pub fn EventFeed() -> Html {
 
 /// Returns a line's Yew key. An election's summary shares its event with one of its steps, but needs its own
 /// key.
-fn key(line: &FeedLine) -> u64 {
-    line.row.event().0 * 2 + u64::from(matches!(line.kind, FeedLineKind::Election { .. }))
+fn line_key(line: &EventFeedLine) -> u64 {
+    line.row.event().0 * 2 + u64::from(matches!(line.kind, EventFeedLineKind::Election { .. }))
 }
 
 /// Whether the user has touched the list since it was last at the bottom. If not, a scroll event came from
@@ -225,7 +226,7 @@ fn draw_heartbeats_note(holds: bool, list: &NodeRef, set_filter: Callback<EventF
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct FeedFilterProps {
+struct EventFeedFilterProps {
     filter: EventFilter,
     servers: u8,
     on_change: Callback<EventFilter>,
@@ -233,8 +234,8 @@ struct FeedFilterProps {
 
 /// The controls that choose which events the feed shows.
 #[component]
-fn FeedFilter(props: &FeedFilterProps) -> Html {
-    let FeedFilterProps { filter, servers, on_change } = props.clone();
+fn EventFeedFilter(props: &EventFeedFilterProps) -> Html {
+    let EventFeedFilterProps { filter, servers, on_change } = props.clone();
     let onchange = on_change.reform(move |event: web_sys::Event| filter.of(value_of(&event).parse().ok()));
     let toggle_key_events = on_change.reform(move |_| filter.toggled_key_events());
     let kinds: &[EventCategory] = if filter.story { &[] } else { &EventCategory::ALL };
@@ -265,20 +266,20 @@ fn FeedFilter(props: &FeedFilterProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct FeedRowProps {
-    line: FeedLine,
+struct EventFeedRowProps {
+    line: EventFeedLine,
     open: bool,
     /// Whether the time has fractions of a millisecond, to distinguish neighbouring events.
     exact: bool,
     /// Whether this row is the list's tab stop.
     stop: bool,
-    on_toggle: Callback<FeedLine>,
+    on_toggle: Callback<EventFeedLine>,
 }
 
 /// Draws one event, or the summary of one election.
 #[component]
-fn FeedRow(props: &FeedRowProps) -> Html {
-    let FeedRowProps { line: FeedLine { row, kind }, open, exact, stop, on_toggle } = props;
+fn EventFeedRow(props: &EventFeedRowProps) -> Html {
+    let EventFeedRowProps { line: EventFeedLine { row, kind }, open, exact, stop, on_toggle } = props;
     let tabindex = if *stop { "0" } else { "-1" };
     let run_store = use_run_store();
 
@@ -288,9 +289,9 @@ fn FeedRow(props: &FeedRowProps) -> Html {
     let onclick = on_toggle.reform(clone!([line = props.line.clone()], move |_| line.clone()));
 
     let (class, text, steps) = match kind {
-        FeedLineKind::Event => (None, &row.sentence.text, None),
-        FeedLineKind::Step => (Some("feed-step"), &row.sentence.text, None),
-        FeedLineKind::Election { steps, summary, .. } => {
+        EventFeedLineKind::Event => (None, &row.sentence.text, None),
+        EventFeedLineKind::Step => (Some("feed-step"), &row.sentence.text, None),
+        EventFeedLineKind::Election { steps, summary, .. } => {
             (Some("feed-election"), summary.as_ref().unwrap_or(&row.sentence.text), Some(*steps))
         }
     };
@@ -299,7 +300,7 @@ fn FeedRow(props: &FeedRowProps) -> Html {
     let time = if !exact && ms < FRACTIONS_UNTIL_MS {
         say!("time-ms", number = ms.to_string()).into()
     } else {
-        TextArgument::Moment(row.at_us)
+        LocalizedTextArgument::Moment(row.at_us)
     };
 
     html! {
@@ -368,7 +369,7 @@ fn draw_decision(event: &Event, n: usize, guard: &Guard) -> Html {
         <li key={n} class={classes!(class, decisive)}>
             <span class="feed-verdict" aria-hidden="true">{ sign }</span>
             <span>
-                { with_tooltips(labels::sentence(describe_guard(guard)), false) }
+                { with_tooltips(labels::clause_to_sentence(describe_guard(guard)), false) }
                 <span class="feed-section" title={say!("page-help-sources").to_string()}>
                     { " " }{ say!("panel-by-rule", rule = guard.rule.title(), section = guard.rule.section()) }
                 </span>

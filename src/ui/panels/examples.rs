@@ -9,8 +9,8 @@ use crate::raft::Rule;
 use crate::sim::{Action, Setup};
 use crate::timeline::StartState;
 use crate::ui::commands;
-use crate::ui::labels::clip;
-use crate::ui::panels::{rules_panel, shorthand};
+use crate::ui::labels::truncate_with_ellipsis;
+use crate::ui::panels::{rules_panel, state_shorthand};
 use crate::ui::runs::new_run;
 use crate::ui::state::hooks::{use_page, use_run_store};
 use crate::ui::state::page_handle::PageHandle;
@@ -18,7 +18,7 @@ use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::report_error;
-use library::{ELECTED_US, ExampleSource, GROUPS, NamedExample, SEED, fault_preset_setup, figure};
+use library::{ELECTED_US, ExampleSource, GROUPS, NamedExample, SEED, fault_preset_setup, fetch_figure};
 use thumbnails::use_thumbnails;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -38,11 +38,14 @@ pub fn show(run_store: &RunStore, name: &str, steps: usize) {
     let (rule, other) = name.split_once('.').unwrap_or((name, ""));
     match rule.parse::<Rule>() {
         Ok(rule) if other.chars().all(char::is_alphanumeric) => {
-            rules_panel::show(run_store, name, rules_panel::recording_title(rule), steps);
+            rules_panel::show_recording(run_store, name, rules_panel::recording_title(rule), steps);
         }
         _ => {
             let names = all_of(names());
-            run_store.notify(NoticeKind::Error, say!("panel-example-unknown", name = clip(name, 40), names));
+            run_store.notify(
+                NoticeKind::Error,
+                say!("panel-example-unknown", name = truncate_with_ellipsis(name, 40), names),
+            );
         }
     }
 }
@@ -53,7 +56,7 @@ fn open(run_store: &RunStore, name: &'static str, opens: &ExampleSource, steps: 
         ExampleSource::Figure | ExampleSource::ReportScenario(_) => {
             let run_store = run_store.clone();
             spawn_local(async move {
-                let shown = figure(name).await.and_then(|document| {
+                let shown = fetch_figure(name).await.and_then(|document| {
                     run_store
                         .open_as(RunAuthor::Page, || run_store.open_document(&document))
                         .map_err(|error| error.to_string())
@@ -62,13 +65,18 @@ fn open(run_store: &RunStore, name: &'static str, opens: &ExampleSource, steps: 
             });
         }
         ExampleSource::RuleOff(rule) => {
-            rules_panel::show(run_store, rule.name(), say!("panel-example", name).to_string(), steps);
+            rules_panel::show_recording(
+                run_store,
+                rule.name(),
+                say!("panel-example", name).to_string(),
+                steps,
+            );
         }
         ExampleSource::BugReport(_, _, recording) => {
-            rules_panel::show(run_store, recording, say!("panel-example", name).to_string(), steps);
+            rules_panel::show_recording(run_store, recording, say!("panel-example", name).to_string(), steps);
         }
         ExampleSource::State(text) => {
-            report_error(run_store, shorthand::open(run_store, text).map(drop));
+            report_error(run_store, state_shorthand::open(run_store, text).map(drop));
         }
         ExampleSource::FaultPreset(fault_preset, every_ms) => {
             let setup = fault_preset_setup(fault_preset, *every_ms);
@@ -78,7 +86,9 @@ fn open(run_store: &RunStore, name: &'static str, opens: &ExampleSource, steps: 
                 StartState::Empty,
             ) {
                 run_store.run_for(ELECTED_US);
-                fault_preset.schedules().for_each(|action| commands::dispatch_action(run_store, action));
+                fault_preset
+                    .schedule_actions()
+                    .for_each(|action| commands::dispatch_action(run_store, action));
                 run_store.play();
             }
         }

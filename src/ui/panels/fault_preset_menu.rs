@@ -3,7 +3,7 @@
 mod source;
 
 use crate::i18n::say;
-use crate::ui::commands::{self, ButtonLocation, CommandButton, CommandContext, CommandTarget};
+use crate::ui::commands::{self, CommandButton, CommandButtonLocation, CommandContext, CommandTarget};
 use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::menu::Menu;
@@ -17,7 +17,7 @@ const MENU: &str = "sea-menu";
 pub fn FaultPresetMenu() -> Html {
     let (run_store, page) = (use_run_store(), use_page());
     let preset = use_view_of(run_store, page, |run_store, page| {
-        let offered = commands::at_location(ButtonLocation::FaultPresets).any(|act| {
+        let offered = commands::at_location(CommandButtonLocation::FaultPresets).any(|act| {
             act.button_state(&CommandContext { run_store: run_store, page }, CommandTarget::All).is_some()
         });
         offered.then(|| source::active_preset(run_store))
@@ -27,7 +27,7 @@ pub fn FaultPresetMenu() -> Html {
         <>
             <button type="button" class="button small sea" popovertarget={MENU} title={say!("panel-seas-hint").to_string()}>{ say!("act-sea", sea = preset).into_html() }</button>
             <Menu id={MENU} label={say!("panel-seas").to_string()}>
-                { for commands::at_location(ButtonLocation::FaultPresets).map(|act| html! { <CommandButton key={act.name} {act} on={CommandTarget::All} /> }) }
+                { for commands::at_location(CommandButtonLocation::FaultPresets).map(|act| html! { <CommandButton key={act.name} {act} on={CommandTarget::All} /> }) }
             </Menu>
         </>
     }

@@ -5,7 +5,7 @@ mod source;
 
 use crate::explain::{decides, describe_guard};
 use crate::i18n::say;
-use crate::learn::figure2::{PARTS, SOURCES, SourceExcerpt, excerpts};
+use crate::learn::figure2::{PARTS, RaftSourceExcerpt, SOURCES, excerpts};
 use crate::raft::{Rule, Rules};
 use crate::sim::{Action, Event};
 use crate::ui::browser::fetch;
@@ -52,7 +52,7 @@ pub struct Figure2PanelProps {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Figure2Selection {
     /// Whether the quiz is active, which asks for the rule that decided the last event.
-    asks: bool,
+    is_quiz_active: bool,
     rule: Option<Rule>,
 }
 
@@ -60,7 +60,7 @@ struct Figure2Selection {
 #[component]
 pub fn Figure2Panel(props: &Figure2PanelProps) -> Html {
     let run_store = use_run_store();
-    let clicked = use_state(|| Figure2Selection { asks: false, rule: props.rule });
+    let clicked = use_state(|| Figure2Selection { is_quiz_active: false, rule: props.rule });
     let in_dialog = props.rule.is_some();
     let known = use_mut_ref(source::RuleDecisionCounts::default);
     let view = use_view(move |run_store| {
@@ -69,14 +69,16 @@ pub fn Figure2Panel(props: &Figure2PanelProps) -> Html {
     let (decided, rules) = &*view;
 
     let about = decided.decisive.and_then(|id| run_store.event(id));
-    let ask = clone!([clicked, asks = !clicked.asks, run_store], move |_: MouseEvent| {
+    let ask = clone!([clicked, asks = !clicked.is_quiz_active, run_store], move |_: MouseEvent| {
         run_store.pause();
-        clicked.set(Figure2Selection { asks, rule: None });
+        clicked.set(Figure2Selection { is_quiz_active: asks, rule: None });
     });
 
     let row = |rule: Rule| {
-        let (line, on) = (&decided.lines[rule as usize], rules.is_on(rule));
-        let lit = !clicked.asks && line.last.back().is_some() && line.last.back() == decided.last.as_ref();
+        let (line, on) = (&decided.by_rule[rule as usize], rules.is_on(rule));
+        let lit = !clicked.is_quiz_active
+            && line.last.back().is_some()
+            && line.last.back() == decided.last.as_ref();
         let open = clicked.rule == Some(rule);
         let click = clone!([clicked, now = *clicked], move |_: MouseEvent| clicked
             .set(Figure2Selection { rule: (!open).then_some(rule), ..now }));
@@ -88,7 +90,7 @@ pub fn Figure2Panel(props: &Figure2PanelProps) -> Html {
                 <input type="checkbox" checked={on} onchange={switch} aria-label={say!("figure2-switch", rule = rule.title()).to_string()} />
                 <button type="button" onclick={click} aria-expanded={open.to_string()}>{ rule.title().into_html() }</button>
                 <span class="count">{ say!("figure2-count", decided = line.decided, mattered = line.mattered).into_html() }</span>
-                if open && !clicked.asks { { draw_recent_decisions(&run_store, line, rule, in_dialog) }<RuleSourceCode {rule} /> }
+                if open && !clicked.is_quiz_active { { draw_recent_decisions(&run_store, line, rule, in_dialog) }<RuleSourceCode {rule} /> }
             </li>
         }
     };
@@ -96,8 +98,8 @@ pub fn Figure2Panel(props: &Figure2PanelProps) -> Html {
     html! {
         <@{if in_dialog { "div" } else { "details" }} class="figure2">
             if !in_dialog { <summary>{ say!("figure2-title").into_html() }</summary> }
-            <p>{ say!("figure2-note") }{ " " }<button type="button" class="button small" data-do="which-rule" aria-pressed={clicked.asks.to_string()} aria-disabled={about.is_none().to_string()} onclick={ask}>{ say!("figure2-ask").into_html() }</button></p>
-            if let Some(event) = about.filter(|_| clicked.asks) { { draw_quiz(&run_store, &event, clicked.rule) } }
+            <p>{ say!("figure2-note") }{ " " }<button type="button" class="button small" data-do="which-rule" aria-pressed={clicked.is_quiz_active.to_string()} aria-disabled={about.is_none().to_string()} onclick={ask}>{ say!("figure2-ask").into_html() }</button></p>
+            if let Some(event) = about.filter(|_| clicked.is_quiz_active) { { draw_quiz(&run_store, &event, clicked.rule) } }
             { for PARTS.iter().map(|(part, rules)| html! {
                 <section key={*part}>
                     <h3>{ say!("figure2-part", part = *part).into_html() }</h3>
@@ -110,7 +112,7 @@ pub fn Figure2Panel(props: &Figure2PanelProps) -> Html {
 
 /// Draws the quiz about `event`, and whether the clicked rule is the right answer.
 fn draw_quiz(run_store: &RunStore, event: &Event, clicked: Option<Rule>) -> Html {
-    let what = run_store.sentence(event).text;
+    let what = run_store.describe_event(event).text;
     let right = clicked.map(|rule| decides(event, rule));
     html! {
         <p class="reply" role="status">
@@ -142,7 +144,7 @@ fn draw_recent_decisions(
 }
 
 /// Fetches the source of the functions that apply `rule`, each with its file name.
-async fn fetch_excerpts(rule: Rule) -> Result<Vec<(&'static str, SourceExcerpt)>, String> {
+async fn fetch_excerpts(rule: Rule) -> Result<Vec<(&'static str, RaftSourceExcerpt)>, String> {
     let mut found = Vec::new();
     for file in SOURCES {
         found.extend(excerpts(&fetch::text(file).await?, rule).into_iter().map(|excerpt| (file, excerpt)));
@@ -168,7 +170,7 @@ fn RuleSourceCode(props: &RuleSourceCodeProps) -> Html {
         use_element((*found).clone(), |code: Element| code.parent_element().inspect(scroll_into_view));
 
     let line = |(text, decides): &(String, bool)| html! { <>if *decides { <mark>{ text }</mark> } else { { text } }{ "\n" }</> };
-    let function = |(file, excerpt): &(&str, SourceExcerpt)| {
+    let function = |(file, excerpt): &(&str, RaftSourceExcerpt)| {
         html! { <><code>{ format!("crates/raft/src/{file}:{}", excerpt.line) }</code><pre lang="en">{ for excerpt.lines.iter().map(line) }</pre></> }
     };
     match &*found {

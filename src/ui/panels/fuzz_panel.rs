@@ -1,12 +1,12 @@
 //! The fuzzing panel, which continues the current run many times with random faults, in a worker, to find
 //! violations.
 
-use crate::explore::FaultPlan;
+use crate::explore::FuzzFeatureSet;
 use crate::i18n::say;
 use crate::timeline::Caption;
 use crate::ui::browser::hooks::clone;
 use crate::ui::jobs::fuzz::FuzzRequest;
-use crate::ui::jobs::job_manager::{self, JobStatus};
+use crate::ui::jobs::job_manager::{self, BackgroundJobStatus};
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::jobs::job_update::{FuzzJobFinding, JobUpdate};
 use crate::ui::state::hooks::{use_run_store, use_store, use_view};
@@ -25,14 +25,14 @@ const SECONDS: u64 = NUMBERS[1].3 as u64;
 /// The fuzzing form's values, which outlive the panel.
 #[derive(Clone, Debug, PartialEq)]
 struct FuzzForm {
-    plan: FaultPlan,
+    plan: FuzzFeatureSet,
     /// The text of each numeric field, in the order of [`NUMBERS`].
     numbers: [String; NUMBERS.len()],
 }
 
 impl Default for FuzzForm {
     fn default() -> FuzzForm {
-        FuzzForm { plan: FaultPlan::Figure2, numbers: NUMBERS.map(|(.., usual)| usual.to_string()) }
+        FuzzForm { plan: FuzzFeatureSet::Figure2, numbers: NUMBERS.map(|(.., usual)| usual.to_string()) }
     }
 }
 
@@ -46,11 +46,11 @@ impl FuzzForm {
 }
 
 /// Starts fuzzing from the current state of the run.
-pub fn start(run_store: &RunStore, plan: FaultPlan, runs: u64) {
+pub fn start(run_store: &RunStore, plan: FuzzFeatureSet, runs: u64) {
     begin(run_store, plan, runs, SECONDS);
 }
 
-fn begin(run_store: &RunStore, plan: FaultPlan, runs: u64, seconds: u64) {
+fn begin(run_store: &RunStore, plan: FuzzFeatureSet, runs: u64, seconds: u64) {
     job_manager::start(
         run_store,
         WorkerJob::Hunt(FuzzRequest { from: run_store.recording(), plan, runs, seconds }),
@@ -58,12 +58,12 @@ fn begin(run_store: &RunStore, plan: FaultPlan, runs: u64, seconds: u64) {
 }
 
 /// Returns the worker's latest job, if it is a fuzzing job.
-pub fn task(run_store: &RunStore) -> Option<JobStatus> {
+pub fn latest_fuzz_job(run_store: &RunStore) -> Option<BackgroundJobStatus> {
     job_manager::job_status(run_store).filter(|task| matches!(*task.job, WorkerJob::Hunt(_)))
 }
 
 /// Describes the result of a fuzzing job. `None` while it is running.
-pub fn outcome(task: &JobStatus) -> Option<String> {
+pub fn describe_outcome(task: &BackgroundJobStatus) -> Option<String> {
     Some(match task.result.as_deref()? {
         JobUpdate::Hunted(sums, Some(caught)) => {
             let (property, what) = (caught.property.name(), caught.sentence.clone());
@@ -81,11 +81,11 @@ pub fn outcome(task: &JobStatus) -> Option<String> {
 #[component]
 pub fn FuzzPanel() -> Html {
     let run_store = use_run_store();
-    let store = use_store(run_store.store::<FuzzForm>());
+    let store = use_store(run_store.panel_store::<FuzzForm>());
     let form = store.read().clone();
     let trouble = use_state_eq(String::new);
     use_effect_with(form.clone(), clone!([trouble], move |_| trouble.set(String::new())));
-    let task = use_view(task);
+    let task = use_view(latest_fuzz_job);
 
     let onsubmit = on_submit(clone!([run_store, form, trouble], move || match (
         form.field(0).parse(),
@@ -95,7 +95,7 @@ pub fn FuzzPanel() -> Html {
         (Err(sentence), _) | (_, Err(sentence)) => trouble.set(sentence),
     }));
     let onchange = bind(&store, |form, plan| {
-        form.plan = if plan == "all" { FaultPlan::All } else { FaultPlan::Figure2 }
+        form.plan = if plan == "all" { FuzzFeatureSet::All } else { FuzzFeatureSet::Figure2 }
     });
     let cancel = clone!([run_store], move |_: MouseEvent| job_manager::cancel(&run_store));
     let busy = task.as_ref().as_ref().is_some_and(|task| task.result.is_none());
@@ -107,8 +107,8 @@ pub fn FuzzPanel() -> Html {
             <form {onsubmit} novalidate=true>
                 <label>{ say!("panel-hunt-plan") }
                     <select class="field" name="plan" {onchange}>
-                        <option value="" selected={form.plan == FaultPlan::Figure2}>{ say!("panel-hunt-plan-figure2").into_html() }</option>
-                        <option value="all" selected={form.plan == FaultPlan::All}>{ say!("panel-hunt-plan-all").into_html() }</option>
+                        <option value="" selected={form.plan == FuzzFeatureSet::Figure2}>{ say!("panel-hunt-plan-figure2").into_html() }</option>
+                        <option value="all" selected={form.plan == FuzzFeatureSet::All}>{ say!("panel-hunt-plan-all").into_html() }</option>
                     </select>
                 </label>
                 <div class="setup-grid">
@@ -126,10 +126,10 @@ pub fn FuzzPanel() -> Html {
 }
 
 /// Draws the progress or the result of a fuzzing job.
-fn draw_fuzz_status(run_store: &RunStore, task: &JobStatus) -> Html {
-    let Some(outcome) = outcome(task) else {
+fn draw_fuzz_status(run_store: &RunStore, task: &BackgroundJobStatus) -> Html {
+    let Some(outcome) = describe_outcome(task) else {
         let WorkerJob::Hunt(FuzzRequest { runs: all, .. }) = &*task.job else { return html! {} };
-        let (runs, minutes) = (task.fuzzed.runs, task.fuzzed.seconds / 60);
+        let (runs, minutes) = (task.fuzz_progress.runs, task.fuzz_progress.seconds / 60);
         return html! {
             <p class="search-progress" data-hunted={runs.to_string()}>{ say!("panel-hunt-progress", runs, all = *all, minutes).into_html() }</p>
         };
@@ -142,7 +142,7 @@ fn draw_fuzz_status(run_store: &RunStore, task: &JobStatus) -> Html {
             let last = Caption { until: caught.until, text: caught.sentence.clone() };
             report_error(
                 &run_store,
-                run_store.present(caught.recording.clone(), title, vec![last], caught.from),
+                run_store.open_as_walkthrough(caught.recording.clone(), title, vec![last], caught.from),
             );
         })
     };

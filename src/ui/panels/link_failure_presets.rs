@@ -9,14 +9,14 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct LinkPresetPickerProps {
+pub struct LinkFailurePickerProps {
     /// Called after the pattern has been applied.
     pub done: Callback<()>,
 }
 
 /// Lists the patterns, describes the chosen one, and applies it.
 #[component]
-pub fn LinkPresetPicker(props: &LinkPresetPickerProps) -> Html {
+pub fn LinkFailurePicker(props: &LinkFailurePickerProps) -> Html {
     let preset = use_state(|| LinkPreset::ALL[0]);
     let action = Action::LinkPreset { preset: *preset };
     let onchange = clone!([preset], move |event: Event| {

@@ -7,7 +7,7 @@ use crate::raft::quorum::majority_of;
 use crate::raft::{ConfigChange, Configuration, MAX_SERVERS, ServerId, ServerSet};
 use crate::sim::Action;
 use crate::ui::browser::hooks::clone;
-use crate::ui::commands::{self, ActionButton, ButtonLocation, CommandButton, CommandTarget};
+use crate::ui::commands::{self, ActionButton, CommandButton, CommandButtonLocation, CommandTarget};
 use crate::ui::labels::{LabelledValue, line};
 use crate::ui::panels::fault_preset_menu::FaultPresetMenu;
 use crate::ui::state::hooks::use_view;
@@ -18,7 +18,7 @@ use source::MembersView;
 use yew::prelude::*;
 
 /// Returns the sets of voters that each need a majority, labelled for the catalogue.
-fn majorities(configuration: &Configuration) -> Vec<(&'static str, ServerSet)> {
+fn voter_sets(configuration: &Configuration) -> Vec<(&'static str, ServerSet)> {
     if configuration.is_joint() {
         vec![("old", configuration.outgoing), ("new", configuration.voters)]
     } else {
@@ -46,7 +46,7 @@ pub fn majority_count_lines(
         let value = say!("panel-majority", count, voters = voters.len(), need, enough = count >= need);
         line(say!("panel-majority-of", of, what = what.clone()), value)
     };
-    majorities(configuration).into_iter().map(majority).collect()
+    voter_sets(configuration).into_iter().map(majority).collect()
 }
 
 /// The cluster view's toolbar: fault presets, adding a server, and membership.
@@ -55,7 +55,7 @@ pub fn ClusterTools() -> Html {
     html! {
         <div class="cluster-tools group" role="toolbar" aria-label={say!("panel-stage-tools").to_string()}>
             <FaultPresetMenu />
-            { for commands::at_location(ButtonLocation::ClusterTools).map(|act| html! { <CommandButton key={act.name} {act} on={CommandTarget::All} /> }) }
+            { for commands::at_location(CommandButtonLocation::ClusterTools).map(|act| html! { <CommandButton key={act.name} {act} on={CommandTarget::All} /> }) }
         </div>
     }
 }
@@ -116,7 +116,7 @@ pub fn MembershipPanel() -> Html {
                 { joint_sentence(now).unwrap_or_else(|| say!("panel-quorum", need = majority_of(now.voters.len()), voters = now.voters).into()) }
                 { for learners_sentences(now).into_iter().map(|sentence| format!(" {sentence}")) }
             </p>
-            { commands::group(say!("panel-members-add"), ButtonLocation::Members, CommandTarget::All) }
+            { commands::button_group(say!("panel-members-add"), CommandButtonLocation::Members, CommandTarget::All) }
             <h3>{ say!("panel-members-change", joint = now.is_joint()).into_html() }</h3>
             <table class="peers members">
                 <thead><tr><th scope="col">{ say!("panel-server").into_html() }</th><th scope="col">{ say!("panel-members-now").into_html() }</th>if !now.is_joint() { <th scope="col">{ say!("panel-members-next").into_html() }</th> }</tr></thead>

@@ -10,7 +10,7 @@ use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::state::setup::option_presets;
 use crate::ui::state::setup::option_presets::{
-    GROUPS, OptionField, OptionSpec, PRESETS, choice_label, short,
+    GROUPS, OptionFieldAccessor, OptionSpec, PRESETS, choice_label, short,
 };
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::glossary_tooltip::with_tooltips;
@@ -18,7 +18,7 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 /// Buttons for the presets.
-pub fn presets(now: &SimOptions, choose: &Callback<SimOptions>) -> Html {
+pub fn preset_buttons(now: &SimOptions, choose: &Callback<SimOptions>) -> Html {
     html! {
         { for PRESETS.into_iter().filter_map(|name| {
             let options = option_presets::preset(name, now)?;
@@ -54,8 +54,8 @@ pub fn option_rows(get: &dyn Fn(&OptionSpec) -> String, change: &Callback<(&'sta
 fn option_row(row: &'static OptionSpec, value: String, change: &Callback<(&'static str, String)>) -> Html {
     let onchange = change.reform(move |event: Event| (row.name, value_of(&event)));
     let (choices, sentence) = (row.choices(), row.about().to_string());
-    let flag = matches!(row.field, OptionField::Flag(_));
-    let wide = matches!(row.field, OptionField::Range(_));
+    let flag = matches!(row.field, OptionFieldAccessor::Flag(_));
+    let wide = matches!(row.field, OptionFieldAccessor::Range(_));
 
     let field = if flag {
         html! { <input type="checkbox" name={row.name} checked={value == "yes"} {onchange} aria-description={sentence.clone()} /> }
@@ -104,7 +104,7 @@ pub fn OptionsPanel() -> Html {
     html! {
         <div class="options-panel">
             <p class="faint">{ say!("panel-options-note").into_html() }</p>
-            <div class="group" role="group" aria-label={say!("panel-presets").to_string()}>{ presets(&options, &put) }</div>
+            <div class="group" role="group" aria-label={say!("panel-presets").to_string()}>{ preset_buttons(&options, &put) }</div>
             <div aria-live="polite">{ warnings(&options) }</div>
             <FaultSchedulesForm />
             <WorkloadForm />

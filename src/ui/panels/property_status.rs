@@ -4,7 +4,7 @@
 mod source;
 
 use crate::check::{Property, Violation};
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::violation::ViolationButtons;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view};
@@ -40,7 +40,7 @@ const INDICATORS: [(&str, &[Property]); COUNT] = [
 ];
 
 /// Returns a property's source: a figure or section of the paper (§), or a section of the dissertation (D).
-fn citation(property: Property) -> TextArgument {
+fn citation(property: Property) -> LocalizedTextArgument {
     let figure = |figure: u32, sections: &str| say!("panel-source", figure, sections).into();
     match property {
         Property::ElectionSafety => figure(3, "§5.2"),
@@ -87,8 +87,9 @@ fn hint(properties: &[Property], fallen: Option<&Property>, unsure: bool) -> Loc
 #[component]
 pub fn PropertyIndicators() -> Html {
     let page = use_page();
-    let undecided = use_view(source::undecided);
-    let (broken, unchecked) = (use_view(source::violated_properties), use_view(source::unchecked));
+    let undecided = use_view(source::undecided_reply_count);
+    let (broken, unchecked) =
+        (use_view(source::violated_properties), use_view(source::uncheckable_properties));
 
     let lamp = |(number, (name, properties)): (usize, &(&'static str, &'static [Property]))| {
         let fallen = properties.iter().find(|property| broken.contains(property));
@@ -129,8 +130,8 @@ pub fn PropertyIndicators() -> Html {
 #[component]
 pub fn PropertyDialog() -> Html {
     let page = use_page();
-    let undecided = use_view(source::undecided);
-    let (violations, unchecked) = (use_view(source::violations), use_view(source::unchecked));
+    let undecided = use_view(source::undecided_reply_count);
+    let (violations, unchecked) = (use_view(source::violations), use_view(source::uncheckable_properties));
     let run_store = use_run_store();
     let stops = use_view(RunStore::stops_at_violations);
     let onchange = move |_: Event| run_store.set_stops_at_violations(!run_store.stops_at_violations());
@@ -166,7 +167,7 @@ fn draw_property(
             if property.name().to_string() != title { <h3>{ property.name().into_html() }</h3> }
             <p>{ property.sentence() }{ " " }<span class="option-section">{ citation(property).to_string() }</span></p>
             if let Some((violation, events)) = violation {
-                <p class="trouble">{ say!("panel-violated-at", at = TextArgument::Moment(violation.at_us), what = violation.sentence.clone()).into_html() }</p>
+                <p class="trouble">{ say!("panel-violated-at", at = LocalizedTextArgument::Moment(violation.at_us), what = violation.sentence.clone()).into_html() }</p>
                 <dl class="lines">{ for violation.values.iter().enumerate().map(|(n, fact)| html! {
                     <div key={n}><dt>{ fact.label.to_string() }</dt><dd>{ fact.text.to_string() }</dd></div>
                 }) }</dl>

@@ -17,7 +17,8 @@ use yew::prelude::*;
 pub fn RequestField() -> Html {
     let run_store = use_run_store();
     let field = use_node_ref();
-    let view = use_view(|run_store| (commands::next_request(run_store), source::target(run_store)));
+    let view =
+        use_view(|run_store| (commands::next_request(run_store), source::target_server_name(run_store)));
     // The number of the console's line at which the answer to a command begins.
     let answer = use_state_eq(|| None::<u64>);
     let set_answer = use_callback(answer.setter(), |line, answer| answer.set(line));
@@ -40,7 +41,7 @@ pub fn RequestField() -> Html {
                 { say!("page-send").into_html() }
             </button>
             if let Some(from) = *answer {
-                <console::CommandAnswer {from} on_close={set_answer.reform(|()| None)} />
+                <console::CommandOutputPopover {from} on_close={set_answer.reform(|()| None)} />
             }
         </form>
     }

@@ -26,7 +26,7 @@ const FOLDER: &str = "broken";
 
 /// A row of the index of recordings that show what breaks without each rule.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct RuleIndexEntry {
+pub struct BrokenRuleRecordingEntry {
     /// The file of the recording; a harmless rule has none.
     pub recording: Option<String>,
     pub rule: Rule,
@@ -36,35 +36,35 @@ pub struct RuleIndexEntry {
 
 /// What a missing rule breaks.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum RuleRisk {
+pub enum DisabledRuleRisk {
     /// The checker reports this property.
     Violation(Property),
     /// The cluster is unavailable, and the checker reports nothing.
     Availability,
 }
 
-impl RuleRisk {
+impl DisabledRuleRisk {
     /// All risks, in the order of the page's lists.
-    pub fn all() -> impl Iterator<Item = RuleRisk> {
-        Property::ALL.into_iter().map(RuleRisk::Violation).chain([RuleRisk::Availability])
+    pub fn all() -> impl Iterator<Item = DisabledRuleRisk> {
+        Property::ALL.into_iter().map(DisabledRuleRisk::Violation).chain([DisabledRuleRisk::Availability])
     }
 
     /// Returns the risk's name for headings and titles.
     pub fn name(self) -> LocalizedText {
         match self {
-            RuleRisk::Violation(property) => property.name(),
-            RuleRisk::Availability => say!("lab-availability"),
+            DisabledRuleRisk::Violation(property) => property.name(),
+            DisabledRuleRisk::Availability => say!("lab-availability"),
         }
     }
 }
 
-impl RuleIndexEntry {
+impl BrokenRuleRecordingEntry {
     /// Returns `None` for a harmless rule.
-    pub fn risk(&self) -> Option<RuleRisk> {
+    pub fn risk(&self) -> Option<DisabledRuleRisk> {
         if costs_only_availability(self.rule) {
-            Some(RuleRisk::Availability)
+            Some(DisabledRuleRisk::Availability)
         } else {
-            self.property.map(RuleRisk::Violation)
+            self.property.map(DisabledRuleRisk::Violation)
         }
     }
 
@@ -77,14 +77,14 @@ impl RuleIndexEntry {
 
 /// The panel's index and search text, kept while it is closed.
 #[derive(Clone, Default)]
-struct RulesStore {
+struct RulesPanelStore {
     /// `None` until it is fetched.
-    index: Option<Result<Rc<Vec<RuleIndexEntry>>, String>>,
+    index: Option<Result<Rc<Vec<BrokenRuleRecordingEntry>>, String>>,
     search: String,
 }
 
 /// Fetches the index of recordings, unless it is already loaded.
-fn load_index(store: &StoreRef<RulesStore>) {
+fn load_index(store: &StoreRef<RulesPanelStore>) {
     if !matches!(store.read().index, Some(Ok(_))) {
         spawn_local(clone!([store], async move {
             let index = fetch_index().await;
@@ -97,9 +97,9 @@ fn load_index(store: &StoreRef<RulesStore>) {
 ///
 /// # Errors
 /// A message, if the index can't be fetched or parsed.
-pub async fn fetch_index() -> Result<Rc<Vec<RuleIndexEntry>>, String> {
+pub async fn fetch_index() -> Result<Rc<Vec<BrokenRuleRecordingEntry>>, String> {
     let text = fetch::text(&format!("{FOLDER}/index.json")).await?;
-    let rows = serde_json::from_str::<Vec<RuleIndexEntry>>(&text);
+    let rows = serde_json::from_str::<Vec<BrokenRuleRecordingEntry>>(&text);
     rows.map(Rc::new).map_err(|why| say!("panel-rules-unreadable", why = why.to_string()).into())
 }
 
@@ -107,16 +107,16 @@ pub async fn fetch_index() -> Result<Rc<Vec<RuleIndexEntry>>, String> {
 ///
 /// # Errors
 /// A message, if the file can't be fetched or parsed.
-pub async fn recording(file: &str) -> Result<Recording, String> {
+pub async fn fetch_recording(file: &str) -> Result<Recording, String> {
     let text = fetch::text(&format!("{FOLDER}/{file}")).await?;
     Recording::from_json(&text).map_err(|error| error.to_string())
 }
 
 /// Fetches the recording of that name and shows it at the given step.
-pub fn show(run_store: &RunStore, name: &str, title: String, steps: usize) {
+pub fn show_recording(run_store: &RunStore, name: &str, title: String, steps: usize) {
     let (run_store, name) = (run_store.clone(), name.to_owned());
     spawn_local(async move {
-        let shown = recording(&format!("{name}.json")).await.and_then(|recording| {
+        let shown = fetch_recording(&format!("{name}.json")).await.and_then(|recording| {
             run_store.present_from(recording, title, 0).map_err(|error| error.to_string())
         });
         report_error(&run_store, shown.map(|()| run_store.name_example(&name, steps)));
@@ -148,15 +148,15 @@ pub fn RulesOffButton() -> Html {
 #[component]
 pub fn RulesPanel() -> Html {
     let run_store = use_run_store();
-    let store = use_store(run_store.store::<RulesStore>());
+    let store = use_store(run_store.panel_store::<RulesPanelStore>());
     use_effect_with((), clone!([store], move |()| load_index(&store)));
-    let RulesStore { index, search: wanted } = store.read().clone();
+    let RulesPanelStore { index, search: wanted } = store.read().clone();
     let off = use_view(RunStore::rules);
     let onsearch = bind(&store, |state, text| state.search = text);
 
     let rows = index.clone().and_then(Result::ok).unwrap_or_default();
     let words: Vec<String> = wanted.to_lowercase().split_whitespace().map(str::to_owned).collect();
-    let mut shown = groups(&rows);
+    let mut shown = group_by_risk(&rows);
     shown.retain_mut(|(group, rules)| {
         rules.retain(|rule| matches_search(*rule, group, &words));
         !rules.is_empty()
@@ -188,12 +188,14 @@ pub fn RulesPanel() -> Html {
 }
 
 /// Groups the rules by what breaks without them. Rules without a known risk come last.
-fn groups(rows: &[RuleIndexEntry]) -> Vec<(String, Vec<Rule>)> {
-    let risk_of = |rule: Rule| rows.iter().find(|row| row.rule == rule).and_then(RuleIndexEntry::risk);
-    let of =
-        |risk: Option<RuleRisk>| Rule::ALL.iter().copied().filter(|rule| risk_of(*rule) == risk).collect();
+fn group_by_risk(rows: &[BrokenRuleRecordingEntry]) -> Vec<(String, Vec<Rule>)> {
+    let risk_of =
+        |rule: Rule| rows.iter().find(|row| row.rule == rule).and_then(BrokenRuleRecordingEntry::risk);
+    let of = |risk: Option<DisabledRuleRisk>| {
+        Rule::ALL.iter().copied().filter(|rule| risk_of(*rule) == risk).collect()
+    };
     let rest = if rows.is_empty() { say!("panel-rules-all") } else { say!("panel-rules-harmless") };
-    let known = RuleRisk::all().map(|risk| (risk.name().to_string(), of(Some(risk))));
+    let known = DisabledRuleRisk::all().map(|risk| (risk.name().to_string(), of(Some(risk))));
     known.chain([(rest.into(), of(None))]).collect()
 }
 
@@ -204,7 +206,12 @@ fn matches_search(rule: Rule, group: &str, words: &[String]) -> bool {
     words.iter().all(|word| searchable_text.contains(word))
 }
 
-fn rule_row(run_store: &RunStore, rule: Rule, rules: Rules, rows: &Rc<Vec<RuleIndexEntry>>) -> Html {
+fn rule_row(
+    run_store: &RunStore,
+    rule: Rule,
+    rules: Rules,
+    rows: &Rc<Vec<BrokenRuleRecordingEntry>>,
+) -> Html {
     let on = rules.is_on(rule);
     // Read the rules at the time of the click, since another may have been switched after this row was drawn.
     let onchange =
@@ -220,7 +227,7 @@ fn rule_row(run_store: &RunStore, rule: Rule, rules: Rules, rows: &Rc<Vec<RuleIn
                 let Some(file) = row.recording.clone() else { return html! { <p>{ row.description().into_html() }</p> } };
                 let (run_store, key) = (run_store.clone(), file.clone());
                 let name = file.trim_end_matches(".json").to_owned();
-                let onclick = move |_: MouseEvent| show(&run_store, &name, recording_title(rule), 0);
+                let onclick = move |_: MouseEvent| show_recording(&run_store, &name, recording_title(rule), 0);
                 html! {
                     <p key={key} class="rule-story"><button type="button" class="button small" {onclick} aria-label={say!("panel-show-rule", rule = rule.name()).to_string()}>{ say!("panel-show-me").into_html() }</button>{ " " }{ row.description() }</p>
                 }

@@ -1,13 +1,13 @@
 //! The dialog that lists the runs saved in the browser, and opens, renames, exports and deletes them.
 
-use crate::i18n::{self, TextArgument, say};
-use crate::timeline::run_list::{BYTES_MAX, UNNAMED_MAX, UNTOUCHED_MAX};
-use crate::timeline::{NAME_MAX, run_list::SavedRunMetadata};
+use crate::i18n::{self, LocalizedTextArgument, say};
+use crate::timeline::saved_run_list::{BYTES_MAX, UNNAMED_MAX, UNTOUCHED_MAX};
+use crate::timeline::{NAME_MAX, saved_run_list::SavedRunMetadata};
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::{dom, files};
-use crate::ui::labels::sentence;
+use crate::ui::labels::clause_to_sentence;
 use crate::ui::runs::saved_runs::indexed_db::{self, RunStorageError};
-use crate::ui::runs::saved_runs::run_list::{self, OpenInTab, RunListEntry};
+use crate::ui::runs::saved_runs::run_list::{self, RunOwnerTab, SavedRunListEntry};
 use crate::ui::state::hooks::{use_page, use_run_store, use_store};
 use crate::ui::state::page_state::{DialogKind, PageStateChange};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
@@ -26,11 +26,11 @@ pub fn RunsDialog() -> Html {
     page_dialog(&page, DialogKind::Runs, say!("panel-runs"), html! { <SavedRunsPanel /> })
 }
 
-type LoadedRunList = Option<Result<Rc<Vec<RunListEntry>>, RunStorageError>>;
+type LoadedRunList = Option<Result<Rc<Vec<SavedRunListEntry>>, RunStorageError>>;
 
 /// The outcome of the last change to the list.
 #[derive(Default)]
-struct RunListStore {
+struct RunListFeedbackStore {
     messages: Vec<(NoticeKind, String)>,
     revision: u32,
 }
@@ -38,20 +38,23 @@ struct RunListStore {
 /// Shows messages above the list of saved runs, and reloads the list.
 pub fn report(run_store: &RunStore, messages: Vec<(NoticeKind, String)>) {
     run_store
-        .store::<RunListStore>()
-        .update(|store| *store = RunListStore { messages, revision: store.revision + 1 });
+        .panel_store::<RunListFeedbackStore>()
+        .update(|store| *store = RunListFeedbackStore { messages, revision: store.revision + 1 });
 }
 
 /// The state that the rows of the run list share.
 #[derive(Clone, PartialEq, Properties)]
-struct RunListContext {
+struct SavedRunListContext {
     run_store: RunStore,
     revision: u32,
 }
 
-impl RunListContext {
+impl SavedRunListContext {
     /// A handler that makes a change, and reports its outcome.
-    fn handle<E: 'static>(&self, change: impl AsyncFn(E) -> Result<(), String> + 'static) -> Callback<E> {
+    fn change_handler<E: 'static>(
+        &self,
+        change: impl AsyncFn(E) -> Result<(), String> + 'static,
+    ) -> Callback<E> {
         let change = Rc::new(change);
         let run_store = self.run_store.clone();
         Callback::from(move |event| {
@@ -68,9 +71,9 @@ impl RunListContext {
 #[component]
 fn SavedRunsPanel() -> Html {
     let run_store = use_run_store();
-    let outcome = use_store(run_store.store::<RunListStore>());
+    let outcome = use_store(run_store.panel_store::<RunListFeedbackStore>());
     let outcome = outcome.read();
-    let list = RunListContext { run_store: run_store.clone(), revision: outcome.revision };
+    let list = SavedRunListContext { run_store: run_store.clone(), revision: outcome.revision };
     let entries = use_entries(outcome.revision);
     use_effect_with((), |()| move || report(&run_store, Vec::new()));
     let pick = |_: MouseEvent| files::open_picker("add-runs");
@@ -88,7 +91,7 @@ fn SavedRunsPanel() -> Html {
             </div>
             { match &*entries {
                 None => html! { <p>{ say!("panel-runs-loading").into_html() }</p> },
-                Some(Err(trouble)) => html! { <p class="trouble">{ trouble.sentence() }</p> },
+                Some(Err(trouble)) => html! { <p class="trouble">{ trouble.user_message() }</p> },
                 Some(Ok(all)) => rows(all, &list),
             } }
         </div>
@@ -112,19 +115,19 @@ fn use_entries(revision: u32) -> UseStateHandle<LoadedRunList> {
     entries
 }
 
-fn rows(all: &Rc<Vec<RunListEntry>>, list: &RunListContext) -> Html {
+fn rows(all: &Rc<Vec<SavedRunListEntry>>, list: &SavedRunListContext) -> Html {
     let bytes: u64 = all.iter().map(|entry| entry.record.bytes).sum();
     let titles: Rc<Vec<String>> = Rc::new(all.iter().map(|entry| entry.record.title()).collect());
-    let save_all = list.handle(async |_| run_list::export_all().await);
+    let save_all = list.change_handler(async |_| run_list::export_all().await);
 
     // *Delete all* spares the runs that are open in a tab.
     let unshown: Vec<(String, String)> = all
         .iter()
-        .filter(|entry| entry.place == OpenInTab::Nowhere)
+        .filter(|entry| entry.owner_tab == RunOwnerTab::Nowhere)
         .map(|entry| (entry.id.clone(), entry.record.title()))
         .collect();
     let none = unshown.is_empty().then(|| say!("panel-runs-none-to-delete"));
-    let delete_all = list.handle(async move |_| run_list::delete(unshown.clone()).await);
+    let delete_all = list.change_handler(async move |_| run_list::delete(unshown.clone()).await);
 
     html! {
         <>
@@ -169,7 +172,7 @@ fn format_date(ms: u64) -> String {
 /// Summarises a saved run: its date, duration, servers, actions and branches.
 fn describe_run(record: &SavedRunMetadata) -> String {
     let mut facts = vec![format_date(record.stored_ms)];
-    facts.push(say!("panel-run-length", length = TextArgument::Time(record.end_us)).into());
+    facts.push(say!("panel-run-length", length = LocalizedTextArgument::Time(record.end_us)).into());
     facts.push(say!("panel-run-servers", count = u32::from(record.servers)).into());
     if !record.name.is_empty() {
         facts.push(say!("panel-run-seed", seed = record.seed.clone()).into());
@@ -183,39 +186,40 @@ fn describe_run(record: &SavedRunMetadata) -> String {
 
 #[derive(Clone, PartialEq, Properties)]
 struct SavedRunRowProps {
-    entry: RunListEntry,
+    entry: SavedRunListEntry,
     /// The titles of all saved runs, so that a duplicate gets an unused one.
     titles: Rc<Vec<String>>,
-    list: RunListContext,
+    list: SavedRunListContext,
 }
 
 #[component]
 fn SavedRunRow(props: &SavedRunRowProps) -> Html {
     let SavedRunRowProps { entry, titles, list } = props;
     let (run_store, page) = (use_run_store(), use_page());
-    let RunListEntry { id, record, place, broken } = entry.clone();
+    let SavedRunListEntry { id, record, owner_tab: place, read_error: broken } = entry.clone();
     let title = match &broken {
         Some(_) if record.name.is_empty() && record.seed.is_empty() => say!("panel-run-unreadable").into(),
         _ => record.title(),
     };
 
-    let elsewhere = (place == OpenInTab::Elsewhere).then(|| say!("panel-run-elsewhere"));
-    let here = (place == OpenInTab::Here).then(|| say!("panel-run-here"));
+    let elsewhere = (place == RunOwnerTab::Elsewhere).then(|| say!("panel-run-elsewhere"));
+    let here = (place == RunOwnerTab::Here).then(|| say!("panel-run-here"));
     let unreadable = broken.is_some().then(|| say!("panel-run-broken"));
 
-    let rename = list
-        .handle(
-            clone!([run_store, id], async move |name: String| run_list::rename(&run_store, &id, &name).await)
-        );
-    let open = list.handle(clone!([id], async move |_| {
+    let rename = list.change_handler(clone!([run_store, id], async move |name: String| run_list::rename(
+        &run_store, &id, &name
+    )
+    .await));
+    let open = list.change_handler(clone!([id], async move |_| {
         run_list::open(&run_store, &id)
             .await
             .map(|()| page.dispatch(PageStateChange::Close(DialogKind::Runs)))
     }));
-    let duplicate = list.handle(clone!([id, titles], async move |_| run_list::duplicate(&id, &titles).await));
-    let export = list.handle(clone!([id, title], async move |_| run_list::export(&id, &title).await));
+    let duplicate =
+        list.change_handler(clone!([id, titles], async move |_| run_list::duplicate(&id, &titles).await));
+    let export = list.change_handler(clone!([id, title], async move |_| run_list::export(&id, &title).await));
     let deleted = vec![(id, title.clone())];
-    let delete = list.handle(async move |_| run_list::delete(deleted.clone()).await);
+    let delete = list.change_handler(async move |_| run_list::delete(deleted.clone()).await);
 
     let (is_here, is_elsewhere) = (here.is_some(), elsewhere.is_some());
     html! {
@@ -248,7 +252,7 @@ fn draw_button(
     onclick: Callback<MouseEvent>,
 ) -> Html {
     let idle = why.is_some();
-    let sentence = why.map_or_else(|| hint.into(), sentence);
+    let sentence = why.map_or_else(|| hint.into(), clause_to_sentence);
     let onclick = if idle { Callback::noop() } else { onclick };
     html! {
         <button type="button" class="button small" aria-disabled={idle.to_string()} title={sentence.clone()}
@@ -258,15 +262,15 @@ fn draw_button(
 
 /// A button that restores the most recently deleted runs.
 #[component]
-fn UndoDeleteButton(list: &RunListContext) -> Html {
-    let (last, count) = run_list::deleted();
+fn UndoDeleteButton(list: &SavedRunListContext) -> Html {
+    let (last, count) = run_list::latest_deletion();
     let before = use_mut_ref(|| count).replace(count);
     // The delete button has disappeared with its row, so focus the undo button.
     let place = use_element(count, move |button| dom::focus((count > before).then_some(button)));
 
     let [first, ..] = &last[..] else { return Html::default() };
     let text = say!("panel-run-deleted", title = first.title.clone(), count = last.len());
-    let onclick = list.handle(async move |_| run_list::restore(&last).await);
+    let onclick = list.change_handler(async move |_| run_list::restore(&last).await);
     html! {
         <span class="group run-undo">
             <span role="status">{ text.into_html() }</span>

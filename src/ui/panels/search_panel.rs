@@ -6,8 +6,8 @@ use crate::i18n::{self, say};
 use crate::raft::Rule;
 use crate::ui::browser::hooks::clone;
 use crate::ui::jobs::job_manager;
-use crate::ui::jobs::job_manager::JobStatus;
-use crate::ui::jobs::job_runner::{SearchRequest, WorkerJob};
+use crate::ui::jobs::job_manager::BackgroundJobStatus;
+use crate::ui::jobs::job_runner::{StateSearchRequest, WorkerJob};
 use crate::ui::jobs::job_update::{JobUpdate, SearchJobResult};
 use crate::ui::panels::fuzz_panel::FuzzPanel;
 use crate::ui::state::hooks::{use_run_store, use_store, use_view};
@@ -70,7 +70,7 @@ const RATE_MS_MIN: f64 = 1000.0;
 
 /// The search form's values, which outlive the panel.
 #[derive(Clone, Debug, PartialEq)]
-struct SearchForm {
+struct StateSearchForm {
     goal: String,
     from_current_state: bool,
     /// Whether a search step is a single message rather than a whole RPC.
@@ -79,14 +79,19 @@ struct SearchForm {
     numbers: [String; NUMBERS.len()],
 }
 
-impl Default for SearchForm {
-    fn default() -> SearchForm {
+impl Default for StateSearchForm {
+    fn default() -> StateSearchForm {
         let numbers = NUMBERS.map(|(.., default)| default.to_string());
-        SearchForm { goal: GOALS[0].1.into(), from_current_state: false, step_per_message: false, numbers }
+        StateSearchForm {
+            goal: GOALS[0].1.into(),
+            from_current_state: false,
+            step_per_message: false,
+            numbers,
+        }
     }
 }
 
-impl SearchForm {
+impl StateSearchForm {
     /// Returns the field with index `at` in [`NUMBERS`].
     fn field(&self, at: usize) -> NumberField<'_> {
         let (name, min, max, _) = NUMBERS[at];
@@ -105,7 +110,7 @@ impl SearchForm {
         goal.fits(servers)?;
         goal.fits_search()?;
 
-        let wanted = SearchRequest {
+        let wanted = StateSearchRequest {
             goal: self.goal.clone(),
             from: self.from_current_state.then(|| run_store.recording()),
             servers,
@@ -125,14 +130,14 @@ impl SearchForm {
 }
 
 /// Returns the translated titles of the predefined goals.
-pub fn goals() -> impl Iterator<Item = String> {
+pub fn goal_titles() -> impl Iterator<Item = String> {
     GOALS.iter().map(|(name, _)| say!("panel-search-goal", name = *name).to_string())
 }
 
 /// Searches for the predefined goal with index `at`, using the form's current limits.
 pub fn search_preset_goal(run_store: &RunStore, at: usize) {
     let Some((_, goal)) = GOALS.get(at) else { return };
-    let store = run_store.store::<SearchForm>();
+    let store = run_store.panel_store::<StateSearchForm>();
     store.update(|form| form.goal = (*goal).to_owned());
 
     let form = store.read().clone();
@@ -143,7 +148,7 @@ pub fn search_preset_goal(run_store: &RunStore, at: usize) {
 #[component]
 pub fn SearchPanel() -> Html {
     let run_store = use_run_store();
-    let store = use_store(run_store.store::<SearchForm>());
+    let store = use_store(run_store.panel_store::<StateSearchForm>());
     let form = store.read().clone();
 
     let trouble = use_state_eq(String::new);
@@ -160,7 +165,7 @@ pub fn SearchPanel() -> Html {
     });
     let busy = search.is_some_and(|task| task.result.is_none());
 
-    let field = |set: fn(&mut SearchForm, String)| bind::<_, InputEvent>(&store, set);
+    let field = |set: fn(&mut StateSearchForm, String)| bind::<_, InputEvent>(&store, set);
     let pick = bind(&store, |form, at| {
         if let Some((_, goal)) = at.parse().ok().and_then(|at: usize| GOALS.get(at)) {
             form.goal = (*goal).to_owned();
@@ -240,10 +245,10 @@ fn draw_goal_error(goal: &str, error: &GoalParseError) -> Html {
 }
 
 /// Draws the progress or the result of a search.
-pub(super) fn draw_search_status(run_store: &RunStore, task: &JobStatus) -> Html {
+pub(super) fn draw_search_status(run_store: &RunStore, task: &BackgroundJobStatus) -> Html {
     let WorkerJob::Search(wanted) = &*task.job else { return html! {} };
-    let states = task.progress.states;
-    let depth = task.progress.depth;
+    let states = task.search_progress.states;
+    let depth = task.search_progress.depth;
     let seconds = task.elapsed_ms / 1000.0;
     let rate = if task.elapsed_ms > RATE_MS_MIN { (states as f64 / seconds) as u64 } else { 0 };
 
@@ -260,14 +265,24 @@ pub(super) fn draw_search_status(run_store: &RunStore, task: &JobStatus) -> Html
     }
 }
 
-fn draw_found_run(run_store: &RunStore, wanted: &SearchRequest, found: &SearchJobResult, rate: u64) -> Html {
+fn draw_found_run(
+    run_store: &RunStore,
+    wanted: &StateSearchRequest,
+    found: &SearchJobResult,
+    rate: u64,
+) -> Html {
     let steps = found.marks.len();
     let goal = wanted.state.as_ref().unwrap_or(&wanted.goal).clone();
     let title = say!("panel-search-title", shortest = found.states.is_some(), goal).to_string();
     let onclick = clone!([run_store, found], move |_: MouseEvent| {
         report_error(
             &run_store,
-            run_store.present(found.recording.clone(), title.clone(), found.marks.clone(), found.from),
+            run_store.open_as_walkthrough(
+                found.recording.clone(),
+                title.clone(),
+                found.marks.clone(),
+                found.from,
+            ),
         );
     });
 

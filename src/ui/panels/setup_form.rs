@@ -4,7 +4,7 @@ use crate::i18n::say;
 use crate::sim::{Setup, SimOptions};
 use crate::timeline::StartState;
 use crate::ui::browser::hooks::clone;
-use crate::ui::panels::options_panel::{option_rows, presets};
+use crate::ui::panels::options_panel::{option_rows, preset_buttons};
 use crate::ui::runs::new_run;
 use crate::ui::state::hooks::{use_page, use_run_store};
 use crate::ui::state::page_state::{DialogKind, PageStateChange};
@@ -98,7 +98,7 @@ fn SetupForm() -> Html {
     html! {
         <form class="setup" {onsubmit}>
             <div class="group presets" role="group" aria-label={say!("panel-presets").to_string()}>
-                { presets(&wanted.setup.options, &preset) }
+                { preset_buttons(&wanted.setup.options, &preset) }
                 <button type="button" class="button" onclick={dice}>{ say!("panel-setup-dice").into_html() }</button>
             </div>
             <div class="setup-grid">
@@ -128,7 +128,7 @@ fn SetupForm() -> Html {
                     html! { <p key={name.clone()} class="trouble">{ say!("panel-setup-trouble", name, value, why).into_html() }</p> }
                 }) }
                 { crate::ui::panels::options_panel::warnings(&wanted.setup.options) }
-                if let StartState::State(state) = &wanted.start { { crate::ui::panels::shorthand::draw_objections(state) } }
+                if let StartState::State(state) = &wanted.start { { crate::ui::panels::state_shorthand::draw_objections(state) } }
             </div>
             <button type="submit" class="button primary" aria-disabled={bad.to_string()}
                 title={say!("panel-setup-start-hint", bad).to_string()}>{ say!("panel-setup-start").into_html() }</button>

@@ -2,7 +2,7 @@
 
 mod source;
 
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::timeline::{InitialPlayback, RunDocument};
 use crate::ui::browser::hooks::{clone, use_async};
 use crate::ui::browser::link_compression;
@@ -12,8 +12,8 @@ use crate::ui::state::hooks::{use_page, use_page_view, use_run_store};
 use crate::ui::state::page_state::DialogKind;
 use crate::ui::widgets::dialog::{page_dialog, use_paused};
 use crate::ui::widgets::fields::value_of;
-use crate::ui::widgets::link_field::{LinkField, ShareLinkStatus};
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};
 use source::{ShareableRun, short_link};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -69,7 +69,7 @@ fn ShareForm() -> Html {
     let oninput = clone!([note = note.setter()], move |event: InputEvent| note.set(value_of(&event)));
     let save = clone!([run_store], move |_: MouseEvent| new_run::download(&run_store));
 
-    let now = || say!("panel-share-here", now = TextArgument::Time(shared.now_us));
+    let now = || say!("panel-share-here", now = LocalizedTextArgument::Time(shared.now_us));
     let at_the_end = shared.document.open.events.is_none();
     let ats = [
         shared.step.is_some().then(|| (ShareStartPoint::Step, say!("panel-share-step"))),
@@ -95,7 +95,7 @@ fn ShareForm() -> Html {
             <label class="share-note">{ say!("panel-share-own-note") }
                 <input class="field" type="text" value={(*note).clone()} maxlength={address_bar::NOTE_MAX.to_string()} disabled={*at == ShareStartPoint::Step} autocomplete="off" {oninput} />
             </label>
-            <LinkField made={link} />
+            <ShareLinkField made={link} />
             <div class="share-end">
                 <p>
                     { say!("panel-share-note") }{ " " }{ say!("panel-share-file", branches) }

@@ -2,11 +2,11 @@
 
 mod source;
 
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::ServerId;
 use crate::ui::browser::hooks::clone;
 use crate::ui::labels::kind_label;
-use crate::ui::panels::shorthand::ShorthandPanel;
+use crate::ui::panels::state_shorthand::ShorthandPanel;
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -14,8 +14,8 @@ use source::{StateTableServer, StateTableView};
 use yew::prelude::*;
 
 /// Returns the table's row headings, grouped as in Figure 2.
-fn parts(leader: Option<ServerId>) -> [(Option<LocalizedText>, Vec<LocalizedText>); 4] {
-    let about = leader.map_or_else(|| "none".into(), TextArgument::from);
+fn row_groups(leader: Option<ServerId>) -> [(Option<LocalizedText>, Vec<LocalizedText>); 4] {
+    let about = leader.map_or_else(|| "none".into(), LocalizedTextArgument::from);
     [
         (None, vec![say!("panel-line-state")]),
         (
@@ -79,7 +79,7 @@ pub fn StateTable() -> Html {
                     <thead><tr><td></td>{ for rows.iter().map(|row| html! {
                         <th key={row.id.number()} scope="col"><button type="button" class="button small" onclick={choose(SelectedItem::Server(row.id))}>{ row.id.to_string() }</button></th>
                     }) }</tr></thead>
-                    { for parts(*leader).into_iter().enumerate().map(|(n, (part, heads))| html! {
+                    { for row_groups(*leader).into_iter().enumerate().map(|(n, (part, heads))| html! {
                         <tbody key={n}>
                             if let Some(part) = part { <tr><th class="part" scope="rowgroup" colspan={columns.to_string()}>{ part.into_html() }</th></tr> }
                             { for heads.into_iter().zip(&mut lines).map(|(head, line)| html! {

@@ -1,7 +1,7 @@
 //! The panels that report a violated property, shrink its run, and step through a recording.
 
 use crate::check::Violation;
-use crate::i18n::{TextArgument, all, say};
+use crate::i18n::{LocalizedTextArgument, all, say};
 use crate::raft::{Rule, Rules};
 use crate::sim::Action;
 use crate::timeline::{Recording, RecordingError};
@@ -29,7 +29,7 @@ pub fn ViolationPanel() -> Html {
         <section class="panel broken-panel" role="alert" aria-label={say!("panel-violated-alert").to_string()}>
             <h2>{ say!("panel-violated", property = violation.property.name()).into_html() }</h2>
             <p data-broken={violation.property.name().to_string()}>
-                { say!("panel-violated-at", at = TextArgument::Moment(violation.at_us), what = violation.sentence.clone()) }
+                { say!("panel-violated-at", at = LocalizedTextArgument::Moment(violation.at_us), what = violation.sentence.clone()) }
                 if !others.is_empty() { { " " }{ say!("panel-violated-too", properties = all(others.iter().map(|other| other.property.name()))) } }
             </p>
             <ViolationButtons violation={violation.clone()} on_done={Callback::noop()}>
@@ -88,7 +88,7 @@ pub fn ViolationButtons(props: &ViolationButtonsProps) -> Html {
                 <button type="button" class="button" onclick={shrink} title={say!("panel-shrink-hint").to_string()}>{ say!("panel-shrink").into_html() }</button>
             }
             <>{ for single.chain(all).map(|(label, rules)| {
-                let onclick = doing(Box::new(move |run_store| repair(run_store, &rules)));
+                let onclick = doing(Box::new(move |run_store| replay_with_rules_on(run_store, &rules)));
                 html! { <button key={label.to_string()} type="button" class="button" {onclick} title={say!("panel-repair-hint").to_string()}>{ label.into_html() }</button> }
             }) }</>
             { props.children.clone() }
@@ -97,7 +97,7 @@ pub fn ViolationButtons(props: &ViolationButtonsProps) -> Html {
 }
 
 /// Repeats the run with `rules` switched on. Ignores those that were never off.
-fn repair(run_store: &RunStore, rules: &[Rule]) -> Result<(), RecordingError> {
+fn replay_with_rules_on(run_store: &RunStore, rules: &[Rule]) -> Result<(), RecordingError> {
     let recording = run_store.whole_recording();
     let switched = recording.actions.iter().filter_map(|stamped| match &stamped.action {
         Action::SetRules { off } => Some(*off),
@@ -132,7 +132,7 @@ pub fn ShrinkPanel() -> Html {
     let actions = whole.actions.len();
     let leave = clone!([run_store], move |_: MouseEvent| job_manager::cancel(&run_store));
 
-    let sentence = match (task.result.as_deref(), task.shrunk) {
+    let sentence = match (task.result.as_deref(), task.shrink_progress) {
         (None, None) => say!("panel-shrinking", actions).into(),
         (None, Some(so_far)) => {
             say!("panel-shrinking-on", left = so_far.actions, actions, tries = so_far.replays).into()
@@ -200,7 +200,7 @@ pub fn PlaybackPanel() -> Html {
                 if steps > 0 {
                     <button type="button" class="button" aria-disabled={at_start} onclick={does(RunStore::previous_step)}>{ say!("panel-recording-back").into_html() }</button>
                     <button type="button" class="button primary" aria-disabled={(view.done == steps).to_string()} onclick={does(RunStore::next_step)}>{ say!("panel-recording-next").into_html() }</button>
-                    if let Some(act) = commands::named("present") { <CommandButton {act} on={CommandTarget::All} /> }
+                    if let Some(act) = commands::find_by_name("present") { <CommandButton {act} on={CommandTarget::All} /> }
                 }
                 <EarlierRunButton />
             </div>

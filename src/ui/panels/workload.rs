@@ -31,7 +31,7 @@ fn field_text(workload: &Workload, name: &str) -> String {
 }
 
 /// Parses `text` into the workload's field `name`.
-fn set(workload: &mut Workload, name: &str, text: &str) -> Result<(), String> {
+fn set_field(workload: &mut Workload, name: &str, text: &str) -> Result<(), String> {
     let text = text.trim();
     match name {
         "clients" => workload.clients = u8::try_from(whole(text)?).unwrap_or(u8::MAX),
@@ -53,7 +53,7 @@ pub fn WorkloadForm() -> Html {
 
     let change = Callback::from(clone!([run_store, wanted], move |(name, value): (&'static str, String)| {
         let mut next = *wanted;
-        match set(&mut next, name, &value) {
+        match set_field(&mut next, name, &value) {
             Ok(()) => wanted.set(next),
             Err(why) => {
                 let field = say!("panel-load-field", name);

@@ -5,7 +5,7 @@ use super::geometry::{
     COMMAND_ASPECT, ClusterLayout, LogRowSize, NARROW_COLUMN, PixelSize, ROWS_HEAD, TERM_PADDING,
     TITLED_HEIGHT_MIN,
 };
-use super::lesson_layers::{LessonLayers, PictureLayer};
+use super::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use crate::ui::state::page_state::ServerArrangement;
 
 /// Below this width the logs don't fit beside a ring of servers, and below this height the ring doesn't fit.
@@ -56,7 +56,7 @@ const LOGS_WIDTH_MIN: f64 = 340.0;
 
 /// Whether the logs have entries, and where those came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EntriesOrigin {
+pub enum LogEntriesOrigin {
     None,
     /// The entries were appended during the run.
     Written,
@@ -66,9 +66,9 @@ pub enum EntriesOrigin {
 
 /// The facts about a run that affect the picture's layout.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct PictureContents {
+pub struct PictureLayoutInputs {
     pub servers: usize,
-    pub entries: EntriesOrigin,
+    pub entries: LogEntriesOrigin,
     /// Whether the run is in manual mode, in which messages wait for the user to deliver them.
     pub is_manual: bool,
     pub has_cuts: bool,
@@ -80,10 +80,10 @@ pub struct PictureContents {
 
 /// The areas of the cluster view and the logs, and whether there is a band of decisions.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct PictureLayout {
-    pub stage: ClusterLayout,
+pub struct ClusterAndLogsLayout {
+    pub cluster: ClusterLayout,
     pub logs: Option<PixelSize>,
-    pub has_band: bool,
+    pub has_decision_row: bool,
 }
 
 /// Splits `room` into a cluster view of the given width, and the logs beside it.
@@ -95,13 +95,13 @@ fn split_at_width(room: PixelSize, width: f64) -> (PixelSize, Option<PixelSize>)
 fn lay_out_plain(
     room: PixelSize,
     chosen: Option<ServerArrangement>,
-    contents: PictureContents,
-) -> PictureLayout {
+    contents: PictureLayoutInputs,
+) -> ClusterAndLogsLayout {
     let narrow = room.width < RING_AND_LOGS_MIN.width;
     let entries = contents.entries;
-    let prefers_rows = entries == EntriesOrigin::Given
+    let prefers_rows = entries == LogEntriesOrigin::Given
         || room.height < RING_AND_LOGS_MIN.height
-        || narrow && entries == EntriesOrigin::Written;
+        || narrow && entries == LogEntriesOrigin::Written;
     let arrangement =
         chosen.unwrap_or(if prefers_rows { ServerArrangement::Rows } else { ServerArrangement::Ring });
 
@@ -112,15 +112,15 @@ fn lay_out_plain(
             split_at_width(room, (room.width * ROWS_SHARE).max(ROWS_WIDTH).round())
         }
         (ServerArrangement::Ring, false) => split_at_width(room, (room.width * RING_SHARE).round()),
-        (ServerArrangement::Ring, true) if entries == EntriesOrigin::None => (room, None),
+        (ServerArrangement::Ring, true) if entries == LogEntriesOrigin::None => (room, None),
         (ServerArrangement::Ring, true) => (half, Some(half)),
     };
 
     let rows = LogRowSize::new(contents.servers, stage.height);
-    PictureLayout {
-        stage: ClusterLayout { arrangement, rows, ..ClusterLayout::ring(stage) },
+    ClusterAndLogsLayout {
+        cluster: ClusterLayout { arrangement, rows, ..ClusterLayout::ring(stage) },
         logs,
-        has_band: false,
+        has_decision_row: false,
     }
 }
 
@@ -128,9 +128,9 @@ fn lay_out_plain(
 pub fn lay_out_picture(
     room: PixelSize,
     chosen: Option<ServerArrangement>,
-    contents: PictureContents,
-    layers: Option<&LessonLayers>,
-) -> PictureLayout {
+    contents: PictureLayoutInputs,
+    layers: Option<&LessonDisplaySettings>,
+) -> ClusterAndLogsLayout {
     if layers.is_none() && !contents.is_manual {
         lay_out_plain(room, chosen, contents)
     } else {
@@ -142,36 +142,37 @@ pub fn lay_out_picture(
 fn lay_out_with_decisions(
     room: PixelSize,
     chosen: Option<ServerArrangement>,
-    contents: PictureContents,
-    layers: Option<&LessonLayers>,
-) -> PictureLayout {
+    contents: PictureLayoutInputs,
+    layers: Option<&LessonDisplaySettings>,
+) -> ClusterAndLogsLayout {
     let shows = |layer| layers.is_none_or(|layers| layers.shows(layer));
     let offers_messages = layers.is_some_and(|layers| layers.offers_messages);
     let has_inboxes = contents.is_manual || offers_messages;
-    let has_band =
-        layers.is_some() && (contents.is_joint || !shows(PictureLayer::Logs) && shows(PictureLayer::Terms));
+    let has_band = layers.is_some()
+        && (contents.is_joint || !shows(HideablePictureLayer::Logs) && shows(HideablePictureLayer::Terms));
     let room = PixelSize { height: room.height - if has_band { BAND_HEIGHT } else { 0.0 }, ..room };
 
     // A small picture has no room for a ring and its logs.
-    let is_small = room.width < RING_AND_LOGS_MIN.width && contents.entries != EntriesOrigin::None
+    let is_small = room.width < RING_AND_LOGS_MIN.width && contents.entries != LogEntriesOrigin::None
         || room.height < RING_AND_LOGS_MIN.height;
     let chosen =
         if is_small { Some(ServerArrangement::Rows) } else { layers.map_or(chosen, |it| it.arrangement) };
     let mut plain = lay_out_plain(room, chosen, contents);
-    if !shows(PictureLayer::Logs) {
-        plain.stage = ClusterLayout::ring(room);
+    if !shows(HideablePictureLayer::Logs) {
+        plain.cluster = ClusterLayout::ring(room);
     } else if has_inboxes {
-        plain.stage.room = PixelSize { width: (room.width * INBOX_RING_SHARE).round(), ..room };
+        plain.cluster.size = PixelSize { width: (room.width * INBOX_RING_SHARE).round(), ..room };
     }
 
     // Fall back to rows if the inboxes do not fit around the ring.
     let fits_inboxes = contents.servers <= INBOX_RING_SERVERS_MAX
         && !contents.has_cuts
-        && plain.stage.room.width >= INBOX_RING.width
+        && plain.cluster.size.width >= INBOX_RING.width
         && room.height >= INBOX_RING.height;
-    let is_ring = plain.stage.arrangement == ServerArrangement::Ring && (fits_inboxes || !has_inboxes);
+    let is_ring = plain.cluster.arrangement == ServerArrangement::Ring && (fits_inboxes || !has_inboxes);
 
-    let has_client_row = !is_ring && (shows(PictureLayer::Client) || has_inboxes && contents.has_requests);
+    let has_client_row =
+        !is_ring && (shows(HideablePictureLayer::Client) || has_inboxes && contents.has_requests);
     let head = if has_client_row {
         CLIENTS_HEAD
     } else if room.width < RING_AND_LOGS_MIN.width || room.height < TITLED_HEIGHT_MIN {
@@ -183,20 +184,20 @@ fn lay_out_with_decisions(
     let rows = LogRowSize::with_gaps(contents.servers, room.height, head, cell_share);
 
     let width = if is_ring {
-        plain.stage.room.width
-    } else if shows(PictureLayer::Logs) {
+        plain.cluster.size.width
+    } else if shows(HideablePictureLayer::Logs) {
         cluster_width_in_rows(room.width, rows, contents, layers)
     } else {
         let centred = if offers_messages { CENTRED_ACTIVE_WIDTH } else { CENTRED_PASSIVE_WIDTH };
         (room.width / 2.0 + centred / 2.0).min(room.width)
     };
 
-    let logs = (shows(PictureLayer::Logs) && width < room.width)
+    let logs = (shows(HideablePictureLayer::Logs) && width < room.width)
         .then_some(PixelSize { width: room.width - width, ..room });
     let arrangement = if is_ring { ServerArrangement::Ring } else { ServerArrangement::Rows };
     let stage =
-        ClusterLayout { room: PixelSize { width, ..room }, arrangement, rows, has_inboxes, has_client_row };
-    PictureLayout { stage, logs, has_band }
+        ClusterLayout { size: PixelSize { width, ..room }, arrangement, rows, has_inboxes, has_client_row };
+    ClusterAndLogsLayout { cluster: stage, logs, has_decision_row: has_band }
 }
 
 /// Returns the cluster view's width when servers are drawn in rows. Half of any spare width is added, which
@@ -204,8 +205,8 @@ fn lay_out_with_decisions(
 fn cluster_width_in_rows(
     width: f64,
     rows: LogRowSize,
-    contents: PictureContents,
-    layers: Option<&LessonLayers>,
+    contents: PictureLayoutInputs,
+    layers: Option<&LessonDisplaySettings>,
 ) -> f64 {
     let acts_on_messages = layers.is_none_or(|layers| layers.offers_messages);
     let columns = layers.map_or(DEFAULT_COLUMNS, |layers| layers.columns.max(COLUMNS_MIN)) as f64;
@@ -221,8 +222,11 @@ fn cluster_width_in_rows(
 
     let column =
         if columns <= WIDE_COLUMNS_MAX { rows.cell * COMMAND_ASPECT } else { rows.cell + TERM_PADDING };
-    let values =
-        if layers.is_none_or(|layers| layers.shows(PictureLayer::Values)) { VALUES_WIDTH } else { 0.0 };
+    let values = if layers.is_none_or(|layers| layers.shows(HideablePictureLayer::Values)) {
+        VALUES_WIDTH
+    } else {
+        0.0
+    };
     let logs = (columns * column + values + LOGS_PADDING).max(LOGS_WIDTH_MIN);
 
     let (minimum, preferred) = if acts_on_messages {
@@ -245,19 +249,19 @@ mod tests {
     #[test]
     fn rows_are_for_given_logs_and_for_small_rooms_in_which_the_logs_matter() {
         let table = [
-            ((1400.0, 560.0), None, EntriesOrigin::Written, false, Ring, true),
-            ((1400.0, 560.0), None, EntriesOrigin::Given, false, Rows, true),
-            ((1400.0, 560.0), Some(Ring), EntriesOrigin::Given, false, Ring, true),
-            ((390.0, 480.0), None, EntriesOrigin::None, false, Ring, false),
-            ((390.0, 480.0), None, EntriesOrigin::Written, false, Rows, true),
-            ((390.0, 480.0), Some(Ring), EntriesOrigin::Written, false, Ring, true),
-            ((800.0, 200.0), None, EntriesOrigin::None, false, Rows, true),
-            ((1400.0, 560.0), None, EntriesOrigin::Written, true, Ring, true),
-            ((1000.0, 560.0), None, EntriesOrigin::Written, true, Rows, true),
-            ((390.0, 480.0), None, EntriesOrigin::None, true, Rows, true),
+            ((1400.0, 560.0), None, LogEntriesOrigin::Written, false, Ring, true),
+            ((1400.0, 560.0), None, LogEntriesOrigin::Given, false, Rows, true),
+            ((1400.0, 560.0), Some(Ring), LogEntriesOrigin::Given, false, Ring, true),
+            ((390.0, 480.0), None, LogEntriesOrigin::None, false, Ring, false),
+            ((390.0, 480.0), None, LogEntriesOrigin::Written, false, Rows, true),
+            ((390.0, 480.0), Some(Ring), LogEntriesOrigin::Written, false, Ring, true),
+            ((800.0, 200.0), None, LogEntriesOrigin::None, false, Rows, true),
+            ((1400.0, 560.0), None, LogEntriesOrigin::Written, true, Ring, true),
+            ((1000.0, 560.0), None, LogEntriesOrigin::Written, true, Rows, true),
+            ((390.0, 480.0), None, LogEntriesOrigin::None, true, Rows, true),
         ];
         for ((width, height), chosen, entries, is_manual, arrangement, has_logs) in table {
-            let contents = PictureContents {
+            let contents = PictureLayoutInputs {
                 servers: 5,
                 entries,
                 is_manual,
@@ -266,7 +270,7 @@ mod tests {
                 is_joint: false,
             };
             let division = lay_out_picture(PixelSize { width, height }, chosen, contents, None);
-            let found = (division.stage.arrangement, division.logs.is_some());
+            let found = (division.cluster.arrangement, division.logs.is_some());
             assert_eq!(found, (arrangement, has_logs), "{width} {entries:?} {is_manual}");
         }
     }

@@ -2,7 +2,7 @@
 
 mod source;
 
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::sim::ClientId;
 use crate::ui::browser::hooks::clone;
 use crate::ui::picture::join_clauses;
@@ -14,31 +14,31 @@ use yew::prelude::*;
 
 /// The outcome of a client's request so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum RequestStatus {
+enum RequestBarStatus {
     Waiting,
     Done,
     Failed,
     Unknown,
 }
 
-impl RequestStatus {
+impl RequestBarStatus {
     fn class_and_symbol(self) -> (&'static str, &'static str) {
         match self {
-            RequestStatus::Waiting => ("waiting", "…"),
-            RequestStatus::Done => ("done", "✓"),
-            RequestStatus::Failed => ("failed", "✕"),
-            RequestStatus::Unknown => ("unknown", "?"),
+            RequestBarStatus::Waiting => ("waiting", "…"),
+            RequestBarStatus::Done => ("done", "✓"),
+            RequestBarStatus::Failed => ("failed", "✕"),
+            RequestBarStatus::Unknown => ("unknown", "?"),
         }
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
-struct RequestBar {
+struct ClientRequestBar {
     serial: u32,
     from_us: u64,
     /// When the request ended, or `None` if it is pending.
     to_us: Option<u64>,
-    end: RequestStatus,
+    end: RequestBarStatus,
     text: String,
 }
 
@@ -48,7 +48,7 @@ struct ClientLane {
     session: bool,
     queued: usize,
     /// The client's latest requests, oldest first.
-    bars: Vec<RequestBar>,
+    bars: Vec<ClientRequestBar>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -84,7 +84,7 @@ pub fn ClientLanes() -> Html {
                             <button type="button" class="button small" {onclick}>{ id.to_string() }</button>
                             <span class="faint">{ join_clauses(say!("stage-lane-session", session).into(), queued) }</span>
                         </header>
-                        <LaneBars lane={Rc::new(lane.clone())} from_us={view.from_us} to_us={view.to_us} />
+                        <ClientRequestBars lane={Rc::new(lane.clone())} from_us={view.from_us} to_us={view.to_us} />
                     </section>
                 }
             }) }
@@ -93,7 +93,7 @@ pub fn ClientLanes() -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct LaneBarsProps {
+struct ClientRequestBarsProps {
     lane: Rc<ClientLane>,
     from_us: u64,
     to_us: u64,
@@ -101,8 +101,8 @@ struct LaneBarsProps {
 
 /// One client's requests. The arrow keys select a bar, and the text below describes it.
 #[component]
-fn LaneBars(props: &LaneBarsProps) -> Html {
-    let LaneBarsProps { lane, from_us, to_us } = props;
+fn ClientRequestBars(props: &ClientRequestBarsProps) -> Html {
+    let ClientRequestBarsProps { lane, from_us, to_us } = props;
     // Remember the request's serial number, since its index changes as old bars disappear.
     let chosen = use_state(|| None::<u32>);
     if lane.bars.is_empty() {
@@ -128,7 +128,12 @@ fn LaneBars(props: &LaneBarsProps) -> Html {
     let text = shown.text.as_str();
     let text = match shown.to_us {
         Some(to_us) => {
-            say!("stage-request-over", number, text, time = TextArgument::Time(to_us - shown.from_us))
+            say!(
+                "stage-request-over",
+                number,
+                text,
+                time = LocalizedTextArgument::Time(to_us - shown.from_us)
+            )
         }
         None => say!("stage-request", number, text),
     };

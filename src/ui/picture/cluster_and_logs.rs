@@ -1,10 +1,10 @@
 //! The page's main picture: the cluster view together with the servers' logs.
 
-use super::area_layout::{PictureLayout, lay_out_picture};
+use super::area_layout::{ClusterAndLogsLayout, lay_out_picture};
 use super::cluster_view::ClusterPanel;
 use super::geometry::PixelSize;
-use super::lesson_layers::LessonLayers;
-use super::logs::decision::DecisionBand;
+use super::lesson_display_settings::LessonDisplaySettings;
+use super::logs::decision::LastDecisionRow;
 use super::logs::{self, LogGrid};
 use super::selection_toolbar::SelectionToolbar;
 use crate::ui::browser::hooks::{clone, use_element};
@@ -12,25 +12,25 @@ use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view, use_view_of};
 use crate::ui::state::page_handle::{PageHandle, ScreenStore};
 use crate::ui::state::page_state::ServerArrangement;
-use crate::ui::state::store::storage::KeyValueStorage;
+use crate::ui::state::store::storage::NamespacedStorage;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// The picture's last measured size. A new picture starts with it, so that the layout does not jump.
-struct PictureSize(PixelSize);
+struct LastMeasuredPictureSize(PixelSize);
 
-impl ScreenStore for PictureSize {
-    fn load(_: KeyValueStorage) -> PictureSize {
-        PictureSize(PixelSize { width: 1400.0, height: 560.0 })
+impl ScreenStore for LastMeasuredPictureSize {
+    fn load(_: NamespacedStorage) -> LastMeasuredPictureSize {
+        LastMeasuredPictureSize(PixelSize { width: 1400.0, height: 560.0 })
     }
 }
 
 /// Stores the size of a picture element, such as the placeholder in `index.html`.
-pub fn measure(page: &PageHandle, picture: &Element) {
+pub fn store_measured_size(page: &PageHandle, picture: &Element) {
     let rect = picture.get_bounding_client_rect();
     let room = PixelSize { width: rect.width().floor(), height: rect.height().floor() };
-    let store = page.store::<PictureSize>();
+    let store = page.store::<LastMeasuredPictureSize>();
     // A hidden picture has no size.
     if room.width >= 1.0 && room.height >= 1.0 && store.read().0 != room {
         store.update(|size| size.0 = room);
@@ -38,7 +38,7 @@ pub fn measure(page: &PageHandle, picture: &Element) {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ClusterPictureProps {
+pub struct ClusterAndLogsProps {
     /// Whether to also show disk writes, nextIndex and matchIndex.
     pub detailed: bool,
     /// Whether the details panel is open.
@@ -46,33 +46,35 @@ pub struct ClusterPictureProps {
     pub has_details: bool,
     /// The lesson's display settings, if a lesson fills the screen.
     #[prop_or_default]
-    pub layers: Option<Rc<LessonLayers>>,
+    pub layers: Option<Rc<LessonDisplaySettings>>,
 }
 
 /// The cluster and its logs. Its size is that of its container, whatever it shows.
 #[component]
-pub fn ClusterPicture(props: &ClusterPictureProps) -> Html {
+pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
     let run_store = use_run_store();
     let page = use_page();
-    let room = use_store(page.store::<PictureSize>()).read().0;
+    let room = use_store(page.store::<LastMeasuredPictureSize>()).read().0;
     let watch =
-        clone!([page], |root: Element| ResizeListener::watch(&root.clone(), move || measure(&page, &root)));
+        clone!([page], |root: Element| ResizeListener::watch(&root.clone(), move || store_measured_size(
+            &page, &root
+        )));
     let root = use_element((), watch);
 
     let generation = *use_view(|run_store| run_store.generation());
     let given = *use_memo(generation, |_| logs::source::begins_with_entries(&run_store));
-    let ClusterPictureProps { detailed, has_details, ref layers } = *props;
+    let ClusterAndLogsProps { detailed, has_details, ref layers } = *props;
     let division =
         use_view_of(run_store, (page.arrangement, layers.clone()), move |run_store, (chosen, layers)| {
-            lay_out_picture(room, *chosen, logs::source::contents(run_store, given), layers.as_deref())
+            lay_out_picture(room, *chosen, logs::source::layout_inputs(run_store, given), layers.as_deref())
         });
-    let PictureLayout { stage, logs, has_band } = *division;
+    let ClusterAndLogsLayout { cluster: stage, logs, has_decision_row: has_band } = *division;
 
     let arrangement = stage.arrangement;
     let class = classes!(
         "picture",
         if arrangement == ServerArrangement::Rows { "in-rows" } else { "in-ring" },
-        (stage.room.width == room.width).then_some("stacked"),
+        (stage.size.width == room.width).then_some("stacked"),
         stage.has_inboxes.then_some("has-inboxes"),
         stage.has_client_row.then_some("has-client-row")
     );
@@ -80,7 +82,7 @@ pub fn ClusterPicture(props: &ClusterPictureProps) -> Html {
         <div ref={root} {class} data-without={layers.as_ref().map(|layers| layers.hidden_names())}>
             <ClusterPanel layout={stage} {detailed} layers={layers.clone()} />
             if let Some(room) = logs { <LogGrid {room} size={stage.rows} {arrangement} {detailed} layers={layers.clone()} /> }
-            if let Some(layers) = layers.clone().filter(|_| has_band) { <DecisionBand {layers} /> }
+            if let Some(layers) = layers.clone().filter(|_| has_band) { <LastDecisionRow {layers} /> }
             <SelectionToolbar {has_details} offers_details={layers.is_none()} />
         </div>
     }

@@ -8,39 +8,39 @@ pub use partition::{groups, row_order};
 
 use crate::raft::ServerId;
 use crate::sim::{ClientId, Endpoint};
-use crate::timeline::tape::RecordedCuts;
+use crate::timeline::tape::RecordedCutLinks;
 use crate::ui::state::page_state::ServerArrangement;
 
 /// A point in the cluster view.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct ViewPoint {
+pub struct SvgPoint {
     /// The distance from the left edge.
     pub x: f64,
     /// The distance from the top edge.
     pub y: f64,
 }
 
-impl ViewPoint {
+impl SvgPoint {
     #[must_use]
-    pub fn distance(self, other: ViewPoint) -> f64 {
+    pub fn distance(self, other: SvgPoint) -> f64 {
         f64::hypot(self.x - other.x, self.y - other.y)
     }
 
     /// Returns this point shifted right by `x` and down by `y`.
     #[must_use]
-    pub fn moved(self, x: f64, y: f64) -> ViewPoint {
-        ViewPoint { x: self.x + x, y: self.y + y }
+    pub fn moved(self, x: f64, y: f64) -> SvgPoint {
+        SvgPoint { x: self.x + x, y: self.y + y }
     }
 
     /// Interpolates linearly between this point and `other`.
     #[must_use]
-    pub fn towards(self, other: ViewPoint, fraction: f64) -> ViewPoint {
-        ViewPoint { x: self.x + (other.x - self.x) * fraction, y: self.y + (other.y - self.y) * fraction }
+    pub fn towards(self, other: SvgPoint, fraction: f64) -> SvgPoint {
+        SvgPoint { x: self.x + (other.x - self.x) * fraction, y: self.y + (other.y - self.y) * fraction }
     }
 
     /// The SVG transform that moves the origin here.
     #[must_use]
-    pub fn translate(self) -> String {
+    pub fn svg_transform(self) -> String {
         format!("translate({:.1} {:.1})", self.x, self.y)
     }
 }
@@ -48,21 +48,21 @@ impl ViewPoint {
 /// The path of a message or a link: a quadratic Bézier curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct BezierPath {
-    pub from: ViewPoint,
+    pub from: SvgPoint,
     /// The control point.
-    pub via: ViewPoint,
-    pub to: ViewPoint,
+    pub via: SvgPoint,
+    pub to: SvgPoint,
 }
 
 impl BezierPath {
     #[must_use]
-    pub fn straight(from: ViewPoint, to: ViewPoint) -> BezierPath {
+    pub fn straight(from: SvgPoint, to: SvgPoint) -> BezierPath {
         BezierPath { from, via: from.towards(to, 0.5), to }
     }
 
     /// Returns the point at `fraction` of the path, from 0 to 1.
     #[must_use]
-    pub fn at(self, fraction: f64) -> ViewPoint {
+    pub fn at(self, fraction: f64) -> SvgPoint {
         self.from.towards(self.via, fraction).towards(self.via.towards(self.to, fraction), fraction)
     }
 
@@ -74,7 +74,7 @@ impl BezierPath {
 
     /// Formats the path as SVG path data.
     #[must_use]
-    pub fn path(self) -> String {
+    pub fn svg_path_data(self) -> String {
         let BezierPath { from, via, to } = self;
         format!("M{:.1} {:.1}Q{:.1} {:.1} {:.1} {:.1}", from.x, from.y, via.x, via.y, to.x, to.y)
     }
@@ -177,7 +177,7 @@ impl LogRowSize {
 
 /// Where a server's term and role are written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LabelPlacement {
+pub enum ServerLabelPlacement {
     Below,
     Beside,
     /// Only the term's number is shown, on the server's rim.
@@ -202,7 +202,7 @@ pub struct ClusterGeometry {
 /// The size and arrangement of the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ClusterLayout {
-    pub room: PixelSize,
+    pub size: PixelSize,
     pub arrangement: ServerArrangement,
     pub rows: LogRowSize,
     pub has_inboxes: bool,
@@ -215,7 +215,7 @@ impl ClusterLayout {
     pub fn ring(room: PixelSize) -> ClusterLayout {
         let rows = LogRowSize::new(0, room.height);
         ClusterLayout {
-            room,
+            size: room,
             arrangement: ServerArrangement::Ring,
             rows,
             has_inboxes: false,
@@ -228,16 +228,16 @@ impl ClusterLayout {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClusterPositions {
     /// The servers' centres, S1 first.
-    pub servers: Vec<ViewPoint>,
-    pub clients: Vec<(ClientId, ViewPoint)>,
+    pub servers: Vec<SvgPoint>,
+    pub clients: Vec<(ClientId, SvgPoint)>,
     /// The lines between the sides of a partition.
-    pub walls: Vec<BezierPath>,
+    pub partition_lines: Vec<BezierPath>,
 }
 
 impl ClusterPositions {
     /// Returns the position of a server or client.
     #[must_use]
-    pub fn of(&self, end: Endpoint) -> ViewPoint {
+    pub fn position_of(&self, end: Endpoint) -> SvgPoint {
         let found = match end {
             Endpoint::Server(id) => self.servers.get(id.slot()).copied(),
             // A reply can still be on its way to a client that is no longer drawn.
@@ -254,7 +254,7 @@ impl ClusterGeometry {
     /// pixels.
     #[must_use]
     pub fn new(servers: u8, layout: ClusterLayout) -> ClusterGeometry {
-        let ClusterLayout { room, arrangement, rows, has_inboxes, has_client_row } = layout;
+        let ClusterLayout { size: room, arrangement, rows, has_inboxes, has_client_row } = layout;
         let (width, height) = if servers <= 5 { (504.0, 500.0) } else { (660.0, 640.0) };
         let ring_width = room.width - if has_inboxes { 2.0 * INBOX_MARGIN } else { 0.0 };
         let scale = match arrangement {
@@ -279,7 +279,7 @@ impl ClusterGeometry {
 
     /// The radius of a server.
     #[must_use]
-    pub fn radius(&self) -> f64 {
+    pub fn server_radius(&self) -> f64 {
         match self.arrangement {
             ServerArrangement::Ring => RADIUS,
             // On a phone, shrink the servers to leave room for the message cards.
@@ -293,13 +293,13 @@ impl ClusterGeometry {
     }
 
     #[must_use]
-    pub fn labels(&self) -> LabelPlacement {
+    pub fn labels(&self) -> ServerLabelPlacement {
         match self.arrangement {
-            ServerArrangement::Ring => LabelPlacement::Below,
+            ServerArrangement::Ring => ServerLabelPlacement::Below,
             ServerArrangement::Rows if self.width >= LABELS_FROM && self.rows.cell >= 36.0 => {
-                LabelPlacement::Beside
+                ServerLabelPlacement::Beside
             }
-            ServerArrangement::Rows => LabelPlacement::Corner,
+            ServerArrangement::Rows => ServerLabelPlacement::Corner,
         }
     }
 
@@ -320,17 +320,17 @@ impl ClusterGeometry {
 
     /// Returns the width of the space to the left of the servers, when they are drawn in rows.
     fn margin(&self) -> f64 {
-        self.in_row(0).x - self.radius()
+        self.in_row(0).x - self.server_radius()
     }
 
     /// The point of a circle of radius 1 for the n-th of `count` servers, clockwise from the top.
-    fn on_circle(n: usize, count: usize) -> ViewPoint {
+    fn on_circle(n: usize, count: usize) -> SvgPoint {
         let turn = (n as f64 / count as f64 - 0.25) * std::f64::consts::TAU;
-        ViewPoint { x: f64::cos(turn), y: f64::sin(turn) }
+        SvgPoint { x: f64::cos(turn), y: f64::sin(turn) }
     }
 
     /// The middle of the ring, and its radius.
-    fn ring(&self) -> (ViewPoint, f64) {
+    fn ring(&self) -> (SvgPoint, f64) {
         let count = usize::from(self.servers);
         // With an odd number of servers, none is at the very bottom of the circle.
         let lowest = ClusterGeometry::on_circle(count / 2, count).y.max(0.5);
@@ -338,17 +338,17 @@ impl ClusterGeometry {
         let radius =
             ((self.height - TOP_MARGIN - BOTTOM_MARGIN) / (1.0 + lowest)).min(half_width - SIDE_MARGIN);
         let top = (self.height + TOP_MARGIN - BOTTOM_MARGIN - radius * (1.0 + lowest)) / 2.0;
-        (ViewPoint { x: self.width / 2.0, y: top + radius }, radius)
+        (SvgPoint { x: self.width / 2.0, y: top + radius }, radius)
     }
 
     /// Returns a server's position when there is no partition.
     #[must_use]
-    pub fn home(&self, id: ServerId) -> ViewPoint {
+    pub fn unpartitioned_position(&self, id: ServerId) -> SvgPoint {
         if self.arrangement == ServerArrangement::Rows {
             return self.in_row(id.slot());
         }
         if self.servers == 1 {
-            return ViewPoint { x: self.width / 2.0 + 70.0, y: self.height / 2.0 };
+            return SvgPoint { x: self.width / 2.0 + 70.0, y: self.height / 2.0 };
         }
 
         let (middle, radius) = self.ring();
@@ -356,38 +356,44 @@ impl ClusterGeometry {
         middle.moved(radius * at.x, radius * at.y)
     }
 
-    fn in_row(&self, row: usize) -> ViewPoint {
-        let labels = if self.labels() == LabelPlacement::Beside { LABELS } else { 8.0 };
-        ViewPoint { x: self.width - labels - self.radius(), y: self.rows.top(row) + self.rows.cell / 2.0 }
+    fn in_row(&self, row: usize) -> SvgPoint {
+        let labels = if self.labels() == ServerLabelPlacement::Beside { LABELS } else { 8.0 };
+        SvgPoint {
+            x: self.width - labels - self.server_radius(),
+            y: self.rows.top(row) + self.rows.cell / 2.0,
+        }
     }
 
     /// Returns all positions, given the links that are cut.
     #[must_use]
-    pub fn places(&self, cuts: &RecordedCuts, clients: &[ClientId]) -> ClusterPositions {
-        let homes = || (ServerId::first(self.servers).map(|id| self.home(id)).collect(), Vec::new());
+    pub fn positions(&self, cuts: &RecordedCutLinks, clients: &[ClientId]) -> ClusterPositions {
+        let homes = || {
+            (ServerId::first(self.servers).map(|id| self.unpartitioned_position(id)).collect(), Vec::new())
+        };
         let (servers, walls) = partition::place_partition(self, cuts).unwrap_or_else(homes);
-        let clients = clients.iter().enumerate().map(|(n, id)| (*id, self.client(n, clients.len(), &walls)));
-        ClusterPositions { clients: clients.collect(), servers, walls }
+        let clients =
+            clients.iter().enumerate().map(|(n, id)| (*id, self.client_position(n, clients.len(), &walls)));
+        ClusterPositions { clients: clients.collect(), servers, partition_lines: walls }
     }
 
     /// Places a client where its messages cross no server: inside the ring, on a partition line, or left of
     /// the rows.
-    fn client(&self, n: usize, count: usize, walls: &[BezierPath]) -> ViewPoint {
+    fn client_position(&self, n: usize, count: usize, walls: &[BezierPath]) -> SvgPoint {
         if self.arrangement == ServerArrangement::Rows {
             let n = n as f64;
             let y = (self.rows.head - 42.0).max(16.0);
             let across = (CLIENT_PITCH * n).min(CLIENT_PITCH + 38.0 * (n - 1.0));
             return if self.has_client_row {
-                ViewPoint { x: 22.0 + across, y }
+                SvgPoint { x: 22.0 + across, y }
             } else {
-                ViewPoint { x: 30.0, y: y + 34.0 * n }
+                SvgPoint { x: 30.0, y: y + 34.0 * n }
             };
         }
 
         let (middle, radius) = self.ring();
         let middle = match walls.first() {
-            Some(wall) => ViewPoint { x: wall.from.x, y: middle.y },
-            None if self.servers == 1 => ViewPoint { x: middle.x - 140.0, y: self.height / 2.0 },
+            Some(wall) => SvgPoint { x: wall.from.x, y: middle.y },
+            None if self.servers == 1 => SvgPoint { x: middle.x - 140.0, y: self.height / 2.0 },
             None if self.servers == 2 => middle.moved(-radius * 0.7, 0.0),
             None => middle,
         };
@@ -399,26 +405,26 @@ impl ClusterGeometry {
     /// Returns the path of a link. Between rows it curves to the left, further for rows that are further
     /// apart.
     #[must_use]
-    pub fn link(&self, places: &ClusterPositions, from: Endpoint, to: Endpoint) -> BezierPath {
-        let a = places.of(from);
-        let b = places.of(to);
+    pub fn link_path(&self, places: &ClusterPositions, from: Endpoint, to: Endpoint) -> BezierPath {
+        let a = places.position_of(from);
+        let b = places.position_of(to);
         if self.arrangement == ServerArrangement::Ring {
             return BezierPath::straight(a, b);
         }
 
         let edge = self.margin();
-        let a = ViewPoint { x: a.x.min(edge), ..a };
-        let b = ViewPoint { x: b.x.min(edge), ..b };
+        let a = SvgPoint { x: a.x.min(edge), ..a };
+        let b = SvgPoint { x: b.x.min(edge), ..b };
         let apart = (a.y - b.y).abs() / (self.rows.pitch * f64::from(self.servers.max(2) - 1));
         let depth = (edge - 24.0).min(150.0) * (0.4 + 0.6 * apart.min(1.0));
         let x = if a.x == b.x { edge - 2.0 * depth } else { a.x.min(b.x) };
-        BezierPath { from: a, via: ViewPoint { x, y: (a.y + b.y) / 2.0 }, to: b }
+        BezierPath { from: a, via: SvgPoint { x, y: (a.y + b.y) / 2.0 }, to: b }
     }
 
     /// Returns the path of a message. It stops short of both ends, and runs to the right of its link.
     #[must_use]
     pub fn message_path(&self, places: &ClusterPositions, from: Endpoint, to: Endpoint) -> BezierPath {
-        let link = self.link(places, from, to);
+        let link = self.link_path(places, from, to);
         let length = link.from.distance(link.to).max(1.0);
         let (gap, aside) = match self.arrangement {
             ServerArrangement::Ring => (((RADIUS + 30.0) / length).min(0.38), 13.0 / length),
@@ -434,7 +440,7 @@ impl ClusterGeometry {
         // Keep the label between the view's left edge and the servers.
         let half = (self.margin() / 2.0).min(LABEL_WIDTH * FONT_SIZE / 2.0 + 4.0);
         let [from, to] =
-            [from, to].map(|end| ViewPoint { x: end.x.max(half).min(self.margin() - half), ..end });
-        BezierPath { from, via: ViewPoint { x: via.x.max(2.0 * half - from.x.min(to.x)), ..via }, to }
+            [from, to].map(|end| SvgPoint { x: end.x.max(half).min(self.margin() - half), ..end });
+        BezierPath { from, via: SvgPoint { x: via.x.max(2.0 * half - from.x.min(to.x)), ..via }, to }
     }
 }

@@ -1,11 +1,11 @@
 //! Standalone figures of a log or a server's decision, for the *Why?* panel and for test verdicts.
 
 use super::geometry::LogRowSize;
-use super::logs::columns::LogColumns;
-use super::logs::decision::view::{AppendEntriesView, DrawnDecision};
+use super::logs::columns::LogColumnLayout;
+use super::logs::decision::view_model::{AppendEntriesView, ServerDecisionView};
 use super::logs::decision::{append_entries, draw_line, source};
 use super::logs::row::{LogRow, below_cells};
-use super::logs::view::{DeletedEntry, LogCellView, LogRowView};
+use super::logs::view_model::{DeletedLogEntryView, LogCellView, LogRowView};
 use super::logs::{self, draw_indexes};
 use crate::i18n::say;
 use crate::raft::ServerId;
@@ -24,16 +24,16 @@ pub fn make_row(id: ServerId, cells: Vec<LogCellView>) -> Rc<LogRowView> {
 }
 
 /// Columns that several figures share, so that their entries line up.
-pub fn fit_columns(rows: &[Rc<LogRowView>], indexes: RangeInclusive<u64>, width: f64) -> Rc<LogColumns> {
-    Rc::new(LogColumns::fit(rows, indexes, SIZE, 0.0, width))
+pub fn fit_columns(rows: &[Rc<LogRowView>], indexes: RangeInclusive<u64>, width: f64) -> Rc<LogColumnLayout> {
+    Rc::new(LogColumnLayout::fit(rows, indexes, SIZE, 0.0, width))
 }
 
 /// Draws one log, and below it an AppendEntries or the entries that were deleted from it.
 pub fn draw_log(
     row: &Rc<LogRowView>,
-    columns: &Rc<LogColumns>,
+    columns: &Rc<LogColumnLayout>,
     piece: Option<&AppendEntriesView>,
-    ghosts: Vec<DeletedEntry>,
+    ghosts: Vec<DeletedLogEntryView>,
 ) -> Html {
     let (top, height) = below_cells(SIZE);
     let bottom = match piece {
@@ -59,7 +59,7 @@ pub fn draw_log(
 /// may have changed.
 pub fn draw_decision(run_store: &RunStore, event: EventId) -> Option<Html> {
     let (server, decision) = source::find_decision(run_store, event)?;
-    let DrawnDecision::Append(piece) = &decision else { return draw_line(&decision) };
+    let ServerDecisionView::Append(piece) = &decision else { return draw_line(&decision) };
 
     let own = piece
         .own_term

@@ -5,11 +5,11 @@ pub mod columns;
 pub mod decision;
 pub mod row;
 pub mod source;
-pub mod view;
+pub mod view_model;
 
 use super::cluster_view::server_shapes;
-use super::geometry::{LogRowSize, PixelSize, RADIUS, ROWS_HEAD, ViewPoint};
-use super::lesson_layers::{LessonLayers, PictureLayer};
+use super::geometry::{LogRowSize, PixelSize, RADIUS, ROWS_HEAD, SvgPoint};
+use super::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use super::text_width;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::Index;
@@ -19,13 +19,13 @@ use crate::ui::state::hooks::{use_run_store, use_view, use_view_of};
 use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::widgets::localized_html::IntoHtml;
-use columns::LogColumns;
-use decision::LogDecisions;
+use columns::LogColumnLayout;
+use decision::LogDecisionOverlay;
 use decision::source::list_decisions;
-use decision::view::DrawnDecision;
+use decision::view_model::ServerDecisionView;
 use row::LogRow;
 use std::rc::Rc;
-use view::{LogRowView, LogViewOptions};
+use view_model::{LogRowView, LogViewOptions};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ pub struct LogGridProps {
     pub arrangement: ServerArrangement,
     /// Whether to show nextIndex, matchIndex, and which entries are not on disk yet.
     pub detailed: bool,
-    pub layers: Option<Rc<LessonLayers>>,
+    pub layers: Option<Rc<LessonDisplaySettings>>,
 }
 
 /// The logs of all servers.
@@ -54,7 +54,7 @@ pub struct LogGridProps {
 pub fn LogGrid(props: &LogGridProps) -> Html {
     let &LogGridProps { room, size, arrangement, detailed, ref layers } = props;
     let run_store = use_run_store();
-    let extent = use_view(source::extent);
+    let extent = use_view(source::index_range);
 
     // The run's generation and the last visible index, if the user has paged back to older entries.
     let paged = use_state_eq(|| None::<(u64, u64)>);
@@ -66,10 +66,10 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     let wanted = LogViewOptions { first, last: end, by_sides: in_rows, detailed };
     let rows = use_view_of(run_store.clone(), layers.clone(), move |run_store, layers| {
         let mut rows = source::rows(run_store, &wanted);
-        layers.iter().for_each(|layers| view::fill_values(&mut rows, layers));
+        layers.iter().for_each(|layers| view_model::fill_values(&mut rows, layers));
         rows
     });
-    let deletions = use_view(source::deletions);
+    let deletions = use_view(source::recent_truncations);
     // Memoised, since looking up deleted entries is costly.
     let ghosts = use_memo((run_store.generation(), deletions, layers.clone()), |(_, deletions, layers)| {
         source::deleted_entries(&run_store, deletions, layers.as_deref())
@@ -78,15 +78,15 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
         list_decisions(run_store, layers.as_deref())
     });
 
-    let marked = layers.as_ref().map_or(&[][..], |layers| &layers.cells);
-    let shows_values = layers.as_ref().is_none_or(|layers| layers.shows(PictureLayer::Values));
+    let marked = layers.as_ref().map_or(&[][..], |layers| &layers.highlighted_entries);
+    let shows_values = layers.as_ref().is_none_or(|layers| layers.shows(HideablePictureLayer::Values));
     let left = if in_rows { 2.0 } else { PADDING + size.cell + 10.0 };
     let has_values = shows_values && rows.iter().any(|row| !row.values.is_empty());
     let values = if has_values { (room.width * 0.18).clamp(62.0, 160.0).round() } else { 0.0 };
     let right = room.width - values - PADDING.min(room.width * 0.02);
     // nextIndex may point beyond the last entry.
     let beyond = if detailed && layers.is_some() { 12.0 } else { 0.0 };
-    let columns = Rc::new(LogColumns::fit(&rows, first..=end, size, left, right - beyond));
+    let columns = Rc::new(LogColumnLayout::fit(&rows, first..=end, size, left, right - beyond));
 
     let page = |name, label: LocalizedText, sign: &str, to: Option<u64>| {
         let paged = paged.setter();
@@ -113,7 +113,7 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     // The gap below a row can show deleted entries together with an AppendEntries, but not with any other
     // decision.
     let list_ghosts = |row: &LogRowView| match find_decision(row) {
-        None | Some(DrawnDecision::Append(_)) => row.deleted_entries(&ghosts),
+        None | Some(ServerDecisionView::Append(_)) => row.deleted_entries(&ghosts),
         Some(_) => Vec::new(),
     };
 
@@ -144,14 +144,14 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
                 }
             </svg>
             if !decisions.is_empty() {
-                <LogDecisions decisions={Rc::clone(&decisions)} rows={Rc::clone(&rows)} ghosts={Rc::clone(&ghosts)} columns={Rc::clone(&columns)} {size} {room} />
+                <LogDecisionOverlay decisions={Rc::clone(&decisions)} rows={Rc::clone(&rows)} ghosts={Rc::clone(&ghosts)} columns={Rc::clone(&columns)} {size} {room} />
             }
         </section>
     }
 }
 
 /// Draws the indexes above the columns, on the baseline `y`. Narrow columns show only every fifth.
-pub fn draw_indexes(columns: &LogColumns, y: f64) -> Html {
+pub fn draw_indexes(columns: &LogColumnLayout, y: f64) -> Html {
     let numbers = columns.all().filter_map(|(index, left, width)| {
         let fits = width >= text_width::width(&index.to_string()) * 12.0 + 4.0 || index % 5 == 0;
         fits.then(|| html! { <text key={index} x={(left + width / 2.0).to_string()} y={y.to_string()}>{ index }</text> })
@@ -160,7 +160,7 @@ pub fn draw_indexes(columns: &LogColumns, y: f64) -> Html {
 }
 
 /// Draws a highlight around the cell at `index`.
-fn draw_cell_mark(columns: &LogColumns, index: Index, size: LogRowSize) -> Option<Html> {
+fn draw_cell_mark(columns: &LogColumnLayout, index: Index, size: LogRowSize) -> Option<Html> {
     let (left, width) = columns.span(index.0)?;
     let [x, width, height] = [left - 1.0, width + 2.0, size.cell + 8.0].map(|number| number.to_string());
     Some(html! { <rect class="cell-mark" {x} y="-4" {width} {height} rx="11" /> })
@@ -171,7 +171,8 @@ fn draw_row_header(row: &LogRowView, size: LogRowSize, choose: &Callback<Selecte
     let id = row.id;
     let radius = size.cell / 2.0;
     let scale = radius / RADIUS;
-    let transform = format!("{} scale({scale:.2})", ViewPoint { x: PADDING + radius, y: radius }.translate());
+    let transform =
+        format!("{} scale({scale:.2})", SvgPoint { x: PADDING + radius, y: radius }.svg_transform());
     html! {
         <g class={classes!("log-name", row.chosen.then_some("selected"))} {transform} font-size={format!("{:.0}", 13.0 / scale)}
             data-server={id.to_string()} aria-hidden="true" onclick={choose.reform(move |_: MouseEvent| SelectedItem::Server(id))}>

@@ -9,16 +9,16 @@ mod jump_buttons;
 mod paint;
 mod source;
 mod thumbnail;
-mod view;
+mod view_model;
 mod viewport;
 
 pub use source::is_manual;
 pub use thumbnail::thumbnail;
 
 use crate::i18n::say;
-use crate::layout::term_history::AxisUnit;
-use crate::timeline::{JumpTarget, SeekTarget};
-use crate::ui::browser::events::listen;
+use crate::layout::term_history::TermHistoryAxisUnit;
+use crate::timeline::{JumpEventKind, SeekTarget};
+use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::preferences;
 use crate::ui::browser::preferences::use_media;
@@ -26,7 +26,7 @@ use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view};
 use crate::ui::state::run_store::{AnimatedPart, RunStore};
 use crate::ui::widgets::localized_html::IntoHtml;
-use colours::swatches;
+use colours::swatch_classes;
 use jump_buttons::JumpButtons;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -46,7 +46,7 @@ const LAPTOP: &str = "(max-height: 51.25em) and (width > 56.25em)";
 #[derive(Clone)]
 struct TermHistoryHandle {
     run_store: RunStore,
-    scope: Rc<RefCell<TermHistoryViewport>>,
+    viewport: Rc<RefCell<TermHistoryViewport>>,
     follows: UseStateSetter<bool>,
 }
 
@@ -70,12 +70,12 @@ pub fn TermHistoryPanel() -> Html {
 }
 
 /// Applies a change to the viewport, and repaints.
-fn change(handle: &TermHistoryHandle, change: impl FnOnce(&mut TermHistoryViewport, &RunStore)) {
-    change(&mut handle.scope.borrow_mut(), &handle.run_store);
+fn update_viewport(handle: &TermHistoryHandle, change: impl FnOnce(&mut TermHistoryViewport, &RunStore)) {
+    change(&mut handle.viewport.borrow_mut(), &handle.run_store);
     refresh(handle);
 }
 
-fn refresh(TermHistoryHandle { run_store, scope, follows }: &TermHistoryHandle) {
+fn refresh(TermHistoryHandle { run_store, viewport: scope, follows }: &TermHistoryHandle) {
     scope.borrow_mut().paint(run_store, 0.0);
     // Setting an unchanged value causes no rendering.
     let is_following = scope.borrow().follows;
@@ -91,8 +91,9 @@ fn OpenTermHistory() -> Html {
 
     // Time does not advance in manual mode, so the axis counts events by default.
     let still = use_view(source::is_manual);
-    let chosen_unit = use_state(|| None::<AxisUnit>);
-    let measure = chosen_unit.unwrap_or(if *still { AxisUnit::Events } else { AxisUnit::Time });
+    let chosen_unit = use_state(|| None::<TermHistoryAxisUnit>);
+    let measure =
+        chosen_unit.unwrap_or(if *still { TermHistoryAxisUnit::Events } else { TermHistoryAxisUnit::Time });
 
     let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
     let dark = use_media("(prefers-color-scheme: dark)");
@@ -100,19 +101,27 @@ fn OpenTermHistory() -> Html {
     let unfolded = use_state(|| preferences::read("lanes").as_deref() == Some("all"));
     let folded = laptop && !*unfolded;
 
-    let handle = TermHistoryHandle { run_store: run_store.clone(), scope, follows: follows.setter() };
+    let handle =
+        TermHistoryHandle { run_store: run_store.clone(), viewport: scope, follows: follows.setter() };
     // Attaching again after a change of theme triggers a frame in the new colours.
-    let root = use_element((run_store, theme), clone!([handle], move |root| attach(handle, root)));
+    let root = use_element((run_store, theme), clone!([handle], move |root| attach_listeners(handle, root)));
     let configure = move |scope: &mut TermHistoryViewport, run_store: &RunStore| {
-        (scope.low, scope.folded, scope.dark) = (low, folded, dark);
+        (scope.has_thin_lanes, scope.folded, scope.dark) = (low, folded, dark);
         scope.set_measure(measure, run_store);
     };
-    use_effect_with((measure, low, folded, dark), clone!([handle], move |_| change(&handle, configure)));
+    use_effect_with(
+        (measure, low, folded, dark),
+        clone!([handle], move |_| update_viewport(&handle, configure)),
+    );
 
     let act = |act: fn(&mut TermHistoryViewport, &RunStore)| {
-        clone!([handle], move |_: MouseEvent| change(&handle, act))
+        clone!([handle], move |_: MouseEvent| update_viewport(&handle, act))
     };
-    let other = if measure == AxisUnit::Time { AxisUnit::Events } else { AxisUnit::Time };
+    let other = if measure == TermHistoryAxisUnit::Time {
+        TermHistoryAxisUnit::Events
+    } else {
+        TermHistoryAxisUnit::Time
+    };
     let set_measure = move |_: MouseEvent| chosen_unit.set(Some(other));
     let fold = move |_: MouseEvent| {
         preferences::write("lanes", if folded { "all" } else { "one" });
@@ -133,7 +142,7 @@ fn OpenTermHistory() -> Html {
                     <button type="button" class="button small" data-do="zoom-whole" onclick={act(|scope, run_store| scope.show_whole_run(run_store))} title={say!("tape-whole-about").to_string()}>{ say!("tape-whole").into_html() }</button>
                     <button type="button" class="button small" data-do="measure" onclick={set_measure}
                         title={say!("tape-scale-about").to_string()}>
-                        { say!("tape-scale", by = if measure == AxisUnit::Time { "time" } else { "events" }).into_html() }
+                        { say!("tape-scale", by = if measure == TermHistoryAxisUnit::Time { "time" } else { "events" }).into_html() }
                     </button>
                     <button type="button" class={classes!("button", "small", (*follows).then_some("unneeded"))} data-do="follow" aria-pressed={follows.to_string()}
                         onclick={act(TermHistoryViewport::show_moment)} title={say!("tape-follow-about").to_string()}>{ say!("tape-follow").into_html() }</button>
@@ -150,7 +159,7 @@ fn slider(history: &TermHistoryHandle, root: &NodeRef) -> Html {
     let handle = |act: fn(&mut TermHistoryViewport, PointerPosition, &RunStore) -> Option<SeekTarget>| {
         clone!([history, root], move |event: PointerEvent| {
             let Some(root) = root.cast::<Element>() else { return };
-            let target = act(&mut history.scope.borrow_mut(), pointer(&event, &root), &history.run_store);
+            let target = act(&mut history.viewport.borrow_mut(), pointer(&event, &root), &history.run_store);
             if let Some(target) = target {
                 history.run_store.seek(target);
             }
@@ -177,9 +186,9 @@ fn slider(history: &TermHistoryHandle, root: &NodeRef) -> Html {
     });
     let onpointerup = handle(|scope, pointer, run_store| scope.release(pointer, false, run_store));
     let onpointercancel = handle(|scope, pointer, run_store| scope.release(pointer, true, run_store));
-    let onpointerleave = clone!([history], move |_| history.scope.borrow().hide_tooltip());
+    let onpointerleave = clone!([history], move |_| history.viewport.borrow().hide_tooltip());
     let onkeydown = clone!([history], move |event: KeyboardEvent| {
-        if press_key(&event, &history.scope, &history.run_store) {
+        if press_key(&event, &history.viewport, &history.run_store) {
             event.prevent_default();
             event.stop_propagation();
             refresh(&history);
@@ -194,7 +203,7 @@ fn slider(history: &TermHistoryHandle, root: &NodeRef) -> Html {
             <div class="tape-future" aria-hidden="true"></div>
             <div class="tape-head" aria-hidden="true"></div>
             <div class="tape-tip" aria-hidden="true" hidden={true}></div>
-            <div class="tape-swatches" aria-hidden="true">{ for swatches().map(|class| html! { <i key={class} class={class}></i> }) }</div>
+            <div class="tape-swatches" aria-hidden="true">{ for swatch_classes().map(|class| html! { <i key={class} class={class}></i> }) }</div>
         </div>
     }
 }
@@ -217,10 +226,10 @@ fn press_key(event: &KeyboardEvent, scope: &RefCell<TermHistoryViewport>, run_st
     match (event.key().as_str(), event.shift_key()) {
         ("ArrowRight", true) => scope.borrow_mut().pan(PAN, run_store),
         ("ArrowLeft", true) => scope.borrow_mut().pan(-PAN, run_store),
-        ("ArrowRight" | "ArrowUp", _) => go_to_landmark(scope, run_store, JumpTarget::Event, true),
-        ("ArrowLeft" | "ArrowDown", _) => go_to_landmark(scope, run_store, JumpTarget::Event, false),
-        ("PageUp", _) => go_to_landmark(scope, run_store, JumpTarget::Commit, true),
-        ("PageDown", _) => go_to_landmark(scope, run_store, JumpTarget::Commit, false),
+        ("ArrowRight" | "ArrowUp", _) => go_to_landmark(scope, run_store, JumpEventKind::Event, true),
+        ("ArrowLeft" | "ArrowDown", _) => go_to_landmark(scope, run_store, JumpEventKind::Event, false),
+        ("PageUp", _) => go_to_landmark(scope, run_store, JumpEventKind::Commit, true),
+        ("PageDown", _) => go_to_landmark(scope, run_store, JumpEventKind::Commit, false),
         ("Home", _) => seek(scope, run_store, SeekTarget::Start),
         ("End", _) => seek(scope, run_store, SeekTarget::End),
         ("+" | "=", _) => scope.borrow_mut().zoom(1.0 / ZOOM, None, run_store),
@@ -233,7 +242,7 @@ fn press_key(event: &KeyboardEvent, scope: &RefCell<TermHistoryViewport>, run_st
 fn go_to_landmark(
     scope: &RefCell<TermHistoryViewport>,
     run_store: &RunStore,
-    what: JumpTarget,
+    what: JumpEventKind,
     forward: bool,
 ) {
     scope.borrow_mut().follows = true;
@@ -246,8 +255,8 @@ fn seek(scope: &RefCell<TermHistoryViewport>, run_store: &RunStore, target: Seek
 }
 
 /// Subscribes to frames, resizes and the mouse wheel, until the result is dropped.
-fn attach(handle: TermHistoryHandle, root: Element) -> impl Sized {
-    let TermHistoryHandle { run_store, scope, .. } = handle.clone();
+fn attach_listeners(handle: TermHistoryHandle, root: Element) -> impl Sized {
+    let TermHistoryHandle { run_store, viewport: scope, .. } = handle.clone();
     let measure = clone!([root], move |scope: &mut TermHistoryViewport| scope
         .set_elements(TermHistoryElements::find(&root), root.get_bounding_client_rect().width()));
     measure(&mut scope.borrow_mut());
@@ -255,7 +264,9 @@ fn attach(handle: TermHistoryHandle, root: Element) -> impl Sized {
     let waited_ms = Cell::new(0.0);
     let frames = run_store.on_frame(clone!([scope, run_store], move |moment| {
         waited_ms.set(waited_ms.get() + moment.passed_ms);
-        if let (true, Ok(mut scope)) = (moment.updates(AnimatedPart::TermHistory), scope.try_borrow_mut()) {
+        if let (true, Ok(mut scope)) =
+            (moment.should_update(AnimatedPart::TermHistory), scope.try_borrow_mut())
+        {
             scope.paint(&run_store, waited_ms.take());
         }
     }));
@@ -278,9 +289,9 @@ fn turn_wheel(handle: &TermHistoryHandle, root: &Element, event: &WheelEvent) {
     let x = f64::from(event.client_x()) - root.get_bounding_client_rect().left() - dimensions::GUTTER;
 
     if event.shift_key() || dx.abs() > dy.abs() {
-        change(handle, |scope, run_store| scope.pan(if dx == 0.0 { dy } else { dx }, run_store));
+        update_viewport(handle, |scope, run_store| scope.pan(if dx == 0.0 { dy } else { dx }, run_store));
     } else {
         let times = f64::exp(dy.clamp(-240.0, 240.0) / 400.0);
-        change(handle, |scope, run_store| scope.zoom(times, Some(x), run_store));
+        update_viewport(handle, |scope, run_store| scope.zoom(times, Some(x), run_store));
     }
 }

@@ -2,7 +2,7 @@
 
 mod source;
 
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::Term;
 use crate::timeline::SeekTarget;
 use crate::ui::labels::term_class;
@@ -29,7 +29,7 @@ pub fn TimeBar() -> Html {
         <div class="time-track">
             <svg viewBox={format!("0 0 {known} 1")} preserveAspectRatio="none" aria-hidden="true">{ for bar.leaders.iter().map(term) }</svg>
             <input class="time-bar" type="range" max={known} value={bar.events.to_string()} aria-label={say!("page-time-bar").to_string()}
-                aria-valuetext={bar.paused_us.map(|us| TextArgument::Time(us).to_string())} {oninput} />
+                aria-valuetext={bar.paused_us.map(|us| LocalizedTextArgument::Time(us).to_string())} {oninput} />
         </div>
     }
 }

@@ -4,7 +4,7 @@
 use crate::i18n::say;
 use crate::timeline::RunDocument;
 use crate::timeline::link::{NOTE, is_link};
-use crate::ui::labels::clip;
+use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::state::setup::url_query;
 use gloo_utils::window;
@@ -26,7 +26,7 @@ pub fn has_run() -> bool {
 }
 
 /// Opens the run in the URL's fragment, if there is one.
-pub fn open(run_store: &RunStore) {
+pub fn open_linked_run(run_store: &RunStore) {
     let hash = hash();
     if is_link(&hash) {
         open_link(run_store, &hash);
@@ -46,7 +46,7 @@ pub fn open_link(run_store: &RunStore, text: &str) -> bool {
 
     run_store.notify(NoticeKind::Note, say!("run-from-link"));
     if let Some((_, encoded)) = text.split_once(NOTE) {
-        let note = clip(url_query::decode(encoded).trim(), NOTE_MAX);
+        let note = truncate_with_ellipsis(url_query::decode(encoded).trim(), NOTE_MAX);
         run_store.notify(NoticeKind::Sender, say!("run-link-note", note));
     }
     true
@@ -101,7 +101,7 @@ pub fn standalone_url() -> String {
 }
 
 /// Replaces the URL's query and clears its fragment, without a new history entry.
-pub fn set(query: &str) {
+pub fn replace_query(query: &str) {
     go_to(query, "", false);
 }
 

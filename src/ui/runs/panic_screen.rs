@@ -1,5 +1,5 @@
 //! The screen shown after a panic. The run store may still be borrowed then, so the run is recovered from its
-//! journal ([`crate::ui::runs::saved_runs`]).
+//! journal ([`crate::ui::journalled_run_ids::saved_runs`]).
 
 use crate::i18n::say;
 use crate::ui::browser::{files, panic_flag};
@@ -43,7 +43,7 @@ fn show(words: &str) -> Result<(), JsValue> {
     inner.append_child(&*element("p", "", &say!("run-failure-about").to_string())?)?;
 
     if let Some(json) = saved_runs::document_json() {
-        let blob = files::blob(&Array::of1(&json.into()), "application/json")?;
+        let blob = files::blob_from_parts(&Array::of1(&json.into()), "application/json")?;
         let link = element("a", "button primary", &say!("run-save").to_string())?;
         link.set_attribute("href", &web_sys::Url::create_object_url_with_blob(&blob)?)?;
         link.set_attribute("download", "run.wavetank.json")?;

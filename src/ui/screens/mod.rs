@@ -5,4 +5,4 @@ pub mod import;
 pub mod learn;
 pub mod measure;
 pub mod teach;
-pub mod write;
+pub mod write_server;

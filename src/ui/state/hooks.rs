@@ -2,7 +2,7 @@
 
 use super::page_handle::PageHandle;
 use crate::ui::state::run_store::RunStore;
-use crate::ui::state::store::{ChangeSignal, ChangeSubscriber, StoreRef};
+use crate::ui::state::store::{ChangeSignal, ChangeSubscription, StoreRef};
 use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -24,7 +24,7 @@ pub fn use_page() -> PageHandle {
 #[hook]
 pub fn use_signal(signal: &ChangeSignal) {
     let update = use_force_update();
-    let subscriber: ChangeSubscriber = Rc::new(move || update.force_update());
+    let subscriber: ChangeSubscription = Rc::new(move || update.force_update());
     signal.subscribe(&subscriber);
     *use_mut_ref(|| None).borrow_mut() = Some(subscriber);
 }
@@ -66,29 +66,29 @@ pub fn use_view_of<T: PartialEq + 'static, D: 'static>(
     let before = shown.borrow().value.clone().and_then(|value| value.downcast::<T>().ok());
     let value = before.filter(|before| **before == now).unwrap_or_else(|| Rc::new(now));
     let compared = Rc::clone(&value);
-    *shown.borrow_mut() = CachedView {
+    *shown.borrow_mut() = LastRenderedValue {
         value: Some(Rc::clone(&value) as Rc<dyn Any>),
         differs: Some(Rc::new(move |run_store| compute(run_store, &with) != *compared)),
     };
     value
 }
 
-type IsViewStale = Rc<dyn Fn(&RunStore) -> bool>;
+type StaleViewPredicate = Rc<dyn Fn(&RunStore) -> bool>;
 
 /// The value that a component last rendered. Its type is erased, since one non-generic hook keeps the page
 /// small.
 #[derive(Default)]
-struct CachedView {
+struct LastRenderedValue {
     value: Option<Rc<dyn Any>>,
     /// Recomputes the value, and returns whether it has changed.
-    differs: Option<IsViewStale>,
+    differs: Option<StaleViewPredicate>,
 }
 
 /// Returns a component's cached value, and re-renders the component when that becomes stale.
 #[hook]
-fn use_cached_view(run_store: &RunStore) -> Rc<RefCell<CachedView>> {
+fn use_cached_view(run_store: &RunStore) -> Rc<RefCell<LastRenderedValue>> {
     let update = use_force_update();
-    let shown = use_mut_ref(CachedView::default);
+    let shown = use_mut_ref(LastRenderedValue::default);
     let looked = Rc::clone(&shown);
     use_effect_with(run_store.clone(), move |run_store| {
         let own = run_store.clone();

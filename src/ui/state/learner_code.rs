@@ -2,19 +2,19 @@
 //! is kept as an earlier version, and never deleted.
 
 use super::page_handle::ScreenStore;
-use crate::ui::state::store::storage::KeyValueStorage;
+use crate::ui::state::store::storage::NamespacedStorage;
 use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
 
 /// A learner's code, earlier versions and passed stages in one programming language.
 #[derive(Clone, Default, PartialEq)]
-struct ServerCode {
+struct LearnerServerCode {
     code: Option<String>,
     /// Earlier versions. A restored one stays in this list, so a write that fails halfway cannot lose it.
     earlier: Vec<String>,
     passed: Vec<CourseStage>,
 }
 
-impl ServerCode {
+impl LearnerServerCode {
     fn replace(&mut self, code: Option<String>) {
         if let Some(old) = self.code.take().filter(|old| Some(old) != code.as_ref()) {
             self.earlier.retain(|version| *version != old);
@@ -26,27 +26,27 @@ impl ServerCode {
 
 /// The work of this tab, and what the storage held when it was last read or written.
 #[derive(Default)]
-struct SyncedServerCode {
-    own: ServerCode,
-    stored: ServerCode,
+struct TabSyncedServerCode {
+    own: LearnerServerCode,
+    stored: LearnerServerCode,
 }
 
 fn to_digit(stage: &CourseStage) -> char {
     char::from(b'0' + *stage as u8)
 }
 
-impl SyncedServerCode {
+impl TabSyncedServerCode {
     /// Takes the changes of other tabs. If they conflict with unsaved code, that becomes an earlier version.
-    fn read(&mut self, storage: &KeyValueStorage, language: ProgrammingLanguage) {
+    fn read(&mut self, storage: &NamespacedStorage, language: ProgrammingLanguage) {
         let get = |part: &str| storage.get(&format!("server.{}{part}", language.name));
         let digits = get(".passed").unwrap_or_default();
-        let new = ServerCode {
+        let new = LearnerServerCode {
             code: get(""),
             earlier: get(".earlier").and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default(),
             passed: CourseStage::ALL.into_iter().filter(|stage| digits.contains(to_digit(stage))).collect(),
         };
 
-        let SyncedServerCode { own, stored } = self;
+        let TabSyncedServerCode { own, stored } = self;
         if new.earlier != stored.earlier {
             own.earlier.retain(|version| !stored.earlier.contains(version) && !new.earlier.contains(version));
             own.earlier.extend_from_slice(&new.earlier);
@@ -66,11 +66,11 @@ impl SyncedServerCode {
 
     /// Stores the changes. Stops at the first failure, so code is overwritten only once its earlier version
     /// is stored.
-    fn write(&mut self, storage: &KeyValueStorage, language: ProgrammingLanguage) -> Option<()> {
+    fn write(&mut self, storage: &NamespacedStorage, language: ProgrammingLanguage) -> Option<()> {
         let set = |part: &str, text: &str| {
             storage.set(&format!("server.{}{part}", language.name), text).then_some(())
         };
-        let SyncedServerCode { own, stored } = self;
+        let TabSyncedServerCode { own, stored } = self;
         if own.earlier != stored.earlier {
             set(".earlier", &serde_json::to_string(&own.earlier).ok()?)?;
             stored.earlier.clone_from(&own.earlier);
@@ -89,14 +89,14 @@ impl SyncedServerCode {
 
 /// One student's code. What a full storage refuses stays in memory, and each change or refresh tries to store it again.
 pub struct LearnerCodeStore {
-    storage: KeyValueStorage,
-    slots: [SyncedServerCode; LANGUAGES.len()],
+    storage: NamespacedStorage,
+    slots: [TabSyncedServerCode; LANGUAGES.len()],
 }
 
 impl ScreenStore for LearnerCodeStore {
     const IS_PER_STUDENT: bool = true;
 
-    fn load(storage: KeyValueStorage) -> LearnerCodeStore {
+    fn load(storage: NamespacedStorage) -> LearnerCodeStore {
         let mut store = LearnerCodeStore { storage, slots: Default::default() };
         store.refresh();
         store
@@ -125,7 +125,7 @@ impl LearnerCodeStore {
     }
 
     /// Returns the other versions, in the order in which they are restored.
-    pub fn earlier(&self, language: ProgrammingLanguage) -> Vec<String> {
+    pub fn earlier_versions(&self, language: ProgrammingLanguage) -> Vec<String> {
         let own = &self.slots[find_slot(language)].own;
         own.earlier.iter().filter(|version| Some(*version) != own.code.as_ref()).cloned().collect()
     }
@@ -135,7 +135,7 @@ impl LearnerCodeStore {
         self.slots[find_slot(language)].own.passed.contains(&stage)
     }
 
-    fn change(&mut self, language: ProgrammingLanguage, change: impl FnOnce(&mut ServerCode)) {
+    fn change(&mut self, language: ProgrammingLanguage, change: impl FnOnce(&mut LearnerServerCode)) {
         self.refresh();
         let slot = &mut self.slots[find_slot(language)];
         change(&mut slot.own);
@@ -156,7 +156,7 @@ impl LearnerCodeStore {
     }
 
     /// Replaces the code with imported code, and clears the passed stages.
-    pub fn adopt(&mut self, language: ProgrammingLanguage, code: &str) {
+    pub fn replace_with_imported(&mut self, language: ProgrammingLanguage, code: &str) {
         self.replace(language, code);
         self.change(language, |own| own.passed.clear());
     }

@@ -1,13 +1,13 @@
 //! The root of a tab's state: the open screen, the runs, and the screens' stores. Needs no browser.
 
-use super::page_state::{PageLayout, PageState, PageStateChange};
-use crate::i18n::TextArgument;
+use super::page_state::{PageDisplayMode, PageState, PageStateChange};
+use crate::i18n::LocalizedTextArgument;
 use crate::sim::Setup;
 use crate::timeline::StartState;
 use crate::ui::state::run_store::{NoAutosave, NoticeKind, RunAuthor, RunStore};
 use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
-use crate::ui::state::store::storage::KeyValueStorage;
-use crate::ui::state::store::{ChangeSignal, ChangeSubscriber, ObservableStore, StoreMap, StoreRef};
+use crate::ui::state::store::storage::NamespacedStorage;
+use crate::ui::state::store::{ChangeSignal, ChangeSubscription, ObservableStore, StoreRef, StoresByType};
 use std::cell::{OnceCell, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;
@@ -20,7 +20,7 @@ pub trait ScreenStore: 'static {
     /// Whether each student on this computer has one of their own.
     const IS_PER_STUDENT: bool = false;
 
-    fn load(storage: KeyValueStorage) -> Self;
+    fn load(storage: NamespacedStorage) -> Self;
 
     /// Reloads after another tab has changed the storage.
     fn refresh(&mut self) {}
@@ -34,20 +34,20 @@ pub trait AddressBar {
 
 /// The storage and history that the page uses. Tests supply in-memory ones.
 pub struct BrowserServices {
-    pub storage: KeyValueStorage,
+    pub storage: NamespacedStorage,
     /// Survives a reload, and is not shared with other tabs.
-    pub tab_storage: KeyValueStorage,
+    pub tab_storage: NamespacedStorage,
     pub address_bar: Rc<dyn AddressBar>,
     pub is_course_site: bool,
 }
 
 struct SharedPageData {
-    platform: BrowserServices,
+    services: BrowserServices,
     state: StoreRef<Rc<PageState>>,
     explore: RunStore,
     lesson: OnceCell<RunStore>,
     /// The screens' stores, indexed by student. Shared stores belong to student 0.
-    stores: RefCell<Vec<Rc<StoreMap>>>,
+    stores: RefCell<Vec<Rc<StoresByType>>>,
     storage_changed: ChangeSignal,
 }
 
@@ -72,16 +72,16 @@ impl Deref for PageHandle {
     }
 }
 
-fn read_student(storage: &KeyValueStorage) -> usize {
+fn read_student(storage: &NamespacedStorage) -> usize {
     storage.get(STUDENT).and_then(|number| number.parse::<u8>().ok()).map_or(0, usize::from)
 }
 
 impl PageHandle {
     /// Creates the page on the screen that the URL names. A lesson opens later, once it has loaded.
-    pub fn new(platform: BrowserServices, explore: RunStore, layout: PageLayout) -> PageHandle {
+    pub fn new(platform: BrowserServices, explore: RunStore, layout: PageDisplayMode) -> PageHandle {
         let state = Rc::new(PageState::new(&platform.storage, layout, read_student(&platform.storage)));
         let owner = SharedPageData {
-            platform,
+            services: platform,
             state: ObservableStore::new(Rc::clone(&state)),
             explore,
             lesson: OnceCell::new(),
@@ -105,14 +105,18 @@ impl PageHandle {
     }
 
     pub fn platform(&self) -> &BrowserServices {
-        &self.owner.platform
+        &self.owner.services
     }
 
     pub fn addressed_screen(&self) -> ScreenRoute {
         let screen =
             ScreenRoute::parse(&self.platform().address_bar.address(), self.platform().is_course_site);
         // An embedded page shows only runs and lessons.
-        if self.layout == PageLayout::Embed && !screen.is_lesson() { ScreenRoute::Explore } else { screen }
+        if self.layout == PageDisplayMode::Embed && !screen.is_lesson() {
+            ScreenRoute::Explore
+        } else {
+            screen
+        }
     }
 
     /// The run of the open screen. Screens without a run show the notices of Explore's.
@@ -123,7 +127,7 @@ impl PageHandle {
     /// The run of lessons, which is never listed under *Runs*.
     pub fn lesson_run_store(&self) -> RunStore {
         let create = || {
-            RunStore::create(&Setup::new(1, 1), StartState::Empty, &NoAutosave, true)
+            RunStore::new_headless(&Setup::new(1, 1), StartState::Empty, &NoAutosave, true)
                 .expect("one server makes a run")
         };
         self.owner.lesson.get_or_init(create).clone()
@@ -160,7 +164,7 @@ impl PageHandle {
         let is_other = self.latest().screen != screen;
         // Notices shown while a lesson loaded are about that lesson, so keep them.
         let keeps_notices = self.latest().loading.is_some() && screen.is_lesson();
-        self.update(|state| state.enter(screen));
+        self.update(|state| state.enter_screen(screen));
 
         if is_other {
             before.select(None);
@@ -192,7 +196,7 @@ impl PageHandle {
     }
 
     /// Shows an error notice on the open screen.
-    pub fn warn(&self, text: impl Into<TextArgument>) {
+    pub fn warn(&self, text: impl Into<LocalizedTextArgument>) {
         self.run_store().notify(NoticeKind::Error, text);
     }
 
@@ -249,13 +253,13 @@ impl PageHandle {
         self.stores_of(student).get_or_create(|| {
             let store = ObservableStore::new(T::load(self.platform().storage.for_student(student)));
             let refreshed = Rc::clone(&store);
-            let subscriber: ChangeSubscriber = Rc::new(move || refreshed.update(T::refresh));
+            let subscriber: ChangeSubscription = Rc::new(move || refreshed.update(T::refresh));
             self.owner.storage_changed.subscribe(&subscriber);
             (store, subscriber)
         })
     }
 
-    fn stores_of(&self, student: usize) -> Rc<StoreMap> {
+    fn stores_of(&self, student: usize) -> Rc<StoresByType> {
         let mut stores = self.owner.stores.borrow_mut();
         while stores.len() <= student {
             stores.push(Rc::default());

@@ -5,7 +5,7 @@ use crate::ui::browser::language::PageLanguage;
 use crate::ui::browser::preferences::ColourTheme;
 use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
 use crate::ui::state::sidebar_tab::{SidebarTab, TabGroup};
-use crate::ui::state::store::storage::KeyValueStorage;
+use crate::ui::state::store::storage::NamespacedStorage;
 
 /// The characters that are shortcuts even while the tools are closed. No console command begins with one.
 pub const BASIC_KEYS: [&str; 5] = [" ", ".", "0", "?", "/"];
@@ -33,7 +33,7 @@ pub enum DialogKind {
 
 /// Whether the page is shown in full, presented or embedded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PageLayout {
+pub enum PageDisplayMode {
     /// The full page.
     Workbench,
     /// Only the cluster, the logs and a caption, enlarged for a projector.
@@ -42,13 +42,13 @@ pub enum PageLayout {
     Embed,
 }
 
-impl PageLayout {
+impl PageDisplayMode {
     /// The layout's CSS class.
     pub fn class(self) -> Option<&'static str> {
         match self {
-            PageLayout::Workbench => None,
-            PageLayout::Present => Some("present"),
-            PageLayout::Embed => Some("embed"),
+            PageDisplayMode::Workbench => None,
+            PageDisplayMode::Present => Some("present"),
+            PageDisplayMode::Embed => Some("embed"),
         }
     }
 }
@@ -89,7 +89,7 @@ pub struct PageState {
     pub shortcuts: bool,
     pub theme: ColourTheme,
     pub language: &'static PageLanguage,
-    pub layout: PageLayout,
+    pub layout: PageDisplayMode,
     /// Whether Explore shows the panel that records a lesson.
     pub is_recording: bool,
     pub screen: ScreenRoute,
@@ -106,7 +106,7 @@ pub struct PageState {
 impl PageState {
     /// Returns the initial state, with the stored preferences.
     #[must_use]
-    pub fn new(storage: &KeyValueStorage, layout: PageLayout, student: usize) -> PageState {
+    pub fn new(storage: &NamespacedStorage, layout: PageDisplayMode, student: usize) -> PageState {
         let tools = storage.get("tools").as_deref() == Some("on");
         PageState {
             partition: None,
@@ -204,7 +204,7 @@ impl PageState {
         match self.screen {
             // These keys would replace the lesson or its run, so they are off in every layout.
             ScreenRoute::Lesson(_) if ["0", "L", "S", "W"].contains(&key) => false,
-            _ if self.tools || self.layout != PageLayout::Workbench => true,
+            _ if self.tools || self.layout != PageDisplayMode::Workbench => true,
             ScreenRoute::Explore => is_basic || self.partition.is_some() && key.parse::<u8>().is_ok(),
             // A lesson has no menu from which to present it.
             ScreenRoute::Lesson(_) => is_basic || key == "I",
@@ -213,7 +213,7 @@ impl PageState {
     }
 
     /// Opens a screen, and ends the modes of the one before.
-    pub(super) fn enter(&mut self, screen: ScreenRoute) {
+    pub(super) fn enter_screen(&mut self, screen: ScreenRoute) {
         self.navigations += 1;
         self.loading = None;
         if screen == self.screen {
@@ -233,13 +233,13 @@ impl PageState {
         if !self.tab.is_tool() {
             self.tab = SidebarTab::Events;
         }
-        if self.layout == PageLayout::Present && !screen.is_lesson() && screen != ScreenRoute::Explore {
-            self.layout = PageLayout::Workbench;
+        if self.layout == PageDisplayMode::Present && !screen.is_lesson() && screen != ScreenRoute::Explore {
+            self.layout = PageDisplayMode::Workbench;
         }
         self.screen = screen;
     }
 
-    pub(super) fn apply(&mut self, change: PageStateChange, storage: &KeyValueStorage) {
+    pub(super) fn apply(&mut self, change: PageStateChange, storage: &NamespacedStorage) {
         self.tab_requests += u32::from(matches!(change, PageStateChange::Tab(_) | PageStateChange::Console));
         match change {
             PageStateChange::Partition(on) => self.partition = on.then_some(ServerSet::EMPTY),
@@ -293,7 +293,7 @@ impl PageState {
                 self.language = PageLanguage::current();
             }
             PageStateChange::Present(on) => {
-                self.layout = if on { PageLayout::Present } else { PageLayout::Workbench }
+                self.layout = if on { PageDisplayMode::Present } else { PageDisplayMode::Workbench }
             }
         }
         self.last_tabs[self.tab.group() as usize] = Some(self.tab);

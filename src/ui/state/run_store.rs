@@ -8,7 +8,7 @@ mod animation_frames;
 mod autosave;
 mod event_lookup;
 mod generated_branches;
-mod live_guests;
+mod live_guest_runs;
 pub mod membership;
 mod navigation;
 mod notices;
@@ -18,7 +18,7 @@ mod settings;
 mod step_animation;
 mod walkthrough;
 
-pub use animation_frames::{AnimatedPart, AnimationFrame};
+pub use animation_frames::{AnimatedPart, AnimationFrameTiming};
 pub use autosave::{Autosave, NoAutosave, RunAuthor};
 use navigation::BackHistoryEntry;
 pub use notices::NoticeKind;
@@ -32,9 +32,9 @@ use crate::timeline::{
     ACTIONS_MAX, BranchId, EVENTS_MAX, RUN_US_MAX, Recording, RecordingError, Run, RunDriver, RunTimestamp,
     SeekTarget, StartState, Timeline,
 };
-use crate::ui::browser::frame_loop::FrameLoop;
+use crate::ui::browser::frame_loop::AnimationFrameLoop;
 use crate::ui::browser::preferences;
-use crate::ui::state::store::{ChangeSignal, ChangeSubscriber, ObservableStore, StoreMap, StoreRef};
+use crate::ui::state::store::{ChangeSignal, ChangeSubscription, ObservableStore, StoreRef, StoresByType};
 use notices::NoticeQueue;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -76,7 +76,7 @@ struct RunStoreState {
     playing: Cell<bool>,
     /// Whether another screen is open, which stops time.
     hidden: Cell<bool>,
-    stores: StoreMap,
+    stores: StoresByType,
     selected: Cell<Option<SelectedItem>>,
     notices: RefCell<NoticeQueue>,
     /// What guests have printed in this branch, by event.
@@ -91,9 +91,9 @@ struct RunStoreState {
     /// The position in the rotation of parts that repaint when many messages are in flight.
     turn: Cell<usize>,
     subscribers: ChangeSignal,
-    painters: ChangeSignal<dyn Fn(AnimationFrame)>,
+    painters: ChangeSignal<dyn Fn(AnimationFrameTiming)>,
     next_notice_id: Cell<u64>,
-    frames: RefCell<Option<FrameLoop>>,
+    frames: RefCell<Option<AnimationFrameLoop>>,
 }
 
 /// A shared handle on an open run and the state of its view. Clones refer to the same store.
@@ -117,11 +117,11 @@ impl RunStore {
         start: StartState,
         autosave: &'static dyn Autosave,
     ) -> Result<RunStore, RecordingError> {
-        RunStore::create(setup, start, autosave, preferences::read("stop").as_deref() != Some("off"))
+        RunStore::new_headless(setup, start, autosave, preferences::read("stop").as_deref() != Some("off"))
     }
 
     /// The part of [`RunStore::new`] that needs no browser.
-    pub fn create(
+    pub fn new_headless(
         setup: &Setup,
         start: StartState,
         autosave: &'static dyn Autosave,
@@ -146,7 +146,7 @@ impl RunStore {
             chosen_speed: Cell::new(None),
             playing: Cell::new(true),
             hidden: Cell::new(false),
-            stores: StoreMap::default(),
+            stores: StoresByType::default(),
             selected: Cell::new(None),
             notices: RefCell::default(),
             printed: RefCell::default(),
@@ -165,7 +165,7 @@ impl RunStore {
     /// Starts the loop of animation frames.
     pub fn start_frames(&self) {
         let weak = Rc::downgrade(&self.0);
-        let frames = FrameLoop::new(move |passed_ms| {
+        let frames = AnimationFrameLoop::new(move |passed_ms| {
             weak.upgrade().is_some_and(|inner| RunStore(inner).frame(passed_ms))
         });
         *self.0.frames.borrow_mut() = Some(frames);
@@ -174,18 +174,18 @@ impl RunStore {
 
     /// Returns state of type `T` that a panel attaches to this run. Its updates also notify the run's
     /// subscribers.
-    pub fn store<T: Default + 'static>(&self) -> StoreRef<T> {
+    pub fn panel_store<T: Default + 'static>(&self) -> StoreRef<T> {
         self.0.stores.get_or_create(|| {
             let store = ObservableStore::new(T::default());
-            let subscriber = self.relay(&store.changed);
+            let subscriber = self.forward_notifications(&store.changed);
             (store, subscriber)
         })
     }
 
     /// Forwards the notifications of `signal` to this store's subscribers.
-    fn relay(&self, signal: &ChangeSignal) -> ChangeSubscriber {
+    fn forward_notifications(&self, signal: &ChangeSignal) -> ChangeSubscription {
         let weak = Rc::downgrade(&self.0);
-        let subscriber: ChangeSubscriber = Rc::new(move || {
+        let subscriber: ChangeSubscription = Rc::new(move || {
             if let Some(inner) = weak.upgrade() {
                 RunStore(inner).request_update();
             }
@@ -463,7 +463,7 @@ impl RunStore {
         self.reset_animation(None);
         self.0.pending_seek.set(None);
         if let Some(notice) = self.0.divergence_notice.take() {
-            self.dismiss(notice);
+            self.dismiss_notice(notice);
         }
 
         self.0.view_us.set(self.now_us() as f64);

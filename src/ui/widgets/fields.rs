@@ -62,7 +62,7 @@ pub fn bind<T: 'static, E: AsRef<Event>>(
 
 /// Prevents a form's default submission, and returns the value of its first input.
 #[must_use]
-pub fn submitted(event: &SubmitEvent) -> Option<String> {
+pub fn submitted_value(event: &SubmitEvent) -> Option<String> {
     event.prevent_default();
     let field = event.target_dyn_into::<web_sys::Element>()?.query_selector("input").ok()??;
     Some(field.dyn_into::<HtmlInputElement>().ok()?.value())

@@ -15,12 +15,12 @@ const NOTE_MS: u32 = 15_000;
 pub fn Notices() -> Html {
     let run_store = use_run_store();
     let notice = use_view(|run_store| run_store.notice());
-    let shown = (*notice).as_ref().map(|notice| (notice.id, notice.tone));
+    let shown = (*notice).as_ref().map(|notice| (notice.id, notice.kind));
     use_effect_with((run_store.clone(), shown), |(run_store, shown)| {
         let run_store = run_store.clone();
         let timer = shown.and_then(|(id, tone)| {
             run_store.mark_notice_shown(id);
-            (tone == NoticeKind::Note).then(|| Timeout::new(NOTE_MS, move || run_store.dismiss(id)))
+            (tone == NoticeKind::Note).then(|| Timeout::new(NOTE_MS, move || run_store.dismiss_notice(id)))
         });
         move || drop(timer)
     });
@@ -29,7 +29,7 @@ pub fn Notices() -> Html {
             { for notice.iter().map(|notice| {
                 let run_store = run_store.clone();
                 let id = notice.id;
-                let tone = match notice.tone {
+                let tone = match notice.kind {
                     NoticeKind::Note => None,
                     NoticeKind::Sender => Some("from-sender"),
                     NoticeKind::Error => Some("trouble"),
@@ -37,7 +37,7 @@ pub fn Notices() -> Html {
                 html! {
                     <div key={id} class={classes!("notice", tone)}>
                         <span>{ notice.text.to_string() }</span>
-                        <button type="button" class="button icon" aria-label={say!("page-dismiss").to_string()} onclick={move |_: MouseEvent| run_store.dismiss(id)}>{ "✕" }</button>
+                        <button type="button" class="button icon" aria-label={say!("page-dismiss").to_string()} onclick={move |_: MouseEvent| run_store.dismiss_notice(id)}>{ "✕" }</button>
                     </div>
                 }
             }) }

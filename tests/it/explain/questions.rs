@@ -6,13 +6,13 @@
 //! `tests/page/questions.test.mjs` asks some of these questions on the page.
 
 use crate::common;
-mod rare;
+mod rare_states;
 
 use common::{s, settle, state_with, without};
 use wavetank::collections::Map;
 use wavetank::kv::Op;
 use wavetank::questions::{
-    LogEntryRef, OccurrenceKind, QuestionAtEvent, RunQuestion, SearchMatch, ServerQuestion, TERMS,
+    AskableEventKind, LogEntryRef, QuestionAtEvent, QuestionSearchMatch, RunQuestion, ServerQuestion, TERMS,
     WhatIfDelivery, about_event, about_message, about_server, arrival, entry_history, find, now,
 };
 use wavetank::raft::{ConfigChange, Index, Rule, ServerId, ServerSet, Term, Timer};
@@ -560,7 +560,7 @@ fn refused_votes_and_lost_entries_are_asked_about_in_three_states_at_least() {
 /// Returns the text of the best match for a query.
 fn found(run: &Run, text: &str) -> String {
     match find(run, text, []).first() {
-        Some(SearchMatch::Question(asked)) => asked.label(run).to_string(),
+        Some(QuestionSearchMatch::Question(asked)) => asked.label(run).to_string(),
         _ => "nothing".into(),
     }
 }
@@ -576,7 +576,9 @@ fn a_refused_vote_is_found_even_after_the_voter_has_granted_another() {
         for typed in ["why was a vote refused", "refused vote", "why did s2 refuse to vote for s1"] {
             assert_eq!(found(&run, typed), "Why did S2 not vote for S1?", "{typed}");
         }
-        let SearchMatch::Question(asked) = find(&run, "refused vote", [])[0] else { panic!("no question") };
+        let QuestionSearchMatch::Question(asked) = find(&run, "refused vote", [])[0] else {
+            panic!("no question")
+        };
         assert!(asked.answer(&run).text.starts_with("In term 2, S2 "));
         start_election(&mut run, 1);
         deliver(&mut run, 1, 2);
@@ -587,7 +589,7 @@ fn a_refused_vote_is_found_even_after_the_voter_has_granted_another() {
 /// The answer to the first question that is found.
 fn answer_to(run: &Run, text: &str) -> String {
     match find(run, text, []).first() {
-        Some(SearchMatch::Question(asked)) => asked.answer(run).text,
+        Some(QuestionSearchMatch::Question(asked)) => asked.answer(run).text,
         _ => "nothing".into(),
     }
 }
@@ -619,7 +621,7 @@ fn a_question_about_something_that_has_not_happened_says_so() {
 
 #[test]
 fn what_has_not_happened_happens_in_the_example_that_the_answer_offers() {
-    for occasion in OccurrenceKind::ALL {
+    for occasion in AskableEventKind::ALL {
         let example = |run: &Run| QuestionAtEvent::from(RunQuestion::Last(occasion)).answer(run).example;
         let name = example(&by_hand("S1 / S2 / S3", &[])).unwrap();
         let path = format!("{}/static/figures/{name}.json", env!("CARGO_MANIFEST_DIR"));

@@ -94,11 +94,11 @@ struct RuleExplanationCase {
     state: &'static str,
     act: fn(&mut Run),
     /// The expected description of the guard.
-    because: &'static str,
+    guard_description: &'static str,
     /// A piece of the sentence of the event, with the rule on.
-    on: &'static str,
+    text_with_rule_on: &'static str,
     /// The property that this run violates with the rule off. `None` if only the guard shows a difference.
-    falls: Option<Property>,
+    violated_property: Option<Property>,
 }
 
 const SLICES: &[RuleExplanationCase] = &[
@@ -109,9 +109,9 @@ const SLICES: &[RuleExplanationCase] = &[
             start_election(run, 1);
             deliver(run, 1, 3);
         },
-        because: "the request is for term 2, but the voter is already in term 4",
-        on: "S3 refuses to vote for S1 in term 2: it is already in term 4 (§5.1).",
-        falls: None,
+        guard_description: "the request is for term 2, but the voter is already in term 4",
+        text_with_rule_on: "S3 refuses to vote for S1 in term 2: it is already in term 4 (§5.1).",
+        violated_property: None,
     },
     RuleExplanationCase {
         rule: Rule::OneVotePerTerm,
@@ -124,9 +124,9 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 2, 3);
             deliver(run, 3, 2);
         },
-        because: "the voter has already voted for S1 in this term, so it does not vote for S2 as well",
-        on: "S3 refuses to vote for S2 in term 2: it has voted for S1 (§5.2).",
-        falls: Some(Property::ElectionSafety),
+        guard_description: "the voter has already voted for S1 in this term, so it does not vote for S2 as well",
+        text_with_rule_on: "S3 refuses to vote for S2 in term 2: it has voted for S1 (§5.2).",
+        violated_property: Some(Property::ElectionSafety),
     },
     RuleExplanationCase {
         rule: Rule::LogUpToDate,
@@ -136,9 +136,9 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 1, 3);
             deliver(run, 3, 1);
         },
-        because: "the candidate's last entry has term 1 and the voter's has term 2, which makes the candidate's log less up to date",
-        on: "S3 refuses to vote for S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S3's is from term 2 (§5.4.1).",
-        falls: Some(Property::LeaderCompleteness),
+        guard_description: "the candidate's last entry has term 1 and the voter's has term 2, which makes the candidate's log less up to date",
+        text_with_rule_on: "S3 refuses to vote for S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S3's is from term 2 (§5.4.1).",
+        violated_property: Some(Property::LeaderCompleteness),
     },
     RuleExplanationCase {
         rule: Rule::MatchFromRequest,
@@ -157,9 +157,9 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 2, 3);
             deliver(run, 3, 2);
         },
-        because: "the acknowledged request covered the log up to index 2, and the leader's log ends at index 3",
-        on: "S2 confirms to S1 that their logs match up to entry 2 (§5.3).",
-        falls: Some(Property::LeaderCompleteness),
+        guard_description: "the acknowledged request covered the log up to index 2, and the leader's log ends at index 3",
+        text_with_rule_on: "S2 confirms to S1 that their logs match up to entry 2 (§5.3).",
+        violated_property: Some(Property::LeaderCompleteness),
     },
     RuleExplanationCase {
         rule: Rule::VoteSurvivesCrash,
@@ -174,9 +174,9 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 2, 3);
             deliver(run, 3, 2);
         },
-        because: "the vote on disk is for S1, so the server is still bound by it",
-        on: "S3 restarts. From its disk it recovers term 2, its vote for S1 and 1 log entry",
-        falls: Some(Property::ElectionSafety),
+        guard_description: "the vote on disk is for S1, so the server is still bound by it",
+        text_with_rule_on: "S3 restarts. From its disk it recovers term 2, its vote for S1 and 1 log entry",
+        violated_property: Some(Property::ElectionSafety),
     },
 ];
 
@@ -187,8 +187,13 @@ fn a_decision_is_explained_with_both_values() {
         (slice.act)(&mut run);
         let event = deciding(&run, slice.rule);
         let words = describe_guard(guard_of(event, slice.rule));
-        assert!(words.starts_with(slice.because), "{}: {words}", slice.rule);
-        assert!(event_text(&run, event).starts_with(slice.on), "{}: {}", slice.rule, event_text(&run, event));
+        assert!(words.starts_with(slice.guard_description), "{}: {words}", slice.rule);
+        assert!(
+            event_text(&run, event).starts_with(slice.text_with_rule_on),
+            "{}: {}",
+            slice.rule,
+            event_text(&run, event)
+        );
     }
 }
 
@@ -208,7 +213,7 @@ fn with_its_rule_off_the_step_passes_and_a_property_is_violated() {
         assert!(event_text(&broken, event).contains("A rule is off here"), "{}", event_text(&broken, event));
         let fallen: Vec<Property> = broken.violations().iter().map(|violation| violation.property).collect();
         // A more basic property may be violated first.
-        match slice.falls {
+        match slice.violated_property {
             Some(property) => assert!(fallen.contains(&property), "{}: {fallen:?}", slice.rule),
             None => assert_eq!(fallen, [], "{}", slice.rule),
         }

@@ -6,11 +6,13 @@ use common::{groups, set, state};
 use proptest::prelude::*;
 use std::sync::OnceLock;
 use wavetank::check::PropertyChecker;
-use wavetank::explore::{FaultPlan, FaultRunObserver, inject_faults};
-use wavetank::layout::term_history::{AxisUnit, TermHistoryPicture, VisibleRange, at, cut_off, sides};
+use wavetank::explore::{FaultRunObserver, FuzzFeatureSet, inject_faults};
+use wavetank::layout::term_history::{
+    TermHistoryAxisUnit, TermHistoryLayout, VisibleAxisRange, at, cut_off, sides,
+};
 use wavetank::raft::{Guard, GuardObserver, RoleName, Rules, ServerSet};
-use wavetank::sim::{Event, StepReport, World, WorldObserver};
-use wavetank::timeline::tape::{MarkClass, ProcessStatus, TermHistory};
+use wavetank::sim::{Event, StepFactsForChecker, World, WorldObserver};
+use wavetank::timeline::tape::{NotableEventKind, ServerProcessStatus, TermHistory};
 
 struct TermHistoryObserver(PropertyChecker, TermHistory);
 
@@ -22,7 +24,7 @@ impl GuardObserver for TermHistoryObserver {
 }
 
 impl WorldObserver for TermHistoryObserver {
-    fn happened(&mut self, _: &World, _: &StepReport, event: Option<Event>) {
+    fn happened(&mut self, _: &World, _: &StepFactsForChecker, event: Option<Event>) {
         self.1.note(&event.unwrap());
     }
 }
@@ -41,7 +43,7 @@ fn tapes() -> &'static [(TermHistory, f64)] {
     static TAPES: OnceLock<Vec<(TermHistory, f64)>> = OnceLock::new();
     TAPES.get_or_init(|| {
         let history = |seed| {
-            let (setup, actions) = FaultPlan::All.sample(seed, 0, 60_000_000, Rules::ALL_ON, |_| {});
+            let (setup, actions) = FuzzFeatureSet::All.sample(seed, 0, 60_000_000, Rules::ALL_ON, |_| {});
             let mut world = World::new(&setup);
             let mut taping = TermHistoryObserver(PropertyChecker::new(&world), TermHistory::begin(&world));
             inject_faults(&mut world, actions, 60_000_000, &mut taping);
@@ -51,24 +53,24 @@ fn tapes() -> &'static [(TermHistory, f64)] {
     })
 }
 
-fn end_of(history: &TermHistory, end_us: f64, measure: AxisUnit) -> f64 {
+fn end_of(history: &TermHistory, end_us: f64, measure: TermHistoryAxisUnit) -> f64 {
     match measure {
-        AxisUnit::Time => end_us,
-        AxisUnit::Events => history.events() as f64,
+        TermHistoryAxisUnit::Time => end_us,
+        TermHistoryAxisUnit::Events => history.events() as f64,
     }
 }
 
 /// Generates a term history's index and a visible range, from a fraction of a round trip to more than the
 /// whole run.
-fn windows() -> impl Strategy<Value = (usize, VisibleRange)> {
+fn windows() -> impl Strategy<Value = (usize, VisibleAxisRange)> {
     (0..8_usize, any::<bool>(), 0.0..1.0_f64, 0.0..1.0_f64, 40.0..700.0_f64).prop_map(
         |(n, by_events, from, span, width)| {
             let (history, end_us) = &tapes()[n];
-            let measure = if by_events { AxisUnit::Events } else { AxisUnit::Time };
+            let measure = if by_events { TermHistoryAxisUnit::Events } else { TermHistoryAxisUnit::Time };
             let end = end_of(history, *end_us, measure);
             let least = measure.span_min();
             let span = least * (end * 1.25 / least).powf(span);
-            (n, VisibleRange { measure, from: from * end, span, width: width.floor() })
+            (n, VisibleAxisRange { measure, from: from * end, span, width: width.floor() })
         },
     )
 }
@@ -80,7 +82,7 @@ proptest! {
     fn every_pixel_shows_what_was_so_there((n, window) in windows()) {
         let (tape, end_us) = &tapes()[n];
         let end = end_of(tape, *end_us, window.measure);
-        let picture = TermHistoryPicture::of(tape, &window, end);
+        let picture = TermHistoryLayout::of(tape, &window, end);
         let edge = window.x(end).min(window.width);
         for (row, stretches) in tape.lanes().iter().zip(&picture.lanes) {
             let begins = row.get(0).map_or(0.0, |first| window.x(window.measure.of(first)).max(0.0));
@@ -99,10 +101,10 @@ proptest! {
                     prop_assert!(own < stretch.end);
                     let down = row.iter().filter(|point| {
                         let x = window.x(window.measure.of(point));
-                        x >= stretch.x && x < stretch.end && point.what.life == ProcessStatus::Down
+                        x >= stretch.x && x < stretch.end && point.what.life == ServerProcessStatus::Down
                     });
                     if stretch.merged <= 16 && down.count() > 0 {
-                        prop_assert_eq!(stretch.point.what.life, ProcessStatus::Down);
+                        prop_assert_eq!(stretch.point.what.life, ServerProcessStatus::Down);
                     }
                 }
             }
@@ -114,8 +116,8 @@ proptest! {
     #[test]
     fn every_mark_in_sight_is_in_one_spot_and_spots_are_bounded_by_pixels((n, window) in windows()) {
         let (tape, end_us) = &tapes()[n];
-        let picture = TermHistoryPicture::of(tape, &window, end_of(tape, *end_us, window.measure));
-        for class in MarkClass::ALL {
+        let picture = TermHistoryLayout::of(tape, &window, end_of(tape, *end_us, window.measure));
+        for class in NotableEventKind::ALL {
             let spots = &picture.marks[class as usize];
             let inside = |x: &f64| (0.0..=window.width).contains(x);
             let places = tape.marks(class).iter().map(|mark| window.x(window.measure.of(mark)));
@@ -137,12 +139,12 @@ proptest! {
     fn what_is_merged_does_not_depend_on_where_the_window_begins((n, window) in windows(), by in 1..40_i32) {
         let (tape, end_us) = &tapes()[n];
         let end = end_of(tape, *end_us, window.measure);
-        let moved = VisibleRange { from: window.place(f64::from(by)), ..window };
-        let (here, there) = (TermHistoryPicture::of(tape, &window, end), TermHistoryPicture::of(tape, &moved, end));
-        for class in MarkClass::ALL {
+        let moved = VisibleAxisRange { from: window.place(f64::from(by)), ..window };
+        let (here, there) = (TermHistoryLayout::of(tape, &window, end), TermHistoryLayout::of(tape, &moved, end));
+        for class in NotableEventKind::ALL {
             let inside = |x: f64| x > 50.0 && x < window.width - 50.0;
             let in_both = |place: f64| inside(moved.x(place)) && inside(window.x(place));
-            let inner = |picture: &TermHistoryPicture| -> Vec<(u64, u32)> {
+            let inner = |picture: &TermHistoryLayout| -> Vec<(u64, u32)> {
                 let spots = picture.marks[class as usize].iter();
                 let shared = spots.filter(|spot| in_both(window.measure.of(&spot.mark)));
                 shared.map(|spot| (spot.mark.after, spot.merged)).collect()
@@ -156,18 +158,22 @@ proptest! {
 fn an_hour_is_painted_with_no_more_shapes_than_a_minute() {
     // Build an hour by repeating one minute sixty times.
     let (history, end_us) = &tapes()[0];
-    let narrow = VisibleRange { width: 1000.0, ..VisibleRange::whole(AxisUnit::Time, *end_us, 1000.0) };
-    let minute = TermHistoryPicture::of(history, &narrow, *end_us).shapes();
-    let wide = VisibleRange { width: 50.0, ..narrow };
-    let fewer = TermHistoryPicture::of(history, &wide, *end_us).shapes();
+    let narrow = VisibleAxisRange {
+        width: 1000.0,
+        ..VisibleAxisRange::whole(TermHistoryAxisUnit::Time, *end_us, 1000.0)
+    };
+    let minute = TermHistoryLayout::of(history, &narrow, *end_us).shapes();
+    let wide = VisibleAxisRange { width: 50.0, ..narrow };
+    let fewer = TermHistoryLayout::of(history, &wide, *end_us).shapes();
     assert!(fewer < minute && fewer < 50 * (2 * history.lanes().len() + 10), "{fewer} {minute}");
 }
 
 #[test]
 fn a_term_history_beyond_its_end_shows_nothing() {
     let (history, end_us) = &tapes()[0];
-    let window = VisibleRange { measure: AxisUnit::Time, from: end_us + 1e6, span: 1e6, width: 500.0 };
-    assert_eq!(TermHistoryPicture::of(history, &window, *end_us).shapes(), 0);
+    let window =
+        VisibleAxisRange { measure: TermHistoryAxisUnit::Time, from: end_us + 1e6, span: 1e6, width: 500.0 };
+    assert_eq!(TermHistoryLayout::of(history, &window, *end_us).shapes(), 0);
 }
 
 #[test]
@@ -195,17 +201,23 @@ fn a_crash_shorter_than_a_pixel_is_seen() {
     let (history, end_us) = tapes()
         .iter()
         .find(|(history, _)| {
-            history.lanes().iter().any(|lane| lane.iter().any(|point| point.what.life == ProcessStatus::Down))
+            history
+                .lanes()
+                .iter()
+                .any(|lane| lane.iter().any(|point| point.what.life == ServerProcessStatus::Down))
         })
         .unwrap();
-    let window = VisibleRange::whole(AxisUnit::Time, *end_us, 60.0);
-    let picture = TermHistoryPicture::of(history, &window, *end_us);
+    let window = VisibleAxisRange::whole(TermHistoryAxisUnit::Time, *end_us, 60.0);
+    let picture = TermHistoryLayout::of(history, &window, *end_us);
     for (row, stretches) in history.lanes().iter().zip(&picture.lanes) {
-        let crashed = row.iter().any(|point| point.what.life == ProcessStatus::Down);
-        assert_eq!(stretches.iter().any(|stretch| stretch.point.what.life == ProcessStatus::Down), crashed);
+        let crashed = row.iter().any(|point| point.what.life == ServerProcessStatus::Down);
+        assert_eq!(
+            stretches.iter().any(|stretch| stretch.point.what.life == ServerProcessStatus::Down),
+            crashed
+        );
     }
-    let leaders = history.marks(MarkClass::Leader).iter().count();
-    let seen = picture.marks[MarkClass::Leader as usize].iter().map(|spot| spot.merged).sum::<u32>();
+    let leaders = history.marks(NotableEventKind::Leader).iter().count();
+    let seen = picture.marks[NotableEventKind::Leader as usize].iter().map(|spot| spot.merged).sum::<u32>();
     assert_eq!(leaders, seen as usize);
     assert!(history.lanes().iter().any(|lane| lane.iter().any(|point| point.what.role == RoleName::Leader)));
 }

@@ -1,8 +1,8 @@
 //! Experiments against published figures, a formula, and replays of their own trials.
 
 use wavetank::explore::measure::{
-    CumulativePlot, Experiment, ExperimentResults, MeasuredClaim, PlotPoint, RankStatistic, TRIAL_EVENTS_MAX,
-    TrialDistribution, TrialMetric, TrialRun, preset_names,
+    CumulativePlot, Experiment, ExperimentResults, MeasuredClaim, PercentileStatistic, PlotPoint,
+    TRIAL_EVENTS_MAX, TrialDistribution, TrialMetric, TrialRun, preset_names,
 };
 use wavetank::raft::{MessageBody, RoleName};
 use wavetank::sim::{Action, Event, EventKind, PacketContent, RequestOutcome};
@@ -32,8 +32,11 @@ fn the_wan_means_are_within_a_tenth_of_the_dissertations() {
 fn figure_16_shows_what_randomness_buys() {
     assert_eq!(distributions("figure-16 election=150 trials=100")[0].unfinished(), 100, "none within 10 s");
     let [narrow, wide] = &distributions("figure-16 vary=election=150-155,150-200")[..] else { panic!() };
-    assert!(narrow.unfinished() == 0 && narrow.value(RankStatistic::Median) < Some(500_000));
-    assert!(wide.value(RankStatistic::Worst).unwrap() < narrow.value(RankStatistic::Worst).unwrap() / 3);
+    assert!(narrow.unfinished() == 0 && narrow.value(PercentileStatistic::Median) < Some(500_000));
+    assert!(
+        wide.value(PercentileStatistic::Worst).unwrap()
+            < narrow.value(PercentileStatistic::Worst).unwrap() / 3
+    );
 }
 
 #[test]
@@ -197,7 +200,7 @@ fn unfinished_trials_count_in_percentiles_and_prove_nothing() {
     let results = measure("commit loss=30 limit=300 trials=100");
     let distribution = results.curves()[0].distribution();
     assert!((51..100).contains(&distribution.unfinished()), "{}", distribution.unfinished());
-    assert_eq!([distribution.value(RankStatistic::Median), distribution.mean()], [None; 2]);
+    assert_eq!([distribution.value(PercentileStatistic::Median), distribution.mean()], [None; 2]);
     let holds = |text| MeasuredClaim::parse(text, results.experiment()).unwrap().holds(&results);
     assert_eq!(["median(1) > 1", "median(1) < 1000", "unfinished(1) > 50"].map(holds), [false, false, true]);
     assert!(results.finding().unwrap().to_string().ends_with("of 100 runs do not finish."));

@@ -5,19 +5,19 @@ use crate::common::seeded_fault_runs as storms;
 #[allow(dead_code)]
 use crate::common::{least, seeds};
 
+mod client_history;
 mod external_tools;
 mod figure2_only;
-mod golden;
-mod history;
+mod formats_doc;
 mod message_causes;
-mod replayer;
+mod rebuild_state_from_trace;
 mod shiviz;
 
 use serde_json::Value;
 use std::io::{self, Write};
 use std::sync::LazyLock;
 use wavetank::export::trace::TraceExporter;
-use wavetank::export::{EventReplayError, ReplayListener, ReplaySummary, ReplayedEvent, replay_into};
+use wavetank::export::{EventReplayError, ReplayFinalState, ReplayListener, ReplayedEvent, replay_into};
 use wavetank::kv::Op;
 use wavetank::raft::{Backtracking, ServerId};
 use wavetank::sim::{Action, Setup, SimOptions, World};
@@ -60,7 +60,7 @@ fn cut(mut recording: Recording, end_us: u64) -> Recording {
 
 /// Exports a trace while `beside` listens too. Returns the parsed lines, that listener and the replay's
 /// summary.
-fn trace_of<L: ReplayListener>(recording: &Recording, beside: L) -> (Vec<Value>, L, ReplaySummary) {
+fn trace_of<L: ReplayListener>(recording: &Recording, beside: L) -> (Vec<Value>, L, ReplayFinalState) {
     let mut text = Vec::new();
     let mut listeners = (TraceExporter::new(&mut text), beside);
     let summary = replay_into(recording, &mut listeners).expect("the recording makes a run");
@@ -100,9 +100,9 @@ fn an_export_does_exactly_what_the_recording_says() {
 }
 
 /// A writer that fails like a closed pipe after this many bytes.
-struct ClosingPipe(usize);
+struct BrokenPipeWriter(usize);
 
-impl Write for ClosingPipe {
+impl Write for BrokenPipeWriter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.0 = self.0.checked_sub(bytes.len()).ok_or(io::ErrorKind::BrokenPipe)?;
         Ok(bytes.len())
@@ -137,7 +137,7 @@ fn a_closed_pipe_ends_the_replay_at_once() {
     let recording = storms::fault_run(3).recording();
     let mut whole = EventCounter::default();
     replay_into(&recording, &mut whole).unwrap();
-    let mut listeners = (EventCounter::default(), TraceExporter::new(ClosingPipe(50_000)));
+    let mut listeners = (EventCounter::default(), TraceExporter::new(BrokenPipeWriter(50_000)));
     let Err(EventReplayError::Listener(why)) = replay_into(&recording, &mut listeners) else {
         panic!("the pipe was closed")
     };

@@ -2,10 +2,10 @@
 
 use serde_json::json;
 use wavetank::import::diagram::{POINTS_MAX, point_of};
-use wavetank::import::{ClusterLogView, ServerStateField, StreamReader, is_supported, merge_files};
+use wavetank::import::{ClusterLogView, ServerStateField, StreamingLogImporter, is_supported, merge_files};
 
 fn view(text: &str) -> ClusterLogView {
-    let mut reader = StreamReader::new("log");
+    let mut reader = StreamingLogImporter::new("log");
     reader.take(text.as_bytes()).unwrap();
     ClusterLogView::of(&merge_files(vec![reader.finish().unwrap()])[0])
 }
@@ -208,7 +208,7 @@ fn raft_groups_beyond_the_limit_are_not_mixed_with_another() {
             json!({ "id": "a", "state": "LEADER", "term": n, "quorum_needed": 2, "pindex": 1, "pterm": 1, "committed": 1 }),
         )
     };
-    let mut reader = StreamReader::new("raftz");
+    let mut reader = StreamingLogImporter::new("raftz");
     reader
         .take(json!({ "$G": serde_json::Map::from_iter((100..400).map(group)) }).to_string().as_bytes())
         .unwrap();

@@ -2,7 +2,7 @@
 
 use super::real_systems::{damage, files, import_cluster, opened, sentences, unpacked, violated};
 use std::collections::{BTreeMap, BTreeSet};
-use wavetank::import::cluster_log::{ClusterLog, LogFactKind};
+use wavetank::import::cluster_log::{ImportedClusterLog, LogFactKind};
 use wavetank::import::{final_states, notes, nothing_read};
 
 const N2: &str = "2943212f5e2cf73";
@@ -13,16 +13,16 @@ const N4: &str = "9a99e58fecb6d0ea";
 type ExpectedLeaders<'a> = &'a [(u64, &'a str)];
 
 /// Imports the files with the suffix `end` from a subfolder of `made`.
-fn made(name: &str, end: &str) -> ClusterLog {
+fn made(name: &str, end: &str) -> ImportedClusterLog {
     import_cluster(&files(&format!("made/{name}"), &[end]))
 }
 
-fn leaders(cluster_log: &ClusterLog) -> BTreeMap<u64, &str> {
+fn leaders(cluster_log: &ImportedClusterLog) -> BTreeMap<u64, &str> {
     let id = |server: u32| cluster_log.servers[server as usize].id.as_str();
     cluster_log.leaders().into_iter().map(|(term, leader)| (term, id(leader.server))).collect()
 }
 
-fn rollbacks(cluster_log: &ClusterLog) -> Vec<String> {
+fn rollbacks(cluster_log: &ImportedClusterLog) -> Vec<String> {
     let notes = notes(cluster_log).into_iter().map(|note| note.to_string());
     sentences(cluster_log)
         .into_iter()
@@ -31,7 +31,7 @@ fn rollbacks(cluster_log: &ClusterLog) -> Vec<String> {
         .collect()
 }
 
-fn assert_healthy(cluster_log: &ClusterLog, name: &str) {
+fn assert_healthy(cluster_log: &ImportedClusterLog, name: &str) {
     assert_eq!(
         (violated(cluster_log), damage(cluster_log), rollbacks(cluster_log)),
         Default::default(),

@@ -6,7 +6,7 @@ use super::real_systems::{NamedFiles, SeededRng, files, opened, unpacked, violat
 use crate::common::seeds;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use wavetank::import::cluster_log::{ClusterLog, LogFormat};
+use wavetank::import::cluster_log::{ImportedClusterLog, ImportedLogFormat};
 
 /// A log whose lines do not name their server.
 const VAULT_JSON: &str = "vault-2.0.1/json";
@@ -203,7 +203,7 @@ fn read(
     logs: &NamedFiles,
     forms: &[LogTransformation],
     chance: &mut SeededRng,
-) -> Result<Vec<ClusterLog>, String> {
+) -> Result<Vec<ImportedClusterLog>, String> {
     let mut texts: Vec<(String, String)> = logs
         .iter()
         .map(|(name, log)| (name.clone(), text(name.split('.').next().unwrap(), log, forms)))
@@ -241,11 +241,11 @@ impl HealthyClusterLogs {
     }
 
     /// The Raft group, the term and the leader's ID, in order.
-    fn leaders(&self, cluster_logs: &[ClusterLog]) -> Vec<(Option<String>, u64, String)> {
+    fn leaders(&self, cluster_logs: &[ImportedClusterLog]) -> Vec<(Option<String>, u64, String)> {
         let mut all = Vec::new();
         for cluster_log in cluster_logs {
             // Only NATS has several Raft groups. Elsewhere, truncation may remove the cluster's name.
-            let group = cluster_log.cluster.clone().filter(|_| cluster_log.system == LogFormat::Nats);
+            let group = cluster_log.cluster.clone().filter(|_| cluster_log.system == ImportedLogFormat::Nats);
             for (term, leader) in cluster_log.leaders() {
                 let id = &cluster_log.servers[leader.server as usize].id;
                 let id = if self.name == VAULT_JSON { "" } else { self.ids.get(id).unwrap_or(id).as_str() };
@@ -306,7 +306,7 @@ fn two_leaders_of_a_term_are_found_in_every_lossless_form() {
         ("etcd-3.5.1/rejoined", "n2.log.gz", "became leader at term 3", "became leader at term 2"),
         ("nomad-1.11.3/default", "n1.log.gz", "term=3", "term=2"),
     ];
-    let is_found = |cluster_logs: &[ClusterLog]| {
+    let is_found = |cluster_logs: &[ImportedClusterLog]| {
         cluster_logs.iter().any(|one| violated(one).contains_key("Election Safety"))
     };
     let mut failures = Vec::new();

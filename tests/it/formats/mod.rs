@@ -1,11 +1,11 @@
 //! Files of other programs, imported and exported.
 
+mod client_history_import;
 mod export;
-mod histories;
-mod import_goals;
+mod goals_in_imported_logs;
 mod import_view;
-mod log_causes;
 mod log_regressions;
 mod log_transformations;
+mod pasted_log_import;
 mod real_systems;
 mod round_trip;

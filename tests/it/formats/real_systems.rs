@@ -5,10 +5,10 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
-use wavetank::import::cluster_log::{ClusterLog, ImportedRole, LogFactKind, LogFormat};
+use wavetank::import::cluster_log::{ImportedClusterLog, ImportedLogFormat, ImportedRole, LogFactKind};
 use wavetank::import::{
-    ClusterLogView, ImportedServerState, LogCheck, LogVerdict, StreamReader, final_states, judge, key_events,
-    merge_files, notes,
+    ClusterLogView, ImportedLogCheck, ImportedServerState, LogPropertyVerdict, StreamingLogImporter,
+    final_states, judge, key_events, merge_files, notes,
 };
 
 /// Files with their names.
@@ -32,9 +32,9 @@ pub(super) fn files(name: &str, ends: &[&str]) -> NamedFiles {
 }
 
 /// Imports files in chunks of `piece` bytes.
-pub(super) fn opened(files: &NamedFiles, piece: usize) -> Result<Vec<ClusterLog>, String> {
+pub(super) fn opened(files: &NamedFiles, piece: usize) -> Result<Vec<ImportedClusterLog>, String> {
     let read = |(name, bytes): &(String, Vec<u8>)| {
-        let mut reader = StreamReader::new(name);
+        let mut reader = StreamingLogImporter::new(name);
         bytes.chunks(piece).try_for_each(|piece| reader.take(piece))?;
         reader.finish()
     };
@@ -42,23 +42,23 @@ pub(super) fn opened(files: &NamedFiles, piece: usize) -> Result<Vec<ClusterLog>
 }
 
 /// Imports files that describe exactly one cluster.
-pub(super) fn import_cluster(files: &NamedFiles) -> ClusterLog {
+pub(super) fn import_cluster(files: &NamedFiles) -> ImportedClusterLog {
     let mut cluster_logs = opened(files, 1 << 16).unwrap();
     assert_eq!(cluster_logs.len(), 1);
     cluster_logs.remove(0)
 }
 
 /// Returns each violated property with its message.
-pub(super) fn violated(cluster_log: &ClusterLog) -> BTreeMap<String, String> {
+pub(super) fn violated(cluster_log: &ImportedClusterLog) -> BTreeMap<String, String> {
     let violated =
-        judge(cluster_log).into_iter().filter(|judgement| judgement.verdict == LogVerdict::Violated);
+        judge(cluster_log).into_iter().filter(|judgement| judgement.verdict == LogPropertyVerdict::Violated);
     violated
         .map(|judgement| (judgement.question.name().to_string(), judgement.sentence.to_string()))
         .collect()
 }
 
 /// Damage that no crash explains.
-pub(super) fn damage(cluster_log: &ClusterLog) -> Vec<String> {
+pub(super) fn damage(cluster_log: &ImportedClusterLog) -> Vec<String> {
     let all = cluster_log.files.iter().flat_map(|file| &file.damage).filter(|damage| !damage.usual);
     all.map(|damage| format!("{}: {}", damage.at, damage.what)).collect()
 }
@@ -85,7 +85,7 @@ const MOMENTS: &[(&str, &[&str])] = &[
 fn healthy_clusters_raise_no_alarm_in_any_order_of_their_files_and_alone() {
     for (name, ends) in MOMENTS {
         let mut files = files(name, ends);
-        let describe = |cluster_logs: &[ClusterLog]| -> Vec<String> {
+        let describe = |cluster_logs: &[ImportedClusterLog]| -> Vec<String> {
             cluster_logs
                 .iter()
                 .flat_map(|cluster_log| {
@@ -146,7 +146,7 @@ fn a_file_that_a_crash_cut_off_anywhere_is_no_alarm() {
 }
 
 /// Parses the output of OVSDB's `cluster/status`.
-fn parse_ovsdb_status(cluster_log: &ClusterLog, name: &str, text: &str) -> ImportedServerState {
+fn parse_ovsdb_status(cluster_log: &ImportedClusterLog, name: &str, text: &str) -> ImportedServerState {
     let field = |field: &str| text.lines().find_map(|line| line.strip_prefix(field)).unwrap().trim();
     let server = |text: &str| {
         let name = if text == "self" { name } else { text };
@@ -573,7 +573,10 @@ fn whatever_is_changed_in_files_they_are_judged_or_refused_in_a_sentence() {
             }
         }
     }
-    assert!(systems.contains(&LogFormat::EtcdTrace) && systems.contains(&LogFormat::Shiviz), "{systems:?}");
+    assert!(
+        systems.contains(&ImportedLogFormat::EtcdTrace) && systems.contains(&ImportedLogFormat::Shiviz),
+        "{systems:?}"
+    );
     println!("{judged} times files were judged, and {refused} times refused");
     assert!(judged > count / 4 && refused > count / 100, "{judged} judged, {refused} refused");
 }
@@ -588,7 +591,7 @@ fn every_question_has_an_answer_or_a_reason() {
     for (name, ends) in MOMENTS {
         for cluster_log in opened(&files(name, ends), 1 << 16).unwrap() {
             let judgements = judge(&cluster_log);
-            assert_eq!(judgements.len(), LogCheck::ALL.len());
+            assert_eq!(judgements.len(), ImportedLogCheck::ALL.len());
             for judgement in judgements {
                 assert!(judgement.sentence.to_string().len() > 3, "{name}: {judgement:?}");
             }
@@ -596,7 +599,7 @@ fn every_question_has_an_answer_or_a_reason() {
     }
 }
 
-pub(super) fn sentences(cluster_log: &ClusterLog) -> Vec<String> {
+pub(super) fn sentences(cluster_log: &ImportedClusterLog) -> Vec<String> {
     key_events(cluster_log).into_iter().map(|line| line.sentence.to_string()).collect()
 }
 

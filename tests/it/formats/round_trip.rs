@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use wavetank::export::ExportFormat;
 use wavetank::export::{ReplayListener, ReplayedEvent, replay_into};
-use wavetank::import::cluster_log::{ClusterLog, ImportedRole, LogFact, LogFactKind};
-use wavetank::import::{LogVerdict, StreamReader, final_states, judge, merge_files};
+use wavetank::import::cluster_log::{ImportedClusterLog, ImportedRole, LogFact, LogFactKind};
+use wavetank::import::{LogPropertyVerdict, StreamingLogImporter, final_states, judge, merge_files};
 use wavetank::raft::RoleName;
 use wavetank::sim::{Seed, World, chaos};
 use wavetank::timeline::{Recording, Run};
@@ -54,7 +54,7 @@ impl ReplayListener for ObservedElections {
 }
 
 /// Compares an imported log with the leaders and votes of the original run.
-fn compare(cluster_log: &ClusterLog, was: &ObservedElections, seed: u64) {
+fn compare(cluster_log: &ImportedClusterLog, was: &ObservedElections, seed: u64) {
     let id = |server: u32| cluster_log.servers[server as usize].id.clone();
     let leaders = cluster_log.leaders().into_iter().map(|(term, leader)| (term, id(leader.server))).collect();
     assert!(
@@ -87,11 +87,12 @@ fn a_run_that_is_read_again_is_the_same() {
             replay_into(&run.recording(), &mut listeners).unwrap();
             listeners.0
         };
-        let mut reader = StreamReader::new("run.ndjson");
+        let mut reader = StreamingLogImporter::new("run.ndjson");
         reader.take(&text).unwrap();
         let cluster_log = merge_files(vec![reader.finish().unwrap()]).remove(0);
-        let violated =
-            judge(&cluster_log).into_iter().find(|judgement| judgement.verdict == LogVerdict::Violated);
+        let violated = judge(&cluster_log)
+            .into_iter()
+            .find(|judgement| judgement.verdict == LogPropertyVerdict::Violated);
         assert!(violated.is_none(), "seed {seed}: {violated:?}");
         compare(&cluster_log, &was, seed);
         for state in final_states(&cluster_log) {
@@ -138,7 +139,7 @@ fn a_log_for_shiviz_that_is_read_again_has_every_event_after_its_causes() {
         }
         let mut text = Vec::new();
         replay_into(&run.recording(), &mut ExportFormat::Shiviz.writer(&mut text, &|_| ())).unwrap();
-        let mut reader = StreamReader::new("run.log");
+        let mut reader = StreamingLogImporter::new("run.log");
         reader.take(&text).unwrap();
         let cluster_log = merge_files(vec![reader.finish().unwrap()]).remove(0);
         // The log has two header lines, then two lines for each event.
@@ -165,7 +166,7 @@ fn a_log_for_shiviz_that_is_read_again_has_every_event_after_its_causes() {
 #[test]
 fn events_for_shiviz_are_read_before_after_and_beside_their_clocks() {
     let describe = |text: &str| {
-        let mut reader = StreamReader::new("any.log");
+        let mut reader = StreamingLogImporter::new("any.log");
         reader.take(text.as_bytes()).unwrap();
         let cluster_log = merge_files(vec![reader.finish().unwrap()]).remove(0);
         let event = |fact: &LogFact| match &fact.what {

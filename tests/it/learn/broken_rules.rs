@@ -11,7 +11,7 @@ mod figure2;
 mod liveness;
 mod membership;
 mod reads;
-mod scripts;
+mod script_helpers;
 mod snapshots;
 
 use wavetank::check::{Property, PropertyChecker};

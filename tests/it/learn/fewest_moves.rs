@@ -20,7 +20,7 @@ fn path(name: &str) -> String {
     format!("{}/{name}", env!("CARGO_MANIFEST_DIR"))
 }
 
-struct LabExperimentCase {
+struct MissingRuleLessonCase {
     name: String,
     lesson: Lesson,
     /// The recording that shows the violation, as commands.
@@ -29,8 +29,8 @@ struct LabExperimentCase {
     searchable: bool,
 }
 
-impl LabExperimentCase {
-    fn of(row: &broken_rules::BrokenRuleDemo) -> Option<LabExperimentCase> {
+impl MissingRuleLessonCase {
+    fn of(row: &broken_rules::BrokenRuleDemo) -> Option<MissingRuleLessonCase> {
         let (name, property) = (row.name(), row.falls?);
         let text = fs::read_to_string(path(&format!("static/broken/{name}.json"))).unwrap();
         let recording = Recording::from_json(&text).unwrap();
@@ -40,7 +40,7 @@ impl LabExperimentCase {
         let sooner = row.rule == Rule::NewTailReplacesSuffix;
         let known = RULES.contains(&row.rule) && PROPERTIES.contains(&property) && row.besides.is_empty();
         let searchable = known && !sooner && run.world().is_manual();
-        Some(LabExperimentCase { name, retold: commands(&mut run, &recording), lesson, searchable })
+        Some(MissingRuleLessonCase { name, retold: commands(&mut run, &recording), lesson, searchable })
     }
 
     fn solution_path(&self) -> String {
@@ -84,15 +84,15 @@ fn fewest(lesson: &Lesson) -> Option<u32> {
 #[test]
 fn every_experiment_can_be_solved_and_has_its_fewest_moves() {
     let path = path("static/lessons/experiments.json");
-    let experiments: Vec<LabExperimentCase> =
-        broken_rules::TABLE.iter().filter_map(LabExperimentCase::of).collect();
+    let experiments: Vec<MissingRuleLessonCase> =
+        broken_rules::TABLE.iter().filter_map(MissingRuleLessonCase::of).collect();
     if std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write") {
-        let line = |one: &LabExperimentCase| Some(format!("\"{}.json\": \"{}\"", one.name, one.renew()?));
+        let line = |one: &MissingRuleLessonCase| Some(format!("\"{}.json\": \"{}\"", one.name, one.renew()?));
         let lines: Vec<String> = experiments.iter().filter_map(line).collect();
         fs::write(&path, format!("{{\n{}\n}}\n", lines.join(",\n"))).unwrap();
     }
     let pars: BTreeMap<String, String> = serde_json::from_str(&fs::read_to_string(&path).unwrap()).unwrap();
-    for one @ LabExperimentCase { name, lesson, .. } in &experiments {
+    for one @ MissingRuleLessonCase { name, lesson, .. } in &experiments {
         let played = lesson.task(0).unwrap().play(&LessonScript::read(&one.solution()).unwrap());
         let played = played.unwrap_or_else(|| panic!("{name} is not solved by {:?}", one.solution()));
         let FewestMoves { gestures: moves, proven } = pars[&format!("{name}.json")].parse().unwrap();
@@ -120,7 +120,8 @@ fn shortening_removes_a_detour_together_with_the_commands_that_depend_on_it() {
 
 #[test]
 fn a_run_does_not_count_if_the_missing_rule_would_not_have_prevented_it() {
-    let experiment = broken_rules::of(Rule::TransferWaitsForCatchUp).find_map(LabExperimentCase::of).unwrap();
+    let experiment =
+        broken_rules::of(Rule::TransferWaitsForCatchUp).find_map(MissingRuleLessonCase::of).unwrap();
     let play = |last: &str| {
         let lines = ["cut S1 S3", "propose S1 x=1", "propose S1 x=2", "wait 90ms", "heal", last, "wait 20ms"];
         experiment.lesson.task(0).unwrap().play(&LessonScript::read(&lines.map(String::from)).unwrap())

@@ -9,8 +9,8 @@ use wavetank::explain::{TraceContext, sentence};
 use wavetank::explore::ModelServer;
 use wavetank::kv::Op;
 use wavetank::learn::lesson::{
-    EVENTS, GeneratedQuiz, InlineSpan, LEVEL_MAX, Lesson, MessageAction, OrderVerdict, OrderingPuzzle,
-    PredictionQuestion, ReferenceTarget, ScriptCommand, question, sorting,
+    EVENTS, GeneratedQuizQuestion, InFlightMessageAction, InlineReferenceTarget, InlineSpan, LEVEL_MAX,
+    Lesson, OrderingPuzzle, OrderingPuzzleVerdict, PredictionQuestion, ScriptCommand, question, sorting,
 };
 use wavetank::learn::progress::CourseProgress;
 use wavetank::raft::{AppendOutcome, Index, Input, Message, MessageBody, Rules, ServerId, Term, Timer};
@@ -82,12 +82,12 @@ fn named(question: &PredictionQuestion, choice: usize) -> Vec<String> {
 }
 
 /// The end of the run that settles an answer.
-fn evidence(quiz: &GeneratedQuiz, choice: usize) -> Option<Run> {
+fn evidence(quiz: &GeneratedQuizQuestion, choice: usize) -> Option<Run> {
     Some(Run::replay(&quiz.evidence.get(choice)?.as_ref()?.run).unwrap())
 }
 
 /// Whether an entry can be lost: a server without it leads the latest term or can be elected. The evidence has to agree.
-fn can_be_lost(quiz: &GeneratedQuiz, run: &Run, holder: ServerId, index: Index) -> bool {
+fn can_be_lost(quiz: &GeneratedQuizQuestion, run: &Run, holder: ServerId, index: Index) -> bool {
     let all: Vec<ModelServer> =
         servers(run).into_iter().map(|server| ModelServer { up: true, ..server }).collect();
     let has = |server: &ModelServer| {
@@ -102,7 +102,7 @@ fn can_be_lost(quiz: &GeneratedQuiz, run: &Run, holder: ServerId, index: Index) 
 }
 
 /// Whether a state can be reached. Either the evidence reaches it, or its logs contradict the paper.
-fn can_exist(quiz: &GeneratedQuiz, states: &[ServerShorthand]) -> bool {
+fn can_exist(quiz: &GeneratedQuizQuestion, states: &[ServerShorthand]) -> bool {
     if let Some(end) = evidence(quiz, 0) {
         let seen = |states: &[ServerShorthand]| {
             states.iter().map(|it| (it.role, it.term, it.entries.clone())).collect::<Vec<_>>()
@@ -121,12 +121,12 @@ fn can_exist(quiz: &GeneratedQuiz, states: &[ServerShorthand]) -> bool {
 }
 
 /// Which answers are right, found by trying it out.
-fn right(quiz: &GeneratedQuiz, run: &Run) -> Vec<usize> {
+fn right(quiz: &GeneratedQuizQuestion, run: &Run) -> Vec<usize> {
     let lesson: &Lesson = &quiz.lesson;
     let question = lesson.steps[0].question.as_ref().unwrap();
     let mut servers = servers(run);
     match question.text.as_slice() {
-        [_, InlineSpan::Thing(_, ReferenceTarget::Entry(holder, index)), _] => {
+        [_, InlineSpan::Thing(_, InlineReferenceTarget::Entry(holder, index)), _] => {
             return vec![usize::from(!can_be_lost(quiz, run, *holder, *index))];
         }
         [InlineSpan::Plain(before), InlineSpan::Code(log), _] => {
@@ -155,7 +155,7 @@ fn right(quiz: &GeneratedQuiz, run: &Run) -> Vec<usize> {
             }
             (0..question.choices.len()).filter(|choice| named(question, *choice) == winners).collect()
         }
-        [ScriptCommand::Typed(_), ScriptCommand::Message(MessageAction::Deliver, from, to)] => {
+        [ScriptCommand::Typed(_), ScriptCommand::Message(InFlightMessageAction::Deliver, from, to)] => {
             let (candidate, voter) = (from.server().unwrap(), to.server().unwrap());
             let asked = step(&mut servers, candidate, Input::Fired(Timer::Election));
             let request = asked.into_iter().find(|message| message.to == voter).unwrap();
@@ -307,10 +307,14 @@ fn every_order_is_judged_and_a_wrong_one_is_refuted_by_a_run() {
         let six: Vec<usize> = (0..sorting.events.len()).filter(|event| *event != sorting.odd).collect();
         for order in permutations(&six) {
             let (verdict, run) = sorting.judge(&order);
-            assert_eq!(verdict == OrderVerdict::Right, sorting.orders.contains(&order), "{seed}: {order:?}");
+            assert_eq!(
+                verdict == OrderingPuzzleVerdict::Right,
+                sorting.orders.contains(&order),
+                "{seed}: {order:?}"
+            );
             let again = Run::replay(&run.recording()).unwrap();
             assert_eq!(again.digest(), run.digest(), "{seed}: the run can be done again");
-            if let OrderVerdict::Wrong { place, pair, instead } = &verdict {
+            if let OrderingPuzzleVerdict::Wrong { place, pair, instead } = &verdict {
                 let at = |wanted| order.iter().position(|event| *event == wanted);
                 assert!(pair.is_none_or(|(first, then)| at(first) > at(then)));
                 assert_ne!(instead.as_ref(), Some(&sorting.events[order[*place]].text));
@@ -322,9 +326,11 @@ fn every_order_is_judged_and_a_wrong_one_is_refuted_by_a_run() {
         for place in 0..=EVENTS {
             let mut order = sorting.orders[0].clone();
             order.insert(place, sorting.odd);
-            assert!(matches!(sorting.judge(&order).0, OrderVerdict::Wrong { place: at, .. } if at == place));
+            assert!(
+                matches!(sorting.judge(&order).0, OrderingPuzzleVerdict::Wrong { place: at, .. } if at == place)
+            );
         }
         let (last, short) = sorting.orders[0].split_last().unwrap();
-        assert_eq!(sorting.judge(short).0, OrderVerdict::Missing(*last));
+        assert_eq!(sorting.judge(short).0, OrderingPuzzleVerdict::Missing(*last));
     }
 }

@@ -1,10 +1,10 @@
 //! Tests the grading of honest and tampered submissions.
 
 use std::sync::Arc;
-use wavetank::learn::grade::{AssignmentGrader, StudentGrade, TaskOutcome};
+use wavetank::learn::grade::{AssignmentGrader, StudentGrade, TaskGradingOutcome};
 use wavetank::learn::lesson::{LessonScript, parse, parse_presented};
 use wavetank::learn::progress::{
-    CourseProgress, FileIntegrity, LessonProgress, RecordedAnswer, SubmittedSolution,
+    CourseProgress, LessonProgress, ProgressFileIntegrity, RecordedAnswer, SubmittedSolution,
 };
 use wavetank::timeline::{Recording, Run};
 
@@ -46,12 +46,12 @@ fn honest_work_is_graded_by_what_it_does() {
     let assignment = assignment();
     let all = assignment.grade(&done(VOTES, |_, right| right));
     assert_eq!(assignment.right(&all), assignment.questions.len());
-    assert!(all.tasks.iter().all(|outcome| *outcome == TaskOutcome::Reached), "{all:?}");
+    assert!(all.tasks.iter().all(|outcome| *outcome == TaskGradingOutcome::Reached), "{all:?}");
     let none = assignment.grade(&done(VOTES, |_, right| usize::from(right == 0)));
     assert_eq!(assignment.right(&none), 0);
     let nothing = assignment.grade(&LessonProgress::default());
     assert_eq!(nothing.answers, vec![None; assignment.questions.len()]);
-    assert!(nothing.tasks.iter().all(|outcome| *outcome == TaskOutcome::Missing));
+    assert!(nothing.tasks.iter().all(|outcome| *outcome == TaskGradingOutcome::Missing));
 }
 
 /// Every solution of every lesson is handed in as it is, and then tampered with in each of these ways.
@@ -81,24 +81,28 @@ fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
             // The solution to an experiment step is its slider's position.
             if let Some(measure) = &assignment.presentation().steps[number].measure {
                 let solution = measure.solution().unwrap().parse().unwrap();
-                assert_eq!(verdict_from(begun.recording(), solution), TaskOutcome::Reached, "{path:?}");
+                assert_eq!(
+                    verdict_from(begun.recording(), solution),
+                    TaskGradingOutcome::Reached,
+                    "{path:?}"
+                );
                 assert!(
-                    matches!(verdict_from(begun.recording(), 1 << 30), TaskOutcome::Broken { .. }),
+                    matches!(verdict_from(begun.recording(), 1 << 30), TaskGradingOutcome::Broken { .. }),
                     "{path:?}"
                 );
                 continue;
             }
             let mut verdict = |run| verdict_from(run, begun.world().events());
-            assert_eq!(verdict(begun.recording()), TaskOutcome::NotReached, "{path:?}: cut short");
+            assert_eq!(verdict(begun.recording()), TaskGradingOutcome::NotReached, "{path:?}: cut short");
             for solution in &step.solutions {
                 let (mut run, at) = (begun.clone(), (&path, solution.line));
                 solution.perform(&mut run).unwrap();
-                assert_eq!(verdict(run.recording()), TaskOutcome::Reached, "{at:?}");
+                assert_eq!(verdict(run.recording()), TaskGradingOutcome::Reached, "{at:?}");
                 let later = verdict(Recording { semantics: 99, ..run.recording() });
-                assert!(matches!(later, TaskOutcome::Broken { .. }), "{at:?}");
+                assert!(matches!(later, TaskGradingOutcome::Broken { .. }), "{at:?}");
                 let mut other = run.recording();
                 other.setup.seed.0 += 1;
-                assert_eq!(verdict(other), TaskOutcome::Elsewhere, "{at:?}");
+                assert_eq!(verdict(other), TaskGradingOutcome::Elsewhere, "{at:?}");
             }
         }
     }
@@ -113,15 +117,15 @@ fn a_run_earns_nothing_without_the_opening_commands_or_with_other_rules_or_tools
     let lesson = parse(text).unwrap();
     let (task, assignment) = (lesson.task(0).unwrap(), AssignmentGrader::new(lesson.clone()).unwrap());
     let cases = [
-        ("manual; kill S3; timeout S1; exchange S1 S2", TaskOutcome::Reached, Some(2)),
-        ("manual; kill S3; timeout S1; drop S1 S3; exchange S1 S2", TaskOutcome::Reached, Some(2)),
-        ("manual; kill S3; restart S3; timeout S1; exchange S1 S3", TaskOutcome::OtherTools, None),
-        ("manual; kill S3; timeout S1; manual off; wait 100ms", TaskOutcome::OtherTools, None),
-        ("manual; kill S3; timeout S1", TaskOutcome::NotReached, None),
-        ("manual; timeout S1; exchange S1 S3", TaskOutcome::Elsewhere, None),
+        ("manual; kill S3; timeout S1; exchange S1 S2", TaskGradingOutcome::Reached, Some(2)),
+        ("manual; kill S3; timeout S1; drop S1 S3; exchange S1 S2", TaskGradingOutcome::Reached, Some(2)),
+        ("manual; kill S3; restart S3; timeout S1; exchange S1 S3", TaskGradingOutcome::OtherTools, None),
+        ("manual; kill S3; timeout S1; manual off; wait 100ms", TaskGradingOutcome::OtherTools, None),
+        ("manual; kill S3; timeout S1", TaskGradingOutcome::NotReached, None),
+        ("manual; timeout S1; exchange S1 S3", TaskGradingOutcome::Elsewhere, None),
         (
             r#"manual; kill S3; {"setRules":{"off":["quorumOfAll"]}}; timeout S1; exchange S1 S2"#,
-            TaskOutcome::OtherRules,
+            TaskGradingOutcome::OtherRules,
             None,
         ),
     ];
@@ -151,13 +155,13 @@ fn a_saved_step_beyond_the_end_means_the_last_one() {
 fn a_file_says_whether_it_was_edited() {
     let record = CourseProgress { lessons: vec![done(VOTES, |_, _| 0)], ..CourseProgress::default() };
     let file = record.to_file();
-    assert_eq!(CourseProgress::from_file(&file), Some((record.clone(), FileIntegrity::Whole)));
+    assert_eq!(CourseProgress::from_file(&file), Some((record.clone(), ProgressFileIntegrity::Whole)));
     let edited = file.replacen("\"chosen\":0", "\"chosen\":1", 1);
     assert_ne!(edited, file);
-    assert_eq!(CourseProgress::from_file(&edited).unwrap().1, FileIntegrity::Changed);
+    assert_eq!(CourseProgress::from_file(&edited).unwrap().1, ProgressFileIntegrity::Changed);
     // Earlier versions saved the file without a digest.
     let bare = serde_json::to_string(&record).unwrap();
-    assert_eq!(CourseProgress::from_file(&bare), Some((record, FileIntegrity::None)));
+    assert_eq!(CourseProgress::from_file(&bare), Some((record, ProgressFileIntegrity::None)));
     for wrong in ["", "{}", "{\"lessons\":3}", "[1]", "\"lessons\"", &file[..file.len() / 2]] {
         assert_eq!(CourseProgress::from_file(wrong), None, "{wrong}");
     }

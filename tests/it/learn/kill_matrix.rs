@@ -13,7 +13,7 @@ use std::sync::OnceLock;
 use wavetank::check::Property;
 use wavetank::learn::broken_rules::{TABLE, costs_only_availability};
 use wavetank::learn::lesson::experiment;
-use wavetank::learn::rule_pairs;
+use wavetank::learn::rule_pairs_report;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::SimOptions;
 
@@ -206,5 +206,5 @@ fn rule_row(BrokenRuleResult { row, falls, .. }: &BrokenRuleResult) -> String {
 fn pair_tables() -> String {
     let lines = include_str!("../../../docs/together.ndjson").lines();
     let facts: Vec<_> = lines.map(|line| serde_json::from_str(line).expect(line)).collect();
-    format!("#{}", rule_pairs::document(&facts).replace("\n#", "\n##"))
+    format!("#{}", rule_pairs_report::document(&facts).replace("\n#", "\n##"))
 }

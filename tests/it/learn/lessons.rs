@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::PathBuf;
 use wavetank::check::goal::GoalMonitor;
-use wavetank::explore::{Granularity, construct_run, new_manual_run, replay_to_state, search};
+use wavetank::explore::{SearchStepGranularity, construct_run, new_manual_run, replay_to_state, search};
 use wavetank::learn::figure2::{PARTS, SOURCES, excerpts};
 use wavetank::learn::lesson::{
-    GeneratedQuiz, InlineSpan, LEVEL_MAX, Lesson, StartBlock, judge, judge_presented, parse, parse_presented,
-    question, shorten,
+    GeneratedQuizQuestion, InlineSpan, LEVEL_MAX, Lesson, LessonStartBlock, judge, judge_presented, parse,
+    parse_presented, question, shorten,
 };
 use wavetank::raft::Rules;
 use wavetank::sim::notation::{self, ServerShorthand};
@@ -147,14 +147,15 @@ fn every_start_state_is_reached_by_a_recording_from_the_empty_cluster() {
     let texts = files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap());
     let written: Vec<Run> = texts.map(|text| parse(&text).unwrap().opening(0).unwrap()).collect();
     for name in names() {
-        for StartBlock { setup, start, line, .. } in
+        for LessonStartBlock { setup, start, line, .. } in
             lesson("en", name).steps.into_iter().filter_map(|step| step.opening)
         {
             let StartState::State(state) = &start else { continue };
             let states = notation::parse(state).unwrap();
             let empty = new_manual_run(setup.servers, Rules::ALL_ON).unwrap();
-            let constructed = construct_run(&states)
-                .map(|way| replay_to_state(empty, &states, Granularity::Gesture, &way, |_, _| {}).unwrap());
+            let constructed = construct_run(&states).map(|way| {
+                replay_to_state(empty, &states, SearchStepGranularity::Gesture, &way, |_, _| {}).unwrap()
+            });
             let wanted = Run::from_start(&setup, start).unwrap().shorthand();
             let reaches = |run: &Run| {
                 *run.start() == StartState::Empty
@@ -249,13 +250,14 @@ fn the_index_lists_every_lesson() {
 fn every_question_has_one_right_answer_and_it_is_the_one_that_counting_votes_gives() {
     let (mut asked, mut counted) = (0, 0);
     for seed in 0..180 {
-        let Some(GeneratedQuiz { lesson, evidence }) = question(seed, seed as u32 % (LEVEL_MAX + 1)) else {
+        let Some(GeneratedQuizQuestion { lesson, evidence }) = question(seed, seed as u32 % (LEVEL_MAX + 1))
+        else {
             continue;
         };
         assert_eq!(lesson_errors(&lesson), [""; 0], "{seed}");
         asked += 1;
         let step = &lesson.steps[0];
-        let (Some(StartBlock { start: StartState::State(state), .. }), Some(asks)) =
+        let (Some(LessonStartBlock { start: StartState::State(state), .. }), Some(asks)) =
             (&step.opening, &step.question)
         else {
             panic!("{seed}: no state, or no question")

@@ -1,18 +1,18 @@
 //! The console, lessons and examples.
 
-mod assignments;
-mod attempts;
-mod author;
 mod broken_rules;
 mod console;
 mod course;
+mod exam_assignments;
+mod experiment_lessons;
 mod fewest_moves;
 mod figures;
-mod format_2;
 mod generated_questions;
 mod grade;
+mod handwritten_lesson_files;
 mod kill_matrix;
+mod lesson_format_2;
+mod lesson_recorder;
 mod lessons;
-mod measured_lessons;
 mod misconceptions;
-mod typed_lessons;
+mod random_goal_attempts;

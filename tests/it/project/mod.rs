@@ -1,5 +1,5 @@
 //! Documents, styles and type declarations, compared with the code.
 
 mod architecture;
-mod colours;
+mod colour_accessibility;
 mod npm_types;

@@ -13,10 +13,10 @@ use wavetank::kv::{KvOutput, Op};
 
 // An independent model of one key.
 
-type StoredValue = Option<String>;
+type ModelRegisterValue = Option<String>;
 
 /// Returns the key's value after an operation, or `None` if the recorded answer is impossible.
-fn carried_out(operation: &HistoryOperation, value: &StoredValue) -> Option<StoredValue> {
+fn carried_out(operation: &HistoryOperation, value: &ModelRegisterValue) -> Option<ModelRegisterValue> {
     let counted = || {
         let number = value.as_ref().and_then(|text| text.parse::<i64>().ok()).unwrap_or(0);
         Some((number + 1).to_string())
@@ -58,7 +58,7 @@ fn precedes(one: &HistoryOperation, other: &HistoryOperation) -> bool {
 fn can_have_happened(operations: &[&HistoryOperation]) -> bool {
     let answered = (0..operations.len()).filter(|at| operations[*at].done.is_some());
     let all = answered.fold(0_u32, |all, at| all | 1 << at);
-    let mut seen: HashSet<(u32, StoredValue)> = HashSet::from([(0, None)]);
+    let mut seen: HashSet<(u32, ModelRegisterValue)> = HashSet::from([(0, None)]);
     let mut to_do = vec![(0_u32, None)];
     while let Some((done, value)) = to_do.pop() {
         if done & all == all {
@@ -93,7 +93,7 @@ fn by_key(history: &ClientHistory) -> BTreeMap<&str, Vec<&HistoryOperation>> {
 struct HistoryGenerator(Xoshiro256PlusPlus);
 
 /// The parameters of a random history.
-struct HistoryParameters {
+struct RandomHistoryParameters {
     operations: u64,
     keys: u64,
     values: &'static [&'static str],
@@ -120,7 +120,7 @@ impl HistoryGenerator {
         of[self.below(of.len() as u64) as usize]
     }
 
-    fn op(&mut self, kind: &HistoryParameters) -> Op {
+    fn op(&mut self, kind: &RandomHistoryParameters) -> Op {
         let key = format!("k{}", self.below(kind.keys));
         let value = self.one_of(kind.values).to_string();
         let expect = (self.below(4) > 0).then(|| self.one_of(kind.values).to_string());
@@ -135,7 +135,7 @@ impl HistoryGenerator {
     }
 
     /// Replaces an answer with a random one, which may be right by chance.
-    fn lie(&mut self, output: &mut KvOutput, kind: &HistoryParameters) {
+    fn lie(&mut self, output: &mut KvOutput, kind: &RandomHistoryParameters) {
         let value = (self.below(4) > 0).then(|| self.one_of(kind.values).to_string());
         match output {
             KvOutput::Value(was) => *was = value,
@@ -146,8 +146,8 @@ impl HistoryGenerator {
 
     /// Generates a history from sequential operations, with calls and returns around each, and some wrong or
     /// missing answers.
-    fn history(&mut self, kind: &HistoryParameters) -> ClientHistory {
-        let mut values: BTreeMap<String, StoredValue> = BTreeMap::new();
+    fn history(&mut self, kind: &RandomHistoryParameters) -> ClientHistory {
+        let mut values: BTreeMap<String, ModelRegisterValue> = BTreeMap::new();
         let mut history = ClientHistory::default();
         for moment in (1..=kind.operations).map(|n| 10 * n) {
             let op = self.op(kind);
@@ -176,7 +176,7 @@ impl HistoryGenerator {
     }
 }
 
-fn output_of(op: &Op, before: &StoredValue, after: &StoredValue) -> KvOutput {
+fn output_of(op: &Op, before: &ModelRegisterValue, after: &ModelRegisterValue) -> KvOutput {
     match op {
         Op::Get { .. } => KvOutput::Value(before.clone()),
         Op::Increment { .. } => KvOutput::Value(after.clone()),
@@ -185,10 +185,10 @@ fn output_of(op: &Op, before: &StoredValue, after: &StoredValue) -> KvOutput {
     }
 }
 
-const KINDS: &[(&str, HistoryParameters)] = &[
+const KINDS: &[(&str, RandomHistoryParameters)] = &[
     (
         "a register",
-        HistoryParameters {
+        RandomHistoryParameters {
             operations: 9,
             keys: 1,
             values: &["1", "2", "3"],
@@ -200,7 +200,7 @@ const KINDS: &[(&str, HistoryParameters)] = &[
     ),
     (
         "compare-and-sets, most of them without an answer",
-        HistoryParameters {
+        RandomHistoryParameters {
             operations: 9,
             keys: 1,
             values: &["1", "2", "3"],
@@ -212,7 +212,7 @@ const KINDS: &[(&str, HistoryParameters)] = &[
     ),
     (
         "a list",
-        HistoryParameters {
+        RandomHistoryParameters {
             operations: 9,
             keys: 1,
             values: &["a", "b", "ab", "ba"],
@@ -224,7 +224,7 @@ const KINDS: &[(&str, HistoryParameters)] = &[
     ),
     (
         "words that are alike",
-        HistoryParameters {
+        RandomHistoryParameters {
             operations: 9,
             keys: 1,
             values: &["", "x", "xx", "xxx"],
@@ -236,7 +236,7 @@ const KINDS: &[(&str, HistoryParameters)] = &[
     ),
     (
         "a counter",
-        HistoryParameters {
+        RandomHistoryParameters {
             operations: 9,
             keys: 1,
             values: &["1", "2", "x"],
@@ -248,7 +248,7 @@ const KINDS: &[(&str, HistoryParameters)] = &[
     ),
     (
         "everything",
-        HistoryParameters {
+        RandomHistoryParameters {
             operations: 9,
             keys: 1,
             values: &["1", "2", "12", "", "+", "01"],
@@ -260,7 +260,7 @@ const KINDS: &[(&str, HistoryParameters)] = &[
     ),
     (
         "everything at the same moments",
-        HistoryParameters {
+        RandomHistoryParameters {
             operations: 8,
             keys: 2,
             values: &["1", "2"],
@@ -272,7 +272,7 @@ const KINDS: &[(&str, HistoryParameters)] = &[
     ),
     (
         "nearly nothing answered",
-        HistoryParameters {
+        RandomHistoryParameters {
             operations: 12,
             keys: 1,
             values: &["1", "2", "11"],
@@ -341,7 +341,11 @@ fn prove(history: &ClientHistory, judgement: &LinearizabilityReport) -> Result<(
 
 /// Runs a key's operations in `order`. Returns the final value, and the answered operations that the order
 /// omits.
-fn follow(history: &ClientHistory, key: &str, order: &[usize]) -> Result<(StoredValue, Vec<usize>), String> {
+fn follow(
+    history: &ClientHistory,
+    key: &str,
+    order: &[usize],
+) -> Result<(ModelRegisterValue, Vec<usize>), String> {
     let of_key = |at: &usize| history.0[*at].op.key() == Some(key);
     let mut left: Vec<usize> = (0..history.0.len()).filter(of_key).collect();
     let mut value = None;

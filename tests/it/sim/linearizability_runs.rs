@@ -31,7 +31,7 @@ fn value(text: &str) -> RequestOutcome {
 #[track_caller]
 fn broken(run: &Run) -> Vec<Property> {
     let mut text = Vec::new();
-    replay_into(&run.recording(), &mut history::HistoryExporter::new(&mut text)).unwrap();
+    replay_into(&run.recording(), &mut history::ClientHistoryExporter::new(&mut text)).unwrap();
     let history = ClientHistory::parse(&String::from_utf8(text).unwrap()).unwrap();
     let found = common::broken(run);
     let well = !found.contains(&Property::Linearizability);

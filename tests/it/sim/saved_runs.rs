@@ -4,10 +4,12 @@ use crate::common;
 
 use common::s;
 use wavetank::sim::{Action, Setup};
-use wavetank::timeline::run_list::{
+use wavetank::timeline::saved_run_list::{
     BYTES_MAX, SavedRunMetadata, UNNAMED_MAX, UNTOUCHED_MAX, name_of_copy, runs_to_evict,
 };
-use wavetank::timeline::{ActionJournal, JournalPosition, Run, RunDocument, RunTimestamp, TimedAction};
+use wavetank::timeline::{
+    ActionJournal, JournalPlaybackPosition, Run, RunDocument, RunTimestamp, TimedAction,
+};
 
 fn at(ms: u64) -> RunTimestamp {
     RunTimestamp { at_us: ms * 1000, k: 0 }
@@ -113,7 +115,7 @@ fn who_acts_in_the_past_acts_in_a_branch() {
 fn the_moment_that_was_shown_is_shown_again() {
     let stored = || Some((document(50), 3));
     let shown = |number, ms, events| {
-        let moment = Some((number, JournalPosition { at: at(ms), events }));
+        let moment = Some((number, JournalPlaybackPosition { at: at(ms), events }));
         let (run, _) = ActionJournal { moment, ..ActionJournal::default() }.applied_to(stored()).unwrap();
         (crashes_and_end(&run).1, run.open.events)
     };
@@ -122,7 +124,7 @@ fn the_moment_that_was_shown_is_shown_again() {
     assert_eq!(shown(2, 80, 9), (50, None), "a moment before what is stored is of no use");
     let late = ActionJournal {
         actions: vec![(4, crash(60, 1))],
-        moment: Some((3, JournalPosition { at: at(55), events: 5 })),
+        moment: Some((3, JournalPlaybackPosition { at: at(55), events: 5 })),
         ..ActionJournal::default()
     };
     let (run, _) = late.applied_to(stored()).unwrap();

@@ -7,8 +7,8 @@ use common::s;
 use wavetank::explain;
 use wavetank::sim::{Action, Digest, Setup};
 use wavetank::timeline::{
-    BranchData, BranchId, Divergence, Recording, ReplayStatus, Run, RunDocument, RunDriver, RunPosition,
-    RunTimestamp, SEMANTICS, SeekTarget, StartState, Timeline,
+    BranchData, BranchId, Recording, ReplayDivergenceRange, ReplayMatchStatus, Run, RunDocument, RunDriver,
+    RunPosition, RunTimestamp, SEMANTICS, SeekTarget, StartState, Timeline,
 };
 
 /// A run of five servers in which one crashes, with its digests.
@@ -46,9 +46,9 @@ fn opened(document: &RunDocument, to: SeekTarget) -> Timeline {
     timeline
 }
 
-fn differs(status: ReplayStatus) -> Divergence {
+fn differs(status: ReplayMatchStatus) -> ReplayDivergenceRange {
     match status {
-        ReplayStatus::Differs(differs) => differs,
+        ReplayMatchStatus::Differs(differs) => differs,
         other => panic!("{other:?}"),
     }
 }
@@ -57,7 +57,7 @@ fn differs(status: ReplayStatus) -> Divergence {
 fn a_run_of_earlier_semantics_that_runs_as_it_did_is_taken_over_without_a_word() {
     let timeline = opened(&earlier(), SeekTarget::End);
     let branch = timeline.branch();
-    assert_eq!((branch.replay_status(), branch.recorded_semantics()), (ReplayStatus::Own, 1));
+    assert_eq!((branch.replay_status(), branch.recorded_semantics()), (ReplayMatchStatus::Own, 1));
     assert_eq!(explain::describe_replay_status(branch.replay_status(), branch.recorded_semantics()), None);
     let stored = timeline.document();
     assert_eq!(stored.branches[0].recording.semantics, SEMANTICS);
@@ -68,7 +68,7 @@ fn a_run_of_earlier_semantics_that_runs_as_it_did_is_taken_over_without_a_word()
 fn before_its_end_nothing_of_it_is_taken_over() {
     let events = earlier().branches[0].marks[1].events;
     let timeline = opened(&earlier(), SeekTarget::Events(events));
-    assert_eq!(timeline.branch().replay_status(), ReplayStatus::Open);
+    assert_eq!(timeline.branch().replay_status(), ReplayMatchStatus::Open);
     assert_eq!(timeline.document().branches, earlier().branches);
 }
 
@@ -77,7 +77,7 @@ fn a_run_that_goes_differently_says_from_which_event_and_time_on_and_why() {
     let timeline = opened(&different(), SeekTarget::End);
     let marks = made_here().branches[0].marks.clone();
     let branch = timeline.branch();
-    let Divergence { same_until, by } = differs(branch.replay_status());
+    let ReplayDivergenceRange { same_until, by } = differs(branch.replay_status());
     assert_eq!((same_until.events, by.events), (marks[0].events, marks[1].events));
     // The reported times match a replay that stops at those events.
     for place in [same_until, by] {
@@ -86,7 +86,7 @@ fn a_run_that_goes_differently_says_from_which_event_and_time_on_and_why() {
     }
     let sentence = explain::describe_replay_status(branch.replay_status(), branch.recorded_semantics())
         .expect("there is something to say");
-    let moment = |place: RunPosition| wavetank::i18n::TextArgument::Moment(place.at_us);
+    let moment = |place: RunPosition| wavetank::i18n::LocalizedTextArgument::Moment(place.at_us);
     for part in [
         format!(
             "The first difference comes after event {} ({}) and no later than event {} ({}).",
@@ -117,19 +117,19 @@ fn a_run_that_is_shorter_here_differs_as_well() {
     end.events += 40;
     let by = end.events;
     let timeline = opened(&document, SeekTarget::End);
-    let Divergence { same_until, by: found } = differs(timeline.branch().replay_status());
+    let ReplayDivergenceRange { same_until, by: found } = differs(timeline.branch().replay_status());
     assert_eq!((found.events, found.at_us), (by, 30_000_000));
     assert!(same_until.events > 0 && same_until.events < by);
     let status = document.branches[0].replay_status().expect("it makes a run");
-    assert_eq!(differs(status), Divergence { same_until, by: found });
+    assert_eq!(differs(status), ReplayDivergenceRange { same_until, by: found });
 }
 
 /// One way to continue a run.
-type ContinueRun = fn(&mut Timeline);
+type ContinueRunFn = fn(&mut Timeline);
 
 #[test]
 fn whoever_goes_on_goes_on_by_the_current_semantics() {
-    let ways: [(&str, ContinueRun); 4] = [
+    let ways: [(&str, ContinueRunFn); 4] = [
         ("time goes by", |timeline| timeline.run_until(31_000_000)),
         ("a step", |timeline| assert!(timeline.step())),
         ("an action", |timeline| assert!(timeline.act(Action::Restart { server: s(1) }).is_ok())),
@@ -138,11 +138,15 @@ fn whoever_goes_on_goes_on_by_the_current_semantics() {
     for (name, go_on) in ways {
         let mut timeline = opened(&different(), SeekTarget::End);
         go_on(&mut timeline);
-        assert_eq!(timeline.branch().replay_status(), ReplayStatus::GoneOn, "{name}");
+        assert_eq!(timeline.branch().replay_status(), ReplayMatchStatus::GoneOn, "{name}");
         let stored = timeline.document();
         assert_eq!(stored.branches[0].recording.semantics, SEMANTICS, "{name}");
         let again = opened(&stored, SeekTarget::End);
-        assert_eq!(again.branch().replay_status(), ReplayStatus::Own, "{name}: its digests are made anew");
+        assert_eq!(
+            again.branch().replay_status(),
+            ReplayMatchStatus::Own,
+            "{name}: its digests are made anew"
+        );
         assert_eq!(again.run().digest(), timeline.run().digest(), "{name}");
     }
 }
@@ -158,7 +162,7 @@ fn whoever_acts_in_its_past_leaves_it_as_it_was_in_a_branch_of_the_current_seman
     assert_eq!(stored.branches[1].recording.semantics, SEMANTICS);
     // A document may mix branches of both versions.
     let mut again = opened(&stored, SeekTarget::End);
-    assert_eq!(again.branch().replay_status(), ReplayStatus::Own);
+    assert_eq!(again.branch().replay_status(), ReplayMatchStatus::Own);
     assert!(again.switch(BranchId(0)));
     while !again.seek(SeekTarget::End, 1000) {}
     differs(again.branch().replay_status());
@@ -170,28 +174,31 @@ fn a_recording_without_digests_is_not_reported_to_run_as_it_did() {
     document.branches[0].marks.clear();
     let timeline = opened(&document, SeekTarget::End);
     let branch = timeline.branch();
-    assert_eq!(branch.replay_status(), ReplayStatus::Unmarked);
+    assert_eq!(branch.replay_status(), ReplayMatchStatus::Unmarked);
     let sentence = explain::describe_replay_status(branch.replay_status(), branch.recorded_semantics())
         .expect("that is worth a word");
     assert!(sentence.contains("may replay differently here"), "{sentence}");
     assert_eq!(timeline.document().branches, document.branches);
     let plain = RunDocument::from_text(&document.branches[0].recording.to_json()).expect("a recording");
-    assert_eq!(plain.branches[0].replay_status(), Ok(ReplayStatus::Unmarked));
+    assert_eq!(plain.branches[0].replay_status(), Ok(ReplayMatchStatus::Unmarked));
     // Where nothing has happened yet, nothing can differ.
     let start = Recording { semantics: 1, ..Recording::new(Setup::new(3, 1), StartState::Empty) };
-    assert_eq!(RunDocument::of(start.clone()).branches[0].replay_status(), Ok(ReplayStatus::Own));
-    assert_eq!(opened(&RunDocument::of(start), SeekTarget::End).branch().replay_status(), ReplayStatus::Own);
+    assert_eq!(RunDocument::of(start.clone()).branches[0].replay_status(), Ok(ReplayMatchStatus::Own));
+    assert_eq!(
+        opened(&RunDocument::of(start), SeekTarget::End).branch().replay_status(),
+        ReplayMatchStatus::Own
+    );
 }
 
 #[test]
 fn the_replay_status_is_the_same_without_a_timeline() {
     let status = |document: &RunDocument| document.branches[0].replay_status().expect("it makes a run");
-    assert_eq!(status(&earlier()), ReplayStatus::Own);
-    assert_eq!(status(&made_here()), ReplayStatus::Own);
+    assert_eq!(status(&earlier()), ReplayMatchStatus::Own);
+    assert_eq!(status(&made_here()), ReplayMatchStatus::Own);
     assert_eq!(status(&different()), opened(&different(), SeekTarget::End).branch().replay_status());
     let mut cut_short = different();
     cut_short.branches[0].marks.truncate(1);
-    assert_eq!(status(&cut_short), ReplayStatus::Own, "after the last digest nobody can tell");
+    assert_eq!(status(&cut_short), ReplayMatchStatus::Own, "after the last digest nobody can tell");
 }
 
 #[test]
@@ -214,6 +221,6 @@ fn what_a_run_records_of_itself_is_of_the_semantics_by_which_it_ran() {
     let mut timeline = Timeline::new(&Setup::new(3, 1), StartState::Empty).expect("it makes a run");
     let added_id = timeline.add(&recording, "Told here", Vec::new()).expect("it makes a run");
     let added = timeline.find_branch(added_id).expect("it is there");
-    assert_eq!((added.recording().semantics, added.replay_status()), (SEMANTICS, ReplayStatus::Own));
+    assert_eq!((added.recording().semantics, added.replay_status()), (SEMANTICS, ReplayMatchStatus::Own));
     assert_eq!(added.recording().end, RunTimestamp { at_us: 30_000_000, ..recording.end });
 }

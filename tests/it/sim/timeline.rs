@@ -6,10 +6,10 @@ use crate::common::seeking;
 use seeking::{ComparisonCounts, seek_everywhere};
 use wavetank::raft::{Rule, Rules, ServerId};
 use wavetank::sim::{Action, EventKind, Setup, SimOptions};
-use wavetank::timeline::tape::MarkClass;
+use wavetank::timeline::tape::NotableEventKind;
 use wavetank::timeline::{
-    BRANCHES_MAX, Branch, BranchId, Caption, Divergence, JumpTarget, ReplayStatus, RunDocument, RunDriver,
-    SeekTarget, StartState, Timeline,
+    BRANCHES_MAX, Branch, BranchId, Caption, JumpEventKind, ReplayDivergenceRange, ReplayMatchStatus,
+    RunDocument, RunDriver, SeekTarget, StartState, Timeline,
 };
 
 #[test]
@@ -87,15 +87,15 @@ fn one_steps_back_through_the_same_moments_that_one_came_by() {
     let mut there = Vec::new();
     for _ in 0..120 {
         there.push((timeline.run().stamp(), timeline.run().digest()));
-        assert!(timeline.go_to(JumpTarget::Event, true, 1));
+        assert!(timeline.go_to(JumpEventKind::Event, true, 1));
     }
     // Skip the first moment, which lies between two events.
     for (stamp, digest) in there.into_iter().skip(1).rev() {
-        assert!(timeline.go_to(JumpTarget::Event, false, 1));
+        assert!(timeline.go_to(JumpEventKind::Event, false, 1));
         assert_eq!((timeline.run().stamp(), timeline.run().digest()), (stamp, digest));
     }
     fully(&mut timeline, SeekTarget::Start);
-    assert!(!timeline.go_to(JumpTarget::Event, false, 1), "there is nothing before the beginning");
+    assert!(!timeline.go_to(JumpEventKind::Event, false, 1), "there is nothing before the beginning");
 }
 
 #[test]
@@ -103,9 +103,9 @@ fn landmarks_are_found_forwards_and_backwards_and_beyond_the_end() {
     let mut timeline = busy();
     let known = timeline.events_known();
     for (landmark, class) in [
-        (JumpTarget::Commit, MarkClass::Commit),
-        (JumpTarget::Leader, MarkClass::Leader),
-        (JumpTarget::Action, MarkClass::Action),
+        (JumpEventKind::Commit, NotableEventKind::Commit),
+        (JumpEventKind::Leader, NotableEventKind::Leader),
+        (JumpEventKind::Action, NotableEventKind::Action),
     ] {
         let marks: Vec<u64> = timeline.term_history().marks(class).iter().map(|mark| mark.after).collect();
         assert!(marks.len() > 1, "{landmark:?}");
@@ -124,9 +124,12 @@ fn landmarks_are_found_forwards_and_backwards_and_beyond_the_end() {
     assert_eq!(timeline.events_known(), known);
     fully(&mut timeline, SeekTarget::End);
     let committed = timeline.run().checker().committed();
-    assert!(timeline.go_to(JumpTarget::Commit, true, 1000), "the run goes on until something is committed");
+    assert!(
+        timeline.go_to(JumpEventKind::Commit, true, 1000),
+        "the run goes on until something is committed"
+    );
     assert!(timeline.run().checker().committed() > committed && timeline.events_known() > known);
-    assert!(!timeline.go_to(JumpTarget::Violation, true, 1000), "and nothing falls");
+    assert!(!timeline.go_to(JumpEventKind::Violation, true, 1000), "and nothing falls");
 }
 
 #[test]
@@ -137,7 +140,7 @@ fn refused_votes_are_found_forwards_and_backwards() {
     let server = wavetank::raft::ServerId::new(1).unwrap();
     timeline.act(Action::Fire { server, timer: wavetank::raft::Timer::Election }).unwrap();
     let mut jump = |forward| {
-        let found = timeline.go_to(JumpTarget::Refusal, forward, 30);
+        let found = timeline.go_to(JumpEventKind::Refusal, forward, 30);
         found.then(|| timeline.run().events().back().unwrap().server.unwrap().number())
     };
     let (first, second) = (jump(true), jump(true));
@@ -158,10 +161,10 @@ fn messages_are_found_backwards_where_the_trace_no_longer_reaches() {
         deliveries.map(|event| event.id.0 + 1).filter(|after| *after < 30).collect::<Vec<_>>()
     };
     for after in straight.into_iter().rev() {
-        assert!(timeline.go_to(JumpTarget::Message, false, 10));
+        assert!(timeline.go_to(JumpEventKind::Message, false, 10));
         assert_eq!(timeline.run().world().events(), after);
     }
-    assert!(!timeline.go_to(JumpTarget::Message, false, 10));
+    assert!(!timeline.go_to(JumpEventKind::Message, false, 10));
 }
 
 #[test]
@@ -191,7 +194,7 @@ fn a_branch_has_only_its_own_future_and_the_old_one_stays() {
     assert_eq!(branch.origin(), Some((main, fork)));
     assert_eq!((branch.recording().actions.len(), timeline.branches().count()), (1, 2));
     timeline.run_until(9_000_000);
-    assert_eq!(timeline.term_history().marks(MarkClass::Action).len(), 1);
+    assert_eq!(timeline.term_history().marks(NotableEventKind::Action).len(), 1);
     assert!(timeline.switch(main));
     let at = timeline.left_at(main);
     assert_eq!(at, SeekTarget::Events(fork), "one comes back to where one left it");
@@ -273,7 +276,7 @@ fn a_document_opens_as_what_it_was_written_from() {
     for id in [again.branch().id(), BranchId(0)] {
         again.switch(id);
         fully(&mut again, SeekTarget::End);
-        assert_eq!(again.branch().replay_status(), ReplayStatus::Own);
+        assert_eq!(again.branch().replay_status(), ReplayMatchStatus::Own);
     }
     let twice = again.document();
     assert_eq!(twice.branches, document.branches);
@@ -283,7 +286,9 @@ fn a_document_opens_as_what_it_was_written_from() {
 /// Returns the last event count at which the replay matches its recording, and the first at which it differs.
 fn places(timeline: &Timeline) -> Option<(u64, u64)> {
     match timeline.branch().replay_status() {
-        ReplayStatus::Differs(Divergence { same_until, by }) => Some((same_until.events, by.events)),
+        ReplayMatchStatus::Differs(ReplayDivergenceRange { same_until, by }) => {
+            Some((same_until.events, by.events))
+        }
         _ => None,
     }
 }
@@ -299,7 +304,7 @@ fn a_run_that_replays_differently_says_from_where_on() {
     marks[2].digest = wavetank::sim::Digest::default();
     let mut timeline = Timeline::open(&document).expect("it opens all the same");
     fully(&mut timeline, SeekTarget::Events(before));
-    assert_eq!(timeline.branch().replay_status(), ReplayStatus::Own);
+    assert_eq!(timeline.branch().replay_status(), ReplayMatchStatus::Own);
     fully(&mut timeline, SeekTarget::End);
     assert_eq!(places(&timeline), Some((before, at)));
     // A digest at a position that the replay never reaches is a divergence too.

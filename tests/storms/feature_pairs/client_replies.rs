@@ -8,12 +8,12 @@ use wavetank::sim::{EventKind, PacketContent, World};
 pub struct ClientReplyCheck {
     /// When each server last heard from the leader that it names.
     heard_us: [u64; MAX_SERVERS as usize],
-    pub held: u64,
+    pub premise_count: u64,
 }
 
 impl ClientReplyCheck {
     pub fn look(&mut self, sight: ObservedEvent) -> Option<String> {
-        self.held += u64::from(sight.event.finished.is_some());
+        self.premise_count += u64::from(sight.event.finished.is_some());
         unanswered(sight.world).or(self.silent_leader(sight))
     }
 

@@ -3,7 +3,7 @@
 
 use super::feature_actions::{self, DelayedActions};
 use super::features::{FeatureCombination, PortableRng, RaftFeature, options};
-use super::observer::{CombinationObserver, PremiseCounts};
+use super::observer::{CheckPremiseCounts, FeaturePairChecker};
 use std::collections::BTreeMap;
 use wavetank::sim::{Action, Setup, SimOptions, World};
 use wavetank::timeline::{Recording, StartState, TimedAction, moment};
@@ -15,14 +15,14 @@ const TROUBLE_US: (u64, u64) = (600_000, 3_000_000);
 const PEACE_US: [u64; 4] = [2_500_000, 2_500_000, 2_500_000, 7_000_000];
 
 /// The result of one test run.
-pub struct CombinationRunResult {
-    pub held: PremiseCounts,
+pub struct FeaturePairRunResult {
+    pub premise_counts: CheckPremiseCounts,
     /// The first failure, with the path of its recording.
-    pub wrong: Option<String>,
+    pub failure: Option<String>,
 }
 
 /// A step that is scheduled in a test run.
-enum ScheduledStep {
+enum ScheduledTestAction {
     Act(Action),
     Use(RaftFeature),
     Fault,
@@ -33,13 +33,13 @@ enum ScheduledStep {
 
 /// The scheduled steps, in order of time.
 #[derive(Default)]
-struct StepSchedule {
-    steps: BTreeMap<(u64, u32), ScheduledStep>,
+struct TestActionSchedule {
+    steps: BTreeMap<(u64, u32), ScheduledTestAction>,
     planned: u32,
 }
 
-impl StepSchedule {
-    fn add(&mut self, at_us: u64, step: ScheduledStep) {
+impl TestActionSchedule {
+    fn add(&mut self, at_us: u64, step: ScheduledTestAction) {
         self.steps.insert((at_us, self.planned), step);
         self.planned += 1;
     }
@@ -48,13 +48,13 @@ impl StepSchedule {
         for (in_us, action) in deeds {
             // No fault may last beyond the period of faults.
             let at_us = (now_us + in_us).min(TROUBLE_US.1.max(now_us));
-            self.add(at_us, ScheduledStep::Act(action));
+            self.add(at_us, ScheduledTestAction::Act(action));
         }
     }
 }
 
 /// Simulates and checks one run of a combination.
-pub fn run_combination(cell: FeatureCombination, run_number: u64) -> CombinationRunResult {
+pub fn run_combination(cell: FeatureCombination, run_number: u64) -> FeaturePairRunResult {
     let dice = &mut PortableRng::of(cell, run_number);
     let (mut early, mut late) = options(cell, dice);
     let servers = dice.pick(&[1, 2, 3, 3, 3, 4, 5, 5, 7]);
@@ -68,28 +68,28 @@ pub fn run_combination(cell: FeatureCombination, run_number: u64) -> Combination
     let mut agenda = agenda(cell, late, end_us, dice);
 
     let mut world = World::new(&setup);
-    let mut watcher = CombinationObserver::new(&world);
+    let mut watcher = FeaturePairChecker::new(&world);
     let mut actions = Vec::new();
     while let Some(((at_us, _), step)) = agenda.steps.pop_first() {
         world.run_until(at_us, &mut watcher);
         let now_us = world.now_us();
         match step {
-            ScheduledStep::Act(action) => {
+            ScheduledTestAction::Act(action) => {
                 actions.push(TimedAction { when: moment(&world), action: action.clone() });
                 // A refused action is recorded as an event, so the result can be ignored.
                 let _ = world.act(&action, &mut watcher);
             }
-            ScheduledStep::Use(feature) => {
+            ScheduledTestAction::Use(feature) => {
                 agenda.add_deeds(now_us, feature_actions::use_of(feature, &world, dice))
             }
-            ScheduledStep::Fault => agenda.add_deeds(now_us, feature_actions::fault(&world, dice)),
-            ScheduledStep::Request => {
-                agenda.add(now_us, ScheduledStep::Act(feature_actions::request(reads_only, dice)))
+            ScheduledTestAction::Fault => agenda.add_deeds(now_us, feature_actions::fault(&world, dice)),
+            ScheduledTestAction::Request => {
+                agenda.add(now_us, ScheduledTestAction::Act(feature_actions::request(reads_only, dice)))
             }
-            ScheduledStep::LoseTimeoutNow => {
+            ScheduledTestAction::LoseTimeoutNow => {
                 agenda.add_deeds(now_us, feature_actions::lose_timeout_now(&world))
             }
-            ScheduledStep::Repair => agenda.add_deeds(now_us, feature_actions::repair(&world)),
+            ScheduledTestAction::Repair => agenda.add_deeds(now_us, feature_actions::repair(&world)),
         }
         if watcher.wrong().is_some() {
             break;
@@ -101,18 +101,23 @@ pub fn run_combination(cell: FeatureCombination, run_number: u64) -> Combination
         (recording.actions, recording.end) = (actions, moment(&world));
         format!("{wrong}\n    {}", save_recording(cell, run_number, &recording))
     });
-    CombinationRunResult { held: watcher.held(), wrong }
+    FeaturePairRunResult { premise_counts: watcher.held(), failure: wrong }
 }
 
 /// Schedules a run, in which both features are repeatedly exercised at nearly the same moment.
-fn agenda(cell: FeatureCombination, late: SimOptions, end_us: u64, dice: &mut PortableRng) -> StepSchedule {
+fn agenda(
+    cell: FeatureCombination,
+    late: SimOptions,
+    end_us: u64,
+    dice: &mut PortableRng,
+) -> TestActionSchedule {
     let (from_us, to_us) = TROUBLE_US;
-    let mut agenda = StepSchedule::default();
+    let mut agenda = TestActionSchedule::default();
     let switch_us = cell.later().map(|_| dice.between(900_000, 1_800_000));
     let mut encounters: Vec<u64> =
         (0..dice.between(2, 4)).map(|_| dice.between(from_us, to_us - 300_000)).collect();
     if let Some(switch_us) = switch_us {
-        agenda.add(switch_us, ScheduledStep::Act(Action::SetOptions { options: late.into() }));
+        agenda.add(switch_us, ScheduledTestAction::Act(Action::SetOptions { options: late.into() }));
         encounters.push(switch_us);
     }
     for at_us in encounters {
@@ -126,20 +131,20 @@ fn agenda(cell: FeatureCombination, late: SimOptions, end_us: u64, dice: &mut Po
                 _ => at_us,
             };
             let at_us = at_us + dice.between(0, apart_ms * 1000);
-            agenda.add(at_us, ScheduledStep::Use(feature));
+            agenda.add(at_us, ScheduledTestAction::Use(feature));
             if feature == RaftFeature::Transfer && dice.one_in(4) {
                 // Drop the TimeoutNow just after it is sent.
-                agenda.add(at_us + 1, ScheduledStep::LoseTimeoutNow);
+                agenda.add(at_us + 1, ScheduledTestAction::LoseTimeoutNow);
             }
         }
     }
     for _ in 0..dice.between(0, 2) {
-        agenda.add(dice.between(from_us, to_us - 500_000), ScheduledStep::Fault);
+        agenda.add(dice.between(from_us, to_us - 500_000), ScheduledTestAction::Fault);
     }
     for _ in 0..dice.between(4, 10) {
-        agenda.add(dice.between(300_000, end_us), ScheduledStep::Request);
+        agenda.add(dice.between(300_000, end_us), ScheduledTestAction::Request);
     }
-    agenda.add(to_us, ScheduledStep::Repair);
+    agenda.add(to_us, ScheduledTestAction::Repair);
     agenda
 }
 

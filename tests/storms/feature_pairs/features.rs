@@ -132,7 +132,7 @@ impl fmt::Display for RaftFeature {
 
 /// Which of the two features is on from the start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ActivationOrder {
+pub enum FeatureActivationOrder {
     Both,
     FirstLater,
     SecondLater,
@@ -143,7 +143,7 @@ pub enum ActivationOrder {
 pub struct FeatureCombination {
     first: RaftFeature,
     second: RaftFeature,
-    way: ActivationOrder,
+    way: FeatureActivationOrder,
 }
 
 impl FeatureCombination {
@@ -152,8 +152,12 @@ impl FeatureCombination {
         let pairs = features()
             .flat_map(move |first| features().skip(first as usize + 1).map(move |second| (first, second)));
         pairs.flat_map(|(first, second)| {
-            [ActivationOrder::Both, ActivationOrder::FirstLater, ActivationOrder::SecondLater]
-                .map(|way| FeatureCombination { first, second, way })
+            [
+                FeatureActivationOrder::Both,
+                FeatureActivationOrder::FirstLater,
+                FeatureActivationOrder::SecondLater,
+            ]
+            .map(|way| FeatureCombination { first, second, way })
         })
     }
 
@@ -164,9 +168,9 @@ impl FeatureCombination {
     /// The feature that is switched on while running.
     pub fn later(self) -> Option<RaftFeature> {
         match self.way {
-            ActivationOrder::Both => None,
-            ActivationOrder::FirstLater => Some(self.first),
-            ActivationOrder::SecondLater => Some(self.second),
+            FeatureActivationOrder::Both => None,
+            FeatureActivationOrder::FirstLater => Some(self.first),
+            FeatureActivationOrder::SecondLater => Some(self.second),
         }
     }
 

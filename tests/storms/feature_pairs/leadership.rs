@@ -1,7 +1,7 @@
 //! Checks leadership: a leader in contact with a majority stays, one without contact steps down, and a
 //! missing leader is soon replaced.
 
-use super::observer::{ObservedEvent, ObservedHistory, active_set, is_healthy, is_led};
+use super::observer::{EarlierEventFacts, ObservedEvent, active_set, is_healthy, is_led};
 use std::collections::BTreeMap;
 use wavetank::raft::{
     Configuration, MAX_SERVERS, Message, MessageBody, RoleName, ServerId, ServerSet, Term, quorum,
@@ -11,11 +11,11 @@ use wavetank::sim::{Action, Event, EventKind, PacketContent, World};
 /// Tracks every server that believes that it is the leader.
 #[derive(Default)]
 pub struct LeaderStabilityCheck {
-    reigns: BTreeMap<ServerId, TrackedLeader>,
+    leaders: BTreeMap<ServerId, TrackedLeader>,
     /// Since when PreVote, CheckQuorum and stickiness have all been on.
     kept_since_us: Option<u64>,
     /// The number of past leaders that had contact with a majority for long enough to be checked.
-    held: u64,
+    premise_count: u64,
 }
 
 /// One leader's term of office, and its contact with the other servers.
@@ -43,7 +43,7 @@ struct TrackedLeader {
 
 impl TrackedLeader {
     /// Returns the voters that replied within `window_us`, or that joined too recently to reply.
-    fn heard(&self, id: ServerId, now_us: u64, window_us: u64, past: &ObservedHistory) -> ServerSet {
+    fn heard(&self, id: ServerId, now_us: u64, window_us: u64, past: &EarlierEventFacts) -> ServerSet {
         let voters = self.configuration.all_voters();
         let heard = voters.iter().filter(|&voter| {
             let slot = voter.slot();
@@ -58,7 +58,7 @@ impl TrackedLeader {
 
 impl LeaderStabilityCheck {
     pub fn held(&self) -> u64 {
-        self.held + self.reigns.values().filter(|reign| reign.counted).count() as u64
+        self.premise_count + self.leaders.values().filter(|reign| reign.counted).count() as u64
     }
 
     /// Checks an event, and returns a description of the failure, if any. The history must not include the
@@ -68,7 +68,7 @@ impl LeaderStabilityCheck {
         let options = world.options();
         let kept = options.pre_vote && options.check_quorum && options.stickiness;
         self.kept_since_us = if kept { self.kept_since_us.or(Some(event.at_us)) } else { None };
-        for (&id, reign) in &mut self.reigns {
+        for (&id, reign) in &mut self.leaders {
             LeaderStabilityCheck::keep(id, reign, self.kept_since_us, sight);
         }
         let failure = self.ended(sight);
@@ -103,12 +103,12 @@ impl LeaderStabilityCheck {
     fn ended(&mut self, ObservedEvent { world, event, past }: ObservedEvent) -> Option<String> {
         let id = event.server?;
         let change = event.change.as_ref()?;
-        let same = change.after.role == RoleName::Leader && self.reigns.get(&id)?.term == change.after.term;
+        let same = change.after.role == RoleName::Leader && self.leaders.get(&id)?.term == change.after.term;
         if same && change.after.up {
             return None;
         }
-        let reign = self.reigns.remove(&id)?;
-        self.held += u64::from(reign.counted);
+        let reign = self.leaders.remove(&id)?;
+        self.premise_count += u64::from(reign.counted);
         let by_hand = matches!(event.what, EventKind::Acted { .. });
         let leaves = !change.after.configuration.all_voters().contains(id);
         let since_us = reign.heard_since_us?;
@@ -141,7 +141,7 @@ impl LeaderStabilityCheck {
         else {
             return;
         };
-        if let Some(reign) = self.reigns.get_mut(to).filter(|reign| reign.term == *asked) {
+        if let Some(reign) = self.leaders.get_mut(to).filter(|reign| reign.term == *asked) {
             let answered_us = &mut reign.answered_us[from.slot()];
             *answered_us = (*answered_us).max(Some(message.sent_us));
             if let Some((_, heard)) = &mut reign.checks {
@@ -155,7 +155,7 @@ impl LeaderStabilityCheck {
         let Some(server) = event.server.and_then(|id| world.server(id)) else { return };
         let (id, configuration) = (server.node.id(), *server.node.configuration());
         if server.up && server.node.is_leader() {
-            self.reigns.entry(id).or_insert_with(|| TrackedLeader {
+            self.leaders.entry(id).or_insert_with(|| TrackedLeader {
                 term: server.node.term(),
                 configuration,
                 answered_us: [None; MAX_SERVERS as usize],
@@ -168,7 +168,7 @@ impl LeaderStabilityCheck {
                 counted: false,
             });
         }
-        let Some(reign) = self.reigns.get_mut(&id) else { return };
+        let Some(reign) = self.leaders.get_mut(&id) else { return };
         let new = configuration.all_voters().minus(reign.configuration.all_voters());
         for voter in new.iter() {
             reign.joined_us[voter.slot()] = event.at_us;
@@ -185,7 +185,7 @@ impl LeaderStabilityCheck {
         let (options, up) = (world.options(), active_set(world));
         let within_us =
             past.by_slowest_us(options.heartbeat_us + options.election.max_us) + past.round_trip_us(options);
-        for (&id, reign) in &mut self.reigns {
+        for (&id, reign) in &mut self.leaders {
             // Replies from before a pause still count in the quorum check after it.
             reign.checked |= !up.contains(id);
             let Some((since_us, mut heard)) = reign.checks.filter(|_| options.check_quorum) else {
@@ -214,7 +214,7 @@ impl LeaderStabilityCheck {
     fn without_entry(&mut self, ObservedEvent { world, event, past }: ObservedEvent) -> Option<String> {
         let options = world.options();
         let within_us = past.by_slowest_us(options.heartbeat_us) + 1000;
-        self.reigns.iter_mut().find_map(|(&id, reign)| {
+        self.leaders.iter_mut().find_map(|(&id, reign)| {
             let server = world.server(id)?;
             let due = options.noop && server.is_active() && server.node.transferring().is_none();
             let since_us = reign.noop_since_us.filter(|_| due);
@@ -228,7 +228,7 @@ impl LeaderStabilityCheck {
 
 /// Returns for how long after a reply a server surely withholds its vote, on any clock: the shortest election
 /// timeout, minus the time until the reply is sent.
-fn window_us(world: &World, past: &ObservedHistory) -> u64 {
+fn window_us(world: &World, past: &EarlierEventFacts) -> u64 {
     let options = world.options();
     past.by_fastest_us(options.election.min_us).saturating_sub(5 * options.fsync.max_us + 1000)
 }
@@ -237,8 +237,8 @@ fn window_us(world: &World, past: &ObservedHistory) -> u64 {
 #[derive(Default)]
 pub struct ElectionDeadlineCheck {
     /// Since when there has been no leader, although nothing prevents an election.
-    unled_since_us: Option<u64>,
-    pub held: u64,
+    leaderless_since_us: Option<u64>,
+    pub premise_count: u64,
 }
 
 impl ElectionDeadlineCheck {
@@ -246,13 +246,13 @@ impl ElectionDeadlineCheck {
     pub fn look(&mut self, sight: ObservedEvent, handed_us: Option<u64>) -> Option<String> {
         let ObservedEvent { world, event, past } = sight;
         if is_led(world) || !is_healthy(world) {
-            self.unled_since_us = None;
+            self.leaderless_since_us = None;
             return None;
         }
         let options = world.options();
         let now_us = event.at_us;
-        let since_us = *self.unled_since_us.get_or_insert_with(|| {
-            self.held += 1;
+        let since_us = *self.leaderless_since_us.get_or_insert_with(|| {
+            self.premise_count += 1;
             now_us
         });
         let timeout_us = past.by_slowest_us(options.election.max_us);

@@ -1,40 +1,43 @@
 //! The observer of a test run, which combines Raft's checker with the checks on leaders, transfers and
 //! clients.
 
-use super::administration;
+use super::admin_request_checks;
 use super::client_replies::ClientReplyCheck;
 use super::leadership::{ElectionDeadlineCheck, LeaderStabilityCheck};
-use super::transfers::TransferCheck;
+use super::transfers::LeadershipTransferCheck;
 use std::fmt;
 use wavetank::check::{Property, PropertyChecker, Violation};
 use wavetank::raft::{Guard, GuardObserver, MAX_SERVERS, RoleName, ServerSet, Term, quorum};
-use wavetank::sim::{Action, Event, EventKind, Server, SimOptions, StepReport, World, WorldObserver};
+use wavetank::sim::{
+    Action, Event, EventKind, Server, SimOptions, StepFactsForChecker, World, WorldObserver,
+};
 
 /// How often each check's premise held, which shows that the check was not vacuous.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct PremiseCounts {
+pub struct CheckPremiseCounts {
     /// Leaders that had lasting contact with a majority, with PreVote, CheckQuorum and stickiness on.
-    pub reigns: u64,
+    pub stable_leaders: u64,
     /// Times without a leader, while a majority was up and connected.
-    pub unled: u64,
+    pub leaderless_periods: u64,
     /// Transfers to a server that was caught up, which nothing disturbed.
     pub transfers: u64,
     /// Requests that ended.
     pub requests: u64,
 }
 
-impl PremiseCounts {
-    pub fn add(&mut self, other: &PremiseCounts) {
-        self.reigns += other.reigns;
-        self.unled += other.unled;
+impl CheckPremiseCounts {
+    pub fn add(&mut self, other: &CheckPremiseCounts) {
+        self.stable_leaders += other.stable_leaders;
+        self.leaderless_periods += other.leaderless_periods;
         self.transfers += other.transfers;
         self.requests += other.requests;
     }
 }
 
-impl fmt::Display for PremiseCounts {
+impl fmt::Display for CheckPremiseCounts {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let PremiseCounts { reigns, unled, transfers, requests } = self;
+        let CheckPremiseCounts { stable_leaders: reigns, leaderless_periods: unled, transfers, requests } =
+            self;
         write!(f, "{reigns} heard leaders, {unled} times unled, {transfers} transfers, {requests} requests")
     }
 }
@@ -44,11 +47,11 @@ impl fmt::Display for PremiseCounts {
 pub struct ObservedEvent<'a> {
     pub world: &'a World,
     pub event: &'a Event,
-    pub past: &'a ObservedHistory,
+    pub past: &'a EarlierEventFacts,
 }
 
 /// The facts about earlier events that several checks need.
-pub struct ObservedHistory {
+pub struct EarlierEventFacts {
     /// Since when a server has been running without a crash.
     pub up_since_us: [u64; MAX_SERVERS as usize],
     /// When each server last resumed from a pause.
@@ -63,9 +66,9 @@ pub struct ObservedHistory {
     pub drift_ppm: u64,
 }
 
-impl ObservedHistory {
-    fn new(world: &World) -> ObservedHistory {
-        ObservedHistory {
+impl EarlierEventFacts {
+    fn new(world: &World) -> EarlierEventFacts {
+        EarlierEventFacts {
             up_since_us: [0; MAX_SERVERS as usize],
             resumed_us: [0; MAX_SERVERS as usize],
             candidates: Default::default(),
@@ -159,48 +162,48 @@ pub fn is_led(world: &World) -> bool {
     })
 }
 
-pub struct CombinationObserver {
+pub struct FeaturePairChecker {
     checker: PropertyChecker,
-    past: ObservedHistory,
-    reigns: LeaderStabilityCheck,
-    led: ElectionDeadlineCheck,
-    transfers: TransferCheck,
-    answers: ClientReplyCheck,
+    past: EarlierEventFacts,
+    leader_stability: LeaderStabilityCheck,
+    election_deadline: ElectionDeadlineCheck,
+    transfers: LeadershipTransferCheck,
+    client_replies: ClientReplyCheck,
     /// The rules' decisions during the current event.
     guards: Vec<Guard>,
-    wrong: Option<String>,
+    failure: Option<String>,
 }
 
-impl CombinationObserver {
-    pub fn new(world: &World) -> CombinationObserver {
-        CombinationObserver {
+impl FeaturePairChecker {
+    pub fn new(world: &World) -> FeaturePairChecker {
+        FeaturePairChecker {
             checker: PropertyChecker::new(world),
-            past: ObservedHistory::new(world),
-            reigns: LeaderStabilityCheck::default(),
-            led: ElectionDeadlineCheck::default(),
-            transfers: TransferCheck::default(),
-            answers: ClientReplyCheck::default(),
+            past: EarlierEventFacts::new(world),
+            leader_stability: LeaderStabilityCheck::default(),
+            election_deadline: ElectionDeadlineCheck::default(),
+            transfers: LeadershipTransferCheck::default(),
+            client_replies: ClientReplyCheck::default(),
             guards: Vec::new(),
-            wrong: None,
+            failure: None,
         }
     }
 
     /// Returns the first failure, if any.
     pub fn wrong(&self) -> Option<&str> {
-        self.wrong.as_deref()
+        self.failure.as_deref()
     }
 
-    pub fn held(&self) -> PremiseCounts {
-        PremiseCounts {
-            reigns: self.reigns.held(),
-            unled: self.led.held,
-            transfers: self.transfers.held,
-            requests: self.answers.held,
+    pub fn held(&self) -> CheckPremiseCounts {
+        CheckPremiseCounts {
+            stable_leaders: self.leader_stability.held(),
+            leaderless_periods: self.election_deadline.premise_count,
+            transfers: self.transfers.premise_count,
+            requests: self.client_replies.premise_count,
         }
     }
 }
 
-impl GuardObserver for CombinationObserver {
+impl GuardObserver for FeaturePairChecker {
     fn watches(&self) -> bool {
         true
     }
@@ -210,18 +213,18 @@ impl GuardObserver for CombinationObserver {
     }
 }
 
-impl WorldObserver for CombinationObserver {
-    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
+impl WorldObserver for FeaturePairChecker {
+    fn happened(&mut self, world: &World, step: &StepFactsForChecker, event: Option<Event>) {
         self.checker.check_step(world, step);
         let event = &event.expect("one who watches is told");
         // Check leaders before updating the history, since that check needs the terms from before this event.
         let before = ObservedEvent { world, event, past: &self.past };
-        let mut wrong = self.reigns.look(before);
+        let mut wrong = self.leader_stability.look(before);
         self.past.note(world, event);
         let sight = ObservedEvent { world, event, past: &self.past };
-        wrong = wrong.or(self.transfers.look(sight)).or(self.answers.look(sight));
-        wrong = wrong.or(self.led.look(sight, self.transfers.accepted_us));
-        wrong = wrong.or_else(|| administration::look(sight, &self.guards));
+        wrong = wrong.or(self.transfers.look(sight)).or(self.client_replies.look(sight));
+        wrong = wrong.or(self.election_deadline.look(sight, self.transfers.accepted_us));
+        wrong = wrong.or_else(|| admin_request_checks::look(sight, &self.guards));
         self.guards.clear();
         // With very short sessions, clients expire each other's, so their progress is not guaranteed (D6.3).
         let options = world.options();
@@ -234,8 +237,8 @@ impl WorldObserver for CombinationObserver {
             .iter()
             .find(counts)
             .map(|it| format!("{:?}: {}", it.property, it.sentence));
-        if self.wrong.is_none() {
-            self.wrong = wrong.or(lamp).map(|failure| format!("at {} ms: {failure}", event.at_us / 1000));
+        if self.failure.is_none() {
+            self.failure = wrong.or(lamp).map(|failure| format!("at {} ms: {failure}", event.at_us / 1000));
         }
     }
 }

@@ -1,15 +1,15 @@
 //! Checks that an undisturbed leadership transfer (D3.10) ends with its target as the leader.
 
-use super::observer::{ObservedEvent, ObservedHistory, active, active_set, is_healthy};
+use super::observer::{EarlierEventFacts, ObservedEvent, active, active_set, is_healthy};
 use wavetank::raft::{MessageBody, RoleName, ServerId, Term, Timer, quorum};
 use wavetank::sim::{Action, DropReason, Event, EventKind, PacketContent, Server, SimOptions, World};
 
 #[derive(Default)]
-pub struct TransferCheck {
+pub struct LeadershipTransferCheck {
     /// When the last transfer was accepted.
     pub accepted_us: Option<u64>,
     under_way: Option<PendingTransfer>,
-    pub held: u64,
+    pub premise_count: u64,
 }
 
 /// A transfer that a leader has accepted.
@@ -24,7 +24,7 @@ struct PendingTransfer {
     lost: bool,
 }
 
-impl TransferCheck {
+impl LeadershipTransferCheck {
     pub fn look(&mut self, sight: ObservedEvent) -> Option<String> {
         let ObservedEvent { world, event, past } = sight;
         if let EventKind::Acted { action: Action::Transfer { to, .. }, refused: None } = event.what
@@ -38,7 +38,7 @@ impl TransferCheck {
         }
         let handover = self.under_way.as_mut()?;
         if handover.succeeded(event) {
-            self.held += u64::from(handover.asked_us.is_some());
+            self.premise_count += u64::from(handover.asked_us.is_some());
             self.under_way = None;
             return None;
         }
@@ -59,7 +59,7 @@ impl TransferCheck {
 }
 
 /// Returns the time allowed from TimeoutNow to a new leader: three messages and their disk writes.
-fn within_us(options: &SimOptions, past: &ObservedHistory, lost: bool) -> u64 {
+fn within_us(options: &SimOptions, past: &EarlierEventFacts, lost: bool) -> u64 {
     let again_us = past.by_slowest_us(options.heartbeat_us) + options.link.latency.max_us;
     3 * options.link.latency.max_us + 10 * options.fsync.max_us + 1000 + if lost { again_us } else { 0 }
 }
@@ -88,7 +88,7 @@ impl PendingTransfer {
 
     /// Returns whether the transfer can still be checked while its target catches up, and records when
     /// TimeoutNow is sent.
-    fn waits(&mut self, world: &World, event: &Event, past: &ObservedHistory) -> bool {
+    fn waits(&mut self, world: &World, event: &Event, past: &EarlierEventFacts) -> bool {
         let leader = world.server(self.from).and_then(|server| server.node.leadership());
         let Some(transfer) = leader.and_then(|leading| leading.transfer) else { return false };
         if transfer.sent {
@@ -100,7 +100,7 @@ impl PendingTransfer {
     }
 
     /// Returns whether the transfer is still undisturbed, and so must succeed.
-    fn goes_on(&mut self, world: &World, event: &Event, past: &ObservedHistory) -> bool {
+    fn goes_on(&mut self, world: &World, event: &Event, past: &EarlierEventFacts) -> bool {
         if self.asked_us.is_none() {
             return self.waits(world, event, past);
         }

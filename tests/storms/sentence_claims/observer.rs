@@ -1,7 +1,7 @@
 //! An observer that keeps the servers' states from before each event, and verifies every claim about the
 //! event.
 
-use super::verify::{ClaimContext, unmentioned_changes, verify_claim, wrong_commands};
+use super::verify::{SentenceClaimContext, unmentioned_changes, verify_claim, wrong_commands};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use wavetank::check::{Property, PropertyChecker, Violation};
@@ -10,56 +10,56 @@ use wavetank::explore::FaultRunObserver;
 use wavetank::raft::{
     Guard, GuardObserver, Message, MessageBody, Node, Role, RoleName, ServerId, ServerSet, Term, Timer,
 };
-use wavetank::sim::{Event, EventKind, PacketContent, Server, StepReport, World, WorldObserver};
+use wavetank::sim::{Event, EventKind, PacketContent, Server, StepFactsForChecker, World, WorldObserver};
 
 /// The number of earlier events that are kept for describing an event.
 const REMEMBERED: usize = 4000;
 
 /// The parts of a server's earlier state that claims refer to.
 #[derive(Clone)]
-pub struct EarlierServerState {
+pub struct ServerStateBeforeEvent {
     pub node: Node,
     pub up: bool,
     /// Those of a candidate's votes that answered a request of an older term.
     pub stale: ServerSet,
 }
 
-pub struct ClaimObserver {
+pub struct SentenceClaimChecker {
     checker: PropertyChecker,
     guards: Vec<Guard>,
     trace: VecDeque<Arc<Event>>,
-    servers: BTreeMap<ServerId, EarlierServerState>,
+    servers: BTreeMap<ServerId, ServerStateBeforeEvent>,
     /// Each term's first leader, and whether it was elected in that term.
     leaders: BTreeMap<Term, (ServerId, bool)>,
     /// How often a term had two leaders.
     pub two_leaders: u64,
-    pub wrong: Vec<String>,
+    pub failures: Vec<String>,
     pub claims: u64,
 }
 
-impl ClaimObserver {
-    pub fn new(world: &World) -> ClaimObserver {
+impl SentenceClaimChecker {
+    pub fn new(world: &World) -> SentenceClaimChecker {
         let servers = world.servers().iter().map(|server| (server.node.id(), seen(server, ServerSet::EMPTY)));
         let lead = world.servers().iter().filter(|server| server.up && server.node.is_leader());
         let leaders = lead.map(|server| (server.node.term(), (server.node.id(), true)));
-        ClaimObserver {
+        SentenceClaimChecker {
             checker: PropertyChecker::new(world),
             guards: Vec::new(),
             trace: VecDeque::new(),
             servers: servers.collect(),
             leaders: leaders.collect(),
             two_leaders: 0,
-            wrong: Vec::new(),
+            failures: Vec::new(),
             claims: 0,
         }
     }
 }
 
-fn seen(server: &Server, stale: ServerSet) -> EarlierServerState {
-    EarlierServerState { node: server.node.clone(), up: server.up, stale }
+fn seen(server: &Server, stale: ServerSet) -> ServerStateBeforeEvent {
+    ServerStateBeforeEvent { node: server.node.clone(), up: server.up, stale }
 }
 
-impl GuardObserver for ClaimObserver {
+impl GuardObserver for SentenceClaimChecker {
     fn watches(&self) -> bool {
         true
     }
@@ -69,8 +69,8 @@ impl GuardObserver for ClaimObserver {
     }
 }
 
-impl WorldObserver for ClaimObserver {
-    fn happened(&mut self, world: &World, stepped: &StepReport, event: Option<Event>) {
+impl WorldObserver for SentenceClaimChecker {
+    fn happened(&mut self, world: &World, stepped: &StepFactsForChecker, event: Option<Event>) {
         self.checker.happened(world, stepped, None);
         let mut event = event.expect("a watcher is told");
         event.guards = std::mem::take(&mut self.guards)[..].into();
@@ -83,7 +83,7 @@ impl WorldObserver for ClaimObserver {
         let event_sentence = sentence(&event, scene);
         let stale = event.server.map(|id| self.stale_now(world, &event, id)).unwrap_or_default();
         let text = event_sentence.text.to_string();
-        let moment = ClaimContext { world, event: &event, before: &self.servers, stale, text: &text };
+        let moment = SentenceClaimContext { world, event: &event, before: &self.servers, stale, text: &text };
         let found = event_sentence
             .claims
             .iter()
@@ -95,14 +95,14 @@ impl WorldObserver for ClaimObserver {
         let found = found.chain(skipped.then(|| "it matters, but is skipped as routine".into()));
         let found: Vec<String> =
             found.map(|why| format!("event {}: {}\n    {why}", event.id.0, text)).collect();
-        self.wrong.extend(found);
+        self.failures.extend(found);
         self.claims += event_sentence.claims.len() as u64;
         self.judge_leader(world, &event);
         self.remember(world, &event, stale);
     }
 }
 
-impl ClaimObserver {
+impl SentenceClaimChecker {
     /// Saves the server states that an event may have changed: all after an action, and otherwise only one.
     fn remember(&mut self, world: &World, event: &Event, stale: ServerSet) {
         let all = matches!(event.what, EventKind::Acted { .. });
@@ -147,7 +147,8 @@ impl ClaimObserver {
         };
         let expected = format!("Term {term} has two leaders: {how}.");
         if violation.sentence.to_string() != expected {
-            self.wrong.push(format!("event {}: {}\n    right: {expected}", event.id.0, violation.sentence));
+            self.failures
+                .push(format!("event {}: {}\n    right: {expected}", event.id.0, violation.sentence));
         }
     }
 
@@ -200,7 +201,7 @@ pub fn counted(node: &Node) -> (RoleName, ServerSet, u32) {
     }
 }
 
-impl FaultRunObserver for ClaimObserver {
+impl FaultRunObserver for SentenceClaimChecker {
     fn checker(&self) -> &PropertyChecker {
         &self.checker
     }

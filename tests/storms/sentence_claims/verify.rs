@@ -1,9 +1,9 @@
 //! Verifies a sentence's claim against its event, the messages sent, and the servers before and after.
 
-use super::observer::{EarlierServerState, counted};
+use super::observer::{ServerStateBeforeEvent, counted};
 use std::collections::BTreeMap;
-use wavetank::explain::{DiskWriteKind, EntryOutcome, RoleChangeCause, SentenceClaim};
-use wavetank::i18n::{LocalizedText, TextArgument};
+use wavetank::explain::{DiskWriteKind, LogEntriesChange, RoleChangeCause, SentenceClaim};
+use wavetank::i18n::{LocalizedText, LocalizedTextArgument};
 use wavetank::kv::{KvCommand, Op};
 use wavetank::raft::{
     AppendOutcome, Configuration, Index, Message, MessageBody, Node, Payload, ReadMode, RoleName, Rule,
@@ -12,29 +12,29 @@ use wavetank::raft::{
 use wavetank::sim::{Action, Endpoint, Event, EventKind, PacketContent, Server, World};
 
 /// An event, with the context needed to verify claims about it.
-pub struct ClaimContext<'a> {
+pub struct SentenceClaimContext<'a> {
     /// The world after the event.
     pub world: &'a World,
     pub event: &'a Event,
     /// The servers before the event.
-    pub before: &'a BTreeMap<ServerId, EarlierServerState>,
+    pub before: &'a BTreeMap<ServerId, ServerStateBeforeEvent>,
     /// Those of a candidate's votes that answered a request of an older term.
     pub stale: ServerSet,
     pub text: &'a str,
 }
 
-type ClaimResult = Result<(), String>;
+type ClaimVerificationResult = Result<(), String>;
 
-fn ensure(holds: bool, why: impl FnOnce() -> String) -> ClaimResult {
+fn ensure(holds: bool, why: impl FnOnce() -> String) -> ClaimVerificationResult {
     if holds { Ok(()) } else { Err(why()) }
 }
 
-impl ClaimContext<'_> {
+impl SentenceClaimContext<'_> {
     fn now(&self, id: ServerId) -> Result<&Server, String> {
         self.world.server(id).ok_or_else(|| format!("there is no {id}"))
     }
 
-    fn was(&self, id: ServerId) -> Result<&EarlierServerState, String> {
+    fn was(&self, id: ServerId) -> Result<&ServerStateBeforeEvent, String> {
         self.before.get(&id).ok_or_else(|| format!("there was no {id}"))
     }
 
@@ -83,7 +83,7 @@ fn is_majority(configuration: &Configuration, of: ServerSet) -> bool {
     enough(configuration.voters) && (configuration.outgoing.is_empty() || enough(configuration.outgoing))
 }
 
-pub fn verify_claim(moment: &ClaimContext, claim: &SentenceClaim) -> ClaimResult {
+pub fn verify_claim(moment: &SentenceClaimContext, claim: &SentenceClaim) -> ClaimVerificationResult {
     named(moment, claim)?;
     match *claim {
         SentenceClaim::Role { server, role, term, because } => {
@@ -209,15 +209,15 @@ pub fn verify_claim(moment: &ClaimContext, claim: &SentenceClaim) -> ClaimResult
 }
 
 /// Commands that a sentence gives for entries, and that the server's log did not hold there before the event.
-pub fn wrong_commands(moment: &ClaimContext, text: &LocalizedText) -> Vec<String> {
+pub fn wrong_commands(moment: &SentenceClaimContext, text: &LocalizedText) -> Vec<String> {
     let arg = |wanted: &str| text.args().iter().find(|(name, _)| *name == wanted).map(|(_, arg)| arg);
     if !["event-command-at", "event-discards-command"].contains(&text.name()) {
         let inner = text.args().iter().flat_map(|(_, arg)| match arg {
-            TextArgument::All(all) => all.as_slice(),
+            LocalizedTextArgument::All(all) => all.as_slice(),
             one => std::slice::from_ref(one),
         });
-        let inner =
-            inner.filter_map(|arg| if let TextArgument::Said(text) = arg { Some(text) } else { None });
+        let inner = inner
+            .filter_map(|arg| if let LocalizedTextArgument::Said(text) = arg { Some(text) } else { None });
         return inner.flat_map(|text| wrong_commands(moment, text)).collect();
     }
     let index = Index(arg("index").unwrap().to_string().replace(',', "").parse().unwrap());
@@ -235,7 +235,7 @@ pub fn wrong_commands(moment: &ClaimContext, text: &LocalizedText) -> Vec<String
 }
 
 /// Checks that the sentence's text mentions the servers and numbers of its claim.
-fn named(moment: &ClaimContext, claim: &SentenceClaim) -> ClaimResult {
+fn named(moment: &SentenceClaimContext, claim: &SentenceClaim) -> ClaimVerificationResult {
     let (servers, numbers): (Vec<ServerId>, Vec<u64>) = match *claim {
         SentenceClaim::Role { server, because, .. } => match because {
             RoleChangeCause::HigherTerm { saw, .. } => (vec![server], vec![saw.0]),
@@ -284,7 +284,11 @@ fn named(moment: &ClaimContext, claim: &SentenceClaim) -> ClaimResult {
     missing.map_or(Ok(()), |word| Err(format!("the words do not name {word}")))
 }
 
-fn is_because(moment: &ClaimContext, server: ServerId, because: RoleChangeCause) -> ClaimResult {
+fn is_because(
+    moment: &SentenceClaimContext,
+    server: ServerId,
+    because: RoleChangeCause,
+) -> ClaimVerificationResult {
     let (before, after) = moment.both(server)?;
     let (what, arrived) = (&moment.event.what, moment.arrived());
     let holds = match because {
@@ -324,11 +328,11 @@ fn is_because(moment: &ClaimContext, server: ServerId, because: RoleChangeCause)
 }
 
 fn vote(
-    moment: &ClaimContext,
+    moment: &SentenceClaimContext,
     voter: ServerId,
     candidate: ServerId,
     answer: (Term, bool, bool),
-) -> ClaimResult {
+) -> ClaimVerificationResult {
     let sent = moment.messages_from(voter);
     let answers =
         sent.iter().filter(|message| message.to == candidate).filter_map(|message| match message.body {
@@ -348,7 +352,11 @@ fn vote(
 }
 
 /// Verifies a claim about the votes that a candidate has, or had when it won.
-fn votes(moment: &ClaimContext, candidate: ServerId, claim: &SentenceClaim) -> ClaimResult {
+fn votes(
+    moment: &SentenceClaimContext,
+    candidate: ServerId,
+    claim: &SentenceClaim,
+) -> ClaimVerificationResult {
     let SentenceClaim::Votes { voters, stale, counted: number, majority, pre, .. } = *claim else {
         return Ok(());
     };
@@ -380,11 +388,11 @@ fn votes(moment: &ClaimContext, candidate: ServerId, claim: &SentenceClaim) -> C
 }
 
 fn entries(
-    moment: &ClaimContext,
+    moment: &SentenceClaimContext,
     server: ServerId,
     (from, to): (Index, Index),
-    fate: EntryOutcome,
-) -> ClaimResult {
+    fate: LogEntriesChange,
+) -> ClaimVerificationResult {
     let (before, after) = moment.both(server)?;
     let (was, is) = (before.log(), after.log());
     let follower =
@@ -393,39 +401,39 @@ fn entries(
         let (was_term, is_term, brought) =
             (was.term_at(index), is.term_at(index), moment.brought(before, index));
         let holds = match fate {
-            EntryOutcome::Stored if follower => is_term.is_some() && is_term == brought,
-            EntryOutcome::Stored => index > was.last_index() && is_term == Some(after.term()),
-            EntryOutcome::Present => {
+            LogEntriesChange::Stored if follower => is_term.is_some() && is_term == brought,
+            LogEntriesChange::Stored => index > was.last_index() && is_term == Some(after.term()),
+            LogEntriesChange::Present => {
                 brought.is_some() && (index <= is.base_index() || (is_term == brought && was_term == is_term))
             }
-            EntryOutcome::Deleted => index <= was.last_index() && (index > from || is_term != was_term),
-            EntryOutcome::Cut => index <= was.last_index() && !moment.is_on(Rule::TruncateOnlyOnConflict),
-            EntryOutcome::Kept => was_term == is_term && (index > from || is_term != brought),
-            EntryOutcome::Lost => index <= was.last_index() && index > is.last_index(),
+            LogEntriesChange::Deleted => index <= was.last_index() && (index > from || is_term != was_term),
+            LogEntriesChange::Cut => index <= was.last_index() && !moment.is_on(Rule::TruncateOnlyOnConflict),
+            LogEntriesChange::Kept => was_term == is_term && (index > from || is_term != brought),
+            LogEntriesChange::Lost => index <= was.last_index() && index > is.last_index(),
         };
         ensure(holds, || format!("{index}: was {was_term:?}, is {is_term:?}, brought {brought:?}"))?;
     }
     let written = moment.event.change.as_ref().and_then(|change| change.log_from);
     let ends = match fate {
-        EntryOutcome::Stored => written.is_some_and(|first| first <= from),
-        EntryOutcome::Deleted | EntryOutcome::Cut => {
+        LogEntriesChange::Stored => written.is_some_and(|first| first <= from),
+        LogEntriesChange::Deleted | LogEntriesChange::Cut => {
             let spared = !moment.is_on(Rule::NewTailReplacesSuffix);
             spared || to == was.last_index()
         }
-        EntryOutcome::Lost => to == was.last_index(),
-        EntryOutcome::Present => written.is_none(),
-        EntryOutcome::Kept => !moment.is_on(Rule::DeleteConflicts),
+        LogEntriesChange::Lost => to == was.last_index(),
+        LogEntriesChange::Present => written.is_none(),
+        LogEntriesChange::Kept => !moment.is_on(Rule::DeleteConflicts),
     };
     ensure(ends, || format!("written from {written:?}, the log ended at {}", was.last_index()))
 }
 
 fn copies(
-    moment: &ClaimContext,
+    moment: &SentenceClaimContext,
     leader: ServerId,
     index: Index,
     on: ServerSet,
     majority: bool,
-) -> ClaimResult {
+) -> ClaimVerificationResult {
     let (before, after) = moment.both(leader)?;
     let configuration = before.configuration();
     ensure(is_majority(configuration, on) == majority, || format!("of {configuration}"))?;
@@ -449,7 +457,7 @@ fn copies(
     ensure(expected == on, || format!("it counts {expected}"))
 }
 
-fn durable(server: &Server, what: DiskWriteKind, lies: bool) -> ClaimResult {
+fn durable(server: &Server, what: DiskWriteKind, lies: bool) -> ClaimVerificationResult {
     ensure(server.disk.lies == lies, || format!("the disk lies: {}", server.disk.lies))?;
     let disk = &server.disk.durable;
     let holds = match what {
@@ -465,7 +473,12 @@ fn durable(server: &Server, what: DiskWriteKind, lies: bool) -> ClaimResult {
     ensure(holds, || format!("on the disk: {:?}, the log up to {}", disk.hard, disk.log.last_index()))
 }
 
-fn snapshot(moment: &ClaimContext, server: ServerId, upto: Index, installed: bool) -> ClaimResult {
+fn snapshot(
+    moment: &SentenceClaimContext,
+    server: ServerId,
+    upto: Index,
+    installed: bool,
+) -> ClaimVerificationResult {
     let (before, after) = moment.both(server)?;
     if installed {
         let is = after.snapshot().map(|snapshot| snapshot.index);
@@ -482,7 +495,7 @@ fn snapshot(moment: &ClaimContext, server: ServerId, upto: Index, installed: boo
 }
 
 /// Returns the changes to a running server that no claim mentions.
-pub fn unmentioned_changes(moment: &ClaimContext, claims: &[SentenceClaim]) -> Vec<String> {
+pub fn unmentioned_changes(moment: &SentenceClaimContext, claims: &[SentenceClaim]) -> Vec<String> {
     let Some((server, change)) = moment.event.server.zip(moment.event.change.as_ref()) else {
         return Vec::new();
     };

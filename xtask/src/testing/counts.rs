@@ -1,7 +1,7 @@
 //! Counts tests from what their runners print.
 
 use super::slowest::TestFileDurations;
-use crate::subprocess::{TaskResult, line, run_streaming};
+use crate::subprocess::{TaskResult, format_command_line, run_streaming};
 use std::fmt;
 use std::iter::Sum;
 use std::ops::AddAssign;
@@ -17,7 +17,7 @@ pub struct TestCounts {
 
 impl TestCounts {
     /// Returns the counts for a single test.
-    pub fn of(passed: bool) -> TestCounts {
+    pub fn single(passed: bool) -> TestCounts {
         TestCounts { passed: passed.into(), failed: (!passed).into(), skipped: 0 }
     }
 
@@ -25,7 +25,7 @@ impl TestCounts {
     pub fn or_failure(outcome: TaskResult<TestCounts>) -> TestCounts {
         outcome.unwrap_or_else(|sentence| {
             eprintln!("xtask: {sentence}");
-            TestCounts::of(false)
+            TestCounts::single(false)
         })
     }
 
@@ -59,7 +59,7 @@ impl fmt::Display for TestCounts {
 
 /// Runs Rust tests, shows what they print, and adds up their results.
 pub fn run_rust(tests: &mut Command, times: &TestFileDurations) -> TaskResult<TestCounts> {
-    println!("xtask: {}", line(tests));
+    println!("xtask: {}", format_command_line(tests));
     let mut sum = TestCounts::default();
     let mut name = String::from("compiling");
     let mut start = Instant::now();

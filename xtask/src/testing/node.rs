@@ -3,7 +3,7 @@
 use super::counts::{TestCounts, node_result};
 use super::{TestSelection, TestTier, find_prebuilt, rust};
 use crate::subprocess::{TaskResult, command, format_duration};
-use crate::{browser, npm, project, setup};
+use crate::{browser_setup, npm, repo_files, setup};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
@@ -19,32 +19,32 @@ const LONG_FILE_LIMIT_MS: u32 = 90 * 60 * 1000;
 const WORKERS: usize = 3;
 
 /// The environment variables that tell a test file which builds to test.
-pub type TestEnvironment = Vec<(&'static str, OsString)>;
+pub type NodeTestEnvVars = Vec<(&'static str, OsString)>;
 
 /// Tests the npm package in Node and in a browser, its types, the frozen clients of releases, and the
 /// JavaScript linter.
-pub fn package(selection: TestSelection) -> TaskResult<TestCounts> {
-    let files = selected(selection, [files("tests/npm")?, files("tests/lint")?].concat());
+pub fn test_npm_package(selection: TestSelection) -> TaskResult<TestCounts> {
+    let files = filter_files(selection, [files("tests/npm")?, files("tests/lint")?].concat());
     if files.is_empty() {
         return Ok(TestCounts::default());
     }
-    setup::python()?;
+    setup::ensure_python()?;
     // The package's browser test uses the dependencies of the page's tests.
     ["tests/page", "tests/npm", "tools/lint"].into_iter().try_for_each(setup::node_modules)?;
     let package =
         find_prebuilt("WAVETANK_PACKAGE").unwrap_or_else(|| npm::build(&selection.build_site()?))?;
     let environment = vec![
-        ("CHROME", browser::chrome()?.into()),
+        ("CHROME", browser_setup::ensure_chrome()?.into()),
         ("PATH", setup::add_go_to_path()?),
         ("WAVETANK_PACKAGE", package.into()),
-        ("WAVETANK_PROGRAM", rust::program()?.into()),
+        ("WAVETANK_PROGRAM", rust::build_cli()?.into()),
     ];
     Ok(run_files(selection, &files, &environment))
 }
 
 /// The test files of a folder, by their paths from the root.
 pub fn files(folder: &str) -> TaskResult<Vec<PathBuf>> {
-    let found = project::files_in(&project::root().join(folder), ".test.mjs");
+    let found = repo_files::files_in(&repo_files::root().join(folder), ".test.mjs");
     if found.is_empty() {
         return Err(format!("there are no test files in {folder}."));
     }
@@ -52,10 +52,10 @@ pub fn files(folder: &str) -> TaskResult<Vec<PathBuf>> {
 }
 
 /// The files that have the filter in their path or their text.
-pub fn selected(selection: TestSelection, mut files: Vec<PathBuf>) -> Vec<PathBuf> {
+pub fn filter_files(selection: TestSelection, mut files: Vec<PathBuf>) -> Vec<PathBuf> {
     if let Some(filter) = selection.filter {
         files.retain(|file| {
-            is_named(file, filter) || project::read(file).is_ok_and(|text| text.contains(filter))
+            is_named(file, filter) || repo_files::read(file).is_ok_and(|text| text.contains(filter))
         });
     }
     files
@@ -65,7 +65,7 @@ fn is_named(file: &Path, filter: &str) -> bool {
     file.to_string_lossy().contains(filter)
 }
 
-pub fn run_files(selection: TestSelection, files: &[PathBuf], environment: &TestEnvironment) -> TestCounts {
+pub fn run_files(selection: TestSelection, files: &[PathBuf], environment: &NodeTestEnvVars) -> TestCounts {
     in_parallel(files.iter(), |file| run_file(selection, file, environment))
 }
 
@@ -79,12 +79,12 @@ fn in_parallel<J>(
     let work = || std::iter::from_fn(next).map(&run).map(TestCounts::or_failure).sum();
     thread::scope(|scope| {
         let workers = [(); WORKERS].map(|()| scope.spawn(work));
-        workers.into_iter().map(|worker| worker.join().unwrap_or(TestCounts::of(false))).sum()
+        workers.into_iter().map(|worker| worker.join().unwrap_or(TestCounts::single(false))).sum()
     })
 }
 
 /// Runs one file, once. Its output is printed at its end, so that two files do not mix.
-fn run_file(selection: TestSelection, file: &Path, environment: &TestEnvironment) -> TaskResult<TestCounts> {
+fn run_file(selection: TestSelection, file: &Path, environment: &NodeTestEnvVars) -> TaskResult<TestCounts> {
     let mut node = command("node");
     let limit_ms = if selection.tier == TestTier::Long { LONG_FILE_LIMIT_MS } else { FILE_LIMIT_MS };
     node.args(["--test", "--test-reporter=spec", &format!("--test-timeout={limit_ms}")]);
@@ -125,7 +125,7 @@ mod tests {
                 site: &Default::default(),
                 times: &Default::default(),
             };
-            selected(selection, vec!["Trunk.toml".into(), "rustfmt.toml".into()])
+            filter_files(selection, vec!["Trunk.toml".into(), "rustfmt.toml".into()])
         };
         assert_eq!(select("rustfmt"), [Path::new("rustfmt.toml")]);
         assert_eq!(select("public_url"), [Path::new("Trunk.toml")]);
@@ -135,7 +135,7 @@ mod tests {
     #[test]
     fn every_job_runs_once_and_an_error_is_a_failure() {
         let tally =
-            in_parallel(0..7, |job| if job == 3 { Err("no.".into()) } else { Ok(TestCounts::of(true)) });
+            in_parallel(0..7, |job| if job == 3 { Err("no.".into()) } else { Ok(TestCounts::single(true)) });
         assert_eq!(tally, TestCounts { passed: 6, failed: 1, skipped: 0 });
     }
 }

@@ -1,11 +1,11 @@
 //! The test phases that drive the page in a browser.
 
 use super::counts::TestCounts;
-use super::node::{self, TestEnvironment};
+use super::node::{self, NodeTestEnvVars};
 use super::{TestSelection, TestTier};
 use crate::subprocess::TaskResult;
-use crate::tools::{self, BuildTool};
-use crate::{browser, setup, trunk};
+use crate::wasm_build_tools::{self, BuildTool};
+use crate::{browser_setup, setup, trunk};
 use std::path::PathBuf;
 
 /// The book generators, from conda-forge, in which embedding a run is tested.
@@ -23,12 +23,12 @@ pub fn all(selection: TestSelection) -> TaskResult<TestCounts> {
     let files = [node::files("tests/page")?, node::files("tests/page/journeys")?].concat();
     run(selection, files.into_iter().skip(index).step_by(count).collect(), || {
         let mut environment = environment(selection.build_site()?)?;
-        browser::install_optional_browsers();
+        browser_setup::install_optional_browsers();
         // Override the earlier `CHROME`, since CI may only just have installed the headless shell.
-        environment.push(("CHROME", browser::for_page_tests()?.into()));
+        environment.push(("CHROME", browser_setup::for_page_tests()?.into()));
         if selection.tier == TestTier::Long {
             // The tests of runs embedded in books are skipped if these programs can't be installed.
-            match setup::conda("books", &BOOKS) {
+            match setup::ensure_conda_packages("books", &BOOKS) {
                 Ok(folder) => environment.push(("WAVETANK_BOOKS", folder.into())),
                 Err(why) => println!("xtask: {why}"),
             }
@@ -42,10 +42,10 @@ pub fn trunk(selection: TestSelection) -> TaskResult<TestCounts> {
     run(selection, vec!["tests/page/builds/trunk.test.mjs".into()], || {
         setup::node_modules("tests/page")?;
         Ok(vec![
-            ("CHROME", browser::chrome()?.into()),
-            ("WAVETANK_TRUNK", BuildTool::Trunk.provide()?.into()),
+            ("CHROME", browser_setup::ensure_chrome()?.into()),
+            ("WAVETANK_TRUNK", BuildTool::Trunk.find_or_install()?.into()),
             // Trunk would otherwise download wasm-bindgen from GitHub, which not every machine reaches.
-            ("PATH", tools::extend_path(&[BuildTool::WasmBindgen])?),
+            ("PATH", wasm_build_tools::extend_path(&[BuildTool::WasmBindgen])?),
         ])
     })
 }
@@ -54,13 +54,13 @@ pub fn trunk(selection: TestSelection) -> TaskResult<TestCounts> {
 fn run(
     selection: TestSelection,
     files: Vec<PathBuf>,
-    prepare: impl Fn() -> TaskResult<TestEnvironment>,
+    prepare: impl Fn() -> TaskResult<NodeTestEnvVars>,
 ) -> TaskResult<TestCounts> {
-    let files = node::selected(selection, files);
+    let files = node::filter_files(selection, files);
     Ok(if files.is_empty() { TestCounts::default() } else { node::run_files(selection, &files, &prepare()?) })
 }
 
-fn environment(site: PathBuf) -> TaskResult<TestEnvironment> {
+fn environment(site: PathBuf) -> TaskResult<NodeTestEnvVars> {
     setup::node_modules("tests/page")?;
-    Ok(vec![("CHROME", browser::chrome()?.into()), ("WAVETANK_SITE", site.into())])
+    Ok(vec![("CHROME", browser_setup::ensure_chrome()?.into()), ("WAVETANK_SITE", site.into())])
 }

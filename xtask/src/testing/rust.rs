@@ -2,10 +2,10 @@
 
 use super::counts::{TestCounts, run_rust};
 use super::{TestSelection, TestTier};
-use crate::browser::{self, ChromeInstallation};
-use crate::subprocess::{TaskResult, cargo, line, output, run, run_streaming};
-use crate::tools::BuildTool;
-use crate::{campaign_examples, project, setup};
+use crate::browser_setup::{self, ChromeInstallation};
+use crate::subprocess::{TaskResult, cargo, format_command_line, output, run, run_streaming};
+use crate::wasm_build_tools::BuildTool;
+use crate::{campaign_doc_tests, repo_files, setup};
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -52,13 +52,13 @@ fn go_kit(selection: TestSelection) -> TaskResult<TestCounts> {
         return Ok(TestCounts::default());
     }
     let mut test = setup::go_command("test", setup::GO_KIT)?;
-    println!("xtask: {}", line(&test));
-    run_streaming(test.arg("-count=1"), |_| ()).map(TestCounts::of)
+    println!("xtask: {}", format_command_line(&test));
+    run_streaming(test.arg("-count=1"), |_| ()).map(TestCounts::single)
 }
 
 fn prepare_native(selection: TestSelection) -> TaskResult<Command> {
-    setup::python()?;
-    setup::node()?;
+    setup::ensure_python()?;
+    setup::require_node()?;
     let mut test = cargo();
     test.args(["test", "--no-fail-fast"]);
     if selection.tier == TestTier::Long {
@@ -70,17 +70,17 @@ fn prepare_native(selection: TestSelection) -> TaskResult<Command> {
 }
 
 /// Builds the command line as the native tests do, and returns its path.
-pub fn program() -> TaskResult<PathBuf> {
+pub fn build_cli() -> TaskResult<PathBuf> {
     let built = output(cargo().args(["test", "--no-run", "--test", "cli"]).args(select_quick_packages()));
     built.ok_or("the command line does not compile: `cargo build --features cli` says why.")?;
-    Ok(project::target().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX)))
+    Ok(repo_files::target_dir().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX)))
 }
 
 /// The tests of tests/browser, which Rust's own harness cannot run: wasm-bindgen's opens a browser.
 pub fn wasm(selection: TestSelection) -> TaskResult<TestCounts> {
-    let browser = browser::set_up()?;
+    let browser = browser_setup::set_up()?;
     setup::wasm_target()?;
-    let runner = BuildTool::WasmBindgen.provide()?.with_file_name("wasm-bindgen-test-runner");
+    let runner = BuildTool::WasmBindgen.find_or_install()?.with_file_name("wasm-bindgen-test-runner");
     let mut test = cargo();
     test.args(["test", "--no-fail-fast", "--test", "browser"]).args(setup::FOR_WASM);
     // These tests hardly run these crates, so optimising them would only cost time.
@@ -98,13 +98,13 @@ pub fn wasm(selection: TestSelection) -> TaskResult<TestCounts> {
 
 /// Tells chromedriver which browser to open, and how.
 fn capabilities(browser: &ChromeInstallation) -> TaskResult<PathBuf> {
-    let file = project::target().join("xtask").join("webdriver.json");
+    let file = repo_files::target_dir().join("xtask").join("webdriver.json");
     // For paths, Rust's `{:?}` quoting is valid JSON.
     let text = format!(
         r#"{{ "goog:chromeOptions": {{ "binary": {:?}, "args": ["disable-gpu", "no-first-run", "disable-background-networking"] }} }}"#,
         browser.chrome.display().to_string()
     );
-    project::write(&file, &text).map(|()| file)
+    repo_files::write(&file, &text).map(|()| file)
 }
 
 /// Compares the protocol, the search and the linearizability checker with other programs, and tests the
@@ -113,7 +113,7 @@ pub fn peers(selection: TestSelection) -> TaskResult<TestCounts> {
     let wanted = |name: &&str| selection.filter.is_none_or(|filter| name.contains(filter));
     let run = |name: &str| match name {
         "engines" => {
-            campaign_examples::test().map(|(passed, failed)| TestCounts { passed, failed, skipped: 0 })
+            campaign_doc_tests::test().map(|(passed, failed)| TestCounts { passed, failed, skipped: 0 })
         }
         "guests" => guests(selection),
         mode => compare(mode),
@@ -135,6 +135,6 @@ fn guests(selection: TestSelection) -> TaskResult<TestCounts> {
 fn compare(mode: &str) -> TaskResult<TestCounts> {
     let mut run = cargo();
     run.args(["run", "--release", "--manifest-path", "peers/Cargo.toml", "--", mode]);
-    println!("xtask: {}", line(&run));
-    run_streaming(&mut run, |_| ()).map(TestCounts::of)
+    println!("xtask: {}", format_command_line(&run));
+    run_streaming(&mut run, |_| ()).map(TestCounts::single)
 }

@@ -75,7 +75,7 @@ impl<K, V> Map<K, V> {
 
 impl<K: Ord, V> Map<K, V> {
     /// Returns the index of `key`, or as `Err` the index at which to insert it.
-    fn place<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
+    fn search_index<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
@@ -88,7 +88,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &self.0[place].1)
+        self.search_index(key).ok().map(|place| &self.0[place].1)
     }
 
     /// Returns the value of `key` mutably.
@@ -96,7 +96,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &mut self.0[place].1)
+        self.search_index(key).ok().map(|place| &mut self.0[place].1)
     }
 
     /// Whether the map contains `key`.
@@ -105,12 +105,12 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).is_ok()
+        self.search_index(key).is_ok()
     }
 
     /// Sets the value of `key`, and returns its previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
+        match self.search_index(&key) {
             Ok(place) => Some(std::mem::replace(&mut self.0[place].1, value)),
             Err(place) => {
                 self.0.insert(place, (key, value));
@@ -121,7 +121,7 @@ impl<K: Ord, V> Map<K, V> {
 
     /// Returns the value of `key`, after inserting `value` if the key was missing.
     pub fn get_or_insert(&mut self, key: K, value: V) -> &mut V {
-        let place = match self.place(&key) {
+        let place = match self.search_index(&key) {
             Ok(place) => place,
             Err(place) => {
                 self.0.insert(place, (key, value));
@@ -136,7 +136,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| self.0.remove(place).1)
+        self.search_index(key).ok().map(|place| self.0.remove(place).1)
     }
 
     /// Iterates over the entries whose keys are at least `key`.
@@ -144,7 +144,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let (Ok(place) | Err(place)) = self.place(key);
+        let (Ok(place) | Err(place)) = self.search_index(key);
         self.0[place..].iter().map(pair)
     }
 
@@ -153,7 +153,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let (Ok(place) | Err(place)) = self.place(key);
+        let (Ok(place) | Err(place)) = self.search_index(key);
         self.0.drain(..place);
     }
 }
@@ -346,19 +346,19 @@ mod tests {
     use std::collections::BTreeMap;
 
     #[derive(Clone, Debug)]
-    enum MapOperation {
+    enum MapTestOperation {
         Insert(u8, u16),
         GetOrInsert(u8, u16),
         Remove(u8),
         BeginAt(u8),
     }
 
-    fn doings() -> impl Strategy<Value = Vec<MapOperation>> {
+    fn doings() -> impl Strategy<Value = Vec<MapTestOperation>> {
         let doing = prop_oneof![
-            4 => any::<(u8, u16)>().prop_map(|(key, value)| MapOperation::Insert(key % 32, value)),
-            2 => any::<(u8, u16)>().prop_map(|(key, value)| MapOperation::GetOrInsert(key % 32, value)),
-            2 => any::<u8>().prop_map(|key| MapOperation::Remove(key % 32)),
-            1 => any::<u8>().prop_map(|key| MapOperation::BeginAt(key % 8)),
+            4 => any::<(u8, u16)>().prop_map(|(key, value)| MapTestOperation::Insert(key % 32, value)),
+            2 => any::<(u8, u16)>().prop_map(|(key, value)| MapTestOperation::GetOrInsert(key % 32, value)),
+            2 => any::<u8>().prop_map(|key| MapTestOperation::Remove(key % 32)),
+            1 => any::<u8>().prop_map(|key| MapTestOperation::BeginAt(key % 8)),
         ];
         proptest::collection::vec(doing, 0..60)
     }
@@ -369,14 +369,14 @@ mod tests {
             let (mut ours, mut theirs) = (Map::new(), BTreeMap::new());
             for doing in doings {
                 match doing {
-                    MapOperation::Insert(key, value) => {
+                    MapTestOperation::Insert(key, value) => {
                         prop_assert_eq!(ours.insert(key, value), theirs.insert(key, value));
                     }
-                    MapOperation::GetOrInsert(key, value) => {
+                    MapTestOperation::GetOrInsert(key, value) => {
                         prop_assert_eq!(ours.get_or_insert(key, value), theirs.entry(key).or_insert(value));
                     }
-                    MapOperation::Remove(key) => prop_assert_eq!(ours.remove(&key), theirs.remove(&key)),
-                    MapOperation::BeginAt(key) => {
+                    MapTestOperation::Remove(key) => prop_assert_eq!(ours.remove(&key), theirs.remove(&key)),
+                    MapTestOperation::BeginAt(key) => {
                         ours.begin_at(&key);
                         theirs = theirs.split_off(&key);
                     }

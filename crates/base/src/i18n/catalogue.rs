@@ -1,13 +1,13 @@
 //! Holds the message catalogues of English and of the current language, and formats their messages.
 //!
-//! This is our own reader for a subset of Fluent. It stays because a caller's [`NameStyle`] spells terms for
+//! This is our own reader for a subset of Fluent. It stays because a caller's [`NameSpellingStyle`] spells terms for
 //! a single message, and capitalises an argument that begins a sentence. `fluent-bundle` fixes the terms for
 //! a whole bundle, and formats an argument without knowing its position. A test in `tests/locale` compares
 //! the two readers on every message.
 
-use super::localized_text::{LocalizedText, TextArgument};
-use super::name_style::NameStyle;
-use super::numbers;
+use super::localized_text::{LocalizedText, LocalizedTextArgument};
+use super::name_style::NameSpellingStyle;
+use super::value_formatting;
 use std::ops::Range;
 use std::sync::{PoisonError, RwLock};
 
@@ -75,7 +75,7 @@ pub fn names() -> Vec<String> {
 }
 
 fn pattern_of(name: &str) -> Option<String> {
-    super::coverage::record_use(name);
+    super::message_coverage::record_use(name);
     read_catalogues(|known| {
         known.translation.pattern(name).or_else(|| known.english.pattern(name)).map(String::from)
     })
@@ -145,22 +145,22 @@ fn locate_messages(file: &str, start: usize) -> Vec<(Range<usize>, Range<usize>)
 
 /// Turns messages into text, for one position in the output.
 #[derive(Clone, Copy)]
-pub(super) struct MessageFormatter<'a> {
-    names: &'a dyn NameStyle,
+pub(super) struct CatalogueMessageFormatter<'a> {
+    names: &'a dyn NameSpellingStyle,
     starts_sentence: bool,
 }
 
-impl<'a> MessageFormatter<'a> {
-    pub(super) fn new(names: &'a dyn NameStyle) -> Self {
-        MessageFormatter { names, starts_sentence: true }
+impl<'a> CatalogueMessageFormatter<'a> {
+    pub(super) fn new(names: &'a dyn NameSpellingStyle) -> Self {
+        CatalogueMessageFormatter { names, starts_sentence: true }
     }
 
     /// Returns the formatter for the position after `text`.
-    fn after(self, text: &str) -> Self {
+    fn positioned_after(self, text: &str) -> Self {
         if text.is_empty() {
             self
         } else {
-            MessageFormatter { starts_sentence: text.ends_with(". "), ..self }
+            CatalogueMessageFormatter { starts_sentence: text.ends_with(". "), ..self }
         }
     }
 
@@ -177,22 +177,22 @@ impl<'a> MessageFormatter<'a> {
         }
     }
 
-    pub(super) fn format_argument(self, argument: &TextArgument) -> String {
+    pub(super) fn format_argument(self, argument: &LocalizedTextArgument) -> String {
         match argument {
-            TextArgument::Name(name) => {
+            LocalizedTextArgument::Name(name) => {
                 self.names.spell_argument(name, self.starts_sentence).unwrap_or_else(|| name.clone())
             }
-            TextArgument::Number(number) => numbers::format_number(*number),
-            TextArgument::Time(us) => numbers::format_duration(*us),
-            TextArgument::Moment(us) => numbers::format_timestamp(*us),
-            TextArgument::Said(message) => self.format_message(message),
-            TextArgument::All(items) => {
+            LocalizedTextArgument::Number(number) => value_formatting::format_number(*number),
+            LocalizedTextArgument::Time(us) => value_formatting::format_duration(*us),
+            LocalizedTextArgument::Moment(us) => value_formatting::format_timestamp(*us),
+            LocalizedTextArgument::Said(message) => self.format_message(message),
+            LocalizedTextArgument::All(items) => {
                 let mut texts = Vec::new();
                 for item in items {
                     let starts_sentence = self.starts_sentence && texts.is_empty();
-                    texts.push(MessageFormatter { starts_sentence, ..self }.format_argument(item));
+                    texts.push(CatalogueMessageFormatter { starts_sentence, ..self }.format_argument(item));
                 }
-                numbers::format_list(&texts)
+                value_formatting::format_list(&texts)
             }
         }
     }
@@ -204,7 +204,7 @@ impl<'a> MessageFormatter<'a> {
         while let Some((before, placeable)) = rest.split_once('{') {
             text += before;
             let (inside, after) = placeable.split_at(find_closing_brace(placeable));
-            text += &self.after(&text).format_placeable(inside.trim(), message);
+            text += &self.positioned_after(&text).format_placeable(inside.trim(), message);
             rest = after.strip_prefix('}').unwrap_or(after);
         }
         text + rest
@@ -248,22 +248,22 @@ fn find_closing_brace(text: &str) -> usize {
     text.len()
 }
 
-fn argument_of<'a>(name: &str, text: &'a LocalizedText) -> Option<&'a TextArgument> {
+fn argument_of<'a>(name: &str, text: &'a LocalizedText) -> Option<&'a LocalizedTextArgument> {
     let name = name.strip_prefix('$')?;
     text.args().iter().find(|(other, _)| *other == name).map(|(_, argument)| argument)
 }
 
 /// Selects the variant that equals the argument, or else that of a number's plural category, or else the
 /// default.
-fn select_variant<'a>(variants: &'a str, argument: Option<&TextArgument>) -> &'a str {
+fn select_variant<'a>(variants: &'a str, argument: Option<&LocalizedTextArgument>) -> &'a str {
     let key = match argument {
-        Some(TextArgument::Number(number)) => number.to_string(),
+        Some(LocalizedTextArgument::Number(number)) => number.to_string(),
         Some(argument) => argument.to_string(),
         None => String::new(),
     };
     // English counts one as singular. Chinese has no plural: its messages have no variant `one`.
     let plural = match argument {
-        Some(TextArgument::Number(1)) => "one",
+        Some(LocalizedTextArgument::Number(1)) => "one",
         _ => "other",
     };
 
@@ -271,7 +271,7 @@ fn select_variant<'a>(variants: &'a str, argument: Option<&TextArgument>) -> &'a
     for (own, star, pattern) in parse_variants(variants) {
         let own = match own {
             _ if own == key => 3,
-            _ if own == plural && matches!(argument, Some(TextArgument::Number(_))) => 2,
+            _ if own == plural && matches!(argument, Some(LocalizedTextArgument::Number(_))) => 2,
             _ => u8::from(star),
         };
         if own > rank {
@@ -317,35 +317,38 @@ fn next_variant(text: &str) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::{DefaultNames, all, say};
+    use crate::i18n::{DefaultNameSpelling, all, say};
 
     /// Formats a pattern with these arguments.
-    fn plain(pattern: &str, args: &[(&'static str, TextArgument)]) -> String {
+    fn format_with_arguments(pattern: &str, args: &[(&'static str, LocalizedTextArgument)]) -> String {
         let mut message = LocalizedText::new("test");
         args.iter().for_each(|(name, arg)| message.set(name, arg.clone()));
-        MessageFormatter::new(&DefaultNames).format_pattern(pattern, &message)
+        CatalogueMessageFormatter::new(&DefaultNameSpelling).format_pattern(pattern, &message)
     }
 
     #[test]
     fn arguments_fill_their_placeholders() {
         let args = [
-            ("who", TextArgument::from("S1")),
-            ("n", TextArgument::from(1234_u64)),
+            ("who", LocalizedTextArgument::from("S1")),
+            ("n", LocalizedTextArgument::from(1234_u64)),
             ("voters", all(["S1", "S2"])),
         ];
-        assert_eq!(plain("{ $who } has {$n} votes of { $voters }", &args), "S1 has 1,234 votes of S1 and S2");
-        assert_eq!(plain(" { \"{\" }x{ \"}\" } ", &[]), "{x}");
+        assert_eq!(
+            format_with_arguments("{ $who } has {$n} votes of { $voters }", &args),
+            "S1 has 1,234 votes of S1 and S2"
+        );
+        assert_eq!(format_with_arguments(" { \"{\" }x{ \"}\" } ", &[]), "{x}");
         // An argument is never parsed as Fluent syntax.
-        assert_eq!(plain("{ $who }!", &[("who", "{ $n }".into())]), "{ $n }!");
+        assert_eq!(format_with_arguments("{ $who }!", &[("who", "{ $n }".into())]), "{ $n }!");
     }
 
     #[test]
     fn variants_are_chosen_by_text_by_number_and_by_plural() {
         let text = "{ $n ->\n    [0] none\n    [one] one { $what }\n   *[other] { $n } { $what }s\n}.";
-        let render = |n: u64| plain(text, &[("n", n.into()), ("what", "vote".into())]);
+        let render = |n: u64| format_with_arguments(text, &[("n", n.into()), ("what", "vote".into())]);
         assert_eq!([0, 1, 2].map(render), ["none.", "one vote.", "2 votes."]);
         let nested = "{ $a ->\n  [yes] { $b ->\n    [yes] both\n   *[no] one\n  }\n *[no] none\n}";
-        let render = |a: bool, b: bool| plain(nested, &[("a", a.into()), ("b", b.into())]);
+        let render = |a: bool, b: bool| format_with_arguments(nested, &[("a", a.into()), ("b", b.into())]);
         assert_eq!([render(true, true), render(true, false), render(false, true)], ["both", "one", "none"]);
     }
 

@@ -1,8 +1,8 @@
 //! Converts translatable messages to strings in the current language.
 
-use super::catalogue::MessageFormatter;
-use super::localized_text::{LocalizedText, TextArgument};
-use super::name_style::{DefaultNames, NameStyle};
+use super::catalogue::CatalogueMessageFormatter;
+use super::localized_text::{LocalizedText, LocalizedTextArgument};
+use super::name_style::{DefaultNameSpelling, NameSpellingStyle};
 use serde::{Serialize, Serializer};
 use std::fmt;
 
@@ -10,29 +10,29 @@ impl LocalizedText {
     /// Formats the message, with its names spelled in the given style.
     #[doc(hidden)]
     #[must_use]
-    pub fn format_with(&self, names: &dyn NameStyle) -> String {
-        MessageFormatter::new(names).format_message(self)
+    pub fn format_with(&self, names: &dyn NameSpellingStyle) -> String {
+        CatalogueMessageFormatter::new(names).format_message(self)
     }
 }
 
-impl TextArgument {
+impl LocalizedTextArgument {
     /// Formats the argument, with its names spelled in the given style.
     #[doc(hidden)]
     #[must_use]
-    pub fn format_with(&self, names: &dyn NameStyle) -> String {
-        MessageFormatter::new(names).format_argument(self)
+    pub fn format_with(&self, names: &dyn NameSpellingStyle) -> String {
+        CatalogueMessageFormatter::new(names).format_argument(self)
     }
 }
 
 impl fmt::Display for LocalizedText {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.format_with(&DefaultNames))
+        f.write_str(&self.format_with(&DefaultNameSpelling))
     }
 }
 
-impl fmt::Display for TextArgument {
+impl fmt::Display for LocalizedTextArgument {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.format_with(&DefaultNames))
+        f.write_str(&self.format_with(&DefaultNameSpelling))
     }
 }
 

@@ -4,12 +4,12 @@
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LocalizedText {
     name: &'static str,
-    args: Vec<(&'static str, TextArgument)>,
+    args: Vec<(&'static str, LocalizedTextArgument)>,
 }
 
 /// An argument of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TextArgument {
+pub enum LocalizedTextArgument {
     /// Text that is not translated: a server's name, a user's input, or a key that selects a variant.
     Name(String),
     /// A number, which also selects singular or plural.
@@ -21,7 +21,7 @@ pub enum TextArgument {
     /// A nested message.
     Said(LocalizedText),
     /// Several arguments, formatted as a list.
-    All(Vec<TextArgument>),
+    All(Vec<LocalizedTextArgument>),
 }
 
 impl LocalizedText {
@@ -32,7 +32,7 @@ impl LocalizedText {
     }
 
     /// Adds a named argument.
-    pub fn set(&mut self, name: &'static str, arg: TextArgument) {
+    pub fn set(&mut self, name: &'static str, arg: LocalizedTextArgument) {
         self.args.push((name, arg));
     }
 
@@ -44,73 +44,75 @@ impl LocalizedText {
 
     /// The message's arguments, with their names.
     #[must_use]
-    pub fn args(&self) -> &[(&'static str, TextArgument)] {
+    pub fn args(&self) -> &[(&'static str, LocalizedTextArgument)] {
         &self.args
     }
 
-    /// Calls `see` with every [`TextArgument::Name`] argument, including those of nested messages.
+    /// Calls `see` with every [`LocalizedTextArgument::Name`] argument, including those of nested messages.
     pub fn each_name(&self, see: &mut dyn FnMut(&str)) {
         self.args.iter().for_each(|(_, arg)| arg.each_name(see));
     }
 }
 
-impl TextArgument {
+impl LocalizedTextArgument {
     fn each_name(&self, see: &mut dyn FnMut(&str)) {
         match self {
-            TextArgument::Name(name) => see(name),
-            TextArgument::Said(text) => text.each_name(see),
-            TextArgument::All(all) => all.iter().for_each(|arg| arg.each_name(see)),
-            TextArgument::Number(_) | TextArgument::Time(_) | TextArgument::Moment(_) => {}
+            LocalizedTextArgument::Name(name) => see(name),
+            LocalizedTextArgument::Said(text) => text.each_name(see),
+            LocalizedTextArgument::All(all) => all.iter().for_each(|arg| arg.each_name(see)),
+            LocalizedTextArgument::Number(_)
+            | LocalizedTextArgument::Time(_)
+            | LocalizedTextArgument::Moment(_) => {}
         }
     }
 }
 
-impl From<String> for TextArgument {
-    fn from(text: String) -> TextArgument {
-        TextArgument::Name(text)
+impl From<String> for LocalizedTextArgument {
+    fn from(text: String) -> LocalizedTextArgument {
+        LocalizedTextArgument::Name(text)
     }
 }
 
-impl From<&str> for TextArgument {
-    fn from(text: &str) -> TextArgument {
-        TextArgument::Name(text.into())
+impl From<&str> for LocalizedTextArgument {
+    fn from(text: &str) -> LocalizedTextArgument {
+        LocalizedTextArgument::Name(text.into())
     }
 }
 
-impl From<LocalizedText> for TextArgument {
-    fn from(text: LocalizedText) -> TextArgument {
-        TextArgument::Said(text)
+impl From<LocalizedText> for LocalizedTextArgument {
+    fn from(text: LocalizedText) -> LocalizedTextArgument {
+        LocalizedTextArgument::Said(text)
     }
 }
 
-impl From<u64> for TextArgument {
-    fn from(number: u64) -> TextArgument {
-        TextArgument::Number(number)
+impl From<u64> for LocalizedTextArgument {
+    fn from(number: u64) -> LocalizedTextArgument {
+        LocalizedTextArgument::Number(number)
     }
 }
 
-impl From<u32> for TextArgument {
-    fn from(number: u32) -> TextArgument {
-        TextArgument::Number(number.into())
+impl From<u32> for LocalizedTextArgument {
+    fn from(number: u32) -> LocalizedTextArgument {
+        LocalizedTextArgument::Number(number.into())
     }
 }
 
-impl From<usize> for TextArgument {
-    fn from(number: usize) -> TextArgument {
-        TextArgument::Number(number as u64)
+impl From<usize> for LocalizedTextArgument {
+    fn from(number: usize) -> LocalizedTextArgument {
+        LocalizedTextArgument::Number(number as u64)
     }
 }
 
 /// Selects the variant `yes` or `no`.
-impl From<bool> for TextArgument {
-    fn from(flag: bool) -> TextArgument {
-        TextArgument::Name(if flag { "yes" } else { "no" }.into())
+impl From<bool> for LocalizedTextArgument {
+    fn from(flag: bool) -> LocalizedTextArgument {
+        LocalizedTextArgument::Name(if flag { "yes" } else { "no" }.into())
     }
 }
 
 /// Combines several values into one list argument: "S1, S2 and S3".
-pub fn all<T: Into<TextArgument>>(things: impl IntoIterator<Item = T>) -> TextArgument {
-    TextArgument::All(things.into_iter().map(Into::into).collect())
+pub fn all<T: Into<LocalizedTextArgument>>(things: impl IntoIterator<Item = T>) -> LocalizedTextArgument {
+    LocalizedTextArgument::All(things.into_iter().map(Into::into).collect())
 }
 
 /// Creates a translatable message: `say!("vote-granted", voter, candidate, term = message.term)`. As in a
@@ -118,8 +120,8 @@ pub fn all<T: Into<TextArgument>>(things: impl IntoIterator<Item = T>) -> TextAr
 #[doc(hidden)]
 #[macro_export]
 macro_rules! say {
-    (@arg $key:ident) => { $crate::i18n::TextArgument::from($key) };
-    (@arg $key:ident $value:expr) => { $crate::i18n::TextArgument::from($value) };
+    (@arg $key:ident) => { $crate::i18n::LocalizedTextArgument::from($key) };
+    (@arg $key:ident $value:expr) => { $crate::i18n::LocalizedTextArgument::from($value) };
     ($name:literal $(, $key:ident $(= $value:expr)?)* $(,)?) => {{
         #[allow(unused_mut)]
         let mut text = $crate::i18n::LocalizedText::new($name);
@@ -129,7 +131,7 @@ macro_rules! say {
 }
 
 /// Combines several clauses into one argument: "votes, saves and replies".
-pub fn clauses(clauses: impl IntoIterator<Item = LocalizedText>) -> TextArgument {
+pub fn clauses(clauses: impl IntoIterator<Item = LocalizedText>) -> LocalizedTextArgument {
     let mut clauses: Vec<LocalizedText> = clauses.into_iter().collect();
     let last = clauses.pop();
     let some = clauses.into_iter().reduce(|some, next| say!("clause-next", some, next));

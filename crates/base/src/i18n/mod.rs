@@ -11,23 +11,23 @@
 mod catalogue;
 #[cfg(not(feature = "external-catalog"))]
 mod chinese;
-mod coverage;
 mod display;
 #[cfg(not(feature = "external-catalog"))]
 mod english;
 mod localized_text;
+mod message_coverage;
 mod name_style;
-mod numbers;
+mod value_formatting;
 
 pub use catalogue::{add, current_catalogue, load_from_source, names, set_catalogue, source};
 #[cfg(not(feature = "external-catalog"))]
 pub use chinese::CHINESE;
-pub use coverage::record_with;
 #[doc(hidden)]
 pub use localized_text::say;
-pub use localized_text::{LocalizedText, TextArgument, all, clauses};
+pub use localized_text::{LocalizedText, LocalizedTextArgument, all, clauses};
+pub use message_coverage::record_with;
 #[doc(hidden)]
-pub use name_style::{DefaultNames, NameStyle};
+pub use name_style::{DefaultNameSpelling, NameSpellingStyle};
 
 #[doc(hidden)]
 pub use crate::compat::i18n::*;

@@ -2,7 +2,7 @@
 
 /// The spelling of names for one reader, such as a learner who writes Python. `None` keeps the usual spelling.
 #[doc(hidden)]
-pub trait NameStyle {
+pub trait NameSpellingStyle {
     /// Returns the spelling of a whole text argument, such as the server `S1`.
     fn spell_argument(&self, _name: &str, _starts_sentence: bool) -> Option<String> {
         None
@@ -17,6 +17,6 @@ pub trait NameStyle {
 /// Keeps the usual spelling of all names.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
-pub struct DefaultNames;
+pub struct DefaultNameSpelling;
 
-impl NameStyle for DefaultNames {}
+impl NameSpellingStyle for DefaultNameSpelling {}

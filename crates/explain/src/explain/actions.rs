@@ -1,16 +1,18 @@
 //! Sentences for the actions of users and fault schedules, and for their consequences.
 
-use super::claim::{EntryOutcome, SentenceClaim};
+use super::action_and_message_phrases::{
+    ActionPhraseForm, action_phrase, format_ppm_as_percent, option_value, working_links,
+};
 use super::client::{append_claim, sent_to};
 use super::disk::disk_settings;
 use super::event_category::EventCategory;
-use super::formatting::{command, members, span};
+use super::formatting::{format_command, members, span};
 use super::guards::{deciding_guard, find_guard, find_passed, find_refused};
-use super::phrases::{PhraseForm, action_phrase, option_value, percent, working_links};
 use super::role_changes::role_change;
-use super::sentence_builder::{SentenceBuilder, draft};
+use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
+use super::sentence_claims::{LogEntriesChange, SentenceClaim};
 use super::trace_context::TraceContext;
-use crate::i18n::{LocalizedText, TextArgument, all, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::kv::Op;
 use crate::raft::{ConfigChange, ReadMode, RoleName, Rule, ServerId, ServerSet, TimerRange};
 use crate::sim::options::{EnumOption, rows};
@@ -24,7 +26,7 @@ pub(super) fn describe_action(
     action: &Action,
     refused: Option<&ActionRefusal>,
     scene: TraceContext,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let by = if event.is_scheduled() { "schedule" } else { "done" };
     if let Some(why) = refused {
         let why_not = why.to_string();
@@ -35,12 +37,12 @@ pub(super) fn describe_action(
             _ => say!("deed-refused", by, deed = action_phrase(action, "ask"), why = why_not),
         };
         let declined = deciding_guard(event).filter(|_| matches!(why, ActionRefusal::Declined { .. }));
-        let draft = draft(EventCategory::Action, &[], text);
+        let draft = begin_sentence(EventCategory::Action, &[], text);
         return declined.into_iter().fold(draft, |draft, guard| draft.cite(guard.rule.section()));
     }
 
     let (kind, sections) = category_and_sections(action);
-    let done = draft(kind, sections, action_phrase(action, by));
+    let done = begin_sentence(kind, sections, action_phrase(action, by));
     match action {
         Action::Crash { .. } | Action::Restart { .. } | Action::Tear { .. } => {
             describe_crash_or_restart(done, event, action)
@@ -49,11 +51,11 @@ pub(super) fn describe_action(
         Action::Resume { .. } => done.and(say!("deed-resumed")),
         Action::Boot { .. } => done.and(say!("deed-booted")),
         Action::Wipe { server } => describe_wipe(done, event, *server),
-        Action::StepDown { .. } => done.and(say!("deed-stepped-down")).claim(role_change(event)),
+        Action::StepDown { .. } => done.and(say!("deed-stepped-down")).with_claims(role_change(event)),
         Action::Snapshot { server } => {
             let upto = event.change.as_ref().map(|change| change.after.applied).unwrap_or_default();
             let claim = SentenceClaim::Snapshot { server: *server, upto, installed: false };
-            done.and(say!("deed-snapshot-taken", index = upto)).at_index(upto).claim([claim])
+            done.and(say!("deed-snapshot-taken", index = upto)).at_index(upto).with_claims([claim])
         }
         Action::SetClock { ppm, .. } if *ppm != 0 => done.and(say!("deed-leases-depend")),
         Action::SetDisk { server, lies, fsync } => {
@@ -68,10 +70,12 @@ pub(super) fn describe_action(
             done.and(say!("deed-links-left", some = !left.is_empty(), links = all(left)))
         }
         Action::SetOptions { options } => match &event.old_options {
-            Some(old) if **old != **options => draft(kind, sections, describe_changed_options(old, options)),
+            Some(old) if **old != **options => {
+                begin_sentence(kind, sections, describe_changed_options(old, options))
+            }
             _ => done,
         },
-        Action::Workload(workload) => draft(kind, sections, describe_workload(workload)),
+        Action::Workload(workload) => begin_sentence(kind, sections, describe_workload(workload)),
         Action::Submit { op, to, mode, client } => {
             describe_submission(event, client.unwrap_or(ClientId::PERSON), op, *to, *mode)
         }
@@ -136,14 +140,14 @@ pub fn describe_workload(workload: &Workload) -> LocalizedText {
     let writes_ppm = 1_000_000_u32.saturating_sub(reads_ppm + increments_ppm);
     let shares = [("reads", reads_ppm), ("increments", increments_ppm), ("writes", writes_ppm)];
     let shares = shares.into_iter().filter(|(_, ppm)| *ppm > 0);
-    let mix = all(shares.map(|(op, ppm)| say!("deed-share", op, percent = percent(ppm))));
+    let mix = all(shares.map(|(op, ppm)| say!("deed-share", op, percent = format_ppm_as_percent(ppm))));
 
     let mut keys = say!("deed-keys", keys);
     if let Some(ppm) = hot_ppm {
-        keys = say!("deed-keys-hot", keys, percent = percent(ppm));
+        keys = say!("deed-keys-hot", keys, percent = format_ppm_as_percent(ppm));
     }
 
-    let (last, every) = (ClientId(clients + 1), TextArgument::Time(every_us));
+    let (last, every) = (ClientId(clients + 1), LocalizedTextArgument::Time(every_us));
     let load = say!("deed-load", clients = u32::from(clients), last, every, mix, keys);
     let Some(mode) = mode else { return load };
     let reads = say!("deed-load-reads", mode = say!("deed-read-mode", mode = mode.name()));
@@ -154,30 +158,30 @@ pub fn describe_workload(workload: &Workload) -> LocalizedText {
 fn describe_partition(
     event: &Event,
     groups: &[ServerSet],
-    by: PhraseForm,
+    by: ActionPhraseForm,
     scene: TraceContext,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let hears_all = |id: &ServerId| event.cuts.as_ref().is_none_or(|cuts| cuts[id.slot()].is_empty());
     if ServerId::first(scene.servers).all(|id| hears_all(&id)) {
-        return draft(EventCategory::Fault, &[], action_phrase(&Action::Heal, by));
+        return begin_sentence(EventCategory::Fault, &[], action_phrase(&Action::Heal, by));
     }
 
     let named = groups.iter().fold(ServerSet::EMPTY, |all, group| all.or(*group));
     let alone = ServerId::first(scene.servers).filter(|id| !named.contains(*id) && !hears_all(id));
     let alone = alone.map(|id| [id].into_iter().collect());
     let groups = groups.iter().copied().filter(|group| !group.is_empty()).chain(alone).collect();
-    draft(EventCategory::Fault, &[], action_phrase(&Action::Partition { groups }, by))
+    begin_sentence(EventCategory::Fault, &[], action_phrase(&Action::Partition { groups }, by))
 }
 
 /// Describes how a disk's settings differ from those of the previous `SetDisk` action.
 fn describe_disk_change(
-    done: SentenceBuilder,
+    done: EventSentenceBuilder,
     event: &Event,
     server: ServerId,
     lies: bool,
     fsync: Option<TimerRange>,
     scene: TraceContext,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let Some((lied, took)) =
         disk_settings(scene, event.id, server).or((lies || fsync.is_some()).then_some((false, None)))
     else {
@@ -192,7 +196,7 @@ fn describe_disk_change(
     let honesty =
         (lied != lies).then(|| if lies { say!("deed-disk-lies") } else { say!("deed-disk-honest") });
     let section = if lied == lies { "D10.2.1" } else { "D3.8" };
-    speed.into_iter().chain(honesty).fold(done.cite(section), SentenceBuilder::and)
+    speed.into_iter().chain(honesty).fold(done.cite(section), EventSentenceBuilder::and)
 }
 
 fn describe_submission(
@@ -201,25 +205,25 @@ fn describe_submission(
     op: &Op,
     to: Option<ServerId>,
     mode: Option<ReadMode>,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let mode = mode.filter(|_| matches!(op, Op::Get { .. })).unwrap_or_default();
-    let command = command(op, mode);
+    let command = format_command(op, mode);
     let text = match (event.sent.first(), to) {
         (Some(name), _) => say!("deed-submitted", client, server = name.to, command),
         (None, Some(server)) => say!("deed-submitted-later-to", client, server, command),
         (None, None) => say!("deed-submitted-later", client, command),
     };
-    draft(EventCategory::Client, if mode == ReadMode::Log { &["§8"] } else { &["D6.4"] }, text)
+    begin_sentence(EventCategory::Client, if mode == ReadMode::Log { &["§8"] } else { &["D6.4"] }, text)
 }
 
 // Membership and leadership.
 
 /// Describes a configuration change that the leader has accepted.
 fn describe_membership_change(
-    done: SentenceBuilder,
+    done: EventSentenceBuilder,
     event: &Event,
     change: &ConfigChange,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let (Some(summary), Some(leader)) = (&event.change, event.server) else { return done.cite("§6") };
     let (before, after) = (*summary.before, *summary.after);
     let index = after.last_index;
@@ -255,9 +259,9 @@ fn describe_membership_change(
         .and(appends)
         .and(say!("deed-in-force", how, server))
         .at_index(index)
-        .claim(append_claim(event, index))
-        .claim(in_force.then_some(new))
-        .claim(role_change(event))
+        .with_claims(append_claim(event, index))
+        .with_claims(in_force.then_some(new))
+        .with_claims(role_change(event))
 }
 
 /// Returns the catalogue selector for when an appended configuration takes effect, and the server to mention.
@@ -266,7 +270,7 @@ fn when_effective(
     change: &ConfigChange,
     leader: ServerId,
     after: ServerSummary,
-) -> (PhraseForm, ServerId) {
+) -> (ActionPhraseForm, ServerId) {
     let is_off = |rule| find_guard(event, rule).is_some_and(|guard| !guard.on);
     match change {
         _ if is_off(Rule::ConfigurationOnAppend) => ("committed", leader),
@@ -282,36 +286,40 @@ fn when_effective(
     }
 }
 
-fn describe_transfer(done: SentenceBuilder, event: &Event, to: ServerId) -> SentenceBuilder {
+fn describe_transfer(done: EventSentenceBuilder, event: &Event, to: ServerId) -> EventSentenceBuilder {
     let Some(leader) = event.server else { return done };
     let sends = find_passed(event, Rule::TransferWaitsForCatchUp);
     let claim = SentenceClaim::Transfer { leader, to, caught_up: sends.is_some_and(|guard| guard.held) };
-    done.and(say!("deed-takes-over", caught_up = sends.is_some(), leader, to)).claim([claim])
+    done.and(say!("deed-takes-over", caught_up = sends.is_some(), leader, to)).with_claims([claim])
 }
 
-fn describe_proposal(done: SentenceBuilder, event: &Event, server: ServerId) -> SentenceBuilder {
+fn describe_proposal(done: EventSentenceBuilder, event: &Event, server: ServerId) -> EventSentenceBuilder {
     let Some(change) = &event.change else { return done };
     let (index, term, to) = (change.after.last_index, change.after.term, sent_to(event));
     done.and(say!("deed-proposed", sent = !to.is_empty(), server, index, term, to))
         .at_index(index)
-        .claim(append_claim(event, index))
+        .with_claims(append_claim(event, index))
 }
 
 // Crashes and restarts.
 
-fn describe_crash_or_restart(done: SentenceBuilder, event: &Event, action: &Action) -> SentenceBuilder {
+fn describe_crash_or_restart(
+    done: EventSentenceBuilder,
+    event: &Event,
+    action: &Action,
+) -> EventSentenceBuilder {
     let Some(change) = &event.change else { return done };
     let (before, after) = (*change.before, *change.after);
     match action {
         Action::Tear { server } => done
             .and(say!("deed-torn", index = after.last_index))
             .at_index(after.last_index)
-            .claim([SentenceClaim::Up { server: *server, up: false }]),
+            .with_claims([SentenceClaim::Up { server: *server, up: false }]),
         Action::Crash { server } => describe_crash(done, *server, before, after),
         Action::Restart { server } => {
             let mut done = done
                 .and(say!("deed-restarted", state = describe_recovered_state(*server, after)))
-                .claim([SentenceClaim::Up { server: *server, up: true }]);
+                .with_claims([SentenceClaim::Up { server: *server, up: true }]);
             if find_refused(event, Rule::ChecksumEndsLog).is_some() {
                 done = done.and(say!("deed-torn-removed"));
             }
@@ -325,20 +333,17 @@ fn describe_crash_or_restart(done: SentenceBuilder, event: &Event, action: &Acti
 }
 
 fn describe_crash(
-    done: SentenceBuilder,
+    done: EventSentenceBuilder,
     server: ServerId,
     before: ServerSummary,
     after: ServerSummary,
-) -> SentenceBuilder {
-    let done = done.claim([SentenceClaim::Up { server, up: false }]);
+) -> EventSentenceBuilder {
+    let done = done.with_claims([SentenceClaim::Up { server, up: false }]);
     if before.last_index > after.last_index {
         let (from, to) = (after.last_index.next(), before.last_index);
-        return done.and(say!("deed-lost", one = from == to, from, to)).claim([SentenceClaim::Entries {
-            server,
-            from,
-            to,
-            fate: EntryOutcome::Lost,
-        }]);
+        return done
+            .and(say!("deed-lost", one = from == to, from, to))
+            .with_claims([SentenceClaim::Entries { server, from, to, fate: LogEntriesChange::Lost }]);
     }
 
     let vote_is_lost = (before.term, before.voted_for) != (after.term, after.voted_for);
@@ -352,7 +357,7 @@ fn describe_crash(
 }
 
 /// Describes the loss of a server's disk.
-fn describe_wipe(done: SentenceBuilder, event: &Event, server: ServerId) -> SentenceBuilder {
+fn describe_wipe(done: EventSentenceBuilder, event: &Event, server: ServerId) -> EventSentenceBuilder {
     if find_refused(event, Rule::FreshIdentity).is_none() {
         return done.cite("D3.8").and(say!("deed-wiped-same"));
     }
@@ -360,7 +365,7 @@ fn describe_wipe(done: SentenceBuilder, event: &Event, server: ServerId) -> Sent
 }
 
 /// Lists the term, vote, snapshot and entries that a server has after a restart.
-fn describe_recovered_state(server: ServerId, now: ServerSummary) -> TextArgument {
+fn describe_recovered_state(server: ServerId, now: ServerSummary) -> LocalizedTextArgument {
     let covered = now.first_index.prev();
     let vote =
         now.voted_for.map(|candidate| say!("deed-state-vote", candidate, itself = candidate == server));

@@ -1,14 +1,14 @@
 //! Sentences for AppendEntries requests and replies (§5.3).
 
-use super::claim::{EntryOutcome, SentenceClaim};
 use super::event_category::EventCategory;
-use super::formatting::entries;
+use super::formatting::format_entry_range;
 use super::guards::{find_broken, find_guard, find_refused};
+use super::past_log_entries::command_before;
 use super::role_changes::{role_change, step_down_clause};
-use super::sentence_builder::{SentenceBuilder, draft, fallback_sentence, join_clauses};
-use super::terms::{describe_higher_term, describe_rival_leader, describe_stale_reply};
+use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sentence, join_clauses};
+use super::sentence_claims::{LogEntriesChange, SentenceClaim};
+use super::term_checks::{describe_higher_term, describe_rival_leader, describe_stale_reply};
 use super::trace_context::{TraceContext, change_of};
-use super::written_entries::command_before;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{
     AppendOutcome, ConflictHint, GuardValue, Index, Message, MessageBody, RoleName, Rule, ServerId, Term,
@@ -25,13 +25,13 @@ pub(super) fn describe_request(
     prev: Index,
     last: Index,
     scene: TraceContext,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let (_, after) = change_of(event);
     let Message { from, to, .. } = *message;
 
     if let Some(guard) = find_refused(event, Rule::RefuseStaleAppend) {
         let text = say!("event-rejects-old-append", to, from, sent = message.term, term = after.term);
-        return draft(EventCategory::Replication, &[guard.rule.section()], text);
+        return begin_sentence(EventCategory::Replication, &[guard.rule.section()], text);
     }
     if after.role == RoleName::Leader {
         return describe_rival_leader(event, message, REQUEST);
@@ -43,10 +43,10 @@ pub(super) fn describe_request(
         let rejects = say!("event-rejects-append", from, why);
         let text = join_clauses(to, step_down_clause(event).into_iter().chain([rejects]));
         let refusal = SentenceClaim::Append { follower: to, leader: from, accepted: false };
-        return draft(EventCategory::Replication, &["§5.3"], text)
+        return begin_sentence(EventCategory::Replication, &["§5.3"], text)
             .at_index(prev)
-            .claim([refusal])
-            .claim(role_change(event));
+            .with_claims([refusal])
+            .with_claims(role_change(event));
     }
 
     describe_accepted(event, message, prev, last, scene)
@@ -75,7 +75,7 @@ fn describe_accepted(
     prev: Index,
     last: Index,
     scene: TraceContext,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let (before, after) = change_of(event);
     let Message { from, to, .. } = *message;
 
@@ -88,7 +88,7 @@ fn describe_accepted(
     // Deleted entries matter more than a change of role, so they are mentioned first.
     let deletes_entries = matches!(
         claims.first(),
-        Some(SentenceClaim::Entries { fate: EntryOutcome::Deleted | EntryOutcome::Cut, .. })
+        Some(SentenceClaim::Entries { fate: LogEntriesChange::Deleted | LogEntriesChange::Cut, .. })
     );
     let mut clauses: Vec<LocalizedText> = claims
         .iter()
@@ -109,9 +109,9 @@ fn describe_accepted(
     claims.push(SentenceClaim::Append { follower: to, leader: from, accepted: true });
     let has_entries = last > prev;
     let kind = if commit_rises && !has_entries { EventCategory::Commit } else { EventCategory::Replication };
-    let draft = draft(kind, &[section], join_clauses(to, clauses))
-        .claim(claims)
-        .claim(role_change(event))
+    let draft = begin_sentence(kind, &[section], join_clauses(to, clauses))
+        .with_claims(claims)
+        .with_claims(role_change(event))
         .claim_disk_wait(event);
     if has_entries || commit_rises { draft.at_index(last.max(after.commit)) } else { draft }
 }
@@ -126,9 +126,14 @@ fn clause_for_claim(
 ) -> Option<LocalizedText> {
     Some(match *claim {
         SentenceClaim::Commit { from, to, .. } => {
-            say!("event-learns-commit", leader, entries = entries(from.next(), to), one = from.next() == to)
+            say!(
+                "event-learns-commit",
+                leader,
+                entries = format_entry_range(from.next(), to),
+                one = from.next() == to
+            )
         }
-        SentenceClaim::Entries { from, to, fate: EntryOutcome::Deleted, .. }
+        SentenceClaim::Entries { from, to, fate: LogEntriesChange::Deleted, .. }
             if from == to
                 && let Some((term, command)) = command_before(event, from, scene) =>
         {
@@ -136,14 +141,14 @@ fn clause_for_claim(
         }
         SentenceClaim::Entries { from, to, fate, .. } => {
             let fate = match fate {
-                EntryOutcome::Stored if deletes_entries => "replacing",
-                EntryOutcome::Stored => "stored",
-                EntryOutcome::Deleted => "deleted",
-                EntryOutcome::Cut => "cut",
-                EntryOutcome::Present | EntryOutcome::Lost => "present",
-                EntryOutcome::Kept => "kept",
+                LogEntriesChange::Stored if deletes_entries => "replacing",
+                LogEntriesChange::Stored => "stored",
+                LogEntriesChange::Deleted => "deleted",
+                LogEntriesChange::Cut => "cut",
+                LogEntriesChange::Present | LogEntriesChange::Lost => "present",
+                LogEntriesChange::Kept => "kept",
             };
-            say!("event-entries", entries = entries(from, to), fate, leader)
+            say!("event-entries", entries = format_entry_range(from, to), fate, leader)
         }
         _ => return None,
     })
@@ -162,17 +167,17 @@ fn log_claims(event: &Event, server: ServerId, prev: Index, last: Index) -> Vec<
     let ranges = if let Some(GuardValue::Index(last_matching)) = ignored_conflict {
         // The conflicting entries stay, and only those beyond the old log are stored.
         vec![
-            (last_matching.next(), last.min(before.last_index), EntryOutcome::Kept),
-            (before.last_index.next(), last, EntryOutcome::Stored),
+            (last_matching.next(), last.min(before.last_index), LogEntriesChange::Kept),
+            (before.last_index.next(), last, LogEntriesChange::Stored),
         ]
     } else if let Some(from) = written_from {
         let keeps_suffix = find_broken(event, Rule::NewTailReplacesSuffix).is_some();
         let always_truncates = find_broken(event, Rule::TruncateOnlyOnConflict).is_some();
         let last_removed = if keeps_suffix { last } else { before.last_index };
-        let removal = if always_truncates { EntryOutcome::Cut } else { EntryOutcome::Deleted };
-        vec![(from, last_removed, removal), (from, last, EntryOutcome::Stored)]
+        let removal = if always_truncates { LogEntriesChange::Cut } else { LogEntriesChange::Deleted };
+        vec![(from, last_removed, removal), (from, last, LogEntriesChange::Stored)]
     } else {
-        vec![(first, last, EntryOutcome::Present)]
+        vec![(first, last, LogEntriesChange::Present)]
     };
 
     ranges
@@ -188,29 +193,29 @@ pub(super) fn describe_reply(
     message: &Message,
     asked: Term,
     outcome: AppendOutcome,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     if let Some(draft) =
         describe_higher_term(event, message).or_else(|| describe_stale_reply(event, message, asked, REQUEST))
     {
-        return SentenceBuilder { kind: EventCategory::Replication, ..draft };
+        return EventSentenceBuilder { kind: EventCategory::Replication, ..draft };
     }
 
     let (before, _) = change_of(event);
     let Message { from: follower, to: leader, .. } = *message;
     if before.role != RoleName::Leader {
-        return draft(
+        return begin_sentence(
             EventCategory::Replication,
             &["§5.1"],
             describe_reply_to_former_leader(message, REQUEST),
         )
-        .claim([SentenceClaim::Unchanged { server: leader }]);
+        .with_claims([SentenceClaim::Unchanged { server: leader }]);
     }
 
     let (text, retry) = match outcome {
         AppendOutcome::Success => return describe_acknowledgement(event, message),
         AppendOutcome::Stale => (describe_stale_rejection(message), None),
         AppendOutcome::Mismatch { hint } => {
-            let lowered = retries(event, follower);
+            let lowered = leader_retries(event, follower);
             let text = match (lowered, hint) {
                 (Some(true), Some(hint)) => describe_conflict_hint(message, hint),
                 (Some(lowered), _) => say!("event-log-differs", leader, follower, lowered),
@@ -219,7 +224,7 @@ pub(super) fn describe_reply(
             (text, lowered.map(|lowered| SentenceClaim::Retries { leader, follower, lowered }))
         }
     };
-    draft(EventCategory::Replication, &["§5.3"], text).claim(retry)
+    begin_sentence(EventCategory::Replication, &["§5.3"], text).with_claims(retry)
 }
 
 /// Describes a rejection with a conflict hint, and how the leader uses it (end of §5.3).
@@ -246,14 +251,14 @@ pub(super) fn describe_stale_rejection(message: &Message) -> LocalizedText {
 ///
 /// `None` if pending reads make that ambiguous: the message may confirm leadership, or answer a ReadIndex
 /// request.
-pub(super) fn retries(event: &Event, follower: ServerId) -> Option<bool> {
+pub(super) fn leader_retries(event: &Event, follower: ServerId) -> Option<bool> {
     let sends = event.waiting > 0 || event.sent.iter().any(|name| name.to.server() == Some(follower));
     let has_pending_reads = find_guard(event, Rule::ReadConfirmed).is_some();
     if sends && has_pending_reads { None } else { Some(sends) }
 }
 
 /// Describes a successful reply that commits nothing.
-fn describe_acknowledgement(event: &Event, message: &Message) -> SentenceBuilder {
+fn describe_acknowledgement(event: &Event, message: &Message) -> EventSentenceBuilder {
     let Message { from: follower, to: leader, .. } = *message;
     let MessageBody::AppendEntriesReply { prev_index, count, .. } = message.body else {
         return fallback_sentence(EventCategory::Replication, "§5.3");
@@ -264,13 +269,18 @@ fn describe_acknowledgement(event: &Event, message: &Message) -> SentenceBuilder
         let (_, after) = change_of(event);
         let old = term_of(guard.left);
         let text = say!("event-commits-no-old-term", leader, follower, upto, old, term = after.term);
-        return draft(EventCategory::Commit, &["§5.4.2"], text).at_index(upto);
+        return begin_sentence(EventCategory::Commit, &["§5.4.2"], text).at_index(upto);
     }
 
     let text = match (count, upto) {
         (0, Index(0)) => say!("event-heartbeat-answered", leader, follower),
         (0, _) => say!("event-log-matches", leader, follower, upto),
-        _ => say!("event-acknowledged", leader, follower, entries = entries(prev_index.next(), upto)),
+        _ => say!(
+            "event-acknowledged",
+            leader,
+            follower,
+            entries = format_entry_range(prev_index.next(), upto)
+        ),
     };
-    draft(EventCategory::Replication, &["§5.3"], text).at_index(upto)
+    begin_sentence(EventCategory::Replication, &["§5.3"], text).at_index(upto)
 }

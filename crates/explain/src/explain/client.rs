@@ -1,12 +1,12 @@
 //! Sentences for clients' requests, redirects, responses and final outcomes.
 
-use super::claim::{EntryOutcome, SentenceClaim};
 use super::event_category::EventCategory;
-use super::formatting::{command, request, result};
+use super::formatting::{format_command, format_kv_output, format_request};
 use super::guards::{find_passed, find_refused};
 use super::role_changes::role_change;
-use super::sentence_builder::{SentenceBuilder, draft, fallback_sentence};
-use super::terms::describe_higher_term;
+use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sentence};
+use super::sentence_claims::{LogEntriesChange, SentenceClaim};
+use super::term_checks::describe_higher_term;
 use super::trace_context::{TraceContext, change_of};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::{KvOutput, Op};
@@ -48,17 +48,26 @@ fn affected_client(event: &Event) -> Option<ClientId> {
 }
 
 /// Describes the arrival of a client's request at a server.
-pub(super) fn describe_request(event: &Event, name: PacketName, op: &Op, mode: ReadMode) -> SentenceBuilder {
+pub(super) fn describe_request(
+    event: &Event,
+    name: PacketName,
+    op: &Op,
+    mode: ReadMode,
+) -> EventSentenceBuilder {
     let (client, server) = (name.from, name.to);
-    let (request, command) = (request(op, mode), command(op, mode));
+    let (request, command) = (format_request(op, mode), format_command(op, mode));
     let Some(change) = &event.change else {
-        return draft(EventCategory::Client, &["§8"], say!("deed-submitted", client, server, command));
+        return begin_sentence(
+            EventCategory::Client,
+            &["§8"],
+            say!("deed-submitted", client, server, command),
+        );
     };
 
     let now = *change.after;
     if mode == ReadMode::Local && matches!(op, Op::Get { .. }) {
         let text = say!("deed-read-local", server, client, request, applied = now.applied);
-        return draft(EventCategory::Client, &["D6.4"], text);
+        return begin_sentence(EventCategory::Client, &["D6.4"], text);
     }
     if now.role == RoleName::Leader {
         return describe_request_at_leader(event, name, op, mode, *change.before, now);
@@ -81,7 +90,7 @@ pub(super) fn describe_request(event: &Event, name: PacketName, op: &Op, mode: R
         Some(leader) => say!("deed-redirects", server, client, leader, command),
         None => say!("deed-turns-away", server, client, command),
     };
-    draft(EventCategory::Client, &["§8"], text)
+    begin_sentence(EventCategory::Client, &["§8"], text)
 }
 
 /// Whether the event sent a message to `to`.
@@ -96,9 +105,9 @@ fn describe_request_at_leader(
     mode: ReadMode,
     before: ServerSummary,
     now: ServerSummary,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let (client, server) = (name.from, name.to);
-    let (request, command) = (request(op, mode), command(op, mode));
+    let (request, command) = (format_request(op, mode), format_command(op, mode));
     if mode != ReadMode::Log {
         return describe_read(event, name, request, mode, now);
     }
@@ -106,17 +115,19 @@ fn describe_request_at_leader(
         && let Some(to) = now.transferring
     {
         let text = say!("deed-waits-for-transfer", server, to, client, request);
-        return draft(EventCategory::Client, &["D3.10"], text);
+        return begin_sentence(EventCategory::Client, &["D3.10"], text);
     }
 
     let (index, to) = (now.last_index, sent_to(event));
     let sent = !to.is_empty();
     let text = say!("deed-appended", sent, server, command, index, to);
-    draft(EventCategory::Client, &["§5.3"], text).at_index(index).claim(append_claim(event, index))
+    begin_sentence(EventCategory::Client, &["§5.3"], text)
+        .at_index(index)
+        .with_claims(append_claim(event, index))
 }
 
 /// Describes the arrival of a follower's ReadIndex request (D6.4).
-pub(super) fn describe_read_index_request(event: &Event, message: &Message) -> SentenceBuilder {
+pub(super) fn describe_read_index_request(event: &Event, message: &Message) -> EventSentenceBuilder {
     let (before, now) = change_of(event);
     let how = if now.role != RoleName::Leader || now.term != message.term {
         let deposed = before.role != now.role && message.term > before.term;
@@ -129,7 +140,9 @@ pub(super) fn describe_read_index_request(event: &Event, message: &Message) -> S
 
     let (leader, follower, term, commit) = (message.to, message.from, message.term, now.commit);
     let text = say!("deed-index-asked", how, follower, leader, term, commit);
-    draft(EventCategory::Client, &["D6.4"], text).at_index(now.commit).claim(role_change(event))
+    begin_sentence(EventCategory::Client, &["D6.4"], text)
+        .at_index(now.commit)
+        .with_claims(role_change(event))
 }
 
 /// Describes the arrival of the leader's reply to a ReadIndex request (D6.4).
@@ -138,7 +151,7 @@ pub(super) fn describe_read_index_reply(
     message: &Message,
     asked: Term,
     index: Option<Index>,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     if let Some(draft) = describe_higher_term(event, message) {
         return draft;
     }
@@ -155,7 +168,7 @@ pub(super) fn describe_read_index_reply(
     let (leader, follower, applied) = (message.from, message.to, now.applied);
     let index = index.unwrap_or_default();
     let text = say!("deed-index-came", how, leader, follower, index, applied, term = asked);
-    draft(EventCategory::Client, &["D6.4"], text)
+    begin_sentence(EventCategory::Client, &["D6.4"], text)
 }
 
 /// Describes how a leader handles a read that bypasses the log.
@@ -165,7 +178,7 @@ fn describe_read(
     request: LocalizedText,
     mode: ReadMode,
     now: ServerSummary,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let (client, server, commit) = (name.from, name.to, now.commit);
     let (done, to) = (sends_to(event, client), sent_to(event));
     let (section, how) = if done && find_passed(event, Rule::ReadConfirmed).is_none() {
@@ -181,7 +194,7 @@ fn describe_read(
     };
 
     let text = say!("deed-read", how, server, client, request, commit, to);
-    draft(EventCategory::Client, &[section], text).at_index(commit)
+    begin_sentence(EventCategory::Client, &[section], text).at_index(commit)
 }
 
 /// Returns the claim that the event's server appended an entry at `index`.
@@ -190,7 +203,7 @@ pub(super) fn append_claim(event: &Event, index: Index) -> Option<SentenceClaim>
         server,
         from: index,
         to: index,
-        fate: EntryOutcome::Stored,
+        fate: LogEntriesChange::Stored,
     })
 }
 
@@ -205,7 +218,7 @@ pub(super) fn describe_response(
     name: PacketName,
     answer: &ClientReply,
     scene: TraceContext,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let (server, client) = (name.from, name.to);
     let ended = matches!(answer, ClientReply::Done(KvOutput::NoSession | KvOutput::Outdated));
     if let Some(finished) = &event.finished {
@@ -215,7 +228,7 @@ pub(super) fn describe_response(
     let next = event.sent.first().map(|name| name.to);
     let done = matches!(answer, ClientReply::Done(_));
     if next.is_none() && (done || pending_target(scene, event, client) != Some(server)) {
-        return draft(EventCategory::Client, &["§8"], say!("deed-answered-late", server, client));
+        return begin_sentence(EventCategory::Client, &["§8"], say!("deed-answered-late", server, client));
     }
 
     let text = match (answer, next) {
@@ -229,19 +242,23 @@ pub(super) fn describe_response(
     };
 
     let sections = if done { &["D6.3"] } else { &["§8"] };
-    draft(EventCategory::Client, sections, text).claim(claim_of_request(event, false))
+    begin_sentence(EventCategory::Client, sections, text).with_claims(claim_of_request(event, false))
 }
 
 /// Describes the response that ends a client's request.
-fn describe_final_response(server: Endpoint, finished: &FinishedRequest, ended: bool) -> SentenceBuilder {
+fn describe_final_response(
+    server: Endpoint,
+    finished: &FinishedRequest,
+    ended: bool,
+) -> EventSentenceBuilder {
     let client = finished.client;
     if ended {
         let text = say!("deed-answered-ended", server, client);
-        return draft(EventCategory::Client, &["D6.3"], text).and(describe_outcome(finished));
+        return begin_sentence(EventCategory::Client, &["D6.3"], text).and(describe_outcome(finished));
     }
     let RequestOutcome::Done(output) = &finished.outcome else {
         let text = say!("deed-answered-last", server, client);
-        return draft(EventCategory::Client, &["§8"], text).and(describe_outcome(finished));
+        return begin_sentence(EventCategory::Client, &["§8"], text).and(describe_outcome(finished));
     };
 
     let how = match output {
@@ -249,8 +266,12 @@ fn describe_final_response(server: Endpoint, finished: &FinishedRequest, ended: 
         KvOutput::Value(None) => "nothing",
         _ => "other",
     };
-    let (command, output) = (command(&finished.op, ReadMode::Log), result(output));
-    draft(EventCategory::Client, &["§8"], say!("deed-answered", how, server, client, command, output))
+    let (command, output) = (format_command(&finished.op, ReadMode::Log), format_kv_output(output));
+    begin_sentence(
+        EventCategory::Client,
+        &["§8"],
+        say!("deed-answered", how, server, client, command, output),
+    )
 }
 
 /// Returns the server that the client contacted last, or `None` if its request has ended.
@@ -274,30 +295,30 @@ fn claim_of_request(event: &Event, again: bool) -> Option<SentenceClaim> {
 /// Describes the outcome of a finished request, as the client knows it.
 fn describe_outcome(finished: &FinishedRequest) -> LocalizedText {
     let (outcome, output) = match &finished.outcome {
-        RequestOutcome::Done(output) => ("done", result(output)),
+        RequestOutcome::Done(output) => ("done", format_kv_output(output)),
         RequestOutcome::Failed => ("failed", String::new()),
         RequestOutcome::Unknown => ("unknown", String::new()),
     };
-    let command = command(&finished.op, ReadMode::Log);
+    let command = format_command(&finished.op, ReadMode::Log);
     say!("deed-outcome", outcome, client = finished.client, command, output)
 }
 
 /// Describes the expiry of a client's timer: it retries or gives up.
-pub(super) fn describe_wakeup(event: &Event, client: ClientId, timed_out: bool) -> SentenceBuilder {
+pub(super) fn describe_wakeup(event: &Event, client: ClientId, timed_out: bool) -> EventSentenceBuilder {
     if let Some(finished) = &event.finished {
-        return draft(EventCategory::Client, &["§8"], describe_outcome(finished));
+        return begin_sentence(EventCategory::Client, &["§8"], describe_outcome(finished));
     }
     // A client that does not give up asks again.
     let Some(name) = event.sent.first() else { return fallback_sentence(EventCategory::Client, "§8") };
     let text = say!("deed-woke-asks", timed_out, client, server = name.to);
-    draft(EventCategory::Client, &["§8"], text).claim(claim_of_request(event, true))
+    begin_sentence(EventCategory::Client, &["§8"], text).with_claims(claim_of_request(event, true))
 }
 
 /// Describes a tick of the workload: the client sends a new request, unless one is pending.
-pub(super) fn describe_workload_tick(event: &Event, client: ClientId) -> SentenceBuilder {
+pub(super) fn describe_workload_tick(event: &Event, client: ClientId) -> EventSentenceBuilder {
     let text = match event.sent.first() {
         Some(name) => say!("deed-ticked", client, server = name.to),
         None => say!("deed-ticked-busy", client),
     };
-    draft(EventCategory::Client, &["§8"], text).claim(claim_of_request(event, false))
+    begin_sentence(EventCategory::Client, &["§8"], text).with_claims(claim_of_request(event, false))
 }

@@ -1,13 +1,13 @@
 //! Detects ongoing problems of the cluster, such as a lost majority or a split vote.
 //!
 //! **If a problem says that something is impossible, it stays so until the next action**
-//! (`tests/storms/sentence_claims/situations.rs`).
+//! (`tests/storms/sentence_claims/situation_captions.rs`).
 
-use super::formatting::{command, entries};
-use super::quorums::describe_share;
+use super::formatting::{format_command, format_entry_range};
+use super::past_log_entries::op_of;
 use super::sentence_builder::join_sentences;
 use super::split_vote::split_term;
-use super::written_entries::op_of;
+use super::vote_and_replica_counts::describe_share;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::quorum::{is_quorum, needed};
 use crate::raft::{
@@ -92,8 +92,8 @@ fn lacks_majority(world: &World) -> Option<ClusterProblem> {
     let active = || world.servers().iter().filter(|server| server.is_active());
     let running: ServerSet = active().map(|server| server.node.id()).collect();
     let can_lead = |server: &Server| {
-        let supporters = supporters(world, server, server.node.commit().next());
-        any_quorum(world, supporters) || promotes(server)
+        let supporters = possible_supporters(world, server, server.node.commit().next());
+        any_quorum(world, supporters) || is_promoting_server(server)
     };
     let blocked = !active().any(can_lead);
     if blocked && !any_quorum(world, running) {
@@ -102,8 +102,10 @@ fn lacks_majority(world: &World) -> Option<ClusterProblem> {
 
     let leaders = world.leaders();
     let cannot_commit = |server: &Server, index| {
-        let supporters = supporters(world, server, index);
-        server.is_active() && !promotes(server) && !is_quorum(server.node.configuration(), supporters)
+        let supporters = possible_supporters(world, server, index);
+        server.is_active()
+            && !is_promoting_server(server)
+            && !is_quorum(server.node.configuration(), supporters)
     };
     let stuck = leaders.iter().find(|server| {
         let log = server.node.log();
@@ -134,7 +136,7 @@ fn any_quorum(world: &World, servers: ServerSet) -> bool {
 }
 
 /// Whether the leader is catching up a new server, whose promotion would change the quorum without an action.
-fn promotes(server: &Server) -> bool {
+fn is_promoting_server(server: &Server) -> bool {
     server.node.leadership().is_some_and(|leading| leading.catch_up.is_some())
 }
 
@@ -157,7 +159,7 @@ pub fn reached(world: &World, id: ServerId) -> ServerSet {
 
 /// Returns the servers that may still count towards a server's election or its entry at `index`: those that
 /// are reachable, have replied, or have a reply in flight.
-fn supporters(world: &World, server: &Server, index: Index) -> ServerSet {
+fn possible_supporters(world: &World, server: &Server, index: Index) -> ServerSet {
     let (node, id) = (&server.node, server.node.id());
     let counted = match node.role() {
         Role::Candidate { granted, .. } => *granted,
@@ -228,7 +230,10 @@ impl ClusterProblem {
                 };
                 let op = node.log().get(index).and_then(|entry| op_of(&entry.payload));
                 let op = op.filter(|op| !op.is_placeholder());
-                let what = op.map_or_else(|| entries(index, index), |op| command(&op, ReadMode::Log));
+                let what = op.map_or_else(
+                    || format_entry_range(index, index),
+                    |op| format_command(&op, ReadMode::Log),
+                );
                 let text = describe_stuck_leader(world, leader, what, node.configuration(), reached);
                 match world.leader().filter(|newest| newest.node.term() > node.term()) {
                     Some(newest) => join_sentences(

@@ -1,25 +1,25 @@
 //! Sentences for a leader that advances its commitIndex (§5.3, §5.4.2).
 
-use super::claim::SentenceClaim;
 use super::event_category::EventCategory;
-use super::formatting::entries;
+use super::formatting::format_entry_range;
 use super::guards::{find_broken, find_guard};
-use super::quorums::{self, describe_share};
-use super::sentence_builder::{SentenceBuilder, draft};
+use super::past_log_entries::command_before;
+use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
+use super::sentence_claims::SentenceClaim;
 use super::trace_context::{TraceContext, change_of};
-use super::written_entries::command_before;
+use super::vote_and_replica_counts::{self, describe_share};
 use crate::i18n::say;
 use crate::raft::{GuardValue, RoleName, Rule, ServerId, quorum};
 use crate::sim::Event;
 
 /// Whether a leader's commitIndex rises in this event.
-pub(super) fn commits(event: &Event) -> bool {
+pub(super) fn advances_commit_index(event: &Event) -> bool {
     let (before, after) = change_of(event);
     before.role == RoleName::Leader && after.commit > before.commit
 }
 
 /// Describes which entries the leader commits, and on which servers it counted them.
-pub(super) fn describe_commit(event: &Event, leader: ServerId, scene: TraceContext) -> SentenceBuilder {
+pub(super) fn describe_commit(event: &Event, leader: ServerId, scene: TraceContext) -> EventSentenceBuilder {
     let (before, after) = change_of(event);
     let index = after.commit;
     let configuration = before.configuration;
@@ -27,17 +27,19 @@ pub(super) fn describe_commit(event: &Event, leader: ServerId, scene: TraceConte
 
     if let Some(guard) = find_broken(event, Rule::CommitAfterQuorum) {
         let counted = if let GuardValue::Index(stored) = guard.left { stored } else { before.commit };
-        let entries = entries(before.commit.max(counted).next(), index);
+        let entries = format_entry_range(before.commit.max(counted).next(), index);
         let text = say!("event-commits-early", leader, entries);
-        return draft(EventCategory::Commit, &["§5.3", "§5.4.2"], text).at_index(index).claim([rise]);
+        return begin_sentence(EventCategory::Commit, &["§5.3", "§5.4.2"], text)
+            .at_index(index)
+            .with_claims([rise]);
     }
 
-    let quorums::CountedReplicas { on, complete, assumed } =
-        quorums::count_replicas(scene, event, leader, index);
+    let vote_and_replica_counts::CountedReplicas { servers: on, complete, assumed } =
+        vote_and_replica_counts::count_replicas(scene, event, leader, index);
     let single = before.commit.next() == index;
     let entries = match single.then(|| command_before(event, index, scene)).flatten() {
         Some((_, command)) => say!("event-command-at", command, index),
-        None => entries(before.commit.next(), index),
+        None => format_entry_range(before.commit.next(), index),
     };
 
     let off = |rule| find_guard(event, rule).is_some_and(|guard| !guard.on);
@@ -66,5 +68,8 @@ pub(super) fn describe_commit(event: &Event, leader: ServerId, scene: TraceConte
         say!("event-commits-somehow", leader, entries)
     };
     let copies = complete.then_some(SentenceClaim::Copies { leader, index, on, majority });
-    draft(EventCategory::Commit, &["§5.3", "§5.4.2"], text).at_index(index).claim([rise]).claim(copies)
+    begin_sentence(EventCategory::Commit, &["§5.3", "§5.4.2"], text)
+        .at_index(index)
+        .with_claims([rise])
+        .with_claims(copies)
 }

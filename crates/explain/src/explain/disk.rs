@@ -1,19 +1,19 @@
 //! Sentences for completed disk writes, and for the messages that they release (§5.1, D3.8).
 
-use super::claim::{DiskWriteKind, SentenceClaim};
-use super::commit::{commits, describe_commit};
+use super::commit::{advances_commit_index, describe_commit};
 use super::event_category::EventCategory;
-use super::formatting::entries;
+use super::formatting::format_entry_range;
 use super::guards::find_guard;
 use super::role_changes::{role_change, started_election};
-use super::sentence_builder::{SentenceBuilder, draft, fallback_sentence};
+use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sentence};
+use super::sentence_claims::{DiskWriteKind, SentenceClaim};
 use super::trace_context::{TraceContext, change_of};
 use super::votes;
 use crate::collections::Set;
-use crate::i18n::{LocalizedText, TextArgument, all, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::raft::{Message, MessageBody, RoleName, Rule, ServerId, TimerRange, WriteToken};
 use crate::sim::{
-    Action, Event, EventId, EventKind, PacketContent, ServerChange, ServerSummary, vote_refused,
+    Action, Event, EventId, EventKind, PacketContent, ServerStateChange, ServerSummary, vote_refused,
 };
 
 /// A write that takes this long is worth a mention, in microseconds.
@@ -21,12 +21,12 @@ const SLOW_US: u64 = 10_000;
 /// The most events that are searched for a sign of a disk's speed.
 const LOOK_BACK: usize = 2000;
 
-pub(super) fn describe_sync(event: &Event, scene: TraceContext) -> SentenceBuilder {
+pub(super) fn describe_sync(event: &Event, scene: TraceContext) -> EventSentenceBuilder {
     let Some(server) = event.server.filter(|_| event.change.is_some()) else {
         return fallback_sentence(EventCategory::Disk, "§5.1");
     };
     let (before, after) = change_of(event);
-    if commits(event) {
+    if advances_commit_index(event) {
         return describe_commit(event, server, scene);
     }
 
@@ -34,29 +34,29 @@ pub(super) fn describe_sync(event: &Event, scene: TraceContext) -> SentenceBuild
     if after.role == RoleName::Leader && before.role == RoleName::Candidate {
         let (won, claim) = votes::describe_win(event, scene, server);
         let what = say!("event-write-own-vote", term = after.term);
-        return draft(EventCategory::Election, &["§5.2"], won)
+        return begin_sentence(EventCategory::Election, &["§5.2"], won)
             .and(say!("event-written", server, what, lies))
-            .claim(claim)
-            .claim(role_change(event));
+            .with_claims(claim)
+            .with_claims(role_change(event));
     }
 
     let (what, written) = describe_write(event, server, scene);
     let draft = if after.first_index > before.first_index {
         let upto = after.first_index.prev();
         let what = say!("event-write-own-snapshot", upto);
-        draft(EventCategory::Disk, &["§7", "D3.8"], say!("event-written", server, what, lies))
+        begin_sentence(EventCategory::Disk, &["§7", "D3.8"], say!("event-written", server, what, lies))
             .and(say!("event-compacts-log"))
             .at_index(upto)
-            .claim([SentenceClaim::Snapshot { server, upto, installed: false }])
+            .with_claims([SentenceClaim::Snapshot { server, upto, installed: false }])
     } else {
-        draft(EventCategory::Disk, &["§5.1", "D3.8"], say!("event-written", server, what, lies))
+        begin_sentence(EventCategory::Disk, &["§5.1", "D3.8"], say!("event-written", server, what, lies))
     };
 
-    let draft = draft.claim([SentenceClaim::Durable { server, what: written, lies }]);
+    let draft = draft.with_claims([SentenceClaim::Durable { server, what: written, lies }]);
     match describe_released_messages(event, server, after, scene) {
         Some(leaves) => {
             let to = event.sent.iter().filter_map(|name| name.to.server()).collect();
-            draft.and(leaves).claim([SentenceClaim::Sends { server, to }])
+            draft.and(leaves).with_claims([SentenceClaim::Sends { server, to }])
         }
         None => draft,
     }
@@ -101,7 +101,11 @@ pub(super) fn is_slow(event: &Event, scene: TraceContext) -> bool {
 }
 
 /// Describes the content of a write, based on the event that started it.
-fn describe_write(event: &Event, id: ServerId, scene: TraceContext) -> (TextArgument, DiskWriteKind) {
+fn describe_write(
+    event: &Event,
+    id: ServerId,
+    scene: TraceContext,
+) -> (LocalizedTextArgument, DiskWriteKind) {
     let other = || (say!("event-write-some").into(), DiskWriteKind::Other);
     let Some((cause, change)) = write_cause(event, scene) else { return other() };
     let now = *change.after;
@@ -125,7 +129,7 @@ fn describe_write(event: &Event, id: ServerId, scene: TraceContext) -> (TextArgu
             (say!("event-write-term-first", term).into(), DiskWriteKind::Term { term, vote: None })
         }
         Some(from) if now.last_index >= from => {
-            (entries(from, now.last_index).into(), DiskWriteKind::Log { upto: now.last_index })
+            (format_entry_range(from, now.last_index).into(), DiskWriteKind::Log { upto: now.last_index })
         }
         Some(_) => (say!("event-write-shorter-log").into(), DiskWriteKind::Log { upto: now.last_index }),
         None if (term, vote) == (change.before.term, change.before.voted_for) => {
@@ -150,7 +154,7 @@ fn token(event: &Event) -> WriteToken {
 }
 
 /// Returns the event that started the write, and its state change.
-fn write_cause<'a>(event: &Event, scene: TraceContext<'a>) -> Option<(&'a Event, &'a ServerChange)> {
+fn write_cause<'a>(event: &Event, scene: TraceContext<'a>) -> Option<(&'a Event, &'a ServerStateChange)> {
     let cause = scene.event(event.causes[0]?)?;
     Some((cause, cause.change.as_ref()?))
 }

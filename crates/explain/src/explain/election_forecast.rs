@@ -7,7 +7,7 @@ use crate::raft::{
     Effect, Guard, Input, Message, MessageBody, Node, RoleName, Rule, ServerId, ServerSet, Term, Timer,
     Unobserved, quorum,
 };
-use crate::sim::{DynEventSink, Event, EventSink, StepReport, World, vote_refused};
+use crate::sim::{DynEventSink, Event, EventSink, StepFactsForChecker, World, vote_refused};
 
 /// How a voter would answer a candidate.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -132,7 +132,7 @@ impl EventSink for GuardsOnlySink {
         true
     }
 
-    fn hear(&mut self, _: &World, _: &StepReport, _: Option<Event>, _: &mut Vec<Guard>) {}
+    fn hear(&mut self, _: &World, _: &StepFactsForChecker, _: Option<Event>, _: &mut Vec<Guard>) {}
 }
 
 fn forecast_vote(

@@ -1,7 +1,7 @@
 //! Groups a run's key events so that each election appears as one item.
 
-use super::claim::{EntryOutcome, SentenceClaim};
 use super::sentence::EventSentence;
+use super::sentence_claims::{LogEntriesChange, SentenceClaim};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{RoleName, ServerSet, Term};
 use crate::sim::Event;
@@ -12,7 +12,10 @@ use crate::sim::Event;
 pub fn election_of(event: &Event, sentence: &EventSentence) -> Option<Term> {
     let before = &event.change.as_ref()?.before;
     let loses = |claim: &SentenceClaim| {
-        matches!(claim, SentenceClaim::Entries { fate: EntryOutcome::Deleted | EntryOutcome::Cut, .. })
+        matches!(
+            claim,
+            SentenceClaim::Entries { fate: LogEntriesChange::Deleted | LogEntriesChange::Cut, .. }
+        )
     };
     let deposed = before.role == RoleName::Leader && event.change.as_ref()?.after.role != RoleName::Leader;
     if sentence.acted || deposed || sentence.claims.iter().any(loses) {

@@ -1,6 +1,6 @@
 //! Formats the parts of sentences: lists, ranges, requests, configurations and guards' values.
 
-use crate::i18n::{LocalizedText, TextArgument, all, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::kv::{KvOutput, Op};
 use crate::raft::{
     Configuration, GuardValue, HeartbeatRound, Index, ReadMode, Rules, ServerSet, TimerRange, WriteToken,
@@ -21,7 +21,7 @@ pub fn list<T: Display>(names: impl IntoIterator<Item = T>) -> String {
 /// A time span as people read it: "850 µs", "12.5 ms", "1.2 s".
 #[must_use]
 pub fn duration(us: u64) -> String {
-    TextArgument::Time(us).to_string()
+    LocalizedTextArgument::Time(us).to_string()
 }
 
 /// A range of time spans: "500 µs to 1.5 ms", or one where both ends are equal.
@@ -30,24 +30,24 @@ pub fn span(TimerRange { min_us, max_us }: TimerRange) -> LocalizedText {
     say!(
         "rule-span",
         fixed = min_us == max_us,
-        from = TextArgument::Time(min_us),
-        to = TextArgument::Time(max_us)
+        from = LocalizedTextArgument::Time(min_us),
+        to = LocalizedTextArgument::Time(max_us)
     )
 }
 
 /// Formats a range of indexes: "entry 3", "entries 3–5".
-pub(super) fn entries(from: Index, to: Index) -> LocalizedText {
+pub(super) fn format_entry_range(from: Index, to: Index) -> LocalizedText {
     say!("deed-entries", one = from == to, from, to)
 }
 
 /// The rules that are off, each by its title in quotes.
 #[must_use]
-pub fn rules_off(rules: Rules) -> TextArgument {
+pub fn rules_off(rules: Rules) -> LocalizedTextArgument {
     all(rules.off().map(|rule| say!("quoted", text = rule.title())))
 }
 
 /// Formats a client's command: "x = 1", "‘get x’ (by ReadIndex)".
-pub(super) fn command(op: &Op, mode: ReadMode) -> LocalizedText {
+pub(super) fn format_command(op: &Op, mode: ReadMode) -> LocalizedText {
     let kind = match op {
         Op::Register { .. } => "session",
         Op::Get { .. } => mode.name(),
@@ -57,12 +57,12 @@ pub(super) fn command(op: &Op, mode: ReadMode) -> LocalizedText {
 }
 
 /// Formats a command as a noun phrase to follow "C1's" or "the": "request x = 1".
-pub(super) fn request(op: &Op, mode: ReadMode) -> LocalizedText {
-    say!("deed-request", session = matches!(op, Op::Register { .. }), command = command(op, mode))
+pub(super) fn format_request(op: &Op, mode: ReadMode) -> LocalizedText {
+    say!("deed-request", session = matches!(op, Op::Register { .. }), command = format_command(op, mode))
 }
 
 /// Formats the key-value store's output: "‘OK’", "nothing".
-pub(super) fn result(output: &KvOutput) -> String {
+pub(super) fn format_kv_output(output: &KvOutput) -> String {
     output.in_sentence(abbreviate(&output.to_string()))
 }
 
@@ -115,7 +115,7 @@ pub fn split_headline(text: &str) -> (&str, &str) {
 }
 
 /// Converts a guard's operand to a message argument. An absent value becomes the selector "none".
-pub(super) fn value(value: GuardValue) -> TextArgument {
+pub(super) fn guard_value_argument(value: GuardValue) -> LocalizedTextArgument {
     match value {
         GuardValue::Flag(flag) => flag.into(),
         GuardValue::Count(n) => n.into(),
@@ -132,7 +132,7 @@ pub(super) fn value(value: GuardValue) -> TextArgument {
     }
 }
 
-fn servers(some: ServerSet) -> TextArgument {
+fn servers(some: ServerSet) -> LocalizedTextArgument {
     if some.is_empty() { say!("rule-no-server").into() } else { some.into() }
 }
 
@@ -146,8 +146,8 @@ mod tests {
         assert_eq!(list(ServerSet::first(1).iter()), "S1");
         assert_eq!(list(ServerSet::first(3).iter()), "S1, S2 and S3");
         assert_eq!([850, 1_240_000].map(duration), ["850 µs", "1.2 s"]);
-        assert_eq!(entries(Index(3), Index(3)).to_string(), "entry 3");
-        assert_eq!(entries(Index(3), Index(5)).to_string(), "entries 3–5");
+        assert_eq!(format_entry_range(Index(3), Index(3)).to_string(), "entry 3");
+        assert_eq!(format_entry_range(Index(3), Index(5)).to_string(), "entries 3–5");
         let range = |min_us, max_us| span(TimerRange { min_us, max_us }).to_string();
         assert_eq!([range(500, 1500), range(500, 500)], ["500 µs to 1.5 ms", "500 µs"]);
     }
@@ -181,6 +181,9 @@ mod tests {
 
     #[test]
     fn the_end_of_a_log_is_a_term_and_an_index() {
-        assert_eq!(value(GuardValue::End(crate::raft::Term(2), Index(5))).to_string(), "term 2 at index 5");
+        assert_eq!(
+            guard_value_argument(GuardValue::End(crate::raft::Term(2), Index(5))).to_string(),
+            "term 2 at index 5"
+        );
     }
 }

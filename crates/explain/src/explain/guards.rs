@@ -1,7 +1,7 @@
 //! Describes guards, the recorded checks of Raft's rules, and finds the one that decided an event's outcome.
 
-use super::rule_clauses::{self, effect_of_rule_off, refusal};
-use crate::i18n::{LocalizedText, TextArgument, say};
+use super::rule_clauses::{self, effect_of_rule_off, refusal_clause};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{Guard, Rule};
 use crate::sim::Event;
 
@@ -12,7 +12,7 @@ pub fn describe_guard(guard: &Guard) -> String {
     let text = if guard.broken() {
         say!("why-passed-anyway", reason, then = effect_of_rule_off(guard))
     } else if guard.refused() {
-        say!("why-refused", reason, then = refusal(guard))
+        say!("why-refused", reason, then = refusal_clause(guard))
     } else {
         reason
     };
@@ -22,12 +22,12 @@ pub fn describe_guard(guard: &Guard) -> String {
 /// Describes what a guard compared, as a clause that leaves out the consequence.
 #[must_use]
 pub fn reason(guard: &Guard) -> LocalizedText {
-    rule_clauses::reason(guard)
+    rule_clauses::comparison_clause(guard)
 }
 
 /// Returns the catalogue selector for a vote's outcome, and the reason. "anyway" means that the vote was
 /// granted only because a rule is off.
-pub(super) fn vote_outcome(guard: Option<&Guard>) -> (&'static str, TextArgument) {
+pub(super) fn vote_outcome(guard: Option<&Guard>) -> (&'static str, LocalizedTextArgument) {
     let Some(guard) = guard else { return ("unexplained", "".into()) };
     let outcome = if guard.refused() {
         "refused"
@@ -56,14 +56,14 @@ pub fn decides(event: &Event, rule: Rule) -> bool {
         guard.rule == rule
             && affects_outcome(guard)
             && guard.on == best.on
-            && precedence(rule) == precedence(best.rule)
+            && rule_precedence(rule) == rule_precedence(best.rule)
     })
 }
 
 /// Returns the guard of the rule that [`decided_by`] names.
 pub(super) fn deciding_guard(event: &Event) -> Option<&Guard> {
     let candidates = event.guards.iter().filter(|guard| affects_outcome(guard));
-    candidates.min_by_key(|guard| (!guard.broken(), precedence(guard.rule)))
+    candidates.min_by_key(|guard| (!guard.broken(), rule_precedence(guard.rule)))
 }
 
 /// Whether the guard could have changed the event's outcome. Randomising a timeout and keeping a vote happen
@@ -74,7 +74,7 @@ fn affects_outcome(guard: &Guard) -> bool {
 }
 
 /// Ranks the rules of one event: the lowest number explains the outcome best.
-fn precedence(rule: Rule) -> u8 {
+fn rule_precedence(rule: Rule) -> u8 {
     use Rule::*;
     match rule {
         // Rules that reject a whole message or request.

@@ -1,24 +1,26 @@
 //! Sentences for the steps of guests, which are servers that run a user's code. Their reasons are unknown, so
 //! a sentence says only what changed.
 
-use super::claim::{RoleChangeCause, SentenceClaim};
+use super::action_and_message_phrases::packet_phrase;
 use super::event_category::EventCategory;
-use super::formatting::entries;
-use super::phrases::packet_phrase;
-use super::sentence_builder::{SentenceBuilder, draft};
+use super::formatting::format_entry_range;
+use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
+use super::sentence_claims::{RoleChangeCause, SentenceClaim};
 use crate::i18n::say;
 use crate::raft::{Index, MessageProtocol, RoleName, Timer};
-use crate::sim::{Action, Event, EventKind, PacketContent, ServerSummary, StepSource};
+use crate::sim::{Action, Event, EventKind, PacketContent, ServerImplementationKind, ServerSummary};
 
 /// Describes a guest's step, or the delivery of a guest's custom message. `None` for other events.
-pub(super) fn describe_step(event: &Event) -> Option<SentenceBuilder> {
+pub(super) fn describe_step(event: &Event) -> Option<EventSentenceBuilder> {
     let is_unknown = matches!(&event.what, EventKind::Delivered { content: PacketContent::Raft(it), .. } if it.protocol() == MessageProtocol::Unknown);
-    (event.source() != StepSource::BuiltIn || is_unknown).then(|| describe_changes(event)).flatten()
+    (event.source() != ServerImplementationKind::BuiltIn || is_unknown)
+        .then(|| describe_changes(event))
+        .flatten()
 }
 
 #[cold]
 #[inline(never)]
-fn describe_changes(event: &Event) -> Option<SentenceBuilder> {
+fn describe_changes(event: &Event) -> Option<EventSentenceBuilder> {
     let (server, change) = (event.server?, event.change.as_ref()?);
     let input = |input: &str| say!("event-guest-input", server, input);
     let (mut kind, mut text) = match &event.what {
@@ -40,7 +42,7 @@ fn describe_changes(event: &Event) -> Option<SentenceBuilder> {
     };
 
     // A `Role` claim makes this a key event. The cause is inferred from the transitions of Figure 4.
-    let is_black_box = event.source() == StepSource::BlackBox;
+    let is_black_box = event.source() == ServerImplementationKind::BlackBox;
     let because = match (role, role != before.role, term > before.term) {
         (RoleName::Follower, ..) if is_black_box => None,
         (RoleName::Candidate, _, true) => Some(RoleChangeCause::Timeout),
@@ -72,11 +74,11 @@ fn describe_changes(event: &Event) -> Option<SentenceBuilder> {
         // All that is known of a black box's log is what it applies.
         if from <= to && (!is_black_box || deed == "appends") {
             let deed = if is_black_box { "applies" } else { deed };
-            add(category, say!("event-guest-entries", deed, entries = entries(from, to)));
+            add(category, say!("event-guest-entries", deed, entries = format_entry_range(from, to)));
         }
     }
     if paused {
         add(EventCategory::Fault, say!("event-guest-silent"));
     }
-    Some(draft(kind, &[], text).claim(claim))
+    Some(begin_sentence(kind, &[], text).with_claims(claim))
 }

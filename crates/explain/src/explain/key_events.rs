@@ -1,13 +1,15 @@
 //! Selects the key events of a run: elections, refused votes, commits, lost entries, faults, and users'
 //! actions and requests. Heartbeats, granted votes and acknowledgements are not key events.
 
-use super::claim::{EntryOutcome, SentenceClaim};
 use super::event_category::EventCategory;
 use super::sentence::{EventSentence, sentence};
+use super::sentence_claims::{LogEntriesChange, SentenceClaim};
 use super::trace_context::TraceContext;
 use crate::kv::Op;
 use crate::raft::{MessageBody, RoleName, ServerId, Term, Timer};
-use crate::sim::{Event, EventId, EventKind, FinishedRequest, PacketContent, RequestOutcome, ServerChange};
+use crate::sim::{
+    Event, EventId, EventKind, FinishedRequest, PacketContent, RequestOutcome, ServerStateChange,
+};
 use crate::timeline::Run;
 
 /// The most events that [`headline`] describes before it gives up. Routine events do not count.
@@ -31,7 +33,7 @@ pub fn is_routine(event: &Event) -> bool {
         _ => false,
     };
 
-    let same = |change: &ServerChange| change.log_from.is_none() && change.before == change.after;
+    let same = |change: &ServerStateChange| change.log_from.is_none() && change.before == change.after;
     // During a transfer, any reply may be the one that sets off TimeoutNow (D3.10).
     usual && event.change.as_ref().is_none_or(|change| same(change) && change.after.transferring.is_none())
 }
@@ -58,25 +60,25 @@ fn refused_vote(event: &Event) -> Option<(ServerId, ServerId, Term)> {
 
 /// The latest [headline](is_headline) from the event `since` on.
 #[must_use]
-pub fn headline(run: &Run, since: EventId) -> LatestHeadline {
+pub fn headline(run: &Run, since: EventId) -> HeadlineEventLookup {
     let events = run.events().iter().rev().take_while(|event| event.id >= since);
     for (described_count, event) in events.filter(|event| !is_routine(event)).enumerate() {
         if described_count == DESCRIBED_MAX {
-            return LatestHeadline::Unknown;
+            return HeadlineEventLookup::Unknown;
         }
         let event_sentence = sentence(event, TraceContext::of(run));
         if is_headline(event, &event_sentence, run) {
-            return LatestHeadline::Found(event_sentence);
+            return HeadlineEventLookup::Found(event_sentence);
         }
     }
 
     let forgotten = run.events().front().is_some_and(|first| first.id > since);
-    if forgotten { LatestHeadline::Unknown } else { LatestHeadline::NoNews }
+    if forgotten { HeadlineEventLookup::Unknown } else { HeadlineEventLookup::NoNews }
 }
 
 /// The result of [`headline`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LatestHeadline {
+pub enum HeadlineEventLookup {
     /// The sentence of the latest headline.
     Found(EventSentence),
     /// There is no new headline, so the previous one remains valid.
@@ -117,7 +119,7 @@ fn confirms_write(event: &Event) -> bool {
 
 /// Whether a message makes a candidate a follower.
 fn abandons_candidacy(event: &Event) -> bool {
-    let stood = |change: &ServerChange| {
+    let stood = |change: &ServerStateChange| {
         let (before, after) = (change.before.role, change.after.role);
         matches!(before, RoleName::Candidate | RoleName::PreCandidate) && after == RoleName::Follower
     };
@@ -132,7 +134,9 @@ fn is_notable(claim: &SentenceClaim) -> bool {
         SentenceClaim::Vote { granted, pre, .. } => !granted && !pre,
         // Only the leader's commit counts. Followers learn of it with the next heartbeat.
         SentenceClaim::Copies { majority, .. } => *majority,
-        SentenceClaim::Entries { fate, .. } => !matches!(fate, EntryOutcome::Stored | EntryOutcome::Present),
+        SentenceClaim::Entries { fate, .. } => {
+            !matches!(fate, LogEntriesChange::Stored | LogEntriesChange::Present)
+        }
         SentenceClaim::Configuration { committed, .. } => *committed,
         SentenceClaim::Snapshot { installed, .. } => *installed,
         // A retry may put the command into the log twice.

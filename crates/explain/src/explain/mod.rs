@@ -7,9 +7,9 @@
 //! **Text never influences a run.** It is generated from events on demand, and no digest, recording or check
 //! depends on it.
 
+mod action_and_message_phrases;
 mod actions;
 mod append_entries;
-mod claim;
 mod client;
 mod cluster_problem;
 mod commit;
@@ -22,26 +22,26 @@ mod formatting;
 mod guards;
 mod guest_steps;
 mod key_events;
-mod phrases;
-mod quorums;
-mod reasons;
-mod replay_status;
+mod past_log_entries;
+mod replay_warning;
 mod role_changes;
 mod rule_clauses;
 mod run_differences;
 mod sentence;
 mod sentence_builder;
+mod sentence_claims;
 mod side_effects;
 mod snapshots;
 mod split_vote;
-mod terms;
+mod term_checks;
 mod timers;
 mod trace_context;
+mod vote_and_commit_reasons;
+mod vote_and_replica_counts;
 mod votes;
-mod written_entries;
 
+pub use action_and_message_phrases::{action_message, option_value, phrase};
 pub use actions::describe_workload;
-pub use claim::{DiskWriteKind, EntryOutcome, RoleChangeCause, SentenceClaim};
 pub use cluster_problem::{ClusterProblem, situation};
 #[doc(hidden)]
 pub use cluster_problem::{can_reach, reached};
@@ -51,16 +51,18 @@ pub use event_category::EventCategory;
 pub use event_filter::EventFilter;
 pub use formatting::{duration, list, members, rules_off, span, split_headline};
 pub use guards::{decided_by, decides, describe_guard, reason};
-pub use key_events::{LatestHeadline, headline, is_headline, is_key_event, is_repeated_refusal, is_routine};
-pub use phrases::{action_message, option_value, phrase};
-pub(crate) use reasons::all_absent;
-pub use reasons::{VoteExplanation, absent, who_believes, why_not_committed, why_vote};
-pub use replay_status::describe_replay_status;
+pub use key_events::{
+    HeadlineEventLookup, headline, is_headline, is_key_event, is_repeated_refusal, is_routine,
+};
+pub(crate) use past_log_entries::written_entry;
+pub use replay_warning::describe_replay_status;
 pub use run_differences::difference;
 pub use sentence::{EventSentence, SentenceSubject, sentence};
+pub use sentence_claims::{DiskWriteKind, LogEntriesChange, RoleChangeCause, SentenceClaim};
 pub use split_vote::split_term;
 pub use trace_context::TraceContext;
-pub(crate) use written_entries::written_entry;
+pub(crate) use vote_and_commit_reasons::all_absent;
+pub use vote_and_commit_reasons::{VoteExplanation, absent, who_believes, why_not_committed, why_vote};
 
 #[doc(hidden)]
 pub use crate::compat::explain::*;

@@ -1,6 +1,6 @@
 //! Detects a server's change of role in an event, and describes its cause.
 
-use super::claim::{RoleChangeCause, SentenceClaim};
+use super::sentence_claims::{RoleChangeCause, SentenceClaim};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Message, MessageBody, RoleName, ServerId, Timer};
 use crate::sim::{Event, EventKind, PacketContent, ServerSummary};

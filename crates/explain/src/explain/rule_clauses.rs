@@ -1,31 +1,41 @@
 //! Clauses for each rule's guard: the values compared, the effect of a refusal, and the effect of the rule
 //! being off. The catalogue selects the wording by rule, result and values.
 
-use super::formatting::value;
+use super::formatting::guard_value_argument;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Guard, GuardValue, Index, Rule, Term};
 
 /// Describes the two values that a guard compared.
-pub(super) fn reason(guard: &Guard) -> LocalizedText {
+pub(super) fn comparison_clause(guard: &Guard) -> LocalizedText {
     if let (GuardValue::End(term, index), GuardValue::End(own_term, own)) = (guard.left, guard.right) {
         return compare_logs(guard.held, (term, index), (own_term, own));
     }
-    let (left, right) = (value(guard.left), value(guard.right));
-    say!("why-reason", rule = selector(guard), held = guard.held, left, right)
+    let (left, right) = (guard_value_argument(guard.left), guard_value_argument(guard.right));
+    say!("why-reason", rule = catalogue_selector(guard), held = guard.held, left, right)
 }
 
 /// Describes the effect of a guard that refused.
-pub(super) fn refusal(guard: &Guard) -> LocalizedText {
-    say!("why-refusal", rule = selector(guard), left = value(guard.left), right = value(guard.right))
+pub(super) fn refusal_clause(guard: &Guard) -> LocalizedText {
+    say!(
+        "why-refusal",
+        rule = catalogue_selector(guard),
+        left = guard_value_argument(guard.left),
+        right = guard_value_argument(guard.right)
+    )
 }
 
 /// Describes the effect of a guard that passed only because its rule is off.
 pub(super) fn effect_of_rule_off(guard: &Guard) -> LocalizedText {
-    say!("why-anyway", rule = selector(guard), left = value(guard.left), right = value(guard.right))
+    say!(
+        "why-anyway",
+        rule = catalogue_selector(guard),
+        left = guard_value_argument(guard.left),
+        right = guard_value_argument(guard.right)
+    )
 }
 
 /// Returns the catalogue selector: the rule's name, with a suffix if the rule has several cases.
-fn selector(guard: &Guard) -> &'static str {
+fn catalogue_selector(guard: &Guard) -> &'static str {
     match guard.rule {
         Rule::PreVote if matches!(guard.left, GuardValue::Flag(_)) => "preVoteAsked",
         Rule::Sessions if guard.left == guard.right => "sessionsRepeated",

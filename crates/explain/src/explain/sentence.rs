@@ -1,13 +1,13 @@
 //! Turns an event into a sentence. [`sentence()`] picks the module that describes each kind of event.
 
-use super::claim::SentenceClaim;
 use super::event_category::EventCategory;
 use super::guards::deciding_guard;
-use super::sentence_builder::{SentenceBuilder, draft};
+use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
+use super::sentence_claims::SentenceClaim;
 use super::trace_context::TraceContext;
 use super::{
-    actions, append_entries, client, commit, disk, guest_steps, phrases, side_effects, snapshots, timers,
-    votes,
+    action_and_message_phrases, actions, append_entries, client, commit, disk, guest_steps, side_effects,
+    snapshots, timers, votes,
 };
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, Message, MessageBody, ServerId, ServerSet};
@@ -95,7 +95,7 @@ pub fn sentence(event: &Event, scene: TraceContext) -> EventSentence {
         claims: draft.claims,
         acted: matches!(event.what, EventKind::Acted { .. }),
         submitted: client::is_step_of_submitted(event, scene),
-        commits: event.change.is_some() && commit::commits(event),
+        commits: event.change.is_some() && commit::advances_commit_index(event),
         about: SentenceSubject {
             event: event.id,
             server: event.server.or_else(|| action_targets(event).iter().next()),
@@ -106,7 +106,7 @@ pub fn sentence(event: &Event, scene: TraceContext) -> EventSentence {
 }
 
 /// Describes an event of the built-in Raft or the simulator, with reasons and side effects.
-fn describe_event(event: &Event, scene: TraceContext) -> SentenceBuilder {
+fn describe_event(event: &Event, scene: TraceContext) -> EventSentenceBuilder {
     let mut draft = match &event.what {
         EventKind::Acted { action, refused } => {
             actions::describe_action(event, action, refused.as_ref(), scene)
@@ -119,14 +119,18 @@ fn describe_event(event: &Event, scene: TraceContext) -> SentenceBuilder {
                 client::describe_response(event, *message, answer, scene)
             }
         },
-        EventKind::Dropped { message, content, reason } => phrases::describe_drop(*message, content, *reason),
-        EventKind::Queued { message, content } => phrases::describe_queued(*message, content),
+        EventKind::Dropped { message, content, reason } => {
+            action_and_message_phrases::describe_drop(*message, content, *reason)
+        }
+        EventKind::Queued { message, content } => {
+            action_and_message_phrases::describe_queued(*message, content)
+        }
         EventKind::Synced { .. } => disk::describe_sync(event, scene),
         EventKind::Woke { client, timed_out, .. } => client::describe_wakeup(event, *client, *timed_out),
         EventKind::Ticked { client } => client::describe_workload_tick(event, *client),
     };
 
-    side_effects::add(&mut draft, event, scene);
+    side_effects::append_side_effects(&mut draft, event, scene);
     if let Some(guard) = deciding_guard(event).filter(|guard| guard.broken()) {
         draft = draft.and(say!("event-rule-off", rule = guard.rule.title()));
         draft.sections.push(guard.rule.section());
@@ -135,10 +139,10 @@ fn describe_event(event: &Event, scene: TraceContext) -> SentenceBuilder {
 }
 
 /// Describes the delivery of a message from one server to another.
-fn describe_delivery(event: &Event, message: &Message, scene: TraceContext) -> SentenceBuilder {
+fn describe_delivery(event: &Event, message: &Message, scene: TraceContext) -> EventSentenceBuilder {
     // The simulator records a state change for every delivery, but a constructed event may lack one.
     if event.change.is_none() {
-        return draft(EventCategory::Election, &[], say!("event-bare"));
+        return begin_sentence(EventCategory::Election, &[], say!("event-bare"));
     }
 
     match &message.body {
@@ -161,7 +165,7 @@ fn describe_delivery(event: &Event, message: &Message, scene: TraceContext) -> S
         }
         MessageBody::InstallSnapshot { .. } => snapshots::describe_request(event, message),
         MessageBody::AppendEntriesReply { .. } | MessageBody::InstallSnapshotReply { .. }
-            if commit::commits(event) =>
+            if commit::advances_commit_index(event) =>
         {
             commit::describe_commit(event, message.to, scene)
         }
@@ -197,7 +201,7 @@ fn concerned_servers(event: &Event, text: &LocalizedText) -> ServerSet {
 
 fn action_targets(event: &Event) -> ServerSet {
     match &event.what {
-        EventKind::Acted { action, .. } => phrases::servers_of(action),
+        EventKind::Acted { action, .. } => action_and_message_phrases::servers_of(action),
         _ => ServerSet::EMPTY,
     }
 }
@@ -207,7 +211,7 @@ fn message_of(event: &Event) -> Option<PacketName> {
         EventKind::Delivered { message, .. }
         | EventKind::Dropped { message, .. }
         | EventKind::Queued { message, .. } => Some(*message),
-        EventKind::Acted { action, .. } => phrases::message_of(action),
+        EventKind::Acted { action, .. } => action_and_message_phrases::message_of(action),
         _ => None,
     }
 }

@@ -1,13 +1,13 @@
 //! A builder for an event's sentence, with its citations and claims.
 
-use super::claim::SentenceClaim;
 use super::event_category::EventCategory;
+use super::sentence_claims::SentenceClaim;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{Index, ServerId};
 use crate::sim::Event;
 
 /// An unfinished sentence, with the sections that it cites and the facts that it claims.
-pub(super) struct SentenceBuilder {
+pub(super) struct EventSentenceBuilder {
     pub(super) text: LocalizedText,
     pub(super) sections: Vec<&'static str>,
     pub(super) kind: EventCategory,
@@ -16,41 +16,50 @@ pub(super) struct SentenceBuilder {
 }
 
 /// Starts a sentence.
-pub(super) fn draft(
+pub(super) fn begin_sentence(
     kind: EventCategory,
     sections: &[&'static str],
     text: impl Into<LocalizedText>,
-) -> SentenceBuilder {
-    SentenceBuilder { text: text.into(), sections: sections.to_vec(), kind, index: None, claims: Vec::new() }
+) -> EventSentenceBuilder {
+    EventSentenceBuilder {
+        text: text.into(),
+        sections: sections.to_vec(),
+        kind,
+        index: None,
+        claims: Vec::new(),
+    }
 }
 
-impl SentenceBuilder {
-    pub(super) fn at_index(mut self, index: Index) -> SentenceBuilder {
+impl EventSentenceBuilder {
+    pub(super) fn at_index(mut self, index: Index) -> EventSentenceBuilder {
         self.index = Some(index);
         self
     }
 
-    pub(super) fn cite(mut self, section: &'static str) -> SentenceBuilder {
+    pub(super) fn cite(mut self, section: &'static str) -> EventSentenceBuilder {
         self.sections.push(section);
         self
     }
 
     /// Adds facts that the text states.
-    pub(super) fn claim(mut self, claims: impl IntoIterator<Item = SentenceClaim>) -> SentenceBuilder {
+    pub(super) fn with_claims(
+        mut self,
+        claims: impl IntoIterator<Item = SentenceClaim>,
+    ) -> EventSentenceBuilder {
         self.claims.extend(claims);
         self
     }
 
     /// Appends another sentence about the same event.
-    pub(super) fn and(mut self, next: impl Into<LocalizedText>) -> SentenceBuilder {
+    pub(super) fn and(mut self, next: impl Into<LocalizedText>) -> EventSentenceBuilder {
         self.text = join_sentences(self.text, next.into());
         self
     }
 
     /// Adds the claim that messages wait for the disk, if any do.
-    pub(super) fn claim_disk_wait(self, event: &Event) -> SentenceBuilder {
+    pub(super) fn claim_disk_wait(self, event: &Event) -> EventSentenceBuilder {
         let waiting = event.server.filter(|_| event.waiting > 0);
-        self.claim(waiting.map(|server| SentenceClaim::Waits { server }))
+        self.with_claims(waiting.map(|server| SentenceClaim::Waits { server }))
     }
 }
 
@@ -71,6 +80,6 @@ pub(super) fn join_clauses(
 
 /// Returns a generic sentence for an event that the simulator never produces, but a constructed trace could
 /// hold.
-pub(super) fn fallback_sentence(kind: EventCategory, section: &'static str) -> SentenceBuilder {
-    draft(kind, &[section], say!("event-bare"))
+pub(super) fn fallback_sentence(kind: EventCategory, section: &'static str) -> EventSentenceBuilder {
+    begin_sentence(kind, &[section], say!("event-bare"))
 }

@@ -1,21 +1,21 @@
 //! Adds an event's secondary effects to its sentence: configuration changes, answered reads, skipped
 //! duplicate commands, snapshots and leadership transfers.
 
-use super::claim::{RoleChangeCause, SentenceClaim};
 use super::disk::is_slow;
 use super::formatting::members;
 use super::guards::{find_guard, find_passed, find_refused};
-use super::quorums::{commits_configuration, delivered_message};
 use super::role_changes::role_change;
 use super::rule_clauses::has_session_seen;
-use super::sentence_builder::{SentenceBuilder, join_sentences};
+use super::sentence_builder::{EventSentenceBuilder, join_sentences};
+use super::sentence_claims::{RoleChangeCause, SentenceClaim};
 use super::trace_context::TraceContext;
+use super::vote_and_replica_counts::{commits_configuration, delivered_message};
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{Entries, Guard, MessageBody, Payload, ReadMode, RoleName, Rule, ServerId};
 use crate::sim::{ClientId, Endpoint, Event, EventKind, PacketContent, ServerSummary};
 
 /// Appends a sentence for each side effect of the event.
-pub(super) fn add(draft: &mut SentenceBuilder, event: &Event, scene: TraceContext) {
+pub(super) fn append_side_effects(draft: &mut EventSentenceBuilder, event: &Event, scene: TraceContext) {
     let Some(change) = &event.change else { return };
     let Some(server) = event.server else { return };
     let (before, after) = (*change.before, *change.after);
@@ -46,7 +46,7 @@ pub(super) fn add(draft: &mut SentenceBuilder, event: &Event, scene: TraceContex
     }
 }
 
-impl SentenceBuilder {
+impl EventSentenceBuilder {
     /// Appends a sentence with its citation and claims.
     fn add_effect(
         &mut self,
@@ -62,7 +62,7 @@ impl SentenceBuilder {
 
 /// Describes configurations that take effect or are committed.
 fn add_configuration_changes(
-    draft: &mut SentenceBuilder,
+    draft: &mut EventSentenceBuilder,
     event: &Event,
     scene: TraceContext,
     server: ServerId,
@@ -94,7 +94,7 @@ fn add_configuration_changes(
 
 /// Describes the start of a leadership transfer, and the sending of TimeoutNow.
 fn add_transfers(
-    draft: &mut SentenceBuilder,
+    draft: &mut EventSentenceBuilder,
     event: &Event,
     leader: ServerId,
     (before, after): (ServerSummary, ServerSummary),
@@ -116,7 +116,7 @@ fn add_transfers(
 
 /// Describes the responses to clients that were waiting for this event.
 fn add_client_responses(
-    draft: &mut SentenceBuilder,
+    draft: &mut EventSentenceBuilder,
     event: &Event,
     scene: TraceContext,
     server: ServerId,
@@ -164,7 +164,7 @@ fn add_client_responses(
     }
 }
 
-fn add_reads(draft: &mut SentenceBuilder, server: ServerId, clients: &[ClientId], confirmed: bool) {
+fn add_reads(draft: &mut EventSentenceBuilder, server: ServerId, clients: &[ClientId], confirmed: bool) {
     if clients.is_empty() {
         return;
     }

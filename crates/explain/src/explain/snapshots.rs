@@ -1,21 +1,21 @@
 //! Sentences for InstallSnapshot requests and replies (§7).
 
-use super::append_entries::{describe_reply_to_former_leader, describe_stale_rejection, retries};
-use super::claim::SentenceClaim;
+use super::append_entries::{describe_reply_to_former_leader, describe_stale_rejection, leader_retries};
 use super::event_category::EventCategory;
 use super::guards::{find_guard, find_refused};
 use super::role_changes::{role_change, step_down_clause};
-use super::sentence_builder::{SentenceBuilder, draft, fallback_sentence, join_clauses};
-use super::terms::{describe_higher_term, describe_rival_leader, describe_stale_reply};
+use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sentence, join_clauses};
+use super::sentence_claims::SentenceClaim;
+use super::term_checks::{describe_higher_term, describe_rival_leader, describe_stale_reply};
 use super::trace_context::change_of;
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::{Index, Message, MessageBody, RoleName, Rule, SnapshotOutcome, Term};
 use crate::sim::Event;
 
 /// The name of the RPC, as sentences show it.
 const REQUEST: &str = "InstallSnapshot";
 
-pub(super) fn describe_request(event: &Event, message: &Message) -> SentenceBuilder {
+pub(super) fn describe_request(event: &Event, message: &Message) -> EventSentenceBuilder {
     let MessageBody::InstallSnapshot { last_index, offset, data, .. } = &message.body else {
         return fallback_sentence(EventCategory::Replication, "§7");
     };
@@ -24,7 +24,7 @@ pub(super) fn describe_request(event: &Event, message: &Message) -> SentenceBuil
 
     if find_refused(event, Rule::RefuseStaleAppend).is_some() {
         let text = say!("event-rejects-snapshot", to, from, upto, sent = message.term, term = after.term);
-        return draft(EventCategory::Replication, &["§5.1"], text);
+        return begin_sentence(EventCategory::Replication, &["§5.1"], text);
     }
     if after.role == RoleName::Leader {
         return describe_rival_leader(event, message, REQUEST);
@@ -43,16 +43,21 @@ pub(super) fn describe_request(event: &Event, message: &Message) -> SentenceBuil
         (say!("event-installs-snapshot", from, upto), say!("event-log-under-snapshot", log))
     } else {
         let last_byte = (offset + data.0.len() as u64).saturating_sub(1);
-        let first_byte = TextArgument::Number(*offset);
-        let piece =
-            say!("event-receives-piece", from, upto, first_byte, last_byte = TextArgument::Number(last_byte));
+        let first_byte = LocalizedTextArgument::Number(*offset);
+        let piece = say!(
+            "event-receives-piece",
+            from,
+            upto,
+            first_byte,
+            last_byte = LocalizedTextArgument::Number(last_byte)
+        );
         (piece, say!("event-asks-for-rest"))
     };
 
     let clauses = step_down_clause(event).into_iter().chain([first, then]);
-    draft(EventCategory::Replication, &["§7"], join_clauses(to, clauses))
-        .claim(claim)
-        .claim(role_change(event))
+    begin_sentence(EventCategory::Replication, &["§7"], join_clauses(to, clauses))
+        .with_claims(claim)
+        .with_claims(role_change(event))
         .claim_disk_wait(event)
         .at_index(upto)
 }
@@ -63,23 +68,23 @@ pub(super) fn describe_reply(
     asked: Term,
     last: Index,
     outcome: SnapshotOutcome,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     if let Some(draft) =
         describe_higher_term(event, message).or_else(|| describe_stale_reply(event, message, asked, REQUEST))
     {
-        return SentenceBuilder { kind: EventCategory::Replication, ..draft };
+        return EventSentenceBuilder { kind: EventCategory::Replication, ..draft };
     }
 
     let (before, _) = change_of(event);
     let (leader, follower) = (message.to, message.from);
     if before.role != RoleName::Leader {
         let text = describe_reply_to_former_leader(message, REQUEST);
-        return draft(EventCategory::Replication, &["§7"], text)
-            .claim([SentenceClaim::Unchanged { server: leader }])
+        return begin_sentence(EventCategory::Replication, &["§7"], text)
+            .with_claims([SentenceClaim::Unchanged { server: leader }])
             .at_index(last);
     }
 
-    let sends = match retries(event, follower) {
+    let sends = match leader_retries(event, follower) {
         Some(true) => "yes",
         Some(false) => "no",
         None => "unknown",
@@ -88,8 +93,14 @@ pub(super) fn describe_reply(
         SnapshotOutcome::Stale => describe_stale_rejection(message),
         SnapshotOutcome::Installed => say!("event-snapshot-installed", leader, follower, upto = last, sends),
         SnapshotOutcome::More { offset } => {
-            say!("event-snapshot-wanted", leader, follower, byte = TextArgument::Number(offset), sends)
+            say!(
+                "event-snapshot-wanted",
+                leader,
+                follower,
+                byte = LocalizedTextArgument::Number(offset),
+                sends
+            )
         }
     };
-    draft(EventCategory::Replication, &["§7"], text).at_index(last)
+    begin_sentence(EventCategory::Replication, &["§7"], text).at_index(last)
 }

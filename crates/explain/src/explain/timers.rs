@@ -1,19 +1,19 @@
 //! Sentences for a server's expired timers.
 
-use super::claim::{EntryOutcome, SentenceClaim};
 use super::event_category::EventCategory;
-use super::formatting::entries;
+use super::formatting::format_entry_range;
 use super::guards::{find_guard, find_passed, find_refused};
-use super::quorums::describe_share;
 use super::role_changes::role_change;
-use super::sentence_builder::{SentenceBuilder, draft, fallback_sentence};
+use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sentence};
+use super::sentence_claims::{LogEntriesChange, SentenceClaim};
 use super::trace_context::{TraceContext, change_of};
+use super::vote_and_replica_counts::describe_share;
 use super::votes::heard_leader;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{GuardValue, RoleName, Rule, ServerId, ServerSet, Timer};
 use crate::sim::Event;
 
-pub(super) fn describe_timeout(event: &Event, timer: Timer, scene: TraceContext) -> SentenceBuilder {
+pub(super) fn describe_timeout(event: &Event, timer: Timer, scene: TraceContext) -> EventSentenceBuilder {
     let Some(id) = event.server.filter(|_| event.change.is_some()) else {
         return fallback_sentence(EventCategory::Election, "§5.2");
     };
@@ -23,10 +23,10 @@ pub(super) fn describe_timeout(event: &Event, timer: Timer, scene: TraceContext)
         Timer::Quorum => quorum_timeout(event, id, scene),
         Timer::Stickiness => {
             let text = say!("event-considers-votes-again", server = id, manual = is_manual(event));
-            draft(EventCategory::Election, &["D4.2.3", "D9.6"], text)
+            begin_sentence(EventCategory::Election, &["D4.2.3", "D9.6"], text)
         }
         Timer::LeaseA | Timer::LeaseB => {
-            draft(EventCategory::Client, &["D6.4.1"], say!("event-lease-expires", server = id))
+            begin_sentence(EventCategory::Client, &["D6.4.1"], say!("event-lease-expires", server = id))
         }
         Timer::Transfer => transfer_timeout(event, id),
         Timer::CatchUp => catch_up_timeout(event, id),
@@ -39,7 +39,7 @@ fn is_manual(event: &Event) -> bool {
 }
 
 /// Describes a catch-up round that ended before the new servers had caught up.
-fn catch_up_timeout(event: &Event, leader: ServerId) -> SentenceBuilder {
+fn catch_up_timeout(event: &Event, leader: ServerId) -> EventSentenceBuilder {
     let Some(guard) = find_guard(event, Rule::LearnersCatchUpFirst) else {
         return fallback_sentence(EventCategory::Replication, "D4.2.1");
     };
@@ -51,20 +51,20 @@ fn catch_up_timeout(event: &Event, leader: ServerId) -> SentenceBuilder {
     } else {
         say!("event-round-too-long", leader, single, learners)
     };
-    draft(EventCategory::Replication, &["D4.2.1"], text)
+    begin_sentence(EventCategory::Replication, &["D4.2.1"], text)
 }
 
-fn election_timeout(event: &Event, server: ServerId, scene: TraceContext) -> SentenceBuilder {
+fn election_timeout(event: &Event, server: ServerId, scene: TraceContext) -> EventSentenceBuilder {
     let (before, now) = change_of(event);
     let manual = is_manual(event);
     if now.term > before.term {
         let again = before.role == RoleName::Candidate;
         let text = say!("event-starts-election", server, term = now.term, manual, again);
-        return draft(EventCategory::Election, &["§5.2"], text).starts_election(event, scene);
+        return begin_sentence(EventCategory::Election, &["§5.2"], text).starts_election(event, scene);
     }
 
     let expired = say!("event-election-timeout", server, manual);
-    let draft = |sections| draft(EventCategory::Election, sections, expired);
+    let draft = |sections| begin_sentence(EventCategory::Election, sections, expired);
     if find_refused(event, Rule::Stickiness).is_some() {
         return draft(&["D6.4.1"]).and(say!("event-keeps-waiting", heard = heard_leader(event, scene)));
     }
@@ -72,7 +72,7 @@ fn election_timeout(event: &Event, server: ServerId, scene: TraceContext) -> Sen
         let again = before.role == RoleName::PreCandidate;
         return draft(&["§5.2", "D9.6"])
             .and(say!("event-asks-for-pre-votes", term = now.term.next(), again))
-            .claim(role_change(event));
+            .with_claims(role_change(event));
     }
     if before.configuration.members().is_empty() {
         return draft(&["D4.2.1"]).and(say!("event-knows-no-cluster"));
@@ -85,7 +85,7 @@ fn election_timeout(event: &Event, server: ServerId, scene: TraceContext) -> Sen
     }
 }
 
-fn heartbeat_timeout(event: &Event, server: ServerId) -> SentenceBuilder {
+fn heartbeat_timeout(event: &Event, server: ServerId) -> EventSentenceBuilder {
     let (_, now) = change_of(event);
     let to: ServerSet = event.sent.iter().filter_map(|name| name.to.server()).collect();
     let alone = to.is_empty();
@@ -111,7 +111,7 @@ fn heartbeat_timeout(event: &Event, server: ServerId) -> SentenceBuilder {
         // A follower has no heartbeat timer.
         RoleName::Follower => return fallback_sentence(EventCategory::Replication, "§5.2"),
     };
-    draft(kind, sections, text).claim((!alone).then_some(SentenceClaim::Sends { server, to }))
+    begin_sentence(kind, sections, text).with_claims((!alone).then_some(SentenceClaim::Sends { server, to }))
 }
 
 /// Describes why a candidate repeats no vote request when its heartbeat timer expires.
@@ -126,10 +126,10 @@ fn describe_idle_candidate(event: &Event, server: ServerId, pre: bool) -> Locali
     say!("event-no-majority-yet", server, term = now.term, pre, why)
 }
 
-fn quorum_timeout(event: &Event, leader: ServerId, scene: TraceContext) -> SentenceBuilder {
+fn quorum_timeout(event: &Event, leader: ServerId, scene: TraceContext) -> EventSentenceBuilder {
     let sections = &["D6.2"];
     let Some(guard) = find_guard(event, Rule::CheckQuorum) else {
-        return draft(
+        return begin_sentence(
             EventCategory::Election,
             sections,
             say!("event-quorum-check-needless", server = leader),
@@ -150,7 +150,7 @@ fn quorum_timeout(event: &Event, leader: ServerId, scene: TraceContext) -> Sente
         leads_on,
         alone = heard.iter().all(|id| id == leader)
     );
-    let draft = draft(EventCategory::Election, sections, text).claim([SentenceClaim::Heard {
+    let draft = begin_sentence(EventCategory::Election, sections, text).with_claims([SentenceClaim::Heard {
         leader,
         heard,
         majority: guard.held,
@@ -160,21 +160,21 @@ fn quorum_timeout(event: &Event, leader: ServerId, scene: TraceContext) -> Sente
     if now.term > before.term {
         draft.becomes_candidate(event, scene)
     } else {
-        draft.claim(role_change(event))
+        draft.with_claims(role_change(event))
     }
 }
 
-fn transfer_timeout(event: &Event, server: ServerId) -> SentenceBuilder {
+fn transfer_timeout(event: &Event, server: ServerId) -> EventSentenceBuilder {
     let (before, now) = change_of(event);
     let Some(to) = before.transferring else { return fallback_sentence(EventCategory::Election, "D3.10") };
     let leads_on = now.role == RoleName::Leader;
-    let draft = draft(
+    let draft = begin_sentence(
         EventCategory::Election,
         &["D3.10"],
         say!("event-transfer-fails", server, to, manual = is_manual(event)),
     )
     .and(say!("event-transfer-ends", server, leads_on))
-    .claim(role_change(event));
+    .with_claims(role_change(event));
 
     // The new entries may include a deferred configuration change, which has its own sentence.
     if now.last_index == before.last_index || now.configuration != before.configuration {
@@ -182,6 +182,6 @@ fn transfer_timeout(event: &Event, server: ServerId) -> SentenceBuilder {
     }
     let (from, to) = (before.last_index.next(), now.last_index);
     draft
-        .and(say!("event-appends-what-waited", server, entries = entries(from, to)))
-        .claim([SentenceClaim::Entries { server, from, to, fate: EntryOutcome::Stored }])
+        .and(say!("event-appends-what-waited", server, entries = format_entry_range(from, to)))
+        .with_claims([SentenceClaim::Entries { server, from, to, fate: LogEntriesChange::Stored }])
 }

@@ -1,6 +1,6 @@
 //! Access to earlier events, which are needed to describe the current one.
 
-use crate::sim::{Event, EventId, ServerChange, ServerSummary};
+use crate::sim::{Event, EventId, ServerStateChange, ServerSummary};
 use crate::timeline::Run;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -41,7 +41,7 @@ impl<'a> TraceContext<'a> {
 
 /// Returns the server's state before and after the event. Panics if the event is not a server's step.
 pub(super) fn change_of(event: &Event) -> (ServerSummary, ServerSummary) {
-    let ServerChange { before, after, .. } =
+    let ServerStateChange { before, after, .. } =
         event.change.as_ref().expect("an event of a server has its change");
     (**before, **after)
 }

@@ -1,14 +1,14 @@
 //! Sentences for RequestVote (§5.2), PreVote (D9.6) and TimeoutNow (D3.10).
 
-use super::claim::SentenceClaim;
 use super::event_category::EventCategory;
 use super::guards::{find_broken, find_guard, find_refused};
-use super::quorums::{self, CountedVotes, describe_share};
 use super::role_changes::{role_change, step_down_clause};
-use super::sentence_builder::{SentenceBuilder, draft, join_clauses, join_sentences};
+use super::sentence_builder::{EventSentenceBuilder, begin_sentence, join_clauses, join_sentences};
+use super::sentence_claims::SentenceClaim;
 use super::split_vote::follows_split_vote;
-use super::terms::{describe_higher_term, describe_stale_reply};
+use super::term_checks::{describe_higher_term, describe_stale_reply};
 use super::trace_context::{TraceContext, change_of};
+use super::vote_and_replica_counts::{self, CountedVotes, describe_share};
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{Guard, GuardValue, Index, Message, MessageBody, RoleName, Rule, ServerId, Term, quorum};
 use crate::sim::{Action, Event, EventKind, PacketContent, vote_refused};
@@ -59,7 +59,7 @@ pub(super) fn heard_leader(event: &Event, scene: TraceContext) -> bool {
             .before(event.id)
             .filter(|other| other.server == event.server)
             .find_map(withholds_for_leader)
-            .unwrap_or_else(|| !quorums::has_whole_trace(scene))
+            .unwrap_or_else(|| !vote_and_replica_counts::has_whole_trace(scene))
 }
 
 fn withholds_for_leader(event: &Event) -> Option<bool> {
@@ -77,7 +77,11 @@ fn withholds_for_leader(event: &Event) -> Option<bool> {
     }
 }
 
-pub(super) fn describe_request(event: &Event, message: &Message, scene: TraceContext) -> SentenceBuilder {
+pub(super) fn describe_request(
+    event: &Event,
+    message: &Message,
+    scene: TraceContext,
+) -> EventSentenceBuilder {
     let (voter, candidate, term) = (message.to, message.from, message.term);
     let (before, after) = change_of(event);
     let refusal_by = vote_refused(&event.guards);
@@ -94,10 +98,11 @@ pub(super) fn describe_request(event: &Event, message: &Message, scene: TraceCon
         let clauses = step_down_clause(event).into_iter().chain([votes]);
         let in_spite = find_guard(event, Rule::Stickiness)
             .filter(|guard| (guard.left, guard.right) == (GuardValue::Flag(true), GuardValue::Flag(true)));
-        let draft = draft(EventCategory::Election, &["§5.2", "§5.4.1"], join_clauses(voter, clauses))
-            .claim([answer])
-            .claim(role_change(event))
-            .claim_disk_wait(event);
+        let draft =
+            begin_sentence(EventCategory::Election, &["§5.2", "§5.4.1"], join_clauses(voter, clauses))
+                .with_claims([answer])
+                .with_claims(role_change(event))
+                .claim_disk_wait(event);
         return match in_spite {
             Some(_) => draft.and(say!("event-leader-wants-election", voter)).cite("D3.10"),
             None => draft,
@@ -111,7 +116,9 @@ pub(super) fn describe_request(event: &Event, message: &Message, scene: TraceCon
         let refuses = say!("event-refuses-vote", candidate, term, why);
         join_clauses(voter, step_down_clause(event).into_iter().chain([refuses]))
     };
-    draft(EventCategory::Election, &[guard.rule.section()], text).claim([answer]).claim(role_change(event))
+    begin_sentence(EventCategory::Election, &[guard.rule.section()], text)
+        .with_claims([answer])
+        .with_claims(role_change(event))
 }
 
 /// Describes a won election: the voters and, if a rule is off, why a minority was enough.
@@ -120,7 +127,7 @@ pub(super) fn describe_win(
     scene: TraceContext,
     candidate: ServerId,
 ) -> (LocalizedText, Option<SentenceClaim>) {
-    let tally = quorums::count_votes(scene, event, candidate);
+    let tally = vote_and_replica_counts::count_votes(scene, event, candidate);
     describe_quorum(event, candidate, &tally, false)
 }
 
@@ -132,7 +139,7 @@ fn describe_quorum(
 ) -> (LocalizedText, Option<SentenceClaim>) {
     let (before, after) = change_of(event);
     let (configuration, term) = (before.configuration, after.term);
-    let claim = tally.claim(candidate, &configuration, pre);
+    let claim = tally.to_claim(candidate, &configuration, pre);
     if claim.is_none() {
         let text = if pre {
             say!("event-would-win-somehow", candidate)
@@ -165,10 +172,10 @@ fn add_invalid_votes(mut text: LocalizedText, tally: &CountedVotes) -> Localized
     if !tally.stale.is_empty() {
         text = join_sentences(text, say!("event-stale-votes", voters = tally.stale));
     }
-    if tally.again > 0 {
+    if tally.duplicates > 0 {
         text = join_sentences(
             text,
-            say!("event-votes-counted-twice", counted = tally.voters.len() + tally.again),
+            say!("event-votes-counted-twice", counted = tally.voters.len() + tally.duplicates),
         );
     }
     text
@@ -180,7 +187,7 @@ pub(super) fn describe_reply(
     asked: Term,
     granted: bool,
     scene: TraceContext,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     if let Some(draft) = describe_higher_term(event, message)
         .or_else(|| describe_stale_reply(event, message, asked, "RequestVote"))
     {
@@ -189,7 +196,7 @@ pub(super) fn describe_reply(
 
     let (before, after) = change_of(event);
     let (voter, candidate, term) = (message.from, message.to, after.term);
-    let draft = |text| draft(EventCategory::Election, &["§5.2"], text);
+    let draft = |text| begin_sentence(EventCategory::Election, &["§5.2"], text);
     let late = match before.role {
         RoleName::Candidate => find_refused(event, Rule::CountVotesOnce).map(|_| "counted"),
         RoleName::Leader => Some("leader"),
@@ -197,19 +204,19 @@ pub(super) fn describe_reply(
     };
     if let Some(why) = late {
         return draft(say!("event-vote-without-effect", voter, candidate, granted, why))
-            .claim([SentenceClaim::Unchanged { server: candidate }]);
+            .with_claims([SentenceClaim::Unchanged { server: candidate }]);
     }
 
     if after.role == RoleName::Leader {
         let (won, claim) = describe_win(event, scene, candidate);
-        return draft(won).claim(claim).claim(role_change(event));
+        return draft(won).with_claims(claim).with_claims(role_change(event));
     }
     if !granted {
         return draft(say!("event-vote-refused", voter, candidate, term = asked));
     }
 
-    let tally = quorums::count_votes(scene, event, candidate);
-    match tally.claim(candidate, &before.configuration, false) {
+    let tally = vote_and_replica_counts::count_votes(scene, event, candidate);
+    match tally.to_claim(candidate, &before.configuration, false) {
         Some(claim) => {
             let (voters, share) = (tally.voters, describe_share(&before.configuration, tally.voters));
             // Only `unanimousStart` keeps a candidate with a majority from leading.
@@ -219,7 +226,7 @@ pub(super) fn describe_reply(
                     say!("event-vote-counted", voter, candidate, term, voters, votes = voters.len(), share)
                 }
             };
-            draft(add_invalid_votes(text, &tally)).claim([claim])
+            draft(add_invalid_votes(text, &tally)).with_claims([claim])
         }
         None => draft(say!("event-vote-received", voter, candidate, term)),
     }
@@ -232,22 +239,22 @@ pub(super) fn describe_pre_vote_request(
     message: &Message,
     asked: Term,
     scene: TraceContext,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     let (voter, candidate) = (message.to, message.from);
     let refusal_by = vote_refused(&event.guards);
     let answer = SentenceClaim::Vote { voter, candidate, asked, granted: refusal_by.is_none(), pre: true };
     let draft = match refusal_by {
         None => {
             let text = say!("event-grants-pre-vote", voter, candidate, term = asked);
-            draft(EventCategory::Election, &["D9.6", "§5.4.1"], text)
+            begin_sentence(EventCategory::Election, &["D9.6", "§5.4.1"], text)
         }
         Some(guard) => {
             let why = refusal_reason(event, guard, candidate, scene);
             let text = say!("event-refuses-pre-vote", voter, candidate, term = asked, why);
-            draft(EventCategory::Election, &["D9.6", guard.rule.section()], text)
+            begin_sentence(EventCategory::Election, &["D9.6", guard.rule.section()], text)
         }
     };
-    draft.claim([answer])
+    draft.with_claims([answer])
 }
 
 pub(super) fn describe_pre_vote_reply(
@@ -256,7 +263,7 @@ pub(super) fn describe_pre_vote_reply(
     asked: Term,
     granted: bool,
     scene: TraceContext,
-) -> SentenceBuilder {
+) -> EventSentenceBuilder {
     if let Some(draft) = describe_higher_term(event, message) {
         return draft;
     }
@@ -266,25 +273,33 @@ pub(super) fn describe_pre_vote_reply(
     let sections = &["D9.6"];
     if before.role != RoleName::PreCandidate || find_refused(event, Rule::DropStaleReplies).is_some() {
         let text = say!("event-pre-vote-too-late", voter, candidate, term = asked);
-        return draft(EventCategory::Election, sections, text)
-            .claim([SentenceClaim::Unchanged { server: candidate }]);
+        return begin_sentence(EventCategory::Election, sections, text)
+            .with_claims([SentenceClaim::Unchanged { server: candidate }]);
     }
     if after.role != RoleName::PreCandidate {
-        let (have, claim) =
-            describe_quorum(event, candidate, &quorums::count_pre_votes(scene, event, candidate), true);
-        return draft(EventCategory::Election, &["D9.6", "§5.2"], have)
-            .claim(claim)
+        let (have, claim) = describe_quorum(
+            event,
+            candidate,
+            &vote_and_replica_counts::count_pre_votes(scene, event, candidate),
+            true,
+        );
+        return begin_sentence(EventCategory::Election, &["D9.6", "§5.2"], have)
+            .with_claims(claim)
             .becomes_candidate(event, scene);
     }
     let text = say!("event-pre-vote-answered", voter, candidate, term = asked, granted);
-    draft(EventCategory::Election, sections, text)
+    begin_sentence(EventCategory::Election, sections, text)
 }
 
 /// Describes the arrival of TimeoutNow, with which a leader transfers leadership (D3.10).
-pub(super) fn describe_timeout_now(event: &Event, message: &Message, scene: TraceContext) -> SentenceBuilder {
+pub(super) fn describe_timeout_now(
+    event: &Event,
+    message: &Message,
+    scene: TraceContext,
+) -> EventSentenceBuilder {
     let (before, after) = change_of(event);
     let (to, from) = (message.to, message.from);
-    let draft = |text| draft(EventCategory::Election, &["D3.10"], text);
+    let draft = |text| begin_sentence(EventCategory::Election, &["D3.10"], text);
     let receives = say!("event-receives-timeout-now", from);
     if after.term > message.term && after.role == RoleName::Candidate && before.term <= message.term {
         return draft(join_clauses(to, [receives])).becomes_candidate(event, scene);
@@ -297,21 +312,25 @@ pub(super) fn describe_timeout_now(event: &Event, message: &Message, scene: Trac
     };
     let stays = say!("event-starts-no-election", why);
     draft(join_clauses(to, step_down_clause(event).into_iter().chain([receives, stays])))
-        .claim(role_change(event))
+        .with_claims(role_change(event))
 }
 
-impl SentenceBuilder {
+impl EventSentenceBuilder {
     /// Appends a sentence saying that the server starts an election.
-    pub(super) fn becomes_candidate(self, event: &Event, scene: TraceContext) -> SentenceBuilder {
+    pub(super) fn becomes_candidate(self, event: &Event, scene: TraceContext) -> EventSentenceBuilder {
         let (before, after) = change_of(event);
         let again = before.role == RoleName::Candidate;
         self.and(say!("event-becomes-candidate", term = after.term, again)).starts_election(event, scene)
     }
 
     /// Adds the claims for the start of an election, and mentions a preceding split vote.
-    pub(super) fn starts_election(self, event: &Event, scene: TraceContext) -> SentenceBuilder {
+    pub(super) fn starts_election(self, event: &Event, scene: TraceContext) -> EventSentenceBuilder {
         let term = change_of(event).0.term;
         let split = follows_split_vote(event, scene).then(|| say!("event-after-split-vote", term));
-        split.into_iter().fold(self, SentenceBuilder::and).claim(role_change(event)).claim_disk_wait(event)
+        split
+            .into_iter()
+            .fold(self, EventSentenceBuilder::and)
+            .with_claims(role_change(event))
+            .claim_disk_wait(event)
     }
 }

@@ -3,11 +3,11 @@
 
 pub mod diagram;
 pub mod history;
+mod svg_helpers;
 pub mod term_history;
-mod xml;
 
 #[doc(hidden)]
-pub use xml::escaped as escape_xml;
+pub use svg_helpers::escaped as escape_xml;
 
 #[doc(hidden)]
 pub use crate::compat::layout::*;

@@ -24,14 +24,14 @@ pub struct QuestionAnswer {
     /// Suggested follow-up questions.
     pub then: Vec<QuestionAtEvent>,
     /// A hypothetical run that demonstrates the answer.
-    pub run: Option<Box<DemonstrationRun>>,
+    pub run: Option<Box<AnswerDemonstrationRun>>,
     /// The name of an example that shows what has not happened in this run.
     pub example: Option<&'static str>,
 }
 
 /// A hypothetical continuation of a run that demonstrates an answer.
 #[derive(Clone, Debug, PartialEq)]
-pub struct DemonstrationRun {
+pub struct AnswerDemonstrationRun {
     /// The run.
     pub recording: Recording,
     /// Captions for the key events.
@@ -40,9 +40,9 @@ pub struct DemonstrationRun {
     pub from: u64,
 }
 
-impl DemonstrationRun {
+impl AnswerDemonstrationRun {
     /// Records `run`, with captions for the key events after the first `from` events.
-    pub(super) fn since(run: &Run, from: u64) -> DemonstrationRun {
+    pub(super) fn record_since(run: &Run, from: u64) -> AnswerDemonstrationRun {
         let scene = TraceContext::of(run);
         let mut marks: Vec<Caption> = Vec::new();
         for event in run.events().iter().filter(|event| event.id.0 >= from) {
@@ -54,7 +54,7 @@ impl DemonstrationRun {
                 });
             }
         }
-        DemonstrationRun { recording: run.recording(), marks, from }
+        AnswerDemonstrationRun { recording: run.recording(), marks, from }
     }
 }
 
@@ -108,7 +108,7 @@ impl QuestionAnswer {
     }
 
     /// Sets the deciding line of Figure 2, for answers without a switchable rule.
-    pub(super) fn line(mut self, line: Figure2Line) -> QuestionAnswer {
+    pub(super) fn with_figure2_line(mut self, line: Figure2Line) -> QuestionAnswer {
         self.line = Some(line);
         self
     }

@@ -4,7 +4,7 @@ use super::answer::QuestionAnswer;
 use super::context::QuestionContext;
 use super::entries::term_of;
 use super::{LogEntryRef, RunQuestion};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::kv::{KvCommand, Op};
 use crate::raft::{Entry, Index, Payload, ServerSet, Term};
 use crate::sim::{Client, ClientId, Event, EventId, EventKind, PacketContent, RequestOutcome};
@@ -16,7 +16,7 @@ pub(super) fn explain_last_request(view: QuestionContext, id: ClientId) -> Quest
     let Some(client) = client else { return QuestionAnswer::new(say!("answer-no-client", client = id)) };
     let (serial, op, text) = match (&client.call, client.finished.back()) {
         (Some(call), _) => {
-            let (at, server) = (TextArgument::Moment(call.called_us), client.target);
+            let (at, server) = (LocalizedTextArgument::Moment(call.called_us), client.target);
             let again = call.attempts > 1;
             let text = say!(
                 "answer-client-waits",
@@ -35,7 +35,7 @@ pub(super) fn explain_last_request(view: QuestionContext, id: ClientId) -> Quest
                 RequestOutcome::Failed => ("failed", String::new()),
                 RequestOutcome::Unknown => ("unknown", String::new()),
             };
-            let after = TextArgument::Time(done.returned_us - done.called_us);
+            let after = LocalizedTextArgument::Time(done.returned_us - done.called_us);
             let text = say!("answer-client-knows", outcome, client = id, op = &done.op, output, after);
             (done.serial, &done.op, text)
         }
@@ -49,7 +49,7 @@ pub(super) fn explain_last_request(view: QuestionContext, id: ClientId) -> Quest
         return if waits { answer.and(say!("answer-command-nowhere")) } else { answer };
     };
 
-    let CommandLocation { index, servers, committed, term } = place;
+    let ClientCommandEntry { index, servers, committed, term } = place;
     // Name a server's log only if the leader has a different entry at that index.
     let leaders = term_of(view, LogEntryRef { index, log: None });
     let slot = LogEntryRef { index, log: servers.iter().next().filter(|_| leaders != Some(term)) };
@@ -60,7 +60,7 @@ pub(super) fn explain_last_request(view: QuestionContext, id: ClientId) -> Quest
 
 /// An entry with a client's command.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct CommandLocation {
+struct ClientCommandEntry {
     committed: bool,
     term: Term,
     index: Index,
@@ -70,22 +70,23 @@ struct CommandLocation {
 
 /// Finds a client's command in the logs. After a retry it may be there twice: prefers the committed entry,
 /// then the newest term.
-fn locate_command(view: QuestionContext, client: ClientId, serial: u32) -> Option<CommandLocation> {
+fn locate_command(view: QuestionContext, client: ClientId, serial: u32) -> Option<ClientCommandEntry> {
     let theirs = |entry: &Entry| match &entry.payload {
         Payload::Command(bytes) => KvCommand::decode(bytes)
             .is_some_and(|command| (command.client, command.serial) == (client.0, serial)),
         _ => false,
     };
 
-    let mut best: Option<CommandLocation> = None;
+    let mut best: Option<ClientCommandEntry> = None;
     for server in view.world().servers() {
         let log = server.node.log();
         for index in (log.first_index().0..=log.last_index().0).map(Index) {
             let Some(entry) = log.get(index).filter(|entry| theirs(entry)) else { continue };
             let committed =
                 view.run.checker().committed_at(index).is_some_and(|(term, _)| term == entry.term);
-            let rank = |place: &CommandLocation| (place.committed, place.term, place.index);
-            let mut place = CommandLocation { committed, term: entry.term, index, servers: ServerSet::EMPTY };
+            let rank = |place: &ClientCommandEntry| (place.committed, place.term, place.index);
+            let mut place =
+                ClientCommandEntry { committed, term: entry.term, index, servers: ServerSet::EMPTY };
             let same = best.filter(|best| rank(best) == rank(&place));
             place.servers = same.map_or(ServerSet::EMPTY, |best| best.servers);
             place.servers.insert(server.node.id());

@@ -7,7 +7,7 @@ use super::figure2::Figure2Line;
 use super::{RunQuestion, ServerQuestion, servers};
 use crate::collections::Map;
 use crate::explain::{ElectionForecast, SentenceClaim, forecast_election, split_term, why_vote, would_vote};
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{
     Configuration, MessageBody, Role, RoleName, Rule, Rules, ServerId, ServerSet, Term, Timer, quorum,
 };
@@ -44,7 +44,7 @@ fn asked_term(event: &Event) -> Term {
 }
 
 /// Returns whether the voter granted the candidate's last request. `None` if there was none.
-pub(super) fn voted(view: QuestionContext, voter: ServerId, candidate: ServerId) -> Option<bool> {
+pub(super) fn was_vote_granted(view: QuestionContext, voter: ServerId, candidate: ServerId) -> Option<bool> {
     let theirs = |event| why_vote(event).filter(|vote| vote.voter == voter && vote.candidate == candidate);
     view.events().find_map(theirs).map(|vote| vote.granted)
 }
@@ -172,7 +172,7 @@ fn explain_election(view: QuestionContext, id: ServerId) -> QuestionAnswer {
         SentenceClaim::Votes { voters, majority, .. } => Some((voters, majority)),
         _ => None,
     });
-    let at = TextArgument::Moment(event.at_us);
+    let at = LocalizedTextArgument::Moment(event.at_us);
     let answer = match counted {
         Some((voters, majority)) => {
             let unanimous = view.world().options().unanimous_start && before.last_index.0 == 0;
@@ -185,18 +185,19 @@ fn explain_election(view: QuestionContext, id: ServerId) -> QuestionAnswer {
 
     let stood =
         view.until(event.id).server_history(id).find(|(_, before, after)| starts_election(id, before, after));
-    let rivals = candidates(view.until(event.id), after.term).into_iter().filter(|rival| rival.id != id);
+    let rivals =
+        candidates_in_term(view.until(event.id), after.term).into_iter().filter(|rival| rival.id != id);
     let mut rivals = rivals.peekable();
     // Without rivals, the server won because its randomised timer expired first.
     let first = rivals.peek().is_none() && stood.is_some_and(|(event, ..)| is_by_timer(event));
     let first = first.then(|| say!("answer-timer-first", server = id));
     let answer = first.into_iter().fold(QuestionAnswer::new(answer), QuestionAnswer::with_detail);
-    let answer = rivals.fold(answer, |answer, Candidacy { id, at_us, voters, .. }| {
+    let answer = rivals.fold(answer, |answer, CandidateWithVotes { id, at_us, voters, .. }| {
         answer.with_detail(say!(
             "answer-rival",
             server = id,
             term = after.term,
-            at = TextArgument::Moment(at_us),
+            at = LocalizedTextArgument::Moment(at_us),
             voters
         ))
     });
@@ -219,7 +220,7 @@ fn explain_chances(view: QuestionContext, id: ServerId) -> QuestionAnswer {
                 None => would_win(id, &ballot),
                 Some(why) => say!("answer-would-lose", server = id, term = ballot.term, why),
             };
-            let mut answer = QuestionAnswer::new(text).line(Figure2Line::CandidateWins);
+            let mut answer = QuestionAnswer::new(text).with_figure2_line(Figure2Line::CandidateWins);
             for (voter, _) in ballot.refused.iter().take(2) {
                 answer = answer.follow_up(RunQuestion::Vote { voter: *voter, candidate: id });
             }
@@ -251,7 +252,7 @@ pub(super) fn explain_possible_winners(view: QuestionContext) -> QuestionAnswer 
     let answer = points
         .into_iter()
         .fold(QuestionAnswer::new(text), QuestionAnswer::with_detail)
-        .line(Figure2Line::CandidateWins);
+        .with_figure2_line(Figure2Line::CandidateWins);
     if winners.is_empty() {
         answer.follow_up(RunQuestion::Progress)
     } else {
@@ -260,7 +261,7 @@ pub(super) fn explain_possible_winners(view: QuestionContext) -> QuestionAnswer 
 }
 
 /// A server that started an election, with the votes that it received.
-struct Candidacy {
+struct CandidateWithVotes {
     id: ServerId,
     /// The event in which the server became a candidate.
     event: EventId,
@@ -270,7 +271,7 @@ struct Candidacy {
 }
 
 /// The candidates of a term, in the order in which they started their elections. A vote counts from the moment at which it is granted.
-fn candidates(view: QuestionContext, term: Term) -> Vec<Candidacy> {
+fn candidates_in_term(view: QuestionContext, term: Term) -> Vec<CandidateWithVotes> {
     let mut votes: Map<ServerId, ServerSet> = Map::new();
     let mut candidates = Vec::new();
     for event in view.events() {
@@ -279,7 +280,7 @@ fn candidates(view: QuestionContext, term: Term) -> Vec<Candidacy> {
             change.filter(|(id, it)| starts_election(*id, &it.before, &it.after) && it.after.term == term)
         {
             let (at_us, configuration) = (event.at_us, change.after.configuration);
-            candidates.push(Candidacy {
+            candidates.push(CandidateWithVotes {
                 id,
                 event: event.id,
                 at_us,
@@ -319,7 +320,7 @@ pub(super) fn explain_term(view: QuestionContext, term: Term) -> QuestionAnswer 
         };
     }
 
-    let candidates = candidates(view, term);
+    let candidates = candidates_in_term(view, term);
     let newest = view.world().servers().iter().map(|server| server.node.term()).max().unwrap_or_default();
     if candidates.is_empty() {
         let later = term > newest;
@@ -329,7 +330,8 @@ pub(super) fn explain_term(view: QuestionContext, term: Term) -> QuestionAnswer 
     let needed = describe_needed(&candidates[0].configuration, "votes", false);
     let text = say!("answer-no-leader-in-term", term, over = term < newest, needed);
     let unanimous = view.world().options().unanimous_start.then(|| say!("answer-every-vote"));
-    let answer = QuestionAnswer::new(text).and_some(unanimous).line(Figure2Line::CandidateTimeout);
+    let answer =
+        QuestionAnswer::new(text).and_some(unanimous).with_figure2_line(Figure2Line::CandidateTimeout);
     let answer = candidates.iter().fold(answer, |answer, it| {
         answer.with_detail(say!("answer-votes-of", candidate = it.id, voters = it.voters))
     });
@@ -337,7 +339,10 @@ pub(super) fn explain_term(view: QuestionContext, term: Term) -> QuestionAnswer 
 }
 
 /// Returns the server among `of` whose election timer expires first, and when.
-pub(super) fn next_election(view: QuestionContext, of: ServerSet) -> Option<(ServerId, TextArgument)> {
+pub(super) fn next_election(
+    view: QuestionContext,
+    of: ServerSet,
+) -> Option<(ServerId, LocalizedTextArgument)> {
     let timers = of.iter().filter_map(|id| Some((view.server(id)?.timer(Timer::Election)?.fires_us, id)));
-    timers.min().map(|(fires_us, id)| (id, TextArgument::Moment(fires_us)))
+    timers.min().map(|(fires_us, id)| (id, LocalizedTextArgument::Moment(fires_us)))
 }

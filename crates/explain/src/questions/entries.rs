@@ -7,8 +7,8 @@ use super::elections::describe_needed;
 use super::fault_model::was_always_sound;
 use super::figure2::Figure2Line;
 use super::{LogEntryRef, RunQuestion, ServerQuestion};
-use crate::explain::{EntryOutcome, SentenceClaim, why_not_committed, written_entry};
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::explain::{LogEntriesChange, SentenceClaim, why_not_committed, written_entry};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvCommand, Op};
 use crate::raft::{Guard, Index, Payload, RoleName, Rule, ServerId, ServerSet, Term, quorum};
 use crate::sim::{Event, EventId, EventKind, PacketContent, Server};
@@ -49,7 +49,7 @@ pub(super) fn explain_commitment(view: QuestionContext, slot: LogEntryRef) -> Qu
     match view.run.checker().committed_at(index) {
         Some((term, _)) if own.is_none_or(|own| own == term) => explain_committed(view, slot),
         Some((term, _)) => {
-            let server = slot.server();
+            let server = slot.server_argument();
             let own = own.unwrap_or_default();
             QuestionAnswer::new(say!("answer-other-committed", index, server, own, term))
                 .with_rule(Rule::DeleteConflicts)
@@ -66,7 +66,7 @@ fn explain_committed(view: QuestionContext, slot: LogEntryRef) -> QuestionAnswer
             .with_rule(Rule::CommitAfterQuorum)
             .with_events([event.id]),
         None => QuestionAnswer::new(say!("answer-committed-before", index, whole = view.has_whole_trace()))
-            .line(Figure2Line::LeaderCommits),
+            .with_figure2_line(Figure2Line::LeaderCommits),
     };
 
     let behind = slot.log.and_then(|id| view.server(id)).filter(|server| server.node.commit() < index);
@@ -88,7 +88,7 @@ fn explain_uncommitted(view: QuestionContext, slot: LogEntryRef, own: Option<Ter
         if own > term {
             let text = say!("answer-later-than-leader", server, index, own, leader, term);
             return QuestionAnswer::new(text)
-                .line(Figure2Line::LeaderCommits)
+                .with_figure2_line(Figure2Line::LeaderCommits)
                 .follow_up(RunQuestion::Progress);
         }
         if there != Some(own) && index > log.base_index() {
@@ -104,15 +104,16 @@ fn explain_uncommitted(view: QuestionContext, slot: LogEntryRef, own: Option<Ter
                 has,
                 other
             ))
-            .and_some((!has && was_always_sound(view.run)).then(|| outlook(view, own)))
+            .and_some((!has && was_always_sound(view.run)).then(|| possible_entry_fate(view, own)))
             .and_some(too_few_copies(view, server, index, own))
-            .line(Figure2Line::LeaderCommits)
+            .with_figure2_line(Figure2Line::LeaderCommits)
             .follow_up(RunQuestion::Safe(slot))
             .follow_up(RunQuestion::Server(ServerQuestion::ELECTED, leader));
         }
     }
 
-    let answer = QuestionAnswer::new(why_not_committed(view.world(), index)).line(Figure2Line::LeaderCommits);
+    let answer = QuestionAnswer::new(why_not_committed(view.world(), index))
+        .with_figure2_line(Figure2Line::LeaderCommits);
     let Some(leader) = leader else { return answer.follow_up(RunQuestion::Progress) };
     let behind = |server: &&Server| {
         let id = server.node.id();
@@ -140,7 +141,7 @@ fn too_few_copies(view: QuestionContext, id: ServerId, index: Index, term: Term)
 
 /// What can become of an entry from term `own` that lies beyond the leader's log. Terms never decrease along a log, so the entry
 /// cannot follow a committed one from a later term.
-fn outlook(view: QuestionContext, own: Term) -> LocalizedText {
+fn possible_entry_fate(view: QuestionContext, own: Term) -> LocalizedText {
     let index = view.run.checker().committed();
     let term = view.run.checker().committed_at(index).map(|(term, _)| term).unwrap_or_default();
     say!("answer-left-over", never = term > own, index, term)
@@ -148,7 +149,7 @@ fn outlook(view: QuestionContext, own: Term) -> LocalizedText {
 
 /// What is known of an entry's origin and its copies.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct EntryHistory {
+pub struct EntryOriginAndReplicas {
     /// The leader that appended the entry, the time, and the event. `None` if the trace no longer has the
     /// event, or the entry is from the initial state.
     pub created: Option<(ServerId, u64, EventId)>,
@@ -162,12 +163,12 @@ pub struct EntryHistory {
 
 /// Returns the history of the entry with this index and term.
 #[must_use]
-pub fn entry_history(run: &Run, index: Index, term: Term) -> EntryHistory {
+pub fn entry_history(run: &Run, index: Index, term: Term) -> EntryOriginAndReplicas {
     collect_history(QuestionContext { run, upto: None }, index, term)
 }
 
-fn collect_history(view: QuestionContext, index: Index, term: Term) -> EntryHistory {
-    let mut history = EntryHistory::default();
+fn collect_history(view: QuestionContext, index: Index, term: Term) -> EntryOriginAndReplicas {
+    let mut history = EntryOriginAndReplicas::default();
     for event in view.events() {
         let Some(server) = event.server else { continue };
         let Some((_, op)) = written_entry(event, index).filter(|(of, _)| *of == term) else { continue };
@@ -198,14 +199,14 @@ fn erasing_rule(event: &Event) -> Option<Rule> {
 }
 
 /// Whether the server of an event lost its entry at an index.
-fn erases(view: QuestionContext, event: &Event, index: Index) -> bool {
+fn erases_entry(view: QuestionContext, event: &Event, index: Index) -> bool {
     let Some(change) = event.change.as_ref().filter(|change| index <= change.before.last_index) else {
         return false;
     };
     let deletes = |claim: &SentenceClaim| match claim {
-        SentenceClaim::Entries { from, to, fate: EntryOutcome::Deleted | EntryOutcome::Cut, .. } => {
-            (*from..=*to).contains(&index)
-        }
+        SentenceClaim::Entries {
+            from, to, fate: LogEntriesChange::Deleted | LogEntriesChange::Cut, ..
+        } => (*from..=*to).contains(&index),
         _ => false,
     };
     // What was committed lives on in the snapshot that replaces the log.
@@ -229,7 +230,7 @@ pub(super) fn last_erased(view: QuestionContext, log: Option<ServerId>) -> Optio
         // A loss begins at a conflict, after the end of a log that was cut, or after the committed entries.
         let starts =
             [change.log_from, Some(change.after.last_index.next()), Some(change.before.commit.next())];
-        let index = starts.into_iter().flatten().filter(|index| erases(view, event, *index)).min()?;
+        let index = starts.into_iter().flatten().filter(|index| erases_entry(view, event, *index)).min()?;
         Some(LogEntryRef { index, log: Some(server) })
     })
 }
@@ -243,7 +244,14 @@ fn describe_deletion(view: QuestionContext, event: &Event, server: ServerId, ind
     };
     match from.zip(written_entry(event, index)) {
         Some((leader, (term, _))) => {
-            say!("answer-overwritten", server, index, at = TextArgument::Moment(event.at_us), leader, term)
+            say!(
+                "answer-overwritten",
+                server,
+                index,
+                at = LocalizedTextArgument::Moment(event.at_us),
+                leader,
+                term
+            )
         }
         None => say!("answer-told", event = view.describe(event).text),
     }
@@ -274,9 +282,9 @@ pub fn entry_before(run: &Run, server: ServerId, index: Index, event: EventId) -
 /// Why the entry at an index was deleted: what it was, who had it, and who overwrote it.
 pub(super) fn explain_deletion(view: QuestionContext, slot: LogEntryRef) -> QuestionAnswer {
     let index = slot.index;
-    let Some((event, server)) = events_at(view, slot.log).find(|(event, _)| erases(view, event, index))
+    let Some((event, server)) = events_at(view, slot.log).find(|(event, _)| erases_entry(view, event, index))
     else {
-        let (server, whole) = (slot.server(), view.has_whole_trace());
+        let (server, whole) = (slot.server_argument(), view.has_whole_trace());
         return QuestionAnswer::new(say!("answer-nothing-erased", server, index, whole));
     };
 
@@ -288,11 +296,11 @@ pub(super) fn explain_deletion(view: QuestionContext, slot: LogEntryRef) -> Ques
     let before = EventId(event.id.0.saturating_sub(1));
     let was = view.until(before).server_history(server).find_map(|(event, ..)| written_entry(event, index));
     let Some((term, _)) = was.filter(|_| event.id.0 > 0) else { return answer };
-    let EntryHistory { created, op, copies, .. } = collect_history(view.until(before), index, term);
-    let op = op.map_or_else(|| "none".into(), |op| TextArgument::from(&op));
+    let EntryOriginAndReplicas { created, op, copies, .. } = collect_history(view.until(before), index, term);
+    let op = op.map_or_else(|| "none".into(), |op| LocalizedTextArgument::from(&op));
     let answer = match created {
         Some((creator, at_us, id)) => {
-            let at = TextArgument::Moment(at_us);
+            let at = LocalizedTextArgument::Moment(at_us);
             answer
                 .and(say!(
                     "answer-entry-was",

@@ -1,13 +1,13 @@
 //! Answers whether an entry can still be lost, by trying to construct a run that loses it.
 
-use super::answer::{DemonstrationRun, QuestionAnswer};
+use super::answer::{AnswerDemonstrationRun, QuestionAnswer};
 use super::context::QuestionContext;
 use super::entries::{is_committed, term_of};
 use super::fault_model::{is_sound, lying_disks, was_always_sound};
 use super::figure2::Figure2Line;
 use super::{LogEntryRef, RunQuestion, ServerQuestion};
 use crate::explain::{forecast_election, rules_off};
-use crate::i18n::{TextArgument, clauses, say};
+use crate::i18n::{LocalizedTextArgument, clauses, say};
 use crate::kv::Op;
 use crate::raft::{Index, Message, MessageBody, Rule, ServerId, Term, Timer};
 use crate::sim::{Action, Packet, PacketContent, Server, World};
@@ -44,7 +44,7 @@ pub(super) fn explain_safety(view: QuestionContext, slot: LogEntryRef) -> Questi
             .follow_up(RunQuestion::Committed(slot));
     }
 
-    let causes = causes(world);
+    let causes = broken_assumptions(world);
     let answer = match find_loss(view.run, index, term) {
         Some((winner, shown)) => {
             let mut answer =
@@ -54,12 +54,12 @@ pub(super) fn explain_safety(view: QuestionContext, slot: LogEntryRef) -> Questi
         }
         None => QuestionAnswer::new(say!("answer-undecided", index, committed, causes)),
     };
-    answer.line(Figure2Line::VoteGrant).follow_up(RunQuestion::Committed(slot))
+    answer.with_figure2_line(Figure2Line::VoteGrant).follow_up(RunQuestion::Committed(slot))
 }
 
 /// Lists why Raft's guarantees may not apply: rules that are off, disks that lie, or earlier faults of that
 /// kind.
-fn causes(world: &World) -> TextArgument {
+fn broken_assumptions(world: &World) -> LocalizedTextArgument {
     if is_sound(world) {
         return say!("answer-cause-earlier").into();
     }
@@ -76,7 +76,7 @@ fn has_entry(server: &Server, index: Index, term: Term) -> bool {
 }
 
 /// Whether a message would bring the entry to another server.
-fn carries(packet: &Packet, index: Index, term: Term) -> bool {
+fn carries_entry(packet: &Packet, index: Index, term: Term) -> bool {
     let PacketContent::Raft(Message { body: MessageBody::AppendEntries { prev_index, entries, .. }, .. }) =
         &packet.content
     else {
@@ -87,7 +87,7 @@ fn carries(packet: &Packet, index: Index, term: Term) -> bool {
 }
 
 /// A run from here on in which every running server loses the entry, and the server that overwrites it.
-fn find_loss(run: &Run, index: Index, term: Term) -> Option<(ServerId, DemonstrationRun)> {
+fn find_loss(run: &Run, index: Index, term: Term) -> Option<(ServerId, AnswerDemonstrationRun)> {
     let without = run.world().servers().iter().filter(|it| !it.retired && !has_entry(it, index, term));
     let without: Vec<ServerId> = without.map(|server| server.node.id()).collect();
     without.into_iter().find_map(|winner| Some((winner, try_overwrite(run, winner, index, term)?)))
@@ -98,7 +98,7 @@ fn leads(run: &Run, id: ServerId) -> bool {
 }
 
 /// Tries to elect `winner` and have it overwrite the entry, using only ordinary faults and repairs.
-fn try_overwrite(run: &Run, winner: ServerId, index: Index, term: Term) -> Option<DemonstrationRun> {
+fn try_overwrite(run: &Run, winner: ServerId, index: Index, term: Term) -> Option<AnswerDemonstrationRun> {
     let from = run.world().events();
     let mut run = run.clone();
     let options = run.world().options();
@@ -113,7 +113,7 @@ fn try_overwrite(run: &Run, winner: ServerId, index: Index, term: Term) -> Optio
     for server in &leaders {
         run.act(Action::Crash { server: *server }).ok()?;
     }
-    let on_the_way = run.world().network().packets().filter(|packet| carries(packet, index, term));
+    let on_the_way = run.world().network().packets().filter(|packet| carries_entry(packet, index, term));
     let on_the_way: Vec<_> = on_the_way.map(|packet| packet.name).collect();
     for message in on_the_way {
         run.act(Action::Drop { message }).ok()?;
@@ -157,7 +157,7 @@ fn try_overwrite(run: &Run, winner: ServerId, index: Index, term: Term) -> Optio
         }
         run.step();
     }
-    Some(DemonstrationRun::since(&run, from))
+    Some(AnswerDemonstrationRun::record_since(&run, from))
 }
 
 /// Restarts and resumes all servers, restores all links, stops fault schedules and leaves manual mode.

@@ -1,6 +1,6 @@
 //! Whether a run keeps to Raft's rules and fault model, on which all of its guarantees rest.
 
-use crate::explain::{EntryOutcome, EventSentence, SentenceClaim};
+use crate::explain::{EventSentence, LogEntriesChange, SentenceClaim};
 use crate::raft::{Rules, ServerSet};
 use crate::sim::{Action, World};
 use crate::timeline::Run;
@@ -23,8 +23,9 @@ pub(super) fn was_always_sound(run: &Run) -> bool {
 /// committed.
 #[must_use]
 pub fn is_harmless_deletion(run: &Run, sentence: &EventSentence) -> bool {
-    let deletes =
-        |claim: &SentenceClaim| matches!(claim, SentenceClaim::Entries { fate: EntryOutcome::Deleted, .. });
+    let deletes = |claim: &SentenceClaim| {
+        matches!(claim, SentenceClaim::Entries { fate: LogEntriesChange::Deleted, .. })
+    };
     // A sound run can still violate a property, if it starts from a state that Raft cannot reach.
     sentence.claims.iter().any(deletes) && was_always_sound(run) && run.violations().is_empty()
 }

@@ -18,7 +18,7 @@ const FOUND_MIN: u32 = 55;
 
 /// A result of [`find`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SearchMatch {
+pub enum QuestionSearchMatch {
     /// A question about the run.
     Question(QuestionAtEvent),
     /// The item at this index among the others that the caller offered.
@@ -27,16 +27,16 @@ pub enum SearchMatch {
 
 /// The questions and `others` that a text may mean, the likeliest first. Each of `others` is a label, then optionally `|` and keywords.
 #[must_use]
-pub fn find(run: &Run, text: &str, others: impl IntoIterator<Item = String>) -> Vec<SearchMatch> {
+pub fn find(run: &Run, text: &str, others: impl IntoIterator<Item = String>) -> Vec<QuestionSearchMatch> {
     let text = &replace_commands_by_indexes(run, text);
     let questions = all_questions(run, text);
     let text_of = |asked: &QuestionAtEvent| format!("{} | {}", asked.label(run), asked.keywords(run));
     let texts: Vec<String> = questions.iter().map(text_of).chain(others).collect();
     let meant = |at: usize| match questions.get(at) {
-        Some(asked) => SearchMatch::Question(*asked),
-        None => SearchMatch::Other(at - questions.len()),
+        Some(asked) => QuestionSearchMatch::Question(*asked),
+        None => QuestionSearchMatch::Other(at - questions.len()),
     };
-    rank(text, &texts).into_iter().map(meant).collect()
+    rank_matches(text, &texts).into_iter().map(meant).collect()
 }
 
 /// Replaces each command in the query by its log index, so that “why was x=1 lost” finds that entry's
@@ -54,7 +54,7 @@ fn replace_commands_by_indexes(run: &Run, text: &str) -> String {
 
 /// Returns the indexes of the texts that match the query, best first. Words before a `|` weigh more than the
 /// keywords after it. Common words weigh little, in any language.
-fn rank(typed: &str, texts: &[String]) -> Vec<usize> {
+fn rank_matches(typed: &str, texts: &[String]) -> Vec<usize> {
     let mut vocabulary = WordInterner::default();
     let split = |text: &String| {
         text.split_once('|').map_or((text.clone(), String::new()), |(a, b)| (a.into(), b.into()))
@@ -63,14 +63,15 @@ fn rank(typed: &str, texts: &[String]) -> Vec<usize> {
         .iter()
         .map(|text| {
             let (name, more) = split(text);
-            [name, more].map(|part| words(&part).into_iter().map(|word| vocabulary.number(word)).collect())
+            [name, more]
+                .map(|part| split_words(&part).into_iter().map(|word| vocabulary.intern(word)).collect())
         })
         .collect();
 
     let (mut scores, mut most) = (vec![0_u32; texts.len()], 0);
-    let small = words(&say!("ask-small-words").to_string());
+    let small = split_words(&say!("ask-small-words").to_string());
     // Ignore one-letter words such as “a”.
-    for word in words(typed).into_iter().filter(|word| word.len() > 1 || is_name(word)) {
+    for word in split_words(typed).into_iter().filter(|word| word.len() > 1 || is_name(word)) {
         let alike: Vec<u32> = vocabulary.words.iter().map(|other| similarity(&word, other)).collect();
         let best = |part: &Vec<usize>| part.iter().map(|number| alike[*number]).max().unwrap_or(0);
         let found: Vec<u32> = texts.iter().map(|[name, more]| best(name).max(best(more) * 3 / 4)).collect();
@@ -97,7 +98,7 @@ struct WordInterner {
 
 impl WordInterner {
     /// Returns the word's id, adding the word if it is new.
-    fn number(&mut self, word: String) -> usize {
+    fn intern(&mut self, word: String) -> usize {
         if let Some(number) = self.numbers.get(&word) {
             return *number;
         }
@@ -124,7 +125,7 @@ fn is_name(word: &str) -> bool {
 }
 
 /// Splits a text into lowercase words. In CJK scripts, each character is a word.
-fn words(text: &str) -> Vec<String> {
+fn split_words(text: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
     let mut goes_on = false;
     for letter in text.chars().flat_map(char::to_lowercase) {
@@ -147,7 +148,7 @@ mod tests {
     use super::*;
 
     fn best(typed: &str, texts: &[&str]) -> Vec<usize> {
-        rank(typed, &texts.iter().map(ToString::to_string).collect::<Vec<_>>())
+        rank_matches(typed, &texts.iter().map(ToString::to_string).collect::<Vec<_>>())
     }
 
     #[test]
@@ -175,7 +176,7 @@ mod tests {
 
     #[test]
     fn scripts_without_spaces_are_read_letter_by_letter() {
-        assert_eq!(words("为什么 S2"), ["为", "什", "么", "s2"]);
-        assert_eq!(words("isn't it S2's"), ["isnt", "it", "s2", "s"]);
+        assert_eq!(split_words("为什么 S2"), ["为", "什", "么", "s2"]);
+        assert_eq!(split_words("isn't it S2's"), ["isnt", "it", "s2", "s"]);
     }
 }

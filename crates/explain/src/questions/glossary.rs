@@ -53,7 +53,7 @@ pub const TERMS: [&str; 44] = [
 ];
 
 /// Returns the entry's display name, or the first if it has two.
-pub(super) fn name(term: &'static str) -> String {
+pub(super) fn display_name(term: &'static str) -> String {
     let names = say!("term-name", term).to_string();
     names.split(" / ").next().unwrap_or_default().to_owned()
 }

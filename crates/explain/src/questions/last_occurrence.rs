@@ -3,9 +3,9 @@
 
 use super::answer::QuestionAnswer;
 use super::context::{QuestionContext, starts_election};
-use super::elections::voted;
+use super::elections::was_vote_granted;
 use super::entries::last_erased;
-use super::replication::rejection;
+use super::replication::rejecting_guard;
 use super::{LogEntryRef, QuestionAtEvent, RunQuestion, ServerQuestion};
 use crate::explain::why_vote;
 use crate::i18n::say;
@@ -14,7 +14,7 @@ use crate::sim::{Event, ServerSummary};
 
 /// A kind of event whose last occurrence can be asked about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum OccurrenceKind {
+pub enum AskableEventKind {
     /// A server started an election.
     Election,
     /// A server refused its vote.
@@ -31,43 +31,43 @@ pub enum OccurrenceKind {
     Loss,
 }
 
-impl OccurrenceKind {
+impl AskableEventKind {
     /// All variants.
-    pub const ALL: [OccurrenceKind; 7] = [
-        OccurrenceKind::Election,
-        OccurrenceKind::Refusal,
-        OccurrenceKind::Victory,
-        OccurrenceKind::StepDown,
-        OccurrenceKind::Rejection,
-        OccurrenceKind::Commit,
-        OccurrenceKind::Loss,
+    pub const ALL: [AskableEventKind; 7] = [
+        AskableEventKind::Election,
+        AskableEventKind::Refusal,
+        AskableEventKind::Victory,
+        AskableEventKind::StepDown,
+        AskableEventKind::Rejection,
+        AskableEventKind::Commit,
+        AskableEventKind::Loss,
     ];
 
     /// The name of the question about one such event.
-    pub(super) fn name(self) -> &'static str {
+    pub(super) fn question_name(self) -> &'static str {
         match self {
-            OccurrenceKind::Election => ServerQuestion::TIMED_OUT.name,
-            OccurrenceKind::Refusal => "vote",
-            OccurrenceKind::Victory => ServerQuestion::ELECTED.name,
-            OccurrenceKind::StepDown => ServerQuestion::STEPPED_DOWN.name,
-            OccurrenceKind::Rejection => ServerQuestion::REJECTED.name,
-            OccurrenceKind::Commit => "committed",
-            OccurrenceKind::Loss => "erased",
+            AskableEventKind::Election => ServerQuestion::TIMED_OUT.name,
+            AskableEventKind::Refusal => "vote",
+            AskableEventKind::Victory => ServerQuestion::ELECTED.name,
+            AskableEventKind::StepDown => ServerQuestion::STEPPED_DOWN.name,
+            AskableEventKind::Rejection => ServerQuestion::REJECTED.name,
+            AskableEventKind::Commit => "committed",
+            AskableEventKind::Loss => "erased",
         }
     }
 
     /// Returns the name of an example in `static/figures` that has such an event.
-    fn example(self) -> &'static str {
+    fn example_name(self) -> &'static str {
         match self {
-            OccurrenceKind::Election | OccurrenceKind::Victory => "split-vote",
-            OccurrenceKind::Refusal => "silent-refusal",
-            OccurrenceKind::StepDown | OccurrenceKind::Commit | OccurrenceKind::Loss => "two-leaders",
-            OccurrenceKind::Rejection => "figure-7",
+            AskableEventKind::Election | AskableEventKind::Victory => "split-vote",
+            AskableEventKind::Refusal => "silent-refusal",
+            AskableEventKind::StepDown | AskableEventKind::Commit | AskableEventKind::Loss => "two-leaders",
+            AskableEventKind::Rejection => "figure-7",
         }
     }
 
     /// Returns the specific question about the last occurrence, if there was one.
-    pub(super) fn last(self, view: QuestionContext) -> Option<QuestionAtEvent> {
+    pub(super) fn last_occurrence_question(self, view: QuestionContext) -> Option<QuestionAtEvent> {
         let leads = |summary: &ServerSummary| summary.up && summary.role == RoleName::Leader;
         let last = |about, happens: &dyn Fn(&Event, ServerId, &ServerSummary, &ServerSummary) -> bool| {
             view.events().find_map(|event| {
@@ -78,35 +78,36 @@ impl OccurrenceKind {
         };
 
         let question = match self {
-            OccurrenceKind::Election => {
+            AskableEventKind::Election => {
                 last(ServerQuestion::TIMED_OUT, &|_, id, before, after| starts_election(id, before, after))
             }
-            OccurrenceKind::Refusal => return last_refusal(view),
-            OccurrenceKind::Victory => {
+            AskableEventKind::Refusal => return last_refusal(view),
+            AskableEventKind::Victory => {
                 last(ServerQuestion::ELECTED, &|_, _, before, after| !leads(before) && leads(after))
             }
-            OccurrenceKind::StepDown => {
+            AskableEventKind::StepDown => {
                 last(ServerQuestion::STEPPED_DOWN, &|_, _, before, after| leads(before) && !leads(after))
             }
-            OccurrenceKind::Rejection => {
-                last(ServerQuestion::REJECTED, &|event, _, _, _| rejection(event).is_some())
+            AskableEventKind::Rejection => {
+                last(ServerQuestion::REJECTED, &|event, _, _, _| rejecting_guard(event).is_some())
             }
-            OccurrenceKind::Commit => {
+            AskableEventKind::Commit => {
                 let index = view.run.checker().committed();
                 (index.0 > 0).then_some(RunQuestion::Committed(LogEntryRef { index, log: None }))
             }
-            OccurrenceKind::Loss => last_erased(view, None).map(RunQuestion::Erased),
+            AskableEventKind::Loss => last_erased(view, None).map(RunQuestion::Erased),
         };
         question.map(QuestionAtEvent::from)
     }
 
     /// Explains the last occurrence. If there was none, points to an example.
     pub(super) fn answer(self, view: QuestionContext) -> QuestionAnswer {
-        match self.last(view) {
+        match self.last_occurrence_question(view) {
             Some(asked) => asked.answer(view.run),
             None => {
-                let text = say!("answer-not-yet", question = self.name(), whole = view.has_whole_trace());
-                QuestionAnswer { example: Some(self.example()), ..QuestionAnswer::new(text) }
+                let text =
+                    say!("answer-not-yet", question = self.question_name(), whole = view.has_whole_trace());
+                QuestionAnswer { example: Some(self.example_name()), ..QuestionAnswer::new(text) }
             }
         }
     }
@@ -118,6 +119,6 @@ fn last_refusal(view: QuestionContext) -> Option<QuestionAtEvent> {
     let refused = |event: &Event| Some((event.id, why_vote(event).filter(|vote| !vote.granted)?));
     let (event, vote) = view.events().find_map(refused)?;
     let question = RunQuestion::Vote { voter: vote.voter, candidate: vote.candidate };
-    let granted_since = voted(view, vote.voter, vote.candidate) == Some(true);
+    let granted_since = was_vote_granted(view, vote.voter, vote.candidate) == Some(true);
     Some(QuestionAtEvent { question, upto: granted_since.then_some(event) })
 }

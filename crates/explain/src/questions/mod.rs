@@ -5,42 +5,42 @@
 
 mod answer;
 mod clients;
+mod cluster_availability;
 mod context;
+mod election_timeouts;
 mod elections;
 mod entries;
 mod entry_safety;
-mod events;
+mod event_causes;
 mod fault_model;
 mod figure2;
 mod fuzzy_search;
 mod glossary;
 mod last_occurrence;
-mod progress;
 mod replication;
 mod run_headline;
 mod servers;
 mod suggestions;
-mod timeouts;
 mod what_if;
 
-pub use answer::{DemonstrationRun, QuestionAnswer};
+pub use answer::{AnswerDemonstrationRun, QuestionAnswer};
 pub use clients::request_events;
+pub use election_timeouts::reset_by;
 pub use elections::split_vote;
-pub use entries::{EntryHistory, entry_before, entry_history};
+pub use entries::{EntryOriginAndReplicas, entry_before, entry_history};
 pub use fault_model::is_harmless_deletion;
 pub use figure2::Figure2Line;
-pub use fuzzy_search::{SearchMatch, find};
+pub use fuzzy_search::{QuestionSearchMatch, find};
 pub use glossary::TERMS;
-pub use last_occurrence::OccurrenceKind;
+pub use last_occurrence::AskableEventKind;
 pub use run_headline::RunHeadline;
 pub use servers::harmless_leaders;
 pub use suggestions::{
     about_client, about_entry, about_event, about_message, about_server, latest, now, why,
 };
-pub use timeouts::reset_by;
 pub use what_if::{arrival, reply_to};
 
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::{ClientId, EventId, PacketName, Server};
 use crate::timeline::Run;
@@ -61,8 +61,8 @@ pub struct LogEntryRef {
 
 impl LogEntryRef {
     /// Returns the server as a message argument, or the selector "none".
-    fn server(self) -> TextArgument {
-        self.log.map_or_else(|| "none".into(), TextArgument::from)
+    fn server_argument(self) -> LocalizedTextArgument {
+        self.log.map_or_else(|| "none".into(), LocalizedTextArgument::from)
     }
 }
 
@@ -135,7 +135,7 @@ pub enum RunQuestion {
     /// Why did this event happen?
     Event(EventId),
     /// Why did this happen the last time, if it ever has?
-    Last(OccurrenceKind),
+    Last(AskableEventKind),
     /// What does this word mean? One of [`TERMS`].
     Meaning(&'static str),
 }
@@ -171,7 +171,7 @@ impl QuestionAtEvent {
         }
         let view = QuestionContext { run, upto: self.upto };
         match self.question {
-            RunQuestion::Progress => progress::explain_progress(view),
+            RunQuestion::Progress => cluster_availability::explain_progress(view),
             RunQuestion::Believes => servers::explain_believed_leaders(view),
             RunQuestion::Elections => elections::explain_possible_winners(view),
             RunQuestion::Server(about, server) => (about.answer)(view, server),
@@ -182,7 +182,7 @@ impl QuestionAtEvent {
             RunQuestion::Client(client) => clients::explain_last_request(view, client),
             RunQuestion::Term(term) => elections::explain_term(view, term),
             RunQuestion::WhatIf(message, fate) => what_if::what_if(view, message, fate),
-            RunQuestion::Event(event) => events::explain_event(view, event),
+            RunQuestion::Event(event) => event_causes::explain_event(view, event),
             RunQuestion::Last(occasion) => occasion.answer(view),
             RunQuestion::Meaning(word) => glossary::define(word),
         }
@@ -203,15 +203,16 @@ impl QuestionAtEvent {
                 say!("ask-server", question = about.name, server, leads)
             }
             RunQuestion::Vote { voter, candidate } => {
-                let granted = elections::voted(QuestionContext { run, upto: self.upto }, voter, candidate);
+                let granted =
+                    elections::was_vote_granted(QuestionContext { run, upto: self.upto }, voter, candidate);
                 let vote = granted.map_or("none", |granted| if granted { "granted" } else { "refused" });
                 say!("ask-vote", vote, voter, candidate)
             }
             RunQuestion::Committed(slot) => {
                 let committed = entries::is_committed(run, slot);
-                say!("ask-committed", server = slot.server(), index = slot.index, committed)
+                say!("ask-committed", server = slot.server_argument(), index = slot.index, committed)
             }
-            RunQuestion::Safe(slot) => say!("ask-safe", server = slot.server(), index = slot.index),
+            RunQuestion::Safe(slot) => say!("ask-safe", server = slot.server_argument(), index = slot.index),
             RunQuestion::Erased(LogEntryRef { index, log: Some(server) }) => {
                 say!("ask-erased-at", index, server)
             }
@@ -220,8 +221,8 @@ impl QuestionAtEvent {
             RunQuestion::Term(term) => say!("ask-term", term, led = run.checker().leader_of(term).is_some()),
             RunQuestion::WhatIf(_, fate) => say!("ask-what-if", fate = fate.name()),
             RunQuestion::Event(_) => say!("ask-event"),
-            RunQuestion::Last(occasion) => say!("ask-last", question = occasion.name()),
-            RunQuestion::Meaning(word) => say!("ask-meaning", term = glossary::name(word)),
+            RunQuestion::Last(occasion) => say!("ask-last", question = occasion.question_name()),
+            RunQuestion::Meaning(word) => say!("ask-meaning", term = glossary::display_name(word)),
         }
     }
 
@@ -231,7 +232,7 @@ impl QuestionAtEvent {
         let question = match self.question {
             RunQuestion::Meaning(word) => return glossary::keywords(word),
             RunQuestion::Vote { voter, candidate }
-                if elections::voted(view, voter, candidate) == Some(true) =>
+                if elections::was_vote_granted(view, voter, candidate) == Some(true) =>
             {
                 "granted"
             }
@@ -258,7 +259,7 @@ impl RunQuestion {
             RunQuestion::Term(_) => "term",
             RunQuestion::WhatIf(..) => "whatIf",
             RunQuestion::Event(_) => "event",
-            RunQuestion::Last(occasion) => occasion.name(),
+            RunQuestion::Last(occasion) => occasion.question_name(),
             RunQuestion::Meaning(_) => "meaning",
         }
     }

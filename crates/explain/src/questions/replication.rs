@@ -6,7 +6,7 @@ use super::figure2::Figure2Line;
 use super::servers;
 use super::{RunQuestion, ServerQuestion};
 use crate::explain::all_absent;
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::{Guard, Index, MessageBody, Rule, ServerId, ServerSet, Timer};
 use crate::sim::{Event, EventKind, PacketContent};
 
@@ -22,13 +22,13 @@ impl ServerQuestion {
         name: "rejected",
         answer: explain_rejection,
         fits: |view, server| {
-            view.server_history(server.node.id()).any(|(event, ..)| rejection(event).is_some())
+            view.server_history(server.node.id()).any(|(event, ..)| rejecting_guard(event).is_some())
         },
     };
 }
 
 /// Returns the guard that rejected an AppendEntries in this event, if any.
-pub(super) fn rejection(event: &Event) -> Option<&Guard> {
+pub(super) fn rejecting_guard(event: &Event) -> Option<&Guard> {
     let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &event.what else { return None };
     if !matches!(message.body, MessageBody::AppendEntries { .. }) {
         return None;
@@ -50,7 +50,7 @@ fn explain_rejection(view: QuestionContext, id: ServerId) -> QuestionAnswer {
     if view.server(id).is_none() {
         return servers::no_such_server(view, id);
     }
-    let found = view.server_history(id).find_map(|(event, ..)| Some((event, rejection(event)?)));
+    let found = view.server_history(id).find_map(|(event, ..)| Some((event, rejecting_guard(event)?)));
     let Some((event, guard)) = found else {
         return QuestionAnswer::new(say!(
             "answer-nothing-rejected",
@@ -105,13 +105,14 @@ fn explain_next_request(view: QuestionContext, to: ServerId) -> QuestionAnswer {
     };
 
     let heartbeat = server.timer(Timer::Heartbeat).filter(|_| !view.world().is_manual());
-    let at = heartbeat.map(|timer| say!("answer-sends-at", at = TextArgument::Moment(timer.fires_us)));
+    let at =
+        heartbeat.map(|timer| say!("answer-sends-at", at = LocalizedTextArgument::Moment(timer.fires_us)));
     let alone: ServerSet = [to].into_iter().collect();
     let lost = !view.reached_by(leader).contains(to);
     let lost = lost.then(|| say!("answer-will-not-arrive", server = all_absent(view.world(), leader, alone)));
     QuestionAnswer::new(text)
         .and_some(at)
         .and_some(lost)
-        .line(Figure2Line::LeaderSends)
+        .with_figure2_line(Figure2Line::LeaderSends)
         .follow_up(RunQuestion::Server(ServerQuestion::REJECTED, to))
 }

@@ -5,7 +5,7 @@ use super::suggestions::why;
 use super::{LogEntryRef, QuestionAtEvent, RunQuestion};
 use crate::check::Violation;
 use crate::explain::{
-    ClusterProblem, EntryOutcome, EventSentence, SentenceClaim, split_headline, written_entry,
+    ClusterProblem, EventSentence, LogEntriesChange, SentenceClaim, split_headline, written_entry,
 };
 use crate::i18n::say;
 use crate::sim::ClientId;
@@ -78,7 +78,7 @@ impl RunHeadline {
 /// old leader can remove one copy of an entry that a newer leader has committed.
 fn discards_uncommitted(run: &Run, sentence: &EventSentence) -> Option<u64> {
     let (from, to) = sentence.claims.iter().find_map(|claim| match *claim {
-        SentenceClaim::Entries { from, to, fate: EntryOutcome::Deleted, .. } => Some((from, to)),
+        SentenceClaim::Entries { from, to, fate: LogEntriesChange::Deleted, .. } => Some((from, to)),
         _ => None,
     })?;
     let (replacement, _) = written_entry(run.event(sentence.about.event)?, from)?;

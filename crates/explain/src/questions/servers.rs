@@ -7,7 +7,7 @@ use super::fault_model::is_sound;
 use super::figure2::Figure2Line;
 use super::{RunQuestion, ServerQuestion};
 use crate::explain::{RoleChangeCause, SentenceClaim, who_believes};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::{Node, RoleName, Rule, ServerId, ServerSet};
 use crate::sim::{Action, Event, ServerSummary, World};
 
@@ -49,7 +49,7 @@ pub(super) fn explain_down(view: QuestionContext, id: ServerId) -> QuestionAnswe
     let crash = view.server_history(id).find(|(_, before, after)| before.up && !after.up);
     let answer = match crash {
         Some((event, ..)) => {
-            let at = TextArgument::Moment(event.at_us);
+            let at = LocalizedTextArgument::Moment(event.at_us);
             QuestionAnswer::new(say!("answer-down-since", server = id, at, retired)).with_events([event.id])
         }
         None => QuestionAnswer::new(say!("answer-down", server = id, retired)),
@@ -105,7 +105,7 @@ fn explain_step_down(view: QuestionContext, id: ServerId) -> QuestionAnswer {
         SentenceClaim::Role { server, because, .. } if *server == id => Some(*because),
         _ => None,
     });
-    let at = TextArgument::Moment(event.at_us);
+    let at = LocalizedTextArgument::Moment(event.at_us);
     let text = match because.filter(|_| after.up) {
         Some(RoleChangeCause::HigherTerm { saw, own }) => {
             say!("answer-saw-higher-term", server = id, at, saw, own)
@@ -129,7 +129,7 @@ fn explain_step_down(view: QuestionContext, id: ServerId) -> QuestionAnswer {
                         "answer-began-term",
                         candidate,
                         term = saw,
-                        at = TextArgument::Moment(event.at_us)
+                        at = LocalizedTextArgument::Moment(event.at_us)
                     );
                     answer
                         .and(why)
@@ -165,9 +165,9 @@ fn explain_surviving_state(view: QuestionContext, id: ServerId) -> QuestionAnswe
         return no_such_server(view, id);
     };
 
-    let vote = after.voted_for.map_or_else(|| "none".into(), TextArgument::from);
+    let vote = after.voted_for.map_or_else(|| "none".into(), LocalizedTextArgument::from);
     let answer = say!("answer-survives", server = id, up, term = after.term, vote, last = after.last_index);
-    let mut answer = QuestionAnswer::new(answer).line(Figure2Line::Persistent);
+    let mut answer = QuestionAnswer::new(answer).with_figure2_line(Figure2Line::Persistent);
     if !up {
         return answer;
     }

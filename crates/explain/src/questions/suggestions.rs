@@ -4,11 +4,11 @@ use super::clients::last_serial;
 use super::context::QuestionContext;
 use super::elections::refusal_questions;
 use super::entries::last_erased;
-use super::replication::rejection;
+use super::replication::rejecting_guard;
 use super::{
-    LogEntryRef, OccurrenceKind, QuestionAtEvent, RunQuestion, ServerQuestion, TERMS, WhatIfDelivery,
+    AskableEventKind, LogEntryRef, QuestionAtEvent, RunQuestion, ServerQuestion, TERMS, WhatIfDelivery,
 };
-use crate::explain::{LatestHeadline, headline, why_vote};
+use crate::explain::{HeadlineEventLookup, headline, why_vote};
 use crate::raft::{Index, RoleName, Rule, ServerId, Term, Timer};
 use crate::sim::{Client, ClientId, Event, EventId, EventKind, PacketName, Server};
 use crate::timeline::Run;
@@ -40,7 +40,7 @@ pub fn about_event(run: &Run, event: &Event) -> Option<QuestionAtEvent> {
         if let Some(vote) = why_vote(event) {
             return as_of(RunQuestion::Vote { voter: vote.voter, candidate: vote.candidate });
         }
-        if rejection(event).is_some() {
+        if rejecting_guard(event).is_some() {
             return as_of(RunQuestion::Server(ServerQuestion::REJECTED, server));
         }
         if before.role == RoleName::Leader && after.commit > before.commit {
@@ -65,7 +65,7 @@ pub fn why(run: &Run, id: EventId) -> QuestionAtEvent {
 /// Returns the question about the latest headline. `None` if there is no recent one.
 #[must_use]
 pub fn latest(run: &Run) -> Option<QuestionAtEvent> {
-    let LatestHeadline::Found(sentence) = headline(run, EventId(0)) else { return None };
+    let HeadlineEventLookup::Found(sentence) = headline(run, EventId(0)) else { return None };
     Some(why(run, sentence.about.event))
 }
 
@@ -112,14 +112,16 @@ pub fn now(run: &Run) -> Vec<RunQuestion> {
     if leaders.len() > 1 {
         questions.push(RunQuestion::Believes);
     }
-    questions.extend(uncommitted(view).map(|index| RunQuestion::Committed(LogEntryRef { index, log: None })));
-    questions.extend(client(view).map(RunQuestion::Client));
+    questions.extend(
+        last_uncommitted_entry(view).map(|index| RunQuestion::Committed(LogEntryRef { index, log: None })),
+    );
+    questions.extend(first_requesting_client(view).map(RunQuestion::Client));
     questions.push(RunQuestion::Elections);
     questions
 }
 
 /// The last entry of the newest leader that is not committed; or else of any server.
-fn uncommitted(view: QuestionContext) -> Option<Index> {
+fn last_uncommitted_entry(view: QuestionContext) -> Option<Index> {
     let last = |server: &Server| {
         Some(server.node.log().last_index()).filter(|it| *it > view.run.checker().committed())
     };
@@ -127,7 +129,7 @@ fn uncommitted(view: QuestionContext) -> Option<Index> {
 }
 
 /// Returns the first client that has sent a request.
-fn client(view: QuestionContext) -> Option<ClientId> {
+fn first_requesting_client(view: QuestionContext) -> Option<ClientId> {
     view.world().clients().iter().find(|client| last_serial(client).is_some()).map(|client| client.id)
 }
 
@@ -145,10 +147,12 @@ pub(super) fn all_questions(run: &Run, text: &str) -> Vec<QuestionAtEvent> {
     questions.extend(
         view.world().ids().flat_map(|id| ServerQuestion::ALL.map(|about| RunQuestion::Server(about, id))),
     );
-    questions.extend(votes(view, &named).map(|(voter, candidate)| RunQuestion::Vote { voter, candidate }));
+    questions.extend(
+        voter_candidate_pairs(view, &named).map(|(voter, candidate)| RunQuestion::Vote { voter, candidate }),
+    );
 
     let committed = run.checker().committed();
-    let last = [uncommitted(view), Some(committed).filter(|index| index.0 > 0)];
+    let last = [last_uncommitted_entry(view), Some(committed).filter(|index| index.0 > 0)];
     for index in numbers.iter().map(|number| Index(*number)).chain(last.into_iter().flatten()) {
         let slot = LogEntryRef { index, log: None };
         let own = named.iter().map(|id| LogEntryRef { index, log: Some(*id) });
@@ -178,7 +182,8 @@ pub(super) fn all_questions(run: &Run, text: &str) -> Vec<QuestionAtEvent> {
     };
 
     // Earlier questions win ties in the search, so those about the latest events go first.
-    let latest = OccurrenceKind::ALL.map(|it| it.last(view).unwrap_or_else(|| RunQuestion::Last(it).into()));
+    let latest = AskableEventKind::ALL
+        .map(|it| it.last_occurrence_question(view).unwrap_or_else(|| RunQuestion::Last(it).into()));
     let others = questions.into_iter().filter(is_there).map(QuestionAtEvent::from);
     let mut known: Vec<QuestionAtEvent> = Vec::new();
     for asked in latest.into_iter().chain(others).chain(earlier_refusals(view)) {
@@ -206,7 +211,10 @@ fn earlier_refusals(view: QuestionContext) -> Vec<QuestionAtEvent> {
 }
 
 /// Returns (voter, candidate) for every pair of `named` servers, and for the recent votes.
-fn votes(view: QuestionContext<'_>, named: &[ServerId]) -> impl Iterator<Item = (ServerId, ServerId)> {
+fn voter_candidate_pairs(
+    view: QuestionContext<'_>,
+    named: &[ServerId],
+) -> impl Iterator<Item = (ServerId, ServerId)> {
     let of = move |voter: ServerId| named.iter().map(move |candidate| (voter, *candidate));
     let between = named.iter().flat_map(move |voter| of(*voter)).filter(|(a, b)| a != b);
     between.chain(view.events().filter_map(why_vote).map(|it| (it.voter, it.candidate)).take(VOTES_MAX))

@@ -1,13 +1,13 @@
 //! Answers what would happen if a message were dropped, delayed or delivered first, by simulating copies of
 //! the run.
 
-use super::answer::{DemonstrationRun, QuestionAnswer};
+use super::answer::{AnswerDemonstrationRun, QuestionAnswer};
 use super::context::QuestionContext;
 use super::{RunQuestion, WhatIfDelivery};
 use crate::explain::{TraceContext, difference, sentence};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::sim::{Action, Event, EventId, EventKind, Packet, PacketContent, PacketName};
-use crate::timeline::compare::{FinalDifference, RunComparer};
+use crate::timeline::compare::{FinalStateDifference, RunComparer};
 use crate::timeline::{RUN_US_MAX, Run};
 use std::sync::Arc;
 
@@ -47,14 +47,14 @@ pub(super) fn what_if(view: QuestionContext, message: PacketName, fate: WhatIfDe
     let mut usual = run.clone();
     usual.run_until(until_us);
 
-    let differences = compare(run, &usual, &other);
-    let (count, after) = (differences.len(), TextArgument::Time(until_us - world.now_us()));
+    let differences = compare_final_states(run, &usual, &other);
+    let (count, after) = (differences.len(), LocalizedTextArgument::Time(until_us - world.now_us()));
     let names = [say!("answer-run-usual"), say!("answer-run-other", fate = fate.name())].map(String::from);
     let names = names.each_ref().map(String::as_str);
     let answer = QuestionAnswer::new(say!("answer-what-if", count, after));
     let listed = differences.iter().take(LISTED_MAX);
     let mut answer = listed.fold(answer, |answer, it| answer.with_detail(difference(it, names)));
-    answer.run = Some(Box::new(DemonstrationRun::since(&other, world.events())));
+    answer.run = Some(Box::new(AnswerDemonstrationRun::record_since(&other, world.events())));
 
     WhatIfDelivery::ALL
         .into_iter()
@@ -63,11 +63,11 @@ pub(super) fn what_if(view: QuestionContext, message: PacketName, fate: WhatIfDe
 }
 
 /// Compares the final states of two continuations of `from`, ignoring their lengths.
-fn compare(from: &Run, usual: &Run, other: &Run) -> Vec<FinalDifference> {
+fn compare_final_states(from: &Run, usual: &Run, other: &Run) -> Vec<FinalStateDifference> {
     let mut comparing = RunComparer::onwards(from, [usual.recording(), other.recording()]);
     let result = comparing.advance(u64::MAX);
     let mut differences = result.map(|result| result.differences).unwrap_or_default();
-    differences.retain(|difference| !matches!(difference, FinalDifference::Length(_)));
+    differences.retain(|difference| !matches!(difference, FinalStateDifference::Length(_)));
     differences
 }
 

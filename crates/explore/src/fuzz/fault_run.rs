@@ -4,7 +4,7 @@
 use crate::check::PropertyChecker;
 use crate::kv::Op;
 use crate::raft::{GuardObserver, Rules, ServerSet};
-use crate::sim::chaos::{self, Adversary, MajorityHealing};
+use crate::sim::chaos::{self, Adversary, MajorityHealingPlan};
 use crate::sim::{Action, Seed, Setup, SimOptions, World, WorldObserver};
 use crate::timeline::{ACTIONS_MAX, TimedAction, moment};
 use serde::{Deserialize, Serialize};
@@ -29,7 +29,7 @@ pub type FaultScript = (Setup, Vec<(u64, Action)>);
 /// Which kinds of faults and features a fuzzed run uses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum FaultPlan {
+pub enum FuzzFeatureSet {
     /// The faults that basic Raft (Figure 2) must survive ([`chaos::plan`]).
     #[default]
     Figure2,
@@ -37,7 +37,7 @@ pub enum FaultPlan {
     All,
 }
 
-impl FaultPlan {
+impl FuzzFeatureSet {
     /// Samples the setup and the faults for `seed`, with the rules in `off` switched off. If `servers` is 0,
     /// the cluster's size is random. `adjust` can override the options, both at the start and in each action
     /// that changes them.
@@ -51,8 +51,8 @@ impl FaultPlan {
         adjust: impl Fn(&mut SimOptions),
     ) -> FaultScript {
         let (mut setup, mut actions) = match self {
-            FaultPlan::Figure2 => chaos::plan(Seed(seed), servers, until_us),
-            FaultPlan::All => chaos::plan_with_extensions(Seed(seed), servers, until_us),
+            FuzzFeatureSet::Figure2 => chaos::plan(Seed(seed), servers, until_us),
+            FuzzFeatureSet::All => chaos::plan_with_extensions(Seed(seed), servers, until_us),
         };
 
         setup.rules_off = off;
@@ -185,7 +185,7 @@ pub fn heal_and_settle<J: FaultRunObserver>(
 
     let calm = of_majority.then(|| chaos::heal_majority(world)).flatten();
     let (ended, actions) = match calm {
-        Some(MajorityHealing { majority, disturbed, actions }) => {
+        Some(MajorityHealingPlan { majority, disturbed, actions }) => {
             (HealedServers::Majority { majority, disturbed }, actions)
         }
         None => (HealedServers::Everyone, chaos::heal_all(world)),

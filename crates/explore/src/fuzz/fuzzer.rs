@@ -3,13 +3,14 @@
 
 use super::event_counts::EventCounts;
 use super::fault_run::{
-    FAULT_DURATION_US, FaultPlan, FaultRunObserver, FaultScript, HealingMode, heal_and_settle, inject_faults,
+    FAULT_DURATION_US, FaultRunObserver, FaultScript, FuzzFeatureSet, HealingMode, heal_and_settle,
+    inject_faults,
 };
 use super::parallel_seeds::for_seeds;
-use super::target::{FuzzTarget, TargetMonitor};
+use super::target::{FuzzTarget, FuzzTargetMonitor};
 use crate::check::{Property, PropertyChecker, Violation};
 use crate::raft::{Guard, GuardObserver, Rules};
-use crate::sim::{Event, SimOptions, StepReport, World, WorldObserver};
+use crate::sim::{Event, SimOptions, StepFactsForChecker, World, WorldObserver};
 use crate::timeline::{Recording, Run, StartState, TimedAction, moment};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -26,7 +27,7 @@ pub struct FuzzConfig {
     /// starts a new cluster.
     pub from: Option<Arc<Run>>,
     /// Which faults are injected.
-    pub plan: FaultPlan,
+    pub plan: FuzzFeatureSet,
     /// The number of servers, or 0 to sample it from the seed.
     pub servers: u8,
     /// How long faults are injected, in simulated microseconds.
@@ -50,7 +51,7 @@ impl FuzzConfig {
         FuzzConfig {
             seeds,
             from: None,
-            plan: FaultPlan::default(),
+            plan: FuzzFeatureSet::default(),
             servers: 0,
             until_us: FAULT_DURATION_US,
             ending: HealingMode::default(),
@@ -77,9 +78,9 @@ pub struct FuzzReport {
     /// For each property, the number of runs in which it was the first to be violated.
     pub violations: BTreeMap<Property, u64>,
     /// The run with the lowest seed that reached the target.
-    pub first: Option<FuzzFinding>,
+    pub first: Option<FuzzExampleRun>,
     /// The run with the lowest seed that did not reach the target.
-    pub held: Option<FuzzFinding>,
+    pub held: Option<FuzzExampleRun>,
     /// Whether fuzzing was cancelled.
     pub cancelled: bool,
 }
@@ -87,7 +88,7 @@ pub struct FuzzReport {
 /// A fuzzed run that the report keeps as an example, whether or not it reached the target.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct FuzzFinding {
+pub struct FuzzExampleRun {
     /// The seed that reproduces the run.
     pub seed: u64,
     /// The run's first violation, if any.
@@ -125,16 +126,16 @@ pub fn fuzz_seeds(
 }
 
 /// The result of the run of one seed.
-struct SeedResult {
+struct FuzzSeedResult {
     simulated_us: u64,
     counts: EventCounts,
     first: Option<Property>,
     found: bool,
-    run: FuzzFinding,
+    run: FuzzExampleRun,
 }
 
 impl FuzzReport {
-    fn add_result(&mut self, result: SeedResult) {
+    fn add_result(&mut self, result: FuzzSeedResult) {
         self.runs += 1;
         self.simulated_us += result.simulated_us;
         self.counts.add(&result.counts);
@@ -148,7 +149,7 @@ impl FuzzReport {
 }
 
 /// Simulates one seed. Returns `None` if fuzzing was cancelled.
-fn run_seed(config: &FuzzConfig, seed: u64, (setup, actions): FaultScript) -> Option<SeedResult> {
+fn run_seed(config: &FuzzConfig, seed: u64, (setup, actions): FaultScript) -> Option<FuzzSeedResult> {
     let (mut world, checker, before) = match &config.from {
         Some(run) => (run.world().clone(), run.checker().clone(), run.recording()),
         None => {
@@ -158,7 +159,7 @@ fn run_seed(config: &FuzzConfig, seed: u64, (setup, actions): FaultScript) -> Op
         }
     };
     let begin_us = world.now_us();
-    let seeker = TargetMonitor::with_checker(&config.target, &world, checker);
+    let seeker = FuzzTargetMonitor::with_checker(&config.target, &world, checker);
     let mut observer = FuzzObserver { monitor: seeker, counts: EventCounts::default(), stop: &config.stop };
 
     let actions = actions.into_iter().map(|(at_us, action)| (begin_us + at_us, action)).collect();
@@ -181,14 +182,14 @@ fn run_seed(config: &FuzzConfig, seed: u64, (setup, actions): FaultScript) -> Op
     done.retain(|stamped: &TimedAction| stamped.when <= end);
     let actions = before.actions.iter().cloned().chain(done).collect();
     let recording = Recording { actions, end, ..before };
-    let run = FuzzFinding { seed, violation, recording };
+    let run = FuzzExampleRun { seed, violation, recording };
     let simulated_us = world.now_us() - begin_us;
-    Some(SeedResult { simulated_us, counts: observer.counts, first, found: found.is_some(), run })
+    Some(FuzzSeedResult { simulated_us, counts: observer.counts, first, found: found.is_some(), run })
 }
 
 /// Observes a fuzzed run: watches for the target, and counts events.
 struct FuzzObserver<'a> {
-    monitor: TargetMonitor,
+    monitor: FuzzTargetMonitor,
     counts: EventCounts,
     stop: &'a AtomicBool,
 }
@@ -204,7 +205,7 @@ impl GuardObserver for FuzzObserver<'_> {
 }
 
 impl WorldObserver for FuzzObserver<'_> {
-    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
+    fn happened(&mut self, world: &World, step: &StepFactsForChecker, event: Option<Event>) {
         event.iter().for_each(|event| self.counts.happened(event));
         self.monitor.happened(world, step, None);
     }

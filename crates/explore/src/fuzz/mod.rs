@@ -2,8 +2,8 @@
 
 pub(crate) mod event_counts;
 pub(crate) mod fault_run;
-pub(crate) mod fingerprint;
 pub(crate) mod fuzzer;
 pub(crate) mod parallel_seeds;
 pub(crate) mod shrink;
 pub(crate) mod target;
+pub(crate) mod violation_fingerprint;

@@ -4,17 +4,19 @@
 //! rules switched on again, fewer servers, default options, shorter times. This repeats until none succeeds.
 //! The result is a local minimum: no single action can be removed, but a smaller recording may exist.
 
-use super::fingerprint::ViolationFingerprint;
-use super::target::{FuzzTarget, TargetMonitor};
+use super::target::{FuzzTarget, FuzzTargetMonitor};
+use super::violation_fingerprint::ViolationFingerprint;
 use crate::check::Property;
 use crate::i18n::say;
 use crate::json;
 use crate::kv::Op;
 use crate::raft::{Guard, GuardObserver, Rules, ServerSet};
 use crate::sim::notation::{self, ServerShorthand};
-use crate::sim::{Action, Event, EventSink, LinkOptions, Seed, SimOptions, StepReport, World, WorldObserver};
+use crate::sim::{
+    Action, Event, EventSink, LinkOptions, Seed, SimOptions, StepFactsForChecker, World, WorldObserver,
+};
 use crate::timeline::{
-    PlaybackObserver, Recording, RecordingError, RunTimestamp, StartState, TimedAction, play,
+    Recording, RecordingError, RunTimestamp, StartState, StoppableReplayObserver, TimedAction, play,
 };
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
@@ -90,7 +92,7 @@ pub fn shrink(
 
     let first = replay_until_target(recording, target, &mut || go_on(recording, 0))
         .map_err(ShrinkError::Recording)?;
-    let CandidateReplay { found, first_violated: fell, is_cancelled: called_off } = first;
+    let ShrinkCandidateResult { found, first_violated: fell, is_cancelled: called_off } = first;
     let best = match found {
         Some(best) => best,
         None if called_off => return Err(ShrinkError::CalledOff),
@@ -125,7 +127,7 @@ pub fn shrink_with(best: Recording, replays_max: u32, attempt: ShrinkAttemptFn) 
 }
 
 /// The result of replaying one candidate recording.
-struct CandidateReplay {
+struct ShrinkCandidateResult {
     /// The recording up to the moment when it reaches the target, if it does.
     found: Option<Recording>,
     /// The property that was violated first.
@@ -141,11 +143,11 @@ fn replay_until_target(
     recording: &Recording,
     target: &FuzzTarget,
     go_on: &mut dyn FnMut() -> bool,
-) -> Result<CandidateReplay, RecordingError> {
+) -> Result<ShrinkCandidateResult, RecordingError> {
     let played = play(recording, |world| ShrinkObserver {
-        monitor: TargetMonitor::new(target, world),
+        monitor: FuzzTargetMonitor::new(target, world),
         asked: 0,
-        go_on,
+        should_continue: go_on,
         is_cancelled: false,
     })?;
     let ShrinkObserver { monitor: seeker, is_cancelled: called_off, .. } = played.watch;
@@ -167,7 +169,7 @@ fn replay_until_target(
         }
         _ => true,
     });
-    Ok(CandidateReplay {
+    Ok(ShrinkCandidateResult {
         found,
         first_violated: first.map(|violation| violation.property),
         is_cancelled: called_off,
@@ -176,9 +178,9 @@ fn replay_until_target(
 
 /// Observes a replay, and stops it when the target is reached or shrinking is cancelled.
 struct ShrinkObserver<'a> {
-    monitor: TargetMonitor,
+    monitor: FuzzTargetMonitor,
     asked: u32,
-    go_on: &'a mut dyn FnMut() -> bool,
+    should_continue: &'a mut dyn FnMut() -> bool,
     is_cancelled: bool,
 }
 
@@ -187,15 +189,15 @@ impl EventSink for ShrinkObserver<'_> {
         self.monitor.watches()
     }
 
-    fn hear(&mut self, world: &World, step: &StepReport, event: Option<Event>, _: &mut Vec<Guard>) {
+    fn hear(&mut self, world: &World, step: &StepFactsForChecker, event: Option<Event>, _: &mut Vec<Guard>) {
         self.monitor.happened(world, step, event);
     }
 }
 
-impl PlaybackObserver for ShrinkObserver<'_> {
+impl StoppableReplayObserver for ShrinkObserver<'_> {
     fn has_seen_enough(&mut self) -> bool {
         self.asked = self.asked.wrapping_add(1);
-        if self.asked.is_multiple_of(CANCEL_CHECK_EVENTS) && !(self.go_on)() {
+        if self.asked.is_multiple_of(CANCEL_CHECK_EVENTS) && !(self.should_continue)() {
             self.is_cancelled = true;
         }
         self.monitor.found.is_some() || self.is_cancelled
@@ -234,7 +236,7 @@ impl RecordingShrinker<'_> {
     }
 
     /// Replays a candidate, and keeps it if it still reaches the target. Returns whether it was kept.
-    fn attempt(&mut self, simpler: Recording) -> bool {
+    fn try_candidate(&mut self, simpler: Recording) -> bool {
         if self.stopped || self.replays >= self.replays_max {
             self.stopped = true;
             return false;
@@ -253,7 +255,7 @@ impl RecordingShrinker<'_> {
     /// Applies `change` to a copy of the best recording, and tries that copy unless `change` returns `false`.
     fn attempt_with(&mut self, change: impl FnOnce(&mut Recording) -> bool) -> bool {
         let mut simpler = self.best.clone();
-        change(&mut simpler) && self.attempt(simpler)
+        change(&mut simpler) && self.try_candidate(simpler)
     }
 
     /// Removes ranges of actions, long ranges first, until no single action can be removed. It works from the

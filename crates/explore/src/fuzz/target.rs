@@ -1,10 +1,10 @@
 //! The target of fuzzing and shrinking, and the observer that detects it.
 
-use super::fingerprint::ViolationFingerprint;
+use super::violation_fingerprint::ViolationFingerprint;
 use crate::check::goal::{Goal, GoalMonitor};
 use crate::check::{Property, PropertyChecker};
 use crate::raft::{Guard, GuardObserver};
-use crate::sim::{Event, StepReport, World, WorldObserver};
+use crate::sim::{Event, StepFactsForChecker, World, WorldObserver};
 use crate::timeline::{RunTimestamp, moment};
 use std::fmt;
 
@@ -33,22 +33,22 @@ impl fmt::Display for FuzzTarget {
 }
 
 /// Observes a run, and records when it first reaches the target.
-pub(super) struct TargetMonitor {
+pub(super) struct FuzzTargetMonitor {
     pub(super) checker: PropertyChecker,
-    target: TargetCondition,
+    target: FuzzTargetCondition,
     pub(super) found: Option<RunTimestamp>,
 }
 
-enum TargetCondition {
+enum FuzzTargetCondition {
     Any,
     Property(Property),
     Goal(GoalMonitor),
 }
 
-impl TargetMonitor {
+impl FuzzTargetMonitor {
     /// Returns a monitor for a run that starts with `world`.
-    pub(super) fn new(target: &FuzzTarget, world: &World) -> TargetMonitor {
-        TargetMonitor::with_checker(target, world, PropertyChecker::new(world))
+    pub(super) fn new(target: &FuzzTarget, world: &World) -> FuzzTargetMonitor {
+        FuzzTargetMonitor::with_checker(target, world, PropertyChecker::new(world))
     }
 
     /// Continues with a checker that has seen the run so far.
@@ -56,13 +56,13 @@ impl TargetMonitor {
         target: &FuzzTarget,
         world: &World,
         checker: PropertyChecker,
-    ) -> TargetMonitor {
+    ) -> FuzzTargetMonitor {
         let target = match target {
-            FuzzTarget::Any | FuzzTarget::Like(_) => TargetCondition::Any,
-            FuzzTarget::Property(property) => TargetCondition::Property(*property),
-            FuzzTarget::Goal(goal) => TargetCondition::Goal(GoalMonitor::new(goal.clone())),
+            FuzzTarget::Any | FuzzTarget::Like(_) => FuzzTargetCondition::Any,
+            FuzzTarget::Property(property) => FuzzTargetCondition::Property(*property),
+            FuzzTarget::Goal(goal) => FuzzTargetCondition::Goal(GoalMonitor::new(goal.clone())),
         };
-        let mut seeker = TargetMonitor { checker, target, found: None };
+        let mut seeker = FuzzTargetMonitor { checker, target, found: None };
         seeker.check_target(world);
         seeker
     }
@@ -71,11 +71,11 @@ impl TargetMonitor {
         let broken = self.checker.violations();
         let found = match &mut self.target {
             _ if self.found.is_some() => false,
-            TargetCondition::Any => !broken.is_empty(),
-            TargetCondition::Property(property) => {
+            FuzzTargetCondition::Any => !broken.is_empty(),
+            FuzzTargetCondition::Property(property) => {
                 broken.iter().any(|violation| violation.property == *property)
             }
-            TargetCondition::Goal(monitor) => monitor.observe(&(world, &self.checker)),
+            FuzzTargetCondition::Goal(monitor) => monitor.observe(&(world, &self.checker)),
         };
         if found {
             self.found = Some(moment(world));
@@ -83,7 +83,7 @@ impl TargetMonitor {
     }
 }
 
-impl GuardObserver for TargetMonitor {
+impl GuardObserver for FuzzTargetMonitor {
     fn watches(&self) -> bool {
         false
     }
@@ -91,8 +91,8 @@ impl GuardObserver for TargetMonitor {
     fn decided(&mut self, _: Guard) {}
 }
 
-impl WorldObserver for TargetMonitor {
-    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
+impl WorldObserver for FuzzTargetMonitor {
+    fn happened(&mut self, world: &World, step: &StepFactsForChecker, event: Option<Event>) {
         self.checker.happened(world, step, event);
         self.check_target(world);
     }

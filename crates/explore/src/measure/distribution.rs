@@ -8,7 +8,7 @@ const UNFINISHED: u32 = u32::MAX;
 /// A statistic that selects one trial by its rank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum RankStatistic {
+pub enum PercentileStatistic {
     /// The shortest time, or the highest availability.
     Best,
     /// Half of the trials are at least as good.
@@ -40,7 +40,7 @@ pub struct TrialDistribution {
 impl TrialDistribution {
     pub(super) fn new(metric: TrialMetric, values: &[Option<u32>]) -> TrialDistribution {
         let key = |(trial, value): (u64, &Option<u32>)| {
-            u64::from(value.map_or(UNFINISHED, |value| metric.cost(value))) << 32 | trial
+            u64::from(value.map_or(UNFINISHED, |value| metric.to_cost(value))) << 32 | trial
         };
         let mut ranked: Vec<u64> = (0..).zip(values).map(key).collect();
         ranked.sort_unstable();
@@ -63,7 +63,7 @@ impl TrialDistribution {
     #[must_use]
     pub fn get(&self, rank: usize) -> Option<TrialResult> {
         let trial = *self.ranked.get(rank)? as u32;
-        Some(TrialResult { trial, value: self.cost(rank).map(|cost| self.metric.cost(cost)) })
+        Some(TrialResult { trial, value: self.cost(rank).map(|cost| self.metric.to_cost(cost)) })
     }
 
     pub(super) fn cost(&self, rank: usize) -> Option<u32> {
@@ -73,25 +73,25 @@ impl TrialDistribution {
     /// Returns the rank that `statistic` selects. Percentiles use the nearest rank, so each is the value of a
     /// real trial.
     #[must_use]
-    pub fn rank(&self, statistic: RankStatistic) -> usize {
+    pub fn rank(&self, statistic: PercentileStatistic) -> usize {
         let percent = match statistic {
-            RankStatistic::Best => 0,
-            RankStatistic::Median => 50,
-            RankStatistic::P99 => 99,
-            RankStatistic::Worst => 100,
+            PercentileStatistic::Best => 0,
+            PercentileStatistic::Median => 50,
+            PercentileStatistic::P99 => 99,
+            PercentileStatistic::Worst => 100,
         };
         (self.count() * percent).div_ceil(100).saturating_sub(1)
     }
 
     /// Returns the value of `statistic`, or `None` if its trial did not finish.
     #[must_use]
-    pub fn value(&self, statistic: RankStatistic) -> Option<u32> {
+    pub fn value(&self, statistic: PercentileStatistic) -> Option<u32> {
         self.get(self.rank(statistic))?.value
     }
 
     /// Returns a sort key by which worse distributions come later.
     #[must_use]
-    pub fn badness(&self, statistic: RankStatistic) -> impl Ord + use<> {
+    pub fn badness(&self, statistic: PercentileStatistic) -> impl Ord + use<> {
         (self.cost(self.rank(statistic)).unwrap_or(UNFINISHED), self.unfinished())
     }
 

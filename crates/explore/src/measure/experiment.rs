@@ -23,7 +23,7 @@ const TEXT_MAX: usize = 4000;
 pub struct Experiment {
     /// The metric or preset, and the other lines as they were typed.
     name: String,
-    typed: Vec<ExperimentLine>,
+    typed: Vec<ExperimentSourceLine>,
     /// The parameters that all settings share.
     base: TrialSetting,
     varied: Option<(TrialParameter, Vec<String>)>,
@@ -53,37 +53,38 @@ impl fmt::Display for ExperimentError {
 impl std::error::Error for ExperimentError {}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct ExperimentLine {
+struct ExperimentSourceLine {
     number: usize,
     key: String,
     value: String,
 }
 
 /// Splits `name=value`, `name value` or `name: value`.
-fn split(text: &str) -> (&str, &str) {
+fn split_name_and_value(text: &str) -> (&str, &str) {
     let (name, value) = text.split_once(['=', ' ', ':']).unwrap_or((text, ""));
     (name, value.trim_start_matches(['=', ' ']).trim())
 }
 
-impl ExperimentLine {
-    fn new(number: usize, text: &str) -> ExperimentLine {
-        let (key, value) = split(text);
-        ExperimentLine { number, key: key.into(), value: value.into() }
+impl ExperimentSourceLine {
+    fn new(number: usize, text: &str) -> ExperimentSourceLine {
+        let (key, value) = split_name_and_value(text);
+        ExperimentSourceLine { number, key: key.into(), value: value.into() }
     }
 
     /// Returns the parameter that this line sets, varies or puts on a slider.
     fn parameter(&self, metric: TrialMetric) -> Option<TrialParameter> {
         let is_nested = self.key == "vary" || self.key == "slider";
-        TrialParameter::parse(metric, if is_nested { split(&self.value).0 } else { &self.key }).ok()
+        TrialParameter::parse(metric, if is_nested { split_name_and_value(&self.value).0 } else { &self.key })
+            .ok()
     }
 
-    fn has_parameter_of(&self, other: &ExperimentLine, metric: TrialMetric) -> bool {
+    fn has_parameter_of(&self, other: &ExperimentSourceLine, metric: TrialMetric) -> bool {
         self.parameter(metric).zip(other.parameter(metric)).is_some_and(|(a, b)| a.is_same_as(b))
     }
 
     /// Returns whether the two lines contradict each other. `vary` and `slider` may name the same parameter:
     /// the slider then adds a setting.
-    fn conflicts_with(&self, other: &ExperimentLine, metric: TrialMetric) -> bool {
+    fn conflicts_with(&self, other: &ExperimentSourceLine, metric: TrialMetric) -> bool {
         let is_pair = [self, other].iter().all(|line| line.key == "vary" || line.key == "slider");
         self.key == other.key || !is_pair && self.has_parameter_of(other, metric)
     }
@@ -91,22 +92,26 @@ impl ExperimentLine {
 
 /// Merges a preset with the user's lines, which take precedence. The user's `vary` also removes the preset's
 /// slider if that would add a setting to a comparison.
-fn merge(preset: &[ExperimentLine], typed: &[ExperimentLine], metric: TrialMetric) -> Vec<ExperimentLine> {
-    let is_varied = |slider: &ExperimentLine| {
+fn merge_with_preset(
+    preset: &[ExperimentSourceLine],
+    typed: &[ExperimentSourceLine],
+    metric: TrialMetric,
+) -> Vec<ExperimentSourceLine> {
+    let is_varied = |slider: &ExperimentSourceLine| {
         preset.iter().chain(typed).any(|line| line.key == "vary" && line.has_parameter_of(slider, metric))
     };
-    let replaces = |own: &ExperimentLine, line: &ExperimentLine| {
+    let replaces = |own: &ExperimentSourceLine, line: &ExperimentSourceLine| {
         own.conflicts_with(line, metric) || own.key == "vary" && line.key == "slider" && is_varied(line)
     };
     let kept = preset.iter().filter(|line| !typed.iter().any(|own| replaces(own, line)));
-    let mut lines: Vec<ExperimentLine> = kept.cloned().collect();
+    let mut lines: Vec<ExperimentSourceLine> = kept.cloned().collect();
     if !lines.iter().any(|line| line.key == "slider") {
         lines.retain(|line| line.key != "at");
     }
     [lines, typed.to_vec()].concat()
 }
 
-fn write_lines(name: &str, lines: &[ExperimentLine]) -> String {
+fn write_lines(name: &str, lines: &[ExperimentSourceLine]) -> String {
     lines.iter().fold(name.into(), |text, line| format!("{text}\n{}={}", line.key, line.value))
 }
 
@@ -136,9 +141,10 @@ impl Experiment {
         let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim));
         let mut lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
         let (first, name) = lines.next().unwrap_or((1, ""));
-        let typed: Vec<ExperimentLine> =
-            lines.map(|(number, line)| ExperimentLine::new(number, line)).collect();
-        let (mut experiment, preset) = Experiment::named(name, first).map_err(at_line(first))?;
+        let typed: Vec<ExperimentSourceLine> =
+            lines.map(|(number, line)| ExperimentSourceLine::new(number, line)).collect();
+        let (mut experiment, preset) =
+            Experiment::from_metric_or_preset(name, first).map_err(at_line(first))?;
 
         let metric = experiment.metric();
         for (at, line) in typed.iter().enumerate() {
@@ -152,7 +158,7 @@ impl Experiment {
             }
         }
 
-        let lines = merge(&preset, &typed, metric);
+        let lines = merge_with_preset(&preset, &typed, metric);
         // Apply `at` last, since it needs the slider.
         let (moves, others): (Vec<_>, Vec<_>) = lines.iter().partition(|line| line.key == "at");
         for line in others.into_iter().chain(moves) {
@@ -165,7 +171,10 @@ impl Experiment {
 
     /// Looks up a metric or preset by name. Returns an experiment with default values, and the preset's
     /// lines.
-    fn named(typed: &str, line: usize) -> Result<(Experiment, Vec<ExperimentLine>), LocalizedText> {
+    fn from_metric_or_preset(
+        typed: &str,
+        line: usize,
+    ) -> Result<(Experiment, Vec<ExperimentSourceLine>), LocalizedText> {
         let name = typed.to_ascii_lowercase();
         let mut words = find_preset(&name).into_iter().flatten();
         let wanted = words.next().unwrap_or(&name);
@@ -174,7 +183,7 @@ impl Experiment {
             return Err(say!("measure-no-experiment", name = typed, metrics, presets = all(preset_names())));
         };
 
-        let preset = words.map(|word| ExperimentLine::new(line, word)).collect();
+        let preset = words.map(|word| ExperimentSourceLine::new(line, word)).collect();
         let experiment = Experiment {
             name,
             typed: Vec::new(),
@@ -190,7 +199,7 @@ impl Experiment {
 
     fn apply_line(
         &mut self,
-        ExperimentLine { key, value, .. }: &ExperimentLine,
+        ExperimentSourceLine { key, value, .. }: &ExperimentSourceLine,
         trials_max: u32,
     ) -> Result<(), LocalizedText> {
         match key.as_str() {
@@ -203,7 +212,7 @@ impl Experiment {
                 self.first_seed = value.parse::<Seed>().map_err(|why| say!("measure-sentence", why))?.0;
             }
             "vary" => {
-                let (name, values) = split(value);
+                let (name, values) = split_name_and_value(value);
                 let parameter = TrialParameter::parse(self.metric(), name)?;
                 let values: Vec<String> = values.split(',').map(|value| value.trim().into()).collect();
                 if values.iter().any(String::is_empty) {
@@ -214,7 +223,7 @@ impl Experiment {
             }
             "slider" => {
                 let slider = ParameterSlider::parse(self.metric(), value)?;
-                self.base.clone().set(slider.parameter, &slider.value(slider.at))?;
+                self.base.clone().set(slider.parameter, &slider.value_at(slider.at))?;
                 self.slider = Some(slider);
             }
             "at" => self.move_slider(value)?,
@@ -248,7 +257,7 @@ impl Experiment {
             setting.set(parameter, value).map(|()| setting)
         };
         let moved = match &self.slider {
-            Some(slider) => changed(&self.base, slider.parameter, &slider.value(slider_at))?,
+            Some(slider) => changed(&self.base, slider.parameter, &slider.value_at(slider_at))?,
             None => self.base.clone(),
         };
 
@@ -276,7 +285,7 @@ impl Experiment {
         let mut moved = self.clone();
         moved.move_slider(at)?;
         moved.typed.retain(|line| line.key != "at");
-        moved.typed.push(ExperimentLine { number: 0, key: "at".into(), value: at.into() });
+        moved.typed.push(ExperimentSourceLine { number: 0, key: "at".into(), value: at.into() });
         moved.finish()
     }
 
@@ -300,9 +309,15 @@ impl Experiment {
     /// Like [`Experiment::text`], but with a preset replaced by its lines.
     #[must_use]
     pub fn expanded(&self) -> String {
-        let preset =
-            find_preset(&self.name).into_iter().flatten().skip(1).map(|word| ExperimentLine::new(0, word));
-        write_lines(self.metric().name(), &merge(&Vec::from_iter(preset), &self.typed, self.metric()))
+        let preset = find_preset(&self.name)
+            .into_iter()
+            .flatten()
+            .skip(1)
+            .map(|word| ExperimentSourceLine::new(0, word));
+        write_lines(
+            self.metric().name(),
+            &merge_with_preset(&Vec::from_iter(preset), &self.typed, self.metric()),
+        )
     }
 
     /// Returns the quantity that is measured.
@@ -333,7 +348,7 @@ impl Experiment {
     }
 
     /// Returns the parameter in which the settings differ.
-    pub(super) fn compared(&self) -> TrialParameter {
+    pub(super) fn varied_parameter(&self) -> TrialParameter {
         let varied = self.varied.as_ref().map(|(parameter, _)| *parameter);
         varied.or(self.slider.as_ref().map(|slider| slider.parameter)).unwrap_or(TrialParameter::Servers)
     }

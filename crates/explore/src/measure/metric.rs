@@ -39,7 +39,7 @@ impl TrialMetric {
     }
 
     /// Converts a value to a cost, for which less is better. The conversion is its own inverse.
-    pub(super) fn cost(self, value: u32) -> u32 {
+    pub(super) fn to_cost(self, value: u32) -> u32 {
         if self == TrialMetric::Availability { MILLION.saturating_sub(value) } else { value }
     }
 
@@ -50,7 +50,7 @@ impl TrialMetric {
     }
 
     /// Parses the output of [`TrialMetric::exact`].
-    pub(super) fn read(self, text: &str) -> Option<u64> {
+    pub(super) fn parse_exact(self, text: &str) -> Option<u64> {
         decimal(text, if self == TrialMetric::Availability { 10_000 } else { 1000 })
     }
 

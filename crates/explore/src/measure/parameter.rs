@@ -115,7 +115,7 @@ impl TrialParameter {
     }
 
     /// Returns the parameter's entry in the simulator's table of options, if it is one of those.
-    pub(super) fn option(self) -> Option<&'static OptionSpec> {
+    pub(super) fn option_spec(self) -> Option<&'static OptionSpec> {
         options::rows().find(|row| self == Self::RunOption(row.name))
     }
 

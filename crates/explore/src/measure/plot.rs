@@ -1,8 +1,8 @@
 //! The geometry of the plot: a cumulative curve for each setting, and a label beside each.
 
-use super::axis::CostAxis;
-use super::distribution::{RankStatistic, TrialDistribution};
+use super::distribution::{PercentileStatistic, TrialDistribution};
 use super::metric::TrialMetric;
+use super::plot_axis::MetricPlotAxis;
 use super::results::ExperimentResults;
 
 pub(super) const FONT_PX: f64 = 13.0;
@@ -56,7 +56,7 @@ pub struct CumulativePlot {
     pub(super) right: f64,
     pub(super) top: f64,
     pub(super) bottom: f64,
-    pub(super) axis: CostAxis,
+    pub(super) axis: MetricPlotAxis,
     pub(super) slider_curve: Option<usize>,
     pub(super) labels: Vec<CurveLabel>,
     distributions: Vec<TrialDistribution>,
@@ -88,13 +88,14 @@ impl CumulativePlot {
             right,
             top: MARGIN_TOP_PX,
             bottom: height - MARGIN_BOTTOM_PX,
-            axis: CostAxis::new(metric, low..=high, ((right - MARGIN_LEFT_PX) / TICK_PX) as u64),
+            axis: MetricPlotAxis::new(metric, low..=high, ((right - MARGIN_LEFT_PX) / TICK_PX) as u64),
             slider_curve: results.experiment().slider_curve(),
             labels: Vec::new(),
             distributions,
         };
 
-        let vertices: Vec<_> = (0..results.curves().len()).flat_map(|curve| plot.trace(curve)).collect();
+        let vertices: Vec<_> =
+            (0..results.curves().len()).flat_map(|curve| plot.sample_curve_points(curve)).collect();
         for (index, curve) in results.curves().iter().enumerate() {
             plot.labels.extend(plot.place_label(index, &curve.label().to_string(), &vertices));
         }
@@ -108,7 +109,7 @@ impl CumulativePlot {
     }
 
     pub(super) fn x(&self, cost: u64) -> f64 {
-        self.left + (self.right - self.left) * self.axis.locate(cost)
+        self.left + (self.right - self.left) * self.axis.position_of(cost)
     }
 
     pub(super) fn y(&self, share: f64) -> f64 {
@@ -143,7 +144,7 @@ impl CumulativePlot {
 
     /// Returns the trial of a curve that `statistic` selects.
     #[must_use]
-    pub fn find(&self, curve: usize, statistic: RankStatistic) -> Option<PlotPoint> {
+    pub fn find(&self, curve: usize, statistic: PercentileStatistic) -> Option<PlotPoint> {
         let distribution = self.distributions.get(curve).filter(|it| it.count() > 0)?;
         Some(PlotPoint { curve, rank: distribution.rank(statistic) })
     }
@@ -159,7 +160,7 @@ impl CumulativePlot {
     }
 
     /// Points along a curve, a few pixels apart, for labels to avoid.
-    fn trace(&self, curve: usize) -> Vec<(usize, f64, f64)> {
+    fn sample_curve_points(&self, curve: usize) -> Vec<(usize, f64, f64)> {
         let mut corners: Vec<(f64, f64)> = self.list_vertices(curve).collect();
         if self.distributions[curve].unfinished() > 0 {
             let (x, y) = (self.column_x(curve), corners.last().map_or(self.bottom, |(_, y)| *y));
@@ -191,14 +192,14 @@ impl CumulativePlot {
     }
 
     fn rate_label(&self, label: &CurveLabel, traced: &[(usize, f64, f64)]) -> f64 {
-        let ((from, to), (anchor_x, y)) = (label.span(), label.anchor);
+        let ((from, to), (anchor_x, y)) = (label.horizontal_extent(), label.anchor);
         let is_on_line = |other_y: f64| (other_y - y).abs() < FONT_PX * 0.7;
         let covered = traced.iter().filter(|(_, x, other_y)| (from..to).contains(x) && is_on_line(*other_y));
         let is_confusable = traced.iter().any(|(curve, x, other_y)| {
             *curve != label.curve && is_on_line(*other_y) && (x - anchor_x).abs() < LABEL_GAP_PX
         });
         let overlaps = self.labels.iter().filter(|other| {
-            let (other_from, other_to) = other.span();
+            let (other_from, other_to) = other.horizontal_extent();
             let gap = 2.0 * LABEL_GAP_PX;
             from - gap < other_to && other_from - gap < to && (other.anchor.1 - y).abs() < FONT_PX * 1.3
         });
@@ -215,7 +216,7 @@ impl CumulativePlot {
 
 impl CurveLabel {
     /// Returns the label's left and right edges.
-    pub(super) fn span(&self) -> (f64, f64) {
+    pub(super) fn horizontal_extent(&self) -> (f64, f64) {
         let width = estimate_width(&self.text);
         let from =
             if self.is_left { self.anchor.0 - LABEL_GAP_PX - width } else { self.anchor.0 + LABEL_GAP_PX };

@@ -1,9 +1,9 @@
 //! Formats the results of an experiment as sentences and as CSV.
 
-use super::distribution::{RankStatistic, TrialDistribution};
+use super::distribution::{PercentileStatistic, TrialDistribution};
 use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
-use super::results::{ExperimentResults, SettingCurve};
+use super::results::{ExperimentResults, SettingTrialResults};
 use super::setting::TrialSetting;
 use super::trial::TRIAL_EVENTS_MAX;
 use crate::i18n::{LocalizedText, all, say};
@@ -25,15 +25,15 @@ impl ExperimentResults {
         let setting = &experiment.settings()[0];
         let is_fresh = experiment.settings().iter().all(|setting| setting.has_fresh_timers);
         let metric = if is_fresh { "election" } else { experiment.metric().name() };
-        let within = match experiment.compared() {
+        let within = match experiment.varied_parameter() {
             TrialParameter::Within => say!("measure-deadline"),
-            _ => setting.label(TrialParameter::Within),
+            _ => setting.curve_label(TrialParameter::Within),
         };
 
         let what = say!("measure-title", metric, within);
         match self.curves().len() {
             1 => what,
-            _ => say!("measure-title-by", what, compared = experiment.compared().describe()),
+            _ => say!("measure-title-by", what, compared = experiment.varied_parameter().describe()),
         }
     }
 
@@ -49,9 +49,10 @@ impl ExperimentResults {
             notable.push(TrialParameter::CLIENT_TIMEOUT);
         }
 
-        let shared = notable.into_iter().filter(|parameter| !parameter.is_same_as(experiment.compared()));
+        let shared =
+            notable.into_iter().filter(|parameter| !parameter.is_same_as(experiment.varied_parameter()));
         let conditions = shared.map(|parameter| {
-            say!("measure-condition", name = parameter.name(), label = setting.label(parameter)).into()
+            say!("measure-condition", name = parameter.name(), label = setting.curve_label(parameter)).into()
         });
         let trials = say!("measure-trials-each", trials = experiment.trials()).into();
         conditions.chain([trials]).collect::<Vec<String>>().join(" · ")
@@ -61,7 +62,7 @@ impl ExperimentResults {
     #[must_use]
     pub fn slider_label(&self) -> Option<[LocalizedText; 2]> {
         let parameter = self.experiment().slider()?.parameter;
-        Some([parameter.describe(), self.experiment().settings().last()?.label(parameter)])
+        Some([parameter.describe(), self.experiment().settings().last()?.curve_label(parameter)])
     }
 
     /// Returns a sentence that compares two 99th percentiles: that of the slider's curve, or else of the best
@@ -85,7 +86,7 @@ impl ExperimentResults {
         let begun = self.curves().iter().enumerate().filter(|(_, curve)| !curve.values().is_empty());
         let curves: Vec<_> = begun.map(|(index, curve)| (index, curve, curve.distribution())).collect();
 
-        let badness = |it: &TrialDistribution| it.badness(RankStatistic::P99);
+        let badness = |it: &TrialDistribution| it.badness(PercentileStatistic::P99);
         let best = curves.iter().min_by_key(|(_, _, it)| badness(it))?;
         let worst = curves.iter().max_by_key(|(_, _, it)| badness(it))?;
         let own = curves.iter().find(|(index, ..)| Some(*index) == self.experiment().slider_curve());
@@ -93,11 +94,11 @@ impl ExperimentResults {
         let other = if badness(&subject.2) == badness(&worst.2) { best } else { worst };
 
         let metric = self.experiment().metric();
-        let clause = |(_, curve, distribution): &(usize, &SettingCurve, TrialDistribution),
+        let clause = |(_, curve, distribution): &(usize, &SettingTrialResults, TrialDistribution),
                       is_short: bool| {
             let label = curve.label();
             let trials = distribution.count();
-            match distribution.value(RankStatistic::P99).map(|value| metric.rounded(value)) {
+            match distribution.value(PercentileStatistic::P99).map(|value| metric.rounded(value)) {
                 Some(value) if is_short => say!("measure-contrast", label, metric = metric.name(), value),
                 Some(value) => say!("measure-p99", label, metric = metric.name(), value),
                 None => say!("measure-no-p99", label, count = distribution.unfinished(), trials),
@@ -108,7 +109,7 @@ impl ExperimentResults {
         Some(match other.0 == subject.0 {
             true => say!("measure-finding", first),
             false => {
-                let second = clause(other, subject.2.value(RankStatistic::P99).is_some());
+                let second = clause(other, subject.2.value(PercentileStatistic::P99).is_some());
                 say!("measure-findings", first, second)
             }
         })

@@ -13,7 +13,7 @@ const BATCH: u32 = 32;
 
 /// One setting, and the values of the trials that have run so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SettingCurve {
+pub struct SettingTrialResults {
     setting: TrialSetting,
     compared: TrialParameter,
     values: Vec<Option<u32>>,
@@ -21,7 +21,7 @@ pub struct SettingCurve {
     pub(super) reached_event_limit: Option<bool>,
 }
 
-impl SettingCurve {
+impl SettingTrialResults {
     /// Appends the values of the next trials, as far as the experiment has trials left.
     fn append(&mut self, experiment: &Experiment, values: &[Option<u32>]) {
         for (trial, &value) in (self.values.len() as u32..experiment.trials()).zip(values) {
@@ -36,14 +36,14 @@ impl SettingCurve {
     /// Returns the curve's label: its value of the compared parameter.
     #[must_use]
     pub fn label(&self) -> LocalizedText {
-        self.setting.label(self.compared)
+        self.setting.curve_label(self.compared)
     }
 
     /// Returns the compared parameter in the syntax of an experiment, such as `election=150-300`.
     #[must_use]
     pub fn name(&self) -> String {
         let parameter = self.compared.canonical();
-        format!("{}={}", parameter.name(), self.setting.value(parameter))
+        format!("{}={}", parameter.name(), self.setting.format_value(parameter))
     }
 
     /// The value of each trial so far, or `None` if it did not finish.
@@ -63,15 +63,15 @@ impl SettingCurve {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExperimentResults {
     experiment: Experiment,
-    curves: Vec<SettingCurve>,
+    curves: Vec<SettingTrialResults>,
 }
 
 impl ExperimentResults {
     /// Returns empty results, in which no trial has run.
     #[must_use]
     pub fn new(experiment: Experiment) -> ExperimentResults {
-        let compared = experiment.compared();
-        let curve = |setting: &TrialSetting| SettingCurve {
+        let compared = experiment.varied_parameter();
+        let curve = |setting: &TrialSetting| SettingTrialResults {
             setting: setting.clone(),
             compared,
             values: Vec::new(),
@@ -116,7 +116,9 @@ impl ExperimentResults {
         }
 
         for curve in &mut results.curves {
-            let Some(known) = self.curves.iter().find(|known| known.setting == curve.setting) else { continue };
+            let Some(known) = self.curves.iter().find(|known| known.setting == curve.setting) else {
+                continue;
+            };
             curve.values.extend(known.values.iter().take(results.experiment.trials() as usize));
             if curve.values.contains(&None) {
                 curve.reached_event_limit = known.reached_event_limit;
@@ -143,7 +145,7 @@ impl ExperimentResults {
 
     /// Returns one curve for each setting.
     #[must_use]
-    pub fn curves(&self) -> &[SettingCurve] {
+    pub fn curves(&self) -> &[SettingTrialResults] {
         &self.curves
     }
 

@@ -4,7 +4,7 @@ use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::TimerRange;
-use crate::sim::options::OptionField;
+use crate::sim::options::OptionFieldAccessor;
 use crate::sim::options::numbers::{ms, ms_text, whole};
 use crate::sim::{LinkPreset, SPAN_US_MAX, ScheduledFault, Seed, Setup, SimOptions};
 
@@ -109,7 +109,7 @@ impl TrialSetting {
             TrialParameter::Within => self.within_us = read_span(value)?,
             TrialParameter::Duration => self.duration_us = read_span(value)?,
             TrialParameter::RunOption(_) => {
-                parameter.option().map_or(Ok(()), |row| row.set(&mut self.options, value))?
+                parameter.option_spec().map_or(Ok(()), |row| row.set(&mut self.options, value))?
             }
         }
         Ok(())
@@ -161,7 +161,7 @@ impl TrialSetting {
     }
 
     /// Formats a parameter's value in the syntax of an experiment.
-    pub(super) fn value(&self, parameter: TrialParameter) -> String {
+    pub(super) fn format_value(&self, parameter: TrialParameter) -> String {
         match parameter {
             TrialParameter::Servers => self.servers.to_string(),
             TrialParameter::Down => self.down.to_string(),
@@ -181,14 +181,14 @@ impl TrialSetting {
             TrialParameter::Within => ms_text(self.within_us),
             TrialParameter::Duration => ms_text(self.duration_us),
             TrialParameter::RunOption(_) => {
-                parameter.option().map(|row| row.get(&self.options)).unwrap_or_default()
+                parameter.option_spec().map(|row| row.get(&self.options)).unwrap_or_default()
             }
         }
     }
 
     /// Describes a parameter's value briefly enough to label a curve.
-    pub(super) fn label(&self, parameter: TrialParameter) -> LocalizedText {
-        let value = self.value(parameter).replace('-', "–");
+    pub(super) fn curve_label(&self, parameter: TrialParameter) -> LocalizedText {
+        let value = self.format_value(parameter).replace('-', "–");
         let kind = match parameter {
             TrialParameter::Servers => return say!("measure-servers", servers = u32::from(self.servers)),
             TrialParameter::Down | TrialParameter::Timers | TrialParameter::Logs | TrialParameter::Fault => {
@@ -200,10 +200,10 @@ impl TrialSetting {
             | TrialParameter::For
             | TrialParameter::Within
             | TrialParameter::Duration => "time",
-            TrialParameter::RunOption(_) => match parameter.option().map(|row| row.field) {
-                Some(OptionField::Time(_) | OptionField::Range(_)) => "time",
-                Some(OptionField::Share(_)) => "share",
-                Some(OptionField::Flag(_)) => "flag",
+            TrialParameter::RunOption(_) => match parameter.option_spec().map(|row| row.field) {
+                Some(OptionFieldAccessor::Time(_) | OptionFieldAccessor::Range(_)) => "time",
+                Some(OptionFieldAccessor::Share(_)) => "share",
+                Some(OptionFieldAccessor::Flag(_)) => "flag",
                 _ => "other",
             },
         };
@@ -241,7 +241,7 @@ impl TrialSetting {
                 TrialParameter::HEARTBEAT => self.is_heartbeat_set,
                 // The election timeout is listed already, and the deadline is in the title.
                 TrialParameter::Timeout | TrialParameter::Within => false,
-                _ => self.value(parameter) != defaults.value(parameter),
+                _ => self.format_value(parameter) != defaults.format_value(parameter),
             };
             if is_changed && !notable.contains(&parameter) {
                 notable.push(parameter);

@@ -37,7 +37,7 @@ impl ParameterSlider {
     }
 
     /// The parameter's value with the slider at this number.
-    pub(super) fn value(&self, at: u32) -> String {
+    pub(super) fn value_at(&self, at: u32) -> String {
         format!("{}{at}{}", self.around.0, self.around.1)
     }
 }

@@ -6,7 +6,7 @@ use crate::kv::Op;
 use crate::raft::{Index, RoleName, ServerId, Term, Unobserved};
 use crate::sim::notation::ServerShorthand;
 use crate::sim::{
-    Action, BACKGROUND_MAX, RequestOutcome, SPAN_US_MAX, SamplePurpose, Workload, World, sample, within,
+    Action, BACKGROUND_MAX, RandomSamplePurpose, RequestOutcome, SPAN_US_MAX, Workload, World, sample, within,
 };
 use crate::timeline::{NAME_MAX, Recording, RunDocument, StartState, TimedAction, moment};
 
@@ -169,7 +169,7 @@ impl RunningTrial<'_> {
 
         let clients = u64::from(BACKGROUND_MAX);
         let turns = clients * (duration_us / within_us);
-        let mut tally = WriteTally::default();
+        let mut tally = WriteAvailabilityTracker::default();
         // For each client, the number of events before its latest turn.
         let mut events_before = [0; BACKGROUND_MAX as usize];
         for turn in 1..=turns + clients {
@@ -195,7 +195,7 @@ impl RunningTrial<'_> {
     /// independent of theirs.
     fn sample_phase_us(&self) -> u64 {
         within(
-            sample(self.world.setup().seed, SamplePurpose::Schedule, 0, 0, 0),
+            sample(self.world.setup().seed, RandomSamplePurpose::Schedule, 0, 0, 0),
             0,
             self.setting.options.heartbeat_us - 1,
         )
@@ -248,13 +248,13 @@ fn is_leader_known(world: &World) -> bool {
 /// Counts punctual writes and finds the longest outage. An outage is a pair: the number of events before the
 /// last punctual write, and the number of late writes after it.
 #[derive(Default)]
-struct WriteTally {
+struct WriteAvailabilityTracker {
     punctual: u64,
     outage: (u64, u64),
     longest_outage: (u64, u64),
 }
 
-impl WriteTally {
+impl WriteAvailabilityTracker {
     fn count(&mut self, is_punctual: bool, events_before: u64) {
         self.punctual += u64::from(is_punctual);
         self.outage = if is_punctual { (events_before, 0) } else { (self.outage.0, self.outage.1 + 1) };

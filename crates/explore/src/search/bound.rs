@@ -4,7 +4,7 @@ use super::model::SearchBounds;
 
 /// One of the bounds that keep a search finite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum BoundKind {
+pub enum SearchBoundKind {
     /// [`SearchBounds::term_max`].
     Terms,
     /// [`SearchBounds::log_max`].
@@ -15,29 +15,29 @@ pub enum BoundKind {
     Messages,
 }
 
-impl BoundKind {
+impl SearchBoundKind {
     /// Every kind of bound.
-    pub const ALL: [BoundKind; 4] =
-        [BoundKind::Terms, BoundKind::Logs, BoundKind::Restarts, BoundKind::Messages];
+    pub const ALL: [SearchBoundKind; 4] =
+        [SearchBoundKind::Terms, SearchBoundKind::Logs, SearchBoundKind::Restarts, SearchBoundKind::Messages];
 
     /// Returns the bound's name on the command line and in the JavaScript API.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            BoundKind::Terms => "terms",
-            BoundKind::Logs => "logs",
-            BoundKind::Restarts => "restarts",
-            BoundKind::Messages => "messages",
+            SearchBoundKind::Terms => "terms",
+            SearchBoundKind::Logs => "logs",
+            SearchBoundKind::Restarts => "restarts",
+            SearchBoundKind::Messages => "messages",
         }
     }
 
     /// Returns the value of this bound in `bounds`.
     pub(super) fn value_in(self, bounds: &SearchBounds) -> u64 {
         match self {
-            BoundKind::Terms => bounds.term_max,
-            BoundKind::Logs => bounds.log_max,
-            BoundKind::Restarts => bounds.restarts_max.into(),
-            BoundKind::Messages => bounds.messages_max.into(),
+            SearchBoundKind::Terms => bounds.term_max,
+            SearchBoundKind::Logs => bounds.log_max,
+            SearchBoundKind::Restarts => bounds.restarts_max.into(),
+            SearchBoundKind::Messages => bounds.messages_max.into(),
         }
     }
 }
@@ -47,7 +47,7 @@ impl BoundKind {
 pub struct BoundSet(u8);
 
 impl BoundSet {
-    pub(super) fn add(&mut self, bound: BoundKind) {
+    pub(super) fn add(&mut self, bound: SearchBoundKind) {
         self.0 |= 1 << bound as u8;
     }
 
@@ -57,12 +57,12 @@ impl BoundSet {
 
     /// Returns whether the set contains `bound`.
     #[must_use]
-    pub fn has(self, bound: BoundKind) -> bool {
+    pub fn has(self, bound: SearchBoundKind) -> bool {
         self.0 >> (bound as u8) & 1 == 1
     }
 
     /// Iterates over the bounds in the set.
-    pub fn iter(self) -> impl Iterator<Item = BoundKind> {
-        BoundKind::ALL.into_iter().filter(move |&bound| self.has(bound))
+    pub fn iter(self) -> impl Iterator<Item = SearchBoundKind> {
+        SearchBoundKind::ALL.into_iter().filter(move |&bound| self.has(bound))
     }
 }

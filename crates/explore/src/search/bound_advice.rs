@@ -1,8 +1,8 @@
 //! Suggests which bounds to raise or lower after a search that found nothing.
 
-use super::bound::BoundKind;
-use super::breadth_first::{SearchConfig, SearchResult, StopReason};
-use super::step::Granularity;
+use super::bound::SearchBoundKind;
+use super::breadth_first::{SearchConfig, SearchResult, SearchStopReason};
+use super::step::SearchStepGranularity;
 
 /// Returns the bounds to change after a search that found nothing, each with the value to try.
 ///
@@ -10,31 +10,31 @@ use super::step::Granularity;
 /// unreachable. If it ran out of memory or states, bounds are lowered, so that it gets deeper: most runs need
 /// only one more term and one more entry than the start state has.
 #[must_use]
-pub fn suggest_bounds(search: &SearchConfig, found: &SearchResult) -> Vec<(BoundKind, u64)> {
+pub fn suggest_bounds(search: &SearchConfig, found: &SearchResult) -> Vec<(SearchBoundKind, u64)> {
     match found.ended {
-        StopReason::Exhausted => {
-            let looser = |bound: BoundKind| (bound, bound.value_in(&search.bounds) + 1);
+        SearchStopReason::Exhausted => {
+            let looser = |bound: SearchBoundKind| (bound, bound.value_in(&search.bounds) + 1);
             found.met.iter().map(looser).collect()
         }
-        StopReason::States | StopReason::Memory => {
-            let tighter = |bound: BoundKind| {
+        SearchStopReason::States | SearchStopReason::Memory => {
+            let tighter = |bound: SearchBoundKind| {
                 let least = tightest_useful_value(search, bound)?;
                 (bound.value_in(&search.bounds) > least).then_some((bound, least))
             };
-            BoundKind::ALL.into_iter().filter_map(tighter).collect()
+            SearchBoundKind::ALL.into_iter().filter_map(tighter).collect()
         }
-        StopReason::Found | StopReason::Steps | StopReason::Cancelled => Vec::new(),
+        SearchStopReason::Found | SearchStopReason::Steps | SearchStopReason::Cancelled => Vec::new(),
     }
 }
 
 /// Returns the lowest value of `bound` that is worth trying, or `None` if it should not be lowered.
-fn tightest_useful_value(search: &SearchConfig, bound: BoundKind) -> Option<u64> {
+fn tightest_useful_value(search: &SearchConfig, bound: SearchBoundKind) -> Option<u64> {
     let nodes = || search.from.servers.iter().map(|server| &server.node);
     match bound {
-        BoundKind::Terms => Some(nodes().map(|node| node.term().0).max().unwrap_or(0) + 1),
-        BoundKind::Logs => Some(nodes().map(|node| node.log().last_index().0).max().unwrap_or(0) + 1),
-        BoundKind::Restarts => Some(0),
+        SearchBoundKind::Terms => Some(nodes().map(|node| node.term().0).max().unwrap_or(0) + 1),
+        SearchBoundKind::Logs => Some(nodes().map(|node| node.log().last_index().0).max().unwrap_or(0) + 1),
+        SearchBoundKind::Restarts => Some(0),
         // When each step is a single message, a bound of zero messages would allow no progress.
-        BoundKind::Messages => (search.grain == Granularity::Gesture).then_some(0),
+        SearchBoundKind::Messages => (search.grain == SearchStepGranularity::Gesture).then_some(0),
     }
 }

@@ -5,11 +5,11 @@
 //! The order of the states does not depend on the number of workers, so neither does the run that is found.
 
 use super::bound::BoundSet;
-use super::compact_step::CompactStep;
+use super::compact_step::CompactSearchStep;
 use super::model::{ModelState, SearchBounds};
-use super::state_space::{SharedPools, StateSpace, StateSpaceConfig};
-use super::step::{Granularity, SearchStep};
-use super::visited_states::{SHARDS, StateAddress, VisitedShard, shard_of};
+use super::state_space::{SharedInternPools, StateSpace, StateSpaceConfig};
+use super::step::{SearchStep, SearchStepGranularity};
+use super::visited_states::{SHARDS, VisitedShard, VisitedStateAddress, shard_of};
 use crate::check::Property;
 use crate::check::goal::Goal;
 use crate::raft::Rules;
@@ -29,7 +29,7 @@ pub struct SearchConfig {
     /// The rules in force.
     pub rules: Rules,
     /// Whether a step is a whole RPC or a single message.
-    pub grain: Granularity,
+    pub grain: SearchStepGranularity,
     /// The limits on terms, logs, restarts and messages.
     pub bounds: SearchBounds,
     /// The maximum number of steps in a run.
@@ -50,7 +50,7 @@ pub struct SearchConfig {
 impl SearchConfig {
     /// Returns a search from a new cluster, with the default bounds of `granularity`.
     #[must_use]
-    pub fn new(servers: u8, granularity: Granularity, goal: Goal) -> SearchConfig {
+    pub fn new(servers: u8, granularity: SearchStepGranularity, goal: Goal) -> SearchConfig {
         SearchConfig {
             from: ModelState::new(servers),
             goal,
@@ -98,7 +98,7 @@ pub struct SearchResult {
     /// A shortest run to the goal, if one was found.
     pub run: Option<Vec<SearchStep>>,
     /// Why the search stopped.
-    pub ended: StopReason,
+    pub ended: SearchStopReason,
     /// The statistics at the end of the search.
     pub progress: SearchProgress,
     /// The bounds that excluded some step. Raising them may make more states reachable.
@@ -107,7 +107,7 @@ pub struct SearchResult {
 
 /// Why a search ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StopReason {
+pub enum SearchStopReason {
     /// The goal was found.
     Found,
     /// All states within the bounds were visited, and the goal holds in none.
@@ -144,7 +144,7 @@ const CHUNKS_PER_ROUND: usize = 64;
 /// The number of new successors per state that the memory estimate assumes.
 const NEW_SUCCESSORS_MAX: usize = 6;
 /// The parent of the start state.
-const NO_PARENT: StateAddress = StateAddress { shard: 0, at: u32::MAX };
+const NO_PARENT: VisitedStateAddress = VisitedStateAddress { shard: 0, at: u32::MAX };
 
 /// The unvisited successors of one chunk of the frontier.
 #[derive(Debug, Default)]
@@ -152,19 +152,19 @@ struct SuccessorBatch {
     /// For each shard, the successors' rows, concatenated.
     rows: [Vec<u32>; SHARDS],
     /// For each shard, the hash, the parent and the length of each row.
-    headers: [Vec<(u64, StateAddress, u32)>; SHARDS],
+    headers: [Vec<(u64, VisitedStateAddress, u32)>; SHARDS],
     steps: u64,
     /// The parent and the row of the first successor in which the goal holds.
-    goal: Option<(StateAddress, Vec<u32>)>,
+    goal: Option<(VisitedStateAddress, Vec<u32>)>,
     /// For [`first_violations`]: the parent and the row of the first successor that violates each property.
-    violations: Vec<(Property, StateAddress, Vec<u32>)>,
+    violations: Vec<(Property, VisitedStateAddress, Vec<u32>)>,
 }
 
 /// Searches for a shortest run to a state in which the goal holds. `watch` periodically receives the
 /// progress, and returns whether to continue.
 pub fn search(search: &SearchConfig, mut watch: impl FnMut(&SearchProgress) -> bool) -> SearchResult {
     let frame = search.space_config();
-    let pools = SharedPools::default();
+    let pools = SharedInternPools::default();
     let workers = (0..search.threads.max(1)).map(|_| StateSpace::new(&pools, frame)).collect();
     RunningSearch::new(search, workers).run(&pools, &mut watch)
 }
@@ -172,7 +172,7 @@ pub fn search(search: &SearchConfig, mut watch: impl FnMut(&SearchProgress) -> b
 /// Searches for a shortest violation of each of these properties of Figure 3, and ignores the goal of
 /// `search`.
 ///
-/// Returns the runs found within the bounds, and a result that says [`StopReason::Found`] if there is one for
+/// Returns the runs found within the bounds, and a result that says [`SearchStopReason::Found`] if there is one for
 /// every property. A run continues after a violation, since it may violate other properties later.
 pub fn first_violations(
     search: &SearchConfig,
@@ -180,7 +180,7 @@ pub fn first_violations(
     mut watch: impl FnMut(&SearchProgress) -> bool,
 ) -> (Vec<(Property, Vec<SearchStep>)>, SearchResult) {
     let frame = StateSpaceConfig { reports_violations: true, ..search.space_config() };
-    let pools = SharedPools::default();
+    let pools = SharedInternPools::default();
     let workers = (0..search.threads.max(1)).map(|_| StateSpace::new(&pools, frame)).collect();
     let mut running = RunningSearch { wanted: properties, ..RunningSearch::new(search, workers) };
     let found = running.run(&pools, &mut watch);
@@ -190,7 +190,7 @@ pub fn first_violations(
 /// Returns the state after each step of `run`. Stops at the first step that is not possible.
 #[must_use]
 pub fn states(search: &SearchConfig, run: &[SearchStep]) -> Vec<ModelState> {
-    let pools = SharedPools::default();
+    let pools = SharedInternPools::default();
     let mut space = StateSpace::new(&pools, search.space_config());
     let mut row = space.encode(&search.from);
 
@@ -235,12 +235,16 @@ impl<'a> RunningSearch<'a> {
         }
     }
 
-    fn run(&mut self, pools: &SharedPools, watch: &mut impl FnMut(&SearchProgress) -> bool) -> SearchResult {
+    fn run(
+        &mut self,
+        pools: &SharedInternPools,
+        watch: &mut impl FnMut(&SearchProgress) -> bool,
+    ) -> SearchResult {
         let space = &mut self.workers[0];
         let mut start = space.encode(&self.search.from);
         space.update_goal_memory(&mut start, &self.search.goal);
         if space.goal_holds(&start, &self.search.goal) {
-            return self.finish(StopReason::Found, Some(Vec::new()));
+            return self.finish(SearchStopReason::Found, Some(Vec::new()));
         }
 
         space.take_violations(&mut start);
@@ -248,13 +252,13 @@ impl<'a> RunningSearch<'a> {
         let hash = space.hash_row(&start);
         let shard = shard_of(hash);
         let first = self.shards[shard].add(hash, &start, NO_PARENT);
-        let mut frontier: Vec<StateAddress> =
-            first.map(|at| StateAddress { shard: shard as u8, at }).into_iter().collect();
+        let mut frontier: Vec<VisitedStateAddress> =
+            first.map(|at| VisitedStateAddress { shard: shard as u8, at }).into_iter().collect();
         self.progress.states = 1;
 
         for depth in 0..self.search.steps_max {
             self.progress.depth = depth;
-            let ends: Vec<Option<u32>> = self.shards.iter().map(VisitedShard::last).collect();
+            let ends: Vec<Option<u32>> = self.shards.iter().map(VisitedShard::last_offset).collect();
             for round in frontier.chunks(CHUNK_STATES * CHUNKS_PER_ROUND) {
                 self.progress.frontier = frontier.len() as u64;
                 if let Some(ended) = self.check_limits(pools, round.len(), watch) {
@@ -265,28 +269,28 @@ impl<'a> RunningSearch<'a> {
                 if let Some((from, row)) = batches.iter().find_map(|batch| batch.goal.clone()) {
                     self.progress.depth = depth + 1;
                     let run = self.reconstruct_run(from, &row);
-                    return self.finish(StopReason::Found, Some(run));
+                    return self.finish(SearchStopReason::Found, Some(run));
                 }
                 if self.search.is_cancelled() {
-                    return self.finish(StopReason::Cancelled, None);
+                    return self.finish(SearchStopReason::Cancelled, None);
                 }
 
                 self.record_violations(&batches);
                 if !self.wanted.is_empty() && self.violations.len() == self.wanted.len() {
                     self.progress.depth = depth + 1;
-                    return self.finish(StopReason::Found, None);
+                    return self.finish(SearchStopReason::Found, None);
                 }
                 self.insert_successors(&batches);
             }
 
             frontier = self.newer_than(&ends);
             if frontier.is_empty() {
-                return self.finish(StopReason::Exhausted, None);
+                return self.finish(SearchStopReason::Exhausted, None);
             }
         }
 
         self.progress.depth = self.search.steps_max;
-        self.finish(StopReason::Steps, None)
+        self.finish(SearchStopReason::Steps, None)
     }
 
     /// Stores the run to each wanted property that these successors violate for the first time.
@@ -300,7 +304,7 @@ impl<'a> RunningSearch<'a> {
         }
     }
 
-    fn finish(&self, ended: StopReason, run: Option<Vec<SearchStep>>) -> SearchResult {
+    fn finish(&self, ended: SearchStopReason, run: Option<Vec<SearchStep>>) -> SearchResult {
         let mut met = BoundSet::default();
         self.workers.iter().for_each(|worker| met.extend(worker.bounds_reached));
         SearchResult { run, ended, progress: self.progress, met }
@@ -309,38 +313,39 @@ impl<'a> RunningSearch<'a> {
     /// Reports progress, and returns a reason to stop if the search must not expand `more` further states.
     fn check_limits(
         &mut self,
-        pools: &SharedPools,
+        pools: &SharedInternPools,
         more: usize,
         watch: &mut impl FnMut(&SearchProgress) -> bool,
-    ) -> Option<StopReason> {
+    ) -> Option<SearchStopReason> {
         // Estimate the memory after this round. Only a few successors of each state are new.
         let row_words = self.search.from.servers.len() + 1 + usize::from(self.search.bounds.messages_max);
         let successors = more * NEW_SUCCESSORS_MAX;
-        let cache_bytes = pools.bytes() + self.workers.iter().map(StateSpace::bytes).sum::<u64>();
+        let cache_bytes =
+            pools.estimated_bytes() + self.workers.iter().map(StateSpace::estimated_bytes).sum::<u64>();
         // The successors are buffered in vectors first, whose capacity may be twice their length.
-        let successor_bytes = row_words * size_of::<u32>() + size_of::<(u64, StateAddress, u32)>();
+        let successor_bytes = row_words * size_of::<u32>() + size_of::<(u64, VisitedStateAddress, u32)>();
         let buffer_bytes = (2 * successors * successor_bytes) as u64;
         let needed_bytes = cache_bytes + buffer_bytes + self.visited_bytes(successors, row_words);
         self.progress.bytes = cache_bytes + self.visited_bytes(0, row_words);
 
         if !watch(&self.progress) || self.search.is_cancelled() {
-            return Some(StopReason::Cancelled);
+            return Some(SearchStopReason::Cancelled);
         }
         if self.progress.states >= self.search.states_max {
-            return Some(StopReason::States);
+            return Some(SearchStopReason::States);
         }
-        (needed_bytes > self.search.bytes_max).then_some(StopReason::Memory)
+        (needed_bytes > self.search.bytes_max).then_some(SearchStopReason::Memory)
     }
 
     /// Estimates the size of the visited set after `more` states are added.
     fn visited_bytes(&self, more: usize, row_words: usize) -> u64 {
-        self.shards.iter().map(|shard| shard.bytes(more / SHARDS, row_words)).sum()
+        self.shards.iter().map(|shard| shard.estimated_bytes(more / SHARDS, row_words)).sum()
     }
 
     /// Returns the unvisited successors of `states`, in the order of the chunks. The result is incomplete if
     /// the search is cancelled meanwhile.
-    fn expand(&mut self, states: &[StateAddress]) -> Vec<SuccessorBatch> {
-        let chunks: Vec<&[StateAddress]> = states.chunks(CHUNK_STATES).collect();
+    fn expand(&mut self, states: &[VisitedStateAddress]) -> Vec<SuccessorBatch> {
+        let chunks: Vec<&[VisitedStateAddress]> = states.chunks(CHUNK_STATES).collect();
         let config = self.search;
         let shards = &self.shards;
         let next = AtomicUsize::new(0);
@@ -399,16 +404,16 @@ impl<'a> RunningSearch<'a> {
     }
 
     /// Returns the states that were added after `ends`, which holds an earlier last offset of each shard.
-    fn newer_than(&self, ends: &[Option<u32>]) -> Vec<StateAddress> {
+    fn newer_than(&self, ends: &[Option<u32>]) -> Vec<VisitedStateAddress> {
         let mut newer = Vec::new();
         for (number, (shard, end)) in self.shards.iter().zip(ends).enumerate() {
             let mut next = match end {
-                Some(at) => shard.after(*at),
-                None => shard.first(),
+                Some(at) => shard.next_offset(*at),
+                None => shard.first_offset(),
             };
             while let Some(at) = next {
-                newer.push(StateAddress { shard: number as u8, at });
-                next = shard.after(at);
+                newer.push(VisitedStateAddress { shard: number as u8, at });
+                next = shard.next_offset(at);
             }
         }
         newer
@@ -416,7 +421,7 @@ impl<'a> RunningSearch<'a> {
 
     /// Returns the steps from the start to the state `last`, whose parent is `from`. Stored states may have
     /// permuted server ids, but the steps use the ids of the start state throughout.
-    fn reconstruct_run(&mut self, from: StateAddress, last: &[u32]) -> Vec<SearchStep> {
+    fn reconstruct_run(&mut self, from: VisitedStateAddress, last: &[u32]) -> Vec<SearchStep> {
         // Follow the parents back to the start.
         let mut path = vec![last.to_vec()];
         let mut place = from;
@@ -483,13 +488,13 @@ fn join_thread<T>(thread: std::thread::ScopedJoinHandle<'_, T>) -> T {
 fn expand_chunk(
     space: &mut StateSpace,
     shards: &[VisitedShard; SHARDS],
-    states: &[StateAddress],
+    states: &[VisitedStateAddress],
     goal: &Goal,
 ) -> SuccessorBatch {
     let mut batch = SuccessorBatch::default();
     // These buffers are reused for each state.
     let mut row: Vec<u32> = Vec::new();
-    let mut moves: Vec<CompactStep> = Vec::new();
+    let mut moves: Vec<CompactSearchStep> = Vec::new();
     let mut after: Vec<u32> = Vec::new();
     // The successors of one state: their hashes and lengths, and their rows, concatenated.
     let mut hashes: Vec<(u64, usize)> = Vec::new();

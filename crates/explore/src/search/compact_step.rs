@@ -2,13 +2,13 @@
 
 /// A [`SearchStep`](crate::SearchStep) that refers to servers and messages by their positions in the encoded state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum CompactStep {
+pub(super) enum CompactSearchStep {
     Timeout(u8),
     Request(u8),
     Restart(u8),
-    Rpc(u8, u8, RequestPayload),
-    HoldRequest(u8, u8, RequestPayload),
-    HoldReply(u8, u8, RequestPayload),
+    Rpc(u8, u8, RequestEntriesMode),
+    HoldRequest(u8, u8, RequestEntriesMode),
+    HoldReply(u8, u8, RequestEntriesMode),
     Release(u8),
     SetNextIndex(u8, u8, u32),
     HeartbeatTimeout(u8),
@@ -19,7 +19,7 @@ pub(super) enum CompactStep {
 
 /// Whether a request carries log entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum RequestPayload {
+pub(super) enum RequestEntriesMode {
     /// All entries from nextIndex, or a candidate's RequestVote.
     All,
     /// An empty heartbeat, although the follower lacks entries.

@@ -93,17 +93,17 @@ impl<T: Eq + Hash> InternPool<T> {
 
 /// One worker's copy of a pool's contents, which it can read without locking.
 #[derive(Debug)]
-pub(super) struct PoolCache<T> {
+pub(super) struct WorkerInternCache<T> {
     items: Vec<(Arc<T>, u64)>,
 }
 
-impl<T> Default for PoolCache<T> {
-    fn default() -> PoolCache<T> {
-        PoolCache { items: Vec::new() }
+impl<T> Default for WorkerInternCache<T> {
+    fn default() -> WorkerInternCache<T> {
+        WorkerInternCache { items: Vec::new() }
     }
 }
 
-impl<T> PoolCache<T> {
+impl<T> WorkerInternCache<T> {
     /// Copies the pool's new values if the id `number` is not cached yet, and calls `new` on each.
     pub(super) fn catch_up(&mut self, pool: &InternPool<T>, number: u32, mut new: impl FnMut(&T)) {
         if (number as usize) < self.items.len() {

@@ -2,7 +2,7 @@
 
 use super::model_server::ModelServer;
 use super::safety_history::SafetyHistory;
-use super::step::Granularity;
+use super::step::SearchStepGranularity;
 use crate::check::PropertyChecker;
 use crate::raft::{Configuration, DurableState, Index, Message, Node, Options, Rules, ServerId, Unobserved};
 use crate::sim::World;
@@ -23,7 +23,7 @@ pub struct SearchBounds {
     /// that the requester has left does not count, since it would be ignored on arrival.
     pub messages_max: u8,
     /// Whether a step can drop a message. Otherwise a message can stay in flight for ever, which is
-    /// equivalent except that it counts towards `messages_max`. Applies only to [`Granularity::Message`].
+    /// equivalent except that it counts towards `messages_max`. Applies only to [`SearchStepGranularity::Message`].
     pub drops: bool,
     /// Whether a leader may send an empty heartbeat to a follower that lacks entries. Any other AppendEntries
     /// carries all entries from nextIndex.
@@ -36,10 +36,10 @@ pub struct SearchBounds {
 impl SearchBounds {
     /// Returns the default bounds for a granularity.
     #[must_use]
-    pub fn of(granularity: Granularity) -> SearchBounds {
+    pub fn of(granularity: SearchStepGranularity) -> SearchBounds {
         let messages_max = match granularity {
-            Granularity::Gesture => 1,
-            Granularity::Message => 8,
+            SearchStepGranularity::Gesture => 1,
+            SearchStepGranularity::Message => 8,
         };
 
         SearchBounds {

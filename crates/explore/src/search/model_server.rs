@@ -49,11 +49,11 @@ impl ModelServer {
         // Keep a torn write, since the server detects it only when it restarts.
         let behind = !dirty.writes.is_empty() || dirty.durable.torn.is_some();
         let dirty = behind.then(|| Box::new(dirty));
-        ModelServer { up, dirty, ..ModelServer::new(node) }.renumbered()
+        ModelServer { up, dirty, ..ModelServer::new(node) }.with_renumbered_writes()
     }
 
     /// Renumbers the pending writes from 1, so that equivalent states compare equal.
-    fn renumbered(mut self) -> ModelServer {
+    fn with_renumbered_writes(mut self) -> ModelServer {
         if let Some(dirty) = &mut self.dirty {
             let by = self.node.renumber_writes();
             dirty.writes.iter_mut().for_each(|write| write.token.0 = write.token.0.saturating_sub(by));
@@ -72,7 +72,7 @@ impl ModelServer {
         let mut after = self.clone();
         let mut dirty = after.dirty.take().map(|dirty| *dirty);
         if disk_matters && dirty.is_none() {
-            dirty = Some(UnsyncedDisk { durable: self.durable(), writes: Vec::new() });
+            dirty = Some(UnsyncedDisk { durable: self.durable_state(), writes: Vec::new() });
         }
 
         let mut sent = Vec::new();
@@ -118,11 +118,11 @@ impl ModelServer {
 
         after.node = after.node.canonical();
         after.dirty = dirty.filter(|dirty| !dirty.writes.is_empty()).map(Box::new);
-        (after.renumbered(), sent)
+        (after.with_renumbered_writes(), sent)
     }
 
     /// Returns the state that would survive a crash.
-    fn durable(&self) -> DurableState {
+    fn durable_state(&self) -> DurableState {
         let node = &self.node;
         match &self.dirty {
             Some(dirty) => dirty.durable.clone(),
@@ -147,7 +147,8 @@ impl ModelServer {
         if self.retired {
             return self.clone();
         }
-        let node = Node::new(self.node.id(), *self.node.options(), &self.durable(), rules, &mut Unobserved);
+        let node =
+            Node::new(self.node.id(), *self.node.options(), &self.durable_state(), rules, &mut Unobserved);
         ModelServer::new(node)
     }
 
@@ -166,7 +167,7 @@ impl ModelServer {
     /// Proposes a client command. `which` counts the leaders of the current term, from 0.
     #[must_use]
     pub fn request(&self, which: u8, rules: Rules) -> (ModelServer, Vec<Message>) {
-        let op = command(self.node.term(), self.node.log().last_index().next(), which);
+        let op = unique_command(self.node.term(), self.node.log().last_index().next(), which);
         let bytes = KvCommand { client: 0, serial: 0, session: false, op }.encode();
         self.step(Input::Proposed(vec![Payload::Command(bytes)]), rules)
     }
@@ -191,7 +192,7 @@ impl ModelServer {
 /// Returns the unique command for a term, an index, and the `which`-th leader of that term. The first
 /// leader's command has the text that the state shorthand gives to an entry; with all rules on, a term has no
 /// other leader.
-pub(super) fn command(term: Term, index: Index, which: u8) -> Op {
+pub(super) fn unique_command(term: Term, index: Index, which: u8) -> Op {
     let text = match which {
         0 => format!("{term}.{index}"),
         _ => format!("{term}.{index} of leader {}", which + 1),

@@ -1,15 +1,15 @@
 //! Replays the steps of a search in the simulator's manual mode, where they lead to the same states.
 
 use super::model;
-use super::model_server::{command, disk_matters, waits_for_own_disk};
-use super::step::{Granularity, RpcKind, SearchStep};
+use super::model_server::{disk_matters, unique_command, waits_for_own_disk};
+use super::step::{RpcToSend, SearchStep, SearchStepGranularity};
 use crate::i18n::say;
 use crate::raft::{Message, MessageBody, Rules, ServerId, Timer, TimerRange};
 use crate::sim::{Action, ActionRefusal, Endpoint, PacketContent, PacketName, Server, Setup, SimOptions};
 use crate::timeline::{RecordingError, Run};
 
 /// Returns the simulator's options that match the searched model.
-fn options() -> SimOptions {
+fn model_sim_options() -> SimOptions {
     let options = model::options();
     SimOptions {
         election: options.election,
@@ -27,7 +27,7 @@ fn options() -> SimOptions {
 /// # Errors
 /// When `servers` is not a valid cluster size.
 pub fn new_manual_run(servers: u8, rules: Rules) -> Result<Run, RecordingError> {
-    let setup = Setup { rules_off: rules, options: options(), ..Setup::new(servers, 1) };
+    let setup = Setup { rules_off: rules, options: model_sim_options(), ..Setup::new(servers, 1) };
     let mut run = Run::new(&setup)?;
     // A new run never refuses this action.
     let _ = run.act(Action::Manual { on: true });
@@ -45,18 +45,22 @@ pub fn bring_to_rest(run: &Run) -> Result<Run, String> {
         return Err(say!("goal-not-from-paper").into());
     }
 
-    let mut replayer = StepReplayer { run: run.clone(), held: Vec::new(), granularity: Granularity::Gesture };
+    let mut replayer = SearchStepReplayer {
+        run: run.clone(),
+        held: Vec::new(),
+        granularity: SearchStepGranularity::Gesture,
+    };
     // An action that would change nothing is refused, so refusals are ignored here.
     let _ = replayer.run.act(Action::Manual { on: true });
     while replayer.run.step().is_some() {}
-    let _ = replayer.run.act(Action::SetOptions { options: options().into() });
+    let _ = replayer.run.act(Action::SetOptions { options: model_sim_options().into() });
     for server in replayer.run.world().ids() {
         let _ = replayer.run.act(Action::Resume { server });
     }
     while replayer.run.step().is_some() {}
 
     let _ = replayer.run.act(Action::Heal);
-    let plain = options().link;
+    let plain = model_sim_options().link;
     let world = replayer.run.world();
     let ways = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
     let is_other =
@@ -76,11 +80,11 @@ pub fn bring_to_rest(run: &Run) -> Result<Run, String> {
 /// If a step is not possible, which means that no search from this run has found it.
 pub fn replay(
     run: Run,
-    granularity: Granularity,
+    granularity: SearchStepGranularity,
     steps: &[SearchStep],
     mut then: impl FnMut(&Run),
-) -> Result<Run, StepReplayError> {
-    let mut replayer = StepReplayer { run, held: Vec::new(), granularity };
+) -> Result<Run, SearchStepReplayError> {
+    let mut replayer = SearchStepReplayer { run, held: Vec::new(), granularity };
     for step in steps {
         replayer.replay_step(step)?;
         replayer.drop_unheld_messages()?;
@@ -91,38 +95,38 @@ pub fn replay(
 
 /// Why a step of a search could not be replayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum StepReplayError {
+pub enum SearchStepReplayError {
     /// The world refused an action.
     Refused(ActionRefusal),
     /// A message that the step needs is not in flight.
     NothingThere,
 }
 
-impl std::fmt::Display for StepReplayError {
+impl std::fmt::Display for SearchStepReplayError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            StepReplayError::Refused(why) => why.fmt(f),
-            StepReplayError::NothingThere => say!("goal-no-such-message").fmt(f),
+            SearchStepReplayError::Refused(why) => why.fmt(f),
+            SearchStepReplayError::NothingThere => say!("goal-no-such-message").fmt(f),
         }
     }
 }
 
 /// Translates the steps of a search into actions on a run, and tracks the held messages.
-struct StepReplayer {
+struct SearchStepReplayer {
     run: Run,
     held: Vec<PacketName>,
-    granularity: Granularity,
+    granularity: SearchStepGranularity,
 }
 
-impl StepReplayer {
-    fn act(&mut self, action: Action) -> Result<(), StepReplayError> {
-        self.run.act(action).map_err(StepReplayError::Refused)?;
+impl SearchStepReplayer {
+    fn act(&mut self, action: Action) -> Result<(), SearchStepReplayError> {
+        self.run.act(action).map_err(SearchStepReplayError::Refused)?;
         self.finish_writes()
     }
 
     /// Completes exactly the disk writes that the model completes ([`crate::ModelServer::step`]). Other servers with
     /// pending writes are paused meanwhile, which stops their disks.
-    fn finish_writes(&mut self) -> Result<(), StepReplayError> {
+    fn finish_writes(&mut self) -> Result<(), SearchStepReplayError> {
         loop {
             let rules = self.run.world().rules();
             let servers = self.run.world().servers();
@@ -133,22 +137,22 @@ impl StepReplayer {
             let writes = |server: &&Server| server.is_active() && !server.disk.queue.is_empty();
             let before: Vec<ServerId> = servers[..next].iter().filter(writes).map(|s| s.node.id()).collect();
             for &server in &before {
-                self.run.act(Action::Pause { server }).map_err(StepReplayError::Refused)?;
+                self.run.act(Action::Pause { server }).map_err(SearchStepReplayError::Refused)?;
             }
             self.run.step();
             for &server in &before {
-                self.run.act(Action::Resume { server }).map_err(StepReplayError::Refused)?;
+                self.run.act(Action::Resume { server }).map_err(SearchStepReplayError::Refused)?;
             }
         }
     }
 
-    fn replay_step(&mut self, step: &SearchStep) -> Result<(), StepReplayError> {
+    fn replay_step(&mut self, step: &SearchStep) -> Result<(), SearchStepReplayError> {
         match step {
             SearchStep::Timeout(server) => self.act(Action::Fire { server: *server, timer: Timer::Election }),
             SearchStep::Beat(server) => self.act(Action::Fire { server: *server, timer: Timer::Heartbeat }),
             SearchStep::Request(server, which) => {
                 let node = &self.run.world().servers()[server.slot()].node;
-                let op = command(node.term(), node.log().last_index().next(), *which);
+                let op = unique_command(node.term(), node.log().last_index().next(), *which);
                 self.act(Action::Propose { server: *server, op })
             }
             SearchStep::Restart(server) => {
@@ -159,23 +163,23 @@ impl StepReplayer {
                 self.act(Action::Restart { server })
             }
             SearchStep::Rpc(ask) => {
-                let request = self.request(*ask)?;
+                let request = self.send_request(*ask)?;
                 self.deliver_with_reply(request)
             }
-            SearchStep::Send(ask) => self.request(*ask).map(|_| ()),
+            SearchStep::Send(ask) => self.send_request(*ask).map(|_| ()),
             SearchStep::HoldRequest(ask) => {
-                let request = self.request(*ask)?;
+                let request = self.send_request(*ask)?;
                 self.hold(request)
             }
             SearchStep::HoldReply(ask) => {
-                let request = self.request(*ask)?;
+                let request = self.send_request(*ask)?;
                 match self.deliver(request)? {
                     Some(reply) => self.hold(reply),
                     None => Ok(()),
                 }
             }
             SearchStep::Release(message) => {
-                let held = self.find(message)?;
+                let held = self.find_in_flight(message)?;
                 self.held.retain(|&name| name != held);
                 self.deliver_with_reply(held)
             }
@@ -187,52 +191,52 @@ impl StepReplayer {
                 to,
                 body: MessageBody::AppendEntries { entries, .. },
                 ..
-            }) if self.granularity == Granularity::Gesture => {
+            }) if self.granularity == SearchStepGranularity::Gesture => {
                 let usual = self.run.world().options().clone();
                 let smaller = SimOptions { max_entries: entries.len() as u32, ..usual.clone() };
                 self.act(Action::SetOptions { options: smaller.into() })?;
-                let message = self.request(RpcKind::all(*from, *to))?;
+                let message = self.send_request(RpcToSend::all(*from, *to))?;
                 self.act(Action::SetOptions { options: usual.into() })?;
                 self.act(Action::Deliver { message })
             }
             SearchStep::Deliver(message) => {
-                let message = self.find(message)?;
+                let message = self.find_in_flight(message)?;
                 self.act(Action::Deliver { message })
             }
             SearchStep::Drop(message) => {
-                let message = self.find(message)?;
+                let message = self.find_in_flight(message)?;
                 self.act(Action::Drop { message })
             }
         }
     }
 
     /// Finds a message in flight by its content. If several are equal, returns the oldest.
-    fn find(&self, message: &Message) -> Result<PacketName, StepReplayError> {
+    fn find_in_flight(&self, message: &Message) -> Result<PacketName, SearchStepReplayError> {
         let packets = self.run.world().network().packets();
         let same =
             packets.filter(|packet| matches!(&packet.content, PacketContent::Raft(it) if it == message));
         let names = same.map(|packet| packet.name).filter(|name| self.may_arrive(name));
-        names.min_by_key(|name| (name.sent_us, name.k)).ok_or(StepReplayError::NothingThere)
+        names.min_by_key(|name| (name.sent_us, name.k)).ok_or(SearchStepReplayError::NothingThere)
     }
 
     fn may_arrive(&self, name: &PacketName) -> bool {
-        self.granularity == Granularity::Message || self.held.contains(name)
+        self.granularity == SearchStepGranularity::Message || self.held.contains(name)
     }
 
     /// Sends an RPC, and returns the name of its packet.
-    fn request(&mut self, ask: RpcKind) -> Result<PacketName, StepReplayError> {
-        let RpcKind { from, to, heartbeat } = ask;
+    fn send_request(&mut self, ask: RpcToSend) -> Result<PacketName, SearchStepReplayError> {
+        let RpcToSend { from, to, heartbeat } = ask;
         let events = self.run.world().events();
         self.act(Action::Send { from, to, empty: heartbeat })?;
 
         let new = self.run.events().iter().filter(|event| event.id.0 >= events);
         let mut sent = new.flat_map(|event| event.sent.iter().copied());
         let way = (Endpoint::Server(from), Endpoint::Server(to));
-        sent.find(|name| (name.from, name.to) == way).ok_or(StepReplayError::NothingThere)
+        sent.find(|name| (name.from, name.to) == way).ok_or(SearchStepReplayError::NothingThere)
     }
 
     /// Delivers a message, and then its reply if there is one.
-    fn deliver_with_reply(&mut self, message: PacketName) -> Result<(), StepReplayError> {
+    fn deliver_with_reply(&mut self, message: PacketName) -> Result<(), SearchStepReplayError> {
         match self.deliver(message)? {
             Some(reply) => self.act(Action::Deliver { message: reply }),
             None => Ok(()),
@@ -240,7 +244,7 @@ impl StepReplayer {
     }
 
     /// Delivers a message, and returns the name of its reply if there is one.
-    fn deliver(&mut self, message: PacketName) -> Result<Option<PacketName>, StepReplayError> {
+    fn deliver(&mut self, message: PacketName) -> Result<Option<PacketName>, SearchStepReplayError> {
         let from = self.run.world().events();
         self.act(Action::Deliver { message })?;
 
@@ -254,14 +258,14 @@ impl StepReplayer {
         Ok(sent.find(|name| (name.from, name.to) == (message.to, message.from) && is_reply(name)))
     }
 
-    fn hold(&mut self, message: PacketName) -> Result<(), StepReplayError> {
+    fn hold(&mut self, message: PacketName) -> Result<(), SearchStepReplayError> {
         self.held.push(message);
         self.act(Action::Hold { message })
     }
 
     /// Drops the messages that servers sent on their own. Does nothing if each message is a step.
-    fn drop_unheld_messages(&mut self) -> Result<(), StepReplayError> {
-        if self.granularity == Granularity::Message {
+    fn drop_unheld_messages(&mut self) -> Result<(), SearchStepReplayError> {
+        if self.granularity == SearchStepGranularity::Message {
             return Ok(());
         }
 

@@ -1,12 +1,12 @@
 //! Which rules need each other: pairs of rules that violate a property only while both are off, and rules
 //! that matter only where another one is off.
 //!
-//! Each exhaustive search, with one or two rules off, gives a [`PairSearchResult`]: the fewest steps that violate each
-//! property of Figure 3. The interacting pairs ([`RulePair`]) are derived from these results.
+//! Each exhaustive search, with one or two rules off, gives a [`RulePairSearchResult`]: the fewest steps that violate each
+//! property of Figure 3. The interacting pairs ([`InterdependentRulePair`]) are derived from these results.
 
-use super::breadth_first::{SearchConfig, SearchProgress, StopReason, first_violations};
+use super::breadth_first::{SearchConfig, SearchProgress, SearchStopReason, first_violations};
 use super::model::SearchBounds;
-use super::step::{Granularity, SearchStep};
+use super::step::{SearchStep, SearchStepGranularity};
 use crate::check::Property;
 use crate::i18n::say;
 use crate::raft::{Rule, Rules};
@@ -60,7 +60,7 @@ pub const PROPERTIES: [Property; 4] = [
 
 /// The bounds of one exhaustive search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct PairSearchBounds {
+pub struct RulePairSearchBounds {
     /// The highest term.
     pub terms: u64,
     /// The longest log.
@@ -74,25 +74,25 @@ pub struct PairSearchBounds {
 /// The bounds that are searched in turn. Each allows two of these: a held message, a restart, higher terms.
 /// Allowing all three would give too many states for hundreds of pairs. The last bounds are used only for
 /// single rules, and for pairs with a rule that violates nothing alone ([`extents`]).
-pub const EXTENTS: [PairSearchBounds; 3] = [
-    PairSearchBounds { terms: 2, logs: 2, restarts: 1, held: 1 },
-    PairSearchBounds { terms: 4, logs: 2, restarts: 1, held: 0 },
-    PairSearchBounds { terms: 3, logs: 2, restarts: 0, held: 1 },
+pub const EXTENTS: [RulePairSearchBounds; 3] = [
+    RulePairSearchBounds { terms: 2, logs: 2, restarts: 1, held: 1 },
+    RulePairSearchBounds { terms: 4, logs: 2, restarts: 1, held: 0 },
+    RulePairSearchBounds { terms: 3, logs: 2, restarts: 0, held: 1 },
 ];
 
 /// Returns the bounds to search with the rules in `off` switched off.
 #[must_use]
-pub fn extents(facts: &[PairSearchResult], off: &[Rule]) -> Vec<PairSearchBounds> {
+pub fn extents(facts: &[RulePairSearchResult], off: &[Rule]) -> Vec<RulePairSearchBounds> {
     let all = off.len() == 1 || off.iter().any(|&rule| is_harmless(facts, rule));
     EXTENTS[..if all { 3 } else { 2 }].to_vec()
 }
 
-impl PairSearchBounds {
+impl RulePairSearchBounds {
     /// Converts to the bounds that a search takes.
     #[must_use]
     pub fn bounds(self) -> SearchBounds {
-        let PairSearchBounds { terms, logs, restarts, held } = self;
-        let of_grain = SearchBounds::of(Granularity::Gesture);
+        let RulePairSearchBounds { terms, logs, restarts, held } = self;
+        let of_grain = SearchBounds::of(SearchStepGranularity::Gesture);
         SearchBounds {
             term_max: terms,
             log_max: logs,
@@ -103,9 +103,9 @@ impl PairSearchBounds {
     }
 }
 
-impl std::fmt::Display for PairSearchBounds {
+impl std::fmt::Display for RulePairSearchBounds {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let PairSearchBounds { terms, logs, restarts, held } = *self;
+        let RulePairSearchBounds { terms, logs, restarts, held } = *self;
         let restarts = u64::from(restarts);
         let held = u64::from(held);
         write!(f, "{}", say!("goal-extent", terms, logs, restarts, held))
@@ -114,11 +114,11 @@ impl std::fmt::Display for PairSearchBounds {
 
 /// The result of an exhaustive search with one or two rules off.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PairSearchResult {
+pub struct RulePairSearchResult {
     /// The rules that were off: one, or two in the order of [`RULES`].
     pub off: Vec<Rule>,
     /// The bounds of the search.
-    pub within: PairSearchBounds,
+    pub within: RulePairSearchBounds,
     /// The properties to violate. The search stopped once it had violated each.
     pub wanted: Vec<Property>,
     /// The limit of steps, if longer runs could not have shown an interaction ([`plan_search`]).
@@ -137,32 +137,35 @@ pub struct PairSearchResult {
 #[must_use]
 pub fn search_without(
     off: &[Rule],
-    within: PairSearchBounds,
+    within: RulePairSearchBounds,
     (wanted, steps_max): (&[Property], u32),
     search: &SearchConfig,
     watch: impl FnMut(&SearchProgress) -> bool,
-) -> Option<PairSearchResult> {
+) -> Option<RulePairSearchResult> {
     let rules = Rules::without(off);
     let bounds = within.bounds();
     let search = &SearchConfig { rules, bounds, steps_max, ..search.clone() };
     let (violations, found) = first_violations(search, wanted, watch);
 
-    let fact = PairSearchResult {
+    let fact = RulePairSearchResult {
         off: off.to_vec(),
         within,
         steps: (steps_max != u32::MAX).then_some(steps_max),
         wanted: wanted.to_vec(),
-        whole: matches!(found.ended, StopReason::Exhausted | StopReason::Found | StopReason::Steps),
+        whole: matches!(
+            found.ended,
+            SearchStopReason::Exhausted | SearchStopReason::Found | SearchStopReason::Steps
+        ),
         states: found.progress.states,
         violated: violations.iter().map(|(property, run)| (*property, run.len() as u32)).collect(),
     };
-    (found.ended != StopReason::Cancelled).then_some(fact)
+    (found.ended != SearchStopReason::Cancelled).then_some(fact)
 }
 
 /// Returns the sets of rules to switch off: each rule alone, then the pairs with a rule that violates nothing
 /// alone, then all other pairs.
 #[must_use]
-pub fn rule_sets(facts: &[PairSearchResult]) -> Vec<Vec<Rule>> {
+pub fn rule_sets(facts: &[RulePairSearchResult]) -> Vec<Vec<Rule>> {
     let alone = RULES.iter().map(|&rule| vec![rule]);
     let pairs = RULES
         .iter()
@@ -175,14 +178,14 @@ pub fn rule_sets(facts: &[PairSearchResult]) -> Vec<Vec<Rule>> {
 
 /// Returns the length of the shortest known run that violates `property` with these rules off.
 #[must_use]
-pub fn fewest_steps(facts: &[PairSearchResult], off: &[Rule], property: Property) -> Option<u32> {
+pub fn fewest_steps(facts: &[RulePairSearchResult], off: &[Rule], property: Property) -> Option<u32> {
     let of_set = facts.iter().filter(|fact| fact.off == off);
     of_set.filter_map(|fact| fact.violated.get(&property).copied()).min()
 }
 
 /// Returns whether no search found a violation with only this rule off.
 #[must_use]
-pub fn is_harmless(facts: &[PairSearchResult], rule: Rule) -> bool {
+pub fn is_harmless(facts: &[RulePairSearchResult], rule: Rule) -> bool {
     PROPERTIES.iter().all(|&property| fewest_steps(facts, &[rule], property).is_none())
 }
 
@@ -192,7 +195,7 @@ pub fn is_harmless(facts: &[PairSearchResult], rule: Rule) -> bool {
 /// For one rule these are all properties. For a pair they are those that neither rule violates alone. If one
 /// of the two violates nothing alone, shorter runs to the other properties are of interest too.
 #[must_use]
-pub fn plan_search(facts: &[PairSearchResult], off: &[Rule]) -> Option<(Vec<Property>, u32)> {
+pub fn plan_search(facts: &[RulePairSearchResult], off: &[Rule]) -> Option<(Vec<Property>, u32)> {
     let alone = |property| off.iter().filter_map(|&rule| fewest_steps(facts, &[rule], property)).min();
     let (new, old): (Vec<_>, Vec<_>) =
         PROPERTIES.into_iter().partition(|&property| alone(property).is_none());
@@ -215,7 +218,7 @@ pub fn plan_search(facts: &[PairSearchResult], off: &[Rule]) -> Option<(Vec<Prop
 /// How two rules need each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum RulePairKind {
+pub enum RuleDependencyKind {
     /// Neither rule violates anything when it is off alone; with both off, the property is violated.
     Together,
     /// One rule violates nothing when it is off alone, because the other masks it. With both off, the
@@ -227,9 +230,9 @@ pub enum RulePairKind {
 
 /// Two rules that need each other.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct RulePair {
+pub struct InterdependentRulePair {
     /// How the rules interact.
-    pub kind: RulePairKind,
+    pub kind: RuleDependencyKind,
     /// The rules, in the order of [`RULES`].
     pub off: [Rule; 2],
     /// The property that is violated with both off.
@@ -240,7 +243,7 @@ pub struct RulePair {
     pub alone: Option<u32>,
 }
 
-impl RulePair {
+impl InterdependentRulePair {
     /// Returns the pair's name, which is also the name of its recording.
     #[must_use]
     pub fn name(&self) -> String {
@@ -252,38 +255,43 @@ impl RulePair {
 /// Returns the pairs that do more harm together than alone, each with the property that shows this in the
 /// fewest steps.
 #[must_use]
-pub fn rows(facts: &[PairSearchResult]) -> Vec<RulePair> {
+pub fn rows(facts: &[RulePairSearchResult]) -> Vec<InterdependentRulePair> {
     let mut pairs: Vec<[Rule; 2]> =
         facts.iter().filter_map(|fact| fact.off.as_slice().try_into().ok()).collect();
     pairs.sort_by_key(|pair| pair.map(|rule| RULES.iter().position(|&it| it == rule)));
     pairs.dedup();
 
-    let mut rows: Vec<RulePair> = pairs.into_iter().filter_map(|off| classify_pair(facts, off)).collect();
+    let mut rows: Vec<InterdependentRulePair> =
+        pairs.into_iter().filter_map(|off| classify_pair(facts, off)).collect();
     rows.sort_by_key(|row| row.kind);
     rows
 }
 
-fn classify_pair(facts: &[PairSearchResult], off: [Rule; 2]) -> Option<RulePair> {
+fn classify_pair(facts: &[RulePairSearchResult], off: [Rule; 2]) -> Option<InterdependentRulePair> {
     let harmless = off.map(|rule| is_harmless(facts, rule));
     let more = |property: Property| {
         let step_count = fewest_steps(facts, &off, property)?;
         let alone = off.iter().filter_map(|&rule| fewest_steps(facts, &[rule], property)).min();
         let kind = match harmless {
-            [true, true] => RulePairKind::Together,
-            [false, false] if alone.is_none() => RulePairKind::Besides,
+            [true, true] => RuleDependencyKind::Together,
+            [false, false] if alone.is_none() => RuleDependencyKind::Besides,
             [false, false] => return None,
-            _ if alone.is_none_or(|alone| step_count < alone) => RulePairKind::Masked,
+            _ if alone.is_none_or(|alone| step_count < alone) => RuleDependencyKind::Masked,
             _ => return None,
         };
-        Some(RulePair { kind, off, property, gestures: step_count, alone })
+        Some(InterdependentRulePair { kind, off, property, gestures: step_count, alone })
     };
     PROPERTIES.into_iter().filter_map(more).min_by_key(|row| (row.alone.is_some(), row.gestures))
 }
 
 /// Searches again for a shortest violating run of a pair.
 #[must_use]
-pub fn run_of(row: &RulePair, facts: &[PairSearchResult], search: &SearchConfig) -> Option<Vec<SearchStep>> {
-    let shows = |fact: &&PairSearchResult| {
+pub fn run_of(
+    row: &InterdependentRulePair,
+    facts: &[RulePairSearchResult],
+    search: &SearchConfig,
+) -> Option<Vec<SearchStep>> {
+    let shows = |fact: &&RulePairSearchResult| {
         fact.off == row.off && fact.violated.get(&row.property) == Some(&row.gestures)
     };
     let within = facts.iter().find(shows)?.within;

@@ -26,11 +26,11 @@ pub struct SafetyHistory {
 
 /// Bit flags for the changes to one server that the history must record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct ServerChanges(u8);
+pub(super) struct ServerChangeFlags(u8);
 
 /// One update of the history. A `u32` is the id of an interned server state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum HistoryUpdate {
+pub(super) enum SafetyHistoryUpdate {
     Violated(Property),
     /// This server has won an election.
     Elected(u32),
@@ -47,14 +47,14 @@ pub(super) enum HistoryUpdate {
     AllReachedTerm(Term),
 }
 
-impl ServerChanges {
+impl ServerChangeFlags {
     pub(super) const LEADS: u8 = 1;
     pub(super) const COMMITTED: u8 = 2;
     pub(super) const LOG: u8 = 4;
     pub(super) const OVERWRITTEN: u8 = 8;
 
     /// Compares a server's state before and after a step.
-    pub(super) fn of(before: &ModelServer, after: &ModelServer) -> ServerChanges {
+    pub(super) fn between(before: &ModelServer, after: &ModelServer) -> ServerChangeFlags {
         let was = &before.node;
         let is = &after.node;
         let led = before.up && was.is_leader() && was.term() == is.term();
@@ -62,18 +62,18 @@ impl ServerChanges {
 
         let mut changes = 0;
         if leads && !led {
-            changes |= ServerChanges::LEADS;
+            changes |= ServerChangeFlags::LEADS;
         }
         if is.commit().min(is.log().last_index()) > was.commit().min(was.log().last_index()) {
-            changes |= ServerChanges::COMMITTED;
+            changes |= ServerChangeFlags::COMMITTED;
         }
         if was.log() != is.log() {
-            changes |= ServerChanges::LOG;
+            changes |= ServerChangeFlags::LOG;
             if led && leads && !begins_with(is.log(), was.log()) {
-                changes |= ServerChanges::OVERWRITTEN;
+                changes |= ServerChangeFlags::OVERWRITTEN;
             }
         }
-        ServerChanges(changes)
+        ServerChangeFlags(changes)
     }
 
     pub(super) fn is_none(self) -> bool {
@@ -103,17 +103,17 @@ pub(super) fn logs_match(a: &Log, b: &Log) -> bool {
 
 impl SafetyHistory {
     /// Applies an update. `state` looks up a server state by its id.
-    pub(super) fn apply<'a>(&mut self, note: HistoryUpdate, state: impl Fn(u32) -> &'a ModelServer) {
+    pub(super) fn apply<'a>(&mut self, note: SafetyHistoryUpdate, state: impl Fn(u32) -> &'a ModelServer) {
         match note {
-            HistoryUpdate::Violated(property) => drop(self.violated.insert(property)),
-            HistoryUpdate::Elected(leader) => self.record_leader(state(leader)),
-            HistoryUpdate::Committed(server) => self.record_commit(state(server)),
-            HistoryUpdate::Leads(leader) => self.check_leader_completeness(state(leader)),
-            HistoryUpdate::Restarted => self.restarts += 1,
-            HistoryUpdate::Misled => self.misled += 1,
-            HistoryUpdate::ViolationsReported => self.violated.clear(),
-            HistoryUpdate::GoalMemory(memory) => self.memory = memory,
-            HistoryUpdate::AllReachedTerm(term) => self.forget_before(term),
+            SafetyHistoryUpdate::Violated(property) => drop(self.violated.insert(property)),
+            SafetyHistoryUpdate::Elected(leader) => self.record_leader(state(leader)),
+            SafetyHistoryUpdate::Committed(server) => self.record_commit(state(server)),
+            SafetyHistoryUpdate::Leads(leader) => self.check_leader_completeness(state(leader)),
+            SafetyHistoryUpdate::Restarted => self.restarts += 1,
+            SafetyHistoryUpdate::Misled => self.misled += 1,
+            SafetyHistoryUpdate::ViolationsReported => self.violated.clear(),
+            SafetyHistoryUpdate::GoalMemory(memory) => self.memory = memory,
+            SafetyHistoryUpdate::AllReachedTerm(term) => self.forget_before(term),
         }
     }
 
@@ -170,7 +170,7 @@ impl SafetyHistory {
 
     /// Returns a copy with all server ids mapped by `names`.
     #[must_use]
-    pub(super) fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> SafetyHistory {
+    pub(super) fn with_permuted_ids(&self, names: &impl Fn(ServerId) -> ServerId) -> SafetyHistory {
         let name = |leaders: &Vec<ServerId>| leaders.iter().map(|&leader| names(leader)).collect();
         let leaders = Map::from_iter(self.leaders.iter().map(|(&term, leaders)| (term, name(leaders))));
         SafetyHistory { leaders, ..self.clone() }

@@ -4,15 +4,15 @@
 //! message in flight. The effect of a step on a server is computed once by [`ModelServer`], and cached. Each worker
 //! has its own caches; the ids are shared.
 
-use super::bound::{BoundKind, BoundSet};
-use super::compact_step::{CompactStep, RequestPayload};
-use super::intern_pool::{InternPool, PoolCache};
+use super::bound::{BoundSet, SearchBoundKind};
+use super::compact_step::{CompactSearchStep, RequestEntriesMode};
+use super::intern_pool::{InternPool, WorkerInternCache};
 use super::model::{ModelState, SearchBounds};
 use super::model_server::ModelServer;
 use super::permutations::{SYMMETRY_SERVERS_MAX, permutations};
-use super::safety_history::{HistoryUpdate, SafetyHistory, ServerChanges, logs_match};
+use super::safety_history::{SafetyHistory, SafetyHistoryUpdate, ServerChangeFlags, logs_match};
 use super::state_summaries::{ModelMessageSummary, ModelServerSummary, SafetyHistorySummary};
-use super::step::Granularity;
+use super::step::SearchStepGranularity;
 use crate::check::Property;
 use crate::raft::{Index, LeaderState, Message, Rule, Rules, ServerId, Term};
 use hashbrown::HashMap;
@@ -32,15 +32,15 @@ const CACHE_ENTRY_BYTES: usize = 16;
 
 /// The interned servers, messages and histories, shared by all workers.
 #[derive(Debug, Default)]
-pub(super) struct SharedPools {
+pub(super) struct SharedInternPools {
     pub(super) server_states: InternPool<ModelServer>,
     pub(super) messages: InternPool<Message>,
     pub(super) histories: InternPool<SafetyHistory>,
 }
 
-impl SharedPools {
+impl SharedInternPools {
     /// Estimates the size of the pools in bytes. Data that many values share is not counted for each.
-    pub(super) fn bytes(&self) -> u64 {
+    pub(super) fn estimated_bytes(&self) -> u64 {
         let servers = self.server_states.len()
             * (size_of::<ModelServer>() + size_of::<LeaderState>() + SERVER_HEAP_BYTES);
         let messages = self.messages.len() * (size_of::<Message>() + MESSAGE_HEAP_BYTES);
@@ -55,7 +55,7 @@ pub(super) struct StateSpaceConfig {
     pub(super) servers: usize,
     pub(super) rules: Rules,
     pub(super) bounds: SearchBounds,
-    pub(super) granularity: Granularity,
+    pub(super) granularity: SearchStepGranularity,
     /// Whether states that differ only in server ids count as one.
     pub(super) symmetric: bool,
     /// Whether the history of terms that all servers have left may be dropped.
@@ -66,22 +66,22 @@ pub(super) struct StateSpaceConfig {
 
 /// The cached result of one input to one server.
 #[derive(Clone, Copy, Debug)]
-struct ServerTransition {
+struct CachedServerTransition {
     after: u32,
-    changes: ServerChanges,
+    changes: ServerChangeFlags,
     /// The range of [`StateSpace::sent`] that holds the messages sent.
     sent: (u32, u32),
 }
 
 /// The cached result of delivering a request and its reply.
 #[derive(Clone, Copy, Debug)]
-struct RpcExchange {
+struct CachedRpcExchange {
     request: u32,
     /// The receiver's state after the request, and what changed.
-    asked: (u32, ServerChanges),
+    receiver_after: (u32, ServerChangeFlags),
     reply: u32,
     /// The sender's state after the reply, and what changed.
-    asker: (u32, ServerChanges),
+    sender_after: (u32, ServerChangeFlags),
 }
 
 /// Codes for a server's inputs, used as cache keys. Any value below `REQUEST` is the id of a message.
@@ -96,7 +96,7 @@ const HEARTBEAT_ONLY: u8 = 1 << 7;
 
 /// Combines a hash with the hash of one more part.
 #[inline]
-fn mix(hash: u64, part: u64) -> u64 {
+fn combine_hashes(hash: u64, part: u64) -> u64 {
     const MULTIPLIER: u64 = 0x517c_c1b7_2722_0a95;
     (hash.rotate_left(5) ^ part).wrapping_mul(MULTIPLIER)
 }
@@ -104,20 +104,20 @@ fn mix(hash: u64, part: u64) -> u64 {
 /// One worker's access to the state space, with its caches of transitions.
 #[derive(Debug)]
 pub(super) struct StateSpace<'a> {
-    pub(super) pools: &'a SharedPools,
+    pub(super) pools: &'a SharedInternPools,
     pub(super) config: StateSpaceConfig,
-    pub(super) server_states: PoolCache<ModelServer>,
-    pub(super) messages: PoolCache<Message>,
-    pub(super) histories: PoolCache<SafetyHistory>,
+    pub(super) server_states: WorkerInternCache<ModelServer>,
+    pub(super) messages: WorkerInternCache<Message>,
+    pub(super) histories: WorkerInternCache<SafetyHistory>,
     pub(super) server_summaries: Vec<ModelServerSummary>,
     message_summaries: Vec<ModelMessageSummary>,
     history_summaries: Vec<SafetyHistorySummary>,
-    steps: MemoTable<(u32, u32), ServerTransition>,
+    steps: MemoTable<(u32, u32), CachedServerTransition>,
     sent: Vec<u32>,
-    exchanges: MemoTable<(u32, u32, bool), RpcExchange>,
+    exchanges: MemoTable<(u32, u32, bool), CachedRpcExchange>,
     requests: MemoTable<(u32, u8), u32>,
     misleads: MemoTable<(u32, u8, u32), u32>,
-    history_updates: MemoTable<(u32, HistoryUpdate), u32>,
+    history_updates: MemoTable<(u32, SafetyHistoryUpdate), u32>,
     /// All permutations of server ids. Empty without symmetry reduction.
     pub(super) permutations: Vec<Vec<u8>>,
     /// For servers, messages and histories: a cache from an id and a permutation to the id of the permuted
@@ -129,16 +129,16 @@ pub(super) struct StateSpace<'a> {
 }
 
 impl<'a> StateSpace<'a> {
-    pub(super) fn new(parts: &'a SharedPools, frame: StateSpaceConfig) -> StateSpace<'a> {
+    pub(super) fn new(parts: &'a SharedInternPools, frame: StateSpaceConfig) -> StateSpace<'a> {
         let servers = frame.servers;
         let symmetric = frame.symmetric && servers <= SYMMETRY_SERVERS_MAX;
 
         StateSpace {
             pools: parts,
             config: StateSpaceConfig { symmetric, ..frame },
-            server_states: PoolCache::default(),
-            messages: PoolCache::default(),
-            histories: PoolCache::default(),
+            server_states: WorkerInternCache::default(),
+            messages: WorkerInternCache::default(),
+            histories: WorkerInternCache::default(),
             server_summaries: Vec::new(),
             message_summaries: Vec::new(),
             history_summaries: Vec::new(),
@@ -156,7 +156,7 @@ impl<'a> StateSpace<'a> {
     }
 
     /// Estimates the size of this worker's caches in bytes.
-    pub(super) fn bytes(&self) -> u64 {
+    pub(super) fn estimated_bytes(&self) -> u64 {
         fn of<K, V>(memo: &MemoTable<K, V>) -> usize {
             // A table is at most 7/8 full and has a control byte per slot. While it grows, the old half-sized
             // table exists too.
@@ -260,14 +260,17 @@ impl<'a> StateSpace<'a> {
     /// Returns a hash of a state that is the same for every worker and platform.
     pub(super) fn hash_row(&self, row: &[u32]) -> u64 {
         let servers = self.config.servers;
-        let hash = row[..servers].iter().fold(0, |hash, &local| mix(hash, self.server_states.hash_of(local)));
-        let hash = mix(hash, self.histories.hash_of(row[servers]));
-        let hash = row[servers + 1..].iter().fold(hash, |hash, &m| mix(hash, self.messages.hash_of(m)));
+        let hash = row[..servers]
+            .iter()
+            .fold(0, |hash, &local| combine_hashes(hash, self.server_states.hash_of(local)));
+        let hash = combine_hashes(hash, self.histories.hash_of(row[servers]));
+        let hash =
+            row[servers + 1..].iter().fold(hash, |hash, &m| combine_hashes(hash, self.messages.hash_of(m)));
         hash ^ (hash >> 32)
     }
 
     /// Writes the state after `step` to `out`. Returns `false` if the step is impossible or pointless.
-    pub(super) fn apply_step(&mut self, row: &[u32], step: CompactStep, out: &mut Vec<u32>) -> bool {
+    pub(super) fn apply_step(&mut self, row: &[u32], step: CompactSearchStep, out: &mut Vec<u32>) -> bool {
         out.clear();
         out.extend_from_slice(row);
 
@@ -278,56 +281,56 @@ impl<'a> StateSpace<'a> {
         possible
     }
 
-    fn take_step(&mut self, out: &mut Vec<u32>, step: CompactStep) -> bool {
+    fn take_step(&mut self, out: &mut Vec<u32>, step: CompactSearchStep) -> bool {
         match step {
-            CompactStep::Timeout(at) => self.apply_input(out, at, TIMEOUT),
-            CompactStep::Request(at) => {
+            CompactSearchStep::Timeout(at) => self.apply_input(out, at, TIMEOUT),
+            CompactSearchStep::Request(at) => {
                 let which = self.which_leader(out, at);
                 self.apply_input(out, at, REQUEST + u32::from(which))
             }
-            CompactStep::HeartbeatTimeout(at) => self.apply_input(out, at, HEARTBEAT),
-            CompactStep::Restart(at) => {
+            CompactSearchStep::HeartbeatTimeout(at) => self.apply_input(out, at, HEARTBEAT),
+            CompactSearchStep::Restart(at) => {
                 let before = out[usize::from(at)];
                 self.apply_input(out, at, RESTART);
-                self.update_history(out, HistoryUpdate::Restarted);
+                self.update_history(out, SafetyHistoryUpdate::Restarted);
                 // Skip restarts that lose no state.
                 out[usize::from(at)] != before
             }
-            CompactStep::Rpc(from, to, load) => match self.exchange(out, from, to, load) {
+            CompactSearchStep::Rpc(from, to, load) => match self.exchange(out, from, to, load) {
                 Some(result) => {
-                    self.set_server(out, to, result.asked);
-                    self.set_server(out, from, result.asker);
+                    self.set_server(out, to, result.receiver_after);
+                    self.set_server(out, from, result.sender_after);
                     true
                 }
                 None => false,
             },
-            CompactStep::HoldRequest(from, to, load) => {
-                match self.request(out[usize::from(from)], to, load) {
+            CompactSearchStep::HoldRequest(from, to, load) => {
+                match self.next_request_id(out[usize::from(from)], to, load) {
                     NO_ID => false,
                     request => self.add_message(out, request),
                 }
             }
-            CompactStep::HoldReply(from, to, load) => match self.exchange(out, from, to, load) {
-                Some(RpcExchange { asked, reply, .. }) if reply != NO_ID => {
+            CompactSearchStep::HoldReply(from, to, load) => match self.exchange(out, from, to, load) {
+                Some(CachedRpcExchange { receiver_after: asked, reply, .. }) if reply != NO_ID => {
                     self.set_server(out, to, asked);
                     self.add_message(out, reply)
                 }
                 _ => false,
             },
-            CompactStep::Send(from, to) => {
-                match self.request(out[usize::from(from)], to, RequestPayload::Nothing) {
+            CompactSearchStep::Send(from, to) => {
+                match self.next_request_id(out[usize::from(from)], to, RequestEntriesMode::Nothing) {
                     NO_ID => false,
                     request => self.add_message(out, request),
                 }
             }
-            CompactStep::Release(at) => self.release(out, at),
-            CompactStep::SetNextIndex(at, to, next) => self.set_next_index(out, at, to, next),
-            CompactStep::Deliver(at) => {
+            CompactSearchStep::Release(at) => self.deliver_held(out, at),
+            CompactSearchStep::SetNextIndex(at, to, next) => self.set_next_index(out, at, to, next),
+            CompactSearchStep::Deliver(at) => {
                 let message = self.remove_message(out, at);
                 let ModelMessageSummary { to, .. } = self.message_summaries[message as usize];
                 self.server_summaries[out[usize::from(to)] as usize].up && self.apply_input(out, to, message)
             }
-            CompactStep::Drop(at) => {
+            CompactSearchStep::Drop(at) => {
                 self.remove_message(out, at);
                 true
             }
@@ -341,7 +344,7 @@ impl<'a> StateSpace<'a> {
         self.set_server(row, at, (result.after, result.changes));
 
         // Messages that a server sends on its own are kept only if each message is a step.
-        if self.config.granularity == Granularity::Message {
+        if self.config.granularity == SearchStepGranularity::Message {
             for sent in result.sent.0..result.sent.1 {
                 let message = self.sent[sent as usize];
                 if !self.add_message(row, message) {
@@ -353,7 +356,7 @@ impl<'a> StateSpace<'a> {
     }
 
     /// Returns the result of an input to a server state, from the cache if possible.
-    fn transition(&mut self, local: u32, input: u32) -> ServerTransition {
+    fn transition(&mut self, local: u32, input: u32) -> CachedServerTransition {
         if let Some(&result) = self.steps.get(&(local, input)) {
             return result;
         }
@@ -367,7 +370,7 @@ impl<'a> StateSpace<'a> {
             REQUEST.. => before.request((input - REQUEST) as u8, rules),
             message => before.receive((**self.messages.get(message)).clone(), rules),
         };
-        let changes = ServerChanges::of(&before, &after);
+        let changes = ServerChangeFlags::between(&before, &after);
 
         let first = self.sent.len() as u32;
         for message in messages {
@@ -375,7 +378,7 @@ impl<'a> StateSpace<'a> {
             self.sent.push(message);
         }
 
-        let result = ServerTransition {
+        let result = CachedServerTransition {
             after: self.intern_server(after),
             changes,
             sent: (first, self.sent.len() as u32),
@@ -391,16 +394,16 @@ impl<'a> StateSpace<'a> {
     }
 
     /// Returns the id of the request that a server would send to the peer `to`, or `NO_ID`.
-    fn request(&mut self, local: u32, to: u8, load: RequestPayload) -> u32 {
-        let key = (local, if load == RequestPayload::Nothing { to | HEARTBEAT_ONLY } else { to });
+    fn next_request_id(&mut self, local: u32, to: u8, load: RequestEntriesMode) -> u32 {
+        let key = (local, if load == RequestEntriesMode::Nothing { to | HEARTBEAT_ONLY } else { to });
         if let Some(&request) = self.requests.get(&key) {
             return request;
         }
 
         let node = &self.server_states.get(local).node;
         let request = ServerId::new(to + 1).and_then(|peer| match load {
-            RequestPayload::All => node.rpc_for(peer),
-            RequestPayload::Nothing => node.heartbeat_for(peer),
+            RequestEntriesMode::All => node.rpc_for(peer),
+            RequestEntriesMode::Nothing => node.heartbeat_for(peer),
         });
         let request = request.map_or(NO_ID, |request| self.intern_message(request));
         self.requests.insert(key, request);
@@ -408,26 +411,39 @@ impl<'a> StateSpace<'a> {
     }
 
     /// Returns the result of a whole RPC, or `None` if the sender has no request or the receiver is down.
-    fn exchange(&mut self, row: &[u32], from: u8, to: u8, load: RequestPayload) -> Option<RpcExchange> {
+    fn exchange(
+        &mut self,
+        row: &[u32],
+        from: u8,
+        to: u8,
+        load: RequestEntriesMode,
+    ) -> Option<CachedRpcExchange> {
         let asker = row[usize::from(from)];
         let asked = row[usize::from(to)];
-        let key = (asker, asked, load == RequestPayload::Nothing);
+        let key = (asker, asked, load == RequestEntriesMode::Nothing);
         if let Some(result) = self.exchanges.get(&key) {
             return (result.request != NO_ID).then_some(*result);
         }
 
-        let request =
-            if self.server_summaries[asked as usize].up { self.request(asker, to, load) } else { NO_ID };
-        let unchanged = ServerChanges::default();
-        let mut result =
-            RpcExchange { request, asked: (asked, unchanged), reply: NO_ID, asker: (asker, unchanged) };
+        let request = if self.server_summaries[asked as usize].up {
+            self.next_request_id(asker, to, load)
+        } else {
+            NO_ID
+        };
+        let unchanged = ServerChangeFlags::default();
+        let mut result = CachedRpcExchange {
+            request,
+            receiver_after: (asked, unchanged),
+            reply: NO_ID,
+            sender_after: (asker, unchanged),
+        };
         if request != NO_ID {
             let received = self.transition(asked, request);
-            result.asked = (received.after, received.changes);
+            result.receiver_after = (received.after, received.changes);
             result.reply = self.reply_in(received, from);
             if result.reply != NO_ID {
                 let received = self.transition(asker, result.reply);
-                result.asker = (received.after, received.changes);
+                result.sender_after = (received.after, received.changes);
             }
         }
 
@@ -436,7 +452,7 @@ impl<'a> StateSpace<'a> {
     }
 
     /// Returns the id of the reply to the server `to` among a transition's messages, or `NO_ID`.
-    fn reply_in(&self, result: ServerTransition, to: u8) -> u32 {
+    fn reply_in(&self, result: CachedServerTransition, to: u8) -> u32 {
         for &message in &self.sent[result.sent.0 as usize..result.sent.1 as usize] {
             let summary = self.message_summaries[message as usize];
             if summary.to == to && !summary.is_request {
@@ -447,7 +463,7 @@ impl<'a> StateSpace<'a> {
     }
 
     /// Delivers a held message and its reply. Returns `false` if the receiver is down.
-    fn release(&mut self, row: &mut Vec<u32>, at: u8) -> bool {
+    fn deliver_held(&mut self, row: &mut Vec<u32>, at: u8) -> bool {
         let message = self.remove_message(row, at);
         let ModelMessageSummary { from, to, is_request, .. } = self.message_summaries[message as usize];
         if !self.server_summaries[row[usize::from(to)] as usize].up {
@@ -485,34 +501,34 @@ impl<'a> StateSpace<'a> {
             return false;
         }
         row[usize::from(at)] = after;
-        self.update_history(row, HistoryUpdate::Misled);
+        self.update_history(row, SafetyHistoryUpdate::Misled);
         true
     }
 
     /// Sets a server's new state, checks the safety properties that its changes affect, and updates the
     /// history.
-    fn set_server(&mut self, row: &mut [u32], at: u8, (after, changes): (u32, ServerChanges)) {
+    fn set_server(&mut self, row: &mut [u32], at: u8, (after, changes): (u32, ServerChangeFlags)) {
         row[usize::from(at)] = after;
         if changes.is_none() {
             return;
         }
 
-        if changes.has(ServerChanges::OVERWRITTEN) {
-            self.update_history(row, HistoryUpdate::Violated(Property::LeaderAppendOnly));
+        if changes.has(ServerChangeFlags::OVERWRITTEN) {
+            self.update_history(row, SafetyHistoryUpdate::Violated(Property::LeaderAppendOnly));
         }
 
-        if changes.has(ServerChanges::LOG) && !self.matches_all_logs(row, after) {
-            self.update_history(row, HistoryUpdate::Violated(Property::LogMatching));
+        if changes.has(ServerChangeFlags::LOG) && !self.matches_all_logs(row, after) {
+            self.update_history(row, SafetyHistoryUpdate::Violated(Property::LogMatching));
         }
 
-        if changes.has(ServerChanges::LEADS) {
-            self.update_history(row, HistoryUpdate::Elected(after));
+        if changes.has(ServerChangeFlags::LEADS) {
+            self.update_history(row, SafetyHistoryUpdate::Elected(after));
         }
-        if changes.has(ServerChanges::COMMITTED) {
-            self.update_history(row, HistoryUpdate::Committed(after));
+        if changes.has(ServerChangeFlags::COMMITTED) {
+            self.update_history(row, SafetyHistoryUpdate::Committed(after));
             for at in 0..self.config.servers {
                 if self.server_summaries[row[at] as usize].leads {
-                    self.update_history(row, HistoryUpdate::Leads(row[at]));
+                    self.update_history(row, SafetyHistoryUpdate::Leads(row[at]));
                 }
             }
         }
@@ -527,7 +543,7 @@ impl<'a> StateSpace<'a> {
     }
 
     /// Applies an update to the history of the state `row`, from the cache if possible.
-    pub(super) fn update_history(&mut self, row: &mut [u32], update: HistoryUpdate) {
+    pub(super) fn update_history(&mut self, row: &mut [u32], update: SafetyHistoryUpdate) {
         let past = &mut row[self.config.servers];
         *past = match self.history_updates.get(&(*past, update)) {
             Some(&known) => known,
@@ -536,7 +552,7 @@ impl<'a> StateSpace<'a> {
     }
 
     #[cold]
-    fn compute_history(&mut self, before: u32, update: HistoryUpdate) -> u32 {
+    fn compute_history(&mut self, before: u32, update: SafetyHistoryUpdate) -> u32 {
         let mut past = (**self.histories.get(before)).clone();
         past.apply(update, |local| self.server_states.get(local));
         let after = self.pools.histories.intern(past);
@@ -557,7 +573,7 @@ impl<'a> StateSpace<'a> {
                 row[..servers].iter().map(|&local| self.server_summaries[local as usize].durable_term);
             let oldest = durable_terms.min().unwrap_or(0);
             if self.history_summary(row).earliest < oldest {
-                self.update_history(row, HistoryUpdate::AllReachedTerm(Term(oldest)));
+                self.update_history(row, SafetyHistoryUpdate::AllReachedTerm(Term(oldest)));
             }
         }
 
@@ -577,7 +593,7 @@ impl<'a> StateSpace<'a> {
     pub(super) fn add_message(&mut self, row: &mut Vec<u32>, message: u32) -> bool {
         let first = self.config.servers + 1;
         if row.len() - first >= usize::from(self.config.bounds.messages_max) {
-            self.bounds_reached.add(BoundKind::Messages);
+            self.bounds_reached.add(SearchBoundKind::Messages);
             return false;
         }
 

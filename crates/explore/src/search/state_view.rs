@@ -1,7 +1,7 @@
 //! Evaluates goals and reads violations on the encoded states of a search.
 
 use super::model_server::ModelServer;
-use super::safety_history::{HistoryUpdate, SafetyHistory};
+use super::safety_history::{SafetyHistory, SafetyHistoryUpdate};
 use super::state_space::StateSpace;
 use crate::check::Property;
 use crate::check::goal::{Goal, GoalContext};
@@ -69,7 +69,7 @@ impl StateSpace<'_> {
         let memory = self.history_summary(row).memory;
         let more = goal.remember(&ModelStateView::new(self, row), memory);
         if more != memory {
-            self.update_history(row, HistoryUpdate::GoalMemory(more));
+            self.update_history(row, SafetyHistoryUpdate::GoalMemory(more));
         }
     }
 
@@ -80,7 +80,7 @@ impl StateSpace<'_> {
             return Set::new();
         }
         let violated = self.history(row).violated.clone();
-        self.update_history(row, HistoryUpdate::ViolationsReported);
+        self.update_history(row, SafetyHistoryUpdate::ViolationsReported);
         violated
     }
 

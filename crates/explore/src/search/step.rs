@@ -6,7 +6,7 @@ use std::fmt;
 
 /// How much happens in one step of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Granularity {
+pub enum SearchStepGranularity {
     /// A request and its reply are one step. A message stays in flight only if a step holds it back.
     #[default]
     Gesture,
@@ -16,7 +16,7 @@ pub enum Granularity {
 
 /// An RPC to send: its sender, its receiver, and whether it is an empty heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct RpcKind {
+pub struct RpcToSend {
     /// The sender: a candidate or a leader.
     pub from: ServerId,
     /// The receiver: a voter or a follower.
@@ -26,17 +26,17 @@ pub struct RpcKind {
     pub heartbeat: bool,
 }
 
-impl RpcKind {
+impl RpcToSend {
     /// Returns the sender's usual RPC: RequestVote, or AppendEntries with all entries from nextIndex.
     #[must_use]
-    pub fn all(from: ServerId, to: ServerId) -> RpcKind {
-        RpcKind { from, to, heartbeat: false }
+    pub fn all(from: ServerId, to: ServerId) -> RpcToSend {
+        RpcToSend { from, to, heartbeat: false }
     }
 
     /// Returns an AppendEntries without entries, even if the follower lacks some.
     #[must_use]
-    pub fn heartbeat(from: ServerId, to: ServerId) -> RpcKind {
-        RpcKind { from, to, heartbeat: true }
+    pub fn heartbeat(from: ServerId, to: ServerId) -> RpcToSend {
+        RpcToSend { from, to, heartbeat: true }
     }
 }
 
@@ -46,25 +46,25 @@ pub enum SearchStep {
     /// The election timer of a follower or candidate fires.
     Timeout(ServerId),
     /// A candidate asks a voter, or a leader sends to a follower; the reply comes back at once.
-    Rpc(RpcKind),
+    Rpc(RpcToSend),
     /// A leader accepts a client command. The number counts the leaders of that term from 0, so that two
     /// leaders of one term get different commands.
     Request(ServerId, u8),
     /// A server crashes, unless it is down already, and restarts from its disk.
     Restart(ServerId),
     /// A request is sent and held in flight.
-    HoldRequest(RpcKind),
+    HoldRequest(RpcToSend),
     /// A request arrives, and its reply is held in flight.
-    HoldReply(RpcKind),
+    HoldReply(RpcToSend),
     /// A held message arrives. If it is a request, its reply arrives too.
     Release(Message),
     /// A leader's nextIndex for a follower is overwritten with a value from 1 to one past the end of its log.
     Mislead(ServerId, ServerId, Index),
     /// A leader's heartbeat timer fires.
     Beat(ServerId),
-    /// A leader sends an empty heartbeat although the follower lacks entries. Only with [`Granularity::Message`].
-    Send(RpcKind),
-    /// A message arrives. With [`Granularity::Gesture`], it is an AppendEntries with only some of the missing
+    /// A leader sends an empty heartbeat although the follower lacks entries. Only with [`SearchStepGranularity::Message`].
+    Send(RpcToSend),
+    /// A message arrives. With [`SearchStepGranularity::Gesture`], it is an AppendEntries with only some of the missing
     /// entries, which the leader sends in the same step. Its reply is lost.
     Deliver(Message),
     /// A message is lost.
@@ -77,15 +77,15 @@ impl SearchStep {
     pub fn describe(&self) -> LocalizedText {
         match self {
             SearchStep::Timeout(server) => say!("goal-step-timeout", server = *server),
-            SearchStep::Rpc(RpcKind { from, to, heartbeat }) => {
+            SearchStep::Rpc(RpcToSend { from, to, heartbeat }) => {
                 say!("goal-step-rpc", from = *from, to = *to, heartbeat = *heartbeat)
             }
             SearchStep::Request(server, _) => say!("goal-step-command", server = *server),
             SearchStep::Restart(server) => say!("goal-step-restart", server = *server),
-            SearchStep::HoldRequest(RpcKind { from, to, heartbeat }) => {
+            SearchStep::HoldRequest(RpcToSend { from, to, heartbeat }) => {
                 say!("goal-step-hold-request", from = *from, to = *to, heartbeat = *heartbeat)
             }
-            SearchStep::HoldReply(RpcKind { from, to, heartbeat }) => {
+            SearchStep::HoldReply(RpcToSend { from, to, heartbeat }) => {
                 say!("goal-step-hold-reply", from = *from, to = *to, heartbeat = *heartbeat)
             }
             SearchStep::Release(message) => {
@@ -99,7 +99,7 @@ impl SearchStep {
                 say!("goal-step-mislead", leader = *leader, follower = *follower, next = *next)
             }
             SearchStep::Beat(server) => say!("goal-step-beat", server = *server),
-            SearchStep::Send(RpcKind { from, to, heartbeat }) => {
+            SearchStep::Send(RpcToSend { from, to, heartbeat }) => {
                 say!("goal-step-send", from = *from, to = *to, heartbeat = *heartbeat)
             }
             SearchStep::Deliver(message) => say!("goal-step-deliver", message = describe_message(message)),

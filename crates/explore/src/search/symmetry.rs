@@ -100,7 +100,7 @@ impl StateSpace<'_> {
                 self.intern_message(message)
             }
             _ => {
-                let number = self.pools.histories.intern(self.histories.get(number).renamed(&name));
+                let number = self.pools.histories.intern(self.histories.get(number).with_permuted_ids(&name));
                 self.cache_history(number);
                 number
             }

@@ -11,7 +11,7 @@ const HEADER_WORDS: usize = 2;
 
 /// The address of a visited state: its shard, and its offset there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct StateAddress {
+pub(super) struct VisitedStateAddress {
     pub(super) shard: u8,
     pub(super) at: u32,
 }
@@ -55,7 +55,7 @@ impl VisitedShard {
     }
 
     /// Adds a state and returns its offset, or `None` if it was already visited.
-    pub(super) fn add(&mut self, hash: u64, row: &[u32], from: StateAddress) -> Option<u32> {
+    pub(super) fn add(&mut self, hash: u64, row: &[u32], from: VisitedStateAddress) -> Option<u32> {
         if self.contains(hash, row) {
             return None;
         }
@@ -77,7 +77,7 @@ impl VisitedShard {
     }
 
     /// Returns the offset of the state that was added last.
-    pub(super) fn last(&self) -> Option<u32> {
+    pub(super) fn last_offset(&self) -> Option<u32> {
         self.last
     }
 
@@ -90,14 +90,14 @@ impl VisitedShard {
     }
 
     /// Returns the address of the state from which the one at this offset was reached.
-    pub(super) fn parent(&self, at: u32) -> StateAddress {
+    pub(super) fn parent(&self, at: u32) -> VisitedStateAddress {
         let block = &self.blocks[at as usize / BLOCK_WORDS];
         let at = at as usize % BLOCK_WORDS;
-        StateAddress { shard: (block[at + 1] >> 16) as u8, at: block[at] }
+        VisitedStateAddress { shard: (block[at + 1] >> 16) as u8, at: block[at] }
     }
 
     /// Returns the offset of the next state in insertion order, if any.
-    pub(super) fn after(&self, at: u32) -> Option<u32> {
+    pub(super) fn next_offset(&self, at: u32) -> Option<u32> {
         let next = at as usize + HEADER_WORDS + self.row(at).len();
         let block = at as usize / BLOCK_WORDS;
         let within = next % BLOCK_WORDS;
@@ -109,12 +109,12 @@ impl VisitedShard {
     }
 
     /// Returns the offset of the first state, if any.
-    pub(super) fn first(&self) -> Option<u32> {
+    pub(super) fn first_offset(&self) -> Option<u32> {
         (!self.blocks.is_empty()).then_some(0)
     }
 
     /// Estimates the shard's size in bytes after `more` rows of about `length` words are added.
-    pub(super) fn bytes(&self, more: usize, length: usize) -> u64 {
+    pub(super) fn estimated_bytes(&self, more: usize, length: usize) -> u64 {
         let blocks = self.blocks.len() + more * (HEADER_WORDS + length) / BLOCK_WORDS;
         let full = self.table.len() + more > self.table.capacity();
         // While a table grows there are two: the old one, and one twice as large.

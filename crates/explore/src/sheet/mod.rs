@@ -1,25 +1,25 @@
 //! The answer sheet: answers to the usual exam questions about a cluster state that the user typed. No answer
 //! depends on a term or a log that the user omitted.
 
-pub(crate) mod construct;
-mod decide_logs;
-mod elections;
-mod entries;
+mod electable_servers;
+mod entry_fates;
+mod log_reachability;
+mod log_repair;
 pub(crate) mod reachability;
-mod repair;
 mod run_builder;
+pub(crate) mod run_to_state;
 pub(crate) mod state_goal;
 
-pub use elections::CandidateOutlook;
-pub use entries::EntryOutlook;
-pub use repair::{LogRepair, RepairRequest};
+pub use electable_servers::ServerElectability;
+pub use entry_fates::EntryOutlook;
+pub use log_repair::{LogRepair, LogRepairRequest};
 
-use crate::i18n::{DefaultNames, LocalizedText, NameStyle, say};
+use crate::i18n::{DefaultNameSpelling, LocalizedText, NameSpellingStyle, say};
 use crate::raft::Rules;
 use crate::search::breadth_first::{SearchConfig, search};
 use crate::search::replay::new_manual_run;
-use crate::search::step::{Granularity, SearchStep};
-use crate::sim::notation::{ServerShorthand, StatePattern, UnreachableReason};
+use crate::search::step::{SearchStep, SearchStepGranularity};
+use crate::sim::notation::{ClusterStatePattern, ServerShorthand, UnreachableReason};
 use reachability::{ReachabilityAnswer, check_reachability};
 use serde::Serialize;
 use state_goal::{crashed, replay_to_state, search_for};
@@ -45,7 +45,7 @@ pub struct AnswerSheet {
     /// Sentences about the values chosen for omitted ones, and about the servers' names.
     pub choices: Vec<String>,
     /// Whether each server could win an election.
-    pub elections: Vec<CandidateOutlook>,
+    pub elections: Vec<ServerElectability>,
     /// Whether each entry is safe, sorted by term and then by index.
     pub entries: Vec<EntryOutlook>,
     /// What the leader of the latest term sends to each follower.
@@ -53,7 +53,7 @@ pub struct AnswerSheet {
     /// The name that was typed for each server. The other fields say S1, S2 and so on.
     pub names: Vec<String>,
     #[serde(skip)]
-    pattern: StatePattern,
+    pattern: ClusterStatePattern,
     /// The steps and objections before formatting, so that they can be shown with the typed names too.
     #[serde(skip)]
     unformatted_steps: Vec<LocalizedText>,
@@ -64,7 +64,7 @@ pub struct AnswerSheet {
 /// A question of the sheet, and its answer in sentences.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct SheetSection {
+pub struct AnswerSheetSection {
     /// The question.
     pub question: LocalizedText,
     /// The sentences of the answer.
@@ -74,13 +74,13 @@ pub struct SheetSection {
 impl AnswerSheet {
     /// Computes the answers for a state that the user typed.
     #[must_use]
-    pub fn of(pattern: &StatePattern) -> AnswerSheet {
+    pub fn of(pattern: &ClusterStatePattern) -> AnswerSheet {
         AnswerSheet::within(pattern, STATES_MAX)
     }
 
     /// Like [`AnswerSheet::of`], with another limit on the states that are searched for a run.
     #[must_use]
-    pub fn within(pattern: &StatePattern, states_max: u64) -> AnswerSheet {
+    pub fn within(pattern: &ClusterStatePattern, states_max: u64) -> AnswerSheet {
         let ReachabilityAnswer { state, steps, objections, choices, .. } = check_reachability(pattern);
         let steps = steps.or_else(|| objections.is_empty().then(|| search_for_steps(&state, states_max))?);
         let steps = steps.and_then(|steps| describe_steps(&state, &steps));
@@ -90,12 +90,12 @@ impl AnswerSheet {
         let is_well_formed = pattern.is_well_formed();
         AnswerSheet {
             can_occur: if objections.is_empty() { steps.as_ref().map(|_| true) } else { Some(false) },
-            steps: format_steps(steps.as_deref().unwrap_or_default(), &DefaultNames),
+            steps: format_steps(steps.as_deref().unwrap_or_default(), &DefaultNameSpelling),
             objections: objections.iter().map(ToString::to_string).collect(),
             choices: choices.into_iter().map(String::from).collect(),
-            entries: if is_well_formed { entries::list_entries(pattern) } else { Vec::new() },
-            repairs: if is_well_formed { repair::list_repairs(pattern, &state) } else { Vec::new() },
-            elections: elections::list_candidates(pattern),
+            entries: if is_well_formed { entry_fates::list_entries(pattern) } else { Vec::new() },
+            repairs: if is_well_formed { log_repair::list_repairs(pattern, &state) } else { Vec::new() },
+            elections: electable_servers::list_candidates(pattern),
             names: pattern.servers.iter().map(|server| server.label().into()).collect(),
             pattern: pattern.clone(),
             unformatted_steps: steps.unwrap_or_default(),
@@ -112,8 +112,9 @@ impl AnswerSheet {
     /// Returns the four questions with their answers, using the user's names for the servers. The run's steps
     /// are not included.
     #[must_use]
-    pub fn sections(&self) -> [SheetSection; 4] {
-        let verdict = say!("sheet-occurs", verdict = verdict(self.can_occur), steps = self.steps.len());
+    pub fn sections(&self) -> [AnswerSheetSection; 4] {
+        let verdict =
+            say!("sheet-occurs", verdict = verdict_selector(self.can_occur), steps = self.steps.len());
         let reasons =
             self.unformatted_objections.iter().map(|reason| self.pattern.describe_objection(reason));
         let occurs = [verdict.into()].into_iter().chain(reasons).chain(self.choices.clone()).collect();
@@ -121,20 +122,20 @@ impl AnswerSheet {
         let section = |question: &str, answers: Vec<LocalizedText>| {
             let answers =
                 if self.pattern.is_well_formed() { answers } else { vec![say!("sheet-no-such-log")] };
-            SheetSection {
+            AnswerSheetSection {
                 question: say!("sheet-question", question),
                 answers: answers.iter().map(|answer| answer.format_with(&self.pattern)).collect(),
             }
         };
 
         [
-            SheetSection { answers: occurs, ..section("occurs", Vec::new()) },
+            AnswerSheetSection { answers: occurs, ..section("occurs", Vec::new()) },
             section(
                 "elections",
                 self.elections.iter().map(|one| one.describe(self.elections.len())).collect(),
             ),
-            section("entries", entries::describe_entries(&self.entries, &self.elections)),
-            section("repairs", repair::describe_repairs(&self.repairs)),
+            section("entries", entry_fates::describe_entries(&self.entries, &self.elections)),
+            section("repairs", log_repair::describe_repairs(&self.repairs)),
         ]
     }
 
@@ -146,24 +147,25 @@ impl AnswerSheet {
 }
 
 /// Returns the selector of a yes, no or unknown answer in the message catalogue.
-fn verdict(known: Option<bool>) -> &'static str {
+fn verdict_selector(known: Option<bool>) -> &'static str {
     known.map_or("unknown", |yes| if yes { "yes" } else { "no" })
 }
 
 fn search_for_steps(state: &[ServerShorthand], states_max: u64) -> Option<Vec<SearchStep>> {
-    let within = SearchConfig { states_max, threads: 1, ..search_for(state, Granularity::Gesture).ok()? };
+    let within =
+        SearchConfig { states_max, threads: 1, ..search_for(state, SearchStepGranularity::Gesture).ok()? };
     search(&within, |_| true).run
 }
 
 /// Describes each step. Returns `None` if the steps do not replay in the simulator.
 fn describe_steps(state: &[ServerShorthand], steps: &[SearchStep]) -> Option<Vec<LocalizedText>> {
     let start = new_manual_run(state.len() as u8, Rules::ALL_ON).ok()?;
-    replay_to_state(start, state, Granularity::Gesture, steps, |_, _| {}).ok()?;
+    replay_to_state(start, state, SearchStepGranularity::Gesture, steps, |_, _| {}).ok()?;
 
     let crashes = crashed(state).map(|server| say!("goal-step-crash", server));
     Some(steps.iter().map(SearchStep::describe).chain(crashes).collect())
 }
 
-fn format_steps(steps: &[LocalizedText], names: &dyn NameStyle) -> Vec<String> {
+fn format_steps(steps: &[LocalizedText], names: &dyn NameSpellingStyle) -> Vec<String> {
     steps.iter().map(|step| format!("{}{}", step.format_with(names), say!("full-stop"))).collect()
 }

@@ -1,12 +1,12 @@
 //! Answers whether Raft can reach a state that the user typed. The page, the npm package and the command line
 //! all use it.
 
-use super::construct::construct_run;
-use super::decide_logs::{ReachabilityVerdict, decide};
+use super::log_reachability::{ReachabilityVerdict, decide_reachability};
+use super::run_to_state::construct_run;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{MAX_SERVERS, RoleName, Term};
 use crate::search::step::SearchStep;
-use crate::sim::notation::{ServerShorthand, StatePattern, UnreachableReason, objections};
+use crate::sim::notation::{ClusterStatePattern, ServerShorthand, UnreachableReason, objections};
 
 /// The maximum number of completions of a partial state that are tried, if its logs alone do not decide it.
 const CHOICES_MAX: usize = 12;
@@ -30,7 +30,7 @@ pub struct ReachabilityAnswer {
 /// Checks whether `pattern` is reachable, without a search over messages. Chooses values for the terms,
 /// commit indexes and servers that the user omitted.
 #[must_use]
-pub fn check_reachability(pattern: &StatePattern) -> ReachabilityAnswer {
+pub fn check_reachability(pattern: &ClusterStatePattern) -> ReachabilityAnswer {
     let mut choices: Vec<LocalizedText> =
         pattern.notes().iter().cloned().chain(describe_names(pattern)).collect();
     let (state, steps, against) = match construct(pattern) {
@@ -59,7 +59,7 @@ pub fn check_reachability(pattern: &StatePattern) -> ReachabilityAnswer {
 }
 
 /// Returns a sentence that maps S1, S2 and so on to the user's names for the servers, if those differ.
-fn describe_names(pattern: &StatePattern) -> Option<LocalizedText> {
+fn describe_names(pattern: &ClusterStatePattern) -> Option<LocalizedText> {
     let renamed: Vec<String> = pattern
         .servers
         .iter()
@@ -70,33 +70,34 @@ fn describe_names(pattern: &StatePattern) -> Option<LocalizedText> {
 }
 
 /// A complete state that matches the pattern, and the steps to it if they could be constructed.
-type ConstructedState = (Vec<ServerShorthand>, Option<Vec<SearchStep>>);
+type CompletedStateWithSteps = (Vec<ServerShorthand>, Option<Vec<SearchStep>>);
 
-fn construct(pattern: &StatePattern) -> Result<ConstructedState, Vec<UnreachableReason>> {
+fn construct(pattern: &ClusterStatePattern) -> Result<CompletedStateWithSteps, Vec<UnreachableReason>> {
     let objections = pattern.objections();
     if !objections.is_empty() {
         return Err(objections);
     }
 
-    // Try [`construct_run`] first: unlike `decide`, it can commit entries.
+    // Try [`construct_run`] first: unlike `decide_reachability`, it can commit entries.
     let by_way = |state: Vec<ServerShorthand>| construct_run(&state).map(|steps| (state, Some(steps)));
     if let Some(found) = by_way(pattern.filled()) {
         return Ok(found);
     }
 
-    match decide(pattern) {
+    match decide_reachability(pattern) {
         ReachabilityVerdict::Reached(state, steps) => Ok((state, Some(steps))),
         ReachabilityVerdict::Impossible(objection) => Err(vec![objection]),
-        ReachabilityVerdict::Undecided => Ok(completions(pattern)
-            .take(CHOICES_MAX)
-            .find_map(by_way)
-            .unwrap_or_else(|| (completions(pattern).next().unwrap_or_else(|| pattern.filled()), None))),
+        ReachabilityVerdict::Undecided => {
+            Ok(matching_complete_states(pattern).take(CHOICES_MAX).find_map(by_way).unwrap_or_else(|| {
+                (matching_complete_states(pattern).next().unwrap_or_else(|| pattern.filled()), None)
+            }))
+        }
     }
 }
 
 /// Constructs a run in the smallest odd-sized cluster that has these servers and more. Returns `None` if
 /// every server's term was given, since such a state describes the whole cluster.
-fn in_larger_cluster(pattern: &StatePattern) -> Option<(Vec<ServerShorthand>, Vec<SearchStep>)> {
+fn in_larger_cluster(pattern: &ClusterStatePattern) -> Option<(Vec<ServerShorthand>, Vec<SearchStep>)> {
     let is_whole = pattern.servers.iter().all(|server| server.term.is_some());
     let sizes = (pattern.servers.len() as u8 + 1..=MAX_SERVERS).filter(|size| !is_whole && size % 2 == 1);
     // If the result only feeds a remark, try one size: large clusters are slow to search.
@@ -108,9 +109,9 @@ fn in_larger_cluster(pattern: &StatePattern) -> Option<(Vec<ServerShorthand>, Ve
 
 /// Returns complete states that match `pattern` and have no objection: first with the lowest possible terms,
 /// then with all servers in the latest term.
-fn completions(pattern: &StatePattern) -> impl Iterator<Item = Vec<ServerShorthand>> {
+fn matching_complete_states(pattern: &ClusterStatePattern) -> impl Iterator<Item = Vec<ServerShorthand>> {
     let committed = pattern.servers.iter().filter_map(|server| server.commit).max().unwrap_or_default();
-    let complete = move |pattern: &StatePattern, later: u64| {
+    let complete = move |pattern: &ClusterStatePattern, later: u64| {
         let mut states = pattern.filled();
         let top = pattern.highest_term().0;
         for (state, typed) in states.iter_mut().zip(&pattern.servers) {

@@ -3,7 +3,7 @@
 use crate::raft::{Index, Message, MessageBody, RoleName, Rules, ServerId, Term};
 use crate::search::model::ModelState;
 use crate::search::model_server::ModelServer;
-use crate::search::step::{RpcKind, SearchStep};
+use crate::search::step::{RpcToSend, SearchStep};
 use crate::sim::notation::ServerShorthand;
 
 const RULES: Rules = Rules::ALL_ON;
@@ -74,7 +74,7 @@ impl ModelRunBuilder {
         if let Some(reply) = self.deliver(request) {
             self.deliver(reply);
         }
-        self.done.push(SearchStep::Rpc(RpcKind::all(from, to)));
+        self.done.push(SearchStep::Rpc(RpcToSend::all(from, to)));
     }
 
     /// Replicates the leader's first `length` entries to a follower. The leader does not get the final reply.
@@ -111,7 +111,7 @@ impl ModelRunBuilder {
             let reply = self.deliver(request)?;
             let has = self.log(to) == log;
             if has && !hears {
-                self.done.push(SearchStep::HoldReply(RpcKind::all(leader, to)));
+                self.done.push(SearchStep::HoldReply(RpcToSend::all(leader, to)));
                 return Some(());
             }
 

@@ -5,8 +5,8 @@ use crate::i18n::say;
 use crate::raft::{Index, RoleName, ServerId};
 use crate::search::breadth_first::SearchConfig;
 use crate::search::model::SearchBounds;
-use crate::search::replay::{StepReplayError, replay};
-use crate::search::step::{Granularity, SearchStep};
+use crate::search::replay::{SearchStepReplayError, replay};
+use crate::search::step::{SearchStep, SearchStepGranularity};
 use crate::sim::Action;
 use crate::sim::notation::{ServerShorthand, write_terms};
 use crate::timeline::Run;
@@ -71,7 +71,10 @@ pub fn extent(states: &[ServerShorthand]) -> (u64, u64) {
 ///
 /// # Errors
 /// A sentence that says why a search can't look for it.
-pub fn search_for(states: &[ServerShorthand], granularity: Granularity) -> Result<SearchConfig, String> {
+pub fn search_for(
+    states: &[ServerShorthand],
+    granularity: SearchStepGranularity,
+) -> Result<SearchConfig, String> {
     let (term_max, log_max) = extent(states);
     let bounds = SearchBounds { term_max, log_max, ..SearchBounds::of(granularity) };
     Ok(SearchConfig { bounds, ..SearchConfig::new(states.len() as u8, granularity, goal_of(states)?) })
@@ -85,14 +88,14 @@ pub fn search_for(states: &[ServerShorthand], granularity: Granularity) -> Resul
 pub fn replay_to_state(
     start: Run,
     states: &[ServerShorthand],
-    granularity: Granularity,
+    granularity: SearchStepGranularity,
     steps: &[SearchStep],
     mut then: impl FnMut(&Run, &str),
-) -> Result<Run, StepReplayError> {
+) -> Result<Run, SearchStepReplayError> {
     let mut words = steps.iter().map(ToString::to_string);
     let mut run = replay(start, granularity, steps, |run| then(run, &words.next().unwrap_or_default()))?;
     for server in crashed(states) {
-        run.act(Action::Crash { server }).map_err(StepReplayError::Refused)?;
+        run.act(Action::Crash { server }).map_err(SearchStepReplayError::Refused)?;
         then(&run, &say!("goal-step-crash", server).to_string());
     }
     Ok(run)

@@ -1,11 +1,11 @@
 //! Short labels for messages and state changes in exported diagrams.
 
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{AppendOutcome, MessageBody, RoleName, SnapshotOutcome};
 use crate::sim::{ClientReply, PacketContent, ServerSummary};
 
 /// Returns the label of a message's arrow.
-pub(super) fn message(content: &PacketContent) -> LocalizedText {
+pub(super) fn message_label(content: &PacketContent) -> LocalizedText {
     let message = match content {
         PacketContent::Request { op, .. } => return say!("format-request", op = op),
         PacketContent::Response { answer, .. } => {
@@ -18,7 +18,7 @@ pub(super) fn message(content: &PacketContent) -> LocalizedText {
         PacketContent::Raft(message) => message,
     };
 
-    let (kind, detail): (&str, TextArgument) = match &message.body {
+    let (kind, detail): (&str, LocalizedTextArgument) = match &message.body {
         MessageBody::RequestVote { .. } => ("requestVote", message.term.into()),
         MessageBody::RequestVoteReply { granted, .. } => {
             (if *granted { "vote" } else { "noVote" }, message.term.into())
@@ -55,7 +55,7 @@ pub(super) fn message(content: &PacketContent) -> LocalizedText {
 }
 
 /// Returns a label if a server's role changed or its commitIndex advanced.
-pub(super) fn change(before: &ServerSummary, after: &ServerSummary) -> Option<LocalizedText> {
+pub(super) fn state_change_label(before: &ServerSummary, after: &ServerSummary) -> Option<LocalizedText> {
     let term = after.term;
     let role = match after.role {
         _ if !after.up => "down",

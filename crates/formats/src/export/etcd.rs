@@ -16,7 +16,7 @@
 //! - The specification has no duplicate messages.
 
 use super::ReplayListener;
-use super::durable_steps::{DurableOrderExporter, ExportedTransition, ReceivedMessage, TransitionWriter};
+use super::durable_order::{DurableOrderExporter, ExportedTransition, ReceivedMessage, SpecTransitionWriter};
 use crate::collections::{Map, Set};
 use crate::i18n::say;
 use crate::raft::{
@@ -349,7 +349,7 @@ impl<W: Write> EtcdTraceWriter<W> {
 
     /// Writes a line for each message sent, and remembers the commitIndex that etcd would put into each
     /// AppendEntries.
-    fn send(
+    fn write_sent_messages(
         &mut self,
         deed: &ExportedTransition,
         view: &EtcdServerState,
@@ -381,7 +381,7 @@ impl<W: Write> EtcdTraceWriter<W> {
     }
 }
 
-impl<W: Write> TransitionWriter for EtcdTraceWriter<W> {
+impl<W: Write> SpecTransitionWriter for EtcdTraceWriter<W> {
     fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
         let note = serde_json::to_string(&String::from(say!("format-etcd-note")))?;
         let time = self.unique_timestamp(0);
@@ -455,7 +455,7 @@ impl<W: Write> TransitionWriter for EtcdTraceWriter<W> {
             self.write_event("Commit", at_us, id, &view, None, None)?;
         }
 
-        self.send(deed, &view, |_| true)?;
+        self.write_sent_messages(deed, &view, |_| true)?;
         self.write_event("Ready", at_us, id, &view, None, None)?;
         view.durable_commit = view.commit;
         if stands {

@@ -21,7 +21,7 @@ pub use crate::compat::export_history::*;
 
 /// Streams the client history of a replayed run as JSON.
 #[derive(Debug)]
-pub struct HistoryExporter<W> {
+pub struct ClientHistoryExporter<W> {
     out: W,
     begun: bool,
     /// The earliest timestamp that the next call or return may get.
@@ -39,10 +39,10 @@ struct OutstandingOperation {
     unanswered: u32,
 }
 
-impl<W: Write> HistoryExporter<W> {
+impl<W: Write> ClientHistoryExporter<W> {
     /// Creates an exporter that writes to `out`.
-    pub fn new(out: W) -> HistoryExporter<W> {
-        HistoryExporter { out, begun: false, next_us: 0, open: Map::new() }
+    pub fn new(out: W) -> ClientHistoryExporter<W> {
+        ClientHistoryExporter { out, begun: false, next_us: 0, open: Map::new() }
     }
 
     fn write(&mut self, operation: &HistoryOperation) -> io::Result<()> {
@@ -52,7 +52,7 @@ impl<W: Write> HistoryExporter<W> {
     }
 
     /// Writes a finished operation, unless it is known to have had no effect.
-    fn finish(&mut self, finished: &FinishedRequest, at_us: u64) -> io::Result<()> {
+    fn write_finished_operation(&mut self, finished: &FinishedRequest, at_us: u64) -> io::Result<()> {
         self.next_us = at_us + 1;
         let open = self.open.remove(&finished.client);
         let Some(operation) = open.and_then(|open| open.operation) else { return Ok(()) };
@@ -93,7 +93,7 @@ impl<W: Write> HistoryExporter<W> {
     }
 }
 
-impl<W: Write> ReplayListener for HistoryExporter<W> {
+impl<W: Write> ReplayListener for ClientHistoryExporter<W> {
     fn remembers(&self) -> usize {
         0
     }
@@ -104,12 +104,12 @@ impl<W: Write> ReplayListener for HistoryExporter<W> {
 
     fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
         let at_us = moment.event.at_us.max(self.next_us);
-        if let Some(op) = proposed(moment.event) {
+        if let Some(op) = directly_proposed_command(moment.event) {
             self.next_us = at_us + 1;
             self.write(&HistoryOperation { client: 0, op: op.clone(), call_us: at_us, done: None })?;
         }
         if let Some(finished) = &moment.event.finished {
-            self.finish(finished, at_us)?;
+            self.write_finished_operation(finished, at_us)?;
         }
         moment.world.clients().iter().try_for_each(|client| self.observe_client(client, at_us))
     }
@@ -126,14 +126,17 @@ impl<W: Write> ReplayListener for HistoryExporter<W> {
 /// Collects the whole history and passes it to a callback at the end, for formats that can't be streamed.
 #[derive(Debug)]
 pub struct BufferedHistoryExporter<F> {
-    history: HistoryExporter<Vec<u8>>,
+    history: ClientHistoryExporter<Vec<u8>>,
     hand_over: Option<F>,
 }
 
 impl<F: FnOnce(&history::ClientHistory) -> io::Result<()>> BufferedHistoryExporter<F> {
     /// Creates an exporter that calls `hand_over` with the complete history.
     pub fn new(hand_over: F) -> BufferedHistoryExporter<F> {
-        BufferedHistoryExporter { history: HistoryExporter::new(Vec::new()), hand_over: Some(hand_over) }
+        BufferedHistoryExporter {
+            history: ClientHistoryExporter::new(Vec::new()),
+            hand_over: Some(hand_over),
+        }
     }
 }
 
@@ -159,7 +162,7 @@ impl<F: FnOnce(&history::ClientHistory) -> io::Result<()>> ReplayListener for Bu
 }
 
 /// Returns the command of an event that proposed it directly to a server, with no client waiting.
-fn proposed(event: &Event) -> Option<&Op> {
+fn directly_proposed_command(event: &Event) -> Option<&Op> {
     match &event.what {
         EventKind::Acted { action: Action::Propose { op, .. }, refused: None } => Some(op),
         _ => None,

@@ -34,7 +34,7 @@ const VARIABLES: [&str; 9] = [
 
 /// The JSON notation for TLA+ values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StateTraceNotation {
+pub enum TlaJsonNotation {
     /// Apalache's Informal Trace Format.
     Itf,
     /// TLC's notation, in which sets and functions look like sequences and records.
@@ -45,7 +45,7 @@ pub enum StateTraceNotation {
 #[derive(Debug)]
 pub struct ItfExporter<W> {
     out: W,
-    notation: StateTraceNotation,
+    notation: TlaJsonNotation,
     states: u64,
     /// Each server's last summary, and its values in the order of [`VARIABLES`].
     servers: Vec<(ServerSummary, [Value; 9])>,
@@ -53,7 +53,7 @@ pub struct ItfExporter<W> {
 
 impl<W: Write> ItfExporter<W> {
     /// Creates an exporter that writes to `out`.
-    pub fn new(out: W, notation: StateTraceNotation) -> ItfExporter<W> {
+    pub fn new(out: W, notation: TlaJsonNotation) -> ItfExporter<W> {
         ItfExporter { out, notation, states: 0, servers: Vec::new() }
     }
 
@@ -61,7 +61,7 @@ impl<W: Write> ItfExporter<W> {
         if self.states > 0 {
             self.out.write_all(b",\n")?;
         }
-        if self.notation == StateTraceNotation::Tlc {
+        if self.notation == TlaJsonNotation::Tlc {
             return self.write_tlc_state();
         }
 
@@ -188,7 +188,7 @@ impl<W: Write> ReplayListener for ItfExporter<W> {
     }
 
     fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
-        if self.notation == StateTraceNotation::Tlc {
+        if self.notation == TlaJsonNotation::Tlc {
             // The list of actions stays empty, since Wavetank's events have no TLA+ names.
             self.out.write_all(b"{\"counterexample\":{\"action\":[],\"state\":[\n")?;
             self.update_variables(world);
@@ -216,8 +216,8 @@ impl<W: Write> ReplayListener for ItfExporter<W> {
 
     fn end(&mut self, _: &World) -> io::Result<()> {
         match self.notation {
-            StateTraceNotation::Itf => self.out.write_all(b"\n]}\n"),
-            StateTraceNotation::Tlc => writeln!(self.out, "\n]}},\"vars\":{}}}", json!(VARIABLES)),
+            TlaJsonNotation::Itf => self.out.write_all(b"\n]}\n"),
+            TlaJsonNotation::Tlc => writeln!(self.out, "\n]}},\"vars\":{}}}", json!(VARIABLES)),
         }
     }
 }

@@ -5,7 +5,7 @@
 //! out and listed in a leading comment. A failed compare-and-set is `:fail`, which only means that it changed
 //! nothing.
 
-use super::history_events::{CallOrReturn, ordered_events, supported_operations};
+use super::calls_and_returns::{CallOrReturn, ordered_events, supported_operations};
 use crate::check::history::{ClientHistory, OperationResult};
 use crate::i18n::{all, say};
 use crate::kv::{KvOutput, Op};

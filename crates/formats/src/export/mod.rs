@@ -6,11 +6,11 @@
 //! **An export is a replay of the recording**, written event by event, so a long run needs no more memory
 //! than a short one.
 
+mod calls_and_returns;
 mod diagram_labels;
-mod durable_steps;
+mod durable_order;
 pub mod etcd;
 pub mod history;
-mod history_events;
 pub mod itf;
 pub mod jepsen;
 pub mod perfetto;
@@ -23,7 +23,7 @@ pub mod trace;
 mod trace_schema;
 
 pub use crate::timeline::event_replay::{
-    EventReplayError, ReplayListener, ReplaySummary, ReplayedEvent, replay_into,
+    EventReplayError, ReplayFinalState, ReplayListener, ReplayedEvent, replay_into,
 };
 pub use plain_text::{TextExporter, describe_event};
 
@@ -32,8 +32,8 @@ use crate::explain::EventFilter;
 use crate::i18n::{LocalizedText, say};
 use crate::timeline::Recording;
 use history::BufferedHistoryExporter;
-use itf::{ItfExporter, StateTraceNotation};
-use sequence::{DiagramDialect, LINES_MAX, SequenceDiagramExporter};
+use itf::{ItfExporter, TlaJsonNotation};
+use sequence::{LINES_MAX, SequenceDiagramDialect, SequenceDiagramExporter};
 use serde::{Deserialize, Serialize};
 use std::io::Write;
 
@@ -69,7 +69,7 @@ pub enum ExportFormat {
     /// A sequence diagram.
     Sequence {
         /// The syntax of the diagram.
-        dialect: DiagramDialect,
+        dialect: SequenceDiagramDialect,
         /// The simulated time at which the diagram starts, in microseconds.
         from_us: u64,
     },
@@ -83,8 +83,8 @@ impl ExportFormat {
         ExportFormat::History,
         ExportFormat::Shiviz,
         ExportFormat::Perfetto,
-        ExportFormat::Sequence { dialect: DiagramDialect::Mermaid, from_us: 0 },
-        ExportFormat::Sequence { dialect: DiagramDialect::Plantuml, from_us: 0 },
+        ExportFormat::Sequence { dialect: SequenceDiagramDialect::Mermaid, from_us: 0 },
+        ExportFormat::Sequence { dialect: SequenceDiagramDialect::Plantuml, from_us: 0 },
         ExportFormat::Jepsen,
         ExportFormat::Porcupine,
         ExportFormat::Etcd,
@@ -111,10 +111,10 @@ impl ExportFormat {
             ExportFormat::Tlc => ("tlc", "trace.tlc.json", JSON),
             ExportFormat::Tla => ("tla", tla::FILE, TEXT),
             ExportFormat::Perfetto => ("perfetto", "perfetto.json", JSON),
-            ExportFormat::Sequence { dialect: DiagramDialect::Mermaid, .. } => {
+            ExportFormat::Sequence { dialect: SequenceDiagramDialect::Mermaid, .. } => {
                 ("mermaid", "sequence.mmd", TEXT)
             }
-            ExportFormat::Sequence { dialect: DiagramDialect::Plantuml, .. } => {
+            ExportFormat::Sequence { dialect: SequenceDiagramDialect::Plantuml, .. } => {
                 ("plantuml", "sequence.puml", TEXT)
             }
         }
@@ -144,7 +144,7 @@ impl ExportFormat {
                 Box::new(TextExporter::new(out, move |sentence| filter.passes(sentence)))
             }
             ExportFormat::Trace => Box::new(trace::TraceExporter::new(out)),
-            ExportFormat::History => Box::new(history::HistoryExporter::new(out)),
+            ExportFormat::History => Box::new(history::ClientHistoryExporter::new(out)),
             ExportFormat::Jepsen => {
                 Box::new(BufferedHistoryExporter::new(move |history: &clients::ClientHistory| {
                     jepsen::write(history, out)
@@ -159,8 +159,8 @@ impl ExportFormat {
                 Box::new(shiviz::ShivizExporter::new(out, |moment| describe_event(moment).to_string()))
             }
             ExportFormat::Etcd => Box::new(etcd::etcd(out)),
-            ExportFormat::Itf => Box::new(ItfExporter::new(out, StateTraceNotation::Itf)),
-            ExportFormat::Tlc => Box::new(ItfExporter::new(out, StateTraceNotation::Tlc)),
+            ExportFormat::Itf => Box::new(ItfExporter::new(out, TlaJsonNotation::Itf)),
+            ExportFormat::Tlc => Box::new(ItfExporter::new(out, TlaJsonNotation::Tlc)),
             ExportFormat::Tla => Box::new(tla::tla(out)),
             ExportFormat::Perfetto => Box::new(perfetto::PerfettoExporter::new(out)),
             ExportFormat::Sequence { dialect, from_us } => {

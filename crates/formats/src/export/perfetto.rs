@@ -114,7 +114,7 @@ impl<W: Write> PerfettoExporter<W> {
         let category = if matches!(content, PacketContent::Raft(_)) { "message" } else { "request" };
         let length_us = event.at_us - name.sent_us;
         self.write(&json!({
-            "ph": "X", "cat": category, "name": diagram_labels::message(content).to_string(), "ts": name.sent_us, "dur": length_us,
+            "ph": "X", "cat": category, "name": diagram_labels::message_label(content).to_string(), "ts": name.sent_us, "dur": length_us,
             "pid": pid, "tid": tid, "args": { "message": name.to_string(), "event": event.id },
         }))
     }

@@ -2,7 +2,7 @@
 
 use super::{ReplayListener, ReplayedEvent};
 use crate::explain::{EventSentence, TraceContext, sentence};
-use crate::i18n::{TextArgument, all, say};
+use crate::i18n::{LocalizedTextArgument, all, say};
 use crate::sim::World;
 use crate::timeline::Recording;
 use std::io::{self, Write};
@@ -40,7 +40,7 @@ impl<W: Write, F: Fn(&EventSentence) -> bool> ReplayListener for TextExporter<W,
     fn begin(&mut self, recording: &Recording, world: &World) -> io::Result<()> {
         let servers = world.servers().len();
         let seed = recording.setup.seed;
-        let end = TextArgument::Time(recording.end.at_us);
+        let end = LocalizedTextArgument::Time(recording.end.at_us);
         writeln!(self.out, "{}", say!("deed-told", servers, seed = seed.to_string(), end))?;
         let off: Vec<_> = recording.setup.rules_off.off().map(|rule| rule.name()).collect();
         if !off.is_empty() {

@@ -7,7 +7,7 @@
 //! - Porcupine rejects a call without a return. So an unanswered write returns after everything else, and is
 //!   marked in its metadata. Unanswered reads are left out.
 
-use super::history_events::supported_operations;
+use super::calls_and_returns::supported_operations;
 use crate::check::history::{ClientHistory, OperationResult};
 use crate::i18n::{LocalizedText, all, say};
 use crate::import::history::UNANSWERED;

@@ -4,7 +4,7 @@
 use super::diagram_labels::{self, on_one_line};
 use super::{ReplayListener, ReplayedEvent};
 use crate::collections::Set;
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::sim::{Endpoint, EventKind, PacketContent, Server, ServerSummary, World};
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
@@ -23,7 +23,7 @@ const TEXT_MAX: usize = 100;
 /// The syntax of a sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum DiagramDialect {
+pub enum SequenceDiagramDialect {
     /// For Mermaid (mermaid.js.org).
     Mermaid,
     /// For PlantUML (plantuml.com).
@@ -35,9 +35,9 @@ pub enum DiagramDialect {
 #[derive(Debug)]
 pub struct SequenceDiagramExporter<W, F> {
     out: W,
-    dialect: DiagramDialect,
+    dialect: SequenceDiagramDialect,
     from_us: u64,
-    words: F,
+    describe_action: F,
     servers: Vec<ServerSummary>,
     /// The diagram's lines, each with the client that it involves, if any.
     lines: VecDeque<(String, Option<Endpoint>)>,
@@ -47,12 +47,17 @@ pub struct SequenceDiagramExporter<W, F> {
 
 impl<W: Write, F: Fn(ReplayedEvent) -> String> SequenceDiagramExporter<W, F> {
     /// Creates an exporter for the events from `from_us` on.
-    pub fn new(out: W, dialect: DiagramDialect, from_us: u64, words: F) -> SequenceDiagramExporter<W, F> {
+    pub fn new(
+        out: W,
+        dialect: SequenceDiagramDialect,
+        from_us: u64,
+        words: F,
+    ) -> SequenceDiagramExporter<W, F> {
         SequenceDiagramExporter {
             out,
             dialect,
             from_us,
-            words,
+            describe_action: words,
             servers: Vec::new(),
             lines: VecDeque::new(),
             dropped_lines: 0,
@@ -70,27 +75,27 @@ impl<W: Write, F: Fn(ReplayedEvent) -> String> SequenceDiagramExporter<W, F> {
     fn message(&mut self, from: Endpoint, to: Endpoint, text: &str, arrives: bool, reply: bool) {
         let text = self.dialect.escape(text);
         let arrow = match (self.dialect, arrives, reply) {
-            (DiagramDialect::Mermaid, true, false) => "->>",
-            (DiagramDialect::Mermaid, true, true) => "-->>",
-            (DiagramDialect::Mermaid, false, false) => "-x",
-            (DiagramDialect::Mermaid, false, true) => "--x",
-            (DiagramDialect::Plantuml, true, false) => "->",
-            (DiagramDialect::Plantuml, true, true) => "-->",
-            (DiagramDialect::Plantuml, false, false) => "->x",
-            (DiagramDialect::Plantuml, false, true) => "-->x",
+            (SequenceDiagramDialect::Mermaid, true, false) => "->>",
+            (SequenceDiagramDialect::Mermaid, true, true) => "-->>",
+            (SequenceDiagramDialect::Mermaid, false, false) => "-x",
+            (SequenceDiagramDialect::Mermaid, false, true) => "--x",
+            (SequenceDiagramDialect::Plantuml, true, false) => "->",
+            (SequenceDiagramDialect::Plantuml, true, true) => "-->",
+            (SequenceDiagramDialect::Plantuml, false, false) => "->x",
+            (SequenceDiagramDialect::Plantuml, false, true) => "-->x",
         };
         let client = [from, to].into_iter().find(|end| end.server().is_none());
         self.line(format!("{from}{arrow}{to}: {text}"), client);
     }
 
     fn note(&mut self, over: &str, at_us: u64, text: &str) {
-        let text = self.dialect.escape(&format!("{}: {text}", TextArgument::Moment(at_us)));
-        let note = if self.dialect == DiagramDialect::Mermaid { "Note" } else { "note" };
+        let text = self.dialect.escape(&format!("{}: {text}", LocalizedTextArgument::Moment(at_us)));
+        let note = if self.dialect == SequenceDiagramDialect::Mermaid { "Note" } else { "note" };
         self.line(format!("{note} over {over}: {text}"), None);
     }
 }
 
-impl DiagramDialect {
+impl SequenceDiagramDialect {
     /// Shortens a label, and escapes the characters that this dialect treats as markup.
     fn escape(self, text: &str) -> String {
         let text = crate::spelling::shortened_to(TEXT_MAX, on_one_line(text));
@@ -100,13 +105,13 @@ impl DiagramDialect {
             let is_doubled =
                 || "*_-/[]{}\"^=".contains(letter) && text.contains(&format!("{letter}{letter}"));
             match (self, letter) {
-                (DiagramDialect::Plantuml, _) if is_doubled() => {
+                (SequenceDiagramDialect::Plantuml, _) if is_doubled() => {
                     safe.push_str(&format!("<U+{:04X}>", u32::from(letter)))
                 }
-                (DiagramDialect::Mermaid, '#' | ';' | '<' | '>' | '&' | '"' | '%' | '$' | '`') => {
+                (SequenceDiagramDialect::Mermaid, '#' | ';' | '<' | '>' | '&' | '"' | '%' | '$' | '`') => {
                     safe.push_str(&format!("#{};", u32::from(letter)));
                 }
-                (DiagramDialect::Plantuml, '\\' | '~' | '<' | '>' | '&' | '%') => {
+                (SequenceDiagramDialect::Plantuml, '\\' | '~' | '<' | '>' | '&' | '%') => {
                     safe.push_str(&format!("<U+{:04X}>", u32::from(letter)))
                 }
                 _ => safe.push(letter),
@@ -146,7 +151,7 @@ impl<W: Write, F: Fn(ReplayedEvent) -> String> ReplayListener for SequenceDiagra
                 self.message(
                     message.from,
                     message.to,
-                    &diagram_labels::message(content).to_string(),
+                    &diagram_labels::message_label(content).to_string(),
                     arrives,
                     reply,
                 );
@@ -157,7 +162,7 @@ impl<W: Write, F: Fn(ReplayedEvent) -> String> ReplayListener for SequenceDiagra
                     (None, 1) => "S1".into(),
                     (None, last) => format!("S1,S{last}"),
                 };
-                let words = (self.words)(moment);
+                let words = (self.describe_action)(moment);
                 self.note(&over, event.at_us, &words);
                 return Ok(());
             }
@@ -165,7 +170,8 @@ impl<W: Write, F: Fn(ReplayedEvent) -> String> ReplayListener for SequenceDiagra
         }
 
         for (id, after) in world.ids().zip(self.servers.clone()) {
-            let changed = before.get(id.slot()).and_then(|before| diagram_labels::change(before, &after));
+            let changed =
+                before.get(id.slot()).and_then(|before| diagram_labels::state_change_label(before, &after));
             if let Some(change) = changed {
                 self.note(&id.to_string(), event.at_us, &change.to_string());
             }
@@ -175,8 +181,8 @@ impl<W: Write, F: Fn(ReplayedEvent) -> String> ReplayListener for SequenceDiagra
 
     fn end(&mut self, _: &World) -> io::Result<()> {
         let (begin, end, remark) = match self.dialect {
-            DiagramDialect::Mermaid => ("sequenceDiagram", "", "%%"),
-            DiagramDialect::Plantuml => ("@startuml", "@enduml\n", "'"),
+            SequenceDiagramDialect::Mermaid => ("sequenceDiagram", "", "%%"),
+            SequenceDiagramDialect::Plantuml => ("@startuml", "@enduml\n", "'"),
         };
         writeln!(self.out, "{begin}")?;
         if self.dropped_lines > 0 {

@@ -26,7 +26,7 @@ pub type EndpointVectorClock = Map<Endpoint, u64>;
 #[derive(Debug)]
 pub struct ShivizExporter<W, F> {
     out: W,
-    words: F,
+    describe_event: F,
     clocks: Map<Endpoint, EndpointVectorClock>,
     /// The vector clocks of messages in flight, and of delivered ones that are not pruned yet.
     carried: Map<PacketName, EndpointVectorClock>,
@@ -37,7 +37,7 @@ pub struct ShivizExporter<W, F> {
 impl<W: Write, F: Fn(ReplayedEvent) -> String> ShivizExporter<W, F> {
     /// Creates an exporter that writes to `out`.
     pub fn new(out: W, words: F) -> ShivizExporter<W, F> {
-        ShivizExporter { out, words, clocks: Map::new(), carried: Map::new(), clear_at: 1000 }
+        ShivizExporter { out, describe_event: words, clocks: Map::new(), carried: Map::new(), clear_at: 1000 }
     }
 
     /// Forgets the clocks of messages that nobody can receive any more.
@@ -47,14 +47,14 @@ impl<W: Write, F: Fn(ReplayedEvent) -> String> ShivizExporter<W, F> {
         }
         let waiting = world.servers().iter().flat_map(|server| &server.inbox);
         let on_way = world.network().packets().chain(waiting);
-        let on_way = Set::from_iter(on_way.map(|packet| original(packet.name)));
+        let on_way = Set::from_iter(on_way.map(|packet| original_packet_name(packet.name)));
         self.carried.retain(|name, _| on_way.contains(name));
         self.clear_at = 1000 + 2 * self.carried.len();
     }
 
     /// Advances a host's clock by one event, merging the clock of a received message. Returns the new clock.
-    fn tick(&mut self, host: Endpoint, received: Option<PacketName>) -> EndpointVectorClock {
-        let carried = received.and_then(|name| self.carried.get(&original(name)));
+    fn advance_clock(&mut self, host: Endpoint, received: Option<PacketName>) -> EndpointVectorClock {
+        let carried = received.and_then(|name| self.carried.get(&original_packet_name(name)));
         let clock = self.clocks.get_or_insert(host, EndpointVectorClock::new());
         for (&other, &count) in carried.into_iter().flatten() {
             let known = clock.get_or_insert(other, 0);
@@ -83,21 +83,21 @@ impl<W: Write, F: Fn(ReplayedEvent) -> String> ReplayListener for ShivizExporter
             _ => None,
         };
 
-        let clock = self.tick(host, received);
+        let clock = self.advance_clock(host, received);
         let line = serde_json::to_string(&clock)?;
         for &name in moment.event.sent.iter() {
-            self.carried.insert(original(name), clock.clone());
+            self.carried.insert(original_packet_name(name), clock.clone());
         }
         self.prune_message_clocks(moment.world);
 
         // Users' keys and values may contain line breaks, but an event must be one line.
-        let words = super::diagram_labels::on_one_line(&(self.words)(moment));
+        let words = super::diagram_labels::on_one_line(&(self.describe_event)(moment));
         writeln!(self.out, "{host} {line}\n{words}")
     }
 }
 
 /// All copies of a message carry the same clock.
-fn original(name: PacketName) -> PacketName {
+fn original_packet_name(name: PacketName) -> PacketName {
     PacketName { copy: 0, ..name }
 }
 

@@ -10,7 +10,7 @@
 //! - The terms of a log's entries are compared after each change of that log.
 
 use super::ReplayListener;
-use super::durable_steps::{DurableOrderExporter, ExportedTransition, ReceivedMessage, TransitionWriter};
+use super::durable_order::{DurableOrderExporter, ExportedTransition, ReceivedMessage, SpecTransitionWriter};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{AppendOutcome, Message, MessageBody, RoleName, ServerId, Term};
 use crate::sim::{ServerSummary, World};
@@ -145,7 +145,7 @@ fn tla_boolean(flag: bool) -> &'static str {
     if flag { "TRUE" } else { "FALSE" }
 }
 
-impl<W: Write> TransitionWriter for TlaModuleWriter<W> {
+impl<W: Write> SpecTransitionWriter for TlaModuleWriter<W> {
     fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
         self.servers = world.servers().iter().map(crate::sim::Server::summary).collect();
         let servers: Vec<String> = world.ids().map(|id| format!("\"{id}\"")).collect();

@@ -1,6 +1,8 @@
 //! Exports a run in Wavetank's own trace format: one line of JSON for the setup, then one for each event.
 
-use super::trace_schema::{LogTerms, TraceDiskWrite, TraceGuard, TraceMessage, TraceServerState};
+use super::trace_schema::{
+    RunLengthLogTerms, TraceDiskWrite, TraceMessage, TraceRuleCheck, TraceServerState,
+};
 use super::{ReplayListener, ReplayedEvent};
 use crate::collections;
 use crate::collections::Map;
@@ -27,7 +29,7 @@ pub const VERSION: u32 = 1;
 pub struct TraceExporter<W> {
     out: W,
     /// Each server's last known log terms and state.
-    known: Vec<(LogTerms, ServerSummary)>,
+    known: Vec<(RunLengthLogTerms, ServerSummary)>,
 }
 
 /// The first line of a trace.
@@ -57,7 +59,7 @@ struct TraceEventLine<'a> {
     causes: Vec<EventId>,
     #[serde(flatten)]
     what: TraceEventDetails<'a>,
-    guards: Vec<TraceGuard>,
+    guards: Vec<TraceRuleCheck>,
     wrote: Vec<TraceDiskWrite>,
     sent: Vec<TraceMessage<'a>>,
     waiting: u32,
@@ -75,7 +77,7 @@ struct TraceEventDetails<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     action: Option<&'a Action>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    refused: Option<TraceRefusal<'a>>,
+    refused: Option<TraceActionRefusal<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     timer: Option<Timer>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -94,7 +96,7 @@ struct TraceEventDetails<'a> {
 
 /// Why an action was refused, as data and as a sentence.
 #[derive(Serialize)]
-struct TraceRefusal<'a> {
+struct TraceActionRefusal<'a> {
     why: &'a ActionRefusal,
     sentence: String,
 }
@@ -103,7 +105,7 @@ fn details(what: &EventKind) -> (&'static str, TraceEventDetails<'_>) {
     let none = TraceEventDetails::default();
     match what {
         EventKind::Acted { action, refused } => {
-            let refused = refused.as_ref().map(|why| TraceRefusal { why, sentence: why.to_string() });
+            let refused = refused.as_ref().map(|why| TraceActionRefusal { why, sentence: why.to_string() });
             ("acted", TraceEventDetails { action: Some(action), refused, ..none })
         }
         EventKind::Fired { timer } => ("fired", TraceEventDetails { timer: Some(*timer), ..none }),
@@ -148,7 +150,7 @@ impl<W: Write> TraceExporter<W> {
             let own = event.server == Some(id);
             let log = server.node.log();
             match self.known.get_mut(id.slot()) {
-                None => self.known.push((LogTerms::of(log), now)),
+                None => self.known.push((RunLengthLogTerms::of(log), now)),
                 Some((terms, summary)) => {
                     let changed = *summary != now;
                     if let Some(from) = log_changed_from(event, own, changed) {
@@ -190,7 +192,7 @@ impl<W: Write> ReplayListener for TraceExporter<W> {
 
     fn begin(&mut self, recording: &Recording, world: &World) -> io::Result<()> {
         let servers = world.servers().iter();
-        self.known = servers.clone().map(|s| (LogTerms::of(s.node.log()), s.summary())).collect();
+        self.known = servers.clone().map(|s| (RunLengthLogTerms::of(s.node.log()), s.summary())).collect();
         let states = Map::from_iter(servers.map(|server| (server.node.id(), self.state(server))));
         let mut packets: Vec<_> = world.network().packets().collect();
         collections::sort_by_key(&mut packets, |packet| packet.name);
@@ -221,9 +223,9 @@ impl<W: Write> ReplayListener for TraceExporter<W> {
             server: event.server,
             causes: causes(event),
             what,
-            guards: event.guards.iter().map(TraceGuard::of).collect(),
+            guards: event.guards.iter().map(TraceRuleCheck::of).collect(),
             wrote: own.map_or_else(Vec::new, |server| requested_writes(server, event)),
-            sent: event.sent.iter().filter_map(|&name| sent(world.network(), name, event)).collect(),
+            sent: event.sent.iter().filter_map(|&name| sent_message(world.network(), name, event)).collect(),
             waiting: event.waiting,
             finished: event.finished.as_deref(),
             state: own.map(|server| self.state(server)),
@@ -249,7 +251,7 @@ fn requested_writes(server: &Server, event: &Event) -> Vec<TraceDiskWrite> {
 
 /// Returns a message that `event` put on the network, even if it will be lost. A duplicate, or a message that
 /// waited for the disk, also names the earlier event that created it.
-fn sent<'a>(network: &'a Network, name: PacketName, event: &Event) -> Option<TraceMessage<'a>> {
+fn sent_message<'a>(network: &'a Network, name: PacketName, event: &Event) -> Option<TraceMessage<'a>> {
     let packet = network.packet(name)?;
     let mut message = TraceMessage::new(name, &packet.content);
     message.written = Some(packet.cause).filter(|&cause| cause < event.id);

@@ -295,7 +295,7 @@ impl TraceDiskWrite {
 
 /// A condition of the protocol that a server evaluated, with its rule, operands and result.
 #[derive(Serialize)]
-pub(super) struct TraceGuard {
+pub(super) struct TraceRuleCheck {
     rule: Rule,
     section: &'static str,
     on: bool,
@@ -304,23 +304,23 @@ pub(super) struct TraceGuard {
     right: GuardValue,
 }
 
-impl TraceGuard {
-    pub(super) fn of(guard: &crate::raft::Guard) -> TraceGuard {
+impl TraceRuleCheck {
+    pub(super) fn of(guard: &crate::raft::Guard) -> TraceRuleCheck {
         let crate::raft::Guard { rule, on, held, left, right } = *guard;
-        TraceGuard { rule, section: rule.section(), on, held, left, right }
+        TraceRuleCheck { rule, section: rule.section(), on, held, left, right }
     }
 }
 
 /// The terms of a log's entries, run-length encoded so that trace lines don't grow with the log.
 #[derive(Clone, Debug, Serialize)]
-pub(super) struct LogTerms {
+pub(super) struct RunLengthLogTerms {
     first: Index,
     terms: Vec<(Term, u64)>,
 }
 
-impl LogTerms {
-    pub(super) fn of(log: &Log) -> LogTerms {
-        let mut terms = LogTerms { first: log.first_index(), terms: Vec::new() };
+impl RunLengthLogTerms {
+    pub(super) fn of(log: &Log) -> RunLengthLogTerms {
+        let mut terms = RunLengthLogTerms { first: log.first_index(), terms: Vec::new() };
         terms.update_from(log, log.first_index());
         terms
     }
@@ -365,7 +365,7 @@ pub(super) struct TraceServerState<'a> {
     term: Term,
     voted_for: Option<ServerId>,
     leader: Option<ServerId>,
-    log: &'a LogTerms,
+    log: &'a RunLengthLogTerms,
     durable: Index,
     commit_index: Index,
     last_applied: Index,
@@ -379,7 +379,7 @@ pub(super) struct TraceServerState<'a> {
 }
 
 impl<'a> TraceServerState<'a> {
-    pub(super) fn of(server: &'a Server, log: &'a LogTerms) -> TraceServerState<'a> {
+    pub(super) fn of(server: &'a Server, log: &'a RunLengthLogTerms) -> TraceServerState<'a> {
         let node = &server.node;
         let peers = || {
             let members = node.configuration().members().iter();

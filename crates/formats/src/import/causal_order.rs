@@ -9,7 +9,7 @@ use super::cluster_log::{
     ServerIndex,
 };
 use super::file_facts::FactSequence;
-use super::leaders::LeadersByTerm;
+use super::leaders_by_term::LeadersByTerm;
 use std::collections::{BTreeMap, HashMap};
 
 /// The index of a fact's sequence, and the fact's index within it.
@@ -20,7 +20,7 @@ const NOISE_US: i64 = 100_000;
 
 /// An event that facts in other files may depend on.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum CausalEvent<'a> {
+enum CausalDependencyKey<'a> {
     /// A server became a candidate in a term.
     BecameCandidate(ServerIndex, u64),
     /// A server voted in a term.
@@ -40,7 +40,7 @@ enum CausalEvent<'a> {
 }
 
 /// Returns all facts in causal order, and the clock corrections that this required.
-pub(super) fn ordered(
+pub(super) fn order_causally(
     mut strands: Vec<FactSequence>,
     files: &[ImportedFile],
 ) -> (Vec<LogFact>, Vec<ClockCorrection>) {
@@ -49,7 +49,7 @@ pub(super) fn ordered(
         return (std::mem::take(&mut alone.facts), Vec::new());
     }
 
-    let shifts = shifts(&strands, files);
+    let shifts = clock_offsets(&strands, files);
     let mut clocks: Vec<ClockCorrection> = Vec::new();
     for (strand, by_us) in strands.iter_mut().zip(shifts) {
         if by_us == 0 {
@@ -61,29 +61,33 @@ pub(super) fn ordered(
         clocks.extend(strand.owner.map(|server| ClockCorrection { server, by_us }));
     }
 
-    let places = merged(&strands, files);
+    let places = merge_order(&strands, files);
     let mut rest: Vec<_> = strands.into_iter().map(|strand| strand.facts.into_iter()).collect();
     (places.into_iter().filter_map(|strand| rest[strand].next()).collect(), clocks)
 }
 
 /// An index from each causal event to the first fact that reports it.
-struct CausalIndex<'a> {
+struct CausalDependencyIndex<'a> {
     sequences: &'a [FactSequence],
     leaders: LeadersByTerm,
-    first: HashMap<CausalEvent<'a>, FactPosition>,
+    first: HashMap<CausalDependencyKey<'a>, FactPosition>,
     /// Votes without a timestamp, by candidate and term. They must precede that candidate's victory.
     votes: HashMap<(ServerIndex, u64), Vec<FactPosition>>,
 }
 
-impl<'a> CausalIndex<'a> {
-    fn of(strands: &'a [FactSequence], files: &[ImportedFile]) -> CausalIndex<'a> {
-        let leaders = LeadersByTerm::of(strands.iter().flat_map(|strand| &strand.facts), files);
-        let mut causes =
-            CausalIndex { sequences: strands, leaders, first: HashMap::new(), votes: HashMap::new() };
+impl<'a> CausalDependencyIndex<'a> {
+    fn of(strands: &'a [FactSequence], files: &[ImportedFile]) -> CausalDependencyIndex<'a> {
+        let leaders = LeadersByTerm::from_facts(strands.iter().flat_map(|strand| &strand.facts), files);
+        let mut causes = CausalDependencyIndex {
+            sequences: strands,
+            leaders,
+            first: HashMap::new(),
+            votes: HashMap::new(),
+        };
         for (number, strand) in strands.iter().enumerate() {
             let mut term = 0;
             for (at, fact) in strand.facts.iter().enumerate() {
-                term = term.max(fact.what.term().unwrap_or(0));
+                term = term.max(fact.what.proven_term().unwrap_or(0));
                 causes.note(fact, term, strand.owner, (number, at));
             }
         }
@@ -96,36 +100,36 @@ impl<'a> CausalIndex<'a> {
             self.first.entry(cause).or_insert(place);
         };
         let own = owner.is_none_or(|owner| owner == server);
-        if let (Some(term), Some(_), true) = (fact.what.term(), fact.at_us, own) {
-            first(CausalEvent::ReachedTerm(server, term));
+        if let (Some(term), Some(_), true) = (fact.what.proven_term(), fact.at_us, own) {
+            first(CausalDependencyKey::ReachedTerm(server, term));
         }
 
         match &fact.what {
             LogFactKind::Role { role: ImportedRole::Candidate, term } => {
-                first(CausalEvent::BecameCandidate(server, *term))
+                first(CausalDependencyKey::BecameCandidate(server, *term))
             }
             LogFactKind::Role { role: ImportedRole::Leader, term } => {
-                first(CausalEvent::LeaderElected(*term))
+                first(CausalDependencyKey::LeaderElected(*term))
             }
             LogFactKind::Vote { term, candidate, .. } if own => {
                 if *candidate == server {
-                    first(CausalEvent::BecameCandidate(server, *term));
+                    first(CausalDependencyKey::BecameCandidate(server, *term));
                 }
-                first(CausalEvent::Voted(server, *term));
+                first(CausalDependencyKey::Voted(server, *term));
                 if fact.at_us.is_none() && *candidate != server {
                     self.votes.entry((*candidate, *term)).or_default().push(place);
                 }
             }
             LogFactKind::Entry { last, .. } if self.leaders.leads(server, last.term) => {
-                first(CausalEvent::Appended(*last))
+                first(CausalDependencyKey::Appended(*last))
             }
             LogFactKind::Commit { index } if self.leaders.leads(server, now) => {
-                first(CausalEvent::Committed(*index))
+                first(CausalDependencyKey::Committed(*index))
             }
-            LogFactKind::Sent { message } => first(CausalEvent::Sent(message)),
+            LogFactKind::Sent { message } => first(CausalDependencyKey::Sent(message)),
             LogFactKind::Event { clock, .. } => {
                 let count = clock.iter().find(|(other, _)| *other == server).map_or(0, |(_, count)| *count);
-                first(CausalEvent::Happened(server, count));
+                first(CausalDependencyKey::Happened(server, count));
             }
             _ => {}
         }
@@ -142,25 +146,25 @@ impl<'a> CausalIndex<'a> {
             }
         };
         let mut need = |cause| self.first.get(&cause).copied().into_iter().for_each(&mut see);
-        if let (Some(term), None) = (fact.what.term(), fact.at_us) {
-            need(CausalEvent::ReachedTerm(server, term));
+        if let (Some(term), None) = (fact.what.proven_term(), fact.at_us) {
+            need(CausalDependencyKey::ReachedTerm(server, term));
         }
 
         match &fact.what {
-            LogFactKind::Vote { term, .. } if !own => need(CausalEvent::Voted(server, *term)),
+            LogFactKind::Vote { term, .. } if !own => need(CausalDependencyKey::Voted(server, *term)),
             LogFactKind::Vote { term, candidate, .. } => {
-                need(CausalEvent::BecameCandidate(*candidate, *term))
+                need(CausalDependencyKey::BecameCandidate(*candidate, *term))
             }
-            LogFactKind::Follows { term, .. } => need(CausalEvent::LeaderElected(*term)),
+            LogFactKind::Follows { term, .. } => need(CausalDependencyKey::LeaderElected(*term)),
             LogFactKind::Entry { last, .. } if self.leaders.leads(server, last.term) => {
-                need(CausalEvent::LeaderElected(last.term))
+                need(CausalDependencyKey::LeaderElected(last.term))
             }
-            LogFactKind::Entry { last, .. } => need(CausalEvent::Appended(*last)),
-            LogFactKind::Commit { index } => need(CausalEvent::Committed(*index)),
-            LogFactKind::Received { message } => need(CausalEvent::Sent(message)),
+            LogFactKind::Entry { last, .. } => need(CausalDependencyKey::Appended(*last)),
+            LogFactKind::Commit { index } => need(CausalDependencyKey::Committed(*index)),
+            LogFactKind::Received { message } => need(CausalDependencyKey::Sent(message)),
             LogFactKind::Event { clock, .. } => {
                 let others = clock.iter().filter(|(other, _)| *other != server);
-                others.for_each(|(other, count)| need(CausalEvent::Happened(*other, *count)));
+                others.for_each(|(other, count)| need(CausalDependencyKey::Happened(*other, *count)));
             }
             LogFactKind::Role { role: ImportedRole::Leader, term } if fact.at_us.is_none() => {
                 self.votes.get(&(server, *term)).into_iter().flatten().copied().for_each(&mut see);
@@ -172,8 +176,8 @@ impl<'a> CausalIndex<'a> {
 
 /// Returns the microseconds to add to each sequence's clock so that no effect precedes its cause. Returns
 /// zeros if that is impossible.
-fn shifts(strands: &[FactSequence], files: &[ImportedFile]) -> Vec<i64> {
-    let causes = CausalIndex::of(strands, files);
+fn clock_offsets(strands: &[FactSequence], files: &[ImportedFile]) -> Vec<i64> {
+    let causes = CausalDependencyIndex::of(strands, files);
     let time = |(strand, at): FactPosition| strands[strand].facts[at].at_us;
 
     // For each pair of sequences, the longest time by which a cause appears to follow its effect.
@@ -210,8 +214,8 @@ fn shifts(strands: &[FactSequence], files: &[ImportedFile]) -> Vec<i64> {
 }
 
 /// Returns the merged order, as the index of the sequence that supplies each successive fact.
-fn merged(strands: &[FactSequence], files: &[ImportedFile]) -> Vec<usize> {
-    let causes = CausalIndex::of(strands, files);
+fn merge_order(strands: &[FactSequence], files: &[ImportedFile]) -> Vec<usize> {
+    let causes = CausalDependencyIndex::of(strands, files);
     let mut next = vec![0; strands.len()];
     let unmet = |place: FactPosition, next: &[usize]| {
         let mut found = None;
@@ -223,8 +227,8 @@ fn merged(strands: &[FactSequence], files: &[ImportedFile]) -> Vec<usize> {
         found
     };
 
-    let mut heads: Vec<SequenceHead> =
-        strands.iter().map(|strand| SequenceHead::default().after(strand.facts.first())).collect();
+    let mut heads: Vec<NextFactSortKey> =
+        strands.iter().map(|strand| NextFactSortKey::default().after(strand.facts.first())).collect();
     for (strand, head) in heads.iter_mut().enumerate() {
         head.waits = unmet((strand, 0), &next);
     }
@@ -265,7 +269,7 @@ fn same_record(facts: &[LogFact]) -> bool {
 
 /// Picks the sequence with the earliest timestamp. One without timestamps goes first, unless it is in a later
 /// term.
-fn next_sequence(heads: &[SequenceHead], strands: impl Iterator<Item = usize> + Clone) -> Option<usize> {
+fn next_sequence(heads: &[NextFactSortKey], strands: impl Iterator<Item = usize> + Clone) -> Option<usize> {
     let timed = strands
         .clone()
         .filter(|strand| heads[*strand].at_us.is_some())
@@ -280,7 +284,7 @@ fn next_sequence(heads: &[SequenceHead], strands: impl Iterator<Item = usize> + 
 
 /// The sort keys of a sequence's next fact during the merge.
 #[derive(Clone, Copy, Default)]
-struct SequenceHead {
+struct NextFactSortKey {
     /// The latest timestamp up to and including this fact.
     at_us: Option<i64>,
     /// The term or, for an event with a vector clock, the sum of its counters.
@@ -289,15 +293,15 @@ struct SequenceHead {
     waits: Option<FactPosition>,
 }
 
-impl SequenceHead {
-    fn after(self, fact: Option<&LogFact>) -> SequenceHead {
+impl NextFactSortKey {
+    fn after(self, fact: Option<&LogFact>) -> NextFactSortKey {
         let Some(fact) = fact else { return self };
         let rank = match &fact.what {
             LogFactKind::Event { clock, .. } => {
                 clock.iter().fold(0, |sum: u64, (_, count)| sum.saturating_add(*count))
             }
-            what => what.term().unwrap_or(0),
+            what => what.proven_term().unwrap_or(0),
         };
-        SequenceHead { at_us: fact.at_us.max(self.at_us), rank: rank.max(self.rank), waits: None }
+        NextFactSortKey { at_us: fact.at_us.max(self.at_us), rank: rank.max(self.rank), waits: None }
     }
 }

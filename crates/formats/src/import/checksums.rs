@@ -18,7 +18,7 @@ pub(super) static CASTAGNOLI: ResumableCrc = ResumableCrc(Crc::<u32>::new(&CRC_3
 
 impl ResumableCrc {
     /// Extends the checksum `before` with `data`. The checksum of no data is 0.
-    pub(super) fn of(&self, before: u32, data: &[u8]) -> u32 {
+    pub(super) fn extend(&self, before: u32, data: &[u8]) -> u32 {
         // Both algorithms reflect and invert their result, so undo that to get the state back.
         let mut digest = self.0.digest_with_initial(!before.reverse_bits());
         digest.update(data);
@@ -84,9 +84,9 @@ mod tests {
     #[test]
     fn cyclic_checks_are_those_of_their_catalogue_and_go_on_where_they_stopped() {
         // The check values of CRC-32/ISO-HDLC and CRC-32/ISCSI.
-        assert_eq!(GZIP.of(0, b"123456789"), 0xcbf4_3926);
-        assert_eq!(CASTAGNOLI.of(0, b"123456789"), 0xe306_9283);
-        assert_eq!(CASTAGNOLI.of(CASTAGNOLI.of(0, b"1234"), b"56789"), 0xe306_9283);
+        assert_eq!(GZIP.extend(0, b"123456789"), 0xcbf4_3926);
+        assert_eq!(CASTAGNOLI.extend(0, b"123456789"), 0xe306_9283);
+        assert_eq!(CASTAGNOLI.extend(CASTAGNOLI.extend(0, b"1234"), b"56789"), 0xe306_9283);
     }
 
     #[test]

@@ -11,13 +11,13 @@ use serde::{Deserialize, Serialize, Serializer};
 #[doc(hidden)]
 pub use crate::compat::import_cluster_log::*;
 
-/// A server, as an index into [`ClusterLog::servers`].
+/// A server, as an index into [`ImportedClusterLog::servers`].
 pub type ServerIndex = u32;
 
 /// The kind of an imported file: the system that wrote it, and the format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub enum LogFormat {
+pub enum ImportedLogFormat {
     /// A server's file of a clustered OVSDB database: `ovsdb(5)`.
     Ovsdb,
     /// etcd's write-ahead log, `member/wal/*.wal`.
@@ -46,9 +46,9 @@ pub enum LogFormat {
     Itf,
 }
 
-impl LogFormat {
-    pub(super) const FIRST: LogFormat = LogFormat::Ovsdb;
-    pub(super) const LAST: LogFormat = LogFormat::Itf;
+impl ImportedLogFormat {
+    pub(super) const FIRST: ImportedLogFormat = ImportedLogFormat::Ovsdb;
+    pub(super) const LAST: ImportedLogFormat = ImportedLogFormat::Itf;
 
     /// Returns the system's display name.
     #[must_use]
@@ -68,10 +68,10 @@ impl LogFormat {
     }
 
     /// Returns one representative for all formats of the same system, whose files are merged.
-    pub(super) fn family(self) -> LogFormat {
+    pub(super) fn family(self) -> ImportedLogFormat {
         match self {
-            LogFormat::EtcdLog => LogFormat::EtcdWal,
-            LogFormat::NatsStatus => LogFormat::Nats,
+            ImportedLogFormat::EtcdLog => ImportedLogFormat::EtcdWal,
+            ImportedLogFormat::NatsStatus => ImportedLogFormat::Nats,
             other => other,
         }
     }
@@ -79,7 +79,7 @@ impl LogFormat {
     /// Whether this format records everything that a server persisted, in order.
     #[must_use]
     pub fn records_disk_state(self) -> bool {
-        use LogFormat::{EtcdWal, Itf, Ovsdb, PySyncObj, Tlc, TlcJson};
+        use ImportedLogFormat::{EtcdWal, Itf, Ovsdb, PySyncObj, Tlc, TlcJson};
         matches!(self, Ovsdb | EtcdWal | PySyncObj | Tlc | TlcJson | Itf)
     }
 
@@ -87,21 +87,22 @@ impl LogFormat {
     /// occasionally.
     #[must_use]
     pub fn reports_log_positions(self) -> bool {
-        self.records_disk_state() || matches!(self, LogFormat::EtcdTrace | LogFormat::NatsStatus)
+        self.records_disk_state()
+            || matches!(self, ImportedLogFormat::EtcdTrace | ImportedLogFormat::NatsStatus)
     }
 
     /// Whether this format has terms and roles. Others have only events.
     #[must_use]
     pub fn reports_terms(self) -> bool {
-        !matches!(self, LogFormat::Shiviz | LogFormat::Tester)
+        !matches!(self, ImportedLogFormat::Shiviz | ImportedLogFormat::Tester)
     }
 
     /// Returns the unit of positions in files of this format.
-    fn unit(self) -> &'static str {
+    fn position_unit(self) -> &'static str {
         match self {
-            LogFormat::EtcdWal | LogFormat::PySyncObj => "byte",
-            LogFormat::Itf | LogFormat::TlcJson => "state",
-            LogFormat::Tester => "annotation",
+            ImportedLogFormat::EtcdWal | ImportedLogFormat::PySyncObj => "byte",
+            ImportedLogFormat::Itf | ImportedLogFormat::TlcJson => "state",
+            ImportedLogFormat::Tester => "annotation",
             _ => "line",
         }
     }
@@ -110,9 +111,9 @@ impl LogFormat {
 /// Everything that the imported files say about one cluster.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ClusterLog {
+pub struct ImportedClusterLog {
     /// The system that the cluster runs.
-    pub system: LogFormat,
+    pub system: ImportedLogFormat,
     /// The cluster's name or ID, if the files have one. For NATS, the Raft group.
     pub cluster: Option<String>,
     /// The files that the facts come from.
@@ -132,11 +133,11 @@ pub struct ImportedFile {
     /// The file's name.
     pub name: String,
     /// The file's format.
-    pub system: LogFormat,
+    pub system: ImportedLogFormat,
     /// The number of this cluster's facts that come from the file.
     pub facts: usize,
     /// The skipped lines or records, counted by reason.
-    pub left_out: Vec<SkippedInput>,
+    pub left_out: Vec<SkippedInputCount>,
     /// The damaged places in the file. Everything else was read.
     pub damage: Vec<FileDamage>,
 }
@@ -157,14 +158,14 @@ pub(super) fn missing_segment() -> LocalizedText {
 /// A count of the input that was skipped for one reason.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct SkippedInput {
+pub struct SkippedInputCount {
     /// Describes the skipped input and the reason.
     pub what: LocalizedText,
     /// How many lines, records or files.
     pub count: u64,
 }
 
-impl SkippedInput {
+impl SkippedInputCount {
     /// Whether the input was skipped because of a size limit, rather than as irrelevant.
     pub(super) fn is_beyond_limit(&self) -> bool {
         self.what.name() == "foreign-beyond"
@@ -211,7 +212,7 @@ pub struct LogFact {
     pub server: ServerIndex,
     /// Unix time in microseconds, by the clock of the file's writer. Many formats have no times.
     pub at_us: Option<i64>,
-    /// The source file, as an index into [`ClusterLog::files`].
+    /// The source file, as an index into [`ImportedClusterLog::files`].
     pub file: u32,
     /// The position in the source file: a line counted from 1, a byte offset in binary files, or a state's
     /// number in TLA+ traces.
@@ -434,13 +435,13 @@ pub struct ImportedMessage {
 pub struct ImportedLeader {
     /// The leader.
     pub server: ServerIndex,
-    /// The first fact that shows the leader, as an index into [`ClusterLog::facts`].
+    /// The first fact that shows the leader, as an index into [`ImportedClusterLog::facts`].
     pub fact: usize,
     /// No file names the leader, but a majority voted for it and there are entries of the term.
     pub by_votes: bool,
 }
 
-impl ClusterLog {
+impl ImportedClusterLog {
     /// Returns a server's display name.
     #[must_use]
     pub fn name(&self, server: ServerIndex) -> &str {
@@ -465,7 +466,7 @@ impl ClusterLog {
 
     /// Returns the format of the file that a fact comes from.
     #[must_use]
-    pub fn system_of(&self, fact: &LogFact) -> LogFormat {
+    pub fn system_of(&self, fact: &LogFact) -> ImportedLogFormat {
         self.files[fact.file as usize].system
     }
 }
@@ -473,7 +474,7 @@ impl ClusterLog {
 /// Formats a position in a file, such as "a.db, line 12".
 #[must_use]
 pub fn place(file: &ImportedFile, at: u64) -> LocalizedText {
-    let unit = file.system.unit();
+    let unit = file.system.position_unit();
     // Pass a string, so that the position gets no thousands separators.
     say!("foreign-place", file = file.name.as_str(), unit, at = at.to_string())
 }
@@ -541,13 +542,13 @@ impl LogFactKind {
     pub(super) fn own_term(&self) -> Option<u64> {
         match self {
             LogFactKind::Vote { .. } | LogFactKind::Refused { .. } => None,
-            _ => self.term(),
+            _ => self.proven_term(),
         }
     }
 
     /// Returns the server's currentTerm, if this fact proves it. An entry's term does not, since leaders also
     /// send entries of earlier terms.
-    pub(super) fn term(&self) -> Option<u64> {
+    pub(super) fn proven_term(&self) -> Option<u64> {
         match *self {
             LogFactKind::Term { term }
             | LogFactKind::Role { term, .. }

@@ -3,7 +3,7 @@
 //! No format gives messages an ID. So arrows are inferred from equal contents or from vector clocks, and
 //! marked if uncertain.
 
-use super::cluster_log::{ClusterLog, ImportedMessage, LogFact, LogFactKind, ServerIndex};
+use super::cluster_log::{ImportedClusterLog, ImportedMessage, LogFact, LogFactKind, ServerIndex};
 use crate::i18n::{LocalizedText, say};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, HashMap};
@@ -23,7 +23,7 @@ const LABEL_MAX: usize = 40;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ImportedDiagramEvent {
-    /// An index into [`ClusterLog::facts`].
+    /// An index into [`ImportedClusterLog::facts`].
     pub fact: usize,
     /// The server at which the event happened.
     pub server: ServerIndex,
@@ -50,7 +50,7 @@ pub struct ImportedMessageArrow {
 
 /// Builds the diagram around the facts with the ascending indexes `steps`. It is empty if the files have
 /// neither messages nor vector clocks.
-pub(super) fn diagram(cluster_log: &ClusterLog, steps: &[usize]) -> Vec<ImportedDiagramEvent> {
+pub(super) fn diagram(cluster_log: &ImportedClusterLog, steps: &[usize]) -> Vec<ImportedDiagramEvent> {
     let facts = &cluster_log.facts;
     if facts.iter().all(|fact| label(fact).is_none()) {
         return Vec::new();
@@ -64,7 +64,7 @@ pub(super) fn diagram(cluster_log: &ClusterLog, steps: &[usize]) -> Vec<Imported
 
     let mut points = Vec::new();
     let mut next = 0;
-    for event in windows(&centres, reach, events.len()).into_iter().flatten() {
+    for event in ranges_around(&centres, reach, events.len()).into_iter().flatten() {
         points.push(point(cluster_log, events[event], event - next));
         next = event + 1;
     }
@@ -75,7 +75,7 @@ pub(super) fn diagram(cluster_log: &ClusterLog, steps: &[usize]) -> Vec<Imported
 }
 
 /// Disjoint ranges of `0..count` around the centres. Their reach shrinks until they fit into a diagram.
-fn windows(centres: &[usize], reach: usize, count: usize) -> Vec<Range<usize>> {
+fn ranges_around(centres: &[usize], reach: usize, count: usize) -> Vec<Range<usize>> {
     let mut end = 0;
     let around = |centre: &usize| {
         let start = centre.saturating_sub(reach).max(end);
@@ -84,7 +84,7 @@ fn windows(centres: &[usize], reach: usize, count: usize) -> Vec<Range<usize>> {
     };
     let all: Vec<_> = centres.iter().map(around).collect();
     let fits = all.iter().map(Range::len).sum::<usize>() <= POINTS_MAX;
-    if fits || reach == 0 { all } else { windows(centres, reach * 3 / 4, count) }
+    if fits || reach == 0 { all } else { ranges_around(centres, reach * 3 / 4, count) }
 }
 
 fn label(fact: &LogFact) -> Option<&str> {
@@ -95,7 +95,7 @@ fn label(fact: &LogFact) -> Option<&str> {
     }
 }
 
-fn point(cluster_log: &ClusterLog, number: usize, left_out: usize) -> ImportedDiagramEvent {
+fn point(cluster_log: &ImportedClusterLog, number: usize, left_out: usize) -> ImportedDiagramEvent {
     let fact = &cluster_log.facts[number];
     ImportedDiagramEvent {
         fact: number,
@@ -108,7 +108,7 @@ fn point(cluster_log: &ClusterLog, number: usize, left_out: usize) -> ImportedDi
     }
 }
 
-fn sentence(cluster_log: &ClusterLog, what: &LogFactKind) -> Option<LocalizedText> {
+fn sentence(cluster_log: &ImportedClusterLog, what: &LogFactKind) -> Option<LocalizedText> {
     let (LogFactKind::Sent { message } | LogFactKind::Received { message }) = what else { return None };
     let ImportedMessage { ref kind, from, to, term, index, entries, reject, .. } = **message;
     let from = cluster_log.name(from);
@@ -126,14 +126,14 @@ pub fn point_of(points: &[ImportedDiagramEvent], fact: usize) -> Option<usize> {
 
 /// The sending events of messages that can't be told apart, such as heartbeats.
 #[derive(Default)]
-struct IdenticalMessages {
+struct IdenticalMessageMatcher {
     in_flight: Vec<usize>,
     last: Option<usize>,
     /// Whether several copies were in flight at once, so that a receipt can't be matched with certainty.
     is_ambiguous: bool,
 }
 
-impl IdenticalMessages {
+impl IdenticalMessageMatcher {
     fn send(&mut self, fact: usize) {
         self.is_ambiguous = !self.in_flight.is_empty();
         self.in_flight.push(fact);
@@ -143,7 +143,7 @@ impl IdenticalMessages {
     /// Matches a receipt to a sending fact, and returns whether the match is certain. It picks the latest:
     /// with the earliest, one lost heartbeat would shift all later arrows. If none is in flight, the network
     /// has duplicated one.
-    fn receive(&mut self) -> Option<(usize, bool)> {
+    fn match_receipt(&mut self) -> Option<(usize, bool)> {
         self.in_flight.pop().map(|fact| (fact, !self.is_ambiguous)).or(self.last.map(|fact| (fact, false)))
     }
 }
@@ -151,10 +151,10 @@ impl IdenticalMessages {
 /// Adds an arrow for each message that is received. Only messages equal to one in the diagram take up memory.
 fn link_messages(facts: &[LogFact], points: &mut [ImportedDiagramEvent]) {
     let received = points.iter().filter_map(|point| match &facts[point.fact].what {
-        LogFactKind::Received { message } => Some((&**message, IdenticalMessages::default())),
+        LogFactKind::Received { message } => Some((&**message, IdenticalMessageMatcher::default())),
         _ => None,
     });
-    let mut all: HashMap<&ImportedMessage, IdenticalMessages> = received.collect();
+    let mut all: HashMap<&ImportedMessage, IdenticalMessageMatcher> = received.collect();
 
     for (number, fact) in facts.iter().enumerate() {
         let (LogFactKind::Sent { message } | LogFactKind::Received { message }) = &fact.what else {
@@ -163,7 +163,7 @@ fn link_messages(facts: &[LogFact], points: &mut [ImportedDiagramEvent]) {
         let Some(copies) = all.get_mut(&**message) else { continue };
         if matches!(fact.what, LogFactKind::Sent { .. }) {
             copies.send(number);
-        } else if let Some((sent, certain)) = copies.receive()
+        } else if let Some((sent, certain)) = copies.match_receipt()
             && let Some((from, to)) = point_of(points, sent).zip(point_of(points, number))
         {
             points[to].arrows.push(ImportedMessageArrow { from, certain });

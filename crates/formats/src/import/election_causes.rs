@@ -3,12 +3,12 @@
 //! Readers keep such a line verbatim as a [`LogFactKind::Remark`]. The list of key events attaches it to the event
 //! that it explains.
 
-use super::cluster_log::{ClusterLog, LogFact, LogFactKind, LogFormat};
+use super::cluster_log::{ImportedClusterLog, ImportedLogFormat, LogFact, LogFactKind};
 use crate::i18n::{LocalizedText, say};
 
 /// The event that is expected to follow a logged reason.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum ElectionConsequence {
+pub(super) enum LoggedCauseConsequence {
     Election,
     SteppingDown,
     Refusal,
@@ -18,50 +18,54 @@ pub(super) enum ElectionConsequence {
 
 /// A reason that servers log: its phrase in lower case, its variant of the message `foreign-cause`, and its
 /// consequence.
-pub(super) struct KnownElectionCause(pub(super) &'static str, &'static str, pub(super) ElectionConsequence);
+pub(super) struct KnownElectionCause(
+    pub(super) &'static str,
+    &'static str,
+    pub(super) LoggedCauseConsequence,
+);
 
 /// The phrases of hashicorp/raft (`raft.go`, `replication.go`), etcd's Raft (`raft.go`, `node.go`) and NATS
 /// (`raft.go`). The first match wins, so more specific phrases come first.
 pub(super) static CAUSES: [KnownElectionCause; 20] = [
-    KnownElectionCause("not triggering a leader election", "noVoter", ElectionConsequence::None),
+    KnownElectionCause("not triggering a leader election", "noVoter", LoggedCauseConsequence::None),
     KnownElectionCause(
         "not part of stable configuration, aborting election",
         "noVoter",
-        ElectionConsequence::None,
+        LoggedCauseConsequence::None,
     ),
-    KnownElectionCause("no known peers, aborting election", "noPeers", ElectionConsequence::None),
-    KnownElectionCause("heartbeat timeout ", "heartbeat", ElectionConsequence::Election),
-    KnownElectionCause("election timeout reached", "election", ElectionConsequence::Election),
-    KnownElectionCause("pre-vote campaign failed", "preVote", ElectionConsequence::None),
-    KnownElectionCause("failed to contact quorum of nodes", "quorum", ElectionConsequence::SteppingDown),
-    KnownElectionCause("has newer term, stopping replication", "term", ElectionConsequence::SteppingDown),
+    KnownElectionCause("no known peers, aborting election", "noPeers", LoggedCauseConsequence::None),
+    KnownElectionCause("heartbeat timeout ", "heartbeat", LoggedCauseConsequence::Election),
+    KnownElectionCause("election timeout reached", "election", LoggedCauseConsequence::Election),
+    KnownElectionCause("pre-vote campaign failed", "preVote", LoggedCauseConsequence::None),
+    KnownElectionCause("failed to contact quorum of nodes", "quorum", LoggedCauseConsequence::SteppingDown),
+    KnownElectionCause("has newer term, stopping replication", "term", LoggedCauseConsequence::SteppingDown),
     KnownElectionCause(
         "lost leadership because received a requestvote",
         "term",
-        ElectionConsequence::SteppingDown,
+        LoggedCauseConsequence::SteppingDown,
     ),
     KnownElectionCause(
         "newer term discovered, fallback to follower",
         "term",
-        ElectionConsequence::SteppingDown,
+        LoggedCauseConsequence::SteppingDown,
     ),
-    KnownElectionCause("new leader elected, stepping down", "leader", ElectionConsequence::SteppingDown),
-    KnownElectionCause("since we have a leader", "refusesLease", ElectionConsequence::None),
-    KnownElectionCause("since our last term is greater", "refusesLog", ElectionConsequence::None),
-    KnownElectionCause("since our last index is greater", "refusesLog", ElectionConsequence::None),
+    KnownElectionCause("new leader elected, stepping down", "leader", LoggedCauseConsequence::SteppingDown),
+    KnownElectionCause("since we have a leader", "refusesLease", LoggedCauseConsequence::None),
+    KnownElectionCause("since our last term is greater", "refusesLog", LoggedCauseConsequence::None),
+    KnownElectionCause("since our last index is greater", "refusesLog", LoggedCauseConsequence::None),
     KnownElectionCause(
         "stepped down to follower since quorum is not active",
         "quorum",
-        ElectionConsequence::SteppingDown,
+        LoggedCauseConsequence::SteppingDown,
     ),
-    KnownElectionCause("message with higher term from", "term", ElectionConsequence::SteppingDown),
-    KnownElectionCause("lease is not expired", "lease", ElectionConsequence::Refusal),
-    KnownElectionCause("received msgtimeoutnow from", "transfer", ElectionConsequence::Election),
-    KnownElectionCause(" lost leader ", "lost", ElectionConsequence::None),
+    KnownElectionCause("message with higher term from", "term", LoggedCauseConsequence::SteppingDown),
+    KnownElectionCause("lease is not expired", "lease", LoggedCauseConsequence::Refusal),
+    KnownElectionCause("received msgtimeoutnow from", "transfer", LoggedCauseConsequence::Election),
+    KnownElectionCause(" lost leader ", "lost", LoggedCauseConsequence::None),
     KnownElectionCause(
         "stepping down from leader, detected higher term",
         "term",
-        ElectionConsequence::SteppingDown,
+        LoggedCauseConsequence::SteppingDown,
     ),
 ];
 
@@ -74,7 +78,7 @@ pub(super) const ENTERING_FOLLOWER: &str = "entering follower state";
 
 impl KnownElectionCause {
     /// Finds the known cause that a log message states.
-    pub(super) fn of(sentence: &str) -> Option<&'static KnownElectionCause> {
+    pub(super) fn from_log_message(sentence: &str) -> Option<&'static KnownElectionCause> {
         let sentence = sentence.to_ascii_lowercase();
         CAUSES.iter().find(|cause| sentence.contains(cause.0))
     }
@@ -85,7 +89,7 @@ impl KnownElectionCause {
     }
 
     /// Describes the cause as a clause, naming the peer that the log message `words` mentions.
-    pub(super) fn describe(&self, cluster_log: &ClusterLog, words: &str) -> LocalizedText {
+    pub(super) fn describe(&self, cluster_log: &ImportedClusterLog, words: &str) -> LocalizedText {
         let after = [" from ", " lost leader ", ": peer=", "peer {Voter "];
         let peer = after.iter().find_map(|mark| words.split_once(mark)?.1.split([' ', ',']).next());
         let peer = peer.map(|peer| peer.trim_matches('"')).filter(|peer| !["", "leader"].contains(peer));
@@ -104,9 +108,11 @@ impl KnownElectionCause {
 
 /// Returns the text of a remark that a server logged. Returns `None` for a tester's remarks and for other
 /// facts.
-pub(super) fn server_remark<'a>(cluster_log: &ClusterLog, fact: &'a LogFact) -> Option<&'a str> {
+pub(super) fn server_remark<'a>(cluster_log: &ImportedClusterLog, fact: &'a LogFact) -> Option<&'a str> {
     match &fact.what {
-        LogFactKind::Remark { text } if cluster_log.system_of(fact) != LogFormat::Tester => Some(text),
+        LogFactKind::Remark { text } if cluster_log.system_of(fact) != ImportedLogFormat::Tester => {
+            Some(text)
+        }
         _ => None,
     }
 }

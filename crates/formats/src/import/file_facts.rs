@@ -1,6 +1,8 @@
 //! Collects the facts, server names and damage that a reader finds in one file, within limits on memory.
 
-use super::cluster_log::{FileDamage, LogFact, LogFactKind, LogFormat, ServerIndex, SkippedInput};
+use super::cluster_log::{
+    FileDamage, ImportedLogFormat, LogFact, LogFactKind, ServerIndex, SkippedInputCount,
+};
 use crate::collections;
 use crate::i18n::{LocalizedText, say};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -93,7 +95,7 @@ pub(super) enum ImportLimit {
 /// The facts and diagnostics that a reader has extracted from one file so far.
 #[derive(Debug)]
 pub(super) struct FileFacts {
-    pub(super) system: LogFormat,
+    pub(super) system: ImportedLogFormat,
     pub(super) servers: Vec<ServerAliases>,
     known: HashMap<String, ServerIndex>,
     pub(super) sequences: Vec<FactSequence>,
@@ -110,7 +112,7 @@ pub(super) struct FileFacts {
 }
 
 impl FileFacts {
-    pub(super) fn new(system: LogFormat) -> FileFacts {
+    pub(super) fn new(system: ImportedLogFormat) -> FileFacts {
         FileFacts {
             system,
             servers: Vec::new(),
@@ -127,11 +129,11 @@ impl FileFacts {
     }
 
     /// Returns the server with this ID, and adds it if it is new.
-    pub(super) fn server(&mut self, id: &str) -> ServerIndex {
+    pub(super) fn get_or_add_server(&mut self, id: &str) -> ServerIndex {
         if let Some(known) = self.known.get(id) {
             return *known;
         }
-        if !self.admits(id) && !self.servers.is_empty() {
+        if !self.admit_server_name(id) && !self.servers.is_empty() {
             // Any server will do, since nothing more is kept.
             return 0;
         }
@@ -143,7 +145,7 @@ impl FileFacts {
     }
 
     /// Counts a new server name. Returns whether it is within the limits.
-    fn admits(&mut self, name: &str) -> bool {
+    fn admit_server_name(&mut self, name: &str) -> bool {
         self.names = self.names.saturating_add(1);
         self.limit_reached = self
             .limit_reached
@@ -166,11 +168,11 @@ impl FileFacts {
     /// the ID.
     pub(super) fn server_at(&mut self, address: &str) -> ServerIndex {
         let id = self.addresses.get(address).filter(|ids| ids.len() == 1).and_then(BTreeSet::first).cloned();
-        self.server(id.as_deref().unwrap_or(address))
+        self.get_or_add_server(id.as_deref().unwrap_or(address))
     }
 
     /// Records the ID of a server that was anonymous, or known only by its address.
-    pub(super) fn identify(&mut self, server: ServerIndex, id: &str) {
+    pub(super) fn set_server_id(&mut self, server: ServerIndex, id: &str) {
         let name = self.servers[server as usize].ids[0].clone();
         if name.contains(FILE_NAME_PLACEHOLDER) {
             self.servers[server as usize].ids[0] = id.into();
@@ -282,7 +284,7 @@ impl FileFacts {
     pub(super) fn unnamed_server(&mut self, origin: &str, part: Option<usize>) -> ServerIndex {
         let origin = Some(origin.to_owned()).filter(|origin| !origin.is_empty());
         let which: Vec<String> = origin.into_iter().chain(part.map(|part| format!("#{part}"))).collect();
-        let server = self.server(&if which.is_empty() {
+        let server = self.get_or_add_server(&if which.is_empty() {
             FILE_NAME_PLACEHOLDER.into()
         } else {
             format!("{} ({FILE_NAME_PLACEHOLDER})", which.join(" "))
@@ -332,8 +334,8 @@ impl FileFacts {
     }
 
     /// Returns the counts of skipped input, each with a description.
-    pub(super) fn all_left_out(&self) -> Vec<SkippedInput> {
-        let left_out = |(what, count): (&SkipReason, &u64)| SkippedInput {
+    pub(super) fn all_left_out(&self) -> Vec<SkippedInputCount> {
+        let left_out = |(what, count): (&SkipReason, &u64)| SkippedInputCount {
             what: match what {
                 SkipReason::Beyond(limit) => {
                     say!("foreign-beyond", limit = format!("{limit:?}"), count = *count)

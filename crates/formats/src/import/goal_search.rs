@@ -3,12 +3,14 @@
 //! A moment is the state after one record of a file, and each server is as its files last showed it. `docs/foreign-files.md` says
 //! what is unknown then.
 
-use super::cluster_log::{ClusterLog, ImportedRole, LogFact, LogFactKind, LogFormat, ServerIndex};
-use super::property_checks::{LogCheck, LogCheckResult, LogVerdict};
+use super::cluster_log::{
+    ImportedClusterLog, ImportedLogFormat, ImportedRole, LogFact, LogFactKind, ServerIndex,
+};
+use super::property_checks::{ImportedLogCheck, LogCheckResult, LogPropertyVerdict};
 use super::replay::{ClusterLogReplay, ServerStateField};
 use crate::check::Property;
 use crate::check::goal::{
-    Goal, PartialClusterState, PartialCommitInfo, PartialGoalMonitor, PartialServerState,
+    Goal, PartialClusterState, PartialCommitInfo, PartialServerState, ThreeValuedGoalMonitor,
 };
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{MAX_SERVERS, RoleName, ServerId, ServerSet};
@@ -17,8 +19,8 @@ use serde::Serialize;
 /// The result of looking for a goal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct LogGoalResult {
-    /// The fact after which the goal is first known to hold, as an index into [`ClusterLog::facts`].
+pub struct LogGoalSearchResult {
+    /// The fact after which the goal is first known to hold, as an index into [`ImportedClusterLog::facts`].
     pub fact: Option<usize>,
     /// The number of earlier moments at which the goal is false.
     pub refuted: usize,
@@ -28,10 +30,10 @@ pub struct LogGoalResult {
     pub missing: Vec<&'static str>,
 }
 
-impl LogGoalResult {
+impl LogGoalSearchResult {
     /// Describes the result in a sentence.
     #[must_use]
-    pub fn sentence(&self, cluster_log: &ClusterLog) -> LocalizedText {
+    pub fn sentence(&self, cluster_log: &ImportedClusterLog) -> LocalizedText {
         let undecided = self.undecided;
         let moments = self.undecided + self.refuted;
         let missing = all(self.missing.iter().map(|word| say!("goal-found", text = *word)));
@@ -46,15 +48,15 @@ impl LogGoalResult {
 }
 
 /// Finds the first moment at which `goal` holds. `judgements` supply the violations, and S1 is the first of
-/// [`ClusterLog::servers`].
+/// [`ImportedClusterLog::servers`].
 ///
 /// # Errors
 /// When the log has no facts or too many servers, or lacks a server that the goal names.
 pub fn find_goal(
-    cluster_log: &ClusterLog,
+    cluster_log: &ImportedClusterLog,
     judgements: &[LogCheckResult],
     goal: &Goal,
-) -> Result<LogGoalResult, String> {
+) -> Result<LogGoalSearchResult, String> {
     let servers = u8::try_from(cluster_log.servers.len()).ok().filter(|count| *count <= MAX_SERVERS);
     let servers = servers.ok_or_else(|| say!("foreign-goal-servers", most = u64::from(MAX_SERVERS)))?;
     if cluster_log.facts.is_empty() {
@@ -62,9 +64,9 @@ pub fn find_goal(
     }
     goal.fits(servers)?;
 
-    let mut moment = LogGoalEvidence::first(cluster_log, judgements);
-    let mut inquiry = PartialGoalMonitor::new(goal);
-    let mut sought = LogGoalResult::default();
+    let mut moment = LogGoalEvaluationState::first(cluster_log, judgements);
+    let mut inquiry = ThreeValuedGoalMonitor::new(goal);
+    let mut sought = LogGoalSearchResult::default();
     for record in cluster_log.facts.chunk_by(|one, next| (one.file, one.at) == (next.file, next.at)) {
         moment.apply_record(record);
         match inquiry.observe(&moment) {
@@ -76,7 +78,7 @@ pub fn find_goal(
             None => sought.undecided += 1,
         }
     }
-    Ok(LogGoalResult { missing: inquiry.missing().collect(), ..sought })
+    Ok(LogGoalSearchResult { missing: inquiry.missing().collect(), ..sought })
 }
 
 fn id(server: ServerIndex) -> Option<ServerId> {
@@ -84,8 +86,8 @@ fn id(server: ServerIndex) -> Option<ServerId> {
 }
 
 /// The cluster's state after some prefix of the facts, against which a goal is evaluated.
-struct LogGoalEvidence<'a> {
-    cluster_log: &'a ClusterLog,
+struct LogGoalEvaluationState<'a> {
+    cluster_log: &'a ImportedClusterLog,
     judgements: &'a [LogCheckResult],
     replay: ClusterLogReplay<'a>,
     happened: usize,
@@ -97,11 +99,14 @@ struct LogGoalEvidence<'a> {
     commits: Vec<(u64, PartialCommitInfo)>,
 }
 
-impl<'a> LogGoalEvidence<'a> {
-    fn first(cluster_log: &'a ClusterLog, judgements: &'a [LogCheckResult]) -> LogGoalEvidence<'a> {
+impl<'a> LogGoalEvaluationState<'a> {
+    fn first(
+        cluster_log: &'a ImportedClusterLog,
+        judgements: &'a [LogCheckResult],
+    ) -> LogGoalEvaluationState<'a> {
         let replay = ClusterLogReplay::of(cluster_log);
         let servers = vec![PartialServerState::default(); cluster_log.servers.len()];
-        LogGoalEvidence {
+        LogGoalEvaluationState {
             cluster_log,
             judgements,
             replay,
@@ -115,8 +120,8 @@ impl<'a> LogGoalEvidence<'a> {
 
     fn apply_record(&mut self, record: &[LogFact]) {
         for fact in record {
-            self.replay.step(&mut |_, _, _| {});
-            self.term = self.term.max(fact.what.term().unwrap_or(0));
+            self.replay.apply_next_fact(&mut |_, _, _| {});
+            self.term = self.term.max(fact.what.proven_term().unwrap_or(0));
             match &fact.what {
                 LogFactKind::Commit { index } if self.cluster_log.system_of(fact).reports_log_positions() => {
                     self.commit(fact.server, *index)
@@ -133,7 +138,7 @@ impl<'a> LogGoalEvidence<'a> {
         self.happened += record.len();
         for server in 0..self.servers.len() {
             let acts = record.iter().any(|fact| fact.server as usize == server);
-            self.servers[server] = self.known(server as ServerIndex, acts);
+            self.servers[server] = self.known_server_state(server as ServerIndex, acts);
         }
     }
 
@@ -142,16 +147,16 @@ impl<'a> LogGoalEvidence<'a> {
         // A follower may learn of a commit many terms later.
         let within = (state.role == Some(ImportedRole::Leader)).then_some(state.term);
         if let Some(log) = self.replay.log(server) {
-            let new = (self.commit.max(log.base)..upto.min(log.last())).map(|before| before + 1);
+            let new = (self.commit.max(log.base)..upto.min(log.last_index())).map(|before| before + 1);
             self.commits.extend(new.map(|index| {
-                (index, PartialCommitInfo { happened: Some(true), of: log.term(index), within })
+                (index, PartialCommitInfo { happened: Some(true), of: log.term_at(index), within })
             }));
         }
         self.commit = self.commit.max(upto);
     }
 
     /// Returns the known state of a server. `acts` says whether the last record is about that server.
-    fn known(&self, server: ServerIndex, acts: bool) -> PartialServerState {
+    fn known_server_state(&self, server: ServerIndex, acts: bool) -> PartialServerState {
         let state = self.replay.server_state(server);
         let sources = self.replay.sources(&state);
         let is_known = |field: ServerStateField| sources[field as usize].is_some();
@@ -159,13 +164,17 @@ impl<'a> LogGoalEvidence<'a> {
         // Only these formats report every crash. In others, a crashed server is merely silent.
         let watched = matches!(
             self.cluster_log.system,
-            LogFormat::Tester | LogFormat::Tlc | LogFormat::TlcJson | LogFormat::Itf
+            ImportedLogFormat::Tester
+                | ImportedLogFormat::Tlc
+                | ImportedLogFormat::TlcJson
+                | ImportedLogFormat::Itf
         );
         let down = self.replay.is_down(server);
         let up = if down { Some(false) } else { (watched || acts).then_some(true) };
         // A server in an older term may have crashed. A record of its own disproves that only if all records have one true order.
-        let current =
-            watched || state.term == self.term || acts && self.cluster_log.system == LogFormat::EtcdTrace;
+        let current = watched
+            || state.term == self.term
+            || acts && self.cluster_log.system == ImportedLogFormat::EtcdTrace;
         let has_votes = self.replay.has_every_vote(server, state.term);
 
         PartialServerState {
@@ -185,13 +194,13 @@ impl<'a> LogGoalEvidence<'a> {
     }
 }
 
-impl PartialClusterState for LogGoalEvidence<'_> {
+impl PartialClusterState for LogGoalEvaluationState<'_> {
     fn servers(&self) -> &[PartialServerState] {
         &self.servers
     }
 
     fn stretch(&self, id: ServerId, index: u64) -> Option<(u64, u64)> {
-        self.replay.log(id.slot() as ServerIndex)?.stretch(index)
+        self.replay.log(id.slot() as ServerIndex)?.same_term_range(index)
     }
 
     fn leader_of(&self, term: u64) -> Option<Option<ServerId>> {
@@ -212,11 +221,12 @@ impl PartialClusterState for LogGoalEvidence<'_> {
     }
 
     fn violated(&self, property: Property) -> Option<bool> {
-        let judgement = self.judgements.iter().find(|one| one.question == LogCheck::Property(property))?;
+        let judgement =
+            self.judgements.iter().find(|one| one.question == ImportedLogCheck::Property(property))?;
         match judgement.verdict {
-            LogVerdict::Held => Some(false),
-            LogVerdict::Violated => Some(judgement.facts.iter().all(|fact| *fact < self.happened)),
-            LogVerdict::Unknown => None,
+            LogPropertyVerdict::Held => Some(false),
+            LogPropertyVerdict::Violated => Some(judgement.facts.iter().all(|fact| *fact < self.happened)),
+            LogPropertyVerdict::Unknown => None,
         }
     }
 }

@@ -2,16 +2,16 @@
 //! reported once.
 
 use super::cluster_log::{
-    ClockCorrection, ClusterLog, ImportedRole, IndexAndTerm, LogFact, LogFactKind, LogFormat, ServerIndex,
-    place,
+    ClockCorrection, ImportedClusterLog, ImportedLogFormat, ImportedRole, IndexAndTerm, LogFact, LogFactKind,
+    ServerIndex, place,
 };
 use super::election_causes::{
-    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, ElectionConsequence, KnownElectionCause,
+    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, KnownElectionCause, LoggedCauseConsequence,
     server_remark,
 };
 use super::replay::{ReconstructedServer, replay};
-use super::rollbacks::rollbacks;
-use crate::i18n::{LocalizedText, TextArgument, all, say};
+use super::rollbacks::find_rollbacks;
+use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::spelling::printable;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,7 +23,7 @@ const REMARKS_SHOWN: usize = 10;
 /// A key event of an imported log, described in a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportedKeyEvent {
-    /// The last fact that the sentence covers, as an index into [`ClusterLog::facts`].
+    /// The last fact that the sentence covers, as an index into [`ImportedClusterLog::facts`].
     pub fact: usize,
     /// The description of the event.
     pub sentence: LocalizedText,
@@ -31,14 +31,17 @@ pub struct ImportedKeyEvent {
 
 /// Returns all key events of an imported log.
 #[must_use]
-pub fn key_events(cluster_log: &ClusterLog) -> Vec<ImportedKeyEvent> {
+pub fn key_events(cluster_log: &ImportedClusterLog) -> Vec<ImportedKeyEvent> {
     first_and_last_key_events(cluster_log, usize::MAX).0
 }
 
 /// Returns the first and the last `kept` key events, and the number omitted between them. Omitted events take
 /// no memory.
 #[must_use]
-pub fn first_and_last_key_events(cluster_log: &ClusterLog, kept: usize) -> (Vec<ImportedKeyEvent>, usize) {
+pub fn first_and_last_key_events(
+    cluster_log: &ImportedClusterLog,
+    kept: usize,
+) -> (Vec<ImportedKeyEvent>, usize) {
     let (reported, started, configurations, trying) = Default::default();
     let mut teller = KeyEventCollector {
         cluster_log,
@@ -47,10 +50,10 @@ pub fn first_and_last_key_events(cluster_log: &ClusterLog, kept: usize) -> (Vec<
         reported,
         started,
         configurations,
-        trying,
+        campaigning: trying,
         cause: None,
         commit: 0,
-        run: None,
+        commit_streak: None,
     };
 
     let leaders = cluster_log.leaders();
@@ -76,21 +79,21 @@ pub fn first_and_last_key_events(cluster_log: &ClusterLog, kept: usize) -> (Vec<
 }
 
 struct KeyEventCollector<'a> {
-    cluster_log: &'a ClusterLog,
+    cluster_log: &'a ImportedClusterLog,
     lines: Vec<ImportedKeyEvent>,
     left_out: usize,
     /// The events reported so far. Several files and servers may mention the same one.
     reported: BTreeSet<ReportedEventKey>,
     started: BTreeSet<ServerIndex>,
-    configurations: ConfigurationTracker<'a>,
+    configurations: ReportedConfigurationTracker<'a>,
     /// The servers whose attempt to be elected has not ended yet.
-    trying: BTreeSet<ServerIndex>,
+    campaigning: BTreeSet<ServerIndex>,
     /// The reason given in the last line, if any: its server, its expected consequence and its text.
-    cause: Option<(ServerIndex, ElectionConsequence, LocalizedText)>,
+    cause: Option<(ServerIndex, LoggedCauseConsequence, LocalizedText)>,
     /// The highest commitIndex of any server so far.
     commit: u64,
     /// If the last line is a commit, its server and first index.
-    run: Option<(ServerIndex, u64)>,
+    commit_streak: Option<(ServerIndex, u64)>,
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -106,15 +109,20 @@ enum ReportedEventKey {
 /// Decides when to report a configuration: when the first server enters it, and again if the cluster returns
 /// to it.
 #[derive(Default)]
-struct ConfigurationTracker<'a> {
+struct ReportedConfigurationTracker<'a> {
     /// Each server's current configuration in each file format.
-    current: BTreeMap<(ServerIndex, LogFormat), &'a [ServerIndex]>,
-    entered: BTreeMap<(ServerIndex, LogFormat, &'a [ServerIndex]), u32>,
+    current: BTreeMap<(ServerIndex, ImportedLogFormat), &'a [ServerIndex]>,
+    entered: BTreeMap<(ServerIndex, ImportedLogFormat, &'a [ServerIndex]), u32>,
     reported: BTreeSet<(&'a [ServerIndex], u32)>,
 }
 
-impl<'a> ConfigurationTracker<'a> {
-    fn should_report(&mut self, server: ServerIndex, system: LogFormat, voters: &'a [ServerIndex]) -> bool {
+impl<'a> ReportedConfigurationTracker<'a> {
+    fn should_report(
+        &mut self,
+        server: ServerIndex,
+        system: ImportedLogFormat,
+        voters: &'a [ServerIndex],
+    ) -> bool {
         if self.current.insert((server, system), voters) == Some(voters) {
             return false;
         }
@@ -131,7 +139,7 @@ impl<'a> KeyEventCollector<'a> {
     }
 
     fn line(&mut self, fact: usize, sentence: LocalizedText) {
-        (self.run, self.cause) = (None, None);
+        (self.commit_streak, self.cause) = (None, None);
         self.lines.push(ImportedKeyEvent { fact, sentence });
     }
 
@@ -139,7 +147,7 @@ impl<'a> KeyEventCollector<'a> {
     fn with_cause(
         &mut self,
         server: ServerIndex,
-        consequence: ElectionConsequence,
+        consequence: LoggedCauseConsequence,
         event: LocalizedText,
     ) -> LocalizedText {
         match self.cause.take_if(|cause| (cause.0, cause.1) == (server, consequence)) {
@@ -162,20 +170,20 @@ impl<'a> KeyEventCollector<'a> {
     ) {
         let name = self.cluster_log.name(server);
         let sentence = if let Some(term) = words.strip_prefix(ENTERING_CANDIDATE) {
-            self.trying.insert(server);
+            self.campaigning.insert(server);
             let term = term.trim_start_matches(": term=");
             let attempt = say!("foreign-tries", server = name, has_term = !term.is_empty(), term);
-            self.with_cause(server, ElectionConsequence::Election, attempt)
+            self.with_cause(server, LoggedCauseConsequence::Election, attempt)
         } else if words == ENTERING_LEADER {
-            self.trying.remove(&server);
+            self.campaigning.remove(&server);
             say!("foreign-leads-unknown-term", server = name)
         } else if words == ENTERING_FOLLOWER {
             let Some(sentence) = self.follows_again(server) else { return };
             sentence
-        } else if let Some(known) = KnownElectionCause::of(words) {
+        } else if let Some(known) = KnownElectionCause::from_log_message(words) {
             if known.is_higher_term()
                 && state.role == Some(ImportedRole::Follower)
-                && !self.trying.contains(&server)
+                && !self.campaigning.contains(&server)
             {
                 return;
             }
@@ -192,16 +200,17 @@ impl<'a> KeyEventCollector<'a> {
     /// The sentence for a server that becomes a follower, if that ends an attempt or has a cause.
     fn follows_again(&mut self, server: ServerIndex) -> Option<LocalizedText> {
         let has_cause =
-            matches!(self.cause, Some((own, ElectionConsequence::SteppingDown, _)) if own == server);
-        let has_tried = self.trying.remove(&server);
+            matches!(self.cause, Some((own, LoggedCauseConsequence::SteppingDown, _)) if own == server);
+        let has_tried = self.campaigning.remove(&server);
         let sentence = say!("foreign-follows-again", server = self.cluster_log.name(server), has_tried);
-        (has_tried || has_cause).then(|| self.with_cause(server, ElectionConsequence::SteppingDown, sentence))
+        (has_tried || has_cause)
+            .then(|| self.with_cause(server, LoggedCauseConsequence::SteppingDown, sentence))
     }
 
     fn add_fact(&mut self, state: &ReconstructedServer, number: usize, fact: &'a LogFact) {
         let cluster_log = self.cluster_log;
         let server = cluster_log.name(fact.server);
-        if let Some(rollback) = state.rollback(&fact.what) {
+        if let Some(rollback) = state.detect_rollback(&fact.what) {
             // After a rollback the same terms recur, so report their events again.
             self.reported.clear();
             self.line(number, rollback.describe(cluster_log, fact.server));
@@ -210,7 +219,7 @@ impl<'a> KeyEventCollector<'a> {
             return self.add_server_remark(state, number, fact.server, words);
         }
         if matches!(fact.what, LogFactKind::Started | LogFactKind::Role { role: ImportedRole::Leader, .. }) {
-            self.trying.remove(&fact.server);
+            self.campaigning.remove(&fact.server);
         }
 
         let sentence = match &fact.what {
@@ -222,12 +231,12 @@ impl<'a> KeyEventCollector<'a> {
                 if self.reported.insert(ReportedEventKey::Election(fact.server, *term)) =>
             {
                 // Only hashicorp/raft needs this. Other logs go on to name the winner of the election.
-                if cluster_log.system == LogFormat::Hashicorp {
-                    self.trying.insert(fact.server);
+                if cluster_log.system == ImportedLogFormat::Hashicorp {
+                    self.campaigning.insert(fact.server);
                 }
                 self.with_cause(
                     fact.server,
-                    ElectionConsequence::Election,
+                    LoggedCauseConsequence::Election,
                     say!("foreign-election", server, term = term.to_string()),
                 )
             }
@@ -246,7 +255,7 @@ impl<'a> KeyEventCollector<'a> {
                         || self.cause.as_ref().is_some_and(|cause| cause.0 == fact.server)) =>
             {
                 let sentence = say!("foreign-steps-down", server, term = state.term.to_string());
-                self.with_cause(fact.server, ElectionConsequence::SteppingDown, sentence)
+                self.with_cause(fact.server, LoggedCauseConsequence::SteppingDown, sentence)
             }
             LogFactKind::Role { role: ImportedRole::Follower, .. } => {
                 let Some(sentence) = self.follows_again(fact.server) else { return };
@@ -277,7 +286,7 @@ impl<'a> KeyEventCollector<'a> {
                     term = term.to_string(),
                     candidate = cluster_log.name(*candidate)
                 );
-                self.with_cause(fact.server, ElectionConsequence::Refusal, sentence)
+                self.with_cause(fact.server, LoggedCauseConsequence::Refusal, sentence)
             }
             LogFactKind::PreVote { term, candidate, granted }
                 if self.reported.insert(ReportedEventKey::PreVote(
@@ -290,7 +299,7 @@ impl<'a> KeyEventCollector<'a> {
                 let candidate = cluster_log.name(*candidate);
                 let sentence =
                     say!("foreign-pre-vote", granted = *granted, server, term = term.to_string(), candidate);
-                self.with_cause(fact.server, ElectionConsequence::Refusal, sentence)
+                self.with_cause(fact.server, LoggedCauseConsequence::Refusal, sentence)
             }
             LogFactKind::Entry { last, content, .. } => {
                 let old =
@@ -298,7 +307,7 @@ impl<'a> KeyEventCollector<'a> {
                 let Some(old) = old else { return };
                 // Replacing committed entries is reported separately, as a violation.
                 let from = last.index;
-                let to = state.log.last();
+                let to = state.log.last_index();
                 let was = old.term;
                 say!("foreign-replaces", server, count = (to - from).saturating_add(1), from, to, was)
             }
@@ -308,10 +317,10 @@ impl<'a> KeyEventCollector<'a> {
             {
                 // Entries before the log's beginning were committed in files that were not supplied.
                 if !state.log.is_empty() && self.commit < state.log.base {
-                    (self.commit, self.run) = (state.log.base.min(*index), None);
+                    (self.commit, self.commit_streak) = (state.log.base.min(*index), None);
                 }
                 if *index > self.commit {
-                    self.commit(number, fact.server, *index);
+                    self.report_commit(number, fact.server, *index);
                 }
                 return;
             }
@@ -339,8 +348,8 @@ impl<'a> KeyEventCollector<'a> {
     }
 
     /// Reports a commit, merging consecutive commits of one server into one line.
-    fn commit(&mut self, number: usize, server: ServerIndex, index: u64) {
-        let from = match self.run {
+    fn report_commit(&mut self, number: usize, server: ServerIndex, index: u64) {
+        let from = match self.commit_streak {
             Some((same, from)) if same == server => {
                 self.lines.pop();
                 from
@@ -356,11 +365,11 @@ impl<'a> KeyEventCollector<'a> {
             to = index
         );
         self.line(number, sentence);
-        self.run = Some((server, from));
+        self.commit_streak = Some((server, from));
     }
 }
 
-fn partition(cluster_log: &ClusterLog, groups: &[Box<[ServerIndex]>]) -> LocalizedText {
+fn partition(cluster_log: &ImportedClusterLog, groups: &[Box<[ServerIndex]>]) -> LocalizedText {
     let names =
         |group: &[ServerIndex]| group.iter().map(|server| cluster_log.name(*server)).collect::<Vec<_>>();
     match groups {
@@ -375,17 +384,17 @@ fn partition(cluster_log: &ClusterLog, groups: &[Box<[ServerIndex]>]) -> Localiz
 /// Returns caveats about an imported log: what its format can't show, which clocks were corrected, and which
 /// servers lost data.
 #[must_use]
-pub fn notes(cluster_log: &ClusterLog) -> Vec<LocalizedText> {
+pub fn notes(cluster_log: &ImportedClusterLog) -> Vec<LocalizedText> {
     let has = |system| cluster_log.files.iter().any(|file| file.system == system);
-    let unseen = match has(LogFormat::EtcdWal) && has(LogFormat::EtcdLog) {
+    let unseen = match has(ImportedLogFormat::EtcdWal) && has(ImportedLogFormat::EtcdLog) {
         true => say!("foreign-unseen-by-both"),
         false => say!("foreign-unseen", system = cluster_log.system.message_key()),
     };
     let clock = |shift: &ClockCorrection| {
-        let by = TextArgument::Time(shift.by_us.unsigned_abs());
+        let by = LocalizedTextArgument::Time(shift.by_us.unsigned_abs());
         say!("foreign-clock", server = cluster_log.name(shift.server), by)
     };
-    let rollbacks = rollbacks(cluster_log).into_iter().take(ROLLBACKS_SHOWN).map(|(fact, rollback)| {
+    let rollbacks = find_rollbacks(cluster_log).into_iter().take(ROLLBACKS_SHOWN).map(|(fact, rollback)| {
         let fact = &cluster_log.facts[fact];
         say!(
             "foreign-rollback-note",
@@ -407,16 +416,16 @@ pub fn notes(cluster_log: &ClusterLog) -> Vec<LocalizedText> {
 /// Returns an error message with advice if the logs say nothing about Raft. Such files must never pass the
 /// checks.
 #[must_use]
-pub fn nothing_read(cluster_logs: &[ClusterLog]) -> Option<LocalizedText> {
+pub fn nothing_read(cluster_logs: &[ImportedClusterLog]) -> Option<LocalizedText> {
     let is_start = |fact: &LogFact| {
         matches!(
             fact.what,
             LogFactKind::Started | LogFactKind::Voters { .. } | LogFactKind::LogEnd { index: 0 }
         )
     };
-    let says_something = |cluster_log: &ClusterLog| {
+    let says_something = |cluster_log: &ImportedClusterLog| {
         !cluster_log.facts.iter().all(|fact| is_start(fact) || server_remark(cluster_log, fact).is_some())
-            || !rollbacks(cluster_log).is_empty()
+            || !find_rollbacks(cluster_log).is_empty()
     };
     if cluster_logs.iter().any(says_something) {
         return None;
@@ -438,7 +447,7 @@ pub fn nothing_read(cluster_logs: &[ClusterLog]) -> Option<LocalizedText> {
                 say!("foreign-nothing-read", kind = file.system.file(), system = file.system.message_key());
             cluster_logs
                 .iter()
-                .flat_map(remarks)
+                .flat_map(server_log_messages)
                 .take(REMARKS_SHOWN)
                 .fold(why, |why, line| say!("foreign-but-says", why, line))
         }
@@ -447,7 +456,7 @@ pub fn nothing_read(cluster_logs: &[ClusterLog]) -> Option<LocalizedText> {
 }
 
 /// Returns the servers' own log messages among the first and last key events, each with its source location.
-fn remarks(cluster_log: &ClusterLog) -> impl Iterator<Item = LocalizedText> {
+fn server_log_messages(cluster_log: &ImportedClusterLog) -> impl Iterator<Item = LocalizedText> {
     let lines = first_and_last_key_events(cluster_log, REMARKS_SHOWN).0.into_iter();
     lines.filter(|line| server_remark(cluster_log, &cluster_log.facts[line.fact]).is_some()).map(|line| {
         say!("foreign-damage", place = cluster_log.place(&cluster_log.facts[line.fact]), what = line.sentence)

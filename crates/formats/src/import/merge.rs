@@ -2,11 +2,12 @@
 
 use super::causal_order;
 use super::cluster_log::{
-    ClusterLog, ImportedFile, LogFact, LogFactKind, LogFormat, ServerIdentity, ServerIndex, SkippedInput,
+    ImportedClusterLog, ImportedFile, ImportedLogFormat, LogFact, LogFactKind, ServerIdentity, ServerIndex,
+    SkippedInputCount,
 };
 use super::file_facts::{FactSequence, FileFacts, ServerAliases};
 use super::read::join_segments;
-use super::stream_reader::ParsedFile;
+use super::stream_reader::ParsedLogFile;
 use super::timestamps;
 use crate::collections;
 use crate::i18n::say;
@@ -17,16 +18,18 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 /// Merges files into one log per cluster. A file may cover several clusters, and files of different systems,
 /// clusters or servers may come in any order.
 #[must_use]
-pub fn merge_files(mut readings: Vec<ParsedFile>) -> Vec<ClusterLog> {
+pub fn merge_files(mut readings: Vec<ParsedLogFile>) -> Vec<ImportedClusterLog> {
     let originals = join_segments(
-        readings.iter_mut().map(|reading| (reading.segment.take(), &mut reading.draft)).collect(),
+        readings.iter_mut().map(|reading| (reading.segment.take(), &mut reading.file_facts)).collect(),
     );
     let names: Vec<String> = readings.iter().map(|reading| reading.name.clone()).collect();
     let mut groups: Vec<ClusterFiles> = Vec::new();
     let mut seen: HashMap<(u32, u64), String> = HashMap::new();
     let mut cut_short: Vec<ImportedFile> = Vec::new();
 
-    for (number, ParsedFile { name, mut draft, fingerprint: check, .. }) in readings.into_iter().enumerate() {
+    for (number, ParsedLogFile { name, file_facts: mut draft, fingerprint: check, .. }) in
+        readings.into_iter().enumerate()
+    {
         draft.finish(&name);
         let mut strands = std::mem::take(&mut draft.sequences);
         let left_out = draft.all_left_out();
@@ -39,7 +42,7 @@ pub fn merge_files(mut readings: Vec<ParsedFile>) -> Vec<ClusterLog> {
         }
         seen.entry(check).or_insert(name);
 
-        let beyond: Vec<SkippedInput> =
+        let beyond: Vec<SkippedInputCount> =
             file.left_out.iter().filter(|left| left.is_beyond_limit()).cloned().collect();
         if !beyond.is_empty() {
             cut_short.push(ImportedFile { left_out: beyond, damage: Vec::new(), ..file.clone() });
@@ -47,10 +50,11 @@ pub fn merge_files(mut readings: Vec<ParsedFile>) -> Vec<ClusterLog> {
 
         // List a file without facts too, so that its damage is reported.
         if strands.is_empty() {
-            group(&mut groups, draft.system, None).file(number, &file, &draft, false);
+            find_or_add_cluster(&mut groups, draft.system, None).add_file(number, &file, &draft, false);
         }
         for strand in strands {
-            group(&mut groups, draft.system, strand.cluster.as_deref()).add(number, &file, &draft, strand);
+            find_or_add_cluster(&mut groups, draft.system, strand.cluster.as_deref())
+                .add(number, &file, &draft, strand);
             // If a file covers several clusters, only the first reports its skipped input and damage.
             (file.left_out, file.damage) = (Vec::new(), Vec::new());
         }
@@ -67,13 +71,13 @@ pub fn merge_files(mut readings: Vec<ParsedFile>) -> Vec<ClusterLog> {
 }
 
 /// Returns the note that a file was skipped as a duplicate of `other`.
-fn copy_of(other: &str) -> SkippedInput {
-    SkippedInput { what: say!("foreign-copy", file = other), count: 1 }
+fn copy_of(other: &str) -> SkippedInputCount {
+    SkippedInputCount { what: say!("foreign-copy", file = other), count: 1 }
 }
 
 /// The files and fact sequences of one cluster, before they are merged.
 struct ClusterFiles {
-    family: LogFormat,
+    family: ImportedLogFormat,
     cluster: Option<String>,
     files: Vec<ImportedFile>,
     /// The index of the last file added, among all files, and the offset of its servers in `servers`.
@@ -86,9 +90,9 @@ struct ClusterFiles {
 }
 
 /// Finds or adds the group of a cluster. Input that names no cluster joins the first group of its system.
-fn group<'a>(
+fn find_or_add_cluster<'a>(
     groups: &'a mut Vec<ClusterFiles>,
-    system: LogFormat,
+    system: ImportedLogFormat,
     cluster: Option<&str>,
 ) -> &'a mut ClusterFiles {
     let family = system.family();
@@ -116,7 +120,7 @@ fn group<'a>(
 
 impl ClusterFiles {
     /// Adds a file, unless it was just added. Returns the offset of its servers in `servers`.
-    fn file(
+    fn add_file(
         &mut self,
         number: usize,
         file: &ImportedFile,
@@ -139,7 +143,7 @@ impl ClusterFiles {
     /// Records that a file exceeded a size limit.
     fn note_exceeded_limit(&mut self, file: &ImportedFile) {
         match self.files.iter_mut().find(|own| own.name == file.name) {
-            Some(own) if own.left_out.iter().any(SkippedInput::is_beyond_limit) => {}
+            Some(own) if own.left_out.iter().any(SkippedInputCount::is_beyond_limit) => {}
             Some(own) => own.left_out.extend(file.left_out.iter().cloned()),
             None => self.files.push(file.clone()),
         }
@@ -155,7 +159,7 @@ impl ClusterFiles {
     }
 
     fn add(&mut self, number: usize, file: &ImportedFile, draft: &FileFacts, mut strand: FactSequence) {
-        let offset = self.file(number, file, draft, true);
+        let offset = self.add_file(number, file, draft, true);
         let file = self.files.len() as u32 - 1;
         let moved = &mut |server: &mut ServerIndex| *server += offset;
         strand.owner.iter_mut().for_each(&mut *moved);
@@ -167,7 +171,7 @@ impl ClusterFiles {
         self.sequences.push(strand);
     }
 
-    fn into_cluster_log(mut self) -> ClusterLog {
+    fn into_cluster_log(mut self) -> ImportedClusterLog {
         self.name_by_id();
         self.forget_yearless_times();
 
@@ -191,8 +195,8 @@ impl ClusterFiles {
 
         let files = self.files;
         let system = files.iter().map(|file| file.system).min().unwrap_or(self.family);
-        let (facts, clocks) = causal_order::ordered(self.sequences, &files);
-        ClusterLog { system, cluster: self.cluster, files, servers, clocks, facts }
+        let (facts, clocks) = causal_order::order_causally(self.sequences, &files);
+        ImportedClusterLog { system, cluster: self.cluster, files, servers, clocks, facts }
     }
 
     /// Gives each server that is known by its address the ID that goes with it. An address that was reused names no single server.
@@ -218,7 +222,7 @@ impl ClusterFiles {
     /// Concatenates the sequences of one server and format, such as rotated log files. Of those with the same
     /// start, only the longest is kept.
     fn join_sequences(&mut self) {
-        let mut kept: Vec<JoinedSequence> = Vec::new();
+        let mut kept: Vec<JoinedFactSequence> = Vec::new();
         let mut strands = std::mem::take(&mut self.sequences);
         collections::sort_by_key(&mut strands, |strand| (strand.start_position, Reverse(strand.facts.len())));
         for strand in strands {
@@ -226,8 +230,8 @@ impl ClusterFiles {
             let file = first.file as usize;
             let begins = (strand.start_position, first.at);
             let system = self.files[file].system;
-            let same = |one: &&mut JoinedSequence| {
-                one.system == system && one.strand.owner.is_some() && one.strand.owner == strand.owner
+            let same = |one: &&mut JoinedFactSequence| {
+                one.system == system && one.sequence.owner.is_some() && one.sequence.owner == strand.owner
             };
             match kept.iter_mut().find(same) {
                 Some(one) if one.begins == begins => {
@@ -236,21 +240,21 @@ impl ClusterFiles {
                 }
                 Some(one) => {
                     (one.begins, one.file) = (begins, file);
-                    let repeated = overlap(&one.strand.facts, &strand.facts);
-                    one.strand.facts.extend(strand.facts.into_iter().skip(repeated));
+                    let repeated = overlapping_fact_count(&one.sequence.facts, &strand.facts);
+                    one.sequence.facts.extend(strand.facts.into_iter().skip(repeated));
                 }
-                None => kept.push(JoinedSequence { system, file, begins, strand }),
+                None => kept.push(JoinedFactSequence { system, file, begins, sequence: strand }),
             }
         }
 
         // Sort by server name, so that the order of the files does not matter.
-        collections::sort_by_key(&mut kept, |one| (one.strand.owner, one.system));
-        self.sequences = kept.into_iter().map(|one| one.strand).collect();
+        collections::sort_by_key(&mut kept, |one| (one.sequence.owner, one.system));
+        self.sequences = kept.into_iter().map(|one| one.sequence).collect();
     }
 }
 
 /// The number of facts at the beginning of an excerpt that an earlier excerpt of the same log has too.
-fn overlap(earlier: &[LogFact], later: &[LogFact]) -> usize {
+fn overlapping_fact_count(earlier: &[LogFact], later: &[LogFact]) -> usize {
     let same = |one: &LogFact, other: &LogFact| {
         one.at_us.is_some() && (one.at_us, &one.what) == (other.at_us, &other.what)
     };
@@ -264,12 +268,12 @@ fn overlap(earlier: &[LogFact], later: &[LogFact]) -> usize {
 }
 
 /// A sequence of facts concatenated from several files.
-struct JoinedSequence {
-    system: LogFormat,
+struct JoinedFactSequence {
+    system: ImportedLogFormat,
     /// The file of the last part. `begins` is that part's start.
     file: usize,
     begins: (i64, u64),
-    strand: FactSequence,
+    sequence: FactSequence,
 }
 
 /// Merges servers that share an ID. Returns them sorted by name, and the new index for each old one.

@@ -5,8 +5,8 @@
 //!
 //! This module does no I/O. The pipeline is:
 //!
-//! 1. [`StreamReader`] reads the bytes of one file in chunks.
-//! 2. [`merge`] merges the files into one [`ClusterLog`] per cluster.
+//! 1. [`StreamingLogImporter`] reads the bytes of one file in chunks.
+//! 2. [`merge`] merges the files into one [`ImportedClusterLog`] per cluster.
 //! 3. [`property_checks`] checks the properties, [`key_events`] lists the key events, and [`ClusterLogView`] prepares both for
 //! display.
 
@@ -20,7 +20,7 @@ mod goal_search;
 pub mod history;
 mod input;
 mod key_events;
-mod leaders;
+mod leaders_by_term;
 mod merge;
 mod property_checks;
 mod protobuf;
@@ -32,14 +32,14 @@ mod timestamps;
 mod tla_value;
 pub mod view;
 
-pub use cluster_log::{ClusterLog, LogFact, LogFactKind, LogFormat, ServerIndex};
-pub use goal_search::{LogGoalResult, find_goal};
+pub use cluster_log::{ImportedClusterLog, ImportedLogFormat, LogFact, LogFactKind, ServerIndex};
+pub use goal_search::{LogGoalSearchResult, find_goal};
 pub use input::{PREVIEW, preview, text};
 pub use key_events::{ImportedKeyEvent, first_and_last_key_events, key_events, notes, nothing_read};
 pub use merge::merge_files;
-pub use property_checks::{LogCheck, LogCheckResult, LogVerdict, judge};
+pub use property_checks::{ImportedLogCheck, LogCheckResult, LogPropertyVerdict, judge};
 pub use replay::{ImportedServerState, ServerStateField, final_states};
-pub use stream_reader::{ParsedFile, StreamReader, is_supported, unsupported_log_hint};
+pub use stream_reader::{ParsedLogFile, StreamingLogImporter, is_supported, unsupported_log_hint};
 pub use view::ClusterLogView;
 
 #[doc(hidden)]

@@ -6,10 +6,10 @@
 //! for each format.
 
 use super::cluster_log::{
-    ClusterLog, ImportedLeader, IndexAndTerm, LogFact, LogFactKind, LogFormat, ServerIndex,
+    ImportedClusterLog, ImportedLeader, ImportedLogFormat, IndexAndTerm, LogFact, LogFactKind, ServerIndex,
 };
-use super::replay::{ReconstructedServer, ReconstructedServers, ServerRollback, replay};
-use super::rollbacks::rollbacks;
+use super::replay::{PersistentStateRollback, ReconstructedServer, ReconstructedServers, replay};
+use super::rollbacks::find_rollbacks;
 use crate::check::Property;
 use crate::i18n::{LocalizedText, say};
 use serde::{Deserialize, Serialize};
@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, HashMap};
 /// A check that is run on an imported log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub enum LogCheck {
+pub enum ImportedLogCheck {
     /// Whether each vote went to a candidate whose log was at least as up-to-date as the voter's (§5.4.1).
     UpToDateVotes,
     /// Whether this property held.
@@ -26,26 +26,26 @@ pub enum LogCheck {
     Property(Property),
 }
 
-impl LogCheck {
+impl ImportedLogCheck {
     /// All checks, in the order of their results.
-    pub const ALL: [LogCheck; 9] = [
-        LogCheck::Property(Property::ElectionSafety),
-        LogCheck::Property(Property::LeaderAppendOnly),
-        LogCheck::Property(Property::LogMatching),
-        LogCheck::Property(Property::LeaderCompleteness),
-        LogCheck::Property(Property::StateMachineSafety),
-        LogCheck::Property(Property::OneVote),
-        LogCheck::UpToDateVotes,
-        LogCheck::Property(Property::Monotone),
-        LogCheck::Property(Property::Order),
+    pub const ALL: [ImportedLogCheck; 9] = [
+        ImportedLogCheck::Property(Property::ElectionSafety),
+        ImportedLogCheck::Property(Property::LeaderAppendOnly),
+        ImportedLogCheck::Property(Property::LogMatching),
+        ImportedLogCheck::Property(Property::LeaderCompleteness),
+        ImportedLogCheck::Property(Property::StateMachineSafety),
+        ImportedLogCheck::Property(Property::OneVote),
+        ImportedLogCheck::UpToDateVotes,
+        ImportedLogCheck::Property(Property::Monotone),
+        ImportedLogCheck::Property(Property::Order),
     ];
 
     /// Returns the check's display name.
     #[must_use]
     pub fn name(self) -> LocalizedText {
         match self {
-            LogCheck::Property(property) => property.name(),
-            LogCheck::UpToDateVotes => say!("foreign-up-to-date-votes"),
+            ImportedLogCheck::Property(property) => property.name(),
+            ImportedLogCheck::UpToDateVotes => say!("foreign-up-to-date-votes"),
         }
     }
 }
@@ -55,19 +55,19 @@ impl LogCheck {
 #[serde(rename_all = "camelCase")]
 pub struct LogCheckResult {
     /// The check that was run.
-    pub question: LogCheck,
+    pub question: ImportedLogCheck,
     /// Whether the check passed.
-    pub verdict: LogVerdict,
+    pub verdict: LogPropertyVerdict,
     /// Explains the verdict: the violation, what was compared, or which data is missing.
     pub sentence: LocalizedText,
-    /// The facts that show the violation, as indexes into [`ClusterLog::facts`].
+    /// The facts that show the violation, as indexes into [`ImportedClusterLog::facts`].
     pub facts: Vec<usize>,
 }
 
 /// Whether a property held in an imported log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum LogVerdict {
+pub enum LogPropertyVerdict {
     /// The property held wherever it could be checked.
     Held,
     /// The property was violated. Only the first violation is reported.
@@ -76,19 +76,19 @@ pub enum LogVerdict {
     Unknown,
 }
 
-/// Runs every check, in the order of [`LogCheck::ALL`].
+/// Runs every check, in the order of [`ImportedLogCheck::ALL`].
 #[must_use]
-pub fn judge(cluster_log: &ClusterLog) -> Vec<LogCheckResult> {
+pub fn judge(cluster_log: &ImportedClusterLog) -> Vec<LogCheckResult> {
     let leaders = cluster_log.leaders();
-    let mut judge = LogChecker {
+    let mut judge = ImportedLogChecker {
         cluster_log,
         leaders: &leaders,
-        found: BTreeMap::new(),
-        compared: BTreeMap::new(),
+        violations: BTreeMap::new(),
+        case_counts: BTreeMap::new(),
         votes: HashMap::new(),
         entries: HashMap::new(),
         committed: BTreeMap::new(),
-        beyond: BTreeMap::new(),
+        commits_beyond_log: BTreeMap::new(),
     };
 
     let states = replay(cluster_log, |state, number, fact| judge.check_fact(state, number, fact));
@@ -96,9 +96,9 @@ pub fn judge(cluster_log: &ClusterLog) -> Vec<LogCheckResult> {
     judge.check_leader_completeness();
 
     let mut judgements: Vec<LogCheckResult> =
-        LogCheck::ALL.into_iter().map(|question| judge.answer(question)).collect();
-    if judgements.iter().any(|judgement| judgement.verdict == LogVerdict::Violated) {
-        let rollbacks = rollbacks(cluster_log);
+        ImportedLogCheck::ALL.into_iter().map(|question| judge.answer(question)).collect();
+    if judgements.iter().any(|judgement| judgement.verdict == LogPropertyVerdict::Violated) {
+        let rollbacks = find_rollbacks(cluster_log);
         judgements.iter_mut().for_each(|judgement| blame_rollback(judgement, cluster_log, &rollbacks));
     }
     judgements
@@ -108,8 +108,8 @@ pub fn judge(cluster_log: &ClusterLog) -> Vec<LogCheckResult> {
 /// a loss on the violating server.
 fn blame_rollback(
     judgement: &mut LogCheckResult,
-    cluster_log: &ClusterLog,
-    rollbacks: &[(usize, ServerRollback)],
+    cluster_log: &ImportedClusterLog,
+    rollbacks: &[(usize, PersistentStateRollback)],
 ) {
     let Some(&shown) = judgement.facts.iter().max() else { return };
     let earlier = rollbacks.iter().filter(|(fact, _)| *fact <= shown);
@@ -122,13 +122,13 @@ fn blame_rollback(
     }
 }
 
-struct LogChecker<'a> {
-    cluster_log: &'a ClusterLog,
+struct ImportedLogChecker<'a> {
+    cluster_log: &'a ImportedClusterLog,
     leaders: &'a BTreeMap<u64, ImportedLeader>,
     /// The first violation found by each check.
-    found: BTreeMap<LogCheck, (LocalizedText, Vec<usize>)>,
+    violations: BTreeMap<ImportedLogCheck, (LocalizedText, Vec<usize>)>,
     /// The number of cases that each check has examined.
-    compared: BTreeMap<LogCheck, u64>,
+    case_counts: BTreeMap<ImportedLogCheck, u64>,
     /// The vote of each server in each term.
     votes: HashMap<(ServerIndex, u64), (ServerIndex, usize)>,
     /// The first entry of each index and term.
@@ -137,7 +137,7 @@ struct LogChecker<'a> {
     committed: BTreeMap<u64, ObservedCommit>,
     /// For each server, a commitIndex beyond its log's end, that end, and the fact. A later snapshot may
     /// explain it.
-    beyond: BTreeMap<ServerIndex, (u64, u64, usize)>,
+    commits_beyond_log: BTreeMap<ServerIndex, (u64, u64, usize)>,
 }
 
 #[derive(Clone, Copy)]
@@ -159,16 +159,16 @@ struct ObservedCommit {
     commit: usize,
 }
 
-const ELECTION_SAFETY: LogCheck = LogCheck::Property(Property::ElectionSafety);
-const APPEND_ONLY: LogCheck = LogCheck::Property(Property::LeaderAppendOnly);
-const LOG_MATCHING: LogCheck = LogCheck::Property(Property::LogMatching);
-const COMPLETENESS: LogCheck = LogCheck::Property(Property::LeaderCompleteness);
-const SAFETY: LogCheck = LogCheck::Property(Property::StateMachineSafety);
-const ONE_VOTE: LogCheck = LogCheck::Property(Property::OneVote);
-const MONOTONE: LogCheck = LogCheck::Property(Property::Monotone);
-const ORDER: LogCheck = LogCheck::Property(Property::Order);
+const ELECTION_SAFETY: ImportedLogCheck = ImportedLogCheck::Property(Property::ElectionSafety);
+const APPEND_ONLY: ImportedLogCheck = ImportedLogCheck::Property(Property::LeaderAppendOnly);
+const LOG_MATCHING: ImportedLogCheck = ImportedLogCheck::Property(Property::LogMatching);
+const COMPLETENESS: ImportedLogCheck = ImportedLogCheck::Property(Property::LeaderCompleteness);
+const SAFETY: ImportedLogCheck = ImportedLogCheck::Property(Property::StateMachineSafety);
+const ONE_VOTE: ImportedLogCheck = ImportedLogCheck::Property(Property::OneVote);
+const MONOTONE: ImportedLogCheck = ImportedLogCheck::Property(Property::Monotone);
+const ORDER: ImportedLogCheck = ImportedLogCheck::Property(Property::Order);
 
-impl<'a> LogChecker<'a> {
+impl<'a> ImportedLogChecker<'a> {
     fn name(&self, server: ServerIndex) -> &'a str {
         self.cluster_log.name(server)
     }
@@ -178,17 +178,17 @@ impl<'a> LogChecker<'a> {
     }
 
     /// Counts one more case that a check has examined.
-    fn count(&mut self, question: LogCheck) {
-        *self.compared.entry(question).or_default() += 1;
+    fn count_case(&mut self, question: ImportedLogCheck) {
+        *self.case_counts.entry(question).or_default() += 1;
     }
 
     fn violated(
         &mut self,
-        question: LogCheck,
+        question: ImportedLogCheck,
         facts: impl IntoIterator<Item = usize>,
         sentence: LocalizedText,
     ) {
-        self.found.entry(question).or_insert_with(|| (sentence, facts.into_iter().collect()));
+        self.violations.entry(question).or_insert_with(|| (sentence, facts.into_iter().collect()));
     }
 
     fn leads(&self, server: ServerIndex, term: u64) -> bool {
@@ -203,8 +203,8 @@ impl<'a> LogChecker<'a> {
         // Only files that record the disk prove that a value was persisted. In other logs, a crash may
         // legally undo it.
         let is_a_log = self.cluster_log.system_of(fact).records_disk_state();
-        if is_a_log && let Some(term) = fact.what.term() {
-            self.count(MONOTONE);
+        if is_a_log && let Some(term) = fact.what.proven_term() {
+            self.count_case(MONOTONE);
             if term < state.term {
                 let server = self.name(fact.server);
                 let sentence =
@@ -225,7 +225,8 @@ impl<'a> LogChecker<'a> {
                 self.check_truncation(state, number, index + 1)
             }
             LogFactKind::Snapshot { last } => {
-                self.beyond.retain(|server, (commit, ..)| *server != fact.server || *commit > last.index);
+                self.commits_beyond_log
+                    .retain(|server, (commit, ..)| *server != fact.server || *commit > last.index);
             }
             LogFactKind::Commit { index } if is_a_log => self.check_commit(state, number, *index),
             _ => {}
@@ -233,7 +234,7 @@ impl<'a> LogChecker<'a> {
     }
 
     fn check_leader(&mut self, number: usize, term: u64, leader: ServerIndex) {
-        self.count(ELECTION_SAFETY);
+        self.count_case(ELECTION_SAFETY);
         if let Some(first) = self.leaders.get(&term).filter(|first| first.server != leader) {
             let one = self.name(first.server);
             let other = self.name(leader);
@@ -243,7 +244,7 @@ impl<'a> LogChecker<'a> {
     }
 
     fn check_vote(&mut self, number: usize, term: u64, candidate: ServerIndex) {
-        self.count(ONE_VOTE);
+        self.count_case(ONE_VOTE);
         let voter = self.cluster_log.facts[number].server;
         let (first, fact) = *self.votes.entry((voter, term)).or_insert((candidate, number));
         if first != candidate {
@@ -261,7 +262,7 @@ impl<'a> LogChecker<'a> {
     }
 
     fn check_up_to_date(&mut self, number: usize, candidate: ServerIndex, [own, theirs]: [IndexAndTerm; 2]) {
-        self.count(LogCheck::UpToDateVotes);
+        self.count_case(ImportedLogCheck::UpToDateVotes);
         if !theirs.is_up_to_date(own) {
             let voter = self.server(number);
             let candidate = self.name(candidate);
@@ -274,7 +275,7 @@ impl<'a> LogChecker<'a> {
                 own_index = own.index,
                 own_term = own.term
             );
-            self.violated(LogCheck::UpToDateVotes, [number], sentence);
+            self.violated(ImportedLogCheck::UpToDateVotes, [number], sentence);
         }
     }
 
@@ -282,9 +283,9 @@ impl<'a> LogChecker<'a> {
         let IndexAndTerm { index, term } = last;
         let server = self.cluster_log.facts[number].server;
         let is_leader = self.leads(server, state.term);
-        self.count(SAFETY);
+        self.count_case(SAFETY);
         if is_leader {
-            self.count(APPEND_ONLY);
+            self.count_case(APPEND_ONLY);
         }
 
         // The same entry again, after a restart or from a repeated message, changes nothing.
@@ -303,7 +304,7 @@ impl<'a> LogChecker<'a> {
             }
         }
 
-        let before = index.checked_sub(1).and_then(|before| state.log.term(before));
+        let before = index.checked_sub(1).and_then(|before| state.log.term_at(before));
         let seen = ObservedEntry { content, before, fact: number };
         let first = *self.entries.entry(last).or_insert(seen);
         if first.fact != number {
@@ -315,7 +316,7 @@ impl<'a> LogChecker<'a> {
     fn check_truncation(&mut self, state: &ReconstructedServer, number: usize, index: u64) {
         let server = self.cluster_log.facts[number].server;
         if self.leads(server, state.term) {
-            self.count(APPEND_ONLY);
+            self.count_case(APPEND_ONLY);
             let leader = self.name(server);
             self.violated(
                 APPEND_ONLY,
@@ -340,7 +341,7 @@ impl<'a> LogChecker<'a> {
         one: ObservedEntry,
         other: ObservedEntry,
     ) {
-        self.count(LOG_MATCHING);
+        self.count_case(LOG_MATCHING);
         let first = self.server(one.fact);
         let second = self.server(other.fact);
         let facts = [one.fact, other.fact];
@@ -361,7 +362,7 @@ impl<'a> LogChecker<'a> {
 
     fn check_commit(&mut self, state: &ReconstructedServer, number: usize, index: u64) {
         let server = self.cluster_log.facts[number].server;
-        self.count(MONOTONE);
+        self.count_case(MONOTONE);
         if index < state.commit {
             let server = self.name(server);
             let was = state.commit;
@@ -369,10 +370,10 @@ impl<'a> LogChecker<'a> {
             self.violated(MONOTONE, [number], sentence);
         }
 
-        self.count(ORDER);
-        let last = state.log.last();
+        self.count_case(ORDER);
+        let last = state.log.last_index();
         if index > last {
-            self.beyond.entry(server).or_insert((index, last, number));
+            self.commits_beyond_log.entry(server).or_insert((index, last, number));
         }
 
         for index in state.commit.max(state.log.base).saturating_add(1)..=index.min(last) {
@@ -402,7 +403,7 @@ impl<'a> LogChecker<'a> {
 
     /// Reports each commitIndex beyond the log's end that no later snapshot has explained.
     fn check_commits_beyond_log(&mut self, states: &ReconstructedServers) {
-        for (server, (commit, last, fact)) in std::mem::take(&mut self.beyond) {
+        for (server, (commit, last, fact)) in std::mem::take(&mut self.commits_beyond_log) {
             let has_entries =
                 states.iter().any(|((other, _), state)| *other == server && !state.log.is_empty());
             if has_entries {
@@ -429,16 +430,16 @@ impl<'a> LogChecker<'a> {
         let mut lacking = Vec::new();
         let mut elected = |state: &ReconstructedServer, server: ServerIndex, term: u64, number: usize| {
             let Some((_, index)) = until.range(..term).next_back() else { return };
-            lacking.push((server, term, *index, state.log.term(*index), state.log.last(), number));
+            lacking.push((server, term, *index, state.log.term_at(*index), state.log.last_index(), number));
         };
         let cluster_log = self.cluster_log;
         let leads = |server, term| self.leaders.get(&term).is_some_and(|leader| leader.server == server);
         // Where etcd's log begins in the middle of a term, nothing shows how it was at the election.
         let is_unknown = |state: &ReconstructedServer| {
-            cluster_log.system == LogFormat::EtcdWal && state.log.is_empty() && state.log.base == 0
+            cluster_log.system == ImportedLogFormat::EtcdWal && state.log.is_empty() && state.log.base == 0
         };
         let own_begun = |state: &ReconstructedServer, term| {
-            state.log.term(state.log.last()) == Some(term) || is_unknown(state)
+            state.log.term_at(state.log.last_index()) == Some(term) || is_unknown(state)
         };
 
         let states = replay(cluster_log, |state, number, fact| {
@@ -453,7 +454,7 @@ impl<'a> LogChecker<'a> {
                     elected(state, fact.server, term, number);
                 }
                 // The server led its term without appending anything.
-                _ if fact.what.term().is_some_and(|term| term > state.term)
+                _ if fact.what.proven_term().is_some_and(|term| term > state.term)
                     && leads(fact.server, state.term)
                     && !own_begun(state, state.term) =>
                 {
@@ -471,7 +472,7 @@ impl<'a> LogChecker<'a> {
         }
 
         for (server, term, index, has, last, number) in lacking {
-            self.count(COMPLETENESS);
+            self.count_case(COMPLETENESS);
             let committed = self.committed[&index];
             // An entry that is compacted into a snapshot can't be compared.
             if has == Some(committed.term) || (has.is_none() && last >= index) {
@@ -486,32 +487,36 @@ impl<'a> LogChecker<'a> {
         }
     }
 
-    fn answer(&mut self, question: LogCheck) -> LogCheckResult {
-        let compared = self.compared.get(&question).copied().unwrap_or(0);
+    fn answer(&mut self, question: ImportedLogCheck) -> LogCheckResult {
+        let compared = self.case_counts.get(&question).copied().unwrap_or(0);
         let word = match question {
-            LogCheck::Property(property) => property.word(),
-            LogCheck::UpToDateVotes => "UpToDateVotes".into(),
+            ImportedLogCheck::Property(property) => property.word(),
+            ImportedLogCheck::UpToDateVotes => "UpToDateVotes".into(),
         };
-        let (verdict, sentence, facts) = match self.found.remove(&question) {
-            Some((sentence, facts)) => (LogVerdict::Violated, sentence, facts),
-            None if let Some(limit) = self.cluster_log.limit() => (LogVerdict::Unknown, limit, Vec::new()),
-            None if compared > 0 => {
-                (LogVerdict::Held, say!("foreign-compared", question = word, count = compared), Vec::new())
+        let (verdict, sentence, facts) = match self.violations.remove(&question) {
+            Some((sentence, facts)) => (LogPropertyVerdict::Violated, sentence, facts),
+            None if let Some(limit) = self.cluster_log.limit() => {
+                (LogPropertyVerdict::Unknown, limit, Vec::new())
             }
-            None => (LogVerdict::Unknown, self.missing(question), Vec::new()),
+            None if compared > 0 => (
+                LogPropertyVerdict::Held,
+                say!("foreign-compared", question = word, count = compared),
+                Vec::new(),
+            ),
+            None => (LogPropertyVerdict::Unknown, self.describe_missing_data(question), Vec::new()),
         };
         LogCheckResult { question, verdict, sentence, facts }
     }
 
     /// Describes the data that the files lack for this check.
-    fn missing(&self, question: LogCheck) -> LocalizedText {
+    fn describe_missing_data(&self, question: ImportedLogCheck) -> LocalizedText {
         let has = |what: fn(&LogFactKind) -> bool| self.cluster_log.facts.iter().any(|fact| what(&fact.what));
         let entries = has(|what| matches!(what, LogFactKind::Entry { .. }));
         let missing = match question {
             ELECTION_SAFETY => "leaders",
             ONE_VOTE => "votes",
-            LogCheck::UpToDateVotes => "logEnds",
-            ORDER if self.compared.contains_key(&MONOTONE) => "commits",
+            ImportedLogCheck::UpToDateVotes => "logEnds",
+            ORDER if self.case_counts.contains_key(&MONOTONE) => "commits",
             MONOTONE | ORDER => "disks",
             _ if !entries => "entries",
             LOG_MATCHING => "otherLogs",

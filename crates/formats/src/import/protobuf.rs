@@ -28,15 +28,15 @@ impl<'a> ProtobufField<'a> {
 
 /// Decodes a message into pairs of field number and value. Returns `None` if the bytes are not a valid
 /// message.
-pub(super) fn fields(mut bytes: &[u8]) -> Option<Vec<(u64, ProtobufField<'_>)>> {
+pub(super) fn decode_fields(mut bytes: &[u8]) -> Option<Vec<(u64, ProtobufField<'_>)>> {
     let mut found = Vec::new();
     while !bytes.is_empty() {
-        let key = varint(&mut bytes)?;
+        let key = read_varint(&mut bytes)?;
         let field = match key & 7 {
-            VARINT => ProtobufField::Number(varint(&mut bytes)?),
+            VARINT => ProtobufField::Number(read_varint(&mut bytes)?),
             FIXED_64 => ProtobufField::Number(fixed(&mut bytes, 8)?),
             LENGTH_DELIMITED => {
-                let length = usize::try_from(varint(&mut bytes)?).ok()?;
+                let length = usize::try_from(read_varint(&mut bytes)?).ok()?;
                 let (inner, rest) = bytes.split_at_checked(length)?;
                 bytes = rest;
                 ProtobufField::Bytes(inner)
@@ -51,9 +51,9 @@ pub(super) fn fields(mut bytes: &[u8]) -> Option<Vec<(u64, ProtobufField<'_>)>> 
 
 /// Returns the integer fields 1 to `N`, with 0 for a missing one. Returns `None` if the bytes are not a valid
 /// message.
-pub(super) fn numbers<const N: usize>(bytes: &[u8]) -> Option<[u64; N]> {
+pub(super) fn integer_fields<const N: usize>(bytes: &[u8]) -> Option<[u64; N]> {
     let mut numbers = [0; N];
-    for (key, field) in fields(bytes)? {
+    for (key, field) in decode_fields(bytes)? {
         if let Some(number) = (key as usize).checked_sub(1).and_then(|place| numbers.get_mut(place)) {
             *number = field.number();
         }
@@ -62,7 +62,7 @@ pub(super) fn numbers<const N: usize>(bytes: &[u8]) -> Option<[u64; N]> {
 }
 
 /// Consumes a varint: seven bits per byte, lowest first, with the top bit set if more bytes follow.
-fn varint(bytes: &mut &[u8]) -> Option<u64> {
+fn read_varint(bytes: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
     for shift in (0..64).step_by(7) {
         let (byte, rest) = bytes.split_first()?;
@@ -88,9 +88,9 @@ mod tests {
     #[test]
     fn fields_are_read_and_nonsense_is_none() {
         // The first two examples of Protocol Buffers' own description of its encoding.
-        assert_eq!(fields(&[0x08, 0x96, 0x01]), Some(vec![(1, ProtobufField::Number(150))]));
-        assert_eq!(fields(b"\x12\x07testing"), Some(vec![(2, ProtobufField::Bytes(b"testing"))]));
-        assert_eq!(numbers(&[0x08, 0x96, 0x01, 0x18, 7, 0x78, 1]), Some([150, 0, 7]));
+        assert_eq!(decode_fields(&[0x08, 0x96, 0x01]), Some(vec![(1, ProtobufField::Number(150))]));
+        assert_eq!(decode_fields(b"\x12\x07testing"), Some(vec![(2, ProtobufField::Bytes(b"testing"))]));
+        assert_eq!(integer_fields(&[0x08, 0x96, 0x01, 0x18, 7, 0x78, 1]), Some([150, 0, 7]));
         for nonsense in [
             &b"\x08"[..],
             b"\x08\x96",
@@ -98,7 +98,7 @@ mod tests {
             b"\x0b",
             &[8, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 1],
         ] {
-            assert_eq!(fields(nonsense), None, "{nonsense:?}");
+            assert_eq!(decode_fields(nonsense), None, "{nonsense:?}");
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Reconstructs each server's state by applying the facts of an imported log in order.
 
 use super::cluster_log::{
-    ClusterLog, ImportedEntryKind, ImportedLeader, ImportedRole, IndexAndTerm, LogFact, LogFactKind,
-    LogFormat, ServerIndex,
+    ImportedClusterLog, ImportedEntryKind, ImportedLeader, ImportedLogFormat, ImportedRole, IndexAndTerm,
+    LogFact, LogFactKind, ServerIndex,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -30,7 +30,7 @@ pub(super) struct ReconstructedLog {
 
 impl ReconstructedLog {
     /// The index of the last entry.
-    pub(super) fn last(&self) -> u64 {
+    pub(super) fn last_index(&self) -> u64 {
         self.base.saturating_add(self.entries.len() as u64)
     }
 
@@ -39,14 +39,14 @@ impl ReconstructedLog {
     }
 
     /// The term of an entry, also of the last one in a snapshot.
-    pub(super) fn term(&self, index: u64) -> Option<u64> {
+    pub(super) fn term_at(&self, index: u64) -> Option<u64> {
         if index == self.base { self.base_term } else { self.at(index).map(|kept| kept.term) }
     }
 
     /// The term of an entry, and the last index up to which the following entries have it too.
-    pub(super) fn stretch(&self, index: u64) -> Option<(u64, u64)> {
+    pub(super) fn same_term_range(&self, index: u64) -> Option<(u64, u64)> {
         let next = self.new_terms.get(self.new_terms.partition_point(|first| *first <= index));
-        Some((self.term(index)?, next.map_or(self.last(), |first| first - 1)))
+        Some((self.term_at(index)?, next.map_or(self.last_index(), |first| first - 1)))
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -54,7 +54,7 @@ impl ReconstructedLog {
     }
 
     /// Replaces the entries from `index` on with this one. After a gap, the earlier entries are forgotten.
-    fn put(&mut self, index: u64, kept: ReconstructedEntry) {
+    fn replace_from(&mut self, index: u64, kept: ReconstructedEntry) {
         let place = index
             .checked_sub(self.base.saturating_add(1))
             .filter(|place| *place <= self.entries.len() as u64);
@@ -79,7 +79,7 @@ impl ReconstructedLog {
     /// Applies a snapshot that ends at `last`. A log that already has that entry is kept.
     fn apply_snapshot(&mut self, last: IndexAndTerm) {
         let is_before = last.index < self.base || last.index == self.base && self.base_term.is_none();
-        if !is_before && self.term(last.index) != Some(last.term) {
+        if !is_before && self.term_at(last.index) != Some(last.term) {
             *self = ReconstructedLog {
                 base: last.index,
                 base_term: Some(last.term),
@@ -99,7 +99,7 @@ pub(super) struct ReconstructedServer {
     vote: Option<(u64, ServerIndex)>,
     pub(super) role: Option<ImportedRole>,
     leader: Option<(u64, ServerIndex)>,
-    sources: FieldSources,
+    sources: StateFieldSourceFacts,
     /// Whether the server has crashed or left the cluster, and has not started since.
     pub(super) down: bool,
     /// The last term that the server logged itself.
@@ -114,7 +114,7 @@ pub(super) struct ReconstructedServer {
 
 /// A loss of persistent state across a restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum ServerRollback {
+pub(super) enum PersistentStateRollback {
     /// The server restarted in a lower term.
     Term { was: u64, is: u64 },
     /// The server restarted without any data.
@@ -151,20 +151,20 @@ impl ServerStateField {
 }
 
 /// For each field, the fact that its value comes from.
-pub(super) type FieldSources = [Option<usize>; ServerStateField::ALL.len()];
+pub(super) type StateFieldSourceFacts = [Option<usize>; ServerStateField::ALL.len()];
 
 impl ReconstructedServer {
     /// Returns the loss of state that this fact reveals, if any. In formats that record the disk, a lower
     /// term is a violation instead.
-    pub(super) fn rollback(&self, what: &LogFactKind) -> Option<ServerRollback> {
+    pub(super) fn detect_rollback(&self, what: &LogFactKind) -> Option<PersistentStateRollback> {
         let was = self.own_term.filter(|term| *term > 0);
         match (what, what.own_term()) {
             _ if !self.has_restarted => None,
             (LogFactKind::LogEnd { index: 0 }, _) => {
-                (was.is_some() || self.is_member).then_some(ServerRollback::Empty)
+                (was.is_some() || self.is_member).then_some(PersistentStateRollback::Empty)
             }
-            (_, Some(0)) => was.map(|_| ServerRollback::Empty),
-            (_, Some(is)) => was.filter(|was| *was > is).map(|was| ServerRollback::Term { was, is }),
+            (_, Some(0)) => was.map(|_| PersistentStateRollback::Empty),
+            (_, Some(is)) => was.filter(|was| *was > is).map(|was| PersistentStateRollback::Term { was, is }),
             _ => None,
         }
     }
@@ -172,7 +172,7 @@ impl ReconstructedServer {
     /// Notes which fields a fact is about to set.
     fn note_sources(&mut self, what: &LogFactKind, number: usize) {
         let mut set = |field: ServerStateField| self.sources[field as usize] = Some(number);
-        if what.term().is_some_and(|term| term > self.term || self.term == 0) {
+        if what.proven_term().is_some_and(|term| term > self.term || self.term == 0) {
             set(ServerStateField::Term);
         }
         match what {
@@ -190,12 +190,12 @@ impl ReconstructedServer {
     }
 
     /// Returns the index of the last log entry, if known.
-    fn last(&self) -> Option<u64> {
-        if self.log.is_empty() { self.log_end } else { Some(self.log.last()) }
+    fn last_index(&self) -> Option<u64> {
+        if self.log.is_empty() { self.log_end } else { Some(self.log.last_index()) }
     }
 
-    fn apply(&mut self, fact: &LogFact, number: usize, system: LogFormat) {
-        if self.rollback(&fact.what).is_some() {
+    fn apply(&mut self, fact: &LogFact, number: usize, system: ImportedLogFormat) {
+        if self.detect_rollback(&fact.what).is_some() {
             *self = ReconstructedServer { file: self.file, ..ReconstructedServer::default() };
         }
         if let Some(term) = fact.what.own_term() {
@@ -205,7 +205,7 @@ impl ReconstructedServer {
         self.is_member |= matches!(fact.what, LogFactKind::Voters { .. });
 
         self.note_sources(&fact.what, number);
-        if let Some(term) = fact.what.term().filter(|term| *term > self.term) {
+        if let Some(term) = fact.what.proven_term().filter(|term| *term > self.term) {
             // A role does not carry over into a new term.
             (self.term, self.role) = (term, None);
         }
@@ -231,7 +231,7 @@ impl ReconstructedServer {
                 self.commit = self.commit.max(last.index);
             }
             LogFactKind::Entry { last, content, kind } => {
-                self.log.put(
+                self.log.replace_from(
                     last.index,
                     ReconstructedEntry { term: last.term, content: *content, kind: *kind, fact: number },
                 );
@@ -251,7 +251,7 @@ impl ReconstructedServer {
 /// A server has a separate state for each file format, because the order of facts is exact only within one
 /// format.
 pub(super) struct ClusterLogReplay<'a> {
-    cluster_log: &'a ClusterLog,
+    cluster_log: &'a ImportedClusterLog,
     leaders: BTreeMap<u64, ImportedLeader>,
     states: ReconstructedServers,
     /// The groups into which the network is split.
@@ -260,10 +260,10 @@ pub(super) struct ClusterLogReplay<'a> {
     next: usize,
 }
 
-pub(super) type ReconstructedServers = BTreeMap<(ServerIndex, LogFormat), ReconstructedServer>;
+pub(super) type ReconstructedServers = BTreeMap<(ServerIndex, ImportedLogFormat), ReconstructedServer>;
 
 impl<'a> ClusterLogReplay<'a> {
-    pub(super) fn of(cluster_log: &'a ClusterLog) -> ClusterLogReplay<'a> {
+    pub(super) fn of(cluster_log: &'a ImportedClusterLog) -> ClusterLogReplay<'a> {
         ClusterLogReplay {
             cluster_log,
             leaders: cluster_log.leaders(),
@@ -275,7 +275,10 @@ impl<'a> ClusterLogReplay<'a> {
 
     /// Calls `see` with the next fact and its server's prior state, then applies the fact. Returns `false` at
     /// the end.
-    pub(super) fn step(&mut self, see: &mut dyn FnMut(&ReconstructedServer, usize, &'a LogFact)) -> bool {
+    pub(super) fn apply_next_fact(
+        &mut self,
+        see: &mut dyn FnMut(&ReconstructedServer, usize, &'a LogFact),
+    ) -> bool {
         let Some(fact) = self.cluster_log.facts.get(self.next) else { return false };
         let file = &self.cluster_log.files[fact.file as usize];
         let state = self.states.entry((fact.server, file.system)).or_default();
@@ -303,8 +306,11 @@ impl<'a> ClusterLogReplay<'a> {
         true
     }
 
-    fn of_server(&self, server: ServerIndex) -> impl Iterator<Item = (LogFormat, &ReconstructedServer)> {
-        let all = self.states.range((server, LogFormat::FIRST)..=(server, LogFormat::LAST));
+    fn of_server(
+        &self,
+        server: ServerIndex,
+    ) -> impl Iterator<Item = (ImportedLogFormat, &ReconstructedServer)> {
+        let all = self.states.range((server, ImportedLogFormat::FIRST)..=(server, ImportedLogFormat::LAST));
         all.map(|((_, system), state)| (*system, state))
     }
 
@@ -319,12 +325,14 @@ impl<'a> ClusterLogReplay<'a> {
 
     /// Whether a file that records all of a server's votes has reached `term`.
     pub(super) fn has_every_vote(&self, server: ServerIndex, term: u64) -> bool {
-        let has_votes = |system: LogFormat| system.reports_log_positions() && system != LogFormat::PySyncObj;
+        let has_votes = |system: ImportedLogFormat| {
+            system.reports_log_positions() && system != ImportedLogFormat::PySyncObj
+        };
         self.of_server(server).any(|(system, state)| has_votes(system) && state.term == term && term > 0)
     }
 
     /// Returns the index of a server's side of the partition, if the network is split.
-    pub(super) fn group(&self, server: ServerIndex) -> Option<usize> {
+    pub(super) fn partition_side(&self, server: ServerIndex) -> Option<usize> {
         self.groups.iter().position(|group| group.contains(&server))
     }
 
@@ -372,7 +380,7 @@ impl<'a> ClusterLogReplay<'a> {
             role: role.or(follows).filter(|_| !self.is_down(server)),
             leader,
             vote: own().find_map(|state| of_term(state.vote)),
-            last: self.logs(server).find_map(ReconstructedServer::last),
+            last: self.logs(server).find_map(ReconstructedServer::last_index),
             commit: self
                 .logs(server)
                 .filter(|state| state.sources[ServerStateField::Commit as usize].is_some())
@@ -382,7 +390,7 @@ impl<'a> ClusterLogReplay<'a> {
     }
 
     /// Returns the facts from which each field of a server's current state is known.
-    pub(super) fn sources(&self, server_state: &ImportedServerState) -> FieldSources {
+    pub(super) fn sources(&self, server_state: &ImportedServerState) -> StateFieldSourceFacts {
         let ImportedServerState { server, term, .. } = *server_state;
         let own = || self.of_server(server).map(|(_, state)| state).filter(|state| state.term == term);
         let role = own().find(|state| state.role.is_some());
@@ -400,7 +408,7 @@ impl<'a> ClusterLogReplay<'a> {
                     own().find(|state| state.vote.is_some_and(|vote| vote.0 == term)).and_then(source)
                 }
                 ServerStateField::Last => {
-                    self.logs(server).find(|state| state.last().is_some()).and_then(source)
+                    self.logs(server).find(|state| state.last_index().is_some()).and_then(source)
                 }
                 ServerStateField::Commit => {
                     self.logs(server).max_by_key(|state| state.commit).and_then(source)
@@ -423,11 +431,11 @@ impl<'a> ClusterLogReplay<'a> {
 
 /// Calls `see` with each fact and its server's prior state. Returns the final states.
 pub(super) fn replay<'a>(
-    cluster_log: &'a ClusterLog,
+    cluster_log: &'a ImportedClusterLog,
     mut see: impl FnMut(&ReconstructedServer, usize, &'a LogFact),
 ) -> ReconstructedServers {
     let mut replay = ClusterLogReplay::of(cluster_log);
-    while replay.step(&mut see) {}
+    while replay.apply_next_fact(&mut see) {}
     replay.states
 }
 
@@ -453,8 +461,8 @@ pub struct ImportedServerState {
 
 /// Returns each server's known state at the end of the log.
 #[must_use]
-pub fn final_states(cluster_log: &ClusterLog) -> Vec<ImportedServerState> {
+pub fn final_states(cluster_log: &ImportedClusterLog) -> Vec<ImportedServerState> {
     let mut replay = ClusterLogReplay::of(cluster_log);
-    while replay.step(&mut |_, _, _| {}) {}
+    while replay.apply_next_fact(&mut |_, _, _| {}) {}
     (0..cluster_log.servers.len() as ServerIndex).map(|server| replay.server_state(server)).collect()
 }

@@ -1,11 +1,11 @@
 //! Reads an imported file chunk by chunk: detects its format, and feeds it to the matching reader.
 
 use super::checksums::GZIP;
-use super::cluster_log::{FileDamage, LogFormat};
+use super::cluster_log::{FileDamage, ImportedLogFormat};
 use super::file_facts::FileFacts;
 use super::history::porcupine::has_only_notes;
-use super::input::{AutoDecompressor, PREVIEW, TextDecoder, preview, to_text, unpacked};
-use super::read::{self, FormatReader, WalSegment, binary_system, reader, text_system};
+use super::input::{AutoDecompressor, PREVIEW, TextDecoder, decompressed_head, preview, to_text};
+use super::read::{self, FormatReader, WalSegment, binary_system, reader_for_format, text_system};
 use crate::i18n::{LocalizedText, say};
 use crate::spelling::printable;
 
@@ -16,17 +16,17 @@ const WAITING_MAX: usize = 256 << 20;
 
 /// A streaming reader for one imported file. It accepts gzip, and every encoding that [`text`](super::text)
 /// does.
-pub struct StreamReader {
+pub struct StreamingLogImporter {
     name: String,
-    unpacker: AutoDecompressor,
+    decompressor: AutoDecompressor,
     inner: FormatDispatcher,
 }
 
 /// The facts of one completely read file, before they are merged with those of other files.
 #[derive(Debug)]
-pub struct ParsedFile {
+pub struct ParsedLogFile {
     pub(super) name: String,
-    pub(super) draft: FileFacts,
+    pub(super) file_facts: FileFacts,
     /// The CRC and length of the contents, for detecting duplicate files.
     pub(super) fingerprint: (u32, u64),
     /// The records of a write-ahead log, which become facts together with those of its other files.
@@ -49,8 +49,8 @@ struct FormatDispatcher {
 pub fn is_supported(head: &[u8]) -> bool {
     let text = preview(head);
     match text_system(&text) {
-        Ok(LogFormat::Tester) => has_only_notes(&text),
-        system => system.is_ok() || binary_system(&unpacked(head)).is_some(),
+        Ok(ImportedLogFormat::Tester) => has_only_notes(&text),
+        system => system.is_ok() || binary_system(&decompressed_head(head)).is_some(),
     }
 }
 
@@ -60,13 +60,13 @@ pub fn unsupported_log_hint(head: &[u8]) -> Option<LocalizedText> {
     read::other_log(&preview(head))
 }
 
-impl StreamReader {
+impl StreamingLogImporter {
     /// Starts reading a file. `name` only labels it: nothing is opened.
     #[must_use]
-    pub fn new(name: &str) -> StreamReader {
-        StreamReader {
+    pub fn new(name: &str) -> StreamingLogImporter {
+        StreamingLogImporter {
             name: printable(name).into(),
-            unpacker: AutoDecompressor::default(),
+            decompressor: AutoDecompressor::default(),
             inner: FormatDispatcher::default(),
         }
     }
@@ -76,33 +76,33 @@ impl StreamReader {
     /// # Errors
     /// When the file is unsupported or unreadable. The message says what it seems to be.
     pub fn take(&mut self, piece: &[u8]) -> Result<(), LocalizedText> {
-        self.unpacker.feed(piece, &mut |unpacked| self.inner.take(unpacked, false))
+        self.decompressor.feed(piece, &mut |unpacked| self.inner.take(unpacked, false))
     }
 
     /// Ends the file, and returns its facts.
     ///
     /// # Errors
     /// When the file is unsupported or unreadable. The message says what it seems to be.
-    pub fn finish(self) -> Result<ParsedFile, LocalizedText> {
-        let StreamReader { name, unpacker, mut inner } = self;
+    pub fn finish(self) -> Result<ParsedLogFile, LocalizedText> {
+        let StreamingLogImporter { name, decompressor: unpacker, mut inner } = self;
         // Keep whatever could be decompressed from a truncated gzip file.
         let loss = unpacker.finish(&mut |unpacked| inner.take(unpacked, false))?;
         inner.take(&[], true)?;
 
         let FormatDispatcher { active_reader: at_work, fingerprint: mut check, .. } = inner;
         let (reader, mut draft) = at_work.ok_or_else(|| say!("file-binary"))?;
-        if draft.system == LogFormat::PySyncObj {
+        if draft.system == ImportedLogFormat::PySyncObj {
             // A journal does not name its server, so servers with the same log have equal files.
-            check.0 = GZIP.of(check.0, name.as_bytes());
+            check.0 = GZIP.extend(check.0, name.as_bytes());
         }
         draft.damage.extend(loss.map(|what| FileDamage { at: 0, what, usual: false }));
-        Ok(ParsedFile { name, draft, fingerprint: check, segment: reader.into_segment() })
+        Ok(ParsedLogFile { name, file_facts: draft, fingerprint: check, segment: reader.into_segment() })
     }
 }
 
 impl FormatDispatcher {
     fn take(&mut self, piece: &[u8], last: bool) -> Result<(), LocalizedText> {
-        self.fingerprint = (GZIP.of(self.fingerprint.0, piece), self.fingerprint.1 + piece.len() as u64);
+        self.fingerprint = (GZIP.extend(self.fingerprint.0, piece), self.fingerprint.1 + piece.len() as u64);
         match &mut self.decoder {
             Some(decoder) => decoder.feed(piece, &mut self.waiting)?,
             None => self.waiting.extend_from_slice(piece),
@@ -120,7 +120,7 @@ impl FormatDispatcher {
         if self.active_reader.is_none() && (last || self.waiting.len() >= PREVIEW) {
             let head = to_text(&self.waiting[..self.waiting.len().min(PREVIEW)]);
             let system = text_system(&head)?;
-            self.active_reader = Some((reader(system, &head), FileFacts::new(system)));
+            self.active_reader = Some((reader_for_format(system, &head), FileFacts::new(system)));
         }
 
         if let Some((reader, draft)) = &mut self.active_reader {
@@ -133,7 +133,7 @@ impl FormatDispatcher {
 
     fn detect_binary_or_text(&mut self) -> Result<(), LocalizedText> {
         if let Some(system) = binary_system(&self.waiting) {
-            self.active_reader = Some((reader(system, ""), FileFacts::new(system)));
+            self.active_reader = Some((reader_for_format(system, ""), FileFacts::new(system)));
             return Ok(());
         }
         let bytes = std::mem::take(&mut self.waiting);

@@ -41,13 +41,13 @@ pub(super) fn parse_timestamp(text: &str) -> Option<i64> {
 }
 
 /// Returns the first timestamp in a line.
-pub(super) fn first(line: &str) -> Option<i64> {
+pub(super) fn first_in_line(line: &str) -> Option<i64> {
     all(line).next().or_else(|| without_year(line))
 }
 
 /// Returns the last timestamp in a line's prefix. That is the server's own, since log collectors prepend
 /// theirs.
-pub(super) fn last(prefix: &str) -> Option<i64> {
+pub(super) fn last_in_prefix(prefix: &str) -> Option<i64> {
     all(prefix).last().or_else(|| without_year(prefix))
 }
 
@@ -99,10 +99,10 @@ mod tests {
     #[test]
     fn only_times_without_a_year_are_recognised_as_such() {
         for text in ["Jan  1 00:00:00", "Feb 29 12:00:00", "Dec 31 23:59:59"] {
-            assert!(lacks_year(first(text).unwrap()), "{text}");
+            assert!(lacks_year(first_in_line(text).unwrap()), "{text}");
         }
         for text in ["1971-12-31T23:59:59Z", "1973-01-01T00:00:00Z"] {
-            assert!(!lacks_year(first(text).unwrap()), "{text}");
+            assert!(!lacks_year(first_in_line(text).unwrap()), "{text}");
         }
         assert!(!lacks_year(i64::MIN) && !lacks_year(i64::MAX));
     }

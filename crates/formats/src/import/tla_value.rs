@@ -18,7 +18,7 @@ pub(super) enum TlaValue {
 
 impl TlaValue {
     /// Returns a scalar value as text.
-    pub(super) fn word(&self) -> Option<String> {
+    pub(super) fn scalar_text(&self) -> Option<String> {
         match self {
             TlaValue::Number(number) => Some(number.to_string()),
             TlaValue::Word(word) => Some(word.clone()),
@@ -37,7 +37,7 @@ impl TlaValue {
                 (1..).zip(all).map(|(n, value): (u64, _)| (n.to_string(), value)).collect()
             }
             TlaValue::Function(all) => {
-                all.iter().filter_map(|(name, value)| Some((name.word()?, value))).collect()
+                all.iter().filter_map(|(name, value)| Some((name.scalar_text()?, value))).collect()
             }
             _ => Vec::new(),
         }
@@ -86,7 +86,7 @@ impl TlaValue {
 }
 
 /// Consumes the token `sign` if it comes next. Returns whether it did.
-fn take(rest: &mut &str, sign: &str) -> bool {
+fn consume_token(rest: &mut &str, sign: &str) -> bool {
     let after = rest.trim_start().strip_prefix(sign);
     after.inspect(|after| *rest = after).is_some()
 }
@@ -96,20 +96,20 @@ fn value(rest: &mut &str, depth: usize) -> Option<TlaValue> {
         return None;
     }
 
-    if take(rest, "<<") {
+    if consume_token(rest, "<<") {
         return Some(TlaValue::Sequence(list(rest, depth, ">>")?));
     }
-    if take(rest, "{") {
+    if consume_token(rest, "{") {
         return Some(TlaValue::Sequence(list(rest, depth, "}")?));
     }
-    if take(rest, "[") {
+    if consume_token(rest, "[") {
         return Some(TlaValue::Function(pairs(rest, depth, ["|->", ",", "]"])?));
     }
-    if take(rest, "(") {
+    if consume_token(rest, "(") {
         return Some(TlaValue::Function(pairs(rest, depth, [":>", "@@", ")"])?));
     }
 
-    if take(rest, "\"") {
+    if consume_token(rest, "\"") {
         let mut escaped = false;
         let (text, after) = rest.split_once(|letter| {
             let ends = letter == '"' && !escaped;
@@ -128,7 +128,9 @@ fn value(rest: &mut &str, depth: usize) -> Option<TlaValue> {
     *rest = after;
     match word.parse() {
         // An interval is never one of Raft's values, so its text will do.
-        _ if take(rest, "..") => Some(TlaValue::Word(format!("{word}..{}", value(rest, depth + 1)?.word()?))),
+        _ if consume_token(rest, "..") => {
+            Some(TlaValue::Word(format!("{word}..{}", value(rest, depth + 1)?.scalar_text()?)))
+        }
         Ok(number) => Some(TlaValue::Number(number)),
         Err(_) => (!word.is_empty()).then(|| TlaValue::Word(word.into())),
     }
@@ -136,8 +138,8 @@ fn value(rest: &mut &str, depth: usize) -> Option<TlaValue> {
 
 fn list(rest: &mut &str, depth: usize, end: &str) -> Option<Vec<TlaValue>> {
     let mut all = Vec::new();
-    while !take(rest, end) {
-        if !all.is_empty() && !take(rest, ",") {
+    while !consume_token(rest, end) {
+        if !all.is_empty() && !consume_token(rest, ",") {
             return None;
         }
         all.push(value(rest, depth + 1)?);
@@ -147,12 +149,12 @@ fn list(rest: &mut &str, depth: usize, end: &str) -> Option<Vec<TlaValue>> {
 
 fn pairs(rest: &mut &str, depth: usize, [maps, next, end]: [&str; 3]) -> Option<Vec<(TlaValue, TlaValue)>> {
     let mut all = Vec::new();
-    while !take(rest, end) {
-        if !all.is_empty() && !take(rest, next) {
+    while !consume_token(rest, end) {
+        if !all.is_empty() && !consume_token(rest, next) {
             return None;
         }
         let name = value(rest, depth + 1)?;
-        take(rest, maps).then_some(())?;
+        consume_token(rest, maps).then_some(())?;
         all.push((name, value(rest, depth + 1)?));
     }
     Some(all)

@@ -2,12 +2,12 @@
 //! size is bounded, however long the log is.
 
 use super::cluster_log::{
-    ClusterLog, ImportedEntryKind, ImportedFile, LogFactKind, LogFormat, ServerIndex, place,
+    ImportedClusterLog, ImportedEntryKind, ImportedFile, ImportedLogFormat, LogFactKind, ServerIndex, place,
 };
 use super::diagram::{ImportedDiagramEvent, diagram};
 use super::goal_search::find_goal;
 use super::key_events::{first_and_last_key_events, notes};
-use super::property_checks::{LogCheckResult, LogVerdict, judge};
+use super::property_checks::{LogCheckResult, LogPropertyVerdict, judge};
 use super::replay::{ClusterLogReplay, ImportedServerState, ServerStateField};
 use crate::check::goal::Goal;
 use crate::collections;
@@ -39,7 +39,7 @@ pub struct ClusterLogView {
     /// Caveats about the log, such as corrected clocks.
     pub notes: Vec<String>,
     /// The key events, in order.
-    pub steps: Vec<ImportedStepView>,
+    pub steps: Vec<ImportedKeyEventView>,
     /// The space-time diagram, with a point for every step; empty if the files have neither messages nor vector clocks.
     pub diagram: Vec<ImportedDiagramEvent>,
     /// Whether the files have terms and roles. A ShiViz log may be of any system.
@@ -62,8 +62,8 @@ pub struct GoalResultView {
 /// A key event of an imported log, with the changes to the servers' states.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ImportedStepView {
-    /// The fact that the step describes, as an index into [`ClusterLog::facts`].
+pub struct ImportedKeyEventView {
+    /// The fact that the step describes, as an index into [`ImportedClusterLog::facts`].
     pub fact: usize,
     /// The time since the files' first timestamp, if known.
     pub at_us: Option<u64>,
@@ -115,7 +115,7 @@ pub struct LogCheckView {
     /// The check's name, or several names if they are undecided for the same reason.
     pub question: String,
     /// Whether the check passed.
-    pub verdict: LogVerdict,
+    pub verdict: LogPropertyVerdict,
     /// Explains the verdict.
     pub sentence: String,
     /// The step that violates the property.
@@ -124,9 +124,9 @@ pub struct LogCheckView {
 
 /// Returns the title of an imported log: its system and cluster.
 #[must_use]
-pub fn title(cluster_log: &ClusterLog) -> LocalizedText {
+pub fn title(cluster_log: &ImportedClusterLog) -> LocalizedText {
     let system = cluster_log.system.name();
-    let is_group = cluster_log.system.family() == LogFormat::Nats;
+    let is_group = cluster_log.system.family() == ImportedLogFormat::Nats;
     match cluster_log.cluster.as_deref() {
         Some(cluster) => {
             say!("foreign-title-cluster", is_group, system, cluster = printable(cluster).as_ref())
@@ -167,28 +167,32 @@ pub fn describe_file(file: &ImportedFile) -> Vec<LocalizedText> {
 impl ClusterLogView {
     /// Builds the view of an imported log.
     #[must_use]
-    pub fn of(cluster_log: &ClusterLog) -> ClusterLogView {
+    pub fn of(cluster_log: &ImportedClusterLog) -> ClusterLogView {
         ClusterLogView::with_goal(cluster_log, None)
     }
 
     /// Builds the view, with an extra step for the first moment at which `goal` holds.
     #[must_use]
-    pub fn with_goal(cluster_log: &ClusterLog, goal: Option<&Goal>) -> ClusterLogView {
+    pub fn with_goal(cluster_log: &ImportedClusterLog, goal: Option<&Goal>) -> ClusterLogView {
         let judgements = judge(cluster_log);
-        let mut lines = lines(cluster_log, &judgements);
-        let goal = goal.map(|goal| find(cluster_log, &judgements, goal, &mut lines));
+        let mut lines = key_events_and_violations(cluster_log, &judgements);
+        let goal = goal.map(|goal| add_goal_line(cluster_log, &judgements, goal, &mut lines));
         // Add a final step, which shows the state after all remaining facts.
         lines.extend(
-            cluster_log.facts.len().checked_sub(1).map(|last| StepDescription::at(last, say!("foreign-end"))),
+            cluster_log
+                .facts
+                .len()
+                .checked_sub(1)
+                .map(|last| KeyEventDescription::at(last, say!("foreign-end"))),
         );
 
-        let steps = steps(cluster_log, lines);
+        let steps = attach_server_states(cluster_log, lines);
         ClusterLogView {
             title: title(cluster_log).into(),
             servers: cluster_log.servers.iter().map(|named| named.name.clone()).collect(),
             files: cluster_log.files.iter().flat_map(describe_file).map(String::from).collect(),
             notes: notes(cluster_log).into_iter().map(String::from).collect(),
-            verdicts: verdicts(&judgements, &steps),
+            verdicts: check_views(&judgements, &steps),
             diagram: diagram(cluster_log, &steps.iter().map(|step| step.fact).collect::<Vec<_>>()),
             is_raft: cluster_log.system.reports_terms(),
             steps,
@@ -198,9 +202,9 @@ impl ClusterLogView {
 }
 
 /// Converts the results for display. Undecided checks come last, grouped by their reason.
-fn verdicts(judgements: &[LogCheckResult], steps: &[ImportedStepView]) -> Vec<LogCheckView> {
+fn check_views(judgements: &[LogCheckResult], steps: &[ImportedKeyEventView]) -> Vec<LogCheckView> {
     let (unknown, known): (Vec<_>, Vec<_>) =
-        judgements.iter().partition(|judgement| judgement.verdict == LogVerdict::Unknown);
+        judgements.iter().partition(|judgement| judgement.verdict == LogPropertyVerdict::Unknown);
     let answers = known.chunks(1).chain(unknown.chunk_by(|one, next| one.sentence == next.sentence));
     let verdicts = answers.map(|same| {
         let sentence = String::from(same[0].sentence.clone());
@@ -215,32 +219,35 @@ fn verdicts(judgements: &[LogCheckResult], steps: &[ImportedStepView]) -> Vec<Lo
 }
 
 /// The text of a step, before the servers' states are added.
-struct StepDescription {
+struct KeyEventDescription {
     fact: usize,
     sentence: LocalizedText,
     violates: bool,
     left_out: usize,
 }
 
-impl StepDescription {
-    fn at(fact: usize, sentence: LocalizedText) -> StepDescription {
-        StepDescription { fact, sentence, violates: false, left_out: 0 }
+impl KeyEventDescription {
+    fn at(fact: usize, sentence: LocalizedText) -> KeyEventDescription {
+        KeyEventDescription { fact, sentence, violates: false, left_out: 0 }
     }
 }
 
 /// Returns the key events and the violations, in order.
-fn lines(cluster_log: &ClusterLog, judgements: &[LogCheckResult]) -> Vec<StepDescription> {
+fn key_events_and_violations(
+    cluster_log: &ImportedClusterLog,
+    judgements: &[LogCheckResult],
+) -> Vec<KeyEventDescription> {
     let (key_events, left_out) = first_and_last_key_events(cluster_log, STEPS_KEPT);
-    let mut lines: Vec<StepDescription> =
-        key_events.into_iter().map(|line| StepDescription::at(line.fact, line.sentence)).collect();
+    let mut lines: Vec<KeyEventDescription> =
+        key_events.into_iter().map(|line| KeyEventDescription::at(line.fact, line.sentence)).collect();
     if let Some(line) = lines.get_mut(STEPS_KEPT) {
         line.left_out = left_out;
     }
 
-    for judgement in judgements.iter().filter(|judgement| judgement.verdict == LogVerdict::Violated) {
-        let line = |fact: &usize| StepDescription {
+    for judgement in judgements.iter().filter(|judgement| judgement.verdict == LogPropertyVerdict::Violated) {
+        let line = |fact: &usize| KeyEventDescription {
             violates: true,
-            ..StepDescription::at(*fact, judgement.sentence.clone())
+            ..KeyEventDescription::at(*fact, judgement.sentence.clone())
         };
         lines.extend(judgement.facts.iter().max().map(line));
     }
@@ -249,15 +256,15 @@ fn lines(cluster_log: &ClusterLog, judgements: &[LogCheckResult]) -> Vec<StepDes
 }
 
 /// Looks for a goal, and adds a line where it holds.
-fn find(
-    cluster_log: &ClusterLog,
+fn add_goal_line(
+    cluster_log: &ImportedClusterLog,
     judgements: &[LogCheckResult],
     goal: &Goal,
-    lines: &mut Vec<StepDescription>,
+    lines: &mut Vec<KeyEventDescription>,
 ) -> GoalResultView {
     let insert = |fact| {
         let step = lines.partition_point(|line| line.fact <= fact);
-        lines.insert(step, StepDescription::at(fact, say!("foreign-goal-step", goal = goal.to_string())));
+        lines.insert(step, KeyEventDescription::at(fact, say!("foreign-goal-step", goal = goal.to_string())));
         step
     };
     match find_goal(cluster_log, judgements, goal) {
@@ -269,21 +276,24 @@ fn find(
 }
 
 /// Replays the log to add the servers' states to each line.
-fn steps(cluster_log: &ClusterLog, lines: Vec<StepDescription>) -> Vec<ImportedStepView> {
+fn attach_server_states(
+    cluster_log: &ImportedClusterLog,
+    lines: Vec<KeyEventDescription>,
+) -> Vec<ImportedKeyEventView> {
     let start = cluster_log.facts.iter().find_map(|fact| fact.at_us).unwrap_or(0);
     let mut replay = ClusterLogReplay::of(cluster_log);
     let mut happened = 0;
     let mut rows = vec![None; cluster_log.servers.len()];
 
-    let step = |StepDescription { fact: number, violates, sentence, left_out }| {
+    let step = |KeyEventDescription { fact: number, violates, sentence, left_out }| {
         let starts = happened <= number && cluster_log.facts[number].what == LogFactKind::Started;
-        while happened <= number && replay.step(&mut |_, _, _| {}) {
+        while happened <= number && replay.apply_next_fact(&mut |_, _, _| {}) {
             happened += 1;
         }
 
         let now = (0..).zip(&mut rows).filter_map(|(server, before)| {
             let state = replay.server_state(server);
-            let fault = (replay.is_down(server), replay.group(server));
+            let fault = (replay.is_down(server), replay.partition_side(server));
             let now = (replay.sources(&state), state, replay.last_entries(server, ENTRIES_KEPT), fault);
             let (sources, state, entries, (down, group)) =
                 (before.as_ref() != Some(&now)).then(|| before.insert(now).clone())?;
@@ -292,7 +302,7 @@ fn steps(cluster_log: &ClusterLog, lines: Vec<StepDescription>) -> Vec<ImportedS
         });
 
         let fact = &cluster_log.facts[number];
-        ImportedStepView {
+        ImportedKeyEventView {
             fact: number,
             changed: now.collect(),
             at_us: fact.at_us.and_then(|at_us| at_us.checked_sub(start)?.try_into().ok()),

@@ -2,14 +2,14 @@
 
 use super::kit_protocol::ApplyMessage;
 use super::messages::{command_payload, empty_disk, unsigned};
-use crate::checks::{JudgeCheck, MistakeConsequence};
-use crate::i18n::TextArgument;
-use crate::judge::JudgeFinding;
+use crate::i18n::LocalizedTextArgument;
+use crate::judge::GuestTestFinding;
 use crate::raft::{Entry, Index, Log, ReportedTerm, ServerId};
+use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::verdict_text::concat_text;
 
 /// The first command that was applied at each index, and each server's progress in applying.
-pub struct AppliedCommands {
+pub struct AppliedCommandsChecker {
     first: Vec<(Option<u64>, ServerId)>,
     services: Vec<ApplyChannelReader>,
 }
@@ -30,10 +30,10 @@ fn describe(command: Option<u64>) -> String {
     command.map_or_else(|| "a value that Start never got".into(), |number| format!("command {number}"))
 }
 
-impl AppliedCommands {
-    pub fn new(servers: u8) -> AppliedCommands {
+impl AppliedCommandsChecker {
+    pub fn new(servers: u8) -> AppliedCommandsChecker {
         let service = ApplyChannelReader { last: 0, highest: 0, log: empty_disk(servers).log };
-        AppliedCommands { first: Vec::new(), services: vec![service; servers.into()] }
+        AppliedCommandsChecker { first: Vec::new(), services: vec![service; servers.into()] }
     }
 
     pub fn restart(&mut self, server: ServerId) {
@@ -57,7 +57,7 @@ impl AppliedCommands {
     }
 
     /// Records a message from `applyCh`, and returns a finding if it is wrong.
-    pub fn add(&mut self, server: ServerId, message: &ApplyMessage) -> Option<JudgeFinding> {
+    pub fn add(&mut self, server: ServerId, message: &ApplyMessage) -> Option<GuestTestFinding> {
         let (index, at) = (unsigned(message.index), &message.at);
         let sends = if at.is_empty() {
             concat_text!(server, " restarts with")
@@ -79,10 +79,10 @@ impl AppliedCommands {
         server: ServerId,
         index: u64,
         commands: Option<&[Option<u64>]>,
-        sends: &TextArgument,
-    ) -> Option<JudgeFinding> {
+        sends: &LocalizedTextArgument,
+    ) -> Option<GuestTestFinding> {
         let wrong = |what: String| {
-            Some(JudgeFinding::new(
+            Some(GuestTestFinding::new(
                 JudgeCheck::RestoreSnapshot,
                 server,
                 concat_text!(sends.clone(), " a snapshot ", what),
@@ -106,11 +106,12 @@ impl AppliedCommands {
         server: ServerId,
         index: u64,
         command: Option<u64>,
-        sends: &TextArgument,
-    ) -> Option<JudgeFinding> {
+        sends: &LocalizedTextArgument,
+    ) -> Option<GuestTestFinding> {
         let ApplyChannelReader { last, highest, .. } = self.services[server.slot()];
-        let finding =
-            |check, what: String| JudgeFinding::new(check, server, concat_text!(sends.clone(), " ", what));
+        let finding = |check, what: String| {
+            GuestTestFinding::new(check, server, concat_text!(sends.clone(), " ", what))
+        };
         // A server that saves lastApplied goes on from there after a restart.
         let may_follow = if last == 0 { highest } else { last };
         if index == 0 || index > may_follow + 1 {
@@ -138,7 +139,7 @@ impl AppliedCommands {
                     earlier,
                     format!(" applied {}", describe(first))
                 );
-                return Some(JudgeFinding::new(JudgeCheck::Property, server, sentence));
+                return Some(GuestTestFinding::new(JudgeCheck::Property, server, sentence));
             }
             Some(_) => {}
         }

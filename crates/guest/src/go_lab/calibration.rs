@@ -1,17 +1,17 @@
 //! Probes a Go solution before the tests: measures its election timeout, and finds out whether its single
 //! steps can be checked against Figure 2.
 
-use super::host::SolutionUnderTest;
+use super::host::GoSolutionUnderTest;
 use super::kit_protocol::{GoKitConnection, GoKitInput, GoKitRunSettings};
 use super::messages::command_number;
-use super::part::LabPart;
-use super::recovery::replicate;
-use super::server_names::LabServerNames;
-use super::test_run::{LabTestRun, begin, isolate};
-use crate::checks::JudgeCheck;
+use super::part::GoLabPart;
+use super::recovery_checks::replicate;
+use super::server_names::ZeroBasedServerNames;
+use super::test_run::{GoLabTestRun, begin, isolate};
 use crate::liveness::{SECOND_US, keep_leader};
 use crate::raft::{ServerId, TimerRange};
 use crate::sim::{Action, Setup, SimOptions};
+use crate::stages_and_checks::JudgeCheck;
 use crate::time_scale::GuestTimeScale;
 use crate::verdict_text::concat_text;
 
@@ -69,11 +69,11 @@ pub fn measure_timing(kit: &mut GoKitConnection) -> GuestTimeScale {
 
 /// Returns why the solution's single steps can't be checked, if a simple run with a change of leader shows a
 /// reason.
-pub fn find_obstacle(examinee: SolutionUnderTest) -> Option<String> {
+pub fn find_obstacle(examinee: GoSolutionUnderTest) -> Option<String> {
     let options = examinee.timing.scale_options(SimOptions::default());
     let mut trial = begin(examinee, &Setup { options, ..Setup::new(3, 0) });
     for _ in 0..2 {
-        if examinee.part >= LabPart::B {
+        if examinee.part >= GoLabPart::B {
             replicate(&mut trial);
         }
         let Some(leader) = keep_leader(&mut trial) else { break };
@@ -90,14 +90,14 @@ pub fn find_obstacle(examinee: SolutionUnderTest) -> Option<String> {
         findings.broken.iter().chain(&findings.notes).find(|it| MISREADINGS.contains(&it.finding.check));
     let why = misread.map(|it| {
         concat_text!("its fields may not mean what they do in Figure 2: ", it.finding.sentence.clone())
-            .format_with(&LabServerNames)
+            .format_with(&ZeroBasedServerNames)
     });
     findings.obstacle.clone().or(why)
 }
 
 /// Returns an explanation if, in a settled cluster, the fields identified as log and commitIndex contradict
 /// the applied commands.
-fn compare_with_applied(trial: &LabTestRun) -> Option<String> {
+fn compare_with_applied(trial: &GoLabTestRun) -> Option<String> {
     let host = trial.host();
     host.servers.iter().find_map(|(server, server_state)| {
         let (state, applied) = (server_state.state(), host.applied.log(*server));

@@ -1,19 +1,19 @@
 //! Fault runs ("storms" in reports) for a Go solution: those random faults of `wavetank fuzz` that MIT's
 //! labrpc has too, and then a check of recovery.
 
-use super::host::SolutionUnderTest;
-use super::part::LabPart;
-use super::recovery::recover;
-use super::test_run::{LabTestRun, begin, isolate, propose};
-use crate::checks::JudgeCheck;
+use super::host::GoSolutionUnderTest;
+use super::part::GoLabPart;
+use super::recovery_checks::recover;
+use super::test_run::{GoLabTestRun, begin, isolate, propose};
 use crate::explore::shrink_with;
 use crate::liveness::SECOND_US;
 use crate::raft::ServerId;
 use crate::sim::chaos::{self, heal_all, perturb_message};
 use crate::sim::{
-    Action, FaultChoice, LinkOptions, Packet, PacketContent, PacketName, Seed, Setup, SimOptions, World,
-    within,
+    Action, FaultSamplePurpose, LinkOptions, Packet, PacketContent, PacketName, Seed, Setup, SimOptions,
+    World, within,
 };
+use crate::stages_and_checks::JudgeCheck;
 use crate::timeline::{Recording, RunTimestamp, StartState, TimedAction};
 
 /// How long a run injects faults, before scaling to the solution's election timeout.
@@ -25,11 +25,11 @@ const SHRINK_STEPS_MAX: u64 = 60_000;
 
 /// The replayable faults of one run, without the servers' start and the final healing.
 #[derive(Clone, Debug)]
-pub struct LabFaultRun(Recording);
+pub struct GoLabFaultScript(Recording);
 
 /// Runs until `end_us` or the first fatal finding, heals all faults, and checks recovery. Returns the faults
 /// that were injected.
-fn finish(trial: &mut LabTestRun, part: LabPart, end_us: u64) -> LabFaultRun {
+fn run_and_check_recovery(trial: &mut GoLabTestRun, part: GoLabPart, end_us: u64) -> GoLabFaultScript {
     trial.advance_to(end_us);
     let end = RunTimestamp { at_us: trial.world.now_us(), k: 0 };
     let setup = trial.world.setup().clone();
@@ -39,7 +39,7 @@ fn finish(trial: &mut LabTestRun, part: LabPart, end_us: u64) -> LabFaultRun {
         trial.act(trial.timing().scale_action(action));
     }
     recover(trial, part);
-    LabFaultRun(Recording { actions, end, ..Recording::new(setup, StartState::Empty) })
+    GoLabFaultScript(Recording { actions, end, ..Recording::new(setup, StartState::Empty) })
 }
 
 /// Turns off duplication on a link, since MIT's labrpc never delivers a message twice.
@@ -48,10 +48,10 @@ fn without_duplicates(link: LinkOptions) -> LinkOptions {
 }
 
 /// Adapts a planned fault to a part of the lab. `None` if it does not apply to Go solutions.
-fn adapt(action: Action, part: LabPart, world: &World) -> Option<Action> {
+fn adapt_fault_to_part(action: Action, part: GoLabPart, world: &World) -> Option<Action> {
     Some(match action {
-        Action::Crash { server } if part < LabPart::C => isolate(world, server),
-        Action::Restart { .. } if part < LabPart::C => Action::Heal,
+        Action::Crash { server } if part < GoLabPart::C => isolate(world, server),
+        Action::Restart { .. } if part < GoLabPart::C => Action::Heal,
         Action::SetOptions { options } => {
             Action::SetLink { from: None, to: None, link: without_duplicates(options.link) }
         }
@@ -63,9 +63,9 @@ fn adapt(action: Action, part: LabPart, world: &World) -> Option<Action> {
     })
 }
 
-/// A random decision in [`tick`].
+/// A random decision in [`inject_commands_and_faults`].
 #[derive(Clone, Copy)]
-enum TickDecision {
+enum RandomFaultDecision {
     DeposeLeader,
     RestartServer,
     DisturbMessage,
@@ -76,12 +76,12 @@ enum TickDecision {
     Propose(u64),
 }
 
-impl TickDecision {
+impl RandomFaultDecision {
     /// The key of the random number that selects the server to restart or isolate.
     const VICTIM_KEY: u64 = 0;
 
     /// Returns the key of this decision's random numbers. Changing a key changes the run of every seed.
-    fn key(self) -> u64 {
+    fn rng_key(self) -> u64 {
         match self {
             Self::DeposeLeader => 1,
             Self::RestartServer => 2,
@@ -93,9 +93,9 @@ impl TickDecision {
     }
 
     /// Returns the odds that a run may have for this decision, each as the N of "one in N".
-    fn possible_odds(self, part: LabPart) -> &'static [u64] {
+    fn possible_odds(self, part: GoLabPart) -> &'static [u64] {
         // Snapshots need many commands, and leaders that last.
-        let has_snapshots = part == LabPart::D;
+        let has_snapshots = part == GoLabPart::D;
         match self {
             Self::DeposeLeader if has_snapshots => &[8, 30, 100],
             Self::DeposeLeader => &[3, 8, 30],
@@ -111,72 +111,73 @@ impl TickDecision {
 }
 
 /// Makes the random decisions of one tick.
-struct TickSampler {
+struct FaultDecisionSampler {
     seed: Seed,
     now_us: u64,
-    part: LabPart,
+    part: GoLabPart,
 }
 
-impl TickSampler {
-    fn decides(&self, decision: TickDecision) -> bool {
+impl FaultDecisionSampler {
+    fn decides(&self, decision: RandomFaultDecision) -> bool {
         // The odds are sampled for time 0, so they hold throughout the run.
         let possible = decision.possible_odds(self.part);
-        let odds = possible[sample_below(self.seed, 0, decision.key(), possible.len() as u64) as usize];
-        sample_below(self.seed, self.now_us, decision.key(), odds) == 0
+        let odds = possible[sample_below(self.seed, 0, decision.rng_key(), possible.len() as u64) as usize];
+        sample_below(self.seed, self.now_us, decision.rng_key(), odds) == 0
     }
 
     fn choose_victim(&self, world: &World) -> ServerId {
         let servers = world.servers();
-        let slot = sample_below(self.seed, self.now_us, TickDecision::VICTIM_KEY, servers.len() as u64);
+        let slot =
+            sample_below(self.seed, self.now_us, RandomFaultDecision::VICTIM_KEY, servers.len() as u64);
         servers[slot as usize].node.id()
     }
 }
 
 /// Returns a random number below `count` for the key `k`.
 fn sample_below(seed: Seed, at_us: u64, k: u64, count: u64) -> u64 {
-    within(FaultChoice::Actions.sample(seed, at_us, k), 0, count - 1)
+    within(FaultSamplePurpose::Actions.sample(seed, at_us, k), 0, count - 1)
 }
 
 /// Injects random commands and faults. It often deposes the leader, since a solution's own timeouts cause few
 /// elections.
-fn tick(trial: &mut LabTestRun, part: LabPart) {
-    let sampler = TickSampler { seed: trial.world.setup().seed, now_us: trial.world.now_us(), part };
+fn inject_commands_and_faults(trial: &mut GoLabTestRun, part: GoLabPart) {
+    let sampler = FaultDecisionSampler { seed: trial.world.setup().seed, now_us: trial.world.now_us(), part };
 
     let leaders = trial.world.servers().iter().filter(|server| server.up && server.node.is_leader());
     let leaders: Vec<ServerId> = leaders.map(|server| server.node.id()).collect();
     for (nth, leader) in (0..).zip(leaders) {
-        if part >= LabPart::B && sampler.decides(TickDecision::Propose(nth)) {
+        if part >= GoLabPart::B && sampler.decides(RandomFaultDecision::Propose(nth)) {
             propose(trial, leader);
         }
     }
 
-    if sampler.decides(TickDecision::DeposeLeader)
+    if sampler.decides(RandomFaultDecision::DeposeLeader)
         && let Some(leader) = trial.world.leader().map(|server| server.node.id())
     {
-        depose(trial, leader, sampler.decides(TickDecision::HoldReply));
+        isolate_leader(trial, leader, sampler.decides(RandomFaultDecision::HoldReply));
     }
 
     let server = sampler.choose_victim(&trial.world);
-    if part >= LabPart::C && sampler.decides(TickDecision::RestartServer) {
+    if part >= GoLabPart::C && sampler.decides(RandomFaultDecision::RestartServer) {
         trial.act(Action::Crash { server });
         trial.act(Action::Restart { server });
     }
     // A snapshot is only sent to a follower that has fallen behind.
-    if part == LabPart::D && sampler.decides(TickDecision::IsolateServer) {
+    if part == GoLabPart::D && sampler.decides(RandomFaultDecision::IsolateServer) {
         isolate_only(trial, server);
     }
 
-    if sampler.decides(TickDecision::DisturbMessage)
+    if sampler.decides(RandomFaultDecision::DisturbMessage)
         && let Some(action) = perturb_message(&trial.world)
-        && let Some(action) = adapt(action, part, &trial.world)
+        && let Some(action) = adapt_fault_to_part(action, part, &trial.world)
     {
         trial.act(action);
     }
 }
 
 /// Isolates a leader. With `holds`, one message to it is held back until it leads a later term.
-fn depose(trial: &mut LabTestRun, leader: ServerId, holds: bool) {
-    let find_reply = |trial: &LabTestRun| {
+fn isolate_leader(trial: &mut GoLabTestRun, leader: ServerId, holds: bool) {
+    let find_reply = |trial: &GoLabTestRun| {
         let mut packets = trial.world.network().packets();
         packets.find(|it| it.name.to.server() == Some(leader) && !it.held).map(|it| it.name)
     };
@@ -188,20 +189,20 @@ fn depose(trial: &mut LabTestRun, leader: ServerId, holds: bool) {
     isolate_only(trial, leader);
 }
 
-fn isolate_only(trial: &mut LabTestRun, server: ServerId) {
+fn isolate_only(trial: &mut GoLabTestRun, server: ServerId) {
     trial.act(Action::Heal);
     trial.act(isolate(&trial.world, server));
 }
 
 /// Finds a held-back message of an earlier term to the current leader.
-fn find_stale(trial: &LabTestRun) -> Option<PacketName> {
+fn find_stale(trial: &GoLabTestRun) -> Option<PacketName> {
     let leader = &trial.world.leader()?.node;
     let is_stale = |it: &&Packet| matches!(&it.content, PacketContent::Raft(it) if it.to == leader.id() && it.term < leader.term());
     trial.world.network().packets().filter(|it| it.held).filter(is_stale).map(|it| it.name).min()
 }
 
 /// Lets time pass. A new leader gets its stale messages at once, before it has heard from its followers.
-fn pass_to(trial: &mut LabTestRun, at_us: u64) {
+fn pass_to(trial: &mut GoLabTestRun, at_us: u64) {
     while at_us > trial.world.now_us()
         && trial.wait(at_us - trial.world.now_us(), |trial| find_stale(trial).is_some())
     {
@@ -212,8 +213,8 @@ fn pass_to(trial: &mut LabTestRun, at_us: u64) {
     }
 }
 
-impl LabFaultRun {
-    pub fn sample(examinee: SolutionUnderTest, seed: u64) -> (LabFaultRun, LabTestRun) {
+impl GoLabFaultScript {
+    pub fn sample(examinee: GoSolutionUnderTest, seed: u64) -> (GoLabFaultScript, GoLabTestRun) {
         let (timing, part) = (examinee.timing, examinee.part);
         let (setup, plan) = chaos::plan(Seed(seed), [3, 5, 3, 4, 3][(seed % 5) as usize], FAULTS_DURATION_US);
         let options = timing.scale_options(SimOptions {
@@ -226,15 +227,16 @@ impl LabFaultRun {
         for tick_us in (1..=FAULTS_DURATION_US / TICK_US).map(|nth| nth * TICK_US) {
             while let Some((at_us, action)) = plan.next_if(|(at_us, _)| *at_us <= tick_us) {
                 pass_to(&mut trial, timing.scale_long(at_us));
-                adapt(action, part, &trial.world).map(|action| trial.act(timing.scale_action(action)));
+                adapt_fault_to_part(action, part, &trial.world)
+                    .map(|action| trial.act(timing.scale_action(action)));
             }
             pass_to(&mut trial, timing.scale_long(tick_us));
-            tick(&mut trial, part);
+            inject_commands_and_faults(&mut trial, part);
         }
-        (finish(&mut trial, part, timing.scale_long(FAULTS_DURATION_US)), trial)
+        (run_and_check_recovery(&mut trial, part, timing.scale_long(FAULTS_DURATION_US)), trial)
     }
 
-    fn play(&self, examinee: SolutionUnderTest) -> (LabFaultRun, LabTestRun) {
+    fn play(&self, examinee: GoSolutionUnderTest) -> (GoLabFaultScript, GoLabTestRun) {
         let mut trial = begin(examinee, &self.0.setup);
         for TimedAction { when, action } in &self.0.actions {
             trial.advance_to(when.at_us);
@@ -243,15 +245,15 @@ impl LabFaultRun {
                 action => drop(trial.act(action.clone())),
             }
         }
-        (finish(&mut trial, examinee.part, self.0.end.at_us), trial)
+        (run_and_check_recovery(&mut trial, examinee.part, self.0.end.at_us), trial)
     }
 
-    pub fn replay(&self, examinee: SolutionUnderTest) -> LabTestRun {
+    pub fn replay(&self, examinee: GoSolutionUnderTest) -> GoLabTestRun {
         self.play(examinee).1
     }
 
     /// Returns a shorter run that still ends with a failure of `check`.
-    pub fn shrink(self, examinee: SolutionUnderTest, check: JudgeCheck) -> LabFaultRun {
+    pub fn shrink(self, examinee: GoSolutionUnderTest, check: JudgeCheck) -> GoLabFaultScript {
         let mut steps = 0;
         let mut attempt = |simpler: &Recording, best: &Recording, _| {
             // Only try fewer servers or actions: replays are too slow to also simplify options and times.
@@ -260,12 +262,12 @@ impl LabFaultRun {
                 return (None, true);
             }
 
-            let (LabFaultRun(played), trial) = LabFaultRun(simpler.clone()).play(examinee);
+            let (GoLabFaultScript(played), trial) = GoLabFaultScript(simpler.clone()).play(examinee);
             let host = trial.host();
             steps += host.steps + 100;
             let fails = host.findings.end.as_ref().is_some_and(|end| end.finding.check == check);
             (fails.then_some(played), steps < SHRINK_STEPS_MAX)
         };
-        LabFaultRun(shrink_with(self.0, u32::MAX, &mut attempt).recording)
+        GoLabFaultScript(shrink_with(self.0, u32::MAX, &mut attempt).recording)
     }
 }

@@ -1,13 +1,13 @@
 //! Collects the problems found in one run of a Go solution, and decides which of them end the run.
 
-use crate::checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
-use crate::judge::JudgeFinding;
+use crate::judge::GuestTestFinding;
 use crate::sim::EventId;
+use crate::stages_and_checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
 
 /// A problem in a Go solution, with the event and the time at which it was found.
 #[derive(Clone, Debug)]
 pub struct TimedFinding {
-    pub finding: JudgeFinding,
+    pub finding: GuestTestFinding,
     /// Text from the Go process, such as a panic with its stack trace, which is shown verbatim.
     pub quote: String,
     pub event: EventId,
@@ -42,12 +42,12 @@ impl RunFindings {
         RunFindings { stops_at, now: (EventId(0), 0), end, broken, notes, obstacle }
     }
 
-    pub fn timestamp(&self, finding: JudgeFinding) -> TimedFinding {
+    pub fn timestamp(&self, finding: GuestTestFinding) -> TimedFinding {
         TimedFinding { finding, quote: String::new(), event: self.now.0, at_us: self.now.1 }
     }
 
     pub fn add(&mut self, found: TimedFinding) {
-        let JudgeFinding { check, kind, .. } = found.finding;
+        let GuestTestFinding { check, kind, .. } = found.finding;
         let is_fatal =
             kind == FindingSeverity::Stall || found.finding.cost().rank() <= MistakeConsequence::Crash.rank();
         match kind {
@@ -61,7 +61,7 @@ impl RunFindings {
 
     /// Records a finding that, unless it is only a note, makes the rest of the run meaningless and so ends
     /// it.
-    pub fn end_unless_note(&mut self, finding: JudgeFinding) {
+    pub fn end_unless_note(&mut self, finding: GuestTestFinding) {
         let found = self.timestamp(finding);
         if found.finding.kind == FindingSeverity::Note {
             self.add(found);

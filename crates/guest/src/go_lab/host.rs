@@ -1,26 +1,28 @@
 //! Connects the simulator to the process that runs a Go solution: forwards each input, checks the answer, and
 //! converts it into effects.
 
-use super::applied_commands::AppliedCommands;
+use super::applied_commands::AppliedCommandsChecker;
 use super::findings::{RunFindings, TimedFinding};
-use super::kit_protocol::{GoKitAnswer, GoKitConnection, GoKitError, GoKitInput, GoKitRunSettings, LockWait};
+use super::kit_protocol::{
+    GoKitAnswer, GoKitConnection, GoKitError, GoKitInput, GoKitRunSettings, GoroutineLockWait,
+};
 use super::messages::{command_number, command_payload, unsigned};
-use super::part::LabPart;
+use super::part::GoLabPart;
 use super::pending_rpcs::PendingRpcs;
-use super::server_state::LabServerState;
+use super::server_state::GoLabServerState;
 use super::state_inference::ObservedVotesAndLeaders;
 use crate::check::{Property, Violation};
-use crate::checks::{JudgeCheck, MistakeConsequence};
 use crate::guest_host::GuestHost;
-use crate::i18n::TextArgument;
-use crate::judge::JudgeFinding;
+use crate::i18n::LocalizedTextArgument;
+use crate::judge::GuestTestFinding;
 use crate::process::lock;
 use crate::raft::{self, GuestTimer, Index, ServerId, Timer, TimerRange};
-use crate::sim::guest::{GuestCall, GuestStepResult};
+use crate::sim::guest::{GuestStepInput, GuestStepResult};
 use crate::sim::{Event, EventId, EventKind, Setup};
+use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::step::{GuestEffect, GuestInput, GuestStep};
 use crate::time_scale::GuestTimeScale;
-use crate::timeline::guest_answers::{RecordedGuestStep, RecordedGuestSteps};
+use crate::timeline::recorded_guest_steps::{RecordedGuestStep, RecordedGuestSteps};
 use crate::verdict_text::concat_text;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -36,9 +38,9 @@ const WAKE: Timer = GuestTimer::Custom.to_timer();
 
 /// The Go solution under test, with the settings of its runs.
 #[derive(Clone, Copy)]
-pub struct SolutionUnderTest<'a> {
+pub struct GoSolutionUnderTest<'a> {
     pub kit: &'a Arc<Mutex<GoKitConnection>>,
-    pub part: LabPart,
+    pub part: GoLabPart,
     pub timing: GuestTimeScale,
     /// The user's paths to state fields with unusual names. `None` tests the solution as a black box, without
     /// reading its fields.
@@ -64,10 +66,10 @@ pub struct GoLabHost {
     pub is_black_box: bool,
     saves: bool,
     records: bool,
-    pub servers: BTreeMap<ServerId, LabServerState>,
+    pub servers: BTreeMap<ServerId, GoLabServerState>,
     calls: PendingRpcs,
     elections: ObservedVotesAndLeaders,
-    pub applied: AppliedCommands,
+    pub applied: AppliedCommandsChecker,
     /// The highest index that any server has committed.
     committed: Index,
     pub steps: u64,
@@ -77,9 +79,9 @@ pub struct GoLabHost {
 }
 
 impl GoLabHost {
-    pub fn new(examinee: SolutionUnderTest, setup: &Setup) -> GoLabHost {
-        let SolutionUnderTest { kit, part, timing, fields, stops_at, records } = examinee;
-        let (seed, saves, compacts) = (setup.seed.0, part >= LabPart::C, part == LabPart::D);
+    pub fn new(examinee: GoSolutionUnderTest, setup: &Setup) -> GoLabHost {
+        let GoSolutionUnderTest { kit, part, timing, fields, stops_at, records } = examinee;
+        let (seed, saves, compacts) = (setup.seed.0, part >= GoLabPart::C, part == GoLabPart::D);
         let settings = GoKitRunSettings {
             servers: setup.servers,
             seed,
@@ -99,7 +101,7 @@ impl GoLabHost {
             servers: BTreeMap::new(),
             calls: PendingRpcs::default(),
             elections: ObservedVotesAndLeaders::default(),
-            applied: AppliedCommands::new(setup.servers),
+            applied: AppliedCommandsChecker::new(setup.servers),
             committed: Index(0),
             steps: 0,
             findings: RunFindings::new(stops_at),
@@ -114,16 +116,21 @@ impl GoLabHost {
     }
 
     /// Returns the longest current wait for a lock among a server's goroutines.
-    pub fn inspect(&self, server: ServerId) -> Option<LockWait> {
+    pub fn inspect(&self, server: ServerId) -> Option<GoroutineLockWait> {
         lock(&self.kit).step(server, GoKitInput::Inspect, 0, &[]).ok()?.deadlock
     }
 
-    fn fail(&mut self, server: Option<ServerId>, sentence: impl Into<TextArgument>, error: GoKitError) {
-        let finding = JudgeFinding::new(error.check, server, sentence.into());
+    fn fail(
+        &mut self,
+        server: Option<ServerId>,
+        sentence: impl Into<LocalizedTextArgument>,
+        error: GoKitError,
+    ) {
+        let finding = GuestTestFinding::new(error.check, server, sentence.into());
         self.findings.add(TimedFinding { quote: error.quote, ..self.findings.timestamp(finding) });
     }
 
-    fn read_input(&self, call: &GuestCall) -> Option<GoKitInput> {
+    fn read_input(&self, call: &GuestStepInput) -> Option<GoKitInput> {
         Some(match (call.input, call.event.map(|event| &event.what)) {
             (raft::Input::Started, _) => GoKitInput::Start,
             (raft::Input::Proposed(payloads), _) => GoKitInput::Command(command_number(payloads.first()?)?),
@@ -137,8 +144,8 @@ impl GoLabHost {
     /// Gives a server one input, and returns the messages that it sends.
     fn take_step(
         &mut self,
-        call: &GuestCall,
-        server_state: &mut LabServerState,
+        call: &GuestStepInput,
+        server_state: &mut GoLabServerState,
         input: GoKitInput,
     ) -> Option<Vec<u64>> {
         let (server, at_us) = (call.server, call.world.now_us());
@@ -182,8 +189,8 @@ impl GoLabHost {
 
     fn judge(
         &mut self,
-        call: &GuestCall,
-        server_state: &mut LabServerState,
+        call: &GuestStepInput,
+        server_state: &mut GoLabServerState,
         step: &GuestStep,
         answer: &GoKitAnswer,
     ) {
@@ -218,7 +225,7 @@ impl GoLabHost {
         if let Some(at) = &answer.busy {
             let sentence = format!("The loop at {at} spins without sleeping or blocking");
             self.record(
-                JudgeFinding::new(JudgeCheck::BusyLoop, server, sentence.into())
+                GuestTestFinding::new(JudgeCheck::BusyLoop, server, sentence.into())
                     .into_habit(MistakeConsequence::BusyCore),
             );
         }
@@ -239,7 +246,7 @@ impl GoLabHost {
 
     /// Returns the effect that schedules a server's next wake-up. `None` if it is already scheduled for that
     /// time.
-    fn set_timer(&self, server_state: &mut LabServerState, now_us: u64) -> Option<raft::Effect> {
+    fn set_timer(&self, server_state: &mut GoLabServerState, now_us: u64) -> Option<raft::Effect> {
         let latest_us = server_state.woken_us + self.timing.scale_long(WAKE_MAX_US);
         let due_us = server_state.due_us.unwrap_or(latest_us).min(latest_us);
         let due_us = due_us.max(server_state.woken_us + self.timing.scale_short(WAKE_MIN_US)).max(now_us + 1);
@@ -250,20 +257,20 @@ impl GoLabHost {
 }
 
 impl GuestHost for GoLabHost {
-    fn answer(&mut self, call: &GuestCall) -> Option<GuestStepResult> {
+    fn answer(&mut self, call: &GuestStepInput) -> Option<GuestStepResult> {
         let (server, now_us, input) = (call.server, call.world.now_us(), self.read_input(call)?);
         self.findings.now = (call.id, now_us);
         if self.steps >= STEPS_MAX {
             let sentence =
                 format!("The servers send messages without end: the run has taken {STEPS_MAX} steps");
-            self.record(JudgeFinding::new(JudgeCheck::Protocol, server, sentence.into()));
+            self.record(GuestTestFinding::new(JudgeCheck::Protocol, server, sentence.into()));
             return None;
         }
 
         let earlier = self.servers.remove(&server).filter(|_| input != GoKitInput::Start);
         let mut server_state = earlier.unwrap_or_else(|| {
             self.applied.restart(server);
-            LabServerState::new(server, call.world.servers().len() as u8, self.is_black_box)
+            GoLabServerState::new(server, call.world.servers().len() as u8, self.is_black_box)
         });
         if matches!(input, GoKitInput::Start | GoKitInput::Wake) {
             (server_state.woken_us, server_state.timer_us) = (now_us, None);
@@ -311,11 +318,11 @@ impl GuestHost for GoLabHost {
     /// way.
     fn on_violations(&mut self, violations: &[Violation], server: Option<ServerId>) {
         if let Some(violation) = violations.iter().find(|it| it.property == Property::ElectionSafety) {
-            self.record(JudgeFinding::of_violation(violation, server));
+            self.record(GuestTestFinding::of_violation(violation, server));
         }
     }
 
-    fn record(&mut self, finding: JudgeFinding) {
+    fn record(&mut self, finding: GuestTestFinding) {
         self.findings.add(self.findings.timestamp(finding));
     }
 

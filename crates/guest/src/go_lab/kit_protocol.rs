@@ -1,10 +1,10 @@
 //! The JSON protocol with the Go process that runs a solution (`kits/go/protocol/lines.go`).
 
-use crate::checks::JudgeCheck;
 use crate::codec::excerpt;
 use crate::connection::PRINTED_MAX;
 use crate::process::GuestProgram;
 use crate::raft::ServerId;
+use crate::stages_and_checks::JudgeCheck;
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
@@ -63,10 +63,10 @@ pub struct GoKitAnswer {
     pub saved: Option<String>,
     /// The source location of a busy loop.
     pub busy: Option<String>,
-    pub memory: Option<StateFieldsUpdate>,
-    pub disk: Option<StateFieldsUpdate>,
+    pub memory: Option<GoStateFieldsUpdate>,
+    pub disk: Option<GoStateFieldsUpdate>,
     pub missing: Vec<String>,
-    pub deadlock: Option<LockWait>,
+    pub deadlock: Option<GoroutineLockWait>,
     error: Option<GoPanic>,
 }
 
@@ -112,7 +112,7 @@ fn read_present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Resu
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub struct StateFieldsUpdate {
+pub struct GoStateFieldsUpdate {
     pub current_term: i64,
     pub voted_for: i64,
     pub commit_index: i64,
@@ -133,7 +133,7 @@ pub struct GoKitLogEntry {
 /// A goroutine's wait for a lock, with the source lines involved.
 #[derive(Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct LockWait {
+pub struct GoroutineLockWait {
     pub since_us: u64,
     pub lines: Vec<String>,
 }

@@ -6,6 +6,7 @@
 
 mod applied_commands;
 mod calibration;
+mod failure_report;
 mod fault_runs;
 mod findings;
 mod host;
@@ -13,8 +14,7 @@ mod kit_protocol;
 mod messages;
 mod part;
 mod pending_rpcs;
-mod recovery;
-mod report;
+mod recovery_checks;
 mod server_names;
 mod server_state;
 mod severity;
@@ -23,5 +23,5 @@ mod suite;
 mod test_run;
 
 pub use kit_protocol::STATE_FIELDS;
-pub use part::LabPart;
-pub use suite::{LabTestOutcome, LabTestSuite};
+pub use part::GoLabPart;
+pub use suite::{GoLabTestOutcome, GoLabTestSuite};

@@ -2,7 +2,7 @@
 
 /// A part of MIT's Raft lab. Each builds on those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum LabPart {
+pub enum GoLabPart {
     /// Leader election.
     A = 1,
     /// Log replication.
@@ -13,18 +13,18 @@ pub enum LabPart {
     D,
 }
 
-impl LabPart {
+impl GoLabPart {
     /// All parts, in order.
-    pub const ALL: [LabPart; 4] = [LabPart::A, LabPart::B, LabPart::C, LabPart::D];
+    pub const ALL: [GoLabPart; 4] = [GoLabPart::A, GoLabPart::B, GoLabPart::C, GoLabPart::D];
 
     /// Describes what this part's tests add to those of the earlier parts.
     #[must_use]
     pub fn task(self) -> &'static str {
         match self {
-            LabPart::A => "elections and heartbeats",
-            LabPart::B => "commands",
-            LabPart::C => "crashes",
-            LabPart::D => "snapshots",
+            GoLabPart::A => "elections and heartbeats",
+            GoLabPart::B => "commands",
+            GoLabPart::C => "crashes",
+            GoLabPart::D => "snapshots",
         }
     }
 }

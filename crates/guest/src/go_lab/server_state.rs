@@ -1,27 +1,27 @@
 //! Tracks one server of a Go solution since its last start, and converts its answers into checkable steps and
 //! simulator state.
 
-use super::applied_commands::AppliedCommands;
+use super::applied_commands::AppliedCommandsChecker;
 use super::kit_protocol::{GetStateResult, GoKitAnswer};
 use super::messages::{empty_disk, unsigned};
-use super::severity::JudgedStep;
-use super::state_inference::{ObservedVotesAndLeaders, SolutionStateFields};
-use crate::checks::{FindingSeverity, JudgeCheck};
-use crate::judge::{JudgeContext, JudgeFinding, ServerObservations, judge};
+use super::severity::FindingSeverityContext;
+use super::state_inference::{GoRaftStateFields, ObservedVotesAndLeaders};
+use crate::judge::{GuestTestFinding, ServerObservations, StepCheckContext, judge};
 use crate::raft::{
     self, DiskWrite, DurableState, HardState, Index, MessageBody, RoleName, ServerId, Term, WriteToken,
 };
 use crate::sim::Server;
 use crate::sim::guest::GuestStepResult;
+use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
 use crate::step::{GuestEffect, GuestInput, GuestMessage, GuestStep, ReportedState, suffix};
 use crate::verdict_text::concat_text;
 
-pub struct LabServerState {
+pub struct GoLabServerState {
     server: ServerId,
     is_black_box: bool,
     public: GetStateResult,
-    memory: SolutionStateFields,
-    disk: SolutionStateFields,
+    memory: GoRaftStateFields,
+    disk: GoRaftStateFields,
     state: ReportedState,
     observed: ServerObservations,
     steps: u64,
@@ -39,14 +39,14 @@ pub struct LabServerState {
     pub timer_us: Option<u64>,
 }
 
-impl LabServerState {
-    pub fn new(server: ServerId, servers: u8, is_black_box: bool) -> LabServerState {
-        LabServerState {
+impl GoLabServerState {
+    pub fn new(server: ServerId, servers: u8, is_black_box: bool) -> GoLabServerState {
+        GoLabServerState {
             server,
             is_black_box,
             public: GetStateResult::default(),
-            memory: SolutionStateFields::new(servers),
-            disk: SolutionStateFields::new(servers),
+            memory: GoRaftStateFields::new(servers),
+            disk: GoRaftStateFields::new(servers),
             state: ReportedState::from_disk(&empty_disk(servers)),
             observed: ServerObservations::default(),
             steps: 0,
@@ -149,7 +149,7 @@ impl LabServerState {
         saves: bool,
         committed: Index,
         elections: &ObservedVotesAndLeaders,
-    ) -> Vec<JudgeFinding> {
+    ) -> Vec<GuestTestFinding> {
         // A start can't be checked: the disk's content is itself inferred from the state in which a server
         // starts.
         if matches!(step.input, GuestInput::Start) {
@@ -165,7 +165,7 @@ impl LabServerState {
         });
 
         let (uses, naming) = Default::default();
-        let context = JudgeContext {
+        let context = StepCheckContext {
             servers,
             uses,
             naming,
@@ -175,7 +175,8 @@ impl LabServerState {
             saves,
             committed,
         };
-        let judged = JudgedStep { step: &step, confirmed: self.observed.term.verified, elections };
+        let judged =
+            FindingSeverityContext { step: &step, confirmed: self.observed.term.verified, elections };
         let findings =
             judge(&step, context, &mut self.observed).into_iter().filter_map(|it| judged.classify(it));
         let findings = findings.chain(find_unsaved_win(&step).filter(|_| saves));
@@ -187,7 +188,7 @@ impl LabServerState {
         errors.into_iter().chain(notes).map(|finding| self.add_save_line(finding)).collect()
     }
 
-    fn add_save_line(&self, mut finding: JudgeFinding) -> JudgeFinding {
+    fn add_save_line(&self, mut finding: GuestTestFinding) -> GuestTestFinding {
         if matches!(
             finding.check,
             JudgeCheck::TermSurvivesCrash | JudgeCheck::VoteSurvivesCrash | JudgeCheck::LogSurvivesCrash
@@ -207,7 +208,7 @@ impl LabServerState {
     pub fn report(
         &self,
         mirror: &Server,
-        applied: &AppliedCommands,
+        applied: &AppliedCommandsChecker,
         saves: bool,
         elections: &ObservedVotesAndLeaders,
     ) -> GuestStepResult {
@@ -270,7 +271,7 @@ impl LabServerState {
 }
 
 /// Reports a server that became leader without having persisted its vote for itself.
-fn find_unsaved_win(step: &GuestStep) -> Option<JudgeFinding> {
+fn find_unsaved_win(step: &GuestStep) -> Option<GuestTestFinding> {
     let (server, term) = (step.server, step.after.term);
     let is_saved = step.disk_after().hard == HardState { term, voted_for: Some(server) };
     if !step.wins() || is_saved {
@@ -278,5 +279,5 @@ fn find_unsaved_win(step: &GuestStep) -> Option<JudgeFinding> {
     }
 
     let predicate = format!(" became leader of term {term} without having saved its vote for itself");
-    Some(JudgeFinding::new(JudgeCheck::VoteSurvivesCrash, server, concat_text!(server, predicate)))
+    Some(GuestTestFinding::new(JudgeCheck::VoteSurvivesCrash, server, concat_text!(server, predicate)))
 }

@@ -4,22 +4,22 @@
 //! if the step itself endangers safety. Liveness is checked at the end of each fault run.
 
 use super::state_inference::ObservedVotesAndLeaders;
-use crate::checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
-use crate::judge::JudgeFinding;
+use crate::judge::GuestTestFinding;
 use crate::raft::{AppendOutcome, Index, Message, MessageBody};
+use crate::stages_and_checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
 use crate::step::{GuestInput, GuestStep, common_prefix};
 
 /// A step, with the earlier observations that decide how severe its findings are.
-pub struct JudgedStep<'a> {
+pub struct FindingSeverityContext<'a> {
     pub step: &'a GuestStep,
     /// The index up to which the server had acknowledged the current leader's log before the step.
     pub confirmed: Index,
     pub elections: &'a ObservedVotesAndLeaders,
 }
 
-impl JudgedStep<'_> {
+impl FindingSeverityContext<'_> {
     /// Classifies a finding as an error or a note. `None` if the check is unreliable for Go solutions.
-    pub fn classify(&self, mut finding: JudgeFinding) -> Option<JudgeFinding> {
+    pub fn classify(&self, mut finding: GuestTestFinding) -> Option<GuestTestFinding> {
         let step = self.step;
         // A wrong majority threshold looks like counting refusals as votes, and random runs can't tell the
         // two apart.

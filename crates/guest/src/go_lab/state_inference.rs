@@ -1,6 +1,6 @@
 //! Infers a Go server's Raft state from its struct fields and from the messages that it has sent.
 
-use super::kit_protocol::StateFieldsUpdate;
+use super::kit_protocol::GoStateFieldsUpdate;
 use super::messages::{empty_disk, read_entry, unsigned};
 use crate::raft::{
     DurableState, HardState, Index, Log, Message, MessageBody, MessageProtocol, RoleName, ServerId, Term,
@@ -9,17 +9,17 @@ use crate::step::ReportedState;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The Raft fields of a Go server's memory or disk, as last reported.
-pub struct SolutionStateFields {
-    pub fields: StateFieldsUpdate,
+pub struct GoRaftStateFields {
+    pub fields: GoStateFieldsUpdate,
     pub log: Log,
 }
 
-impl SolutionStateFields {
-    pub fn new(servers: u8) -> SolutionStateFields {
-        SolutionStateFields { fields: StateFieldsUpdate::default(), log: empty_disk(servers).log }
+impl GoRaftStateFields {
+    pub fn new(servers: u8) -> GoRaftStateFields {
+        GoRaftStateFields { fields: GoStateFieldsUpdate::default(), log: empty_disk(servers).log }
     }
 
-    pub fn update(&mut self, change: StateFieldsUpdate) {
+    pub fn update(&mut self, change: GoStateFieldsUpdate) {
         self.log.truncate_after(Index(change.kept).min(self.log.last_index()));
         self.log.extend(&change.entries.iter().map(read_entry).collect::<Vec<_>>());
         self.fields = change;
@@ -67,7 +67,7 @@ impl ObservedVotesAndLeaders {
     }
 
     /// Returns the vote that a server was seen to cast in its term, if its votedFor still reflects it.
-    fn read_vote(&self, voter: ServerId, memory: &SolutionStateFields) -> Option<ServerId> {
+    fn read_vote(&self, voter: ServerId, memory: &GoRaftStateFields) -> Option<ServerId> {
         let (term, noted) = (memory.term(), memory.vote()?);
         let has_voted = |candidate: &ServerId| self.votes.contains(&(voter, term, *candidate));
         // Some solutions overwrite votedFor with the term's leader, which also prevents a second vote.
@@ -77,17 +77,12 @@ impl ObservedVotesAndLeaders {
         Some(noted).filter(has_voted).or_else(replaced)
     }
 
-    pub fn read_disk(&self, server: ServerId, disk: &SolutionStateFields) -> DurableState {
+    pub fn read_disk(&self, server: ServerId, disk: &GoRaftStateFields) -> DurableState {
         let hard = HardState { term: disk.term(), voted_for: self.read_vote(server, disk) };
         DurableState { hard, log: disk.log.clone(), snapshot: None, torn: None }
     }
 
-    pub fn read_state(
-        &self,
-        server: ServerId,
-        role: RoleName,
-        memory: &SolutionStateFields,
-    ) -> ReportedState {
+    pub fn read_state(&self, server: ServerId, role: RoleName, memory: &GoRaftStateFields) -> ReportedState {
         let of_peers = |indexes: &[i64]| -> BTreeMap<ServerId, i64> {
             let all = ServerId::first(indexes.len() as u8).zip(indexes.iter().copied());
             all.filter(|(peer, _)| *peer != server && role == RoleName::Leader).collect()
@@ -107,7 +102,7 @@ impl ObservedVotesAndLeaders {
     /// Whether a server has started an election, even if it has not sent its requests yet.
     pub fn starts_election(
         server: ServerId,
-        memory: &SolutionStateFields,
+        memory: &GoRaftStateFields,
         before: Term,
         received: Option<&Message>,
     ) -> bool {

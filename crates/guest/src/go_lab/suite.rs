@@ -1,42 +1,42 @@
 //! Runs the tests of a part of the Go lab in parallel. The result does not depend on the number of threads.
 
 use super::calibration::{find_obstacle, measure_timing};
-use super::fault_runs::{FAULTS_DURATION_US, LabFaultRun};
+use super::failure_report::{write_failure, write_verdict};
+use super::fault_runs::{FAULTS_DURATION_US, GoLabFaultScript};
 use super::findings::{RunFindings, TimedFinding};
-use super::host::SolutionUnderTest;
+use super::host::GoSolutionUnderTest;
 use super::kit_protocol::GoKitConnection;
-use super::part::LabPart;
-use super::report::{write_failure, write_verdict};
-use crate::checks::JudgeCheck;
+use super::part::GoLabPart;
 use crate::explore::for_seeds;
-use crate::failure::GuestTestFailure;
-use crate::judge::JudgeFinding;
+use crate::failure_report::GuestTestFailure;
+use crate::judge::GuestTestFinding;
 use crate::process::{GuestProgram, lock};
 use crate::sim::Digest;
 use crate::stage_outcome::StageOutcome;
+use crate::stages_and_checks::JudgeCheck;
 use crate::time_scale::GuestTimeScale;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::{Arc, Mutex};
 
-type SolutionLauncher<'a> = &'a (dyn Fn() -> Result<Box<dyn GuestProgram>, String> + Sync);
+type GoSolutionLauncher<'a> = &'a (dyn Fn() -> Result<Box<dyn GuestProgram>, String> + Sync);
 
 /// The test suite for one compiled Go solution.
-pub struct LabTestSuite<'a> {
-    start: SolutionLauncher<'a>,
+pub struct GoLabTestSuite<'a> {
+    start: GoSolutionLauncher<'a>,
     threads: usize,
     fields: BTreeMap<String, String>,
     timing: GuestTimeScale,
     has_snapshots: bool,
     /// For each part probed so far, the reason why it can only be tested as a black box, if any.
-    obstacles: Mutex<BTreeMap<LabPart, Option<String>>>,
+    obstacles: Mutex<BTreeMap<GoLabPart, Option<String>>>,
     idle: Mutex<Vec<Arc<Mutex<GoKitConnection>>>>,
 }
 
 /// The result of testing one part of the Go lab.
 #[derive(Debug, Default)]
 #[non_exhaustive]
-pub struct LabTestOutcome {
+pub struct GoLabTestOutcome {
     /// The statistics, the notes and any failure.
     pub outcome: StageOutcome,
     /// The seed of the fault run that failed.
@@ -48,13 +48,13 @@ pub struct LabTestOutcome {
 }
 
 /// The findings and statistics of one finished fault run.
-struct LabRunSummary {
+struct GoLabRunSummary {
     findings: RunFindings,
     steps: u64,
     simulated_us: u64,
 }
 
-impl<'a> LabTestSuite<'a> {
+impl<'a> GoLabTestSuite<'a> {
     /// The number of fault runs for each part of the lab.
     pub const FAULT_RUNS: u64 = 100;
     /// How long each run injects faults, before scaling to the solution's election timeout.
@@ -66,14 +66,14 @@ impl<'a> LabTestSuite<'a> {
     /// # Errors
     /// A sentence, if the program does not start.
     pub fn new(
-        start: SolutionLauncher<'a>,
+        start: GoSolutionLauncher<'a>,
         fields: BTreeMap<String, String>,
         threads: usize,
-    ) -> Result<LabTestSuite<'a>, String> {
+    ) -> Result<GoLabTestSuite<'a>, String> {
         let mut kit = GoKitConnection::new(start()?);
         let has_snapshots = kit.greet().map_err(|error| error.quote)?.snapshots;
         let (timing, obstacles, idle) = (measure_timing(&mut kit), Mutex::default(), Mutex::default());
-        Ok(LabTestSuite { start, threads, fields, timing, has_snapshots, obstacles, idle })
+        Ok(GoLabTestSuite { start, threads, fields, timing, has_snapshots, obstacles, idle })
     }
 
     /// Whether the solution has the interface that part D needs.
@@ -85,9 +85,9 @@ impl<'a> LabTestSuite<'a> {
     /// Calls `work` with an idle or new Go process, and keeps the process for reuse unless it broke.
     fn with_kit<T>(
         &self,
-        part: LabPart,
+        part: GoLabPart,
         is_judged: bool,
-        work: impl FnOnce(SolutionUnderTest) -> T,
+        work: impl FnOnce(GoSolutionUnderTest) -> T,
     ) -> Result<T, String> {
         let idle = lock(&self.idle).pop();
         let kit = idle.map_or_else(
@@ -96,18 +96,18 @@ impl<'a> LabTestSuite<'a> {
         )?;
         let (timing, fields) = (self.timing, is_judged.then_some(&self.fields));
         let result =
-            work(SolutionUnderTest { kit: &kit, part, timing, fields, stops_at: None, records: false });
+            work(GoSolutionUnderTest { kit: &kit, part, timing, fields, stops_at: None, records: false });
         if !lock(&kit).is_broken {
             lock(&self.idle).push(kit);
         }
         Ok(result)
     }
 
-    fn find_obstacle(&self, part: LabPart) -> Result<Option<String>, String> {
+    fn find_obstacle(&self, part: GoLabPart) -> Result<Option<String>, String> {
         let mut obstacles = lock(&self.obstacles);
         let obstacle = match obstacles.get(&part) {
             Some(known) => known.clone(),
-            None if part == LabPart::D => Some("the judge of steps has no rules for snapshots".into()),
+            None if part == GoLabPart::D => Some("the judge of steps has no rules for snapshots".into()),
             None => self.with_kit(part, true, find_obstacle)?,
         };
         Ok(obstacles.entry(part).or_insert(obstacle).clone())
@@ -123,22 +123,22 @@ impl<'a> LabTestSuite<'a> {
     /// A sentence, if the program does not start.
     pub fn test(
         &self,
-        part: LabPart,
+        part: GoLabPart,
         run_numbers: Range<u64>,
         shrinks: bool,
         progress: &mut (dyn FnMut(u64) -> bool + Send),
-    ) -> Result<LabTestOutcome, String> {
+    ) -> Result<GoLabTestOutcome, String> {
         let obstacle = self.find_obstacle(part)?;
         let is_judged = obstacle.is_none();
-        let mut result = LabTestOutcome { obstacle, ..LabTestOutcome::default() };
+        let mut result = GoLabTestOutcome { obstacle, ..GoLabTestOutcome::default() };
         let (mut errors, mut notes, mut trouble) =
             (Vec::<(u64, TimedFinding)>::new(), Vec::<TimedFinding>::new(), None);
 
         let play = |seed| {
             self.with_kit(part, is_judged, |examinee| {
-                let trial = LabFaultRun::sample(examinee, seed).1;
+                let trial = GoLabFaultScript::sample(examinee, seed).1;
                 let host = trial.host();
-                LabRunSummary {
+                GoLabRunSummary {
                     findings: host.findings.clone(),
                     steps: host.steps,
                     simulated_us: trial.world.now_us(),
@@ -151,7 +151,7 @@ impl<'a> LabTestSuite<'a> {
             self.threads.min((run_numbers.end - run_numbers.start) as usize),
             play,
             |seed, played| {
-                let Ok(LabRunSummary { findings, steps, simulated_us }) =
+                let Ok(GoLabRunSummary { findings, steps, simulated_us }) =
                     played.map_err(|why| trouble = Some(why))
                 else {
                     return false;
@@ -198,11 +198,11 @@ impl<'a> LabTestSuite<'a> {
     ///
     /// # Errors
     /// A sentence, if the program does not start.
-    pub fn digest(&self, part: LabPart) -> Result<Digest, String> {
+    pub fn digest(&self, part: GoLabPart) -> Result<Digest, String> {
         let (mut digest, is_judged) = (Digest::default(), self.find_obstacle(part)?.is_none());
         for seed in 0..4 {
-            let record = |it: SolutionUnderTest| {
-                LabFaultRun::sample(SolutionUnderTest { records: true, ..it }, seed).1.recording()
+            let record = |it: GoSolutionUnderTest| {
+                GoLabFaultScript::sample(GoSolutionUnderTest { records: true, ..it }, seed).1.recording()
             };
             digest.bytes(self.with_kit(part, is_judged, record)?.to_json().as_bytes());
         }
@@ -212,7 +212,7 @@ impl<'a> LabTestSuite<'a> {
 
 /// Replays a failing run up to its finding, this time recording its steps for the report.
 fn reproduce_failure(
-    examinee: SolutionUnderTest,
+    examinee: GoSolutionUnderTest,
     seed: u64,
     known: &TimedFinding,
     shrinks: bool,
@@ -226,10 +226,10 @@ fn reproduce_failure(
         };
     }
 
-    let examinee = SolutionUnderTest { stops_at: Some(check), ..examinee };
-    let fault_run = LabFaultRun::sample(examinee, seed).0;
+    let examinee = GoSolutionUnderTest { stops_at: Some(check), ..examinee };
+    let fault_run = GoLabFaultScript::sample(examinee, seed).0;
     let fault_run = if shrinks { fault_run.shrink(examinee, check) } else { fault_run };
-    let trial = fault_run.replay(SolutionUnderTest { records: true, ..examinee });
+    let trial = fault_run.replay(GoSolutionUnderTest { records: true, ..examinee });
 
     let end = trial.host().findings.end.clone().filter(|end| end.finding.check == check);
     let Some(end) = end else {
@@ -240,7 +240,7 @@ fn reproduce_failure(
         );
         return GuestTestFailure {
             test,
-            ..GuestTestFailure::without_run(&JudgeFinding::new(
+            ..GuestTestFailure::without_run(&GuestTestFinding::new(
                 JudgeCheck::Deterministic,
                 None,
                 sentence.into(),

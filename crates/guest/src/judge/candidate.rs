@@ -1,16 +1,16 @@
 //! Checks how a server starts an election and counts its votes.
 
-use super::obligations::ServerObligation;
-use super::{StepJudge, server_or_nobody};
-use crate::checks::JudgeCheck;
+use super::deferred_obligations::DeferrableObligation;
+use super::{GuestStepChecker, server_or_nobody};
 use crate::i18n::{LocalizedText, all};
 use crate::raft::{Message, MessageBody, RoleName, ServerId};
+use crate::stages_and_checks::JudgeCheck;
 use crate::step::GuestInput;
 use crate::transcript::role;
 use crate::verdict_text::{say, with_hint};
 use std::collections::BTreeSet;
 
-impl StepJudge<'_> {
+impl GuestStepChecker<'_> {
     pub(super) fn check_election_start(&mut self) {
         let (before, after, uses) = (&self.step.before, &self.step.after, self.context.uses);
         let is_due =
@@ -46,7 +46,7 @@ impl StepJudge<'_> {
                 say!("verdict-no-vote-for-self", server = self.me, term, vote = server_or_nobody(after.vote));
             self.report_error(JudgeCheck::VoteForSelf, message);
         }
-        self.add_obligation(ServerObligation::AskForVotes);
+        self.add_obligation(DeferrableObligation::AskForVotes);
     }
 
     fn voters(&self) -> BTreeSet<ServerId> {
@@ -82,9 +82,9 @@ impl StepJudge<'_> {
             let message = say!("verdict-win-without-candidacy", server = self.me, term);
             self.report_error(JudgeCheck::DropStaleReplies, message);
         } else if self.step.wins() {
-            self.add_obligation(ServerObligation::SendHeartbeat);
+            self.add_obligation(DeferrableObligation::SendHeartbeat);
         } else if has_majority && after.role == RoleName::Candidate {
-            self.add_obligation(ServerObligation::Lead);
+            self.add_obligation(DeferrableObligation::Lead);
         }
     }
 

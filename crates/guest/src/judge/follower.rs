@@ -1,10 +1,10 @@
 //! Checks how a server handles AppendEntries.
 
-use super::obligations::ServerObligation;
-use super::{StepJudge, last_entry};
-use crate::checks::{JudgeCheck, MistakeConsequence};
+use super::deferred_obligations::DeferrableObligation;
+use super::{GuestStepChecker, last_entry};
 use crate::i18n::LocalizedText;
 use crate::raft::{AppendOutcome, Entry, Index, Log, Message, MessageBody, RoleName, ServerId, Term};
+use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::step::{GuestStep, common_prefix};
 use crate::transcript::terms;
 use crate::verdict_text::{say, with_hint};
@@ -40,7 +40,7 @@ impl ReceivedAppendEntries<'_> {
     }
 
     /// Returns the first index at which the log conflicts with a new entry (Figure 2, AppendEntries, step 3).
-    fn conflict(&self, log: &Log) -> Option<Index> {
+    fn first_conflict_index(&self, log: &Log) -> Option<Index> {
         let differs =
             |(index, new): &(Index, &Entry)| log.term_at(*index).is_some_and(|term| term != new.term);
         (self.prev_index.0 + 1..).map(Index).zip(self.entries).find(differs).map(|(index, _)| index)
@@ -50,7 +50,7 @@ impl ReceivedAppendEntries<'_> {
     /// and 4).
     fn applied_to(&self, log: &Log) -> Log {
         let mut log = log.clone();
-        if let Some(conflict) = self.conflict(&log) {
+        if let Some(conflict) = self.first_conflict_index(&log) {
             log.truncate_after(conflict.prev());
         }
         log.extend(self.entries.get((log.last_index().0 - self.prev_index.0) as usize..).unwrap_or_default());
@@ -66,7 +66,7 @@ pub fn allowed_log(step: &GuestStep) -> Option<Log> {
     Some(if fits { append.applied_to(log) } else { log.clone() })
 }
 
-impl StepJudge<'_> {
+impl GuestStepChecker<'_> {
     fn answers_append(&self, success: bool) -> bool {
         self.step.replies().any(|mail| {
             matches!(mail.message.body, MessageBody::AppendEntriesReply { outcome, .. }
@@ -192,7 +192,7 @@ impl StepJudge<'_> {
             if !self.is_accepted {
                 return self.report_error(JudgeCheck::AcceptMatchingEntries, message);
             }
-            self.add_obligation(ServerObligation::Reply(
+            self.add_obligation(DeferrableObligation::Reply(
                 self.step.number,
                 JudgeCheck::AcceptMatchingEntries,
                 message,
@@ -232,7 +232,7 @@ impl StepJudge<'_> {
         let (before, log, leader) = (&self.step.before.log, &self.step.after.log, append.leader);
         let differs = common_prefix(log, expected).next();
         let is_old = log.get(differs).is_some() && log.get(differs) == before.get(differs);
-        let (check, message) = match append.conflict(before) {
+        let (check, message) = match append.first_conflict_index(before) {
             None if differs <= before.last_index() && log.get(differs).is_none() => {
                 let (first, last) = (differs, before.last_index());
                 (

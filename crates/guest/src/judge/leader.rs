@@ -1,12 +1,12 @@
 //! Checks how a leader updates its log, nextIndex, matchIndex and commitIndex, and the messages that any
 //! server sends.
 
-use super::{StepJudge, last_entry};
-use crate::checks::{JudgeCheck, MistakeConsequence};
+use super::{GuestStepChecker, last_entry};
 use crate::i18n::all;
 use crate::raft::{
     AppendOutcome, Entry, Index, Message, MessageBody, MessageProtocol, Payload, RoleName, ServerId,
 };
+use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::step::{GuestInput, ReportedState, common_prefix};
 use crate::transcript::{role, terms};
 use crate::verdict_text::{say, with_hint};
@@ -24,7 +24,7 @@ struct ReceivedAppendReply {
     has_current_term: bool,
 }
 
-impl StepJudge<'_> {
+impl GuestStepChecker<'_> {
     pub(super) fn check_leader(&mut self) {
         let (before, after) = (&self.step.before, &self.step.after);
         let is_timer = matches!(self.step.input, GuestInput::Timer(_));

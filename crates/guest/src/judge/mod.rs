@@ -6,11 +6,11 @@
 //! tests are strict.
 
 mod candidate;
-mod disk;
+mod deferred_obligations;
 mod follower;
 mod leader;
-mod obligations;
-mod terms;
+mod persistence;
+mod rules_for_all_servers;
 #[cfg(test)]
 mod tests;
 mod timers;
@@ -19,21 +19,21 @@ mod voter;
 pub use follower::allowed_log;
 
 use crate::check::Violation;
-use crate::checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
-use crate::i18n::{LocalizedText, TextArgument};
-use crate::naming::FieldNaming;
+use crate::field_naming::FieldNaming;
+use crate::i18n::{LocalizedText, LocalizedTextArgument};
 use crate::raft::{Index, MessageProtocol, ServerId, Term};
+use crate::stages_and_checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
 use crate::step::{DeclaredExtensions, GuestInput, GuestStep, UnansweredRequest};
 use crate::verdict_text::{say, with_hint};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// A problem found in a server under test.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct JudgeFinding {
+pub struct GuestTestFinding {
     pub check: JudgeCheck,
     pub kind: FindingSeverity,
     /// What happened, with the values that were compared.
-    pub sentence: TextArgument,
+    pub sentence: LocalizedTextArgument,
     /// How many other mistakes would explain the step as well. The least ambiguous finding is reported.
     pub ambiguity: usize,
     pub server: Option<ServerId>,
@@ -41,13 +41,13 @@ pub struct JudgeFinding {
     pub habit: Option<MistakeConsequence>,
 }
 
-impl JudgeFinding {
+impl GuestTestFinding {
     pub fn new(
         check: JudgeCheck,
         server: impl Into<Option<ServerId>>,
-        sentence: TextArgument,
-    ) -> JudgeFinding {
-        JudgeFinding {
+        sentence: LocalizedTextArgument,
+    ) -> GuestTestFinding {
+        GuestTestFinding {
             check,
             kind: FindingSeverity::Error,
             sentence,
@@ -57,13 +57,13 @@ impl JudgeFinding {
         }
     }
 
-    pub fn of_violation(violation: &Violation, server: Option<ServerId>) -> JudgeFinding {
+    pub fn of_violation(violation: &Violation, server: Option<ServerId>) -> GuestTestFinding {
         let (property, what) = (violation.property.name(), violation.sentence.clone());
-        JudgeFinding::new(JudgeCheck::Property, server, say!("verdict-violated", property, what).into())
+        GuestTestFinding::new(JudgeCheck::Property, server, say!("verdict-violated", property, what).into())
     }
 
-    pub fn into_habit(self, cost: MistakeConsequence) -> JudgeFinding {
-        JudgeFinding { kind: FindingSeverity::Note, habit: Some(cost), ..self }
+    pub fn into_habit(self, cost: MistakeConsequence) -> GuestTestFinding {
+        GuestTestFinding { kind: FindingSeverity::Note, habit: Some(cost), ..self }
     }
 
     pub fn cost(&self) -> MistakeConsequence {
@@ -118,14 +118,14 @@ pub struct TermObservations {
     asked: BTreeSet<ServerId>,
     /// The peers that were sent AppendEntries.
     sent_append: BTreeSet<ServerId>,
-    obligations: Vec<obligations::PendingObligation>,
+    obligations: Vec<deferred_obligations::PendingObligation>,
     /// Whether the server has revealed its vote, by a message or by becoming leader.
     pub has_revealed_vote: bool,
 }
 
 /// The cluster's facts and the test's settings that are needed to check a step.
 #[derive(Clone, Copy, Debug)]
-pub struct JudgeContext {
+pub struct StepCheckContext {
     pub servers: u8,
     pub uses: DeclaredExtensions,
     pub naming: FieldNaming,
@@ -141,18 +141,22 @@ pub struct JudgeContext {
     pub committed: Index,
 }
 
-struct StepJudge<'a> {
+struct GuestStepChecker<'a> {
     step: &'a GuestStep,
     me: ServerId,
-    context: JudgeContext,
+    context: StepCheckContext,
     observed: &'a mut ServerObservations,
-    findings: Vec<JudgeFinding>,
+    findings: Vec<GuestTestFinding>,
     /// Whether the server has given its vote to this step's request, or taken its entries.
     is_accepted: bool,
 }
 
 /// Checks one step, and returns all findings, causes before their consequences.
-pub fn judge(step: &GuestStep, context: JudgeContext, ledger: &mut ServerObservations) -> Vec<JudgeFinding> {
+pub fn judge(
+    step: &GuestStep,
+    context: StepCheckContext,
+    ledger: &mut ServerObservations,
+) -> Vec<GuestTestFinding> {
     if matches!(step.input, GuestInput::Start) {
         *ledger = ServerObservations::default();
     } else if step.after.term != step.before.term {
@@ -160,7 +164,7 @@ pub fn judge(step: &GuestStep, context: JudgeContext, ledger: &mut ServerObserva
         ledger.old_votes.extend(ended.votes);
     }
 
-    let mut judge = StepJudge {
+    let mut judge = GuestStepChecker {
         step,
         me: step.server,
         context,
@@ -186,20 +190,20 @@ pub fn judge(step: &GuestStep, context: JudgeContext, ledger: &mut ServerObserva
     judge.findings
 }
 
-impl StepJudge<'_> {
+impl GuestStepChecker<'_> {
     fn report_error(&mut self, check: JudgeCheck, message: LocalizedText) {
         self.report_ambiguous_error(check, 0, message);
     }
 
     fn report_note(&mut self, check: JudgeCheck, message: LocalizedText) {
-        self.findings.push(JudgeFinding {
+        self.findings.push(GuestTestFinding {
             kind: FindingSeverity::Note,
-            ..JudgeFinding::new(check, self.me, message.into())
+            ..GuestTestFinding::new(check, self.me, message.into())
         });
     }
 
     fn note_habit(&mut self, check: JudgeCheck, cost: MistakeConsequence, message: LocalizedText) {
-        self.findings.push(JudgeFinding::new(check, self.me, message.into()).into_habit(cost));
+        self.findings.push(GuestTestFinding::new(check, self.me, message.into()).into_habit(cost));
     }
 
     /// Adds a hint on how to declare an extension such as PreVote, if the server appears to use it.
@@ -210,7 +214,7 @@ impl StepJudge<'_> {
         looks_like_it: bool,
     ) -> LocalizedText {
         let (naming, line) =
-            (format!("{:?}", self.context.naming), self.context.naming.declaration(extension));
+            (format!("{:?}", self.context.naming), self.context.naming.extension_declaration(extension));
         if looks_like_it {
             with_hint(message, say!("verdict-hint-extension", extension, naming, line))
         } else {
@@ -219,8 +223,10 @@ impl StepJudge<'_> {
     }
 
     fn report_ambiguous_error(&mut self, check: JudgeCheck, doubt: usize, message: LocalizedText) {
-        self.findings
-            .push(JudgeFinding { ambiguity: doubt, ..JudgeFinding::new(check, self.me, message.into()) });
+        self.findings.push(GuestTestFinding {
+            ambiguity: doubt,
+            ..GuestTestFinding::new(check, self.me, message.into())
+        });
     }
 
     fn majority(&self) -> usize {
@@ -238,8 +244,8 @@ impl StepJudge<'_> {
     }
 }
 
-fn server_or_nobody(server: Option<ServerId>) -> TextArgument {
-    server.map_or_else(|| say!("verdict-nobody").into(), TextArgument::from)
+fn server_or_nobody(server: Option<ServerId>) -> LocalizedTextArgument {
+    server.map_or_else(|| say!("verdict-nobody").into(), LocalizedTextArgument::from)
 }
 
 fn last_entry((term, index): (Term, Index)) -> LocalizedText {

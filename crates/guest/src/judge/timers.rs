@@ -1,13 +1,13 @@
 //! Checks when a server resets its election timer, and that it always has the timer that its role needs.
 
-use super::StepJudge;
-use crate::checks::{JudgeCheck, MistakeConsequence};
+use super::GuestStepChecker;
 use crate::raft::{Message, MessageBody, RoleName};
+use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::step::{ELECTION, GuestEffect, GuestInput};
 use crate::transcript::role;
 use crate::verdict_text::say;
 
-impl StepJudge<'_> {
+impl GuestStepChecker<'_> {
     pub(super) fn check_timers(&mut self) {
         if let GuestInput::Timer(name) = &self.step.input {
             self.observed.timers.remove(name);
@@ -60,17 +60,21 @@ impl StepJudge<'_> {
         // A leader or a candidate that steps down may begin a new timeout.
         let is_needless = resets && before.role == RoleName::Follower;
         match body {
-            MessageBody::RequestVote { .. } if self.grants() && !resets && before.hard() != after.hard() => {
+            MessageBody::RequestVote { .. }
+                if self.grants_vote() && !resets && before.hard() != after.hard() =>
+            {
                 self.report_error(
                     JudgeCheck::ResetTimerOnGrant,
                     say!("verdict-no-reset-on-vote", server = self.me, from = *from),
                 );
             }
-            MessageBody::RequestVote { .. } if !self.grants() && is_needless && after.term > before.term => {
+            MessageBody::RequestVote { .. }
+                if !self.grants_vote() && is_needless && after.term > before.term =>
+            {
                 let message = say!("verdict-reset-for-new-term", server = self.me, from = *from);
                 self.note_habit(JudgeCheck::VoteTimerOnlyOnGrant, MistakeConsequence::LaterElection, message);
             }
-            MessageBody::RequestVote { .. } if !self.grants() && is_needless => {
+            MessageBody::RequestVote { .. } if !self.grants_vote() && is_needless => {
                 let message = say!("verdict-reset-without-vote", server = self.me, from = *from);
                 self.report_error(JudgeCheck::VoteTimerOnlyOnGrant, message);
             }

@@ -1,35 +1,35 @@
 //! Checks how a server handles RequestVote, and how its votedFor changes.
 
-use super::obligations::ServerObligation;
-use super::{StepJudge, last_entry, server_or_nobody};
-use crate::checks::{JudgeCheck, MistakeConsequence};
+use super::deferred_obligations::DeferrableObligation;
+use super::{GuestStepChecker, last_entry, server_or_nobody};
 use crate::i18n::LocalizedText;
 use crate::raft::{Index, Message, MessageBody, ServerId, Term};
+use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::step::GuestInput;
 use crate::verdict_text::{say, with_hint};
 
 /// Term and index of a log's last entry. The greater one is more up-to-date (§5.4.1).
 type LastLogPosition = (Term, Index);
 
-impl StepJudge<'_> {
+impl GuestStepChecker<'_> {
     fn answers_vote(&self, granted: bool) -> bool {
         let says = |body: &MessageBody| matches!(body, MessageBody::RequestVoteReply { granted: it, .. } if *it == granted);
         self.step.replies().any(|mail| says(&mail.message.body))
     }
 
     /// Whether the server grants the requested vote, in this step or by a later reply.
-    pub(super) fn grants(&self) -> bool {
+    pub(super) fn grants_vote(&self) -> bool {
         self.answers_vote(true) || self.is_accepted
     }
 
     /// Whether the input is a request for a vote that Figure 2 refuses.
     pub(super) fn must_refuse_vote(&self) -> bool {
-        self.candidate()
+        self.received_vote_request()
             .is_some_and(|(from, term, theirs)| self.reason_to_refuse(from, term, theirs).is_some())
     }
 
     /// Returns the sender, term and last log position of the received RequestVote.
-    fn candidate(&self) -> Option<(ServerId, Term, LastLogPosition)> {
+    fn received_vote_request(&self) -> Option<(ServerId, Term, LastLogPosition)> {
         match *self.step.received()? {
             Message { from, term, body: MessageBody::RequestVote { last_index, last_term, .. }, .. } => {
                 Some((from, term, (last_term, last_index)))
@@ -43,7 +43,7 @@ impl StepJudge<'_> {
     }
 
     pub(super) fn check_request_vote(&mut self) {
-        let Some((from, term, theirs)) = self.candidate() else { return };
+        let Some((from, term, theirs)) = self.received_vote_request() else { return };
         let (before, after) = (&self.step.before, &self.step.after);
         let objection = self.reason_to_refuse(from, term, theirs);
         self.is_accepted = objection.is_none()
@@ -52,13 +52,13 @@ impl StepJudge<'_> {
 
         let votes_anew = after.vote == Some(from) && before.vote != after.vote;
         match objection {
-            _ if self.answers_vote(false) && self.grants() => {
+            _ if self.answers_vote(false) && self.grants_vote() => {
                 self.report_error(
                     JudgeCheck::StopAfterRefusal,
                     say!("verdict-vote-refused-and-granted", server = self.me, from),
                 );
             }
-            Some((check, why)) if self.grants() => {
+            Some((check, why)) if self.grants_vote() => {
                 self.report_error(
                     check,
                     say!("verdict-vote-wrongly-granted", server = self.me, from, term, why),
@@ -137,9 +137,11 @@ impl StepJudge<'_> {
         );
         let is_kept = term > before.term && self.step.after.vote == before.vote;
         match before.vote.filter(|vote| *vote != from || is_kept) {
-            _ if self.is_accepted => {
-                self.add_obligation(ServerObligation::Reply(self.step.number, JudgeCheck::GrantVote, message))
-            }
+            _ if self.is_accepted => self.add_obligation(DeferrableObligation::Reply(
+                self.step.number,
+                JudgeCheck::GrantVote,
+                message,
+            )),
             Some(old) => {
                 let hint = say!("verdict-hint-old-vote", old, term = before.term);
                 self.report_error(JudgeCheck::ClearVoteInNewTerm, with_hint(message, hint));

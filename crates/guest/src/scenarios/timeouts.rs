@@ -2,13 +2,13 @@
 //! any way of implementing timers.
 
 use super::initial_clusters::{guest_cluster, parse_state, sole_candidate};
-use crate::checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
 use crate::guest_host::GuestHost;
-use crate::judge::JudgeFinding;
+use crate::judge::GuestTestFinding;
 use crate::liveness::elect;
 use crate::protocol_host::GuestUnderTest;
 use crate::raft::{ServerId, Term, Timer};
 use crate::sim::{Action, LinkOptions};
+use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
 use crate::test_run::GuestTestRun;
 use crate::verdict_text::say;
 
@@ -74,7 +74,7 @@ pub fn all_isolated(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
     } else if waits.iter().all(|waits| is_constant(waits)) {
         let sentence = say!("verdict-timeout-drawn-once", server, ms).into();
         trial.host().record(
-            JudgeFinding::new(JudgeCheck::RandomisedTimeouts, server, sentence)
+            GuestTestFinding::new(JudgeCheck::RandomisedTimeouts, server, sentence)
                 .into_habit(MistakeConsequence::SameRivals),
         );
     }
@@ -113,7 +113,7 @@ pub fn refused_votes(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
     } else if !times_out(&mut trial, Some(&election_timeout)) && !trial.is_over() {
         let sentence = say!("verdict-reset-for-new-term", server, from).into();
         trial.host().record(
-            JudgeFinding::new(JudgeCheck::VoteTimerOnlyOnGrant, server, sentence)
+            GuestTestFinding::new(JudgeCheck::VoteTimerOnlyOnGrant, server, sentence)
                 .into_habit(MistakeConsequence::LaterElection),
         );
     }

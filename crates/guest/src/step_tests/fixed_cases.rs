@@ -1,19 +1,19 @@
 //! The fixed step tests of each stage. They enumerate the cases of its rules, so that coverage does not
 //! depend on a seed.
 
-use super::{MoveRecorder, StepTest, StepTestMove};
-use crate::checks::CourseStage;
+use super::{StepTest, StepTestMove, StepTestMoveRecorder};
 use crate::protocol_host::GuestUnderTest;
 use crate::raft::{Index, RoleName, ServerId, Term, Timer};
 use crate::sim::notation::ServerShorthand;
 use crate::sim::{Setup, SimOptions};
+use crate::stages_and_checks::CourseStage;
 use crate::test_run::GuestTestRun;
-use CaseInstruction::*;
+use StepTestInstruction::*;
 
 /// One instruction of a test case. The server under test is S1, and a `u8` is the number of a built-in
 /// server.
 #[derive(Clone, Copy)]
-enum CaseInstruction {
+enum StepTestInstruction {
     /// S1 times out and starts an election.
     BecomesCandidate,
     /// S1 starts an election and collects votes until it wins.
@@ -43,7 +43,7 @@ pub struct StepTestCase {
     start: Vec<ServerShorthand>,
     /// The most entries that a built-in leader sends in one message.
     max_entries: u32,
-    instructions: Vec<CaseInstruction>,
+    instructions: Vec<StepTestInstruction>,
 }
 
 fn id(number: u8) -> ServerId {
@@ -51,7 +51,7 @@ fn id(number: u8) -> ServerId {
 }
 
 /// Builds a case whose servers start as followers, each given by its term and the terms of its entries.
-fn case(servers: &[(u64, &str)], cues: &[&[CaseInstruction]]) -> StepTestCase {
+fn case(servers: &[(u64, &str)], cues: &[&[StepTestInstruction]]) -> StepTestCase {
     let follower = |(number, (term, log)): (u8, &(u64, &str))| ServerShorthand {
         server: id(number),
         role: Some(RoleName::Follower),
@@ -68,11 +68,11 @@ fn case(servers: &[(u64, &str)], cues: &[&[CaseInstruction]]) -> StepTestCase {
 }
 
 /// Returns a cluster in term 2, in which S1 has the log `own` and all other servers the log `others`.
-fn cluster<'a>(servers: u8, own: &'a str, others: &'a str) -> Vec<(u64, &'a str)> {
+fn cluster_with_logs<'a>(servers: u8, own: &'a str, others: &'a str) -> Vec<(u64, &'a str)> {
     (1..=servers).map(|number| (2, if number == 1 { own } else { others })).collect()
 }
 
-fn each_peer(servers: u8, cue: fn(u8) -> CaseInstruction) -> Vec<CaseInstruction> {
+fn each_peer(servers: u8, cue: fn(u8) -> StepTestInstruction) -> Vec<StepTestInstruction> {
     (2..=servers).map(cue).collect()
 }
 
@@ -109,7 +109,7 @@ fn voting_cases() -> Vec<StepTestCase> {
 
     let mut all = Vec::new();
     for (own, theirs) in logs {
-        let mut add = |term, their_term, cues: &[&[CaseInstruction]]| {
+        let mut add = |term, their_term, cues: &[&[StepTestInstruction]]| {
             all.push(case(&[(term, own), (their_term, theirs), (5, own), (5, "1"), (5, "1")], cues));
         };
         for their_term in [6, 5, 4] {
@@ -122,19 +122,19 @@ fn voting_cases() -> Vec<StepTestCase> {
         add(5, 5, &[&[PeerTimesOut(2), GetsCopy(2), Gets(2)]]);
         add(5, 4, &[&[PeerTimesOut(2)], &asks, &[GetsLate(2)]]);
     }
-    all.push(case(&cluster(3, "1", "1"), &[&rival_asks, &[Restarts], &asks]));
+    all.push(case(&cluster_with_logs(3, "1", "1"), &[&rival_asks, &[Restarts], &asks]));
     all
 }
 
 /// Cases in which a candidate's votes are granted, refused, duplicated, or from an earlier election.
 fn vote_counting_cases(servers: u8) -> Vec<StepTestCase> {
-    let (equal, each) = (cluster(servers, "1", "1"), |cue| each_peer(servers, cue));
+    let (equal, each) = (cluster_with_logs(servers, "1", "1"), |cue| each_peer(servers, cue));
     let mut ahead = equal.clone();
     ahead[1].0 = 5;
     let outvoted = [PeerTimesOut(servers), PeerTimesOut(servers), Gets(servers)];
     vec![
         case(&equal, &[&[BecomesCandidate], &each(RoundTrip)]),
-        case(&cluster(servers, "1", "11"), &[&[BecomesCandidate], &each(RoundTrip)]),
+        case(&cluster_with_logs(servers, "1", "11"), &[&[BecomesCandidate], &each(RoundTrip)]),
         case(&equal, &[&[BecomesCandidate, Sends(2), GetsCopy(2), Gets(2)]]),
         case(&equal, &[&[BecomesCandidate], &each(Sends), &[BecomesCandidate], &each(GetsLate)]),
         case(&equal, &[&[BecomesCandidate, RoundTrip(2), BecomesCandidate, RoundTrip(3)]]),
@@ -145,7 +145,7 @@ fn vote_counting_cases(servers: u8) -> Vec<StepTestCase> {
 }
 
 /// The initial term and the instructions that make S1 a follower, a candidate or a leader in term 3.
-const ROLES: [(u64, &[CaseInstruction]); 3] = [(3, &[]), (2, &[BecomesCandidate]), (2, &[Wins])];
+const ROLES: [(u64, &[StepTestInstruction]); 3] = [(3, &[]), (2, &[BecomesCandidate]), (2, &[Wins])];
 
 /// RequestVote cases: all combinations of S1's role, the request's term, and whether the candidate's log is
 /// behind.
@@ -165,7 +165,7 @@ fn vote_requests_by_role() -> Vec<StepTestCase> {
 /// Heartbeats of each term to S1 in each role, and S1's own heartbeats. Logs are empty, since learners
 /// implement them in a later stage.
 fn heartbeats_by_role() -> Vec<StepTestCase> {
-    let (heartbeat, empty) = ([Appends(3, 1, true)], cluster(3, "", ""));
+    let (heartbeat, empty) = ([Appends(3, 1, true)], cluster_with_logs(3, "", ""));
     let mut all = vec![
         case(&empty, &[&[PeerWins(3), Gets(3)], &heartbeat]),
         case(&empty, &[&[Wins, Heartbeat, RoundTrip(2), RoundTrip(3), Heartbeat]]),
@@ -206,7 +206,8 @@ fn leader_cases(servers: u8) -> Vec<StepTestCase> {
     let deposed = [PeerTimesOut(3), Gets(3), RoundTrip(3)];
     let mut all = Vec::new();
     for others in ["12", "1", "", "111"] {
-        let mut add = |cues: &[&[CaseInstruction]]| all.push(case(&cluster(servers, "12", others), cues));
+        let mut add =
+            |cues: &[&[StepTestInstruction]]| all.push(case(&cluster_with_logs(servers, "12", others), cues));
         add(&[&[Wins], &rounds, &[Command], &rounds]);
         add(&[&[Wins], &rounds, &[Command, Heartbeat, Sends(2), Command, Heartbeat, Gets(2)]]);
         add(&[&[Wins], &[Heartbeat, Sends(2), GetsCopy(2), Gets(2)].repeat(4)]);
@@ -229,37 +230,37 @@ fn commands_and_applying() -> impl Iterator<Item = StepTestCase> {
 
 /// Cases in which S1 crashes after each kind of step that must be persisted.
 fn persistence_cases() -> Vec<StepTestCase> {
-    let made: [&[CaseInstruction]; 4] = [
+    let made: [&[StepTestInstruction]; 4] = [
         &[PeerTimesOut(2), Gets(2)],
         &[BecomesCandidate],
         &[Wins],
         &[Wins, Command, Heartbeat, RoundTrip(2)],
     ];
-    let own = made.map(|cues| case(&cluster(3, "1", "1"), &[cues, &[Restarts]]));
-    let refusal = case(&cluster(3, "11", "1"), &[&[PeerTimesOut(2), Gets(2), Restarts]]);
+    let own = made.map(|cues| case(&cluster_with_logs(3, "1", "1"), &[cues, &[Restarts]]));
+    let refusal = case(&cluster_with_logs(3, "11", "1"), &[&[PeerTimesOut(2), Gets(2), Restarts]]);
     let appended = ["", "1", "12", "122"].map(|own| {
         case(&[(2, own), (3, "13"), (3, "13")], &[&[Appends(2, 1, false), Restarts]]).led_by(2, 0)
     });
     own.into_iter().chain([refusal]).chain(appended).collect()
 }
 
-impl MoveRecorder {
+impl StepTestMoveRecorder {
     fn deliver(&mut self, from: u8, to: u8, again: bool) {
-        let newest = self.between(id(from), id(to)).next_back();
+        let newest = self.in_flight_between(id(from), id(to)).next_back();
         newest.inspect(|&message| self.play(StepTestMove::Deliver { message, again }));
     }
 
     /// Completes S1's RPCs with one peer after another, until its role and term satisfy `is_done`.
     fn ask_until(&mut self, is_done: impl Fn(RoleName, Term) -> bool) {
         for peer in self.peers() {
-            if !is_done(self.runner.role(id(1)), self.runner.trial.server(id(1)).node.term()) {
+            if !is_done(self.runner.role(id(1)), self.runner.test_run.server(id(1)).node.term()) {
                 self.execute(RoundTrip(peer.number()));
             }
         }
     }
 
-    fn execute(&mut self, cue: CaseInstruction) {
-        let guest = &self.runner.trial.server(id(1)).node;
+    fn execute(&mut self, cue: StepTestInstruction) {
+        let guest = &self.runner.test_run.server(id(1)).node;
         let (leads, term) = (guest.is_leader(), guest.term());
         match cue {
             BecomesCandidate | Wins if leads => {}
@@ -285,7 +286,7 @@ impl MoveRecorder {
             Gets(peer) => self.deliver(peer, 1, false),
             GetsCopy(peer) => self.deliver(peer, 1, true),
             GetsLate(peer) => {
-                let oldest = self.between(id(peer), id(1)).next();
+                let oldest = self.in_flight_between(id(peer), id(1)).next();
                 oldest.inspect(|&message| self.play(StepTestMove::Deliver { message, again: false }));
             }
             RoundTrip(peer) => [Sends(peer), Gets(peer)].into_iter().for_each(|cue| self.execute(cue)),
@@ -299,9 +300,9 @@ impl StepTestCase {
         let setup = Setup { options, ..Setup::new(self.start.len() as u8, 0) };
         let step_test = StepTest { setup, start: self.start.clone(), moves: Vec::new() };
 
-        let mut recorder = MoveRecorder::new(examinee, &step_test, true);
+        let mut recorder = StepTestMoveRecorder::new(examinee, &step_test, true);
         for cue in &self.instructions {
-            if !recorder.runner.trial.is_over() {
+            if !recorder.runner.test_run.is_over() {
                 recorder.execute(*cue);
             }
         }

@@ -1,24 +1,24 @@
 //! Generates random step tests, choosing each move from the cluster's current state.
 
-use super::{MessageOrigin, MoveRecorder, StepTest, StepTestMove};
-use crate::checks::CourseStage;
+use super::{StableMessageId, StepTest, StepTestMove, StepTestMoveRecorder};
 use crate::protocol_host::GuestUnderTest;
 use crate::raft::{Index, RoleName, ServerId, Timer};
 use crate::sim::{Setup, SimOptions, within};
+use crate::stages_and_checks::CourseStage;
 use crate::test_run::{GuestTestRun, empty_followers};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 
 /// Chooses random moves for a step test, and executes each at once.
 struct RandomMoveGenerator {
-    recorder: MoveRecorder,
+    recorder: StepTestMoveRecorder,
     rng: Xoshiro256PlusPlus,
 }
 
-type GenerateMoves = fn(&mut RandomMoveGenerator);
+type MoveGeneratorFn = fn(&mut RandomMoveGenerator);
 
 /// Returns the generators of moves for a stage, each with its relative frequency.
-fn weighted_moves(stage: CourseStage) -> &'static [(u64, GenerateMoves)] {
+fn weighted_moves(stage: CourseStage) -> &'static [(u64, MoveGeneratorFn)] {
     use RandomMoveGenerator as E;
     match stage {
         CourseStage::Vote => &[(3, E::peer_times_out), (2, E::deliver_any)],
@@ -81,8 +81,8 @@ impl RandomMoveGenerator {
         Some(all[self.between(0, last as u64) as usize])
     }
 
-    fn play_one_of(&mut self, plays: &[(u64, GenerateMoves)]) {
-        let all: Vec<GenerateMoves> =
+    fn play_one_of(&mut self, plays: &[(u64, MoveGeneratorFn)]) {
+        let all: Vec<MoveGeneratorFn> =
             plays.iter().flat_map(|(weight, play)| (0..*weight).map(|_| *play)).collect();
         self.pick(&all).inspect(|play| play(self));
     }
@@ -100,7 +100,7 @@ impl RandomMoveGenerator {
     /// Delivers the newest message on a link five times in six. Other messages stay in flight, to arrive
     /// late.
     fn deliver_newest(&mut self, from: ServerId, to: ServerId) {
-        let newest = self.recorder.between(from, to).next_back();
+        let newest = self.recorder.in_flight_between(from, to).next_back();
         if let Some(message) = newest.filter(|_| !self.one_in(6)) {
             let again = self.one_in(4);
             self.recorder.play(StepTestMove::Deliver { message, again });
@@ -115,7 +115,7 @@ impl RandomMoveGenerator {
     fn deliver_any(&mut self) {
         let guest = self.recorder.runner.guest;
         let to_guest = !self.one_in(3);
-        let flying: Vec<MessageOrigin> = self
+        let flying: Vec<StableMessageId> = self
             .recorder
             .runner
             .in_flight
@@ -154,7 +154,7 @@ impl RandomMoveGenerator {
 
     fn append(&mut self) {
         let Some(from) = self.peer(true) else { return self.peer_wins() };
-        let last = self.recorder.runner.trial.server(from).node.log().last_index();
+        let last = self.recorder.runner.test_run.server(from).node.log().last_index();
         let (next, empty) = (Index(self.between(1, last.0 + 1)), self.one_in(4));
         self.recorder.play(StepTestMove::Send { from, next, empty });
         self.deliver_newest(from, self.recorder.runner.guest);
@@ -162,12 +162,14 @@ impl RandomMoveGenerator {
 
     fn guest_timer(&mut self) {
         let guest = self.recorder.runner.guest;
-        if self.recorder.runner.trial.timing().polls && self.recorder.runner.role(guest) == RoleName::Leader {
+        if self.recorder.runner.test_run.timing().polls
+            && self.recorder.runner.role(guest) == RoleName::Leader
+        {
             return self.recorder.play(StepTestMove::Wait);
         }
         let running = Timer::ALL
             .into_iter()
-            .filter(|timer| self.recorder.runner.trial.server(guest).timer(*timer).is_some());
+            .filter(|timer| self.recorder.runner.test_run.server(guest).timer(*timer).is_some());
         if let Some(timer) = self.pick(&running.collect::<Vec<_>>()) {
             self.recorder.play(StepTestMove::Fire(guest, timer));
         }
@@ -221,8 +223,10 @@ impl StepTest {
 
         // A random run of built-in servers alone provides the initial state. In stage 3 the logs stay empty,
         // since the learner has no code for them yet.
-        let mut past =
-            RandomMoveGenerator { recorder: MoveRecorder::new(examinee, &step_test, false), rng: dice };
+        let mut past = RandomMoveGenerator {
+            recorder: StepTestMoveRecorder::new(examinee, &step_test, false),
+            rng: dice,
+        };
         let writes = if examinee.stage == CourseStage::Lead { 0 } else { 3 };
         for _ in 0..past.between(0, 10) {
             past.play_one_of(&[
@@ -232,10 +236,12 @@ impl StepTest {
         }
         step_test.start = past.recorder.runner.as_start();
 
-        let mut examiner =
-            RandomMoveGenerator { recorder: MoveRecorder::new(examinee, &step_test, true), rng: past.rng };
+        let mut examiner = RandomMoveGenerator {
+            recorder: StepTestMoveRecorder::new(examinee, &step_test, true),
+            rng: past.rng,
+        };
         for _ in 0..if examinee.stage < CourseStage::Commit { 14 } else { 30 } {
-            if !examiner.recorder.runner.trial.is_over() {
+            if !examiner.recorder.runner.test_run.is_over() {
                 examiner.play_one_of(weighted_moves(examinee.stage));
             }
         }

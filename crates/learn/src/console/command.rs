@@ -1,7 +1,7 @@
 //! The commands, and what `help` says of each.
 
 use super::options::OptionAssignment;
-use crate::explore::FaultPlan;
+use crate::explore::FuzzFeatureSet;
 use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
 use crate::raft::{ConfigChange, ReadMode, Rule, ServerId, ServerSet, TimerRange};
@@ -20,7 +20,7 @@ pub enum TargetRole {
 
 /// A change to a disk's behaviour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DiskChange {
+pub enum DiskBehaviourChange {
     /// Whether the disk reports writes as durable before they are.
     Lies(bool),
     /// The duration of a write. `None` restores the run's default.
@@ -92,11 +92,11 @@ pub enum ConsoleCommand {
     /// A server's clock runs fast or slow, by this many parts per million.
     Clock(ServerId, i32),
     /// Changes one setting of a server's disk.
-    Disk(ServerId, DiskChange),
+    Disk(ServerId, DiskBehaviourChange),
     /// An option is set.
     Set(OptionAssignment),
     /// Continue from here with random faults, in this many runs, until a property is violated.
-    Fuzz(FaultPlan, u64),
+    Fuzz(FuzzFeatureSet, u64),
     /// All options in a table.
     Options,
     /// A rule is switched on or off.

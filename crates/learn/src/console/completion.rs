@@ -75,7 +75,7 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
         ("clock", 1) => own(&["+10%", "-10%", "0"]),
         ("disk", 1) => own(&["3s", "1-5ms", "common", "stall", "lies", "honest"]),
         ("disk", 2) if arguments[1].eq_ignore_ascii_case("stall") => own(&["2s"]),
-        ("set" | "option", 0) => own(&options::names().collect::<Vec<_>>()),
+        ("set" | "option", 0) => own(&options::option_names().collect::<Vec<_>>()),
         ("set" | "option", 1) => own(&options::values_of(arguments[0])),
         ("get", _) if arguments.last().is_some_and(|last| last.eq_ignore_ascii_case("--mode")) => {
             own(&ReadMode::default().names())
@@ -87,7 +87,7 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
         ("rule", 0) => Rule::ALL.iter().map(|rule| rule.name().to_string()).collect(),
         ("rule", 1) => own(&["on", "off"]),
         ("help", 0) => command_names().map(ToString::to_string).collect(),
-        ("put" | "get" | "delete" | "append" | "cas" | "increment", 0) => keys(run),
+        ("put" | "get" | "delete" | "append" | "cas" | "increment", 0) => known_store_keys(run),
         _ => Vec::new(),
     }
 }
@@ -99,7 +99,7 @@ fn with_next(servers: Vec<String>, run: &Run) -> Vec<String> {
 }
 
 /// The keys that any server knows, in quotes where they need them.
-fn keys(run: &Run) -> Vec<String> {
+fn known_store_keys(run: &Run) -> Vec<String> {
     let stores = run.world().servers().iter().flat_map(|server| server.store.iter());
     let keys = stores.map(|(key, _)| key).filter(|key| !key.is_empty());
     crate::collections::Set::from_iter(keys).into_iter().map(quoted).collect()

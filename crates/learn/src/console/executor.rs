@@ -7,15 +7,15 @@ use crate::sim::{Action, ActionRefusal, EventId};
 use crate::timeline::{RunDriver, RunTimestamp};
 
 /// The run that commands act on, and a callback that sees each action before it is applied.
-pub(super) struct Executor<'a> {
+pub(super) struct ConsoleActionExecutor<'a> {
     pub(super) run: &'a mut dyn RunDriver,
-    pub(super) note: &'a mut dyn FnMut(RunTimestamp, &Action),
+    pub(super) before_action: &'a mut dyn FnMut(RunTimestamp, &Action),
 }
 
-impl Executor<'_> {
+impl ConsoleActionExecutor<'_> {
     /// Applies an action. In manual mode, disk writes complete at once.
     pub(super) fn act(&mut self, action: Action) -> Result<EventId, ActionRefusal> {
-        (self.note)(self.run.run().stamp(), &action);
+        (self.before_action)(self.run.run().stamp(), &action);
         let result = self.run.act(action);
         if self.run.run().world().is_manual() {
             let now_us = self.run.run().world().now_us();

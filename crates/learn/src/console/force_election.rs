@@ -1,9 +1,9 @@
 //! Implements `state S2 leader` with legal Raft steps: the server times out repeatedly until it wins.
 
-use super::executor::Executor;
+use super::executor::ConsoleActionExecutor;
 use super::output::describe_refusal;
 use crate::explain::forecast_election;
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{RoleName, ServerId, Timer};
 use crate::sim::{Action, World};
 use crate::timeline::RUN_US_MAX;
@@ -19,7 +19,10 @@ const WAIT_US_MAX: u64 = 5_000_000;
 ///
 /// # Errors
 /// Why the server cannot win: who would refuse and why, or who is unreachable.
-pub(super) fn elect(executor: &mut Executor, server: ServerId) -> Result<LocalizedText, LocalizedText> {
+pub(super) fn elect(
+    executor: &mut ConsoleActionExecutor,
+    server: ServerId,
+) -> Result<LocalizedText, LocalizedText> {
     let (began_us, events) = (executor.run.run().world().now_us(), executor.run.run().world().events());
     if leads(executor.run.run().world(), server) {
         return Ok(say!("console-leads", server));
@@ -39,10 +42,10 @@ pub(super) fn elect(executor: &mut Executor, server: ServerId) -> Result<Localiz
             return Ok(say!("console-manual-election", server));
         }
 
-        wait(executor, server);
+        wait_for_election_end(executor, server);
         let world = executor.run.run().world();
         if leads(world, server) {
-            let took = TextArgument::Time(world.now_us() - began_us);
+            let took = LocalizedTextArgument::Time(world.now_us() - began_us);
             let term = world.server(server).map(|server| server.node.term()).unwrap_or_default();
             return Ok(say!("console-elected", server, term, elections, took));
         }
@@ -58,7 +61,7 @@ fn leads(world: &World, id: ServerId) -> bool {
 }
 
 /// Advances the run until the server is no longer a candidate, or the wait times out.
-fn wait(executor: &mut Executor, id: ServerId) {
+fn wait_for_election_end(executor: &mut ConsoleActionExecutor, id: ServerId) {
     let world = executor.run.run().world();
     let options = world.options();
     let round_us = 2 * options.link.latency.max_us + 3 * options.fsync.max_us;

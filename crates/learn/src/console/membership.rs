@@ -1,8 +1,8 @@
 //! The console's commands for membership changes, and its table of configurations.
 
-use super::executor::Executor;
+use super::executor::ConsoleActionExecutor;
 use super::output::{ConsoleOutput, refusal_line, table};
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::quorum::majority_of;
 use crate::raft::{
     ConfigChange, Configuration, Index, MAX_SERVERS, RoleName, ServerId, ServerSet, Unobserved,
@@ -11,7 +11,10 @@ use crate::sim::{Action, ActionRefusal, DynEventSink, Server, World};
 
 /// Boots any new servers, and requests the change from the leader. Does nothing if any of these actions would
 /// be refused.
-pub(super) fn change(executor: &mut Executor, change: ConfigChange) -> Vec<ConsoleOutput> {
+pub(super) fn request_change(
+    executor: &mut ConsoleActionExecutor,
+    change: ConfigChange,
+) -> Vec<ConsoleOutput> {
     let world = executor.run.run().world();
     let known: ServerSet = world.ids().collect();
     let named = match &change {
@@ -29,7 +32,7 @@ pub(super) fn change(executor: &mut Executor, change: ConfigChange) -> Vec<Conso
 }
 
 /// Boots a server with the given id, or with the next free one.
-pub(super) fn boot(executor: &mut Executor, server: Option<ServerId>) -> ConsoleOutput {
+pub(super) fn boot_server(executor: &mut ConsoleActionExecutor, server: Option<ServerId>) -> ConsoleOutput {
     match server.or_else(|| next_name(executor.run.run().world())) {
         Some(server) => executor.act_and_describe(Action::Boot { server }, 0),
         None => refusal_line(&ActionRefusal::Full),
@@ -86,7 +89,7 @@ pub(super) fn role_label(world: &World, server: &Server) -> String {
 }
 
 /// Returns a table of each server's current configuration.
-pub(super) fn configurations(world: &World) -> ConsoleOutput {
+pub(super) fn configuration_table(world: &World) -> ConsoleOutput {
     let columns = ["server", "voters", "since", "joint", "learners", "quorum"];
     table(&columns, world.servers().iter().map(row))
 }
@@ -100,20 +103,21 @@ fn row(server: &Server) -> Vec<String> {
     };
     let joint = match (outgoing.is_empty(), auto_leave) {
         (true, _) => "–".into(),
-        (_, true) => TextArgument::from(outgoing).to_string(),
+        (_, true) => LocalizedTextArgument::from(outgoing).to_string(),
         (_, false) => say!("console-joint-until-leave", voters = outgoing).into(),
     };
     let needed = match (voters.is_empty(), outgoing.is_empty()) {
         (true, _) => "–".into(),
-        (_, true) => quorum(voters).into(),
-        _ => say!("console-quorums", new = quorum(voters), old = quorum(outgoing)).into(),
+        (_, true) => majority_size(voters).into(),
+        _ => say!("console-quorums", new = majority_size(voters), old = majority_size(outgoing)).into(),
     };
 
-    let [voters, learners] = [voters, learners].map(|servers| TextArgument::from(servers).to_string());
+    let [voters, learners] =
+        [voters, learners].map(|servers| LocalizedTextArgument::from(servers).to_string());
     vec![node.id().to_string(), voters, since.into(), joint, learners, needed]
 }
 
 /// How many of these voters are a majority.
-fn quorum(voters: ServerSet) -> LocalizedText {
+fn majority_size(voters: ServerSet) -> LocalizedText {
     say!("console-quorum", needed = majority_of(voters.len()), voters = voters.len())
 }

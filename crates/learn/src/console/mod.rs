@@ -22,7 +22,7 @@ pub use options::OptionAssignment;
 pub use options::changed as changed_options;
 pub(crate) use options::{format_time, parse_time};
 pub use output::ConsoleOutput;
-pub use parse::{LINE_MAX, ParsedRequest, other_meaning, parse, request};
+pub use parse::{LINE_MAX, ParsedClientRequest, other_meaning, parse, request};
 pub use shell::ConsoleShell;
 
 #[doc(hidden)]

@@ -5,14 +5,14 @@ use super::tokenizer::{abbreviate, unknown_name_error};
 use crate::explain::option_value;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{ServerId, TimerRange};
-use crate::sim::options::{OptionField, OptionSpec, rows};
+use crate::sim::options::{OptionFieldAccessor, OptionSpec, rows};
 use crate::sim::{Action, Endpoint, SimOptions, World};
 use crate::spelling::nearest;
 
 const SWITCH: [(&str, bool); 2] = [("on", true), ("off", false)];
 
 /// The value of that name, whatever its case.
-pub(super) fn pick<T: Copy>(names: &[(&'static str, T)], text: &str) -> Option<T> {
+pub(super) fn value_by_name<T: Copy>(names: &[(&'static str, T)], text: &str) -> Option<T> {
     names.iter().find(|(name, _)| name.eq_ignore_ascii_case(text)).map(|(_, value)| *value)
 }
 
@@ -40,20 +40,20 @@ pub(super) fn is_option(word: &str) -> bool {
 }
 
 /// The option that a word names.
-pub(super) fn name(word: &str) -> Option<&'static str> {
+pub(super) fn find_option(word: &str) -> Option<&'static str> {
     row_of(word).map(|(row, _)| row.name)
 }
 
 /// The names of all options.
-pub(super) fn names() -> impl Iterator<Item = &'static str> {
+pub(super) fn option_names() -> impl Iterator<Item = &'static str> {
     rows().map(|row| row.name)
 }
 
 /// Returns the keywords that an option accepts. Empty for numeric options.
 pub(super) fn values_of(word: &str) -> Vec<&'static str> {
     match row_of(word).map(|(row, _)| row.field) {
-        Some(OptionField::Flag(_)) => SWITCH.map(|(name, _)| name).to_vec(),
-        Some(OptionField::Choice(of)) => of(&mut SimOptions::default()).names(),
+        Some(OptionFieldAccessor::Flag(_)) => SWITCH.map(|(name, _)| name).to_vec(),
+        Some(OptionFieldAccessor::Choice(of)) => of(&mut SimOptions::default()).names(),
         _ => Vec::new(),
     }
 }
@@ -63,13 +63,13 @@ impl OptionAssignment {
     ///
     /// # Errors
     /// If there is no such option, or the value is invalid.
-    pub(super) fn read(word: &str, value: &str) -> Result<OptionAssignment, LocalizedText> {
+    pub(super) fn parse(word: &str, value: &str) -> Result<OptionAssignment, LocalizedText> {
         let Some((row, small)) = row_of(word) else {
-            return Err(unknown_name_error("option", word, nearest(word, names())));
+            return Err(unknown_name_error("option", word, nearest(word, option_names())));
         };
 
         let bare = small && value.chars().all(|letter| !letter.is_alphabetic() && letter != '%');
-        let unit = if let OptionField::Share(_) = row.field { "ppm" } else { "us" };
+        let unit = if let OptionFieldAccessor::Share(_) = row.field { "ppm" } else { "us" };
         let value = if bare && value != "0" { format!("{value}{unit}") } else { value.to_string() };
         let setting = OptionAssignment { row, value, ways: Vec::new() };
         setting.apply(&mut SimOptions::default())?;
@@ -82,7 +82,7 @@ impl OptionAssignment {
         value: &str,
     ) -> Result<OptionAssignment, LocalizedText> {
         let is_common = value.eq_ignore_ascii_case("common");
-        let setting = OptionAssignment::read("latency", if is_common { "1ms" } else { value })?;
+        let setting = OptionAssignment::parse("latency", if is_common { "1ms" } else { value })?;
         Ok(OptionAssignment { ways, value: value.into(), ..setting })
     }
 
@@ -107,16 +107,16 @@ impl OptionAssignment {
         let (row, text) = (self.row, self.value.trim());
         let off = text.eq_ignore_ascii_case("off");
         let (done, kind) = match row.field {
-            OptionField::Flag(of) => (store(of(options), pick(&SWITCH, text)), "switch"),
-            OptionField::Count(of) => {
+            OptionFieldAccessor::Flag(of) => (store(of(options), value_by_name(&SWITCH, text)), "switch"),
+            OptionFieldAccessor::Count(of) => {
                 (store(of(options), if off { Some(0) } else { parse_count(text) }), "number")
             }
-            OptionField::Share(of) => (store(of(options), parse_share(text)), "share"),
-            OptionField::Time(of) => {
+            OptionFieldAccessor::Share(of) => (store(of(options), parse_share(text)), "share"),
+            OptionFieldAccessor::Time(of) => {
                 (store(of(options), if off { Some(0) } else { parse_time(text) }), "time")
             }
-            OptionField::Range(of) => (store(of(options), parse_range(text)), "range"),
-            OptionField::Choice(of) => (of(options).choose(text), "choice"),
+            OptionFieldAccessor::Range(of) => (store(of(options), parse_range(text)), "range"),
+            OptionFieldAccessor::Choice(of) => (of(options).choose(text), "choice"),
         };
 
         let wrong = || {
@@ -152,7 +152,7 @@ fn store<T>(slot: &mut T, value: Option<T>) -> bool {
 }
 
 /// Returns the table of all options.
-pub(super) fn table(options: &SimOptions) -> ConsoleOutput {
+pub(super) fn options_table(options: &SimOptions) -> ConsoleOutput {
     let mut options = options.clone();
     let row = |row: &OptionSpec| {
         vec![row.name.into(), option_value(row, &mut options).to_string(), describe_option(row).into()]
@@ -174,10 +174,10 @@ pub fn changed(options: &SimOptions) -> Vec<String> {
 /// Formats an option's value in console syntax.
 fn format_value(row: &OptionSpec, options: &mut SimOptions) -> String {
     match row.field {
-        OptionField::Count(of) => of(options).to_string(),
-        OptionField::Share(of) => format!("{}ppm", of(options)),
-        OptionField::Time(of) => format_time(*of(options)),
-        OptionField::Range(of) => {
+        OptionFieldAccessor::Count(of) => of(options).to_string(),
+        OptionFieldAccessor::Share(of) => format!("{}ppm", of(options)),
+        OptionFieldAccessor::Time(of) => format_time(*of(options)),
+        OptionFieldAccessor::Range(of) => {
             let range = of(options);
             format!("{}-{}", format_time(range.min_us), format_time(range.max_us))
         }
@@ -193,7 +193,7 @@ pub(crate) fn format_time(us: u64) -> String {
 }
 
 /// Parses a decimal number with up to six decimals, and returns it times a million.
-fn millionths(text: &str) -> Option<u64> {
+fn parse_millionths(text: &str) -> Option<u64> {
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     if whole.is_empty() || whole.len() > 12 || rest.len() > 6 || !digits(whole) || !digits(rest) {
@@ -210,7 +210,7 @@ fn parse_count(text: &str) -> Option<u32> {
 pub(super) fn parse_share(text: &str) -> Option<u32> {
     let text = text.to_ascii_lowercase();
     let millionth = |text: &str, by: u64| {
-        let ppm = millionths(text.trim())?.checked_mul(by)? / 1_000_000;
+        let ppm = parse_millionths(text.trim())?.checked_mul(by)? / 1_000_000;
         u32::try_from(ppm).ok()
     };
     match (text.strip_suffix('%'), text.strip_suffix("ppm")) {
@@ -237,7 +237,7 @@ pub(crate) fn parse_time(text: &str) -> Option<u64> {
         "us" | "µs" | "μs" => 1,
         _ => return None,
     };
-    Some(millionths(number)?.checked_mul(us)? / 1_000_000)
+    Some(parse_millionths(number)?.checked_mul(us)? / 1_000_000)
 }
 
 /// Parses "150-300ms", "150ms 300ms", or a single duration for both bounds.

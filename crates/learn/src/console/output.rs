@@ -1,6 +1,6 @@
 //! The console's output, and the wording of refused actions.
 
-use crate::explore::FaultPlan;
+use crate::explore::FuzzFeatureSet;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{ConfigChangeError, RefusalReason};
 use crate::sim::ActionRefusal;
@@ -24,7 +24,7 @@ pub enum ConsoleOutput {
     /// Asks the caller to start a new run from this state, in shorthand notation.
     Begin(String),
     /// Asks the caller to fuzz this many runs from the current state. The page does that in its worker.
-    Hunt(FaultPlan, u64),
+    Hunt(FuzzFeatureSet, u64),
 }
 
 pub(super) fn text(text: LocalizedText) -> ConsoleOutput {

@@ -1,9 +1,9 @@
 //! Parses a console line into a command, or into an error that helps the user.
 
-use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskChange, TargetRole};
-use super::options::{self, OptionAssignment, is_option, parse_share, pick};
+use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, TargetRole};
+use super::options::{self, OptionAssignment, is_option, parse_share, value_by_name};
 use super::tokenizer::{CommandToken, SHOWN_MAX, abbreviate, split, unknown_name_error};
-use crate::explore::FaultPlan;
+use crate::explore::FuzzFeatureSet;
 use crate::i18n::{LocalizedText, all, say};
 use crate::kv::{Op, TEXT_MAX};
 use crate::raft::{ConfigChange, MAX_SERVERS, ReadMode, Rule, ServerId, ServerSet};
@@ -49,11 +49,11 @@ fn parse_shorthand(line: &str, words: &[CommandToken], is_reserved: fn(&str) -> 
 
     let key = |key: &str| {
         let key = key.trim();
-        let known = is_reserved(key) || options::name(key).is_some();
+        let known = is_reserved(key) || options::find_option(key).is_some();
         (!key.is_empty() && !known && !key.contains(char::is_whitespace)).then(|| key.to_string())
     };
     if let Some((name, value)) = text.split_once(['=', '←']) {
-        let switches = is_switch(value.trim()) && nearest(name.trim(), options::names()).is_some();
+        let switches = is_switch(value.trim()) && nearest(name.trim(), options::option_names()).is_some();
         return key(name).filter(|_| !switches).map(|key| Op::Put { key, value: value.trim().into() });
     }
     text.strip_suffix('?').and_then(key).map(|key| Op::Get { key })
@@ -66,13 +66,13 @@ fn parse_update(line: &str, words: &[CommandToken]) -> Option<Op> {
 }
 
 /// A client's request: the operation, the server to try first, and the read mode.
-pub type ParsedRequest = (Op, Option<ServerId>, Option<ReadMode>);
+pub type ParsedClientRequest = (Op, Option<ServerId>, Option<ReadMode>);
 
 /// Reads a client's request, in the same language as the console's. Other text is replicated as it is.
 ///
 /// # Errors
 /// When the line is a command for the console, or most likely a mistyped command or option.
-pub fn request(line: &str) -> Result<ParsedRequest, LocalizedText> {
+pub fn request(line: &str) -> Result<ParsedClientRequest, LocalizedText> {
     let why = match parse(line) {
         Ok(ConsoleCommand::Ask(op, to, mode)) => return Ok((op, to, mode)),
         Ok(_) => return Err(say!("console-not-a-request", line = abbreviate(line.trim()))),
@@ -90,7 +90,7 @@ pub fn request(line: &str) -> Result<ParsedRequest, LocalizedText> {
     if CommandHelp::of(&first.text).is_some() || meant_option(first, rest).is_some() {
         return Err(why);
     }
-    match corrected(line.trim()) {
+    match correct_command_typo(line.trim()) {
         Some(near) => {
             Err(say!("console-no-request", line = abbreviate(line.trim()), near = abbreviate(&near)))
         }
@@ -99,7 +99,7 @@ pub fn request(line: &str) -> Result<ParsedRequest, LocalizedText> {
 }
 
 /// The command that a line would be without a typo in its first word.
-fn corrected(line: &str) -> Option<String> {
+fn correct_command_typo(line: &str) -> Option<String> {
     let (word, rest) = line.split_at(line.find(char::is_whitespace).unwrap_or(line.len()));
     // Almost every very short text is one letter away from some command.
     if word.chars().count() < 3 || line.chars().count() < 4 {
@@ -135,8 +135,8 @@ fn meant_option(word: &CommandToken, rest: &[CommandToken]) -> Option<String> {
     let (name, value) = word.text.split_once('=').unwrap_or((&word.text, ""));
     let value = [value].into_iter().chain(rest.iter().map(|word| word.text.as_str()));
     let value = value.filter(|word| !word.is_empty() && *word != "=").collect::<Vec<_>>().join(" ");
-    let switched = is_switch(&value).then(|| nearest(name, options::names())).flatten();
-    let option = options::name(name).or(switched).filter(|_| !word.quoted)?;
+    let switched = is_switch(&value).then(|| nearest(name, options::option_names())).flatten();
+    let option = options::find_option(name).or(switched).filter(|_| !word.quoted)?;
     let value = if value.is_empty() { "VALUE" } else { &value };
     (value.chars().count() <= SHOWN_MAX).then(|| format!("option {option} {value}"))
 }
@@ -160,7 +160,7 @@ impl CommandParser<'_> {
             "show_log" => match self.words {
                 [] => Ok(ConsoleCommand::ShowLog(None)),
                 [one] => Ok(ConsoleCommand::ShowLog(Some(self.server(one)?))),
-                _ => Err(self.usage()),
+                _ => Err(self.usage_error()),
             },
             "set" if self.words.first().is_some_and(|word| self.names_option(word)) => self.option(),
             "set" => {
@@ -170,7 +170,7 @@ impl CommandParser<'_> {
             "put" | "delete" | "append" | "cas" | "increment" => {
                 self.op().map(|op| ConsoleCommand::Ask(op, None, None))
             }
-            "get" => self.read(),
+            "get" => self.parse_get(),
             "option" if self.words.is_empty() => Ok(ConsoleCommand::Options),
             "option" => self.option(),
             "options" => self.without_arguments(ConsoleCommand::Options),
@@ -210,12 +210,12 @@ impl CommandParser<'_> {
             "history" => self.without_arguments(ConsoleCommand::History),
             "help" => self.help(),
             "clear" => self.without_arguments(ConsoleCommand::Clear),
-            _ => Err(self.usage()),
+            _ => Err(self.usage_error()),
         }
     }
 
     /// Returns the error that shows the command's syntax.
-    fn usage(&self) -> LocalizedText {
+    fn usage_error(&self) -> LocalizedText {
         say!("console-usage", usage = self.help.usage(), does = self.help.does())
     }
 
@@ -225,7 +225,7 @@ impl CommandParser<'_> {
     }
 
     fn without_arguments(&self, command: ConsoleCommand) -> Result<ConsoleCommand, LocalizedText> {
-        if self.words.is_empty() { Ok(command) } else { Err(self.usage()) }
+        if self.words.is_empty() { Ok(command) } else { Err(self.usage_error()) }
     }
 
     fn op(&self) -> Result<Op, LocalizedText> {
@@ -258,7 +258,7 @@ impl CommandParser<'_> {
             ConsoleCommand::Ask(Op::Submit { text: texts.join(" ") }, to, None)
         };
         match self.words {
-            [] => Err(self.usage()),
+            [] => Err(self.usage_error()),
             [first, rest @ ..] if !rest.is_empty() && looks_like_server(first) => {
                 Ok(ask(rest, Some(self.server(first)?)))
             }
@@ -277,7 +277,7 @@ impl CommandParser<'_> {
             [] => return Ok(ConsoleCommand::Shorthand),
             [server, target] if !server.text.contains(':') && target.text != "/" => (server, target),
             words if words.iter().any(|word| word.text.contains([':', '/'])) => return self.whole_state(),
-            _ => return Err(self.usage()),
+            _ => return Err(self.usage_error()),
         };
 
         let server = self.server(server)?;
@@ -301,19 +301,19 @@ impl CommandParser<'_> {
 
     fn fuzz(&self) -> Result<ConsoleCommand, LocalizedText> {
         let (words, plan) = match self.words {
-            [words @ .., last] if last.text.eq_ignore_ascii_case("all") => (words, FaultPlan::All),
-            words => (words, FaultPlan::Figure2),
+            [words @ .., last] if last.text.eq_ignore_ascii_case("all") => (words, FuzzFeatureSet::All),
+            words => (words, FuzzFeatureSet::Figure2),
         };
         let runs = match words {
             [] => Some(RUNS_DEFAULT),
             [runs] => runs.text.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs)),
             _ => None,
         };
-        runs.map(|runs| ConsoleCommand::Fuzz(plan, runs)).ok_or_else(|| self.usage())
+        runs.map(|runs| ConsoleCommand::Fuzz(plan, runs)).ok_or_else(|| self.usage_error())
     }
 
     fn rule(&self) -> Result<ConsoleCommand, LocalizedText> {
-        let [name, on] = self.words else { return Err(self.usage()) };
+        let [name, on] = self.words else { return Err(self.usage_error()) };
         let near = || nearest(&name.text, Rule::ALL.iter().map(|rule| rule.name()));
         let rule: Rule = name.text.parse().map_err(|_| unknown_name_error("rule", &name.text, near()))?;
         match on.text.to_ascii_lowercase().as_str() {
@@ -329,12 +329,12 @@ impl CommandParser<'_> {
             [name] => CommandHelp::of(&name.text)
                 .map(|help| ConsoleCommand::Help(Some(help)))
                 .ok_or_else(|| no_command(name, &[])),
-            _ => Err(self.usage()),
+            _ => Err(self.usage_error()),
         }
     }
 
     /// Parses `get KEY`, with `--mode` and `--at` in any position.
-    fn read(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn parse_get(&self) -> Result<ConsoleCommand, LocalizedText> {
         let (mut keys, mut mode, mut at) = (Vec::new(), None, None);
         let mut words = self.words.iter();
         while let Some(word) = words.next() {
@@ -351,7 +351,7 @@ impl CommandParser<'_> {
             match name.to_ascii_lowercase().as_str() {
                 "mode" => mode = Some(read_mode(&value.text)?),
                 "at" => at = Some(self.server(&value)?),
-                _ => return Err(self.usage()),
+                _ => return Err(self.usage_error()),
             }
         }
 
@@ -379,7 +379,7 @@ impl CommandParser<'_> {
             _ => return Ok(()),
         };
 
-        let near = nearest(word, options::names());
+        let near = nearest(word, options::option_names());
         if near.is_none() && !is_switch(value) {
             return Ok(());
         }
@@ -388,7 +388,7 @@ impl CommandParser<'_> {
     }
 
     fn option(&self) -> Result<ConsoleCommand, LocalizedText> {
-        let [first, rest @ ..] = self.words else { return Err(self.usage()) };
+        let [first, rest @ ..] = self.words else { return Err(self.usage_error()) };
         let (name, value) = match first.text.split_once('=') {
             Some((name, value)) => (name, Some(value)),
             None => (first.text.as_str(), None),
@@ -398,7 +398,7 @@ impl CommandParser<'_> {
         if value.is_empty() && is_option(name) {
             return Err(say!("console-option-without-value", option = name));
         }
-        OptionAssignment::read(name, &value).map(ConsoleCommand::Set)
+        OptionAssignment::parse(name, &value).map(ConsoleCommand::Set)
     }
 
     // Servers.
@@ -408,12 +408,12 @@ impl CommandParser<'_> {
         match (self.servers()?.as_slice(), self.help.name) {
             ([one], _) => Ok(*one),
             (_, "add" | "learner" | "remove") => Err(say!("console-one-at-a-time")),
-            _ => Err(self.usage()),
+            _ => Err(self.usage_error()),
         }
     }
 
     fn joint(&self) -> Result<ConsoleCommand, LocalizedText> {
-        let mut words = self.listed(&[',']);
+        let mut words = self.split_arguments(&[',']);
         let is = |word: &CommandToken, name: &str| word.text.eq_ignore_ascii_case(name);
         let manual = words.pop_if(|word| is(word, "manual")).is_some();
         let mut groups = words.split(|word| is(word, "learners"));
@@ -423,13 +423,13 @@ impl CommandParser<'_> {
         };
         let (voters, learners) = (group()?, group()?);
         if voters.is_empty() || groups.next().is_some() {
-            return Err(self.usage());
+            return Err(self.usage_error());
         }
         Ok(ConsoleCommand::Change(ConfigChange::Joint { voters, learners, manual }))
     }
 
     fn clock(&self) -> Result<ConsoleCommand, LocalizedText> {
-        let [server, rate] = self.words else { return Err(self.usage()) };
+        let [server, rate] = self.words else { return Err(self.usage_error()) };
         let server = self.server(server)?;
         let slow = rate.text.strip_prefix(['-', '−']);
         let much = slow.unwrap_or(rate.text.strip_prefix('+').unwrap_or(&rate.text));
@@ -440,7 +440,7 @@ impl CommandParser<'_> {
     }
 
     fn disk(&self) -> Result<ConsoleCommand, LocalizedText> {
-        let [server, how, rest @ ..] = self.words else { return Err(self.usage()) };
+        let [server, how, rest @ ..] = self.words else { return Err(self.usage_error()) };
         let server = self.server(server)?;
         let texts = |words: &[CommandToken]| {
             words.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ")
@@ -448,17 +448,17 @@ impl CommandParser<'_> {
         let change = if ["stall", "stalls"].iter().any(|name| name.eq_ignore_ascii_case(&how.text)) {
             let text = texts(rest);
             let span_us = options::parse_time(&text).filter(|_| !rest.is_empty());
-            DiskChange::Stall(span_us.ok_or_else(|| say!("console-stall", server))?)
+            DiskBehaviourChange::Stall(span_us.ok_or_else(|| say!("console-stall", server))?)
         } else {
             let text = texts(&self.words[1..]);
             let known = [
-                ("lies", DiskChange::Lies(true)),
-                ("lie", DiskChange::Lies(true)),
-                ("honest", DiskChange::Lies(false)),
-                ("common", DiskChange::Fsync(None)),
+                ("lies", DiskBehaviourChange::Lies(true)),
+                ("lie", DiskBehaviourChange::Lies(true)),
+                ("honest", DiskBehaviourChange::Lies(false)),
+                ("common", DiskBehaviourChange::Fsync(None)),
             ];
-            let range = || options::parse_range(&text).map(|range| DiskChange::Fsync(Some(range)));
-            pick(&known, &text)
+            let range = || options::parse_range(&text).map(|range| DiskBehaviourChange::Fsync(Some(range)));
+            value_by_name(&known, &text)
                 .or_else(range)
                 .ok_or_else(|| say!("console-not-a-disk", word = abbreviate(&text)))?
         };
@@ -484,16 +484,16 @@ impl CommandParser<'_> {
     }
 
     fn servers(&self) -> Result<Vec<ServerId>, LocalizedText> {
-        let words = self.listed(&[',']);
+        let words = self.split_arguments(&[',']);
         if words.is_empty() {
-            Err(self.usage())
+            Err(self.usage_error())
         } else {
             words.iter().map(|word| self.server(word)).collect()
         }
     }
 
     fn two_servers(&self) -> Result<(ServerId, ServerId), LocalizedText> {
-        let [one, other] = self.words else { return Err(self.usage()) };
+        let [one, other] = self.words else { return Err(self.usage_error()) };
         let (one, other) = (self.server(one)?, self.server(other)?);
         if one == other {
             return Err(say!("console-two-servers"));
@@ -502,7 +502,7 @@ impl CommandParser<'_> {
     }
 
     /// Returns the arguments, further split at these separators.
-    fn listed(&self, spaces: &[char]) -> Vec<CommandToken> {
+    fn split_arguments(&self, spaces: &[char]) -> Vec<CommandToken> {
         let parts = self.words.iter().flat_map(|word| word.text.split(spaces));
         parts
             .filter(|part| !part.is_empty())
@@ -532,7 +532,7 @@ impl CommandParser<'_> {
             [every, word, length] if is(word, "for") => {
                 Ok(ConsoleCommand::Schedule(fault, span_of(every)?, Some(span_of(length)?)))
             }
-            _ => Err(self.usage()),
+            _ => Err(self.usage_error()),
         }
     }
 
@@ -545,10 +545,10 @@ impl CommandParser<'_> {
                 return Ok(ConsoleCommand::Workload(Some(Workload::none())));
             }
             [n, clients, every, rest @ ..] if is(clients, &["client", "clients"]) => (n, every, rest),
-            _ => return Err(self.usage()),
+            _ => return Err(self.usage_error()),
         };
 
-        let number = |text: &str| text.parse::<u32>().map_err(|_| self.usage());
+        let number = |text: &str| text.parse::<u32>().map_err(|_| self.usage_error());
         let part = |text: &str| {
             parse_share(text).ok_or_else(|| say!("console-not-a-share", word = abbreviate(text)))
         };
@@ -561,20 +561,20 @@ impl CommandParser<'_> {
                 "keys" => load.keys = number(value)?,
                 "hot" => load.hot_ppm = Some(part(value)?),
                 "mode" => load.mode = Some(read_mode(value)?),
-                _ => return Err(self.usage()),
+                _ => return Err(self.usage_error()),
             }
             rest = others;
         }
-        if rest.is_empty() { Ok(ConsoleCommand::Workload(Some(load))) } else { Err(self.usage()) }
+        if rest.is_empty() { Ok(ConsoleCommand::Workload(Some(load))) } else { Err(self.usage_error()) }
     }
 
     fn latency(&self) -> Result<ConsoleCommand, LocalizedText> {
-        let mut words = self.listed(&[]);
+        let mut words = self.split_arguments(&[]);
         let is_oneway = words.pop_if(|word| word.text.eq_ignore_ascii_case("oneway")).is_some();
         let Some((ends, value @ [_, ..])) =
             words.split_at_checked(2).filter(|(ends, _)| looks_like_server(&ends[0]))
         else {
-            return Err(self.usage());
+            return Err(self.usage_error());
         };
 
         let (one, other) = CommandParser { words: ends, ..*self }.two_servers()?;
@@ -587,12 +587,12 @@ impl CommandParser<'_> {
         match self.words {
             [] => Ok(ConsoleCommand::Links(None)),
             [preset] => link_preset(&preset.text).map(|preset| ConsoleCommand::Links(Some(preset))),
-            _ => Err(self.usage()),
+            _ => Err(self.usage_error()),
         }
     }
 
     fn partition(&self) -> Result<ConsoleCommand, LocalizedText> {
-        let text: Vec<String> = self.listed(&[',']).into_iter().map(|word| word.text).collect();
+        let text: Vec<String> = self.split_arguments(&[',']).into_iter().map(|word| word.text).collect();
         let text = text.join(" ");
         let mut groups = Vec::new();
         for part in text.split('|') {
@@ -605,14 +605,14 @@ impl CommandParser<'_> {
                 groups.push(group);
             }
         }
-        if groups.is_empty() { Err(self.usage()) } else { Ok(ConsoleCommand::Partition(groups)) }
+        if groups.is_empty() { Err(self.usage_error()) } else { Ok(ConsoleCommand::Partition(groups)) }
     }
 }
 
 /// Parses the name of a schedulable fault that takes no argument.
 fn fault_of(text: &str) -> Result<ScheduledFault, LocalizedText> {
     let names = ScheduledFault::PLAIN.map(|fault| (fault.name(), fault));
-    pick(&names, text).ok_or_else(|| {
+    value_by_name(&names, text).ok_or_else(|| {
         let faults = all(ScheduledFault::PLAIN.map(ScheduledFault::name).into_iter().chain(["links PRESET"]));
         say!("console-not-a-fault", word = abbreviate(text), faults)
     })
@@ -628,13 +628,13 @@ fn span_of(text: &str) -> Result<u64, LocalizedText> {
 /// Parses the name of a preset of link failures.
 pub(super) fn link_preset(text: &str) -> Result<LinkPreset, LocalizedText> {
     let names = LinkPreset::ALL.map(|preset| (preset.name(), preset));
-    pick(&names, text).ok_or_else(|| {
+    value_by_name(&names, text).ok_or_else(|| {
         unknown_name_error("preset", text, nearest(text, LinkPreset::ALL.map(LinkPreset::name).into_iter()))
     })
 }
 
 fn read_mode(text: &str) -> Result<ReadMode, LocalizedText> {
-    pick(ReadMode::ALL, text).ok_or_else(|| say!("console-not-a-read-mode", word = abbreviate(text)))
+    value_by_name(ReadMode::ALL, text).ok_or_else(|| say!("console-not-a-read-mode", word = abbreviate(text)))
 }
 
 /// Whether a word can only be meant as a server, as in `submit S2 text`.

@@ -1,7 +1,7 @@
 //! The console without its user interface: executes lines, and keeps the command history.
 
-use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskChange, TargetRole};
-use super::executor::Executor;
+use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, TargetRole};
+use super::executor::ConsoleActionExecutor;
 use super::options::{self, OptionAssignment};
 use super::output::{ConsoleOutput, error, refusal_line, table, text};
 use super::parse::{other_meaning, parse};
@@ -51,12 +51,12 @@ impl ConsoleShell {
     ) -> Vec<ConsoleOutput> {
         self.remember(line);
         match parse(line) {
-            Ok(command) => self.carry_out(command, &mut Executor { run, note }),
+            Ok(command) => self.carry_out(command, &mut ConsoleActionExecutor { run, before_action: note }),
             Err(why) => vec![error(why)],
         }
     }
 
-    fn carry_out(&self, command: ConsoleCommand, executor: &mut Executor) -> Vec<ConsoleOutput> {
+    fn carry_out(&self, command: ConsoleCommand, executor: &mut ConsoleActionExecutor) -> Vec<ConsoleOutput> {
         match command {
             ConsoleCommand::Status => vec![tables::status(executor.run.run().world())],
             ConsoleCommand::Ask(op, to, mode) => {
@@ -87,7 +87,7 @@ impl ConsoleShell {
             ConsoleCommand::State(server, target) => vec![change_role(executor, server, target)],
             ConsoleCommand::Shorthand => vec![ConsoleOutput::Text(executor.run.run().shorthand())],
             ConsoleCommand::Open(state) => vec![ConsoleOutput::Begin(state)],
-            ConsoleCommand::Partition(groups) => vec![partition(executor, groups)],
+            ConsoleCommand::Partition(groups) => vec![partition_network(executor, groups)],
             ConsoleCommand::Cut(from, to) => vec![executor.act_and_describe(Action::Cut { from, to }, 0)],
             ConsoleCommand::Mend(from, to) => vec![executor.act_and_describe(Action::Mend { from, to }, 0)],
             ConsoleCommand::Send(from, to, empty) => {
@@ -105,11 +105,13 @@ impl ConsoleShell {
             ConsoleCommand::Workload(Some(workload)) => {
                 vec![executor.act_and_describe(Action::Workload(workload), 0)]
             }
-            ConsoleCommand::Workload(None) => vec![tables::workload(executor.run.run().world())],
+            ConsoleCommand::Workload(None) => vec![tables::workload_summary(executor.run.run().world())],
             ConsoleCommand::Calm => vec![executor.act_and_describe(Action::Calm, 0)],
-            ConsoleCommand::Change(change) => membership::change(executor, change),
-            ConsoleCommand::Boot(server) => vec![membership::boot(executor, server)],
-            ConsoleCommand::Configurations => vec![membership::configurations(executor.run.run().world())],
+            ConsoleCommand::Change(change) => membership::request_change(executor, change),
+            ConsoleCommand::Boot(server) => vec![membership::boot_server(executor, server)],
+            ConsoleCommand::Configurations => {
+                vec![membership::configuration_table(executor.run.run().world())]
+            }
             ConsoleCommand::Transfer(to) => {
                 vec![executor.act_and_describe(Action::Transfer { to, at: None }, 0)]
             }
@@ -117,20 +119,20 @@ impl ConsoleShell {
                 act_on_each(executor, servers, |server| Action::Snapshot { server })
             }
             ConsoleCommand::Tear(servers) => {
-                servers.into_iter().map(|server| tear(executor, server)).collect()
+                servers.into_iter().map(|server| crash_during_write(executor, server)).collect()
             }
             ConsoleCommand::Wipe(servers) => act_on_each(executor, servers, |server| Action::Wipe { server }),
             ConsoleCommand::Clock(server, ppm) => {
                 vec![executor.act_and_describe(Action::SetClock { server, ppm }, 0)]
             }
-            ConsoleCommand::Disk(server, change) => disk(executor, server, change),
+            ConsoleCommand::Disk(server, change) => change_disk(executor, server, change),
             ConsoleCommand::Set(setting) if setting.is_of_link() => {
                 let actions = setting.link_actions(executor.run.run().world());
                 actions.into_iter().map(|action| executor.act_and_describe(action, 0)).collect()
             }
-            ConsoleCommand::Set(setting) => set(executor, &setting),
+            ConsoleCommand::Set(setting) => set_option(executor, &setting),
             ConsoleCommand::Fuzz(plan, runs) => vec![ConsoleOutput::Hunt(plan, runs)],
-            ConsoleCommand::Options => vec![options::table(executor.run.run().world().options())],
+            ConsoleCommand::Options => vec![options::options_table(executor.run.run().world().options())],
             ConsoleCommand::Rule(rule, on) => {
                 let off = executor.run.run().world().rules().set(rule, on);
                 vec![executor.act_and_describe(Action::SetRules { off }, 0)]
@@ -150,8 +152,12 @@ impl ConsoleShell {
         // After a reset or a step back, requests that finish again are reported again.
         let last_reported = std::mem::replace(&mut self.last_reported, last).min(last);
         let Some(client) = run.world().clients().first() else { return Vec::new() };
-        let replies: Vec<ConsoleOutput> =
-            client.finished.iter().filter(|one| one.serial > last_reported).map(tables::finished).collect();
+        let replies: Vec<ConsoleOutput> = client
+            .finished
+            .iter()
+            .filter(|one| one.serial > last_reported)
+            .map(tables::describe_finished_request)
+            .collect();
         let missed = (last - last_reported) as usize - replies.len().min((last - last_reported) as usize);
         let missed = (missed > 0).then(|| text(say!("console-missed", count = missed)));
         missed.into_iter().chain(replies).collect()
@@ -202,7 +208,7 @@ fn last_finished(run: &Run) -> u32 {
 }
 
 fn act_on_each(
-    executor: &mut Executor,
+    executor: &mut ConsoleActionExecutor,
     servers: Vec<ServerId>,
     action: fn(ServerId) -> Action,
 ) -> Vec<ConsoleOutput> {
@@ -210,7 +216,7 @@ fn act_on_each(
 }
 
 /// Crashes a server during a write. If no write is pending, explains how to get one.
-fn tear(executor: &mut Executor, server: ServerId) -> ConsoleOutput {
+fn crash_during_write(executor: &mut ConsoleActionExecutor, server: ServerId) -> ConsoleOutput {
     match executor.act(Action::Tear { server }) {
         Ok(id) => ConsoleOutput::Text(executor.describe(id)),
         Err(ActionRefusal::Nonsense { why }) => {
@@ -224,7 +230,7 @@ fn tear(executor: &mut Executor, server: ServerId) -> ConsoleOutput {
 }
 
 /// Sets an option, and reports any new warnings about the options.
-fn set(executor: &mut Executor, setting: &OptionAssignment) -> Vec<ConsoleOutput> {
+fn set_option(executor: &mut ConsoleActionExecutor, setting: &OptionAssignment) -> Vec<ConsoleOutput> {
     let before = executor.run.run().world().options().clone();
     let mut options = before.clone();
     if let Err(why) = setting.apply(&mut options) {
@@ -246,27 +252,31 @@ fn set(executor: &mut Executor, setting: &OptionAssignment) -> Vec<ConsoleOutput
 }
 
 /// Changes one setting of a disk, and warns if the disk is now too slow.
-fn disk(executor: &mut Executor, server: ServerId, change: DiskChange) -> Vec<ConsoleOutput> {
+fn change_disk(
+    executor: &mut ConsoleActionExecutor,
+    server: ServerId,
+    change: DiskBehaviourChange,
+) -> Vec<ConsoleOutput> {
     let world = executor.run.run().world();
     let options = world.options().clone();
     let now = world.server(server).map(|server| &server.disk);
     let (lies, fsync) = now.map_or((false, None), |disk| (disk.lies, disk.fsync));
     let action = match change {
-        DiskChange::Lies(lies) => Action::SetDisk { server, lies, fsync },
-        DiskChange::Fsync(fsync) => Action::SetDisk { server, lies, fsync },
-        DiskChange::Stall(for_us) => Action::StallDisk { server, for_us },
+        DiskBehaviourChange::Lies(lies) => Action::SetDisk { server, lies, fsync },
+        DiskBehaviourChange::Fsync(fsync) => Action::SetDisk { server, lies, fsync },
+        DiskBehaviourChange::Stall(for_us) => Action::StallDisk { server, for_us },
     };
 
     let line = executor.act_and_describe(action, 0);
     let warnings = match (change, &line) {
-        (DiskChange::Fsync(Some(range)), ConsoleOutput::Text(_)) => options.warnings_of_disk(range),
+        (DiskBehaviourChange::Fsync(Some(range)), ConsoleOutput::Text(_)) => options.warnings_of_disk(range),
         _ => Vec::new(),
     };
     std::iter::once(line).chain(warnings.into_iter().map(ConsoleOutput::Text)).collect()
 }
 
 /// Partitions the network. A single group is separated from all other servers.
-fn partition(executor: &mut Executor, mut groups: Vec<ServerSet>) -> ConsoleOutput {
+fn partition_network(executor: &mut ConsoleActionExecutor, mut groups: Vec<ServerSet>) -> ConsoleOutput {
     if let [one] = groups.as_slice() {
         let others = executor.run.run().world().ids().collect::<ServerSet>().minus(*one);
         if !others.is_empty() {
@@ -276,7 +286,7 @@ fn partition(executor: &mut Executor, mut groups: Vec<ServerSet>) -> ConsoleOutp
     executor.act_and_describe(Action::Partition { groups }, 0)
 }
 
-fn change_role(executor: &mut Executor, server: ServerId, target: TargetRole) -> ConsoleOutput {
+fn change_role(executor: &mut ConsoleActionExecutor, server: ServerId, target: TargetRole) -> ConsoleOutput {
     let leads = executor.run.run().world().server(server).is_some_and(|s| s.up && s.node.is_leader());
     match target {
         TargetRole::Follower => executor.act_and_describe(Action::StepDown { server }, 0),

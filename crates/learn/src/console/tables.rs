@@ -3,7 +3,7 @@
 use super::membership;
 use super::output::{ConsoleOutput, error, table, text};
 use crate::explain;
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvCommand, Op};
 use crate::raft::{Entry, Index, Payload, Rule, Rules, ServerId};
 use crate::sim::{FaultSchedule, FinishedRequest, LinkPreset, RequestOutcome, Server, World, notation};
@@ -28,7 +28,7 @@ fn row(world: &World, server: &Server) -> Vec<String> {
         (true, true) => "paused",
         (true, false) => "running",
     };
-    let ago = |at_us| TextArgument::Time(world.now_us().saturating_sub(at_us));
+    let ago = |at_us| LocalizedTextArgument::Time(world.now_us().saturating_sub(at_us));
     let heard = server.heard.map(|(from, at_us)| say!("console-heard", from, ago = ago(at_us)).into());
     let leader = node.leader().filter(|_| server.up).map(|leader| {
         if leader == node.id() {
@@ -42,7 +42,7 @@ fn row(world: &World, server: &Server) -> Vec<String> {
     vec![
         node.id().to_string(),
         membership::role_label(world, server),
-        number(node.term()),
+        number_cell(node.term()),
         say!("console-status", status).into(),
         heard.unwrap_or_else(nobody),
         leader.unwrap_or_else(nobody),
@@ -50,7 +50,7 @@ fn row(world: &World, server: &Server) -> Vec<String> {
 }
 
 /// Formats a number for a table cell.
-fn number(number: impl Into<TextArgument>) -> String {
+fn number_cell(number: impl Into<LocalizedTextArgument>) -> String {
     number.into().to_string()
 }
 
@@ -59,7 +59,7 @@ pub(super) fn logs(world: &World) -> ConsoleOutput {
     let shorthand = notation::of_world(world);
     let rows = world.servers().iter().zip(&shorthand).map(|(server, short)| {
         let last = server.node.log().last_index();
-        vec![short.server.to_string(), number(last), number(short.commit), log_tail(server)]
+        vec![short.server.to_string(), number_cell(last), number_cell(short.commit), log_tail(server)]
     });
     table(&["server", "lastIndex", "commitIndex", "log"], rows)
 }
@@ -101,8 +101,8 @@ pub(super) fn log(world: &World, id: ServerId) -> Vec<ConsoleOutput> {
     let rows = (first..=last.0).filter_map(|index| {
         let entry = log.get(Index(index))?;
         Some(vec![
-            number(index),
-            number(entry.term),
+            number_cell(index),
+            number_cell(entry.term),
             command(entry),
             entry_state(server, Index(index)).into(),
         ])
@@ -157,7 +157,7 @@ pub(super) fn schedules(world: &World) -> ConsoleOutput {
     if running.is_empty() {
         return text(say!("console-no-schedules"));
     }
-    let time = |us| TextArgument::Time(us).to_string();
+    let time = |us| LocalizedTextArgument::Time(us).to_string();
     let row = |schedule: &FaultSchedule| {
         vec![
             schedule.fault.to_string(),
@@ -174,11 +174,13 @@ pub(super) fn schedules(world: &World) -> ConsoleOutput {
 }
 
 /// Describes the background workload.
-pub(super) fn workload(world: &World) -> ConsoleOutput {
+pub(super) fn workload_summary(world: &World) -> ConsoleOutput {
     let every_us = world.options().workload_every_us;
     text(match world.workload() {
         Some(workload) => say!("console-workload", what = explain::describe_workload(workload)),
-        None if every_us > 0 => say!("console-workload-option", every = TextArgument::Time(every_us)),
+        None if every_us > 0 => {
+            say!("console-workload-option", every = LocalizedTextArgument::Time(every_us))
+        }
         None => say!("console-no-workload"),
     })
 }
@@ -193,9 +195,9 @@ pub(super) fn rules(rules: Rules) -> ConsoleOutput {
 }
 
 /// Describes the outcome of a finished request.
-pub(super) fn finished(finished: &FinishedRequest) -> ConsoleOutput {
+pub(super) fn describe_finished_request(finished: &FinishedRequest) -> ConsoleOutput {
     let FinishedRequest { op, called_us, returned_us, outcome, .. } = finished;
-    let (op, took) = (as_command(op), TextArgument::Time(returned_us - called_us));
+    let (op, took) = (as_command(op), LocalizedTextArgument::Time(returned_us - called_us));
     match outcome {
         RequestOutcome::Done(output) => {
             text(say!("console-request-done", op, took, output = output.to_string()))

@@ -66,7 +66,7 @@ pub fn part_of(rule: Rule) -> Option<(&'static str, &'static [Rule])> {
 
 /// A function of the core, with its doc comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SourceExcerpt {
+pub struct RaftSourceExcerpt {
     /// The number of its first line in the file, from 1.
     pub line: usize,
     /// Its lines without their common indentation, each with whether it names the rule.
@@ -75,7 +75,7 @@ pub struct SourceExcerpt {
 
 /// The functions of a source file that decide by a rule. The file has to be formatted by rustfmt.
 #[must_use]
-pub fn excerpts(source: &str, rule: Rule) -> Vec<SourceExcerpt> {
+pub fn excerpts(source: &str, rule: Rule) -> Vec<RaftSourceExcerpt> {
     let lines: Vec<&str> = source.lines().take_while(|line| *line != "#[cfg(test)]").collect();
     // The comma matches a guard's or choice's argument, but not a plain `is_on(rule)`.
     let argument = format!("rule::{},", rule.name()).to_ascii_lowercase();
@@ -89,10 +89,10 @@ pub fn excerpts(source: &str, rule: Rule) -> Vec<SourceExcerpt> {
         let above = lines[..head].iter().rev().take_while(|line| line.trim_start().starts_with(['/', '#']));
         let first = head - above.count();
         let shown = |line: &&str| (line.strip_prefix(indent).unwrap_or(line).to_owned(), decides(line));
-        Some(SourceExcerpt { line: first + 1, lines: lines[first..=last].iter().map(shown).collect() })
+        Some(RaftSourceExcerpt { line: first + 1, lines: lines[first..=last].iter().map(shown).collect() })
     };
 
-    let mut found: Vec<SourceExcerpt> =
+    let mut found: Vec<RaftSourceExcerpt> =
         (0..lines.len()).filter(|at| decides(lines[*at])).filter_map(around).collect();
     found.dedup();
     found

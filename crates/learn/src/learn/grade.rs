@@ -2,10 +2,10 @@
 //! right, and each run is replayed to check that it reaches its goals.
 
 use super::lesson::{
-    AnswerKind, Disqualification, ExperimentStep, GoalTracker, Lesson, LessonError, LessonPresentation,
-    LessonTask, ResultsCache,
+    AnswerKind, ExperimentLessonStep, ExperimentResultsCache, GoalTracker, Lesson, LessonError,
+    LessonPresentation, LessonTask, RunDisqualificationReason,
 };
-use super::progress::{LessonProgress, SolutionContent, SubmittedSolution};
+use super::progress::{DecodedSubmittedSolution, LessonProgress, SubmittedSolution};
 use crate::timeline::{RecordingError, ReplayCursor};
 use serde::Serialize;
 use std::sync::{Mutex, PoisonError};
@@ -25,13 +25,13 @@ pub struct AssignmentGrader {
     pub questions: Vec<(usize, usize)>,
     /// Each step that has goals, with its task.
     tasks: Vec<(usize, LessonTask)>,
-    measured: Mutex<ResultsCache>,
+    measured: Mutex<ExperimentResultsCache>,
 }
 
 /// The result of grading a step's goals.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", tag = "outcome")]
-pub enum TaskOutcome {
+pub enum TaskGradingOutcome {
     /// All goals are reached.
     Reached,
     /// No run was submitted for one of the goals.
@@ -58,7 +58,7 @@ pub struct StudentGrade {
     /// The answer to each question. `None` if it was not answered.
     pub answers: Vec<Option<usize>>,
     /// The outcome of each step that has goals.
-    pub tasks: Vec<TaskOutcome>,
+    pub tasks: Vec<TaskGradingOutcome>,
 }
 
 /// Statistics of one question over a class.
@@ -123,8 +123,8 @@ impl AssignmentGrader {
         let begins = |work: &SubmittedSolution| {
             let mut own = self.tasks.iter().filter(|(step, _)| *step == work.step);
             own.any(|(step, task)| match work.content(&self.presentation.steps[*step]) {
-                SolutionContent::Run { recording, .. } => task.begins(recording),
-                SolutionContent::Slider { .. } => true,
+                DecodedSubmittedSolution::Run { recording, .. } => task.begins(recording),
+                DecodedSubmittedSolution::Slider { .. } => true,
             })
         };
         progress.answers.iter().all(|(step, answer)| self.questions.contains(&(*step, answer.right)))
@@ -139,8 +139,9 @@ impl AssignmentGrader {
         let steps = &self.presentation.steps;
         let questions = self.questions.iter().map(|(step, _)| steps[*step].question_points);
         let worth = questions.chain(self.tasks().map(|step| steps[step].goal_points));
-        let earned =
-            self.marks(grade).chain(grade.tasks.iter().map(|outcome| *outcome == TaskOutcome::Reached));
+        let earned = self
+            .marks(grade)
+            .chain(grade.tasks.iter().map(|outcome| *outcome == TaskGradingOutcome::Reached));
         worth.map(|points| points.unwrap_or(1)).zip(earned).collect()
     }
 
@@ -155,28 +156,32 @@ impl AssignmentGrader {
         let chosen = |step: usize| progress.answers.iter().find(|(at, _)| *at == step);
         StudentGrade {
             answers: self.questions.iter().map(|(step, _)| Some(chosen(*step)?.1.chosen)).collect(),
-            tasks: self.tasks.iter().map(|(step, task)| self.outcome(*step, task, &progress.works)).collect(),
+            tasks: self
+                .tasks
+                .iter()
+                .map(|(step, task)| self.grade_task(*step, task, &progress.works))
+                .collect(),
         }
     }
 
     /// Grades a step. Each goal must be reached by one of the runs submitted for it.
-    fn outcome(&self, step: usize, task: &LessonTask, works: &[SubmittedSolution]) -> TaskOutcome {
+    fn grade_task(&self, step: usize, task: &LessonTask, works: &[SubmittedSolution]) -> TaskGradingOutcome {
         for goal in 0..self.lesson.steps[step].goals.len() {
-            let mut last = TaskOutcome::Missing;
+            let mut last = TaskGradingOutcome::Missing;
             let claims = |work: &&SubmittedSolution| work.step == step && work.goals.contains(&goal);
             for work in works.iter().filter(claims) {
                 last = self
                     .replay(step, goal, task, work)
-                    .unwrap_or_else(|why| TaskOutcome::Broken { why: why.to_string() });
-                if last == TaskOutcome::Reached {
+                    .unwrap_or_else(|why| TaskGradingOutcome::Broken { why: why.to_string() });
+                if last == TaskGradingOutcome::Reached {
                     break;
                 }
             }
-            if last != TaskOutcome::Reached {
+            if last != TaskGradingOutcome::Reached {
                 return last;
             }
         }
-        TaskOutcome::Reached
+        TaskGradingOutcome::Reached
     }
 
     fn replay(
@@ -185,19 +190,21 @@ impl AssignmentGrader {
         goal: usize,
         task: &LessonTask,
         work: &SubmittedSolution,
-    ) -> Result<TaskOutcome, RecordingError> {
+    ) -> Result<TaskGradingOutcome, RecordingError> {
         let (recording, first_event) = match work.content(&self.presentation.steps[step]) {
-            SolutionContent::Run { recording, first_event } => (recording, first_event),
-            SolutionContent::Slider { experiment, position } => return Ok(self.measure(experiment, position)),
+            DecodedSubmittedSolution::Run { recording, first_event } => (recording, first_event),
+            DecodedSubmittedSolution::Slider { experiment, position } => {
+                return Ok(self.rerun_experiment(experiment, position));
+            }
         };
 
         let (mut run, mut script) = ReplayCursor::begin(recording)?;
         if !task.begins(recording) {
-            return Ok(TaskOutcome::Elsewhere);
+            return Ok(TaskGradingOutcome::Elsewhere);
         }
         match task.disqualification(recording) {
-            Some(Disqualification::Rules) => return Ok(TaskOutcome::OtherRules),
-            Some(Disqualification::Tools) => return Ok(TaskOutcome::OtherTools),
+            Some(RunDisqualificationReason::Rules) => return Ok(TaskGradingOutcome::OtherRules),
+            Some(RunDisqualificationReason::Tools) => return Ok(TaskGradingOutcome::OtherTools),
             None => {}
         }
 
@@ -210,20 +217,24 @@ impl AssignmentGrader {
         }
 
         watch.follow(&run, u64::MAX);
-        Ok(if watch.reached() == [true] { TaskOutcome::Reached } else { TaskOutcome::NotReached })
+        Ok(if watch.reached() == [true] {
+            TaskGradingOutcome::Reached
+        } else {
+            TaskGradingOutcome::NotReached
+        })
     }
 
     /// Repeats an experiment with the learner's slider position.
-    fn measure(&self, measure: &ExperimentStep, position: u64) -> TaskOutcome {
+    fn rerun_experiment(&self, measure: &ExperimentLessonStep, position: u64) -> TaskGradingOutcome {
         let moved = measure
             .experiment()
             .map_err(|error| error.what)
             .and_then(|it| it.with_slider_at(&position.to_string()));
         let mut cache = self.measured.lock().unwrap_or_else(PoisonError::into_inner);
         match moved.map(|experiment| measure.is_reached_by(cache.measure(&experiment))) {
-            Ok(true) => TaskOutcome::Reached,
-            Ok(false) => TaskOutcome::NotReached,
-            Err(why) => TaskOutcome::Broken { why: why.into() },
+            Ok(true) => TaskGradingOutcome::Reached,
+            Ok(false) => TaskGradingOutcome::NotReached,
+            Err(why) => TaskGradingOutcome::Broken { why: why.into() },
         }
     }
 

@@ -7,7 +7,7 @@ pub mod figure2;
 pub mod grade;
 pub mod lesson;
 pub mod progress;
-pub mod rule_pairs;
+pub mod rule_pairs_report;
 pub mod stored_progress;
 
 #[doc(hidden)]

@@ -1,6 +1,6 @@
 //! A learner's progress as data: the page keeps it, a file carries it, and `wavetank grade` reads it.
 
-use super::lesson::{ExperimentStep, LEVEL_MAX, StepPresentation};
+use super::lesson::{ExperimentLessonStep, LEVEL_MAX, StepPresentation};
 use crate::sim::Digest;
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
@@ -41,11 +41,11 @@ pub struct SubmittedSolution {
 /// The decoded content of a [`SubmittedSolution`].
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
-pub enum SolutionContent<'a> {
+pub enum DecodedSubmittedSolution<'a> {
     /// A run in which the learner's turn begins after `first_event` events.
     Run { recording: &'a Recording, first_event: u64 },
     /// The position of an experiment's slider.
-    Slider { experiment: &'a ExperimentStep, position: u64 },
+    Slider { experiment: &'a ExperimentLessonStep, position: u64 },
 }
 
 // The stored format has no field for a slider's position, so these two functions keep it in `from`.
@@ -60,10 +60,10 @@ impl SubmittedSolution {
     /// Decodes the solution. Only its `step` says whether it is a run or a slider's position.
     #[doc(hidden)]
     #[must_use]
-    pub fn content<'a>(&'a self, step: &'a StepPresentation) -> SolutionContent<'a> {
+    pub fn content<'a>(&'a self, step: &'a StepPresentation) -> DecodedSubmittedSolution<'a> {
         match &step.measure {
-            Some(experiment) => SolutionContent::Slider { experiment, position: self.from },
-            None => SolutionContent::Run { recording: &self.run, first_event: self.from },
+            Some(experiment) => DecodedSubmittedSolution::Slider { experiment, position: self.from },
+            None => DecodedSubmittedSolution::Run { recording: &self.run, first_event: self.from },
         }
     }
 }
@@ -110,7 +110,7 @@ pub struct CourseProgress {
 /// Whether a progress file matches its digest. This detects casual edits, but anyone can compute a new
 /// digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FileIntegrity {
+pub enum ProgressFileIntegrity {
     /// The digest matches.
     Whole,
     /// The file was changed after it was saved.
@@ -141,7 +141,7 @@ impl CourseProgress {
 
     /// Parses a progress file, and checks its digest. `None` if the text is too long or no progress file.
     #[must_use]
-    pub fn from_file(text: &str) -> Option<(CourseProgress, FileIntegrity)> {
+    pub fn from_file(text: &str) -> Option<(CourseProgress, ProgressFileIntegrity)> {
         let text = text.trim();
         if text.len() > RECORD_MAX || !text.contains("\"lessons\"") {
             return None;
@@ -156,10 +156,10 @@ pub(super) fn with_digest(json: &str) -> String {
     format!("{DIGEST_PREFIX}{}\",{rest}", digest(rest))
 }
 
-pub(super) fn check_digest(text: &str) -> FileIntegrity {
+pub(super) fn check_digest(text: &str) -> ProgressFileIntegrity {
     match text.trim().strip_prefix(DIGEST_PREFIX).and_then(|rest| rest.split_once("\",")) {
-        Some((seal, rest)) if seal == digest(rest) => FileIntegrity::Whole,
-        None if !text.contains("\"seal\"") => FileIntegrity::None,
-        _ => FileIntegrity::Changed,
+        Some((seal, rest)) if seal == digest(rest) => ProgressFileIntegrity::Whole,
+        None if !text.contains("\"seal\"") => ProgressFileIntegrity::None,
+        _ => ProgressFileIntegrity::Changed,
     }
 }

@@ -1,7 +1,7 @@
 //! Reads, merges and writes stored progress, without losing what another tab or a later version wrote.
 
 use super::progress::{
-    CourseProgress, DIGEST_PREFIX, FileIntegrity, LessonProgress, check_digest, with_digest,
+    CourseProgress, DIGEST_PREFIX, LessonProgress, ProgressFileIntegrity, check_digest, with_digest,
 };
 use crate::i18n::{LocalizedText, say};
 use crate::spelling::parser_message;
@@ -159,10 +159,12 @@ impl StoredProgress {
 
     /// Checks the digest of `text`, from which this was parsed. Changed whitespace does not count as an edit.
     #[must_use]
-    pub fn seal(&self, text: &str) -> FileIntegrity {
+    pub fn seal(&self, text: &str) -> ProgressFileIntegrity {
         let own = |text: &str| serde_json::from_str::<Value>(text).ok().map(|file| file["seal"].clone());
         match check_digest(text) {
-            FileIntegrity::Changed if own(text) == own(&self.to_file()) => FileIntegrity::Whole,
+            ProgressFileIntegrity::Changed if own(text) == own(&self.to_file()) => {
+                ProgressFileIntegrity::Whole
+            }
             seal => seal,
         }
     }
@@ -220,7 +222,7 @@ mod tests {
         assert_eq!((&new["badges"], &new["lessons"][2]["lesson"]), (&old["badges"], &"c".into()));
         assert_eq!(
             StoredProgress::parse(&saved.to_file()).unwrap().seal(&saved.to_file()),
-            FileIntegrity::Whole
+            ProgressFileIntegrity::Whole
         );
     }
 

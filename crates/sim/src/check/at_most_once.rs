@@ -3,9 +3,9 @@
 //!
 //! Commands without a session have no such guarantee, and are not checked.
 
-use super::PropertyFinding;
+use super::ViolationDraft;
 use super::segmented_vec::SegmentedVec;
-use super::step_view::StepView;
+use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::describe_log_at;
 use crate::collections::Map;
 use crate::i18n::say;
@@ -17,31 +17,31 @@ use crate::sim::{EventId, ExecutedCommand};
 #[derive(Clone, Debug, Default)]
 pub(super) struct AtMostOnceChecker {
     /// Each client's executed commands, sorted by serial number.
-    effects: Map<u8, SegmentedVec<FirstExecution>>,
+    effects: Map<u8, SegmentedVec<FirstCommandExecution>>,
 }
 
 /// The log index at which a command took effect, and the server that applied it first.
 #[derive(Clone, Copy, Debug)]
-struct FirstExecution {
+struct FirstCommandExecution {
     serial: u32,
     index: Index,
-    on: ServerId,
+    server: ServerId,
     event: EventId,
 }
 
 impl AtMostOnceChecker {
     pub(super) fn check(
         &mut self,
-        look: &StepView,
+        look: &ServerBeforeAndAfter,
         took_effect: &[ExecutedCommand],
-    ) -> Option<PropertyFinding> {
+    ) -> Option<ViolationDraft> {
         let mut finding = None;
         for now in took_effect {
             let effects = self.effects.get_or_insert(now.client.0, SegmentedVec::default());
             match effects.find(now.serial, |effect| effect.serial) {
                 None => {
                     let ExecutedCommand { serial, index, .. } = *now;
-                    let effect = FirstExecution { serial, index, on: look.id, event: look.event };
+                    let effect = FirstCommandExecution { serial, index, server: look.id, event: look.event };
                     effects.insert(effect, |effect| effect.serial);
                 }
                 // Applying the same entry on another server, or again after a restart, is not a duplicate.
@@ -55,7 +55,7 @@ impl AtMostOnceChecker {
     }
 }
 
-impl FirstExecution {
+impl FirstCommandExecution {
     /// Whether `log` also has this command at this index. Entries under a snapshot are assumed to match.
     fn is_in(&self, log: &Log, now: &ExecutedCommand) -> bool {
         match log.get(self.index).map(|entry| &entry.payload) {
@@ -67,12 +67,12 @@ impl FirstExecution {
     }
 
     #[cold]
-    fn duplicate_finding(&self, now: &ExecutedCommand, look: &StepView) -> PropertyFinding {
-        let FirstExecution { serial, index: first, on, event } = *self;
+    fn duplicate_finding(&self, now: &ExecutedCommand, look: &ServerBeforeAndAfter) -> ViolationDraft {
+        let FirstCommandExecution { serial, index: first, server: on, event } = *self;
         let (id, second, client) = (look.id, now.index, now.client);
         let sentence = say!("property-took-effect-twice", serial, client, server = id, first, second);
         let log = look.node.log();
-        PropertyFinding::new([on, id], sentence)
+        ViolationDraft::new([on, id], sentence)
             .at(second)
             .caused_by([event])
             .value(say!("property-entry-number", index = first), describe_log_at(log, first))

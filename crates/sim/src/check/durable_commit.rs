@@ -8,10 +8,10 @@
 //! A server that has lost its disk permanently never votes again, so its earlier acknowledgement still
 //! counts.
 
-use super::PropertyFinding;
-use super::leader_completeness::{FirstCommit, LeaderCompletenessChecker};
+use super::ViolationDraft;
+use super::leader_completeness::{CommittedEntryRecord, LeaderCompletenessChecker};
 use super::log_matching::LogMatchingChecker;
-use super::step_view::StepView;
+use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::{configuration_label, describe_entry, describe_log_at, server_label};
 use crate::i18n::say;
 use crate::raft::{Configuration, Index, Log, ServerId, ServerSet, Term, quorum};
@@ -25,12 +25,12 @@ pub(super) struct DurableCommitChecker<'a> {
 
 impl DurableCommitChecker<'_> {
     /// `new_commit` is true if this step committed an entry for the first time.
-    pub(super) fn check(&self, look: &StepView, new_commit: bool) -> Option<PropertyFinding> {
+    pub(super) fn check(&self, look: &ServerBeforeAndAfter, new_commit: bool) -> Option<ViolationDraft> {
         self.check_majority_on_disk(look).or_else(|| self.check_electable_servers(look, new_commit))
     }
 
     /// Checks that the entry a leader has just committed is on a majority of disks.
-    fn check_majority_on_disk(&self, look: &StepView) -> Option<PropertyFinding> {
+    fn check_majority_on_disk(&self, look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
         let (was, is) = (&look.before, &look.now);
         let leads = is.leads() || was.leads() && was.term == is.term;
         if !leads || !look.kept_running() || is.commit <= was.commit {
@@ -59,11 +59,11 @@ impl DurableCommitChecker<'_> {
     #[cold]
     fn too_few_copies_finding(
         &self,
-        look: &StepView,
+        look: &ServerBeforeAndAfter,
         term: Term,
         configuration: Configuration,
         holders: ServerSet,
-    ) -> PropertyFinding {
+    ) -> ViolationDraft {
         let (id, index) = (look.id, look.now.commit);
         let count = u64::from(holders.len());
         let sentence =
@@ -71,9 +71,9 @@ impl DurableCommitChecker<'_> {
 
         let voters = configuration.all_voters();
         let servers = voters.minus(holders).or([id].into_iter().collect());
-        let mut finding = PropertyFinding::new(servers.iter(), sentence).at(index);
+        let mut finding = ViolationDraft::new(servers.iter(), sentence).at(index);
         finding = finding
-            .caused_by(self.seen.appeared(index, term))
+            .caused_by(self.seen.first_appearance(index, term))
             .value(say!("property-fact-configuration"), configuration);
 
         for server in voters.iter().filter_map(|voter| look.world.server(voter)) {
@@ -85,11 +85,15 @@ impl DurableCommitChecker<'_> {
 
     /// Checks that no server lacking a committed entry could be elected. Tries only the servers that this
     /// step may have affected.
-    fn check_electable_servers(&self, look: &StepView, new_commit: bool) -> Option<PropertyFinding> {
+    fn check_electable_servers(
+        &self,
+        look: &ServerBeforeAndAfter,
+        new_commit: bool,
+    ) -> Option<ViolationDraft> {
         let last = self.committed.committed();
         let term = self.committed.get(last)?.entry.term;
         let lacks = |server: &Server| !has_entry(server.node.log(), last, term);
-        let end = |known: &super::step_view::TrackedServerState| (known.last_term, known.last);
+        let end = |known: &super::server_before_and_after::CheckedServerFields| (known.last_term, known.last);
 
         let electable = if new_commit || look.restarted || end(&look.now) < end(&look.before) {
             // Any server may now lack a committed entry, or have gained this server's vote.
@@ -113,18 +117,18 @@ impl DurableCommitChecker<'_> {
         world: &World,
         server: &Server,
         index: Index,
-        committed: &FirstCommit,
-    ) -> PropertyFinding {
-        let FirstCommit { entry: lost, by, in_term, event } = committed;
+        committed: &CommittedEntryRecord,
+    ) -> ViolationDraft {
+        let CommittedEntryRecord { entry: lost, by, in_term, event } = committed;
         let (id, node) = (server.node.id(), &server.node);
         let voters = winning_votes(world, server).unwrap_or_default();
         let term = lost.term;
         let sentence =
             say!("property-could-lead", server = id, voters, index, term, by = *by, in_term = *in_term);
 
-        let mut finding = PropertyFinding::new([*by, id], sentence).at(index).caused_by([*event]);
+        let mut finding = ViolationDraft::new([*by, id], sentence).at(index).caused_by([*event]);
         // Also cite the event that created the conflicting entry.
-        let instead = node.log().get(index).and_then(|entry| self.seen.appeared(index, entry.term));
+        let instead = node.log().get(index).and_then(|entry| self.seen.first_appearance(index, entry.term));
         finding = finding.caused_by(instead);
         finding = finding
             .value(say!("property-fact-committed"), describe_entry(lost))

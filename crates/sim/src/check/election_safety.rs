@@ -1,8 +1,8 @@
 //! Election Safety (Figure 3, §5.2): at most one leader can be elected in a given term.
 
-use super::PropertyFinding;
+use super::ViolationDraft;
 use super::segmented_vec::SegmentedVec;
-use super::step_view::StepView;
+use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::configuration_label;
 use crate::i18n::say;
 use crate::raft::{ServerId, Term};
@@ -26,7 +26,7 @@ struct FirstLeaderOfTerm {
 }
 
 impl ElectionSafetyChecker {
-    pub(super) fn check(&mut self, look: &StepView) -> Option<PropertyFinding> {
+    pub(super) fn check(&mut self, look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
         if !look.newly_leads() {
             return None;
         }
@@ -60,14 +60,18 @@ impl ElectionSafetyChecker {
 }
 
 #[cold]
-fn two_leaders_finding(look: &StepView, first: ServerId, event: EventId, elected: bool) -> PropertyFinding {
+fn two_leaders_finding(
+    look: &ServerBeforeAndAfter,
+    first: ServerId,
+    event: EventId,
+    elected: bool,
+) -> ViolationDraft {
     let (term, id) = (look.now.term, look.id);
     let (first_elected, second_elected) = (elected, !look.took_over());
     let sentence = say!("property-two-leaders", term, first, second = id, first_elected, second_elected);
 
-    let mut finding = PropertyFinding::new([first, id], sentence)
-        .caused_by([event])
-        .value(say!("property-fact-term"), term);
+    let mut finding =
+        ViolationDraft::new([first, id], sentence).caused_by([event]).value(say!("property-fact-term"), term);
     for id in [first, id] {
         if let Some(server) = look.world.server(id) {
             finding = finding.value(configuration_label(id), *server.node.configuration());

@@ -60,10 +60,10 @@ impl ElectableLogs {
         let logs: Vec<EntryTermSlice> = servers.iter().map(|server| &server.entries[..]).collect();
         let of_leaders: Vec<EntryTermSlice> = appended.iter().flatten().map(|log| &log[..]).collect();
 
-        let mut certain = at_least(median(&logs), &[&logs[..], &of_leaders].concat());
+        let mut certain = at_least(least_electable_log_end(&logs), &[&logs[..], &of_leaders].concat());
         let mut doubtful = upper_bound(&logs, &of_leaders);
-        doubtful.retain(|log| recency(log) < median(&logs));
-        if !doubtful.is_empty() && search(servers, &appended, &mut certain) {
+        doubtful.retain(|log| recency(log) < least_electable_log_end(&logs));
+        if !doubtful.is_empty() && search_electable_logs(servers, &appended, &mut certain) {
             doubtful.clear();
         }
 
@@ -97,7 +97,7 @@ fn with_next_entry(server: &ServerShorthand) -> Option<Vec<Term>> {
 }
 
 /// Returns the lowest last term and length with which a candidate gets a majority of the votes.
-fn median(logs: &[EntryTermSlice]) -> (Term, usize) {
+fn least_electable_log_end(logs: &[EntryTermSlice]) -> (Term, usize) {
     let mut all: Vec<(Term, usize)> = logs.iter().map(|log| recency(log)).collect();
     sort_by_key(&mut all, |recency| *recency);
     all.get(all.len() / 2).copied().unwrap_or_default()
@@ -135,16 +135,16 @@ fn upper_bound<'a>(
     logs: &[EntryTermSlice<'a>],
     of_leaders: &[EntryTermSlice<'a>],
 ) -> Vec<EntryTermSlice<'a>> {
-    let (all, mut least) = (distinct_prefixes(&[logs, of_leaders].concat()), median(logs));
+    let (all, mut least) = (distinct_prefixes(&[logs, of_leaders].concat()), least_electable_log_end(logs));
     loop {
         let electable = at_least(least, &all);
         let senders = [&electable[..], of_leaders].concat();
         let oldest: Vec<EntryTermSlice> =
             logs.iter().map(|log| oldest_after_repairs(log, &senders, &all)).collect();
-        if median(&oldest) == least {
+        if least_electable_log_end(&oldest) == least {
             return electable;
         }
-        least = median(&oldest);
+        least = least_electable_log_end(&oldest);
     }
 }
 
@@ -155,14 +155,17 @@ fn oldest_after_repairs<'a>(
 ) -> EntryTermSlice<'a> {
     let (mut reached, mut next) = (vec![log], 0);
     while let Some(&from) = reached.get(next) {
-        senders.iter().flat_map(|leader| repairs(from, leader, all)).for_each(|to| add(&mut reached, to));
+        senders
+            .iter()
+            .flat_map(|leader| possible_repaired_logs(from, leader, all))
+            .for_each(|to| add(&mut reached, to));
         next += 1;
     }
     reached.into_iter().min_by_key(|log| recency(log)).unwrap_or(log)
 }
 
 /// Returns the logs among `all` into which `leader` can turn `follower` by sending entries.
-fn repairs<'a>(
+fn possible_repaired_logs<'a>(
     follower: EntryTermSlice,
     leader: EntryTermSlice<'a>,
     all: &[EntryTermSlice<'a>],
@@ -171,18 +174,18 @@ fn repairs<'a>(
 }
 
 /// Each server's log and currentTerm.
-type LogRepairState<'a> = Vec<(EntryTermSlice<'a>, Term)>;
+type ServerLogsAndTerms<'a> = Vec<(EntryTermSlice<'a>, Term)>;
 
 /// Adds the logs that can be elected after any repairs. Returns whether it has tried them all.
-fn search<'a>(
+fn search_electable_logs<'a>(
     servers: &'a [ServerShorthand],
     appended: &'a [Option<Vec<Term>>],
     found: &mut Vec<EntryTermSlice<'a>>,
 ) -> bool {
-    let start: LogRepairState = servers.iter().map(|server| (&server.entries[..], server.term)).collect();
+    let start: ServerLogsAndTerms = servers.iter().map(|server| (&server.entries[..], server.term)).collect();
     let logs = start.iter().map(|(log, _)| *log).chain(appended.iter().flatten().map(|log| &log[..]));
     let all = distinct_prefixes(&logs.collect::<Vec<_>>());
-    let key = |state: &LogRepairState| {
+    let key = |state: &ServerLogsAndTerms| {
         let mut digest = Digest::default();
         for (log, term) in state {
             digest.bytes(&[all.iter().position(|one| one == log).unwrap_or_default() as u8]);
@@ -194,7 +197,7 @@ fn search<'a>(
     let (mut seen, mut waiting) = (Set::new(), vec![start]);
     while let Some(state) = waiting.pop() {
         let logs: Vec<EntryTermSlice> = state.iter().map(|(log, _)| *log).collect();
-        let electable = at_least(median(&logs), &logs);
+        let electable = at_least(least_electable_log_end(&logs), &logs);
         let next = [
             successors_by_leaders(&state, servers, appended, &all),
             successors_by_elections(&logs, &electable, &all),
@@ -211,18 +214,18 @@ fn search<'a>(
 /// Returns the states reachable without an election: a current leader appends an entry, or repairs a server
 /// that has not seen a later term.
 fn successors_by_leaders<'a>(
-    state: &LogRepairState<'a>,
+    state: &ServerLogsAndTerms<'a>,
     servers: &[ServerShorthand],
     appended: &'a [Option<Vec<Term>>],
     all: &[EntryTermSlice<'a>],
-) -> Vec<LogRepairState<'a>> {
+) -> Vec<ServerLogsAndTerms<'a>> {
     let mut next = Vec::new();
     let mut change = |at: usize, to| next.push([&state[..at], &[to], &state[at + 1..]].concat());
     for (at, &(log, term)) in state.iter().enumerate() {
         let Some(appended) = appended[at].as_ref().filter(|_| term == servers[at].term) else { continue };
         change(at, (&appended[..], term));
         for (follower, (own, _)) in state.iter().enumerate().filter(|(_, (_, own))| *own <= term) {
-            repairs(own, log, all).into_iter().for_each(|log| change(follower, (log, term)));
+            possible_repaired_logs(own, log, all).into_iter().for_each(|log| change(follower, (log, term)));
         }
     }
     next
@@ -234,11 +237,11 @@ fn successors_by_elections<'a>(
     logs: &[EntryTermSlice<'a>],
     electable: &[EntryTermSlice<'a>],
     all: &[EntryTermSlice<'a>],
-) -> Vec<LogRepairState<'a>> {
+) -> Vec<ServerLogsAndTerms<'a>> {
     let mut next = Vec::new();
     for (at, own) in logs.iter().enumerate() {
-        for repaired in electable.iter().flat_map(|leader| repairs(own, leader, all)) {
-            let mut state: LogRepairState = logs.iter().map(|log| (*log, FUTURE_TERM)).collect();
+        for repaired in electable.iter().flat_map(|leader| possible_repaired_logs(own, leader, all)) {
+            let mut state: ServerLogsAndTerms = logs.iter().map(|log| (*log, FUTURE_TERM)).collect();
             state[at].0 = repaired;
             sort_by_key(&mut state, |(log, _)| recency(log));
             next.push(state);

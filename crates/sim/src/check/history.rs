@@ -23,7 +23,7 @@
 //! Operations that are known to have failed are left out. An operation that returns in the microsecond in
 //! which another is called precedes it.
 
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvOutput, Op};
 use crate::spelling::{printable, shortened, shortened_to};
 use serde::de::value::MapAccessDeserializer;
@@ -166,7 +166,7 @@ impl HistoryOperation {
 
     fn description(&self, client: Option<&str>) -> LocalizedText {
         let op = match client {
-            None => TextArgument::from(&self.op),
+            None => LocalizedTextArgument::from(&self.op),
             Some(client) => say!("property-operation-of", client, op = &self.op).into(),
         };
         let time = |number: u64| say!("time-us", number);
@@ -230,13 +230,13 @@ struct JsonOperation {
 
 impl<'de> Deserialize<'de> for ClientHistory {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<ClientHistory, D::Error> {
-        deserializer.deserialize_seq(HistoryVisitor)
+        deserializer.deserialize_seq(HistoryJsonVisitor)
     }
 }
 
-struct HistoryVisitor;
+struct HistoryJsonVisitor;
 
-impl<'de> Visitor<'de> for HistoryVisitor {
+impl<'de> Visitor<'de> for HistoryJsonVisitor {
     type Value = ClientHistory;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -255,13 +255,13 @@ impl<'de> Visitor<'de> for HistoryVisitor {
 impl<'de> Deserialize<'de> for HistoryOperation {
     // A derived implementation would also accept an array of the fields' values.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<HistoryOperation, D::Error> {
-        deserializer.deserialize_map(OperationVisitor)
+        deserializer.deserialize_map(OperationJsonVisitor)
     }
 }
 
-struct OperationVisitor;
+struct OperationJsonVisitor;
 
-impl<'de> Visitor<'de> for OperationVisitor {
+impl<'de> Visitor<'de> for OperationJsonVisitor {
     type Value = HistoryOperation;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -298,9 +298,9 @@ fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> 
 }
 
 fn client<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
-    struct Number;
+    struct ClientNumberVisitor;
 
-    impl Visitor<'_> for Number {
+    impl Visitor<'_> for ClientNumberVisitor {
         type Value = u32;
 
         fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -312,7 +312,7 @@ fn client<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
         }
     }
 
-    deserializer.deserialize_u32(Number)
+    deserializer.deserialize_u32(ClientNumberVisitor)
 }
 
 /// Accepts a string or null.
@@ -361,7 +361,7 @@ impl TryFrom<JsonOperation> for HistoryOperation {
     type Error = String;
 
     fn try_from(fields: JsonOperation) -> Result<HistoryOperation, String> {
-        let done = fields.done()?;
+        let done = fields.validated_response()?;
         let JsonOperation { client, key, op, value, expect, call, .. } = fields;
         let name = format!("{op:?}").to_lowercase();
 
@@ -390,7 +390,7 @@ impl TryFrom<JsonOperation> for HistoryOperation {
 
 impl JsonOperation {
     /// Validates and returns the response, or `None` for an unanswered operation.
-    fn done(&self) -> Result<Option<OperationReturn>, String> {
+    fn validated_response(&self) -> Result<Option<OperationReturn>, String> {
         let JsonOperation { op, out, ok, call, ret, .. } = self;
         let Some(at_us) = *ret else {
             return match (out, ok) {

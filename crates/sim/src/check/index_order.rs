@@ -1,21 +1,21 @@
 //! Order (Figure 2): on every server, snapshot index ≤ lastApplied ≤ commitIndex ≤ last log index. On a
 //! leader, matchIndex < nextIndex for every follower.
 
-use super::PropertyFinding;
-use super::step_view::{StepView, TrackedServerState};
+use super::ViolationDraft;
+use super::server_before_and_after::{CheckedServerFields, ServerBeforeAndAfter};
 use crate::i18n::say;
 use crate::raft::{FollowerProgress, Index, LeaderState, ServerId, ServerSet};
 use crate::sim::Server;
 
 /// Checks the order of a server's own indexes.
-pub(super) fn check(look: &StepView) -> Option<PropertyFinding> {
-    let TrackedServerState { base, applied, commit, last, .. } = look.now;
+pub(super) fn check(look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
+    let CheckedServerFields { base, applied, commit, last, .. } = look.now;
     (![base, applied, commit, last].is_sorted())
         .then(|| index_order_finding(look.id, [base, applied, commit, last]))
 }
 
 #[cold]
-fn index_order_finding(id: ServerId, [base, applied, commit, last]: [Index; 4]) -> PropertyFinding {
+fn index_order_finding(id: ServerId, [base, applied, commit, last]: [Index; 4]) -> ViolationDraft {
     let (index, sentence) = if base > applied {
         (base, say!("property-snapshot-not-applied", server = id, base, applied))
     } else if applied > commit {
@@ -24,7 +24,7 @@ fn index_order_finding(id: ServerId, [base, applied, commit, last]: [Index; 4]) 
         (commit, say!("property-committed-not-there", server = id, commit, last))
     };
 
-    let finding = PropertyFinding::new([id], sentence).at(index);
+    let finding = ViolationDraft::new([id], sentence).at(index);
     let finding = finding.value(say!("property-fact-snapshot"), base).value("lastApplied", applied);
     finding.value("commitIndex", commit).value(say!("property-fact-log-end"), last)
 }
@@ -48,11 +48,11 @@ fn first_disordered(leading: &LeaderState, peers: ServerSet) -> Option<(ServerId
 pub(super) fn progress_finding(
     leader: ServerId,
     (peer, progress): (ServerId, FollowerProgress),
-) -> PropertyFinding {
+) -> ViolationDraft {
     let FollowerProgress { next, matched, .. } = progress;
     let sentence = say!("property-next-not-behind-match", leader, peer, matched, next);
     let label = |field: &str| say!("property-fact-of-follower", field, peer);
-    PropertyFinding::new([leader, peer], sentence)
+    ViolationDraft::new([leader, peer], sentence)
         .at(matched)
         .value(label("nextIndex"), next)
         .value(label("matchIndex"), matched)

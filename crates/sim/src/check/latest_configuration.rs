@@ -1,13 +1,13 @@
 //! Latest Configuration (§6): a server uses the latest configuration in its log, committed or not. If the log
 //! has none, it uses its snapshot's (§7).
 
-use super::PropertyFinding;
-use super::step_view::StepView;
+use super::ViolationDraft;
+use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::configuration_label;
 use crate::i18n::say;
 use crate::raft::{Configuration, Index, Payload};
 
-pub(super) fn check(look: &StepView) -> Option<PropertyFinding> {
+pub(super) fn check(look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
     let (was, is) = (&look.before, &look.now);
     let touched = look.log_from.is_some() || look.restarted || is.base != was.base;
     if !touched && is.configuration == was.configuration {
@@ -21,7 +21,7 @@ pub(super) fn check(look: &StepView) -> Option<PropertyFinding> {
         let in_snapshot = index <= log.base_index();
         let sentence =
             say!("property-old-configuration", server = id, used = goes_by, latest, index, in_snapshot);
-        let finding = PropertyFinding::new([id], sentence).at(index);
+        let finding = ViolationDraft::new([id], sentence).at(index);
         finding
             .value(configuration_label(id), goes_by)
             .value(say!("property-fact-latest-configuration"), latest)
@@ -30,7 +30,7 @@ pub(super) fn check(look: &StepView) -> Option<PropertyFinding> {
 
 /// Returns the latest configuration and its index. Scans the entries written in this step, and trusts the
 /// log's cache for older ones.
-fn find_latest(look: &StepView) -> (Index, Configuration) {
+fn find_latest(look: &ServerBeforeAndAfter) -> (Index, Configuration) {
     let log = look.node.log();
     let mut index = log.last_index();
     while let Some(from) = look.log_from

@@ -1,10 +1,10 @@
 //! Leader Completeness (Figure 3, §5.4): if a log entry is committed in a given term, then that entry
 //! will be present in the logs of the leaders for all higher-numbered terms.
 
-use super::PropertyFinding;
+use super::ViolationDraft;
 use super::election_safety::ElectionSafetyChecker;
 use super::segmented_vec::SegmentedVec;
-use super::step_view::StepView;
+use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::{describe_entry, describe_log_at, server_label};
 use crate::i18n::say;
 use crate::raft::{Entry, Index, Log, Node, ServerId, Term};
@@ -14,21 +14,21 @@ use crate::sim::EventId;
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeaderCompletenessChecker {
     /// The first commit at each log index.
-    committed: SegmentedVec<FirstCommit>,
+    committed: SegmentedVec<CommittedEntryRecord>,
     /// Each term in which entries were committed, with the last index committed in it.
     commit_terms: SegmentedVec<(Term, Index)>,
 }
 
 /// A committed entry, with the server, term and event that first committed it.
 #[derive(Clone, Debug)]
-pub(super) struct FirstCommit {
+pub(super) struct CommittedEntryRecord {
     pub(super) entry: Entry,
     pub(super) by: ServerId,
     pub(super) in_term: Term,
     pub(super) event: EventId,
 }
 
-impl FirstCommit {
+impl CommittedEntryRecord {
     /// Whether `log` has this entry at `index`. Compacted entries are assumed to match, except that the
     /// snapshot's last term is compared.
     pub(super) fn is_in(&self, log: &Log, index: Index) -> bool {
@@ -40,13 +40,13 @@ impl FirstCommit {
     }
 
     #[cold]
-    fn missing_finding(&self, node: &Node, index: Index, leaders: &ElectionSafetyChecker) -> PropertyFinding {
-        let FirstCommit { entry: lost, by, in_term, event } = self;
+    fn missing_finding(&self, node: &Node, index: Index, leaders: &ElectionSafetyChecker) -> ViolationDraft {
+        let CommittedEntryRecord { entry: lost, by, in_term, event } = self;
         let (leader, term) = (node.id(), node.term());
         let (of_term, in_term) = (lost.term, *in_term);
         let sentence = say!("property-leader-lacks", leader, term, index, of_term, by = *by, in_term);
 
-        let finding = PropertyFinding::new([*by, leader], sentence).at(index);
+        let finding = ViolationDraft::new([*by, leader], sentence).at(index);
         let finding = finding.caused_by([*event]).caused_by(leaders.election_event(leader, term));
         finding
             .value(say!("property-fact-committed"), describe_entry(lost))
@@ -56,7 +56,7 @@ impl FirstCommit {
 
 impl LeaderCompletenessChecker {
     /// Records the entries that this server is the first to commit. Returns whether there were any.
-    pub(super) fn record_commits(&mut self, look: &StepView) -> bool {
+    pub(super) fn record_commits(&mut self, look: &ServerBeforeAndAfter) -> bool {
         if look.now.commit <= self.committed() {
             return false;
         }
@@ -67,7 +67,7 @@ impl LeaderCompletenessChecker {
             && let Some(entry) = log.get(self.committed().next())
         {
             let (by, in_term, event) = (look.id, look.now.term, look.event);
-            self.committed.push(FirstCommit { entry: entry.clone(), by, in_term, event });
+            self.committed.push(CommittedEntryRecord { entry: entry.clone(), by, in_term, event });
         }
 
         let upto = self.committed();
@@ -84,10 +84,10 @@ impl LeaderCompletenessChecker {
     /// entry.
     pub(super) fn check(
         &self,
-        look: &StepView,
+        look: &ServerBeforeAndAfter,
         new_commit: bool,
         leaders: &ElectionSafetyChecker,
-    ) -> Option<PropertyFinding> {
+    ) -> Option<ViolationDraft> {
         let found = if new_commit {
             let servers = look.world.servers().iter().filter(|server| server.up);
             servers.map(|server| &server.node).find_map(|node| self.missing_from_leader(node))
@@ -101,7 +101,7 @@ impl LeaderCompletenessChecker {
 
     /// If `node` is a leader, finds an entry committed in an earlier term that it lacks. By Log Matching, it
     /// has them all if it has the last one.
-    fn missing_from_leader<'a>(&self, node: &'a Node) -> Option<(&'a Node, Index, &FirstCommit)> {
+    fn missing_from_leader<'a>(&self, node: &'a Node) -> Option<(&'a Node, Index, &CommittedEntryRecord)> {
         if !node.is_leader() {
             return None;
         }
@@ -111,7 +111,7 @@ impl LeaderCompletenessChecker {
             return None;
         }
 
-        let earlier = |committed: &FirstCommit| committed.in_term < node.term();
+        let earlier = |committed: &CommittedEntryRecord| committed.in_term < node.term();
         self.first_lacking(node.log(), earlier).map(|(index, committed)| (node, index, committed))
     }
 
@@ -119,9 +119,10 @@ impl LeaderCompletenessChecker {
     pub(super) fn first_lacking(
         &self,
         log: &Log,
-        predicate: impl Fn(&FirstCommit) -> bool,
-    ) -> Option<(Index, &FirstCommit)> {
-        let lacking = |(index, one): &(Index, &FirstCommit)| predicate(one) && !one.is_in(log, *index);
+        predicate: impl Fn(&CommittedEntryRecord) -> bool,
+    ) -> Option<(Index, &CommittedEntryRecord)> {
+        let lacking =
+            |(index, one): &(Index, &CommittedEntryRecord)| predicate(one) && !one.is_in(log, *index);
         (1..).map(Index).zip(self.committed.iter()).find(lacking)
     }
 
@@ -139,7 +140,7 @@ impl LeaderCompletenessChecker {
         None
     }
 
-    pub(super) fn get(&self, index: Index) -> Option<&FirstCommit> {
+    pub(super) fn get(&self, index: Index) -> Option<&CommittedEntryRecord> {
         self.committed.get(index.0)
     }
 

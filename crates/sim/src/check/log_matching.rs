@@ -4,9 +4,9 @@
 //! For each (index, term) that was ever in a log, the checker remembers the entry and its predecessor's term.
 //! If these agree in all logs, then by induction the whole prefixes do.
 
-use super::PropertyFinding;
+use super::ViolationDraft;
 use super::segmented_vec::SegmentedVec;
-use super::step_view::StepView;
+use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::{self, describe_payload, same_payload};
 use crate::i18n::say;
 use crate::raft::{Entry, Index, Payload, ServerId, Term};
@@ -27,12 +27,12 @@ struct FirstSeenEntry {
     term: Term,
     prev_term: Term,
     payload: Payload,
-    on: ServerId,
+    server: ServerId,
     event: EventId,
 }
 
 impl LogMatchingChecker {
-    pub(super) fn check(&mut self, look: &StepView) -> Option<PropertyFinding> {
+    pub(super) fn check(&mut self, look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
         let log = look.node.log();
         let mut index = look.log_from?.max(log.first_index());
         let mut before = log.term_at(index.prev()).unwrap_or_default();
@@ -59,9 +59,9 @@ impl LogMatchingChecker {
         }
     }
 
-    fn remember(&mut self, index: Index, before: Term, entry: &Entry, look: &StepView) {
+    fn remember(&mut self, index: Index, before: Term, entry: &Entry, look: &ServerBeforeAndAfter) {
         let Entry { term, payload } = entry.clone();
-        let seen = FirstSeenEntry { term, prev_term: before, payload, on: look.id, event: look.event };
+        let seen = FirstSeenEntry { term, prev_term: before, payload, server: look.id, event: look.event };
         if index.0 == self.first.len() + 1 {
             self.first.push(seen);
         } else {
@@ -70,15 +70,15 @@ impl LogMatchingChecker {
     }
 
     /// Returns the event in which the entry with this index and term first appeared in a log.
-    pub(super) fn appeared(&self, index: Index, term: Term) -> Option<EventId> {
+    pub(super) fn first_appearance(&self, index: Index, term: Term) -> Option<EventId> {
         self.seen(index, term).map(|seen| seen.event)
     }
 }
 
 impl FirstSeenEntry {
     #[cold]
-    fn mismatch_finding(&self, index: Index, before: Term, entry: &Entry, id: ServerId) -> PropertyFinding {
-        let FirstSeenEntry { on, event, .. } = *self;
+    fn mismatch_finding(&self, index: Index, before: Term, entry: &Entry, id: ServerId) -> ViolationDraft {
+        let FirstSeenEntry { server: on, event, .. } = *self;
         let term = entry.term;
         let sentence = if self.payload != entry.payload {
             say!("property-other-content", index, term, first = on, second = id, same = on == id)
@@ -97,7 +97,7 @@ impl FirstSeenEntry {
         };
 
         let label = |server| say!("property-fact-previous-term", server);
-        PropertyFinding::new([on, id], sentence)
+        ViolationDraft::new([on, id], sentence)
             .at(index)
             .caused_by([event])
             .value(violation::server_label(on), describe_payload(&self.payload))

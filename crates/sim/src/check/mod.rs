@@ -23,18 +23,18 @@ mod monotonicity;
 mod one_vote;
 mod property;
 mod segmented_vec;
+mod server_before_and_after;
 mod state_machine_safety;
-mod step_view;
 mod violation;
 
 pub use property::Property;
 pub use violation::{Violation, ViolationDetail};
 
 use crate::raft::{Entry, Guard, GuardObserver, Index, MAX_SERVERS, ServerId, ServerSet, Term};
-use crate::sim::{Event, EventId, Server, StepReport, World, WorldObserver};
+use crate::sim::{Event, EventId, Server, StepFactsForChecker, World, WorldObserver};
 use durable_commit::DurableCommitChecker;
-use step_view::{StepView, TrackedServerState};
-use violation::{PropertyFinding, START};
+use server_before_and_after::{CheckedServerFields, ServerBeforeAndAfter};
+use violation::{START, ViolationDraft};
 
 #[doc(hidden)]
 pub use crate::compat::check::*;
@@ -42,7 +42,7 @@ pub use crate::compat::check::*;
 /// Checks all properties after each step of a run, and collects their violations.
 #[derive(Clone, Debug)]
 pub struct PropertyChecker {
-    known: [Option<TrackedServerState>; MAX_SERVERS as usize],
+    known: [Option<CheckedServerFields>; MAX_SERVERS as usize],
     election_safety: election_safety::ElectionSafetyChecker,
     log_matching: log_matching::LogMatchingChecker,
     leader_completeness: leader_completeness::LeaderCompletenessChecker,
@@ -79,7 +79,7 @@ impl PropertyChecker {
         for id in world.ids() {
             let (event, log_from) = (START, Some(Index(1)));
             let took_effect = &[];
-            let step = StepReport {
+            let step = StepFactsForChecker {
                 event,
                 server: Some(id),
                 client: None,
@@ -94,7 +94,7 @@ impl PropertyChecker {
     }
 
     /// Checks the properties that a step may have affected.
-    pub fn check_step(&mut self, world: &World, step: &StepReport) {
+    pub fn check_step(&mut self, world: &World, step: &StepFactsForChecker) {
         self.check_client(world, step);
         if let Some(finding) = self.liveness.check(world, step.acted) {
             self.report(Property::Liveness, finding, step.event, world);
@@ -111,16 +111,16 @@ impl PropertyChecker {
         if step.log_from.is_none()
             && !step.reborn
             && step.took_effect.is_empty()
-            && known.as_ref().is_some_and(|known| *known == TrackedServerState::of(server))
+            && known.as_ref().is_some_and(|known| *known == CheckedServerFields::of(server))
             && !self.one_vote.is_pending(id, server)
         {
             return;
         }
 
-        let now = TrackedServerState::of(server);
+        let now = CheckedServerFields::of(server);
         let before = known.replace(now);
         // Treat a server that is seen for the first time as just restarted.
-        let step = &StepReport { reborn: step.reborn || before.is_none(), ..*step };
+        let step = &StepFactsForChecker { reborn: step.reborn || before.is_none(), ..*step };
         self.check_server(world, server, step, before.unwrap_or(now), now);
     }
 
@@ -129,14 +129,23 @@ impl PropertyChecker {
         &mut self,
         world: &World,
         server: &Server,
-        step: &StepReport,
-        before: TrackedServerState,
-        now: TrackedServerState,
+        step: &StepFactsForChecker,
+        before: CheckedServerFields,
+        now: CheckedServerFields,
     ) {
-        let StepReport { event, log_from, reborn, took_effect, .. } = *step;
+        let StepFactsForChecker { event, log_from, reborn, took_effect, .. } = *step;
         let node = &server.node;
-        let look =
-            &StepView { world, event, server, node, id: node.id(), now, before, log_from, restarted: reborn };
+        let look = &ServerBeforeAndAfter {
+            world,
+            event,
+            server,
+            node,
+            id: node.id(),
+            now,
+            before,
+            log_from,
+            restarted: reborn,
+        };
 
         // These three go first, because other properties use the history that they record.
         let election_safety = self.election_safety.check(look);
@@ -177,7 +186,7 @@ impl PropertyChecker {
     }
 
     /// Passes a client's call or response to the linearizability check.
-    fn check_client(&mut self, world: &World, step: &StepReport) {
+    fn check_client(&mut self, world: &World, step: &StepFactsForChecker) {
         let client = step.client.and_then(|id| world.client(id));
         if let Some(finding) = client.and_then(|client| self.linearizability.check_client(client, step.event))
         {
@@ -186,7 +195,7 @@ impl PropertyChecker {
     }
 
     /// Records a violation if it is the property's first. Later ones are often just its consequences.
-    fn report(&mut self, property: Property, finding: PropertyFinding, event: EventId, world: &World) {
+    fn report(&mut self, property: Property, finding: ViolationDraft, event: EventId, world: &World) {
         if property.is_checked_in(world)
             && self.violations.iter().all(|violation| violation.property != property)
         {
@@ -233,7 +242,7 @@ impl PropertyChecker {
     /// possible orders.
     #[must_use]
     pub fn undecided(&self) -> u64 {
-        self.linearizability.unjudged()
+        self.linearizability.unchecked_responses()
     }
 
     /// Returns the servers that [`Property::Liveness`] currently requires to elect a leader, or `None` if no
@@ -246,7 +255,7 @@ impl PropertyChecker {
     /// Returns how often the liveness check has required a leader.
     #[must_use]
     pub fn leaders_due(&self) -> u64 {
-        self.liveness.judged()
+        self.liveness.samples_requiring_leader()
     }
 
     /// Returns the number of server steps checked.
@@ -266,7 +275,7 @@ impl GuardObserver for PropertyChecker {
 }
 
 impl WorldObserver for PropertyChecker {
-    fn happened(&mut self, world: &World, step: &StepReport, _: Option<Event>) {
+    fn happened(&mut self, world: &World, step: &StepFactsForChecker, _: Option<Event>) {
         self.check_step(world, step);
     }
 }

@@ -4,8 +4,8 @@
 //! A crash may lose a term that was not on disk yet. That is harmless, since no message with that term was
 //! sent. So after a restart, the term is compared with the one on disk.
 
-use super::PropertyFinding;
-use super::step_view::StepView;
+use super::ViolationDraft;
+use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::START;
 use crate::i18n::say;
 use crate::raft::MAX_SERVERS;
@@ -32,7 +32,7 @@ impl Default for LastChangeEvents {
 }
 
 impl MonotonicityChecker {
-    pub(super) fn check(&mut self, look: &StepView) -> Option<PropertyFinding> {
+    pub(super) fn check(&mut self, look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
         let finding = self.find_decrease(look);
 
         let (was, is, since) = (&look.before, &look.now, &mut self.since[look.id.slot()]);
@@ -48,12 +48,12 @@ impl MonotonicityChecker {
         finding
     }
 
-    fn find_decrease(&self, look: &StepView) -> Option<PropertyFinding> {
+    fn find_decrease(&self, look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
         let (was, is, id) = (&look.before, &look.now, look.id);
         let since = self.since[id.slot()];
         let on_disk = look.server.disk.durable.hard.term;
         let finding = |what: &str, (was, is): (u64, u64), since, sentence| {
-            let finding = PropertyFinding::new([id], sentence).caused_by([since]);
+            let finding = ViolationDraft::new([id], sentence).caused_by([since]);
             let finding = finding.value(say!("property-fact-before", what), was);
             Some(finding.value(say!("property-fact-now", what), is))
         };

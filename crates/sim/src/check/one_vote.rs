@@ -3,9 +3,9 @@
 //! While a server runs, a vote is binding as soon as it is in memory. A crash may undo a vote that was
 //! neither on disk nor sent, since nothing depends on it yet (Figure 2).
 
-use super::PropertyFinding;
+use super::ViolationDraft;
 use super::segmented_vec::SegmentedVec;
-use super::step_view::StepView;
+use super::server_before_and_after::ServerBeforeAndAfter;
 use crate::i18n::say;
 use crate::raft::{MAX_SERVERS, Message, MessageBody, ServerId, Term, WriteToken};
 use crate::sim::{EventId, Server};
@@ -41,7 +41,7 @@ impl OneVoteChecker {
         !pending.is_empty() && *synced != server.synced()
     }
 
-    pub(super) fn check(&mut self, look: &StepView) -> Option<PropertyFinding> {
+    pub(super) fn check(&mut self, look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
         let ServerVoteHistory { cast, pending, synced } = &mut self.votes[look.id.slot()];
         *synced = look.server.synced();
         if look.restarted {
@@ -98,7 +98,7 @@ impl RecordedVote {
     }
 
     #[cold]
-    fn double_vote_finding(&self, other: RecordedVote, id: ServerId) -> PropertyFinding {
+    fn double_vote_finding(&self, other: RecordedVote, id: ServerId) -> ViolationDraft {
         let (term, first, second) = (self.term, self.candidate, other.candidate);
         let itself = match id {
             _ if id == first => "first",
@@ -106,7 +106,7 @@ impl RecordedVote {
             _ => "neither",
         };
         let sentence = say!("property-two-votes", server = id, term, first, second, itself);
-        PropertyFinding::new([id, first, second], sentence)
+        ViolationDraft::new([id, first, second], sentence)
             .caused_by([self.event])
             .value(say!("property-fact-term"), term)
             .value(say!("property-fact-first-vote"), first)

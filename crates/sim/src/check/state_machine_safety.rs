@@ -1,9 +1,9 @@
 //! State Machine Safety (Figure 3, §5.4.3): if a server has applied a log entry at a given index to its
 //! state machine, no other server will ever apply a different log entry for the same index.
 
-use super::PropertyFinding;
+use super::ViolationDraft;
 use super::segmented_vec::SegmentedVec;
-use super::step_view::StepView;
+use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::{self, same_payload};
 use crate::i18n::say;
 use crate::raft::{Entry, Index, MAX_SERVERS, ReportedTerm, ServerId};
@@ -17,7 +17,7 @@ pub(super) struct StateMachineSafetyChecker {
     /// Sorted by the last index that each snapshot covers.
     snapshots: SegmentedVec<SnapshotFingerprint>,
     /// For each server, the index of the last snapshot checked.
-    looked: [Index; MAX_SERVERS as usize],
+    last_checked_snapshot: [Index; MAX_SERVERS as usize],
 }
 
 /// An entry, and the server that applied it first.
@@ -38,7 +38,7 @@ struct SnapshotFingerprint {
 }
 
 impl StateMachineSafetyChecker {
-    pub(super) fn check(&mut self, look: &StepView) -> Option<PropertyFinding> {
+    pub(super) fn check(&mut self, look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
         let found = if look.now.applied > look.before.applied || look.restarted {
             self.check_applied(look)
         } else {
@@ -47,7 +47,7 @@ impl StateMachineSafetyChecker {
         found.or_else(|| self.check_snapshot(look))
     }
 
-    fn check_applied(&mut self, look: &StepView) -> Option<PropertyFinding> {
+    fn check_applied(&mut self, look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
         let log = look.node.log();
         // A restarted server applies its log again, starting after its snapshot.
         let from = if look.restarted { log.base_index() } else { look.before.applied.max(log.base_index()) };
@@ -75,8 +75,8 @@ impl StateMachineSafetyChecker {
     }
 
     /// Checks that snapshots at the same index have the same contents.
-    fn check_snapshot(&mut self, look: &StepView) -> Option<PropertyFinding> {
-        let looked = &mut self.looked[look.id.slot()];
+    fn check_snapshot(&mut self, look: &ServerBeforeAndAfter) -> Option<ViolationDraft> {
+        let looked = &mut self.last_checked_snapshot[look.id.slot()];
         if look.now.base == *looked {
             return None;
         }
@@ -95,7 +95,7 @@ impl StateMachineSafetyChecker {
         let SnapshotFingerprint { by, digest: known, event, .. } = *first;
         (known != digest).then(|| {
             let sentence = say!("property-snapshots-differ", first = by, second = id, index, same = by == id);
-            let finding = PropertyFinding::new([by, id], sentence).at(index).caused_by([event]);
+            let finding = ViolationDraft::new([by, id], sentence).at(index).caused_by([event]);
             let label = |server| say!("property-fact-fingerprint", server);
             finding.value(label(by), known.to_string()).value(label(id), digest.to_string())
         })
@@ -104,10 +104,10 @@ impl StateMachineSafetyChecker {
 
 impl FirstAppliedEntry {
     #[cold]
-    fn mismatch_finding(&self, index: Index, entry: &Entry, id: ServerId) -> PropertyFinding {
+    fn mismatch_finding(&self, index: Index, entry: &Entry, id: ServerId) -> ViolationDraft {
         let FirstAppliedEntry { entry: first, by, event } = self;
         let (one, other) = (first.term, entry.term);
-        let finding = |sentence| PropertyFinding::new([*by, id], sentence).at(index).caused_by([*event]);
+        let finding = |sentence| ViolationDraft::new([*by, id], sentence).at(index).caused_by([*event]);
 
         // Term 0 marks an entry of a black-box server, whose terms are unknown.
         if ReportedTerm::of(one) == ReportedTerm::Unknown {

@@ -1,7 +1,7 @@
 //! The report of a violated property, with the servers, values and events involved.
 
 use super::Property;
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::KvCommand;
 use crate::raft::{Entry, Index, Log, Payload, ServerId, ServerSet};
 use crate::sim::EventId;
@@ -39,22 +39,22 @@ pub struct Violation {
 pub struct ViolationDetail {
     /// The label, such as `S1's entry 2`.
     #[serde(serialize_with = "written")]
-    pub label: TextArgument,
+    pub label: LocalizedTextArgument,
     /// The value, such as `term 3, x = 1`.
     #[serde(serialize_with = "written")]
-    pub text: TextArgument,
+    pub text: LocalizedTextArgument,
 }
 
-fn written<S: Serializer>(arg: &TextArgument, serializer: S) -> Result<S::Ok, S::Error> {
+fn written<S: Serializer>(arg: &LocalizedTextArgument, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_str(arg)
 }
 
 /// A violation that has no property, event or time yet. Boxed, so that the usual `None` is cheap to return.
 #[derive(Debug)]
-pub(super) struct PropertyFinding(Box<PropertyFindingData>);
+pub(super) struct ViolationDraft(Box<ViolationDraftData>);
 
 #[derive(Debug)]
-struct PropertyFindingData {
+struct ViolationDraftData {
     servers: ServerSet,
     index: Option<Index>,
     values: Vec<ViolationDetail>,
@@ -62,38 +62,38 @@ struct PropertyFindingData {
     sentence: LocalizedText,
 }
 
-impl PropertyFinding {
+impl ViolationDraft {
     pub(super) fn new(
         servers: impl IntoIterator<Item = ServerId>,
         sentence: LocalizedText,
-    ) -> PropertyFinding {
+    ) -> ViolationDraft {
         let servers = servers.into_iter().collect();
         let (values, events) = (Vec::new(), Vec::new());
-        PropertyFinding(Box::new(PropertyFindingData { servers, index: None, values, events, sentence }))
+        ViolationDraft(Box::new(ViolationDraftData { servers, index: None, values, events, sentence }))
     }
 
-    pub(super) fn at(mut self, index: Index) -> PropertyFinding {
+    pub(super) fn at(mut self, index: Index) -> ViolationDraft {
         self.0.index = Some(index);
         self
     }
 
     pub(super) fn value(
         mut self,
-        label: impl Into<TextArgument>,
-        text: impl Into<TextArgument>,
-    ) -> PropertyFinding {
+        label: impl Into<LocalizedTextArgument>,
+        text: impl Into<LocalizedTextArgument>,
+    ) -> ViolationDraft {
         self.0.values.push(ViolationDetail { label: label.into(), text: text.into() });
         self
     }
 
     /// Adds events that contributed to the violation.
-    pub(super) fn caused_by(mut self, event: impl IntoIterator<Item = EventId>) -> PropertyFinding {
+    pub(super) fn caused_by(mut self, event: impl IntoIterator<Item = EventId>) -> ViolationDraft {
         self.0.events.extend(event);
         self
     }
 
     pub(super) fn into_violation(self, property: Property, event: EventId, at_us: u64) -> Violation {
-        let PropertyFindingData { servers, index, values, mut events, sentence } = *self.0;
+        let ViolationDraftData { servers, index, values, mut events, sentence } = *self.0;
 
         // Facts of the initial state have no event to cite.
         events.retain(|event| *event != START);
@@ -120,7 +120,7 @@ pub(super) fn describe_entry(entry: &Entry) -> LocalizedText {
 }
 
 /// Describes an entry's content.
-pub(super) fn describe_payload(payload: &Payload) -> TextArgument {
+pub(super) fn describe_payload(payload: &Payload) -> LocalizedTextArgument {
     match payload {
         Payload::Noop => say!("property-noop").into(),
         Payload::Configuration(configuration) => (*configuration).into(),

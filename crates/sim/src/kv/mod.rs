@@ -5,7 +5,7 @@ mod store;
 
 pub use store::{ApplyResult, ClientSession, KvStore};
 
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
@@ -218,15 +218,15 @@ impl KvOutput {
     }
 }
 
-impl From<&Op> for TextArgument {
-    fn from(op: &Op) -> TextArgument {
-        TextArgument::Name(op.in_sentence(op.as_typed()))
+impl From<&Op> for LocalizedTextArgument {
+    fn from(op: &Op) -> LocalizedTextArgument {
+        LocalizedTextArgument::Name(op.in_sentence(op.as_typed()))
     }
 }
 
-impl From<&KvOutput> for TextArgument {
-    fn from(output: &KvOutput) -> TextArgument {
-        TextArgument::Name(output.to_string())
+impl From<&KvOutput> for LocalizedTextArgument {
+    fn from(output: &KvOutput) -> LocalizedTextArgument {
+        LocalizedTextArgument::Name(output.to_string())
     }
 }
 
@@ -265,7 +265,7 @@ impl KvCommand {
     /// Decodes a command. Returns `None` if the bytes are not a valid one.
     #[must_use]
     pub fn decode(bytes: &[u8]) -> Option<KvCommand> {
-        let mut rest = CommandDecoder(bytes);
+        let mut rest = KvCommandDecoder(bytes);
         let [kind, client] = *rest.take(2)? else { return None };
         let serial = rest.number()?;
         let (kind, session) = (kind & !IN_SESSION, kind & IN_SESSION != 0);
@@ -303,9 +303,9 @@ impl KvCommand {
 /// The bit of the kind byte that marks a command as part of a session.
 const IN_SESSION: u8 = 0x80;
 
-struct CommandDecoder<'a>(&'a [u8]);
+struct KvCommandDecoder<'a>(&'a [u8]);
 
-impl<'a> CommandDecoder<'a> {
+impl<'a> KvCommandDecoder<'a> {
     fn take(&mut self, count: usize) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(count)?;
         self.0 = rest;

@@ -1,9 +1,9 @@
 //! Actions, by which a user or a script changes the simulation, and the reasons for refusing one.
 
-use super::fault::ScheduledFault;
 use super::ids::{ClientId, Endpoint, PacketName};
-use super::link_presets::LinkPreset;
+use super::link_failure_presets::LinkPreset;
 use super::options::{LinkOptions, SimOptions};
+use super::scheduled_fault_kinds::ScheduledFault;
 use super::workload::Workload;
 use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;

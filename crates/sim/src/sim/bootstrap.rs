@@ -20,7 +20,7 @@ pub enum Bootstrap {
 
 impl Bootstrap {
     /// The disk of each server in a new cluster of that size, and its commitIndex.
-    pub(super) fn disk(self, servers: u8) -> (DurableState, Index) {
+    pub(super) fn initial_disk(self, servers: u8) -> (DurableState, Index) {
         let configuration = Configuration::of_first(servers);
         let (entries, committed) = match self {
             Bootstrap::Empty => (0, 0),

@@ -10,11 +10,11 @@ mod healing;
 
 pub use adversary::Adversary;
 pub use extended_plan::plan_with_extensions;
-pub use healing::{MajorityHealing, final_fault, heal_all, heal_majority, heals_a_majority_only};
+pub use healing::{MajorityHealingPlan, final_fault, heal_all, heal_majority, heals_a_majority_only};
 
 use super::action::Action;
 use super::options::{LinkOptions, SimOptions};
-use super::rng::{DistributionShape, FaultChoice, Seed, within};
+use super::rng::{DistributionShape, FaultSamplePurpose, Seed, within};
 use super::setup::Setup;
 use super::world::World;
 use crate::kv::Op;
@@ -52,7 +52,7 @@ impl FaultRng {
     }
 
     /// Returns two different servers, or `None` in a cluster of one.
-    fn pair(&mut self, servers: u8) -> Option<(ServerId, ServerId)> {
+    fn server_pair(&mut self, servers: u8) -> Option<(ServerId, ServerId)> {
         let from = self.server(servers);
         let others: Vec<ServerId> = ServerId::first(servers).filter(|&id| id != from).collect();
         (!others.is_empty()).then(|| (from, self.pick(&others)))
@@ -60,13 +60,13 @@ impl FaultRng {
 
     /// Returns a random, non-empty subset of the fault kinds. Each run omits some, since one fault can mask
     /// the bugs that another would reveal (Groce and others, Swarm Testing, 2012).
-    fn subset(&mut self, kinds: Range<u64>) -> Vec<u64> {
+    fn fault_kind_subset(&mut self, kinds: Range<u64>) -> Vec<u64> {
         let some: Vec<u64> = kinds.clone().filter(|_| !self.one_in(3)).collect();
         if some.is_empty() { kinds.collect() } else { some }
     }
 
     /// Returns a random, non-empty set of servers.
-    fn group(&mut self, servers: u8) -> ServerSet {
+    fn server_subset(&mut self, servers: u8) -> ServerSet {
         let some = ServerId::first(servers).filter(|_| self.one_in(2)).collect::<ServerSet>();
         if some.is_empty() { [self.server(servers)].into_iter().collect() } else { some }
     }
@@ -89,7 +89,7 @@ pub fn plan(seed: Seed, servers: u8, until_us: u64) -> (Setup, Vec<(u64, Action)
     let servers = if servers == 0 { drawn } else { servers };
     let setup = Setup { options: options(dice), ..Setup::new(servers, seed.0) };
 
-    let kinds = dice.subset(0..20);
+    let kinds = dice.fault_kind_subset(0..20);
     let mut plan =
         FaultPlanBuilder { servers, until_us, kinds, down: [0; 9], paused: [0; 9], actions: Vec::new() };
 
@@ -190,13 +190,13 @@ impl FaultPlanBuilder {
             0..=2 => self.crash(now_us, dice.server(servers), dice),
             // Crash a random group of servers at once.
             3 if dice.one_in(4) => {
-                let group = dice.group(servers);
+                let group = dice.server_subset(servers);
                 group.iter().for_each(|id| self.crash(now_us, id, dice));
             }
             3 | 4 => self.pause(now_us, dice.server(servers), dice),
-            5..=7 => self.partition(now_us, dice),
+            5..=7 => self.plan_partition(now_us, dice),
             8 | 9 => {
-                if let Some((from, to)) = dice.pair(servers) {
+                if let Some((from, to)) = dice.server_pair(servers) {
                     self.at(now_us, Action::Cut { from, to });
                     let end_us = self.sample_end_us(now_us, dice);
                     self.at(end_us, Action::Mend { from, to });
@@ -204,7 +204,7 @@ impl FaultPlanBuilder {
             }
             10 => self.at(now_us, Action::Heal),
             11 => {
-                if let Some((from, to)) = dice.pair(servers) {
+                if let Some((from, to)) = dice.server_pair(servers) {
                     let (from, to) = (Some(from), Some(to));
                     self.at(now_us, Action::SetLink { from, to, link: link(dice) });
                     let end_us = self.sample_end_us(now_us, dice);
@@ -221,7 +221,7 @@ impl FaultPlanBuilder {
                 let server = dice.server(servers);
                 self.at(now_us, Action::Fire { server, timer: Timer::Election });
             }
-            14 => match dice.pair(servers) {
+            14 => match dice.server_pair(servers) {
                 Some((from, to)) if dice.one_in(2) => {
                     self.at(now_us, Action::Send { from, to, empty: false })
                 }
@@ -252,9 +252,9 @@ impl FaultPlanBuilder {
     }
 
     /// Plans a partition: two groups, two groups bridged by a shared server, or one isolated server.
-    fn partition(&mut self, now_us: u64, dice: &mut FaultRng) {
+    fn plan_partition(&mut self, now_us: u64, dice: &mut FaultRng) {
         let all = ServerSet::first(self.servers);
-        let one = dice.group(self.servers);
+        let one = dice.server_subset(self.servers);
         let mut other = all.minus(one);
         match dice.between(0, 3) {
             0 => other.insert(dice.server(self.servers)),
@@ -300,7 +300,7 @@ impl FaultPlanBuilder {
 /// choice is determined by the run's seed and its number of events.
 #[must_use]
 pub fn perturb_message(world: &World) -> Option<Action> {
-    let random = |k| FaultChoice::Message.sample(world.setup().seed, world.events(), k);
+    let random = |k| FaultSamplePurpose::Message.sample(world.setup().seed, world.events(), k);
     let mut names: Vec<_> = world.network().packets().map(|packet| (packet.name, packet.held)).collect();
     crate::collections::sort(&mut names);
     let last = names.len().checked_sub(1)?;

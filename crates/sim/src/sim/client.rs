@@ -197,7 +197,7 @@ impl Client {
             ClientReply::Done(_) if call.opening => {
                 self.target = from;
                 self.has_session = true;
-                self.renumber();
+                self.assign_new_serial();
                 ClientNextStep::Ask
             }
             ClientReply::Done(KvOutput::NoSession | KvOutput::Outdated) => self.lose_session(now_us),
@@ -229,12 +229,12 @@ impl Client {
             self.finish(RequestOutcome::Unknown, now_us);
             return ClientNextStep::Over;
         }
-        self.renumber();
+        self.assign_new_serial();
         ClientNextStep::Ask
     }
 
     /// Gives the active request a new serial number, so that the session treats it as a new command.
-    fn renumber(&mut self) {
+    fn assign_new_serial(&mut self) {
         self.serial += 1;
         if let Some(call) = &mut self.call {
             (call.serial, call.opening) = (self.serial, false);

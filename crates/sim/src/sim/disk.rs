@@ -1,7 +1,7 @@
 //! A server's simulated disk: its durable state and the writes in progress.
 
 use super::event::EventId;
-use super::rng::{SamplePurpose, Seed, sample, within};
+use super::rng::{RandomSamplePurpose, Seed, sample, within};
 use crate::raft::{DiskWrite, DurableState, Index, ServerId, Term, TimerRange, WriteToken};
 use std::collections::VecDeque;
 
@@ -71,8 +71,13 @@ impl Disk {
         let fsync = self.fsync.unwrap_or(common);
         let bucket = now_us / BUCKET_US;
         self.last = if self.last.0 == bucket { (bucket, self.last.1 + 1) } else { (bucket, 0) };
-        let draw =
-            sample(self.seed, SamplePurpose::Fsync, u64::from(self.server.number()), bucket, self.last.1);
+        let draw = sample(
+            self.seed,
+            RandomSamplePurpose::Fsync,
+            u64::from(self.server.number()),
+            bucket,
+            self.last.1,
+        );
         let takes_us = within(draw, fsync.min_us, fsync.max_us);
 
         let before = self.queue.back().map_or(0, |earlier| earlier.done_us);

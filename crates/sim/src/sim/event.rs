@@ -2,7 +2,7 @@
 
 use super::action::{Action, ActionRefusal};
 use super::ids::{ClientId, PacketName};
-use super::link_presets::CutLinks;
+use super::link_failure_presets::CutLinks;
 use super::options::SimOptions;
 use super::packet_content::{DropReason, PacketContent};
 use crate::kv::{KvOutput, Op};
@@ -35,7 +35,7 @@ pub struct Event {
     /// The rule checks that the server made, in order.
     pub guards: GuardList,
     /// The server's state before and after the event.
-    pub change: Option<ServerChange>,
+    pub change: Option<ServerStateChange>,
     /// The messages sent in this event.
     pub sent: SentPackets,
     /// How many messages wait for the disk because of this event.
@@ -57,7 +57,7 @@ pub struct Event {
 /// [`Event`] is released and cannot gain a field, so this is stored as a reserved token in [`Event::wrote`].
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StepSource {
+pub enum ServerImplementationKind {
     /// The simulator, or our own Raft.
     BuiltIn,
     /// A guest that reports its whole state.
@@ -75,20 +75,20 @@ impl Event {
     /// Returns whose code took this step.
     #[doc(hidden)]
     #[must_use]
-    pub fn source(&self) -> StepSource {
+    pub fn source(&self) -> ServerImplementationKind {
         match self.wrote {
-            Some(GUEST_TOKEN) => StepSource::Guest,
-            Some(BLACK_BOX_TOKEN) => StepSource::BlackBox,
-            _ => StepSource::BuiltIn,
+            Some(GUEST_TOKEN) => ServerImplementationKind::Guest,
+            Some(BLACK_BOX_TOKEN) => ServerImplementationKind::BlackBox,
+            _ => ServerImplementationKind::BuiltIn,
         }
     }
 
     /// Marks a new event with the code that takes its step.
-    pub(super) fn set_source(&mut self, source: StepSource) {
+    pub(super) fn set_source(&mut self, source: ServerImplementationKind) {
         self.wrote = match source {
-            StepSource::BuiltIn => None,
-            StepSource::Guest => Some(GUEST_TOKEN),
-            StepSource::BlackBox => Some(BLACK_BOX_TOKEN),
+            ServerImplementationKind::BuiltIn => None,
+            ServerImplementationKind::Guest => Some(GUEST_TOKEN),
+            ServerImplementationKind::BlackBox => Some(BLACK_BOX_TOKEN),
         };
     }
 
@@ -100,7 +100,7 @@ impl Event {
         what: EventKind,
         server: Option<ServerId>,
         causes: [Option<EventId>; 2],
-        change: Option<ServerChange>,
+        change: Option<ServerStateChange>,
     ) -> Event {
         Event {
             id,
@@ -270,7 +270,7 @@ pub enum EventKind {
 /// A server's state before and after an event. Most events change nothing, so they share one summary.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ServerChange {
+pub struct ServerStateChange {
     /// The state before the event.
     pub before: Arc<ServerSummary>,
     /// The state after the event.
@@ -279,10 +279,10 @@ pub struct ServerChange {
     pub log_from: Option<Index>,
 }
 
-impl ServerChange {
+impl ServerStateChange {
     /// Creates a change whose two states are equal.
-    pub(super) fn none(before: Arc<ServerSummary>) -> ServerChange {
-        ServerChange { after: Arc::clone(&before), before, log_from: None }
+    pub(super) fn unchanged(before: Arc<ServerSummary>) -> ServerStateChange {
+        ServerStateChange { after: Arc::clone(&before), before, log_from: None }
     }
 }
 
@@ -352,7 +352,7 @@ pub enum RequestOutcome {
 
 /// The facts about a step that the checker needs. They are reported even if no [`Event`] is built.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StepReport<'a> {
+pub struct StepFactsForChecker<'a> {
     /// The number of the event.
     pub event: EventId,
     /// The server that took the step, if any.

@@ -5,7 +5,7 @@
 
 use super::action::Action;
 use super::event::EventId;
-use super::fault::ScheduledFault;
+use super::scheduled_fault_kinds::ScheduledFault;
 use serde::Serialize;
 
 /// A running schedule that injects one kind of fault periodically.
@@ -65,7 +65,7 @@ impl Default for FaultSchedules {
 }
 
 /// An injection or a recovery whose time has come.
-pub(super) enum DueScheduleItem {
+pub(super) enum DueFaultOrRecovery {
     /// A temporary fault ends.
     Ending(ScheduledRecovery),
     /// A schedule injects its fault. Holds the schedule as it was before its counters advanced.
@@ -135,15 +135,15 @@ impl FaultSchedules {
     }
 
     /// Takes the next item that is due by `now_us`. Recoveries come before injections.
-    pub(super) fn take_due(&mut self, now_us: u64) -> Option<DueScheduleItem> {
+    pub(super) fn take_due(&mut self, now_us: u64) -> Option<DueFaultOrRecovery> {
         let due = if self.endings.first().is_some_and(|ending| ending.at_us <= now_us) {
-            Some(DueScheduleItem::Ending(self.endings.remove(0)))
+            Some(DueFaultOrRecovery::Ending(self.endings.remove(0)))
         } else {
             self.running.iter_mut().find(|schedule| schedule.next_us <= now_us).map(|schedule| {
                 let due = *schedule;
                 schedule.next_us = now_us + schedule.every_us;
                 schedule.done += 1;
-                DueScheduleItem::Schedule(due)
+                DueFaultOrRecovery::Schedule(due)
             })
         };
         self.update_next_us();

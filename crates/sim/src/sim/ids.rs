@@ -1,6 +1,6 @@
 //! Identifiers of clients, network endpoints and packets, and their text form.
 
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::{MAX_SERVERS, ServerId};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -91,9 +91,9 @@ macro_rules! as_text {
             }
         }
 
-        impl From<$type> for TextArgument {
-            fn from(name: $type) -> TextArgument {
-                TextArgument::Name(name.to_string())
+        impl From<$type> for LocalizedTextArgument {
+            fn from(name: $type) -> LocalizedTextArgument {
+                LocalizedTextArgument::Name(name.to_string())
             }
         }
 

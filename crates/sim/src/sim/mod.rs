@@ -7,20 +7,20 @@
 
 mod action;
 mod bootstrap;
-mod bounds;
 pub mod chaos;
 pub(crate) mod client;
 mod disk;
 mod event;
-mod fault;
 mod fault_schedule;
 mod ids;
-mod link_presets;
+mod link_failure_presets;
 mod network;
 pub mod notation;
 pub mod options;
 mod packet_content;
+mod range_checks;
 mod rng;
+mod scheduled_fault_kinds;
 mod server;
 mod setup;
 mod workload;
@@ -28,25 +28,25 @@ mod world;
 
 pub use action::{Action, ActionRefusal, CLOCK_PPM_MAX, CLOCK_PPM_MIN};
 pub use bootstrap::Bootstrap;
-pub use bounds::SPAN_US_MAX;
 pub use client::{ActiveRequest, Client, QUEUE_MAX, QueuedRequest};
 pub use disk::{Disk, PendingWrite};
 #[doc(hidden)]
-pub use event::StepSource;
+pub use event::ServerImplementationKind;
 pub use event::{
     Digest, Event, EventId, EventKind, ExecutedCommand, FinishedRequest, GuardList, RequestOutcome,
-    SentPackets, ServerChange, ServerSummary, StepReport, vote_refused,
+    SentPackets, ServerStateChange, ServerSummary, StepFactsForChecker, vote_refused,
 };
-pub use fault::ScheduledFault;
 pub use fault_schedule::{FaultSchedule, FaultSchedules, ScheduledRecovery};
 pub use ids::{ClientId, Endpoint, PacketName};
-pub use link_presets::{CutLinks, LinkPreset, PresetRoles};
+pub use link_failure_presets::{CutLinks, LinkPreset, LinkPresetServers};
 pub use network::{Network, Packet, cuts_between};
 pub use options::{LinkOptions, SimOptions};
 pub use packet_content::{ClientReply, DropReason, PacketContent};
+pub use range_checks::SPAN_US_MAX;
 #[doc(hidden)]
-pub use rng::FaultChoice;
-pub use rng::{DistributionShape, SamplePurpose, Seed, happens, sample, within};
+pub use rng::FaultSamplePurpose;
+pub use rng::{DistributionShape, RandomSamplePurpose, Seed, happens, sample, within};
+pub use scheduled_fault_kinds::ScheduledFault;
 pub use server::{MessageAwaitingWrite, PendingClientRead, ProposedRequest, RunningTimer, Server};
 pub use setup::Setup;
 pub use workload::{BACKGROUND_MAX, Workload};

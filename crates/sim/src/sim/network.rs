@@ -4,7 +4,7 @@ use super::event::EventId;
 use super::ids::{Endpoint, PacketName};
 use super::options::LinkOptions;
 use super::packet_content::{DropReason, PacketContent};
-use super::rng::{KeyedSampler, SamplePurpose, Seed, happens};
+use super::rng::{KeyedSampler, RandomSamplePurpose, Seed, happens};
 use crate::raft::{MAX_SERVERS, ServerId, ServerSet};
 
 /// A message in flight.
@@ -28,7 +28,7 @@ pub struct Packet {
 
 /// Counts the messages sent on one link in the current time bucket, for their names and random samples.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct SendCount {
+struct LinkSendCounter {
     link: u8,
     in_bucket: u64,
     at_us: u64,
@@ -57,7 +57,7 @@ pub fn cuts_between(all: ServerSet, groups: &[ServerSet]) -> [ServerSet; MAX_SER
 /// A small index entry for a packet in flight. Lookups scan these, and read only the packets on the wanted
 /// link.
 #[derive(Clone, Copy, Debug, Default)]
-struct InFlightEntry {
+struct InFlightPacketIndexEntry {
     arrives_us: u64,
     slot: u32,
     link: u8,
@@ -75,7 +75,7 @@ fn link_code(from: Endpoint, to: Endpoint) -> u8 {
 #[derive(Clone, Debug, Default)]
 struct ArrivalQueue {
     /// Insertion searches from the end, since new messages tend to arrive last.
-    list: Vec<InFlightEntry>,
+    list: Vec<InFlightPacketIndexEntry>,
     /// How many entries at the front have already arrived. They are removed in batches.
     past: usize,
 }
@@ -84,19 +84,19 @@ impl ArrivalQueue {
     const PAST_MAX: usize = 64;
 
     #[inline]
-    fn pending(&self) -> &[InFlightEntry] {
+    fn pending(&self) -> &[InFlightPacketIndexEntry] {
         &self.list[self.past..]
     }
 
     #[inline]
-    fn first(&self) -> Option<&InFlightEntry> {
+    fn first(&self) -> Option<&InFlightPacketIndexEntry> {
         self.list.get(self.past)
     }
 
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn insert(&mut self, flight: InFlightEntry) {
+    fn insert(&mut self, flight: InFlightPacketIndexEntry) {
         // Push a placeholder, so that the CPU need not wait for the arrival time to be computed.
-        self.list.push(InFlightEntry::default());
+        self.list.push(InFlightPacketIndexEntry::default());
         let coming = &mut self.list[self.past..];
         let mut place = coming.len() - 1;
         while place > 0 && coming[place - 1].arrives_us > flight.arrives_us {
@@ -118,7 +118,7 @@ impl ArrivalQueue {
         Some(slot)
     }
 
-    fn take(&mut self, slot: u32) -> Option<InFlightEntry> {
+    fn take(&mut self, slot: u32) -> Option<InFlightPacketIndexEntry> {
         let place = self.pending().iter().rposition(|flight| flight.slot == slot)?;
         Some(self.list.remove(self.past + place))
     }
@@ -148,9 +148,9 @@ pub struct Network {
     free: Vec<u32>,
     /// The arrival order of the messages that are not held.
     queue: ArrivalQueue,
-    held: Vec<InFlightEntry>,
+    held: Vec<InFlightPacketIndexEntry>,
     /// The time bucket of the last send, and each link's counts in that bucket.
-    counts: (u64, Vec<SendCount>),
+    counts: (u64, Vec<LinkSendCounter>),
 }
 
 impl Network {
@@ -159,10 +159,10 @@ impl Network {
     pub fn new(seed: Seed, default: LinkOptions) -> Network {
         Network {
             samplers: PacketSamplers {
-                latency: KeyedSampler::new(seed, SamplePurpose::Latency),
-                loss: KeyedSampler::new(seed, SamplePurpose::Loss),
-                duplication: KeyedSampler::new(seed, SamplePurpose::Duplication),
-                copy_latency: KeyedSampler::new(seed, SamplePurpose::CopyLatency),
+                latency: KeyedSampler::new(seed, RandomSamplePurpose::Latency),
+                loss: KeyedSampler::new(seed, RandomSamplePurpose::Loss),
+                duplication: KeyedSampler::new(seed, RandomSamplePurpose::Duplication),
+                copy_latency: KeyedSampler::new(seed, RandomSamplePurpose::CopyLatency),
             },
             default,
             links: Vec::new(),
@@ -249,13 +249,13 @@ impl Network {
         self.slots[self.slot(name)? as usize].as_ref()
     }
 
-    fn flights(&self, from: Endpoint, to: Endpoint) -> impl Iterator<Item = &InFlightEntry> {
+    fn flights(&self, from: Endpoint, to: Endpoint) -> impl Iterator<Item = &InFlightPacketIndexEntry> {
         let link = link_code(from, to);
         self.queue.pending().iter().chain(&self.held).filter(move |flight| flight.link == link)
     }
 
     #[inline]
-    fn packet_of(&self, flight: &InFlightEntry) -> Option<&Packet> {
+    fn packet_of(&self, flight: &InFlightPacketIndexEntry) -> Option<&Packet> {
         self.slots[flight.slot as usize].as_ref()
     }
 
@@ -342,7 +342,7 @@ impl Network {
                 (count.at_instant, count.in_bucket)
             }
             None => {
-                counts.push(SendCount { link, in_bucket: 0, at_us: now_us, at_instant: 0 });
+                counts.push(LinkSendCounter { link, in_bucket: 0, at_us: now_us, at_instant: 0 });
                 (0, 0)
             }
         }
@@ -356,7 +356,7 @@ impl Network {
         });
 
         let link = link_code(packet.name.from, packet.name.to);
-        let flight = InFlightEntry { arrives_us: packet.arrives_us, slot, link };
+        let flight = InFlightPacketIndexEntry { arrives_us: packet.arrives_us, slot, link };
         if packet.held {
             self.held.push(flight);
         } else {

@@ -9,7 +9,7 @@
 //! - `/` or a new line separates servers.
 //! - In `[5]224`, a snapshot covers the first five entries.
 //!
-//! [`StatePattern`] reads the same text, and the spellings of lecture notes, without filling in what was left out.
+//! [`ClusterStatePattern`] reads the same text, and the spellings of lecture notes, without filling in what was left out.
 
 mod pasted;
 mod reachability;
@@ -23,7 +23,7 @@ pub use server_pattern::ServerPattern;
 pub use start_state::{parse, with_terms};
 #[doc(hidden)]
 pub use start_state::{start_text, start_text_with_terms, without_typed};
-pub use state_pattern::StatePattern;
+pub use state_pattern::ClusterStatePattern;
 
 use super::setup::Setup;
 use super::world::World;

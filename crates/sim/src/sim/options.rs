@@ -8,7 +8,7 @@ mod text;
 pub use text::short;
 
 use super::bootstrap::Bootstrap;
-use super::bounds::{DisplayUnit, SPAN_US_MAX, check_range};
+use super::range_checks::{DisplayUnit, SPAN_US_MAX, check_range};
 use super::rng::DistributionShape;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{self, Backtracking, ReadMode, TimerRange};
@@ -367,7 +367,7 @@ impl SimOptions {
 
 /// The type of an option, with an accessor for its field.
 #[derive(Clone, Copy, Debug)]
-pub enum OptionField {
+pub enum OptionFieldAccessor {
     /// On or off.
     Flag(fn(&mut SimOptions) -> &mut bool),
     /// A whole number.
@@ -449,12 +449,12 @@ pub struct OptionSpec {
     /// The section that describes the option: § in the paper, D in the dissertation.
     pub section: &'static str,
     /// The option's type and accessor.
-    pub field: OptionField,
+    pub field: OptionFieldAccessor,
 }
 
 macro_rules! rows {
     ($($name:literal, $kind:ident $($field:ident).+, $section:literal;)*) => {
-        &[$(OptionSpec { name: $name, section: $section, field: OptionField::$kind(|options| &mut options.$($field).+) }),*]
+        &[$(OptionSpec { name: $name, section: $section, field: OptionFieldAccessor::$kind(|options| &mut options.$($field).+) }),*]
     };
 }
 

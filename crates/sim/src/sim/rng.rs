@@ -43,7 +43,7 @@ impl<'de> Deserialize<'de> for Seed {
 /// numbers changes how recordings replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u64)]
-pub enum SamplePurpose {
+pub enum RandomSamplePurpose {
     /// The length of an election timeout, keyed by server, term, and the number of timeouts fired in that
     /// term.
     ElectionTimeout = 1,
@@ -67,32 +67,32 @@ pub enum SamplePurpose {
 
 /// Returns 64 pseudo-random bits, determined by the seed and the key `(purpose, subject, moment, k)`.
 #[must_use]
-pub fn sample(seed: Seed, purpose: SamplePurpose, subject: u64, moment: u64, k: u64) -> u64 {
+pub fn sample(seed: Seed, purpose: RandomSamplePurpose, subject: u64, moment: u64, k: u64) -> u64 {
     KeyedSampler::new(seed, purpose).sample(subject, moment, k)
 }
 
 /// A random choice of the code that injects faults, as opposed to one of the world.
 ///
-/// [`SamplePurpose`] is released and cannot gain a variant, so these are keyed as latencies of links that do not exist.
+/// [`RandomSamplePurpose`] is released and cannot gain a variant, so these are keyed as latencies of links that do not exist.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FaultChoice {
+pub enum FaultSamplePurpose {
     /// Which message in flight to perturb, and how.
     Message,
     /// The next actions of an adversary, or of a guest's fault run.
     Actions,
 }
 
-impl FaultChoice {
+impl FaultSamplePurpose {
     /// Returns 64 pseudo-random bits for this choice, keyed by `moment` and `k`.
     #[must_use]
     pub fn sample(self, seed: Seed, moment: u64, k: u64) -> u64 {
         // The codes of real links fit into one byte.
         let subject = match self {
-            FaultChoice::Message => 1 << 16,
-            FaultChoice::Actions => 1 << 17,
+            FaultSamplePurpose::Message => 1 << 16,
+            FaultSamplePurpose::Actions => 1 << 17,
         };
-        sample(seed, SamplePurpose::Latency, subject, moment, k)
+        sample(seed, RandomSamplePurpose::Latency, subject, moment, k)
     }
 }
 
@@ -101,7 +101,7 @@ impl FaultChoice {
 pub(super) struct KeyedSampler(u64);
 
 impl KeyedSampler {
-    pub(super) fn new(seed: Seed, purpose: SamplePurpose) -> KeyedSampler {
+    pub(super) fn new(seed: Seed, purpose: RandomSamplePurpose) -> KeyedSampler {
         // Each word is folded in by a finalizer whose every output bit depends on every input bit
         // (Stafford's "Mix13", as in SplitMix64).
         KeyedSampler(mix(seed.0 ^ (purpose as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15)))
@@ -175,10 +175,10 @@ mod tests {
     fn golden_draws() {
         let of = |seed, purpose, subject, moment, k| sample(Seed(seed), purpose, subject, moment, k);
         let draws = [
-            of(7, SamplePurpose::ElectionTimeout, 1, 0, 0),
-            of(7, SamplePurpose::Latency, 0x12, 146, 0),
-            of(7, SamplePurpose::Latency, 0x12, 146, 1),
-            of(u64::MAX, SamplePurpose::Fsync, 9, u64::MAX, u64::MAX),
+            of(7, RandomSamplePurpose::ElectionTimeout, 1, 0, 0),
+            of(7, RandomSamplePurpose::Latency, 0x12, 146, 0),
+            of(7, RandomSamplePurpose::Latency, 0x12, 146, 1),
+            of(u64::MAX, RandomSamplePurpose::Fsync, 9, u64::MAX, u64::MAX),
         ];
         assert_eq!(
             draws,
@@ -190,7 +190,7 @@ mod tests {
     fn a_draw_stays_in_its_range_and_reaches_both_ends() {
         for shape in [DistributionShape::Uniform, DistributionShape::LongTail] {
             let values: Vec<u64> = (0..5000)
-                .map(|k| shape.within(sample(Seed(1), SamplePurpose::Latency, 3, 5, k), 10, 15))
+                .map(|k| shape.within(sample(Seed(1), RandomSamplePurpose::Latency, 3, 5, k), 10, 15))
                 .collect();
             assert_eq!((values.iter().min(), values.iter().max()), (Some(&10), Some(&15)), "{shape:?}");
         }
@@ -200,11 +200,12 @@ mod tests {
 
     #[test]
     fn one_in_ten_is_one_in_ten() {
-        let count =
-            (0..100_000).filter(|&k| happens(sample(Seed(3), SamplePurpose::Loss, 1, 2, k), 100_000)).count();
+        let count = (0..100_000)
+            .filter(|&k| happens(sample(Seed(3), RandomSamplePurpose::Loss, 1, 2, k), 100_000))
+            .count();
         assert!((9_700..10_300).contains(&count), "{count}");
-        assert!((0..1000).all(|k| !happens(sample(Seed(3), SamplePurpose::Loss, 1, 2, k), 0)));
-        assert!((0..1000).all(|k| happens(sample(Seed(3), SamplePurpose::Loss, 1, 2, k), 1_000_000)));
+        assert!((0..1000).all(|k| !happens(sample(Seed(3), RandomSamplePurpose::Loss, 1, 2, k), 0)));
+        assert!((0..1000).all(|k| happens(sample(Seed(3), RandomSamplePurpose::Loss, 1, 2, k), 1_000_000)));
     }
 
     #[test]
@@ -213,7 +214,7 @@ mod tests {
         for subject in 0..20 {
             for moment in 0..50 {
                 for k in 0..10 {
-                    assert!(seen.insert(sample(Seed(1), SamplePurpose::Latency, subject, moment, k)));
+                    assert!(seen.insert(sample(Seed(1), RandomSamplePurpose::Latency, subject, moment, k)));
                 }
             }
         }

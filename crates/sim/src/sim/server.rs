@@ -4,7 +4,7 @@ use super::disk::Disk;
 use super::event::{EventId, ServerSummary};
 use super::ids::ClientId;
 use super::network::Packet;
-use super::rng::{SamplePurpose, Seed, sample};
+use super::rng::{RandomSamplePurpose, Seed, sample};
 use crate::collections::Map;
 use crate::kv::{KvCommand, KvStore};
 use crate::raft::{Index, Message, Node, ReadId, ServerId, Term, Timer, WriteToken};
@@ -172,7 +172,7 @@ impl Server {
             Some((known, drawn)) if known == name => drawn,
             _ => {
                 let subject = u64::from(self.node.id().number());
-                let drawn = sample(seed, SamplePurpose::ElectionTimeout, subject, term.0, fired);
+                let drawn = sample(seed, RandomSamplePurpose::ElectionTimeout, subject, term.0, fired);
                 self.cached_sample = Some((name, drawn));
                 drawn
             }

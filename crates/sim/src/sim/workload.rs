@@ -1,10 +1,10 @@
 //! The workload of background clients, which send random requests at a fixed rate.
 
-use super::bounds::SPAN_US_MAX;
 use super::ids::ClientId;
 use super::options::is_off;
-use super::rng::{SamplePurpose, Seed, happens, sample, within};
-use crate::i18n::{LocalizedText, TextArgument, say};
+use super::range_checks::SPAN_US_MAX;
+use super::rng::{RandomSamplePurpose, Seed, happens, sample, within};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::Op;
 use crate::raft::ReadMode;
 use serde::{Deserialize, Serialize};
@@ -89,7 +89,7 @@ impl Workload {
                 Err(say!("cannot-so-many-clients", most = u64::from(BACKGROUND_MAX)))
             }
             Workload { every_us, .. } if !(EVERY_US_MIN..=SPAN_US_MAX).contains(every_us) => {
-                Err(say!("cannot-ask-so-often", every = TextArgument::Time(*every_us)))
+                Err(say!("cannot-ask-so-often", every = LocalizedTextArgument::Time(*every_us)))
             }
             Workload { keys, .. } if !(1..=KEYS_MAX).contains(keys) => {
                 Err(say!("cannot-so-many-keys", keys = u64::from(*keys), most = u64::from(KEYS_MAX)))
@@ -101,8 +101,8 @@ impl Workload {
     }
 
     /// Samples the operation for a client's request with this serial number.
-    pub(super) fn op(&self, seed: Seed, client: ClientId, serial: u32) -> Op {
-        let word = |k| sample(seed, SamplePurpose::Workload, u64::from(client.0), u64::from(serial), k);
+    pub(super) fn sample_operation(&self, seed: Seed, client: ClientId, serial: u32) -> Op {
+        let word = |k| sample(seed, RandomSamplePurpose::Workload, u64::from(client.0), u64::from(serial), k);
         let last = u64::from(self.keys.saturating_sub(1));
         let number = match self.hot_ppm {
             Some(hot_ppm) if last == 0 || happens(word(1), hot_ppm) => 0,

@@ -3,7 +3,7 @@
 
 use super::client::Client;
 use super::disk::Disk;
-use super::event::{Event, EventId, EventKind, ExecutedCommand, ServerChange, StepReport};
+use super::event::{Event, EventId, EventKind, ExecutedCommand, ServerStateChange, StepFactsForChecker};
 use super::fault_schedule::FaultSchedules;
 use super::ids::{ClientId, Endpoint, PacketName};
 use super::network::{Network, Packet};
@@ -18,7 +18,7 @@ use crate::raft::{
     DurableState, Effect, Guard, GuardObserver, Index, Input, Message, Node, RefusalReason, Role, RoleName,
     Rules, ServerId, ServerSet, Timer, TimerRange, Unobserved, WriteToken,
 };
-use event_queue::{DueEvent, DueKind, EventQueue};
+use event_queue::{NextEventCache, PendingEventKey, PendingEventKind};
 use guest::GuestDriver;
 use std::sync::Arc;
 
@@ -34,7 +34,7 @@ mod state_machine;
 pub trait WorldObserver: GuardObserver {
     /// Called after each step. `event` is built only if [`GuardObserver::watches`] is true. Its guards are empty,
     /// since the observer has already received them.
-    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>);
+    fn happened(&mut self, world: &World, step: &StepFactsForChecker, event: Option<Event>);
 
     /// Whether the observer needs [`Event::change`], which costs a copy of each state that a server passes
     /// through.
@@ -50,7 +50,13 @@ pub trait EventSink {
 
     /// Called after each step. The sink may take the rule checks out of `guards`, which is cleared
     /// afterwards.
-    fn hear(&mut self, world: &World, step: &StepReport, event: Option<Event>, guards: &mut Vec<Guard>);
+    fn hear(
+        &mut self,
+        world: &World,
+        step: &StepFactsForChecker,
+        event: Option<Event>,
+        guards: &mut Vec<Guard>,
+    );
 }
 
 impl EventSink for Unobserved {
@@ -58,7 +64,7 @@ impl EventSink for Unobserved {
         false
     }
 
-    fn hear(&mut self, _: &World, _: &StepReport, _: Option<Event>, _: &mut Vec<Guard>) {}
+    fn hear(&mut self, _: &World, _: &StepFactsForChecker, _: Option<Event>, _: &mut Vec<Guard>) {}
 }
 
 /// Adapts any [`EventSink`] to [`WorldObserver`]. The world's generic code is then compiled once for all sinks, at the
@@ -87,14 +93,14 @@ impl GuardObserver for DynEventSink<'_> {
 }
 
 impl WorldObserver for DynEventSink<'_> {
-    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
+    fn happened(&mut self, world: &World, step: &StepFactsForChecker, event: Option<Event>) {
         self.sink.hear(world, step, event, self.guards);
         self.guards.clear();
     }
 }
 
 impl WorldObserver for Unobserved {
-    fn happened(&mut self, _: &World, _: &StepReport, _: Option<Event>) {}
+    fn happened(&mut self, _: &World, _: &StepFactsForChecker, _: Option<Event>) {}
 }
 
 /// A simulated cluster: servers, disks, network, clients and virtual time.
@@ -113,7 +119,7 @@ pub struct World {
     guest_ids: ServerSet,
     guests: Option<Arc<dyn GuestDriver>>,
     is_black_box: bool,
-    event_queue: EventQueue,
+    event_queue: NextEventCache,
     network: Network,
     clients: Vec<Client>,
     schedules: FaultSchedules,
@@ -125,7 +131,7 @@ pub struct World {
     took_effect: Vec<ExecutedCommand>,
     /// The event being built. `None` if the observer wants no events.
     current_event: Option<Event>,
-    /// Whether the servers' cached summaries may be stale, because an event ran without a [`ServerChange`].
+    /// Whether the servers' cached summaries may be stale, because an event ran without a [`ServerStateChange`].
     summaries_stale: bool,
     /// The last applied command, encoded and decoded. The next server usually applies the same one.
     last_decoded: Option<(Arc<[u8]>, Arc<KvCommand>)>,
@@ -251,7 +257,7 @@ impl World {
     /// Returns the time of the next event, in microseconds. In manual mode, only disk writes count.
     #[must_use]
     pub fn next_us(&self) -> Option<u64> {
-        self.next_due().map(DueEvent::at_us)
+        self.next_due().map(PendingEventKey::at_us)
     }
 }
 
@@ -263,7 +269,7 @@ impl World {
     /// If [`Setup::check`] fails.
     #[must_use]
     pub fn new(setup: &Setup) -> World {
-        let (disk, commit) = setup.options.bootstrap.disk(setup.servers);
+        let (disk, commit) = setup.options.bootstrap.initial_disk(setup.servers);
         let disks = ServerId::first(setup.servers).map(|_| disk.clone()).collect();
         World::with_disks(setup, disks, |_, node| {
             (node.in_role(Role::Follower { leader: None }, commit), true)
@@ -293,7 +299,7 @@ impl World {
             guest_ids: ServerSet::EMPTY,
             is_black_box: false,
             guests: None,
-            event_queue: EventQueue::new(),
+            event_queue: NextEventCache::new(),
             clients: vec![Client::new(ClientId::PERSON, first), Client::new(ClientId::SECOND, first)],
             schedules: FaultSchedules::default(),
             workload: None,
@@ -367,22 +373,22 @@ impl World {
     }
 
     /// Advances the clock to a due event, and processes it.
-    fn process_due<W: WorldObserver>(&mut self, next: DueEvent, observer: &mut W) -> Option<EventId> {
+    fn process_due<W: WorldObserver>(&mut self, next: PendingEventKey, observer: &mut W) -> Option<EventId> {
         self.pass_to(next.at_us());
         self.at_instant += 1;
 
         match next.kind_and_slot() {
-            (DueKind::Write, slot) => self.finish_write(slot, observer),
-            (DueKind::Arrival, _) => self.arrive(observer),
-            (DueKind::Timer, slot) => {
+            (PendingEventKind::Write, slot) => self.finish_write(slot, observer),
+            (PendingEventKind::Arrival, _) => self.handle_arrival(observer),
+            (PendingEventKind::Timer, slot) => {
                 let (_, timer) = self.servers[slot].next_timer()?;
                 Some(self.fire(self.servers[slot].node.id(), timer, None, observer))
             }
             // Each client has two slots: an even one for its timeout, and an odd one for its next background
             // request.
-            (DueKind::Client, turn) if turn % 2 == 0 => self.wake(turn / 2, observer),
-            (DueKind::Client, turn) => Some(self.tick(turn / 2, observer)),
-            (DueKind::Schedule, _) => self.do_scheduled(observer),
+            (PendingEventKind::Client, turn) if turn % 2 == 0 => self.wake(turn / 2, observer),
+            (PendingEventKind::Client, turn) => Some(self.start_workload_request(turn / 2, observer)),
+            (PendingEventKind::Schedule, _) => self.do_scheduled(observer),
         }
     }
 
@@ -409,13 +415,13 @@ impl World {
     }
 
     #[inline]
-    fn next_due(&self) -> Option<DueEvent> {
+    fn next_due(&self) -> Option<PendingEventKey> {
         if self.manual {
             let slot = self
                 .servers
                 .iter()
                 .position(|server| server.is_active() && server.disk.next_done_us().is_some())?;
-            return Some(DueEvent::new(self.now_us, DueKind::Write, slot));
+            return Some(PendingEventKey::new(self.now_us, PendingEventKind::Write, slot));
         }
 
         debug_assert!(
@@ -424,9 +430,10 @@ impl World {
         );
 
         let arrives_us = self.network.next_arrival_us().unwrap_or(u64::MAX);
-        let arrival = DueEvent::new(arrives_us, DueKind::Arrival, 0);
-        let others = arrival.min(DueEvent::new(self.schedules.next_us(), DueKind::Schedule, 0));
-        let next = others.min(self.event_queue.first());
+        let arrival = PendingEventKey::new(arrives_us, PendingEventKind::Arrival, 0);
+        let others =
+            arrival.min(PendingEventKey::new(self.schedules.next_us(), PendingEventKind::Schedule, 0));
+        let next = others.min(self.event_queue.earliest());
 
         let next = if next.at_us() < self.now_us { self.next_overdue(others) } else { next };
         (!next.never_comes()).then_some(next)
@@ -435,10 +442,12 @@ impl World {
     /// Picks the next event when a resumed server has overdue ones. Overdue timers count as due now, so the
     /// messages that waited for the server come first.
     #[cold]
-    fn next_overdue(&self, others: DueEvent) -> DueEvent {
+    fn next_overdue(&self, others: PendingEventKey) -> PendingEventKey {
         let timer = event_queue::first_timer(&self.servers).not_before(self.now_us);
-        let next =
-            event_queue::first_write(&self.servers).min(self.event_queue.clients()).min(others).min(timer);
+        let next = event_queue::first_write(&self.servers)
+            .min(self.event_queue.earliest_of_clients())
+            .min(others)
+            .min(timer);
         next.not_before(self.now_us)
     }
 
@@ -496,7 +505,7 @@ impl World {
     }
 
     /// Handles the next arriving message: drops it, queues it for a paused server, or delivers it.
-    fn arrive<W: WorldObserver>(&mut self, observer: &mut W) -> Option<EventId> {
+    fn handle_arrival<W: WorldObserver>(&mut self, observer: &mut W) -> Option<EventId> {
         let Packet { name: PacketName { from, to, .. }, doomed, .. } = self.network.next_to_arrive()?;
         let receiver = to.server().map(|id| &self.servers[id.slot()]);
         let lost = if doomed.is_some() {
@@ -620,7 +629,7 @@ impl World {
     /// Updates a server's entry in the event queue, after one of its timers or writes has begun or ended.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn reschedule(&mut self, slot: usize) {
-        self.event_queue.put(slot, &self.servers[slot]);
+        self.event_queue.update_server(slot, &self.servers[slot]);
     }
 
     fn carry_out<W: WorldObserver>(
@@ -659,8 +668,8 @@ impl World {
                 server.put_timer(timer, None);
                 self.reschedule(id.slot());
             }
-            Effect::Apply(upto) => self.apply(id, upto, draft.id, observer),
-            Effect::Restore(snapshot) => self.restore(id, &snapshot, observer),
+            Effect::Apply(upto) => self.apply_committed(id, upto, draft.id, observer),
+            Effect::Restore(snapshot) => self.restore_snapshot(id, &snapshot, observer),
             Effect::TakeSnapshot => draft.snapshot_due = true,
             Effect::Accepted(index, term) => {
                 if let Some((client, serial)) = draft.request {
@@ -745,11 +754,11 @@ impl World {
     }
 
     /// Captures the server's state before an event.
-    fn state_before(&mut self, server: Option<ServerId>) -> Option<ServerChange> {
+    fn state_before(&mut self, server: Option<ServerId>) -> Option<ServerStateChange> {
         if std::mem::take(&mut self.summaries_stale) {
             self.servers.iter_mut().for_each(Server::clear_cached_summary);
         }
-        server.map(|id| ServerChange::none(self.servers[id.slot()].cached_summary()))
+        server.map(|id| ServerStateChange::unchanged(self.servers[id.slot()].cached_summary()))
     }
 
     fn new_draft(&mut self, server: Option<ServerId>) -> EventDraft {
@@ -774,7 +783,7 @@ impl World {
         let EventDraft { id, server, client, acted, log_from, reborn, .. } = *draft;
         let event = if observer.watches() { self.take_event(draft) } else { None };
         let took_effect = &self.took_effect[..];
-        let step = StepReport { event: id, server, client, acted, log_from, reborn, took_effect };
+        let step = StepFactsForChecker { event: id, server, client, acted, log_from, reborn, took_effect };
 
         observer.happened(self, &step, event);
         self.took_effect.clear();

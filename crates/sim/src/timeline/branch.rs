@@ -1,8 +1,8 @@
 //! A branch: one version of a run's history, with its recording and the results of replaying it.
 
 use super::checkpoints::Checkpoints;
-use super::document::{BranchData, Caption};
-use super::replay_status::{DigestVerifier, ReplayStatus, RunPosition};
+use super::replay_verification::{ReplayDigestVerifier, ReplayMatchStatus, RunPosition};
+use super::run_document::{BranchData, Caption};
 use super::{Recording, RecordingError, Run, RunTimestamp, SEMANTICS, TermHistory};
 use crate::i18n::say;
 use crate::sim::Digest;
@@ -39,7 +39,7 @@ pub struct Branch {
     /// The digest at `reached`.
     pub(super) digest: Digest,
     /// Checks the replay against the digests in the file or link.
-    pub(super) comparison: DigestVerifier,
+    pub(super) comparison: ReplayDigestVerifier,
     /// The position, in events, at which the user last left this branch.
     pub(super) left_at: u64,
     /// Whether the branch is deleted, and kept only for undo.
@@ -63,7 +63,7 @@ impl Branch {
             reached: RunTimestamp::default(),
             violations: 0,
             digest: run.digest(),
-            comparison: DigestVerifier::empty(),
+            comparison: ReplayDigestVerifier::empty(),
             left_at: 0,
             deleted: false,
             answered: None,
@@ -72,7 +72,7 @@ impl Branch {
     }
 
     /// Loads a branch from a document, without replaying it.
-    pub(super) fn read(id: BranchId, data: &BranchData) -> Result<Branch, RecordingError> {
+    pub(super) fn from_stored(id: BranchId, data: &BranchData) -> Result<Branch, RecordingError> {
         data.recording.check()?;
         let run = Run::from_start(&data.recording.setup, data.recording.start.clone())?;
         let named = !data.name.is_empty();
@@ -83,7 +83,7 @@ impl Branch {
         branch.fork = data.fork;
         branch.named = named;
         branch.captions = Arc::new(data.captions.clone());
-        branch.comparison = DigestVerifier::begin(data, &run);
+        branch.comparison = ReplayDigestVerifier::begin(data, &run);
         branch.left_at = u64::MAX;
         Ok(branch)
     }
@@ -150,7 +150,7 @@ impl Branch {
 
     /// Whether the branch replays as it was recorded.
     #[must_use]
-    pub fn replay_status(&self) -> ReplayStatus {
+    pub fn replay_status(&self) -> ReplayMatchStatus {
         self.comparison.status()
     }
 
@@ -169,7 +169,7 @@ impl Branch {
     }
 
     /// The next recorded action, after those that `run` has already done.
-    pub(super) fn pending(&self, run: &Run) -> Option<&super::TimedAction> {
+    pub(super) fn next_recorded_action(&self, run: &Run) -> Option<&super::TimedAction> {
         self.recording.actions.get(run.recording.actions.len())
     }
 
@@ -198,10 +198,12 @@ impl Branch {
 
     /// At the end of the recording, upgrades it to the current semantics if all its digests matched.
     fn adopt_if_identical(&mut self, run: &Run) {
-        if self.is_known() && run.world.events() == self.term_history.events() && self.pending(run).is_none()
+        if self.is_known()
+            && run.world.events() == self.term_history.events()
+            && self.next_recorded_action(run).is_none()
         {
             self.comparison.end(RunPosition::of(run));
-            if self.replay_status() == ReplayStatus::Own {
+            if self.replay_status() == ReplayMatchStatus::Own {
                 self.recording.semantics = SEMANTICS;
             }
         }

@@ -25,13 +25,13 @@ const LISTED_MAX: usize = 40;
 const ENTRIES_MAX: usize = 60;
 
 /// One value for each of the two compared runs.
-pub type PerRun<T> = [T; 2];
+pub type PerComparedRun<T> = [T; 2];
 
 /// A comparison of two runs in progress.
 #[derive(Clone, Debug)]
 pub struct RunComparer {
-    sides: PerRun<ComparedRun>,
-    parting: Option<FirstDifference>,
+    sides: PerComparedRun<ComparedRun>,
+    first_difference: Option<FirstRunDifference>,
     /// The event count at which the comparison stops.
     until: u64,
 }
@@ -51,28 +51,28 @@ struct ComparedRun {
 
 /// The point at which two runs diverge.
 #[derive(Clone, Debug)]
-pub struct FirstDifference {
+pub struct FirstRunDifference {
     /// How many events are the same in both.
     pub same: u64,
     /// The time of the last common event, in microseconds.
     pub same_until_us: u64,
     /// Each run's first differing event, or `None` if that run has ended.
-    pub first: PerRun<Option<Arc<Event>>>,
+    pub first: PerComparedRun<Option<Arc<Event>>>,
     /// Both runs right after that event, as context for describing it.
-    pub runs: PerRun<Run>,
+    pub runs: PerComparedRun<Run>,
 }
 
 /// The result of comparing two runs.
 #[derive(Clone, Debug)]
 pub struct RunComparison {
     /// Where the runs diverge, or `None` if all compared events are equal.
-    pub parting: Option<FirstDifference>,
+    pub parting: Option<FirstRunDifference>,
     /// The differences between the final states.
-    pub differences: Vec<FinalDifference>,
+    pub differences: Vec<FinalStateDifference>,
     /// Each run's history of terms and roles.
-    pub tapes: PerRun<TermHistory>,
+    pub tapes: PerComparedRun<TermHistory>,
     /// Each run's end time, in microseconds.
-    pub end_us: PerRun<u64>,
+    pub end_us: PerComparedRun<u64>,
     /// Whether either run continues beyond the last compared event.
     pub cut_short: bool,
 }
@@ -88,7 +88,7 @@ pub struct RoleAndTerm {
 
 /// How far a client's request has got.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum RequestProgress {
+pub enum ComparedRequestStatus {
     /// This run has no such request.
     NotAsked,
     /// The request is queued or awaits its answer.
@@ -99,24 +99,24 @@ pub enum RequestProgress {
 
 /// A difference between the final states of two runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum FinalDifference {
+pub enum FinalStateDifference {
     /// The runs' lengths, in microseconds and in events.
-    Length(PerRun<(u64, u64)>),
+    Length(PerComparedRun<(u64, u64)>),
     /// Who was elected in a term.
-    Leader(Term, PerRun<Option<ServerId>>),
+    Leader(Term, PerComparedRun<Option<ServerId>>),
     /// A server's role and term. `None` if a run lacks that server.
-    Server(ServerId, PerRun<Option<RoleAndTerm>>),
+    Server(ServerId, PerComparedRun<Option<RoleAndTerm>>),
     /// A server's log: the first differing index and, from there on, the first few terms and the number of
     /// entries.
-    Log(ServerId, Index, PerRun<(Vec<Term>, u64)>),
+    Log(ServerId, Index, PerComparedRun<(Vec<Term>, u64)>),
     /// commitIndex.
-    Commit(ServerId, PerRun<Index>),
+    Commit(ServerId, PerComparedRun<Index>),
     /// A key's value in the state machine that has applied the most entries.
-    Value(String, PerRun<Option<String>>),
+    Value(String, PerComparedRun<Option<String>>),
     /// What became of a request.
-    Request(ClientId, u32, Op, PerRun<RequestProgress>),
+    Request(ClientId, u32, Op, PerComparedRun<ComparedRequestStatus>),
     /// A violated property, with the time of the violation in microseconds.
-    Broken(Property, PerRun<Option<u64>>),
+    Broken(Property, PerComparedRun<Option<u64>>),
     /// The number of further differences of the preceding kind, which are not listed.
     More(usize),
 }
@@ -165,18 +165,18 @@ impl ComparedRun {
     }
 
     /// Returns the pending client requests, and those that ended since the comparison began.
-    fn requests(&self) -> Map<(ClientId, u32), (Op, RequestProgress)> {
+    fn requests(&self) -> Map<(ClientId, u32), (Op, ComparedRequestStatus)> {
         let over = self
             .finished
             .iter()
-            .map(|(&name, it)| (name, (it.op.clone(), RequestProgress::Over(it.outcome.clone()))));
+            .map(|(&name, it)| (name, (it.op.clone(), ComparedRequestStatus::Over(it.outcome.clone()))));
         let mut requests: Map<_, _> = Map::from_iter(over);
         for client in self.run.world.clients() {
             if let Some(call) = &client.call {
-                requests.insert((client.id, call.serial), (call.op.clone(), RequestProgress::Waits));
+                requests.insert((client.id, call.serial), (call.op.clone(), ComparedRequestStatus::Waits));
             }
             for (serial, request) in (client.serial + 1..).zip(&client.queue) {
-                requests.insert((client.id, serial), (request.op.clone(), RequestProgress::Waits));
+                requests.insert((client.id, serial), (request.op.clone(), ComparedRequestStatus::Waits));
             }
         }
         requests
@@ -188,7 +188,7 @@ impl RunComparer {
     ///
     /// # Errors
     /// If either recording is invalid.
-    pub fn new(recordings: PerRun<&Recording>) -> Result<RunComparer, RecordingError> {
+    pub fn new(recordings: PerComparedRun<&Recording>) -> Result<RunComparer, RecordingError> {
         let side = |recording: &Recording| {
             recording.check()?;
             let run = Run::from_start(&recording.setup, recording.start.clone())?;
@@ -200,21 +200,21 @@ impl RunComparer {
 
     /// Begins to compare two continuations of `run`. Each recording must begin with the run's actions so far.
     #[must_use]
-    pub fn onwards(run: &Run, recordings: PerRun<Recording>) -> RunComparer {
+    pub fn onwards(run: &Run, recordings: PerComparedRun<Recording>) -> RunComparer {
         let history = TermHistory::begin(run.world());
         RunComparer::of(recordings.map(|recording| ComparedRun::new(run.clone(), recording, history.clone())))
     }
 
     /// Begins to compare two branches from shortly before their fork. `None` if either does not exist.
     #[must_use]
-    pub fn branches(timeline: &Timeline, ids: PerRun<BranchId>) -> Option<RunComparer> {
+    pub fn branches(timeline: &Timeline, ids: PerComparedRun<BranchId>) -> Option<RunComparer> {
         let branches = [timeline.find_branch(ids[0])?, timeline.find_branch(ids[1])?];
         let shared = shared_events(&timeline.branches, branches);
         let before = |branch: &Branch| Arc::clone(branch.checkpoints.before_event(shared));
         let [one, other] = branches.map(before);
 
         // A checkpoint in the shared prefix is valid for both branches, so both start from the earlier one.
-        let begin: PerRun<Arc<Checkpoint>> = match (shared > 0, one.events() <= other.events()) {
+        let begin: PerComparedRun<Arc<Checkpoint>> = match (shared > 0, one.events() <= other.events()) {
             (false, _) => [one, other],
             (true, true) => [Arc::clone(&one), one],
             (true, false) => [Arc::clone(&other), other],
@@ -227,10 +227,11 @@ impl RunComparer {
         Some(RunComparer::of([side(branches[0], &begin[0]), side(branches[1], &begin[1])]))
     }
 
-    fn of(sides: PerRun<ComparedRun>) -> RunComparer {
+    fn of(sides: PerComparedRun<ComparedRun>) -> RunComparer {
         let from = sides[0].run.world.events();
         let alike = have_same_start(&sides);
-        let mut comparing = RunComparer { sides, parting: None, until: from.saturating_add(COMPARED_MAX) };
+        let mut comparing =
+            RunComparer { sides, first_difference: None, until: from.saturating_add(COMPARED_MAX) };
         if !alike {
             comparing.record_first_difference(0, 0);
         }
@@ -244,7 +245,7 @@ impl RunComparer {
                 return Some(self.result());
             }
 
-            match self.parting {
+            match self.first_difference {
                 None => self.step_together(),
                 Some(_) => self.sides.iter_mut().filter(|side| !side.over).for_each(|side| {
                     side.step();
@@ -274,14 +275,14 @@ impl RunComparer {
     fn record_first_difference(&mut self, same: u64, same_until_us: u64) {
         let first = self.sides.each_ref().map(|side| side.run.event(EventId(same)).cloned());
         let runs = self.sides.each_ref().map(|side| side.run.clone());
-        self.parting = Some(FirstDifference { same, same_until_us, first, runs });
+        self.first_difference = Some(FirstRunDifference { same, same_until_us, first, runs });
     }
 
     fn result(&self) -> RunComparison {
         let [one, other] = &self.sides;
         let differences = differences(one, other);
         RunComparison {
-            parting: self.parting.clone(),
+            parting: self.first_difference.clone(),
             differences,
             tapes: [one.history.clone(), other.history.clone()],
             end_us: [one.run.world.now_us(), other.run.world.now_us()],
@@ -291,7 +292,7 @@ impl RunComparer {
 }
 
 /// Returns how many events two branches share through their common ancestor.
-fn shared_events(all: &[Branch], branches: PerRun<&Branch>) -> u64 {
+fn shared_events(all: &[Branch], branches: PerComparedRun<&Branch>) -> u64 {
     let way = |branch: &Branch| {
         let (mut way, mut limit, mut origin) = (vec![(branch.id, u64::MAX)], u64::MAX, branch.origin());
         while let Some((parent, fork)) = origin.filter(|_| way.len() <= all.len()) {
@@ -310,25 +311,25 @@ fn shared_events(all: &[Branch], branches: PerRun<&Branch>) -> u64 {
 }
 
 /// Whether two runs start in the same state. If not, none of their events count as common.
-fn have_same_start([one, other]: &PerRun<ComparedRun>) -> bool {
+fn have_same_start([one, other]: &PerComparedRun<ComparedRun>) -> bool {
     one.run.digest() == other.run.digest()
         && one.run.world.events() == other.run.world.events()
         && one.recording.start.shorthand() == other.recording.start.shorthand()
         && one.recording.setup.servers == other.recording.setup.servers
 }
 
-fn differences(one: &ComparedRun, other: &ComparedRun) -> Vec<FinalDifference> {
+fn differences(one: &ComparedRun, other: &ComparedRun) -> Vec<FinalStateDifference> {
     let mut all = Vec::new();
     let length = [one, other].map(|side| (side.run.world.now_us(), side.run.world.events()));
     if length[0] != length[1] {
-        all.push(FinalDifference::Length(length));
+        all.push(FinalStateDifference::Length(length));
     }
 
     let leaders = [one, other].map(|side| Map::from_iter(side.run.checker().leaders()));
-    add(
+    add_differences(
         &mut all,
-        unequal(&leaders)
-            .map(|(term, two)| FinalDifference::Leader(term, two.map(Option::<&ServerId>::copied))),
+        differing_entries(&leaders)
+            .map(|(term, two)| FinalStateDifference::Leader(term, two.map(Option::<&ServerId>::copied))),
     );
 
     let ids = Set::from_iter(one.run.world.ids().chain(other.run.world.ids()));
@@ -336,58 +337,66 @@ fn differences(one: &ComparedRun, other: &ComparedRun) -> Vec<FinalDifference> {
         add_server_differences(id, [one, other].map(|side| side.run.world.server(id)), &mut all);
     }
 
-    let values = [one, other].map(values);
-    add(
+    let values = [one, other].map(most_applied_store);
+    add_differences(
         &mut all,
-        unequal(&values).map(|(key, two)| FinalDifference::Value(key, two.map(Option::<&String>::cloned))),
+        differing_entries(&values)
+            .map(|(key, two)| FinalStateDifference::Value(key, two.map(Option::<&String>::cloned))),
     );
 
     let requests = [one, other].map(ComparedRun::requests);
-    add(
+    add_differences(
         &mut all,
-        unequal(&requests).filter_map(|((client, serial), two)| {
+        differing_entries(&requests).filter_map(|((client, serial), two)| {
             let op = two.iter().flatten().next()?.0.clone();
-            let knows = two.map(|it| it.map_or(RequestProgress::NotAsked, |(_, knows)| knows.clone()));
-            Some(FinalDifference::Request(client, serial, op, knows))
+            let knows = two.map(|it| it.map_or(ComparedRequestStatus::NotAsked, |(_, knows)| knows.clone()));
+            Some(FinalStateDifference::Request(client, serial, op, knows))
         }),
     );
 
     let broken = [one, other]
         .map(|side| Map::from_iter(side.run.violations().iter().map(|it| (it.property, it.at_us))));
-    add(
+    add_differences(
         &mut all,
-        unequal(&broken)
-            .map(|(property, two)| FinalDifference::Broken(property, two.map(Option::<&u64>::copied))),
+        differing_entries(&broken)
+            .map(|(property, two)| FinalStateDifference::Broken(property, two.map(Option::<&u64>::copied))),
     );
     all
 }
 
 /// Returns the keys at which two maps differ, with both values.
-fn unequal<'a, K: Ord + Clone, V: PartialEq>(
-    maps: &'a PerRun<Map<K, V>>,
-) -> impl Iterator<Item = (K, PerRun<Option<&'a V>>)> {
+fn differing_entries<'a, K: Ord + Clone, V: PartialEq>(
+    maps: &'a PerComparedRun<Map<K, V>>,
+) -> impl Iterator<Item = (K, PerComparedRun<Option<&'a V>>)> {
     let keys = Set::from_iter(maps.iter().flat_map(Map::keys));
     let two = |key: &'a K| (key.clone(), [maps[0].get(key), maps[1].get(key)]);
     keys.into_iter().map(two).filter(|(_, [one, other])| one != other)
 }
 
 /// Adds up to [`LISTED_MAX`] differences of one kind, and a count of the rest.
-fn add(all: &mut Vec<FinalDifference>, mut some: impl Iterator<Item = FinalDifference>) {
+fn add_differences(
+    all: &mut Vec<FinalStateDifference>,
+    mut some: impl Iterator<Item = FinalStateDifference>,
+) {
     all.extend(some.by_ref().take(LISTED_MAX));
     let more = some.count();
     if more > 0 {
-        all.push(FinalDifference::More(more));
+        all.push(FinalStateDifference::More(more));
     }
 }
 
-fn add_server_differences(id: ServerId, two: PerRun<Option<&Server>>, all: &mut Vec<FinalDifference>) {
+fn add_server_differences(
+    id: ServerId,
+    two: PerComparedRun<Option<&Server>>,
+    all: &mut Vec<FinalStateDifference>,
+) {
     let is = |server: &Server| RoleAndTerm {
         role: server.up.then(|| server.node.role().name()),
         term: server.node.term(),
     };
     let both = two.map(|server| server.map(is));
     if both[0] != both[1] {
-        all.push(FinalDifference::Server(id, both));
+        all.push(FinalStateDifference::Server(id, both));
     }
 
     let [Some(one), Some(other)] = two else { return };
@@ -402,17 +411,17 @@ fn add_server_differences(id: ServerId, two: PerRun<Option<&Server>>, all: &mut 
             let terms = (from..=log.last_index().0).filter_map(|index| log.term_at(Index(index)));
             (terms.take(ENTRIES_MAX).collect(), (log.last_index().0 + 1).saturating_sub(from))
         };
-        all.push(FinalDifference::Log(id, Index(from), [rest(one), rest(other)]));
+        all.push(FinalStateDifference::Log(id, Index(from), [rest(one), rest(other)]));
     }
 
     let commit = [one.node.commit(), other.node.commit()];
     if commit[0] != commit[1] {
-        all.push(FinalDifference::Commit(id, commit));
+        all.push(FinalStateDifference::Commit(id, commit));
     }
 }
 
 /// Returns the contents of the state machine that has applied the most entries.
-fn values(side: &ComparedRun) -> Map<String, String> {
+fn most_applied_store(side: &ComparedRun) -> Map<String, String> {
     let furthest = side.run.world.servers().iter().max_by_key(|server| server.node.applied());
     let held = furthest.into_iter().flat_map(|server| server.store.iter());
     Map::from_iter(held.map(|(key, value)| (key.to_owned(), value.to_owned())))

@@ -2,8 +2,10 @@
 
 use crate::check::PropertyChecker;
 use crate::raft::Guard;
-use crate::sim::{Digest, Event, EventSink, StepReport, World};
-use crate::timeline::{PlaybackObserver, PlaybackResult, Recording, RecordingError, digest_event, play};
+use crate::sim::{Digest, Event, EventSink, StepFactsForChecker, World};
+use crate::timeline::{
+    Recording, RecordingError, StoppableReplayObserver, UntracedReplayResult, digest_event, play,
+};
 use std::collections::VecDeque;
 use std::io;
 use std::sync::Arc;
@@ -124,7 +126,7 @@ impl From<RecordingError> for EventReplayError {
 
 /// The final state of a replay.
 #[derive(Clone, Debug)]
-pub struct ReplaySummary {
+pub struct ReplayFinalState {
     /// The world at the end.
     pub world: World,
     /// The checker, with any violations that it found.
@@ -140,8 +142,8 @@ pub struct ReplaySummary {
 pub fn replay_into(
     recording: &Recording,
     listener: &mut dyn ReplayListener,
-) -> Result<ReplaySummary, EventReplayError> {
-    let played = play(recording, |world| ListenerSink {
+) -> Result<ReplayFinalState, EventReplayError> {
+    let played = play(recording, |world| ReplayListenerAdapter {
         result: listener.begin(recording, world),
         listener,
         checker: PropertyChecker::new(world),
@@ -149,14 +151,14 @@ pub fn replay_into(
         trace: VecDeque::new(),
     });
 
-    let PlaybackResult { world, watch, .. } = played?;
-    let ListenerSink { listener, checker, digest, result: went, .. } = watch;
+    let UntracedReplayResult { world, watch, .. } = played?;
+    let ReplayListenerAdapter { listener, checker, digest, result: went, .. } = watch;
     went.and_then(|()| listener.end(&world)).map_err(EventReplayError::Listener)?;
-    Ok(ReplaySummary { world, checker, digest })
+    Ok(ReplayFinalState { world, checker, digest })
 }
 
 /// Checks and hashes each event, and forwards it to a listener.
-struct ListenerSink<'a> {
+struct ReplayListenerAdapter<'a> {
     listener: &'a mut dyn ReplayListener,
     checker: PropertyChecker,
     digest: Digest,
@@ -165,12 +167,18 @@ struct ListenerSink<'a> {
     result: io::Result<()>,
 }
 
-impl EventSink for ListenerSink<'_> {
+impl EventSink for ReplayListenerAdapter<'_> {
     fn watches(&self) -> bool {
         true
     }
 
-    fn hear(&mut self, world: &World, step: &StepReport, event: Option<Event>, guards: &mut Vec<Guard>) {
+    fn hear(
+        &mut self,
+        world: &World,
+        step: &StepFactsForChecker,
+        event: Option<Event>,
+        guards: &mut Vec<Guard>,
+    ) {
         self.checker.check_step(world, step);
         let Some(mut event) = event.map(Arc::new) else { return };
         digest_event(&mut self.digest, &event);
@@ -195,7 +203,7 @@ impl EventSink for ListenerSink<'_> {
     }
 }
 
-impl PlaybackObserver for ListenerSink<'_> {
+impl StoppableReplayObserver for ReplayListenerAdapter<'_> {
     fn has_seen_enough(&mut self) -> bool {
         self.result.is_err()
     }

@@ -36,24 +36,26 @@ const LEVEL: u8 = 9;
 
 /// Why a run does not fit into a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LinkTooLong {
+pub enum ShareLinkTooLong {
     /// The link would have this many characters.
     Characters(usize),
     /// The run has this many bytes before compression.
     Bytes(usize),
 }
 
-impl fmt::Display for LinkTooLong {
+impl fmt::Display for ShareLinkTooLong {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
-            LinkTooLong::Characters(count) => say!("error-link-would-be-too-long", count, most = LINK_MAX),
-            LinkTooLong::Bytes(count) => say!("error-link-of-too-much", count, most = LINK_JSON_MAX),
+            ShareLinkTooLong::Characters(count) => {
+                say!("error-link-would-be-too-long", count, most = LINK_MAX)
+            }
+            ShareLinkTooLong::Bytes(count) => say!("error-link-of-too-much", count, most = LINK_JSON_MAX),
         }
         .fmt(f)
     }
 }
 
-impl std::error::Error for LinkTooLong {}
+impl std::error::Error for ShareLinkTooLong {}
 
 /// Why a link can't be opened. Its text says what was wrong and what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -153,7 +155,7 @@ fn decode_payload(version: &str, rest: &str) -> Result<String, LinkError> {
 
     // Ignore punctuation copied from the surrounding text, such as a bracket or a full stop.
     let letters = letters.trim_end_matches(|c| !is_base64url(c));
-    let bytes = decode(letters).map_err(|why| match why {
+    let bytes = decode_base64url(letters).map_err(|why| match why {
         LinkError::Foreign(character, place) => LinkError::Foreign(character, prefix_len + 1 + place),
         why => why,
     })?;
@@ -175,7 +177,7 @@ fn encode(bytes: &[u8]) -> String {
 }
 
 /// Decodes unpadded base64url.
-fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
+fn decode_base64url(text: &str) -> Result<Vec<u8>, LinkError> {
     // The library reports bytes, but the user needs the first wrong character.
     if let Some((position, character)) = (1..).zip(text.chars()).find(|&(_, c)| !is_base64url(c)) {
         return Err(LinkError::Foreign(character, position));
@@ -189,7 +191,7 @@ fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
 ///
 /// # Errors
 /// If the link would be too long.
-pub(super) fn pack(json: &str) -> Result<String, LinkTooLong> {
+pub(super) fn pack(json: &str) -> Result<String, ShareLinkTooLong> {
     link_of(&compress_to_vec_zlib(json.as_bytes(), LEVEL))
 }
 
@@ -197,7 +199,7 @@ pub(super) fn pack(json: &str) -> Result<String, LinkTooLong> {
 ///
 /// # Errors
 /// If the link would be too long.
-pub fn link_of(packed: &[u8]) -> Result<String, LinkTooLong> {
+pub fn link_of(packed: &[u8]) -> Result<String, ShareLinkTooLong> {
     format_link(RUN, packed)
 }
 
@@ -205,7 +207,7 @@ pub fn link_of(packed: &[u8]) -> Result<String, LinkTooLong> {
 ///
 /// # Errors
 /// If the link would be too long.
-pub fn link_of_lesson(packed: &[u8]) -> Result<String, LinkTooLong> {
+pub fn link_of_lesson(packed: &[u8]) -> Result<String, ShareLinkTooLong> {
     format_link(LESSON, packed)
 }
 
@@ -214,13 +216,13 @@ pub fn link_of_lesson(packed: &[u8]) -> Result<String, LinkTooLong> {
 /// # Errors
 /// If the link would be too long.
 #[doc(hidden)]
-pub fn link_of_code(packed: &[u8]) -> Result<String, LinkTooLong> {
+pub fn link_of_code(packed: &[u8]) -> Result<String, ShareLinkTooLong> {
     format_link(CODE, packed)
 }
 
-fn format_link(letter: char, packed: &[u8]) -> Result<String, LinkTooLong> {
+fn format_link(letter: char, packed: &[u8]) -> Result<String, ShareLinkTooLong> {
     let link = format!("{letter}{LINK}.{}", encode(packed));
-    if link.len() > LINK_MAX { Err(LinkTooLong::Characters(link.len())) } else { Ok(link) }
+    if link.len() > LINK_MAX { Err(ShareLinkTooLong::Characters(link.len())) } else { Ok(link) }
 }
 
 #[cfg(test)]
@@ -233,10 +235,10 @@ mod tests {
             [("", ""), ("f", "Zg"), ("fo", "Zm8"), ("foo", "Zm9v"), ("foob", "Zm9vYg"), ("fooba", "Zm9vYmE")];
         for (text, letters) in table {
             assert_eq!(encode(text.as_bytes()), letters);
-            assert_eq!(decode(letters).unwrap(), text.as_bytes());
+            assert_eq!(decode_base64url(letters).unwrap(), text.as_bytes());
         }
         let all: Vec<u8> = (0..=255).collect();
-        assert_eq!(decode(&encode(&all)).unwrap(), all);
+        assert_eq!(decode_base64url(&encode(&all)).unwrap(), all);
         assert!(encode(&[0xfb, 0xff, 0xbf]) == "-_-_");
     }
 
@@ -244,11 +246,11 @@ mod tests {
     fn letters_that_nothing_writes_are_not_read() {
         // Too few for a byte; bits that mean nothing; padding; another alphabet.
         for text in ["Z", "Zm9vY", "Zh", "Zm9"] {
-            assert_eq!(decode(text), Err(LinkError::CutOff), "{text}");
+            assert_eq!(decode_base64url(text), Err(LinkError::CutOff), "{text}");
         }
         for (text, character, place) in [("Zg==", '=', 3), ("+/", '+', 1), ("Zm 8", ' ', 3), ("Zmé", 'é', 3)]
         {
-            assert_eq!(decode(text), Err(LinkError::Foreign(character, place)), "{text}");
+            assert_eq!(decode_base64url(text), Err(LinkError::Foreign(character, place)), "{text}");
         }
     }
 }

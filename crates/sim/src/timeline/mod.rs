@@ -4,48 +4,48 @@
 //! **A run is a replay of its recording, and of nothing else.** The trace is a cache of what the replay
 //! would show.
 
+mod action_journal;
 mod bounded_list;
 mod branch;
-mod branch_list;
+mod branch_management;
 mod checkpoints;
 pub mod compare;
 mod digest;
-mod document;
 #[doc(hidden)]
 pub mod event_replay;
-#[doc(hidden)]
-pub mod guest_answers;
-mod journal;
+mod guest_lookahead;
 pub mod link;
-mod live_guests;
 mod navigation;
-mod playback;
+#[doc(hidden)]
+pub mod recorded_guest_steps;
 mod recording;
 mod replay_cursor;
-mod replay_status;
-pub mod run_list;
+mod replay_verification;
+mod run_document;
+pub mod saved_run_list;
 mod state_dump;
 pub mod term_history;
 mod time_series;
 mod undo;
+mod untraced_replay;
 
+pub use action_journal::{ActionJournal, JournalPlaybackPosition};
 pub use branch::{Branch, BranchId};
 pub use digest::digest_event;
-pub use document::{
-    BRANCHES_MAX, BranchData, CAPTION_MAX, CAPTIONS_MAX, Caption, DOCUMENT, DOCUMENT_ACTIONS_MAX, DigestMark,
-    DocumentError, InitialPlayback, MARKS_MAX, NAME_MAX, RunDocument,
-};
-pub use journal::{ActionJournal, JournalPosition};
-pub use playback::{PlaybackObserver, PlaybackResult, moment, play};
 pub use recording::{
     ACTIONS_MAX, FORMAT, RUN_US_MAX, Recording, RecordingError, RunTimestamp, SEMANTICS, StartState,
     TEXT_MAX, TimedAction,
 };
+pub use run_document::{
+    BRANCHES_MAX, BranchData, CAPTION_MAX, CAPTIONS_MAX, Caption, DOCUMENT, DOCUMENT_ACTIONS_MAX, DigestMark,
+    DocumentError, InitialPlayback, MARKS_MAX, NAME_MAX, RunDocument,
+};
+pub use untraced_replay::{StoppableReplayObserver, UntracedReplayResult, moment, play};
 
 pub use crate::spelling::JsonParseError;
-pub use navigation::{JumpTarget, SeekTarget, Timeline};
+pub use navigation::{JumpEventKind, SeekTarget, Timeline};
 pub use replay_cursor::ReplayCursor;
-pub use replay_status::{Divergence, ReplayStatus, RunPosition};
+pub use replay_verification::{ReplayDivergenceRange, ReplayMatchStatus, RunPosition};
 pub use state_dump::{ClientDump, LogEntryDump, MessageDump, RunStateDump, ServerDump};
 pub use term_history::TermHistory;
 pub use time_series::{SeriesPoint, TimeSeries};
@@ -55,8 +55,8 @@ use checkpoints::Checkpoint;
 use crate::check::{PropertyChecker, Violation};
 use crate::raft::Guard;
 use crate::sim::{
-    Action, ActionRefusal, Digest, DynEventSink, Event, EventId, EventSink, GuardList, Setup, StepReport,
-    World,
+    Action, ActionRefusal, Digest, DynEventSink, Event, EventId, EventSink, GuardList, Setup,
+    StepFactsForChecker, World,
 };
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -139,7 +139,7 @@ struct GuardListCache([GuardList; CACHED_GUARD_LISTS]);
 
 impl GuardListCache {
     /// Returns a shared copy of `guards`, and moves it to the front of the cache.
-    fn share(&mut self, guards: &[Guard]) -> GuardList {
+    fn intern(&mut self, guards: &[Guard]) -> GuardList {
         let oldest = self.0.len() - 1;
         let index = self.0.iter().position(|known| **known == *guards).unwrap_or_else(|| {
             self.0[oldest] = guards.into();
@@ -158,7 +158,13 @@ impl EventSink for RunObserver {
         true
     }
 
-    fn hear(&mut self, world: &World, step: &StepReport, mut event: Option<Event>, guards: &mut Vec<Guard>) {
+    fn hear(
+        &mut self,
+        world: &World,
+        step: &StepFactsForChecker,
+        mut event: Option<Event>,
+        guards: &mut Vec<Guard>,
+    ) {
         self.checker.check_step(world, step);
         let Some(new) = &mut event else { return };
         digest_event(&mut self.digest, new);
@@ -169,7 +175,7 @@ impl EventSink for RunObserver {
         }
 
         if !guards.is_empty() {
-            new.guards = self.guard_lists.share(guards);
+            new.guards = self.guard_lists.intern(guards);
         }
 
         if let Some(mut evicted) = oldest
@@ -251,7 +257,7 @@ impl Run {
 
     /// Whether an event is due before `moment`.
     fn happens_before(&mut self, moment: RunTimestamp) -> bool {
-        playback::happens_before(&mut self.world, moment)
+        untraced_replay::happens_before(&mut self.world, moment)
     }
 
     /// Keeps only the last `keep` events, or none. The digest and the checks are not touched.
@@ -349,7 +355,7 @@ impl Run {
         let Checkpoint { mut world, checker, digest, actions } = checkpoint.clone();
 
         // The recording may hold guests' steps that arrived after the checkpoint was taken.
-        if let Some(answers) = guest_answers::of(&recording.start) {
+        if let Some(answers) = recorded_guest_steps::from_start_state(&recording.start) {
             world.attach_guests(world.guest_ids(), Arc::new(answers));
         }
 

@@ -5,9 +5,9 @@
 
 use super::branch::{Branch, BranchId, default_name};
 use super::checkpoints::{Checkpoint, Checkpoints};
-use super::document::RunDocument;
-use super::replay_status::DigestVerifier;
-use super::term_history::MarkClass;
+use super::replay_verification::ReplayDigestVerifier;
+use super::run_document::RunDocument;
+use super::term_history::NotableEventKind;
 use super::undo::BranchUndo;
 use super::{Recording, RecordingError, Run, RunDriver, RunTimestamp, StartState, TRACE_MAX, TermHistory};
 use crate::sim::{Action, ActionRefusal, Event, EventId, EventKind, Setup};
@@ -46,7 +46,7 @@ pub enum SeekTarget {
 
 /// A kind of event to jump to, forwards or backwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum JumpTarget {
+pub enum JumpEventKind {
     /// Any event.
     Event,
     /// A message that arrives.
@@ -168,7 +168,7 @@ impl Timeline {
     #[must_use]
     pub fn is_at_end(&self) -> bool {
         let branch = self.branch();
-        branch.pending(&self.run).is_none()
+        branch.next_recorded_action(&self.run).is_none()
             && self.run.world.events() == branch.events_known()
             && branch.is_known()
     }
@@ -343,7 +343,7 @@ impl Timeline {
 
     /// Whether a recorded action is left, or an event is due before `end`.
     fn has_remaining_events(&mut self, end: RunTimestamp) -> bool {
-        self.branch().pending(&self.run).is_some() || self.run.happens_before(end)
+        self.branch().next_recorded_action(&self.run).is_some() || self.run.happens_before(end)
     }
 
     /// Advances the clock from the last event to the target's time.
@@ -376,7 +376,7 @@ impl Timeline {
 
 /// Processes the branch's next event or recorded action, up to `until`. Returns false if there is none.
 fn step(run: &mut Run, branch: &Branch, until: RunTimestamp) -> bool {
-    let pending = branch.pending(run);
+    let pending = branch.next_recorded_action(run);
     let limit = pending.map_or(until, |stamped| stamped.when.min(until));
     if run.step_before(limit).is_some() {
         return true;
@@ -439,7 +439,7 @@ impl RunDriver for Timeline {
         }
 
         if self.must_defer(&action) {
-            return Ok(self.defer(action));
+            return Ok(self.defer_action(action));
         }
 
         let result = self.run.act(action);
@@ -460,7 +460,7 @@ impl RunDriver for Timeline {
 impl Timeline {
     /// Returns the time of the next event or recorded action, in microseconds.
     fn due_us(&mut self) -> Option<u64> {
-        let pending = self.branch().pending(&self.run).map(|stamped| stamped.when);
+        let pending = self.branch().next_recorded_action(&self.run).map(|stamped| stamped.when);
         match pending {
             Some(when) if !self.run.happens_before(when) => Some(when.at_us),
             _ => self.run.next_us(),
@@ -513,13 +513,13 @@ impl Timeline {
             reached: self.run.stamp(),
             violations: self.run.violations().len(),
             digest: self.run.digest(),
-            comparison: DigestVerifier::empty(),
+            comparison: ReplayDigestVerifier::empty(),
             left_at: events,
             deleted: false,
             answered: Some(events),
         };
 
-        self.leave();
+        self.leave_branch();
         self.later.clear();
         self.branches.push(child);
         self.current = id;
@@ -531,19 +531,19 @@ impl Timeline {
 impl Timeline {
     /// Jumps to the next or previous event of a kind, searching at most `budget` events. A forward search may
     /// extend the run. Returns whether one was found; a failed backward search does not move.
-    pub fn go_to(&mut self, what: JumpTarget, forward: bool, budget: u64) -> bool {
+    pub fn go_to(&mut self, what: JumpEventKind, forward: bool, budget: u64) -> bool {
         match (what, forward) {
-            (JumpTarget::Event, true) => self.step(),
-            (JumpTarget::Event, false) => self.step_back(),
-            (JumpTarget::Message, _) => self.go_to_event(is_delivery, forward, budget),
-            (JumpTarget::Refusal, _) => {
+            (JumpEventKind::Event, true) => self.step(),
+            (JumpEventKind::Event, false) => self.step_back(),
+            (JumpEventKind::Message, _) => self.go_to_event(is_delivery, forward, budget),
+            (JumpEventKind::Refusal, _) => {
                 self.go_to_event(|event| event.refused_request().is_some(), forward, budget)
             }
-            (JumpTarget::Action, _) => self.go_to_mark(MarkClass::Action, forward, budget),
-            (JumpTarget::Commit, _) => self.go_to_mark(MarkClass::Commit, forward, budget),
-            (JumpTarget::Leader, _) => self.go_to_mark(MarkClass::Leader, forward, budget),
-            (JumpTarget::Deletion, _) => self.go_to_mark(MarkClass::Deleted, forward, budget),
-            (JumpTarget::Violation, _) => self.go_to_mark(MarkClass::Violation, forward, budget),
+            (JumpEventKind::Action, _) => self.go_to_mark(NotableEventKind::Action, forward, budget),
+            (JumpEventKind::Commit, _) => self.go_to_mark(NotableEventKind::Commit, forward, budget),
+            (JumpEventKind::Leader, _) => self.go_to_mark(NotableEventKind::Leader, forward, budget),
+            (JumpEventKind::Deletion, _) => self.go_to_mark(NotableEventKind::Deleted, forward, budget),
+            (JumpEventKind::Violation, _) => self.go_to_mark(NotableEventKind::Violation, forward, budget),
         }
     }
 
@@ -558,7 +558,7 @@ impl Timeline {
         }
     }
 
-    fn go_to_mark(&mut self, class: MarkClass, forward: bool, budget: u64) -> bool {
+    fn go_to_mark(&mut self, class: NotableEventKind, forward: bool, budget: u64) -> bool {
         let events = self.run.world.events();
         let found = self.term_history().find(class, events, forward).map(|mark| mark.after);
         match found {
@@ -590,7 +590,7 @@ impl Timeline {
     /// Returns the event count just before the latest action up to the current moment.
     #[must_use]
     pub fn before_last_action(&self) -> Option<u64> {
-        let done = self.term_history().find(MarkClass::Action, self.run.world.events() + 1, false)?;
+        let done = self.term_history().find(NotableEventKind::Action, self.run.world.events() + 1, false)?;
         Some(done.after - 1)
     }
 

@@ -13,7 +13,7 @@ pub const FORMAT: u32 = 1;
 /// The format of a recording that holds the answers of guests. Earlier releases refuse it.
 const FORMAT_WITH_GUESTS: u32 = 2;
 /// The version of the simulator's behaviour. It increases whenever the same recording would replay
-/// differently. Older recordings run with the current behaviour, and [`super::ReplayStatus`] says whether they
+/// differently. Older recordings run with the current behaviour, and [`super::ReplayMatchStatus`] says whether they
 /// diverge.
 pub const SEMANTICS: u32 = 2;
 /// The most actions in a recording.
@@ -126,7 +126,11 @@ impl RecordingError {
             RecordingError::Setup(why) => say!("error-recording-setup", why = why.clone()),
             RecordingError::Start(why) => say!("error-recording-start", why = why.as_str()),
             RecordingError::RunsTooLong(us) => {
-                say!("error-recording-runs-too-long", time = seconds(*us), most = seconds(RUN_US_MAX))
+                say!(
+                    "error-recording-runs-too-long",
+                    time = format_exact_seconds(*us),
+                    most = format_exact_seconds(RUN_US_MAX)
+                )
             }
             RecordingError::OutOfOrder(number) => say!("error-recording-out-of-order", number = *number),
             RecordingError::TooManyEvents(events) => {
@@ -143,7 +147,7 @@ impl fmt::Display for RecordingError {
 }
 
 /// Formats a time in seconds without rounding, so that a value just above a limit does not look equal to it.
-fn seconds(us: u64) -> LocalizedText {
+fn format_exact_seconds(us: u64) -> LocalizedText {
     let text = format!("{}.{:06}", us / 1_000_000, us % 1_000_000);
     say!("time-s", number = text.trim_end_matches('0').trim_end_matches('.'))
 }

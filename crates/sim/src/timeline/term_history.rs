@@ -9,14 +9,16 @@
 use super::time_series::{SeriesPoint, TimeSeries};
 use crate::check::{Property, Violation};
 use crate::raft::{Configuration, Index, MAX_SERVERS, RoleName, ServerId, ServerSet, Term};
-use crate::sim::{Action, ClientId, Event, EventKind, RequestOutcome, ServerChange, ServerSummary, World};
+use crate::sim::{
+    Action, ClientId, Event, EventKind, RequestOutcome, ServerStateChange, ServerSummary, World,
+};
 
 #[doc(hidden)]
 pub use crate::compat::timeline_term_history::*;
 
 /// Whether a server is running, paused or down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ProcessStatus {
+pub enum ServerProcessStatus {
     /// The server is running.
     Up,
     /// The server is paused.
@@ -29,9 +31,9 @@ pub enum ProcessStatus {
 
 /// A server's status, role and term. For a crashed server, the role and term are those it would restart with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct ServerLaneState {
+pub struct ServerStatusRoleTerm {
     /// Whether the server is running.
-    pub life: ProcessStatus,
+    pub life: ServerProcessStatus,
     /// The server's role.
     pub role: RoleName,
     /// currentTerm.
@@ -40,7 +42,7 @@ pub struct ServerLaneState {
 
 /// A notable event in the term history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MarkKind {
+pub enum NotableEvent {
     /// A server was elected.
     Leader {
         /// The new leader.
@@ -102,56 +104,56 @@ pub enum MarkKind {
 }
 
 /// A notable event, with its position in the run.
-pub type HistoryMark = SeriesPoint<MarkKind>;
+pub type TimedNotableEvent = SeriesPoint<NotableEvent>;
 
-/// The variants of [`MarkKind`], without their data.
+/// The variants of [`NotableEvent`], without their data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum MarkClass {
-    /// See [`MarkKind::Leader`].
+pub enum NotableEventKind {
+    /// See [`NotableEvent::Leader`].
     Leader,
-    /// See [`MarkKind::Commit`].
+    /// See [`NotableEvent::Commit`].
     Commit,
-    /// See [`MarkKind::Action`].
+    /// See [`NotableEvent::Action`].
     Action,
-    /// See [`MarkKind::Violation`].
+    /// See [`NotableEvent::Violation`].
     Violation,
-    /// See [`MarkKind::Snapshot`].
+    /// See [`NotableEvent::Snapshot`].
     Snapshot,
-    /// See [`MarkKind::Deleted`].
+    /// See [`NotableEvent::Deleted`].
     Deleted,
-    /// See [`MarkKind::Unserved`].
+    /// See [`NotableEvent::Unserved`].
     Unserved,
-    /// See [`MarkKind::Scheduled`].
+    /// See [`NotableEvent::Scheduled`].
     Scheduled,
 }
 
-impl MarkClass {
+impl NotableEventKind {
     /// All classes.
-    pub const ALL: [MarkClass; 8] = [
-        MarkClass::Leader,
-        MarkClass::Commit,
-        MarkClass::Action,
-        MarkClass::Violation,
-        MarkClass::Snapshot,
-        MarkClass::Deleted,
-        MarkClass::Unserved,
-        MarkClass::Scheduled,
+    pub const ALL: [NotableEventKind; 8] = [
+        NotableEventKind::Leader,
+        NotableEventKind::Commit,
+        NotableEventKind::Action,
+        NotableEventKind::Violation,
+        NotableEventKind::Snapshot,
+        NotableEventKind::Deleted,
+        NotableEventKind::Unserved,
+        NotableEventKind::Scheduled,
     ];
 }
 
-impl MarkKind {
+impl NotableEvent {
     /// Returns the variant without its data.
     #[must_use]
-    pub fn class(self) -> MarkClass {
+    pub fn class(self) -> NotableEventKind {
         match self {
-            MarkKind::Leader { .. } => MarkClass::Leader,
-            MarkKind::Commit { .. } => MarkClass::Commit,
-            MarkKind::Action { .. } => MarkClass::Action,
-            MarkKind::Scheduled { .. } => MarkClass::Scheduled,
-            MarkKind::Violation { .. } => MarkClass::Violation,
-            MarkKind::Snapshot { .. } => MarkClass::Snapshot,
-            MarkKind::Deleted { .. } => MarkClass::Deleted,
-            MarkKind::Unserved { .. } => MarkClass::Unserved,
+            NotableEvent::Leader { .. } => NotableEventKind::Leader,
+            NotableEvent::Commit { .. } => NotableEventKind::Commit,
+            NotableEvent::Action { .. } => NotableEventKind::Action,
+            NotableEvent::Scheduled { .. } => NotableEventKind::Scheduled,
+            NotableEvent::Violation { .. } => NotableEventKind::Violation,
+            NotableEvent::Snapshot { .. } => NotableEventKind::Snapshot,
+            NotableEvent::Deleted { .. } => NotableEventKind::Deleted,
+            NotableEvent::Unserved { .. } => NotableEventKind::Unserved,
         }
     }
 
@@ -159,20 +161,20 @@ impl MarkKind {
     #[must_use]
     pub fn server(self) -> Option<ServerId> {
         match self {
-            MarkKind::Leader { server, .. }
-            | MarkKind::Commit { server, .. }
-            | MarkKind::Snapshot { server, .. }
-            | MarkKind::Deleted { server, .. } => Some(server),
-            MarkKind::Action { server, .. }
-            | MarkKind::Violation { server, .. }
-            | MarkKind::Scheduled { server, .. } => server,
-            MarkKind::Unserved { .. } => None,
+            NotableEvent::Leader { server, .. }
+            | NotableEvent::Commit { server, .. }
+            | NotableEvent::Snapshot { server, .. }
+            | NotableEvent::Deleted { server, .. } => Some(server),
+            NotableEvent::Action { server, .. }
+            | NotableEvent::Violation { server, .. }
+            | NotableEvent::Scheduled { server, .. } => server,
+            NotableEvent::Unserved { .. } => None,
         }
     }
 }
 
 /// The cut links: for each sender ([`ServerId::slot`]), the servers that it cannot reach.
-pub type RecordedCuts = [ServerSet; MAX_SERVERS as usize];
+pub type RecordedCutLinks = [ServerSet; MAX_SERVERS as usize];
 
 /// The configuration that a leader uses, with the leader's term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -190,10 +192,10 @@ pub struct TermHistory {
     is_black_box: bool,
     /// The highest commitIndex at the start of the run.
     committed: Index,
-    lanes: Vec<TimeSeries<ServerLaneState>>,
-    cuts: TimeSeries<RecordedCuts>,
+    lanes: Vec<TimeSeries<ServerStatusRoleTerm>>,
+    cuts: TimeSeries<RecordedCutLinks>,
     configurations: TimeSeries<LeaderConfiguration>,
-    marks: [TimeSeries<MarkKind>; MarkClass::ALL.len()],
+    marks: [TimeSeries<NotableEvent>; NotableEventKind::ALL.len()],
 }
 
 // Queries.
@@ -214,13 +216,13 @@ impl TermHistory {
     /// Each server's status, role and term over time, S1 first. The series of a server that joined later
     /// begins at its boot.
     #[must_use]
-    pub fn lanes(&self) -> &[TimeSeries<ServerLaneState>] {
+    pub fn lanes(&self) -> &[TimeSeries<ServerStatusRoleTerm>] {
         &self.lanes
     }
 
     /// The cut links over time. No link is cut before the first point.
     #[must_use]
-    pub fn cuts(&self) -> &TimeSeries<RecordedCuts> {
+    pub fn cuts(&self) -> &TimeSeries<RecordedCutLinks> {
         &self.cuts
     }
 
@@ -233,14 +235,14 @@ impl TermHistory {
 
     /// The marks of one class.
     #[must_use]
-    pub fn marks(&self, class: MarkClass) -> &TimeSeries<MarkKind> {
+    pub fn marks(&self, class: NotableEventKind) -> &TimeSeries<NotableEvent> {
         &self.marks[class as usize]
     }
 
     /// Returns the first mark of a class after `events` events if `forward`, and otherwise the last one
     /// before.
     #[must_use]
-    pub fn find(&self, class: MarkClass, events: u64, forward: bool) -> Option<&HistoryMark> {
+    pub fn find(&self, class: NotableEventKind, events: u64, forward: bool) -> Option<&TimedNotableEvent> {
         let marks = self.marks(class);
         if forward {
             marks.get(marks.count_while(|mark| mark.after <= events))
@@ -322,12 +324,12 @@ impl TermHistory {
         }
 
         if let EventKind::Acted { action, refused } = &event.what {
-            let server = event.server.or_else(|| target(action));
+            let server = event.server.or_else(|| action_target_server(action));
             self.mark(
                 event.at_us,
                 match event.is_scheduled() {
-                    true => MarkKind::Scheduled { server, refused: refused.is_some() },
-                    false => MarkKind::Action { server, refused: refused.is_some() },
+                    true => NotableEvent::Scheduled { server, refused: refused.is_some() },
+                    false => NotableEvent::Action { server, refused: refused.is_some() },
                 },
             );
         }
@@ -340,7 +342,7 @@ impl TermHistory {
             && !matches!(finished.outcome, RequestOutcome::Done(_))
         {
             let failed = finished.outcome == RequestOutcome::Failed;
-            let kind = MarkKind::Unserved { client: finished.client, serial: finished.serial, failed };
+            let kind = NotableEvent::Unserved { client: finished.client, serial: finished.serial, failed };
             self.mark(event.at_us, kind);
         }
     }
@@ -348,16 +350,16 @@ impl TermHistory {
     /// Records a violation, right after the event that revealed it.
     pub fn note_violation(&mut self, violation: &Violation) {
         let Violation { property, servers, at_us, .. } = *violation;
-        self.mark(at_us, MarkKind::Violation { property, server: servers.iter().next() });
+        self.mark(at_us, NotableEvent::Violation { property, server: servers.iter().next() });
     }
 
-    fn mark(&mut self, at_us: u64, what: MarkKind) {
+    fn mark(&mut self, at_us: u64, what: NotableEvent) {
         let after = self.events;
         self.marks[what.class() as usize].push(SeriesPoint { after, at_us, what });
     }
 
-    fn note_change(&mut self, server: ServerId, change: &ServerChange, event: &Event) {
-        let ServerChange { before, after, .. } = change;
+    fn note_change(&mut self, server: ServerId, change: &ServerStateChange, event: &Event) {
+        let ServerStateChange { before, after, .. } = change;
         let at_us = event.at_us;
 
         // A wiped server either restarts under its id, or is retired and replaced by a new one.
@@ -365,21 +367,25 @@ impl TermHistory {
         let retired = wiped && !after.up;
         self.update_lane(server, lane_state(after, retired), at_us);
         if retired && let Some(next) = ServerId::new(self.lanes.len() as u8 + 1) {
-            let new = ServerLaneState { life: ProcessStatus::Up, role: RoleName::Follower, term: Term(0) };
+            let new = ServerStatusRoleTerm {
+                life: ServerProcessStatus::Up,
+                role: RoleName::Follower,
+                term: Term(0),
+            };
             self.update_lane(next, new, at_us);
         }
 
         if after.role == RoleName::Leader && (before.role, before.term) != (after.role, after.term) {
-            self.mark(at_us, MarkKind::Leader { server, term: after.term });
+            self.mark(at_us, NotableEvent::Leader { server, term: after.term });
         }
         if after.commit > self.committed_so_far() {
-            self.mark(at_us, MarkKind::Commit { server, index: after.commit });
+            self.mark(at_us, NotableEvent::Commit { server, index: after.commit });
         }
         if before.up && after.up && before.first_index < after.first_index {
-            self.mark(at_us, MarkKind::Snapshot { server, index: after.first_index.prev() });
+            self.mark(at_us, NotableEvent::Snapshot { server, index: after.first_index.prev() });
         }
         if let Some(from) = deleted_from(change) {
-            self.mark(at_us, MarkKind::Deleted { server, from });
+            self.mark(at_us, NotableEvent::Deleted { server, from });
         }
 
         if after.up && after.role == RoleName::Leader {
@@ -390,7 +396,7 @@ impl TermHistory {
         }
     }
 
-    fn update_lane(&mut self, server: ServerId, now: ServerLaneState, at_us: u64) {
+    fn update_lane(&mut self, server: ServerId, now: ServerStatusRoleTerm, at_us: u64) {
         if self.lanes.len() <= server.slot() {
             self.lanes.resize(server.slot() + 1, TimeSeries::default());
         }
@@ -401,8 +407,8 @@ impl TermHistory {
     }
 
     fn committed_so_far(&self) -> Index {
-        match self.marks(MarkClass::Commit).last() {
-            Some(SeriesPoint { what: MarkKind::Commit { index, .. }, .. }) => *index,
+        match self.marks(NotableEventKind::Commit).last() {
+            Some(SeriesPoint { what: NotableEvent::Commit { index, .. }, .. }) => *index,
             _ => self.committed,
         }
     }
@@ -420,7 +426,7 @@ impl TermHistory {
 
 /// Returns the first index that was overwritten or truncated. It is no deletion if a crash brings back an
 /// older entry whose replacement was not durable.
-fn deleted_from(ServerChange { before, after, log_from }: &ServerChange) -> Option<Index> {
+fn deleted_from(ServerStateChange { before, after, log_from }: &ServerStateChange) -> Option<Index> {
     let over = |from: &Index| after.up && *from <= before.last_index && *from > after.first_index.prev();
     let written = log_from.filter(over);
     let cut = Some(after.last_index.next().max(before.first_index)).filter(|from| *from <= before.last_index);
@@ -431,18 +437,18 @@ fn at_start<T>(what: T) -> SeriesPoint<T> {
     SeriesPoint { after: 0, at_us: 0, what }
 }
 
-fn lane_state(summary: &ServerSummary, retired: bool) -> ServerLaneState {
+fn lane_state(summary: &ServerSummary, retired: bool) -> ServerStatusRoleTerm {
     let life = match (summary.up, summary.paused) {
-        _ if retired => ProcessStatus::Retired,
-        (false, _) => ProcessStatus::Down,
-        (true, true) => ProcessStatus::Paused,
-        (true, false) => ProcessStatus::Up,
+        _ if retired => ServerProcessStatus::Retired,
+        (false, _) => ServerProcessStatus::Down,
+        (true, true) => ServerProcessStatus::Paused,
+        (true, false) => ServerProcessStatus::Up,
     };
-    ServerLaneState { life, role: summary.role, term: summary.term }
+    ServerStatusRoleTerm { life, role: summary.role, term: summary.term }
 }
 
 /// Returns the server that an action concerns, for events that name none.
-fn target(action: &Action) -> Option<ServerId> {
+fn action_target_server(action: &Action) -> Option<ServerId> {
     match action {
         Action::Crash { server }
         | Action::Restart { server }

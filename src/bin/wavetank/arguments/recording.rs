@@ -4,14 +4,14 @@ use super::value_parsers::parse_time_us;
 use crate::exit::{CliError, file_error};
 use crate::input_file::InputFile;
 use crate::output_file::{OutputFile, print_beside};
-use crate::terminal::{StyledText, print_diagnostic};
+use crate::terminal::{StyledTerminalText, print_diagnostic};
 use clap::Args;
 use std::path::Path;
 use wavetank::explain;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::Action;
 use wavetank::timeline::link::{LinkError, is_link};
-use wavetank::timeline::run_list::runs_in;
+use wavetank::timeline::saved_run_list::runs_in;
 use wavetank::timeline::{
     BranchData, DOCUMENT, DocumentError, FORMAT, Recording, RecordingError, RunDocument, RunTimestamp,
     SEMANTICS, TEXT_MAX,
@@ -162,7 +162,7 @@ impl SaveRecordingArgs {
     /// Prints the report, and writes the recording to `out` if there are both.
     pub fn print_and_save(
         self,
-        words: &StyledText,
+        words: &StyledTerminalText,
         recording: Option<&Recording>,
         out: Option<&OutputFile>,
     ) -> Result<(), CliError> {

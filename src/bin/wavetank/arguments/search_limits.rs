@@ -7,8 +7,8 @@ use crate::interrupt;
 use crate::progress::ProgressLine;
 use clap::{Args, ValueEnum};
 use wavetank::explore::{
-    BoundKind, Granularity as Step, SearchBounds, SearchConfig, SearchResult, StopReason, search,
-    suggest_bounds,
+    SearchBoundKind, SearchBounds, SearchConfig, SearchResult, SearchStepGranularity as Step,
+    SearchStopReason, search, suggest_bounds,
 };
 use wavetank::i18n::all;
 use wavetank::raft::{Rule, Rules};
@@ -20,7 +20,7 @@ pub struct SearchLimitArgs {
     off: Vec<Rule>,
     /// Step size
     #[arg(long, value_enum, default_value = "gesture")]
-    grain: GranularityArg,
+    grain: SearchGranularityArg,
     /// Maximum number of steps in a run
     #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u32).range(..=1_000_000))]
     max: u32,
@@ -54,7 +54,7 @@ pub struct SearchLimitArgs {
 pub const TERM_AND_LOG_MAX: u64 = 1000;
 
 #[derive(Clone, Copy, ValueEnum)]
-enum GranularityArg {
+enum SearchGranularityArg {
     /// A timeout, a request with its reply, a command, a crash with restart, or a message held back
     Gesture,
     /// The same, but each message is sent in one step and arrives in another
@@ -70,13 +70,13 @@ impl SearchLimitArgs {
     /// The granularity of the search's steps.
     pub fn granularity(&self) -> Step {
         match self.grain {
-            GranularityArg::Gesture => Step::Gesture,
-            GranularityArg::Message => Step::Message,
+            SearchGranularityArg::Gesture => Step::Gesture,
+            SearchGranularityArg::Message => Step::Message,
         }
     }
 
     /// Overrides the limits of `usual` with those given on the command line.
-    pub fn apply(&self, usual: SearchConfig) -> SearchConfig {
+    pub fn override_limits(&self, usual: SearchConfig) -> SearchConfig {
         let bounds = SearchBounds {
             term_max: self.terms.unwrap_or(usual.bounds.term_max),
             log_max: self.logs.unwrap_or(usual.bounds.log_max),
@@ -106,24 +106,26 @@ pub fn search_with_progress(within: &SearchConfig) -> SearchResult {
 }
 
 /// Maps the reason why a search stopped to an exit status.
-pub fn search_outcome(ended: StopReason) -> CliOutcome {
+pub fn search_outcome(ended: SearchStopReason) -> CliOutcome {
     match ended {
-        StopReason::Found => CliOutcome::Success,
-        StopReason::Exhausted => CliOutcome::Negative,
-        StopReason::Cancelled => CliOutcome::Interrupted,
-        StopReason::Steps | StopReason::States | StopReason::Memory => CliOutcome::LimitReached,
+        SearchStopReason::Found => CliOutcome::Success,
+        SearchStopReason::Exhausted => CliOutcome::Negative,
+        SearchStopReason::Cancelled => CliOutcome::Interrupted,
+        SearchStopReason::Steps | SearchStopReason::States | SearchStopReason::Memory => {
+            CliOutcome::LimitReached
+        }
     }
 }
 
 /// Returns the name of a stop reason in JSON output.
-pub fn stop_reason_name(ended: StopReason) -> &'static str {
+pub fn stop_reason_name(ended: SearchStopReason) -> &'static str {
     match ended {
-        StopReason::Found => "found",
-        StopReason::Exhausted => "exhausted",
-        StopReason::Steps => "steps",
-        StopReason::States => "states",
-        StopReason::Memory => "memory",
-        StopReason::Cancelled => "interrupted",
+        SearchStopReason::Found => "found",
+        SearchStopReason::Exhausted => "exhausted",
+        SearchStopReason::Steps => "steps",
+        SearchStopReason::States => "states",
+        SearchStopReason::Memory => "memory",
+        SearchStopReason::Cancelled => "interrupted",
     }
 }
 
@@ -150,7 +152,7 @@ pub fn describe_bounds(within: &SearchConfig) -> String {
 
 /// Suggests other limits as flags, such as `--terms 5`. `None` if no change would help.
 pub fn suggest_flags(within: &SearchConfig, found: &SearchResult) -> Option<String> {
-    let flag = |(bound, value): (BoundKind, u64)| format!("--{} {value}", bound.name());
+    let flag = |(bound, value): (SearchBoundKind, u64)| format!("--{} {value}", bound.name());
     let flags: Vec<String> = suggest_bounds(within, found).into_iter().map(flag).collect();
     (!flags.is_empty()).then(|| flags.join(" "))
 }

@@ -3,7 +3,7 @@
 //! **A file covers consecutive seeds, each exactly once**, and is replaced atomically. So a killed worker
 //! loses only the runs since its last save, and the next worker resumes where the file ends.
 
-use crate::campaign::watchdog::AbortReason;
+use crate::campaign::watchdog::FuzzRunAbortReason;
 use crate::exit::{CliError, file_error};
 use crate::input_file::InputFile;
 use crate::output_file::OutputFile;
@@ -12,7 +12,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::Path;
-use wavetank::explore::{FaultPlan, FuzzFinding, FuzzReport, HealingMode, ViolationFingerprint};
+use wavetank::explore::{FuzzExampleRun, FuzzFeatureSet, FuzzReport, HealingMode, ViolationFingerprint};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::Seed;
 use wavetank::timeline::{Recording, RunDocument};
@@ -47,7 +47,7 @@ pub struct CampaignShard {
     pub worked_ms: u64,
     pub sums: CampaignTotals,
     /// Seeds not yet counted in `sums` whose runs panicked or hung. They are not run again.
-    pub given_up: Vec<(Seed, AbortReason)>,
+    pub given_up: Vec<(Seed, FuzzRunAbortReason)>,
 }
 
 /// The settings and the build that, together with a seed, determine a run.
@@ -58,7 +58,7 @@ pub struct CampaignSettings {
     pub semantics: u32,
     /// The digest of seed 0's run, which distinguishes builds of one version.
     pub digest: String,
-    pub plan: FaultPlan,
+    pub plan: FuzzFeatureSet,
     pub length_us: u64,
     pub ending: HealingMode,
     pub servers: Option<u8>,
@@ -85,7 +85,7 @@ pub struct CampaignTotals {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CampaignFinding {
-    pub what: FindingCause,
+    pub what: CampaignFindingCause,
     /// The number of runs that failed in this way.
     pub runs: u64,
     /// The seed of the smallest such run.
@@ -103,10 +103,10 @@ pub struct CampaignFinding {
 /// The cause by which findings are grouped.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum FindingCause {
+pub enum CampaignFindingCause {
     Violation(ViolationFingerprint),
     /// A run that panicked or hung.
-    Unfinished(AbortReason),
+    Unfinished(FuzzRunAbortReason),
     /// The name of a check that a user's server fails.
     Guest(String),
 }
@@ -192,7 +192,7 @@ impl CampaignShard {
 
 impl CampaignSettings {
     /// Describes the first field in which `other` differs, with both values.
-    pub fn difference(&self, other: &CampaignSettings) -> Option<String> {
+    pub fn describe_difference(&self, other: &CampaignSettings) -> Option<String> {
         let fields = |recipe| serde_json::to_value(recipe).unwrap_or_default();
         let (own, others) = (fields(self), fields(other));
         if self.guest != other.guest {
@@ -206,8 +206,8 @@ impl CampaignSettings {
 impl CampaignTotals {
     /// Returns the totals of the fuzzer's report on a single run.
     pub fn from_report(report: FuzzReport) -> CampaignTotals {
-        let find = report.first.and_then(|FuzzFinding { seed, violation, recording }| {
-            let what = FindingCause::Violation(ViolationFingerprint::of(&recording, &violation?));
+        let find = report.first.and_then(|FuzzExampleRun { seed, violation, recording }| {
+            let what = CampaignFindingCause::Violation(ViolationFingerprint::of(&recording, &violation?));
             Some(CampaignFinding {
                 what,
                 runs: 1,
@@ -226,9 +226,9 @@ impl CampaignTotals {
     }
 
     /// Returns the totals of one run that panicked or hung.
-    pub fn from_aborted_run(seed: u64, why: AbortReason) -> CampaignTotals {
+    pub fn from_aborted_run(seed: u64, why: FuzzRunAbortReason) -> CampaignTotals {
         let find = CampaignFinding {
-            what: FindingCause::Unfinished(why),
+            what: CampaignFindingCause::Unfinished(why),
             runs: 1,
             seed: Seed(seed),
             recording: None,
@@ -262,14 +262,14 @@ impl CampaignTotals {
 impl CampaignFinding {
     fn add(&mut self, other: CampaignFinding) {
         let runs = self.runs + other.runs;
-        if other.size() < self.size() {
+        if other.size_key() < self.size_key() {
             *self = other;
         }
         self.runs = runs;
     }
 
     /// Returns a key that orders runs by their number of actions, then by length.
-    fn size(&self) -> (usize, u64, Seed) {
+    fn size_key(&self) -> (usize, u64, Seed) {
         if let Some(failure) = &self.failure {
             return (failure.inputs, 0, self.seed);
         }

@@ -26,7 +26,7 @@ fn check_same_campaign(
     wanted: &CampaignShard,
     path: &Path,
 ) -> Result<CampaignShard, CliError> {
-    let other = there.recipe.difference(&wanted.recipe).or_else(|| {
+    let other = there.recipe.describe_difference(&wanted.recipe).or_else(|| {
         let seeds = |shard: &CampaignShard| {
             shard.campaign.map_or("random".into(), |[from, to]| format!("{from}..{to}"))
         };
@@ -42,7 +42,7 @@ fn check_same_campaign(
 }
 
 /// Adds the results of runs to a shard, shows progress, and saves the file periodically.
-pub struct ShardWriter {
+pub struct CampaignShardWriter {
     pub path: PathBuf,
     pub shard: CampaignShard,
     /// When the file was last written.
@@ -55,11 +55,11 @@ pub struct ShardWriter {
     progress: ProgressLine,
 }
 
-impl ShardWriter {
-    pub fn new(path: PathBuf, shard: CampaignShard, until: Option<Instant>) -> ShardWriter {
+impl CampaignShardWriter {
+    pub fn new(path: PathBuf, shard: CampaignShard, until: Option<Instant>) -> CampaignShardWriter {
         let now = Instant::now();
         let begun = (shard.sums.runs, now);
-        ShardWriter {
+        CampaignShardWriter {
             path,
             shard,
             saved_at: now,
@@ -93,7 +93,7 @@ impl ShardWriter {
     /// adopted.
     pub fn add_run(&mut self, sums: CampaignTotals, every: Duration) -> bool {
         self.shard.sums.add(sums);
-        let ShardWriter { shard, begun: (before, since), deadline: until, progress, .. } = self;
+        let CampaignShardWriter { shard, begun: (before, since), deadline: until, progress, .. } = self;
         progress.show_fraction(|| {
             let done = shard.sums.runs;
             let all = shard.end.map_or(u64::MAX, |end| end.0) - shard.from.0;

@@ -12,7 +12,7 @@ use std::time::Duration;
 /// Why a run did not finish.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum AbortReason {
+pub enum FuzzRunAbortReason {
     /// The run panicked at this `file:line`.
     Panic(String),
     /// The run exceeded its limit of real time.
@@ -29,16 +29,19 @@ thread_local! {
 }
 
 /// Tracks the runs in progress.
-pub struct Watchdog {
+pub struct FuzzRunWatchdog {
     /// The age of each run in ticks, by seed.
     runs: Mutex<BTreeMap<u64, u128>>,
 }
 
-impl Watchdog {
+impl FuzzRunWatchdog {
     /// Installs a panic hook and starts a timer thread. They call `lost` for a run that panics or exceeds
     /// `limit`.
-    pub fn new(limit: Duration, lost: impl Fn(u64, AbortReason) + Send + Sync + 'static) -> Arc<Watchdog> {
-        let watchdog = Arc::new(Watchdog { runs: Mutex::default() });
+    pub fn new(
+        limit: Duration,
+        lost: impl Fn(u64, FuzzRunAbortReason) + Send + Sync + 'static,
+    ) -> Arc<FuzzRunWatchdog> {
+        let watchdog = Arc::new(FuzzRunWatchdog { runs: Mutex::default() });
         let lost = Arc::new(lost);
 
         let (report_lost, usual) = (Arc::clone(&lost), take_hook());
@@ -46,7 +49,7 @@ impl Watchdog {
             usual(panic);
             if let Some(seed) = SEED.get() {
                 let place = panic.location().map(|place| format!("{}:{}", place.file(), place.line()));
-                report_lost(seed, AbortReason::Panic(place.unwrap_or_default()));
+                report_lost(seed, FuzzRunAbortReason::Panic(place.unwrap_or_default()));
             }
         }));
 
@@ -55,8 +58,8 @@ impl Watchdog {
             loop {
                 thread::sleep(TICK);
                 let Some(watchdog) = watching.upgrade() else { return };
-                if let Some(seed) = watchdog.late(limit) {
-                    lost(seed, AbortReason::TimeLimit);
+                if let Some(seed) = watchdog.tick_and_take_overdue(limit) {
+                    lost(seed, FuzzRunAbortReason::TimeLimit);
                 }
             }
         });
@@ -64,7 +67,7 @@ impl Watchdog {
     }
 
     /// Calls `run`, attributing any panic or timeout to `seed`.
-    pub fn during<T>(&self, seed: u64, run: impl FnOnce() -> T) -> T {
+    pub fn watch_run<T>(&self, seed: u64, run: impl FnOnce() -> T) -> T {
         self.runs().insert(seed, 0);
         SEED.set(Some(seed));
         let result = run();
@@ -74,7 +77,7 @@ impl Watchdog {
     }
 
     /// Advances all runs by one tick. Returns the seed of an overdue run, and stops tracking it.
-    fn late(&self, limit: Duration) -> Option<u64> {
+    fn tick_and_take_overdue(&self, limit: Duration) -> Option<u64> {
         let mut runs = self.runs();
         runs.values_mut().for_each(|ticks| *ticks += 1);
         let late = runs.iter().find(|(_, ticks)| **ticks * TICK.as_millis() > limit.as_millis());

@@ -8,7 +8,7 @@ use clap::Args;
 use serde::Serialize;
 use std::fmt::Write as _;
 use wavetank::explore::sheet::AnswerSheet;
-use wavetank::sim::notation::StatePattern;
+use wavetank::sim::notation::ClusterStatePattern;
 
 #[derive(Args)]
 pub struct AnswerSheetArgs {
@@ -35,7 +35,7 @@ struct AnswerSheetJson<'a> {
 pub fn sheet(arguments: &AnswerSheetArgs) -> CliResult {
     let wrong = |why: String| CliError::Message(format!("the state: {why}."));
     let state = read_state(&arguments.state)?;
-    let mut pattern = StatePattern::parse_lenient(&state).map_err(wrong)?;
+    let mut pattern = ClusterStatePattern::parse_lenient(&state).map_err(wrong)?;
     if let Some(size) = arguments.servers {
         pattern = pattern
             .of_size(size)

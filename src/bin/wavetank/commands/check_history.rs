@@ -8,7 +8,7 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::StyledText;
+use crate::terminal::StyledTerminalText;
 use clap::Args;
 use serde::Serialize;
 use wavetank::check::linearizability::{
@@ -77,9 +77,9 @@ pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
         LinearizabilityVerdict::Undecided => CliOutcome::LimitReached,
     };
     let words = if arguments.json {
-        StyledText::plain(format_json(&history, &judgement, arguments))
+        StyledTerminalText::plain(format_json(&history, &judgement, arguments))
     } else {
-        StyledText::verdict(outcome, &format_text(&history, &judgement, arguments))
+        StyledTerminalText::verdict(outcome, &format_text(&history, &judgement, arguments))
     };
     print_beside(&words, &arguments.svg)?;
     if let Some(path) = &arguments.svg {
@@ -190,13 +190,13 @@ fn describe_limits(judgement: &LinearizabilityReport, arguments: &CheckHistoryAr
 /// The output of `check-history --json`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct HistoryVerdictJson<'a> {
+struct LinearizabilityResultJson<'a> {
     format: &'static str,
     version: u32,
     operations: usize,
     verdict: &'static str,
     sentence: Option<String>,
-    keys: Vec<KeyVerdictJson<'a>>,
+    keys: Vec<KeyLinearizabilityJson<'a>>,
     keys_judged: usize,
     steps: u64,
     remarks: Vec<String>,
@@ -204,7 +204,7 @@ struct HistoryVerdictJson<'a> {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct KeyVerdictJson<'a> {
+struct KeyLinearizabilityJson<'a> {
     key: &'a str,
     order: Vec<usize>,
     fits_nowhere: Vec<usize>,
@@ -218,7 +218,7 @@ fn format_json(
 ) -> String {
     let in_file =
         |places: &[usize]| places.iter().filter_map(|at| history.places.get(*at).copied()).collect();
-    let found = judgement.keys.iter().map(|of_key| KeyVerdictJson {
+    let found = judgement.keys.iter().map(|of_key| KeyLinearizabilityJson {
         key: &of_key.key,
         order: in_file(&of_key.order),
         fits_nowhere: Vec::new(),
@@ -228,13 +228,13 @@ fn format_json(
             LinearizabilityStopReason::Stopped => "interrupt",
         }),
     });
-    let mut keys: Vec<KeyVerdictJson> = found.collect();
+    let mut keys: Vec<KeyLinearizabilityJson> = found.collect();
     let (verdict, sentence) = match &judgement.verdict {
         LinearizabilityVerdict::Yes => ("linearizable", None),
         LinearizabilityVerdict::Undecided => ("undecided", None),
         LinearizabilityVerdict::No(failure) => {
             let LinearizabilityFailure { key, order, nowhere, .. } = failure;
-            keys.push(KeyVerdictJson {
+            keys.push(KeyLinearizabilityJson {
                 key,
                 order: in_file(order),
                 fits_nowhere: in_file(nowhere),
@@ -244,7 +244,7 @@ fn format_json(
         }
     };
 
-    let line = HistoryVerdictJson {
+    let line = LinearizabilityResultJson {
         format: "wavetank-check-history",
         version: 1,
         operations: history.places.len(),

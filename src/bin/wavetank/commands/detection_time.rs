@@ -44,7 +44,7 @@ pub struct DetectionTimeArgs {
 /// The fields that are needed from the output of `wavetank fuzz --json`.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct ChildFuzzResult {
+struct FuzzSubprocessResult {
     simulated_us: u64,
     violations: BTreeMap<Property, u64>,
     first: Option<FirstFailingSeed>,
@@ -81,7 +81,7 @@ pub fn print_detection_times(arguments: &DetectionTimeArgs) -> CliResult {
     drop(progress);
 
     if !rows.is_empty() {
-        print_report(&table(&rows, arguments.budget))?;
+        print_report(&markdown_table(&rows, arguments.budget))?;
     }
     Ok(if interrupt::is_requested() { CliOutcome::Interrupted } else { CliOutcome::Success })
 }
@@ -147,7 +147,7 @@ fn run_fuzz_process(
     rule: Rule,
     seeds: std::ops::Range<u64>,
     arguments: &DetectionTimeArgs,
-) -> Result<ChildFuzzResult, CliError> {
+) -> Result<FuzzSubprocessResult, CliError> {
     let mut fuzz = Command::new(program);
     fuzz.args(["fuzz", "--json", "--plan", &arguments.plan, "--off", rule.name()]);
     fuzz.arg("--seeds").arg(format!("{}..{}", seeds.start, seeds.end));
@@ -164,7 +164,7 @@ fn run_fuzz_process(
 }
 
 /// Formats the detection times as a Markdown table.
-fn table(rows: &[(Rule, RuleDetectionTime)], budget_us: u64) -> String {
+fn markdown_table(rows: &[(Rule, RuleDetectionTime)], budget_us: u64) -> String {
     let minutes = |us: u64| {
         let bound = if us >= budget_us { "≥ " } else { "" };
         format!("{bound}{:.2}", us as f64 / 60e6)

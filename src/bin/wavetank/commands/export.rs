@@ -12,7 +12,7 @@ use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use std::io;
 use wavetank::export::{EventReplayError, ExportFormat, ReplayListener, ReplayedEvent, replay_into};
-use wavetank::i18n::TextArgument;
+use wavetank::i18n::LocalizedTextArgument;
 use wavetank::sim::World;
 use wavetank::timeline::Recording;
 
@@ -87,7 +87,8 @@ impl ReplayListener for ExportProgressListener {
 
     fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
         let (now, end) = (moment.event.at_us, self.end_us);
-        self.progress.show(|| format!("{} of {}", TextArgument::Time(now), TextArgument::Time(end)));
-        interrupt::check()
+        self.progress
+            .show(|| format!("{} of {}", LocalizedTextArgument::Time(now), LocalizedTextArgument::Time(end)));
+        interrupt::fail_if_interrupted()
     }
 }

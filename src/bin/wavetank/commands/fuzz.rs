@@ -18,7 +18,7 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::StyledText;
+use crate::terminal::StyledTerminalText;
 use campaign::{check_canary, run_shard};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
@@ -29,7 +29,7 @@ use std::ops::Range;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 use wavetank::check::{Property, Violation};
-use wavetank::explore::{ENDING_US, EventCounts, FaultPlan, FuzzConfig, FuzzReport, fuzz_seeds};
+use wavetank::explore::{ENDING_US, EventCounts, FuzzConfig, FuzzFeatureSet, FuzzReport, fuzz_seeds};
 use wavetank::i18n::all;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::SimOptions;
@@ -142,8 +142,8 @@ impl FuzzArgs {
     pub fn fuzz_config(&self, seeds: Range<u64>) -> FuzzConfig {
         FuzzConfig {
             plan: match self.plan {
-                FaultPlanArg::Figure2 => FaultPlan::Figure2,
-                FaultPlanArg::All => FaultPlan::All,
+                FaultPlanArg::Figure2 => FuzzFeatureSet::Figure2,
+                FaultPlanArg::All => FuzzFeatureSet::All,
             },
             servers: self.servers.unwrap_or(0),
             until_us: self.length,
@@ -156,7 +156,7 @@ impl FuzzArgs {
     }
 
     /// Applies `--paper` to a run's options.
-    pub fn restrict(&self, options: &mut SimOptions) {
+    pub fn apply_paper_flag(&self, options: &mut SimOptions) {
         if self.paper {
             *options = options.clone().restricted_to_paper();
         }
@@ -202,7 +202,7 @@ pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
 
     check_canary(arguments, seeds.start)?;
     let mut config = arguments.fuzz_config(seeds);
-    let restrict = |options: &mut SimOptions| arguments.restrict(options);
+    let restrict = |options: &mut SimOptions| arguments.apply_paper_flag(options);
     let mut result = fuzz_seeds(
         &config,
         thread_count(arguments.threads),
@@ -216,7 +216,7 @@ pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
     }
 
     let words = if arguments.json {
-        StyledText::plain(format_json(&config, arguments, &result))
+        StyledTerminalText::plain(format_json(&config, arguments, &result))
     } else {
         format_text(&config, arguments, &result)
     };
@@ -278,7 +278,7 @@ fn repeat_command(arguments: &FuzzArgs, seed: u64) -> String {
 }
 
 /// Formats the result as text: the verdict, and then statistics.
-fn format_text(config: &FuzzConfig, arguments: &FuzzArgs, result: &FuzzReport) -> StyledText {
+fn format_text(config: &FuzzConfig, arguments: &FuzzArgs, result: &FuzzReport) -> StyledTerminalText {
     let mut text = format_verdict(arguments, result);
 
     let seeds = &config.seeds;
@@ -312,15 +312,15 @@ fn format_text(config: &FuzzConfig, arguments: &FuzzArgs, result: &FuzzReport) -
 }
 
 /// Describes the first violation and how to repeat it, or says that there was none.
-fn format_verdict(arguments: &FuzzArgs, result: &FuzzReport) -> StyledText {
+fn format_verdict(arguments: &FuzzArgs, result: &FuzzReport) -> StyledTerminalText {
     let Some(hit) = &result.first else {
         if result.runs == 0 {
-            return StyledText::verdict(CliOutcome::LimitReached, "No run was finished.\n");
+            return StyledTerminalText::verdict(CliOutcome::LimitReached, "No run was finished.\n");
         }
-        return StyledText::verdict(CliOutcome::Success, "All properties held.\n");
+        return StyledTerminalText::verdict(CliOutcome::Success, "All properties held.\n");
     };
 
-    let mut text = StyledText::default();
+    let mut text = StyledTerminalText::default();
     for (violation, events) in collect_violations(&hit.recording) {
         text.push_verdict(CliOutcome::Negative, &format_violation(&violation, &events));
     }
@@ -344,7 +344,7 @@ struct FuzzResultJson<'a> {
     wavetank: &'static str,
     semantics: u32,
     seeds: [String; 2],
-    plan: FaultPlan,
+    plan: FuzzFeatureSet,
     length_us: u64,
     ending: wavetank::explore::HealingMode,
     servers: Option<u8>,

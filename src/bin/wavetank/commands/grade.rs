@@ -5,12 +5,12 @@ use crate::exit::{CliError, CliOutcome, CliResult, file_error, read_error};
 use crate::input_file::InputFile;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
-use crate::terminal::{StyledText, print_diagnostic};
+use crate::terminal::{StyledTerminalText, print_diagnostic};
 use clap::{Args, ValueEnum};
 use std::fs;
 use std::path::{Path, PathBuf};
 use wavetank::grading::{
-    ARCHIVE_MAX, ClassFile, ClassGrades, FILES_MAX, GradeReport, GradeReportFormat, workbook,
+    ARCHIVE_MAX, ClassGrades, FILES_MAX, GradeReport, GradeReportFormat, SubmittedFile, workbook,
 };
 use wavetank::i18n::say;
 
@@ -94,7 +94,7 @@ pub fn grade(arguments: &GradeArgs) -> CliResult {
     if let Some(path) = &arguments.xlsx {
         path.write_bytes(&workbook(&class.table()))?;
     }
-    print_beside(&StyledText::plain(text), &arguments.xlsx)?;
+    print_beside(&StyledTerminalText::plain(text), &arguments.xlsx)?;
     Ok(if is_complete { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
@@ -107,13 +107,13 @@ fn address_in_course(file: &Path) -> Option<String> {
 }
 
 /// Lists the files that the arguments name or contain, sorted by path.
-fn list_files(arguments: &[InputFile]) -> Result<Vec<(InputFile, ClassFile)>, CliError> {
+fn list_files(arguments: &[InputFile]) -> Result<Vec<(InputFile, SubmittedFile)>, CliError> {
     let mut files = Vec::new();
     for argument in arguments {
         let mut paths = Vec::new();
         collect_paths(argument, &mut paths)?;
         for path in paths {
-            let file = ClassFile {
+            let file = SubmittedFile {
                 argument: with_slashes(argument),
                 below: path
                     .strip_prefix(&**argument)

@@ -6,7 +6,7 @@ use crate::commands::search::replay_and_describe;
 use crate::exit::{CliOutcome, CliResult, file_error};
 use crate::formatting::format_table;
 use crate::input_file::InputFile;
-use crate::terminal::{StyledText, print_report};
+use crate::terminal::{StyledTerminalText, print_report};
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
 use wavetank::learn::lesson::{
@@ -80,7 +80,7 @@ fn print_fewest_moves(file: &InputFile, limits: &SearchLimitArgs) -> CliResult {
     }
 
     let (start, config) = lesson.solution_search().map_err(|error| file_error(file, error.to_string()))?;
-    let found = search_with_progress(&limits.apply(config));
+    let found = search_with_progress(&limits.override_limits(config));
     let Some(steps) = &found.run else {
         print_report("Not found within these limits.\n")?;
         return Ok(search_outcome(found.ended));
@@ -109,7 +109,7 @@ fn print_shortest_known(file: &InputFile, text: &str, lesson: &Lesson) -> CliRes
 }
 
 fn check(files: &[InputFile], states: bool) -> CliResult {
-    let mut output = StyledText::default();
+    let mut output = StyledTerminalText::default();
     let mut good = true;
     for path in files {
         let text = read_lesson(path)?;

@@ -9,12 +9,12 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::StyledText;
+use crate::terminal::StyledTerminalText;
 use clap::Args;
 use serde::Serialize;
 use serde_json::Number;
 use wavetank::explore::measure::{
-    Experiment, ExperimentResults, RankStatistic, SettingCurve, TrialDistribution, preset_names,
+    Experiment, ExperimentResults, PercentileStatistic, SettingTrialResults, TrialDistribution, preset_names,
 };
 
 #[derive(Args)]
@@ -92,12 +92,12 @@ pub fn measure(arguments: &MeasureArgs) -> CliResult {
     drop(progress);
 
     let distributions: Vec<TrialDistribution> =
-        results.curves().iter().map(SettingCurve::distribution).collect();
+        results.curves().iter().map(SettingTrialResults::distribution).collect();
     let words = match arguments.json {
         true => json_line(&summarise(&results, &distributions)),
         false => tabulate(&results, &distributions),
     };
-    print_beside(&StyledText::plain(words), arguments.outputs())?;
+    print_beside(&StyledTerminalText::plain(words), arguments.outputs())?;
 
     arguments.csv.iter().try_for_each(|path| path.write_text(&results.to_csv()))?;
     arguments.svg.iter().try_for_each(|path| path.write_text(&results.to_svg()))?;
@@ -110,8 +110,8 @@ pub fn measure(arguments: &MeasureArgs) -> CliResult {
 /// Returns the worst trial of all settings as a JSON document that the page opens.
 fn record_worst(results: &ExperimentResults, distributions: &[TrialDistribution]) -> Option<String> {
     let begun = distributions.iter().enumerate().filter(|(_, it)| it.count() > 0);
-    let (curve, distribution) = begun.max_by_key(|(_, it)| it.badness(RankStatistic::Worst))?;
-    let rank = distribution.rank(RankStatistic::Worst);
+    let (curve, distribution) = begun.max_by_key(|(_, it)| it.badness(PercentileStatistic::Worst))?;
+    let rank = distribution.rank(PercentileStatistic::Worst);
     let run = results.replay(curve, distribution.get(rank)?.trial)?;
     Some(run.to_document(&results.describe(curve, distribution, rank)?.to_string()).to_json() + "\n")
 }
@@ -119,11 +119,11 @@ fn record_worst(results: &ExperimentResults, distributions: &[TrialDistribution]
 fn tabulate(results: &ExperimentResults, distributions: &[TrialDistribution]) -> String {
     let (experiment, metric) = (results.experiment(), results.experiment().metric());
     let head = ["setting", "mean", "median", "99%", "worst", "its seed", "unfinished"].map(String::from);
-    let row = |(curve, it): (&SettingCurve, &TrialDistribution)| {
-        let worst = it.get(it.rank(RankStatistic::Worst))?;
+    let row = |(curve, it): (&SettingTrialResults, &TrialDistribution)| {
+        let worst = it.get(it.rank(PercentileStatistic::Worst))?;
         let mean = it.mean().map_or("unknown".into(), |mean| metric.rounded(mean).into());
-        let [median, p99] =
-            [RankStatistic::Median, RankStatistic::P99].map(|of| metric.describe(it.value(of)).into());
+        let [median, p99] = [PercentileStatistic::Median, PercentileStatistic::P99]
+            .map(|of| metric.describe(it.value(of)).into());
         let (seed, unfinished) = (experiment.seed(worst.trial).to_string(), it.unfinished().to_string());
         Some([curve.name(), mean, median, p99, metric.describe(worst.value).into(), seed, unfinished])
     };
@@ -145,7 +145,7 @@ fn tabulate(results: &ExperimentResults, distributions: &[TrialDistribution]) ->
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct MeasureSummary {
+struct ExperimentSummaryJson {
     format: &'static str,
     version: u32,
     experiment: String,
@@ -153,12 +153,12 @@ struct MeasureSummary {
     unit: &'static str,
     first_seed: String,
     complete: bool,
-    settings: Vec<SettingSummary>,
+    settings: Vec<SettingStatisticsJson>,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct SettingSummary {
+struct SettingStatisticsJson {
     setting: String,
     trials: usize,
     unfinished: usize,
@@ -170,23 +170,23 @@ struct SettingSummary {
     worst_seed: Option<String>,
 }
 
-fn summarise(results: &ExperimentResults, distributions: &[TrialDistribution]) -> MeasureSummary {
+fn summarise(results: &ExperimentResults, distributions: &[TrialDistribution]) -> ExperimentSummaryJson {
     let (experiment, metric) = (results.experiment(), results.experiment().metric());
     let number = |value: Option<u32>| metric.exact(value?).parse().ok();
-    let setting = |(curve, it): (&SettingCurve, &TrialDistribution)| SettingSummary {
+    let setting = |(curve, it): (&SettingTrialResults, &TrialDistribution)| SettingStatisticsJson {
         setting: curve.name(),
         trials: it.count(),
         unfinished: it.unfinished(),
         mean: number(it.mean()),
-        best: number(it.value(RankStatistic::Best)),
-        median: number(it.value(RankStatistic::Median)),
-        p99: number(it.value(RankStatistic::P99)),
-        worst: number(it.value(RankStatistic::Worst)),
+        best: number(it.value(PercentileStatistic::Best)),
+        median: number(it.value(PercentileStatistic::Median)),
+        p99: number(it.value(PercentileStatistic::P99)),
+        worst: number(it.value(PercentileStatistic::Worst)),
         worst_seed: it
-            .get(it.rank(RankStatistic::Worst))
+            .get(it.rank(PercentileStatistic::Worst))
             .map(|worst| experiment.seed(worst.trial).to_string()),
     };
-    MeasureSummary {
+    ExperimentSummaryJson {
         format: "wavetank-measure",
         version: 1,
         experiment: experiment.expanded(),

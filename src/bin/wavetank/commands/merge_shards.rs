@@ -4,15 +4,15 @@
 use crate::arguments::recording::describe_recording_error;
 use crate::arguments::value_parsers::{output_folder, thread_count};
 use crate::campaign::shard::{
-    CampaignFinding, CampaignSettings, CampaignShard, CampaignTotals, FindingCause, shard_of,
+    CampaignFinding, CampaignFindingCause, CampaignSettings, CampaignShard, CampaignTotals, shard_of,
 };
-use crate::campaign::watchdog::AbortReason;
+use crate::campaign::watchdog::FuzzRunAbortReason;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error, write_error};
 use crate::formatting::{format_duration, format_table, json_line, pluralise};
 use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::progress::ProgressLine;
-use crate::terminal::{StyledText, print_report};
+use crate::terminal::{StyledTerminalText, print_report};
 use clap::Args;
 use serde::Serialize;
 use std::cmp::Reverse;
@@ -30,7 +30,7 @@ use wavetank_guest::GuestTestFailure;
 
 #[derive(Args)]
 #[command(after_help = HELP_NOTES)]
-pub struct MergeArgs {
+pub struct MergeShardsArgs {
     /// Folders that `wavetank fuzz --out-dir` has written to
     #[arg(value_name = "DIR", required = true)]
     folders: Vec<PathBuf>,
@@ -65,7 +65,7 @@ struct MergedCampaign {
     runs: u64,
     simulated_us: u64,
     counts: std::collections::BTreeMap<String, u64>,
-    finds: Vec<FindingSummary>,
+    finds: Vec<MergedFindingSummary>,
 }
 
 /// The seeds of a campaign that no shard has run.
@@ -83,8 +83,8 @@ struct MissingSeeds {
 /// One finding in the output of `merge`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct FindingSummary {
-    what: FindingCause,
+struct MergedFindingSummary {
+    what: CampaignFindingCause,
     runs: u64,
     seed: Seed,
     /// The number of actions in the shrunk run. Like the next three fields, `None` if the run panicked or
@@ -98,7 +98,7 @@ struct FindingSummary {
     failure: Option<GuestTestFailure>,
 }
 
-pub fn merge(arguments: &MergeArgs) -> CliResult {
+pub fn merge(arguments: &MergeShardsArgs) -> CliResult {
     let (files, repeated) = drop_covered_shards(read_shards(&arguments.folders)?)?;
     let mut sums = CampaignTotals::default();
     let mut worked_ms = 0;
@@ -175,7 +175,7 @@ fn read_shards(folders: &[PathBuf]) -> Result<Vec<ShardWithPath>, CliError> {
 
     if let Some((first, shard)) = files.first() {
         let other = |(path, there): &ShardWithPath| {
-            let other = there.recipe.difference(&shard.recipe)?;
+            let other = there.recipe.describe_difference(&shard.recipe)?;
             Some(format!("{}: not of the same campaign as {}: {other}.", path.display(), first.display()))
         };
         wrong.extend(files.iter().filter_map(other));
@@ -264,8 +264,9 @@ fn shrink_findings(mut finds: Vec<CampaignFinding>, replays: u32) -> Result<Vec<
     let mut progress = ProgressLine::new();
     let mut trouble = None;
     let one = |number: u64| {
-        let CampaignFinding { what: FindingCause::Violation(like), recording: Some(recording), .. } =
-            &large[number as usize]
+        let CampaignFinding {
+            what: CampaignFindingCause::Violation(like), recording: Some(recording), ..
+        } = &large[number as usize]
         else {
             return None;
         };
@@ -295,17 +296,19 @@ fn shrink_findings(mut finds: Vec<CampaignFinding>, replays: u32) -> Result<Vec<
 }
 
 /// Writes a finding's run, if it has one, into `folder`, and returns its summary.
-fn save_finding(find: CampaignFinding, folder: &Path) -> Result<FindingSummary, CliError> {
+fn save_finding(find: CampaignFinding, folder: &Path) -> Result<MergedFindingSummary, CliError> {
     let CampaignFinding { what, runs, seed, recording, failure, run } = find;
     let written = match (&what, &recording) {
-        (FindingCause::Violation(like), Some(recording)) => Some(save_violation(like, recording, folder)?),
-        (FindingCause::Guest(check), _) => {
+        (CampaignFindingCause::Violation(like), Some(recording)) => {
+            Some(save_violation(like, recording, folder)?)
+        }
+        (CampaignFindingCause::Guest(check), _) => {
             run.as_ref().map(|run| save_guest(check, run, folder)).transpose()?
         }
         _ => None,
     };
     let recording = recording.or_else(|| Some(run?.branch()?.recording.clone()));
-    Ok(FindingSummary {
+    Ok(MergedFindingSummary {
         failure,
         what,
         runs,
@@ -351,7 +354,7 @@ fn describe_fingerprint(like: &ViolationFingerprint) -> [String; 3] {
 
 impl MergedCampaign {
     /// Formats the merged campaign as text.
-    fn format_text(&self) -> StyledText {
+    fn format_text(&self) -> StyledTerminalText {
         let MergedCampaign { recipe, shards, repeated, runs, simulated_us, .. } = self;
         let mut text = format!(
             "{} (wavetank {}, semantics {}): {}, {} in {} of work.\n",
@@ -381,13 +384,13 @@ impl MergedCampaign {
             let _ = writeln!(text, "{times:>12} {what}");
         }
 
-        let mut text = StyledText::plain(text);
+        let mut text = StyledTerminalText::plain(text);
         if self.finds.is_empty() {
             text.push_verdict(CliOutcome::Success, "Nothing was found.\n");
             return text;
         }
         let heads = ["runs", "violated", "rule", "events", "smallest run"].map(String::from);
-        let rows = [heads].into_iter().chain(self.finds.iter().map(FindingSummary::row));
+        let rows = [heads].into_iter().chain(self.finds.iter().map(MergedFindingSummary::row));
         text.push_verdict(CliOutcome::Negative, &format_table(rows, [0]));
         for failure in self.finds.iter().flat_map(|find| &find.failure) {
             text.push_str(&format!("\n{}", failure.to_terminal_text()));
@@ -396,15 +399,15 @@ impl MergedCampaign {
     }
 }
 
-impl FindingSummary {
+impl MergedFindingSummary {
     fn row(&self) -> [String; 5] {
         let [violated, rule, kinds] = match &self.what {
-            FindingCause::Violation(like) => describe_fingerprint(like),
-            FindingCause::Guest(check) => ["your server".into(), check.clone(), String::new()],
-            FindingCause::Unfinished(AbortReason::Panic(place)) => {
+            CampaignFindingCause::Violation(like) => describe_fingerprint(like),
+            CampaignFindingCause::Guest(check) => ["your server".into(), check.clone(), String::new()],
+            CampaignFindingCause::Unfinished(FuzzRunAbortReason::Panic(place)) => {
                 [format!("panic at {place}"), String::new(), String::new()]
             }
-            FindingCause::Unfinished(AbortReason::TimeLimit) => {
+            CampaignFindingCause::Unfinished(FuzzRunAbortReason::TimeLimit) => {
                 ["over the time limit".into(), String::new(), String::new()]
             }
         };

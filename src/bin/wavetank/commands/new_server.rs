@@ -10,7 +10,7 @@ use std::fs;
 use std::path::PathBuf;
 
 #[derive(Args)]
-pub struct NewArgs {
+pub struct NewServerArgs {
     /// The language of your server
     language: StarterLanguage,
     /// Where to put the two files
@@ -26,7 +26,7 @@ enum StarterLanguage {
     Javascript,
 }
 
-pub fn new(NewArgs { language, folder }: &NewArgs) -> CliResult {
+pub fn new(NewServerArgs { language, folder }: &NewServerArgs) -> CliResult {
     let (files, interpreter) = match language {
         StarterLanguage::Python => (wavetank_guest::PYTHON, if cfg!(windows) { "python" } else { "python3" }),
         StarterLanguage::Javascript => (wavetank_guest::JAVASCRIPT, "node"),

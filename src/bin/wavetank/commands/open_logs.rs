@@ -6,23 +6,23 @@ use crate::formatting::{json_line, pluralise};
 use crate::input_file::{InputFile, files_in};
 use crate::interrupt;
 use crate::progress::ProgressLine;
-use crate::terminal::{StyledText, print_diagnostic, print_report};
+use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::Args;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use wavetank::check::goal::Goal;
 use wavetank::i18n::all;
-use wavetank::import::cluster_log::{ClusterLog, ImportedLeader};
+use wavetank::import::cluster_log::{ImportedClusterLog, ImportedLeader};
 use wavetank::import::view::{self, title};
 use wavetank::import::{
-    ImportedKeyEvent, ImportedServerState, LogCheckResult, LogGoalResult, LogVerdict, ParsedFile,
-    StreamReader, final_states, find_goal, first_and_last_key_events, judge, merge_files, notes,
-    nothing_read,
+    ImportedKeyEvent, ImportedServerState, LogCheckResult, LogGoalSearchResult, LogPropertyVerdict,
+    ParsedLogFile, StreamingLogImporter, final_states, find_goal, first_and_last_key_events, judge,
+    merge_files, notes, nothing_read,
 };
 
 #[derive(Args)]
-pub struct OpenArgs {
+pub struct OpenLogsArgs {
     /// Files or folders of one or several servers, packed with gzip or not; `-` is standard input. `wavetank help foreign-files` lists the kinds
     #[arg(value_name = "FILE", required = true)]
     files: Vec<InputFile>,
@@ -40,7 +40,7 @@ pub struct OpenArgs {
 /// How many key events are printed from the start, and from the end, without `--all`.
 const PRINTED_EVENTS: usize = 30;
 
-pub fn open(arguments: &OpenArgs) -> CliResult {
+pub fn open(arguments: &OpenLogsArgs) -> CliResult {
     interrupt::enable_graceful_stop();
     let (readings, all_read) = read_all(&arguments.files)?;
     let cluster_logs = merge_files(readings);
@@ -77,12 +77,12 @@ pub fn open(arguments: &OpenArgs) -> CliResult {
 
 /// Reads files and folders. The flag is `false` if a file named directly was unreadable; unreadable files in
 /// a folder only cause a warning.
-fn read_all(paths: &[InputFile]) -> Result<(Vec<ParsedFile>, bool), CliError> {
+fn read_all(paths: &[InputFile]) -> Result<(Vec<ParsedLogFile>, bool), CliError> {
     let (mut readings, mut all_read) = (Vec::new(), true);
     for path in paths {
         let is_folder = path.is_dir();
         for file in if is_folder { files_in(path)? } else { vec![path.clone()] } {
-            match read(&file) {
+            match read_in_chunks(&file) {
                 Ok(reading) => readings.push(reading),
                 Err(CliError::Message(why)) if is_folder || paths.len() > 1 => {
                     print_diagnostic(&format!("left out {why}"));
@@ -96,8 +96,8 @@ fn read_all(paths: &[InputFile]) -> Result<(Vec<ParsedFile>, bool), CliError> {
 }
 
 /// Reads a file in pieces: some logs are larger than the memory.
-fn read(path: &InputFile) -> Result<ParsedFile, CliError> {
-    let mut reader = StreamReader::new(&name(path));
+fn read_in_chunks(path: &InputFile) -> Result<ParsedLogFile, CliError> {
+    let mut reader = StreamingLogImporter::new(&name(path));
     let mut progress = ProgressLine::new();
     let mut read = 0_u64;
     path.read_chunks(|piece| {
@@ -124,16 +124,16 @@ fn name(path: &InputFile) -> String {
 #[serde(rename_all = "camelCase")]
 struct CheckedClusterLog {
     #[serde(flatten)]
-    account: ClusterLog,
+    account: ImportedClusterLog,
     standings: Vec<ImportedServerState>,
     leaders: BTreeMap<u64, ImportedLeader>,
     judgements: Vec<LogCheckResult>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    goal: Option<LogGoalResult>,
+    goal: Option<LogGoalSearchResult>,
 }
 
 impl CheckedClusterLog {
-    fn check(cluster_log: ClusterLog, goal: Option<&Goal>) -> Result<CheckedClusterLog, CliError> {
+    fn check(cluster_log: ImportedClusterLog, goal: Option<&Goal>) -> Result<CheckedClusterLog, CliError> {
         let (standings, leaders, judgements) =
             (final_states(&cluster_log), cluster_log.leaders(), judge(&cluster_log));
         let goal = goal.map(|goal| find_goal(&cluster_log, &judgements, goal)).transpose();
@@ -143,24 +143,24 @@ impl CheckedClusterLog {
 
     /// Whether a property is violated, or a file damaged in a way that no crash explains.
     fn is_faulty(&self) -> bool {
-        self.judgements.iter().any(|judgement| judgement.verdict == LogVerdict::Violated)
+        self.judgements.iter().any(|judgement| judgement.verdict == LogPropertyVerdict::Violated)
             || self.account.files.iter().flat_map(|file| &file.damage).any(|damage| !damage.usual)
     }
 }
 
 fn format_json(opened: &[CheckedClusterLog]) -> String {
     #[derive(Serialize)]
-    struct OpenResultJson<'a> {
+    struct OpenLogsResultJson<'a> {
         format: &'static str,
         version: u32,
         accounts: &'a [CheckedClusterLog],
     }
-    let output = OpenResultJson { format: "wavetank-open", version: 1, accounts: opened };
+    let output = OpenLogsResultJson { format: "wavetank-open", version: 1, accounts: opened };
     json_line(&output)
 }
 
-fn format_text(opened: &[CheckedClusterLog], whole: bool) -> StyledText {
-    let mut text = StyledText::default();
+fn format_text(opened: &[CheckedClusterLog], whole: bool) -> StyledTerminalText {
+    let mut text = StyledTerminalText::default();
     for (at, cluster) in opened.iter().enumerate() {
         if at > 0 {
             text.push_str("\n");
@@ -171,8 +171,8 @@ fn format_text(opened: &[CheckedClusterLog], whole: bool) -> StyledText {
 }
 
 impl CheckedClusterLog {
-    fn format_text(&self, whole: bool) -> StyledText {
-        let ClusterLog { system, files, servers, .. } = &self.account;
+    fn format_text(&self, whole: bool) -> StyledTerminalText {
+        let ImportedClusterLog { system, files, servers, .. } = &self.account;
         let mut text = format!("{}: {}.\n", title(&self.account), pluralise(servers.len() as u64, "server"));
         for file in files {
             // A file's problems are indented below its summary line.
@@ -193,11 +193,11 @@ impl CheckedClusterLog {
         text += &self.describe_key_events(whole);
 
         text += "\nRaft's properties\n";
-        let mut text = StyledText::plain(text);
+        let mut text = StyledTerminalText::plain(text);
         let (unknown, known): (Vec<_>, Vec<_>) =
-            self.judgements.iter().partition(|judgement| judgement.verdict == LogVerdict::Unknown);
+            self.judgements.iter().partition(|judgement| judgement.verdict == LogPropertyVerdict::Unknown);
         for judgement in known {
-            let outcome = if judgement.verdict == LogVerdict::Violated {
+            let outcome = if judgement.verdict == LogPropertyVerdict::Violated {
                 CliOutcome::Negative
             } else {
                 CliOutcome::Success
@@ -262,8 +262,10 @@ impl CheckedClusterLog {
         let LogCheckResult { question, verdict, sentence, facts } = judgement;
         let name = question.name();
         match verdict {
-            LogVerdict::Held | LogVerdict::Unknown => format!("  {name} held ({sentence}).\n"),
-            LogVerdict::Violated => {
+            LogPropertyVerdict::Held | LogPropertyVerdict::Unknown => {
+                format!("  {name} held ({sentence}).\n")
+            }
+            LogPropertyVerdict::Violated => {
                 let place =
                     |fact: &usize| format!("    - {}\n", self.account.place(&self.account.facts[*fact]));
                 format!("  {name} was violated. {sentence}\n{}", facts.iter().map(place).collect::<String>())

@@ -11,20 +11,20 @@ use crate::formatting::{json_line, pluralise};
 use crate::input_file::{InputFile, read_state};
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
-use crate::terminal::{StyledText, print_diagnostic};
+use crate::terminal::{StyledTerminalText, print_diagnostic};
 use crate::unreachable_state::format_objections;
 use clap::Args;
 use serde::Serialize;
 use wavetank::explore::{
-    self, Granularity, ReachabilityAnswer, SearchConfig, SearchResult, SearchStep, StopReason, crashed,
-    extent, new_manual_run, search_for,
+    self, ReachabilityAnswer, SearchConfig, SearchResult, SearchStep, SearchStepGranularity,
+    SearchStopReason, crashed, extent, new_manual_run, search_for,
 };
 use wavetank::raft::Rules;
-use wavetank::sim::notation::{ServerShorthand, StatePattern};
+use wavetank::sim::notation::{ClusterStatePattern, ServerShorthand};
 use wavetank::timeline::Recording;
 
 #[derive(Args)]
-pub struct ReachArgs {
+pub struct ReachStateArgs {
     /// The state, such as 'S1:L2 112 c1 / S2:F2 11 / S3:x1 1' or 'S1: 5 6 7 / S2: 5 8 / S3: *'; what is left out is chosen. `-` is standard input
     #[arg(value_name = "STATE")]
     state: String,
@@ -46,7 +46,7 @@ pub struct ReachArgs {
     saving: SaveRecordingArgs,
 }
 
-pub fn reach(mut arguments: ReachArgs) -> CliResult {
+pub fn reach(mut arguments: ReachStateArgs) -> CliResult {
     if arguments.state == "-" {
         check_outputs(&arguments.out, [&InputFile::new("-")])?;
     }
@@ -54,7 +54,7 @@ pub fn reach(mut arguments: ReachArgs) -> CliResult {
     let arguments = &arguments;
 
     let wrong = |why: String| CliError::Message(format!("the state: {why}."));
-    let mut pattern = StatePattern::parse(&arguments.state).map_err(wrong)?;
+    let mut pattern = ClusterStatePattern::parse(&arguments.state).map_err(wrong)?;
     let rules = arguments.limits.rules();
     if let Some(size) = arguments.servers {
         pattern = pattern
@@ -82,7 +82,7 @@ pub fn reach(mut arguments: ReachArgs) -> CliResult {
     let crashes = crashed(&known.state).count();
     let may_construct = !arguments.shortest
         && rules == Rules::ALL_ON
-        && arguments.limits.granularity() == Granularity::Gesture;
+        && arguments.limits.granularity() == SearchStepGranularity::Gesture;
     if let Some(steps) = known.steps.as_ref().filter(|_| may_construct) {
         let output = match steps.len() + crashes {
             0 => "This is the state of servers that have never run.\n".into(),
@@ -91,7 +91,7 @@ pub fn reach(mut arguments: ReachArgs) -> CliResult {
                 pluralise(all as u64, "step")
             ),
         };
-        return report_run(arguments, &known, (Granularity::Gesture, steps, None), output);
+        return report_run(arguments, &known, (SearchStepGranularity::Gesture, steps, None), output);
     }
 
     let within = configure_search(arguments, &known.state).map_err(wrong)?;
@@ -115,7 +115,7 @@ pub fn reach(mut arguments: ReachArgs) -> CliResult {
 }
 
 /// Configures the search for the state. Fails if the state itself exceeds the limits.
-fn configure_search(arguments: &ReachArgs, states: &[ServerShorthand]) -> Result<SearchConfig, String> {
+fn configure_search(arguments: &ReachStateArgs, states: &[ServerShorthand]) -> Result<SearchConfig, String> {
     let (term, log) = extent(states);
     if term.max(log) > TERM_AND_LOG_MAX {
         return Err(format!(
@@ -124,8 +124,8 @@ fn configure_search(arguments: &ReachArgs, states: &[ServerShorthand]) -> Result
     }
 
     let limits = &arguments.limits;
-    let search =
-        limits.apply(SearchConfig { rules: limits.rules(), ..search_for(states, limits.granularity())? });
+    let search = limits
+        .override_limits(SearchConfig { rules: limits.rules(), ..search_for(states, limits.granularity())? });
     let bounds = search.bounds;
     if bounds.term_max < term || bounds.log_max < log {
         return Err(format!(
@@ -139,9 +139,9 @@ fn configure_search(arguments: &ReachArgs, states: &[ServerShorthand]) -> Result
 
 /// Replays the steps that were found, prints them, and writes the recording to `--out`.
 fn report_run(
-    arguments: &ReachArgs,
+    arguments: &ReachStateArgs,
     known: &ReachabilityAnswer,
-    (granularity, steps, ended): (Granularity, &[SearchStep], Option<StopReason>),
+    (granularity, steps, ended): (SearchStepGranularity, &[SearchStep], Option<SearchStopReason>),
     mut output: String,
 ) -> CliResult {
     let states = &known.state;
@@ -154,7 +154,7 @@ fn report_run(
 
 /// The output of `reach --json`.
 #[derive(Serialize)]
-struct ReachResultJson<'a> {
+struct ReachStateResultJson<'a> {
     format: &'static str,
     version: u32,
     state: &'a str,
@@ -170,11 +170,11 @@ struct ReachResultJson<'a> {
 
 /// Prints the result as text or JSON, and writes the recording to `--out`.
 fn print_result(
-    arguments: &ReachArgs,
+    arguments: &ReachStateArgs,
     known: &ReachabilityAnswer,
     words: &str,
     recording: Option<&Recording>,
-    ended: Option<StopReason>,
+    ended: Option<SearchStopReason>,
 ) -> Result<(), CliError> {
     let found = recording.is_some();
     // The values chosen for omitted fields go between the verdict's line and the steps.
@@ -183,7 +183,7 @@ fn print_result(
     let choices: String = known.choices.iter().map(|choice| format!("{choice}\n")).collect();
     let words = &[verdict, &choices, steps].concat();
 
-    let line = ReachResultJson {
+    let line = ReachStateResultJson {
         format: "wavetank-reach",
         version: 1,
         state: &arguments.state,
@@ -197,9 +197,9 @@ fn print_result(
     let outcome =
         if found { CliOutcome::Success } else { ended.map_or(CliOutcome::Negative, search_outcome) };
     let words = if arguments.json {
-        StyledText::plain(json_line(&line))
+        StyledTerminalText::plain(json_line(&line))
     } else {
-        StyledText::verdict(outcome, words)
+        StyledTerminalText::verdict(outcome, words)
     };
     arguments.saving.print_and_save(&words, recording, arguments.out.as_ref())
 }
@@ -209,17 +209,17 @@ fn describe_not_found(within: &SearchConfig, found: &SearchResult) -> String {
     let steps = pluralise(u64::from(found.progress.depth), "step");
     let (looked, bounds) = (describe_explored(found), describe_bounds(within));
     match found.ended {
-        StopReason::Exhausted => {
+        SearchStopReason::Exhausted => {
             let looser = suggest_flags(within, found).map_or(String::new(), |flags| flags + ", or ");
             format!(
                 "Not found: nothing rules this state out, but no run within these limits leads to it ({bounds}; \
                  {looked}).\nTo search further, use {looser}--grain message.\n"
             )
         }
-        StopReason::Cancelled => {
+        SearchStopReason::Cancelled => {
             format!("Stopped by Ctrl-C. Not found within {steps} ({bounds}; {looked}).\n")
         }
-        StopReason::Steps => format!(
+        SearchStopReason::Steps => format!(
             "Not found within {steps} ({bounds}; {looked}).\nA longer run may lead to it; raise --max.\n"
         ),
         _ => {

@@ -13,10 +13,11 @@ use clap::Args;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use wavetank::explore::rule_pairs::{
-    PairSearchResult, RulePair, SERVERS, extents, plan_search, rows, rule_sets, run_of, search_without,
+    InterdependentRulePair, RulePairSearchResult, SERVERS, extents, plan_search, rows, rule_sets, run_of,
+    search_without,
 };
-use wavetank::explore::{Granularity, SearchConfig, new_manual_run, replay};
-use wavetank::learn::rule_pairs::document;
+use wavetank::explore::{SearchConfig, SearchStepGranularity, new_manual_run, replay};
+use wavetank::learn::rule_pairs_report::document;
 use wavetank::raft::Rules;
 
 #[derive(Args)]
@@ -53,7 +54,7 @@ pub fn search_rule_pairs(arguments: &RulePairsArgs) -> CliResult {
         threads: thread_count(arguments.threads),
         bytes_max: arguments.memory,
         stop: enable_graceful_stop(),
-        ..SearchConfig::new(SERVERS, Granularity::Gesture, goal)
+        ..SearchConfig::new(SERVERS, SearchStepGranularity::Gesture, goal)
     };
 
     let mut facts = read_facts(&arguments.facts)?;
@@ -74,11 +75,11 @@ pub fn search_rule_pairs(arguments: &RulePairsArgs) -> CliResult {
     Ok(end)
 }
 
-fn write_facts(file: &OutputFile, facts: &[PairSearchResult]) -> Result<(), CliError> {
+fn write_facts(file: &OutputFile, facts: &[RulePairSearchResult]) -> Result<(), CliError> {
     file.write_text(&facts.iter().map(|fact| json_line(&fact)).collect::<String>())
 }
 
-fn read_facts(path: &InputFile) -> Result<Vec<PairSearchResult>, CliError> {
+fn read_facts(path: &InputFile) -> Result<Vec<RulePairSearchResult>, CliError> {
     let bytes = match path.read_bytes(u64::MAX) {
         Err(why) if why.kind() == std::io::ErrorKind::NotFound => return Ok(Vec::new()),
         bytes => bytes.map_err(|why| read_error(path, &why))?,
@@ -95,7 +96,7 @@ fn read_facts(path: &InputFile) -> Result<Vec<PairSearchResult>, CliError> {
 fn search_missing_sets(
     arguments: &RulePairsArgs,
     search: &SearchConfig,
-    facts: &mut Vec<PairSearchResult>,
+    facts: &mut Vec<RulePairSearchResult>,
 ) -> CliResult {
     let known: BTreeSet<_> = facts.iter().map(|fact| (fact.off.clone(), fact.within)).collect();
     let mut looked = 0;
@@ -136,15 +137,16 @@ fn search_missing_sets(
 /// Replays the run of a table row in the simulator, and writes its recording.
 fn save_recording(
     folder: &Path,
-    row: &RulePair,
-    facts: &[PairSearchResult],
+    row: &InterdependentRulePair,
+    facts: &[RulePairSearchResult],
     search: &SearchConfig,
 ) -> Result<(), CliError> {
     let name = row.name();
     let mistake = |what: &str| CliError::Message(format!("{name}: {what}. This is a bug in wavetank."));
     let steps = run_of(row, facts, search).ok_or_else(|| mistake("its run was not found again"))?;
     let start = new_manual_run(SERVERS, Rules::without(&row.off)).map_err(|why| mistake(&why.to_string()))?;
-    let run = replay(start, Granularity::Gesture, &steps, |_| {}).map_err(|why| mistake(&why.to_string()))?;
+    let run = replay(start, SearchStepGranularity::Gesture, &steps, |_| {})
+        .map_err(|why| mistake(&why.to_string()))?;
     if !run.violations().iter().any(|violation| violation.property == row.property) {
         return Err(mistake("its replay violates nothing"));
     }

@@ -7,7 +7,7 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::StyledText;
+use crate::terminal::StyledTerminalText;
 use crate::unreachable_state::explain_unreachable_start;
 use clap::Args;
 use serde::Serialize;
@@ -17,8 +17,8 @@ use std::io;
 use wavetank::check::Violation;
 use wavetank::explain::{TraceContext, sentence};
 use wavetank::export::trace::TraceExporter;
-use wavetank::export::{EventReplayError, ReplayListener, ReplaySummary, ReplayedEvent, replay_into};
-use wavetank::i18n::{TextArgument, all};
+use wavetank::export::{EventReplayError, ReplayFinalState, ReplayListener, ReplayedEvent, replay_into};
+use wavetank::i18n::{LocalizedTextArgument, all};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Event, World};
 use wavetank::timeline::Recording;
@@ -47,11 +47,14 @@ pub fn run(arguments: &RunArgs) -> CliResult {
     check_outputs(&arguments.trace, [file])?;
     let mut sink = arguments.trace.as_ref().map(OutputFile::create).transpose()?;
 
-    let witness =
-        ViolationCollector { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
+    let witness = ViolationCauseCollector {
+        end_us: recording.end.at_us,
+        cause_sentences: Vec::new(),
+        progress: ProgressLine::new(),
+    };
     let mut listeners = (sink.as_mut().map(TraceExporter::new), witness);
     let summary = replay_into(&recording, &mut listeners);
-    let ViolationCollector { seen, .. } = listeners.1;
+    let ViolationCauseCollector { cause_sentences: seen, .. } = listeners.1;
     let summary = summary.map_err(|why| match (why, &sink) {
         (EventReplayError::Recording(why), _) => file_error(file, describe_recording_error(&why)),
         (EventReplayError::Listener(why), Some(sink)) => sink.write_error(&why),
@@ -62,7 +65,7 @@ pub fn run(arguments: &RunArgs) -> CliResult {
     }
 
     let words = if arguments.json {
-        StyledText::plain(format_json(&summary))
+        StyledTerminalText::plain(format_json(&summary))
     } else {
         format_text(&recording, &summary, &seen, arguments.digest)
     };
@@ -71,14 +74,14 @@ pub fn run(arguments: &RunArgs) -> CliResult {
 }
 
 /// Describes the events behind each violation during a replay, while they are still in the trace.
-struct ViolationCollector {
+struct ViolationCauseCollector {
     end_us: u64,
     /// For each violation, one sentence for each event that caused it.
-    seen: Vec<Vec<String>>,
+    cause_sentences: Vec<Vec<String>>,
     progress: ProgressLine,
 }
 
-impl ReplayListener for ViolationCollector {
+impl ReplayListener for ViolationCauseCollector {
     fn remembers(&self) -> usize {
         2000
     }
@@ -88,13 +91,14 @@ impl ReplayListener for ViolationCollector {
     }
 
     fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
-        while self.seen.len() < moment.checker.violations().len() {
-            let violation = &moment.checker.violations()[self.seen.len()];
-            self.seen.push(describe_causes(violation, moment));
+        while self.cause_sentences.len() < moment.checker.violations().len() {
+            let violation = &moment.checker.violations()[self.cause_sentences.len()];
+            self.cause_sentences.push(describe_causes(violation, moment));
         }
         let (now, end) = (moment.event.at_us, self.end_us);
-        self.progress.show(|| format!("{} of {}", TextArgument::Time(now), TextArgument::Time(end)));
-        interrupt::check()
+        self.progress
+            .show(|| format!("{} of {}", LocalizedTextArgument::Time(now), LocalizedTextArgument::Time(end)));
+        interrupt::fail_if_interrupted()
     }
 }
 
@@ -103,19 +107,27 @@ fn describe_causes(violation: &Violation, moment: ReplayedEvent) -> Vec<String> 
     let scene = TraceContext { servers: moment.world.servers().len() as u8, trace: moment.trace };
     let events = violation.events.iter().filter_map(|&id| scene.event(id));
     let line = |event: &Event| {
-        format!("event {} at {}: {}", event.id.0, TextArgument::Moment(event.at_us), sentence(event, scene))
+        format!(
+            "event {} at {}: {}",
+            event.id.0,
+            LocalizedTextArgument::Moment(event.at_us),
+            sentence(event, scene)
+        )
     };
     events.map(line).collect()
 }
 
 /// Replays a recording, and returns each violation with descriptions of the events that caused it.
 pub fn collect_violations(recording: &Recording) -> Vec<(Violation, Vec<String>)> {
-    let mut witness =
-        ViolationCollector { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
+    let mut witness = ViolationCauseCollector {
+        end_us: recording.end.at_us,
+        cause_sentences: Vec::new(),
+        progress: ProgressLine::new(),
+    };
     // Callers pass a recording that was just made. Should it fail to replay, the list is empty.
     let summary = replay_into(recording, &mut witness);
     let violations = summary.map_or_else(|_| Vec::new(), |summary| summary.checker.violations().to_vec());
-    violations.into_iter().zip(std::mem::take(&mut witness.seen)).collect()
+    violations.into_iter().zip(std::mem::take(&mut witness.cause_sentences)).collect()
 }
 
 /// A violation in JSON output.
@@ -139,7 +151,7 @@ pub fn violations_to_json<'a>(all: impl IntoIterator<Item = &'a Violation>) -> V
 }
 
 /// Formats the output of `run --json`.
-fn format_json(ReplaySummary { world, checker, digest, .. }: &ReplaySummary) -> String {
+fn format_json(ReplayFinalState { world, checker, digest, .. }: &ReplayFinalState) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "camelCase")]
     struct RunResultJson {
@@ -167,12 +179,12 @@ fn format_json(ReplaySummary { world, checker, digest, .. }: &ReplaySummary) -> 
 /// Formats the result of a replay as text.
 fn format_text(
     recording: &Recording,
-    summary: &ReplaySummary,
+    summary: &ReplayFinalState,
     seen: &[Vec<String>],
     digest: bool,
-) -> StyledText {
-    let ReplaySummary { world, checker, .. } = summary;
-    let mut text = StyledText::default();
+) -> StyledTerminalText {
+    let ReplayFinalState { world, checker, .. } = summary;
+    let mut text = StyledTerminalText::default();
     let servers = world.setup().servers;
     let seed = world.setup().seed;
     let _ = writeln!(
@@ -184,8 +196,12 @@ fn format_text(
     if let Some(against) = explain_unreachable_start(&recording.start) {
         let _ = writeln!(text, "Initial state: {against}");
     }
-    let _ =
-        writeln!(text, "{} in {}.", pluralise(world.events(), "event"), TextArgument::Time(world.now_us()));
+    let _ = writeln!(
+        text,
+        "{} in {}.",
+        pluralise(world.events(), "event"),
+        LocalizedTextArgument::Time(world.now_us())
+    );
 
     let leaders: Vec<String> =
         checker.leaders().map(|(term, leader)| format!("{leader} in term {term}")).collect();
@@ -237,7 +253,7 @@ pub fn format_violation(violation: &Violation, events: &[String]) -> String {
     let Violation { property, at_us, values, sentence, .. } = violation;
     let mut text = format!(
         "{property} was violated at {}, in event {}:\n",
-        TextArgument::Moment(*at_us),
+        LocalizedTextArgument::Moment(*at_us),
         violation.event.0
     );
     let _ = writeln!(text, "  {sentence}");

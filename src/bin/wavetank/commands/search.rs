@@ -11,7 +11,7 @@ use crate::formatting::{json_line, pluralise};
 use crate::input_file::{InputFile, read_state};
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
-use crate::terminal::StyledText;
+use crate::terminal::StyledTerminalText;
 use crate::unreachable_state::warn_if_unreachable;
 use clap::Args;
 use serde::Serialize;
@@ -19,8 +19,8 @@ use std::fmt::Write as _;
 use wavetank::check::goal::Goal;
 use wavetank::explain::{EventCategory, TraceContext, sentence};
 use wavetank::explore::{
-    Granularity, ModelState, SearchBounds, SearchConfig, SearchResult, SearchStep, StopReason, bring_to_rest,
-    new_manual_run, replay_to_state,
+    ModelState, SearchBounds, SearchConfig, SearchResult, SearchStep, SearchStepGranularity,
+    SearchStopReason, bring_to_rest, new_manual_run, replay_to_state,
 };
 use wavetank::sim::Setup;
 use wavetank::sim::notation::ServerShorthand;
@@ -83,9 +83,9 @@ pub fn search_for(arguments: &SearchArgs) -> CliResult {
         recording: recording.as_ref(),
     };
     let words = if arguments.json {
-        StyledText::plain(json_line(&line))
+        StyledTerminalText::plain(json_line(&line))
     } else {
-        StyledText::verdict(search_outcome(found.ended), &words)
+        StyledTerminalText::verdict(search_outcome(found.ended), &words)
     };
     let out = if run.is_some() { arguments.out.as_ref() } else { None };
     arguments.saving.print_and_save(&words, recording.as_ref(), out)?;
@@ -155,7 +155,7 @@ fn configure_search(arguments: &SearchArgs, start: &Run) -> Result<SearchConfig,
     let count = servers.len() as u8;
     let fits = arguments.goal.fits(count).and_then(|()| arguments.goal.fits_search());
     fits.map_err(|why| CliError::Message(format!("--goal: {why}.")))?;
-    Ok(arguments.limits.apply(SearchConfig {
+    Ok(arguments.limits.override_limits(SearchConfig {
         from: ModelState::of(start.world(), start.checker()),
         rules: start.world().rules(),
         bounds,
@@ -168,7 +168,7 @@ fn configure_search(arguments: &SearchArgs, start: &Run) -> Result<SearchConfig,
 pub fn replay_and_describe(
     start: Run,
     states: &[ServerShorthand],
-    granularity: Granularity,
+    granularity: SearchStepGranularity,
     steps: &[SearchStep],
     text: &mut String,
 ) -> Result<Run, CliError> {
@@ -202,17 +202,17 @@ fn describe_not_found(within: &SearchConfig, found: &SearchResult) -> String {
     let steps = pluralise(u64::from(found.progress.depth), "step");
     let (looked, bounds) = (describe_explored(found), describe_bounds(within));
     match found.ended {
-        StopReason::Exhausted => match suggest_flags(within, found) {
+        SearchStopReason::Exhausted => match suggest_flags(within, found) {
             Some(looser) => format!(
                 "Not found: no run within these limits reaches the goal ({bounds}; {looked}).\nTo search further, \
                  use {looser}.\n"
             ),
             None => format!("Not found: no run reaches the goal, whatever the limits ({looked}).\n"),
         },
-        StopReason::Steps => format!(
+        SearchStopReason::Steps => format!(
             "Not found within {steps} ({bounds}; {looked}).\nA longer run may reach the goal; raise --max.\n"
         ),
-        StopReason::Cancelled => {
+        SearchStopReason::Cancelled => {
             format!("Stopped by Ctrl-C. Not found within {steps} ({bounds}; {looked}).\n")
         }
         _ => {

@@ -9,13 +9,13 @@ use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::{StyledText, print_diagnostic, print_report};
+use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::Args;
 use serde::Serialize;
 use wavetank::check::Property;
 use wavetank::check::goal::Goal;
 use wavetank::explore::{FuzzTarget, ShrinkError, shrink};
-use wavetank::i18n::TextArgument;
+use wavetank::i18n::LocalizedTextArgument;
 use wavetank::timeline::Recording;
 
 #[derive(Args)]
@@ -97,7 +97,7 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
     };
     if arguments.json {
         arguments.saving.print_and_save(
-            &StyledText::plain(format_json(&large, Some(&small), shrunk.replays, end)),
+            &StyledTerminalText::plain(format_json(&large, Some(&small), shrunk.replays, end)),
             Some(&small),
             arguments.out.as_ref(),
         )?;
@@ -121,7 +121,7 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
         return arguments.saving.save(&small, &OutputFile::new("-")).map(|()| end);
     };
 
-    let mut text = StyledText::plain(format!(
+    let mut text = StyledTerminalText::plain(format!(
         "Shrunk from {} to {}.\n{early}",
         describe_size(&large),
         describe_size(&small)
@@ -169,5 +169,5 @@ fn format_json(large: &Recording, small: Option<&Recording>, replays: u32, end: 
 fn describe_size(recording: &Recording) -> String {
     let actions = pluralise(recording.actions.len() as u64, "action");
     let servers = pluralise(u64::from(recording.setup.servers), "server");
-    format!("{actions} on {servers} in {}", TextArgument::Time(recording.end.at_us))
+    format!("{actions} on {servers} in {}", LocalizedTextArgument::Time(recording.end.at_us))
 }

@@ -13,7 +13,7 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::{StyledText, print_diagnostic, print_report};
+use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::Args;
 use serde::Serialize;
 use std::ffi::OsString;
@@ -22,12 +22,13 @@ use std::path::PathBuf;
 use std::sync::Mutex;
 use std::time::Duration;
 use wavetank_guest::{
-    CourseStage, FAULTS_DURATION_US, GuestProgram, GuestTestKind, GuestTestSuite, LaunchConfig, StageOutcome,
+    CourseStage, FAULTS_DURATION_US, GuestLaunchConfig, GuestProgram, GuestTestKind, GuestTestSuite,
+    StageOutcome,
 };
 
 #[derive(Args)]
 #[command(after_help = HELP_NOTES)]
-pub struct TestArgs {
+pub struct TestServerArgs {
     /// Run only this stage: 1 Vote, 2 Win, 3 Lead, 4 Follow, 5 Commit, 6 Survive, 7 Storm
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=7))]
     stage: Option<u8>,
@@ -100,7 +101,7 @@ struct TestStageResult {
     /// Where the failing run was written.
     file: Option<String>,
     #[serde(flatten)]
-    lab: Option<go_lab::StepCheckCoverage>,
+    lab: Option<go_lab::Figure2CheckCoverage>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize)]
@@ -111,7 +112,7 @@ enum TestStageStatus {
     Skipped,
 }
 
-pub fn test(arguments: &TestArgs) -> CliResult {
+pub fn test(arguments: &TestServerArgs) -> CliResult {
     check_outputs(arguments.outputs(), [])?;
     for output in arguments.outputs() {
         if server_files::is_server_file(output, &arguments.program, arguments.lab.folder.as_deref()) {
@@ -128,7 +129,7 @@ pub fn test(arguments: &TestArgs) -> CliResult {
         return go_lab::test(arguments, folder);
     }
 
-    let launch = LaunchConfig {
+    let launch = GuestLaunchConfig {
         words: arguments.program.clone(),
         limit: arguments.step_limit,
         stop: interrupt::enable_graceful_stop_with_children(),
@@ -166,7 +167,7 @@ pub fn test(arguments: &TestArgs) -> CliResult {
     }
 }
 
-fn run_stages(arguments: &TestArgs, suite: &GuestTestSuite) -> CliResult {
+fn run_stages(arguments: &TestServerArgs, suite: &GuestTestSuite) -> CliResult {
     let mut stages: Vec<TestStageResult> = Vec::new();
     for stage in
         CourseStage::ALL.into_iter().filter(|stage| arguments.stage.is_none_or(|one| one == *stage as u8))
@@ -189,18 +190,18 @@ fn run_stages(arguments: &TestArgs, suite: &GuestTestSuite) -> CliResult {
     } else {
         ""
     };
-    finish(arguments, stages, ending)
+    write_reports(arguments, stages, ending)
 }
 
 /// Writes the JSON and JUnit reports. The text report ends with `ending` if all stages passed.
-fn finish(arguments: &TestArgs, stages: Vec<TestStageResult>, ending: &str) -> CliResult {
+fn write_reports(arguments: &TestServerArgs, stages: Vec<TestStageResult>, ending: &str) -> CliResult {
     let passed = stages.iter().all(|stage| stage.status == TestStageStatus::Passed);
     let results =
         ServerTestResults { format: "wavetank-test", version: 1, seed: arguments.seed, passed, stages };
     if arguments.json {
-        arguments.print(&StyledText::plain(json_line(&results)))?;
+        arguments.print(&StyledTerminalText::plain(json_line(&results)))?;
     } else if passed {
-        arguments.print(&StyledText::plain(ending))?;
+        arguments.print(&StyledTerminalText::plain(ending))?;
     }
     if let Some(path) = &arguments.junit {
         path.write_text(&junit::report(&results))?;
@@ -216,7 +217,7 @@ impl TestStageResult {
 
     fn run(
         &mut self,
-        arguments: &TestArgs,
+        arguments: &TestServerArgs,
         suite: &GuestTestSuite,
         stage: CourseStage,
         saves: bool,
@@ -238,7 +239,7 @@ impl TestStageResult {
         Ok(())
     }
 
-    fn conclude(&mut self, outcome: StageOutcome, repeat: String, arguments: &TestArgs, saves: bool) {
+    fn conclude(&mut self, outcome: StageOutcome, repeat: String, arguments: &TestServerArgs, saves: bool) {
         self.outcome = outcome;
         self.status =
             if self.outcome.failure.is_some() { TestStageStatus::Failed } else { TestStageStatus::Passed };
@@ -261,7 +262,7 @@ impl TestStageResult {
         task: &str,
         earlier: &[TestStageResult],
         tells_all: bool,
-    ) -> StyledText {
+    ) -> StyledTerminalText {
         let StageOutcome { drills, scenes, storms: fault_runs, steps, notes, failure, .. } = &self.outcome;
         let mut text = match failure {
             None => {
@@ -294,16 +295,19 @@ impl TestStageResult {
         text.extend(
             self.file.iter().map(|file| format!("Watch:  drop {file} onto Wavetank's page{legend}\n")),
         );
-        StyledText::verdict(if failure.is_some() { CliOutcome::Negative } else { CliOutcome::Success }, &text)
+        StyledTerminalText::verdict(
+            if failure.is_some() { CliOutcome::Negative } else { CliOutcome::Success },
+            &text,
+        )
     }
 }
 
-impl TestArgs {
+impl TestServerArgs {
     fn outputs(&self) -> impl Iterator<Item = &OutputFile> {
         self.junit.iter().chain([&self.out])
     }
 
-    fn print(&self, text: &StyledText) -> Result<(), CliError> {
+    fn print(&self, text: &StyledTerminalText) -> Result<(), CliError> {
         print_beside(text, self.outputs())
     }
 

@@ -8,14 +8,14 @@ use textwrap::WordSplitter;
 const INDENT: &str = "    ";
 
 pub fn render(markdown: &str) -> String {
-    let mut renderer = PlainTextRenderer::default();
+    let mut renderer = MarkdownToTextRenderer::default();
     Parser::new_ext(markdown, Options::ENABLE_TABLES).for_each(|event| renderer.handle(event));
     renderer.output.trim_end().to_owned() + "\n"
 }
 
 /// Collects the text of each Markdown block, and lays it out when the block ends.
 #[derive(Default)]
-struct PlainTextRenderer {
+struct MarkdownToTextRenderer {
     output: String,
     /// The text of the current paragraph, heading, cell or code block.
     block: String,
@@ -29,7 +29,7 @@ struct PlainTextRenderer {
     rows: Vec<Vec<String>>,
 }
 
-impl PlainTextRenderer {
+impl MarkdownToTextRenderer {
     fn handle(&mut self, event: Event) {
         match event {
             Event::Text(text) => self.block += &text,

@@ -2,11 +2,11 @@
 
 use crate::console::changed_options;
 use crate::explain::{phrase, rules_off};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::{Role, Rules};
 use crate::sim::{Action, Event, EventKind, PacketContent, Server};
 use crate::timeline::Run;
-use crate::ui::labels::{content_lines, content_name, kind_label, sentence};
+use crate::ui::labels::{clause_to_sentence, content_lines, content_name, kind_label};
 use std::sync::Arc;
 
 pub fn is_action(event: &Event) -> bool {
@@ -15,7 +15,7 @@ pub fn is_action(event: &Event) -> bool {
 
 /// Describes the state that the table of logs omits: votes, leaders' nextIndex and matchIndex, options and
 /// disabled rules.
-pub fn state(run: &Run) -> Vec<String> {
+pub fn describe_given_state(run: &Run) -> Vec<String> {
     let world = run.world();
     let vote = |server: &Server| {
         format!("{} → {}", server.node.id(), server.node.voted_for().map_or("–".into(), |id| id.to_string()))
@@ -50,25 +50,31 @@ pub fn state(run: &Run) -> Vec<String> {
 
 /// Describes each action. In a timed run, it adds the times and the clients' requests, which the diagram
 /// omits.
-pub fn steps(events: &[Arc<Event>], is_manual: bool) -> Vec<String> {
+pub fn describe_actions(events: &[Arc<Event>], is_manual: bool) -> Vec<String> {
     let step = |(at, event): (usize, &Arc<Event>)| {
         let words = match &event.what {
-            EventKind::Acted { action: Action::Deliver { .. }, refused: None } => arrival(events, at + 1)?,
-            EventKind::Acted { action, refused: None } => sentence(phrase(action)),
+            EventKind::Acted { action: Action::Deliver { .. }, refused: None } => {
+                describe_arrival(events, at + 1)?
+            }
+            EventKind::Acted { action, refused: None } => clause_to_sentence(phrase(action)),
             EventKind::Acted { action, .. } => say!("handout-refused", action = phrase(action)).into(),
             EventKind::Delivered { content: PacketContent::Request { .. }, .. } if !is_manual => {
-                arrival(events, at)?
+                describe_arrival(events, at)?
             }
             _ => return None,
         };
-        Some(if is_manual { words } else { format!("{}: {words}", TextArgument::Moment(event.at_us)) })
+        Some(if is_manual {
+            words
+        } else {
+            format!("{}: {words}", LocalizedTextArgument::Moment(event.at_us))
+        })
     };
     events.iter().enumerate().filter_map(step).collect()
 }
 
 /// Describes a message's arrival. A reply's contents are left for the student to work out, unless it was sent
 /// before the excerpt.
-fn arrival(events: &[Arc<Event>], at: usize) -> Option<String> {
+fn describe_arrival(events: &[Arc<Event>], at: usize) -> Option<String> {
     let (EventKind::Delivered { message, content }
     | EventKind::Queued { message, content }
     | EventKind::Dropped { message, content, .. }) = &events.get(at)?.what

@@ -14,14 +14,14 @@ const PAIR_WEIGHT: f64 = 0.25;
 const SCORE_MIN: f64 = 0.4;
 
 #[derive(Default)]
-pub struct TextIndex {
-    documents: Postings,
-    passages: Postings,
+pub struct FullTextIndex {
+    documents: SearchTermPostings,
+    passages: SearchTermPostings,
     /// The document of each passage.
     owners: Vec<usize>,
 }
 
-impl TextIndex {
+impl FullTextIndex {
     /// Adds the next passage to the last document or a new one. Each term counts `weight` times.
     pub fn add(&mut self, document: usize, terms: &[String], weight: f64) {
         for (term, _) in with_pairs(terms) {
@@ -59,13 +59,13 @@ fn with_pairs(terms: &[String]) -> Vec<(String, f64)> {
 }
 
 #[derive(Default)]
-struct Postings {
+struct SearchTermPostings {
     /// For each term: the texts that have it, and how often.
     counts: BTreeMap<String, Vec<(usize, f64)>>,
     lengths: Vec<f64>,
 }
 
-impl Postings {
+impl SearchTermPostings {
     fn add(&mut self, text: usize, term: String, weight: f64) {
         self.lengths.resize(text + 1, 0.0);
         self.lengths[text] += 1.0;

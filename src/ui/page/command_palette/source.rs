@@ -1,10 +1,12 @@
 //! Collects and orders the palette's results: questions about the run, commands, lessons, examples and
 //! panels.
 
-use super::corpus::{CorpusEntry, SearchCorpus};
+use super::corpus::{PaletteCorpusEntry, PaletteSearchCorpus};
 use crate::i18n::{LocalizedText, say};
-use crate::questions::{self, QuestionAtEvent, SearchMatch};
-use crate::ui::commands::{self, CommandContext, CommandTarget, CommandTargetKind, CommandText, PageCommand};
+use crate::questions::{self, QuestionAtEvent, QuestionSearchMatch};
+use crate::ui::commands::{
+    self, CommandContext, CommandLabelSource, CommandTarget, CommandTargetKind, PageCommand,
+};
 use crate::ui::panels::{examples, search_panel};
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::setup::screen_route::LessonLink;
@@ -35,7 +37,7 @@ const LEFT_OUT: [&str; 11] = [
 
 /// What choosing a result opens or runs.
 #[derive(Clone, PartialEq)]
-pub enum PaletteTarget {
+pub enum CommandPaletteTarget {
     Question(QuestionAtEvent),
     Command(&'static PageCommand, CommandTarget),
     Example(&'static str),
@@ -47,46 +49,58 @@ pub enum PaletteTarget {
 
 /// One result in the palette's list.
 #[derive(Clone, PartialEq)]
-pub struct PaletteResult {
-    pub goal: PaletteTarget,
+pub struct CommandPaletteResult {
+    pub target: CommandPaletteTarget,
     pub label: String,
     /// For a lesson's step, its number and the lesson's title.
-    pub place: Option<String>,
+    pub lesson_location: Option<String>,
     /// Additional search keywords.
-    more: String,
+    keywords: String,
     pub key: &'static str,
     /// Why the command is unavailable now.
     pub why_not: Option<String>,
 }
 
-impl PaletteResult {
-    fn new(goal: PaletteTarget, label: impl Into<String>, more: impl Into<String>) -> PaletteResult {
-        PaletteResult { goal, label: label.into(), place: None, more: more.into(), key: "", why_not: None }
+impl CommandPaletteResult {
+    fn new(
+        goal: CommandPaletteTarget,
+        label: impl Into<String>,
+        more: impl Into<String>,
+    ) -> CommandPaletteResult {
+        CommandPaletteResult {
+            target: goal,
+            label: label.into(),
+            lesson_location: None,
+            keywords: more.into(),
+            key: "",
+            why_not: None,
+        }
     }
 
-    fn from_question(run_store: &RunStore, asked: QuestionAtEvent) -> PaletteResult {
+    fn from_question(run_store: &RunStore, asked: QuestionAtEvent) -> CommandPaletteResult {
         let keywords = match asked.question {
             questions::RunQuestion::Meaning(term) => say!("term-keywords", term),
             question => say!("ask-keywords", question = question.name()),
         };
-        PaletteResult::new(
-            PaletteTarget::Question(asked),
+        CommandPaletteResult::new(
+            CommandPaletteTarget::Question(asked),
             run_store.question_text(asked).to_string(),
             keywords,
         )
     }
 
-    fn from_entry(entry: &CorpusEntry) -> PaletteResult {
+    fn from_entry(entry: &PaletteCorpusEntry) -> CommandPaletteResult {
         match entry.clone() {
-            CorpusEntry::Example(name) => PaletteResult::new(
-                PaletteTarget::Example(name),
+            PaletteCorpusEntry::Example(name) => CommandPaletteResult::new(
+                CommandPaletteTarget::Example(name),
                 say!("panel-example", name),
                 say!("panel-example-about", name),
             ),
-            CorpusEntry::Step { lesson, title, step, label } => {
-                let goal = PaletteTarget::Lesson(LessonLink { name: lesson, step, hash: String::new() });
+            PaletteCorpusEntry::Step { lesson, title, step, label } => {
+                let goal =
+                    CommandPaletteTarget::Lesson(LessonLink { name: lesson, step, hash: String::new() });
                 let place = (step > 1).then(|| say!("palette-step", step, title).into());
-                PaletteResult { place, ..PaletteResult::new(goal, label, "") }
+                CommandPaletteResult { lesson_location: place, ..CommandPaletteResult::new(goal, label, "") }
             }
         }
     }
@@ -96,11 +110,11 @@ impl PaletteResult {
         context: &CommandContext,
         act: &'static PageCommand,
         on: CommandTarget,
-    ) -> Option<PaletteResult> {
+    ) -> Option<CommandPaletteResult> {
         let look = act.button_state(context, on)?;
         let hint = look.hint.map(String::from).unwrap_or_default();
         let label = match (act.label, on) {
-            (CommandText::None, _) => act.key_description(context),
+            (CommandLabelSource::None, _) => act.key_description(context),
             (_, CommandTarget::Server(server)) => {
                 let label = look.label?.to_string();
                 // Some labels already name the server.
@@ -114,98 +128,108 @@ impl PaletteResult {
             _ => look.aria_label.or(look.label)?.into(),
         };
         let more = format!("{hint} {} {}", act.name, act.console_command);
-        Some(PaletteResult {
+        Some(CommandPaletteResult {
             key: act.key,
             why_not: look.why_not,
-            ..PaletteResult::new(PaletteTarget::Command(act, on), label, more)
+            ..CommandPaletteResult::new(CommandPaletteTarget::Command(act, on), label, more)
         })
     }
 
     /// Returns the label of the result's category.
-    pub fn kind(&self) -> LocalizedText {
-        let kind = match self.goal {
-            PaletteTarget::Question(QuestionAtEvent {
-                question: questions::RunQuestion::Meaning(_), ..
+    pub fn category_label(&self) -> LocalizedText {
+        let kind = match self.target {
+            CommandPaletteTarget::Question(QuestionAtEvent {
+                question: questions::RunQuestion::Meaning(_),
+                ..
             }) => "word",
-            PaletteTarget::Question(_) | PaletteTarget::Search(_) => "question",
-            PaletteTarget::Command(..) => "act",
-            PaletteTarget::Example(_) => "example",
-            PaletteTarget::Lesson(_) => "lesson",
-            PaletteTarget::Panel(_) => "panel",
+            CommandPaletteTarget::Question(_) | CommandPaletteTarget::Search(_) => "question",
+            CommandPaletteTarget::Command(..) => "act",
+            CommandPaletteTarget::Example(_) => "example",
+            CommandPaletteTarget::Lesson(_) => "lesson",
+            CommandPaletteTarget::Panel(_) => "panel",
         };
         say!("palette-kind", kind)
     }
 }
 
 /// Returns the results for a query, or suggestions for the current state if it is empty.
-pub fn find_results(context: &CommandContext, corpus: &SearchCorpus, typed: &str) -> Vec<PaletteResult> {
+pub fn find_results(
+    context: &CommandContext,
+    corpus: &PaletteSearchCorpus,
+    typed: &str,
+) -> Vec<CommandPaletteResult> {
     let run_store = context.run_store;
     if typed.trim().is_empty() {
         let asked = run_store
             .with_run(questions::now)
             .into_iter()
-            .map(|question| PaletteResult::from_question(run_store, question.into()));
+            .map(|question| CommandPaletteResult::from_question(run_store, question.into()));
         let acts = commands::all().filter(|act| OFFERED.contains(&act.name));
         return asked
-            .chain(acts.filter_map(|act| PaletteResult::from_command(context, act, CommandTarget::All)))
+            .chain(
+                acts.filter_map(|act| CommandPaletteResult::from_command(context, act, CommandTarget::All)),
+            )
             .collect();
     }
 
-    let mut all: Vec<PaletteResult> = Vec::new();
+    let mut all: Vec<CommandPaletteResult> = Vec::new();
     let ids: Vec<_> = run_store.with_run(|run| run.world().ids().collect());
     for act in commands::all().filter(|act| !LEFT_OUT.contains(&act.name)) {
         match act.target_kind {
             CommandTargetKind::All => {
-                all.extend(PaletteResult::from_command(context, act, CommandTarget::All))
+                all.extend(CommandPaletteResult::from_command(context, act, CommandTarget::All))
             }
             CommandTargetKind::Server => {
-                all.extend(
-                    ids.iter().filter_map(|id| {
-                        PaletteResult::from_command(context, act, CommandTarget::Server(*id))
-                    }),
-                );
+                all.extend(ids.iter().filter_map(|id| {
+                    CommandPaletteResult::from_command(context, act, CommandTarget::Server(*id))
+                }));
             }
             CommandTargetKind::Message | CommandTargetKind::Link => {}
         }
     }
 
-    all.extend(examples::names().map(|name| PaletteResult::from_entry(&CorpusEntry::Example(name))));
+    all.extend(
+        examples::names().map(|name| CommandPaletteResult::from_entry(&PaletteCorpusEntry::Example(name))),
+    );
     all.extend(SidebarTab::all().map(|tab| {
-        PaletteResult::new(
-            PaletteTarget::Panel(tab),
+        CommandPaletteResult::new(
+            CommandPaletteTarget::Panel(tab),
             say!("page-tab", name = tab.name()),
             say!("palette-kind", kind = "panel"),
         )
     }));
-    all.extend(
-        search_panel::goals()
-            .enumerate()
-            .map(|(at, label)| PaletteResult::new(PaletteTarget::Search(at), label, say!("palette-ever"))),
-    );
+    all.extend(search_panel::goal_titles().enumerate().map(|(at, label)| {
+        CommandPaletteResult::new(CommandPaletteTarget::Search(at), label, say!("palette-ever"))
+    }));
 
-    let texts = all.iter().map(|find| format!("{} | {}", find.label, find.more));
+    let texts = all.iter().map(|find| format!("{} | {}", find.label, find.keywords));
     let found = |meant| match meant {
-        SearchMatch::Question(asked) => PaletteResult::from_question(run_store, asked),
-        SearchMatch::Other(at) => all[at].clone(),
+        QuestionSearchMatch::Question(asked) => CommandPaletteResult::from_question(run_store, asked),
+        QuestionSearchMatch::Other(at) => all[at].clone(),
     };
     let meant = run_store.with_run(|run| questions::find(run, typed, texts));
-    merge(meant.into_iter().take(SHOWN_MAX).map(found).collect(), corpus, typed)
+    merge_corpus_results(meant.into_iter().take(SHOWN_MAX).map(found).collect(), corpus, typed)
 }
 
 /// Inserts the corpus's results after those that match well.
-fn merge(mut found: Vec<PaletteResult>, corpus: &SearchCorpus, typed: &str) -> Vec<PaletteResult> {
+fn merge_corpus_results(
+    mut found: Vec<CommandPaletteResult>,
+    corpus: &PaletteSearchCorpus,
+    typed: &str,
+) -> Vec<CommandPaletteResult> {
     let is_about_the_run =
         typed.as_bytes().windows(2).any(|pair| matches!(pair, [b's' | b'S', b'1'..=b'9'] | [_, b'=']));
     let words = typed.split_whitespace().count() + typed.chars().filter(|it| !it.is_ascii()).count() / 2;
     // A sentence often matches one question for each server, which would bury the lessons.
     let most = if is_about_the_run || words < SENTENCE_MIN { SHOWN_MAX - CORPUS_MAX } else { 1 };
-    let matches_well = |find: &&PaletteResult| {
-        is_about_the_run || corpus.thesaurus.covers(&format!("{} {}", find.label, find.more), typed)
+    let matches_well = |find: &&CommandPaletteResult| {
+        is_about_the_run
+            || corpus.thesaurus.contains_all_terms(&format!("{} {}", find.label, find.keywords), typed)
     };
 
     let rest = found.split_off(found.iter().take(most).take_while(matches_well).count());
-    for find in corpus.search(typed).take(CORPUS_MAX).map(PaletteResult::from_entry).chain(rest) {
-        if found.len() < SHOWN_MAX && found.iter().all(|other| other.goal != find.goal) {
+    for find in corpus.search(typed).take(CORPUS_MAX).map(CommandPaletteResult::from_entry).chain(rest) {
+        if found.len() < SHOWN_MAX && found.iter().all(|other| other.target != find.target) {
             found.push(find);
         }
     }

@@ -1,13 +1,13 @@
 //! Tests the ranking of the command palette's results against lists of queries.
 
-use super::corpus::SearchCorpus;
-use super::source::{PaletteResult, PaletteTarget, find_results};
+use super::corpus::PaletteSearchCorpus;
+use super::source::{CommandPaletteResult, CommandPaletteTarget, find_results};
 use crate::learn::lesson::parse;
 use crate::sim::Setup;
 use crate::timeline::StartState;
 use crate::ui::commands::CommandContext;
-use crate::ui::page::random_walk_tests::open_page;
-use crate::ui::screens::learn::course::CourseEntry;
+use crate::ui::page::random_navigation_tests::open_page;
+use crate::ui::screens::learn::course_index::CourseIndexEntry;
 
 use crate::ui::state::run_store::{NoAutosave, RunStore};
 use std::fs;
@@ -17,19 +17,19 @@ fn read(path: &str) -> String {
     fs::read_to_string(format!("static/lessons/{path}")).unwrap()
 }
 
-fn read_corpus(language: &str) -> SearchCorpus {
-    let rows: Vec<CourseEntry> = serde_json::from_str(&read("en/index.json")).unwrap();
-    let lesson = |row: &CourseEntry| {
+fn read_corpus(language: &str) -> PaletteSearchCorpus {
+    let rows: Vec<CourseIndexEntry> = serde_json::from_str(&read("en/index.json")).unwrap();
+    let lesson = |row: &CourseIndexEntry| {
         (row.lesson.clone(), parse(&read(&format!("{language}/{}.md", row.lesson))).unwrap())
     };
     let mut files = vec![read("search/en.txt"), read(&format!("search/{language}.txt"))];
     files.dedup();
-    SearchCorpus::new(&rows.iter().map(lesson).collect::<Vec<_>>(), &files)
+    PaletteSearchCorpus::new(&rows.iter().map(lesson).collect::<Vec<_>>(), &files)
 }
 
 /// What the palette lists in a cluster that has a leader.
-fn search(corpus: &SearchCorpus, typed: &str) -> Vec<PaletteResult> {
-    let run_store = RunStore::create(&Setup::new(5, 7), StartState::Empty, &NoAutosave, true).unwrap();
+fn search(corpus: &PaletteSearchCorpus, typed: &str) -> Vec<CommandPaletteResult> {
+    let run_store = RunStore::new_headless(&Setup::new(5, 7), StartState::Empty, &NoAutosave, true).unwrap();
     run_store.run_for(500_000);
     find_results(
         &CommandContext {
@@ -41,10 +41,10 @@ fn search(corpus: &SearchCorpus, typed: &str) -> Vec<PaletteResult> {
     )
 }
 
-fn name_of(find: &PaletteResult) -> &str {
-    match &find.goal {
-        PaletteTarget::Lesson(link) => &link.name,
-        PaletteTarget::Example(name) => name,
+fn name_of(find: &CommandPaletteResult) -> &str {
+    match &find.target {
+        CommandPaletteTarget::Lesson(link) => &link.name,
+        CommandPaletteTarget::Example(name) => name,
         _ => &find.label,
     }
 }
@@ -90,7 +90,7 @@ fn good_matches_about_the_run_acts_and_terms_stay_first() {
 #[test]
 fn a_teachers_question_is_found_but_not_by_its_answer() {
     let text = "# Zoo\nminutes: 1\n\nLook.\n\n---\n\nGuess.\n\nask: Which animal?\n- [x] Zebra\n- [ ] Okapi\nbecause: Zebra.";
-    let corpus = SearchCorpus::new(&[("zoo.md".into(), parse(text).unwrap())], &[]);
+    let corpus = PaletteSearchCorpus::new(&[("zoo.md".into(), parse(text).unwrap())], &[]);
     assert_eq!(search(&corpus, "animals")[0].label, "Which animal?");
     assert!(search(&corpus, "zebra").is_empty());
 }

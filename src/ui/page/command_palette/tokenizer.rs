@@ -8,12 +8,12 @@ const PHRASE_MAX: usize = 6;
 
 /// Synonyms and stop words.
 #[derive(Default)]
-pub struct Thesaurus {
+pub struct SearchThesaurus {
     /// The term for each stemmed phrase. That of a stop word is empty.
     terms: Map<Vec<String>, String>,
 }
 
-impl Thesaurus {
+impl SearchThesaurus {
     /// Reads the lines `term = phrase, phrase` of a file.
     pub fn add_file(&mut self, file: &str) {
         for (term, phrases) in file.lines().filter_map(|line| line.split_once('=')) {
@@ -38,7 +38,7 @@ impl Thesaurus {
     }
 
     /// Whether a text has every term of a query.
-    pub fn covers(&self, text: &str, query: &str) -> bool {
+    pub fn contains_all_terms(&self, text: &str, query: &str) -> bool {
         let terms = [self.analyze(text), split_words(text)].concat();
         self.analyze(query).iter().all(|typed| terms.iter().any(|term| may_mean(typed, term)))
     }

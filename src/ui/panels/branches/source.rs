@@ -1,7 +1,7 @@
 //! Reads the tree of branches from the timeline.
 
 use crate::explain::describe_replay_status;
-use crate::layout::term_history::{TermHistoryPicture, VisibleRange};
+use crate::layout::term_history::{TermHistoryLayout, VisibleAxisRange};
 use crate::timeline::{BranchId, Recording, Timeline};
 use crate::ui::state::run_store::RunStore;
 
@@ -15,7 +15,7 @@ pub struct BranchRowView {
     /// Whether this branch is being shown.
     pub current: bool,
     /// The parent branch's name, and the time of the fork in microseconds.
-    pub leaves: Option<(String, u64)>,
+    pub forked_from: Option<(String, u64)>,
     /// The number of recorded actions.
     pub actions: usize,
     /// Whether the simulation is currently extending this branch.
@@ -23,7 +23,7 @@ pub struct BranchRowView {
     /// The simulated time at which the branch ends.
     pub end_us: u64,
     /// A warning if the branch replays differently from how it was recorded.
-    pub differs: Option<String>,
+    pub divergence_warning: Option<String>,
 }
 
 /// Returns the time of the first action that a branch does not share with its parent.
@@ -54,12 +54,12 @@ fn add_subtree(timeline: &Timeline, parent: Option<BranchId>, depth: usize, rows
             name: branch.name().to_owned(),
             depth,
             current: branch.id() == timeline.branch().id(),
-            leaves: from
+            forked_from: from
                 .map(|from| (from.name().to_owned(), fork_time_us(branch.recording(), from.recording()))),
             actions: branch.recording().actions.len(),
             grows: false,
             end_us: branch.recording().end.at_us,
-            differs: describe_replay_status(branch.replay_status(), branch.recorded_semantics()),
+            divergence_warning: describe_replay_status(branch.replay_status(), branch.recorded_semantics()),
         });
         add_subtree(timeline, Some(branch.id()), depth + 1, rows);
     }
@@ -71,14 +71,14 @@ pub fn can_undo(run_store: &RunStore) -> bool {
 }
 
 /// Returns the layout of a branch's term history, and whether any of the branch has been replayed yet.
-pub fn picture(
+pub fn term_history_layout(
     run_store: &RunStore,
     id: BranchId,
-    window: &VisibleRange,
-) -> Option<(TermHistoryPicture, bool)> {
+    window: &VisibleAxisRange,
+) -> Option<(TermHistoryLayout, bool)> {
     run_store.with_timeline(|timeline| {
         let branch = timeline.find_branch(id)?;
         let known_us = branch.known_us();
-        Some((TermHistoryPicture::of(branch.term_history(), window, known_us as f64), known_us > 0))
+        Some((TermHistoryLayout::of(branch.term_history(), window, known_us as f64), known_us > 0))
     })
 }

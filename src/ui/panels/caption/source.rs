@@ -1,7 +1,7 @@
 //! Chooses the caption's text from the state and the recent events of the run.
 
 use crate::explain::{
-    EntryOutcome, LatestHeadline, SentenceClaim, TraceContext, headline, sentence, situation,
+    HeadlineEventLookup, LogEntriesChange, SentenceClaim, TraceContext, headline, sentence, situation,
 };
 use crate::i18n::say;
 use crate::questions::{QuestionAtEvent, RunHeadline};
@@ -80,25 +80,25 @@ impl CaptionCache {
             let from = self.next.max(self.since.unwrap_or(0));
             match headline(run, EventId(from)) {
                 // In manual mode the learner delivers each message, so describe even routine ones.
-                LatestHeadline::NoNews
+                HeadlineEventLookup::NoNews
                     if self.since.is_some() && run.world().is_manual() && happened > from =>
                 {
                     self.key_event = last_decision(run, from).or(self.key_event.take());
                 }
-                LatestHeadline::Found(sentence) if sentence.acted && self.since.is_some() => {
+                HeadlineEventLookup::Found(sentence) if sentence.acted && self.since.is_some() => {
                     self.key_event = last_decision(run, from).filter(|_| run.world().is_manual())
                 }
-                LatestHeadline::Found(sentence) if sentence.acted && run.world().is_manual() => {
+                HeadlineEventLookup::Found(sentence) if sentence.acted && run.world().is_manual() => {
                     let decision = last_decision(run, sentence.about.event.0);
                     self.key_event =
                         decision.or_else(|| Some(Rc::new(RunHeadline::of_event(run, &sentence))));
                 }
-                LatestHeadline::Found(sentence) => {
+                HeadlineEventLookup::Found(sentence) => {
                     self.key_event = Some(Rc::new(RunHeadline::of_event(run, &sentence)))
                 }
-                LatestHeadline::NoNews => {}
+                HeadlineEventLookup::NoNews => {}
                 // The old sentence may no longer be true.
-                LatestHeadline::Unknown => self.key_event = None,
+                HeadlineEventLookup::Unknown => self.key_event = None,
             }
 
             self.next = happened;
@@ -107,7 +107,7 @@ impl CaptionCache {
     }
 
     /// Returns the previous caption without updating it, unless the run has been replaced.
-    pub fn frozen(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
+    pub fn previous_caption(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
         if self.generation == run_store.generation() { self.shown.clone() } else { self.update(run_store) }
     }
 }
@@ -126,7 +126,7 @@ fn last_decision(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
 /// Describes the most important event from number `from` on. The later event wins a tie.
 fn find_most_important(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
     let rank_claim = |claim: &SentenceClaim| match *claim {
-        SentenceClaim::Entries { fate: EntryOutcome::Deleted, .. } => Some(4),
+        SentenceClaim::Entries { fate: LogEntriesChange::Deleted, .. } => Some(4),
         SentenceClaim::Copies { majority: true, .. } | SentenceClaim::Snapshot { installed: true, .. } => {
             Some(3)
         }
@@ -164,7 +164,7 @@ pub fn initial_caption(run_store: &RunStore) -> String {
 }
 
 /// The question that explains a headline.
-pub fn why(run_store: &RunStore, status: &RunHeadline) -> QuestionAtEvent {
+pub fn explaining_question(run_store: &RunStore, status: &RunHeadline) -> QuestionAtEvent {
     run_store.with_run(|run| status.why(run))
 }
 

@@ -1,9 +1,11 @@
 //! Replays two branches, and reads from them what the comparison shows.
 
 use crate::explain::{TraceContext, sentence};
-use crate::layout::term_history::{AxisUnit, TermHistoryPicture, VisibleRange};
+use crate::layout::term_history::{TermHistoryAxisUnit, TermHistoryLayout, VisibleAxisRange};
 use crate::timeline::BranchId;
-use crate::timeline::compare::{FinalDifference, FirstDifference, PerRun, RunComparer, RunComparison};
+use crate::timeline::compare::{
+    FinalStateDifference, FirstRunDifference, PerComparedRun, RunComparer, RunComparison,
+};
 use crate::ui::state::run_store::RunStore;
 
 /// The branches that can be chosen, with their names, and the one that is shown.
@@ -27,17 +29,17 @@ pub fn is_shown(run_store: &RunStore, id: BranchId) -> bool {
 /// The result of a comparison.
 pub struct BranchComparisonView {
     /// Where the branches diverge, or `None` if they are identical.
-    pub parted: Option<BranchDivergenceView>,
+    pub divergence: Option<BranchDivergenceView>,
     /// The differences between the final states.
-    pub differences: Vec<FinalDifference>,
+    pub differences: Vec<FinalStateDifference>,
     /// Whether the comparison reached its event limit before both branches ended.
     pub cut_short: bool,
     /// The end time of the longer branch.
     pub end_us: u64,
     /// The axis of time that both pictures share.
-    pub window: VisibleRange,
+    pub window: VisibleAxisRange,
     /// The layout of each branch's term history.
-    pub pictures: PerRun<TermHistoryPicture>,
+    pub term_histories: PerComparedRun<TermHistoryLayout>,
 }
 
 /// The point at which two branches diverge.
@@ -47,7 +49,7 @@ pub struct BranchDivergenceView {
     /// The time of the last shared event.
     pub same_until_us: u64,
     /// The time and description of each branch's next event, or `None` if the branch ends there.
-    pub next: PerRun<Option<(u64, String)>>,
+    pub next: PerComparedRun<Option<(u64, String)>>,
 }
 
 /// Compares two branches incrementally, on its own replays of them.
@@ -59,7 +61,7 @@ pub struct BranchComparisonTask {
 
 impl BranchComparisonTask {
     /// Begins to compare two branches.
-    pub fn of(run_store: &RunStore, ids: PerRun<BranchId>) -> BranchComparisonTask {
+    pub fn start(run_store: &RunStore, ids: PerComparedRun<BranchId>) -> BranchComparisonTask {
         BranchComparisonTask {
             comparing: run_store.with_timeline(|timeline| RunComparer::branches(timeline, ids)),
             result: None,
@@ -83,21 +85,21 @@ impl BranchComparisonTask {
     pub fn result(&self, width: f64) -> Option<BranchComparisonView> {
         let result = self.result.as_ref()?;
         let end_us = result.end_us[0].max(result.end_us[1]).max(1);
-        let window = VisibleRange::whole(AxisUnit::Time, end_us as f64, width);
+        let window = VisibleAxisRange::whole(TermHistoryAxisUnit::Time, end_us as f64, width);
         Some(BranchComparisonView {
-            parted: result.parting.as_ref().map(divergence_view),
+            divergence: result.parting.as_ref().map(divergence_view),
             differences: result.differences.clone(),
             cut_short: result.cut_short,
             end_us,
             window,
-            pictures: [0, 1]
-                .map(|at| TermHistoryPicture::of(&result.tapes[at], &window, result.end_us[at] as f64)),
+            term_histories: [0, 1]
+                .map(|at| TermHistoryLayout::of(&result.tapes[at], &window, result.end_us[at] as f64)),
         })
     }
 }
 
 fn divergence_view(
-    FirstDifference { same, same_until_us, first, runs }: &FirstDifference,
+    FirstRunDifference { same, same_until_us, first, runs }: &FirstRunDifference,
 ) -> BranchDivergenceView {
     let next = |at: usize| {
         let event = first[at].as_ref()?;

@@ -4,7 +4,7 @@ use super::{lines_html, source};
 use crate::i18n::say;
 use crate::questions::about_client;
 use crate::sim::ClientId;
-use crate::ui::panels::questions::{draw_answer, draw_events, draw_questions};
+use crate::ui::panels::why_questions::{draw_answer, draw_events, draw_questions};
 use crate::ui::state::hooks::{use_run_store, use_view_of};
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
@@ -31,7 +31,7 @@ fn LastRequestHistory(props: &ClientDetailsProps) -> Html {
     // Recompute only when the request makes progress, not in every frame.
     let stage = use_view_of(run_store.clone(), id, |run_store, id| source::request_progress(run_store, *id));
     let details = use_memo((id, stage, run_store.generation()), |(_, stage, _)| {
-        Some(source::request(&run_store, id, (**stage)?.serial()?))
+        Some(source::explain_last_request(&run_store, id, (**stage)?.serial()?))
     });
     let Some((answer, shown)) = &*details else { return Html::default() };
     html! {

@@ -4,14 +4,14 @@ use super::{lines_html, source};
 use crate::i18n::say;
 use crate::questions::about_entry;
 use crate::raft::{Index, ServerId};
-use crate::ui::panels::questions::{draw_answer, draw_questions};
+use crate::ui::panels::why_questions::{draw_answer, draw_questions};
 use crate::ui::state::hooks::{use_run_store, use_view_of};
 use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct EntryDetailsProps {
+pub struct LogEntryDetailsProps {
     /// The server whose log holds the entry.
     pub id: ServerId,
     pub index: Index,
@@ -19,15 +19,15 @@ pub struct EntryDetailsProps {
 
 /// Shows an entry's content, origin and replication status.
 #[component]
-pub fn EntryDetails(props: &EntryDetailsProps) -> Html {
+pub fn LogEntryDetails(props: &LogEntryDetailsProps) -> Html {
     let run_store = use_run_store();
-    let &EntryDetailsProps { id, index } = props;
+    let &LogEntryDetailsProps { id, index } = props;
     let spread = use_view_of(run_store.clone(), (id, index), |run_store, &(id, index)| {
         source::replication_status(run_store, id, index)
     });
     // Search the trace again only when the entry's status changes, not in every frame.
     let details = use_memo((id, index, Rc::clone(&spread), run_store.generation()), |(_, _, spread, _)| {
-        Some(source::entry(&run_store, id, index, (**spread)?))
+        Some(source::explain_entry(&run_store, id, index, (**spread)?))
     });
 
     match &*details {

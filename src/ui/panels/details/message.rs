@@ -2,14 +2,14 @@
 
 use super::lines_html;
 use super::source::{self, InFlightMessageView};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::questions::about_message;
 use crate::sim::{EventId, PacketName};
 use crate::ui::browser::hooks::clone;
-use crate::ui::commands::{self, ButtonLocation, CommandTarget};
+use crate::ui::commands::{self, CommandButtonLocation, CommandTarget};
 use crate::ui::labels::{self, LabelledValue, content_lines, content_name, kind_label, line};
 use crate::ui::panels::event_feed::draw_decisions;
-use crate::ui::panels::questions::draw_questions;
+use crate::ui::panels::why_questions::draw_questions;
 use crate::ui::state::hooks::{use_run_store, use_view_of};
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use crate::ui::widgets::button::button;
@@ -39,18 +39,18 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
     let cause = known.as_ref().map(|known| known.cause);
     let cause = use_memo((cause, run_store.generation()), |_| describe_event(&run_store, cause?));
     let Some(known) = known else {
-        return html! { <><p>{ say!("panel-message-gone").into_html() }</p><DeliveryResult {name} follows=false /></> };
+        return html! { <><p>{ say!("panel-message-gone").into_html() }</p><MessageDeliveryResult {name} follows=false /></> };
     };
 
     let status = match &*facts {
         None => say!("panel-message-over"),
         Some(facts) if facts.held => say!("panel-message-held"),
         Some(facts) if facts.lost => say!("panel-message-lost"),
-        Some(facts) => say!("panel-message-arrives", at = TextArgument::Moment(facts.arrives_us)),
+        Some(facts) => say!("panel-message-arrives", at = LocalizedTextArgument::Moment(facts.arrives_us)),
     };
     let mut lines: Vec<LabelledValue> = vec![
         line(say!("panel-line-way"), format!("{} → {}", name.from, name.to)),
-        line(say!("panel-line-sent"), TextArgument::Moment(name.sent_us)),
+        line(say!("panel-line-sent"), LocalizedTextArgument::Moment(name.sent_us)),
         line(say!("panel-line-status"), status),
     ];
     if name.copy > 0 {
@@ -62,11 +62,11 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
             <p class="message-name">{ kind_label(content_name(&known.content)).into_html() }</p>
             if let Some(text) = &*cause { <p><b>{ say!("panel-message-cause").into_html() }</b>{ " " }{ text }</p> }
             if facts.is_some() {
-                { commands::group(say!("panel-message-acts"), ButtonLocation::Message, CommandTarget::Message(name)) }
+                { commands::button_group(say!("panel-message-acts"), CommandButtonLocation::Message, CommandTarget::Message(name)) }
                 <DeliveryPreview {name} />
                 { draw_questions(about_message(name)) }
             } else {
-                <DeliveryResult {name} follows=true />
+                <MessageDeliveryResult {name} follows=true />
             }
             { lines_html(&content_lines(&known.content)) }
             { lines_html(&lines) }
@@ -76,7 +76,7 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
 
 /// Describes an event, or returns `None` if the trace no longer has it.
 fn describe_event(run_store: &RunStore, event: EventId) -> Option<String> {
-    run_store.event(event).map(|event| run_store.sentence(&event).to_string())
+    run_store.event(event).map(|event| run_store.describe_event(&event).to_string())
 }
 
 /// Shows what would happen if the message arrived now. Recomputed only when the receiver's state changes.
@@ -84,7 +84,8 @@ fn describe_event(run_store: &RunStore, event: EventId) -> Option<String> {
 fn DeliveryPreview(props: &MessageDetailsProps) -> Html {
     let run_store = use_run_store();
     let name = props.name;
-    let receiver = use_view_of(run_store.clone(), name, |run_store, name| source::receiver(run_store, *name));
+    let receiver =
+        use_view_of(run_store.clone(), name, |run_store, name| source::receiver_state(run_store, *name));
     let tried = use_memo((name, receiver), |_| source::if_delivered(&run_store, name));
     match &*tried {
         Ok((event, text)) => html! {
@@ -96,13 +97,13 @@ fn DeliveryPreview(props: &MessageDetailsProps) -> Html {
             </div>
         },
         Err(why) => {
-            html! { <p><b>{ say!("panel-arrival").into_html() }</b>{ " " }{ labels::sentence(why) }</p> }
+            html! { <p><b>{ say!("panel-arrival").into_html() }</b>{ " " }{ labels::clause_to_sentence(why) }</p> }
         }
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct DeliveryResultProps {
+struct MessageDeliveryResultProps {
     name: PacketName,
     /// Whether to select the reply automatically, because the message arrived while it was selected.
     follows: bool,
@@ -110,10 +111,11 @@ struct DeliveryResultProps {
 
 /// Shows the effect of a delivered message, with a button for its reply while that is in flight.
 #[component]
-fn DeliveryResult(props: &DeliveryResultProps) -> Html {
+fn MessageDeliveryResult(props: &MessageDeliveryResultProps) -> Html {
     let run_store = use_run_store();
-    let &DeliveryResultProps { name, follows } = props;
-    let found = use_view_of(run_store.clone(), name, |run_store, name| source::delivery(run_store, *name));
+    let &MessageDeliveryResultProps { name, follows } = props;
+    let found =
+        use_view_of(run_store.clone(), name, |run_store, name| source::delivery_event(run_store, *name));
     let reply = found.and_then(|(_, reply)| reply);
     use_effect_with((run_store.clone(), reply, follows), |(run_store, reply, follows)| {
         if let Some(reply) = reply.filter(|_| *follows) {

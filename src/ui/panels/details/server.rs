@@ -1,18 +1,18 @@
 //! The details of a server: its Raft state, its links and its store, with buttons for faults and membership
 //! changes.
 
-mod disk;
+mod disk_speed_field;
 pub(super) mod source;
 
 use super::lines_html;
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::ServerId;
-use crate::ui::commands::{self, ButtonLocation, CommandButton, CommandTarget};
-use crate::ui::panels::questions::{ServerIdProps, ServerQuestions};
+use crate::ui::commands::{self, CommandButton, CommandButtonLocation, CommandTarget};
+use crate::ui::panels::why_questions::{ServerIdProps, ServerQuestions};
 use crate::ui::state::hooks::{use_run_store, use_view_of};
 use crate::ui::widgets::localized_html::IntoHtml;
-use disk::DiskSpeedField;
-use source::PeerRowView;
+use disk_speed_field::DiskSpeedField;
+use source::PeerReplicationRow;
 use yew::prelude::*;
 
 /// Shows one server's state, and the commands that apply to it, such as *Crash*.
@@ -25,7 +25,7 @@ pub fn ServerDetails(props: &ServerIdProps) -> Html {
 
     html! {
         <>
-            { commands::group(say!("panel-server-acts", server = id), ButtonLocation::Server, CommandTarget::Server(id)) }
+            { commands::button_group(say!("panel-server-acts", server = id), CommandButtonLocation::Server, CommandTarget::Server(id)) }
             <ServerQuestions {id} />
             { lines_html(&facts.lines) }
 
@@ -47,22 +47,22 @@ pub fn ServerDetails(props: &ServerIdProps) -> Html {
             }
 
             <h3>{ say!("panel-server-more").into_html() }</h3>
-            { commands::group(say!("panel-server-membership", server = id), ButtonLocation::Membership, CommandTarget::Server(id)) }
+            { commands::button_group(say!("panel-server-membership", server = id), CommandButtonLocation::Membership, CommandTarget::Server(id)) }
             <details class="faults">
                 <summary>{ say!("panel-server-faults").into_html() }</summary>
-                { commands::group(say!("panel-server-faults-of", server = id), ButtonLocation::Faults, CommandTarget::Server(id)) }
+                { commands::button_group(say!("panel-server-faults-of", server = id), CommandButtonLocation::Faults, CommandTarget::Server(id)) }
                 <DiskSpeedField {id} disk={facts.disk.clone()} />
             </details>
             <details class="faults">
                 <summary>{ say!("panel-sends").into_html() }</summary>
-                { for facts.peers.iter().map(|peer| commands::group(say!("panel-sends-to", server = peer.id), ButtonLocation::Sends, CommandTarget::Link(id, peer.id))) }
+                { for facts.peers.iter().map(|peer| commands::button_group(say!("panel-sends-to", server = peer.id), CommandButtonLocation::Sends, CommandTarget::Link(id, peer.id))) }
             </details>
         </>
     }
 }
 
 /// Draws the links to and from each peer and, for a leader, each peer's progress.
-fn peer_table(id: ServerId, peers: &[PeerRowView], is_leader: bool) -> Html {
+fn peer_table(id: ServerId, peers: &[PeerReplicationRow], is_leader: bool) -> Html {
     html! {
         <table class="peers">
             <thead><tr>
@@ -80,12 +80,12 @@ fn peer_table(id: ServerId, peers: &[PeerRowView], is_leader: bool) -> Html {
     }
 }
 
-fn peer_row(id: ServerId, peer: &PeerRowView, is_leader: bool) -> Html {
+fn peer_row(id: ServerId, peer: &PeerReplicationRow, is_leader: bool) -> Html {
     let [next, matched, mode] = match &peer.progress {
         Some((next, matched, mode)) => {
-            [TextArgument::from(*next), TextArgument::from(*matched), mode.clone().into()]
+            [LocalizedTextArgument::from(*next), LocalizedTextArgument::from(*matched), mode.clone().into()]
         }
-        None => ["–"; 3].map(TextArgument::from),
+        None => ["–"; 3].map(LocalizedTextArgument::from),
     };
 
     html! {
@@ -114,5 +114,5 @@ fn store_row(key: &str, value: &str) -> Html {
 
 /// Draws the buttons for the link from `from` to `to`.
 pub fn link_direction_buttons(from: ServerId, to: ServerId) -> Html {
-    html! { { for commands::at_location(ButtonLocation::Link).map(|act| html! { <CommandButton key={act.name} {act} on={CommandTarget::Link(from, to)} /> }) } }
+    html! { { for commands::at_location(CommandButtonLocation::Link).map(|act| html! { <CommandButton key={act.name} {act} on={CommandTarget::Link(from, to)} /> }) } }
 }

@@ -1,7 +1,7 @@
 //! Reads from the run the details of an event, a link, a message, a client and an entry.
 
 use crate::explain::{TraceContext, sentence};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::questions::{
     LogEntryRef, QuestionAnswer, QuestionAtEvent, RunQuestion, arrival, entry_history, reply_to,
     request_events,
@@ -11,8 +11,8 @@ use crate::sim::{
     ClientId, Endpoint, Event, EventId, LinkOptions, PacketContent, PacketName, Server, ServerSummary,
 };
 use crate::timeline::{BranchId, Run};
-use crate::ui::labels::{LabelledValue, clip, line, outcome_text, payload_text};
-use crate::ui::panels::questions::{DescribedEvent, describe_events};
+use crate::ui::labels::{LabelledValue, line, outcome_text, payload_text, truncate_with_ellipsis};
+use crate::ui::panels::why_questions::{DescribedEvent, describe_events};
 use crate::ui::state::run_store::RunStore;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use std::sync::Arc;
 const CONTEXT_EVENTS: u64 = 500;
 
 /// Which run is shown, and which branch of it.
-pub fn branch(run_store: &RunStore) -> (u64, BranchId) {
+pub fn shown_branch(run_store: &RunStore) -> (u64, BranchId) {
     (run_store.generation(), run_store.with_timeline(|timeline| timeline.branch().id()))
 }
 
@@ -93,7 +93,7 @@ pub fn message_in_flight(run_store: &RunStore, name: PacketName) -> Option<InFli
 }
 
 /// The state of a message's receiver, if that is a server.
-pub fn receiver(run_store: &RunStore, name: PacketName) -> Option<ServerSummary> {
+pub fn receiver_state(run_store: &RunStore, name: PacketName) -> Option<ServerSummary> {
     let id = name.to.server()?;
     run_store.with_run(|run| run.world().server(id).map(Server::summary))
 }
@@ -104,7 +104,7 @@ pub fn if_delivered(run_store: &RunStore, name: PacketName) -> Result<(Arc<Event
 }
 
 /// The event in which a message arrived, and its reply while that is in flight.
-pub fn delivery(run_store: &RunStore, name: PacketName) -> Option<(EventId, Option<PacketName>)> {
+pub fn delivery_event(run_store: &RunStore, name: PacketName) -> Option<(EventId, Option<PacketName>)> {
     run_store.with_run(|run| reply_to(run, name))
 }
 
@@ -121,13 +121,14 @@ pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<LabelledValue>> {
     ];
 
     if let Some(call) = &client.call {
-        lines.push(line(say!("panel-line-operation"), clip(&call.op.as_typed(), 60)));
-        lines.push(line(say!("panel-line-since"), TextArgument::Moment(call.called_us)));
+        lines.push(line(say!("panel-line-operation"), truncate_with_ellipsis(&call.op.as_typed(), 60)));
+        lines.push(line(say!("panel-line-since"), LocalizedTextArgument::Moment(call.called_us)));
         lines.push(line(say!("panel-line-attempts"), call.attempts));
     }
     lines.push(line(say!("panel-line-queue"), client.queue.len()));
     for done in client.finished.iter().rev() {
-        let text = format!("{}: {}", clip(&done.op.as_typed(), 40), outcome_text(&done.outcome));
+        let text =
+            format!("{}: {}", truncate_with_ellipsis(&done.op.as_typed(), 40), outcome_text(&done.outcome));
         lines.push(line(say!("panel-line-request-number", number = done.serial), text));
     }
     Some(lines)
@@ -136,7 +137,7 @@ pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<LabelledValue>> {
 /// The progress of a client's last request. It is cheap to read, and is the cache key for the request's
 /// history.
 #[derive(Clone, Copy, PartialEq)]
-pub struct ClientRequestProgress {
+pub struct LastClientRequestStatus {
     /// The request under way: its number, its attempts, and whether the client waits for an answer.
     call: Option<(u32, u32, bool)>,
     /// The number of the last request that has finished.
@@ -145,7 +146,7 @@ pub struct ClientRequestProgress {
     committed: Index,
 }
 
-impl ClientRequestProgress {
+impl LastClientRequestStatus {
     /// The number of the last request, if there was one.
     pub fn serial(self) -> Option<u32> {
         self.call.map(|(serial, ..)| serial).or(self.finished)
@@ -153,10 +154,10 @@ impl ClientRequestProgress {
 }
 
 /// Returns the current progress of a client's last request.
-pub fn request_progress(run_store: &RunStore, id: ClientId) -> Option<ClientRequestProgress> {
+pub fn request_progress(run_store: &RunStore, id: ClientId) -> Option<LastClientRequestStatus> {
     run_store.with_run(|run| {
         let client = run.world().clients().iter().find(|client| client.id == id)?;
-        Some(ClientRequestProgress {
+        Some(LastClientRequestStatus {
             call: client.call.as_ref().map(|call| (call.serial, call.attempts, call.asked)),
             finished: client.finished.back().map(|done| done.serial),
             target: client.target,
@@ -166,7 +167,11 @@ pub fn request_progress(run_store: &RunStore, id: ClientId) -> Option<ClientRequ
 }
 
 /// Explains the status of a client's last request, and describes the events that concern it.
-pub fn request(run_store: &RunStore, id: ClientId, serial: u32) -> (QuestionAnswer, Vec<DescribedEvent>) {
+pub fn explain_last_request(
+    run_store: &RunStore,
+    id: ClientId,
+    serial: u32,
+) -> (QuestionAnswer, Vec<DescribedEvent>) {
     let (answer, events) = run_store.with_run(|run| {
         (QuestionAtEvent::from(RunQuestion::Client(id)).answer(run), request_events(run, id, serial))
     });
@@ -214,7 +219,7 @@ pub fn replication_status(
 }
 
 /// Explains whether an entry is committed, and lists its details.
-pub fn entry(
+pub fn explain_entry(
     run_store: &RunStore,
     id: ServerId,
     index: Index,
@@ -229,10 +234,10 @@ fn entry_lines(run: &Run, id: ServerId, index: Index, spread: EntryReplicationSt
     let EntryReplicationStatus { term, on, durable, acknowledged, known, applied } = spread;
     let payload = run.world().server(id).and_then(|it| it.node.log().get(index)).map(|entry| &entry.payload);
     let configuration = matches!(payload, Some(Payload::Configuration(_)));
-    let text = payload.map(|payload| clip(&payload_text(payload), 200)).unwrap_or_default();
+    let text = payload.map(|payload| truncate_with_ellipsis(&payload_text(payload), 200)).unwrap_or_default();
     let history = entry_history(run, index, term);
     let some = |servers: ServerSet| {
-        if servers.is_empty() { say!("panel-nowhere").into() } else { TextArgument::from(servers) }
+        if servers.is_empty() { say!("panel-nowhere").into() } else { LocalizedTextArgument::from(servers) }
     };
     let mut lines = vec![
         line(say!("panel-line-payload", configuration), text),
@@ -247,11 +252,11 @@ fn entry_lines(run: &Run, id: ServerId, index: Index, spread: EntryReplicationSt
     if let Some((server, at_us, _)) = history.created {
         lines.push(line(
             say!("panel-line-created"),
-            say!("panel-created", server, at = TextArgument::Moment(at_us)),
+            say!("panel-created", server, at = LocalizedTextArgument::Moment(at_us)),
         ));
     }
     if let Some((at_us, _)) = history.committed {
-        lines.push(line(say!("panel-line-committed-at"), TextArgument::Moment(at_us)));
+        lines.push(line(say!("panel-line-committed-at"), LocalizedTextArgument::Moment(at_us)));
     }
     lines
 }

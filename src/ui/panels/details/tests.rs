@@ -47,7 +47,7 @@ fn client(run: &Run) -> Vec<LabelledValue> {
 }
 
 /// Runs until a message is in flight that has `part` in its JSON.
-fn message(run: &mut Run, part: &str) -> Vec<LabelledValue> {
+fn run_until_message(run: &mut Run, part: &str) -> Vec<LabelledValue> {
     for _ in 0..1000 {
         let packets = run.world().network().packets();
         let matching =
@@ -62,7 +62,7 @@ fn message(run: &mut Run, part: &str) -> Vec<LabelledValue> {
 
 /// Asserts lines as `name: value`. An ellipsis stands for any text.
 #[track_caller]
-fn shows(lines: Vec<LabelledValue>, expected: &[&str]) {
+fn assert_lines(lines: Vec<LabelledValue>, expected: &[&str]) {
     let lines: Vec<String> = lines
         .iter()
         .map(|(name, value)| format!("{name}: {value}").replace(char::is_whitespace, " "))
@@ -83,10 +83,10 @@ fn the_details_follow_a_read_its_heartbeat_round_the_lease_and_a_followers_read_
     wait(run, 151);
     elect(run, "S1", 149);
     act(run, READ);
-    shows(client(run), &["Since: 300.00 ms", "Attempts: 1"]);
-    shows(message(run, r#""get""#), &["Read mode: ReadIndex"]);
+    assert_lines(client(run), &["Since: 300.00 ms", "Attempts: 1"]);
+    assert_lines(run_until_message(run, r#""get""#), &["Read mode: ReadIndex"]);
     wait(run, 16);
-    shows(
+    assert_lines(
         server(run, 1),
         &[
             "Pending reads: 1 (heartbeat round 3 of 4 confirmed)",
@@ -94,32 +94,47 @@ fn the_details_follow_a_read_its_heartbeat_round_the_lease_and_a_followers_read_
             "CheckQuorum timer: expires at 478.58 ms",
         ],
     );
-    shows(message(run, r#""appendEntries""#), &["Heartbeat round: 4"]);
-    shows(server(run, 2), &["Leader presumed alive: until … ms (D4.2.3, D9.6)"]);
+    assert_lines(run_until_message(run, r#""appendEntries""#), &["Heartbeat round: 4"]);
+    assert_lines(server(run, 2), &["Leader presumed alive: until … ms (D4.2.3, D9.6)"]);
 
     wait(run, 200);
     act(run, READ_AT_S2);
-    shows(message(run, r#""readIndex":"#), &["Request: how far must I apply my log before I answer a read?"]);
-    shows(message(run, r#""readIndexReply""#), &["Reply: apply the log up to index 1 first"]);
+    assert_lines(
+        run_until_message(run, r#""readIndex":"#),
+        &["Request: how far must I apply my log before I answer a read?"],
+    );
+    assert_lines(
+        run_until_message(run, r#""readIndexReply""#),
+        &["Reply: apply the log up to index 1 first"],
+    );
     wait(run, 100);
     act(run, READ_AT_S2);
     act(run, r#"{"stepDown":"S1"}"#);
-    shows(message(run, r#""readIndexReply""#), &["Reply: not the leader in the request's term"]);
+    assert_lines(
+        run_until_message(run, r#""readIndexReply""#),
+        &["Reply: not the leader in the request's term"],
+    );
 }
 
 #[test]
 fn the_details_follow_a_pre_vote_and_a_leadership_transfer() {
     let run = &mut cluster("preVote=yes&checkQuorum=yes");
     time_out(run, "S1");
-    shows(server(run, 1), &["PreVotes: 1 of 3 (2 needed)"]);
-    shows(message(run, r#""preVote""#), &["Election term: 1"]);
+    assert_lines(server(run, 1), &["PreVotes: 1 of 3 (2 needed)"]);
+    assert_lines(run_until_message(run, r#""preVote""#), &["Election term: 1"]);
     wait(run, 150);
 
     act(run, r#"{"transfer":{"to":"S2"}}"#);
     let transfer = "Transferring leadership to: S2, which was told to start an election (D3.10)";
-    shows(server(run, 1), &[transfer, "Transfer timeout: expires at 450.00 ms"]);
-    shows(message(run, r#""timeoutNow""#), &["Request: S2 should start an election at once"]);
-    shows(message(run, r#""requestVote""#), &["Leadership transfer: yes, requested by the leader"]);
+    assert_lines(server(run, 1), &[transfer, "Transfer timeout: expires at 450.00 ms"]);
+    assert_lines(
+        run_until_message(run, r#""timeoutNow""#),
+        &["Request: S2 should start an election at once"],
+    );
+    assert_lines(
+        run_until_message(run, r#""requestVote""#),
+        &["Leadership transfer: yes, requested by the leader"],
+    );
 }
 
 #[test]
@@ -135,34 +150,34 @@ fn the_details_follow_a_new_server_that_catches_up_and_its_snapshot() {
         act(run, action);
     }
     act(run, r#"{"change":{"change":{"add":"S4"}}}"#);
-    shows(
+    assert_lines(
         server(run, 1),
         &["Catching up: S4: round 1, up to index 3", "Catch-up round timeout: expires at 460.00 ms"],
     );
-    shows(message(run, r#""more""#), &["Reply: send more, from byte 4"]);
+    assert_lines(run_until_message(run, r#""more""#), &["Reply: send more, from byte 4"]);
     wait(run, 1000);
-    shows(server(run, 1), &["Catching up: S4: done; the change ‘…’ is next"]);
+    assert_lines(server(run, 1), &["Catching up: S4: done; the change ‘…’ is next"]);
 }
 
 #[test]
 fn the_details_say_why_a_request_was_refused_and_that_it_failed() {
     let run = &mut cluster("election=20000-30000&backtrack=hints&clientAttempts=1");
     act(run, WRITE);
-    shows(message(run, r#""notLeader""#), &["Reply: not the leader; no leader is known"]);
+    assert_lines(run_until_message(run, r#""notLeader""#), &["Reply: not the leader; no leader is known"]);
     wait(run, 1000);
-    shows(client(run), &["Request 1: …: ✕ failed"]);
+    assert_lines(client(run), &["Request 1: …: ✕ failed"]);
 
     elect(run, "S1", 150);
     act(run, WRITE_AT_S2);
-    shows(message(run, r#""notLeader""#), &["Reply: not the leader; try S1"]);
+    assert_lines(run_until_message(run, r#""notLeader""#), &["Reply: not the leader; try S1"]);
 
     // S1 appends the request as entry 2 while it is cut off; two later leaders have other entries from there on.
     act(run, r#"{"partition":{"groups":[["S1"],["S2","S3"]]}}"#);
     elect(run, "S2", 100);
     elect(run, "S3", 100);
     act(run, r#""heal""#);
-    shows(message(run, r#""mismatch""#), &["…conflict: term 1 starts at index 1"]);
-    shows(message(run, r#""erased""#), &["Reply: another entry was committed in its place"]);
+    assert_lines(run_until_message(run, r#""mismatch""#), &["…conflict: term 1 starts at index 1"]);
+    assert_lines(run_until_message(run, r#""erased""#), &["Reply: another entry was committed in its place"]);
 }
 
 #[test]
@@ -170,12 +185,15 @@ fn the_details_show_a_session_until_it_expires() {
     let run = &mut cluster("sessions=yes&sessionLife=2");
     elect(run, "S1", 150);
     act(run, WRITE);
-    shows(message(run, r#""session":true"#), &["Session (D6.3): yes; should take effect at most once"]);
+    assert_lines(
+        run_until_message(run, r#""session":true"#),
+        &["Session (D6.3): yes; should take effect at most once"],
+    );
     wait(run, 100);
-    shows(server(run, 1), &["…: last command: no. 2; expires after 2 entries without a new command"]);
+    assert_lines(server(run, 1), &["…: last command: no. 2; expires after 2 entries without a new command"]);
     for _ in 0..3 {
         act(run, r#"{"propose":{"server":"S1","op":{"set":{"value":"1"}}}}"#);
     }
     wait(run, 100);
-    shows(server(run, 1), &["…: expired; last command: no. 2"]);
+    assert_lines(server(run, 1), &["…: expired; last command: no. 2"]);
 }

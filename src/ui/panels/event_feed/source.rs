@@ -62,15 +62,15 @@ pub struct EventFeedView {
 
 /// A line of the event feed.
 #[derive(Clone, Debug, PartialEq)]
-pub struct FeedLine {
+pub struct EventFeedLine {
     /// The line's event. For an election, the win, or else its first event.
     pub row: Rc<FeedEvent>,
-    pub kind: FeedLineKind,
+    pub kind: EventFeedLineKind,
 }
 
 /// Whether a line of the feed shows a single event, an election, or part of an election.
 #[derive(Clone, Debug, PartialEq)]
-pub enum FeedLineKind {
+pub enum EventFeedLineKind {
     /// An event outside any folded election.
     Event,
     /// A whole election. `summary`, if present, replaces the event's sentence.
@@ -81,28 +81,28 @@ pub enum FeedLineKind {
 
 impl EventFeedView {
     /// The lines to draw: one for each election, followed by its steps if it is the `open` one.
-    pub fn lines(&self, open: Option<Term>) -> Vec<FeedLine> {
+    pub fn lines(&self, open: Option<Term>) -> Vec<EventFeedLine> {
         let sentences: Vec<_> = self.rows.iter().map(|row| (&row.sentence, row.election)).collect();
 
         let mut lines = Vec::new();
         for item in fold_elections(&sentences) {
             if item.lines.len() == 1 {
-                lines.push(self.line(item.main, FeedLineKind::Event));
+                lines.push(self.line(item.main, EventFeedLineKind::Event));
                 continue;
             }
 
             let open = self.rows[item.main].election == open;
-            let kind = FeedLineKind::Election { steps: item.lines.len(), summary: item.summary, open };
+            let kind = EventFeedLineKind::Election { steps: item.lines.len(), summary: item.summary, open };
             lines.push(self.line(item.main, kind));
             if open {
-                lines.extend(item.lines.iter().map(|&index| self.line(index, FeedLineKind::Step)));
+                lines.extend(item.lines.iter().map(|&index| self.line(index, EventFeedLineKind::Step)));
             }
         }
         lines
     }
 
-    fn line(&self, index: usize, kind: FeedLineKind) -> FeedLine {
-        FeedLine { row: Rc::clone(&self.rows[index]), kind }
+    fn line(&self, index: usize, kind: EventFeedLineKind) -> EventFeedLine {
+        EventFeedLine { row: Rc::clone(&self.rows[index]), kind }
     }
 }
 
@@ -129,7 +129,8 @@ fn is_heartbeat(event: &Event) -> bool {
 /// Whether an event contributed to a violation or printed output. The key events always show such an event, on
 /// a line of its own.
 fn is_always_shown(run: &Run, run_store: &RunStore, id: EventId) -> bool {
-    run.violations().iter().any(|violation| violation.events.contains(&id)) || run_store.printed(id).is_some()
+    run.violations().iter().any(|violation| violation.events.contains(&id))
+        || run_store.guest_output(id).is_some()
 }
 
 impl EventFeedCache {
@@ -219,7 +220,7 @@ impl EventFeedCache {
             let may_fold = filter == EventFilter::STORY && !is_exempt;
             let election = if may_fold { election_of(event, &sentence) } else { None };
             let generation = run_store.generation();
-            let printed = run_store.printed(event.id);
+            let printed = run_store.guest_output(event.id);
             rows.push(Rc::new(FeedEvent { generation, at_us: event.at_us, sentence, election, printed }));
         }
         rows

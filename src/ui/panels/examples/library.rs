@@ -205,7 +205,7 @@ pub fn all() -> impl Iterator<Item = &'static NamedExample> {
 }
 
 /// Fetches a figure's stored run, and translates its title and captions.
-pub async fn figure(name: &'static str) -> Result<RunDocument, String> {
+pub async fn fetch_figure(name: &'static str) -> Result<RunDocument, String> {
     let text = fetch::text(&format!("figures/{name}.json")).await?;
     let mut document = RunDocument::from_text(&text).map_err(|error| error.to_string())?;
 
@@ -222,7 +222,8 @@ pub async fn figure(name: &'static str) -> Result<RunDocument, String> {
 /// Returns five servers with a fault preset's network and disks, and a client that writes every `every_ms`
 /// milliseconds.
 pub fn fault_preset_setup(preset: &FaultPreset, every_ms: u64) -> Setup {
-    let options = preset.options(&SimOptions { workload_every_us: every_ms * 1000, ..SimOptions::default() });
+    let options =
+        preset.apply_to_options(&SimOptions { workload_every_us: every_ms * 1000, ..SimOptions::default() });
     Setup { options, ..Setup::new(5, 1) }
 }
 

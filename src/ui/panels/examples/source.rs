@@ -1,7 +1,7 @@
 //! Runs an example in the background to lay out its thumbnail.
 
-use super::library::{ELECTED_US, ExampleSource, SEED, fault_preset_setup, figure};
-use crate::layout::term_history::{AxisUnit, TermHistoryPicture, VisibleRange};
+use super::library::{ELECTED_US, ExampleSource, SEED, fault_preset_setup, fetch_figure};
+use crate::layout::term_history::{TermHistoryAxisUnit, TermHistoryLayout, VisibleAxisRange};
 use crate::raft::Rule;
 use crate::sim::{Action, Seed, Setup, notation};
 use crate::timeline::{EVENTS_MAX, RunDocument, RunDriver, SeekTarget, StartState, Timeline};
@@ -12,19 +12,24 @@ const SHOWN_US: u64 = 3_000_000;
 
 /// Lays out an example's term history, `width` pixels wide. `None` if its recording can't be fetched or
 /// replayed.
-pub async fn picture(name: &'static str, opens: &ExampleSource, width: f64) -> Option<TermHistoryPicture> {
+pub async fn term_history_layout(
+    name: &'static str,
+    opens: &ExampleSource,
+    width: f64,
+) -> Option<TermHistoryLayout> {
     let timeline = run(name, opens).await?;
     let end = timeline.events_known() as f64;
     // The axis counts events, since no time passes in manual examples.
-    let window = VisibleRange::whole(AxisUnit::Events, end, width);
-    Some(TermHistoryPicture::of(timeline.term_history(), &window, end))
+    let window = VisibleAxisRange::whole(TermHistoryAxisUnit::Events, end, width);
+    Some(TermHistoryLayout::of(timeline.term_history(), &window, end))
 }
 
 /// Runs an example to its end.
 async fn run(name: &'static str, opens: &ExampleSource) -> Option<Timeline> {
-    let without = async |recording: &str| rules_panel::recording(&format!("{recording}.json")).await.ok();
+    let without =
+        async |recording: &str| rules_panel::fetch_recording(&format!("{recording}.json")).await.ok();
     let document = match opens {
-        ExampleSource::Figure | ExampleSource::ReportScenario(_) => figure(name).await.ok()?,
+        ExampleSource::Figure | ExampleSource::ReportScenario(_) => fetch_figure(name).await.ok()?,
         ExampleSource::RuleOff(rule) => RunDocument::of(without(Rule::name(*rule)).await?),
         ExampleSource::BugReport(_, _, recording) => RunDocument::of(without(recording).await?),
         ExampleSource::State(text) => {
@@ -36,7 +41,7 @@ async fn run(name: &'static str, opens: &ExampleSource) -> Option<Timeline> {
         }
         ExampleSource::FaultPreset(fault_preset, every_ms) => {
             let setup = Setup { seed: Seed(SEED), ..fault_preset_setup(fault_preset, *every_ms) };
-            return run_with_actions(&setup, fault_preset.schedules());
+            return run_with_actions(&setup, fault_preset.schedule_actions());
         }
         ExampleSource::Links(preset) => {
             return run_with_actions(
@@ -74,7 +79,7 @@ mod tests {
             assert_eq!(preset.name, *name);
             let mut run = Run::new(&fault_preset_setup(preset, *every_ms)).unwrap();
             run.run_until(ELECTED_US);
-            for action in preset.schedules() {
+            for action in preset.schedule_actions() {
                 assert_eq!(run.act(action).err(), None, "{name}");
             }
             run.run_until(30_000_000);

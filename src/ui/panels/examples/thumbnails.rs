@@ -23,7 +23,7 @@ pub struct ExampleThumbnails(pub BTreeMap<&'static str, Html>);
 /// Draws the pictures one after the other, and renders the component anew after each.
 #[hook]
 pub fn use_thumbnails(run_store: &RunStore) -> StoreRef<ExampleThumbnails> {
-    let drawn = run_store.store::<ExampleThumbnails>();
+    let drawn = run_store.panel_store::<ExampleThumbnails>();
     use_effect_with((), move |()| {
         let wanted = Rc::new(Cell::new(true));
         let still = Rc::clone(&wanted);
@@ -36,7 +36,7 @@ pub fn use_thumbnails(run_store: &RunStore) -> StoreRef<ExampleThumbnails> {
                     continue;
                 }
                 // Skip an example whose recording can't be loaded. Opening it reports the error.
-                if let Some(picture) = source::picture(name, opens, WIDTH).await {
+                if let Some(picture) = source::term_history_layout(name, opens, WIDTH).await {
                     // The thumbnail needs no label, since the example's title is above it.
                     let html = thumbnail(&picture, WIDTH, LANE, String::new());
                     drawn.update(|drawn| drawn.0.insert(name, html));
@@ -47,5 +47,5 @@ pub fn use_thumbnails(run_store: &RunStore) -> StoreRef<ExampleThumbnails> {
         });
         move || wanted.set(false)
     });
-    use_store(run_store.store())
+    use_store(run_store.panel_store())
 }

@@ -25,11 +25,11 @@ pub struct RuleDecisionCount {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RuleDecisionCounts {
     /// Which run, and which branch of it.
-    of: (u64, String),
+    run_and_branch: (u64, String),
     /// The number of events counted so far.
     events: u64,
     /// Indexed by rule number.
-    pub lines: Vec<RuleDecisionCount>,
+    pub by_rule: Vec<RuleDecisionCount>,
     /// The last event in which any rule was applied.
     pub last: Option<EventId>,
     /// The last event whose outcome depended on a rule of Figure 2.
@@ -48,10 +48,10 @@ pub fn count_decisions(run_store: &RunStore, known: &mut RuleDecisionCounts) -> 
 impl RuleDecisionCounts {
     fn update(&mut self, of: (u64, String), run: &Run) {
         let events = run.world().events();
-        if self.of != of || events < self.events {
+        if self.run_and_branch != of || events < self.events {
             *self = RuleDecisionCounts {
-                of,
-                lines: vec![RuleDecisionCount::default(); Rule::ALL.len()],
+                run_and_branch: of,
+                by_rule: vec![RuleDecisionCount::default(); Rule::ALL.len()],
                 ..RuleDecisionCounts::default()
             };
         }
@@ -63,7 +63,7 @@ impl RuleDecisionCounts {
 
     fn add(&mut self, event: &Event) {
         for guard in event.guards.iter() {
-            let line = &mut self.lines[guard.rule as usize];
+            let line = &mut self.by_rule[guard.rule as usize];
             line.decided += 1;
             line.mattered += u32::from(!guard.held);
             if line.last.back() != Some(&event.id) {

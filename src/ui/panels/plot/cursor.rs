@@ -1,14 +1,14 @@
 //! The selected point of a plot, and how keys move it.
 
-use crate::explore::measure::{CumulativePlot, PlotPoint, RankStatistic};
+use crate::explore::measure::{CumulativePlot, PercentileStatistic, PlotPoint};
 
 /// The point that is selected until the user picks one: the worst trial of a curve.
 pub fn select_worst(plot: &CumulativePlot, curve: Option<usize>) -> Option<PlotPoint> {
     let worst_curve = || {
         let begun = plot.distributions().iter().enumerate().filter(|(_, it)| it.count() > 0);
-        begun.max_by_key(|(_, it)| it.badness(RankStatistic::Worst)).map(|(curve, _)| curve)
+        begun.max_by_key(|(_, it)| it.badness(PercentileStatistic::Worst)).map(|(curve, _)| curve)
     };
-    plot.find(curve.or_else(worst_curve)?, RankStatistic::Worst)
+    plot.find(curve.or_else(worst_curve)?, PercentileStatistic::Worst)
 }
 
 /// Returns the point that a key selects. Left and right move by a hundredth of the trials, or by one with

@@ -18,14 +18,14 @@ use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
 use canvas::PlotCanvas;
 use std::rc::Rc;
-use store::MeasureStore;
+use store::ExperimentResultsStore;
 use yew::prelude::*;
 
 /// A slider with a wider range moves in steps of ten, if its bounds and value allow that.
 const SLIDER_STEPS_MAX: u32 = 300;
 
 #[derive(PartialEq, Properties)]
-pub struct PlotPanelProps {
+pub struct ExperimentPlotPanelProps {
     pub results: Rc<ExperimentResults>,
     /// Called with each new value while the slider moves.
     pub on_slide: Callback<String>,
@@ -34,9 +34,11 @@ pub struct PlotPanelProps {
 }
 
 #[component]
-pub fn PlotPanel(PlotPanelProps { results, on_slide, on_open }: &PlotPanelProps) -> Html {
+pub fn ExperimentPlotPanel(
+    ExperimentPlotPanelProps { results, on_slide, on_open }: &ExperimentPlotPanelProps,
+) -> Html {
     let page = use_page();
-    let store = use_store(page.store::<MeasureStore>());
+    let store = use_store(page.store::<ExperimentResultsStore>());
     let size = use_state_eq(|| (640.0, 320.0));
     let plot = use_memo((Rc::clone(results), *size), |(results, (width, height))| {
         CumulativePlot::new(results, *width, *height)
@@ -102,7 +104,7 @@ fn draw_slider(results: &ExperimentResults, on_slide: &Callback<String>) -> Html
     }
 }
 
-fn draw_progress(results: &ExperimentResults, store: &StoreRef<MeasureStore>) -> Html {
+fn draw_progress(results: &ExperimentResults, store: &StoreRef<ExperimentResultsStore>) -> Html {
     let ((done, all), is_stopped) = (results.progress(), store.read().is_stopped);
     let label = if is_stopped { say!("measure-resume") } else { say!("measure-stop") };
     html! {

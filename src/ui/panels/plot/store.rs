@@ -8,13 +8,13 @@ use crate::ui::jobs::worker::WorkerHandle;
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::ScreenStore;
 use crate::ui::state::store::StoreRef;
-use crate::ui::state::store::storage::KeyValueStorage;
+use crate::ui::state::store::storage::NamespacedStorage;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The results outlive the plot, so that Back shows them at once.
 #[derive(Default)]
-pub struct MeasureStore {
+pub struct ExperimentResultsStore {
     results: Option<Rc<ExperimentResults>>,
     /// Whether the user has stopped the trials, or the worker has failed.
     pub is_stopped: bool,
@@ -23,16 +23,16 @@ pub struct MeasureStore {
     /// The setting and the first seed of the batch under way.
     batch: Option<(TrialSetting, u64)>,
     /// The curve that gets the next batch of trials.
-    turn: usize,
+    next_curve: usize,
 }
 
-impl ScreenStore for MeasureStore {
-    fn load(_: KeyValueStorage) -> MeasureStore {
-        MeasureStore::default()
+impl ScreenStore for ExperimentResultsStore {
+    fn load(_: NamespacedStorage) -> ExperimentResultsStore {
+        ExperimentResultsStore::default()
     }
 }
 
-impl MeasureStore {
+impl ExperimentResultsStore {
     /// The results of an experiment, as far as they are known.
     fn results_of(&self, experiment: &Experiment) -> Rc<ExperimentResults> {
         match &self.results {
@@ -45,7 +45,8 @@ impl MeasureStore {
     /// Switches to another experiment. The curve that the slider controls is measured first.
     fn switch_to(&mut self, experiment: &Experiment) {
         self.results = Some(self.results_of(experiment));
-        (self.is_stopped, self.failure, self.turn) = (false, None, experiment.slider_curve().unwrap_or(0));
+        (self.is_stopped, self.failure, self.next_curve) =
+            (false, None, experiment.slider_curve().unwrap_or(0));
     }
 
     /// The next batch, unless one is under way. The curves that lack trials take turns.
@@ -53,10 +54,10 @@ impl MeasureStore {
         let results = self.results.as_ref().filter(|_| self.batch.is_none() && !self.is_stopped)?;
         let (experiment, count) = (results.experiment(), results.curves().len());
         let known = |curve: usize| results.curves()[curve].values().len() as u32;
-        let mut curves = (self.turn..self.turn + count).map(|curve| curve % count);
+        let mut curves = (self.next_curve..self.next_curve + count).map(|curve| curve % count);
         let curve = curves.find(|curve| known(*curve) < experiment.trials())?;
 
-        self.turn = curve + 1;
+        self.next_curve = curve + 1;
         self.batch = Some((experiment.settings()[curve].clone(), experiment.seed(known(curve))));
         Some(WorkerJob::Measure(experiment.text(), curve, known(curve)))
     }
@@ -75,8 +76,8 @@ impl MeasureStore {
     }
 }
 
-fn request_batch(store: &StoreRef<MeasureStore>) {
-    let Some(job) = store.update(MeasureStore::begin_batch) else { return };
+fn request_batch(store: &StoreRef<ExperimentResultsStore>) {
+    let Some(job) = store.update(ExperimentResultsStore::begin_batch) else { return };
     let worker = store.read().worker.clone();
     match worker.map(|worker| worker.send(&job)) {
         Some(Ok(())) => {}
@@ -97,7 +98,7 @@ fn request_batch(store: &StoreRef<MeasureStore>) {
 }
 
 /// Stops the trials, or lets them continue.
-pub fn set_stopped(store: &StoreRef<MeasureStore>, is_stopped: bool) {
+pub fn set_stopped(store: &StoreRef<ExperimentResultsStore>, is_stopped: bool) {
     store.update(|store| (store.is_stopped, store.failure) = (is_stopped, None));
     request_batch(store);
 }
@@ -106,7 +107,7 @@ pub fn set_stopped(store: &StoreRef<MeasureStore>, is_stopped: bool) {
 #[hook]
 pub fn use_results(experiment: Option<Rc<Experiment>>) -> Option<Rc<ExperimentResults>> {
     let page = use_page();
-    let store = use_store(page.store::<MeasureStore>());
+    let store = use_store(page.store::<ExperimentResultsStore>());
     let results = experiment.as_ref().map(|experiment| store.read().results_of(experiment));
 
     let measured = Rc::clone(&store);
@@ -125,7 +126,7 @@ pub fn use_results(experiment: Option<Rc<Experiment>>) -> Option<Rc<ExperimentRe
 mod tests {
     use super::*;
 
-    fn answer(store: &mut MeasureStore, job: Option<WorkerJob>) -> usize {
+    fn answer(store: &mut ExperimentResultsStore, job: Option<WorkerJob>) -> usize {
         let Some(WorkerJob::Measure(text, curve, first)) = job else { panic!("no batch") };
         let experiment = Experiment::parse(&text).unwrap();
         let measure = |trial| experiment.settings()[curve].measure(experiment.seed(trial));
@@ -138,7 +139,7 @@ mod tests {
         let first =
             Experiment::parse("failover\nvary=timeout=50\nslider=timeout={100..200}\ntrials=4").unwrap();
         let moved = first.with_slider_at("200").unwrap();
-        let mut store = MeasureStore::default();
+        let mut store = ExperimentResultsStore::default();
         store.switch_to(&first);
         let stale = store.begin_batch();
         store.switch_to(&moved);

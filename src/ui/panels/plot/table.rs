@@ -1,22 +1,27 @@
 //! A table of a plot's statistics. Clicking a value opens the run that produced it.
 
-use crate::explore::measure::{CumulativePlot, ExperimentResults, PlotPoint, RankStatistic, SettingCurve};
-use crate::i18n::{TextArgument, say};
+use crate::explore::measure::{
+    CumulativePlot, ExperimentResults, PercentileStatistic, PlotPoint, SettingTrialResults,
+};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::ui::browser::hooks::clone;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
-const COLUMNS: [(&str, RankStatistic); 3] =
-    [("median", RankStatistic::Median), ("p99", RankStatistic::P99), ("worst", RankStatistic::Worst)];
+const COLUMNS: [(&str, PercentileStatistic); 3] = [
+    ("median", PercentileStatistic::Median),
+    ("p99", PercentileStatistic::P99),
+    ("worst", PercentileStatistic::Worst),
+];
 
 pub fn draw_table(results: &ExperimentResults, plot: &CumulativePlot, on_open: &Callback<PlotPoint>) -> Html {
     let metric = results.experiment().metric();
     let has_unfinished = plot.distributions().iter().any(|it| it.unfinished() > 0);
     let head = |name: &str| html! { <th scope="col">{ say!("measure-column", name).into_html() }</th> };
 
-    let row = |(index, curve): (usize, &SettingCurve)| {
+    let row = |(index, curve): (usize, &SettingTrialResults)| {
         let distribution = &plot.distributions()[index];
-        let cell = |(name, statistic): (&'static str, RankStatistic)| {
+        let cell = |(name, statistic): (&'static str, PercentileStatistic)| {
             let button = plot.find(index, statistic).map(|point| {
                 let onclick = clone!([on_open], move |_: MouseEvent| on_open.emit(point));
                 let value = distribution.value(statistic);
@@ -33,7 +38,7 @@ pub fn draw_table(results: &ExperimentResults, plot: &CumulativePlot, on_open: &
             <tr data-curve={curve.name()}>
                 <th scope="row" class={format!("curve-{}", plot.colour_index(index))}>{ curve.label().into_html() }</th>
                 { for COLUMNS.map(cell) }
-                if has_unfinished { <td>{ TextArgument::from(distribution.unfinished()).to_string() }</td> }
+                if has_unfinished { <td>{ LocalizedTextArgument::from(distribution.unfinished()).to_string() }</td> }
             </tr>
         }
     };

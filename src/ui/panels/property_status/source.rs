@@ -2,7 +2,7 @@
 
 use crate::check::{Property, Violation};
 use crate::explain::{TraceContext, sentence};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::sim::EventId;
 use crate::ui::state::run_store::RunStore;
 
@@ -12,13 +12,13 @@ pub fn violated_properties(run_store: &RunStore) -> Vec<Property> {
 }
 
 /// Returns the properties that can't be checked, because the servers expose too little state.
-pub fn unchecked(run_store: &RunStore) -> Vec<Property> {
+pub fn uncheckable_properties(run_store: &RunStore) -> Vec<Property> {
     run_store
         .with_run(|run| Property::ALL.iter().copied().filter(|it| !it.is_checked_in(run.world())).collect())
 }
 
 /// The number of replies to clients for which linearizability is undecided.
-pub fn undecided(run_store: &RunStore) -> u64 {
+pub fn undecided_reply_count(run_store: &RunStore) -> u64 {
     run_store.with_run(|run| run.checker().undecided())
 }
 
@@ -28,7 +28,7 @@ pub fn violations(run_store: &RunStore) -> Vec<(Violation, Vec<String>)> {
         let words = |id: &EventId| {
             let event = run.event(*id)?;
             let what = sentence(event, TraceContext::of(run)).to_string();
-            Some(say!("panel-event", at = TextArgument::Moment(event.at_us), what).to_string())
+            Some(say!("panel-event", at = LocalizedTextArgument::Moment(event.at_us), what).to_string())
         };
         let of = |violation: &Violation| violation.events.iter().filter_map(words).collect();
         run.violations().iter().map(|violation| (violation.clone(), of(violation))).collect()

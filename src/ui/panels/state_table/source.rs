@@ -1,9 +1,9 @@
 //! Reads the view of the table from the run.
 
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{Index, ServerId, Timer};
 use crate::sim::{Packet, PacketName, Server, World};
-use crate::ui::labels::{clip, content_name, entry_term_text, payload_text, state_label};
+use crate::ui::labels::{content_name, entry_term_text, payload_text, state_label, truncate_with_ellipsis};
 use crate::ui::state::run_store::RunStore;
 
 /// The most messages, and entries of each log, in the table.
@@ -33,7 +33,7 @@ pub struct StateTableView {
 pub struct StateTableServer {
     pub id: ServerId,
     /// One for each line of the table.
-    pub cells: Vec<TextArgument>,
+    pub cells: Vec<LocalizedTextArgument>,
     /// The index of the server's last log entry.
     pub entries: u64,
     /// Descriptions of the last log entries.
@@ -54,29 +54,34 @@ fn rows(world: &World) -> Vec<StateTableServer> {
     let servers = world.servers();
     let row = |server: &Server| {
         let summary = server.summary();
-        let some = |id: Option<ServerId>| id.map_or_else(|| TextArgument::from("–"), TextArgument::from);
+        let some = |id: Option<ServerId>| {
+            id.map_or_else(|| LocalizedTextArgument::from("–"), LocalizedTextArgument::from)
+        };
         let timer = [Timer::Election, Timer::Heartbeat].into_iter().find_map(|timer| server.timer(timer));
         let id = server.node.id();
-        let state = TextArgument::from(state_label(world, server));
+        let state = LocalizedTextArgument::from(state_label(world, server));
 
         if server.retired {
-            let gone = std::iter::repeat_n(TextArgument::from("–"), LINES - 1);
+            let gone = std::iter::repeat_n(LocalizedTextArgument::from("–"), LINES - 1);
             let cells = std::iter::once(state).chain(gone).collect();
             return StateTableServer { id, cells, entries: 0, log: Vec::new() };
         }
 
         let progress = leader(servers).and_then(|leader| leader.node.progress(id));
-        let known = |index: Option<Index>| index.map_or_else(|| TextArgument::from("–"), TextArgument::from);
+        let known = |index: Option<Index>| {
+            index.map_or_else(|| LocalizedTextArgument::from("–"), LocalizedTextArgument::from)
+        };
         let log = server.node.log();
         let first = (log.last_index().0.saturating_sub(ROWS_MAX as u64) + 1).max(log.first_index().0);
         let entries = (first..=log.last_index().0).filter_map(|index| {
             let entry = log.get(Index(index))?;
-            let (what, committed) = (clip(&payload_text(&entry.payload), 40), index <= summary.commit.0);
+            let (what, committed) =
+                (truncate_with_ellipsis(&payload_text(&entry.payload), 40), index <= summary.commit.0);
             Some(say!("panel-table-entry", index, what, term = entry_term_text(entry.term), committed))
         });
 
         if world.is_black_box() {
-            let mut cells = vec![TextArgument::from("?"); LINES];
+            let mut cells = vec![LocalizedTextArgument::from("?"); LINES];
             (cells[0], cells[APPLIED_LINE]) = (state, summary.applied.into());
             if server.up {
                 cells[1] = summary.term.into();
@@ -99,7 +104,7 @@ fn rows(world: &World) -> Vec<StateTableServer> {
                 summary.commit.into(),
                 summary.applied.into(),
                 some(summary.leader),
-                timer.map_or_else(|| "–".into(), |timer| TextArgument::Moment(timer.fires_us)),
+                timer.map_or_else(|| "–".into(), |timer| LocalizedTextArgument::Moment(timer.fires_us)),
                 summary.configuration.to_string().into(),
                 known(progress.map(|it| it.next)),
                 known(progress.map(|it| it.matched)),
@@ -135,7 +140,7 @@ fn messages(world: &World) -> (Vec<(PacketName, &'static str, LocalizedText)>, u
         let when = match (packet.held, packet.doomed) {
             (true, _) => say!("panel-message-held"),
             (_, Some(_)) => say!("panel-message-lost"),
-            _ => say!("panel-message-arrives", at = TextArgument::Moment(packet.arrives_us)),
+            _ => say!("panel-message-arrives", at = LocalizedTextArgument::Moment(packet.arrives_us)),
         };
         (packet.name, content_name(&packet.content), when)
     };

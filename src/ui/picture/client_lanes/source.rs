@@ -1,9 +1,9 @@
 //! Reads the view of the clients' lanes from the run.
 
-use super::{ClientLane, ClientLanesView, RequestBar, RequestStatus};
+use super::{ClientLane, ClientLanesView, ClientRequestBar, RequestBarStatus};
 use crate::i18n::say;
 use crate::sim::RequestOutcome;
-use crate::ui::labels::{self, clip, outcome_text};
+use crate::ui::labels::{self, outcome_text, truncate_with_ellipsis};
 use crate::ui::state::run_store::RunStore;
 
 /// The maximum number of finished requests that are drawn for a client.
@@ -17,9 +17,9 @@ pub(super) fn view(run_store: &RunStore) -> ClientLanesView {
         let world = run.world();
         let mut lanes: Vec<ClientLane> = Vec::new();
         for client in world.clients() {
-            let mut bars: Vec<RequestBar> = Vec::new();
+            let mut bars: Vec<ClientRequestBar> = Vec::new();
             if let Some(call) = &client.call {
-                let request = clip(&call.op.as_typed(), 40);
+                let request = truncate_with_ellipsis(&call.op.as_typed(), 40);
                 let attempt = call.attempts;
                 let text = match &call.op {
                     crate::kv::Op::Get { .. } => {
@@ -27,11 +27,11 @@ pub(super) fn view(run_store: &RunStore) -> ClientLanesView {
                     }
                     _ => say!("stage-request-waits", request, attempt),
                 };
-                bars.push(RequestBar {
+                bars.push(ClientRequestBar {
                     serial: call.serial,
                     from_us: call.called_us,
                     to_us: None,
-                    end: RequestStatus::Waiting,
+                    end: RequestBarStatus::Waiting,
                     text: text.into(),
                 });
             }
@@ -39,16 +39,20 @@ pub(super) fn view(run_store: &RunStore) -> ClientLanesView {
             let finished = run.events().iter().rev().take(EVENTS_MAX).filter_map(|e| e.finished.as_deref());
             bars.extend(finished.filter(|f| f.client == client.id).take(BARS_MAX).map(|f| {
                 let end = match f.outcome {
-                    RequestOutcome::Done(_) => RequestStatus::Done,
-                    RequestOutcome::Failed => RequestStatus::Failed,
-                    RequestOutcome::Unknown => RequestStatus::Unknown,
+                    RequestOutcome::Done(_) => RequestBarStatus::Done,
+                    RequestOutcome::Failed => RequestBarStatus::Failed,
+                    RequestOutcome::Unknown => RequestBarStatus::Unknown,
                 };
-                RequestBar {
+                ClientRequestBar {
                     serial: f.serial,
                     from_us: f.called_us,
                     to_us: Some(f.returned_us),
                     end,
-                    text: format!("{}: {}", clip(&f.op.as_typed(), 40), clip(&outcome_text(&f.outcome), 40)),
+                    text: format!(
+                        "{}: {}",
+                        truncate_with_ellipsis(&f.op.as_typed(), 40),
+                        truncate_with_ellipsis(&outcome_text(&f.outcome), 40)
+                    ),
                 }
             }));
             bars.reverse();

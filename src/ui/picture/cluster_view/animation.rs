@@ -2,17 +2,17 @@
 //! updates the arcs of timers and disk writes that have changed. Stationary messages are SVG elements
 //! instead, so that they can be selected and read.
 
-use super::canvas::MessageCanvas;
-use super::message::MessageDirection;
+use super::message::RoundedMessageAngle;
+use super::message_canvas::MessageCanvas;
 use super::message_position::{MessagesAtPointer, pose};
-use super::source::{self, ArcSubject};
+use super::source::{self, ProgressArcSubject};
 use super::sprites::MessageSprite;
-use super::view::{ClusterView, PacketView, fraction};
+use super::view_model::{ClusterView, PacketView, elapsed_fraction};
 use crate::sim::Endpoint;
 use crate::ui::browser::dom;
 use crate::ui::browser::preferences::current_theme;
-use crate::ui::picture::geometry::{BezierPath, ViewPoint};
-use crate::ui::state::run_store::{AnimatedPart, AnimationFrame, RunStore};
+use crate::ui::picture::geometry::{BezierPath, SvgPoint};
+use crate::ui::state::run_store::{AnimatedPart, AnimationFrameTiming, RunStore};
 use std::rc::Rc;
 use web_sys::Element;
 
@@ -31,15 +31,15 @@ const STEP_MAX: f64 = 1.5;
 pub struct ClusterAnimator {
     view: Option<Rc<ClusterView>>,
     canvas: Option<MessageCanvas>,
-    flying: Vec<MovingMessage>,
-    arcs: Vec<ProgressArc>,
+    moving_messages: Vec<MovingMessage>,
+    arcs: Vec<TimerProgressArc>,
     /// The speed of the fastest message, in SVG units per virtual microsecond.
     fastest: f64,
     /// The smoothed number of messages on each link.
-    flows: Vec<f64>,
-    flow_colour: String,
-    /// The run's revision from which `flying` was read.
-    seen: Option<u64>,
+    link_traffic: Vec<f64>,
+    traffic_colour: String,
+    /// The run's revision from which `moving_messages` was read.
+    seen_revision: Option<u64>,
     /// The virtual time that the canvas shows.
     painted_us: f64,
     /// Whether messages jump in a few steps instead of moving smoothly.
@@ -49,16 +49,16 @@ pub struct ClusterAnimator {
 /// A moving message with its path and sprite.
 struct MovingMessage {
     packet: PacketView,
-    way: BezierPath,
+    path: BezierPath,
     sprite: MessageSprite,
 }
 
 /// The SVG arc that shows the progress of a timer or a disk write.
-struct ProgressArc {
+struct TimerProgressArc {
     element: Element,
-    timed: ArcSubject,
+    subject: ProgressArcSubject,
     /// The hidden part of the arc in percent, as last written to the DOM.
-    written: Option<u8>,
+    hidden_percent: Option<u8>,
 }
 
 impl ClusterAnimator {
@@ -66,58 +66,64 @@ impl ClusterAnimator {
     pub fn set_view(&mut self, root: &Element, view: Rc<ClusterView>, steps: bool) {
         self.reduced_motion = steps;
         if self.canvas.is_none() {
-            self.canvas = MessageCanvas::beside(root);
+            self.canvas = MessageCanvas::next_to_svg(root);
         }
         if let Some(canvas) = &mut self.canvas
             && self.view.as_ref().is_none_or(|before| before.geometry != view.geometry)
         {
-            canvas.fit(view.geometry);
+            canvas.resize_to_svg(view.geometry);
         }
 
         // List what the arcs show, in the document order of their elements.
-        let mut shown: Vec<ArcSubject> =
-            view.clients.iter().filter(|it| it.waits).map(|it| ArcSubject::Client(it.id)).collect();
+        let mut shown: Vec<ProgressArcSubject> =
+            view.clients.iter().filter(|it| it.waits).map(|it| ProgressArcSubject::Client(it.id)).collect();
         for server in &view.servers {
-            shown.extend(server.election.then_some(ArcSubject::Election(server.id)));
-            shown.extend((server.writes > 0).then_some(ArcSubject::Write(server.id)));
+            shown.extend(server.election.then_some(ProgressArcSubject::Election(server.id)));
+            shown.extend((server.writes > 0).then_some(ProgressArcSubject::Write(server.id)));
         }
         let arcs = dom::find_all(root, ".arc").into_iter().zip(shown);
         // Read each arc's current value, to avoid writing it again.
         let written = |element: &Element| element.get_attribute("stroke-dashoffset")?.parse().ok();
-        self.arcs =
-            arcs.map(|(element, timed)| ProgressArc { written: written(&element), element, timed }).collect();
+        self.arcs = arcs
+            .map(|(element, timed)| TimerProgressArc {
+                hidden_percent: written(&element),
+                element,
+                subject: timed,
+            })
+            .collect();
 
         let same = |old: &Rc<ClusterView>| {
-            (old.geometry, &old.places, old.flow) == (view.geometry, &view.places, view.flow)
+            (old.geometry, &old.positions, old.shows_traffic_lines)
+                == (view.geometry, &view.positions, view.shows_traffic_lines)
         };
         if !self.view.as_ref().is_some_and(same) {
-            self.seen = None;
+            self.seen_revision = None;
         }
         self.view = Some(view);
     }
 
     /// Adapts the canvas after the view was resized.
-    pub fn fit(&mut self) {
+    pub fn resize_canvas(&mut self) {
         if let (Some(canvas), Some(view)) = (&mut self.canvas, &self.view) {
-            canvas.fit(view.geometry);
-            self.seen = None;
+            canvas.resize_to_svg(view.geometry);
+            self.seen_revision = None;
         }
     }
 
     /// Draws the frame for `moment`.
-    pub fn paint(&mut self, run_store: &RunStore, moment: AnimationFrame) {
+    pub fn paint(&mut self, run_store: &RunStore, moment: AnimationFrameTiming) {
         let Some(view) = self.view.clone() else { return };
-        if moment.updates(AnimatedPart::Arcs) {
+        if moment.should_update(AnimatedPart::Arcs) {
             self.write_arcs(run_store, moment.view_us);
         }
 
         let moved = self.fastest * (moment.view_us - self.painted_us).abs();
-        if !moment.updates(AnimatedPart::Messages) && moved < STEP_MAX {
+        if !moment.should_update(AnimatedPart::Messages) && moved < STEP_MAX {
             return;
         }
-        if self.seen.replace(run_store.revision()) != Some(run_store.revision()) {
+        if self.seen_revision.replace(run_store.revision()) != Some(run_store.revision()) {
             self.refresh_flying(run_store, &view);
-        } else if self.painted_us == moment.view_us && !view.flow {
+        } else if self.painted_us == moment.view_us && !view.shows_traffic_lines {
             return;
         }
 
@@ -125,8 +131,8 @@ impl ClusterAnimator {
         if let Some(canvas) = &mut self.canvas {
             canvas.clear();
             let crowded = run_store.is_crowded();
-            for MovingMessage { packet, way, sprite } in &self.flying {
-                let part = fraction(packet.name.sent_us, packet.arrives_us, moment.view_us);
+            for MovingMessage { packet, path: way, sprite } in &self.moving_messages {
+                let part = elapsed_fraction(packet.name.sent_us, packet.arrives_us, moment.view_us);
                 // With many messages, sub-pixel motion is not worth its cost.
                 canvas.draw_sprite(sprite, pose(packet, *way, part, self.reduced_motion), crowded);
             }
@@ -135,15 +141,15 @@ impl ClusterAnimator {
     }
 
     /// Returns the moving and stationary messages near a point.
-    pub fn messages_at(&self, at: ViewPoint, view_us: f64) -> MessagesAtPointer {
+    pub fn messages_at(&self, at: SvgPoint, view_us: f64) -> MessagesAtPointer {
         let Some(view) = &self.view else { return MessagesAtPointer::default() };
-        let moving = self.flying.iter().map(|MovingMessage { packet, way, .. }| {
-            let part = fraction(packet.name.sent_us, packet.arrives_us, view_us);
+        let moving = self.moving_messages.iter().map(|MovingMessage { packet, path: way, .. }| {
+            let part = elapsed_fraction(packet.name.sent_us, packet.arrives_us, view_us);
             // Count a moving message as nearer, since it is harder to hit.
             (packet.clone(), pose(packet, *way, part, self.reduced_motion).at.distance(at) * 0.75)
         });
         let stationary = view.packets.iter().map(|packet| {
-            let way = view.geometry.message_path(&view.places, packet.name.from, packet.name.to);
+            let way = view.geometry.message_path(&view.positions, packet.name.from, packet.name.to);
             (packet.clone(), pose(packet, way, packet.stopped_at.unwrap_or_default(), false).at.distance(at))
         });
 
@@ -152,20 +158,20 @@ impl ClusterAnimator {
     }
 
     fn refresh_flying(&mut self, run_store: &RunStore, view: &ClusterView) {
-        self.flying.clear();
+        self.moving_messages.clear();
         self.fastest = 0.0;
         let Some(canvas) = &mut self.canvas else { return };
         canvas.set_theme(current_theme(), view.geometry);
-        if view.flow {
-            self.flow_colour = canvas.flow_colour();
+        if view.shows_traffic_lines {
+            self.traffic_colour = canvas.flow_colour();
         }
 
         for packet in source::list_moving(run_store, view.geometry) {
-            let way = view.geometry.message_path(&view.places, packet.name.from, packet.name.to);
-            if let Some(sprite) = canvas.sprite(&packet, MessageDirection::of(way)) {
+            let way = view.geometry.message_path(&view.positions, packet.name.from, packet.name.to);
+            if let Some(sprite) = canvas.sprite(&packet, RoundedMessageAngle::of(way)) {
                 let travel_us = packet.arrives_us.saturating_sub(packet.name.sent_us).max(1);
                 self.fastest = self.fastest.max(way.from.distance(way.to) / travel_us as f64);
-                self.flying.push(MovingMessage { packet, way, sprite });
+                self.moving_messages.push(MovingMessage { packet, path: way, sprite });
             }
         }
     }
@@ -176,38 +182,39 @@ impl ClusterAnimator {
         let full = run_store.is_flow() && run_store.speed() > FLICKER_SPEED;
         let parts = if self.reduced_motion { ARC_PARTS.1 } else { ARC_PARTS.0 };
         for arc in &mut self.arcs {
-            let span = source::time_span(run_store, arc.timed).filter(|_| !full);
+            let span = source::time_span(run_store, arc.subject).filter(|_| !full);
             let hidden = span.map_or(0, |(from_us, to_us)| {
-                let over = (fraction(from_us, to_us, view_us) * parts).floor() / parts;
-                ((if matches!(arc.timed, ArcSubject::Write(_)) { 1.0 - over } else { over }) * 100.0) as u8
+                let over = (elapsed_fraction(from_us, to_us, view_us) * parts).floor() / parts;
+                ((if matches!(arc.subject, ProgressArcSubject::Write(_)) { 1.0 - over } else { over })
+                    * 100.0) as u8
             });
-            if arc.written.replace(hidden) != Some(hidden) {
+            if arc.hidden_percent.replace(hidden) != Some(hidden) {
                 dom::set_attribute(&arc.element, "stroke-dashoffset", &hidden.to_string());
             }
         }
     }
 
     /// Draws a line on each link whose thickness shows the amount of traffic.
-    fn paint_flows(&mut self, run_store: &RunStore, view: &ClusterView, moment: AnimationFrame) {
-        let Some(canvas) = self.canvas.as_mut().filter(|_| view.flow) else {
-            self.flows.clear();
+    fn paint_flows(&mut self, run_store: &RunStore, view: &ClusterView, moment: AnimationFrameTiming) {
+        let Some(canvas) = self.canvas.as_mut().filter(|_| view.shows_traffic_lines) else {
+            self.link_traffic.clear();
             return;
         };
 
         let counts = source::traffic(run_store);
         let keep = f64::exp(-moment.passed_ms / FLOW_MS);
-        self.flows.resize(view.links.len(), 0.0);
-        for (link, strength) in view.links.iter().zip(&mut self.flows) {
+        self.link_traffic.resize(view.links.len(), 0.0);
+        for (link, strength) in view.links.iter().zip(&mut self.link_traffic) {
             let count = counts[link.a.slot()][link.b.slot()] + counts[link.b.slot()][link.a.slot()];
             *strength = *strength * keep + f64::from(count.min(6)) * (1.0 - keep);
             let shown = strength.min(2.0) / 2.0;
             if shown > 0.01 {
                 let way = view.geometry.message_path(
-                    &view.places,
+                    &view.positions,
                     Endpoint::Server(link.a),
                     Endpoint::Server(link.b),
                 );
-                canvas.draw_flow(&self.flow_colour, way, shown);
+                canvas.draw_flow(&self.traffic_colour, way, shown);
             }
         }
     }

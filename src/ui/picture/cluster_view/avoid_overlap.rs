@@ -1,7 +1,7 @@
 //! Shifts stationary messages along their paths, so that their labels do not overlap.
 
-use super::view::{MessageLabel, PacketView};
-use crate::ui::picture::geometry::{BezierPath, ClusterGeometry, ClusterPositions, ViewPoint};
+use super::view_model::{MessageLabel, PacketView};
+use crate::ui::picture::geometry::{BezierPath, ClusterGeometry, ClusterPositions, SvgPoint};
 
 /// The room that a message needs, at scale 1.
 const WIDTH: f64 = 56.0;
@@ -21,8 +21,8 @@ pub fn spread_messages(packets: &mut [PacketView], geometry: ClusterGeometry, pl
     }
 }
 
-fn free_fraction(way: BezierPath, own: f64, taken: &[ViewPoint], scale: f64) -> f64 {
-    let overlap = |at: ViewPoint, other: &ViewPoint| {
+fn free_fraction(way: BezierPath, own: f64, taken: &[SvgPoint], scale: f64) -> f64 {
+    let overlap = |at: SvgPoint, other: &SvgPoint| {
         (WIDTH * scale - (at.x - other.x).abs()).max(0.0) * (HEIGHT * scale - (at.y - other.y).abs()).max(0.0)
     };
     let cost = |fraction: f64| {
@@ -38,8 +38,8 @@ mod tests {
 
     #[test]
     fn a_message_stays_unless_its_place_is_taken_and_then_moves_no_further_than_it_must() {
-        let way = BezierPath::straight(ViewPoint::default(), ViewPoint { x: 0.0, y: 120.0 });
-        assert_eq!(free_fraction(way, 0.4, &[ViewPoint { x: 80.0, y: 48.0 }], 1.0), 0.4);
+        let way = BezierPath::straight(SvgPoint::default(), SvgPoint { x: 0.0, y: 120.0 });
+        assert_eq!(free_fraction(way, 0.4, &[SvgPoint { x: 80.0, y: 48.0 }], 1.0), 0.4);
         let moved = way.at(free_fraction(way, 0.4, &[way.at(0.4)], 1.0)).y;
         assert!((HEIGHT..HEIGHT + 10.0).contains(&(moved - 48.0).abs()), "{moved}");
     }

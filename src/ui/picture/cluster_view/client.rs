@@ -1,10 +1,10 @@
 //! Draws the clients, each with its request, the server that it asked, and its timeout.
 
-use super::view::{ClientView, ClusterView};
+use super::view_model::{ClientView, ClusterView};
 use crate::i18n::say;
 use crate::sim::{ClientId, Endpoint};
 use crate::ui::browser::hooks::clone;
-use crate::ui::picture::geometry::ViewPoint;
+use crate::ui::picture::geometry::SvgPoint;
 use crate::ui::picture::text_width;
 use crate::ui::state::page_state::ServerArrangement;
 use yew::prelude::*;
@@ -33,13 +33,16 @@ fn draw_client(view: &ClusterView, client: &ClientView, on_client: &Callback<Cli
     let half_width = (text_width::width(&name) * 0.47 + 0.7) * letters;
     let half_height = 0.95 * letters;
     let number = |number: f64| format!("{number:.1}");
-    let asked =
-        view.geometry.link(&view.places, Endpoint::Client(id), Endpoint::Server(client.presumed_leader));
+    let asked = view.geometry.link_path(
+        &view.positions,
+        Endpoint::Client(id),
+        Endpoint::Server(client.presumed_leader),
+    );
 
     html! {
         <g key={id.0} class={classes!("client", client.selected.then_some("selected"))}>
-            if client.waits { <path class="belief" d={asked.path()} /> }
-            <g transform={view.places.of(Endpoint::Client(id)).translate()} tabindex="0" role="button" aria-label={label}
+            if client.waits { <path class="belief" d={asked.svg_path_data()} /> }
+            <g transform={view.positions.position_of(Endpoint::Client(id)).svg_transform()} tabindex="0" role="button" aria-label={label}
                 aria-pressed={client.selected.to_string()} data-client={id.to_string()} {onclick} {onkeydown}>
                 <rect class="client-body" x={number(-half_width)} y={number(-half_height)} width={number(2.0 * half_width)} height={number(2.0 * half_height)} rx="7" />
                 <text class="client-name" y={number(0.33 * letters)}>{ name }</text>
@@ -68,9 +71,9 @@ fn draw_note(view: &ClusterView, client: &ClientView, says: String, half_width: 
     let class = classes!("client-note", client.is_misled.then_some("fault"), (!in_ring).then_some("beside"));
     let beside = half_width + if client.waits { 26.0 } else { 6.0 };
     let at = if in_ring {
-        ViewPoint { x: 0.0, y: 2.1 * view.geometry.font_size }
+        SvgPoint { x: 0.0, y: 2.1 * view.geometry.font_size }
     } else {
-        ViewPoint { x: beside, y: 5.0 }
+        SvgPoint { x: beside, y: 5.0 }
     };
     html! { if has_room || client.is_misled { <text {class} x={format!("{:.1}", at.x)} y={format!("{:.1}", at.y)}>{ says }</text> } }
 }

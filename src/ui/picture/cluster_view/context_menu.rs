@@ -5,7 +5,7 @@ use crate::raft::ServerId;
 use crate::sim::PacketName;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::commands::{self, ButtonLocation, CommandButton, CommandTarget};
+use crate::ui::commands::{self, CommandButton, CommandButtonLocation, CommandTarget};
 use crate::ui::widgets::popover;
 use web_sys::{HtmlElement, MouseEvent};
 use yew::prelude::*;
@@ -22,7 +22,7 @@ pub enum ContextMenuTarget {
 
 impl ContextMenuTarget {
     /// Returns the server or link under a mouse event, if any.
-    pub fn at(event: &MouseEvent) -> Option<ContextMenuTarget> {
+    pub fn under_pointer(event: &MouseEvent) -> Option<ContextMenuTarget> {
         let near = |what: &str| dom::closest(event, what);
         if let Some(server) = near("[data-server]") {
             return server.get_attribute("data-server")?.parse().ok().map(ContextMenuTarget::Server);
@@ -33,17 +33,19 @@ impl ContextMenuTarget {
     }
 
     /// Returns the groups of commands to offer, each with the object that they apply to.
-    fn offers(self) -> Vec<(ButtonLocation, CommandTarget)> {
+    fn command_groups(self) -> Vec<(CommandButtonLocation, CommandTarget)> {
         match self {
             ContextMenuTarget::Server(id) => vec![
-                (ButtonLocation::Server, CommandTarget::Server(id)),
-                (ButtonLocation::Faults, CommandTarget::Server(id)),
+                (CommandButtonLocation::Server, CommandTarget::Server(id)),
+                (CommandButtonLocation::Faults, CommandTarget::Server(id)),
             ],
             ContextMenuTarget::Link(a, b) => vec![
-                (ButtonLocation::Link, CommandTarget::Link(a, b)),
-                (ButtonLocation::Link, CommandTarget::Link(b, a)),
+                (CommandButtonLocation::Link, CommandTarget::Link(a, b)),
+                (CommandButtonLocation::Link, CommandTarget::Link(b, a)),
             ],
-            ContextMenuTarget::Message(name) => vec![(ButtonLocation::Message, CommandTarget::Message(name))],
+            ContextMenuTarget::Message(name) => {
+                vec![(CommandButtonLocation::Message, CommandTarget::Message(name))]
+            }
         }
     }
 
@@ -76,7 +78,7 @@ pub fn ContextMenu(props: &ContextMenuProps) -> Html {
     let chosen = clone!([place], move |_| popover::hide(place.cast()));
     html! {
         <div ref={place} class="menu at-pointer" popover="manual" role="group" aria-label={thing.name()} onclick={chosen}>
-            { for thing.offers().into_iter().enumerate().map(|(n, (place, on))| html! {
+            { for thing.command_groups().into_iter().enumerate().map(|(n, (place, on))| html! {
                 <div key={n} class="menu-part">
                     if let CommandTarget::Link(from, to) = on { <b>{ format!("{from} → {to}") }</b> }
                     { for commands::at_location(place).map(|act| html! { <CommandButton key={act.name} {act} {on} shows_key=true /> }) }

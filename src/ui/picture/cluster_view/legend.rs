@@ -1,8 +1,8 @@
 //! The legend that explains the symbols of the logs, the cluster view and the term history.
 
-use super::message::{MessageDirection, MessageDrawing};
+use super::message::{MessageDrawing, RoundedMessageAngle};
 use super::server_shapes;
-use super::view::{MessageGlyph, MessageLabel, MessageShape};
+use super::view_model::{MessageGlyph, MessageLabel, MessageShape};
 use crate::i18n::say;
 use crate::raft::Term;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 fn message(shape: MessageShape, label: MessageLabel) -> Html {
     let term = (!matches!(shape, MessageShape::Client | MessageShape::Reply)).then_some(Term(1));
-    let picture = MessageDrawing::new(&MessageGlyph { shape, label, term }, MessageDirection::RIGHT);
+    let picture = MessageDrawing::new(&MessageGlyph { shape, label, term }, RoundedMessageAngle::RIGHT);
     html! { <svg class="legend-icon" viewBox="-56 -22 112 44" aria-hidden="true">{ picture.into_svg() }</svg> }
 }
 

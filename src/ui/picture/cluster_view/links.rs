@@ -1,6 +1,6 @@
 //! Draws the network: links between servers, partition lines, and leadership transfers.
 
-use super::view::{ClusterView, LinkView};
+use super::view_model::{ClusterView, NetworkLinkView};
 use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::sim::Endpoint;
@@ -10,8 +10,8 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct LinkLayerProps {
-    pub links: Vec<LinkView>,
+pub struct NetworkLinksProps {
+    pub links: Vec<NetworkLinkView>,
     pub places: ClusterPositions,
     pub geometry: ClusterGeometry,
     /// Called when the user clicks a link.
@@ -20,11 +20,11 @@ pub struct LinkLayerProps {
 
 /// All links. A cut link has a mark, unless a partition line already shows the cut.
 #[component]
-pub fn LinkLayer(props: &LinkLayerProps) -> Html {
+pub fn NetworkLinks(props: &NetworkLinksProps) -> Html {
     html! {
         <g class="links">
             { for props.links.iter().map(|link| draw_link(props, link)) }
-            <g key="walls">{ for props.places.walls.iter().map(|at| draw_wall(*at, props.geometry)) }</g>
+            <g key="walls">{ for props.places.partition_lines.iter().map(|at| draw_wall(*at, props.geometry)) }</g>
         </g>
     }
 }
@@ -32,32 +32,33 @@ pub fn LinkLayer(props: &LinkLayerProps) -> Html {
 fn draw_wall(at: BezierPath, geometry: ClusterGeometry) -> Html {
     html! {
         <g class="wall">
-            <path d={at.path()} />
+            <path d={at.svg_path_data()} />
             if geometry.arrangement == ServerArrangement::Ring {
-                <text transform={at.from.moved(0.0, -10.0).translate()}>{ say!("stage-partition").into_html() }</text>
+                <text transform={at.from.moved(0.0, -10.0).svg_transform()}>{ say!("stage-partition").into_html() }</text>
             }
         </g>
     }
 }
 
-fn draw_link(props: &LinkLayerProps, link: &LinkView) -> Html {
+fn draw_link(props: &NetworkLinksProps, link: &NetworkLinkView) -> Html {
     let ends = (link.a, link.b);
-    let way = |from, to| props.geometry.link(&props.places, Endpoint::Server(from), Endpoint::Server(to));
+    let way =
+        |from, to| props.geometry.link_path(&props.places, Endpoint::Server(from), Endpoint::Server(to));
     let onclick = props.on_link.reform(move |_: MouseEvent| ends);
     let state = match (link.cut_ab, link.cut_ba) {
-        _ if link.walled => "walled",
+        _ if link.crosses_partition => "walled",
         (false, false) if link.used => "open",
         (false, false) => "idle",
         (true, true) => "cut",
         _ => "half",
     };
     let name = format!("{}-{}", link.a, link.b);
-    let path = way(link.a, link.b).path();
+    let path = way(link.a, link.b).svg_path_data();
     html! {
         <g key={name.clone()} class={classes!("link-group", link.selected.then_some("selected"))} data-link={name} {onclick}>
             <path class="link-hit" d={path.clone()} />
             <path class={classes!("link", state)} d={path} />
-            if link.cut_ab && !link.walled { { draw_cut_mark(way(link.a, link.b), link.cut_ba) } }
+            if link.cut_ab && !link.crosses_partition { { draw_cut_mark(way(link.a, link.b), link.cut_ba) } }
             if link.cut_ba && !link.cut_ab { { draw_cut_mark(way(link.b, link.a), false) } }
         </g>
     }
@@ -66,7 +67,7 @@ fn draw_link(props: &LinkLayerProps, link: &LinkView) -> Html {
 /// A ✕ on a cut link. If only one direction is cut, an arrow shows which.
 fn draw_cut_mark(way: BezierPath, both: bool) -> Html {
     html! {
-        <g class="cut-mark" transform={way.at(if both { 0.45 } else { 0.62 }).translate()}>
+        <g class="cut-mark" transform={way.at(if both { 0.45 } else { 0.62 }).svg_transform()}>
             if !both {
                 <path class="cut-arrow" d="M-34 0h20m-7-6 7 6-7 6" transform={format!("rotate({:.1})", way.angle().to_degrees())} />
             }
@@ -81,12 +82,12 @@ pub fn draw_transfers(view: &ClusterView) -> Html {
     let arrows = view.servers.iter().filter_map(|server| Some((server.id, server.transfer_target?)));
     html! {
         { for arrows.map(|(from, to)| {
-            let way = view.geometry.message_path(&view.places, Endpoint::Server(from), Endpoint::Server(to));
+            let way = view.geometry.message_path(&view.positions, Endpoint::Server(from), Endpoint::Server(to));
             let turn = BezierPath::straight(way.via, way.to).angle().to_degrees();
             html! {
                 <g key={from.number()} class="handing">
-                    <path class="handing-line" d={way.path()} />
-                    <path d="M-14-8 0 0-14 8" transform={format!("{} rotate({turn:.1})", way.to.translate())} />
+                    <path class="handing-line" d={way.svg_path_data()} />
+                    <path d="M-14-8 0 0-14 8" transform={format!("{} rotate({turn:.1})", way.to.svg_transform())} />
                 </g>
             }
         }) }

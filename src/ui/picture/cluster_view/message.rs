@@ -1,7 +1,7 @@
 //! The drawing of a message: a label, an arrowhead towards its receiver, and a tail. It is rendered as SVG
 //! when stationary, and on a canvas while it moves.
 
-use super::view::{MessageGlyph, MessageLabel, MessageShape};
+use super::view_model::{MessageGlyph, MessageLabel, MessageShape};
 use crate::i18n::say;
 use crate::ui::labels::term_class;
 use crate::ui::picture::geometry::BezierPath;
@@ -20,28 +20,28 @@ const TAIL: f64 = 18.0;
 
 /// A message's direction, rounded to one of 40 so that messages can share cached sprites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct MessageDirection(i8);
+pub struct RoundedMessageAngle(i8);
 
-impl MessageDirection {
+impl RoundedMessageAngle {
     const COUNT: f64 = 40.0;
-    pub const RIGHT: MessageDirection = MessageDirection(0);
+    pub const RIGHT: RoundedMessageAngle = RoundedMessageAngle(0);
 
     #[must_use]
-    pub fn of(way: BezierPath) -> MessageDirection {
-        MessageDirection((way.angle() / TAU * MessageDirection::COUNT).round() as i8)
+    pub fn of(way: BezierPath) -> RoundedMessageAngle {
+        RoundedMessageAngle((way.angle() / TAU * RoundedMessageAngle::COUNT).round() as i8)
     }
 
     fn unit_vector(self) -> (f64, f64) {
-        let angle = f64::from(self.0) / MessageDirection::COUNT * TAU;
+        let angle = f64::from(self.0) / RoundedMessageAngle::COUNT * TAU;
         (f64::cos(angle), f64::sin(angle))
     }
 }
 
 /// One shape or text of a message's drawing.
-pub struct DrawingPart {
+pub struct MessageDrawingPart {
     /// The CSS classes that style this part.
     pub class: String,
-    pub ink: PathOrText,
+    pub content: PathOrText,
 }
 
 pub enum PathOrText {
@@ -54,14 +54,14 @@ pub enum PathOrText {
 /// The shapes of a message, centred on the origin.
 pub struct MessageDrawing {
     /// The parts in painting order.
-    pub parts: Vec<DrawingPart>,
+    pub parts: Vec<MessageDrawingPart>,
     /// The maximum distance of any part from the origin.
-    pub reach: f64,
+    pub radius: f64,
 }
 
 impl MessageDrawing {
     #[must_use]
-    pub fn new(glyph: &MessageGlyph, heading: MessageDirection) -> MessageDrawing {
+    pub fn new(glyph: &MessageGlyph, heading: RoundedMessageAngle) -> MessageDrawing {
         let (look, radius) = match glyph.shape {
             MessageShape::Request => ("request", 5.0),
             MessageShape::Reply => ("reply", HALF_HEIGHT),
@@ -71,7 +71,8 @@ impl MessageDrawing {
             MessageShape::Heartbeat => ("heartbeat", 0.0),
         };
         let colour = glyph.term.map_or("tc", term_class);
-        let part = |name: &str, ink| DrawingPart { class: format!("{name} {colour} {look}"), ink };
+        let part =
+            |name: &str, ink| MessageDrawingPart { class: format!("{name} {colour} {look}"), content: ink };
 
         let (dx, dy) = heading.unit_vector();
         // A triangle on the line of flight, by the distances of its base and its tip from the origin.
@@ -86,7 +87,7 @@ impl MessageDrawing {
 
         let words: String = match &glyph.label {
             MessageLabel::None => {
-                return MessageDrawing { parts: vec![part("glyph", triangle(-5.0, 7.0, 5.0))], reach: 10.0 };
+                return MessageDrawing { parts: vec![part("glyph", triangle(-5.0, 7.0, 5.0))], radius: 10.0 };
             }
             MessageLabel::Word(kind) => say!("stage-message-word", kind = *kind).into(),
             MessageLabel::Text(text) => text.to_string(),
@@ -100,16 +101,16 @@ impl MessageDrawing {
             part("glyph", PathOrText::Path(rounded_box(half_width, radius))),
             part("glyph-letter", PathOrText::Text(words)),
         ];
-        MessageDrawing { parts, reach: half_width + TAIL + 2.0 }
+        MessageDrawing { parts, radius: half_width + TAIL + 2.0 }
     }
 
     /// Returns half the width of the box around the label.
     pub fn half_width(&self) -> f64 {
-        self.reach - TAIL - 2.0
+        self.radius - TAIL - 2.0
     }
 
     pub fn into_svg(self) -> Html {
-        let write = |DrawingPart { class, ink }: DrawingPart| match ink {
+        let write = |MessageDrawingPart { class, content: ink }: MessageDrawingPart| match ink {
             PathOrText::Path(path) => html! { <path {class} d={path} /> },
             PathOrText::Text(text) => html! { <text {class} y={BASELINE.to_string()}>{ text }</text> },
         };

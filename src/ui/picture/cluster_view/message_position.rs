@@ -1,8 +1,8 @@
 //! Computes a message's position, size and opacity along its path, and which message a click selects.
 
-use super::view::PacketView;
+use super::view_model::PacketView;
 use crate::sim::PacketName;
-use crate::ui::picture::geometry::{BezierPath, ViewPoint};
+use crate::ui::picture::geometry::{BezierPath, SvgPoint};
 
 /// The fraction of its path at which a message that will be lost starts to fall.
 const FALLS_FROM: f64 = 0.45;
@@ -12,7 +12,7 @@ const FALL: (f64, f64) = (0.06, 70.0);
 /// How a message is drawn in one frame.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessagePose {
-    pub at: ViewPoint,
+    pub at: SvgPoint,
     /// The size, where 1 is normal.
     pub scale: f64,
     pub opacity: f64,
@@ -25,7 +25,7 @@ pub fn pose(packet: &PacketView, way: BezierPath, part: f64, steps: bool) -> Mes
     let beside = f64::from(packet.name.copy) * 20.0;
     let on_way = |part| way.at(part).moved(beside * 0.6, beside);
     let part = if steps && packet.stopped_at.is_none() { (part * 3.0).floor().min(2.0) / 2.0 } else { part };
-    if !packet.doomed || part <= FALLS_FROM {
+    if !packet.will_be_lost || part <= FALLS_FROM {
         return MessagePose { at: on_way(part), scale: 1.0, opacity: 1.0 };
     }
 
@@ -53,7 +53,7 @@ impl MessagesAtPointer {
 
 #[cfg(test)]
 mod tests {
-    use super::super::view::{MessageGlyph, MessageLabel, MessageShape};
+    use super::super::view_model::{MessageGlyph, MessageLabel, MessageShape};
     use super::*;
     use crate::raft::ServerId;
     use crate::sim::Endpoint;
@@ -66,15 +66,15 @@ mod tests {
             arrives_us: 1000,
             stopped_at: None,
             held: false,
-            doomed,
+            will_be_lost: doomed,
             selected: false,
         }
     }
 
     const WAY: BezierPath = BezierPath {
-        from: ViewPoint { x: 0.0, y: 0.0 },
-        via: ViewPoint { x: 50.0, y: 0.0 },
-        to: ViewPoint { x: 100.0, y: 0.0 },
+        from: SvgPoint { x: 0.0, y: 0.0 },
+        via: SvgPoint { x: 50.0, y: 0.0 },
+        to: SvgPoint { x: 100.0, y: 0.0 },
     };
 
     #[test]
@@ -82,7 +82,7 @@ mod tests {
         let at = |doomed, part| pose(&packet(doomed), WAY, part, false);
         assert_eq!(
             at(false, 0.75),
-            MessagePose { at: ViewPoint { x: 75.0, y: 0.0 }, scale: 1.0, opacity: 1.0 }
+            MessagePose { at: SvgPoint { x: 75.0, y: 0.0 }, scale: 1.0, opacity: 1.0 }
         );
         assert_eq!(at(true, 0.4), at(false, 0.4));
         let early = at(true, 0.6);

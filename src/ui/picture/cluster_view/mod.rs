@@ -2,20 +2,20 @@
 
 mod animation;
 mod avoid_overlap;
-mod canvas;
 mod client;
 mod context_menu;
-mod drag;
+mod drag_to_partition;
 mod inbox;
 pub mod legend;
 mod links;
 mod message;
+mod message_canvas;
 mod message_position;
 pub mod server;
 pub mod server_shapes;
 pub mod source;
 mod sprites;
-pub mod view;
+pub mod view_model;
 
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{ServerId, ServerSet};
@@ -25,21 +25,21 @@ use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::preferences::reduced_motion;
 use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::commands;
-use crate::ui::picture::geometry::{BezierPath, ClusterLayout, LabelPlacement, ViewPoint};
-use crate::ui::picture::lesson_layers::LessonLayers;
+use crate::ui::picture::geometry::{BezierPath, ClusterLayout, ServerLabelPlacement, SvgPoint};
+use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
 use crate::ui::state::page_state::PageStateChange;
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use crate::ui::widgets::localized_html::IntoHtml;
 use animation::ClusterAnimator;
 use context_menu::{ContextMenu, ContextMenuTarget};
-use drag::ServerDrag;
+use drag_to_partition::ServerDrag;
 use inbox::Inboxes;
-use links::LinkLayer;
-use message::{MessageDirection, MessageDrawing};
+use links::NetworkLinks;
+use message::{MessageDrawing, RoundedMessageAngle};
 use server::ServerGlyph;
 use std::rc::Rc;
-use view::{ClusterView, PacketView};
+use view_model::{ClusterView, PacketView};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -54,7 +54,7 @@ pub struct ClusterPanelProps {
     /// Whether to show every disk write.
     pub detailed: bool,
     #[prop_or_default]
-    pub layers: Option<Rc<LessonLayers>>,
+    pub layers: Option<Rc<LessonDisplaySettings>>,
 }
 
 /// Draws the cluster, and lets the user select servers, links and messages, or drag servers into a partition.
@@ -64,13 +64,13 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
     let page = use_page();
     let view = use_view_of(run_store.clone(), props.clone(), source::read_cluster);
     let geometry = view.geometry;
-    let room = props.layout.room;
+    let room = props.layout.size;
     let painter = use_mut_ref(ClusterAnimator::default);
     let drag = use_state(|| None::<ServerDrag>);
 
     // Subscribing again after a change of theme triggers a frame in the new colours.
     let attach = clone!([painter, run_store], move |root: Element| {
-        painter.borrow_mut().fit();
+        painter.borrow_mut().resize_canvas();
         let frames = run_store.on_frame(clone!([painter, run_store], move |moment| {
             if let Ok(mut painter) = painter.try_borrow_mut() {
                 painter.paint(&run_store, moment);
@@ -78,7 +78,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
         }));
         let resized = ResizeListener::watch(&root, move || {
             if let Ok(mut painter) = painter.try_borrow_mut() {
-                painter.fit();
+                painter.resize_canvas();
                 painter.paint(&run_store, run_store.current_frame());
             }
         });
@@ -131,9 +131,9 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
         drag.set(None);
         if !current.is_drag() {
             choose.emit(current.id);
-        } else if let Some(groups) = current.groups(&view) {
+        } else if let Some(groups) = current.resulting_partition(&view) {
             let action = if groups.len() > 1 { Action::Partition { groups } } else { Action::Heal };
-            if commands::refusal(&run_store, &action).is_none() {
+            if commands::refusal_reason(&run_store, &action).is_none() {
                 commands::dispatch_action(&run_store, action);
             }
         }
@@ -147,7 +147,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
         if event.detail() == 0 || dom::closest(&event, ".server").is_some() {
             return;
         }
-        let Some(at) = drag::pointer_position(&event, &root, geometry) else { return };
+        let Some(at) = drag_to_partition::pointer_position(&event, &root, geometry) else { return };
 
         let picked = painter.borrow().messages_at(at, run_store.view_us()).pick(1);
         if let Some(name) = picked {
@@ -159,9 +159,10 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
 
     let menu = use_state(|| None::<(ContextMenuTarget, (i32, i32), u32)>);
     let oncontextmenu = clone!([painter, run_store, root, menu], move |event: MouseEvent| {
-        let at = drag::pointer_position(&event, &root, geometry);
+        let at = drag_to_partition::pointer_position(&event, &root, geometry);
         let message = at.and_then(|at| painter.borrow().messages_at(at, run_store.view_us()).pick(0));
-        let Some(target) = message.map(ContextMenuTarget::Message).or_else(|| ContextMenuTarget::at(&event))
+        let Some(target) =
+            message.map(ContextMenuTarget::Message).or_else(|| ContextMenuTarget::under_pointer(&event))
         else {
             return;
         };
@@ -172,14 +173,14 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
 
     let moving = (*drag).filter(ServerDrag::is_drag);
     let hint = hint(&view, moving.as_ref(), page.partition);
-    let classes = classes!("stage", view.flow.then_some("flowing"));
+    let classes = classes!("stage", view.shows_traffic_lines.then_some("flowing"));
 
     html! {
         <section class="stage-panel" aria-label={say!("stage-title").to_string()}>
             <svg ref={root} class={classes} width={room.width.to_string()} height={room.height.to_string()} role="group" aria-label={say!("stage-cluster").to_string()}
                 viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.font_size.to_string()}
                 {onpointermove} {onpointerup} {onpointercancel} {onclick} {oncontextmenu}>
-                <LinkLayer links={view.links.clone()} places={view.places.clone()} {geometry} {on_link} />
+                <NetworkLinks links={view.links.clone()} places={view.positions.clone()} {geometry} {on_link} />
                 { client::draw_clients(&view, &on_client) }
                 { links::draw_transfers(&view) }
                 <g class="servers">
@@ -187,21 +188,21 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
                         <ServerGlyph key={server.id.number()} server={server.clone()} {geometry}
                             dragged={moving.filter(|drag| drag.id == server.id).map(|drag| drag.at)}
                             side={page.partition.map(|set| if set.contains(server.id) { 'B' } else { 'A' })}
-                            places={view.places.servers.clone()} on_down={on_down.clone()} on_choose={choose.clone()} />
+                            places={view.positions.servers.clone()} on_down={on_down.clone()} on_choose={choose.clone()} />
                     }) }
                 </g>
                 <g class="packets">{ for view.packets.iter().map(|packet| html! {
                     <PacketGlyph key={packet_key(packet.name)} packet={packet.clone()} scale={geometry.message_scale()} run_store={run_store.clone()} on_packet={on_packet.clone()}
-                        way={geometry.message_path(&view.places, packet.name.from, packet.name.to)} />
+                        way={geometry.message_path(&view.positions, packet.name.from, packet.name.to)} />
                 }) }</g>
                 <g class="samples" display="none"></g>
             </svg>
             <canvas class="flying" aria-hidden="true"></canvas>
-            if geometry.has_inboxes { <Inboxes {geometry} {room} places={view.places.clone()} layers={props.layers.clone()} /> }
+            if geometry.has_inboxes { <Inboxes {geometry} {room} places={view.positions.clone()} layers={props.layers.clone()} /> }
             if let Some(wanted) = *menu { <ContextMenu {wanted} /> }
             if let Some(hint) = hint { <p class="stage-hint">{ hint.into_html() }</p> }
-            if view.more > 0 {
-                <p class="stage-more">{ say!("stage-more-messages", count = view.more).into_html() }</p>
+            if view.omitted_packets > 0 {
+                <p class="stage-more">{ say!("stage-more-messages", count = view.omitted_packets).into_html() }</p>
             }
         </section>
     }
@@ -209,11 +210,11 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
 
 /// Returns whether a click at this point belongs to a server. The event's target cannot show that, since the SVG
 /// captures the pointer for a drag.
-fn is_near_server(view: &ClusterView, at: ViewPoint) -> bool {
-    view.places
+fn is_near_server(view: &ClusterView, at: SvgPoint) -> bool {
+    view.positions
         .servers
         .iter()
-        .any(|server| server.distance(at) < view.geometry.radius() + SERVER_CLICK_MARGIN)
+        .any(|server| server.distance(at) < view.geometry.server_radius() + SERVER_CLICK_MARGIN)
 }
 
 /// Returns a callback that selects its argument.
@@ -243,9 +244,9 @@ fn PacketGlyph(props: &PacketGlyphProps) -> Html {
     let PacketGlyphProps { packet, way, run_store, on_packet, .. } = props;
     let message_position::MessagePose { at, scale, opacity } =
         message_position::pose(packet, *way, packet.stopped_at.unwrap_or_default(), false);
-    let picture = MessageDrawing::new(&packet.glyph, MessageDirection::of(*way));
+    let picture = MessageDrawing::new(&packet.glyph, RoundedMessageAngle::of(*way));
     // Keep a long label from crossing the view's left edge.
-    let at = ViewPoint { x: at.x.max(picture.half_width() * props.scale), ..at };
+    let at = SvgPoint { x: at.x.max(picture.half_width() * props.scale), ..at };
 
     let name = packet.name;
     // Handle only a screen reader's clicks, which have no position. The cluster view handles all others.
@@ -258,12 +259,12 @@ fn PacketGlyph(props: &PacketGlyphProps) -> Html {
         "packet",
         packet.selected.then_some("selected"),
         packet.held.then_some("held"),
-        packet.doomed.then_some("doomed")
+        packet.will_be_lost.then_some("doomed")
     );
 
     html! {
         <g {class} data-message={name.to_string()} role="button" tabindex="-1" opacity={format!("{opacity:.2}")}
-            transform={format!("{} scale({:.2})", at.translate(), scale * props.scale)}
+            transform={format!("{} scale({:.2})", at.svg_transform(), scale * props.scale)}
             aria-label={source::packet_label(run_store, name)} {onclick}>
             <circle class="packet-hit" r="16" />
             if packet.held { <path class="held-bars" d="M-4-26v9M4-26v9" /> }
@@ -281,7 +282,7 @@ fn hint(
     if let Some(drag) = drag
         && view.servers.len() > 1
     {
-        return Some(drag.sentence(view));
+        return Some(drag.describe_drop(view));
     }
     if let Some(set) = partition {
         return Some(if set.is_empty() {
@@ -292,11 +293,11 @@ fn hint(
     }
 
     // In a small picture, a permanent hint would cover the last row.
-    if view.geometry.labels() == LabelPlacement::Corner {
+    if view.geometry.labels() == ServerLabelPlacement::Corner {
         return None;
     }
     if view.joint {
         return Some(say!("stage-hint-joint"));
     }
-    view.flow.then(|| say!("stage-hint-flow"))
+    view.shows_traffic_lines.then(|| say!("stage-hint-flow"))
 }

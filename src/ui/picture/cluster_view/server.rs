@@ -1,13 +1,13 @@
 //! Draws one server in the cluster view, with its labels, timer and disk.
 
-use super::message::{MessageDirection, MessageDrawing};
+use super::message::{MessageDrawing, RoundedMessageAngle};
 use super::server_shapes;
-use super::view::{ServerView, UnsentMessageView};
+use super::view_model::{ServerView, UnsentMessageView};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{RoleName, ServerId};
 use crate::ui::browser::hooks::clone;
 use crate::ui::labels;
-use crate::ui::picture::geometry::{BezierPath, ClusterGeometry, LabelPlacement, RADIUS, ViewPoint};
+use crate::ui::picture::geometry::{BezierPath, ClusterGeometry, RADIUS, ServerLabelPlacement, SvgPoint};
 use crate::ui::picture::{join_clauses, role_key, text_width};
 use crate::ui::state::run_store::membership::MembershipStatus;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -19,12 +19,12 @@ pub struct ServerGlyphProps {
     pub geometry: ClusterGeometry,
     /// The server's position while the user drags it.
     #[prop_or_default]
-    pub dragged: Option<ViewPoint>,
+    pub dragged: Option<SvgPoint>,
     /// The server's side, `A` or `B`, while the user chooses a partition.
     #[prop_or_default]
     pub side: Option<char>,
     /// The positions of all servers, towards which unsent messages point.
-    pub places: Vec<ViewPoint>,
+    pub places: Vec<SvgPoint>,
     /// Called when a pointer is pressed on the server.
     pub on_down: Callback<(ServerId, PointerEvent)>,
     /// Called when the server is activated by the keyboard or a screen reader.
@@ -37,7 +37,7 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
     let ServerGlyphProps { server, geometry, dragged, side, places, on_down, on_choose } = props;
     let id = server.id;
     let at = dragged.unwrap_or(server.place);
-    let radius = geometry.radius();
+    let radius = geometry.server_radius();
     let scale = radius / RADIUS;
 
     let onpointerdown = on_down.reform(move |event: PointerEvent| (id, event));
@@ -68,7 +68,7 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
         dragged.is_some().then_some("dragged")
     );
     html! {
-        <g {class} transform={at.translate()} tabindex="0" role="button"
+        <g {class} transform={at.svg_transform()} tabindex="0" role="button"
             data-server={id.to_string()}
             aria-label={aria_label(server)} aria-pressed={server.selected.to_string()}
             {onpointerdown} {onkeydown} {onclick}>
@@ -131,45 +131,45 @@ fn draw_short_vote(vote: ServerId, radius: f64) -> Html {
 
 /// Draws a server's term, role and remark.
 fn draw_labels(server: &ServerView, geometry: ClusterGeometry) -> Html {
-    let radius = geometry.radius();
+    let radius = geometry.server_radius();
     let letters = geometry.font_size;
     let term = server.term.filter(|_| server.member != MembershipStatus::Retired);
-    let badge = |at: ViewPoint, text: String, left: f64| {
+    let badge = |at: SvgPoint, text: String, left: f64| {
         let width = (text_width::width(&text) * 0.9 + 0.9).max(1.4) * letters;
         html! {
-            <g class={classes!("term-badge", term.map(labels::term_class))} transform={at.moved(width * left, 0.0).translate()}>
+            <g class={classes!("term-badge", term.map(labels::term_class))} transform={at.moved(width * left, 0.0).svg_transform()}>
                 <rect x={format!("{:.1}", -width / 2.0)} y={format!("{:.1}", -0.7 * letters)} width={format!("{width:.1}")}
                     height={format!("{:.1}", 1.4 * letters)} rx={format!("{:.1}", 0.7 * letters)} />
                 <text y={format!("{:.1}", 0.32 * letters)}>{ text }</text>
             </g>
         }
     };
-    let named = |at: ViewPoint, left| term.map(|term| badge(at, say!("stage-term", term).into(), left));
+    let named = |at: SvgPoint, left| term.map(|term| badge(at, say!("stage-term", term).into(), left));
 
     let role =
         classes!("server-name", (server.up && server.role == Some(RoleName::Leader)).then_some("leads"));
-    let remark = remark(server);
+    let remark = status_remark(server);
     match geometry.labels() {
-        LabelPlacement::Corner => html! {
+        ServerLabelPlacement::Corner => html! {
             <>
-                { for term.map(|term| badge(ViewPoint { x: radius * 0.75, y: radius * 0.75 }, term.to_string(), 0.0)) }
+                { for term.map(|term| badge(SvgPoint { x: radius * 0.75, y: radius * 0.75 }, term.to_string(), 0.0)) }
                 if let Some(vote) = server.voted_for.filter(|_| geometry.rows.pitch >= 2.0 * radius + 16.0) {
                     { draw_short_vote(vote, radius) }
                 }
             </>
         },
-        LabelPlacement::Beside => html! {
+        ServerLabelPlacement::Beside => html! {
             <>
                 <text class={classes!(role, "beside")} x={format!("{:.0}", radius + 12.0)} y="-6">{ role_text(server).into_html() }</text>
-                { for named(ViewPoint { x: radius + 10.0, y: 11.0 }, 0.5) }
+                { for named(SvgPoint { x: radius + 10.0, y: 11.0 }, 0.5) }
                 if let Some(remark) = remark {
                     <text class="server-remark beside" x={format!("{:.0}", radius + 12.0)} y="36">{ remark.into_html() }</text>
                 }
             </>
         },
-        LabelPlacement::Below => html! {
+        ServerLabelPlacement::Below => html! {
             <>
-                { for named(ViewPoint { x: 0.0, y: radius + 5.0 + 0.7 * letters }, 0.0) }
+                { for named(SvgPoint { x: 0.0, y: radius + 5.0 + 0.7 * letters }, 0.0) }
                 // Followers get no role label, so that the other roles stand out.
                 if role_text(server) != say!("stage-role", role = "follower") {
                     <text class={role} y={format!("{:.0}", radius + 6.0 + 2.4 * letters)}>{ role_text(server).into_html() }</text>
@@ -181,7 +181,7 @@ fn draw_labels(server: &ServerView, geometry: ClusterGeometry) -> Html {
 }
 
 /// Returns a remark on a server's faulty disk or clock, or else on its membership, or else on its vote.
-fn remark(server: &ServerView) -> Option<LocalizedText> {
+fn status_remark(server: &ServerView) -> Option<LocalizedText> {
     let place = match server.member {
         MembershipStatus::Old => Some("old"),
         MembershipStatus::New => Some("new"),
@@ -200,7 +200,7 @@ fn remark(server: &ServerView) -> Option<LocalizedText> {
 fn draw_remark(server: &ServerView, geometry: ClusterGeometry) -> Html {
     let reaches =
         server.reaches.map(|it| say!("stage-reaches", have = it.have, of = it.of, needs = it.needs()));
-    let Some(line) = reaches.or_else(|| remark(server)).map(String::from) else { return html! {} };
+    let Some(line) = reaches.or_else(|| status_remark(server)).map(String::from) else { return html! {} };
 
     let half = text_width::width(&line) * geometry.font_size * 0.47 + 4.0;
     let x = server.place.x.max(half).min(geometry.width - half) - server.place.x;
@@ -271,19 +271,19 @@ fn draw_waiting_message(
     server: &ServerView,
     n: usize,
     waiting: &UnsentMessageView,
-    places: &[ViewPoint],
+    places: &[SvgPoint],
     radius: f64,
 ) -> Html {
     let to = places.get(waiting.to.slot()).copied().unwrap_or_default();
-    let at = ViewPoint::default().towards(
+    let at = SvgPoint::default().towards(
         to.moved(-server.place.x, -server.place.y),
         (radius + 13.0) / server.place.distance(to).max(1.0),
     );
     html! {
-        <g key={n} class="waits" transform={at.translate()}>
+        <g key={n} class="waits" transform={at.svg_transform()}>
             <title>{ say!("stage-waits", to = waiting.to).into_html() }</title>
             <circle class="waits-ring" r="10" />
-            { MessageDrawing::new(&waiting.glyph, MessageDirection::of(BezierPath::straight(server.place, to))).into_svg() }
+            { MessageDrawing::new(&waiting.glyph, RoundedMessageAngle::of(BezierPath::straight(server.place, to))).into_svg() }
         </g>
     }
 }

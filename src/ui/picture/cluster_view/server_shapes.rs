@@ -1,10 +1,10 @@
 //! The SVG shapes of a server: its disc, a leader's crown, a candidate's votes, and other marks.
 
-use super::view::{ServerView, VoteStatus};
+use super::view_model::{ServerView, VoteStatus};
 use crate::i18n::say;
 use crate::raft::RoleName;
 use crate::ui::labels::term_class;
-use crate::ui::picture::geometry::ViewPoint;
+use crate::ui::picture::geometry::SvgPoint;
 use crate::ui::state::run_store::membership::MembershipStatus;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
@@ -40,8 +40,8 @@ pub fn body(server: &ServerView) -> Html {
     html! {
         <>
             { disc(server.name(), server.up, server.up && server.role == Some(RoleName::Leader), look) }
-            { votes(server) }
-            if let Some(part) = server.snapshot { { snapshot(part) } }
+            { vote_marks(server) }
+            if let Some(part) = server.snapshot { { snapshot_progress_box(part) } }
             if server.paused {
                 <g class="bars" transform="translate(-32 -28)">
                     <circle r="14" />
@@ -54,7 +54,7 @@ pub fn body(server: &ServerView) -> Html {
 }
 
 /// Draws the progress of an incoming snapshot as a box that fills.
-fn snapshot(part: f64) -> Html {
+fn snapshot_progress_box(part: f64) -> Html {
     let full = 22.0 * part.clamp(0.0, 1.0);
     html! {
         <g class="receives" transform="translate(38 -38)">
@@ -66,17 +66,17 @@ fn snapshot(part: f64) -> Html {
 }
 
 /// One mark for each voter, in an arc above the candidate.
-fn votes(server: &ServerView) -> Html {
+fn vote_marks(server: &ServerView) -> Html {
     let middle = (server.votes.len() as f64 - 1.0) / 2.0;
     let marks = server.votes.iter().enumerate().map(|(n, &(voter, vote))| {
         let turn = (n as f64 - middle) * 0.31;
-        let at = ViewPoint { x: 47.0 * f64::sin(turn), y: -47.0 * f64::cos(turn) };
+        let at = SvgPoint { x: 47.0 * f64::sin(turn), y: -47.0 * f64::cos(turn) };
         let mark = match vote {
             VoteStatus::Granted => html! { <circle class="vote have" r="5.5" /> },
             VoteStatus::Pending => html! { <circle class="vote coming" r="5" /> },
             VoteStatus::Refused => html! { <path class="vote no" d="M-4-4 4 4M4-4-4 4" /> },
         };
-        html! { <g key={voter.number()} transform={at.translate()}>{ mark }</g> }
+        html! { <g key={voter.number()} transform={at.svg_transform()}>{ mark }</g> }
     });
     html! { <g class="votes">{ for marks }</g> }
 }

@@ -1,9 +1,9 @@
 //! Reads the data of the cluster view from the run.
 
 use super::ClusterPanelProps;
-use super::view::{
-    ClientView, ClusterView, LinkView, MessageGlyph, MessageLabel, MessageShape, PacketView, ServerView,
-    UnsentMessageView, VoteStatus, fraction,
+use super::view_model::{
+    ClientView, ClusterView, MessageGlyph, MessageLabel, MessageShape, NetworkLinkView, PacketView,
+    ServerView, UnsentMessageView, VoteStatus, elapsed_fraction,
 };
 use crate::check::Property;
 use crate::collections::Map;
@@ -20,7 +20,7 @@ use crate::sim::{
 use crate::timeline::Run;
 use crate::ui::labels;
 use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, LABEL_WIDTH, groups};
-use crate::ui::picture::lesson_layers::PictureLayer;
+use crate::ui::picture::lesson_display_settings::HideablePictureLayer;
 use crate::ui::picture::majority::MajorityCount;
 use crate::ui::picture::text_width::{self, shortened};
 use crate::ui::state::run_store::{AnimatedMovement, RunStore, SelectedItem, membership};
@@ -51,17 +51,18 @@ pub fn read_cluster(
     let selected = run_store.selected();
     let accused = run_store.violating_servers().map(|(servers, _)| servers).unwrap_or_default();
     let flow = run_store.is_flow();
-    let shows_values = layers
-        .as_ref()
-        .is_some_and(|layers| layers.shows(PictureLayer::Values) && !layers.shows(PictureLayer::Logs));
-    let shows_votes = layers.as_ref().map_or(layout.has_inboxes, |layers| layers.shows(PictureLayer::Terms));
+    let shows_values = layers.as_ref().is_some_and(|layers| {
+        layers.shows(HideablePictureLayer::Values) && !layers.shows(HideablePictureLayer::Logs)
+    });
+    let shows_votes =
+        layers.as_ref().map_or(layout.has_inboxes, |layers| layers.shows(HideablePictureLayer::Terms));
 
     run_store.with_shown(|run| {
         let world = run.world();
         let clients = read_clients(run, selected);
         let ids: Vec<ClientId> = clients.iter().map(|client| client.id).collect();
         let geometry = ClusterGeometry::new(world.servers().len() as u8, layout);
-        let places = geometry.places(world.network().cuts(), &ids);
+        let places = geometry.positions(world.network().cuts(), &ids);
 
         let members = membership::displayed_configuration(world);
         let mut servers = Vec::with_capacity(world.servers().len());
@@ -95,15 +96,15 @@ pub fn read_cluster(
         };
 
         ClusterView {
-            links: read_links(world, &servers, !places.walls.is_empty(), selected),
+            links: read_links(world, &servers, !places.partition_lines.is_empty(), selected),
             servers,
             clients,
             packets,
-            more,
-            flow,
+            omitted_packets: more,
+            shows_traffic_lines: flow,
             joint: members.is_joint(),
             geometry,
-            places,
+            positions: places,
         }
     })
 }
@@ -121,7 +122,7 @@ fn list_stationary(
     if !run_store.is_playing() {
         let movement = run_store.movement();
         for packet in &mut packets {
-            let travelled = fraction(packet.name.sent_us, packet.arrives_us, run_store.shown_us());
+            let travelled = elapsed_fraction(packet.name.sent_us, packet.arrives_us, run_store.shown_us());
             let at = packet.stopped_at.get_or_insert(travelled);
             if let Some((AnimatedMovement::Arrive(name), progress)) = &movement
                 && *name == packet.name
@@ -153,7 +154,7 @@ pub fn list_moving(run_store: &RunStore, geometry: ClusterGeometry) -> Vec<Packe
 
 /// The timer or disk write whose progress an arc shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ArcSubject {
+pub enum ProgressArcSubject {
     Election(ServerId),
     Write(ServerId),
     Client(ClientId),
@@ -161,15 +162,17 @@ pub enum ArcSubject {
 
 /// Returns the start and end of a timer or write, in microseconds. `None` if it is over, which happens
 /// because the DOM can lag behind the simulation.
-pub fn time_span(run_store: &RunStore, timed: ArcSubject) -> Option<(u64, u64)> {
+pub fn time_span(run_store: &RunStore, timed: ProgressArcSubject) -> Option<(u64, u64)> {
     run_store.with_shown(|run| {
         let world = run.world();
         match timed {
-            ArcSubject::Election(id) => {
+            ProgressArcSubject::Election(id) => {
                 world.server(id)?.timer(Timer::Election).map(|it| (it.from_us, it.fires_us))
             }
-            ArcSubject::Write(id) => world.server(id)?.disk.queue.front().map(|it| (it.from_us, it.done_us)),
-            ArcSubject::Client(id) => {
+            ProgressArcSubject::Write(id) => {
+                world.server(id)?.disk.queue.front().map(|it| (it.from_us, it.done_us))
+            }
+            ProgressArcSubject::Client(id) => {
                 let call = world.clients().iter().find(|client| client.id == id)?.call.as_ref()?;
                 Some((call.wake_us.saturating_sub(world.options().client_timeout_us), call.wake_us))
             }
@@ -321,7 +324,7 @@ fn read_links(
     servers: &[ServerView],
     walls: bool,
     selected: Option<SelectedItem>,
-) -> Vec<LinkView> {
+) -> Vec<NetworkLinkView> {
     let cuts = world.network().cuts();
     let sides: Vec<ServerSet> = if walls { groups(servers.len() as u8, cuts) } else { Vec::new() };
 
@@ -330,12 +333,12 @@ fn read_links(
         for other in &servers[n + 1..] {
             let a = one.id;
             let b = other.id;
-            links.push(LinkView {
+            links.push(NetworkLinkView {
                 a,
                 b,
                 cut_ab: cuts[a.slot()].contains(b),
                 cut_ba: cuts[b.slot()].contains(a),
-                walled: sides.iter().any(|side| side.contains(a) != side.contains(b)),
+                crosses_partition: sides.iter().any(|side| side.contains(a) != side.contains(b)),
                 used: sends_requests(one) || sends_requests(other),
                 selected: selected == Some(SelectedItem::Link(a, b)),
             });
@@ -387,9 +390,9 @@ fn describe_result(done: &FinishedRequest, is_violation: bool) -> String {
     let outcome = match &done.outcome {
         RequestOutcome::Done(KvOutput::Done) => "✓".into(),
         RequestOutcome::Done(output) if is_violation => {
-            format!("→ {}", labels::clip(&output.to_string(), VALUE_CHARS))
+            format!("→ {}", labels::truncate_with_ellipsis(&output.to_string(), VALUE_CHARS))
         }
-        other => labels::clip(&labels::outcome_text(other), RESULT_CHARS),
+        other => labels::truncate_with_ellipsis(&labels::outcome_text(other), RESULT_CHARS),
     };
     format!("{} {outcome}", shortened(&done.op.as_typed(), LABEL_WIDTH))
 }
@@ -427,7 +430,8 @@ fn read_packets(run: &Run, selected: Option<SelectedItem>, geometry: ClusterGeom
             arrives_us: packet.arrives_us,
             stopped_at: stands,
             held: packet.held,
-            doomed: (packet.doomed.is_some_and(|why| why != DropReason::Down) || cut) && !world.is_manual(),
+            will_be_lost: (packet.doomed.is_some_and(|why| why != DropReason::Down) || cut)
+                && !world.is_manual(),
             selected: selected == Some(SelectedItem::Message(name)),
         });
     }
@@ -441,7 +445,7 @@ fn held_at(run: &Run, packet: &Packet) -> f64 {
             if *message == packet.name)
     });
     let since_us = hold.map_or(packet.name.sent_us, |event| event.at_us);
-    fraction(packet.name.sent_us, packet.arrives_us, since_us as f64).clamp(HELD_MIN, HELD_MAX)
+    elapsed_fraction(packet.name.sent_us, packet.arrives_us, since_us as f64).clamp(HELD_MIN, HELD_MAX)
 }
 
 /// Returns a message's shape, with a label of at most `width` em. Without a width it is a bare arrow.

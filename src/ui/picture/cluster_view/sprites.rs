@@ -1,8 +1,8 @@
 //! Pre-rendered images of messages, for the canvas. Their appearance comes from the style sheet: each shape
 //! is briefly inserted into the page, and painted with its computed style.
 
-use super::message::{BASELINE, DrawingPart, MessageDirection, MessageDrawing, PathOrText};
-use super::view::MessageGlyph;
+use super::message::{BASELINE, MessageDrawing, MessageDrawingPart, PathOrText, RoundedMessageAngle};
+use super::view_model::MessageGlyph;
 use crate::ui::browser::{canvas, dom};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, Path2d};
 
@@ -20,19 +20,19 @@ pub struct MessageSprite {
 
 /// The sprites rendered so far, for one scale and theme.
 #[derive(Default)]
-pub struct SpriteCache {
+pub struct MessageSpriteCache {
     /// Device pixels per SVG unit.
     scale: f64,
     /// The theme in which the sprites were rendered.
     theme: Option<String>,
-    made: Vec<((MessageGlyph, MessageDirection, bool), MessageSprite)>,
+    sprites: Vec<((MessageGlyph, RoundedMessageAngle, bool), MessageSprite)>,
 }
 
-impl SpriteCache {
+impl MessageSpriteCache {
     /// Sets the scale and theme, and empties the cache if either has changed.
-    pub fn fit(&mut self, scale: f64, theme: Option<String>) {
+    pub fn set_scale_and_theme(&mut self, scale: f64, theme: Option<String>) {
         if self.scale != scale || self.theme != theme {
-            *self = SpriteCache { scale, theme, made: Vec::new() };
+            *self = MessageSpriteCache { scale, theme, sprites: Vec::new() };
         }
     }
 
@@ -40,23 +40,23 @@ impl SpriteCache {
     /// group in the cluster's SVG. `None` if the browser provides no canvas.
     pub fn get_or_render(
         &mut self,
-        key: (MessageGlyph, MessageDirection, bool),
+        key: (MessageGlyph, RoundedMessageAngle, bool),
         samples: &Element,
     ) -> Option<MessageSprite> {
-        if let Some((_, sprite)) = self.made.iter().find(|(made, _)| *made == key) {
+        if let Some((_, sprite)) = self.sprites.iter().find(|(made, _)| *made == key) {
             return Some(sprite.clone());
         }
 
         let sprite = self.make(MessageDrawing::new(&key.0, key.1), key.2, samples)?;
-        if self.made.len() >= CACHED_MAX {
-            self.made.clear();
+        if self.sprites.len() >= CACHED_MAX {
+            self.sprites.clear();
         }
-        self.made.push((key, sprite.clone()));
+        self.sprites.push((key, sprite.clone()));
         Some(sprite)
     }
 
     fn make(&self, picture: MessageDrawing, selected: bool, samples: &Element) -> Option<MessageSprite> {
-        let half = (picture.reach * self.scale).ceil();
+        let half = (picture.radius * self.scale).ceil();
         let canvas = canvas::create(2.0 * half, 2.0 * half)?;
         let context = canvas::context(&canvas)?;
         context.set_transform(self.scale, 0.0, 0.0, self.scale, half, half).ok()?;
@@ -64,7 +64,8 @@ impl SpriteCache {
         samples.set_attribute("class", if selected { "samples selected" } else { "samples" }).ok()?;
         // Insert all parts before reading a style, so that the browser computes styles only once.
         let parts = picture.parts;
-        let elements: Vec<Element> = parts.iter().filter_map(|part| sample(samples, part)).collect();
+        let elements: Vec<Element> =
+            parts.iter().filter_map(|part| insert_style_probe(samples, part)).collect();
         for (part, element) in parts.iter().zip(&elements) {
             paint(&context, part, dom::computed_style(element));
         }
@@ -74,8 +75,8 @@ impl SpriteCache {
 }
 
 /// Inserts a part into the page, so that its computed style can be read.
-fn sample(samples: &Element, part: &DrawingPart) -> Option<Element> {
-    let tag = if matches!(part.ink, PathOrText::Path(_)) { "path" } else { "text" };
+fn insert_style_probe(samples: &Element, part: &MessageDrawingPart) -> Option<Element> {
+    let tag = if matches!(part.content, PathOrText::Path(_)) { "path" } else { "text" };
     let element = gloo_utils::document().create_element_ns(Some("http://www.w3.org/2000/svg"), tag).ok()?;
     element.set_attribute("class", &part.class).ok()?;
     samples.append_child(&element).ok()?;
@@ -83,11 +84,11 @@ fn sample(samples: &Element, part: &DrawingPart) -> Option<Element> {
 }
 
 /// Paints a part as SVG would: its area, then its outline.
-fn paint(context: &CanvasRenderingContext2d, part: &DrawingPart, style: impl Fn(&str) -> String) {
+fn paint(context: &CanvasRenderingContext2d, part: &MessageDrawingPart, style: impl Fn(&str) -> String) {
     let fill = style("fill");
     let stroke = style("stroke");
     context.set_fill_style_str(&fill);
-    let path = match &part.ink {
+    let path = match &part.content {
         PathOrText::Path(path) => Path2d::new_with_path_string(path),
         PathOrText::Text(text) => {
             context.set_font(&["font-weight", "font-size", "font-family"].map(&style).join(" "));

@@ -1,10 +1,10 @@
 //! Positions the servers during a network partition: each side in its own group, with a line (a wall) between
 //! the sides.
 
-use super::{BOTTOM_MARGIN, BezierPath, ClusterGeometry, SIDE_MARGIN, TOP_MARGIN, ViewPoint};
+use super::{BOTTOM_MARGIN, BezierPath, ClusterGeometry, SIDE_MARGIN, SvgPoint, TOP_MARGIN};
 use crate::collections::by_key;
 use crate::raft::{ServerId, ServerSet};
-use crate::timeline::tape::RecordedCuts;
+use crate::timeline::tape::RecordedCutLinks;
 use crate::ui::state::page_state::ServerArrangement;
 
 /// The minimum distance between two servers' centres, so that neither covers the other's term.
@@ -14,7 +14,7 @@ const WALL_CLEARANCE: f64 = 90.0;
 
 /// The groups of servers between which no message passes in either direction, in the order of their first servers.
 #[must_use]
-pub fn groups(servers: u8, cuts: &RecordedCuts) -> Vec<ServerSet> {
+pub fn groups(servers: u8, cuts: &RecordedCutLinks) -> Vec<ServerSet> {
     let linked = |a: ServerId, b: ServerId| !cuts[a.slot()].contains(b) || !cuts[b.slot()].contains(a);
     let mut rest = ServerSet::first(servers);
     let mut groups = Vec::new();
@@ -33,7 +33,7 @@ pub fn groups(servers: u8, cuts: &RecordedCuts) -> Vec<ServerSet> {
 
 /// Returns the order of the rows from the top, in which each side of a partition stays together.
 #[must_use]
-pub fn row_order(servers: u8, cuts: &RecordedCuts) -> Vec<ServerId> {
+pub fn row_order(servers: u8, cuts: &RecordedCutLinks) -> Vec<ServerId> {
     groups(servers, cuts).into_iter().flat_map(|group| group.iter()).collect()
 }
 
@@ -41,8 +41,8 @@ pub fn row_order(servers: u8, cuts: &RecordedCuts) -> Vec<ServerId> {
 /// sides don't fit next to each other.
 pub(super) fn place_partition(
     geometry: &ClusterGeometry,
-    cuts: &RecordedCuts,
-) -> Option<(Vec<ViewPoint>, Vec<BezierPath>)> {
+    cuts: &RecordedCutLinks,
+) -> Option<(Vec<SvgPoint>, Vec<BezierPath>)> {
     let groups = groups(geometry.servers, cuts);
     match geometry.arrangement {
         _ if groups.len() < 2 => None,
@@ -51,11 +51,8 @@ pub(super) fn place_partition(
     }
 }
 
-fn one_below_the_other(
-    geometry: &ClusterGeometry,
-    groups: &[ServerSet],
-) -> (Vec<ViewPoint>, Vec<BezierPath>) {
-    let mut places = vec![ViewPoint::default(); usize::from(geometry.servers)];
+fn one_below_the_other(geometry: &ClusterGeometry, groups: &[ServerSet]) -> (Vec<SvgPoint>, Vec<BezierPath>) {
+    let mut places = vec![SvgPoint::default(); usize::from(geometry.servers)];
     let mut walls = Vec::new();
     let mut row = 0;
     for group in groups {
@@ -64,10 +61,7 @@ fn one_below_the_other(
             let y = size.top(row) - ((size.pitch - size.cell) / 2.0).min(8.0);
             // Extend the line across the logs. Four times this view's width exceeds the picture's, which
             // clips the rest.
-            walls.push(BezierPath::straight(
-                ViewPoint { x: 8.0, y },
-                ViewPoint { x: 4.0 * geometry.width, y },
-            ));
+            walls.push(BezierPath::straight(SvgPoint { x: 8.0, y }, SvgPoint { x: 4.0 * geometry.width, y }));
         }
         for id in group.iter() {
             places[id.slot()] = geometry.in_row(row);
@@ -83,9 +77,10 @@ fn side_by_side(
     geometry: &ClusterGeometry,
     groups: Vec<ServerSet>,
     column: u32,
-) -> Option<(Vec<ViewPoint>, Vec<BezierPath>)> {
+) -> Option<(Vec<SvgPoint>, Vec<BezierPath>)> {
     let mean_x = |group: &ServerSet| {
-        (group.iter().map(|id| geometry.home(id).x).sum::<f64>() / f64::from(group.len())).round() as i64
+        (group.iter().map(|id| geometry.unpartitioned_position(id).x).sum::<f64>() / f64::from(group.len()))
+            .round() as i64
     };
     let groups = by_key(groups, mean_x);
 
@@ -98,14 +93,14 @@ fn side_by_side(
     let gap = ((inner - per_share * shares) / gaps).min(3.0 * WALL_CLEARANCE);
 
     let mut left = (geometry.width - per_share * shares - gap * gaps) / 2.0;
-    let mut places = vec![ViewPoint::default(); usize::from(geometry.servers)];
+    let mut places = vec![SvgPoint::default(); usize::from(geometry.servers)];
     let mut walls = Vec::new();
     for (n, group) in groups.iter().enumerate() {
         if n > 0 {
             let x = left - gap / 2.0;
             walls.push(BezierPath::straight(
-                ViewPoint { x, y: 34.0 },
-                ViewPoint { x, y: geometry.height - 24.0 },
+                SvgPoint { x, y: 34.0 },
+                SvgPoint { x, y: geometry.height - 24.0 },
             ));
         }
         let width = per_share * share(group);
@@ -113,7 +108,7 @@ fn side_by_side(
             let height =
                 (geometry.height - TOP_MARGIN - BOTTOM_MARGIN).min(80.0 * f64::from(group.len()) + 60.0);
             let top = (geometry.height + TOP_MARGIN - BOTTOM_MARGIN - height) / 2.0;
-            places[id.slot()] = ViewPoint { x: left + at.x * width, y: top + at.y * height };
+            places[id.slot()] = SvgPoint { x: left + at.x * width, y: top + at.y * height };
         }
         left += width + gap;
     }
@@ -124,14 +119,14 @@ fn side_by_side(
 }
 
 /// Returns `count` points in a column or on a regular polygon, stretched to fill the unit square.
-fn in_unit_square(count: usize, in_column: bool) -> Vec<ViewPoint> {
+fn in_unit_square(count: usize, in_column: bool) -> Vec<SvgPoint> {
     if in_column {
         let y = |n: usize| if count == 1 { 0.5 } else { n as f64 / (count - 1) as f64 };
-        return (0..count).map(|n| ViewPoint { x: 0.5, y: y(n) }).collect();
+        return (0..count).map(|n| SvgPoint { x: 0.5, y: y(n) }).collect();
     }
 
-    let corners: Vec<ViewPoint> = (0..count).map(|n| ClusterGeometry::on_circle(n, count)).collect();
+    let corners: Vec<SvgPoint> = (0..count).map(|n| ClusterGeometry::on_circle(n, count)).collect();
     let (right, bottom) = corners.iter().fold((0.1, -1.0), |(x, y), at| (at.x.max(x), at.y.max(y)));
-    let fit = |at: &ViewPoint| ViewPoint { x: 0.5 + at.x / right / 2.0, y: (at.y + 1.0) / (bottom + 1.0) };
+    let fit = |at: &SvgPoint| SvgPoint { x: 0.5 + at.x / right / 2.0, y: (at.y + 1.0) / (bottom + 1.0) };
     corners.iter().map(fit).collect()
 }

@@ -34,11 +34,11 @@ fn rings() -> impl Iterator<Item = ClusterGeometry> {
 }
 
 /// The cuts of every partition into two sides, with one of the sides.
-fn partitions(servers: u8) -> impl Iterator<Item = (ServerSet, RecordedCuts)> {
+fn partitions(servers: u8) -> impl Iterator<Item = (ServerSet, RecordedCutLinks)> {
     let all = ServerSet::first(servers);
     (1..1_u16 << (servers - 1)).map(move |bits| {
         let side: ServerSet = all.iter().filter(|id| bits >> id.slot() & 1 == 1).collect();
-        let mut cuts = RecordedCuts::default();
+        let mut cuts = RecordedCutLinks::default();
         all.iter().for_each(|id| cuts[id.slot()] = if side.contains(id) { all.minus(side) } else { side });
         (side, cuts)
     })
@@ -62,7 +62,7 @@ fn servers_are_inside_the_view_and_apart_from_each_other_and_the_client() {
     for geometry in rings() {
         assert_inside_the_view_and_apart(
             geometry,
-            &geometry.places(&RecordedCuts::default(), &[ClientId::PERSON]),
+            &geometry.positions(&RecordedCutLinks::default(), &[ClientId::PERSON]),
         );
     }
 }
@@ -71,9 +71,11 @@ fn servers_are_inside_the_view_and_apart_from_each_other_and_the_client() {
 fn a_partition_is_one_wall_with_a_side_on_either_hand() {
     for geometry in rings() {
         for (side, cuts) in partitions(geometry.servers) {
-            let places = geometry.places(&cuts, &[ClientId::PERSON]);
+            let places = geometry.positions(&cuts, &[ClientId::PERSON]);
             assert_inside_the_view_and_apart(geometry, &places);
-            let [wall] = places.walls[..] else { panic!("{geometry:?} {side:?}: {:?}", places.walls) };
+            let [wall] = places.partition_lines[..] else {
+                panic!("{geometry:?} {side:?}: {:?}", places.partition_lines)
+            };
             let is_left = |id: &ServerId| places.servers[id.slot()].x < wall.from.x;
             let all = ServerSet::first(geometry.servers);
             let left: ServerSet = all.iter().filter(is_left).collect();
@@ -86,7 +88,7 @@ fn a_partition_is_one_wall_with_a_side_on_either_hand() {
 fn sides_that_do_not_fit_stay_in_the_ring() {
     let geometry = ring(9, 400.0, 420.0);
     let cuts = [ServerSet::first(9); 9];
-    assert_eq!(geometry.places(&cuts, &[]), geometry.places(&RecordedCuts::default(), &[]));
+    assert_eq!(geometry.positions(&cuts, &[]), geometry.positions(&RecordedCutLinks::default(), &[]));
 }
 
 #[test]
@@ -94,8 +96,8 @@ fn in_rows_each_server_is_at_the_head_of_its_log() {
     let geometry = rows(5, 280.0, 500.0);
     let size = LogRowSize::new(5, 500.0);
     for (_, cuts) in partitions(5) {
-        let places = geometry.places(&cuts, &[]);
-        assert_eq!(places.walls.len(), 1);
+        let places = geometry.positions(&cuts, &[]);
+        assert_eq!(places.partition_lines.len(), 1);
         for (row, id) in row_order(5, &cuts).into_iter().enumerate() {
             assert_eq!(places.servers[id.slot()].y, size.top(row) + size.cell / 2.0);
         }
@@ -106,7 +108,7 @@ fn in_rows_each_server_is_at_the_head_of_its_log() {
 fn in_rows_messages_stay_in_the_margin() {
     for (width, servers) in [(110.0, 5), (110.0, 9), (300.0, 3)] {
         let geometry = rows(servers, width, 480.0);
-        let places = geometry.places(&RecordedCuts::default(), &[]);
+        let places = geometry.positions(&RecordedCutLinks::default(), &[]);
         for (from, to) in ServerId::first(servers).flat_map(|a| ServerId::first(servers).map(move |b| (a, b)))
         {
             let way = geometry.message_path(&places, Endpoint::Server(from), Endpoint::Server(to));
@@ -119,7 +121,7 @@ fn in_rows_messages_stay_in_the_margin() {
 
 #[test]
 fn a_one_way_cut_is_no_partition() {
-    let mut cuts = RecordedCuts::default();
+    let mut cuts = RecordedCutLinks::default();
     cuts[0] = ServerSet::first(2);
     assert_eq!(groups(2, &cuts).len(), 1);
     cuts[1] = ServerSet::first(1);
@@ -131,7 +133,7 @@ fn index_html_draws_the_servers_where_the_page_will() {
     let page = include_str!("../../../../index.html");
     let geometry = ring(5, 504.0, 500.0);
     let mut expected = vec![format!("viewBox=\"0 0 {} {}\"", geometry.width, geometry.height)];
-    let places = geometry.places(&RecordedCuts::default(), &[]).servers;
+    let places = geometry.positions(&RecordedCutLinks::default(), &[]).servers;
     expected.extend(places.iter().map(|at| format!("translate({:.0} {:.0})", at.x, at.y)));
     let missing: Vec<_> = expected.iter().filter(|text| !page.contains(text.as_str())).collect();
     assert!(missing.is_empty(), "index.html lacks {missing:?}");

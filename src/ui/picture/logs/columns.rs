@@ -1,7 +1,7 @@
 //! Computes the widths of the logs' columns. If they don't all fit, the oldest show only their terms, and
 //! then are folded into one block.
 
-use super::view::{LogCellView, LogRowView};
+use super::view_model::{LogCellView, LogRowView};
 use crate::ui::picture::geometry::{COMMAND_ASPECT, LogRowSize, NARROW_COLUMN, TERM_PADDING};
 use crate::ui::picture::text_width;
 use std::ops::RangeInclusive;
@@ -21,7 +21,7 @@ const NOTE: f64 = 170.0;
 
 /// Where the columns are.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LogColumns {
+pub struct LogColumnLayout {
     /// The log index of the first column. Earlier entries are folded.
     pub first: u64,
     /// The left and right edges of the space for a row.
@@ -48,7 +48,7 @@ fn widths(rows: &[Rc<LogRowView>], index: u64, size: LogRowSize) -> (f64, f64) {
     }
 }
 
-impl LogColumns {
+impl LogColumnLayout {
     /// Lays out as many of these columns as fit between `left` and `right`, preferring the newest.
     #[must_use]
     pub fn fit(
@@ -57,7 +57,7 @@ impl LogColumns {
         size: LogRowSize,
         left: f64,
         right: f64,
-    ) -> LogColumns {
+    ) -> LogColumnLayout {
         let mut first = *indexes.start();
         let mut columns: Vec<(f64, f64)> = indexes.map(|index| widths(rows, index, size)).collect();
         let least = |columns: &[(f64, f64)]| columns.iter().map(|(least, _)| least).sum::<f64>();
@@ -96,7 +96,7 @@ impl LogColumns {
             let width = (least + (best - least) * share).min(room - fold(first)).max(NARROW_COLUMN).floor();
             edges.push(edges[edges.len() - 1] + width);
         }
-        LogColumns { first, left, right, edges }
+        LogColumnLayout { first, left, right, edges }
     }
 
     /// The left edge and the width of a column.
@@ -131,14 +131,14 @@ mod tests {
 
     const SIZE: LogRowSize = LogRowSize { head: 58.0, pitch: 90.0, cell: 56.0 };
 
-    fn fit(indexes: RangeInclusive<u64>, text: &str, room: f64) -> LogColumns {
+    fn fit(indexes: RangeInclusive<u64>, text: &str, room: f64) -> LogColumnLayout {
         let cells =
             indexes.clone().map(|index| LogCellView::new(Index(index), Term(1), text.into())).collect();
         let row = LogRowView { cells, ..LogRowView::unknown(ServerId::new(1).unwrap()) };
-        LogColumns::fit(&[Rc::new(row)], indexes, SIZE, 0.0, room)
+        LogColumnLayout::fit(&[Rc::new(row)], indexes, SIZE, 0.0, room)
     }
 
-    fn widths(columns: &LogColumns) -> Vec<f64> {
+    fn widths(columns: &LogColumnLayout) -> Vec<f64> {
         columns.all().map(|(.., width)| width).collect()
     }
 
@@ -177,7 +177,8 @@ mod tests {
         let cells = (1..=8).map(|index| LogCellView::new(Index(index), Term(1), String::new())).collect();
         let row = Rc::new(LogRowView { cells, ..LogRowView::unknown(ServerId::new(1).unwrap()) });
         assert_eq!(
-            LogColumns::fit(&[row], 1..=8, LogRowSize { pitch: 50.0, cell: 40.0, ..SIZE }, 0.0, 260.0).first,
+            LogColumnLayout::fit(&[row], 1..=8, LogRowSize { pitch: 50.0, cell: 40.0, ..SIZE }, 0.0, 260.0)
+                .first,
             1
         );
     }

@@ -1,8 +1,8 @@
 //! Draws one server's log: its entries, a block for older ones, deleted entries, and the leader's progress
 //! marks.
 
-use super::columns::{LogColumns, NOTE_GAP, TWO_LINES, term_room};
-use super::view::{CommitBlocker, DeletedEntry, LogCellView, LogRowView};
+use super::columns::{LogColumnLayout, NOTE_GAP, TWO_LINES, term_room};
+use super::view_model::{CommitBlocker, DeletedLogEntryView, LogCellView, LogRowView};
 use crate::i18n::{LocalizedText, say};
 use crate::questions::{LogEntryRef, RunQuestion};
 use crate::raft::FollowerProgress;
@@ -22,12 +22,12 @@ const BELOW_MIN: f64 = 16.0;
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogRowProps {
     pub row: Rc<LogRowView>,
-    pub columns: Rc<LogColumns>,
+    pub columns: Rc<LogColumnLayout>,
     pub size: LogRowSize,
     pub choose: Callback<SelectedItem>,
     /// The entries that were recently deleted from this log.
     #[prop_or_default]
-    pub ghosts: Vec<DeletedEntry>,
+    pub ghosts: Vec<DeletedLogEntryView>,
     /// Whether a decision is drawn below the cells.
     #[prop_or_default]
     pub is_gap_taken: bool,
@@ -54,7 +54,7 @@ pub fn LogRow(props: &LogRowProps) -> Html {
             { row.cells.iter().filter_map(|it| draw_cell(props, it)).collect::<Html>() }
             { ghosts.iter().filter_map(|it| draw_deleted_entry(props, it)).collect::<Html>() }
             { row.progress.map(|it| draw_progress(props, it)).unwrap_or_default() }
-            { row.waiting.map(|it| draw_commit_note(props, it)).unwrap_or_default() }
+            { row.commit_blocker.map(|it| draw_commit_note(props, it)).unwrap_or_default() }
         </g>
     }
 }
@@ -65,13 +65,13 @@ fn aria_label(row: &LogRowView) -> LocalizedText {
     let terms =
         is_cut.then(|| "…".to_owned()).into_iter().chain(row.cells.iter().map(|it| entry_term_text(it.term)));
     match terms.collect::<Vec<_>>().join(" ") {
-        terms if terms.is_empty() => say!("log-spoken-empty", server = row.server()),
-        terms => say!("log-spoken", server = row.server(), terms),
+        terms if terms.is_empty() => say!("log-spoken-empty", server = row.server_name()),
+        terms => say!("log-spoken", server = row.server_name(), terms),
     }
 }
 
 /// A cell's box in its column: the left edge and the width.
-pub fn inset((left, width): (f64, f64)) -> (f64, f64) {
+pub fn cell_bounds((left, width): (f64, f64)) -> (f64, f64) {
     let gap = if width < 40.0 { 2.0 } else { 3.5 };
     (left + gap, width - 2.0 * gap)
 }
@@ -102,7 +102,7 @@ pub fn text_at(class: &'static str, x: f64, y: f64, text: String) -> Html {
 fn draw_older_entries(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u64) -> Html {
     let id = row.id;
     let is_snapshot = row.compacted.0 == until;
-    let (left, width) = inset((columns.left, columns.end_of(until) - columns.left));
+    let (left, width) = cell_bounds((columns.left, columns.end_of(until) - columns.left));
     let middle = left + width / 2.0;
     let titled = is_snapshot && size.cell >= TWO_LINES && width > 54.0;
     let range = if (is_snapshot || width > 60.0) && until > 1 {
@@ -129,7 +129,7 @@ fn draw_cell(
 ) -> Option<Html> {
     let id = row.id;
     let index = cell.index;
-    let (left, width) = inset(columns.span(index.0)?);
+    let (left, width) = cell_bounds(columns.span(index.0)?);
 
     let class = classes!(
         "cell",
@@ -154,7 +154,7 @@ fn draw_cell(
     // Use plain coordinates: a transform on each cell would slow down every frame.
     Some(html! {
         <g key={index.0} {class} data-index={index.to_string()} onclick={choose.reform(move |_: MouseEvent| SelectedItem::Entry(id, index))}>
-            <title>{ say!("log-entry", server = row.server(), index, entry, term = entry_term_text(cell.term), state).into_html() }</title>
+            <title>{ say!("log-entry", server = row.server_name(), index, entry, term = entry_term_text(cell.term), state).into_html() }</title>
             <rect class="cell-box" x={left.to_string()} width={width.to_string()} height={size.cell.to_string()} rx={radius.round().to_string()} />
             { cell_texts(cell, left, width, *size) }
         </g>
@@ -191,12 +191,12 @@ fn cell_texts(cell: &LogCellView, left: f64, width: f64, size: LogRowSize) -> Ht
 /// Draws a deleted entry, struck out, below its former cell.
 fn draw_deleted_entry(
     LogRowProps { row, columns, size, choose, .. }: &LogRowProps,
-    ghost: &DeletedEntry,
+    ghost: &DeletedLogEntryView,
 ) -> Option<Html> {
     let server = row.id;
     let index = ghost.index;
     let term = ghost.term;
-    let (left, width) = inset(columns.span(index.0)?);
+    let (left, width) = cell_bounds(columns.span(index.0)?);
     let onclick = choose.reform(move |_: MouseEvent| {
         SelectedItem::Question(RunQuestion::Erased(LogEntryRef { index, log: Some(server) }).into())
     });

@@ -1,18 +1,20 @@
 //! Reads the view of the logs from the run.
 
-use super::view::{CommitBlocker, DeletedEntry, LogCellView, LogRowView, LogViewOptions, LogsExtent};
+use super::view_model::{
+    CommitBlocker, DeletedLogEntryView, LogCellView, LogRowView, LogViewOptions, LogsIndexRange,
+};
 use crate::i18n::say;
 use crate::kv::Op;
 use crate::questions::entry_before;
 use crate::raft::{Configuration, Index, Payload, Rules, ServerId, ServerSet, Term};
 use crate::sim::{Action, EventId, Server, World};
-use crate::timeline::tape::{MarkClass, MarkKind};
+use crate::timeline::tape::{NotableEvent, NotableEventKind};
 use crate::timeline::{Run, StartState, TimedAction};
 use crate::ui::labels::command_text;
-use crate::ui::picture::area_layout::{EntriesOrigin, PictureContents};
+use crate::ui::picture::area_layout::{LogEntriesOrigin, PictureLayoutInputs};
 use crate::ui::picture::cluster_view::source::reachable_minority;
 use crate::ui::picture::geometry::row_order;
-use crate::ui::picture::lesson_layers::LessonLayers;
+use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::picture::majority::MajorityCount;
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use std::rc::Rc;
@@ -25,7 +27,7 @@ const DELETED_MAX: u64 = 50;
 const VALUES_MAX: usize = 7;
 
 /// Returns the range of indexes that the logs cover.
-pub fn extent(run_store: &RunStore) -> LogsExtent {
+pub fn index_range(run_store: &RunStore) -> LogsIndexRange {
     let accused = run_store.violating_servers().and_then(|(_, index)| index).map(|index| index.0);
     run_store.with_shown(|run| {
         let servers = run.world().servers();
@@ -33,21 +35,21 @@ pub fn extent(run_store: &RunStore) -> LogsExtent {
             servers.iter().filter(|s| !s.retired).map(|s| s.node.log()).filter(|log| log.last_index().0 > 0);
         let last = logs.clone().map(|log| log.last_index().0).max().unwrap_or(0);
         let compacted = logs.map(|log| log.base_index().0).min().unwrap_or(0);
-        LogsExtent { last, compacted, violation_index: accused, is_black_box: run.world().is_black_box() }
+        LogsIndexRange { last, compacted, violation_index: accused, is_black_box: run.world().is_black_box() }
     })
 }
 
 /// Reads the facts that affect the picture's layout. `is_given` says whether the run began with entries.
-pub fn contents(run_store: &RunStore, is_given: bool) -> PictureContents {
+pub fn layout_inputs(run_store: &RunStore, is_given: bool) -> PictureLayoutInputs {
     run_store.with_shown(|run| {
         let world = run.world();
         let mut nodes = world.servers().iter().map(|server| &server.node);
         let entries = match () {
-            () if is_given => EntriesOrigin::Given,
-            () if nodes.clone().any(|node| node.log().last_index().0 > 0) => EntriesOrigin::Written,
-            () => EntriesOrigin::None,
+            () if is_given => LogEntriesOrigin::Given,
+            () if nodes.clone().any(|node| node.log().last_index().0 > 0) => LogEntriesOrigin::Written,
+            () => LogEntriesOrigin::None,
         };
-        PictureContents {
+        PictureLayoutInputs {
             servers: world.servers().len(),
             entries,
             is_manual: world.is_manual(),
@@ -110,7 +112,7 @@ fn is_committed(run: &Run, index: Index, term: Term) -> bool {
 }
 
 /// The leader whose nextIndex and matchIndex are shown: the selected one, else that of the latest term.
-fn leader(servers: &[Server], selected: Option<SelectedItem>) -> Option<&Server> {
+fn displayed_leader(servers: &[Server], selected: Option<SelectedItem>) -> Option<&Server> {
     let leaders = servers.iter().filter(|s| s.up && s.node.is_leader());
     leaders.max_by_key(|s| (selected == Some(SelectedItem::Server(s.node.id())), s.node.term()))
 }
@@ -126,7 +128,7 @@ pub fn rows(
         let world = run.world();
         let servers = run.world().servers();
         let detailed = detailed && !world.is_black_box();
-        let leader = leader(servers, selected).filter(|_| detailed);
+        let leader = displayed_leader(servers, selected).filter(|_| detailed);
 
         // Most logs have the same entries, and decoding a command is the costly part of a row.
         let mut texts: Vec<Option<(Payload, String)>> = Vec::new();
@@ -170,7 +172,7 @@ pub fn rows(
                 term: node.term(),
                 last: node.log().last_index(),
                 compacted: node.log().base_index(),
-                waiting: commit_blocker(world, server).filter(|_| node.log().last_index().0 <= last),
+                commit_blocker: commit_blocker(world, server).filter(|_| node.log().last_index().0 <= last),
                 stuck: reachable_minority(world, server).is_some(),
                 values: values(server),
                 cells: cells.collect(),
@@ -219,15 +221,15 @@ fn change_text(old: &Configuration, new: &Configuration) -> String {
 }
 
 /// Returns the recent truncations of logs: the server, the first deleted index, and the event.
-pub fn deletions(run_store: &RunStore) -> Vec<(ServerId, Index, EventId)> {
+pub fn recent_truncations(run_store: &RunStore) -> Vec<(ServerId, Index, EventId)> {
     let shown = run_store.with_shown(|run| run.world().events());
     run_store.with_timeline(|timeline| {
         let world = timeline.run().world();
-        let marks = timeline.term_history().marks(MarkClass::Deleted);
+        let marks = timeline.term_history().marks(NotableEventKind::Deleted);
         let old = marks.count_while(|mark| mark.at_us + DELETED_VISIBLE_US < world.now_us());
         let lately = marks.from(old).take_while(|mark| mark.after <= shown);
         let deletion = |what| match what {
-            MarkKind::Deleted { server, from } => Some((server, from)),
+            NotableEvent::Deleted { server, from } => Some((server, from)),
             _ => None,
         };
         lately
@@ -243,8 +245,8 @@ pub fn deletions(run_store: &RunStore) -> Vec<(ServerId, Index, EventId)> {
 pub fn deleted_entries(
     run_store: &RunStore,
     deletions: &[(ServerId, Index, EventId)],
-    layers: Option<&LessonLayers>,
-) -> Vec<DeletedEntry> {
+    layers: Option<&LessonDisplaySettings>,
+) -> Vec<DeletedLogEntryView> {
     let of = |&(server, from, event): &(ServerId, Index, EventId)| {
         run_store.with_run(|run| {
             let last = run.event(event).and_then(|event| Some(event.change.as_ref()?.before.last_index));
@@ -254,7 +256,7 @@ pub fn deleted_entries(
                 let is_placeholder = Op::Submit { text: text.clone() }.is_placeholder();
                 let mut text = if is_placeholder { String::new() } else { text };
                 layers.iter().for_each(|layers| layers.fill_command(index, term, &mut text));
-                Some(DeletedEntry { server, index, term, text })
+                Some(DeletedLogEntryView { server, index, term, text })
             };
             indices.map(Index).filter_map(ghost).collect::<Vec<_>>()
         })

@@ -6,24 +6,24 @@ use web_sys::Element;
 
 /// A background colour, and the colour of text on it.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct ColourPair {
+pub struct FillAndTextColours {
     pub fill: String,
-    pub ink: String,
+    pub text: String,
 }
 
 /// The colours of the term history in the current theme.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TermHistoryColours {
     /// The colours of term 0, followed by those that later terms cycle through.
-    pub terms: Vec<ColourPair>,
+    pub terms: Vec<FillAndTextColours>,
     /// The colour of ordinary text.
-    pub ink: String,
+    pub text: String,
     /// The colour of secondary text.
-    pub soft: String,
+    pub secondary_text: String,
     /// The colour of grid lines.
     pub line: String,
     /// The background colour.
-    pub ground: String,
+    pub background: String,
     pub outline: String,
     /// The colour of crashes, cut links and violations.
     pub bad: String,
@@ -40,24 +40,24 @@ const OTHERS: [&str; 9] =
     ["of-ink", "of-soft", "of-line", "of-ground", "of-outline", "of-bad", "of-good", "of-accent", "of-warn"];
 
 /// Returns the CSS class of each hidden element whose colours are read, in document order.
-pub fn swatches() -> impl Iterator<Item = &'static str> {
+pub fn swatch_classes() -> impl Iterator<Item = &'static str> {
     TERM_CLASSES.into_iter().chain(OTHERS)
 }
 
 impl TermHistoryColours {
-    /// Reads the colours from the elements of [`swatches`]. Returns `None` if some are missing.
+    /// Reads the colours from the elements of [`swatch_classes`]. Returns `None` if some are missing.
     #[must_use]
     pub fn read(swatches: &[Element]) -> Option<TermHistoryColours> {
-        let pairs: Vec<ColourPair> = swatches.iter().map(pair).collect();
+        let pairs: Vec<FillAndTextColours> = swatches.iter().map(pair).collect();
         let (terms, rest) = pairs.split_at_checked(TERM_CLASSES.len())?;
-        let rest: &[ColourPair; OTHERS.len()] = rest.first_chunk()?;
+        let rest: &[FillAndTextColours; OTHERS.len()] = rest.first_chunk()?;
         let [ink, soft, line, ground, outline, bad, good, accent, warn] = rest.clone().map(|pair| pair.fill);
         Some(TermHistoryColours {
             terms: terms.to_vec(),
-            ink,
-            soft,
+            text: ink,
+            secondary_text: soft,
             line,
-            ground,
+            background: ground,
             outline,
             bad,
             good,
@@ -68,12 +68,12 @@ impl TermHistoryColours {
 
     /// Returns the colours of a term, which match its CSS class elsewhere on the page.
     #[must_use]
-    pub fn term(&self, term: u64) -> &ColourPair {
+    pub fn term(&self, term: u64) -> &FillAndTextColours {
         &self.terms[term_colour(term)]
     }
 }
 
-fn pair(swatch: &Element) -> ColourPair {
+fn pair(swatch: &Element) -> FillAndTextColours {
     let style = dom::computed_style(swatch);
-    ColourPair { fill: style("background-color"), ink: style("color") }
+    FillAndTextColours { fill: style("background-color"), text: style("color") }
 }

@@ -1,20 +1,22 @@
 //! Describes positions in the term history, for tooltips and screen readers.
 
-use crate::i18n::{LocalizedText, TextArgument, all, say};
-use crate::layout::term_history::{AxisUnit, VisibleRange, at, cut_off, sides};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
+use crate::layout::term_history::{TermHistoryAxisUnit, VisibleAxisRange, at, cut_off, sides};
 use crate::raft::{RoleName, ServerId};
-use crate::timeline::tape::{HistoryMark, MarkClass, MarkKind, ProcessStatus, ServerLaneState, TermHistory};
+use crate::timeline::tape::{
+    NotableEvent, NotableEventKind, ServerProcessStatus, ServerStatusRoleTerm, TermHistory, TimedNotableEvent,
+};
 use crate::ui::picture::{join_clauses, role_key};
 use std::fmt::Display;
 
 /// Describes a server's role and term, and whether it is running.
-fn status_text(history: &TermHistory, lane_state: ServerLaneState) -> LocalizedText {
-    let ServerLaneState { life, role, term } = lane_state;
+fn status_text(history: &TermHistory, lane_state: ServerStatusRoleTerm) -> LocalizedText {
+    let ServerStatusRoleTerm { life, role, term } = lane_state;
     let life = match life {
-        ProcessStatus::Up => "up",
-        ProcessStatus::Paused => "paused",
-        ProcessStatus::Down => "down",
-        ProcessStatus::Retired => "retired",
+        ServerProcessStatus::Up => "up",
+        ServerProcessStatus::Paused => "paused",
+        ServerProcessStatus::Down => "down",
+        ServerProcessStatus::Retired => "retired",
     };
     let role = if history.is_black_box() && role != RoleName::Leader { "unknown" } else { role_key(role) };
     say!("tape-standing", life, role = say!("stage-role", role), term)
@@ -22,10 +24,10 @@ fn status_text(history: &TermHistory, lane_state: ServerLaneState) -> LocalizedT
 
 /// Formats a position on the axis as a time or a number of events.
 #[must_use]
-pub fn place_text(measure: AxisUnit, place: f64) -> String {
+pub fn place_text(measure: TermHistoryAxisUnit, place: f64) -> String {
     match measure {
-        AxisUnit::Time => TextArgument::Moment(place as u64).to_string(),
-        AxisUnit::Events => say!("tape-after-events", count = place as u64).into(),
+        TermHistoryAxisUnit::Time => LocalizedTextArgument::Moment(place as u64).to_string(),
+        TermHistoryAxisUnit::Events => say!("tape-after-events", count = place as u64).into(),
     }
 }
 
@@ -38,9 +40,9 @@ pub fn moment_text(history: &TermHistory, us: f64, events: u64) -> String {
     for (lane, id) in history.lanes().iter().zip(ServerId::first(history.lanes().len() as u8)) {
         let Some(point) = lane.at(events) else { continue };
         match point.what {
-            ServerLaneState { life: ProcessStatus::Down, .. } => down.push(id),
-            ServerLaneState {
-                life: ProcessStatus::Up | ProcessStatus::Paused,
+            ServerStatusRoleTerm { life: ServerProcessStatus::Down, .. } => down.push(id),
+            ServerStatusRoleTerm {
+                life: ServerProcessStatus::Up | ServerProcessStatus::Paused,
                 role: RoleName::Leader,
                 term,
             } => {
@@ -62,23 +64,25 @@ pub fn moment_text(history: &TermHistory, us: f64, events: u64) -> String {
         // Write each side in braces, since a list of lists would have too many commas.
         text.push(say!("tape-sides", sides = all(sides.iter().map(ToString::to_string))));
     }
-    join_clauses(TextArgument::Moment(us as u64).to_string(), text)
+    join_clauses(LocalizedTextArgument::Moment(us as u64).to_string(), text)
 }
 
 /// Describes a mark. An action's mark does not store the action, so `action` supplies its text.
-fn mark_text<T: Display>(mark: &HistoryMark, action: impl FnOnce() -> Option<T>) -> Option<String> {
+fn mark_text<T: Display>(mark: &TimedNotableEvent, action: impl FnOnce() -> Option<T>) -> Option<String> {
     let text = match mark.what {
-        MarkKind::Leader { server, term } => say!("tape-mark-leader", server, term),
-        MarkKind::Commit { server, index } => say!("tape-mark-commit", server, index),
-        MarkKind::Action { .. } => return action().map(|action| format!("▾ {action}")),
-        MarkKind::Scheduled { server: Some(server), refused } => say!("tape-mark-fault-on", server, refused),
-        MarkKind::Scheduled { server: None, refused } => say!("tape-mark-fault", refused),
-        MarkKind::Violation { property, .. } => {
+        NotableEvent::Leader { server, term } => say!("tape-mark-leader", server, term),
+        NotableEvent::Commit { server, index } => say!("tape-mark-commit", server, index),
+        NotableEvent::Action { .. } => return action().map(|action| format!("▾ {action}")),
+        NotableEvent::Scheduled { server: Some(server), refused } => {
+            say!("tape-mark-fault-on", server, refused)
+        }
+        NotableEvent::Scheduled { server: None, refused } => say!("tape-mark-fault", refused),
+        NotableEvent::Violation { property, .. } => {
             say!("tape-mark-violation", property = property.to_string())
         }
-        MarkKind::Snapshot { server, index } => say!("tape-mark-snapshot", server, index),
-        MarkKind::Deleted { server, from } => say!("tape-mark-deleted", server, from),
-        MarkKind::Unserved { client, serial, failed } => {
+        NotableEvent::Snapshot { server, index } => say!("tape-mark-snapshot", server, index),
+        NotableEvent::Deleted { server, from } => say!("tape-mark-deleted", server, from),
+        NotableEvent::Unserved { client, serial, failed } => {
             say!("tape-mark-unserved", client, request = serial, failed)
         }
     };
@@ -87,10 +91,10 @@ fn mark_text<T: Display>(mark: &HistoryMark, action: impl FnOnce() -> Option<T>)
 
 /// Returns the lane of the leader with the highest term at a position on the axis.
 #[must_use]
-pub fn leading_lane(history: &TermHistory, measure: AxisUnit, place: f64) -> Option<usize> {
+pub fn leading_lane(history: &TermHistory, measure: TermHistoryAxisUnit, place: f64) -> Option<usize> {
     let leaders = history.lanes().iter().enumerate().filter_map(|(n, lane)| {
-        let ServerLaneState { life, role, term } = at(lane, measure, place)?.what;
-        matches!((life, role), (ProcessStatus::Up | ProcessStatus::Paused, RoleName::Leader))
+        let ServerStatusRoleTerm { life, role, term } = at(lane, measure, place)?.what;
+        matches!((life, role), (ServerProcessStatus::Up | ServerProcessStatus::Paused, RoleName::Leader))
             .then_some((term, n))
     });
     leaders.max().map(|(_, n)| n)
@@ -100,7 +104,7 @@ pub fn leading_lane(history: &TermHistory, measure: AxisUnit, place: f64) -> Opt
 #[must_use]
 pub fn tooltip_lines<T: Display>(
     history: &TermHistory,
-    window: &VisibleRange,
+    window: &VisibleAxisRange,
     lane: Option<usize>,
     x: f64,
     nth_action: impl Fn(usize) -> Option<T>,
@@ -127,14 +131,14 @@ pub fn tooltip_lines<T: Display>(
     }
 
     for class in [
-        MarkClass::Violation,
-        MarkClass::Leader,
-        MarkClass::Action,
-        MarkClass::Scheduled,
-        MarkClass::Snapshot,
-        MarkClass::Deleted,
-        MarkClass::Unserved,
-        MarkClass::Commit,
+        NotableEventKind::Violation,
+        NotableEventKind::Leader,
+        NotableEventKind::Action,
+        NotableEventKind::Scheduled,
+        NotableEventKind::Snapshot,
+        NotableEventKind::Deleted,
+        NotableEventKind::Unserved,
+        NotableEventKind::Commit,
     ] {
         lines.extend(describe_nearest_mark(history, window, class, x, &nth_action));
     }
@@ -144,15 +148,15 @@ pub fn tooltip_lines<T: Display>(
 /// Describes the nearest mark of a class under the pointer, and says how many more there are.
 fn describe_nearest_mark<T: Display>(
     history: &TermHistory,
-    window: &VisibleRange,
-    class: MarkClass,
+    window: &VisibleAxisRange,
+    class: NotableEventKind,
     x: f64,
     nth_action: &impl Fn(usize) -> Option<T>,
 ) -> Option<String> {
     /// How many pixels to each side of the pointer count as a hit.
     const AIM: f64 = 5.0;
     let marks = history.marks(class);
-    let place = |mark: &HistoryMark| window.x(window.measure.of(mark));
+    let place = |mark: &TimedNotableEvent| window.x(window.measure.of(mark));
     let first = marks.count_while(|mark| place(mark) < x - AIM);
     let after = marks.count_while(|mark| place(mark) <= x + AIM);
     let middle = marks.count_while(|mark| place(mark) < x);

@@ -66,25 +66,25 @@ impl TermHistoryDimensions {
     /// Returns the total height, including the axis.
     #[must_use]
     pub fn height(&self) -> f64 {
-        self.axis() + AXIS
+        self.axis_y() + AXIS
     }
 
     /// Returns the y coordinate of a lane's top.
     #[must_use]
-    pub fn top(&self, lane: usize) -> f64 {
+    pub fn lane_top(&self, lane: usize) -> f64 {
         STRIP + lane as f64 * (self.lane + GAP)
     }
 
     /// Returns the y coordinate of the strip of commits.
     #[must_use]
-    pub fn commits(&self) -> f64 {
-        self.top(self.lanes)
+    pub fn commit_strip_y(&self) -> f64 {
+        self.lane_top(self.lanes)
     }
 
     /// Returns the y coordinate of the time axis.
     #[must_use]
-    pub fn axis(&self) -> f64 {
-        self.commits() + COMMITS
+    pub fn axis_y(&self) -> f64 {
+        self.commit_strip_y() + COMMITS
     }
 
     /// Returns the index of the server whose lane is at `y`. Always `None` if the servers share one lane.

@@ -1,8 +1,8 @@
 //! Shows single events near the current moment as dots, when the term history is zoomed in far enough.
 
 use super::dimensions::TermHistoryDimensions;
-use super::view::TermHistoryView;
-use crate::layout::term_history::{AxisUnit, VisibleRange};
+use super::view_model::TermHistoryView;
+use crate::layout::term_history::{TermHistoryAxisUnit, VisibleAxisRange};
 use crate::raft::ServerId;
 use crate::sim::{Event, EventKind};
 use std::sync::Arc;
@@ -34,23 +34,23 @@ pub struct EventDot {
 
 /// A cache of the events around the current moment.
 #[derive(Clone, Debug, Default)]
-pub struct NearbyEvents {
-    of: Option<(u64, u64, u64)>,
+pub struct NearbyEventCache {
+    cache_key: Option<(u64, u64, u64)>,
     events: Vec<Arc<Event>>,
 }
 
 /// Returns whether the visible range is short enough to show single events.
-fn is_zoomed_in(window: &VisibleRange) -> bool {
+fn is_zoomed_in(window: &VisibleAxisRange) -> bool {
     match window.measure {
-        AxisUnit::Time => window.span <= 150_000.0,
-        AxisUnit::Events => window.span <= 400.0,
+        TermHistoryAxisUnit::Time => window.span <= 150_000.0,
+        TermHistoryAxisUnit::Events => window.span <= 400.0,
     }
 }
 
-fn place(event: &Event, measure: AxisUnit) -> f64 {
+fn place(event: &Event, measure: TermHistoryAxisUnit) -> f64 {
     match measure {
-        AxisUnit::Time => event.at_us as f64,
-        AxisUnit::Events => (event.id.0 + 1) as f64,
+        TermHistoryAxisUnit::Time => event.at_us as f64,
+        TermHistoryAxisUnit::Events => (event.id.0 + 1) as f64,
     }
 }
 
@@ -64,36 +64,39 @@ fn kind(event: &Event) -> Option<(EventDotKind, ServerId)> {
     }
 }
 
-impl NearbyEvents {
+impl NearbyEventCache {
     /// Loads the events around the current moment, unless they are cached. During playback it loads only past
     /// events, since later ones may need a replay. `events(from, to, limit)` returns at most `limit` events
     /// of that range.
     pub fn fetch(
         &mut self,
         view: &TermHistoryView,
-        window: &VisibleRange,
+        window: &VisibleAxisRange,
         events: impl FnOnce(u64, u64, usize) -> Vec<Arc<Event>>,
     ) {
         if !is_zoomed_in(window) {
-            *self = NearbyEvents::default();
+            *self = NearbyEventCache::default();
             return;
         }
 
         let now = view.events;
         let to = if view.playing { now } else { now.saturating_add(REACH).min(view.events_known) };
         let of = Some((view.generation, now, to));
-        if self.of != of {
-            *self = NearbyEvents { of, events: events(now.saturating_sub(REACH), to, 2 * REACH as usize) };
+        if self.cache_key != of {
+            *self = NearbyEventCache {
+                cache_key: of,
+                events: events(now.saturating_sub(REACH), to, 2 * REACH as usize),
+            };
         }
     }
 
     /// Returns a value that changes when another range of events is loaded.
-    pub fn stamp(&self) -> u64 {
-        self.of.map_or(0, |(_, now, to)| now ^ to << 32)
+    pub fn revision(&self) -> u64 {
+        self.cache_key.map_or(0, |(_, now, to)| now ^ to << 32)
     }
 
     /// Returns the dots that are visible in `window`.
-    pub fn dots(&self, window: &VisibleRange) -> impl Iterator<Item = EventDot> {
+    pub fn dots(&self, window: &VisibleAxisRange) -> impl Iterator<Item = EventDot> {
         self.events.iter().filter_map(|event| {
             let (kind, id) = kind(event)?;
             let x = window.x(place(event, window.measure));
@@ -104,7 +107,7 @@ impl NearbyEvents {
     /// Returns the event whose dot is under the pointer, if any.
     pub fn event_at(
         &self,
-        window: &VisibleRange,
+        window: &VisibleAxisRange,
         frame: TermHistoryDimensions,
         x: f64,
         y: f64,

@@ -1,7 +1,7 @@
 //! Buttons that jump to the previous or next event of a chosen kind, such as an election or a commit.
 
 use crate::i18n::say;
-use crate::timeline::JumpTarget;
+use crate::timeline::JumpEventKind;
 use crate::ui::browser::hooks::clone;
 use crate::ui::state::hooks::use_run_store;
 use crate::ui::widgets::fields::value_of;
@@ -9,15 +9,15 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 /// The kinds of events to jump to, each with its selector in the message catalogue.
-const JUMPS: [(JumpTarget, &str); 8] = [
-    (JumpTarget::Leader, "leader"),
-    (JumpTarget::Commit, "commit"),
-    (JumpTarget::Refusal, "refusal"),
-    (JumpTarget::Deletion, "deletion"),
-    (JumpTarget::Action, "action"),
-    (JumpTarget::Violation, "violation"),
-    (JumpTarget::Message, "message"),
-    (JumpTarget::Event, "event"),
+const JUMPS: [(JumpEventKind, &str); 8] = [
+    (JumpEventKind::Leader, "leader"),
+    (JumpEventKind::Commit, "commit"),
+    (JumpEventKind::Refusal, "refusal"),
+    (JumpEventKind::Deletion, "deletion"),
+    (JumpEventKind::Action, "action"),
+    (JumpEventKind::Violation, "violation"),
+    (JumpEventKind::Message, "message"),
+    (JumpEventKind::Event, "event"),
 ];
 
 /// The previous and next buttons, with a list to choose the kind of event.

@@ -4,14 +4,15 @@
 use super::colours::TermHistoryColours;
 use super::dimensions::{AXIS, COMMITS, GUTTER, STRIP, TermHistoryDimensions, bar_height_share};
 use super::event_dots::{EventDot, EventDotKind};
-use super::view::RunMarkers;
+use super::view_model::TimeAxisMarkers;
 use crate::i18n::say;
 use crate::layout::term_history::{
-    PlacedMark, StateSegment, TermHistoryPicture, VisibleRange, cut_off, sides,
+    PositionedEventMarker, TermHistoryLayout, TermHistorySegment, VisibleAxisRange, cut_off, sides,
 };
 use crate::raft::{RoleName, ServerId};
 use crate::timeline::tape::{
-    LeaderConfiguration, MarkClass, MarkKind, ProcessStatus, RecordedCuts, ServerLaneState,
+    LeaderConfiguration, NotableEvent, NotableEventKind, RecordedCutLinks, ServerProcessStatus,
+    ServerStatusRoleTerm,
 };
 use crate::ui::browser::canvas;
 use crate::ui::picture::role_key;
@@ -35,9 +36,9 @@ const BOLD: &str = "700 12px system-ui";
 pub struct TermHistoryPainter<'a> {
     context: &'a Context,
     colours: &'a TermHistoryColours,
-    frame: TermHistoryDimensions,
+    dimensions: TermHistoryDimensions,
     /// The label of the part of the run that has not been replayed yet.
-    unknown: &'a str,
+    unreplayed_label: &'a str,
     /// The current font. It is cached because setting a font recomputes styles, even if it is unchanged.
     font: Cell<&'static str>,
 }
@@ -50,19 +51,25 @@ impl<'a> TermHistoryPainter<'a> {
         frame: TermHistoryDimensions,
         unknown: &'a str,
     ) -> TermHistoryPainter<'a> {
-        TermHistoryPainter { context, colours, frame, unknown, font: Cell::new("") }
+        TermHistoryPainter {
+            context,
+            colours,
+            dimensions: frame,
+            unreplayed_label: unknown,
+            font: Cell::new(""),
+        }
     }
 
     /// Clears the canvas and paints the whole chart.
     pub fn paint(
         &self,
-        picture: &TermHistoryPicture,
+        picture: &TermHistoryLayout,
         dots: impl Iterator<Item = EventDot>,
-        window: &VisibleRange,
-        places: &RunMarkers,
+        window: &VisibleAxisRange,
+        places: &TimeAxisMarkers,
     ) {
         let c = self.context;
-        let frame = self.frame;
+        let frame = self.dimensions;
         c.clear_rect(0.0, 0.0, frame.width, frame.height());
         c.set_text_baseline("middle");
         if !frame.folded {
@@ -79,15 +86,15 @@ impl<'a> TermHistoryPainter<'a> {
             self.scale(window);
             if frame.folded {
                 self.shared_lane(picture);
-                self.deletions(picture);
+                self.paint_truncations(picture);
             } else {
                 for (lane, stretches) in picture.lanes.iter().enumerate() {
                     self.lane(lane, stretches);
                 }
-                self.memberships(&picture.configurations);
-                self.cuts(&picture.cuts);
-                self.deletions(picture);
-                dots.for_each(|dot| self.dot(dot));
+                self.fade_non_voters(&picture.configurations);
+                self.paint_network_faults(&picture.cuts);
+                self.paint_truncations(picture);
+                dots.for_each(|dot| self.paint_event_dot(dot));
             }
             self.commits(picture);
             self.top_strip(picture);
@@ -99,11 +106,11 @@ impl<'a> TermHistoryPainter<'a> {
     fn names(&self, selected: Option<ServerId>) {
         let c = self.context;
         c.set_text_align("right");
-        for (lane, id) in ServerId::first(self.frame.lanes as u8).enumerate() {
+        for (lane, id) in ServerId::first(self.dimensions.lanes as u8).enumerate() {
             let chosen = selected == Some(id);
             self.font(if chosen { BOLD } else { PLAIN });
-            let colour = if chosen { &self.colours.accent } else { &self.colours.ink };
-            let y = self.frame.top(lane) + self.frame.lane / 2.0 + 0.5;
+            let colour = if chosen { &self.colours.accent } else { &self.colours.text };
+            let y = self.dimensions.lane_top(lane) + self.dimensions.lane / 2.0 + 0.5;
             canvas::text(c, colour, &id.to_string(), GUTTER - 6.0, y);
         }
     }
@@ -115,24 +122,30 @@ impl<'a> TermHistoryPainter<'a> {
     }
 
     /// Hatches the part of the run that has not been replayed yet.
-    fn unreplayed_part(&self, window: &VisibleRange, places: &RunMarkers) {
+    fn unreplayed_part(&self, window: &VisibleAxisRange, places: &TimeAxisMarkers) {
         let from = window.x(places.known).max(0.0);
-        let to = window.x(places.end).min(self.frame.plot_width());
+        let to = window.x(places.end).min(self.dimensions.plot_width());
         if to - from < 1.0 {
             return;
         }
-        self.hatch(from, to, STRIP, self.frame.axis() - STRIP, &self.colours.line);
+        self.hatch(from, to, STRIP, self.dimensions.axis_y() - STRIP, &self.colours.line);
         if to - from > 120.0 {
             self.context.set_text_align("center");
             self.font(PLAIN);
-            let y = (STRIP + self.frame.axis()) / 2.0;
-            canvas::text(self.context, &self.colours.soft, self.unknown, f64::midpoint(from, to), y);
+            let y = (STRIP + self.dimensions.axis_y()) / 2.0;
+            canvas::text(
+                self.context,
+                &self.colours.secondary_text,
+                self.unreplayed_label,
+                f64::midpoint(from, to),
+                y,
+            );
         }
     }
 
-    fn scale(&self, window: &VisibleRange) {
+    fn scale(&self, window: &VisibleAxisRange) {
         let c = self.context;
-        let y = self.frame.axis();
+        let y = self.dimensions.axis_y();
         self.font(PLAIN);
         c.set_text_align("center");
         c.begin_path();
@@ -148,24 +161,24 @@ impl<'a> TermHistoryPainter<'a> {
             if let Some(label) = tick.label {
                 // Keep the first and last labels inside the chart.
                 let half = label.len() as f64 * 4.0;
-                let x = tick.x.clamp(half, (self.frame.plot_width() - half).max(half));
-                canvas::text(c, &self.colours.soft, &label, x, y + AXIS - 6.0);
+                let x = tick.x.clamp(half, (self.dimensions.plot_width() - half).max(half));
+                canvas::text(c, &self.colours.secondary_text, &label, x, y + AXIS - 6.0);
             }
         }
     }
 
-    fn lane(&self, lane: usize, stretches: &[StateSegment<ServerLaneState>]) {
+    fn lane(&self, lane: usize, stretches: &[TermHistorySegment<ServerStatusRoleTerm>]) {
         let mut crossed = f64::NEG_INFINITY;
         for stretch in stretches {
             let lane_state = stretch.point.what;
             match lane_state.life {
-                ProcessStatus::Up => self.running(lane, stretch, 1.0),
-                ProcessStatus::Paused => self.paused(lane, stretch),
-                ProcessStatus::Down | ProcessStatus::Retired => {
-                    self.stopped(lane, stretch);
+                ServerProcessStatus::Up => self.paint_running(lane, stretch, 1.0),
+                ServerProcessStatus::Paused => self.paint_paused(lane, stretch),
+                ServerProcessStatus::Down | ServerProcessStatus::Retired => {
+                    self.paint_crashed(lane, stretch);
                     if stretch.begins && stretch.x - crossed >= CROSS {
                         crossed = stretch.x;
-                        self.cross(lane, stretch.x, lane_state.life == ProcessStatus::Retired);
+                        self.cross(lane, stretch.x, lane_state.life == ServerProcessStatus::Retired);
                     }
                 }
             }
@@ -173,15 +186,18 @@ impl<'a> TermHistoryPainter<'a> {
     }
 
     /// Paints all servers into one lane. Leaders cover candidates, and later terms cover earlier ones.
-    fn shared_lane(&self, picture: &TermHistoryPicture) {
+    fn shared_lane(&self, picture: &TermHistoryLayout) {
         let shown = picture.lanes.iter().flatten().filter(|stretch| {
-            let ServerLaneState { life, role, .. } = stretch.point.what;
+            let ServerStatusRoleTerm { life, role, .. } = stretch.point.what;
             matches!(
                 (life, role),
-                (ProcessStatus::Up | ProcessStatus::Paused, RoleName::Candidate | RoleName::Leader)
+                (
+                    ServerProcessStatus::Up | ServerProcessStatus::Paused,
+                    RoleName::Candidate | RoleName::Leader
+                )
             )
         });
-        let rank = |ServerLaneState { role, term, .. }| (role == RoleName::Leader, term);
+        let rank = |ServerStatusRoleTerm { role, term, .. }| (role == RoleName::Leader, term);
         for stretch in crate::collections::by_key(shown, |stretch| rank(stretch.point.what)) {
             self.lane(0, std::slice::from_ref(stretch));
         }
@@ -189,23 +205,23 @@ impl<'a> TermHistoryPainter<'a> {
 
     /// Paints a running server: a leader's bar fills the lane, a candidate's is hatched, and a follower's is
     /// low.
-    fn running(&self, lane: usize, stretch: &StateSegment<ServerLaneState>, alpha: f64) {
+    fn paint_running(&self, lane: usize, stretch: &TermHistorySegment<ServerStatusRoleTerm>, alpha: f64) {
         let c = self.context;
-        let full = self.frame.lane;
-        let ServerLaneState { role, term, .. } = stretch.point.what;
+        let full = self.dimensions.lane;
+        let ServerStatusRoleTerm { role, term, .. } = stretch.point.what;
         let pair = self.colours.term(term.0);
         let part = bar_height_share(role);
-        let top = self.frame.top(lane) + full * (1.0 - part);
+        let top = self.dimensions.lane_top(lane) + full * (1.0 - part);
         let height = full * part;
         let width = (stretch.end - stretch.x).max(1.0);
 
         c.set_global_alpha(alpha);
         canvas::fill_rect(c, &pair.fill, stretch.x, top, width, height);
         match role {
-            RoleName::Candidate => self.hatch(stretch.x, stretch.end, top, height, &pair.ink),
+            RoleName::Candidate => self.hatch(stretch.x, stretch.end, top, height, &pair.text),
             RoleName::PreCandidate => {
                 // A pre-candidate has not raised its term yet, so its bar is hollow.
-                c.set_fill_style_str(&self.colours.ground);
+                c.set_fill_style_str(&self.colours.background);
                 c.fill_rect(stretch.x + 1.0, top + 1.5, (width - 2.0).max(0.0), height - 3.0);
             }
             RoleName::Leader if width > 3.0 => self.outline(stretch, top, height),
@@ -215,12 +231,12 @@ impl<'a> TermHistoryPainter<'a> {
 
         if stretch.begins && width > 2.5 {
             // Draw a separator, since adjacent terms may have similar colours.
-            canvas::fill_rect(c, &self.colours.outline, stretch.x, self.frame.top(lane), 1.0, full);
+            canvas::fill_rect(c, &self.colours.outline, stretch.x, self.dimensions.lane_top(lane), 1.0, full);
         }
         self.label(lane, stretch, role);
     }
 
-    fn outline(&self, stretch: &StateSegment<ServerLaneState>, top: f64, height: f64) {
+    fn outline(&self, stretch: &TermHistorySegment<ServerStatusRoleTerm>, top: f64, height: f64) {
         let c = self.context;
         c.set_stroke_style_str(&self.colours.outline);
         c.set_line_width(1.0);
@@ -229,11 +245,11 @@ impl<'a> TermHistoryPainter<'a> {
 
     /// Labels a bar with role and term, or only the term, as space allows. Roles are not abbreviated, since
     /// C1 names a client.
-    fn label(&self, lane: usize, stretch: &StateSegment<ServerLaneState>, role: RoleName) {
+    fn label(&self, lane: usize, stretch: &TermHistorySegment<ServerStatusRoleTerm>, role: RoleName) {
         // A bar that starts before the left edge is labelled at that edge.
         let room = stretch.end - stretch.x;
         // In a shared lane, the labels of rival candidates would overlap.
-        if room < LABEL_MIN || (self.frame.folded && role != RoleName::Leader) {
+        if room < LABEL_MIN || (self.dimensions.folded && role != RoleName::Leader) {
             return;
         }
 
@@ -248,48 +264,60 @@ impl<'a> TermHistoryPainter<'a> {
         let c = self.context;
         c.set_text_align("left");
         self.font(if role == RoleName::Follower { PLAIN } else { BOLD });
-        let top = self.frame.top(lane);
-        let middle = top + self.frame.lane / 2.0 + 1.0;
+        let top = self.dimensions.lane_top(lane);
+        let middle = top + self.dimensions.lane / 2.0 + 1.0;
         if role == RoleName::Leader {
             let pair = self.colours.term(term.0);
-            if self.frame.lane < 12.0 {
+            if self.dimensions.lane < 12.0 {
                 // The text needs the term's colour around it, so the bar reaches into the gaps.
                 c.set_fill_style_str(&pair.fill);
-                c.fill_rect(stretch.x + 1.0, top - 1.0, needed - 1.0, self.frame.lane + 3.0);
+                c.fill_rect(stretch.x + 1.0, top - 1.0, needed - 1.0, self.dimensions.lane + 3.0);
             }
-            canvas::text(c, &pair.ink, &text, stretch.x + 4.0, middle);
-        } else if self.frame.lane >= 12.0 {
+            canvas::text(c, &pair.text, &text, stretch.x + 4.0, middle);
+        } else if self.dimensions.lane >= 12.0 {
             // The bar is lower than the text, so clear a gap in it for the label.
-            canvas::fill_rect(c, &self.colours.ground, stretch.x, top, needed - 1.0, self.frame.lane);
-            canvas::text(c, &self.colours.ink, &text, stretch.x + 3.0, middle);
+            canvas::fill_rect(
+                c,
+                &self.colours.background,
+                stretch.x,
+                top,
+                needed - 1.0,
+                self.dimensions.lane,
+            );
+            canvas::text(c, &self.colours.text, &text, stretch.x + 3.0, middle);
         }
     }
 
     /// Paints a paused server as a pale bar with a pause symbol.
-    fn paused(&self, lane: usize, stretch: &StateSegment<ServerLaneState>) {
-        self.running(lane, stretch, 0.4);
+    fn paint_paused(&self, lane: usize, stretch: &TermHistorySegment<ServerStatusRoleTerm>) {
+        self.paint_running(lane, stretch, 0.4);
         if stretch.end - stretch.x < 24.0 {
             return;
         }
 
         let c = self.context;
         let x = stretch.end - 9.0;
-        let top = self.frame.top(lane) + 2.0;
+        let top = self.dimensions.lane_top(lane) + 2.0;
         c.set_fill_style_str(&self.colours.warn);
-        c.fill_rect(x, top, 2.5, self.frame.lane - 4.0);
-        c.fill_rect(x + 4.5, top, 2.5, self.frame.lane - 4.0);
+        c.fill_rect(x, top, 2.5, self.dimensions.lane - 4.0);
+        c.fill_rect(x + 4.5, top, 2.5, self.dimensions.lane - 4.0);
     }
 
     /// Paints a crashed server as a dashed line.
-    fn stopped(&self, lane: usize, stretch: &StateSegment<ServerLaneState>) {
-        if stretch.point.what.life == ProcessStatus::Retired {
+    fn paint_crashed(&self, lane: usize, stretch: &TermHistorySegment<ServerStatusRoleTerm>) {
+        if stretch.point.what.life == ServerProcessStatus::Retired {
             return;
         }
         let c = self.context;
-        let y = self.frame.top(lane) + self.frame.lane / 2.0;
+        let y = self.dimensions.lane_top(lane) + self.dimensions.lane / 2.0;
         if stretch.end - stretch.x < 3.0 {
             c.set_fill_style_str(&self.colours.bad);
-            c.fill_rect(stretch.x, self.frame.top(lane), (stretch.end - stretch.x).max(1.0), self.frame.lane);
+            c.fill_rect(
+                stretch.x,
+                self.dimensions.lane_top(lane),
+                (stretch.end - stretch.x).max(1.0),
+                self.dimensions.lane,
+            );
             return;
         }
 
@@ -305,8 +333,8 @@ impl<'a> TermHistoryPainter<'a> {
 
     fn cross(&self, lane: usize, x: f64, heavy: bool) {
         let c = self.context;
-        let r = self.frame.lane / 2.0 - 1.5;
-        let (x, y) = (x + r + 0.5, self.frame.top(lane) + self.frame.lane / 2.0);
+        let r = self.dimensions.lane / 2.0 - 1.5;
+        let (x, y) = (x + r + 0.5, self.dimensions.lane_top(lane) + self.dimensions.lane / 2.0);
         c.begin_path();
         canvas::cross(c, x, y, r);
         canvas::stroke(c, &self.colours.bad, if heavy { 3.0 } else { 2.0 });
@@ -331,19 +359,19 @@ impl<'a> TermHistoryPainter<'a> {
     }
 
     /// Fades the lanes of servers while they are not voters.
-    fn memberships(&self, known: &[StateSegment<LeaderConfiguration>]) {
+    fn fade_non_voters(&self, known: &[TermHistorySegment<LeaderConfiguration>]) {
         let c = self.context;
         for stretch in known {
             let configuration = stretch.point.what.configuration;
-            for (lane, id) in ServerId::first(self.frame.lanes as u8).enumerate() {
+            for (lane, id) in ServerId::first(self.dimensions.lanes as u8).enumerate() {
                 if configuration.all_voters().contains(id) {
                     continue;
                 }
                 // Learners fade slightly, and servers outside the configuration more.
                 c.set_global_alpha(if configuration.learners.contains(id) { 0.35 } else { 0.7 });
-                c.set_fill_style_str(&self.colours.ground);
+                c.set_fill_style_str(&self.colours.background);
                 let width = stretch.end - stretch.x;
-                c.fill_rect(stretch.x, self.frame.top(lane), width, self.frame.lane);
+                c.fill_rect(stretch.x, self.dimensions.lane_top(lane), width, self.dimensions.lane);
                 c.set_global_alpha(1.0);
             }
         }
@@ -351,15 +379,15 @@ impl<'a> TermHistoryPainter<'a> {
 
     /// Paints network faults: hatches the servers outside the largest side of a partition, and draws a line
     /// above other servers that have a cut link.
-    fn cuts(&self, cuts: &[StateSegment<RecordedCuts>]) {
-        let servers = self.frame.lanes as u8;
+    fn paint_network_faults(&self, cuts: &[TermHistorySegment<RecordedCutLinks>]) {
+        let servers = self.dimensions.lanes as u8;
         for stretch in cuts {
             let cuts = &stretch.point.what;
             let largest = sides(cuts, servers).first().copied().unwrap_or_default();
             for (lane, id) in ServerId::first(servers).enumerate() {
-                let top = self.frame.top(lane);
+                let top = self.dimensions.lane_top(lane);
                 if !largest.contains(id) {
-                    self.hatch(stretch.x, stretch.end, top, self.frame.lane, &self.colours.bad);
+                    self.hatch(stretch.x, stretch.end, top, self.dimensions.lane, &self.colours.bad);
                 } else if !cut_off(cuts, servers, id).is_empty() {
                     self.context.set_fill_style_str(&self.colours.bad);
                     self.context.fill_rect(stretch.x, top - 1.0, (stretch.end - stretch.x).max(1.0), 1.5);
@@ -369,15 +397,15 @@ impl<'a> TermHistoryPainter<'a> {
     }
 
     /// Marks each truncation of a log with a notch in the server's lane.
-    fn deletions(&self, picture: &TermHistoryPicture) {
+    fn paint_truncations(&self, picture: &TermHistoryLayout) {
         let c = self.context;
-        for spot in marks_of(picture, MarkClass::Deleted) {
+        for spot in marks_of(picture, NotableEventKind::Deleted) {
             let Some(id) = spot.mark.what.server() else { continue };
-            let top = self.frame.top(if self.frame.folded { 0 } else { id.slot() });
-            let foot = top + self.frame.lane;
+            let top = self.dimensions.lane_top(if self.dimensions.folded { 0 } else { id.slot() });
+            let foot = top + self.dimensions.lane;
             c.begin_path();
             canvas::polygon(c, &[(spot.x - 4.0, foot), (spot.x, top + 1.0), (spot.x + 4.0, foot)]);
-            c.set_fill_style_str(&self.colours.ground);
+            c.set_fill_style_str(&self.colours.background);
             c.fill();
             canvas::stroke(c, &self.colours.warn, 1.5);
         }
@@ -385,19 +413,19 @@ impl<'a> TermHistoryPainter<'a> {
 
     /// A single event: a disc for a message that arrived, a cross for one that did not, a ring for a
     /// timer, a square for the disk.
-    fn dot(&self, EventDot { x, lane, kind }: EventDot) {
+    fn paint_event_dot(&self, EventDot { x, lane, kind }: EventDot) {
         let c = self.context;
-        let y = self.frame.top(lane) + self.frame.lane * 0.3;
+        let y = self.dimensions.lane_top(lane) + self.dimensions.lane * 0.3;
         let r = 2.5;
         c.set_stroke_style_str(if kind == EventDotKind::Dropped {
             &self.colours.bad
         } else {
-            &self.colours.ink
+            &self.colours.text
         });
         c.set_fill_style_str(if kind == EventDotKind::Delivered {
-            &self.colours.ink
+            &self.colours.text
         } else {
-            &self.colours.ground
+            &self.colours.background
         });
         c.set_line_width(1.25);
 
@@ -414,16 +442,16 @@ impl<'a> TermHistoryPainter<'a> {
         c.stroke();
     }
 
-    fn commits(&self, picture: &TermHistoryPicture) {
+    fn commits(&self, picture: &TermHistoryLayout) {
         let c = self.context;
-        let top = self.frame.commits();
+        let top = self.dimensions.commit_strip_y();
         c.set_fill_style_str(&self.colours.good);
         // Merge adjacent ticks of equal height into one bar, since a long run has hundreds.
         let mut bar: Option<(f64, f64, f64)> = None;
         let paint = |(x, end, height): (f64, f64, f64)| {
             c.fill_rect(x, top + COMMITS - 1.0 - height, end - x, height);
         };
-        for spot in marks_of(picture, MarkClass::Commit) {
+        for spot in marks_of(picture, NotableEventKind::Commit) {
             // A tick is higher if more commits fall into its pixel.
             let height = (COMMITS - 2.0) * (0.7 + 0.3 * (f64::from(spot.merged.min(4)) / 4.0));
             bar = match bar {
@@ -439,73 +467,74 @@ impl<'a> TermHistoryPainter<'a> {
         bar.into_iter().for_each(paint);
 
         c.set_fill_style_str(&self.colours.warn);
-        for spot in marks_of(picture, MarkClass::Snapshot) {
+        for spot in marks_of(picture, NotableEventKind::Snapshot) {
             let y = top + COMMITS - 6.0;
             c.fill_rect(spot.x - 2.5, y, 5.0, 5.0);
         }
     }
 
     /// Paints the strip above the lanes: actions, unanswered requests and violations.
-    fn top_strip(&self, picture: &TermHistoryPicture) {
+    fn top_strip(&self, picture: &TermHistoryLayout) {
         let c = self.context;
         let wedge = |x: f64, r: f64| {
             c.begin_path();
             canvas::polygon(c, &[(x - r, STRIP - 8.0), (x + r, STRIP - 8.0), (x, STRIP - 5.0 + r)]);
         };
 
-        for spot in marks_of(picture, MarkClass::Unserved) {
+        for spot in marks_of(picture, NotableEventKind::Unserved) {
             c.begin_path();
             // `arc` fails only for a negative radius.
             let _ = c.arc(spot.x, STRIP - 6.0, 2.5, 0.0, TAU);
             canvas::stroke(c, &self.colours.warn, 1.5);
         }
-        for spot in marks_of(picture, MarkClass::Scheduled) {
+        for spot in marks_of(picture, NotableEventKind::Scheduled) {
             // Scheduled faults are hollow, to distinguish them from the user's actions.
             wedge(spot.x, 3.0);
             canvas::stroke(c, &self.colours.accent, 1.0);
         }
-        for spot in marks_of(picture, MarkClass::Action) {
-            let refused = matches!(spot.mark.what, MarkKind::Action { refused: true, .. });
+        for spot in marks_of(picture, NotableEventKind::Action) {
+            let refused = matches!(spot.mark.what, NotableEvent::Action { refused: true, .. });
             wedge(spot.x, 3.5);
             if refused && spot.merged == 1 {
-                canvas::stroke(c, &self.colours.soft, 1.0);
+                canvas::stroke(c, &self.colours.secondary_text, 1.0);
             } else {
                 c.set_fill_style_str(&self.colours.accent);
                 c.fill();
             }
         }
-        for spot in marks_of(picture, MarkClass::Violation) {
-            self.violation(spot);
+        for spot in marks_of(picture, NotableEventKind::Violation) {
+            self.paint_violation(spot);
         }
     }
 
     /// Marks a violation with a flag, and a line across all lanes.
-    fn violation(&self, spot: &PlacedMark) {
+    fn paint_violation(&self, spot: &PositionedEventMarker) {
         let c = self.context;
-        canvas::fill_rect(c, &self.colours.bad, spot.x - 1.0, 0.0, 2.0, self.frame.axis());
+        canvas::fill_rect(c, &self.colours.bad, spot.x - 1.0, 0.0, 2.0, self.dimensions.axis_y());
         c.begin_path();
         let flag = [(0.0, 0.0), (13.0, 0.0), (9.0, 5.5), (13.0, 11.0), (0.0, 11.0)];
         canvas::polygon(c, &flag.map(|(x, y)| (spot.x + x, y)));
         c.fill();
         c.set_text_align("center");
         self.font(BOLD);
-        canvas::text(c, &self.colours.ground, "!", spot.x + 5.0, 6.0);
+        canvas::text(c, &self.colours.background, "!", spot.x + 5.0, 6.0);
     }
 
-    fn fork(&self, window: &VisibleRange, fork: Option<f64>) {
-        let Some(x) = fork.map(|fork| window.x(fork)).filter(|x| (0.0..=self.frame.plot_width()).contains(x))
+    fn fork(&self, window: &VisibleAxisRange, fork: Option<f64>) {
+        let Some(x) =
+            fork.map(|fork| window.x(fork)).filter(|x| (0.0..=self.dimensions.plot_width()).contains(x))
         else {
             return;
         };
         let c = self.context;
         c.begin_path();
-        canvas::line(c, &[(x, STRIP), (x, self.frame.axis())]);
+        canvas::line(c, &[(x, STRIP), (x, self.dimensions.axis_y())]);
         // A fork symbol marks where this branch leaves its parent.
         canvas::line(c, &[(x - 6.0, 1.5), (x, STRIP), (x + 6.0, 1.5)]);
         canvas::stroke(c, &self.colours.accent, 1.5);
     }
 }
 
-fn marks_of(picture: &TermHistoryPicture, class: MarkClass) -> &[PlacedMark] {
+fn marks_of(picture: &TermHistoryLayout, class: NotableEventKind) -> &[PositionedEventMarker] {
     &picture.marks[class as usize]
 }

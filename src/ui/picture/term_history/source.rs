@@ -1,16 +1,20 @@
 //! Reads the data of the term history from the run.
 
-use super::view::{PlayheadPosition, RunMarkers, TermHistoryView};
+use super::view_model::{PlayheadPosition, TermHistoryView, TimeAxisMarkers};
 use crate::explain::{TraceContext, phrase, sentence};
-use crate::layout::term_history::AxisUnit;
+use crate::layout::term_history::TermHistoryAxisUnit;
 use crate::sim::Event;
 use crate::timeline::Timeline;
-use crate::timeline::tape::MarkClass;
+use crate::timeline::tape::NotableEventKind;
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use std::sync::Arc;
 
 /// Calls a function with the current view of the term history.
-pub fn with_view<T>(run_store: &RunStore, measure: AxisUnit, look: impl FnOnce(&TermHistoryView) -> T) -> T {
+pub fn with_view<T>(
+    run_store: &RunStore,
+    measure: TermHistoryAxisUnit,
+    look: impl FnOnce(&TermHistoryView) -> T,
+) -> T {
     run_store.with_timeline(|timeline| {
         look(&TermHistoryView {
             history: timeline.term_history(),
@@ -25,13 +29,14 @@ pub fn with_view<T>(run_store: &RunStore, measure: AxisUnit, look: impl FnOnce(&
 }
 
 /// Returns the positions of the playhead and of the run's ends, in the unit of `measure`.
-fn position(timeline: &Timeline, run_store: &RunStore, measure: AxisUnit) -> PlayheadPosition {
+fn position(timeline: &Timeline, run_store: &RunStore, measure: TermHistoryAxisUnit) -> PlayheadPosition {
     let fork = timeline.branch().origin().map(|(_, fork)| match measure {
-        AxisUnit::Events => fork as f64,
+        TermHistoryAxisUnit::Events => fork as f64,
         // A branch starts at the action that made it differ from its parent.
-        AxisUnit::Time => {
-            timeline.term_history().find(MarkClass::Action, fork, true).map_or(0.0, |mark| mark.at_us as f64)
-        }
+        TermHistoryAxisUnit::Time => timeline
+            .term_history()
+            .find(NotableEventKind::Action, fork, true)
+            .map_or(0.0, |mark| mark.at_us as f64),
     });
     let selected = match run_store.selected() {
         Some(SelectedItem::Server(id)) => Some(id),
@@ -39,18 +44,18 @@ fn position(timeline: &Timeline, run_store: &RunStore, measure: AxisUnit) -> Pla
     };
 
     let (head, known, end) = match measure {
-        AxisUnit::Time => {
+        TermHistoryAxisUnit::Time => {
             let head = run_store.view_us();
             let known = (timeline.known_us() as f64).max(head);
             (head, known, (timeline.end_us() as f64).max(known))
         }
-        AxisUnit::Events => {
+        TermHistoryAxisUnit::Events => {
             let known = timeline.events_known() as f64;
             // The total number of events is unknown until they have been replayed.
             (timeline.run().world().events() as f64, known, known)
         }
     };
-    PlayheadPosition { head, places: RunMarkers { known, end, fork, selected } }
+    PlayheadPosition { head, markers: TimeAxisMarkers { known, end, fork, selected } }
 }
 
 /// Returns whether the run is in manual mode, in which time does not advance.

@@ -1,21 +1,21 @@
 //! A small static picture of a run's term history, for lists of runs and branches.
 
 use super::dimensions::{GAP, bar_height_share};
-use crate::layout::term_history::{StateSegment, TermHistoryPicture};
-use crate::timeline::tape::{MarkClass, ProcessStatus, ServerLaneState};
+use crate::layout::term_history::{TermHistoryLayout, TermHistorySegment};
+use crate::timeline::tape::{NotableEventKind, ServerProcessStatus, ServerStatusRoleTerm};
 use crate::ui::labels::term_class;
 use yew::prelude::*;
 
 /// Draws the lanes as an SVG without text. `width` is the width for which `picture` was laid out, and `lane`
 /// the height of a lane, both in pixels. `label` describes it for screen readers.
-pub fn thumbnail(picture: &TermHistoryPicture, width: f64, lane: f64, label: String) -> Html {
+pub fn thumbnail(picture: &TermHistoryLayout, width: f64, lane: f64, label: String) -> Html {
     let lanes = picture.lanes.len();
     let step = lane + if lane < 6.0 { 1.0 } else { GAP };
     let height = step * lanes as f64;
 
     let bars = picture.lanes.iter().enumerate().flat_map(|(n, stretches)| {
         stretches.iter().enumerate().filter_map(move |(m, stretch)| {
-            let (class, top, high) = bar(stretch, lane)?;
+            let (class, top, high) = bar_style(stretch, lane)?;
             let y = n as f64 * step + top;
             let wide = (stretch.end - stretch.x).max(0.5);
             Some(html! { <rect key={format!("{n}.{m}")} {class} x={px(stretch.x)} y={px(y)} width={px(wide)} height={px(high)} /> })
@@ -37,7 +37,7 @@ pub fn thumbnail(picture: &TermHistoryPicture, width: f64, lane: f64, label: Str
         })
         .collect();
 
-    let broken = picture.marks[MarkClass::Violation as usize].iter().map(|spot| {
+    let broken = picture.marks[NotableEventKind::Violation as usize].iter().map(|spot| {
         html! { <rect key={spot.mark.after.to_string()} class="tape-broken" x={px(spot.x - 1.0)} y="0" width="2" height={px(height)} /> }
     });
 
@@ -55,8 +55,8 @@ fn px(x: f64) -> String {
     format!("{x:.1}")
 }
 
-fn is_down(stretch: &StateSegment<ServerLaneState>) -> bool {
-    matches!(stretch.point.what.life, ProcessStatus::Down | ProcessStatus::Retired)
+fn is_down(stretch: &TermHistorySegment<ServerStatusRoleTerm>) -> bool {
+    matches!(stretch.point.what.life, ServerProcessStatus::Down | ServerProcessStatus::Retired)
 }
 
 fn cross(x: f64, y: f64, r: f64) -> String {
@@ -68,13 +68,13 @@ fn cross(x: f64, y: f64, r: f64) -> String {
 }
 
 /// Returns a bar's CSS classes, its offset from the top of its lane, and its height.
-fn bar(stretch: &StateSegment<ServerLaneState>, lane: f64) -> Option<(Classes, f64, f64)> {
-    let ServerLaneState { life, role, term } = stretch.point.what;
+fn bar_style(stretch: &TermHistorySegment<ServerStatusRoleTerm>, lane: f64) -> Option<(Classes, f64, f64)> {
+    let ServerStatusRoleTerm { life, role, term } = stretch.point.what;
     match life {
-        ProcessStatus::Retired => None,
-        ProcessStatus::Down => Some((classes!("tape-down"), lane / 2.0 - 0.5, 1.0)),
-        ProcessStatus::Up | ProcessStatus::Paused => {
-            let paused = (life == ProcessStatus::Paused).then_some("paused");
+        ServerProcessStatus::Retired => None,
+        ServerProcessStatus::Down => Some((classes!("tape-down"), lane / 2.0 - 0.5, 1.0)),
+        ServerProcessStatus::Up | ServerProcessStatus::Paused => {
+            let paused = (life == ServerProcessStatus::Paused).then_some("paused");
             let high = (lane * bar_height_share(role)).max(1.0);
             Some((classes!("tape-thumb-bar", term_class(term), paused), lane - high, high))
         }

@@ -6,12 +6,12 @@
 
 use super::colours::TermHistoryColours;
 use super::dimensions::{AXIS, GUTTER, TermHistoryDimensions};
-use super::event_dots::NearbyEvents;
+use super::event_dots::NearbyEventCache;
 use super::paint::TermHistoryPainter;
-use super::view::{PlayheadPosition, RunMarkers, TermHistoryView};
+use super::view_model::{PlayheadPosition, TermHistoryView, TimeAxisMarkers};
 use super::{descriptions, source};
 use crate::i18n::say;
-use crate::layout::term_history::{AxisUnit, TermHistoryPicture, VisibleRange};
+use crate::layout::term_history::{TermHistoryAxisUnit, TermHistoryLayout, VisibleAxisRange};
 use crate::timeline::SeekTarget;
 use crate::ui::browser::preferences::{current_theme, reduced_motion};
 use crate::ui::browser::{canvas, dom};
@@ -30,26 +30,26 @@ const ARIA_UPDATE_MS: f64 = 700.0;
 
 /// The effect of the drag in progress.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum DragMode {
+enum TermHistoryDragMode {
     /// The drag moves the playhead.
     Scrub,
     /// The drag scrolls the chart. Holds the range and x at its start, and whether it has moved too far to be
     /// a click.
-    Pan(VisibleRange, f64, bool),
+    Pan(VisibleAxisRange, f64, bool),
     /// Two fingers zoom. Holds the range, their distance and their midpoint at the start.
-    Pinch(VisibleRange, f64, f64),
+    Pinch(VisibleAxisRange, f64, f64),
 }
 
 /// The inputs of the last painted frame. The canvas is repainted only if they change.
 #[derive(Clone, Debug, PartialEq)]
 struct PaintCacheKey {
-    window: VisibleRange,
-    frame: TermHistoryDimensions,
-    places: RunMarkers,
+    window: VisibleAxisRange,
+    dimensions: TermHistoryDimensions,
+    markers: TimeAxisMarkers,
     /// The number of changes in the history, or 0 if its end is out of view.
     changes: usize,
     /// Identifies the events that are shown as dots.
-    near: u64,
+    nearby_events_revision: u64,
     generation: u64,
     theme: Option<String>,
     dark: bool,
@@ -87,20 +87,20 @@ pub struct TermHistoryViewport {
     elements: Option<TermHistoryElements>,
     colours: Option<(Option<String>, bool, TermHistoryColours)>,
     /// The visible range of the run. Its width is that of the lanes.
-    window: VisibleRange,
+    window: VisibleAxisRange,
     width: f64,
     /// Whether the chart scrolls to follow the playhead.
     pub follows: bool,
     /// Whether the visible range grows with a short run. It does until the user zooms or scrolls.
     grows: bool,
     /// Whether the browser's window is small, so that lanes must be thin.
-    pub low: bool,
+    pub has_thin_lanes: bool,
     /// Whether all servers share one lane.
     pub folded: bool,
     /// Whether the system asks for dark colours.
     pub dark: bool,
     painted: Option<PaintCacheKey>,
-    near: NearbyEvents,
+    nearby_events: NearbyEventCache,
     /// The playhead's position in the previous frame.
     head: f64,
     /// The x coordinates of the playhead and of the end of the shaded future, as last written to the DOM.
@@ -108,31 +108,31 @@ pub struct TermHistoryViewport {
     aria_age_ms: f64,
     aria_text: String,
     /// The label of the part that has not been replayed yet, translated once rather than in each frame.
-    unknown: String,
+    unreplayed_label: String,
     pointers: Vec<(i32, f64)>,
-    drag_mode: Option<DragMode>,
+    drag_mode: Option<TermHistoryDragMode>,
 }
 
 impl Default for TermHistoryViewport {
     fn default() -> TermHistoryViewport {
-        let measure = AxisUnit::Time;
+        let measure = TermHistoryAxisUnit::Time;
         TermHistoryViewport {
             elements: None,
             colours: None,
-            window: VisibleRange { measure, from: 0.0, span: measure.span_usual(), width: 1.0 },
+            window: VisibleAxisRange { measure, from: 0.0, span: measure.span_usual(), width: 1.0 },
             width: 0.0,
             follows: true,
             grows: true,
-            low: false,
+            has_thin_lanes: false,
             folded: false,
             dark: true,
             painted: None,
-            near: NearbyEvents::default(),
+            nearby_events: NearbyEventCache::default(),
             head: 0.0,
             placed: None,
             aria_age_ms: ARIA_UPDATE_MS,
             aria_text: String::new(),
-            unknown: String::new(),
+            unreplayed_label: String::new(),
             pointers: Vec::new(),
             drag_mode: None,
         }
@@ -145,7 +145,7 @@ impl TermHistoryViewport {
     pub fn set_elements(&mut self, elements: Option<TermHistoryElements>, width: f64) {
         self.elements = elements;
         self.width = width;
-        self.unknown = say!("tape-not-replayed").into();
+        self.unreplayed_label = say!("tape-not-replayed").into();
         (self.painted, self.placed) = (None, None);
     }
 
@@ -153,7 +153,7 @@ impl TermHistoryViewport {
         if self.folded {
             TermHistoryDimensions::folded(self.width)
         } else {
-            TermHistoryDimensions::new(self.width, lanes, self.low)
+            TermHistoryDimensions::new(self.width, lanes, self.has_thin_lanes)
         }
     }
 
@@ -181,7 +181,8 @@ impl TermHistoryViewport {
                 self.follow(&run);
             }
 
-            self.near.fetch(view, &self.window, |from, to, most| source::events(run_store, from, to, most));
+            self.nearby_events
+                .fetch(view, &self.window, |from, to, most| source::events(run_store, from, to, most));
             self.paint_canvas(&elements, view, frame);
             self.move_head(&elements, frame, &run);
             self.update_aria(&elements, view, passed_ms);
@@ -191,7 +192,7 @@ impl TermHistoryViewport {
     fn follow(&mut self, run: &PlayheadPosition) {
         if self.grows {
             self.window =
-                self.window.fitted(run.places.end, if reduced_motion() { GROWTH.1 } else { GROWTH.0 });
+                self.window.fitted(run.markers.end, if reduced_motion() { GROWTH.1 } else { GROWTH.0 });
         }
 
         let x = self.window.x(run.head);
@@ -202,7 +203,7 @@ impl TermHistoryViewport {
             () if reduced_motion() => TURNED_TO,
             () => FOLLOWED_AT,
         };
-        let mut window = self.window.showing(run.head, part, run.places.end);
+        let mut window = self.window.showing(run.head, part, run.markers.end);
 
         // Scroll by whole pixels, which keeps the picture sharp and needs fewer repaints.
         let pixel = window.span / window.width;
@@ -221,14 +222,14 @@ impl TermHistoryViewport {
         // The run grows in each frame. Clamp its end to the visible range, so that growth outside it causes
         // no repaint.
         let pixel = |place: f64| self.window.x(place).clamp(-1.0, frame.plot_width() + 1.0).round();
-        let known = pixel(run.places.known);
+        let known = pixel(run.markers.known);
         let in_sight = known <= frame.plot_width();
         let painted = PaintCacheKey {
             window: self.window,
-            frame,
-            places: RunMarkers { known, end: pixel(run.places.end), ..run.places },
+            dimensions: frame,
+            markers: TimeAxisMarkers { known, end: pixel(run.markers.end), ..run.markers },
             changes: if in_sight { view.history.changes() } else { 0 },
-            near: self.near.stamp(),
+            nearby_events_revision: self.nearby_events.revision(),
             generation: view.generation,
             theme: theme.clone(),
             dark: self.dark,
@@ -244,10 +245,10 @@ impl TermHistoryViewport {
         }
         let Some((_, _, colours)) = &self.colours else { return };
 
-        resize_canvas(elements, frame, self.painted.as_ref().map(|painted| painted.frame));
-        let picture = TermHistoryPicture::of(view.history, &self.window, run.places.known);
-        let painter = TermHistoryPainter::new(&elements.context, colours, frame, &self.unknown);
-        painter.paint(&picture, self.near.dots(&self.window), &self.window, &run.places);
+        resize_canvas(elements, frame, self.painted.as_ref().map(|painted| painted.dimensions));
+        let picture = TermHistoryLayout::of(view.history, &self.window, run.markers.known);
+        let painter = TermHistoryPainter::new(&elements.context, colours, frame, &self.unreplayed_label);
+        painter.paint(&picture, self.nearby_events.dots(&self.window), &self.window, &run.markers);
         self.painted = Some(painted);
     }
 
@@ -259,7 +260,7 @@ impl TermHistoryViewport {
         run: &PlayheadPosition,
     ) {
         let x = self.window.x(run.head).round();
-        let to = self.window.x(run.places.known).round().min(frame.plot_width());
+        let to = self.window.x(run.markers.known).round().min(frame.plot_width());
         if self.placed.replace((x, to)) == Some((x, to)) {
             return;
         }
@@ -319,11 +320,11 @@ fn resize_canvas(
 // Zooming and scrolling.
 impl TermHistoryViewport {
     /// Switches the axis between time and number of events, and scrolls to the playhead.
-    pub fn set_measure(&mut self, measure: AxisUnit, run_store: &RunStore) {
+    pub fn set_measure(&mut self, measure: TermHistoryAxisUnit, run_store: &RunStore) {
         if self.window.measure != measure {
-            self.window = VisibleRange { measure, from: 0.0, span: measure.span_usual(), ..self.window };
+            self.window = VisibleAxisRange { measure, from: 0.0, span: measure.span_usual(), ..self.window };
             let run = self.position(run_store);
-            self.window = self.window.showing(run.head, FOLLOWED_AT, run.places.end);
+            self.window = self.window.showing(run.head, FOLLOWED_AT, run.markers.end);
             (self.follows, self.grows) = (true, true);
         }
     }
@@ -334,7 +335,7 @@ impl TermHistoryViewport {
         let head = self.window.x(run.head);
         let middle = self.window.width / 2.0;
         let head = if (0.0..=self.window.width).contains(&head) { head } else { middle };
-        self.window = self.window.zoomed(times, x.unwrap_or(head), run.places.end);
+        self.window = self.window.zoomed(times, x.unwrap_or(head), run.markers.end);
         self.grows = false;
         self.follows &= self.has_in_sight(run.head);
     }
@@ -348,15 +349,15 @@ impl TermHistoryViewport {
     pub fn show_whole_run(&mut self, run_store: &RunStore) {
         let run = self.position(run_store);
         // The end has to be left of `FOLLOWED_AT`, or following it would scroll the start out of sight.
-        let span = run.places.end / (FOLLOWED_AT - 0.02);
-        self.window = VisibleRange::whole(self.window.measure, span, self.window.width);
+        let span = run.markers.end / (FOLLOWED_AT - 0.02);
+        self.window = VisibleAxisRange::whole(self.window.measure, span, self.window.width);
         (self.follows, self.grows) = (true, false);
     }
 
     /// Scrolls by this many pixels, and stops following the playhead if that leaves the view.
     pub fn pan(&mut self, pixels: f64, run_store: &RunStore) {
         let run = self.position(run_store);
-        self.window = self.window.moved(pixels, run.places.end);
+        self.window = self.window.moved(pixels, run.markers.end);
         self.grows = false;
         self.follows = self.has_in_sight(run.head);
     }
@@ -365,16 +366,16 @@ impl TermHistoryViewport {
     pub fn show_moment(&mut self, run_store: &RunStore) {
         self.follows = true;
         let run = self.position(run_store);
-        self.window = self.window.showing(run.head, 0.5, run.places.end);
+        self.window = self.window.showing(run.head, 0.5, run.markers.end);
     }
 
     /// Returns the moment of the run at an x coordinate of the lanes.
-    fn target(&self, x: f64, run_store: &RunStore) -> SeekTarget {
+    fn moment_at_x(&self, x: f64, run_store: &RunStore) -> SeekTarget {
         let run = self.position(run_store);
-        let place = self.window.place(x).clamp(0.0, run.places.end);
+        let place = self.window.place(x).clamp(0.0, run.markers.end);
         match self.window.measure {
-            AxisUnit::Time => SeekTarget::Time(place as u64),
-            AxisUnit::Events => SeekTarget::Events(place.round() as u64),
+            TermHistoryAxisUnit::Time => SeekTarget::Time(place as u64),
+            TermHistoryAxisUnit::Events => SeekTarget::Events(place.round() as u64),
         }
     }
 }
@@ -398,22 +399,25 @@ impl TermHistoryViewport {
         self.pointers.retain(|(id, _)| *id != pointer.id);
         self.pointers.push((pointer.id, x));
         if let [(_, one), (_, other)] = self.pointers[..] {
-            self.drag_mode =
-                Some(DragMode::Pinch(self.window, (one - other).abs().max(1.0), f64::midpoint(one, other)));
+            self.drag_mode = Some(TermHistoryDragMode::Pinch(
+                self.window,
+                (one - other).abs().max(1.0),
+                f64::midpoint(one, other),
+            ));
             return None;
         }
 
         let head = self.window.x(self.position(run_store).head);
-        let frame = self.painted.as_ref().map(|painted| painted.frame)?;
+        let frame = self.painted.as_ref().map(|painted| painted.dimensions)?;
         let near = (x - head).abs() <= if pointer.coarse { 20.0 } else { 7.0 };
-        let on_axis = pointer.y >= frame.axis() - if pointer.coarse { AXIS } else { 0.0 };
+        let on_axis = pointer.y >= frame.axis_y() - if pointer.coarse { AXIS } else { 0.0 };
         if near || on_axis {
-            self.drag_mode = Some(DragMode::Scrub);
+            self.drag_mode = Some(TermHistoryDragMode::Scrub);
             // Grabbing the playhead slightly off its centre must not move it.
-            return (!near).then(|| self.target(x, run_store));
+            return (!near).then(|| self.moment_at_x(x, run_store));
         }
 
-        self.drag_mode = Some(DragMode::Pan(self.window, x, false));
+        self.drag_mode = Some(TermHistoryDragMode::Pan(self.window, x, false));
         None
     }
 
@@ -424,17 +428,17 @@ impl TermHistoryViewport {
         known.1 = x;
 
         match self.drag_mode? {
-            DragMode::Scrub => return Some(self.target(x, run_store)),
-            DragMode::Pan(from, at, moved) => {
+            TermHistoryDragMode::Scrub => return Some(self.moment_at_x(x, run_store)),
+            TermHistoryDragMode::Pan(from, at, moved) => {
                 if moved || (x - at).abs() > if pointer.coarse { 8.0 } else { 4.0 } {
-                    self.drag_mode = Some(DragMode::Pan(from, at, true));
-                    self.window = VisibleRange { width: self.window.width, ..from };
+                    self.drag_mode = Some(TermHistoryDragMode::Pan(from, at, true));
+                    self.window = VisibleAxisRange { width: self.window.width, ..from };
                     self.pan(at - x, run_store);
                 }
             }
-            DragMode::Pinch(from, apart, middle) => {
+            TermHistoryDragMode::Pinch(from, apart, middle) => {
                 let [(_, one), (_, other)] = self.pointers[..] else { return None };
-                let end = self.position(run_store).places.end;
+                let end = self.position(run_store).markers.end;
                 let times = apart / (one - other).abs().max(1.0);
                 let now = f64::midpoint(one, other);
                 self.window = from.zoomed(times, middle, end).moved(middle - now, end);
@@ -454,7 +458,7 @@ impl TermHistoryViewport {
         self.pointers.retain(|(id, _)| *id != pointer.id);
         let grip = self.drag_mode.take()?;
         match grip {
-            DragMode::Pan(_, at, false) if !cancelled => Some(self.target(at, run_store)),
+            TermHistoryDragMode::Pan(_, at, false) if !cancelled => Some(self.moment_at_x(at, run_store)),
             _ => None,
         }
     }
@@ -467,7 +471,7 @@ impl TermHistoryViewport {
     /// Shows a tooltip that describes the run at the pointer's position.
     pub fn show_tooltip(&self, pointer: PointerPosition, run_store: &RunStore) {
         let Some(elements) = &self.elements else { return };
-        let Some(frame) = self.painted.as_ref().map(|painted| painted.frame) else { return };
+        let Some(frame) = self.painted.as_ref().map(|painted| painted.dimensions) else { return };
 
         // Over the servers' names, describe the left edge of the lanes.
         let x = (pointer.x - GUTTER).max(0.0);
@@ -475,8 +479,8 @@ impl TermHistoryViewport {
             let nth_action = |n| source::action_text(run_store, n);
             let run = view.position;
             let place = self.window.place(x);
-            if place > run.places.known {
-                let why = if place > run.places.end {
+            if place > run.markers.known {
+                let why = if place > run.markers.end {
                     say!("tape-to-come")
                 } else {
                     say!("tape-not-replayed-click")
@@ -489,7 +493,7 @@ impl TermHistoryViewport {
                 false => frame.lane_at(pointer.y),
             };
             let mut lines = descriptions::tooltip_lines(view.history, &self.window, lane, x, nth_action);
-            if let Some(event) = self.near.event_at(&self.window, frame, x, pointer.y) {
+            if let Some(event) = self.nearby_events.event_at(&self.window, frame, x, pointer.y) {
                 lines.push(source::event_text(run_store, event));
             }
             lines

@@ -1,7 +1,7 @@
 //! Reads the view of the time bar from the run.
 
 use crate::raft::Term;
-use crate::timeline::tape::{MarkClass, MarkKind};
+use crate::timeline::tape::{NotableEvent, NotableEventKind};
 use crate::ui::state::run_store::RunStore;
 
 /// The number of latest terms that are coloured.
@@ -22,9 +22,9 @@ pub struct TimeBarView {
 pub fn bar(run_store: &RunStore) -> TimeBarView {
     run_store.with_timeline(|timeline| {
         let world = timeline.run().world();
-        let marks = timeline.term_history().marks(MarkClass::Leader);
+        let marks = timeline.term_history().marks(NotableEventKind::Leader);
         let leaders = marks.from(marks.len().saturating_sub(TERMS_MAX)).filter_map(|mark| match mark.what {
-            MarkKind::Leader { term, .. } => Some((mark.after, term)),
+            NotableEvent::Leader { term, .. } => Some((mark.after, term)),
             _ => None,
         });
         TimeBarView {

@@ -5,30 +5,31 @@
 
 use crate::collections::sort_by_key;
 use crate::timeline::DOCUMENT;
-use crate::timeline::run_list::{BYTES_MAX, SavedRunMetadata, UNNAMED_MAX, UNTOUCHED_MAX};
+use crate::timeline::saved_run_list::{BYTES_MAX, SavedRunMetadata, UNNAMED_MAX, UNTOUCHED_MAX};
 use crate::ui::state::run_store::RunAuthor;
 use serde::Deserialize;
 
 /// A saved run's metadata, available without reading its document.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct StoredRun {
+pub struct StoredRunHeader {
     pub id: String,
     pub record: SavedRunMetadata,
     pub author: RunAuthor,
 }
 
-impl StoredRun {
+impl StoredRunHeader {
     /// Parses a stored record. One without an author counts as the user's, unless it is known to have no
     /// actions.
-    pub fn from_json(id: String, json: &str) -> StoredRun {
+    pub fn from_json(id: String, json: &str) -> StoredRunHeader {
         #[derive(Deserialize)]
-        struct AuthorField {
+        struct RunAuthorJson {
             generated: bool,
         }
         let record: SavedRunMetadata = serde_json::from_str(json).unwrap_or_default();
         let is_empty = record.is_untouched() && (1..=DOCUMENT).contains(&record.version);
-        let is_generated = serde_json::from_str(json).map_or(is_empty, |field: AuthorField| field.generated);
-        StoredRun { id, record, author: if is_generated { RunAuthor::Page } else { RunAuthor::User } }
+        let is_generated =
+            serde_json::from_str(json).map_or(is_empty, |field: RunAuthorJson| field.generated);
+        StoredRunHeader { id, record, author: if is_generated { RunAuthor::Page } else { RunAuthor::User } }
     }
 
     /// Serialises the record with an extra field for the author. Serde's `flatten` would make the page
@@ -41,7 +42,11 @@ impl StoredRun {
 }
 
 /// The runs to delete after a new run by `author` was stored.
-pub fn select_surplus<'a>(runs: &'a [StoredRun], spared: &[String], author: RunAuthor) -> Vec<&'a StoredRun> {
+pub fn select_surplus<'a>(
+    runs: &'a [StoredRunHeader],
+    spared: &[String],
+    author: RunAuthor,
+) -> Vec<&'a StoredRunHeader> {
     let excess = sum_bytes(runs.iter()).saturating_sub(BYTES_MAX);
     let mut surplus = select_oldest(runs, spared, RunAuthor::Page, UNTOUCHED_MAX, excess);
     if author == RunAuthor::User {
@@ -54,23 +59,28 @@ pub fn select_surplus<'a>(runs: &'a [StoredRun], spared: &[String], author: RunA
 
 /// Selects generated runs to free `bytes`. The user's runs stay, since something else may have filled the
 /// disk.
-pub fn select_for_full_disk<'a>(runs: &'a [StoredRun], spared: &[String], bytes: u64) -> Vec<&'a StoredRun> {
+pub fn select_for_full_disk<'a>(
+    runs: &'a [StoredRunHeader],
+    spared: &[String],
+    bytes: u64,
+) -> Vec<&'a StoredRunHeader> {
     select_oldest(runs, spared, RunAuthor::Page, usize::MAX, bytes)
 }
 
-fn sum_bytes<'a>(runs: impl Iterator<Item = &'a StoredRun>) -> u64 {
+fn sum_bytes<'a>(runs: impl Iterator<Item = &'a StoredRunHeader>) -> u64 {
     runs.fold(0, |sum, run| sum.saturating_add(run.record.bytes))
 }
 
 /// Enough of an author's oldest runs to leave at most `count_max` and to free `bytes`.
 fn select_oldest<'a>(
-    runs: &'a [StoredRun],
+    runs: &'a [StoredRunHeader],
     spared: &[String],
     author: RunAuthor,
     count_max: usize,
     bytes: u64,
-) -> Vec<&'a StoredRun> {
-    let may_go = |run: &&StoredRun| run.author == author && !run.record.kept && !spared.contains(&run.id);
+) -> Vec<&'a StoredRunHeader> {
+    let may_go =
+        |run: &&StoredRunHeader| run.author == author && !run.record.kept && !spared.contains(&run.id);
     let mut oldest: Vec<_> = runs.iter().filter(may_go).collect();
     sort_by_key(&mut oldest, |run| run.record.stored_ms);
     let mut count = oldest.len().saturating_sub(count_max);
@@ -87,8 +97,8 @@ mod tests {
     use super::*;
 
     /// Creates runs of one size, numbered from the oldest. The user's come first.
-    fn create_runs(own: u64, generated: u64, bytes: u64) -> Vec<StoredRun> {
-        let create = |number: u64| StoredRun {
+    fn create_runs(own: u64, generated: u64, bytes: u64) -> Vec<StoredRunHeader> {
+        let create = |number: u64| StoredRunHeader {
             id: number.to_string(),
             record: SavedRunMetadata { stored_ms: number, bytes, actions: 1, ..SavedRunMetadata::default() },
             author: if number < own { User } else { Page },
@@ -96,7 +106,7 @@ mod tests {
         (0..own + generated).map(create).collect()
     }
 
-    fn ids(runs: Vec<&StoredRun>) -> Vec<&str> {
+    fn ids(runs: Vec<&StoredRunHeader>) -> Vec<&str> {
         runs.into_iter().map(|run| run.id.as_str()).collect()
     }
 
@@ -120,10 +130,10 @@ mod tests {
     #[test]
     fn the_author_is_stored_or_else_inferred() {
         for run in create_runs(1, 1, 1) {
-            assert_eq!(StoredRun::from_json(run.id.clone(), &run.to_json()), run);
+            assert_eq!(StoredRunHeader::from_json(run.id.clone(), &run.to_json()), run);
         }
         let old = [r#"{"version":1}"#, r#"{"version":1,"actions":1}"#, r#"{"version":99}"#, "damaged"];
-        let authors = old.map(|json| StoredRun::from_json(String::new(), json).author);
+        let authors = old.map(|json| StoredRunHeader::from_json(String::new(), json).author);
         assert_eq!(authors, [Page, User, User, User]);
     }
 }

@@ -48,7 +48,7 @@ impl RunStorageError {
 
     /// Returns the error as a message for the user.
     #[must_use]
-    pub fn sentence(self) -> String {
+    pub fn user_message(self) -> String {
         let trouble = match self {
             RunStorageError::Denied => "denied",
             RunStorageError::Full => "full",
@@ -65,7 +65,7 @@ pub async fn store(id: &str, record: &str, text: Option<&str>, seize: bool) -> R
 }
 
 /// Returns the id and the JSON record of every run.
-pub async fn records() -> Result<Vec<(String, String)>, RunStorageError> {
+pub async fn read_records() -> Result<Vec<(String, String)>, RunStorageError> {
     let all = js_records().await.map_err(RunStorageError::of)?;
     let pair = |pair: JsValue| {
         let pair = js_sys::Array::from(&pair);
@@ -75,7 +75,7 @@ pub async fn records() -> Result<Vec<(String, String)>, RunStorageError> {
 }
 
 /// The text of a run, if there is one.
-pub async fn text(id: &str) -> Result<Option<String>, RunStorageError> {
+pub async fn read_text(id: &str) -> Result<Option<String>, RunStorageError> {
     js_text(id).await.map(|text| text.as_string()).map_err(RunStorageError::of)
 }
 

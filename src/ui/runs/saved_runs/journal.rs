@@ -4,7 +4,7 @@
 //! **Each action is written to both before it is applied.** All writes are synchronous.
 
 use crate::sim::Action;
-use crate::timeline::{ActionJournal, JournalPosition, RunDocument, RunTimestamp, TimedAction};
+use crate::timeline::{ActionJournal, JournalPlaybackPosition, RunDocument, RunTimestamp, TimedAction};
 use crate::ui::browser::preferences::storage;
 use std::cell::RefCell;
 
@@ -22,7 +22,7 @@ struct OpenRunJournal {
     document: String,
     /// The actions since then, as JSON.
     actions: Vec<String>,
-    moment: JournalPosition,
+    moment: JournalPlaybackPosition,
 }
 
 thread_local! {
@@ -41,14 +41,14 @@ fn write(what: &str, text: &str) -> bool {
 /// `stored` as it is, the whole document is journalled.
 pub fn begin(id: &str, document: &RunDocument, line: u64, stored: bool) {
     let at = document.branch().map(|branch| branch.recording.end).unwrap_or_default();
-    let moment = JournalPosition { at, events: document.open.events.unwrap_or_default() };
+    let moment = JournalPlaybackPosition { at, events: document.open.events.unwrap_or_default() };
     restart(OpenRunJournal { id: id.into(), line, moment, ..OpenRunJournal::default() }, document, stored);
 }
 
 /// Journals the whole document, after its branches changed or another one was opened.
-pub fn change(document: &RunDocument) {
+pub fn record_document(document: &RunDocument) {
     restart(
-        OpenRunJournal { id: id(), line: line(), moment: moment(), ..OpenRunJournal::default() },
+        OpenRunJournal { id: id(), line: last_line_number(), moment: moment(), ..OpenRunJournal::default() },
         document,
         false,
     );
@@ -74,13 +74,13 @@ pub fn id() -> String {
 
 /// The number of the last line.
 #[must_use]
-pub fn line() -> u64 {
+pub fn last_line_number() -> u64 {
     SHOWN.with_borrow(|shown| shown.line)
 }
 
 /// Journals an action that is about to be applied.
 pub fn append_action(when: RunTimestamp, action: &Action) {
-    let line = line() + 1;
+    let line = last_line_number() + 1;
     let text = serde_json::to_string(&TimedAction { when, action: action.clone() }).unwrap_or_default();
     write(&line.to_string(), &text);
     SHOWN.with_borrow_mut(|shown| {
@@ -92,18 +92,18 @@ pub fn append_action(when: RunTimestamp, action: &Action) {
 
 /// Records the displayed moment, in memory only.
 pub fn set_position(at: RunTimestamp, events: u64) {
-    SHOWN.with_borrow_mut(|shown| shown.moment = JournalPosition { at, events });
+    SHOWN.with_borrow_mut(|shown| shown.moment = JournalPlaybackPosition { at, events });
 }
 
 /// The moment that is shown.
 #[must_use]
-pub fn moment() -> JournalPosition {
+pub fn moment() -> JournalPlaybackPosition {
     SHOWN.with_borrow(|shown| shown.moment)
 }
 
 /// Writes the moment into local storage.
 pub fn write_position() {
-    write("moment", &serde_json::to_string(&(line(), moment())).unwrap_or_default());
+    write("moment", &serde_json::to_string(&(last_line_number(), moment())).unwrap_or_default());
 }
 
 /// Rebuilds the open run from the in-memory journal alone.
@@ -136,7 +136,7 @@ fn all_keys() -> impl Iterator<Item = String> {
 
 /// Lists the ids of the runs that have a journal.
 #[must_use]
-pub fn runs() -> Vec<String> {
+pub fn journalled_run_ids() -> Vec<String> {
     let id = |key: String| Some(key.strip_prefix(KEYS)?.rsplit_once('.')?.0.to_owned());
     let mut runs: Vec<String> = all_keys().filter_map(id).collect();
     crate::collections::sort(&mut runs);

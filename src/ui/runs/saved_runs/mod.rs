@@ -23,17 +23,17 @@ pub mod run_list;
 
 pub use resume::{
     count_failure, open_resumed, put_setup_in_address, remember_session, restore_when_read, resume,
-    run_of_history_entry, session,
+    run_id_to_resume, run_of_history_entry,
 };
 
 use crate::i18n::{LocalizedText, say};
 use crate::sim::Action;
-use crate::timeline::run_list::{SavedRunMetadata, name_of_copy};
+use crate::timeline::saved_run_list::{SavedRunMetadata, name_of_copy};
 use crate::timeline::{InitialPlayback, RunDocument, RunTimestamp, SEMANTICS};
-use crate::ui::browser::events::listen;
+use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::panic_flag::has_panicked;
 use crate::ui::state::run_store::{Autosave, NoticeKind, RunAuthor, RunStore};
-use eviction::StoredRun;
+use eviction::StoredRunHeader;
 use gloo_timers::callback::{Interval, Timeout};
 use gloo_timers::future::TimeoutFuture;
 use indexed_db::RunStorageError;
@@ -55,44 +55,44 @@ const SLOW_TICKS: u32 = 10;
 const LEFT_MAX: usize = 12;
 
 #[derive(Clone, Debug, Default)]
-struct OpenRun {
-    run: StoredRun,
+struct OpenRunSaveState {
+    run: StoredRunHeader,
     is_stored: bool,
     /// A copy needs no protection, since its original is stored.
     is_copy: bool,
 }
 
-impl OpenRun {
-    fn new(record: SavedRunMetadata, author: RunAuthor) -> OpenRun {
+impl OpenRunSaveState {
+    fn new(record: SavedRunMetadata, author: RunAuthor) -> OpenRunSaveState {
         let chance = (js_sys::Math::random() * f64::from(u32::MAX)) as u32;
         let id = format!("{:x}-{chance:08x}", now_ms());
         let record = SavedRunMetadata { began_ms: now_ms(), stored_ms: now_ms(), line: 0, ..record };
-        OpenRun { run: StoredRun { id, record, author }, is_stored: false, is_copy: false }
+        OpenRunSaveState { run: StoredRunHeader { id, record, author }, is_stored: false, is_copy: false }
     }
 
     /// Whether the database has everything in the journal.
     fn is_settled(&self) -> bool {
-        self.is_stored && self.run.record.line == journal::line()
+        self.is_stored && self.run.record.line == journal::last_line_number()
     }
 }
 
 /// This tab's side of the database of runs.
 #[derive(Default)]
-struct RunDatabase {
+struct TabAutosaveState {
     /// Explore's run store, once the page has started.
     run_store: Option<RunStore>,
-    shown: OpenRun,
+    shown: OpenRunSaveState,
     /// The run that is about to be shown, if it has a record already.
-    next: Option<OpenRun>,
+    next: Option<OpenRunSaveState>,
     /// Runs that this tab has left, the latest first.
-    left: VecDeque<OpenRun>,
+    previous_runs: VecDeque<OpenRunSaveState>,
     is_scheduled: bool,
     is_storing: bool,
     is_protected: bool,
     /// Why the last attempt to store failed.
-    trouble: Option<RunStorageError>,
+    last_error: Option<RunStorageError>,
     /// The author of a new run. Once that run is stored, surplus runs are evicted for it.
-    room_for: Option<RunAuthor>,
+    evict_for: Option<RunAuthor>,
     has_reported_eviction: bool,
     /// The journal's line and the virtual time of the last attempt to store.
     stored_at: (u64, u64),
@@ -102,11 +102,11 @@ struct RunDatabase {
 }
 
 thread_local! {
-    static DATABASE: RefCell<RunDatabase> = RefCell::default();
+    static DATABASE: RefCell<TabAutosaveState> = RefCell::default();
 }
 
 /// Borrows the database. `access` must not call the run store, which calls back into this module.
-fn with_database<T>(access: impl FnOnce(&mut RunDatabase) -> T) -> T {
+fn with_database<T>(access: impl FnOnce(&mut TabAutosaveState) -> T) -> T {
     DATABASE.with_borrow_mut(access)
 }
 
@@ -114,11 +114,11 @@ fn run_store() -> Option<RunStore> {
     with_database(|database| database.run_store.clone())
 }
 
-fn shown() -> OpenRun {
+fn shown() -> OpenRunSaveState {
     with_database(|database| database.shown.clone())
 }
 
-fn set_next(next: Option<OpenRun>) {
+fn set_next(next: Option<OpenRunSaveState>) {
     with_database(|database| database.next = next);
 }
 
@@ -131,19 +131,19 @@ pub struct BrowserAutosave;
 
 impl Autosave for BrowserAutosave {
     fn begin_run(&self, document: &RunDocument) {
-        leave();
+        store_closing_run();
         let next = with_database(|database| database.next.take());
         // Reopening or copying a run must not evict one of the user's.
         let author = if next.is_some() { RunAuthor::Page } else { RunAuthor::infer(document) };
-        let shown = next.unwrap_or_else(|| OpenRun::new(SavedRunMetadata::default(), author));
+        let shown = next.unwrap_or_else(|| OpenRunSaveState::new(SavedRunMetadata::default(), author));
         let is_earlier = document.branch().is_some_and(|branch| branch.recording.semantics != SEMANTICS);
-        with_database(|database| database.room_for = (!shown.is_stored).then_some(author));
-        enter(shown, document);
+        with_database(|database| database.evict_for = (!shown.is_stored).then_some(author));
+        start_journal_and_lock(shown, document);
         self.protect(is_earlier);
     }
 
     fn save_branches(&self, document: &RunDocument) {
-        journal::change(document);
+        journal::record_document(document);
         store_soon();
     }
 
@@ -189,13 +189,15 @@ impl Autosave for BrowserAutosave {
     }
 
     fn prepare_reopen(&self, id: &str) {
-        set_next(with_database(|database| database.left.iter().find(|left| left.run.id == id).cloned()));
+        set_next(with_database(|database| {
+            database.previous_runs.iter().find(|left| left.run.id == id).cloned()
+        }));
     }
 
     fn set_author(&self, author: RunAuthor) {
         with_database(|database| {
             if replace(&mut database.shown.run.author, author) != author {
-                database.room_for = Some(author);
+                database.evict_for = Some(author);
             }
         });
     }
@@ -208,11 +210,11 @@ pub fn document_json() -> Option<String> {
 }
 
 /// Starts a run's journal, and takes its lock.
-fn enter(shown: OpenRun, document: &RunDocument) {
+fn start_journal_and_lock(shown: OpenRunSaveState, document: &RunDocument) {
     let id = shown.run.id.clone();
     journal::begin(&id, document, shown.run.record.line, shown.is_stored);
     with_database(|database| {
-        database.left.retain(|left| left.run.id != id);
+        database.previous_runs.retain(|left| left.run.id != id);
         database.shown = shown;
     });
     spawn_local(async move {
@@ -223,7 +225,7 @@ fn enter(shown: OpenRun, document: &RunDocument) {
 }
 
 /// Stores the run that was shown, unless nothing ever happened in it.
-fn leave() {
+fn store_closing_run() {
     let mut shown = shown();
     let Some(document) = journal::document().filter(|_| !shown.run.id.is_empty()) else { return };
     let is_untouched = document.branches.iter().all(|branch| branch.recording.actions.is_empty());
@@ -234,22 +236,22 @@ fn leave() {
     // Only an unchanged, protected run is certainly in the database. Any other is journalled again when it is
     // reopened.
     shown.is_stored = BrowserAutosave.is_protected() && shown.is_settled();
-    shown.run.record.line = journal::line();
+    shown.run.record.line = journal::last_line_number();
     release(shown.run.clone(), (!shown.is_stored).then_some(document));
 
     with_database(|database| {
-        database.left.push_front(shown);
-        database.left.truncate(LEFT_MAX);
+        database.previous_runs.push_front(shown);
+        database.previous_runs.truncate(LEFT_MAX);
     });
 }
 
 /// Gives up the journal and the lock of the run that was shown, after storing its document if one is given.
-fn release(mut run: StoredRun, unstored: Option<RunDocument>) {
+fn release(mut run: StoredRunHeader, unstored: Option<RunDocument>) {
     let Some(document) = unstored else {
         journal::forget(&run.id);
         return indexed_db::release(&run.id);
     };
-    run.record.line = journal::line();
+    run.record.line = journal::last_line_number();
     spawn_local(async move {
         let is_stored = save_own(&mut run, &document).await.is_ok();
         // The run may have been reopened during the write.
@@ -263,18 +265,18 @@ fn release(mut run: StoredRun, unstored: Option<RunDocument>) {
 }
 
 /// Continues the open run in a copy. `explain` makes the notice from the copy's name.
-fn continue_in_copy(run_store: &RunStore, original: OpenRun, explain: fn(&str) -> LocalizedText) {
-    let StoredRun { record, author, .. } = original.run;
+fn continue_in_copy(run_store: &RunStore, original: OpenRunSaveState, explain: fn(&str) -> LocalizedText) {
+    let StoredRunHeader { record, author, .. } = original.run;
     let name = name_of_copy(&record.title(), &[]);
-    let mut copy = OpenRun::new(SavedRunMetadata { kept: false, ..record }, author);
+    let mut copy = OpenRunSaveState::new(SavedRunMetadata { kept: false, ..record }, author);
     copy.is_copy = original.is_copy || with_database(|database| take(&mut database.is_protected));
-    enter(copy, &RunDocument { name: name.clone(), ..run_store.document() });
+    start_journal_and_lock(copy, &RunDocument { name: name.clone(), ..run_store.document() });
     run_store.set_name(&name);
     run_store.notify(NoticeKind::Note, explain(&name));
 }
 
 /// Shows a run that has a record, paused where it was left.
-fn show(run_store: &RunStore, run: OpenRun, document: &RunDocument) -> Result<(), String> {
+fn show(run_store: &RunStore, run: OpenRunSaveState, document: &RunDocument) -> Result<(), String> {
     set_next(Some(run));
     let open = InitialPlayback { playing: false, ..document.open };
     let result = run_store.open_document(&RunDocument { open, ..document.clone() });
@@ -323,7 +325,8 @@ fn tick() {
     let is_due = with_database(|database| {
         database.ticks += 1;
         let (line, at_us) = database.stored_at;
-        journal::line() != line || journal::moment().at.at_us != at_us && database.ticks >= TICKS_MAX
+        journal::last_line_number() != line
+            || journal::moment().at.at_us != at_us && database.ticks >= TICKS_MAX
     });
     if is_due {
         store_soon();
@@ -365,7 +368,7 @@ async fn store_now() {
         return;
     };
     let mut run = shown().run;
-    run.record.line = journal::line();
+    run.record.line = journal::last_line_number();
     with_database(|database| {
         database.is_storing = true;
         database.stored_at = (run.record.line, journal::moment().at.at_us);
@@ -380,15 +383,15 @@ async fn store_now() {
             database.shown.is_stored = true;
             database.shown.run.record =
                 SavedRunMetadata { kept: database.shown.run.record.kept, ..run.record.clone() };
-            if let Some(author) = database.room_for.take() {
+            if let Some(author) = database.evict_for.take() {
                 spawn_local(make_room(author));
             }
         }
-        replace(&mut database.trouble, trouble)
+        replace(&mut database.last_error, trouble)
     });
 
     match (trouble, run_store()) {
-        (None, _) if journal::line() != run.record.line => store_soon(),
+        (None, _) if journal::last_line_number() != run.record.line => store_soon(),
         (Some(RunStorageError::Taken), Some(run_store)) if is_shown => {
             release(run, None);
             continue_in_copy(&run_store, shown(), |name| say!("run-taken-over", name));
@@ -396,14 +399,14 @@ async fn store_now() {
         (Some(new @ (RunStorageError::Denied | RunStorageError::Full)), Some(run_store))
             if trouble != trouble_before =>
         {
-            run_store.notify(NoticeKind::Note, new.sentence());
+            run_store.notify(NoticeKind::Note, new.user_message());
         }
         _ => {}
     }
 }
 
 /// Stores a run, and removes the lines of its journal that it contains. `seize` takes it from another tab.
-async fn save(run: &mut StoredRun, document: &RunDocument, seize: bool) -> Result<(), RunStorageError> {
+async fn save(run: &mut StoredRunHeader, document: &RunDocument, seize: bool) -> Result<(), RunStorageError> {
     let text = serde_json::to_string(document).unwrap_or_default();
     run.record.describe(document, &text);
     indexed_db::store(&run.id, &run.to_json(), Some(&text), seize).await?;
@@ -412,7 +415,7 @@ async fn save(run: &mut StoredRun, document: &RunDocument, seize: bool) -> Resul
 }
 
 /// Stores a run that this tab holds. On a full disk, it makes room and tries once more.
-async fn save_own(run: &mut StoredRun, document: &RunDocument) -> Result<(), RunStorageError> {
+async fn save_own(run: &mut StoredRunHeader, document: &RunDocument) -> Result<(), RunStorageError> {
     run.record.stored_ms = now_ms();
     let result = save(run, document, false).await;
     if result != Err(RunStorageError::Full) {
@@ -425,16 +428,16 @@ async fn save_own(run: &mut StoredRun, document: &RunDocument) -> Result<(), Run
     save(run, document, false).await
 }
 
-async fn list_runs() -> Result<Vec<StoredRun>, RunStorageError> {
+async fn list_runs() -> Result<Vec<StoredRunHeader>, RunStorageError> {
     let read = |(id, json): (String, String)| {
-        let mut run = StoredRun::from_json(id, &json);
+        let mut run = StoredRunHeader::from_json(id, &json);
         // After a crash or on a full disk, only the journal shows that the user has acted.
         if run.author == RunAuthor::Page && journal::has_actions_after(&run.id, run.record.line) {
             run.author = RunAuthor::User;
         }
         run
     };
-    Ok(indexed_db::records().await?.into_iter().map(read).collect())
+    Ok(indexed_db::read_records().await?.into_iter().map(read).collect())
 }
 
 /// Lists the runs that are open in any tab.
@@ -459,7 +462,7 @@ async fn make_room(author: RunAuthor) {
     }
 }
 
-async fn evict(runs: &[&StoredRun]) {
+async fn evict(runs: &[&StoredRunHeader]) {
     for run in runs {
         // It may have been opened since it was selected.
         if run.id != journal::id() && indexed_db::remove(&run.id).await.is_ok() {

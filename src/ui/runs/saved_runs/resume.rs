@@ -1,10 +1,10 @@
 //! Restores a tab's run after a reload, after a crash, or in a duplicated tab.
 
-use super::eviction::StoredRun;
+use super::eviction::StoredRunHeader;
 use super::indexed_db::RunStorageError;
-use super::{OpenRun, indexed_db, journal, list_runs, name_of_copy, now_ms, save};
-use crate::i18n::{TextArgument, say};
-use crate::timeline::run_list::SavedRunMetadata;
+use super::{OpenRunSaveState, indexed_db, journal, list_runs, name_of_copy, now_ms, save};
+use crate::i18n::{LocalizedTextArgument, say};
+use crate::timeline::saved_run_list::SavedRunMetadata;
 use crate::timeline::{DocumentError, RunDocument};
 use crate::ui::runs::address_bar;
 use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
@@ -66,14 +66,14 @@ pub fn put_setup_in_address(run_store: &RunStore) {
         return;
     }
     let recording = run_store.recording();
-    address_bar::set(&url_query::print(&recording.setup, &recording.start));
+    address_bar::replace_query(&url_query::print(&recording.setup, &recording.start));
     remember_session();
 }
 
 /// Returns the id of the run to resume: the tab's last run if the URL is unchanged, or else the run of this
 /// history entry. An embedded page never resumes, since all frames of a tab share its session storage.
 #[must_use]
-pub fn session() -> Option<String> {
+pub fn run_id_to_resume() -> Option<String> {
     let now = current_address();
     if url_query::parse(now.split('#').next().unwrap_or_default()).embed {
         return None;
@@ -107,7 +107,7 @@ fn tries() -> u32 {
 
 /// A saved run that is ready to be reopened.
 pub struct ResumedRun {
-    pub(super) run: OpenRun,
+    pub(super) run: OpenRunSaveState,
     pub document: RunDocument,
     /// The notice to show when the run opens.
     pub sentence: String,
@@ -123,7 +123,7 @@ pub async fn resume(id: String) -> Result<ResumedRun, String> {
     count_failure();
     let free = indexed_db::lock(&id, LOCK_WAIT_MS).await;
     let loaded = load(&id).await.map_err(|why| match why {
-        RunLoadError::Storage(trouble) => trouble.sentence(),
+        RunLoadError::Storage(trouble) => trouble.user_message(),
         RunLoadError::Missing => say!("run-gone-from-tab").into(),
         RunLoadError::Parse(why) => say!("run-unreadable-in-tab", why = why.to_string()).into(),
     })?;
@@ -131,25 +131,25 @@ pub async fn resume(id: String) -> Result<ResumedRun, String> {
 }
 
 /// Makes this tab the owner of a saved run.
-pub(super) async fn take_ownership(loaded: LoadedRun) -> ResumedRun {
-    let LoadedRun { mut run, document, as_stored } = loaded;
+pub(super) async fn take_ownership(loaded: LoadedSavedRun) -> ResumedRun {
+    let LoadedSavedRun { mut run, document, as_stored } = loaded;
     // Take over the record, so that later writes from this page succeed.
     let result = match as_stored {
         true => indexed_db::store(&run.id, &run.to_json(), None, true).await,
         false => save(&mut run, &document, true).await,
     };
-    let run = OpenRun { run, is_stored: result.is_ok(), is_copy: false };
+    let run = OpenRunSaveState { run, is_stored: result.is_ok(), is_copy: false };
     ResumedRun { run, document, sentence: say!("run-restored").into() }
 }
 
 /// A copy of a run that another tab shows.
-pub(super) fn copy(loaded: LoadedRun) -> ResumedRun {
-    let LoadedRun { run, mut document, .. } = loaded;
+pub(super) fn copy(loaded: LoadedSavedRun) -> ResumedRun {
+    let LoadedSavedRun { run, mut document, .. } = loaded;
     let name = name_of_copy(&run.record.title(), &[]);
     document.name.clone_from(&name);
     let sentence = say!("run-copied", name = name.as_str()).into();
-    let run = OpenRun::new(SavedRunMetadata { name, kept: false, ..run.record }, run.author);
-    ResumedRun { run: OpenRun { is_copy: true, ..run }, document, sentence }
+    let run = OpenRunSaveState::new(SavedRunMetadata { name, kept: false, ..run.record }, run.author);
+    ResumedRun { run: OpenRunSaveState { is_copy: true, ..run }, document, sentence }
 }
 
 /// Why a saved run could not be loaded.
@@ -160,18 +160,18 @@ pub(super) enum RunLoadError {
 }
 
 /// A saved run with its journal applied.
-pub(super) struct LoadedRun {
-    pub run: StoredRun,
+pub(super) struct LoadedSavedRun {
+    pub run: StoredRunHeader,
     pub document: RunDocument,
     /// Whether the database already had everything in the journal.
     pub as_stored: bool,
 }
 
 /// Loads a saved run, and applies its journal.
-pub(super) async fn load(id: &str) -> Result<LoadedRun, RunLoadError> {
+pub(super) async fn load(id: &str) -> Result<LoadedSavedRun, RunLoadError> {
     let run = list_runs().await.map_err(RunLoadError::Storage)?.into_iter().find(|run| run.id == id);
-    let mut run = run.unwrap_or_else(|| StoredRun { id: id.into(), ..StoredRun::default() });
-    let text = indexed_db::text(id).await.map_err(RunLoadError::Storage)?;
+    let mut run = run.unwrap_or_else(|| StoredRunHeader { id: id.into(), ..StoredRunHeader::default() });
+    let text = indexed_db::read_text(id).await.map_err(RunLoadError::Storage)?;
     let stored = match &text {
         Some(text) => Some((RunDocument::from_text(text).map_err(RunLoadError::Parse)?, run.record.line)),
         None => None,
@@ -184,14 +184,14 @@ pub(super) async fn load(id: &str) -> Result<LoadedRun, RunLoadError> {
     if text.is_none() {
         run.author = RunAuthor::infer(&document);
     }
-    Ok(LoadedRun { run, document, as_stored })
+    Ok(LoadedSavedRun { run, document, as_stored })
 }
 
 /// Merges the journals that closed or crashed tabs left behind into their saved runs.
 pub(super) fn recover_orphaned_journals() {
     spawn_local(async {
         let elsewhere = indexed_db::open_in_other_tabs().await;
-        for id in journal::runs() {
+        for id in journal::journalled_run_ids() {
             if id != journal::id() && !elsewhere.contains(&id) && indexed_db::lock(&id, 0).await {
                 recover_journal(&id).await;
                 release_unless_shown(&id);
@@ -210,7 +210,7 @@ async fn recover_journal(id: &str) {
     match load(id).await {
         // With a slow storage, the run may have been opened meanwhile.
         _ if id == journal::id() => {}
-        Ok(LoadedRun { mut run, document, .. }) => {
+        Ok(LoadedSavedRun { mut run, document, .. }) => {
             let record = &mut run.record;
             record.stored_ms = if record.stored_ms == 0 { now_ms() } else { record.stored_ms };
             record.began_ms = if record.began_ms == 0 { record.stored_ms } else { record.began_ms };
@@ -240,12 +240,14 @@ pub async fn restore_when_read(
     run_store: RunStore,
     resuming: impl Future<Output = Result<ResumedRun, String>>,
 ) {
-    let at_start = (journal::id(), journal::line());
+    let at_start = (journal::id(), journal::last_line_number());
     let notice = run_store.add_notice(NoticeKind::Error, say!("run-restoring-slowly").into());
     let result = resuming.await;
-    run_store.dismiss(notice);
+    run_store.dismiss_notice(notice);
     match result {
-        Ok(resumed) if at_start == (journal::id(), journal::line()) => show_resumed(&run_store, resumed),
+        Ok(resumed) if at_start == (journal::id(), journal::last_line_number()) => {
+            show_resumed(&run_store, resumed)
+        }
         Ok(resumed) => {
             release_unless_shown(&resumed.run.run.id);
             run_store.notify(NoticeKind::Note, say!("run-restored-to-list"));
@@ -257,9 +259,9 @@ pub async fn restore_when_read(
 fn show_resumed(run_store: &RunStore, ResumedRun { run, document, sentence }: ResumedRun) {
     match super::show(run_store, run, &document) {
         Ok(()) => {
-            let notice = run_store.add_notice(NoticeKind::Note, TextArgument::from(sentence));
+            let notice = run_store.add_notice(NoticeKind::Note, LocalizedTextArgument::from(sentence));
             let run_store = run_store.clone();
-            Timeout::new(NOTICE_MS, move || run_store.dismiss(notice)).forget();
+            Timeout::new(NOTICE_MS, move || run_store.dismiss_notice(notice)).forget();
         }
         Err(why) => run_store.notify(NoticeKind::Error, why),
     }

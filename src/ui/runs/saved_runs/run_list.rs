@@ -1,12 +1,12 @@
 //! Operations on the list of saved runs: open, rename, duplicate, delete, restore, download and import.
 //! Errors are messages for the user.
 
-use super::eviction::StoredRun;
+use super::eviction::StoredRunHeader;
 use super::indexed_db::{self, RunStorageError};
-use super::resume::{self, LoadedRun, RunLoadError, load};
-use super::{OpenRun, journal, list_runs, name_of_copy, save, show, store_now, with_database};
+use super::resume::{self, LoadedSavedRun, RunLoadError, load};
+use super::{OpenRunSaveState, journal, list_runs, name_of_copy, save, show, store_now, with_database};
 use crate::i18n::say;
-use crate::timeline::run_list::{SavedRunMetadata, runs_in};
+use crate::timeline::saved_run_list::{SavedRunMetadata, runs_in};
 use crate::timeline::{DOCUMENT, NAME_MAX, RunDocument, TEXT_MAX};
 use crate::ui::browser::files;
 use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
@@ -14,7 +14,7 @@ use web_sys::File;
 
 /// Which browser tab has a run open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OpenInTab {
+pub enum RunOwnerTab {
     /// In this tab.
     Here,
     /// In another tab.
@@ -24,46 +24,46 @@ pub enum OpenInTab {
 
 /// A row of the list of saved runs.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RunListEntry {
+pub struct SavedRunListEntry {
     /// The run's key in the database.
     pub id: String,
     /// The run's name, size and other metadata.
     pub record: SavedRunMetadata,
-    pub place: OpenInTab,
+    pub owner_tab: RunOwnerTab,
     /// Why the run is unreadable, if it is.
-    pub broken: Option<String>,
+    pub read_error: Option<String>,
 }
 
 /// Lists all saved runs, latest first.
-pub async fn entries() -> Result<Vec<RunListEntry>, RunStorageError> {
+pub async fn entries() -> Result<Vec<SavedRunListEntry>, RunStorageError> {
     store_now().await;
     let elsewhere = indexed_db::open_in_other_tabs().await;
     let mut entries = Vec::new();
-    for StoredRun { id, record, .. } in list_runs().await? {
+    for StoredRunHeader { id, record, .. } in list_runs().await? {
         let place = if id == journal::id() {
-            OpenInTab::Here
+            RunOwnerTab::Here
         } else if elsewhere.contains(&id) {
-            OpenInTab::Elsewhere
+            RunOwnerTab::Elsewhere
         } else {
-            OpenInTab::Nowhere
+            RunOwnerTab::Nowhere
         };
         // Runs in the current format were valid when stored. Others must be parsed to find out.
         let broken = if record.version == DOCUMENT { None } else { why_broken(&id).await? };
-        entries.push(RunListEntry { id, record, place, broken });
+        entries.push(SavedRunListEntry { id, record, owner_tab: place, read_error: broken });
     }
     crate::collections::sort_by_key(&mut entries, |entry| std::cmp::Reverse(entry.record.stored_ms));
     Ok(entries)
 }
 
 async fn why_broken(id: &str) -> Result<Option<String>, RunStorageError> {
-    let text = indexed_db::text(id).await?.unwrap_or_default();
+    let text = indexed_db::read_text(id).await?.unwrap_or_default();
     Ok(RunDocument::from_text(&text).err().map(|why| why.to_string()))
 }
 
 /// Loads a run, turning errors into messages.
-async fn read(id: &str) -> Result<LoadedRun, String> {
+async fn read(id: &str) -> Result<LoadedSavedRun, String> {
     load(id).await.map_err(|why| match why {
-        RunLoadError::Storage(trouble) => trouble.sentence(),
+        RunLoadError::Storage(trouble) => trouble.user_message(),
         RunLoadError::Missing => say!("run-gone").into(),
         RunLoadError::Parse(why) => why.to_string(),
     })
@@ -93,35 +93,36 @@ pub async fn open(run_store: &RunStore, id: &str) -> Result<(), String> {
 }
 
 /// Trims a name to the length that a document allows.
-fn clipped(name: &str) -> String {
+fn truncate_name(name: &str) -> String {
     name.trim().chars().take(NAME_MAX).collect()
 }
 
 /// Renames a run. An empty name makes it evictable again.
 pub async fn rename(run_store: &RunStore, id: &str, name: &str) -> Result<(), String> {
-    crate::ui::browser::preferences::persist();
-    let name = clipped(name);
+    crate::ui::browser::preferences::request_persistent_storage();
+    let name = truncate_name(name);
     if id == journal::id() {
         with_database(|database| database.shown.run.record.kept = !name.is_empty());
         run_store.set_name(&name);
         store_now().await;
-        return with_database(|database| database.trouble).map_or(Ok(()), |trouble| Err(trouble.sentence()));
+        return with_database(|database| database.last_error)
+            .map_or(Ok(()), |trouble| Err(trouble.user_message()));
     }
-    let LoadedRun { mut run, document, .. } = read(id).await?;
+    let LoadedSavedRun { mut run, document, .. } = read(id).await?;
     run.record.kept = !name.is_empty();
-    put(run, &RunDocument { name, ..document }).await
+    store_unopened(run, &RunDocument { name, ..document }).await
 }
 
 /// Stores a run that no tab shows.
-async fn put(mut run: StoredRun, document: &RunDocument) -> Result<(), String> {
-    save(&mut run, document, true).await.map_err(RunStorageError::sentence)?;
+async fn store_unopened(mut run: StoredRunHeader, document: &RunDocument) -> Result<(), String> {
+    save(&mut run, document, true).await.map_err(RunStorageError::user_message)?;
     indexed_db::notify_other_tabs();
     Ok(())
 }
 
 /// Saves a copy of a run, under a name that is not in `taken`.
 pub async fn duplicate(id: &str, taken: &[String]) -> Result<(), String> {
-    let LoadedRun { run, document, .. } = read(id).await?;
+    let LoadedSavedRun { run, document, .. } = read(id).await?;
     save_new(&RunDocument { name: name_of_copy(&run.record.title(), taken), ..document }).await
 }
 
@@ -136,7 +137,7 @@ pub struct DeletedRun {
 
 /// Returns the runs of the latest deletion that can be undone, and the number of such deletions.
 #[must_use]
-pub fn deleted() -> (Vec<DeletedRun>, usize) {
+pub fn latest_deletion() -> (Vec<DeletedRun>, usize) {
     with_database(|database| (database.deleted.last().cloned().unwrap_or_default(), database.deleted.len()))
 }
 
@@ -158,10 +159,10 @@ pub async fn delete(runs: Vec<(String, String)>) -> Result<(), String> {
 }
 
 async fn remove(id: &str, title: String) -> Result<DeletedRun, String> {
-    let sentence = RunStorageError::sentence;
-    let all = indexed_db::records().await.map_err(sentence)?;
+    let sentence = RunStorageError::user_message;
+    let all = indexed_db::read_records().await.map_err(sentence)?;
     let json = all.into_iter().find(|(other, _)| other == id).map(|(_, json)| json).unwrap_or_default();
-    let text = indexed_db::text(id).await.map_err(sentence)?.unwrap_or_default();
+    let text = indexed_db::read_text(id).await.map_err(sentence)?.unwrap_or_default();
     indexed_db::remove(id).await.map_err(sentence)?;
     journal::forget(id);
     let record = serde_json::from_str(&json).unwrap_or_default();
@@ -172,7 +173,7 @@ async fn remove(id: &str, title: String) -> Result<DeletedRun, String> {
 pub async fn restore(deleted: &[DeletedRun]) -> Result<(), String> {
     for run in deleted {
         let result = indexed_db::store(&run.id, &run.record.to_string(), Some(&run.text), true).await;
-        result.map_err(RunStorageError::sentence)?;
+        result.map_err(RunStorageError::user_message)?;
     }
     indexed_db::notify_other_tabs();
     with_database(|database| database.deleted.retain(|others| others != deleted));
@@ -183,10 +184,12 @@ pub async fn restore(deleted: &[DeletedRun]) -> Result<(), String> {
 pub async fn export_all() -> Result<(), String> {
     store_now().await;
     let mut lines = String::new();
-    for (id, _) in indexed_db::records().await.map_err(RunStorageError::sentence)? {
+    for (id, _) in indexed_db::read_records().await.map_err(RunStorageError::user_message)? {
         let stored = match load(&id).await {
             Ok(loaded) => serde_json::to_string(&loaded.document).unwrap_or_default(),
-            Err(_) => indexed_db::text(&id).await.map_err(RunStorageError::sentence)?.unwrap_or_default(),
+            Err(_) => {
+                indexed_db::read_text(&id).await.map_err(RunStorageError::user_message)?.unwrap_or_default()
+            }
         };
         lines += &stored.replace('\n', " ");
         lines.push('\n');
@@ -199,9 +202,9 @@ pub async fn export(id: &str, title: &str) -> Result<(), String> {
     let text = match load(id).await {
         Ok(loaded) => loaded.document.to_json(),
         Err(RunLoadError::Parse(_)) => {
-            indexed_db::text(id).await.map_err(RunStorageError::sentence)?.unwrap_or_default()
+            indexed_db::read_text(id).await.map_err(RunStorageError::user_message)?.unwrap_or_default()
         }
-        Err(RunLoadError::Storage(trouble)) => return Err(trouble.sentence()),
+        Err(RunLoadError::Storage(trouble)) => return Err(trouble.user_message()),
         Err(RunLoadError::Missing) => return Err(say!("run-gone").into()),
     };
     files::download_json(&text, &file_name(title)).map_err(|_| say!("run-not-saved").into())
@@ -220,7 +223,7 @@ pub async fn read_file(file: &File) -> Result<String, String> {
         let megabytes = (file.size() / f64::from(1 << 20)).ceil() as u64;
         return Err(say!("run-file-too-large", megabytes, most = TEXT_MAX >> 20).into());
     }
-    files::text(file, TEXT_MAX).await.map_err(String::from)
+    files::read_text(file, TEXT_MAX).await.map_err(String::from)
 }
 
 /// Parses the runs in a file. Unnamed runs are named after the file.
@@ -228,14 +231,14 @@ pub fn parse_runs(file: &str, text: &str) -> impl Iterator<Item = Result<RunDocu
     runs_in(text).into_iter().map(|text| {
         let mut document = RunDocument::from_text(text).map_err(|why| why.to_string())?;
         if document.name.is_empty() {
-            document.name = clipped(file.trim_end_matches(".json").trim_end_matches(".wavetank"));
+            document.name = truncate_name(file.trim_end_matches(".json").trim_end_matches(".wavetank"));
         }
         Ok(document)
     })
 }
 
-fn create_named(document: &RunDocument) -> OpenRun {
-    OpenRun::new(
+fn create_named(document: &RunDocument) -> OpenRunSaveState {
+    OpenRunSaveState::new(
         SavedRunMetadata { name: document.name.clone(), kept: true, ..SavedRunMetadata::default() },
         RunAuthor::User,
     )
@@ -248,5 +251,5 @@ pub fn open_new(run_store: &RunStore, document: &RunDocument) -> Result<(), Stri
 
 /// Adds a run that is never evicted.
 pub async fn save_new(document: &RunDocument) -> Result<(), String> {
-    put(create_named(document).run, document).await
+    store_unopened(create_named(document).run, document).await
 }

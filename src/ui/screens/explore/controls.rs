@@ -1,10 +1,10 @@
 //! Explore's controls: playback, the clock, the speed, and the commands for the whole cluster.
 
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::commands::{self, ButtonLocation};
+use crate::ui::commands::{self, CommandButtonLocation};
 use crate::ui::labels::speed_text;
-use crate::ui::panels::link_failure_presets::LinkPresetPicker;
+use crate::ui::panels::link_failure_presets::LinkFailurePicker;
 use crate::ui::panels::onboarding_tip::OnboardingTip;
 use crate::ui::panels::request_field::RequestField;
 use crate::ui::picture::time_bar::TimeBar;
@@ -25,7 +25,7 @@ pub fn SimplePlaybackControls() -> Html {
         <section class="transport simple" aria-label={say!("page-controls").to_string()}>
             { commands::draw_named("play") }{ commands::draw_named("step") }{ commands::draw_named("undo-move") }
             <TimeBar />
-            <div class="clock"><Clock exact=false /><span class={classes!("slow-motion", (!slow).then_some("is-off"))}>{ say!("page-slow-motion").into_html() }</span></div>
+            <div class="clock"><VirtualTimeDisplay exact=false /><span class={classes!("slow-motion", (!slow).then_some("is-off"))}>{ say!("page-slow-motion").into_html() }</span></div>
         </section>
     }
 }
@@ -35,8 +35,8 @@ pub fn SimplePlaybackControls() -> Html {
 pub fn FullPlaybackControls() -> Html {
     html! {
         <section class="transport" aria-label={say!("page-controls").to_string()}>
-            <div class="group" role="toolbar" aria-label={say!("page-controls").to_string()}>{ commands::draw_at(ButtonLocation::Play) }</div>
-            <div class="clock"><span class="clock-label">{ say!("page-time").into_html() }</span><Clock exact=true /></div>
+            <div class="group" role="toolbar" aria-label={say!("page-controls").to_string()}>{ commands::draw_at(CommandButtonLocation::Play) }</div>
+            <div class="clock"><span class="clock-label">{ say!("page-time").into_html() }</span><VirtualTimeDisplay exact=true /></div>
             <SpeedSlider />
         </section>
     }
@@ -57,8 +57,8 @@ pub fn ClusterControls() -> Html {
             } else {
                 <RequestField key="ask" />
                 if tools {
-                    <div class="group" role="toolbar">{ commands::draw_at(ButtonLocation::Cluster) }</div>
-                    <div class="group begin" role="toolbar">{ commands::draw_at(ButtonLocation::Begin) }</div>
+                    <div class="group" role="toolbar">{ commands::draw_at(CommandButtonLocation::Cluster) }</div>
+                    <div class="group begin" role="toolbar">{ commands::draw_at(CommandButtonLocation::Begin) }</div>
                 } else {
                     <div class="group" role="toolbar">{ for sensible.iter().map(|name| commands::draw_named(name)) }</div>
                     <OnboardingTip />
@@ -77,8 +77,8 @@ fn PartitionControls() -> Html {
     let done = clone!([page], Callback::from(move |()| page.dispatch(PageStateChange::Partition(false))));
     html! {
         <div class="group">
-            { commands::draw_at(ButtonLocation::Partition) }
-            if page.tools { <LinkPresetPicker {done} /> }
+            { commands::draw_at(CommandButtonLocation::Partition) }
+            if page.tools { <LinkFailurePicker {done} /> }
         </div>
     }
 }
@@ -88,14 +88,14 @@ fn PartitionControls() -> Html {
 const CLOCK_INTERVAL_MS: f64 = 90.0;
 
 #[derive(Clone, PartialEq, Properties)]
-struct ClockProps {
+struct VirtualTimeDisplayProps {
     /// Whether to show fractions of a millisecond.
     exact: bool,
 }
 
 /// Shows the virtual time.
 #[component]
-fn Clock(props: &ClockProps) -> Html {
+fn VirtualTimeDisplay(props: &VirtualTimeDisplayProps) -> Html {
     let run_store = use_run_store();
     let exact = props.exact;
     let place = use_element(run_store.clone(), move |element: Element| {
@@ -103,13 +103,17 @@ fn Clock(props: &ClockProps) -> Html {
         run_store.clone().on_frame(move |moment| {
             since_ms.set(since_ms.get() + moment.passed_ms);
             if run_store.is_playing() && since_ms.get() < CLOCK_INTERVAL_MS
-                || !moment.updates(AnimatedPart::Text)
+                || !moment.should_update(AnimatedPart::Text)
             {
                 return;
             }
             since_ms.set(0.0);
             let us = moment.view_us as u64;
-            let text = if exact { TextArgument::Moment(us).to_string() } else { format!("{} ms", us / 1000) };
+            let text = if exact {
+                LocalizedTextArgument::Moment(us).to_string()
+            } else {
+                format!("{} ms", us / 1000)
+            };
             element.set_text_content(Some(&text));
         })
     });

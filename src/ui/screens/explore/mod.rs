@@ -9,7 +9,7 @@ mod source;
 use crate::i18n::say;
 use crate::ui::panels::branches::BranchesPanel;
 use crate::ui::panels::caption::CaptionPanel;
-use crate::ui::panels::compare_branches::ComparePanel;
+use crate::ui::panels::compare_branches::BranchComparisonPanel;
 use crate::ui::panels::console::ConsolePanel;
 use crate::ui::panels::details::LegendPanel;
 use crate::ui::panels::event_feed::EventFeed;
@@ -19,8 +19,8 @@ use crate::ui::panels::rules_panel::RulesPanel;
 use crate::ui::panels::search_panel::SearchPanel;
 use crate::ui::panels::state_table::StateTable;
 use crate::ui::picture::client_lanes::ClientLanes;
-use crate::ui::picture::cluster_and_logs::ClusterPicture;
-use crate::ui::picture::diagram::DiagramPanel;
+use crate::ui::picture::cluster_and_logs::ClusterAndLogs;
+use crate::ui::picture::space_time_diagram::DiagramPanel;
 use crate::ui::picture::term_history::TermHistoryPanel;
 use crate::ui::screens::teach::draw_course_map;
 use crate::ui::state::hooks::{use_page, use_page_view};
@@ -42,7 +42,7 @@ fn draw_tabs(selected: SidebarTab) -> Html {
         SidebarTab::Legend => html! { <LegendPanel /> },
         SidebarTab::Rules => html! { <RulesPanel /> },
         SidebarTab::Search => html! { <SearchPanel /> },
-        SidebarTab::Branches => html! { <><BranchesPanel /><ComparePanel /></> },
+        SidebarTab::Branches => html! { <><BranchesPanel /><BranchComparisonPanel /></> },
         SidebarTab::State => html! { <StateTable /> },
         SidebarTab::Clients => html! { <ClientLanes /> },
         SidebarTab::Console => html! { <ConsolePanel /> },
@@ -67,7 +67,7 @@ pub fn ExploreScreen() -> Html {
         <main class={classes!("layout", tools.then_some("workbench"))} id="main">
             <div class="explore">
                 <div class={classes!("scene", diagram.then_some("shared"))}>
-                    <ClusterPicture detailed={tools || in_walkthrough} {has_details} />
+                    <ClusterAndLogs detailed={tools || in_walkthrough} {has_details} />
                     if diagram { <DiagramPanel /> }
                 </div>
                 <CaptionPanel>

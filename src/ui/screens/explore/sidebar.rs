@@ -7,7 +7,7 @@ use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::details::DetailsPanel;
-use crate::ui::panels::shorthand::StartStateNote;
+use crate::ui::panels::state_shorthand::ReachabilityNote;
 use crate::ui::panels::violation::{PlaybackPanel, ShrinkPanel, ViolationPanel};
 use crate::ui::screens::teach::LessonRecorder;
 use crate::ui::state::hooks::{use_page, use_page_view, use_run_store};
@@ -57,7 +57,7 @@ impl BottomSheetHeight {
 }
 
 /// Raises a collapsed sheet to half height.
-fn raise(stop: &UseStateHandle<BottomSheetHeight>) {
+fn raise_bottom_sheet(stop: &UseStateHandle<BottomSheetHeight>) {
     if **stop == BottomSheetHeight::Low {
         stop.set(BottomSheetHeight::Half);
     }
@@ -84,7 +84,7 @@ pub fn TopicPanels() -> Html {
         <>
             <BottomSheetHandle />
             <TopicBackButton />
-            <StartStateNote />
+            <ReachabilityNote />
             // The walkthrough comes first, so that its buttons do not move when a violation appears.
             <PlaybackPanel />
             <ViolationPanel />
@@ -118,7 +118,7 @@ pub fn StandalonePanel(props: &ChildrenProps) -> Html {
 #[hook]
 fn use_raised(stop: &UseStateHandle<BottomSheetHeight>, place: &NodeRef) {
     let page = use_page();
-    let open_topics = use_page_view(sidebar_topics::open);
+    let open_topics = use_page_view(sidebar_topics::list_open_topics);
     let raised = stop.clone();
     let place = place.clone();
     let before = use_mut_ref(Rc::default);
@@ -126,7 +126,7 @@ fn use_raised(stop: &UseStateHandle<BottomSheetHeight>, place: &NodeRef) {
         let before = before.replace(Rc::clone(open_topics));
         // Raise the sheet for topics that open, not for those that close.
         if open_topics.iter().any(|topic| !before.contains(topic)) {
-            raise(&raised);
+            raise_bottom_sheet(&raised);
         }
         // Scroll only on a change, since scrolling forces a layout.
         if let Some(sheet) = parent(&place).filter(|_| before != *open_topics) {
@@ -138,7 +138,7 @@ fn use_raised(stop: &UseStateHandle<BottomSheetHeight>, place: &NodeRef) {
     let before = use_mut_ref(|| if page.tab == SidebarTab::Events { page.tab_requests } else { 0 });
     use_effect_with(page.tab_requests, move |asked| {
         if before.replace(*asked) != *asked {
-            raise(&raised);
+            raise_bottom_sheet(&raised);
         }
     });
 }

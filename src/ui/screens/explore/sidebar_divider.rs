@@ -72,7 +72,7 @@ pub fn SidebarDivider() -> Html {
     let line = use_node_ref();
     let (now, set) = use_width(&line);
 
-    let shown = (page.tab_requests, (*use_page_view(sidebar_topics::open)).clone());
+    let shown = (page.tab_requests, (*use_page_view(sidebar_topics::list_open_topics)).clone());
     let before = use_mut_ref(|| shown.clone());
     let unfold = set.clone();
     use_effect_with(shown, move |shown| {

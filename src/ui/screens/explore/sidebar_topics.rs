@@ -6,7 +6,7 @@
 
 use crate::i18n::say;
 use crate::ui::browser::dom;
-use crate::ui::panels::{shorthand, violation};
+use crate::ui::panels::{state_shorthand, violation};
 use crate::ui::state::hooks::{use_page, use_page_view, use_run_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageStateChange;
@@ -57,12 +57,12 @@ impl SidebarTopic {
 }
 
 /// The open topics other than the tab. Of those that come up together, the last one is shown.
-pub fn open(run_store: &RunStore, page: &PageHandle) -> Vec<SidebarTopic> {
+pub fn list_open_topics(run_store: &RunStore, page: &PageHandle) -> Vec<SidebarTopic> {
     let walkthrough = run_store.walkthrough();
     let violations = run_store.new_violations().len();
     let topics = [
         // Walkthroughs introduce their own state.
-        shorthand::state_note(run_store).filter(|_| walkthrough.is_none()).map(SidebarTopic::State),
+        state_shorthand::state_note(run_store).filter(|_| walkthrough.is_none()).map(SidebarTopic::State),
         page.is_recording.then_some(SidebarTopic::Lesson),
         walkthrough.map(|view| SidebarTopic::Walkthrough(view.title)),
         run_store.selected().map(SidebarTopic::Details),
@@ -85,7 +85,7 @@ pub fn shows_details(run_store: &RunStore, page: &PageHandle) -> bool {
 /// Lists the topics to keep in order. The tab is included even while hidden, so that opening the tools
 /// displaces nothing.
 fn ordered(run_store: &RunStore, page: &PageHandle) -> Vec<SidebarTopic> {
-    let others = open(run_store, page)
+    let others = list_open_topics(run_store, page)
         .into_iter()
         .filter(|topic| !topic.is_details() || shows_details(run_store, page));
     [SidebarTopic::Tab(page.tab_requests)].into_iter().chain(others).collect()

@@ -1,13 +1,13 @@
 //! Draws the imported cluster at one step, with a line from each follower to its leader.
 
-use super::panel_props::{ImportPanelProps, rows};
+use super::log_viewer_selection::{LogViewerSelectionProps, server_states_at};
 use crate::i18n::say;
 use crate::import::ServerStateField;
 use crate::import::view::ImportedServerView;
 use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, Term};
 use crate::ui::labels::term_class;
 use crate::ui::picture::cluster_view::server::ServerGlyph;
-use crate::ui::picture::cluster_view::view::{ServerView, VoteStatus};
+use crate::ui::picture::cluster_view::view_model::{ServerView, VoteStatus};
 use crate::ui::picture::geometry::{ClusterGeometry, ClusterLayout, PixelSize};
 use yew::prelude::*;
 
@@ -42,14 +42,14 @@ fn server_view(
 
 /// The picture of the imported cluster. Clicking a server shows it in the inspector.
 #[component]
-pub fn ImportedCluster(props: &ImportPanelProps) -> Html {
+pub fn ImportedCluster(props: &LogViewerSelectionProps) -> Html {
     let view = props.view();
     let Some(count) = u8::try_from(view.servers.len()).ok().filter(|count| *count <= MAX_SERVERS) else {
         return Html::default();
     };
 
     let geometry = ClusterGeometry::new(count, ClusterLayout::ring(ROOM));
-    let rows = rows(view, props.step);
+    let rows = server_states_at(view, props.step);
     let step = &view.steps[props.step];
     let server = |(id, name): (ServerId, &String)| ServerView {
         selected: id.slot() == props.server,

@@ -1,10 +1,10 @@
 //! The space-time diagram around the chosen step: a lane for each server, a column for each event, an arrow for each message.
 
-use super::panel_props::{ImportPanelProps, LEFT};
+use super::log_viewer_selection::{LEFT, LogViewerSelectionProps};
 use crate::i18n::{LocalizedText, say};
 use crate::import::ClusterLogView;
 use crate::import::diagram::{ImportedDiagramEvent, ImportedMessageArrow, point_of};
-use crate::ui::labels::clip;
+use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::widgets::localized_html::IntoHtml;
 use std::ops::Range;
 use yew::prelude::*;
@@ -55,7 +55,7 @@ impl<'a> ImportedDiagramViewport<'a> {
     }
 
     /// Returns an event's coordinates, relative to the first visible column.
-    fn place(&self, column: usize) -> (f64, f64) {
+    fn event_position(&self, column: usize) -> (f64, f64) {
         let x = (column as f64 - self.columns.start as f64 + 0.5) * COLUMN;
         (x, middle(self.view.diagram[column].server as usize))
     }
@@ -68,7 +68,7 @@ impl<'a> ImportedDiagramViewport<'a> {
     }
 
     fn arrow(&self, ImportedMessageArrow { from, certain }: ImportedMessageArrow, to: usize) -> Html {
-        let ((x, y), (to_x, to_y)) = (self.place(from), self.place(to));
+        let ((x, y), (to_x, to_y)) = (self.event_position(from), self.event_position(to));
         let length = (to_x - x).hypot(to_y - y) - RADIUS;
         let angle = (to_y - y).atan2(to_x - x).to_degrees();
         let lit = [from, to].contains(&self.cursor);
@@ -82,7 +82,8 @@ impl<'a> ImportedDiagramViewport<'a> {
     }
 
     fn event(&self, column: usize, pick: &Callback<usize>) -> Html {
-        let (point, (x, y), bottom) = (&self.view.diagram[column], self.place(column), self.bottom());
+        let (point, (x, y), bottom) =
+            (&self.view.diagram[column], self.event_position(column), self.bottom());
         let sentence = sentence(self.view, point);
         let class = classes!(
             "foreign-event",
@@ -95,7 +96,7 @@ impl<'a> ImportedDiagramViewport<'a> {
                 <rect x={(-COLUMN / 2.0).to_string()} width={COLUMN.to_string()} height={bottom.to_string()} />
                 if point.left_out > 0 { <path class="foreign-gap" d={format!("M{} 0v{bottom}", -COLUMN / 2.0)} /> }
                 <circle cy={y.to_string()} r={RADIUS.to_string()} />
-                <text transform={format!("translate(3 {}) rotate(-40)", bottom + 9.0)}>{ clip(point.label.as_deref().unwrap_or(sentence), 20) }</text>
+                <text transform={format!("translate(3 {}) rotate(-40)", bottom + 9.0)}>{ truncate_with_ellipsis(point.label.as_deref().unwrap_or(sentence), 20) }</text>
             </g>
         }
     }
@@ -106,7 +107,7 @@ impl<'a> ImportedDiagramViewport<'a> {
                 aria-label={say!("foreign-page-diagram").to_string()}>
                 <g>{ for self.view.servers.iter().enumerate().map(|(lane, name)| html! {
                     <g key={lane} transform={format!("translate(0 {})", middle(lane))}>
-                        <text class="foreign-name" x="4" y="5">{ clip(name, 14) }</text>
+                        <text class="foreign-name" x="4" y="5">{ truncate_with_ellipsis(name, 14) }</text>
                         <line class="foreign-lane" x1={LEFT.to_string()} x2="100%" />
                     </g>
                 }) }</g>
@@ -148,7 +149,7 @@ impl<'a> ImportedDiagramViewport<'a> {
 /// The space-time diagram, or a note that the files have no messages. Selecting a key event jumps to its
 /// step.
 #[component]
-pub fn ImportedDiagram(props: &ImportPanelProps) -> Html {
+pub fn ImportedDiagram(props: &LogViewerSelectionProps) -> Html {
     let view = props.view();
     let now = (props.at, props.step);
     // A message between two steps stays chosen until the step changes.

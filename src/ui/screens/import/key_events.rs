@@ -1,8 +1,8 @@
 //! Lists an imported log's key events, and the results of its property checks.
 
-use super::panel_props::ImportPanelProps;
-use crate::i18n::{TextArgument, say};
-use crate::import::LogVerdict;
+use super::log_viewer_selection::LogViewerSelectionProps;
+use crate::i18n::{LocalizedTextArgument, say};
+use crate::import::LogPropertyVerdict;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::use_element;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -11,12 +11,12 @@ use yew::prelude::*;
 
 /// The list of checked properties, each with its verdict.
 #[component]
-pub fn ImportedVerdicts(props: &ImportPanelProps) -> Html {
+pub fn ImportedVerdicts(props: &LogViewerSelectionProps) -> Html {
     let row = |judged: &crate::import::view::LogCheckView| {
         let (class, sign) = match judged.verdict {
-            LogVerdict::Held => ("holds", "✓"),
-            LogVerdict::Violated => ("trouble", "✕"),
-            LogVerdict::Unknown => ("faint", "–"),
+            LogPropertyVerdict::Held => ("holds", "✓"),
+            LogPropertyVerdict::Violated => ("trouble", "✕"),
+            LogPropertyVerdict::Unknown => ("faint", "–"),
         };
         let verdict = format!("{:?}", judged.verdict);
         let show = judged.step.map(|step| props.choose.reform(move |_: MouseEvent| step));
@@ -40,7 +40,7 @@ pub fn ImportedVerdicts(props: &ImportPanelProps) -> Html {
 
 /// The list of key events. Clicking one selects its step.
 #[component]
-pub fn ImportedKeyEvents(props: &ImportPanelProps) -> Html {
+pub fn ImportedKeyEvents(props: &LogViewerSelectionProps) -> Html {
     let list = use_element((props.at, props.step), |list: HtmlElement| {
         let Some(line) = dom::find::<HtmlElement>(&list, "li:has(> [aria-current])") else { return };
         // Scroll only the list to the current step, not the dialog around it.
@@ -61,7 +61,7 @@ pub fn ImportedKeyEvents(props: &ImportPanelProps) -> Html {
                         <button type="button" class={classes!(step.violates.then_some("trouble"))} aria-current={(n == props.step).then_some("step")}
                             title={step.place.clone()} onclick={props.choose.reform(move |_: MouseEvent| n)}>
                             { &step.sentence }
-                            if let Some(at_us) = step.at_us { <span class="faint">{ TextArgument::Moment(at_us).to_string() }</span> }
+                            if let Some(at_us) = step.at_us { <span class="faint">{ LocalizedTextArgument::Moment(at_us).to_string() }</span> }
                         </button>
                     </li>
                 }) }

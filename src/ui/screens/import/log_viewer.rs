@@ -2,13 +2,13 @@
 
 use super::cluster::ImportedCluster;
 use super::diagram::ImportedDiagram;
-use super::goal_form::ImportGoalForm;
-use super::inspector::ImportedServerInspector;
+use super::goal_search_form::LogGoalSearch;
 use super::key_events::{ImportedKeyEvents, ImportedVerdicts};
-use super::logs::ImportedLogs;
-use super::panel_props::{ImportPanelProps, LEFT};
+use super::log_grid::ImportedLogs;
+use super::log_viewer_selection::{LEFT, LogViewerSelectionProps};
+use super::server_inspector::ImportedServerInspector;
 use super::term_history::ImportedTermHistory;
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::import::ClusterLogView;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::resize_observer::ResizeListener;
@@ -64,7 +64,7 @@ pub fn ClusterLogViewer(props: &ClusterLogViewerProps) -> Html {
     let choose = Callback::from(clone!([chosen], move |step: usize| chosen.set((at, step))));
     let now = view.steps.get(step);
     let (server, inspect) = use_inspected(at, now.map_or(0, |now| now.server as usize));
-    let part = ImportPanelProps {
+    let part = LogViewerSelectionProps {
         views: Rc::clone(views),
         at,
         step,
@@ -105,7 +105,7 @@ pub fn ClusterLogViewer(props: &ClusterLogViewerProps) -> Html {
                     <p class={classes!("foreign-now", now.violates.then_some("trouble"))} role="status">
                         { &now.sentence }
                         <span class="faint">
-                            if let Some(at_us) = now.at_us { { say!("foreign-page-at", at = TextArgument::Moment(at_us)) }{ " · " } }
+                            if let Some(at_us) = now.at_us { { say!("foreign-page-at", at = LocalizedTextArgument::Moment(at_us)) }{ " · " } }
                             { &now.place }
                         </span>
                     </p>
@@ -122,7 +122,7 @@ pub fn ClusterLogViewer(props: &ClusterLogViewerProps) -> Html {
             </section>
             <section class="foreign-side">
                 <ImportedVerdicts ..part.clone() />
-                <ImportGoalForm part={part.clone()} seek={props.seek.clone()} status={props.status.clone()} />
+                <LogGoalSearch part={part.clone()} seek={props.seek.clone()} status={props.status.clone()} />
                 <ImportedKeyEvents ..part />
             </section>
         </div>

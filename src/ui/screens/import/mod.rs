@@ -4,13 +4,13 @@
 
 mod cluster;
 mod diagram;
-mod goal_form;
-mod history;
-mod inspector;
+mod goal_search_form;
 mod key_events;
+mod linearizability_check;
+mod log_grid;
 mod log_viewer;
-mod logs;
-mod panel_props;
+mod log_viewer_selection;
+mod server_inspector;
 mod store;
 mod term_history;
 
@@ -24,24 +24,24 @@ use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::state::store::StoreRef;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::file_picker::file_pickers;
-use crate::ui::widgets::markup::{around, element, join};
-use history::HistoryCheckPanel;
+use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
+use linearizability_check::LinearizabilityCheckPanel;
 use log_viewer::ClusterLogViewer;
 use std::rc::Rc;
-use store::ImportStore;
+use store::ImportScreenStore;
 use web_sys::File;
 use yew::prelude::*;
 
 /// Opens the screen with [`WorkerJob::Open`] for logs, or [`WorkerJob::Judge`] for a history.
 pub fn open(page: &PageHandle, job: WorkerJob, files: Vec<File>) {
-    page.store::<ImportStore<File>>().update(|store| store.open(Some(job), files));
+    page.store::<ImportScreenStore<File>>().update(|store| store.open(Some(job), files));
     page.show(ScreenRoute::Import);
 }
 
 /// Runs the store's job while the screen is open, and empties the store afterwards.
 #[hook]
-fn use_import(page: &PageHandle) -> StoreRef<ImportStore<File>> {
-    let store = use_store(page.store::<ImportStore<File>>());
+fn use_import(page: &PageHandle) -> StoreRef<ImportScreenStore<File>> {
+    let store = use_store(page.store::<ImportScreenStore<File>>());
     let job_number = store.read().job_number;
     let receiver = Rc::clone(&store);
     let page = page.clone();
@@ -53,7 +53,7 @@ fn use_import(page: &PageHandle) -> StoreRef<ImportStore<File>> {
         move || {
             drop(worker);
             if page.latest().screen != ScreenRoute::Import {
-                page.store::<ImportStore<File>>().update(|store| store.open(None, Vec::new()));
+                page.store::<ImportScreenStore<File>>().update(|store| store.open(None, Vec::new()));
             }
         }
     });
@@ -73,13 +73,13 @@ pub fn ImportDialog() -> Html {
     let status = store.job_update.as_ref().map(draw_status);
     let content = if is_history {
         let name = store.files.first().map(File::name).unwrap_or_default();
-        html! { <HistoryCheckPanel key={name.clone()} name={name.clone()} job_update={store.job_update.clone()} {restart} close={on_close.clone()} /> }
+        html! { <LinearizabilityCheckPanel key={name.clone()} name={name.clone()} job_update={store.job_update.clone()} {restart} close={on_close.clone()} /> }
     } else if let Some(views) = &store.views {
         html! { <ClusterLogViewer views={Rc::clone(views)} seek={restart.reform(Some)} {status} /> }
     } else {
         status.unwrap_or_else(|| {
             let hint = element("p", &say!("foreign-page-choose").to_string());
-            join(vec![hint, around("p", "group", file_pickers("import"))])
+            join(vec![hint, wrap_in_element("p", "group", file_pickers("import"))])
         })
     };
 

@@ -4,11 +4,11 @@ use crate::import::ClusterLogView;
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::state::page_handle::ScreenStore;
-use crate::ui::state::store::storage::KeyValueStorage;
+use crate::ui::state::store::storage::NamespacedStorage;
 use std::rc::Rc;
 
 /// The Import screen's job, files and results. `F` is the file handle, which tests replace.
-pub struct ImportStore<F> {
+pub struct ImportScreenStore<F> {
     pub job: Option<WorkerJob>,
     pub files: Vec<F>,
     /// Counts jobs. The screen starts a worker for each number.
@@ -19,13 +19,13 @@ pub struct ImportStore<F> {
     pub views: Option<Rc<Vec<ClusterLogView>>>,
 }
 
-impl<F: 'static> ScreenStore for ImportStore<F> {
-    fn load(_: KeyValueStorage) -> Self {
-        ImportStore { job: None, files: Vec::new(), job_number: 0, job_update: None, views: None }
+impl<F: 'static> ScreenStore for ImportScreenStore<F> {
+    fn load(_: NamespacedStorage) -> Self {
+        ImportScreenStore { job: None, files: Vec::new(), job_number: 0, job_update: None, views: None }
     }
 }
 
-impl<F> ImportStore<F> {
+impl<F> ImportScreenStore<F> {
     /// Replaces everything. Without a job, the screen asks for files.
     pub fn open(&mut self, job: Option<WorkerJob>, files: Vec<F>) {
         self.job = job;
@@ -62,7 +62,7 @@ mod tests {
 
     #[test]
     fn views_outlast_a_goal_but_not_other_files() {
-        let mut store = ImportStore::load(KeyValueStorage::new(Rc::new(MemoryStorage::default())));
+        let mut store = ImportScreenStore::load(NamespacedStorage::new(Rc::new(MemoryStorage::default())));
         store.open(Some(WorkerJob::Open(None)), vec!["a.db"]);
         store.receive(1, JobUpdate::Opened(Vec::new()));
         store.restart(Some("leaders = 2".into()));

@@ -1,7 +1,7 @@
 //! Draws each imported server's terms, roles, crashes and partitions as a lane. All steps have the same
 //! width, since many files have no times.
 
-use super::panel_props::{ImportPanelProps, LEFT};
+use super::log_viewer_selection::{LEFT, LogViewerSelectionProps};
 use crate::i18n::say;
 use crate::import::ClusterLogView;
 use crate::import::cluster_log::ImportedRole;
@@ -28,7 +28,7 @@ struct RoleInterval {
 
 impl RoleInterval {
     /// Draws the interval as a bar that starts at `x` and is `long` pixels wide.
-    fn drawn(self, x: f64, long: f64) -> Html {
+    fn draw_bar(self, x: f64, long: f64) -> Html {
         let RoleInterval { from, term, class, group } = self;
         let (text, colour) = match group {
             Some(group) => (char::from(b'A' + (group % 26) as u8).to_string(), group as u64 + 1),
@@ -77,7 +77,7 @@ fn role_intervals(view: &ClusterLogView) -> Vec<Vec<RoleInterval>> {
 
 /// The term history, with a lane for each server. Clicking it selects a step.
 #[component]
-pub fn ImportedTermHistory(props: &ImportPanelProps) -> Html {
+pub fn ImportedTermHistory(props: &LogViewerSelectionProps) -> Html {
     let view = props.view();
     let lanes = use_memo((props.views.clone(), props.at), |(views, at)| role_intervals(&views[*at]));
     let count = view.steps.len();
@@ -94,9 +94,9 @@ pub fn ImportedTermHistory(props: &ImportPanelProps) -> Html {
     let stretch = |lane: &[RoleInterval], n: usize| {
         let from = lane[n].from;
         let to = lane.get(n + 1).map_or(count, |next| next.from);
-        lane[n].drawn(x(from), x(to) - x(from))
+        lane[n].draw_bar(x(from), x(to) - x(from))
     };
-    let mark = |(n, step): (usize, &crate::import::view::ImportedStepView)| {
+    let mark = |(n, step): (usize, &crate::import::view::ImportedKeyEventView)| {
         let middle = x(n) + one / 2.0;
         let y = f64::from(step.server) * LANE + LANE / 2.0;
         if step.starts {

@@ -1,13 +1,13 @@
 //! Follows the learner's attempt at the goals of the open step, and stores what it achieves.
 
-use super::open_lesson::{AttemptStatus, AttemptTracker, OpenLesson};
+use super::open_lesson::{GoalAttemptStatus, GoalAttemptTracker, OpenLessonState};
 use super::source::{self, AttemptStart};
 use super::store;
 use crate::learn::progress::SubmittedSolution;
 use crate::timeline::Recording;
-use crate::ui::commands::{AllowedCommands, restrict};
+use crate::ui::commands::{LessonAllowedCommands, restrict};
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::page_state::PageLayout;
+use crate::ui::state::page_state::PageDisplayMode;
 use crate::ui::state::run_store::RunStore;
 use crate::ui::widgets::notices::report_error;
 use std::sync::Arc;
@@ -23,27 +23,27 @@ const ATTEMPT: &str = "attempt";
 /// Begins an attempt.
 pub fn begin(page: &PageHandle, AttemptStart { attempt, actions }: AttemptStart) {
     store::update_lesson(page, |open| {
-        open.tracker.replace(Some(AttemptTracker { attempt, moves: vec![actions], saved_at: None }));
-        (open.visit.shows_solution, open.visit.status) = (false, AttemptStatus::default());
-        (open.visit.slider_at, open.visit.watched) = (None, None);
+        open.tracker.replace(Some(GoalAttemptTracker { attempt, moves: vec![actions], saved_at: None }));
+        (open.step_state.shows_solution, open.step_state.status) = (false, GoalAttemptStatus::default());
+        (open.step_state.slider_at, open.step_state.watched) = (None, None);
         offer_tools(&page.run_store(), open);
     });
 }
 
 /// Returns the line that identifies a saved attempt. `None` in an embedded lesson, since all frames of a tab
 /// share its storage.
-fn name_attempt(page: &PageHandle, open: &OpenLesson) -> Option<String> {
-    (page.layout != PageLayout::Embed)
+fn name_attempt(page: &PageHandle, open: &OpenLessonState) -> Option<String> {
+    (page.layout != PageDisplayMode::Embed)
         .then(|| format!("{} {} {}\n", page.latest().student, open.progress.step, open.progress.lesson))
 }
 
 /// The run with which this tab last worked on the open step.
-pub fn load_attempt(page: &PageHandle, open: &OpenLesson) -> Option<Recording> {
+pub fn load_attempt(page: &PageHandle, open: &OpenLessonState) -> Option<Recording> {
     serde_json::from_str(page.platform().tab_storage.get(ATTEMPT)?.strip_prefix(&name_attempt(page, open)?)?)
         .ok()
 }
 
-fn save_attempt(page: &PageHandle, open: &OpenLesson) {
+fn save_attempt(page: &PageHandle, open: &OpenLessonState) {
     if let (Some(name), Ok(run)) =
         (name_attempt(page, open), serde_json::to_string(&page.run_store().recording()))
     {
@@ -52,18 +52,18 @@ fn save_attempt(page: &PageHandle, open: &OpenLesson) {
 }
 
 /// Restricts the picture's controls and the keyboard shortcuts to the step's tools.
-pub fn offer_tools(run_store: &RunStore, open: &OpenLesson) {
+pub fn offer_tools(run_store: &RunStore, open: &OpenLessonState) {
     // A generated question is about the displayed state, so the learner may not change it.
     let may_act = open.is_learners_turn() && !open.is_quiz();
     let mut acts = if may_act { open.step_presentation().tools.clone() } else { Some(Vec::new()) };
     if let Some(acts) = acts.as_mut().filter(|acts| acts.iter().any(|act| act == "partition")) {
         acts.extend(["cut-off", "reconnect"].map(String::from));
     }
-    restrict(run_store, acts.map(|acts| AllowedCommands { commands: acts, task: open.task() }));
+    restrict(run_store, acts.map(|acts| LessonAllowedCommands { commands: acts, task: open.task() }));
 }
 
 /// Whether the displayed run is the one that the attempt tracks.
-pub fn is_watched(run_store: &RunStore, open: &OpenLesson) -> bool {
+pub fn is_watched(run_store: &RunStore, open: &OpenLessonState) -> bool {
     open.tracker.borrow().as_ref().is_some_and(|it| source::is_watched(run_store, &it.attempt))
 }
 
@@ -82,7 +82,7 @@ fn show(run_store: &RunStore, recording: &Recording) {
 }
 
 /// Checks the run's new events against the goals, and saves the attempt.
-pub fn follow(page: &PageHandle) {
+pub fn check_new_events(page: &PageHandle) {
     let run_store = &page.run_store();
     let Some(open) = store::lesson(page).filter(|open| {
         open.pending_question().is_none()
@@ -93,7 +93,7 @@ pub fn follow(page: &PageHandle) {
     };
 
     let Some(mut tracked) = open.tracker.take() else { return };
-    let (caught_up, actions) = source::follow(run_store, &mut tracked.attempt, STEPS_MAX);
+    let (caught_up, actions) = source::advance_attempt(run_store, &mut tracked.attempt, STEPS_MAX);
     let first = tracked.moves[0];
     tracked.moves.retain(|count| *count < actions || *count == first);
     tracked.moves.extend((actions > first).then_some(actions));
@@ -106,17 +106,21 @@ pub fn follow(page: &PageHandle) {
 
     let events = source::events(run_store);
     let moment = Some((actions, if run_store.is_playing() { events - events % SAVE_EVENTS } else { events }));
-    if !open.visit.shows_solution && tracked.saved_at != moment {
+    if !open.step_state.shows_solution && tracked.saved_at != moment {
         tracked.saved_at = moment;
         save_attempt(page, &open);
     }
     open.tracker.replace(Some(tracked));
 }
 
-fn update(page: &PageHandle, open: &OpenLesson, AttemptTracker { attempt, moves, .. }: &AttemptTracker) {
+fn update(
+    page: &PageHandle,
+    open: &OpenLessonState,
+    GoalAttemptTracker { attempt, moves, .. }: &GoalAttemptTracker,
+) {
     let run_store = &page.run_store();
-    let (before, watch, kept) = (&open.visit.status, attempt.watch(), &open.step_presentation().kept);
-    let counts = !open.visit.shows_solution && !before.is_disqualified;
+    let (before, watch, kept) = (&open.step_state.status, attempt.watch(), &open.step_presentation().kept);
+    let counts = !open.step_state.shows_solution && !before.is_disqualified;
     let solution = attempt.solution().filter(|_| counts);
     let is_new = |goal: &usize| match kept[*goal] {
         true => counts && watch.reached()[*goal] && !open.is_reached(*goal),
@@ -132,7 +136,7 @@ fn update(page: &PageHandle, open: &OpenLesson, AttemptTracker { attempt, moves,
         open.task().is_some_and(|it| it.disqualification(run).is_some() || it.succeeds_with_rules_on(run))
     };
     let is_disqualified = before.is_disqualified || run.as_ref().is_some_and(is_foul);
-    let status = AttemptStatus {
+    let status = GoalAttemptStatus {
         holds: watch.holds()[..kept.len()].to_vec(),
         is_met: solution.is_some() && !is_disqualified,
         is_disqualified,
@@ -147,7 +151,7 @@ fn update(page: &PageHandle, open: &OpenLesson, AttemptTracker { attempt, moves,
     }
 
     store::update_lesson(page, |open| {
-        open.visit.status = status;
+        open.step_state.status = status;
         if let Some(run) = run.clone().filter(|_| !is_disqualified) {
             let from = attempt.first_event();
             store(
@@ -168,7 +172,7 @@ fn update(page: &PageHandle, open: &OpenLesson, AttemptTracker { attempt, moves,
     }
 }
 
-fn store(run_store: &RunStore, open: &mut OpenLesson, work: SubmittedSolution) {
+fn store(run_store: &RunStore, open: &mut OpenLessonState, work: SubmittedSolution) {
     let new: Vec<_> =
         work.goals.iter().filter(|goal| !open.is_reached(**goal)).map(|goal| (work.step, *goal)).collect();
     // Grading replays this run.
@@ -178,7 +182,7 @@ fn store(run_store: &RunStore, open: &mut OpenLesson, work: SubmittedSolution) {
     open.progress.reached.extend(new);
 
     if open.is_challenge() && open.is_solved() && !open.progress.looked {
-        let score = open.task().and_then(|task| source::score(run_store, &task));
+        let score = open.task().and_then(|task| source::solution_move_count(run_store, &task));
         open.progress.best = open.progress.best.into_iter().chain(score).min();
     }
 }

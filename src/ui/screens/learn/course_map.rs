@@ -1,10 +1,10 @@
 //! The course map: chapters and lessons, with their durations and the learner's progress.
 
-use super::course::{self, CourseEntry, STUDY};
+use super::course_index::{self, CourseIndexEntry, STUDY};
 use super::hand_in::StudentWorkControls;
 use super::missing_rule_lab::MissingRuleLab;
-use super::{open_lesson, store, user_study};
-use crate::i18n::{LocalizedText, TextArgument, say};
+use super::{open_lesson, store, user_study_comparison};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::learn::progress::CourseProgress;
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
@@ -19,7 +19,7 @@ use yew::prelude::*;
 pub fn CourseScreen(props: &ChildrenProps) -> Html {
     html! {
         <main class="course-screen" id="main">
-            <h2>{ course::course_title().unwrap_or_else(|| say!("page-tab", name = "lessons").into()) }</h2>
+            <h2>{ course_index::course_title().unwrap_or_else(|| say!("page-tab", name = "lessons").into()) }</h2>
             { props.children.clone() }
             <Notices />
         </main>
@@ -30,9 +30,9 @@ pub fn CourseScreen(props: &ChildrenProps) -> Html {
 #[component]
 pub fn CourseMap(props: &ChildrenProps) -> Html {
     let page = use_page();
-    let rows = course::use_rows(&page);
+    let rows = course_index::use_rows(&page);
     let record = use_store(store::get(&page)).read().record().clone();
-    let chapter = |own: &[CourseEntry]| {
+    let chapter = |own: &[CourseIndexEntry]| {
         let group = own[0].group.as_str();
         let title = own[0].chapter.clone().unwrap_or_else(|| say!("learn-group", group).into());
         html! {
@@ -45,14 +45,14 @@ pub fn CourseMap(props: &ChildrenProps) -> Html {
                     if group == "safety" { { draw_practice(&page, open_lesson::QUIZ, say!("quiz-title")) } }
                     if group == "measure" { { draw_experiments(&page) } }
                 </ul>
-                if group == STUDY { { user_study::results(&record) } }
+                if group == STUDY { { user_study_comparison::results(&record) } }
             </section>
         }
     };
 
     html! {
         <div class="course-map">
-            <p class="course-about">{ course::about() }</p>
+            <p class="course-about">{ course_index::introduction() }</p>
             <div class="chapters">{ for rows.chunk_by(|one, other| one.group == other.group).map(chapter) }</div>
             <div class="chapters"><MissingRuleLab />{ props.children.clone() }</div>
             <StudentWorkControls />
@@ -78,7 +78,12 @@ fn draw_entry(
     }
 }
 
-fn draw_lesson(page: &PageHandle, rows: &[CourseEntry], row: &CourseEntry, record: &CourseProgress) -> Html {
+fn draw_lesson(
+    page: &PageHandle,
+    rows: &[CourseIndexEntry],
+    row: &CourseIndexEntry,
+    record: &CourseProgress,
+) -> Html {
     if let Some(href) = row.href.clone().filter(|href| href.starts_with('?')) {
         return html! {
             <li key={row.lesson.clone()}>
@@ -87,7 +92,7 @@ fn draw_lesson(page: &PageHandle, rows: &[CourseEntry], row: &CourseEntry, recor
         };
     }
 
-    let versions = || course::versions(record, &row.lesson);
+    let versions = || course_index::progress_in_all_versions(record, &row.lesson);
     let state = match versions().next() {
         _ if versions().any(|one| one.done) => "done",
         Some(_) => "begun",
@@ -96,15 +101,17 @@ fn draw_lesson(page: &PageHandle, rows: &[CourseEntry], row: &CourseEntry, recor
 
     let mut about = say!("learn-about", minutes = row.minutes, state).to_string();
     if let Some(par) = row.par {
-        let best =
-            versions().filter_map(|one| one.best).min().map_or_else(|| "none".into(), TextArgument::from);
+        let best = versions()
+            .filter_map(|one| one.best)
+            .min()
+            .map_or_else(|| "none".into(), LocalizedTextArgument::from);
         about = format!("{} · {about} · {}", say!("learn-challenge"), say!("learn-par", par, best));
     } else if row.challenge {
         about = format!("{} · {about}", say!("learn-challenge"));
     }
 
-    let mark = course::position_of(rows, &row.lesson).number.map(|(number, _)| number.to_string());
-    let is_upcoming = course::upcoming(rows, record) == Some(row);
+    let mark = course_index::position_of(rows, &row.lesson).number.map(|(number, _)| number.to_string());
+    let is_upcoming = course_index::next_unfinished_lesson(rows, record) == Some(row);
     let class = classes!(mark.is_none().then_some("optional"), is_upcoming.then_some("upcoming"));
     draw_entry(page, &row.lesson, class, state, [mark.unwrap_or_default(), row.title.clone(), about])
 }

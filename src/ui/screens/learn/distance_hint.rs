@@ -5,7 +5,7 @@ use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::all_of;
 use crate::ui::browser::scrolling::ScrollIntoView;
 use crate::ui::jobs::job_manager;
-use crate::ui::jobs::job_runner::{SearchRequest, WorkerJob};
+use crate::ui::jobs::job_runner::{StateSearchRequest, WorkerJob};
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::state::hooks::use_view;
 use crate::ui::state::page_handle::PageHandle;
@@ -16,8 +16,8 @@ use yew::prelude::*;
 pub fn show_hint(page: &PageHandle) {
     let Some(open) = store::lesson(page) else { return };
     let step = open.step();
-    if open.visit.hints < step.hints.len() {
-        return store::update_lesson(page, |open| open.visit.hints += 1);
+    if open.step_state.hints < step.hints.len() {
+        return store::update_lesson(page, |open| open.step_state.hints += 1);
     }
     let left = (0..step.goals.len()).filter(|goal| !open.is_ticked(*goal));
     let goal = all_of(left.map(|goal| &step.goals[goal].goal));
@@ -25,7 +25,7 @@ pub fn show_hint(page: &PageHandle) {
     run_store.pause();
     job_manager::start(
         &run_store,
-        WorkerJob::Search(SearchRequest::fewest_moves(run_store.recording(), goal)),
+        WorkerJob::Search(StateSearchRequest::fewest_moves(run_store.recording(), goal)),
     );
 }
 

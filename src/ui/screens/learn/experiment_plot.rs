@@ -1,15 +1,15 @@
 //! The plot that an experiment step shows instead of a cluster.
 
-use super::open_lesson::OpenLesson;
-use super::source::RunClip;
+use super::open_lesson::OpenLessonState;
+use super::source::PlaybackClip;
 use super::{playback, store};
 use crate::explore::measure::{ExperimentResults, TrialRun};
 use crate::i18n::{LocalizedText, say};
-use crate::learn::progress::{SolutionContent, SubmittedSolution};
+use crate::learn::progress::{DecodedSubmittedSolution, SubmittedSolution};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandButton, CommandTarget};
-use crate::ui::panels::plot::{PlotPanel, use_results};
+use crate::ui::panels::plot::{ExperimentPlotPanel, use_results};
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::widgets::button::page_button;
@@ -22,7 +22,7 @@ use yew::prelude::*;
 pub fn LessonPlot() -> Html {
     let page = use_page();
     let open = use_store(store::get(&page)).read().lesson.clone();
-    let visit = open.as_ref().map(|open| open.visit.clone()).unwrap_or_default();
+    let visit = open.as_ref().map(|open| open.step_state.clone()).unwrap_or_default();
     let measure = open.as_ref().and_then(|open| open.step_presentation().measure.clone());
     let slider_at = open.as_ref().and_then(find_slider_position);
     let experiment = use_memo((measure, slider_at), |(measure, slider_at)| {
@@ -41,7 +41,7 @@ pub fn LessonPlot() -> Html {
     use_focus(visit.watched.is_some());
 
     let on_slide = Callback::from(clone!([page], move |at| {
-        store::update_lesson(&page, |open| open.visit.slider_at = Some(at));
+        store::update_lesson(&page, |open| open.step_state.slider_at = Some(at));
     }));
     let on_open = Callback::from(clone!([page], move |(run, point)| watch(&page, run, point)));
 
@@ -49,7 +49,7 @@ pub fn LessonPlot() -> Html {
         <>
             <div class="lesson-plot" hidden={visit.watched.is_some()}>
                 if let Some(results) = results {
-                    <PlotPanel {results} {on_slide} {on_open} />
+                    <ExperimentPlotPanel {results} {on_slide} {on_open} />
                 } else if let Some(Err(error)) = &*experiment {
                     <p class="trouble" role="alert">{ say!("learn-unreadable", why = error.to_string()).into_html() }</p>
                 } else if let Some(Ok(experiment)) = &*experiment {
@@ -60,7 +60,7 @@ pub fn LessonPlot() -> Html {
                 <div class="plot-return">
                     { page_button(&page, "plot-back", say!("measure-back"), "", return_to_plot) }
                     <p>{ point.into_html() }</p>
-                    if let Some(act) = commands::named("play") { <CommandButton {act} on={CommandTarget::All} /> }
+                    if let Some(act) = commands::find_by_name("play") { <CommandButton {act} on={CommandTarget::All} /> }
                 </div>
             }
         </>
@@ -69,20 +69,22 @@ pub fn LessonPlot() -> Html {
 
 /// Returns the slider position set by the learner, or else by the shown solution. A step without goals
 /// inherits the position that solved the previous step.
-fn find_slider_position(open: &OpenLesson) -> Option<String> {
+fn find_slider_position(open: &OpenLessonState) -> Option<String> {
     let measure = open.step_presentation().measure.as_ref()?;
-    let solution = measure.solution().filter(|_| open.visit.shows_solution).map(String::from);
+    let solution = measure.solution().filter(|_| open.step_state.shows_solution).map(String::from);
     let reached = || {
         let before = open.progress.step.checked_sub(1).filter(|_| open.step().goals.is_empty())?;
         let work = open.progress.works.iter().rfind(|work| work.step == before)?;
         match work.content(&open.presentation.steps[before]) {
-            SolutionContent::Slider { experiment, position } if experiment.has_same_block(measure) => {
+            DecodedSubmittedSolution::Slider { experiment, position }
+                if experiment.has_same_block(measure) =>
+            {
                 Some(position.to_string())
             }
             _ => None,
         }
     };
-    open.visit.slider_at.clone().or(solution).or_else(reached)
+    open.step_state.slider_at.clone().or(solution).or_else(reached)
 }
 
 /// Draws the experiment's title and legend without results, while the learner predicts them.
@@ -115,22 +117,22 @@ fn use_focus(is_watching: bool) {
 }
 
 fn watch(page: &PageHandle, TrialRun { recording, from, lasts_us, .. }: TrialRun, point: LocalizedText) {
-    store::update_lesson(page, |open| (open.visit.watched, open.visit.since) = (Some(point), from));
-    playback::play_clip(&page.run_store(), RunClip { recording, from, lasts_us });
+    store::update_lesson(page, |open| (open.step_state.watched, open.step_state.since) = (Some(point), from));
+    playback::play_clip(&page.run_store(), PlaybackClip { recording, from, lasts_us });
 }
 
 fn return_to_plot(page: &PageHandle) {
     page.run_store().end_walkthrough();
     page.run_store().pause();
-    store::update_lesson(page, |open| open.visit.watched = None);
+    store::update_lesson(page, |open| open.step_state.watched = None);
 }
 
 /// Stores the slider's position if it reaches the goals. Grading repeats the experiment with it.
 fn tick_goals(page: &PageHandle, results: &ExperimentResults) {
-    let counts = |open: &OpenLesson| {
+    let counts = |open: &OpenLessonState| {
         let is_reached =
             open.step_presentation().measure.as_ref().is_some_and(|it| it.is_reached_by(results));
-        is_reached && !open.visit.shows_solution && !open.is_solved()
+        is_reached && !open.step_state.shows_solution && !open.is_solved()
     };
     let Some(open) = store::lesson(page).filter(counts) else { return };
 

@@ -1,11 +1,11 @@
 //! The goals of a step: their ticks, what to do in a dead end, hints, and the result of a challenge.
 
 use super::distance_hint::DistanceHint;
-use super::open_lesson::OpenLesson;
+use super::open_lesson::OpenLessonState;
 use super::prose::draw_text;
-use super::steps;
+use super::step_navigation;
 use crate::i18n::say;
-use crate::learn::lesson::{FewestMoves, LabelledGoal, StuckReason};
+use crate::learn::lesson::{FewestMoves, LabelledGoal, LearnerStuckReason};
 use crate::ui::browser::scrolling::ScrollIntoView;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::widgets::button::page_button;
@@ -14,8 +14,8 @@ use std::cmp::Ordering;
 use yew::prelude::*;
 
 /// Draws the goals with their ticks, and any feedback. This stays in view while the step's text scrolls.
-pub fn draw_status(page: &PageHandle, open: &OpenLesson) -> Html {
-    let (status, solved) = (&open.visit.status, open.is_solved());
+pub fn draw_status(page: &PageHandle, open: &OpenLessonState) -> Html {
+    let (status, solved) = (&open.step_state.status, open.is_solved());
     let goal = |(n, part): (usize, &LabelledGoal)| {
         let reached = open.is_ticked(n);
         html! {
@@ -29,7 +29,7 @@ pub fn draw_status(page: &PageHandle, open: &OpenLesson) -> Html {
         _ if status.is_disqualified => {
             Some(say!("learn-foul", experiment = open.experiment.is_some()).into_html())
         }
-        _ if open.visit.shows_solution => Some(say!("learn-shown").into_html()),
+        _ if open.step_state.shows_solution => Some(say!("learn-shown").into_html()),
         Some(stuck) if !solved => Some(draw_stuck_reply(open, stuck)),
         _ => None,
     };
@@ -39,7 +39,7 @@ pub fn draw_status(page: &PageHandle, open: &OpenLesson) -> Html {
             if let Some(trouble) = trouble {
                 <div class="dead-end">
                     <p>{ trouble }</p>
-                    { page_button(page, "lesson-retry", say!("learn-again"), "", steps::restart) }
+                    { page_button(page, "lesson-retry", say!("learn-again"), "", step_navigation::restart) }
                 </div>
             }
             <ul class="plain goals" aria-label={say!("learn-goals").to_string()}>{ for open.step().goals.iter().enumerate().map(goal) }</ul>
@@ -52,24 +52,24 @@ pub fn draw_status(page: &PageHandle, open: &OpenLesson) -> Html {
     }
 }
 
-fn draw_stuck_reply(open: &OpenLesson, stuck: StuckReason) -> Html {
+fn draw_stuck_reply(open: &OpenLessonState, stuck: LearnerStuckReason) -> Html {
     let step = open.step();
-    let own = if let StuckReason::Wrong(way) = stuck {
+    let own = if let LearnerStuckReason::Wrong(way) = stuck {
         step.wrong.get(way).map(|part| &part.text)
     } else {
         step.otherwise.as_ref()
     };
     html! {
         <>
-            if stuck == StuckReason::NoMove { { say!("learn-no-move") }{ " " } } else if own.is_none() { { say!("learn-otherwise") } }
+            if stuck == LearnerStuckReason::NoMove { { say!("learn-no-move") }{ " " } } else if own.is_none() { { say!("learn-otherwise") } }
             { for own.map(draw_text) }
         </>
     }
 }
 
 /// The hints so far, and the rules of a challenge.
-pub fn draw_hints(open: &OpenLesson) -> Html {
-    let hints = open.step().hints.iter().take(open.visit.hints).enumerate();
+pub fn draw_hints(open: &OpenLessonState) -> Html {
+    let hints = open.step().hints.iter().take(open.step_state.hints).enumerate();
     html! {
         <>
             <div role="status">{ for hints.map(|(n, hint)| html! { <ScrollIntoView key={n}><p class="reply">{ draw_text(hint) }</p></ScrollIntoView> }) }</div>
@@ -100,8 +100,8 @@ fn draw_score(par: FewestMoves, moves: u32) -> Html {
 }
 
 /// Draws a challenge's final score: that of the last attempt, or else the best one.
-pub fn draw_result(open: &OpenLesson) -> Html {
-    let (best, last) = (open.progress.best, Some(open.visit.status.moves).filter(|moves| *moves > 0));
+pub fn draw_result(open: &OpenLessonState) -> Html {
+    let (best, last) = (open.progress.best, Some(open.step_state.status.moves).filter(|moves| *moves > 0));
     match open.lesson.par.zip(last.or(best)) {
         Some((par, moves)) => html! {
             <>

@@ -1,6 +1,6 @@
 //! The controls that save, load and hand in a student's work, and change the student.
 
-use super::{store, students};
+use super::{store, student_profiles};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::progress::RECORD_MAX;
 use crate::learn::stored_progress::{STUDENT_MAX, StoredProgress};
@@ -11,14 +11,14 @@ use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::NoticeKind;
 use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
 use crate::ui::widgets::button::page_button;
-use crate::ui::widgets::fields::submitted;
+use crate::ui::widgets::fields::submitted_value;
 use crate::ui::widgets::localized_html::IntoHtml;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// Saves the student's work as a file, and returns its name.
 fn download(page: &PageHandle) -> Option<String> {
-    let saved = students::export(page);
+    let saved = student_profiles::export(page);
     let student = saved.student().replace(|letter: char| !letter.is_alphanumeric(), "-");
     let name = format!("wavetank-{}.json", if student.is_empty() { "lessons" } else { &student });
     files::download_json(&saved.to_file(), &name).map_err(|_| page.warn(say!("run-not-saved"))).ok()?;
@@ -26,14 +26,14 @@ fn download(page: &PageHandle) -> Option<String> {
 }
 
 fn hand_in_as(page: &PageHandle, name: String) {
-    students::set_name(page, name);
+    student_profiles::set_name(page, name);
     if let Some(file) = download(page) {
         page.run_store().notify(NoticeKind::Note, say!("hand-in-saved", file));
     }
 }
 
 fn merge(page: &PageHandle, file: StoredProgress) {
-    students::merge_file(page, file);
+    student_profiles::merge_file(page, file);
     page.show(ScreenRoute::Course);
     page.run_store().notify(NoticeKind::Note, say!("learn-loaded"));
 }
@@ -43,8 +43,8 @@ pub fn draw_new_student(page: &PageHandle) -> Html {
     page_button(page, "new-student", say!("student-new"), "small", |page| {
         let before = page.latest();
         let run_store = page.run_store();
-        if students::switch(page, students::count(page)) {
-            let name = students::display_name(page, before.student);
+        if student_profiles::switch(page, student_profiles::count(page)) {
+            let name = student_profiles::display_name(page, before.student);
             run_store.notify(NoticeKind::Note, say!("student-started", name));
             if let ScreenRoute::Lesson(link) = &before.screen {
                 page.open_link(LessonLink { step: 1, ..link.clone() });
@@ -82,7 +82,7 @@ pub struct HandInFormProps {
 pub fn HandInForm(props: &HandInFormProps) -> Html {
     let page = use_page();
     let other_name = use_state(|| None::<String>);
-    let name = students::given_name(&page, page.student);
+    let name = student_profiles::given_name(&page, page.student);
 
     let question = (*other_name).clone().map(|other| {
         let label = say!("student-rename", other = other.as_str());
@@ -93,8 +93,8 @@ pub fn HandInForm(props: &HandInFormProps) -> Html {
     });
 
     let onsubmit = move |event: SubmitEvent| {
-        let typed = submitted(&event).unwrap_or_default();
-        if students::has_other_name(&page, &typed) {
+        let typed = submitted_value(&event).unwrap_or_default();
+        if student_profiles::has_other_name(&page, &typed) {
             other_name.set(Some(typed));
         } else {
             hand_in_as(&page, typed);
@@ -121,7 +121,7 @@ pub fn StudentWorkControls() -> Html {
     let page = use_page();
     let warning = use_store(store::get(&page)).read().warning();
     let other_file = use_state(|| None::<StoredProgress>);
-    let name = students::display_name(&page, page.student);
+    let name = student_profiles::display_name(&page, page.student);
 
     let question = (*other_file).clone().map(|file| {
         let other = file.student();
@@ -130,7 +130,11 @@ pub fn StudentWorkControls() -> Html {
             page_button(&page, id, label, "small", move |page| load(page, file.clone()))
         };
         let answers = [
-            answer("load-apart", say!("student-open-apart", other = other.as_str()), students::open_as_owner),
+            answer(
+                "load-apart",
+                say!("student-open-apart", other = other.as_str()),
+                student_profiles::open_as_owner,
+            ),
             answer("load-merge", say!("student-merge"), merge),
         ];
         let close = Callback::from(other_file.setter()).reform(|_| None);
@@ -144,24 +148,26 @@ pub fn StudentWorkControls() -> Html {
         let page = loader.clone();
         let other_file = other_file.setter();
         spawn_local(async move {
-            match files::text(&file, RECORD_MAX).await.and_then(|text| StoredProgress::parse(&text)) {
-                Ok(file) if students::is_anothers(&page, &file) => other_file.set(Some(file)),
+            match files::read_text(&file, RECORD_MAX).await.and_then(|text| StoredProgress::parse(&text)) {
+                Ok(file) if student_profiles::is_anothers(&page, &file) => other_file.set(Some(file)),
                 Ok(file) => merge(&page, file),
                 Err(why) => page.warn(why),
             }
         });
     };
 
-    let count = students::count(&page);
+    let count = student_profiles::count(&page);
     let others = (0..count).filter(|student| *student != page.student).map(|student| {
-        let label = say!("student-switch", name = students::display_name(&page, student));
-        page_button(&page, "switch-student", label, "small", move |page| _ = students::switch(page, student))
+        let label = say!("student-switch", name = student_profiles::display_name(&page, student));
+        page_button(&page, "switch-student", label, "small", move |page| {
+            _ = student_profiles::switch(page, student)
+        })
     });
     html! {
         <div class="learn-record">
             if let Some(warning) = warning { <p class="trouble" role="status">{ warning.into_html() }</p> }
             <p>
-                if count > 1 || !students::given_name(&page, page.student).is_empty() { <b>{ say!("student-current", name).into_html() }</b>{ " " } }
+                if count > 1 || !student_profiles::given_name(&page, page.student).is_empty() { <b>{ say!("student-current", name).into_html() }</b>{ " " } }
                 { say!("learn-kept") }
             </p>
             <p class="group">

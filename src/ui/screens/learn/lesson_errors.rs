@@ -1,6 +1,6 @@
 //! The errors in the lesson file that was added last, as `wavetank lesson check` words them.
 
-use super::library::{AddedFile, LessonLibrary};
+use super::custom_lesson_library::{AddLessonFileOutcome, CustomLessonLibrary};
 use super::store;
 use crate::i18n::say;
 use crate::ui::jobs::job_hook::use_job;
@@ -14,12 +14,14 @@ use yew::prelude::*;
 #[component]
 pub fn LessonErrors() -> Html {
     let page = use_page();
-    let added = use_store(page.store::<LessonLibrary>()).read().added.clone();
+    let added = use_store(page.store::<CustomLessonLibrary>()).read().added.clone();
     match added {
-        Some((file, AddedFile::Refused { errors, navigation })) if navigation == page.navigations => {
+        Some((file, AddLessonFileOutcome::Refused { errors, navigation }))
+            if navigation == page.navigations =>
+        {
             draw_errors(&page, &file, &errors, false)
         }
-        Some((file, AddedFile::Parsed(lesson)))
+        Some((file, AddLessonFileOutcome::Parsed(lesson)))
             if store::lesson(&page).is_some_and(|open| open.name() == lesson.name) =>
         {
             html! { <LessonCheck {file} text={lesson.text} /> }
@@ -46,7 +48,7 @@ fn LessonCheck(props: &LessonCheckProps) -> Html {
 }
 
 fn draw_errors(page: &PageHandle, file: &str, errors: &[(usize, String)], opened: bool) -> Html {
-    let library = page.store::<LessonLibrary>();
+    let library = page.store::<CustomLessonLibrary>();
     let onclick = move |_: MouseEvent| library.update(|library| library.added = None);
     html! {
         <section class="panel flaws" role="alert" aria-label={say!("own-flaws").to_string()}>

@@ -1,10 +1,10 @@
 //! The course map's list of experiments in which a rule is off. It shows the next unsolved one, and folds
 //! away the rest.
 
-use super::{load, rule_pairs, store};
+use super::{lesson_loading, rule_pairs, store};
 use crate::i18n::say;
 use crate::ui::browser::hooks::{clone, use_async};
-use crate::ui::panels::rules_panel::{self, RuleRisk};
+use crate::ui::panels::rules_panel::{self, DisabledRuleRisk};
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
@@ -13,13 +13,16 @@ use yew::prelude::*;
 /// solution away.
 async fn experiments() -> Result<Vec<(String, String)>, String> {
     let (singles, pairs) = (rules_panel::fetch_index().await?, rule_pairs::all().await?);
-    let singles = singles.iter().filter_map(|row| Some((row.risk()?, load::LAB, row.recording.as_ref()?)));
-    let pairs = pairs.iter().map(|pair| (RuleRisk::Violation(pair.property), load::PAIR, &pair.recording));
+    let singles =
+        singles.iter().filter_map(|row| Some((row.risk()?, lesson_loading::LAB, row.recording.as_ref()?)));
+    let pairs = pairs
+        .iter()
+        .map(|pair| (DisabledRuleRisk::Violation(pair.property), lesson_loading::PAIR, &pair.recording));
     let all: Vec<_> = singles.chain(pairs).collect();
 
     let mut experiments = Vec::new();
-    for (kind, rules) in [(load::LAB, "single"), (load::PAIR, "pair")] {
-        for risk in RuleRisk::all() {
+    for (kind, rules) in [(lesson_loading::LAB, "single"), (lesson_loading::PAIR, "pair")] {
+        for risk in DisabledRuleRisk::all() {
             for (n, (.., file)) in all.iter().filter(|it| (it.0, it.1) == (risk, kind)).enumerate() {
                 let title = say!("lab-experiment", rules, property = risk.name(), number = n + 1);
                 experiments.push((format!("{kind}{file}"), title.into()));

@@ -2,15 +2,15 @@
 //! demand.
 
 pub mod attempt_tracking;
-pub mod course;
+pub mod course_index;
 mod course_map;
+pub mod custom_lesson_library;
 mod distance_hint;
 mod experiment_plot;
 mod goals;
 mod hand_in;
 mod lesson_errors;
-pub mod library;
-pub mod load;
+pub mod lesson_loading;
 mod missing_rule_lab;
 pub mod open_lesson;
 mod ordering_puzzle;
@@ -23,15 +23,15 @@ mod rule_question;
 mod screen;
 mod source;
 mod step_card;
-pub mod steps;
+pub mod step_navigation;
 pub mod store;
-pub mod students;
+pub mod student_profiles;
 mod toolbox;
-mod user_study;
+mod user_study_comparison;
 
-pub use course::course_title;
+pub use course_index::course_title;
 pub use course_map::{CourseMap, CourseScreen};
+pub use custom_lesson_library::take_file;
 pub use hand_in::HandInForm;
 pub use lesson_errors::LessonErrors;
-pub use library::take_file;
 pub use screen::LessonScreen;

@@ -3,8 +3,8 @@
 use crate::i18n::LocalizedText;
 use crate::learn::custom_lessons::OWN;
 use crate::learn::lesson::{
-    EvidenceRun, Lesson, LessonPresentation, LessonStep, LessonTask, OrderingPuzzle, PredictionQuestion,
-    StepPresentation, StuckReason, TaskAttempt, unversioned,
+    LearnerStuckReason, Lesson, LessonPresentation, LessonStep, LessonTask, OrderingPuzzle,
+    PredictionQuestion, QuizEvidenceRun, StepPresentation, TaskAttempt, unversioned,
 };
 use crate::learn::progress::LessonProgress;
 use crate::raft::Rule;
@@ -20,7 +20,7 @@ pub const QUIZ: &str = "quiz";
 pub const SORT: &str = "sort";
 
 /// The extra data of a laboratory lesson, in which rules are off.
-pub struct LabExperiment {
+pub struct MissingRuleExperiment {
     /// The rules that are off.
     pub rules: Vec<Rule>,
     /// One way to violate the property.
@@ -37,14 +37,14 @@ pub struct LoadedLesson {
     pub lesson: Lesson,
     pub presentation: LessonPresentation,
     /// The name under which progress is stored, if that includes a version.
-    pub versioned: Option<String>,
+    pub versioned_name: Option<String>,
     /// The position in the course. `None` for custom and generated lessons.
-    pub place: Option<CoursePosition>,
-    pub experiment: Option<LabExperiment>,
+    pub course_position: Option<CoursePosition>,
+    pub experiment: Option<MissingRuleExperiment>,
     /// Events to be put in order.
-    pub sorting: Option<Rc<OrderingPuzzle>>,
+    pub ordering_puzzle: Option<Rc<OrderingPuzzle>>,
     /// For each answer to a generated question, the run that confirms or refutes it.
-    pub evidence: Vec<Option<EvidenceRun>>,
+    pub evidence: Vec<Option<QuizEvidenceRun>>,
 }
 
 impl From<Lesson> for LoadedLesson {
@@ -53,10 +53,10 @@ impl From<Lesson> for LoadedLesson {
         LoadedLesson {
             lesson,
             presentation,
-            versioned: None,
-            place: None,
+            versioned_name: None,
+            course_position: None,
             experiment: None,
-            sorting: None,
+            ordering_puzzle: None,
             evidence: Vec::new(),
         }
     }
@@ -78,7 +78,7 @@ pub struct CoursePosition {
 }
 
 /// Follows the learner's run through a step.
-pub struct AttemptTracker {
+pub struct GoalAttemptTracker {
     pub attempt: TaskAttempt,
     /// How many actions the run had at first, and after each move. One button may take several actions.
     pub moves: Vec<usize>,
@@ -88,23 +88,23 @@ pub struct AttemptTracker {
 
 /// The open lesson, with the learner's progress in it.
 #[derive(Clone)]
-pub struct OpenLesson {
+pub struct OpenLessonState {
     /// The `Deref` target. The pointer distinguishes two openings of the same lesson.
-    pub found: Rc<LoadedLesson>,
+    pub loaded: Rc<LoadedLesson>,
     /// The link that opened the lesson.
     pub link: LessonLink,
     /// Changes in every frame, so it is shared, and causes no redraw.
-    pub tracker: Rc<RefCell<Option<AttemptTracker>>>,
+    pub tracker: Rc<RefCell<Option<GoalAttemptTracker>>>,
     /// The part of the state that is saved.
     pub progress: LessonProgress,
-    pub visit: StepVisit,
+    pub step_state: LessonStepState,
     /// The step's task, built on first use because that replays all its solutions.
     task: Rc<OnceCell<Option<Rc<LessonTask>>>>,
 }
 
 /// What has happened since the step was opened. A question is asked anew each time, and only its first answer is stored.
 #[derive(Clone, Default, PartialEq)]
-pub struct StepVisit {
+pub struct LessonStepState {
     pub answer: Option<AnsweredPrediction>,
     /// In a multiple-answer question, a bit for each selected choice.
     pub selected: usize,
@@ -114,7 +114,7 @@ pub struct StepVisit {
     pub shows_solution: bool,
     /// The number of events when the step opened. The caption describes only later events.
     pub since: u64,
-    pub status: AttemptStatus,
+    pub status: GoalAttemptStatus,
     /// Where the learner has put the slider of the step's experiment.
     pub slider_at: Option<String>,
     /// The label of the experiment's trial that is playing.
@@ -131,14 +131,14 @@ pub struct AnsweredPrediction {
 
 /// The state of the learner's attempt at the step's goals.
 #[derive(Clone, Default, PartialEq)]
-pub struct AttemptStatus {
+pub struct GoalAttemptStatus {
     /// Which goals hold now.
     pub holds: Vec<bool>,
     /// Whether all `goal:` conditions have held at once. `kept:` conditions are not considered.
     pub is_met: bool,
     /// Whether the goals were reached with a forbidden rule or tool, or without exploiting the missing rule.
     pub is_disqualified: bool,
-    pub stuck: Option<StuckReason>,
+    pub stuck: Option<LearnerStuckReason>,
     /// Whether any event has happened since the attempt began.
     pub is_begun: bool,
     pub can_undo: bool,
@@ -146,32 +146,34 @@ pub struct AttemptStatus {
     pub moves: u32,
 }
 
-impl Deref for OpenLesson {
+impl Deref for OpenLessonState {
     type Target = LoadedLesson;
 
     fn deref(&self) -> &LoadedLesson {
-        &self.found
+        &self.loaded
     }
 }
 
-impl PartialEq for OpenLesson {
-    fn eq(&self, other: &OpenLesson) -> bool {
-        Rc::ptr_eq(&self.found, &other.found) && self.progress == other.progress && self.visit == other.visit
+impl PartialEq for OpenLessonState {
+    fn eq(&self, other: &OpenLessonState) -> bool {
+        Rc::ptr_eq(&self.loaded, &other.loaded)
+            && self.progress == other.progress
+            && self.step_state == other.step_state
     }
 }
 
-impl OpenLesson {
+impl OpenLessonState {
     /// A lesson that has just been loaded.
     #[must_use]
-    pub fn new(found: LoadedLesson, mut progress: LessonProgress, link: LessonLink) -> OpenLesson {
+    pub fn new(found: LoadedLesson, mut progress: LessonProgress, link: LessonLink) -> OpenLessonState {
         progress.step = progress.step.min(found.lesson.steps.len() - 1);
         let found = Rc::new(found);
-        OpenLesson {
-            found,
+        OpenLessonState {
+            loaded: found,
             link,
             progress,
             tracker: Rc::default(),
-            visit: StepVisit::default(),
+            step_state: LessonStepState::default(),
             task: Rc::default(),
         }
     }
@@ -183,9 +185,9 @@ impl OpenLesson {
     }
 
     /// Moves to a step, by its number from 0, or to the last one.
-    pub fn enter(&mut self, step: usize) {
+    pub fn enter_step(&mut self, step: usize) {
         self.progress.step = step.min(self.lesson.steps.len() - 1);
-        self.visit = StepVisit::default();
+        self.step_state = LessonStepState::default();
         self.task = Rc::default();
         self.tracker = Rc::default();
     }
@@ -224,7 +226,7 @@ impl OpenLesson {
         if self.step_presentation().kept[goal] {
             self.is_reached(goal)
         } else {
-            self.visit.status.holds.get(goal) == Some(&true)
+            self.step_state.status.holds.get(goal) == Some(&true)
         }
     }
 
@@ -232,7 +234,7 @@ impl OpenLesson {
     #[must_use]
     pub fn is_solved(&self) -> bool {
         let is_met = |(goal, kept): (usize, &bool)| {
-            if *kept { self.is_reached(goal) } else { self.visit.status.is_met }
+            if *kept { self.is_reached(goal) } else { self.step_state.status.is_met }
         };
         self.step_presentation().kept.iter().enumerate().all(is_met)
     }
@@ -247,9 +249,9 @@ impl OpenLesson {
     #[must_use]
     pub fn is_learners_turn(&self) -> bool {
         // `kept:` goals may be from an earlier attempt, so they alone do not end the turn.
-        let is_over = self.is_solved() && (self.visit.status.is_met || self.step().goals.is_empty());
+        let is_over = self.is_solved() && (self.step_state.status.is_met || self.step().goals.is_empty());
         !self.presentation.is_format_2
-            || self.pending_question().is_none() && !is_over && !self.visit.shows_solution
+            || self.pending_question().is_none() && !is_over && !self.step_state.shows_solution
     }
 
     /// Whether the lesson is complete. Skipping its goals does not complete it.
@@ -272,13 +274,13 @@ impl OpenLesson {
     pub fn has_hint(&self) -> bool {
         let searchable =
             self.step().searchable || self.is_challenge() && self.lesson.par.is_some_and(|par| par.proven);
-        self.visit.hints < self.step().hints.len() || searchable && !self.visit.shows_solution
+        self.step_state.hints < self.step().hints.len() || searchable && !self.step_state.shows_solution
     }
 
     /// The run that confirms or refutes the learner's answer.
     #[must_use]
-    pub fn evidence(&self) -> Option<&EvidenceRun> {
-        let answered = self.visit.answer.map(|answer| answer.chosen.unwrap_or(answer.right));
+    pub fn evidence(&self) -> Option<&QuizEvidenceRun> {
+        let answered = self.step_state.answer.map(|answer| answer.chosen.unwrap_or(answer.right));
         self.evidence.get(answered?)?.as_ref()
     }
 
@@ -298,12 +300,12 @@ impl OpenLesson {
     #[must_use]
     pub fn has_solution(&self) -> bool {
         let step = self.step();
-        (!step.solutions.is_empty() || self.experiment.is_some()) && self.visit.hints >= step.hints.len()
+        (!step.solutions.is_empty() || self.experiment.is_some()) && self.step_state.hints >= step.hints.len()
     }
 
     /// Returns the step's question until it is answered. The rest of the step waits for that.
     #[must_use]
     pub fn pending_question(&self) -> Option<&PredictionQuestion> {
-        self.step().question.as_ref().filter(|_| self.visit.answer.is_none())
+        self.step().question.as_ref().filter(|_| self.step_state.answer.is_none())
     }
 }

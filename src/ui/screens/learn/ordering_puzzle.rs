@@ -3,7 +3,7 @@
 
 use super::{playback, store};
 use crate::i18n::{LocalizedText, say};
-use crate::learn::lesson::{OrderVerdict, OrderingPuzzle};
+use crate::learn::lesson::{OrderingPuzzle, OrderingPuzzleVerdict};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::state::hooks::use_page;
@@ -13,26 +13,26 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct EventSorterProps {
+pub struct OrderingPuzzleListProps {
     pub sorting: Rc<OrderingPuzzle>,
 }
 
 /// The learner's current order, and the verdict on it.
 #[derive(Clone, Default)]
-struct EventOrder {
+struct OrderingPuzzleState {
     lines: Vec<usize>,
-    out: Vec<usize>,
+    left_out: Vec<usize>,
     /// The event that was moved last, and the button that did it.
     moved: Option<(usize, &'static str)>,
-    judged: Option<(OrderVerdict, LocalizedText)>,
+    verdict: Option<(OrderingPuzzleVerdict, LocalizedText)>,
     /// The number of checks so far. Only the first counts towards the score.
     checks: u32,
 }
 
-impl EventOrder {
+impl OrderingPuzzleState {
     /// Returns a changed copy, without the outdated verdict.
-    fn change(&self, change: impl FnOnce(&mut EventOrder)) -> EventOrder {
-        let mut order = EventOrder { judged: None, moved: None, ..self.clone() };
+    fn change(&self, change: impl FnOnce(&mut OrderingPuzzleState)) -> OrderingPuzzleState {
+        let mut order = OrderingPuzzleState { verdict: None, moved: None, ..self.clone() };
         change(&mut order);
         order
     }
@@ -40,10 +40,12 @@ impl EventOrder {
 
 /// The reorderable list of events, and the verdict.
 #[component]
-pub fn EventSorter(EventSorterProps { sorting }: &EventSorterProps) -> Html {
+pub fn OrderingPuzzleList(OrderingPuzzleListProps { sorting }: &OrderingPuzzleListProps) -> Html {
     let page = use_page();
-    let order =
-        use_state(|| EventOrder { lines: (0..sorting.events.len()).collect(), ..EventOrder::default() });
+    let order = use_state(|| OrderingPuzzleState {
+        lines: (0..sorting.events.len()).collect(),
+        ..OrderingPuzzleState::default()
+    });
 
     // Keep the focus on the line that was moved.
     use_effect_with((order.moved, order.lines.clone()), |(moved, _)| {
@@ -61,7 +63,7 @@ pub fn EventSorter(EventSorterProps { sorting }: &EventSorterProps) -> Html {
                  mark: &'static str,
                  label: LocalizedText,
                  idle: bool,
-                 change: Rc<dyn Fn(&mut EventOrder)>| {
+                 change: Rc<dyn Fn(&mut OrderingPuzzleState)>| {
         let order = order.clone();
         let onclick = move |_: MouseEvent| {
             if !idle {
@@ -73,15 +75,15 @@ pub fn EventSorter(EventSorterProps { sorting }: &EventSorterProps) -> Html {
 
     let last = order.lines.len().saturating_sub(1);
     let line = |(at, &event): (usize, &usize)| {
-        let swap = move |way: &'static str, other: usize| -> Rc<dyn Fn(&mut EventOrder)> {
-            Rc::new(move |order: &mut EventOrder| {
+        let swap = move |way: &'static str, other: usize| -> Rc<dyn Fn(&mut OrderingPuzzleState)> {
+            Rc::new(move |order: &mut OrderingPuzzleState| {
                 order.lines.swap(at, other);
                 order.moved = Some((event, way));
             })
         };
-        let leave = Rc::new(move |order: &mut EventOrder| {
+        let leave = Rc::new(move |order: &mut OrderingPuzzleState| {
             order.lines.remove(at);
-            order.out.push(event);
+            order.left_out.push(event);
         });
         html! {
             <li key={event} data-event={event.to_string()}>
@@ -93,8 +95,8 @@ pub fn EventSorter(EventSorterProps { sorting }: &EventSorterProps) -> Html {
         }
     };
     let left = |&event: &usize| {
-        let back = Rc::new(move |order: &mut EventOrder| {
-            order.out.retain(|other| *other != event);
+        let back = Rc::new(move |order: &mut OrderingPuzzleState| {
+            order.left_out.retain(|other| *other != event);
             order.lines.push(event);
         });
         html! { <li key={event}><s>{ text(event) }</s>{ " " }{ mover("back", "↩", say!("sort-back"), false, back) }</li> }
@@ -104,24 +106,24 @@ pub fn EventSorter(EventSorterProps { sorting }: &EventSorterProps) -> Html {
         let (verdict, _) = sorting.judge(&order.lines);
         let message = sorting.said(&verdict, &order.lines);
         if order.checks == 0 {
-            store::count_answer(&page, verdict == OrderVerdict::Right);
+            store::count_answer(&page, verdict == OrderingPuzzleVerdict::Right);
         }
-        order.set(EventOrder {
-            judged: Some((verdict, message)),
+        order.set(OrderingPuzzleState {
+            verdict: Some((verdict, message)),
             checks: order.checks + 1,
             ..(*order).clone()
         });
     });
     let help = clone!([order, odd = sorting.odd], move || {
         order.set(order.change(|order| {
-            let back = std::mem::replace(&mut order.out, vec![odd]);
+            let back = std::mem::replace(&mut order.left_out, vec![odd]);
             order.lines.retain(|event| *event != odd);
             order.lines.extend(back.into_iter().filter(|event| *event != odd));
         }));
     });
 
-    let verdict = |(verdict, message): &(OrderVerdict, LocalizedText)| {
-        let right = *verdict == OrderVerdict::Right;
+    let verdict = |(verdict, message): &(OrderingPuzzleVerdict, LocalizedText)| {
+        let right = *verdict == OrderingPuzzleVerdict::Right;
         let watch =
             clone!([page, sorting, order], move || playback::show_order(&page, &sorting, &order.lines));
         html! {
@@ -137,9 +139,9 @@ pub fn EventSorter(EventSorterProps { sorting }: &EventSorterProps) -> Html {
     html! {
         <div class="sorting">
             <ol>{ for order.lines.iter().enumerate().map(line) }</ol>
-            if !order.out.is_empty() {
+            if !order.left_out.is_empty() {
                 <p>{ say!("sort-left-out").into_html() }</p>
-                <ul class="plain">{ for order.out.iter().map(left) }</ul>
+                <ul class="plain">{ for order.left_out.iter().map(left) }</ul>
             }
             <p class="unseen" role="status">
                 if let Some((at, event)) = moved { { say!("sort-moved", line = at + 1, lines = order.lines.len(), event = sorting.events[event].text.clone()) } }
@@ -148,7 +150,7 @@ pub fn EventSorter(EventSorterProps { sorting }: &EventSorterProps) -> Html {
                 { button("sort-check", say!("sort-check"), "small primary", check) }{ " " }
                 { button("sort-help", say!("sort-help"), "small", help) }
             </p>
-            <div role="status">{ for order.judged.iter().map(verdict) }</div>
+            <div role="status">{ for order.verdict.iter().map(verdict) }</div>
         </div>
     }
 }

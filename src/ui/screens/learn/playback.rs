@@ -1,10 +1,10 @@
 //! Plays a lesson's own runs in the cluster view: predicted events, `play` blocks and solutions.
 
-use super::open_lesson::{AnsweredPrediction, OpenLesson};
-use super::source::{self, PredictionOutcome, RunClip};
+use super::open_lesson::{AnsweredPrediction, OpenLessonState};
+use super::source::{self, PlaybackClip, PredictionOutcome};
 use super::{attempt_tracking, store};
 use crate::i18n::{LocalizedText, say};
-use crate::learn::lesson::{EvidenceRun, LessonError, OrderingPuzzle};
+use crate::learn::lesson::{LessonError, OrderingPuzzle, QuizEvidenceRun};
 use crate::learn::progress::RecordedAnswer;
 use crate::raft::Rules;
 use crate::timeline::RecordingError;
@@ -22,14 +22,15 @@ pub fn shows_prediction(run_store: &RunStore) -> bool {
 }
 
 /// Records the learner's answer, if any, and plays the predicted event.
-pub fn answer(page: &PageHandle, chosen: Option<usize>) {
+pub fn submit_answer(page: &PageHandle, chosen: Option<usize>) {
     let run_store = &page.run_store();
     let Some(open) = store::lesson(page) else { return };
     let Some(question) = open.pending_question() else { return };
-    let PredictionOutcome { right, clip, handover } = match source::outcome(run_store, &open) {
-        Ok(outcome) => outcome,
-        Err(error) => return report_lesson_error(run_store, &error),
-    };
+    let PredictionOutcome { right, clip, attempt_start: handover } =
+        match source::prediction_outcome(run_store, &open) {
+            Ok(outcome) => outcome,
+            Err(error) => return report_lesson_error(run_store, &error),
+        };
     let Some(right) = right else {
         return run_store.notify(NoticeKind::Error, say!("learn-undecided"));
     };
@@ -47,20 +48,20 @@ pub fn answer(page: &PageHandle, chosen: Option<usize>) {
         open.progress
             .answers
             .extend(chosen.filter(|_| is_first).map(|chosen| (step, RecordedAnswer { chosen, right })));
-        open.visit.answer = Some(AnsweredPrediction { chosen, right });
+        open.step_state.answer = Some(AnsweredPrediction { chosen, right });
     });
     attempt_tracking::begin(page, handover);
 }
 
 /// Shows the right answer without recording one.
-pub fn reveal(page: &PageHandle) {
-    answer(page, None);
+pub fn reveal_answer(page: &PageHandle) {
+    submit_answer(page, None);
 }
 
 /// Shows the run that confirms or refutes the answer.
 pub fn show_evidence(page: &PageHandle) {
     let run_store = &page.run_store();
-    if let Some(EvidenceRun { title, run, from }) =
+    if let Some(QuizEvidenceRun { title, run, from }) =
         store::lesson(page).and_then(|open| open.evidence().cloned())
     {
         play(run_store, run_store.present_from(run, title.to_string(), from));
@@ -74,23 +75,23 @@ pub fn report_lesson_error(run_store: &RunStore, error: &LessonError) {
 
 /// Plays the run for the learner's order of events.
 pub fn show_order(page: &PageHandle, sorting: &OrderingPuzzle, order: &[usize]) {
-    show(&page.run_store(), source::replay(sorting, order), &say!("learn-happens"));
+    show(&page.run_store(), source::replay_event_order(sorting, order), &say!("learn-happens"));
 }
 
 /// Plays a predicted event or a `play` block.
-pub fn play_clip(run_store: &RunStore, clip: RunClip) {
+pub fn play_clip(run_store: &RunStore, clip: PlaybackClip) {
     show(run_store, Ok(clip), &say!("learn-happens"));
 }
 
 /// Plays the block `play` of the open step.
-pub fn play_step(run_store: &RunStore, open: &OpenLesson) {
+pub fn play_step(run_store: &RunStore, open: &OpenLessonState) {
     if let Some(script) = open.step().solutions.first() {
         show(run_store, source::solution(open, script), &say!("learn-happens"));
     }
 }
 
 /// Shows the first solution, from the beginning of the step.
-pub fn demonstrate(page: &PageHandle) {
+pub fn play_solution(page: &PageHandle) {
     let run_store = &page.run_store();
     let Some(open) = store::lesson(page) else { return };
     let title = say!("learn-solution");
@@ -105,15 +106,16 @@ pub fn demonstrate(page: &PageHandle) {
     }
 
     store::update_lesson(page, |open| {
-        (open.visit.shows_solution, open.visit.slider_at, open.visit.watched) = (true, None, None);
+        (open.step_state.shows_solution, open.step_state.slider_at, open.step_state.watched) =
+            (true, None, None);
         open.progress.looked |= open.is_challenge();
         attempt_tracking::offer_tools(run_store, open);
     });
 }
 
-fn show(run_store: &RunStore, clip: Result<RunClip, LessonError>, title: &LocalizedText) {
+fn show(run_store: &RunStore, clip: Result<PlaybackClip, LessonError>, title: &LocalizedText) {
     match clip {
-        Ok(RunClip { recording, from, lasts_us }) => {
+        Ok(PlaybackClip { recording, from, lasts_us }) => {
             play(run_store, run_store.present_from(recording, title.to_string(), from));
             run_store.set_walkthrough_speed_min(lasts_us as f64 / 1e6 / SHOWN_S);
         }
@@ -133,7 +135,7 @@ fn play(run_store: &RunStore, presented: Result<(), RecordingError>) {
 }
 
 /// Replays the learner's run with the missing rules on, up to the first step that they refuse.
-pub fn repair(page: &PageHandle) {
+pub fn replay_with_rules_on(page: &PageHandle) {
     let run_store = &page.run_store();
     let Some(open) = store::lesson(page) else { return };
     let Some(experiment) = &open.experiment else { return };

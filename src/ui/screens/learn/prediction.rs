@@ -1,30 +1,30 @@
 //! A step's question. Its answers stay in their places, and are marked once the predicted event has happened.
 
 use super::hand_in::draw_new_student;
-use super::open_lesson::{AnsweredPrediction, OpenLesson};
-use super::prose::{draw_text, plain};
-use super::rule_question::RuleQuestion;
+use super::open_lesson::{AnsweredPrediction, OpenLessonState};
+use super::prose::{draw_text, to_plain_text};
+use super::rule_question::DecidingRuleQuiz;
 use super::{playback, store};
 use crate::i18n::say;
 use crate::learn::lesson::{AnswerChoice, AnswerKind, NUMBER_MAX, PredictionQuestion};
 use crate::ui::browser::scrolling::ScrollIntoView;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::widgets::button::page_button;
-use crate::ui::widgets::fields::submitted;
+use crate::ui::widgets::fields::submitted_value;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 /// The question, its answers, and afterwards the explanation. `watching` is whether the predicted event is still being shown.
 pub fn draw_prediction(
     page: &PageHandle,
-    open: &OpenLesson,
+    open: &OpenLessonState,
     question: &PredictionQuestion,
     watching: bool,
 ) -> Html {
-    let answer = open.visit.answer;
+    let answer = open.step_state.answer;
     let (kind, is_hidden) = (&open.step_presentation().answer_kind, open.presentation.is_assignment);
     let (judged, is_several) = (answer.filter(|_| !watching && !is_hidden), *kind == AnswerKind::Several);
-    let chosen = answer.map_or(Some(open.visit.selected).filter(|_| is_several), |answer| answer.chosen);
+    let chosen = answer.map_or(Some(open.step_state.selected).filter(|_| is_several), |answer| answer.chosen);
 
     let choice = |(n, choice): (usize, &AnswerChoice)| {
         let is_chosen = chosen.is_some_and(|chosen| kind.has(chosen, n));
@@ -33,8 +33,8 @@ pub fn draw_prediction(
         let (idle, page) = (answer.is_some(), page.clone());
         let onclick = move |_: MouseEvent| match (idle, is_several) {
             (true, _) => {}
-            (_, true) => store::update_lesson(&page, |open| open.visit.selected ^= 1 << n),
-            _ => playback::answer(&page, Some(n)),
+            (_, true) => store::update_lesson(&page, |open| open.step_state.selected ^= 1 << n),
+            _ => playback::submit_answer(&page, Some(n)),
         };
         let class = classes!(
             "choice",
@@ -46,7 +46,7 @@ pub fn draw_prediction(
             <li key={n}>
                 <button type="button" {class} data-choice={(n + 1).to_string()} aria-disabled={idle.to_string()} aria-pressed={is_several.then(|| is_chosen.to_string())} {onclick}>
                     if is_right || is_wrong { <span class="unseen">{ say!("learn-choice-state", right = is_right) }{ " " }</span> }
-                    { plain(&choice.text) }
+                    { to_plain_text(&choice.text) }
                 </button>
             </li>
         }
@@ -67,20 +67,22 @@ pub fn draw_prediction(
                 }
             </div>
             if let Some(rule) = question.rule().filter(|_| judged.is_some() && open.presentation.asks_rule) {
-                <RuleQuestion {rule} />
+                <DecidingRuleQuiz {rule} />
             }
         </div>
     }
 }
 
 /// Draws the submit button for a numeric or multiple-answer question, and the number's input field.
-fn draw_form(page: &PageHandle, open: &OpenLesson) -> Html {
-    let (page, selected, is_over) = (page.clone(), open.visit.selected, open.visit.answer.is_some());
+fn draw_form(page: &PageHandle, open: &OpenLessonState) -> Html {
+    let (page, selected, is_over) =
+        (page.clone(), open.step_state.selected, open.step_state.answer.is_some());
     let is_number = matches!(open.step_presentation().answer_kind, AnswerKind::Number(_));
     let onsubmit = move |event: SubmitEvent| {
         // The browser has checked that a typed number is whole and in range.
-        let typed = submitted(&event).map(|text| text.trim().parse::<f64>().unwrap_or_default() as usize);
-        playback::answer(&page, Some(typed.unwrap_or(selected)));
+        let typed =
+            submitted_value(&event).map(|text| text.trim().parse::<f64>().unwrap_or_default() as usize);
+        playback::submit_answer(&page, Some(typed.unwrap_or(selected)));
     };
     html! {
         <form class="answer-form" {onsubmit}>
@@ -95,10 +97,10 @@ fn draw_form(page: &PageHandle, open: &OpenLesson) -> Html {
 }
 
 /// Draws the confirmation that an assignment shows instead of a verdict. Only the first answer is stored.
-fn draw_recorded(page: &PageHandle, open: &OpenLesson) -> Html {
+fn draw_recorded(page: &PageHandle, open: &OpenLessonState) -> Html {
     let stored = open.progress.answers.iter().find(|(step, _)| *step == open.progress.step);
     let is_stored =
-        stored.map(|(_, answer)| answer.chosen) == open.visit.answer.and_then(|answer| answer.chosen);
+        stored.map(|(_, answer)| answer.chosen) == open.step_state.answer.and_then(|answer| answer.chosen);
     html! {
         if stored.is_some() {
             { say!("learn-recorded", first = is_stored) }
@@ -109,7 +111,7 @@ fn draw_recorded(page: &PageHandle, open: &OpenLesson) -> Html {
 
 fn draw_explanation(
     page: &PageHandle,
-    open: &OpenLesson,
+    open: &OpenLessonState,
     question: &PredictionQuestion,
     answer: AnsweredPrediction,
 ) -> Html {
@@ -134,7 +136,7 @@ fn draw_explanation(
     }
 }
 
-fn draw_evidence_button(page: &PageHandle, open: &OpenLesson) -> Option<Html> {
+fn draw_evidence_button(page: &PageHandle, open: &OpenLessonState) -> Option<Html> {
     open.evidence()
         .map(|_| page_button(page, "lesson-evidence", say!("learn-evidence"), "", playback::show_evidence))
 }

@@ -1,8 +1,8 @@
 //! The print layout of the open lesson: all steps with their clusters, and the answers on a separate page.
 
-use super::open_lesson::{LoadedLesson, OpenLesson};
-use super::prose::{paragraphs, plain};
-use super::source::{self, PrintedStep};
+use super::open_lesson::{LoadedLesson, OpenLessonState};
+use super::prose::{paragraphs, to_plain_text};
+use super::source::{self, PrintableLessonStep};
 use super::store;
 use crate::i18n::say;
 use crate::learn::lesson::{AnswerKind, LessonStep, Paragraph};
@@ -17,22 +17,22 @@ pub fn LessonPrintout() -> Html {
     let page = use_page();
     let open = use_store(store::get(&page)).read().lesson.clone();
     let sheets =
-        use_memo(open.as_ref().map(|open| Rc::as_ptr(&open.found)), |_| open.as_ref().map(draw_pages));
+        use_memo(open.as_ref().map(|open| Rc::as_ptr(&open.loaded)), |_| open.as_ref().map(draw_pages));
     sheets.as_ref().clone().unwrap_or_default()
 }
 
-fn draw_pages(open: &OpenLesson) -> Html {
-    let LoadedLesson { lesson, presentation, .. } = &*open.found;
-    let steps: Vec<_> = lesson.steps.iter().zip(source::printed(lesson, presentation)).collect();
-    let answer = |(at, (step, printed)): (usize, &(&LessonStep, PrintedStep))| {
+fn draw_pages(open: &OpenLessonState) -> Html {
+    let LoadedLesson { lesson, presentation, .. } = &*open.loaded;
+    let steps: Vec<_> = lesson.steps.iter().zip(source::printable_steps(lesson, presentation)).collect();
+    let answer = |(at, (step, printed)): (usize, &(&LessonStep, PrintableLessonStep))| {
         let question = step.question.as_ref()?;
         let (right, kind) =
             (printed.right.filter(|_| !presentation.is_assignment)?, &presentation.steps[at].answer_kind);
         let chosen = question.choices.iter().enumerate().filter(|(choice, _)| kind.has(right, *choice));
-        let chosen: Vec<String> = chosen.map(|(_, choice)| plain(&choice.text)).collect();
+        let chosen: Vec<String> = chosen.map(|(_, choice)| to_plain_text(&choice.text)).collect();
         let right = if chosen.is_empty() { kind.text(right) } else { chosen.join(" · ") };
         Some(
-            html! { <li value={(at + 1).to_string()}><b>{ right }</b>{ " " }{ plain(&question.because) }</li> },
+            html! { <li value={(at + 1).to_string()}><b>{ right }</b>{ " " }{ to_plain_text(&question.because) }</li> },
         )
     };
     let answers: Vec<Html> = steps.iter().enumerate().filter_map(answer).collect();
@@ -46,21 +46,21 @@ fn draw_pages(open: &OpenLesson) -> Html {
     }
 }
 
-fn draw_step(open: &OpenLesson, at: usize, printed: &PrintedStep) -> Html {
+fn draw_step(open: &OpenLessonState, at: usize, printed: &PrintableLessonStep) -> Html {
     let step = &open.lesson.steps[at];
     let is_several = open.presentation.steps[at].answer_kind == AnswerKind::Several;
     let has_cluster = open.presentation.steps[at].measure.is_none();
     let items = |texts: Vec<&Paragraph>| {
-        texts.into_iter().map(|text| html! { <li>{ plain(text) }</li> }).collect::<Html>()
+        texts.into_iter().map(|text| html! { <li>{ to_plain_text(text) }</li> }).collect::<Html>()
     };
     html! {
         <li>
-            { paragraphs(open, at, |text| plain(text).into()) }
+            { paragraphs(open, at, |text| to_plain_text(text).into()) }
             <table>{ for printed.servers.iter().filter(|_| has_cluster).map(|(server, terms)| html! {
                 <tr><th>{ server }</th>{ for terms.iter().map(|term| html! { <td>{ term }</td> }) }</tr>
             }) }</table>
             if let Some(question) = &step.question {
-                <p><b>{ plain(&question.text) }</b>if is_several { { " " }{ say!("learn-select-all").into_html() } }</p>
+                <p><b>{ to_plain_text(&question.text) }</b>if is_several { { " " }{ say!("learn-select-all").into_html() } }</p>
                 <ul>{ items(open.presentation.steps[at].order.iter().map(|&n| &question.choices[n].text).collect()) }</ul>
             }
             if !step.goals.is_empty() {

@@ -1,15 +1,15 @@
 //! Renders a lesson's text, with its references to servers, entries and rules. The text is never treated as
 //! HTML.
 
-use super::open_lesson::{OpenLesson, is_address};
+use super::open_lesson::{OpenLessonState, is_address};
 use super::source;
 use crate::i18n::say;
-use crate::learn::lesson::{InlineSpan, Paragraph, ReferenceTarget};
+use crate::learn::lesson::{InlineReferenceTarget, InlineSpan, Paragraph};
 use crate::ui::browser::fetch;
 use crate::ui::labels::term_class;
 use crate::ui::panels::figure2;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
-use crate::ui::state::page_state::PageLayout;
+use crate::ui::state::page_state::PageDisplayMode;
 use yew::prelude::*;
 
 /// Draws a paragraph's spans.
@@ -19,19 +19,21 @@ pub fn draw_text(text: &Paragraph) -> Html {
         InlineSpan::Strong(words) => html! { <strong>{ words }</strong> },
         InlineSpan::Code(lines) if lines.contains('\n') => html! { <code class="lines">{ lines }</code> },
         InlineSpan::Code(words) => html! { <code>{ words }</code> },
-        InlineSpan::Thing(words, thing) => html! { <InlineReference words={words.clone()} thing={*thing} /> },
+        InlineSpan::Thing(words, thing) => {
+            html! { <HoverHighlightText words={words.clone()} thing={*thing} /> }
+        }
     };
     html! { <>{ for text.iter().map(span) }</> }
 }
 
 /// Draws a step's paragraphs and images. A lesson that has no URL shows alternative texts instead of images.
-pub fn paragraphs(open: &OpenLesson, step: usize, words: fn(&Paragraph) -> Html) -> Html {
+pub fn paragraphs(open: &OpenLessonState, step: usize, words: fn(&Paragraph) -> Html) -> Html {
     let paragraph = |(at, text): (usize, &Paragraph)| {
         let picture = open.presentation.steps[step].pictures.iter().find(|picture| picture.paragraph == at);
         match picture.filter(|_| is_address(open.name())) {
             Some(picture) => {
                 let folder = open.name().trim_end_matches(|letter| letter != '/');
-                html! { <img class="lesson-picture" src={fetch::escape_path(folder) + &picture.address} alt={plain(text)} /> }
+                html! { <img class="lesson-picture" src={fetch::escape_path(folder) + &picture.address} alt={to_plain_text(text)} /> }
             }
             None => html! { <p>{ words(text) }</p> },
         }
@@ -40,7 +42,7 @@ pub fn paragraphs(open: &OpenLesson, step: usize, words: fn(&Paragraph) -> Html)
 }
 
 /// Returns a paragraph as plain text.
-pub fn plain(text: &Paragraph) -> String {
+pub fn to_plain_text(text: &Paragraph) -> String {
     let words = |span: &InlineSpan| match span {
         InlineSpan::Plain(words)
         | InlineSpan::Strong(words)
@@ -61,26 +63,28 @@ fn with_links(words: &str) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct InlineReferenceProps {
+struct HoverHighlightTextProps {
     words: String,
-    thing: ReferenceTarget,
+    thing: InlineReferenceTarget,
 }
 
 /// Text that highlights its target on hover. An entry has its term's colour, and a rule links to Figure 2.
 #[component]
-fn InlineReference(props: &InlineReferenceProps) -> Html {
+fn HoverHighlightText(props: &HoverHighlightTextProps) -> Html {
     let (run_store, page, thing) = (use_run_store(), use_page(), props.thing);
     let term = use_view_of(run_store.clone(), thing, |run_store, thing| source::term_of(run_store, *thing));
     let (server, lights) = match thing {
-        ReferenceTarget::Server(id) => (Some(id), None),
-        ReferenceTarget::Entry(id, index) => {
+        InlineReferenceTarget::Server(id) => (Some(id), None),
+        InlineReferenceTarget::Entry(id, index) => {
             (Some(id), Some(format!("[data-log={id}] [data-index='{index}']")))
         }
-        ReferenceTarget::Link(from, to) => {
+        InlineReferenceTarget::Link(from, to) => {
             (None, Some(format!("[data-link={}-{}]", from.min(to), from.max(to))))
         }
-        ReferenceTarget::Rule(_) if page.layout != PageLayout::Workbench => return html! { { &props.words } },
-        ReferenceTarget::Rule(rule) => {
+        InlineReferenceTarget::Rule(_) if page.layout != PageDisplayMode::Workbench => {
+            return html! { { &props.words } };
+        }
+        InlineReferenceTarget::Rule(rule) => {
             let onclick = move |_: MouseEvent| figure2::open_rule_dialog(&page, rule);
             return html! { <button type="button" class="text-button" {onclick} title={say!("learn-select-rule").to_string()}>{ &props.words }</button> };
         }

@@ -7,14 +7,14 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct RuleQuestionProps {
+pub struct DecidingRuleQuizProps {
     /// The rule that decided.
     pub rule: Rule,
 }
 
 /// A collapsed list of rules, from which the learner picks the deciding one.
 #[component]
-pub fn RuleQuestion(props: &RuleQuestionProps) -> Html {
+pub fn DecidingRuleQuiz(props: &DecidingRuleQuizProps) -> Html {
     let chosen = use_state(|| None::<Rule>);
     let Some((part, lines)) = part_of(props.rule) else { return html! {} };
     let line = |&rule: &Rule| {

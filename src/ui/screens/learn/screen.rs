@@ -1,14 +1,14 @@
 //! The lesson screen: the step's card beside the cluster or plot.
 
 use super::experiment_plot::LessonPlot;
-use super::open_lesson::OpenLesson;
+use super::open_lesson::OpenLessonState;
 use super::printout::LessonPrintout;
 use super::step_card::StepCard;
 use super::{attempt_tracking, playback, source, store};
 use crate::ui::commands::{self, CommandTargetKind};
 use crate::ui::panels::caption::CaptionPanel;
-use crate::ui::picture::cluster_and_logs::ClusterPicture;
-use crate::ui::picture::lesson_layers::LessonLayers;
+use crate::ui::picture::cluster_and_logs::ClusterAndLogs;
+use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::state::hooks::{use_page, use_store, use_view};
 use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::widgets::notices::Notices;
@@ -16,26 +16,29 @@ use std::rc::Rc;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-fn has_layer(open: &OpenLesson, layer: &str) -> bool {
+fn has_layer(open: &OpenLessonState, layer: &str) -> bool {
     open.step_presentation().layers.as_ref().is_none_or(|layers| layers.contains(&layer))
 }
 
-fn choose_layers(open: &OpenLesson, columns: u64) -> LessonLayers {
+fn choose_layers(open: &OpenLessonState, columns: u64) -> LessonDisplaySettings {
     let is_for_messages = |tool: &String| {
-        commands::named(tool).is_some_and(|act| act.target_kind == CommandTargetKind::Message)
+        commands::find_by_name(tool).is_some_and(|act| act.target_kind == CommandTargetKind::Message)
     };
     let arrangements = [("ring", ServerArrangement::Ring), ("rows", ServerArrangement::Rows)];
     let named = arrangements
         .into_iter()
         .find(|(name, _)| open.step_presentation().layers.is_some() && has_layer(open, name));
-    LessonLayers {
+    LessonDisplaySettings {
         arrangement: named.map(|(_, arrangement)| arrangement),
-        hidden: LessonLayers::OPTIONAL.into_iter().filter(|layer| !has_layer(open, layer.name())).collect(),
-        cells: open.step_presentation().cells.clone(),
+        hidden: LessonDisplaySettings::OPTIONAL
+            .into_iter()
+            .filter(|layer| !has_layer(open, layer.name()))
+            .collect(),
+        highlighted_entries: open.step_presentation().cells.clone(),
         values: open.step_presentation().values.clone(),
         offers_messages: !open.is_quiz()
             && open.step_presentation().tools.as_ref().is_none_or(|tools| tools.iter().any(is_for_messages)),
-        since: open.visit.since,
+        since: open.step_state.since,
         columns,
     }
 }
@@ -46,25 +49,27 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
     let page = use_page();
     let open = use_store(store::get(&page)).read().lesson.clone();
     let followed = page.clone();
-    use_memo((), |()| page.lesson_run_store().subscribe(move || attempt_tracking::follow(&followed)));
+    use_memo((), |()| {
+        page.lesson_run_store().subscribe(move || attempt_tracking::check_new_events(&followed))
+    });
 
     // A solution has captions of its own.
     let has_captions =
         *use_view(|run_store| run_store.walkthrough().is_some() && !playback::shows_prediction(run_store));
-    let step = open.as_ref().map(|open| (Rc::as_ptr(&open.found), open.progress.step));
+    let step = open.as_ref().map(|open| (Rc::as_ptr(&open.loaded), open.progress.step));
     let columns = *use_memo(step, |_| open.as_ref().and_then(source::predict_last_index).unwrap_or(0));
 
     let Some(open) = open else { return Html::default() };
     let has_plot = open.step_presentation().measure.is_some();
-    let has_cluster = !has_plot || open.visit.watched.is_some();
+    let has_cluster = !has_plot || open.step_state.watched.is_some();
     html! {
         <>
             <main class={classes!("layout", page.layout.class())} id="main">
                 <StepCard />
                 <div class="explore">
                     <div class="plot-slot">if has_plot { <LessonPlot /> }</div>
-                    if has_cluster { <div class="scene"><ClusterPicture detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns))} /></div> }
-                    if has_cluster && has_layer(&open, "captions") { <CaptionPanel since={(!has_captions).then_some(open.visit.since)} explains=false /> }
+                    if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns))} /></div> }
+                    if has_cluster && has_layer(&open, "captions") { <CaptionPanel since={(!has_captions).then_some(open.step_state.since)} explains=false /> }
                     <Notices />
                 </div>
                 { props.children.clone() }

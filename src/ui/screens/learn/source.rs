@@ -1,11 +1,11 @@
 //! Reads what the lesson screen needs from the learner's run, and from runs that it simulates in the
 //! background.
 
-use super::open_lesson::OpenLesson;
+use super::open_lesson::OpenLessonState;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::{
-    Lesson, LessonControl, LessonError, LessonPresentation, LessonScript, LessonStep, LessonTask,
-    OrderingPuzzle, ReferenceTarget, StuckReason, TaskAttempt,
+    InlineReferenceTarget, LearnerStuckReason, Lesson, LessonButtonOrSlider, LessonError, LessonPresentation,
+    LessonScript, LessonStep, LessonTask, OrderingPuzzle, TaskAttempt,
 };
 use crate::raft::{Index, Term};
 use crate::sim::{Action, Server, World};
@@ -23,7 +23,7 @@ pub struct AttemptStart {
 }
 
 impl AttemptStart {
-    fn of(run: &Run, open: &OpenLesson) -> AttemptStart {
+    fn of(run: &Run, open: &OpenLessonState) -> AttemptStart {
         AttemptStart {
             attempt: TaskAttempt::new(run, open.step(), open.step_presentation()),
             actions: run.actions().len(),
@@ -33,7 +33,7 @@ impl AttemptStart {
 
 /// Something that a tool can act on.
 #[derive(Clone, PartialEq)]
-pub struct ToolTarget {
+pub struct LessonToolTarget {
     pub on: CommandTarget,
     /// The id for `data-target`, and the button's label.
     pub name: String,
@@ -42,7 +42,7 @@ pub struct ToolTarget {
 
 /// The data for printing a step.
 #[derive(Default)]
-pub struct PrintedStep {
+pub struct PrintableLessonStep {
     /// Each server's description, and the terms of its entries.
     pub servers: Vec<(String, Vec<String>)>,
     /// The right answer.
@@ -50,7 +50,7 @@ pub struct PrintedStep {
 }
 
 /// The last part of a run, to be played in the cluster view.
-pub struct RunClip {
+pub struct PlaybackClip {
     /// The whole run.
     pub recording: Recording,
     /// After how many events the part begins.
@@ -59,9 +59,9 @@ pub struct RunClip {
     pub lasts_us: u64,
 }
 
-impl RunClip {
-    fn since(run: &Run, (from, began_us): ClipStart) -> RunClip {
-        RunClip { recording: run.recording(), from, lasts_us: run.world().now_us() - began_us }
+impl PlaybackClip {
+    fn since(run: &Run, (from, began_us): PlaybackClipStart) -> PlaybackClip {
+        PlaybackClip { recording: run.recording(), from, lasts_us: run.world().now_us() - began_us }
     }
 }
 
@@ -70,22 +70,22 @@ pub struct PredictionOutcome {
     /// The right answer, if the run decides it.
     pub right: Option<usize>,
     /// The playback of the event.
-    pub clip: RunClip,
+    pub clip: PlaybackClip,
     /// The start of the learner's turn after the event.
-    pub handover: AttemptStart,
+    pub attempt_start: AttemptStart,
 }
 
 /// The number of events before a clip, and its start time in microseconds.
-type ClipStart = (u64, u64);
+type PlaybackClipStart = (u64, u64);
 
-fn moment(run: &Run) -> ClipStart {
+fn moment(run: &Run) -> PlaybackClipStart {
     (run.world().events(), run.world().now_us())
 }
 
 // The learner's run.
 
 /// Begins a step with the run as it is.
-pub fn handover(run_store: &RunStore, open: &OpenLesson) -> AttemptStart {
+pub fn start_from_current_run(run_store: &RunStore, open: &OpenLessonState) -> AttemptStart {
     run_store.with_run(|run| AttemptStart::of(run, open))
 }
 
@@ -95,11 +95,15 @@ pub fn is_watched(run_store: &RunStore, attempt: &TaskAttempt) -> bool {
 }
 
 /// Lets an attempt examine at most `steps` more steps. Returns whether it has caught up, and how many actions the run has.
-pub fn follow(run_store: &RunStore, attempt: &mut TaskAttempt, steps: u64) -> (bool, usize) {
+pub fn advance_attempt(run_store: &RunStore, attempt: &mut TaskAttempt, steps: u64) -> (bool, usize) {
     run_store.with_run(|run| (attempt.follow(run, steps), run.actions().len()))
 }
 
-pub fn stuck(run_store: &RunStore, attempt: &TaskAttempt, open: &OpenLesson) -> Option<StuckReason> {
+pub fn stuck(
+    run_store: &RunStore,
+    attempt: &TaskAttempt,
+    open: &OpenLessonState,
+) -> Option<LearnerStuckReason> {
     run_store.with_run(|run| attempt.stuck(run, open.step_presentation()))
 }
 
@@ -108,7 +112,7 @@ pub fn events(run_store: &RunStore) -> u64 {
 }
 
 /// Whether the learner has come to the open step by the lesson's own actions, at whatever times.
-pub fn is_as_shown(run_store: &RunStore, open: &OpenLesson) -> bool {
+pub fn is_as_shown(run_store: &RunStore, open: &OpenLessonState) -> bool {
     let actions =
         |run: &Run| run.actions().iter().map(|done: &TimedAction| done.action.clone()).collect::<Vec<_>>();
     let shown = open.lesson.opening(open.progress.step).ok().filter(|_| open.presentation.is_format_2);
@@ -116,9 +120,9 @@ pub fn is_as_shown(run_store: &RunStore, open: &OpenLesson) -> bool {
 }
 
 /// What a button or a slider would do now.
-pub fn actions(
+pub fn control_actions(
     run_store: &RunStore,
-    control: &LessonControl,
+    control: &LessonButtonOrSlider,
     value: u32,
 ) -> Result<Vec<Action>, LocalizedText> {
     run_store.with_run(|run| control.actions(run, value))
@@ -126,20 +130,20 @@ pub fn actions(
 
 /// Returns the servers or links that a page command applies to now. Messages are chosen in the picture
 /// instead.
-pub fn targets(scene: &CommandContext, act: &PageCommand) -> Vec<ToolTarget> {
+pub fn command_targets(scene: &CommandContext, act: &PageCommand) -> Vec<LessonToolTarget> {
     let mut all = scene.run_store.with_run(|run| candidates(run.world(), act));
     all.retain(|target| act.button_state(scene, target.on).is_some_and(|look| look.why_not.is_none()));
     all
 }
 
-fn candidates(world: &World, act: &PageCommand) -> Vec<ToolTarget> {
+fn candidates(world: &World, act: &PageCommand) -> Vec<LessonToolTarget> {
     let server = |server: &Server| {
         let id = server.node.id();
         let beats = act.name == "fire" && server.node.is_leader();
         let label = if beats { say!("learn-heartbeat", server = id).into() } else { id.to_string() };
-        ToolTarget { on: CommandTarget::Server(id), name: id.to_string(), label }
+        LessonToolTarget { on: CommandTarget::Server(id), name: id.to_string(), label }
     };
-    let way = |(from, to)| ToolTarget {
+    let way = |(from, to)| LessonToolTarget {
         on: CommandTarget::Link(from, to),
         name: format!("{from}>{to}"),
         label: format!("{from} → {to}"),
@@ -155,15 +159,17 @@ fn candidates(world: &World, act: &PageCommand) -> Vec<ToolTarget> {
 }
 
 /// Returns the learner's number of moves, if the run counts as a solution.
-pub fn score(run_store: &RunStore, task: &LessonTask) -> Option<u32> {
+pub fn solution_move_count(run_store: &RunStore, task: &LessonTask) -> Option<u32> {
     run_store.with_run(|run| task.score(run))
 }
 
 /// The term of an entry.
-pub fn term_of(run_store: &RunStore, thing: ReferenceTarget) -> Option<Term> {
+pub fn term_of(run_store: &RunStore, thing: InlineReferenceTarget) -> Option<Term> {
     run_store.with_run(|run| match thing {
-        ReferenceTarget::Entry(id, index) => run.world().server(id)?.node.log().term_at(index),
-        ReferenceTarget::Server(_) | ReferenceTarget::Link(..) | ReferenceTarget::Rule(_) => None,
+        InlineReferenceTarget::Entry(id, index) => run.world().server(id)?.node.log().term_at(index),
+        InlineReferenceTarget::Server(_)
+        | InlineReferenceTarget::Link(..)
+        | InlineReferenceTarget::Rule(_) => None,
     })
 }
 
@@ -177,22 +183,25 @@ pub fn is_playing_clip(run_store: &RunStore) -> bool {
 // The lesson's own runs.
 
 /// Begins the open step with the lesson's own run: its recording, and the moment at which that ends.
-pub fn beginning(open: &OpenLesson) -> Result<(Recording, AttemptStart), LessonError> {
+pub fn start_from_lesson_run(open: &OpenLessonState) -> Result<(Recording, AttemptStart), LessonError> {
     let run = run_at_beginning(open)?;
     Ok((run.recording(), AttemptStart::of(&run, open)))
 }
 
 /// The run at the beginning of the step. A prediction that was answered has happened already.
-fn run_at_beginning(open: &OpenLesson) -> Result<Run, LessonError> {
+fn run_at_beginning(open: &OpenLessonState) -> Result<Run, LessonError> {
     let mut run = open.lesson.opening(open.progress.step)?;
-    if open.visit.answer.is_some() {
+    if open.step_state.answer.is_some() {
         open.step().play_predicted_event(&mut run)?;
     }
     Ok(run)
 }
 
 /// Simulates the event that the open step's question asks about.
-pub fn outcome(run_store: &RunStore, open: &OpenLesson) -> Result<PredictionOutcome, LessonError> {
+pub fn prediction_outcome(
+    run_store: &RunStore,
+    open: &OpenLessonState,
+) -> Result<PredictionOutcome, LessonError> {
     // Start from the learner's run. If the event is impossible there, start from the lesson's own.
     let own = if open.is_quiz() { run_at_beginning(open) } else { Ok(run_store.with_run(Run::clone)) };
     let (run, before) = own
@@ -200,17 +209,20 @@ pub fn outcome(run_store: &RunStore, open: &OpenLesson) -> Result<PredictionOutc
         .or_else(|_| play_predicted_event(open.lesson.opening(open.progress.step)?, open))?;
     Ok(PredictionOutcome {
         right: right(open, &run),
-        clip: RunClip::since(&run, before),
-        handover: AttemptStart::of(&run, open),
+        clip: PlaybackClip::since(&run, before),
+        attempt_start: AttemptStart::of(&run, open),
     })
 }
 
-fn right(open: &OpenLesson, run: &Run) -> Option<usize> {
+fn right(open: &OpenLessonState, run: &Run) -> Option<usize> {
     open.presentation.right(&open.lesson, open.progress.step, run)
 }
 
 /// Lets the predicted event happen in a run. Returns the run, and the moment before the event.
-fn play_predicted_event(mut run: Run, open: &OpenLesson) -> Result<(Run, ClipStart), LessonError> {
+fn play_predicted_event(
+    mut run: Run,
+    open: &OpenLessonState,
+) -> Result<(Run, PlaybackClipStart), LessonError> {
     let before = moment(&run);
     open.step().play_predicted_event(&mut run)?;
     let question = open.step().question.as_ref();
@@ -220,24 +232,24 @@ fn play_predicted_event(mut run: Run, open: &OpenLesson) -> Result<(Run, ClipSta
 }
 
 /// A solution of the open step, played from the step's beginning.
-pub fn solution(open: &OpenLesson, solution: &LessonScript) -> Result<RunClip, LessonError> {
+pub fn solution(open: &OpenLessonState, solution: &LessonScript) -> Result<PlaybackClip, LessonError> {
     let mut run = open.lesson.opening(open.progress.step)?;
     open.step().play_predicted_event(&mut run)?;
     let before = moment(&run);
     solution.perform(&mut run)?;
-    Ok(RunClip::since(&run, before))
+    Ok(PlaybackClip::since(&run, before))
 }
 
 /// The block `play` of the open step, played on from the learner's own run, if that is possible.
-pub fn play_on(run_store: &RunStore, open: &OpenLesson) -> Option<RunClip> {
+pub fn play_on(run_store: &RunStore, open: &OpenLessonState) -> Option<PlaybackClip> {
     let mut run = run_store.with_run(Run::clone);
     let before = moment(&run);
     open.step().solutions.first()?.perform(&mut run).ok()?;
-    Some(RunClip::since(&run, before))
+    Some(PlaybackClip::since(&run, before))
 }
 
 /// How long the longest log gets if the open step goes as the lesson shows it.
-pub fn predict_last_index(open: &OpenLesson) -> Option<u64> {
+pub fn predict_last_index(open: &OpenLessonState) -> Option<u64> {
     let mut run = open.lesson.opening(open.progress.step).ok()?;
     let measure =
         |run: &Run| run.world().servers().iter().map(|server| server.node.log().last_index().0).max();
@@ -249,7 +261,7 @@ pub fn predict_last_index(open: &OpenLesson) -> Option<u64> {
 
 /// Returns each step's initial state for printing, or the final state of a step without goals. One run
 /// continues through the steps, as far as they can be played.
-pub fn printed(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<PrintedStep> {
+pub fn printable_steps(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<PrintableLessonStep> {
     let mut run = None;
     let step = |(at, step): (usize, &LessonStep)| {
         if at == 0 || step.opening.is_some() {
@@ -262,7 +274,11 @@ pub fn printed(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<Printe
     lesson.steps.iter().enumerate().map(step).collect()
 }
 
-fn print_and_play(step: &LessonStep, run: &mut Run, right: &dyn Fn(&Run) -> Option<usize>) -> PrintedStep {
+fn print_and_play(
+    step: &LessonStep,
+    run: &mut Run,
+    right: &dyn Fn(&Run) -> Option<usize>,
+) -> PrintableLessonStep {
     // The checker reports a solution that fails.
     let solve = |run: &mut Run| _ = step.solutions.first().map(|solution| solution.perform(run));
     if step.goals.is_empty() {
@@ -283,10 +299,10 @@ fn print_and_play(step: &LessonStep, run: &mut Run, right: &dyn Fn(&Run) -> Opti
     if !step.goals.is_empty() {
         solve(run);
     }
-    PrintedStep { servers, right }
+    PrintableLessonStep { servers, right }
 }
 
 /// The run that an order of events leads to, from the lesson's opening on.
-pub fn replay(sorting: &OrderingPuzzle, order: &[usize]) -> Result<RunClip, LessonError> {
-    Ok(RunClip::since(&sorting.judge(order).1, moment(&sorting.lesson.opening(0)?)))
+pub fn replay_event_order(sorting: &OrderingPuzzle, order: &[usize]) -> Result<PlaybackClip, LessonError> {
+    Ok(PlaybackClip::since(&sorting.judge(order).1, moment(&sorting.lesson.opening(0)?)))
 }

@@ -1,19 +1,19 @@
 //! The card of the open step: its text, question, tools and navigation buttons.
 
 use super::hand_in::HandInForm;
-use super::open_lesson::OpenLesson;
-use super::ordering_puzzle::EventSorter;
+use super::open_lesson::OpenLessonState;
+use super::ordering_puzzle::OrderingPuzzleList;
 use super::prediction::draw_prediction;
 use super::prose::{draw_text, paragraphs};
 use super::source::is_playing_clip;
-use super::toolbox::StepToolbox;
-use super::{attempt_tracking, distance_hint, goals, playback, steps, store};
+use super::toolbox::LessonToolbox;
+use super::{attempt_tracking, distance_hint, goals, playback, step_navigation, store};
 use crate::i18n::say;
 use crate::learn::progress::CourseProgress;
 use crate::ui::browser::dom;
 use crate::ui::state::hooks::{use_page, use_store, use_view};
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::page_state::PageLayout;
+use crate::ui::state::page_state::PageDisplayMode;
 use crate::ui::state::run_store::RunAuthor;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::button::page_button;
@@ -31,7 +31,7 @@ pub fn StepCard() -> Html {
     let Some(open) = &open else { return html! {} };
 
     // Playing an experiment's trial does not hide the task, as a predicted event does.
-    let (step, watching) = (open.step(), happening && predicted && open.visit.watched.is_none());
+    let (step, watching) = (open.step(), happening && predicted && open.step_state.watched.is_none());
     let is_task = open.pending_question().is_none() && !watching && !step.goals.is_empty();
     let is_end = open.is_last() && open.progress.step > 0 && step.question.is_none() && step.goals.is_empty();
     // A lesson in format 1 offers tools without a goal too.
@@ -42,13 +42,13 @@ pub fn StepCard() -> Html {
             && open.experiment.is_none();
 
     let is_graded = open.is_teachers()
-        || page.platform().is_course_site && open.place.is_some() && !open.presentation.is_tour;
+        || page.platform().is_course_site && open.course_position.is_some() && !open.presentation.is_tour;
     let can_hand_in = open.is_last()
         && (open.presentation.is_assignment
-            || is_graded && open.pending_question().is_none() && page.layout != PageLayout::Present);
+            || is_graded && open.pending_question().is_none() && page.layout != PageDisplayMode::Present);
     let is_due = open.is_teachers() || open.presentation.is_assignment;
 
-    let key = format!("{:p} {}", open.found, open.progress.step);
+    let key = format!("{:p} {}", open.loaded, open.progress.step);
     let class = classes!("panel", "lesson", open.presentation.is_tour.then_some("tour"));
     html! {
         <section {class} data-happens={predicted.to_string()} data-watching={watching.to_string()} aria-label={say!("learn-lesson").to_string()}
@@ -58,14 +58,14 @@ pub fn StepCard() -> Html {
                 if is_end { { draw_ending(open) } }
                 <div id="lesson-text">{ paragraphs(open, open.progress.step, draw_text) }</div>
                 if let Some(question) = &step.question { { draw_prediction(&page, open, question, watching) } }
-                if let Some(sorting) = open.sorting.clone() { <EventSorter {sorting} /> }
-                if has_tools { <StepToolbox open={open.clone()} /> }
+                if let Some(sorting) = open.ordering_puzzle.clone() { <OrderingPuzzleList {sorting} /> }
+                if has_tools { <LessonToolbox open={open.clone()} /> }
                 if is_task { { goals::draw_hints(open) } }
                 if open.is_quiz() { { draw_tally(store::get(&page).read().record()) } }
                 if can_hand_in { <HandInForm open={is_due} /> }
                 if let Some(experiment) = open.experiment.as_ref().filter(|_| is_end) {
                     <p title={say!("lab-repair-hint", count = experiment.rules.len()).to_string()}>
-                        { page_button(&page, "lesson-repair", say!("lab-repair-button", count = experiment.rules.len()), "", playback::repair) }
+                        { page_button(&page, "lesson-repair", say!("lab-repair-button", count = experiment.rules.len()), "", playback::replay_with_rules_on) }
                     </p>
                 }
             </div>
@@ -77,24 +77,24 @@ pub fn StepCard() -> Html {
 
 /// Gives the focus to each new step, so that a screen reader reads it, and to *Next* when the step's tools go.
 #[hook]
-fn use_focus(open: Option<&OpenLesson>) {
+fn use_focus(open: Option<&OpenLessonState>) {
     let focus = |selector| {
         // An iframe must not steal the focus from its parent page.
         dom::focus(dom::query(selector).filter(|_| gloo_utils::document().has_focus().unwrap_or(false)));
     };
-    let step = open.map(|open| (Rc::as_ptr(&open.found), open.progress.step));
+    let step = open.map(|open| (Rc::as_ptr(&open.loaded), open.progress.step));
     use_effect_with(step, move |_| focus(".lesson-body"));
-    let is_met = open.is_some_and(|open| open.visit.status.is_met);
+    let is_met = open.is_some_and(|open| open.step_state.status.is_met);
     use_effect_with(is_met, move |is_met| _ = is_met.then(|| focus("[data-do=lesson-next]")));
 }
 
-fn draw_header(open: &OpenLesson) -> Html {
+fn draw_header(open: &OpenLessonState) -> Html {
     let (step, steps) = (open.progress.step + 1, open.lesson.steps.len());
-    let kind = match open.place.as_ref().and_then(|place| place.number) {
+    let kind = match open.course_position.as_ref().and_then(|place| place.number) {
         Some((number, lessons)) => Some(say!("learn-number", number, lessons)),
         None => {
             let is_challenge =
-                open.lesson.par.is_some() || open.place.as_ref().is_some_and(|it| it.is_challenge);
+                open.lesson.par.is_some() || open.course_position.as_ref().is_some_and(|it| it.is_challenge);
             is_challenge.then(|| say!("learn-challenge"))
         }
     };
@@ -112,7 +112,7 @@ fn draw_header(open: &OpenLesson) -> Html {
 }
 
 /// Draws the score or heading above the last step's text.
-fn draw_ending(open: &OpenLesson) -> Html {
+fn draw_ending(open: &OpenLessonState) -> Html {
     html! {
         if open.lesson.par.is_some() {
             { goals::draw_result(open) }
@@ -129,12 +129,12 @@ fn draw_tally(&CourseProgress { asked, right, .. }: &CourseProgress) -> Html {
 /// Draws the buttons at the bottom of the card, each only when it applies.
 fn draw_navigation(
     page: &PageHandle,
-    open: &OpenLesson,
+    open: &OpenLessonState,
     is_task: bool,
     watching: bool,
     has_played: bool,
 ) -> Html {
-    let (visit, is_tour) = (&open.visit, open.presentation.is_tour);
+    let (visit, is_tour) = (&open.step_state, open.presentation.is_tour);
     let needs_help = is_task && !open.is_solved() && !is_tour;
     let is_ready = open.is_done() && !watching;
     let label = match () {
@@ -145,7 +145,7 @@ fn draw_navigation(
     let can_restart = visit.status.is_begun || visit.shows_solution;
     let can_undo = needs_help && visit.status.can_undo && !visit.shows_solution;
     let has_next = !open.is_last() || open.is_quiz();
-    let reveals = open.pending_question().is_some() && page.layout == PageLayout::Present;
+    let reveals = open.pending_question().is_some() && page.layout == PageDisplayMode::Present;
     // *Skip* is not where *Next* was, so that an extra click does not skip a task.
     let is_skip = label == "skip" && !reveals;
     let next = || {
@@ -154,22 +154,22 @@ fn draw_navigation(
             "lesson-next",
             say!("learn-next", label),
             if is_ready { "primary" } else { "quiet" },
-            steps::next,
+            step_navigation::next,
         )
     };
 
     html! {
         <div class="actions" role="group" aria-label={say!("learn-ways").to_string()}>
-            if open.progress.step > 0 { { page_button(page, "lesson-back", say!("learn-back"), "quiet", steps::back) } }
+            if open.progress.step > 0 { { page_button(page, "lesson-back", say!("learn-back"), "quiet", step_navigation::back) } }
             if has_next && is_skip { { next() } }
             if can_undo { { page_button(page, "lesson-undo", say!("learn-undo"), "quiet", attempt_tracking::undo) } }
             if has_played && !is_task { { page_button(page, "lesson-replay", say!("learn-replay"), "quiet", |page| page.run_store().restart_walkthrough()) } }
-            if can_restart && !is_tour { { page_button(page, "lesson-again", say!("learn-again"), "quiet", steps::restart) } }
+            if can_restart && !is_tour { { page_button(page, "lesson-again", say!("learn-again"), "quiet", step_navigation::restart) } }
             if needs_help && open.has_hint() { { page_button(page, "lesson-hint", say!("learn-hint"), "quiet", distance_hint::show_hint) } }
-            if needs_help && open.has_solution() && !visit.shows_solution { { page_button(page, "lesson-show", say!("learn-show"), "quiet", playback::demonstrate) } }
+            if needs_help && open.has_solution() && !visit.shows_solution { { page_button(page, "lesson-show", say!("learn-show"), "quiet", playback::play_solution) } }
             <span class="lesson-onward">
                 if reveals {
-                    { page_button(page, "lesson-reveal", say!("learn-reveal"), "primary", playback::reveal) }
+                    { page_button(page, "lesson-reveal", say!("learn-reveal"), "primary", playback::reveal_answer) }
                 } else if !has_next {
                     { draw_exits(page, open, is_ready) }
                 } else if !is_skip {
@@ -181,8 +181,8 @@ fn draw_navigation(
 }
 
 /// Draws the last step's buttons that leave the lesson. An embedded lesson has none.
-fn draw_exits(page: &PageHandle, open: &OpenLesson, is_ready: bool) -> Html {
-    let next = open.place.as_ref().and_then(|place| place.next.clone());
+fn draw_exits(page: &PageHandle, open: &OpenLessonState, is_ready: bool) -> Html {
+    let next = open.course_position.as_ref().and_then(|place| place.next.clone());
     let label = if next.is_some() { say!("learn-next-lesson") } else { say!("learn-course") };
     let title = next.as_ref().map(|(_, title)| title.clone());
     let opener = page.clone();
@@ -191,9 +191,9 @@ fn draw_exits(page: &PageHandle, open: &OpenLesson, is_ready: bool) -> Html {
         None => opener.show(ScreenRoute::Course),
     };
     html! {
-        if page.layout != PageLayout::Embed {
+        if page.layout != PageDisplayMode::Embed {
             { page_button(page, "lesson-keep", say!("learn-keep"), "quiet", |page| page.continue_in_explore(RunAuthor::User)) }
-            if title.is_some() || page.layout == PageLayout::Workbench {
+            if title.is_some() || page.layout == PageDisplayMode::Workbench {
                 <button type="button" class={classes!("button", if is_ready { "primary" } else { "quiet" })} data-do="next-lesson" {title} {onclick}>{ label.into_html() }</button>
             }
         }

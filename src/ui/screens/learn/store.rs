@@ -1,15 +1,15 @@
 //! A student's progress, and the lesson that is open.
 
-use super::open_lesson::OpenLesson;
+use super::open_lesson::OpenLessonState;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::progress::{CourseProgress, LessonProgress};
 use crate::learn::stored_progress::StoredProgress;
 use crate::ui::state::page_handle::{PageHandle, ScreenStore};
 use crate::ui::state::store::StoreRef;
-use crate::ui::state::store::persisted::{PersistedValue, StoredValue};
-use crate::ui::state::store::storage::KeyValueStorage;
+use crate::ui::state::store::persisted::{Persistable, PersistedValue};
+use crate::ui::state::store::storage::NamespacedStorage;
 
-impl StoredValue for StoredProgress {
+impl Persistable for StoredProgress {
     const KEY: &'static str = "lessons";
 
     fn parse(text: &str) -> Option<StoredProgress> {
@@ -21,17 +21,17 @@ impl StoredValue for StoredProgress {
     }
 }
 
-pub struct LearnStore {
+pub struct LessonProgressStore {
     pub saved: PersistedValue<StoredProgress>,
     /// The lesson that was opened last.
-    pub lesson: Option<OpenLesson>,
+    pub lesson: Option<OpenLessonState>,
 }
 
-impl ScreenStore for LearnStore {
+impl ScreenStore for LessonProgressStore {
     const IS_PER_STUDENT: bool = true;
 
-    fn load(storage: KeyValueStorage) -> LearnStore {
-        LearnStore { saved: PersistedValue::load(storage), lesson: None }
+    fn load(storage: NamespacedStorage) -> LessonProgressStore {
+        LessonProgressStore { saved: PersistedValue::load(storage), lesson: None }
     }
 
     fn refresh(&mut self) {
@@ -39,7 +39,7 @@ impl ScreenStore for LearnStore {
     }
 }
 
-impl LearnStore {
+impl LessonProgressStore {
     pub fn record(&self) -> &CourseProgress {
         &self.saved.get().record
     }
@@ -57,11 +57,11 @@ impl LearnStore {
     }
 
     /// Stores what has changed in the lesson, beside what other tabs have done in it.
-    fn replace_lesson(&mut self, mut lesson: OpenLesson) {
+    fn replace_lesson(&mut self, mut lesson: OpenLessonState) {
         lesson.progress.done |= lesson.is_complete();
         let after = lesson.progress.clone();
         let changed = self.lesson.replace(lesson).filter(|old| old.progress != after && !old.is_quiz());
-        let Some(OpenLesson { progress: before, .. }) = changed else { return };
+        let Some(OpenLessonState { progress: before, .. }) = changed else { return };
         self.saved.edit(move |saved| {
             let lessons = &mut saved.record.lessons;
             let stored = lessons.iter().position(|progress| progress.lesson == after.lesson);
@@ -72,22 +72,22 @@ impl LearnStore {
     }
 }
 
-pub fn get(page: &PageHandle) -> StoreRef<LearnStore> {
+pub fn get(page: &PageHandle) -> StoreRef<LessonProgressStore> {
     page.store()
 }
 
 /// The lesson on the screen.
-pub fn lesson(page: &PageHandle) -> Option<OpenLesson> {
+pub fn lesson(page: &PageHandle) -> Option<OpenLessonState> {
     page.latest().screen.is_lesson().then(|| get(page).read().lesson.clone())?
 }
 
-pub fn update_lesson(page: &PageHandle, change: impl FnOnce(&mut OpenLesson)) {
+pub fn update_lesson(page: &PageHandle, change: impl FnOnce(&mut OpenLessonState)) {
     let Some(mut lesson) = get(page).read().lesson.clone() else { return };
     change(&mut lesson);
     save_lesson(page, lesson);
 }
 
-fn save_lesson(page: &PageHandle, lesson: OpenLesson) {
+fn save_lesson(page: &PageHandle, lesson: OpenLessonState) {
     if !lesson.progress.answers.is_empty() || !lesson.progress.reached.is_empty() {
         page.platform().storage.persist();
     }

@@ -1,15 +1,15 @@
 //! The tools on a step's card: the lesson's own buttons and sliders, and page commands with their targets.
 
-use super::open_lesson::OpenLesson;
+use super::open_lesson::OpenLessonState;
 use super::source;
 use crate::i18n::say;
-use crate::learn::lesson::LessonControl;
+use crate::learn::lesson::LessonButtonOrSlider;
 use crate::sim::Action;
 use crate::ui::browser::scrolling::ScrollIntoView;
 use crate::ui::commands::{
     self, CommandButton, CommandContext, CommandTarget, CommandTargetKind, PageCommand,
 };
-use crate::ui::labels::sentence;
+use crate::ui::labels::clause_to_sentence;
 use crate::ui::panels::console::ConsolePanel;
 use crate::ui::panels::request_field::RequestField;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view, use_view_of};
@@ -40,19 +40,19 @@ const UNFOLDED: usize = 3;
 const LISTED_MAX: usize = 4;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct StepToolboxProps {
-    pub open: OpenLesson,
+pub struct LessonToolboxProps {
+    pub open: OpenLessonState,
 }
 
 /// The tools of the open step.
 #[component]
-pub fn StepToolbox(StepToolboxProps { open }: &StepToolboxProps) -> Html {
+pub fn LessonToolbox(LessonToolboxProps { open }: &LessonToolboxProps) -> Html {
     let (run_store, page, shown) = (use_run_store(), use_page(), open.step_presentation());
     let (manual, playing) = *use_view(|run_store| (run_store.is_manual(), run_store.is_playing()));
     let names: Vec<&str> =
         shown.tools.as_ref().map_or(DEFAULT_TOOLS.into(), |tools| tools.iter().map(String::as_str).collect());
     let delivers = manual && shown.tools.as_ref().is_none_or(|_| names.contains(&"deliver"));
-    let act_of = |name: &str| commands::named(if name == "partition" { "cut-off" } else { name });
+    let act_of = |name: &str| commands::find_by_name(if name == "partition" { "cut-off" } else { name });
     let tools: Vec<&'static PageCommand> = names
         .into_iter()
         .filter_map(act_of)
@@ -61,7 +61,7 @@ pub fn StepToolbox(StepToolboxProps { open }: &StepToolboxProps) -> Html {
 
     let listed = *use_memo((), |()| {
         let is_short = |act: &&PageCommand| {
-            source::targets(&CommandContext { run_store: &run_store, page: &page }, act).len()
+            source::command_targets(&CommandContext { run_store: &run_store, page: &page }, act).len()
                 + usize::from(!manual)
                 <= LISTED_MAX
         };
@@ -96,7 +96,7 @@ pub fn StepToolbox(StepToolboxProps { open }: &StepToolboxProps) -> Html {
     };
 
     let starts_itself = tools.is_empty() && shown.controls.iter().any(|control| control.plays);
-    let has_play = !manual && (!starts_itself || playing || open.visit.status.is_begun);
+    let has_play = !manual && (!starts_itself || playing || open.step_state.status.is_begun);
     let unfold = unfolded.setter();
     let has_console = *use_memo((), |()| page.console_requests) < page.console_requests;
     let offers_console =
@@ -107,14 +107,14 @@ pub fn StepToolbox(StepToolboxProps { open }: &StepToolboxProps) -> Html {
 
     let toolbox = html! {
         <div class="toolbox" role="group" aria-label={say!("learn-tools").to_string()}>
-            { controls.map(|control| html! { <ControlInput key={control.label.clone()} control={control.clone()} {is_over} /> }).collect::<Html>() }
+            { controls.map(|control| html! { <LessonControlInput key={control.label.clone()} control={control.clone()} {is_over} /> }).collect::<Html>() }
             if !is_over {
                 if delivers { <p class="par">{ say!("learn-tap").into_html() }</p> }
                 { tools.iter().take(count).map(|act| tool(act)).collect::<Html>() }
                 if tools.len() > count { { button("more-tools", say!("learn-more-tools"), "quiet", move || unfold.set(true)) } }
                 if offers_console { { page_button(&page, "console", say!("page-tab", name = "console"), "quiet", |page| page.dispatch(PageStateChange::Console)) } }
-                if let Some(act) = commands::named("play").filter(|_| has_play) { <CommandButton {act} on={CommandTarget::All} /> }
-                if let Some(act) = chosen.filter(|act| act.target_kind != CommandTargetKind::All) { <ScrollIntoView key={act.name}><ToolTargets {act} /></ScrollIntoView> }
+                if let Some(act) = commands::find_by_name("play").filter(|_| has_play) { <CommandButton {act} on={CommandTarget::All} /> }
+                if let Some(act) = chosen.filter(|act| act.target_kind != CommandTargetKind::All) { <ScrollIntoView key={act.name}><CommandTargetButtons {act} /></ScrollIntoView> }
                 if has_console { <ScrollIntoView><ConsolePanel /></ScrollIntoView> }
             }
         </div>
@@ -145,18 +145,18 @@ fn clock_switch(run_store: &RunStore, manual: bool, plays: bool) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ToolTargetsProps {
+struct CommandTargetButtonsProps {
     act: &'static PageCommand,
 }
 
 /// A button for each current target of a page command.
 #[component]
-fn ToolTargets(&ToolTargetsProps { act }: &ToolTargetsProps) -> Html {
+fn CommandTargetButtons(&CommandTargetButtonsProps { act }: &CommandTargetButtonsProps) -> Html {
     let (run_store, page) = (use_run_store(), use_page());
     let targets = use_view_of(run_store.clone(), page.clone(), move |run_store, page| {
-        source::targets(&CommandContext { run_store: run_store, page }, act)
+        source::command_targets(&CommandContext { run_store: run_store, page }, act)
     });
-    let target = |target: &source::ToolTarget| {
+    let target = |target: &source::LessonToolTarget| {
         let (run_store, page, on) = (run_store.clone(), page.clone(), target.on);
         let server = matches!(on, CommandTarget::Server(_)).then(|| target.name.clone());
         html! {
@@ -174,20 +174,24 @@ fn ToolTargets(&ToolTargetsProps { act }: &ToolTargetsProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct ControlInputProps {
-    control: LessonControl,
+    control: LessonButtonOrSlider,
     is_over: bool,
 }
 
 /// A button or a slider of the lesson's own.
 #[component]
-fn ControlInput(ControlInputProps { control, is_over }: &ControlInputProps) -> Html {
+fn LessonControlInput(ControlInputProps { control, is_over }: &ControlInputProps) -> Html {
     let (run_store, value) = (use_run_store(), use_state(|| control.first_value()));
     let why_not = use_view_of(run_store.clone(), control.clone(), |run_store, control| {
-        control.range.is_none().then(|| source::actions(run_store, control, 0).err().map(sentence)).flatten()
+        control
+            .range
+            .is_none()
+            .then(|| source::control_actions(run_store, control, 0).err().map(clause_to_sentence))
+            .flatten()
     });
 
     let own = control.clone();
-    let perform = move |value: u32| match source::actions(&run_store, &own, value) {
+    let perform = move |value: u32| match source::control_actions(&run_store, &own, value) {
         Ok(actions) => {
             actions.into_iter().for_each(|action| commands::dispatch_action(&run_store, action));
             if own.plays {

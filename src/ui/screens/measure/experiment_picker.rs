@@ -1,6 +1,6 @@
 //! The controls for choosing an experiment: a list of presets, and a text editor.
 
-use super::address;
+use super::experiment_url;
 use crate::explore::measure::{Experiment, preset_names};
 use crate::i18n::say;
 use crate::ui::browser::hooks::{clone, use_element};
@@ -12,13 +12,13 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct PresetListProps {
+pub struct ExperimentPresetListProps {
     /// The selected preset's name, or empty for the user's own experiment.
     pub chosen: &'static str,
 }
 
 #[component]
-pub fn PresetList(&PresetListProps { chosen }: &PresetListProps) -> Html {
+pub fn ExperimentPresetList(&ExperimentPresetListProps { chosen }: &ExperimentPresetListProps) -> Html {
     let page = use_page();
     // Set the value directly: once the user has changed a list, it ignores the attribute `selected`.
     let node = use_element(chosen, move |list: HtmlSelectElement| list.set_value(chosen));
@@ -54,7 +54,7 @@ pub fn ExperimentForm(ExperimentFormProps { text, failure }: &ExperimentFormProp
             Ok(experiment) => {
                 typed.set(None);
                 refusal.set(None);
-                page.show(address::screen_of(&experiment));
+                page.show(experiment_url::screen_of(&experiment));
             }
             Err(why) => refusal.set(Some(why.to_string())),
         }));

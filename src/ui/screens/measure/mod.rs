@@ -1,24 +1,24 @@
 //! The screen that runs and plots an experiment. The URL holds its state.
 
-mod address;
 mod experiment_picker;
+mod experiment_url;
 
 use crate::explore::measure::{Experiment, ExperimentResults, TrialRun, preset_names};
 use crate::i18n::{LocalizedText, say};
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::clone;
-use crate::ui::panels::plot::{PlotPanel, use_results};
-use crate::ui::panels::shorthand::close_state_note;
+use crate::ui::panels::plot::{ExperimentPlotPanel, use_results};
+use crate::ui::panels::state_shorthand::close_state_note;
 use crate::ui::runs::address_bar::with_query;
 use crate::ui::state::hooks::use_page;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::{NoticeKind, RunAuthor};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::button::page_button;
-use crate::ui::widgets::link_field::copy_to_clipboard;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::{Notices, report_error};
-use experiment_picker::{ExperimentForm, PresetList};
+use crate::ui::widgets::share_link_field::copy_to_clipboard;
+use experiment_picker::{ExperimentForm, ExperimentPresetList};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -31,8 +31,11 @@ const ADDRESS_DELAY_MS: u32 = 300;
 #[component]
 pub fn MeasureScreen() -> Html {
     let page = use_page();
-    let text =
-        if let ScreenRoute::Measure(query) = &page.screen { address::read(query) } else { String::new() };
+    let text = if let ScreenRoute::Measure(query) = &page.screen {
+        experiment_url::query_to_experiment(query)
+    } else {
+        String::new()
+    };
     let opened = use_memo(text.clone(), |text| Experiment::parse_interactive(text).map(Rc::new));
 
     // The experiment after a move of the slider that is not in the URL yet, with the number of its
@@ -69,10 +72,10 @@ pub fn MeasureScreen() -> Html {
         <main class="course-screen measure-screen" id="main">
             <header>
                 <h2>{ say!("measure-heading").into_html() }</h2>
-                <PresetList chosen={preset.unwrap_or_default()} />
+                <ExperimentPresetList chosen={preset.unwrap_or_default()} />
             </header>
             if let Some(results) = &results {
-                <PlotPanel results={Rc::clone(results)} {on_slide} {on_open} />
+                <ExperimentPlotPanel results={Rc::clone(results)} {on_slide} {on_open} />
                 { draw_exports(&page, results) }
             }
             <ExperimentForm {text} {failure} />
@@ -83,7 +86,7 @@ pub fn MeasureScreen() -> Html {
 
 /// Writes an experiment to the current entry of the browser's history, unless the user has left this screen.
 fn replace_address(page: &PageHandle, experiment: &Experiment) {
-    let screen = address::screen_of(experiment);
+    let screen = experiment_url::screen_of(experiment);
     if matches!(page.latest().screen, ScreenRoute::Measure(_)) && page.addressed_screen() != screen {
         page.set_address(&screen, false);
         page.show(screen);
@@ -114,7 +117,7 @@ fn draw_exports(page: &PageHandle, results: &Rc<ExperimentResults>) -> Html {
     };
     let copy = clone!([results], move |page: &PageHandle| {
         replace_address(page, results.experiment());
-        let link = with_query(&address::screen_of(results.experiment()).address(false));
+        let link = with_query(&experiment_url::screen_of(results.experiment()).address(false));
         spawn_local(clone!([page], async move {
             let outcome = if copy_to_clipboard(&link).await {
                 say!("panel-copied")

@@ -5,23 +5,23 @@ use crate::learn::lesson::without_solutions;
 use crate::ui::browser::hooks::{clone, use_async};
 use crate::ui::browser::{files, link_compression};
 use crate::ui::runs::address_bar;
-use crate::ui::screens::learn::library::{self, CustomLesson, LessonLibrary, take_file};
-use crate::ui::screens::learn::{course, store};
+use crate::ui::screens::learn::custom_lesson_library::{self, CustomLesson, CustomLessonLibrary, take_file};
+use crate::ui::screens::learn::{course_index, store};
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageStateChange;
 use crate::ui::state::setup::screen_route::{SHARED, ScreenRoute};
 use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::widgets::button::page_button;
-use crate::ui::widgets::link_field::{LinkField, ShareLinkStatus};
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};
 use yew::prelude::*;
 
 /// Lists the custom lessons stored in this browser, with buttons to open, record, share and grade lessons.
 #[component]
 pub fn CustomLessonList() -> Html {
     let page = use_page();
-    let lessons = use_store(page.store::<LessonLibrary>()).read().lessons.get().clone();
+    let lessons = use_store(page.store::<CustomLessonLibrary>()).read().lessons.get().clone();
     let progress = use_store(store::get(&page));
     let shared = use_state(|| None::<String>);
     let removed = use_state(|| None::<CustomLesson>);
@@ -30,13 +30,14 @@ pub fn CustomLessonList() -> Html {
     });
 
     let row = |one: &CustomLesson| {
-        let done = course::versions(progress.read().record(), &one.name).any(|version| version.done);
+        let done = course_index::progress_in_all_versions(progress.read().record(), &one.name)
+            .any(|version| version.done);
         let open = clone!([page, name = one.name.clone()], move |_: MouseEvent| page.open_lesson(&name, 0));
         let is_shared = shared.as_ref() == Some(&one.name);
         let toggled = (!is_shared).then(|| one.name.clone());
         let share = clone!([shared], move |_: MouseEvent| shared.set(toggled.clone()));
         let remove = clone!([removed, one], move |page: &PageHandle| {
-            page.store::<LessonLibrary>().update(|library| library.remove(one.name.clone()));
+            page.store::<CustomLessonLibrary>().update(|library| library.remove(one.name.clone()));
             removed.set(Some(one.clone()));
         });
         html! {
@@ -51,7 +52,7 @@ pub fn CustomLessonList() -> Html {
 
     let undo = removed.as_ref().map(|lesson| {
         let restore = clone!([removed, lesson], move |page: &PageHandle| {
-            page.store::<LessonLibrary>().update(|library| library.insert(lesson.clone()));
+            page.store::<CustomLessonLibrary>().update(|library| library.insert(lesson.clone()));
             removed.set(None);
         });
         let button = page_button(&page, "own-undo", say!("own-undo"), "small", restore);
@@ -107,11 +108,13 @@ fn LessonShare(props: &LessonShareProps) -> Html {
     let made = use_async(text.clone(), make_link);
 
     let title = props.title.clone();
-    let save = clone!([text], move |_| text.iter().for_each(|text| library::download(&page, &title, text)));
+    let save = clone!([text], move |_| text
+        .iter()
+        .for_each(|text| custom_lesson_library::download(&page, &title, text)));
     html! {
         <div class="own-share">
             <label><input type="checkbox" name="no-solutions" {onchange} />{ " " }{ say!("own-no-solutions").into_html() }</label>
-            <LinkField made={(*made).clone()} />
+            <ShareLinkField made={(*made).clone()} />
             <button type="button" class="button small" data-do="own-save" disabled={text.is_err()} onclick={save}>{ say!("learn-save").into_html() }</button>
         </div>
     }

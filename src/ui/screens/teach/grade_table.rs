@@ -3,9 +3,9 @@
 use crate::grading::{GradebookCsv, LearningPlatform, SUMMARY_COLUMNS, workbook};
 use crate::i18n::say;
 use crate::ui::browser::files;
-use crate::ui::jobs::job_update::GradeSheet;
+use crate::ui::jobs::job_update::ClassGradeReport;
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::markup::{around, join, list, table};
+use crate::ui::widgets::html_builders::{join, list, table, wrap_in_element};
 use js_sys::Uint8Array;
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ fn save(bytes: &[u8], name: &str) {
 }
 
 /// Draws the save buttons, the remarks and the table. The caller draws the summary.
-pub fn draw_results(sheet: &GradeSheet) -> Html {
+pub fn draw_results(sheet: &ClassGradeReport) -> Html {
     let rows = sheet.rows.clone();
     let mut buttons = vec![button("grades-save", say!("grade-save"), "primary", move || {
         save(&workbook(&rows), "grades.xlsx")
@@ -39,7 +39,7 @@ pub fn draw_results(sheet: &GradeSheet) -> Html {
     remarks.extend(sheet.remarks.iter().skip(1).cloned());
     html! {
         <>
-            { around("p", "group", join(buttons)) }
+            { wrap_in_element("p", "group", join(buttons)) }
             { list("ul", &remarks) }
             <div class="grades-table" tabindex="0" role="group" aria-label={say!("grade-title").to_string()}>{ table(&sheet.rows, SUMMARY_COLUMNS) }</div>
         </>

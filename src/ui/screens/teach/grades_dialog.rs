@@ -1,7 +1,7 @@
 //! Grades a class in a dialog: a lesson and the students' files in, a table and a workbook out.
 
 use super::grade_table::draw_results;
-use super::grading_store::{GradingStore, GradingSubject};
+use super::grading_store::{GradedAssignmentKind, GradingStore};
 use super::server_grades::ServerGrades;
 use crate::collections::sort_by_key;
 use crate::i18n::say;
@@ -10,15 +10,15 @@ use crate::learn::lesson::TEXT_MAX;
 use crate::ui::browser::files;
 use crate::ui::jobs::job_hook::use_job;
 use crate::ui::jobs::job_runner::WorkerJob;
-use crate::ui::jobs::job_update::{GradeSheet, JobUpdate};
-use crate::ui::screens::learn::{course, library, load};
+use crate::ui::jobs::job_update::{ClassGradeReport, JobUpdate};
+use crate::ui::screens::learn::{course_index, custom_lesson_library, lesson_loading};
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::file_picker::file_pickers;
-use crate::ui::widgets::markup::{around, element, join};
+use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -33,11 +33,11 @@ pub async fn open_class(page: &PageHandle, all: Vec<File>) {
         let name = file.name();
         if !name.contains('/')
             && !name.ends_with(".json")
-            && let Ok(text) = files::text(&file, TEXT_MAX).await
+            && let Ok(text) = files::read_text(&file, TEXT_MAX).await
             && is_lesson("", &text)
         {
             let job = WorkerJob::Grade(name.clone(), text, None);
-            store.update(|store| store.choose(GradingSubject::Lesson(name), Some(job)));
+            store.update(|store| store.choose(GradedAssignmentKind::Lesson(name), Some(job)));
         } else {
             files.push(file);
         }
@@ -57,14 +57,16 @@ pub fn GradesDialog() -> Html {
     use_effect_with((), |()| move || cleared.update(GradingStore::clear));
 
     let given = store.read();
-    let rows = course::use_rows(&page);
-    let chosen = given.subject.as_ref().map(GradingSubject::value);
-    let known =
-        library::lessons(&page).iter().map(|own| (own.name.clone(), own.title.clone())).collect::<Vec<_>>();
+    let rows = course_index::use_rows(&page);
+    let chosen = given.subject.as_ref().map(GradedAssignmentKind::value);
+    let known = custom_lesson_library::lessons(&page)
+        .iter()
+        .map(|own| (own.name.clone(), own.title.clone()))
+        .collect::<Vec<_>>();
     let of_course =
         rows.iter().filter(|row| row.href.is_none()).map(|row| (row.lesson.clone(), row.title.clone()));
     let mut options: Vec<(String, String)> = known.into_iter().chain(of_course).collect();
-    options.push((GradingSubject::Servers.value().into(), say!("grade-servers").into()));
+    options.push((GradedAssignmentKind::Servers.value().into(), say!("grade-servers").into()));
     if options.iter().all(|(name, _)| Some(name.as_str()) != chosen) {
         options.insert(0, (String::new(), chosen.map_or_else(|| say!("grade-choose").into(), String::from)));
     }
@@ -74,12 +76,12 @@ pub fn GradesDialog() -> Html {
     };
     let chooser = page.clone();
     let onchange = move |event: Event| {
-        spawn_local(choose_subject(chooser.clone(), GradingSubject::from_value(value_of(&event))))
+        spawn_local(choose_subject(chooser.clone(), GradedAssignmentKind::from_value(value_of(&event))))
     };
 
     let files = given.files.clone();
     let result = match &given.job {
-        Some(Err(why)) => around("p", "trouble", why.clone().into()),
+        Some(Err(why)) => wrap_in_element("p", "trouble", why.clone().into()),
         Some(Ok(WorkerJob::Servers)) if !files.is_empty() => html! { <ServerGrades {files} /> },
         Some(Ok(job)) if !files.is_empty() => html! { <LessonGrades job={job.clone()} {files} /> },
         _ => element(
@@ -103,13 +105,13 @@ pub fn GradesDialog() -> Html {
     }
 }
 
-async fn choose_subject(page: PageHandle, subject: GradingSubject) {
+async fn choose_subject(page: PageHandle, subject: GradedAssignmentKind) {
     let store = page.store::<GradingStore<File>>();
-    let job = (subject == GradingSubject::Servers).then_some(WorkerJob::Servers);
+    let job = (subject == GradedAssignmentKind::Servers).then_some(WorkerJob::Servers);
     store.update(|store| store.choose(subject.clone(), job));
-    if let GradingSubject::Lesson(name) = subject {
-        let text = load::text(&page, &name).await;
-        store.update(|store| store.receive(name, text));
+    if let GradedAssignmentKind::Lesson(name) = subject {
+        let text = lesson_loading::load_text(&page, &name).await;
+        store.update(|store| store.set_downloaded_lesson(name, text));
     }
 }
 
@@ -132,14 +134,14 @@ fn LessonGrades(props: &LessonGradesProps) -> Html {
             let label = say!("grade-working").to_string();
             (html! { <progress max="100" value={percent.to_string()} aria-label={label} /> }, Html::default())
         }
-        JobUpdate::Failed(why) => (around("p", "trouble", why.clone().into()), Html::default()),
+        JobUpdate::Failed(why) => (wrap_in_element("p", "trouble", why.clone().into()), Html::default()),
         _ => Default::default(),
     };
     html! { <><div role="status">{ status }</div>{ details }</> }
 }
 
 /// Asks where students opened the lesson, if its file's name does not say. A dropped file has no folder.
-fn draw_addresses(page: &PageHandle, job: &WorkerJob, sheet: &GradeSheet) -> Html {
+fn draw_addresses(page: &PageHandle, job: &WorkerJob, sheet: &ClassGradeReport) -> Html {
     let WorkerJob::Grade(name, _, chosen) = job else { return Html::default() };
     let is_plain = |address: &String| address == name || !address.trim_start_matches("course/").contains('/');
     if chosen.is_none() && sheet.addresses.len() < 2 && sheet.addresses.iter().all(is_plain) {

@@ -2,23 +2,23 @@
 
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::state::page_handle::ScreenStore;
-use crate::ui::state::store::storage::KeyValueStorage;
+use crate::ui::state::store::storage::NamespacedStorage;
 
 /// What the class had to hand in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum GradingSubject {
+pub enum GradedAssignmentKind {
     /// Work on the lesson of this name.
     Lesson(String),
     /// Raft servers of their own.
     Servers,
 }
 
-impl GradingSubject {
+impl GradedAssignmentKind {
     /// No lesson's name begins with a slash.
     const SERVERS_VALUE: &str = "/servers";
 
     /// Reads the value of an `<option>`.
-    pub fn from_value(value: String) -> GradingSubject {
+    pub fn from_value(value: String) -> GradedAssignmentKind {
         if value == Self::SERVERS_VALUE { Self::Servers } else { Self::Lesson(value) }
     }
 
@@ -33,28 +33,28 @@ impl GradingSubject {
 
 /// The assignment and the files that the teacher has chosen. `F` is a file handle, which tests replace.
 pub struct GradingStore<F> {
-    pub subject: Option<GradingSubject>,
+    pub subject: Option<GradedAssignmentKind>,
     /// The grading job, or the error from loading the lesson. `None` until the lesson has loaded.
     pub job: Option<Result<WorkerJob, String>>,
     pub files: Vec<F>,
 }
 
 impl<F: 'static> ScreenStore for GradingStore<F> {
-    fn load(_: KeyValueStorage) -> Self {
+    fn load(_: NamespacedStorage) -> Self {
         GradingStore { subject: None, job: None, files: Vec::new() }
     }
 }
 
 impl<F> GradingStore<F> {
     /// Chooses what to grade. `job` is `None` while the lesson's text is loading.
-    pub fn choose(&mut self, subject: GradingSubject, job: Option<WorkerJob>) {
+    pub fn choose(&mut self, subject: GradedAssignmentKind, job: Option<WorkerJob>) {
         self.subject = Some(subject);
         self.job = job.map(Ok);
     }
 
     /// Stores a downloaded lesson, unless the teacher has chosen another meanwhile.
-    pub fn receive(&mut self, lesson: String, text: Result<String, String>) {
-        if matches!(&self.subject, Some(GradingSubject::Lesson(name)) if *name == lesson) {
+    pub fn set_downloaded_lesson(&mut self, lesson: String, text: Result<String, String>) {
+        if matches!(&self.subject, Some(GradedAssignmentKind::Lesson(name)) if *name == lesson) {
             self.job = Some(text.map(|text| WorkerJob::Grade(lesson, text, None)));
         }
     }
@@ -85,16 +85,16 @@ mod tests {
     #[test]
     fn the_class_is_graded_against_the_lesson_that_was_chosen_last() {
         let mut store = GradingStore { subject: None, job: None, files: vec!["ada.json"] };
-        store.choose(GradingSubject::Lesson("slow".into()), None);
-        store.choose(GradingSubject::Lesson("fast".into()), None);
+        store.choose(GradedAssignmentKind::Lesson("slow".into()), None);
+        store.choose(GradedAssignmentKind::Lesson("fast".into()), None);
         store.set_files(Vec::new());
-        store.receive("fast".into(), Ok("# Fast".into()));
-        store.receive("slow".into(), Err("offline".into()));
+        store.set_downloaded_lesson("fast".into(), Ok("# Fast".into()));
+        store.set_downloaded_lesson("slow".into(), Err("offline".into()));
         assert_eq!(store.job, Some(Ok(WorkerJob::Grade("fast".into(), "# Fast".into(), None))));
         assert_eq!(store.files, ["ada.json"]);
 
         store.clear();
-        store.receive("fast".into(), Ok("# Fast".into()));
+        store.set_downloaded_lesson("fast".into(), Ok("# Fast".into()));
         assert!(store.job.is_none() && store.files.is_empty());
     }
 }

@@ -2,20 +2,20 @@
 //! in `crate::learn::authoring`.
 
 use crate::i18n::say;
-use crate::learn::authoring::{AuthoringStep, DraftCondition, LessonDraft};
+use crate::learn::authoring::{DraftLessonGoal, LessonAuthoringStage, LessonDraft};
 use crate::learn::lesson::unversioned;
 use crate::timeline::Recording;
 use crate::ui::browser::hooks::clone;
 use crate::ui::jobs::job_manager as work;
-use crate::ui::jobs::job_runner::{SearchRequest, WorkerJob};
+use crate::ui::jobs::job_runner::{StateSearchRequest, WorkerJob};
 use crate::ui::jobs::job_update::JobUpdate;
-use crate::ui::screens::learn::library::{self, LessonLibrary};
+use crate::ui::screens::learn::custom_lesson_library::{self, CustomLessonLibrary};
 use crate::ui::screens::learn::store;
 use crate::ui::state::hooks::{use_page, use_store, use_view};
 use crate::ui::state::page_handle::{PageHandle, ScreenStore};
 use crate::ui::state::page_state::PageStateChange;
-use crate::ui::state::store::persisted::{PersistedValue, StoredValue};
-use crate::ui::state::store::storage::KeyValueStorage;
+use crate::ui::state::store::persisted::{Persistable, PersistedValue};
+use crate::ui::state::store::storage::NamespacedStorage;
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -31,14 +31,14 @@ const DEFAULT_GOALS: usize = 1;
 struct LessonRecorderState {
     draft: LessonDraft,
     /// Proposed goals: conditions that became true during the recorded solution.
-    offered: Vec<DraftCondition>,
+    offered: Vec<DraftLessonGoal>,
     /// Conditions that became true during the recorded wrong attempt.
-    offered_wrong: Vec<DraftCondition>,
+    offered_wrong: Vec<DraftLessonGoal>,
     /// The name of the last previewed lesson, which the next preview replaces.
     tried: Option<String>,
 }
 
-impl StoredValue for LessonRecorderState {
+impl Persistable for LessonRecorderState {
     const KEY: &'static str = "lesson-draft";
 
     fn parse(text: &str) -> Option<LessonRecorderState> {
@@ -53,7 +53,7 @@ impl StoredValue for LessonRecorderState {
 type LessonDraftStore = PersistedValue<LessonRecorderState>;
 
 impl ScreenStore for LessonDraftStore {
-    fn load(storage: KeyValueStorage) -> LessonDraftStore {
+    fn load(storage: NamespacedStorage) -> LessonDraftStore {
         PersistedValue::load(storage)
     }
 
@@ -67,7 +67,7 @@ fn read(page: &PageHandle) -> LessonRecorderState {
 }
 
 /// Reloads the draft, which another tab may have edited, applies `change`, and saves it.
-fn change(page: &PageHandle, change: impl FnOnce(&mut LessonRecorderState)) {
+fn edit_draft(page: &PageHandle, change: impl FnOnce(&mut LessonRecorderState)) {
     let store = page.store::<LessonDraftStore>();
     store.update(PersistedValue::refresh);
     let mut state = read(page);
@@ -83,20 +83,20 @@ fn change(page: &PageHandle, change: impl FnOnce(&mut LessonRecorderState)) {
 /// Returns an `onchange` handler that saves a field to the draft. `oninput` would save on every keystroke.
 fn bind_draft(page: &PageHandle, put: impl Fn(&mut LessonDraft, String) + 'static) -> Callback<Event> {
     let page = page.clone();
-    Callback::from(move |event: Event| change(&page, |state| put(&mut state.draft, value_of(&event))))
+    Callback::from(move |event: Event| edit_draft(&page, |state| put(&mut state.draft, value_of(&event))))
 }
 
 /// Marks the current moment as the learner's starting point, and discards attempts recorded from the previous
 /// one.
 fn begin_turn(page: &PageHandle) {
     let turn = page.run_store().recording();
-    change(page, |state| {
+    edit_draft(page, |state| {
         state.draft = LessonDraft {
             turn: Some(turn),
             solution: None,
             goals: Vec::new(),
             wrong: None,
-            reply: DraftCondition::default(),
+            reply: DraftLessonGoal::default(),
             ..std::mem::take(&mut state.draft)
         };
         (state.offered, state.offered_wrong) = Default::default();
@@ -113,7 +113,7 @@ fn go_back(page: &PageHandle) {
 
 /// Returns the current recording and the goals that it could stand for. Warns and returns `None` if it does
 /// not continue from the starting point, or achieves nothing.
-fn capture_attempt(page: &PageHandle, is_wrong: bool) -> Option<(Recording, Vec<DraftCondition>)> {
+fn capture_attempt(page: &PageHandle, is_wrong: bool) -> Option<(Recording, Vec<DraftLessonGoal>)> {
     let (way, draft) = (page.run_store().recording(), &read(page).draft);
     if !draft.continues_from_turn(&way) {
         page.warn(say!("studio-elsewhere"));
@@ -129,14 +129,14 @@ fn capture_attempt(page: &PageHandle, is_wrong: bool) -> Option<(Recording, Vec<
         way,
         found
             .into_iter()
-            .map(|it| DraftCondition { goal: it.goal.to_string(), text: it.text.into() })
+            .map(|it| DraftLessonGoal { goal: it.goal.to_string(), text: it.text.into() })
             .collect(),
     ))
 }
 
 fn end_solution(page: &PageHandle) {
     if let Some((way, offered)) = capture_attempt(page, false) {
-        change(page, |state| {
+        edit_draft(page, |state| {
             state.draft.solution = Some(way);
             state.draft.goals = offered.iter().take(DEFAULT_GOALS).cloned().collect();
             state.offered = offered;
@@ -146,10 +146,10 @@ fn end_solution(page: &PageHandle) {
 
 fn end_wrong_attempt(page: &PageHandle) {
     if let Some((way, offered)) = capture_attempt(page, true) {
-        change(page, |state| {
+        edit_draft(page, |state| {
             state.draft.wrong = Some(way);
             let text = std::mem::take(&mut state.draft.reply.text);
-            state.draft.reply = DraftCondition { text, goal: offered[0].goal.clone() };
+            state.draft.reply = DraftLessonGoal { text, goal: offered[0].goal.clone() };
             state.offered_wrong = offered;
         });
     }
@@ -164,32 +164,33 @@ fn to_markdown(page: &PageHandle) -> Option<String> {
 fn preview_lesson(page: &PageHandle) {
     let Some(text) = to_markdown(page) else { return };
     let before = read(page).tried;
-    if let Some(name) = library::add(page, &say!("studio-file").to_string(), &text) {
+    if let Some(name) = custom_lesson_library::add(page, &say!("studio-file").to_string(), &text) {
         page.open_lesson(&name, 1);
         if let Some(before) = before.filter(|before| *before != name) {
-            page.store::<LessonLibrary>().update(|library| library.remove(before.clone()));
+            page.store::<CustomLessonLibrary>().update(|library| library.remove(before.clone()));
             store::get(page).update(|store| {
                 store
                     .saved
                     .edit(move |saved| saved.record.lessons.retain(|one| unversioned(&one.lesson) != before))
             });
         }
-        change(page, |state| state.tried = Some(name));
+        edit_draft(page, |state| state.tried = Some(name));
     }
 }
 
 fn save(page: &PageHandle) {
     if let Some(text) = to_markdown(page) {
-        library::download(page, &read(page).draft.title, &text);
+        custom_lesson_library::download(page, &read(page).draft.title, &text);
     }
 }
 
 /// Starts a search for a solution with fewer moves.
-fn search(page: &PageHandle) {
+fn search_shorter_solution(page: &PageHandle) {
     let draft = &read(page).draft;
     let Some(turn) = &draft.turn else { return };
     let steps = draft.solution_moves().unwrap_or_default().saturating_sub(1);
-    let wanted = SearchRequest { steps, ..SearchRequest::fewest_moves(turn.clone(), draft.search_goal()) };
+    let wanted =
+        StateSearchRequest { steps, ..StateSearchRequest::fewest_moves(turn.clone(), draft.search_goal()) };
     work::start(&page.run_store(), WorkerJob::Search(wanted));
 }
 
@@ -198,7 +199,7 @@ fn take_shorter(page: &PageHandle) {
     let Some(JobUpdate::Found(found)) = task.as_ref().and_then(|task| task.result.as_deref()) else { return };
     let mut draft = read(page).draft;
     match draft.take_shorter(&found.recording, found.from) {
-        Ok(true) => change(page, |state| state.draft = draft),
+        Ok(true) => edit_draft(page, |state| state.draft = draft),
         Ok(false) => page.warn(say!("studio-not-shorter")),
         Err(why) => page.warn(why.to_string()),
     }
@@ -206,7 +207,7 @@ fn take_shorter(page: &PageHandle) {
 
 /// Discards the draft. Its runs stay in the run list.
 fn discard(page: &PageHandle) {
-    change(page, |state| *state = LessonRecorderState::default());
+    edit_draft(page, |state| *state = LessonRecorderState::default());
 }
 
 fn choose_class(is_primary: bool) -> &'static str {
@@ -241,7 +242,7 @@ pub fn LessonRecorder() -> Html {
     let next = now.draft.next();
     let close = |page: &PageHandle| page.dispatch(PageStateChange::Record(false));
 
-    let part = |part: AuthoringStep| {
+    let part = |part: LessonAuthoringStage| {
         let done = now.draft.has(part);
         let state = match (done, next == Some(part)) {
             (true, _) => "done",
@@ -267,7 +268,7 @@ pub fn LessonRecorder() -> Html {
                 { page_button(&page, "studio-close", say!("learn-close-mark"), "small", close) }
             </header>
             if is_beside { <p class="trouble" role="status">{ say!("learn-record-unread").into_html() }</p> }
-            <ol class="plain">{ for AuthoringStep::ALL.map(part) }</ol>
+            <ol class="plain">{ for LessonAuthoringStage::ALL.map(part) }</ol>
             if next.is_none() {
                 <p>{ draw_field(&page, "end", &now.draft.end, true, |draft, text| draft.end = text) }</p>
                 { draw_challenge(&page, &now.draft, searched.as_ref()) }
@@ -286,26 +287,26 @@ fn is_draft_search(job: &WorkerJob, state: &LessonRecorderState) -> bool {
     matches!(job, WorkerJob::Search(wanted) if wanted.from == state.draft.turn && wanted.goal == state.draft.search_goal())
 }
 
-fn name_of(part: AuthoringStep) -> &'static str {
+fn name_of(part: LessonAuthoringStage) -> &'static str {
     match part {
-        AuthoringStep::Turn => "turn",
-        AuthoringStep::Solution => "solution",
-        AuthoringStep::Goals => "goals",
-        AuthoringStep::Title => "title",
-        AuthoringStep::Task => "task",
-        AuthoringStep::Hint => "hint",
-        AuthoringStep::Reply => "reply",
+        LessonAuthoringStage::Turn => "turn",
+        LessonAuthoringStage::Solution => "solution",
+        LessonAuthoringStage::Goals => "goals",
+        LessonAuthoringStage::Title => "title",
+        LessonAuthoringStage::Task => "task",
+        LessonAuthoringStage::Hint => "hint",
+        LessonAuthoringStage::Reply => "reply",
     }
 }
 
-fn draw_part(page: &PageHandle, now: &LessonRecorderState, part: AuthoringStep) -> Html {
+fn draw_part(page: &PageHandle, now: &LessonRecorderState, part: LessonAuthoringStage) -> Html {
     let (draft, done) = (&now.draft, now.draft.has(part));
     let about = || html! { <p>{ say!("studio-about", part = name_of(part), done).into_html() }</p> };
     match part {
-        AuthoringStep::Turn => html! {
+        LessonAuthoringStage::Turn => html! {
             <>{ about() }{ page_button(page, "studio-turn", say!("studio-turn", again = done), choose_class(!done), begin_turn) }</>
         },
-        AuthoringStep::Solution => html! {
+        LessonAuthoringStage::Solution => html! {
             <>
                 { about() }
                 <div class="group">
@@ -314,13 +315,17 @@ fn draw_part(page: &PageHandle, now: &LessonRecorderState, part: AuthoringStep) 
                 </div>
             </>
         },
-        AuthoringStep::Goals => html! { <>{ about() }{ draw_goals(page, now) }</> },
-        AuthoringStep::Title => {
+        LessonAuthoringStage::Goals => html! { <>{ about() }{ draw_goals(page, now) }</> },
+        LessonAuthoringStage::Title => {
             draw_field(page, "title", &draft.title, false, |draft, text| draft.title = text)
         }
-        AuthoringStep::Task => draw_field(page, "task", &draft.task, true, |draft, text| draft.task = text),
-        AuthoringStep::Hint => draw_field(page, "hint", &draft.hint, false, |draft, text| draft.hint = text),
-        AuthoringStep::Reply => html! {
+        LessonAuthoringStage::Task => {
+            draw_field(page, "task", &draft.task, true, |draft, text| draft.task = text)
+        }
+        LessonAuthoringStage::Hint => {
+            draw_field(page, "hint", &draft.hint, false, |draft, text| draft.hint = text)
+        }
+        LessonAuthoringStage::Reply => html! {
             <>
                 { about() }
                 <div class="group">
@@ -335,7 +340,7 @@ fn draw_part(page: &PageHandle, now: &LessonRecorderState, part: AuthoringStep) 
 
 /// Draws the proposed goals, each with a checkbox and, once selected, an editable description.
 fn draw_goals(page: &PageHandle, now: &LessonRecorderState) -> Html {
-    let row = |offered: &DraftCondition| {
+    let row = |offered: &DraftLessonGoal| {
         let chosen = now.draft.goals.iter().find(|aim| aim.goal == offered.goal);
         let toggle = clone!([offered], move |draft: &mut LessonDraft, _| {
             match draft.goals.iter().position(|aim| aim.goal == offered.goal) {
@@ -380,7 +385,11 @@ fn draw_reply(page: &PageHandle, now: &LessonRecorderState) -> Html {
 }
 
 /// Draws the checkbox that makes the lesson a fewest-moves challenge, and the search for a shorter solution.
-fn draw_challenge(page: &PageHandle, draft: &LessonDraft, searched: Option<&work::JobStatus>) -> Html {
+fn draw_challenge(
+    page: &PageHandle,
+    draft: &LessonDraft,
+    searched: Option<&work::BackgroundJobStatus>,
+) -> Html {
     let moves = draft.solution_moves().unwrap_or_default();
     if moves == 0 {
         return Html::default();
@@ -388,9 +397,9 @@ fn draw_challenge(page: &PageHandle, draft: &LessonDraft, searched: Option<&work
 
     let onchange = bind_draft(page, |draft, checked| draft.challenge = checked == "yes");
     let found = match searched.map(|task| (task, task.result.as_deref())) {
-        None => page_button(page, "studio-search", say!("studio-search"), "small", search),
+        None => page_button(page, "studio-search", say!("studio-search"), "small", search_shorter_solution),
         Some((task, None)) => {
-            html! { <span role="status">{ say!("studio-searching", states = task.progress.states).into_html() }</span> }
+            html! { <span role="status">{ say!("studio-searching", states = task.search_progress.states).into_html() }</span> }
         }
         Some((_, Some(JobUpdate::Found(found)))) => html! {
             <span role="status">{ say!("studio-shorter", gestures = found.marks.len()) }{ " " }{ page_button(page, "studio-shorter", say!("studio-take"), "small", take_shorter) }</span>

@@ -3,7 +3,7 @@
 use super::{NoticeKind, RunStore};
 use crate::i18n::say;
 use crate::timeline::{EVENTS_MAX, RUN_US_MAX};
-use crate::ui::state::store::ChangeSubscriber;
+use crate::ui::state::store::ChangeSubscription;
 use std::rc::Rc;
 
 /// The maximum number of events per frame. The rest wait, so a busy run slows down instead of freezing the
@@ -41,36 +41,39 @@ pub enum AnimatedPart {
 
 /// The timing of one animation frame, as passed to painters.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct AnimationFrame {
+pub struct AnimationFrameTiming {
     /// The virtual time of the picture, in microseconds, with fractions.
     pub view_us: f64,
     /// Real milliseconds since the frame before, at most `FRAME_MS_MAX`.
     pub passed_ms: f64,
     /// With many messages in flight, the only part to repaint. Repainting all would make the frame too slow.
-    pub turn: Option<AnimatedPart>,
+    pub only_part: Option<AnimatedPart>,
 }
 
-impl AnimationFrame {
+impl AnimationFrameTiming {
     /// Whether this part is brought up to date in this frame.
     #[must_use]
-    pub fn updates(self, part: AnimatedPart) -> bool {
-        self.turn.is_none_or(|turn| turn == part)
+    pub fn should_update(self, part: AnimatedPart) -> bool {
+        self.only_part.is_none_or(|turn| turn == part)
     }
 }
 
 impl RunStore {
     /// Calls `callback` when events, the selection or the speed have changed, at most once per frame.
     #[must_use]
-    pub fn subscribe(&self, callback: impl Fn() + 'static) -> ChangeSubscriber {
-        let subscriber: ChangeSubscriber = Rc::new(callback);
+    pub fn subscribe(&self, callback: impl Fn() + 'static) -> ChangeSubscription {
+        let subscriber: ChangeSubscription = Rc::new(callback);
         self.0.subscribers.subscribe(&subscriber);
         subscriber
     }
 
     /// Calls `painter` in every frame in which time advances or something has changed.
     #[must_use]
-    pub fn on_frame(&self, painter: impl Fn(AnimationFrame) + 'static) -> Rc<dyn Fn(AnimationFrame)> {
-        let painter: Rc<dyn Fn(AnimationFrame)> = Rc::new(painter);
+    pub fn on_frame(
+        &self,
+        painter: impl Fn(AnimationFrameTiming) + 'static,
+    ) -> Rc<dyn Fn(AnimationFrameTiming)> {
+        let painter: Rc<dyn Fn(AnimationFrameTiming)> = Rc::new(painter);
         self.0.painters.subscribe(&painter);
         self.wake();
         painter
@@ -105,17 +108,18 @@ impl RunStore {
         }
 
         let revision = self.revision();
-        let moment = AnimationFrame { passed_ms, turn: self.next_turn(), ..self.current_frame() };
+        let moment = AnimationFrameTiming { passed_ms, only_part: self.next_turn(), ..self.current_frame() };
         let since_ms = self.0.since_notified_ms.get() + passed_ms;
         self.0.since_notified_ms.set(since_ms);
-        let waits = (self.is_flow() || !moment.updates(AnimatedPart::Text)) && since_ms < RENDER_INTERVAL_MS;
+        let waits =
+            (self.is_flow() || !moment.should_update(AnimatedPart::Text)) && since_ms < RENDER_INTERVAL_MS;
         if self.0.notified_revision.get() != revision && !waits {
             self.0.notified_revision.set(revision);
             self.0.since_notified_ms.set(0.0);
             self.0.subscribers.notify();
         }
 
-        let moment = AnimationFrame { view_us: self.shown_us(), ..moment };
+        let moment = AnimationFrameTiming { view_us: self.shown_us(), ..moment };
         self.0.painters.subscribers().for_each(|paint| paint(moment));
 
         self.is_playing() && !self.0.hidden.get()
@@ -126,8 +130,8 @@ impl RunStore {
 
     /// Returns a frame for the displayed time, for painting outside the frame loop.
     #[must_use]
-    pub fn current_frame(&self) -> AnimationFrame {
-        AnimationFrame { view_us: self.shown_us(), passed_ms: 0.0, turn: None }
+    pub fn current_frame(&self) -> AnimationFrameTiming {
+        AnimationFrameTiming { view_us: self.shown_us(), passed_ms: 0.0, only_part: None }
     }
 
     /// Whether so many messages are in flight that parts of the page take turns to repaint.

@@ -16,7 +16,7 @@ impl RunStore {
 
     /// Describes an event in a sentence.
     #[must_use]
-    pub fn sentence(&self, event: &Event) -> EventSentence {
+    pub fn describe_event(&self, event: &Event) -> EventSentence {
         self.with_run(|run| sentence(event, TraceContext::of(run)))
     }
 

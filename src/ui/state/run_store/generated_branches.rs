@@ -56,9 +56,9 @@ mod tests {
     use crate::timeline::StartState;
     use crate::ui::state::run_store::Autosave;
 
-    struct OneIdAutosave;
+    struct FixedIdAutosaveStub;
 
-    impl Autosave for OneIdAutosave {
+    impl Autosave for FixedIdAutosaveStub {
         fn id(&self) -> String {
             "run".into()
         }
@@ -66,10 +66,13 @@ mod tests {
 
     #[test]
     fn examples_never_push_out_the_branches_of_a_person() {
-        let create =
-            |seed| RunStore::create(&Setup::new(3, seed), StartState::Empty, &OneIdAutosave, true).unwrap();
+        let create = |seed| {
+            RunStore::new_headless(&Setup::new(3, seed), StartState::Empty, &FixedIdAutosaveStub, true)
+                .unwrap()
+        };
         let run_store = create(1);
-        let present = |seed| run_store.present(create(seed).recording(), "Example", Vec::new(), 0).unwrap();
+        let present =
+            |seed| run_store.open_as_walkthrough(create(seed).recording(), "Example", Vec::new(), 0).unwrap();
         let count_own =
             || run_store.document().branches.iter().filter(|it| it.recording.setup.seed.0 == 1).count();
         let first = run_store.with_timeline(|timeline| timeline.branch().id());

@@ -2,14 +2,14 @@
 
 use super::{NoticeKind, RunStore};
 use crate::explain::{self, TraceContext, sentence};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::sim::EventKind;
 use crate::timeline::{
-    BRANCHES_MAX, BranchId, EVENTS_MAX, JumpTarget, Recording, RecordingError, ReplayStatus, RunDocument,
-    SEMANTICS, SeekTarget, Timeline,
+    BRANCHES_MAX, BranchId, EVENTS_MAX, JumpEventKind, Recording, RecordingError, ReplayMatchStatus,
+    RunDocument, SEMANTICS, SeekTarget, Timeline,
 };
-use crate::ui::browser::clock::now_ms;
-use crate::ui::labels::clip;
+use crate::ui::browser::wall_clock::now_ms;
+use crate::ui::labels::truncate_with_ellipsis;
 
 /// The time budget for seeking in one frame, in real milliseconds.
 const SEEK_MS: f64 = 12.0;
@@ -43,7 +43,8 @@ impl RunStore {
     /// Seeks in a newly opened branch. One from an earlier version is first replayed to its end, to find out
     /// whether it diverges.
     fn seek_in_opened_branch(&self, to: SeekTarget, plays: bool) {
-        let open = self.with_timeline(|timeline| timeline.branch().replay_status() == ReplayStatus::Open);
+        let open =
+            self.with_timeline(|timeline| timeline.branch().replay_status() == ReplayMatchStatus::Open);
         self.0.pending_seek.set(Some((if open { SeekTarget::End } else { to }, plays)));
         self.0.next_seek.set(open.then_some(to));
         self.continue_seek();
@@ -87,8 +88,8 @@ impl RunStore {
     pub(super) fn check_replay_status(&self) {
         let status = self.with_timeline(|timeline| timeline.branch().replay_status());
         match status {
-            ReplayStatus::Own => self.0.autosave.end_protection(),
-            ReplayStatus::GoneOn => self.0.autosave.copy_if_protected(),
+            ReplayMatchStatus::Own => self.0.autosave.end_protection(),
+            ReplayMatchStatus::GoneOn => self.0.autosave.copy_if_protected(),
             _ => {}
         }
 
@@ -127,7 +128,7 @@ impl RunStore {
     }
 
     /// Pauses, and jumps to the next or previous landmark, such as a commit or a new leader.
-    pub fn go_to(&self, what: JumpTarget, forward: bool) {
+    pub fn go_to(&self, what: JumpEventKind, forward: bool) {
         self.finish_seek();
         self.0.playing.set(false);
         let found = self.0.timeline.borrow_mut().go_to(what, forward, LANDMARK_EVENTS);
@@ -137,14 +138,14 @@ impl RunStore {
 
         if !found {
             let what = match what {
-                JumpTarget::Event => "event",
-                JumpTarget::Message => "message",
-                JumpTarget::Action => "action",
-                JumpTarget::Commit => "commit",
-                JumpTarget::Leader => "leader",
-                JumpTarget::Refusal => "refusal",
-                JumpTarget::Deletion => "deletion",
-                JumpTarget::Violation => "violation",
+                JumpEventKind::Event => "event",
+                JumpEventKind::Message => "message",
+                JumpEventKind::Action => "action",
+                JumpEventKind::Commit => "commit",
+                JumpEventKind::Leader => "leader",
+                JumpEventKind::Refusal => "refusal",
+                JumpEventKind::Deletion => "deletion",
+                JumpEventKind::Violation => "violation",
             };
             let text = if forward { say!("run-none-after", what) } else { say!("run-none-before", what) };
             self.notify(NoticeKind::Note, text);
@@ -197,10 +198,10 @@ impl RunStore {
             let text = sentence(event, TraceContext::of(run)).text.to_string();
             let short = text.split([':', ';', '.', ',', '：', '。', '，']).next().unwrap_or_default();
             let when = match event.at_us {
-                0 => TextArgument::from(say!("run-at-start")),
-                at_us => TextArgument::Time(at_us),
+                0 => LocalizedTextArgument::from(say!("run-at-start")),
+                at_us => LocalizedTextArgument::Time(at_us),
             };
-            Some(format!("{} · {when}", clip(short, NAME_MAX)))
+            Some(format!("{} · {when}", truncate_with_ellipsis(short, NAME_MAX)))
         });
 
         let mut timeline = self.0.timeline.borrow_mut();
@@ -321,7 +322,7 @@ impl RunStore {
             BackHistoryEntry::Document(_, document) => {
                 let Recording { setup, actions, end, .. } = &document.branch()?.recording;
                 let seed = setup.seed.to_string();
-                let time = TextArgument::Time(end.at_us);
+                let time = LocalizedTextArgument::Time(end.at_us);
                 Some((false, say!("run-earlier", seed, actions = actions.len(), time).into()))
             }
         }

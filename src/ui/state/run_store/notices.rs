@@ -1,7 +1,7 @@
 //! The queue of notices for the user. One is shown at a time.
 
 use super::RunStore;
-use crate::i18n::TextArgument;
+use crate::i18n::LocalizedTextArgument;
 
 /// The most notices that are kept, so that a folder of bad files does not take a click for each.
 const NOTICES_MAX: usize = 8;
@@ -20,8 +20,8 @@ pub enum NoticeKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UserNotice {
     pub id: u64,
-    pub tone: NoticeKind,
-    pub text: TextArgument,
+    pub kind: NoticeKind,
+    pub text: LocalizedTextArgument,
 }
 
 /// The notices, the current one first, each with whether it has been on the screen.
@@ -34,16 +34,16 @@ impl NoticeQueue {
     fn add(&mut self, new: UserNotice) {
         self.remove_shown(NoticeKind::Note);
         self.0.retain(|(old, _)| old.text != new.text);
-        let place = self.0.iter().take_while(|(old, shown)| !shown && old.tone != NoticeKind::Note).count();
+        let place = self.0.iter().take_while(|(old, shown)| !shown && old.kind != NoticeKind::Note).count();
         self.0.insert(place, (new, false));
         if self.0.len() > NOTICES_MAX {
-            let last = self.0.iter().rposition(|(old, _)| old.tone != NoticeKind::Sender);
+            let last = self.0.iter().rposition(|(old, _)| old.kind != NoticeKind::Sender);
             self.0.remove(last.unwrap_or(0));
         }
     }
 
     pub(super) fn remove_shown(&mut self, tone: NoticeKind) {
-        self.0.retain(|(notice, shown)| !(*shown && notice.tone == tone));
+        self.0.retain(|(notice, shown)| !(*shown && notice.kind == tone));
     }
 }
 
@@ -55,14 +55,14 @@ impl RunStore {
     }
 
     /// Shows a notice. It replaces any queued notice with the same text.
-    pub fn notify(&self, tone: NoticeKind, text: impl Into<TextArgument>) {
+    pub fn notify(&self, tone: NoticeKind, text: impl Into<LocalizedTextArgument>) {
         self.add_notice(tone, text.into());
     }
 
     /// As [`RunStore::notify`], and returns the id by which the notice can be dismissed.
-    pub fn add_notice(&self, tone: NoticeKind, text: TextArgument) -> u64 {
+    pub fn add_notice(&self, tone: NoticeKind, text: LocalizedTextArgument) -> u64 {
         let id = self.0.next_notice_id.replace(self.0.next_notice_id.get() + 1);
-        self.0.notices.borrow_mut().add(UserNotice { id, tone, text });
+        self.0.notices.borrow_mut().add(UserNotice { id, kind: tone, text });
         self.request_urgent_update();
         id
     }
@@ -76,19 +76,19 @@ impl RunStore {
 
     /// Takes away the notes and errors that have been shown.
     pub fn dismiss_shown(&self) {
-        self.0.notices.borrow_mut().0.retain(|(notice, shown)| !shown || notice.tone == NoticeKind::Sender);
+        self.0.notices.borrow_mut().0.retain(|(notice, shown)| !shown || notice.kind == NoticeKind::Sender);
         self.request_urgent_update();
     }
 
     /// Moves the notices to the run that replaces this one on screen. A sender's note stays with its run.
     pub fn move_notices(&self, to: &RunStore) {
-        let moves = |(notice, _): &mut (UserNotice, bool)| self != to && notice.tone != NoticeKind::Sender;
+        let moves = |(notice, _): &mut (UserNotice, bool)| self != to && notice.kind != NoticeKind::Sender;
         let moved: Vec<_> = self.0.notices.borrow_mut().0.extract_if(.., moves).collect();
-        moved.into_iter().for_each(|(notice, _)| to.notify(notice.tone, notice.text));
+        moved.into_iter().for_each(|(notice, _)| to.notify(notice.kind, notice.text));
     }
 
     /// Takes a notice away, which shows the next one.
-    pub fn dismiss(&self, id: u64) {
+    pub fn dismiss_notice(&self, id: u64) {
         self.0.notices.borrow_mut().0.retain(|(notice, _)| notice.id != id);
         self.request_urgent_update();
     }
@@ -99,7 +99,7 @@ mod tests {
     use super::*;
 
     fn add(queue: &mut NoticeQueue, tone: NoticeKind, id: u64) {
-        queue.add(UserNotice { id, tone, text: id.to_string().into() });
+        queue.add(UserNotice { id, kind: tone, text: id.to_string().into() });
     }
 
     fn ids(queue: &NoticeQueue) -> Vec<u64> {

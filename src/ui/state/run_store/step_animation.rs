@@ -34,7 +34,7 @@ impl AnimatedMovement {
     }
 }
 
-struct AnimationPhase {
+struct StepAnimationPhase {
     /// The copy of the run that is shown during this phase.
     run: Run,
     movement: AnimatedMovement,
@@ -42,7 +42,7 @@ struct AnimationPhase {
 
 #[derive(Default)]
 pub(super) struct StepAnimation {
-    phases: VecDeque<AnimationPhase>,
+    phases: VecDeque<StepAnimationPhase>,
     /// How long the first phase has been shown.
     elapsed_ms: f64,
     /// How many calls have moved the run since the last frame. They belong to one input.
@@ -60,12 +60,12 @@ impl StepAnimation {
     fn push(&mut self, run: &Run, movement: AnimatedMovement) {
         match (self.phases.back_mut().map(|phase| &mut phase.movement), movement) {
             (Some(AnimatedMovement::Drop(dropped)), AnimatedMovement::Drop(more)) => dropped.extend(more),
-            (_, movement) => self.phases.push_back(AnimationPhase { run: run.clone(), movement }),
+            (_, movement) => self.phases.push_back(StepAnimationPhase { run: run.clone(), movement }),
         }
     }
 
     /// Adds the phases that lead from one moment of a branch to a later one.
-    fn plan(&mut self, mut run: Run, view_us: f64, end: &Run) {
+    fn add_phases(&mut self, mut run: Run, view_us: f64, end: &Run) {
         let actions = end.actions().get(run.actions().len()..).unwrap_or_default();
         let end_us = end.world().now_us() as f64;
         if end_us > view_us {
@@ -179,7 +179,7 @@ impl RunStore {
 
         let result = forward();
         if let Some((run, view_us, _)) = before.filter(|(.., generation)| *generation == self.generation()) {
-            self.with_run(|end| animation.plan(run, view_us, end));
+            self.with_run(|end| animation.add_phases(run, view_us, end));
         }
         self.0.animation.replace(animation);
         result
@@ -210,7 +210,7 @@ mod tests {
             list_new_messages(&start, &run).into_iter().filter(|name| !requests.contains(name)).collect();
 
         let mut animation = StepAnimation::default();
-        animation.plan(start, 0.0, &run);
+        animation.add_phases(start, 0.0, &run);
         let phases: Vec<_> =
             animation.phases.iter().map(|it| (it.movement.clone(), list_terms(&it.run))).collect();
         let expected = [

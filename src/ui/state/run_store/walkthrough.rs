@@ -58,7 +58,7 @@ impl WalkthroughState {
     }
 
     /// How many steps are done at the moment that is shown.
-    fn done(&self, timeline: &Timeline) -> usize {
+    fn steps_done(&self, timeline: &Timeline) -> usize {
         let current = timeline.branch();
         let events = timeline.run().world().events();
         let shared = current.origin().map_or(0, |(_, fork)| fork).min(events);
@@ -149,7 +149,7 @@ impl RunStore {
             walkthrough.branches.contains(&branch.id()).then(|| WalkthroughView {
                 title: Rc::clone(&walkthrough.title),
                 steps: marks,
-                done: walkthrough.done(timeline),
+                done: walkthrough.steps_done(timeline),
                 // If the last step ends with the recording, its caption stays instead of the end message.
                 over: timeline.is_at_end() && branch.captions().last().is_none_or(|mark| mark.until < events),
                 example: walkthrough.example.clone(),
@@ -176,7 +176,7 @@ impl RunStore {
 
     /// Opens a recording as a walkthrough, paused at event `from`. It becomes a new branch, unless one has
     /// this recording already. If it is invalid, the current run stays open.
-    pub fn present(
+    pub fn open_as_walkthrough(
         &self,
         recording: Recording,
         title: impl Into<Rc<str>>,
@@ -251,13 +251,14 @@ impl RunStore {
                 (Some(_), _) => {
                     // Describe the action's effect, which says more than the action itself.
                     let event = run.event(EventId((events - 1).min(before + 1)));
-                    let text =
-                        event.map(|event| labels::sentence(sentence(event, TraceContext::of(&run)).text));
+                    let text = event.map(|event| {
+                        labels::clause_to_sentence(sentence(event, TraceContext::of(&run)).text)
+                    });
                     marks.push(Caption { until: events, text: text.unwrap_or_default() });
                 }
             }
         }
-        self.present(recording, title, marks, events)
+        self.open_as_walkthrough(recording, title, marks, events)
     }
 
     /// Marks the walkthrough as a built-in example, and shows the given step.
@@ -389,14 +390,14 @@ impl RunStore {
             let scene = TraceContext::of(timeline.run());
             let mark = |event: &&Arc<Event>| Caption {
                 until: event.id.0 + 1,
-                text: labels::sentence(sentence(event, scene).text),
+                text: labels::clause_to_sentence(sentence(event, scene).text),
             };
             let from = steps.first().map_or(last, |event| event.id.0);
             (timeline.recording().clone(), (steps.iter().map(mark).collect(), from))
         });
 
         let title = say!("run-last-steps", property = violation.property.to_string());
-        self.present(recording, title.to_string(), marks, from)
+        self.open_as_walkthrough(recording, title.to_string(), marks, from)
     }
 
     /// Replays the run with the rules that are off in `rules` switched on, up to the first step that one of
@@ -428,12 +429,12 @@ impl RunStore {
 
         match refusal {
             Some((until, server, text)) => {
-                self.present(recording, title, vec![Caption { until, text }], until)?;
+                self.open_as_walkthrough(recording, title, vec![Caption { until, text }], until)?;
                 self.select(server.map(super::SelectedItem::Server));
             }
             None => {
                 let held = run.violations().is_empty();
-                self.present(recording, title, Vec::new(), run.world().events())?;
+                self.open_as_walkthrough(recording, title, Vec::new(), run.world().events())?;
                 self.notify(NoticeKind::Note, say!("run-repair-refused-nothing", held));
             }
         }

@@ -3,7 +3,7 @@
 
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Backtracking, ReadMode, TimerRange};
-pub use crate::sim::options::{GROUPS, OptionField, OptionSpec, rows, short};
+pub use crate::sim::options::{GROUPS, OptionFieldAccessor, OptionSpec, rows, short};
 use crate::sim::{Bootstrap, SimOptions};
 
 /// Returns the label of a group of options.
@@ -210,12 +210,12 @@ mod tests {
         let mut copy = SimOptions::default();
         for row in rows() {
             match row.field {
-                OptionField::Flag(of) => *of(&mut other) = true,
-                OptionField::Count(of) => *of(&mut other) = 7,
-                OptionField::Time(of) => *of(&mut other) = 1500,
-                OptionField::Range(of) => *of(&mut other) = TimerRange { min_us: 1000, max_us: 2000 },
-                OptionField::Share(of) => *of(&mut other) = 12_500,
-                OptionField::Choice(_) => {
+                OptionFieldAccessor::Flag(of) => *of(&mut other) = true,
+                OptionFieldAccessor::Count(of) => *of(&mut other) = 7,
+                OptionFieldAccessor::Time(of) => *of(&mut other) = 1500,
+                OptionFieldAccessor::Range(of) => *of(&mut other) = TimerRange { min_us: 1000, max_us: 2000 },
+                OptionFieldAccessor::Share(of) => *of(&mut other) = 12_500,
+                OptionFieldAccessor::Choice(_) => {
                     for name in row.choices() {
                         row.set(&mut other, short(name)).unwrap();
                         assert_eq!(row.get(&other), short(name), "{}", row.name);

@@ -13,7 +13,7 @@ pub enum ScreenRoute {
     Course,
     Lesson(LessonLink),
     /// *Write your own*, with the code of a link or else the learner's.
-    Write(Option<CodeLink>),
+    Write(Option<LearnerCodeLink>),
     /// The grading dialog, over the map of the course.
     Teach,
     /// The dialog for other systems' logs and histories, over Explore.
@@ -32,7 +32,7 @@ pub struct LessonLink {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CodeLink {
+pub struct LearnerCodeLink {
     pub language: String,
     /// The packed code with its `#`.
     pub hash: String,
@@ -57,7 +57,7 @@ impl ScreenRoute {
 
         if let Some(language) = find("write") {
             ScreenRoute::Write(
-                has_link(b'c').then(|| CodeLink { language: language.into(), hash: hash.into() }),
+                has_link(b'c').then(|| LearnerCodeLink { language: language.into(), hash: hash.into() }),
             )
         } else if has_link(b'l') {
             let step = url_query::parse(query).step;
@@ -89,7 +89,9 @@ impl ScreenRoute {
                 format!("?lesson={}&step={step}{hash}", url_query::encode(name))
             }
             ScreenRoute::Write(None) => "?write".into(),
-            ScreenRoute::Write(Some(CodeLink { language, hash })) => format!("?write={language}{hash}"),
+            ScreenRoute::Write(Some(LearnerCodeLink { language, hash })) => {
+                format!("?write={language}{hash}")
+            }
             ScreenRoute::Teach => "?grade".into(),
             ScreenRoute::Import => "?import".into(),
             ScreenRoute::Measure(query) => format!("?{query}"),
@@ -120,7 +122,8 @@ mod tests {
         let lesson = |name: &str, hash: &str| {
             ScreenRoute::Lesson(LessonLink { name: name.into(), step: 2, hash: hash.into() })
         };
-        let code = ScreenRoute::Write(Some(CodeLink { language: "python".into(), hash: "#c1.ab".into() }));
+        let code =
+            ScreenRoute::Write(Some(LearnerCodeLink { language: "python".into(), hash: "#c1.ab".into() }));
         let plain = [
             ScreenRoute::Explore,
             ScreenRoute::Course,

@@ -5,7 +5,7 @@ use crate::i18n::{self, say};
 use crate::raft::{Rule, Rules};
 use crate::sim::{Setup, SimOptions, notation};
 use crate::timeline::StartState;
-use crate::ui::labels::clip;
+use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::state::setup::option_presets::{self, short};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use std::fmt::Write as _;
@@ -96,7 +96,11 @@ pub fn parse(query: &str) -> UrlQuery {
             .and_then(|()| changed.setup.check_new().map_err(String::from));
         match result {
             Ok(()) => wanted = changed,
-            Err(why) => wanted.errors.push(QueryParameterError { value: clip(&value, 41), name, why }),
+            Err(why) => wanted.errors.push(QueryParameterError {
+                value: truncate_with_ellipsis(&value, 41),
+                name,
+                why,
+            }),
         }
     }
     wanted

@@ -8,7 +8,7 @@ use std::cell::{Ref, RefCell};
 use std::rc::{Rc, Weak};
 
 /// Keeps a callback subscribed until it is dropped.
-pub type ChangeSubscriber = Rc<dyn Fn()>;
+pub type ChangeSubscription = Rc<dyn Fn()>;
 
 /// A list of callbacks to call on a change. It holds them weakly.
 pub struct ChangeSignal<F: ?Sized = dyn Fn()>(RefCell<Vec<Weak<F>>>);
@@ -66,14 +66,14 @@ impl<T> ObservableStore<T> {
 
 /// Owns one store of each type. A store is created on first use, so its code loads with its screen.
 #[derive(Default)]
-pub struct StoreMap(RefCell<Vec<(Rc<dyn Any>, ChangeSubscriber)>>);
+pub struct StoresByType(RefCell<Vec<(Rc<dyn Any>, ChangeSubscription)>>);
 
-impl StoreMap {
+impl StoresByType {
     /// Returns the store of type `T`, creating it if needed. The subscriber that `create` returns lives as
     /// long as the store.
     pub fn get_or_create<T: 'static>(
         &self,
-        create: impl FnOnce() -> (StoreRef<T>, ChangeSubscriber),
+        create: impl FnOnce() -> (StoreRef<T>, ChangeSubscription),
     ) -> StoreRef<T> {
         let found = self.0.borrow().iter().find_map(|(store, _)| Rc::clone(store).downcast().ok());
         found.unwrap_or_else(|| {

@@ -1,33 +1,33 @@
 //! Keeps a value in sync with the browser's storage, which other tabs also change and a later version may
 //! have written.
 
-use super::storage::KeyValueStorage;
+use super::storage::NamespacedStorage;
 
 /// A value that can be stored as text under a fixed key.
-pub trait StoredValue: Default {
+pub trait Persistable: Default {
     const KEY: &'static str;
     fn parse(text: &str) -> Option<Self>;
     /// Returns `None` if the value is too large to be stored.
     fn print(&self) -> Option<String>;
 }
 
-type PendingEdit<T> = Box<dyn Fn(&mut T)>;
+type UnsavedStorageEdit<T> = Box<dyn Fn(&mut T)>;
 
 /// The stored value, with this tab's edits that the storage has refused so far.
 pub struct PersistedValue<T> {
-    storage: KeyValueStorage,
+    storage: NamespacedStorage,
     value: T,
     /// The text that was last read or written.
     last_text: Option<String>,
     /// Edits that are not stored yet. They are applied again on top of whatever another tab stores.
-    pending: Vec<PendingEdit<T>>,
+    pending: Vec<UnsavedStorageEdit<T>>,
     /// Whether the text under the main key is unreadable. That text is left untouched, and a second key is
     /// used.
     pub uses_fallback_key: bool,
 }
 
-impl<T: StoredValue> PersistedValue<T> {
-    pub fn load(storage: KeyValueStorage) -> PersistedValue<T> {
+impl<T: Persistable> PersistedValue<T> {
+    pub fn load(storage: NamespacedStorage) -> PersistedValue<T> {
         let mut loaded = PersistedValue {
             storage,
             value: T::default(),
@@ -77,7 +77,7 @@ impl<T: StoredValue> PersistedValue<T> {
         self.edit_boxed(Box::new(edit))
     }
 
-    fn edit_boxed(&mut self, edit: PendingEdit<T>) -> bool {
+    fn edit_boxed(&mut self, edit: UnsavedStorageEdit<T>) -> bool {
         self.refresh();
         edit(&mut self.value);
         self.pending.push(edit);

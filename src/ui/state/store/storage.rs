@@ -9,7 +9,7 @@ pub trait StorageBackend {
     /// Returns whether the value was stored.
     fn set(&self, key: &str, value: &str) -> bool;
     /// Asks for the storage not to be cleared automatically. Some browsers ask the user, so this waits for work worth keeping.
-    fn persist(&self) {}
+    fn request_persistence(&self) {}
 }
 
 /// The browser's local or session storage. `None` if the browser forbids it.
@@ -24,28 +24,28 @@ impl StorageBackend for BrowserStorage {
         self.0.as_ref().is_some_and(|storage| storage.set_item(&preferences::storage_key(key), value).is_ok())
     }
 
-    fn persist(&self) {
-        preferences::persist();
+    fn request_persistence(&self) {
+        preferences::request_persistent_storage();
     }
 }
 
 /// The part of a storage that belongs to one student, or the part that all share.
 #[derive(Clone)]
-pub struct KeyValueStorage {
+pub struct NamespacedStorage {
     backend: Rc<dyn StorageBackend>,
     prefix: String,
 }
 
-impl KeyValueStorage {
-    pub fn new(backend: Rc<dyn StorageBackend>) -> KeyValueStorage {
-        KeyValueStorage { backend, prefix: String::new() }
+impl NamespacedStorage {
+    pub fn new(backend: Rc<dyn StorageBackend>) -> NamespacedStorage {
+        NamespacedStorage { backend, prefix: String::new() }
     }
 
     /// Returns a student's namespace. Student 0 has no key prefix, for compatibility with single-student
     /// releases.
-    pub fn for_student(&self, student: usize) -> KeyValueStorage {
+    pub fn for_student(&self, student: usize) -> NamespacedStorage {
         let prefix = if student == 0 { String::new() } else { format!("student.{student}.") };
-        KeyValueStorage { backend: Rc::clone(&self.backend), prefix }
+        NamespacedStorage { backend: Rc::clone(&self.backend), prefix }
     }
 
     pub fn get(&self, key: &str) -> Option<String> {
@@ -58,7 +58,7 @@ impl KeyValueStorage {
     }
 
     pub fn persist(&self) {
-        self.backend.persist();
+        self.backend.request_persistence();
     }
 }
 

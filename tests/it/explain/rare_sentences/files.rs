@@ -3,7 +3,9 @@
 use super::{check, error, lines};
 use crate::common::cluster;
 use serde_json::{Value, json};
-use wavetank::import::{ClusterLog, StreamReader, find_goal, history, judge, key_events, merge_files};
+use wavetank::import::{
+    ImportedClusterLog, StreamingLogImporter, find_goal, history, judge, key_events, merge_files,
+};
 use wavetank::timeline::{Recording, RunDocument, TEXT_MAX};
 
 #[test]
@@ -52,13 +54,13 @@ fn a_history_that_cannot_be_read_says_why() {
     check(cases.map(|(text, fragment)| (error(history::read(text)), fragment)));
 }
 
-fn import_log(text: &str) -> ClusterLog {
-    let mut reader = StreamReader::new("file");
+fn import_log(text: &str) -> ImportedClusterLog {
+    let mut reader = StreamingLogImporter::new("file");
     reader.take(text.as_bytes()).unwrap();
     merge_files(vec![reader.finish().unwrap()]).remove(0)
 }
 
-fn verdicts(cluster_log: &ClusterLog) -> String {
+fn verdicts(cluster_log: &ImportedClusterLog) -> String {
     lines(judge(cluster_log).iter().map(|judgement| &judgement.sentence))
 }
 
@@ -108,7 +110,7 @@ fn different_committed_entries_may_have_the_same_term() {
 
 #[test]
 fn a_record_that_never_ends_is_refused() {
-    let mut reader = StreamReader::new("file");
+    let mut reader = StreamingLogImporter::new("file");
     reader.take(b"<!doctype html><title>Porcupine</title>").unwrap();
     let mebibyte = vec![b' '; 1 << 20];
     let taken = (0..256).try_for_each(|_| reader.take(&mebibyte));

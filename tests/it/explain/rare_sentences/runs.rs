@@ -5,7 +5,7 @@ use crate::common::{cluster, in_flight_between, put, s, state, submit, wait};
 use wavetank::console::{ConsoleOutput, ConsoleShell};
 use wavetank::explain::{TraceContext, difference, phrase, sentence};
 use wavetank::explore::{
-    FuzzTarget, Granularity, RpcKind, SearchStep, bring_to_rest, goal_of, replay, shrink,
+    FuzzTarget, RpcToSend, SearchStep, SearchStepGranularity, bring_to_rest, goal_of, replay, shrink,
 };
 use wavetank::export::{ExportFormat, replay_into};
 use wavetank::js::reach::reach;
@@ -13,7 +13,7 @@ use wavetank::layout::diagram::SpaceTimeDiagram;
 use wavetank::learn::authoring::proposals;
 use wavetank::learn::lesson::LessonScript;
 use wavetank::questions::{
-    self, QuestionAtEvent, RunQuestion, SearchMatch, ServerQuestion, WhatIfDelivery, arrival, find,
+    self, QuestionAtEvent, QuestionSearchMatch, RunQuestion, ServerQuestion, WhatIfDelivery, arrival, find,
 };
 use wavetank::raft::Index;
 use wavetank::sim::{Action, ClientId, Event, EventId, Setup, World, notation};
@@ -86,7 +86,7 @@ fn play_paragraph(paragraph: &str) -> Vec<(String, &str)> {
             (">", fragment) => cases.push((output.clone(), fragment)),
             ("$", command) => output = console(shell.execute(command, &mut run)),
             ("?", words) => match find(&run, words, []).first() {
-                Some(SearchMatch::Question(asked)) => output = answer(&run, *asked),
+                Some(QuestionSearchMatch::Question(asked)) => output = answer(&run, *asked),
                 _ => output = format!("no question matches “{words}”"),
             },
             (":replies", _) => output = console(shell.poll(&run)),
@@ -156,12 +156,13 @@ fn an_impossible_leader_with_an_empty_log_is_explained() {
 
 #[test]
 fn the_steps_of_a_search_are_described() {
-    let (start, ask) = (bring_to_rest(&state("S1:L1 11 / S2 1 / S3 1")).unwrap(), RpcKind::all(s(1), s(2)));
-    let sent = replay(start.clone(), Granularity::Message, &[SearchStep::Send(ask)], |_| {}).unwrap();
+    let (start, ask) = (bring_to_rest(&state("S1:L1 11 / S2 1 / S3 1")).unwrap(), RpcToSend::all(s(1), s(2)));
+    let sent =
+        replay(start.clone(), SearchStepGranularity::Message, &[SearchStep::Send(ask)], |_| {}).unwrap();
     let message = in_flight_between(&sent, 1, 2).remove(0).1;
     let lose = SearchStep::Drop(message.clone());
     check([(
-        error(replay(start, Granularity::Message, std::slice::from_ref(&lose), |_| {})),
+        error(replay(start, SearchStepGranularity::Message, std::slice::from_ref(&lose), |_| {})),
         "no such message",
     )]);
     let cases = [

@@ -5,8 +5,8 @@ use super::extensions::{THREE, act, change, later, set};
 use super::{by_hand, deliver, put, s, settle, start_election};
 use std::collections::BTreeSet;
 use wavetank::explain::{
-    LatestHeadline, TraceContext, election_of, fold_elections, headline, is_key_event, is_repeated_refusal,
-    sentence, situation,
+    HeadlineEventLookup, TraceContext, election_of, fold_elections, headline, is_key_event,
+    is_repeated_refusal, sentence, situation,
 };
 use wavetank::kv::Op;
 use wavetank::questions::{LogEntryRef, RunHeadline, RunQuestion};
@@ -17,7 +17,7 @@ use wavetank::timeline::{Run, StartState};
 fn status(run: &Run) -> Option<RunHeadline> {
     match (situation(run.world()), headline(run, EventId(0))) {
         (Some(situation), _) => Some(RunHeadline::of_situation(run, situation)),
-        (_, LatestHeadline::Found(sentence)) => Some(RunHeadline::of_event(run, &sentence)),
+        (_, HeadlineEventLookup::Found(sentence)) => Some(RunHeadline::of_event(run, &sentence)),
         _ => None,
     }
 }
@@ -145,7 +145,7 @@ fn a_copy_of_a_committed_entry_that_a_late_request_removes_is_not_called_uncommi
     act(&mut run, Action::Mislead { leader: s(5), follower: s(4), next: Index(2) });
     act(&mut run, Action::Send { from: s(5), to: s(4), empty: false });
     deliver(&mut run, 5, 4);
-    let LatestHeadline::Found(sentence) = headline(&run, EventId(0)) else { panic!("the loss is news") };
+    let HeadlineEventLookup::Found(sentence) = headline(&run, EventId(0)) else { panic!("the loss is news") };
     let lost = RunHeadline::of_event(&run, &sentence);
     assert_eq!(lost.text, "S4 discards entry 2 to match S5's log");
     assert!(run.violations().is_empty() && !lost.detail.contains("never"), "{lost:?}");

@@ -35,13 +35,13 @@ pub(super) fn change(run: &mut Run, change: ConfigChange) {
 }
 
 /// A short run from a state in which S1 leads, and its expected sentences.
-struct SentenceScenario {
+struct ExpectedSentencesCase {
     name: &'static str,
     state: &'static str,
     options: fn(&mut SimOptions),
     off: &'static [Rule],
     script: fn(&mut Run),
-    says: &'static [&'static str],
+    expected: &'static [&'static str],
 }
 
 pub(super) const THREE: &str = "S1:L2 11 c2 / S2:F2 11 c2 / S3:F2 11 c2";
@@ -49,20 +49,20 @@ const LONG: &str = "S1:L2 1111 c4 / S2:F2 1111 c4 / S3:F1";
 
 fn plain_options(_: &mut SimOptions) {}
 
-const STORIES: &[SentenceScenario] = &[
-    SentenceScenario {
+const STORIES: &[ExpectedSentencesCase] = &[
+    ExpectedSentencesCase {
         name: "PreVote: a server asks before it stands",
         state: "S1:x1 11 / S2:F1 11 / S3:F1 11",
         options: |o| o.pre_vote = true,
         off: &[],
         script: |run| later(run, 1000),
-        says: &[
+        expected: &[
             " times out. It asks for PreVotes before it starts an election for term 2 (§5.2, D9.6).",
             " a PreVote for term 2, which does not change S",
             " wins the PreVote round with 2 of 3 servers: S2 and S3. It becomes a candidate in term 2 (D9.6, §5.2).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "PreVote: nobody is deposed that is heard",
         state: THREE,
         options: |o| o.pre_vote = true,
@@ -73,24 +73,24 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Fire { server: s(2), timer: Timer::Election });
             later(run, 100);
         },
-        says: &[
+        expected: &[
             "S2 times out early. It asks for PreVotes before it starts an election for term 3 (§5.2, D9.6).",
             "S3 refuses S2 a PreVote for term 3: it has recently heard from a leader (D9.6).",
             "S1 refuses S2 a PreVote for term 3: it is the leader itself (D9.6).",
             "S2 learns that S3 refused its PreVote request for term 3 (D9.6).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "PreVote off by its rule",
         state: THREE,
         options: |o| o.pre_vote = true,
         off: &[Rule::PreVote],
         script: |run| act(run, Action::Fire { server: s(2), timer: Timer::Election }),
-        says: &[
+        expected: &[
             "S2 times out early and becomes a candidate in term 3. A rule is off here: a server starts an election only after learning that a majority",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "CheckQuorum: heard, and not heard",
         state: THREE,
         options: |o| o.check_quorum = true,
@@ -100,12 +100,12 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Partition { groups: vec![set(&[1]), set(&[2, 3])] });
             later(run, 700);
         },
-        says: &[
+        expected: &[
             "S1 remains leader: it is in touch with 3 of 3 servers (S1, S2 and S3)",
             "S1 steps down: it has not heard from another voter recently (D6.2).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "stickiness: a vote request is ignored, and the term with it",
         state: THREE,
         options: |o| o.stickiness = true,
@@ -117,13 +117,13 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Crash { server: s(1) });
             later(run, 600);
         },
-        says: &[
+        expected: &[
             "S3 refuses S2's vote request for term 3 and stays in term 2: it has recently heard from a leader (D4.2.3).",
             "S1 refuses S2's vote request for term 3 and stays in term 2: it is the leader itself (D4.2.3).",
             "S3 is free to support a candidate again, because it has not heard from a leader for the minimum election timeout (D4.2.3, D9.6).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "transfer to a server that has everything",
         state: THREE,
         options: |o| o.stickiness = true,
@@ -135,7 +135,7 @@ const STORIES: &[SentenceScenario] = &[
             put(run);
             later(run, 400);
         },
-        says: &[
+        expected: &[
             "A leadership transfer to S3 begins. S1 stops accepting commands and sends TimeoutNow to S3 (D3.10).",
             "S1 is transferring its leadership to S3, so C1's request x = 1 waits (D3.10).",
             "S3 receives S1's TimeoutNow (the request to start an election at once). It becomes a candidate in term 3 (D3.10).",
@@ -143,7 +143,7 @@ const STORIES: &[SentenceScenario] = &[
             "S1 is no longer leader and rejects the pending commands from C1",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "transfer to a server that lags, and one that is given up",
         state: LONG,
         options: |o| o.noop = true,
@@ -157,13 +157,13 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Transfer { to: s(2), at: None });
             later(run, 400);
         },
-        says: &[
+        expected: &[
             "A leadership transfer to S3 begins. S1 stops accepting commands and first sends S3 any entries it lacks (D3.10).",
             "S3 has caught up, so S1 sends it TimeoutNow, the request to start an election at once (§5.3, D3.10).",
             "The timeout for S3's leadership transfer to S2 expired. S3 cancels the transfer, remains leader and accepts commands again (D3.10).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "a server is added, then removed",
         state: THREE,
         options: plain_options,
@@ -178,7 +178,7 @@ const STORIES: &[SentenceScenario] = &[
             change(run, ConfigChange::Remove(s(1)));
             later(run, 100);
         },
-        says: &[
+        expected: &[
             "S4 starts. Its disk is empty and it does not belong to a cluster yet, so it waits to be added (D4.2.1).",
             "The leader is asked to add S4. S1 appends the configuration S1, S2, S3 and S4 as entry 4 and sends it to S2, S3 and S4. It takes effect immediately (D4.1).",
             "Cannot remove S2: S1 refuses, because the configuration change at index 4 is not committed yet (D4.1).",
@@ -188,7 +188,7 @@ const STORIES: &[SentenceScenario] = &[
             "S1 steps down, because it is not a voter in the committed configuration (§5.3, §5.4.2, §6).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "no change before an entry of the leader's own term",
         state: THREE,
         options: plain_options,
@@ -197,11 +197,11 @@ const STORIES: &[SentenceScenario] = &[
             run.act(Action::Change { change: ConfigChange::Remove(s(3)), at: None }).unwrap_err();
             later(run, 50);
         },
-        says: &[
+        expected: &[
             "Cannot remove S3: S1 refuses, because it has not committed an entry of its own term yet (with the option ‘noop’, a new leader appends one at once) (D4.1).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "a new server catches up before it votes",
         state: THREE,
         options: |o| o.catch_up_rounds = 10,
@@ -217,14 +217,14 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Heal);
             later(run, 400);
         },
-        says: &[
+        expected: &[
             "S4 times out early. It does not belong to a cluster yet and waits to be added (D4.2.1).",
             "S1 appends the configuration S1, S2 and S3 (non-voting: S4) as entry 4 and sends it to S2, S3 and S4. It takes effect immediately. S4 receives the log and becomes a voter once it has caught up (D4.2.1).",
             "S4 did not catch up with S1 in time, so another round follows (D4.2.1).",
             "S4 caught up and can now vote: S1 adopts the configuration S1, S2, S3 and S4 at once",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "joint consensus",
         state: THREE,
         options: plain_options,
@@ -238,13 +238,13 @@ const STORIES: &[SentenceScenario] = &[
             change(run, joint);
             later(run, 300);
         },
-        says: &[
+        expected: &[
             "S1 appends the configuration S1, S4 and S5 (new) together with S1, S2 and S3 (old), plus the non-voting S2 as entry 4 and sends it to S2, S3, S4 and S5. It takes effect immediately. Until it is committed, majorities of both the old and the new voters are required (§6).",
             " old voters: S1, S2, S3 and S4. The joint configuration is committed, so S1 moves on to the configuration S1, S4 and S5 (",
             " of 3 voters: S1 and S4. The configuration S1, S4 and S5 (",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "a configuration goes with its entry",
         state: THREE,
         options: plain_options,
@@ -268,11 +268,11 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Heal);
             later(run, 700);
         },
-        says: &[
+        expected: &[
             "The entry with the newer configuration is gone, so S1 returns to the configuration S1, S2 and S3",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "snapshots are taken, sent in pieces and installed",
         state: LONG,
         options: |o| o.snapshot_chunk = 20,
@@ -291,7 +291,7 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Heal);
             later(run, 2000);
         },
-        says: &[
+        expected: &[
             "S1 takes a snapshot. The snapshot covers the log up to entry 5, and those entries are removed from the log once the snapshot is on disk (§7).",
             "Cannot make S1 take a snapshot: S1 refuses, because its log holds no applied entries to compact, or a snapshot is being written.",
             "S1 has written its snapshot up to entry 5 to disk. It discards the log entries that the snapshot covers (§7, D3.8).",
@@ -302,7 +302,7 @@ const STORIES: &[SentenceScenario] = &[
             "'s snapshot up to entry 5 to disk. It sends its reply to S",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "snapshots are taken by themselves",
         state: THREE,
         options: |o| o.snapshot_every = 3,
@@ -311,9 +311,9 @@ const STORIES: &[SentenceScenario] = &[
             put(run);
             later(run, 200);
         },
-        says: &[" takes a snapshot up to entry 3 and writes it to disk (§5.3, §5.4.2, §7)."],
+        expected: &[" takes a snapshot up to entry 3 and writes it to disk (§5.3, §5.4.2, §7)."],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "reads: by a round, by a lease, by whoever is asked",
         state: THREE,
         options: |o| {
@@ -338,7 +338,7 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Restart { server: s(2) });
             act(run, Action::Fire { server: s(3), timer: Timer::Election });
         },
-        says: &[
+        expected: &[
             "S3 times out early. It does not start an election: it has recently heard from a leader, which may still hold a lease (D6.4.1).",
             "C1 sends ‘get x’ (by ReadIndex) to S1 (D6.4).",
             "C1 sends ‘get x’ (under the leader's lease) to S1 (D6.4).",
@@ -351,7 +351,7 @@ const STORIES: &[SentenceScenario] = &[
             "S2 restarts. From its disk it recovers term 2 and 3 log entries. Since a leader may still hold a lease, it will refuse votes for one minimum election timeout (D3.8, D6.4.1).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "sessions: opened, ended, and a command that comes twice",
         state: THREE,
         options: |o| {
@@ -367,13 +367,13 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Heal);
             later(run, 500);
         },
-        says: &[
+        expected: &[
             "S1 appends a request for a session to its log as entry 3.",
             "S1 has opened a session for C1, which now sends its command to S1 (D6.3).",
             "It skips a duplicate command, which it has already applied",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "a session ends",
         state: THREE,
         options: |o| {
@@ -390,12 +390,12 @@ const STORIES: &[SentenceScenario] = &[
             put(run);
             later(run, 300);
         },
-        says: &[
+        expected: &[
             "It skips a command that has no session",
             "S1 tells C1 that its session has expired. C1 asks S1 for a new one (D6.3).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "disks and clocks",
         state: "S1:L2 11 c2 / S2:F2 11 c2 / S3:F2 11 c2 / S4:F2 11 c2",
         options: plain_options,
@@ -417,7 +417,7 @@ const STORIES: &[SentenceScenario] = &[
             run.act(Action::Restart { server: s(4) }).unwrap_err();
             act(run, Action::Wipe { server: s(5) });
         },
-        says: &[
+        expected: &[
             "S1 crashes in the middle of a write. Its disk has complete entries up to index 2 and at most part of the next one (D3.8).",
             "It removes an incomplete entry that the checksum revealed at the end of its log (D3.8).",
             "S2's clock now runs 10.5% slow. Raft's safety does not depend on clocks, but leases do (D6.4.1).",
@@ -433,7 +433,7 @@ const STORIES: &[SentenceScenario] = &[
             "S5's disk is wiped. S5 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "a candidate that everybody has refused; one entry lost in a crash",
         state: "S1:F2 1 c1 / S2:F2 11 c1 / S3:F2 11 c1",
         options: plain_options,
@@ -446,12 +446,12 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Propose { server: s(2), op: Op::Set { value: "7".into() } });
             act(run, Action::Crash { server: s(2) });
         },
-        says: &[
+        expected: &[
             "S1 does not have enough votes in term 3 yet. All other voters have replied, so it does not ask again (§5.2).",
             "S2 crashes. Entry 3 was not on disk yet and is lost (§5.5, D3.8).",
         ],
     },
-    SentenceScenario {
+    ExpectedSentencesCase {
         name: "a wiped server that comes back under its old name; term and vote written apart",
         state: THREE,
         options: plain_options,
@@ -461,7 +461,7 @@ const STORIES: &[SentenceScenario] = &[
             act(run, Action::Fire { server: s(2), timer: Timer::Election });
             later(run, 100);
         },
-        says: &[
+        expected: &[
             "S3's disk is wiped. The server returns under its old name with no memory of its votes or entries, which is outside Raft's fault model. A rule is off here",
             "S2 has written term 3 (but not yet its vote) to disk. It requests votes from",
         ],
@@ -478,7 +478,8 @@ fn short_scenarios_give_the_exact_sentences() {
         let mut run = Run::from_start(&setup, StartState::State(scenario.state.into())).unwrap();
         (scenario.script)(&mut run);
         let all: Vec<String> = sentences(&run).iter().map(ToString::to_string).collect();
-        for expected in scenario.says.iter().filter(|says| !all.iter().any(|text| text.contains(**says))) {
+        for expected in scenario.expected.iter().filter(|says| !all.iter().any(|text| text.contains(**says)))
+        {
             missing.push(format!("{}: missing: {expected}\n{}", scenario.name, all.join("\n")));
         }
     }

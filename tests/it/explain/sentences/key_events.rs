@@ -3,7 +3,7 @@
 use super::{by_hand, deliver, put, s, sentences};
 use std::sync::Arc;
 use wavetank::explain::{
-    EventCategory, EventFilter, EventSentence, LatestHeadline, TraceContext, headline, is_headline,
+    EventCategory, EventFilter, EventSentence, HeadlineEventLookup, TraceContext, headline, is_headline,
     is_key_event, is_repeated_refusal, sentence,
 };
 use wavetank::kv::Op;
@@ -160,7 +160,7 @@ fn your_own_request_is_the_headline_at_once_and_those_of_the_background_client_a
     for action in [put("x", "1"), put("y", "2"), direct] {
         let event = run.act(action).unwrap();
         assert!(
-            matches!(headline(&run, event), LatestHeadline::Found(event_sentence) if event_sentence.about.event == event)
+            matches!(headline(&run, event), HeadlineEventLookup::Found(event_sentence) if event_sentence.about.event == event)
         );
     }
     let tick = run
@@ -191,7 +191,7 @@ fn a_submitted_write_is_described_from_request_to_reply_and_those_of_the_workloa
         run.run_until(1_199_000);
         let found = headline(&run, sent);
         assert!(
-            matches!(&found, LatestHeadline::Found(sentence) if sentence.to_string().contains(" commits ")),
+            matches!(&found, HeadlineEventLookup::Found(sentence) if sentence.to_string().contains(" commits ")),
             "{found:?}"
         );
         run.run_until(2_000_000);
@@ -219,7 +219,7 @@ fn a_commit_is_the_headline_even_if_its_entries_were_appended_long_before() {
         run.act(Action::Propose { server, op: Op::Submit { text: n.to_string() } }).unwrap();
     }
     run.run_until(10_000_000);
-    let LatestHeadline::Found(sentence) = headline(&run, EventId(0)) else { panic!("nothing is news") };
+    let HeadlineEventLookup::Found(sentence) = headline(&run, EventId(0)) else { panic!("nothing is news") };
     assert!(sentence.to_string().starts_with(&format!("{server} commits entries 193–200")), "{sentence}");
 }
 
@@ -228,7 +228,7 @@ fn a_request_to_a_crashed_server_is_reported_as_lost_and_is_the_headline_until_t
     let (mut run, first) = plain_run();
     let sent = run.act(put("x", "2")).unwrap();
     run.run_until(2_050_000);
-    let LatestHeadline::Found(sentence) = headline(&run, sent) else { panic!("the request is news") };
+    let HeadlineEventLookup::Found(sentence) = headline(&run, sent) else { panic!("the request is news") };
     let lost = format!("C1's request x = 2 does not reach {first}, which is down");
     let waits = "C1 waits for a reply until it times out";
     assert_eq!(sentence.text.to_string(), format!("{lost}. {waits}"));
@@ -337,13 +337,13 @@ fn a_command_of_free_text_is_quoted() {
 fn a_headline_is_found_behind_a_minute_of_heartbeats_and_is_unknown_once_the_trace_has_lost_it() {
     let mut run = Run::new(&Setup::new(5, 7)).unwrap();
     run.run_until(60_000_000);
-    let LatestHeadline::Found(sentence) = headline(&run, EventId(0)) else {
+    let HeadlineEventLookup::Found(sentence) = headline(&run, EventId(0)) else {
         panic!("the election was not found")
     };
     assert!(sentence.to_string().contains("becomes leader in term 1"), "{sentence}");
-    assert_eq!(headline(&run, EventId(sentence.about.event.0 + 1)), LatestHeadline::NoNews);
+    assert_eq!(headline(&run, EventId(sentence.about.event.0 + 1)), HeadlineEventLookup::NoNews);
     run.run_until(600_000_000);
-    assert_eq!(headline(&run, EventId(0)), LatestHeadline::Unknown);
+    assert_eq!(headline(&run, EventId(0)), HeadlineEventLookup::Unknown);
 }
 
 #[test]

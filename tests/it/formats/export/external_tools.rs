@@ -6,14 +6,14 @@ use crate::common::least;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use wavetank::export::ExportFormat;
-use wavetank::export::sequence::{DiagramDialect, LINES_MAX};
-use wavetank::export::{ReplaySummary, replay_into};
-use wavetank::import::{StreamReader, final_states, merge_files};
+use wavetank::export::sequence::{LINES_MAX, SequenceDiagramDialect};
+use wavetank::export::{ReplayFinalState, replay_into};
+use wavetank::import::{StreamingLogImporter, final_states, merge_files};
 use wavetank::raft::{Backtracking, RoleName};
 use wavetank::sim::{Setup, SimOptions};
 use wavetank::timeline::{Recording, Run, StartState};
 
-fn written(recording: &Recording, form: ExportFormat) -> (String, ReplaySummary) {
+fn written(recording: &Recording, form: ExportFormat) -> (String, ReplayFinalState) {
     let mut text = Vec::new();
     let summary = replay_into(recording, &mut form.writer(&mut text, &|_| ())).unwrap();
     (String::from_utf8(text).expect("it is text"), summary)
@@ -102,7 +102,7 @@ fn states_for_tlc_are_read_back_as_the_servers_were() {
         assert_eq!(states.len(), itf["states"].as_array().unwrap().len());
         assert!((1..).zip(states).all(|(number, state)| state[0] == number), "TLC counts from 1");
 
-        let mut reader = StreamReader::new("run.json");
+        let mut reader = StreamingLogImporter::new("run.json");
         reader.take(text.as_bytes()).unwrap();
         let cluster_log = merge_files(vec![reader.finish().unwrap()]).remove(0);
         for (server, read) in summary.world.servers().iter().zip(final_states(&cluster_log)) {
@@ -155,7 +155,9 @@ fn a_sequence_diagram_names_its_participants_and_says_what_it_leaves_out() {
     let mut run = Run::new(&Setup::new(5, 7)).unwrap();
     run.run_until(5_000_000);
     let recording = run.recording();
-    for (dialect, remark) in [(DiagramDialect::Mermaid, "%% "), (DiagramDialect::Plantuml, "' ")] {
+    for (dialect, remark) in
+        [(SequenceDiagramDialect::Mermaid, "%% "), (SequenceDiagramDialect::Plantuml, "' ")]
+    {
         let (text, _) = written(&recording, ExportFormat::Sequence { dialect, from_us: 0 });
         let names: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("participant ")).collect();
         let messages: Vec<&str> =
@@ -173,11 +175,11 @@ fn a_sequence_diagram_names_its_participants_and_says_what_it_leaves_out() {
             "{left_out}"
         );
         let lines = text.lines().filter(|line| !line.starts_with("participant")).count();
-        assert_eq!(lines, LINES_MAX + if dialect == DiagramDialect::Mermaid { 2 } else { 3 });
+        assert_eq!(lines, LINES_MAX + if dialect == SequenceDiagramDialect::Mermaid { 2 } else { 3 });
     }
     let (late, _) = written(
         &recording,
-        ExportFormat::Sequence { dialect: DiagramDialect::Mermaid, from_us: recording.end.at_us + 1 },
+        ExportFormat::Sequence { dialect: SequenceDiagramDialect::Mermaid, from_us: recording.end.at_us + 1 },
     );
     assert!(!late.contains("->"), "nothing happens after the end");
 }

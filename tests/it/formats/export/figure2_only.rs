@@ -1,6 +1,6 @@
 //! The option `paper`: a run with it is plain Figure 2, and its trace shows nothing else.
 
-use super::{replayer, trace_of};
+use super::{rebuild_state_from_trace, trace_of};
 use serde_json::Value;
 use wavetank::kv::Op;
 use wavetank::raft::{Backtracking, ConfigChange, ReadMode, ServerId};
@@ -73,7 +73,7 @@ fn a_leader_of_the_paper_has_on_disk_what_it_sends() {
                     let state = &line["state"];
                     let last = message["prevIndex"].as_u64().unwrap() + entries;
                     assert!(state["durable"].as_u64() >= Some(last), "{line}");
-                    let term = replayer::terms(state)[last as usize - 1];
+                    let term = rebuild_state_from_trace::terms(state)[last as usize - 1];
                     assert_eq!(message["entries"][0]["term"], Value::from(term));
                     sent += 1;
                 }

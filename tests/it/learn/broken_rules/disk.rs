@@ -1,7 +1,7 @@
 //! Scripts that violate a property when a persistence rule (D3.8) is off, and none when it is on.
 
 use super::common::*;
-use super::scripts::*;
+use super::script_helpers::*;
 use wavetank::raft::Rule;
 use wavetank::sim::Action;
 

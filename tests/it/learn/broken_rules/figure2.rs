@@ -1,7 +1,7 @@
 //! Scripts that violate a property when a rule of Figure 2 is off.
 
 use super::common::*;
-use super::scripts::*;
+use super::script_helpers::*;
 use wavetank::raft::Rule;
 use wavetank::sim::{Action, Setup};
 

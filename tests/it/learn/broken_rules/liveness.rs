@@ -6,7 +6,7 @@
 //! each other, so each recording names its options.
 
 use super::common::*;
-use super::scripts::*;
+use super::script_helpers::*;
 use wavetank::raft::{ConfigChange, Rule, Timer, TimerRange};
 use wavetank::sim::{Action, LinkOptions, Setup, SimOptions};
 use wavetank::timeline::Run;

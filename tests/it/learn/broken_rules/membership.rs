@@ -1,7 +1,7 @@
 //! Scripts that violate a property when a membership rule (§6, D4) is off, and none when it is on.
 
 use super::common::*;
-use super::scripts::*;
+use super::script_helpers::*;
 use wavetank::raft::{ConfigChange, Rule};
 use wavetank::sim::Action;
 use wavetank::timeline::Run;

@@ -1,7 +1,7 @@
 //! Scripts that read a stale value when a rule for reads (D6.4) is off, and not when it is on.
 
 use super::common::*;
-use super::scripts::*;
+use super::script_helpers::*;
 use wavetank::raft::{Lease, ReadMode, Rule, TimerRange};
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::Run;

@@ -2,7 +2,7 @@
 //! is on.
 
 use super::common::*;
-use super::scripts::*;
+use super::script_helpers::*;
 use wavetank::raft::{ConfigChange, Rule};
 use wavetank::sim::{Action, PacketName, Setup};
 use wavetank::timeline::Run;

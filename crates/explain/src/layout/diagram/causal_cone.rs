@@ -1,7 +1,7 @@
 //! The causal past and future of an event in the space-time diagram.
 
-use super::message_lines::MessageLine;
-use super::{EventPoint, SpaceTimeDiagram, host, message_of};
+use super::message_lines::DiagramMessageLine;
+use super::{DiagramEventPoint, SpaceTimeDiagram, event_endpoint, message_of};
 use crate::sim::{Event, EventId, EventKind};
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ pub(super) struct EventPredecessors {
 
 impl EventPredecessors {
     /// Returns the indexes of the immediate predecessors under `relation`.
-    pub(super) fn places(self, relation: CausalRelation) -> impl Iterator<Item = usize> {
+    pub(super) fn indexes(self, relation: CausalRelation) -> impl Iterator<Item = usize> {
         let order = if relation == CausalRelation::HappenedBefore { self.order } else { [NONE; 2] };
         order.into_iter().chain(self.causes).filter(|&place| place != NONE).map(|place| place as usize)
     }
@@ -39,8 +39,8 @@ impl EventPredecessors {
 /// Computes the immediate predecessors of each event.
 pub(super) fn predecessors(
     events: &[Arc<Event>],
-    points: &[EventPoint],
-    lines: &[MessageLine],
+    points: &[DiagramEventPoint],
+    lines: &[DiagramMessageLine],
 ) -> Vec<EventPredecessors> {
     let mut senders = vec![NONE; events.len()];
     for line in lines {
@@ -54,7 +54,7 @@ pub(super) fn predecessors(
     let mut all = Vec::with_capacity(events.len());
     for (place, (event, point)) in events.iter().zip(points).enumerate() {
         let on_row = if point.takes_part { last[point.row] } else { NONE };
-        let cause = |id: Option<EventId>| id.and_then(|id| cause(events, event, id)).unwrap_or(NONE);
+        let cause = |id: Option<EventId>| id.and_then(|id| cause_index(events, event, id)).unwrap_or(NONE);
         all.push(EventPredecessors { order: [on_row, senders[place]], causes: event.causes.map(cause) });
         if point.takes_part {
             last[point.row] = place as u32;
@@ -67,13 +67,14 @@ pub(super) fn predecessors(
 ///
 /// Servers start without an event, and then name event 0 as the cause, which may be unrelated. So a cause
 /// counts only if it is an action, or happened at the same server or client or at the sender.
-fn cause(events: &[Arc<Event>], event: &Event, id: EventId) -> Option<u32> {
+fn cause_index(events: &[Arc<Event>], event: &Event, id: EventId) -> Option<u32> {
     let place = events.binary_search_by_key(&id, |event| event.id).ok()?;
     let cause = &events[place];
     let by_hand = matches!(cause.what, EventKind::Acted { .. });
     let sender = message_of(event).map(|name| name.from.into());
-    let host_of_cause = host(cause);
-    let related = by_hand || host_of_cause.is_some() && [host(event), sender].contains(&host_of_cause);
+    let host_of_cause = event_endpoint(cause);
+    let related =
+        by_hand || host_of_cause.is_some() && [event_endpoint(event), sender].contains(&host_of_cause);
     (cause.id < event.id && related).then_some(place as u32)
 }
 
@@ -112,7 +113,7 @@ impl CausalCone {
 
     /// Whether a message's sending and arrival are both in the causal past, or both in the future.
     #[must_use]
-    pub fn has_line(&self, line: &MessageLine) -> bool {
+    pub fn has_line(&self, line: &DiagramMessageLine) -> bool {
         let both = line.sent_by.zip(line.end.place());
         both.is_some_and(|(from, to)| {
             self.contains(from) && self.contains(to) && (to <= self.of || from >= self.of)
@@ -130,7 +131,7 @@ impl SpaceTimeDiagram {
         // Events depend only on earlier ones, so one backward and one forward pass suffice.
         for place in (0..=of).rev() {
             if reached[place] {
-                self.before[place].places(relation).for_each(|before| reached[before] = true);
+                self.before[place].indexes(relation).for_each(|before| reached[before] = true);
             }
         }
         let past = reached[..of].iter().filter(|&&is| is).count();
@@ -138,7 +139,7 @@ impl SpaceTimeDiagram {
         // Ignore predecessors in the past: their other effects are not in this event's future.
         for place in of + 1..reached.len() {
             reached[place] =
-                self.before[place].places(relation).any(|before| before >= of && reached[before]);
+                self.before[place].indexes(relation).any(|before| before >= of && reached[before]);
         }
         let future = reached[of + 1..].iter().filter(|&&is| is).count();
         Some(CausalCone { of, relation, past, future, reached })

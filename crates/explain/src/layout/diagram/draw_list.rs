@@ -1,9 +1,9 @@
 //! Converts the visible part of a diagram to strokes, marks and labels, for a canvas or an SVG to draw. The
 //! result's size is bounded by what is visible.
 
-use super::message_lines::{DeliveryOutcome, MessageLine, MessageLineKind};
+use super::message_lines::{DeliveryOutcome, DiagramMessageLine, MessageLineKind};
 use super::viewport::{GUTTER_PX, TOP_PX};
-use super::{CausalCone, DiagramViewport, EntryPath, EventPointKind, RoleSpan, SpaceTimeDiagram};
+use super::{CausalCone, DiagramViewport, EntryLifecycle, EventPointKind, RoleSpan, SpaceTimeDiagram};
 use crate::collections::Map;
 use crate::raft::{RoleName, Term};
 use std::ops::Range;
@@ -58,7 +58,7 @@ impl DiagramColour {
     }
 
     /// Returns the colour for text on this background.
-    fn on(self) -> DiagramColour {
+    fn text_colour(self) -> DiagramColour {
         match self {
             DiagramColour::Term(n) => DiagramColour::OnTerm(n),
             _ => DiagramColour::Ground,
@@ -86,7 +86,7 @@ pub struct StrokeStyle {
 
 /// The shape of a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum MarkShape {
+pub enum DiagramMarkerShape {
     /// A message was received.
     Disc,
     /// A timer ran out.
@@ -109,13 +109,13 @@ pub enum MarkShape {
 
 /// The style of a mark. Marks of one style are drawn in one batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct MarkStyle {
+pub struct DiagramMarkerStyle {
     /// The z-order: higher layers are drawn on top.
     pub layer: u8,
     /// Whether the mark is dimmed because something else is highlighted.
     pub faded: bool,
     /// The mark's shape.
-    pub shape: MarkShape,
+    pub shape: DiagramMarkerShape,
     /// The mark's colour.
     pub colour: DiagramColour,
     /// Whether the mark is filled rather than outlined.
@@ -145,7 +145,7 @@ pub struct DiagramLabel {
 
 /// The box that replaces a folded idle period.
 #[derive(Clone, Debug, PartialEq)]
-pub struct FoldPlaceholder {
+pub struct IdlePeriodPlaceholder {
     /// The x coordinate of the left edge.
     pub left: f64,
     /// The x coordinate of the right edge.
@@ -160,9 +160,9 @@ pub struct DiagramDrawList {
     /// Line segments as `[x0, y0, x1, y1]`, grouped by style.
     pub strokes: Map<StrokeStyle, Vec<[f64; 4]>>,
     /// The centres of marks, grouped by style.
-    pub marks: Map<MarkStyle, Vec<[f64; 2]>>,
+    pub marks: Map<DiagramMarkerStyle, Vec<[f64; 2]>>,
     /// The folded idle periods.
-    pub folds: Vec<FoldPlaceholder>,
+    pub folds: Vec<IdlePeriodPlaceholder>,
     /// The labels.
     pub words: Vec<DiagramLabel>,
     /// The name and y coordinate of each row.
@@ -188,10 +188,11 @@ impl DiagramHighlight {
 
     /// Highlights the events and messages of one log entry.
     #[must_use]
-    pub fn of_follow(diagram: &SpaceTimeDiagram, follow: &EntryPath) -> DiagramHighlight {
+    pub fn of_follow(diagram: &SpaceTimeDiagram, follow: &EntryLifecycle) -> DiagramHighlight {
         let mut events = vec![false; diagram.events().len()];
         follow.steps.iter().for_each(|step| events[step.place] = true);
-        let steps = |line: &MessageLine| follow.steps.iter().any(|step| step.message == Some(line.message));
+        let steps =
+            |line: &DiagramMessageLine| follow.steps.iter().any(|step| step.message == Some(line.message));
         let lines = diagram.lines().iter();
         DiagramHighlight {
             events,
@@ -215,9 +216,10 @@ pub fn picture(
     light: Option<&DiagramHighlight>,
     chosen: Option<usize>,
 ) -> DiagramDrawList {
-    let mut draft = DrawListBuilder { sheet, light, picture: DiagramDrawList::default() };
-    draft.ticks();
-    draft.rows();
+    let mut draft =
+        DiagramDrawListBuilder { viewport: sheet, highlight: light, draw_list: DiagramDrawList::default() };
+    draft.draw_time_labels();
+    draft.draw_rows();
     draft.folds();
     draft.lines();
     draft.points();
@@ -226,40 +228,48 @@ pub fn picture(
         draft.mark(
             x,
             y,
-            MarkStyle { layer: 9, ..mark_style(MarkShape::Ring, DiagramColour::Accent, false, 105) },
+            DiagramMarkerStyle {
+                layer: 9,
+                ..mark_style(DiagramMarkerShape::Ring, DiagramColour::Accent, false, 105)
+            },
         );
     }
-    draft.picture
+    draft.draw_list
 }
 
-struct DrawListBuilder<'a> {
-    sheet: &'a DiagramViewport,
-    light: Option<&'a DiagramHighlight>,
-    picture: DiagramDrawList,
+struct DiagramDrawListBuilder<'a> {
+    viewport: &'a DiagramViewport,
+    highlight: Option<&'a DiagramHighlight>,
+    draw_list: DiagramDrawList,
 }
 
-fn mark_style(shape: MarkShape, colour: DiagramColour, filled: bool, tenths: u8) -> MarkStyle {
-    MarkStyle { layer: 5, faded: false, shape, colour, filled, tenths }
+fn mark_style(
+    shape: DiagramMarkerShape,
+    colour: DiagramColour,
+    filled: bool,
+    tenths: u8,
+) -> DiagramMarkerStyle {
+    DiagramMarkerStyle { layer: 5, faded: false, shape, colour, filled, tenths }
 }
 
-impl DrawListBuilder<'_> {
+impl DiagramDrawListBuilder<'_> {
     fn stroke(&mut self, look: StrokeStyle, from: (f64, f64), to: (f64, f64)) {
-        self.picture.strokes.get_or_insert(look, Vec::new()).push([from.0, from.1, to.0, to.1]);
+        self.draw_list.strokes.get_or_insert(look, Vec::new()).push([from.0, from.1, to.0, to.1]);
     }
 
-    fn mark(&mut self, x: f64, y: f64, look: MarkStyle) {
-        self.picture.marks.get_or_insert(look, Vec::new()).push([x, y]);
+    fn mark(&mut self, x: f64, y: f64, look: DiagramMarkerStyle) {
+        self.draw_list.marks.get_or_insert(look, Vec::new()).push([x, y]);
     }
 
     fn words(&mut self, x: f64, y: f64, size: u8, colour: DiagramColour, text: String) {
-        self.picture.words.push(DiagramLabel { x, y, starts: false, bold: false, size, colour, text });
+        self.draw_list.words.push(DiagramLabel { x, y, starts: false, bold: false, size, colour, text });
     }
 
     /// Draws a grid line and a number for each step.
     fn step_numbers(&mut self) {
-        let (_, height) = self.sheet.size();
-        for step in 1..=self.sheet.diagram.stretch_us().end / super::STEP_US {
-            let at = self.sheet.x(step * super::STEP_US);
+        let (_, height) = self.viewport.size();
+        for step in 1..=self.viewport.diagram.stretch_us().end / super::STEP_US {
+            let at = self.viewport.x(step * super::STEP_US);
             let grid =
                 StrokeStyle { layer: 0, faded: false, colour: DiagramColour::Faint, tenths: 6, dash: &[] };
             self.stroke(grid, (at, TOP_PX - 8.0), (at, height));
@@ -269,20 +279,20 @@ impl DrawListBuilder<'_> {
 
     /// Draws the time labels. Iterates over pixels rather than time, so that long folded periods cost
     /// nothing.
-    fn ticks(&mut self) {
-        let (width, height) = self.sheet.size();
-        if self.sheet.diagram.is_by_steps {
+    fn draw_time_labels(&mut self) {
+        let (width, height) = self.viewport.size();
+        if self.viewport.diagram.is_by_steps {
             return self.step_numbers();
         }
 
-        let step_us = round_step(TICK_PX / self.sheet.scale());
+        let step_us = round_step(TICK_PX / self.viewport.scale());
         let mut last_us = None;
         let mut last_x = f64::MIN;
         let mut x = GUTTER_PX;
         while x < width {
-            let us = (self.sheet.us(x).max(0.0) / step_us).ceil() * step_us;
-            let at = self.sheet.x(us as u64);
-            let end_us = self.sheet.diagram.stretch_us().end as f64;
+            let us = (self.viewport.us(x).max(0.0) / step_us).ceil() * step_us;
+            let at = self.viewport.x(us as u64);
+            let end_us = self.viewport.diagram.stretch_us().end as f64;
             if last_us != Some(us)
                 && at >= last_x + TICK_PX * 0.7
                 && at < width - 20.0
@@ -304,28 +314,28 @@ impl DrawListBuilder<'_> {
     }
 
     /// Draws each row's baseline and role spans.
-    fn rows(&mut self) {
-        let (width, _) = self.sheet.size();
-        for (row, name) in self.sheet.diagram.rows().iter().enumerate() {
-            let y = self.sheet.y(row);
-            self.picture.names.push((name.to_string(), y));
+    fn draw_rows(&mut self) {
+        let (width, _) = self.viewport.size();
+        for (row, name) in self.viewport.diagram.rows().iter().enumerate() {
+            let y = self.viewport.y(row);
+            self.draw_list.names.push((name.to_string(), y));
             let plain =
                 StrokeStyle { layer: 1, faded: false, colour: DiagramColour::Faint, tenths: 10, dash: &[] };
             self.stroke(plain, (GUTTER_PX, y), (width, y));
         }
 
         let mut label: (usize, f64) = (usize::MAX, 0.0);
-        for span in self.sheet.diagram.spans() {
-            self.span(span, width, &mut label);
+        for span in self.viewport.diagram.spans() {
+            self.draw_role_span(span, width, &mut label);
         }
     }
 
     /// Draws one role span. Omits its label if that would overlap the previous one.
-    fn span(&mut self, span: &RoleSpan, width: f64, label: &mut (usize, f64)) {
-        let y = self.sheet.y(span.row);
-        let from = if span.since.is_none() { GUTTER_PX } else { self.sheet.x(span.from_us) };
-        let ends = span.to_us >= self.sheet.diagram.stretch_us().end;
-        let to = if ends { width } else { self.sheet.x(span.to_us) };
+    fn draw_role_span(&mut self, span: &RoleSpan, width: f64, label: &mut (usize, f64)) {
+        let y = self.viewport.y(span.row);
+        let from = if span.since.is_none() { GUTTER_PX } else { self.viewport.x(span.from_us) };
+        let ends = span.to_us >= self.viewport.diagram.stretch_us().end;
+        let to = if ends { width } else { self.viewport.x(span.to_us) };
         let (from, to) = (from.max(GUTTER_PX), to.min(width));
         if to <= from {
             return;
@@ -342,7 +352,7 @@ impl DrawListBuilder<'_> {
         self.stroke(StrokeStyle { layer: 2, faded: false, colour, tenths, dash }, (from, y), (to, y));
 
         if label.0 != span.row || from >= label.1 {
-            self.picture.words.push(DiagramLabel {
+            self.draw_list.words.push(DiagramLabel {
                 x: from + 3.0,
                 y: y - 9.0,
                 starts: true,
@@ -356,28 +366,28 @@ impl DrawListBuilder<'_> {
     }
 
     fn folds(&mut self) {
-        for band in self.sheet.folded_in_sight() {
-            let Some((left, right)) = self.sheet.band_edges(band) else { continue };
-            let band = self.sheet.bands()[band];
+        for band in self.viewport.folded_in_sight() {
+            let Some((left, right)) = self.viewport.band_edges(band) else { continue };
+            let band = self.viewport.bands()[band];
             let text = [band.count().to_string(), duration_label((band.to_us - band.from_us) as f64)];
-            self.picture.folds.push(FoldPlaceholder { left, right, text });
+            self.draw_list.folds.push(IdlePeriodPlaceholder { left, right, text });
         }
     }
 
     fn lines(&mut self) {
-        let range = self.sheet.lines();
+        let range = self.viewport.lines();
         let letters = range.len() <= LETTERS_MAX;
         let dense = range.len() > LINES_DENSE_FROM;
-        let diagram = std::rc::Rc::clone(&self.sheet.diagram);
+        let diagram = std::rc::Rc::clone(&self.viewport.diagram);
         let mut crowd = DenseLineMerger::default();
         for place in range {
             let line = &diagram.lines()[place];
-            if self.sheet.is_hidden(line) {
+            if self.viewport.is_hidden(line) {
                 continue;
             }
 
-            let [from, to] = self.sheet.ends(line);
-            let faded = !DiagramHighlight::line(self.light, place);
+            let [from, to] = self.viewport.ends(line);
+            let faded = !DiagramHighlight::line(self.highlight, place);
             let layer = if faded { 3 } else { 4 };
             let look = StrokeStyle {
                 layer,
@@ -388,10 +398,12 @@ impl DrawListBuilder<'_> {
             };
 
             if dense {
-                match crowd.merge(line, from, to, thin(look)) {
+                match crowd.merge(line, from, to, thin_stroke_style(look)) {
                     LineMergeResult::Merged => {}
-                    LineMergeResult::Separate => self.stroke(thin(look), from, to),
-                    LineMergeResult::ColumnFinished(full) => self.column(thin(look), full),
+                    LineMergeResult::Separate => self.stroke(thin_stroke_style(look), from, to),
+                    LineMergeResult::ColumnFinished(full) => {
+                        self.draw_merged_column(thin_stroke_style(look), full)
+                    }
                 }
             } else {
                 self.stroke(look, from, to);
@@ -399,50 +411,59 @@ impl DrawListBuilder<'_> {
 
             self.end_of(line, to, faded);
             if letters && !faded {
-                self.letter(line, from, to);
+                self.draw_message_letter(line, from, to);
             }
         }
 
         for (look, column) in crowd.columns {
-            self.column(look, column);
+            self.draw_merged_column(look, column);
         }
     }
 
     /// Draws the merged vertical lines of one pixel column.
-    fn column(&mut self, look: StrokeStyle, (x, top, bottom): PixelColumn) {
+    fn draw_merged_column(&mut self, look: StrokeStyle, (x, top, bottom): MergedLineColumn) {
         self.stroke(look, (x as f64 + 0.5, top), (x as f64 + 0.5, bottom));
     }
 
-    fn end_of(&mut self, line: &MessageLine, (x, y): (f64, f64), faded: bool) {
+    fn end_of(&mut self, line: &DiagramMessageLine, (x, y): (f64, f64), faded: bool) {
         match line.end {
             DeliveryOutcome::Received(_) => {}
             DeliveryOutcome::Lost(..) => {
                 self.mark(
                     x,
                     y,
-                    MarkStyle { faded, ..mark_style(MarkShape::Cross, DiagramColour::Bad, false, 45) },
+                    DiagramMarkerStyle {
+                        faded,
+                        ..mark_style(DiagramMarkerShape::Cross, DiagramColour::Bad, false, 45)
+                    },
                 );
             }
             DeliveryOutcome::OnWay => self.mark(
                 x,
                 y,
-                MarkStyle { faded, ..mark_style(MarkShape::Disc, line_colour(line), false, 25) },
+                DiagramMarkerStyle {
+                    faded,
+                    ..mark_style(DiagramMarkerShape::Disc, line_colour(line), false, 25)
+                },
             ),
         }
 
         if line.held.is_some() {
-            let [(x0, y0), (x1, y1)] = self.sheet.ends(line);
+            let [(x0, y0), (x1, y1)] = self.viewport.ends(line);
             let middle = (x0 + 0.35 * (x1 - x0), y0 + 0.35 * (y1 - y0));
             self.mark(
                 middle.0,
                 middle.1,
-                MarkStyle { faded, ..mark_style(MarkShape::Bars, DiagramColour::Warn, false, 50) },
+                DiagramMarkerStyle {
+                    faded,
+                    ..mark_style(DiagramMarkerShape::Bars, DiagramColour::Warn, false, 50)
+                },
             );
         }
     }
 
     /// The letter of a message, where its line is long enough: filled for a request, hollow for a reply.
-    fn letter(&mut self, line: &MessageLine, (x0, y0): (f64, f64), (x1, y1): (f64, f64)) {
+    fn draw_message_letter(&mut self, line: &DiagramMessageLine, (x0, y0): (f64, f64), (x1, y1): (f64, f64)) {
         // Not in the middle, where another row may lie.
         let (x, y) = (x0 + 0.42 * (x1 - x0), y0 + 0.42 * (y1 - y0));
         if (x1 - x0).abs() < LETTER_PX || line.kind == MessageLineKind::Unknown || x < GUTTER_PX {
@@ -450,35 +471,45 @@ impl DrawListBuilder<'_> {
         }
 
         let colour = line_colour(line);
-        self.mark(x, y, MarkStyle { layer: 6, ..mark_style(MarkShape::Badge, colour, !line.reply, 75) });
+        self.mark(
+            x,
+            y,
+            DiagramMarkerStyle { layer: 6, ..mark_style(DiagramMarkerShape::Badge, colour, !line.reply, 75) },
+        );
         let sign = if line.agrees { "" } else { "−" };
-        let ink = if line.reply { DiagramColour::Ink } else { colour.on() };
+        let ink = if line.reply { DiagramColour::Ink } else { colour.text_colour() };
         self.words(x, y + 4.2, 12, ink, format!("{}{sign}", line.kind.letter()));
     }
 
     fn points(&mut self) {
-        let range = self.sheet.places();
+        let range = self.viewport.places();
         if range.len() > DENSE_FROM {
             return self.many_points(range);
         }
         for place in range {
             let Some((x, y, lit)) = self.visible_point(place) else { continue };
-            let point = self.sheet.diagram.points()[place];
+            let point = self.viewport.diagram.points()[place];
             let (shape, colour, filled, tenths) = match point.kind {
-                EventPointKind::Timer => (MarkShape::Triangle, DiagramColour::of(point.term), true, 55),
-                EventPointKind::Delivery => (MarkShape::Disc, DiagramColour::of(point.term), true, 40),
-                EventPointKind::Write => (MarkShape::Square, DiagramColour::of(point.term), true, 35),
-                EventPointKind::Action => (MarkShape::Diamond, DiagramColour::Accent, true, 60),
-                EventPointKind::Client => (MarkShape::Ring, DiagramColour::Ink, false, 35),
-                EventPointKind::Waits => (MarkShape::Bars, DiagramColour::Warn, false, 50),
+                EventPointKind::Timer => {
+                    (DiagramMarkerShape::Triangle, DiagramColour::of(point.term), true, 55)
+                }
+                EventPointKind::Delivery => {
+                    (DiagramMarkerShape::Disc, DiagramColour::of(point.term), true, 40)
+                }
+                EventPointKind::Write => {
+                    (DiagramMarkerShape::Square, DiagramColour::of(point.term), true, 35)
+                }
+                EventPointKind::Action => (DiagramMarkerShape::Diamond, DiagramColour::Accent, true, 60),
+                EventPointKind::Client => (DiagramMarkerShape::Ring, DiagramColour::Ink, false, 35),
+                EventPointKind::Waits => (DiagramMarkerShape::Bars, DiagramColour::Warn, false, 50),
                 EventPointKind::Lost => continue,
             };
 
             let layer = if lit { 7 } else { 5 };
-            self.mark(x, y, MarkStyle { layer, faded: !lit, shape, colour, filled, tenths });
+            self.mark(x, y, DiagramMarkerStyle { layer, faded: !lit, shape, colour, filled, tenths });
             if point.commit.is_some() {
-                let check = mark_style(MarkShape::Check, DiagramColour::Good, false, 40);
-                self.mark(x, y + 11.0, MarkStyle { layer, faded: !lit, ..check });
+                let check = mark_style(DiagramMarkerShape::Check, DiagramColour::Good, false, 40);
+                self.mark(x, y + 11.0, DiagramMarkerStyle { layer, faded: !lit, ..check });
             }
         }
     }
@@ -486,43 +517,47 @@ impl DrawListBuilder<'_> {
     /// Returns an event's position, and whether it is highlighted. `None` if it is folded away, or is a loss,
     /// which the cross at its line's end shows.
     fn visible_point(&self, place: usize) -> Option<(f64, f64, bool)> {
-        let point = self.sheet.diagram.points()[place];
-        if point.kind == EventPointKind::Lost || self.sheet.hidden_in(place).is_some() {
+        let point = self.viewport.diagram.points()[place];
+        if point.kind == EventPointKind::Lost || self.viewport.hidden_in(place).is_some() {
             return None;
         }
-        Some((self.sheet.x(point.at_us), self.sheet.y(point.row), DiagramHighlight::event(self.light, place)))
+        Some((
+            self.viewport.x(point.at_us),
+            self.viewport.y(point.row),
+            DiagramHighlight::event(self.highlight, place),
+        ))
     }
 
     /// Draws dense events as small squares, at most one per two pixels of a row. Actions keep their shape.
     fn many_points(&mut self, range: Range<usize>) {
         // The position of each row's last square, for dimmed and for highlighted events.
-        let mut last = vec![[i64::MIN; 2]; self.sheet.diagram.rows().len()];
+        let mut last = vec![[i64::MIN; 2]; self.viewport.diagram.rows().len()];
         for place in range {
             let Some((x, y, lit)) = self.visible_point(place) else { continue };
-            let point = self.sheet.diagram.points()[place];
+            let point = self.viewport.diagram.points()[place];
             let layer = if lit { 7 } else { 5 };
             if point.kind == EventPointKind::Action {
-                let action = mark_style(MarkShape::Diamond, DiagramColour::Accent, true, 45);
-                self.mark(x, y, MarkStyle { layer, faded: !lit, ..action });
+                let action = mark_style(DiagramMarkerShape::Diamond, DiagramColour::Accent, true, 45);
+                self.mark(x, y, DiagramMarkerStyle { layer, faded: !lit, ..action });
                 continue;
             }
             let spot = (x / 2.0) as i64;
             if std::mem::replace(&mut last[point.row][usize::from(lit)], spot) != spot {
-                let square = mark_style(MarkShape::Square, DiagramColour::of(point.term), true, 18);
-                self.mark(x, y, MarkStyle { layer, faded: !lit, ..square });
+                let square = mark_style(DiagramMarkerShape::Square, DiagramColour::of(point.term), true, 18);
+                self.mark(x, y, DiagramMarkerStyle { layer, faded: !lit, ..square });
             }
         }
     }
 }
 
 /// The x, top and bottom of merged vertical lines.
-type PixelColumn = (i64, f64, f64);
+type MergedLineColumn = (i64, f64, f64);
 
 /// Merges message lines that would be drawn on the same pixels.
 #[derive(Default)]
 struct DenseLineMerger {
     /// The unfinished column of each style. Lines arrive sorted by their start.
-    columns: Map<StrokeStyle, PixelColumn>,
+    columns: Map<StrokeStyle, MergedLineColumn>,
     /// For each pair of rows and style, the last line's ends in units of two pixels.
     last: Map<(usize, usize, StrokeStyle), (i64, i64)>,
 }
@@ -534,7 +569,7 @@ enum LineMergeResult {
     /// The line itself.
     Separate,
     /// This finished column. The line has started a new one.
-    ColumnFinished(PixelColumn),
+    ColumnFinished(MergedLineColumn),
 }
 
 impl DenseLineMerger {
@@ -542,7 +577,7 @@ impl DenseLineMerger {
     /// one's to two pixels.
     fn merge(
         &mut self,
-        line: &MessageLine,
+        line: &DiagramMessageLine,
         from: (f64, f64),
         to: (f64, f64),
         look: StrokeStyle,
@@ -564,12 +599,12 @@ impl DenseLineMerger {
 }
 
 /// Returns the thin, solid style for dense diagrams.
-fn thin(look: StrokeStyle) -> StrokeStyle {
+fn thin_stroke_style(look: StrokeStyle) -> StrokeStyle {
     StrokeStyle { dash: &[], tenths: 7, ..look }
 }
 
 /// Returns the colour of a message's term, or a neutral one if it has none.
-fn line_colour(line: &MessageLine) -> DiagramColour {
+fn line_colour(line: &DiagramMessageLine) -> DiagramColour {
     match line.kind {
         MessageLineKind::Unknown => DiagramColour::Soft,
         _ => DiagramColour::of(line.term),
@@ -577,7 +612,7 @@ fn line_colour(line: &MessageLine) -> DiagramColour {
 }
 
 /// A reply is thinner than a request.
-fn width_of(line: &MessageLine) -> u8 {
+fn width_of(line: &DiagramMessageLine) -> u8 {
     match (line.kind, line.reply) {
         (MessageLineKind::Heartbeat, _) => 8,
         (_, true) => 10,
@@ -586,7 +621,7 @@ fn width_of(line: &MessageLine) -> u8 {
 }
 
 /// Kinds differ by their dashes as well as by letters.
-fn dash_of(line: &MessageLine) -> DashPattern {
+fn dash_of(line: &DiagramMessageLine) -> DashPattern {
     match line.kind {
         MessageLineKind::Heartbeat => &[1, 3],
         MessageLineKind::Append | MessageLineKind::Snapshot => &[],

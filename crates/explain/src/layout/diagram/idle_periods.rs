@@ -4,7 +4,7 @@
 use super::SpaceTimeDiagram;
 use super::message_lines::{DeliveryOutcome, MessageLineKind};
 use crate::raft::Timer;
-use crate::sim::{DropReason, Event, EventKind, StepSource};
+use crate::sim::{DropReason, Event, EventKind, ServerImplementationKind};
 
 /// The fewest consecutive idle events worth folding: more than one round of heartbeats among five servers.
 pub const BAND_MIN: usize = 12;
@@ -79,6 +79,6 @@ fn changes_nothing(event: &Event) -> bool {
         EventKind::Ticked { .. } => event.sent.is_empty(),
         _ => false,
     };
-    let writes = event.wrote.is_some() && event.source() == StepSource::BuiltIn;
+    let writes = event.wrote.is_some() && event.source() == ServerImplementationKind::BuiltIn;
     kind && unchanged && event.finished.is_none() && !writes && event.waiting == 0
 }

@@ -1,6 +1,6 @@
 //! Builds the diagram's message lines, each from the sending to the delivery or loss.
 
-use super::{DiagramRow, held, row_at};
+use super::{DiagramRow, held_message, row_at};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{AppendOutcome, Message, MessageBody, SnapshotOutcome, Term};
 use crate::sim::{DropReason, Event, EventKind, PacketContent, PacketName};
@@ -91,7 +91,7 @@ impl DeliveryOutcome {
 
 /// A message as a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MessageLine {
+pub struct DiagramMessageLine {
     /// The message.
     pub message: PacketName,
     /// The index of the sender's row.
@@ -124,12 +124,12 @@ pub struct MessageLine {
 struct MessageLinesBuilder<'a> {
     rows: &'a [DiagramRow],
     last_us: u64,
-    lines: Vec<MessageLine>,
+    lines: Vec<DiagramMessageLine>,
     by_name: BTreeMap<PacketName, usize>,
 }
 
 /// Returns a line for each message that the events mention, in the order of sending.
-pub(super) fn lines(events: &[Arc<Event>], rows: &[DiagramRow]) -> Vec<MessageLine> {
+pub(super) fn build_message_lines(events: &[Arc<Event>], rows: &[DiagramRow]) -> Vec<DiagramMessageLine> {
     let last_us = events.last().map_or(0, |event| event.at_us);
     let mut lines = MessageLinesBuilder { rows, last_us, lines: Vec::new(), by_name: BTreeMap::new() };
     for (place, event) in events.iter().enumerate() {
@@ -148,11 +148,11 @@ pub(super) fn lines(events: &[Arc<Event>], rows: &[DiagramRow]) -> Vec<MessageLi
             _ => {}
         }
 
-        if let Some(line) = held(event).and_then(|message| lines.line(message)) {
+        if let Some(line) = held_message(event).and_then(|message| lines.get_or_create_line(message)) {
             line.held = Some(place);
         }
         for &name in event.sent.iter() {
-            if let Some(line) = lines.line(name) {
+            if let Some(line) = lines.get_or_create_line(name) {
                 line.sent_by = Some(place);
             }
         }
@@ -166,13 +166,13 @@ pub(super) fn lines(events: &[Arc<Event>], rows: &[DiagramRow]) -> Vec<MessageLi
 impl MessageLinesBuilder<'_> {
     /// Returns a message's line, creating it if needed. A duplicate has the same sending event as its
     /// original.
-    fn line(&mut self, name: PacketName) -> Option<&mut MessageLine> {
+    fn get_or_create_line(&mut self, name: PacketName) -> Option<&mut DiagramMessageLine> {
         if let Some(&known) = self.by_name.get(&name) {
             return self.lines.get_mut(known);
         }
 
         let original = self.by_name.get(&PacketName { copy: 0, ..name });
-        let line = MessageLine {
+        let line = DiagramMessageLine {
             message: name,
             from: row_at(self.rows, name.from.into())?,
             to: row_at(self.rows, name.to.into())?,
@@ -193,9 +193,9 @@ impl MessageLinesBuilder<'_> {
         self.lines.last_mut()
     }
 
-    fn set_content(&mut self, name: PacketName, content: &PacketContent) -> Option<&mut MessageLine> {
-        let line = self.line(name)?;
-        (line.kind, line.reply, line.agrees) = classify(content);
+    fn set_content(&mut self, name: PacketName, content: &PacketContent) -> Option<&mut DiagramMessageLine> {
+        let line = self.get_or_create_line(name)?;
+        (line.kind, line.reply, line.agrees) = classify_message(content);
         line.term = match content {
             PacketContent::Raft(message) => Some(message.term),
             PacketContent::Request { .. } | PacketContent::Response { .. } => None,
@@ -212,7 +212,7 @@ impl MessageLinesBuilder<'_> {
 }
 
 /// Returns the `kind`, `reply` and `agrees` of a message's line.
-fn classify(content: &PacketContent) -> (MessageLineKind, bool, bool) {
+fn classify_message(content: &PacketContent) -> (MessageLineKind, bool, bool) {
     match content {
         PacketContent::Raft(message) => {
             let (kind, agrees) = classify_raft(message);

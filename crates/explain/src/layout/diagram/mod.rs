@@ -4,25 +4,25 @@
 //! **Everything is computed from the given events alone.** Earlier history shows only where an event names
 //! it, and is never guessed. The size is bounded by [`EVENTS_MAX`].
 
-mod axis;
 mod causal_cone;
 mod draw_list;
-mod entry_path;
+mod entry_lifecycle;
+mod folded_time_axis;
 mod idle_periods;
 mod message_lines;
 mod role_spans;
 mod svg;
 mod viewport;
 
-pub use axis::{BAND_PX, FoldedTimeAxis};
 pub use causal_cone::{CausalCone, CausalRelation};
 pub use draw_list::{
-    DashPattern, DiagramColour, DiagramDrawList, DiagramHighlight, DiagramLabel, FoldPlaceholder, MarkShape,
-    MarkStyle, StrokeStyle, picture,
+    DashPattern, DiagramColour, DiagramDrawList, DiagramHighlight, DiagramLabel, DiagramMarkerShape,
+    DiagramMarkerStyle, IdlePeriodPlaceholder, StrokeStyle, picture,
 };
-pub use entry_path::{EntryPath, EntryPathStep, EntryPathStepKind, STEPS_MAX, follow};
+pub use entry_lifecycle::{EntryLifecycle, EntryLifecycleEvent, EntryLifecycleEventKind, STEPS_MAX, follow};
+pub use folded_time_axis::{BAND_PX, FoldedTimeAxis};
 pub use idle_periods::{BAND_MIN, IdlePeriod, bands};
-pub use message_lines::{DeliveryOutcome, MessageLine, MessageLineKind};
+pub use message_lines::{DeliveryOutcome, DiagramMessageLine, MessageLineKind};
 pub use role_spans::RoleSpan;
 pub use svg::{svg, svg_size};
 pub use viewport::{DiagramHit, DiagramViewport, GUTTER_PX, SCALE_MAX, TOP_PX};
@@ -95,7 +95,7 @@ pub enum EventPointKind {
 
 /// An event as a point in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct EventPoint {
+pub struct DiagramEventPoint {
     /// The index of the point's row in [`SpaceTimeDiagram::rows`].
     pub row: usize,
     /// Whether the event happened at the row's server or client. A dropped message did not, but is drawn on
@@ -116,10 +116,10 @@ pub struct EventPoint {
 pub struct SpaceTimeDiagram {
     events: Vec<Arc<Event>>,
     rows: Vec<DiagramRow>,
-    points: Vec<EventPoint>,
+    points: Vec<DiagramEventPoint>,
     /// For each row, the indexes of its events, ascending.
     on_row: Vec<Vec<u32>>,
-    lines: Vec<MessageLine>,
+    lines: Vec<DiagramMessageLine>,
     /// The running maximum of the lines' end times, so that binary search finds the visible lines.
     ends_us: Vec<u64>,
     spans: Vec<RoleSpan>,
@@ -152,14 +152,14 @@ impl SpaceTimeDiagram {
 
     fn build(mut events: Vec<Arc<Event>>, servers: u8, is_by_steps: bool) -> SpaceTimeDiagram {
         events.truncate(EVENTS_MAX);
-        let rows = rows(&events, servers);
-        let points: Vec<EventPoint> = events.iter().map(|event| point(event, &rows)).collect();
+        let rows = rows_for_events(&events, servers);
+        let points: Vec<DiagramEventPoint> = events.iter().map(|event| point(event, &rows)).collect();
         let mut on_row = vec![Vec::new(); rows.len()];
         for (place, point) in points.iter().enumerate() {
             on_row[point.row].push(place as u32);
         }
 
-        let mut lines = message_lines::lines(&events, &rows);
+        let mut lines = message_lines::build_message_lines(&events, &rows);
         if is_by_steps {
             for line in &mut lines {
                 line.start_us = line.sent_by.map_or(STEP_US / 2, |place| events[place].at_us);
@@ -173,7 +173,7 @@ impl SpaceTimeDiagram {
         });
         let ends_us = ends_us.collect();
 
-        let spans = role_spans::spans(&events, &rows);
+        let spans = role_spans::build_role_spans(&events, &rows);
         let before = causal_cone::predecessors(&events, &points, &lines);
         SpaceTimeDiagram { events, rows, points, on_row, lines, ends_us, spans, before, is_by_steps }
     }
@@ -192,7 +192,7 @@ impl SpaceTimeDiagram {
 
     /// The points, one for each event, in their order.
     #[must_use]
-    pub fn points(&self) -> &[EventPoint] {
+    pub fn points(&self) -> &[DiagramEventPoint] {
         &self.points
     }
 
@@ -204,13 +204,13 @@ impl SpaceTimeDiagram {
 
     /// The messages, in the order of their sending.
     #[must_use]
-    pub fn lines(&self) -> &[MessageLine] {
+    pub fn lines(&self) -> &[DiagramMessageLine] {
         &self.lines
     }
 
     /// Returns a message's line, if it is in the diagram.
     #[must_use]
-    pub fn line(&self, name: PacketName) -> Option<&MessageLine> {
+    pub fn line(&self, name: PacketName) -> Option<&DiagramMessageLine> {
         if self.is_by_steps {
             return self.lines.iter().find(|line| line.message == name);
         }
@@ -257,11 +257,11 @@ impl SpaceTimeDiagram {
 }
 
 /// The rows that the events need.
-fn rows(events: &[Arc<Event>], servers: u8) -> Vec<DiagramRow> {
+fn rows_for_events(events: &[Arc<Event>], servers: u8) -> Vec<DiagramRow> {
     let mut rows = Set::from_iter(ServerId::first(servers).map(DiagramRow::Server));
     for event in events {
-        rows.extend(host(event).or_else(|| shown_on(event)));
-        for name in event.sent.iter().chain(message_of(event).or_else(|| held(event)).as_ref()) {
+        rows.extend(event_endpoint(event).or_else(|| shown_on(event)));
+        for name in event.sent.iter().chain(message_of(event).or_else(|| held_message(event)).as_ref()) {
             rows.extend([DiagramRow::from(name.from), DiagramRow::from(name.to)]);
         }
     }
@@ -279,7 +279,7 @@ pub(super) fn message_of(event: &Event) -> Option<PacketName> {
 }
 
 /// Returns the message that the event's `Hold` action holds back.
-pub(super) fn held(event: &Event) -> Option<PacketName> {
+pub(super) fn held_message(event: &Event) -> Option<PacketName> {
     match &event.what {
         EventKind::Acted { action: Action::Hold { message }, refused: None } => Some(*message),
         _ => None,
@@ -287,7 +287,7 @@ pub(super) fn held(event: &Event) -> Option<PacketName> {
 }
 
 /// Returns the server or client at which an event happened. `None` for network events and global actions.
-pub(super) fn host(event: &Event) -> Option<DiagramRow> {
+pub(super) fn event_endpoint(event: &Event) -> Option<DiagramRow> {
     match &event.what {
         EventKind::Delivered { message, .. } => Some(message.to.into()),
         EventKind::Woke { client, .. } | EventKind::Ticked { client } => Some(DiagramRow::Client(*client)),
@@ -306,11 +306,11 @@ fn shown_on(event: &Event) -> Option<DiagramRow> {
     }
 }
 
-fn point(event: &Event, rows: &[DiagramRow]) -> EventPoint {
-    let host = host(event);
+fn point(event: &Event, rows: &[DiagramRow]) -> DiagramEventPoint {
+    let host = event_endpoint(event);
     let row = host.or_else(|| shown_on(event)).and_then(|row| row_at(rows, row));
     let change = event.change.as_ref();
-    EventPoint {
+    DiagramEventPoint {
         row: row.unwrap_or(0),
         takes_part: host.is_some(),
         at_us: event.at_us,

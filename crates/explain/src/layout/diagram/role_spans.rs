@@ -49,7 +49,7 @@ impl RoleSpan {
 }
 
 /// The spans of all servers to which something happened, row by row.
-pub(super) fn spans(events: &[Arc<Event>], rows: &[DiagramRow]) -> Vec<RoleSpan> {
+pub(super) fn build_role_spans(events: &[Arc<Event>], rows: &[DiagramRow]) -> Vec<RoleSpan> {
     let from_us = events.first().map_or(0, |event| event.at_us);
     let to_us = events.last().map_or(0, |event| event.at_us);
     let mut by_row: Vec<Vec<RoleSpan>> = vec![Vec::new(); rows.len()];

@@ -1,12 +1,13 @@
 //! Exports the visible part of a diagram as an SVG on white, for print and slides.
 
 use super::draw_list::{
-    DiagramColour, DiagramDrawList, DiagramHighlight, MarkShape, MarkStyle, StrokeStyle, picture,
+    DiagramColour, DiagramDrawList, DiagramHighlight, DiagramMarkerShape, DiagramMarkerStyle, StrokeStyle,
+    picture,
 };
 use super::viewport::{GUTTER_PX, TOP_PX};
 use super::{DiagramRow, DiagramViewport};
-use crate::i18n::{TextArgument, say};
-use crate::layout::xml::{escaped, line};
+use crate::i18n::{LocalizedTextArgument, say};
+use crate::layout::svg_helpers::{escaped, push_line};
 use std::fmt::Write;
 
 /// The heights of the title and of the legend.
@@ -32,9 +33,9 @@ pub fn svg(sheet: &DiagramViewport, light: Option<&DiagramHighlight>, chosen: Op
         r##"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width:.0} {total:.0}" width="{width:.0}" height="{total:.0}" font-family="sans-serif">"##
     ));
     let title = title(sheet);
-    line(&mut out, format_args!("<title>{}</title>", escaped(&title)));
-    line(&mut out, format_args!(r##"<rect width="{width:.0}" height="{total:.0}" fill="#ffffff"/>"##));
-    line(
+    push_line(&mut out, format_args!("<title>{}</title>", escaped(&title)));
+    push_line(&mut out, format_args!(r##"<rect width="{width:.0}" height="{total:.0}" fill="#ffffff"/>"##));
+    push_line(
         &mut out,
         format_args!(
             r##"<text x="12" y="19" font-size="14" font-weight="bold" fill="#12202b">{}</text>"##,
@@ -42,20 +43,20 @@ pub fn svg(sheet: &DiagramViewport, light: Option<&DiagramHighlight>, chosen: Op
         ),
     );
 
-    line(
+    push_line(
         &mut out,
         format_args!(
             r##"<clipPath id="sight"><rect x="{GUTTER_PX}" width="{:.0}" height="{height:.0}"/></clipPath>"##,
             width - GUTTER_PX
         ),
     );
-    line(&mut out, format_args!(r##"<g transform="translate(0 {TITLE_PX})">"##));
-    line(&mut out, format_args!(r##"<g clip-path="url(#sight)">"##));
-    body(&mut out, &picture, height);
+    push_line(&mut out, format_args!(r##"<g transform="translate(0 {TITLE_PX})">"##));
+    push_line(&mut out, format_args!(r##"<g clip-path="url(#sight)">"##));
+    write_shapes_and_labels(&mut out, &picture, height);
     out.push_str("</g>\n");
 
     for (name, y) in &picture.names {
-        line(
+        push_line(
             &mut out,
             format_args!(
                 r##"<text x="8" y="{:.1}" font-size="13" font-weight="bold" fill="#12202b">{}</text>"##,
@@ -66,7 +67,7 @@ pub fn svg(sheet: &DiagramViewport, light: Option<&DiagramHighlight>, chosen: Op
     }
     out.push_str("</g>\n");
 
-    legend(&mut out, TITLE_PX + height);
+    write_legend(&mut out, TITLE_PX + height);
     out.push_str("</svg>\n");
     out
 }
@@ -81,15 +82,15 @@ fn title(sheet: &DiagramViewport) -> String {
         return say!("diagram-title-steps", last = last.at_us / super::STEP_US).into();
     }
     let servers = sheet.diagram.rows().iter().filter(|row| matches!(row, DiagramRow::Server(_))).count();
-    let (from, to) = (TextArgument::Moment(first.at_us), TextArgument::Moment(last.at_us));
+    let (from, to) = (LocalizedTextArgument::Moment(first.at_us), LocalizedTextArgument::Moment(last.at_us));
     say!("diagram-title", first = first.id.0, last = last.id.0, from, to, servers).into()
 }
 
 /// Writes all shapes and labels except the row names.
-fn body(out: &mut String, picture: &DiagramDrawList, height: f64) {
+fn write_shapes_and_labels(out: &mut String, picture: &DiagramDrawList, height: f64) {
     for fold in &picture.folds {
         let middle = (fold.left + fold.right) / 2.0;
-        line(
+        push_line(
             out,
             format_args!(
                 r##"<rect x="{:.1}" y="{TOP_PX}" width="{:.1}" height="{:.1}" fill="#eef3f6" stroke="#6f8392" stroke-dasharray="3 3"/>"##,
@@ -100,7 +101,7 @@ fn body(out: &mut String, picture: &DiagramDrawList, height: f64) {
         );
         for (n, text) in fold.text.iter().enumerate() {
             let y = TOP_PX + 14.0 + 13.0 * n as f64;
-            line(
+            push_line(
                 out,
                 format_args!(
                     r##"<text x="{middle:.1}" y="{y:.1}" font-size="11" text-anchor="middle" fill="#445867">{}</text>"##,
@@ -118,7 +119,7 @@ fn body(out: &mut String, picture: &DiagramDrawList, height: f64) {
     }
 
     for words in &picture.words {
-        line(
+        push_line(
             out,
             format_args!(
                 r##"<text x="{:.1}" y="{:.1}" font-size="{}"{}{} fill="{}">{}</text>"##,
@@ -142,7 +143,7 @@ fn stroke(out: &mut String, look: &StrokeStyle, strokes: &[[f64; 4]]) {
     let dash: Vec<String> = look.dash.iter().map(ToString::to_string).collect();
     let dash =
         if dash.is_empty() { String::new() } else { format!(r#" stroke-dasharray="{}""#, dash.join(" ")) };
-    line(
+    push_line(
         out,
         format_args!(
             r##"<path d="{path}" fill="none" stroke="{}" stroke-width="{:.1}"{dash}{}/>"##,
@@ -157,16 +158,20 @@ fn faded(faded: bool) -> &'static str {
     if faded { r#" opacity="0.18""# } else { "" }
 }
 
-fn mark(out: &mut String, look: &MarkStyle, marks: &[[f64; 2]]) {
+fn mark(out: &mut String, look: &DiagramMarkerStyle, marks: &[[f64; 2]]) {
     let path: String =
-        marks.iter().map(|&[x, y]| outline(look.shape, x, y, f64::from(look.tenths) / 10.0)).collect();
+        marks.iter().map(|&[x, y]| shape_path(look.shape, x, y, f64::from(look.tenths) / 10.0)).collect();
     let (fill, stroke, width) = match (look.shape, look.filled) {
-        (MarkShape::Cross | MarkShape::Bars | MarkShape::Check, _) => ("none", colour(look.colour), 2.0),
-        (MarkShape::Ring, _) => ("none", colour(look.colour), if look.layer == 9 { 2.5 } else { 1.5 }),
+        (DiagramMarkerShape::Cross | DiagramMarkerShape::Bars | DiagramMarkerShape::Check, _) => {
+            ("none", colour(look.colour), 2.0)
+        }
+        (DiagramMarkerShape::Ring, _) => {
+            ("none", colour(look.colour), if look.layer == 9 { 2.5 } else { 1.5 })
+        }
         (_, true) => (colour(look.colour), "#1b2c39", 0.6),
         (_, false) => ("#ffffff", colour(look.colour), 1.6),
     };
-    line(
+    push_line(
         out,
         format_args!(
             r##"<path d="{path}" fill="{fill}" stroke="{stroke}" stroke-width="{width}"{}/>"##,
@@ -176,9 +181,9 @@ fn mark(out: &mut String, look: &MarkStyle, marks: &[[f64; 2]]) {
 }
 
 /// Returns the SVG path of a shape with centre `(x, y)` and radius `r`.
-fn outline(shape: MarkShape, x: f64, y: f64, r: f64) -> String {
+fn shape_path(shape: DiagramMarkerShape, x: f64, y: f64, r: f64) -> String {
     match shape {
-        MarkShape::Disc | MarkShape::Ring => {
+        DiagramMarkerShape::Disc | DiagramMarkerShape::Ring => {
             format!(
                 "M{:.1} {y:.1}a{r:.1} {r:.1} 0 1 0 {:.1} 0a{r:.1} {r:.1} 0 1 0 {:.1} 0z",
                 x - r,
@@ -186,33 +191,37 @@ fn outline(shape: MarkShape, x: f64, y: f64, r: f64) -> String {
                 -2.0 * r
             )
         }
-        MarkShape::Badge => {
+        DiagramMarkerShape::Badge => {
             format!("M{:.1} {:.1}h{:.1}v{:.1}h{:.1}z", x - r, y - r, 2.0 * r, 2.0 * r, -2.0 * r)
         }
-        MarkShape::Triangle => format!("M{x:.1} {:.1}l{r:.1} {:.1}h{:.1}z", y - r, 2.0 * r, -2.0 * r),
-        MarkShape::Square => {
+        DiagramMarkerShape::Triangle => {
+            format!("M{x:.1} {:.1}l{r:.1} {:.1}h{:.1}z", y - r, 2.0 * r, -2.0 * r)
+        }
+        DiagramMarkerShape::Square => {
             format!("M{:.1} {:.1}h{:.1}v{:.1}h{:.1}z", x - r, y - r, 2.0 * r, 2.0 * r, -2.0 * r)
         }
-        MarkShape::Diamond => format!("M{x:.1} {:.1}l{r:.1} {r:.1}-{r:.1} {r:.1}-{r:.1}-{r:.1}z", y - r),
-        MarkShape::Cross => {
+        DiagramMarkerShape::Diamond => {
+            format!("M{x:.1} {:.1}l{r:.1} {r:.1}-{r:.1} {r:.1}-{r:.1}-{r:.1}z", y - r)
+        }
+        DiagramMarkerShape::Cross => {
             format!("M{:.1} {:.1}l{2:.1} {2:.1}m0-{2:.1}l-{2:.1} {2:.1}", x - r, y - r, 2.0 * r)
         }
-        MarkShape::Bars => {
+        DiagramMarkerShape::Bars => {
             format!("M{:.1} {:.1}v{2:.1}m{3:.1}-{2:.1}v{2:.1}", x - r / 2.0, y - r, 2.0 * r, r)
         }
-        MarkShape::Check => {
+        DiagramMarkerShape::Check => {
             format!("M{:.1} {y:.1}l{:.1} {r:.1} {:.1}-{:.1}", x - r, r * 0.7, r * 1.3, 2.0 * r)
         }
     }
 }
 
 /// Writes the three lines of the legend.
-fn legend(out: &mut String, top: f64) {
+fn write_legend(out: &mut String, top: f64) {
     let lines = [say!("diagram-title-signs"), say!("diagram-title-letters"), say!("diagram-title-replies")]
         .map(String::from);
     for (n, text) in lines.iter().enumerate() {
         let y = top + 16.0 + 17.0 * n as f64;
-        line(
+        push_line(
             out,
             format_args!(
                 r##"<text x="12" y="{y:.1}" font-size="11" fill="#445867">{}</text>"##,

@@ -1,6 +1,8 @@
 //! The viewport onto a space-time diagram: coordinates, visibility, hit testing, panning and zooming.
 
-use super::{BAND_PX, DeliveryOutcome, FoldedTimeAxis, IdlePeriod, MessageLine, SpaceTimeDiagram, bands};
+use super::{
+    BAND_PX, DeliveryOutcome, DiagramMessageLine, FoldedTimeAxis, IdlePeriod, SpaceTimeDiagram, bands,
+};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -137,7 +139,7 @@ impl DiagramViewport {
     /// Returns a line's endpoints. A lost message stops short of the receiver's row, and one in flight stops
     /// halfway.
     #[must_use]
-    pub fn ends(&self, line: &MessageLine) -> [(f64, f64); 2] {
+    pub fn ends(&self, line: &DiagramMessageLine) -> [(f64, f64); 2] {
         let (top, bottom) = (self.y(line.from), self.y(line.to));
         let part = match line.end {
             DeliveryOutcome::Received(_) => 1.0,
@@ -185,7 +187,7 @@ impl DiagramViewport {
 
     /// Whether both ends of a line lie in the same folded period.
     #[must_use]
-    pub fn is_hidden(&self, line: &MessageLine) -> bool {
+    pub fn is_hidden(&self, line: &DiagramMessageLine) -> bool {
         let ends = line.sent_by.zip(line.end.place());
         let bands = ends.map(|(from, to)| (self.hidden_in(from), self.hidden_in(to)));
         bands.is_some_and(|(from, to)| from.is_some() && from == to)
@@ -228,7 +230,7 @@ impl DiagramViewport {
             if self.is_hidden(line) {
                 continue;
             }
-            let distance = distance((x, y), self.ends(line));
+            let distance = distance_to_line((x, y), self.ends(line));
             if distance <= NEAR_LINE_PX && best.is_none_or(|(least, _)| distance < least) {
                 best = Some((distance, place));
             }
@@ -337,7 +339,7 @@ impl DiagramViewport {
 }
 
 /// How far a point is from a line.
-fn distance((x, y): (f64, f64), [(x0, y0), (x1, y1)]: [(f64, f64); 2]) -> f64 {
+fn distance_to_line((x, y): (f64, f64), [(x0, y0), (x1, y1)]: [(f64, f64); 2]) -> f64 {
     let (dx, dy) = (x1 - x0, y1 - y0);
     let length = (dx * dx + dy * dy).max(f64::MIN_POSITIVE);
     let part = (((x - x0) * dx + (y - y0) * dy) / length).clamp(0.0, 1.0);

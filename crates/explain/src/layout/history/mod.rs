@@ -40,7 +40,7 @@ const NAME_MAX: usize = 18;
 
 /// The status of an operation, which decides its bar's style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OperationStatus {
+pub enum OperationBarStatus {
     /// The operation returned.
     Returned,
     /// The operation never returned.
@@ -61,7 +61,7 @@ pub struct OperationBar {
     /// The y coordinate of the row's centre.
     pub y: f64,
     /// The operation's status.
-    pub look: OperationStatus,
+    pub look: OperationBarStatus,
     /// A short label with the request and its result.
     pub words: String,
     /// A full sentence for the tooltip.
@@ -81,7 +81,7 @@ pub struct LinearizationPoint {
 
 /// An annotated interval of the history.
 #[derive(Clone, Debug, PartialEq)]
-pub struct AnnotationBand {
+pub struct AnnotatedHistoryInterval {
     /// The x coordinate of the start.
     pub from: f64,
     /// The x coordinate of the end.
@@ -94,7 +94,7 @@ pub struct AnnotationBand {
 
 /// The layout of a client history, in pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct HistoryPicture {
+pub struct ClientHistoryDiagram {
     /// The total width.
     pub width: f64,
     /// The total height.
@@ -114,25 +114,25 @@ pub struct HistoryPicture {
     /// The linearization points, in order.
     pub points: Vec<LinearizationPoint>,
     /// The annotations.
-    pub bands: Vec<AnnotationBand>,
+    pub bands: Vec<AnnotatedHistoryInterval>,
     /// The x coordinate and text of each time label.
     pub ticks: Vec<(f64, String)>,
 }
 
 /// The operations to draw, as indexes into the history.
-struct SelectedOperations<'a> {
+struct OperationsToDraw<'a> {
     operations: Vec<usize>,
     /// For each key, the shown part of its linearization order, and the number of operations before that
     /// part.
     orders: Vec<(Vec<usize>, usize)>,
-    nowhere: &'a [usize],
+    non_linearizable: &'a [usize],
     /// The number of operations from which these were selected.
-    of: usize,
+    total_count: usize,
 }
 
 /// The start or end of a bar or an annotation, with its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum AxisItem {
+enum HistoryIntervalEndpoint {
     Return(usize),
     Begin(usize),
     /// The call and return of an operation that took no time.
@@ -143,9 +143,9 @@ enum AxisItem {
 
 /// Lays out a checked history. If it is not linearizable, only the failing key is shown.
 #[must_use]
-pub fn picture(history: &ImportedHistory, judgement: &LinearizabilityReport) -> HistoryPicture {
+pub fn picture(history: &ImportedHistory, judgement: &LinearizabilityReport) -> ClientHistoryDiagram {
     let choice = select_operations(history, judgement);
-    let mut layout = HistoryLayout::new(history, &choice);
+    let mut layout = ClientHistoryDiagramBuilder::new(history, &choice);
     layout.place(&choice);
     let mut picture = layout.finish();
 
@@ -156,7 +156,8 @@ pub fn picture(history: &ImportedHistory, judgement: &LinearizabilityReport) -> 
     };
     picture.title = say!("history-picture-title", verdict).into();
     let shown = choice.operations.len();
-    let part = (shown < choice.of).then(|| say!("history-picture-part", shown, all = choice.of).to_string());
+    let part = (shown < choice.total_count)
+        .then(|| say!("history-picture-part", shown, all = choice.total_count).to_string());
     let remarks = history.remarks.iter().map(ToString::to_string);
     picture.reason = reason;
     picture.notes = part.into_iter().chain(remarks).collect();
@@ -166,7 +167,7 @@ pub fn picture(history: &ImportedHistory, judgement: &LinearizabilityReport) -> 
 fn select_operations<'a>(
     history: &ImportedHistory,
     judgement: &'a LinearizabilityReport,
-) -> SelectedOperations<'a> {
+) -> OperationsToDraw<'a> {
     let operations = &history.history.0;
     let by_call = |mut places: Vec<usize>| {
         crate::collections::sort_by_key(&mut places, |at| (operations[*at].call_us, *at));
@@ -179,7 +180,12 @@ fn select_operations<'a>(
         let shown = Set::from_iter(places.iter().copied());
         let shown_of = |order: &[usize]| order.iter().copied().filter(|at| shown.contains(at)).collect();
         let orders = judgement.keys.iter().map(|key| (shown_of(&key.order), 0)).collect();
-        return SelectedOperations { operations: places, orders, nowhere: &[], of: operations.len() };
+        return OperationsToDraw {
+            operations: places,
+            orders,
+            non_linearizable: &[],
+            total_count: operations.len(),
+        };
     };
 
     let before = order.len().saturating_sub(ORDER_MAX);
@@ -202,7 +208,12 @@ fn select_operations<'a>(
 
     let of = of_key.len();
     let operations = of_key.into_iter().filter(|at| shown.contains(at)).collect();
-    SelectedOperations { operations, orders: vec![(tail.to_vec(), before)], nowhere, of }
+    OperationsToDraw {
+        operations,
+        orders: vec![(tail.to_vec(), before)],
+        non_linearizable: nowhere,
+        total_count: of,
+    }
 }
 
 /// Returns a short label for an operation and its result.
@@ -215,30 +226,30 @@ fn bar_label(op: &Op, output: Option<String>) -> String {
 }
 
 /// Assigns coordinates from left to right.
-struct HistoryLayout<'a> {
+struct ClientHistoryDiagramBuilder<'a> {
     imported: &'a ImportedHistory,
     gutter: f64,
     bars: Vec<OperationBar>,
     clients: Vec<u32>,
     points: Vec<(usize, LinearizationPoint)>,
     /// When annotations begin and end.
-    bands: Vec<(u64, u64, String)>,
-    picture: HistoryPicture,
+    annotations: Vec<(u64, u64, String)>,
+    diagram: ClientHistoryDiagram,
 }
 
-impl<'a> HistoryLayout<'a> {
-    fn new(history: &'a ImportedHistory, choice: &SelectedOperations) -> HistoryLayout<'a> {
+impl<'a> ClientHistoryDiagramBuilder<'a> {
+    fn new(history: &'a ImportedHistory, choice: &OperationsToDraw) -> ClientHistoryDiagramBuilder<'a> {
         let operations = choice.operations.iter().map(|at| &history.history.0[*at]);
         let bars = operations.clone().zip(&choice.operations).map(|(operation, at)| {
             let answer = operation.done.as_ref().map(|done| match &done.answer {
                 crate::check::history::OperationResult::Output(KvOutput::Value(None)) => "∅".into(),
                 answer => answer.to_string(),
             });
-            let look = match choice.nowhere.iter().position(|other| other == at) {
-                Some(0) => OperationStatus::Stuck,
-                Some(_) => OperationStatus::Nowhere,
-                None if operation.done.is_some() => OperationStatus::Returned,
-                None => OperationStatus::Open,
+            let look = match choice.non_linearizable.iter().position(|other| other == at) {
+                Some(0) => OperationBarStatus::Stuck,
+                Some(_) => OperationBarStatus::Nowhere,
+                None if operation.done.is_some() => OperationBarStatus::Returned,
+                None => OperationBarStatus::Open,
             };
             let words = bar_label(&operation.op, answer);
             OperationBar { from: 0.0, to: 0.0, y: 0.0, look, words, about: history.describe(operation) }
@@ -259,34 +270,38 @@ impl<'a> HistoryLayout<'a> {
             (note.from_us.max(first_us), note.to_us.min(last_us), words)
         });
 
-        HistoryLayout {
+        ClientHistoryDiagramBuilder {
             imported: history,
             gutter: 20.0 + (LETTER_PX + 0.8) * longest as f64,
             bars: bars.collect(),
             clients,
             points: Vec::new(),
-            bands: bands.take(BANDS_MAX).collect(),
-            picture: HistoryPicture::default(),
+            annotations: bands.take(BANDS_MAX).collect(),
+            diagram: ClientHistoryDiagram::default(),
         }
     }
 
     /// Sorts calls, returns and annotations by time. On a tie, returns come first, as in the checker.
-    fn moments(&self, choice: &SelectedOperations) -> Vec<(u64, AxisItem)> {
+    fn sorted_endpoints(&self, choice: &OperationsToDraw) -> Vec<(u64, HistoryIntervalEndpoint)> {
         let mut moments = Vec::new();
         for (bar, at) in choice.operations.iter().enumerate() {
             let operation = &self.imported.history.0[*at];
             match &operation.done {
                 Some(done) if done.at_us == operation.call_us => {
-                    moments.push((done.at_us, AxisItem::Instant(bar)))
+                    moments.push((done.at_us, HistoryIntervalEndpoint::Instant(bar)))
                 }
                 done => {
-                    moments.push((operation.call_us, AxisItem::Call(bar)));
-                    moments.extend(done.iter().map(|done| (done.at_us, AxisItem::Return(bar))));
+                    moments.push((operation.call_us, HistoryIntervalEndpoint::Call(bar)));
+                    moments
+                        .extend(done.iter().map(|done| (done.at_us, HistoryIntervalEndpoint::Return(bar))));
                 }
             }
         }
-        for (band, (from_us, to_us, _)) in self.bands.iter().enumerate() {
-            moments.extend([(*from_us, AxisItem::Begin(band)), (*to_us, AxisItem::End(band))]);
+        for (band, (from_us, to_us, _)) in self.annotations.iter().enumerate() {
+            moments.extend([
+                (*from_us, HistoryIntervalEndpoint::Begin(band)),
+                (*to_us, HistoryIntervalEndpoint::End(band)),
+            ]);
         }
         crate::collections::sort(&mut moments);
         moments
@@ -294,10 +309,14 @@ impl<'a> HistoryLayout<'a> {
 
     /// Returns the linearization points to draw after each axis item. A point goes as early as its call and
     /// its predecessor allow.
-    fn effects(&self, choice: &SelectedOperations, moments: &[(u64, AxisItem)]) -> Vec<Vec<(usize, usize)>> {
+    fn place_linearization_points(
+        &self,
+        choice: &OperationsToDraw,
+        moments: &[(u64, HistoryIntervalEndpoint)],
+    ) -> Vec<Vec<(usize, usize)>> {
         let mut called = vec![0; self.bars.len()];
         for (place, (_, moment)) in moments.iter().enumerate() {
-            if let AxisItem::Call(bar) | AxisItem::Instant(bar) = moment {
+            if let HistoryIntervalEndpoint::Call(bar) | HistoryIntervalEndpoint::Instant(bar) = moment {
                 called[*bar] = place;
             }
         }
@@ -314,20 +333,22 @@ impl<'a> HistoryLayout<'a> {
         effects
     }
 
-    fn place(&mut self, choice: &SelectedOperations) {
-        let moments = self.moments(choice);
-        let effects = self.effects(choice, &moments);
+    fn place(&mut self, choice: &OperationsToDraw) {
+        let moments = self.sorted_endpoints(choice);
+        let effects = self.place_linearization_points(choice, &moments);
         let (mut x, mut tick) = (self.gutter, f64::MIN);
-        let mut bands = vec![(0.0, 0.0); self.bands.len()];
+        let mut bands = vec![(0.0, 0.0); self.annotations.len()];
         let several = choice.orders.len() > 1;
 
         for ((at_us, moment), effects) in moments.into_iter().zip(effects) {
             x += STEP_PX;
             match moment {
-                AxisItem::Begin(band) => bands[band].0 = x,
-                AxisItem::End(band) => bands[band].1 = x,
-                AxisItem::Call(bar) | AxisItem::Instant(bar) => self.bars[bar].from = x,
-                AxisItem::Return(bar) => {
+                HistoryIntervalEndpoint::Begin(band) => bands[band].0 = x,
+                HistoryIntervalEndpoint::End(band) => bands[band].1 = x,
+                HistoryIntervalEndpoint::Call(bar) | HistoryIntervalEndpoint::Instant(bar) => {
+                    self.bars[bar].from = x
+                }
+                HistoryIntervalEndpoint::Return(bar) => {
                     x = x.max(self.bars[bar].label_end());
                     self.bars[bar].to = x;
                 }
@@ -335,7 +356,7 @@ impl<'a> HistoryLayout<'a> {
 
             if x - tick >= TICK_PX {
                 tick = x;
-                self.picture.ticks.push((x, say!("time-us", number = at_us).into()));
+                self.diagram.ticks.push((x, say!("time-us", number = at_us).into()));
             }
 
             for (bar, number) in effects {
@@ -344,7 +365,7 @@ impl<'a> HistoryLayout<'a> {
                 x += LinearizationPoint::width(number) + 4.0;
                 self.points.push((bar, LinearizationPoint { x, y: 0.0, number }));
             }
-            if let AxisItem::Instant(bar) = moment {
+            if let HistoryIntervalEndpoint::Instant(bar) = moment {
                 x = (x + STEP_PX).max(self.bars[bar].label_end());
                 self.bars[bar].to = x;
             }
@@ -353,36 +374,36 @@ impl<'a> HistoryLayout<'a> {
         let ends = self.bars.iter().filter(|bar| bar.to == 0.0).map(OperationBar::label_end);
         let end = ends.fold(x + 2.0 * STEP_PX, f64::max);
         self.bars.iter_mut().filter(|bar| bar.to == 0.0).for_each(|bar| bar.to = end);
-        self.picture.width = (end + 16.0).max(720.0);
+        self.diagram.width = (end + 16.0).max(720.0);
         self.lay_bands(&bands);
     }
 
     /// Places the annotations' labels above the rows, stacking those that would overlap.
     fn lay_bands(&mut self, places: &[(f64, f64)]) {
         let mut ends: Vec<f64> = Vec::new();
-        for ((_, _, words), (from, to)) in self.bands.iter().zip(places) {
+        for ((_, _, words), (from, to)) in self.annotations.iter().zip(places) {
             let lane = ends.iter().position(|end| end < from).unwrap_or(ends.len());
             let end = from + LETTER_PX * words.chars().count() as f64 + 12.0;
-            self.picture.width = self.picture.width.max(end);
+            self.diagram.width = self.diagram.width.max(end);
             if lane == ends.len() {
                 ends.push(end);
             } else {
                 ends[lane] = end;
             }
             let (from, to, y) = (*from, to.max(from + 2.0), 14.0 + 15.0 * lane as f64);
-            self.picture.bands.push(AnnotationBand { from, to, y, words: words.clone() });
+            self.diagram.bands.push(AnnotatedHistoryInterval { from, to, y, words: words.clone() });
         }
-        self.picture.top = 24.0 + 15.0 * ends.len() as f64;
+        self.diagram.top = 24.0 + 15.0 * ends.len() as f64;
     }
 
     /// Assigns rows. A client may need several, since an abandoned operation overlaps its later ones.
-    fn finish(mut self) -> HistoryPicture {
+    fn finish(mut self) -> ClientHistoryDiagram {
         let mut clients = self.clients.clone();
         // Client 0 means "unknown", and sorts last.
         crate::collections::sort_by_key(&mut clients, |client| client.wrapping_sub(1));
         clients.dedup();
 
-        let mut y = self.picture.top;
+        let mut y = self.diagram.top;
         for client in clients {
             let mut ends: Vec<f64> = Vec::new();
             for (bar, _) in self.bars.iter_mut().zip(&self.clients).filter(|(_, other)| **other == client) {
@@ -394,26 +415,26 @@ impl<'a> HistoryLayout<'a> {
                 }
                 bar.y = y + ROW_PX * (row as f64 + 0.5);
             }
-            self.picture.names.push((name(self.imported, client), y + 0.5 * ROW_PX));
+            self.diagram.names.push((name(self.imported, client), y + 0.5 * ROW_PX));
             y += ROW_PX * ends.len() as f64;
         }
 
-        self.picture.height = y;
-        self.picture.points = self
+        self.diagram.height = y;
+        self.diagram.points = self
             .points
             .iter()
             .map(|(bar, point)| LinearizationPoint { y: self.bars[*bar].y, ..*point })
             .collect();
-        self.picture.bars = self.bars;
-        self.picture
+        self.diagram.bars = self.bars;
+        self.diagram
     }
 }
 
-impl HistoryPicture {
+impl ClientHistoryDiagram {
     /// Returns the x coordinate of the operation that cannot be linearized, if any.
     #[must_use]
     pub fn stuck_at(&self) -> Option<f64> {
-        self.bars.iter().find(|bar| bar.look == OperationStatus::Stuck).map(|bar| bar.from)
+        self.bars.iter().find(|bar| bar.look == OperationBarStatus::Stuck).map(|bar| bar.from)
     }
 }
 

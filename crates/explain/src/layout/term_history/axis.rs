@@ -4,7 +4,7 @@ use crate::timeline::SeriesPoint;
 
 /// The unit of the horizontal axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum AxisUnit {
+pub enum TermHistoryAxisUnit {
     /// Virtual time, in microseconds.
     #[default]
     Time,
@@ -12,13 +12,13 @@ pub enum AxisUnit {
     Events,
 }
 
-impl AxisUnit {
+impl TermHistoryAxisUnit {
     /// Returns a point's position in this unit.
     #[must_use]
     pub fn of<T>(self, point: &SeriesPoint<T>) -> f64 {
         match self {
-            AxisUnit::Time => point.at_us as f64,
-            AxisUnit::Events => point.after as f64,
+            TermHistoryAxisUnit::Time => point.at_us as f64,
+            TermHistoryAxisUnit::Events => point.after as f64,
         }
     }
 
@@ -26,8 +26,8 @@ impl AxisUnit {
     #[must_use]
     pub fn span_min(self) -> f64 {
         match self {
-            AxisUnit::Time => 2_000.0,
-            AxisUnit::Events => 8.0,
+            TermHistoryAxisUnit::Time => 2_000.0,
+            TermHistoryAxisUnit::Events => 8.0,
         }
     }
 
@@ -35,8 +35,8 @@ impl AxisUnit {
     #[must_use]
     pub fn span_usual(self) -> f64 {
         match self {
-            AxisUnit::Time => 2_000_000.0,
-            AxisUnit::Events => 200.0,
+            TermHistoryAxisUnit::Time => 2_000_000.0,
+            TermHistoryAxisUnit::Events => 200.0,
         }
     }
 }
@@ -52,9 +52,9 @@ pub struct AxisTick {
 
 /// The visible range of the axis, and its width in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct VisibleRange {
+pub struct VisibleAxisRange {
     /// The unit of `from` and `span`.
-    pub measure: AxisUnit,
+    pub measure: TermHistoryAxisUnit,
     /// The position at the left edge.
     pub from: f64,
     /// The length of the visible range.
@@ -63,20 +63,20 @@ pub struct VisibleRange {
     pub width: f64,
 }
 
-impl VisibleRange {
+impl VisibleAxisRange {
     /// Returns the range from 0 to `end`, over `width` pixels.
     #[must_use]
-    pub fn whole(measure: AxisUnit, end: f64, width: f64) -> VisibleRange {
-        VisibleRange { measure, from: 0.0, span: end.max(measure.span_min()), width }
+    pub fn whole(measure: TermHistoryAxisUnit, end: f64, width: f64) -> VisibleAxisRange {
+        VisibleAxisRange { measure, from: 0.0, span: end.max(measure.span_min()), width }
     }
 
     /// Returns the automatic range for a run that ends at `end`. It grows from a quarter of the default span
     /// to all of it, in steps of `1 / parts`.
     #[must_use]
-    pub fn fitted(&self, end: f64, parts: f64) -> VisibleRange {
+    pub fn fitted(&self, end: f64, parts: f64) -> VisibleAxisRange {
         let usual = self.measure.span_usual();
         let share = ((end / 0.85 / usual * parts).ceil() / parts).clamp(0.25, 1.0);
-        VisibleRange { from: if share < 1.0 { 0.0 } else { self.from }, span: usual * share, ..*self }
+        VisibleAxisRange { from: if share < 1.0 { 0.0 } else { self.from }, span: usual * share, ..*self }
     }
 
     /// Converts a position to an x coordinate.
@@ -99,40 +99,40 @@ impl VisibleRange {
 
     /// Multiplies the span by `times`, keeping the position at `x` in place. `end` is the end of the run.
     #[must_use]
-    pub fn zoomed(&self, times: f64, x: f64, end: f64) -> VisibleRange {
+    pub fn zoomed(&self, times: f64, x: f64, end: f64) -> VisibleAxisRange {
         let most = (end * 1.25).max(self.measure.span_usual());
         let span = (self.span * times).clamp(self.measure.span_min(), most);
         let from = self.place(x) - x / self.width.max(1.0) * span;
-        VisibleRange { from, span, ..*self }.clamped(end)
+        VisibleAxisRange { from, span, ..*self }.clamped(end)
     }
 
     /// Returns the range scrolled right by `pixels`.
     #[must_use]
-    pub fn moved(&self, pixels: f64, end: f64) -> VisibleRange {
-        VisibleRange { from: self.place(pixels), ..*self }.clamped(end)
+    pub fn moved(&self, pixels: f64, end: f64) -> VisibleAxisRange {
+        VisibleAxisRange { from: self.place(pixels), ..*self }.clamped(end)
     }
 
     /// Returns the range unchanged if `place` is visible, or else scrolled so that it is at the fraction
     /// `part` of the width.
     #[must_use]
-    pub fn showing(&self, place: f64, part: f64, end: f64) -> VisibleRange {
+    pub fn showing(&self, place: f64, part: f64, end: f64) -> VisibleAxisRange {
         let x = self.x(place);
         if (0.0..=self.width * part.max(0.9)).contains(&x) {
             return *self;
         }
-        VisibleRange { from: place - self.span * part, ..*self }.clamped(end)
+        VisibleAxisRange { from: place - self.span * part, ..*self }.clamped(end)
     }
 
     /// Clamps the range so that it starts at or after 0, and still shows some of the run.
-    fn clamped(self, end: f64) -> VisibleRange {
+    fn clamped(self, end: f64) -> VisibleAxisRange {
         let last = (end - self.span * 0.2).max(0.0);
-        VisibleRange { from: self.from.clamp(0.0, last), ..self }
+        VisibleAxisRange { from: self.from.clamp(0.0, last), ..self }
     }
 
     /// Returns the ticks, at least 14 pixels apart, with labels that do not overlap.
     #[must_use]
     pub fn ticks(&self) -> Vec<AxisTick> {
-        let step = self.step(78.0);
+        let step = self.tick_interval(78.0);
         let parts = self.parts_of(step);
         let fine = step / f64::from(parts);
         let first = (self.from / fine).ceil();
@@ -147,7 +147,7 @@ impl VisibleRange {
     }
 
     /// The smallest round step that is at least `pixels` pixels wide.
-    fn step(&self, pixels: f64) -> f64 {
+    fn tick_interval(&self, pixels: f64) -> f64 {
         let least = self.place(pixels) - self.from;
         // Above 30 seconds, use round numbers of minutes.
         const MINUTES: [f64; 6] = [60e6, 120e6, 300e6, 600e6, 1_200e6, 3_600e6];
@@ -157,7 +157,7 @@ impl VisibleRange {
                 if step * times >= least {
                     step *= times;
                     return match self.measure {
-                        AxisUnit::Time if step > 30e6 => {
+                        TermHistoryAxisUnit::Time if step > 30e6 => {
                             MINUTES.into_iter().find(|minutes| *minutes >= least).unwrap_or(step)
                         }
                         _ => step,
@@ -181,8 +181,8 @@ impl VisibleRange {
 
     fn label(&self, place: f64, step: f64) -> String {
         match self.measure {
-            AxisUnit::Events => format!("{place}"),
-            AxisUnit::Time => time_label(place, step),
+            TermHistoryAxisUnit::Events => format!("{place}"),
+            TermHistoryAxisUnit::Time => time_label(place, step),
         }
     }
 }
@@ -196,13 +196,13 @@ fn time_label(us: f64, step_us: f64) -> String {
         return format!("{:.0} min", us / 60e6);
     }
     if us >= 1e6 || step_us >= 1e6 {
-        return format!("{:.*} s", decimals(step_us, 1e6), us / 1e6);
+        return format!("{:.*} s", decimals_needed(step_us, 1e6), us / 1e6);
     }
-    format!("{:.*} ms", decimals(step_us, 1e3), us / 1e3)
+    format!("{:.*} ms", decimals_needed(step_us, 1e3), us / 1e3)
 }
 
 /// Returns the number of decimals needed to show multiples of `step` in `unit`.
-fn decimals(step: f64, unit: f64) -> usize {
+fn decimals_needed(step: f64, unit: f64) -> usize {
     let mut decimals = 0;
     let mut shown = unit;
     while step < shown && decimals < 6 {
@@ -216,8 +216,8 @@ fn decimals(step: f64, unit: f64) -> usize {
 mod tests {
     use super::*;
 
-    fn window(from: f64, span: f64) -> VisibleRange {
-        VisibleRange { measure: AxisUnit::Time, from, span, width: 1000.0 }
+    fn window(from: f64, span: f64) -> VisibleAxisRange {
+        VisibleAxisRange { measure: TermHistoryAxisUnit::Time, from, span, width: 1000.0 }
     }
 
     #[test]
@@ -253,7 +253,7 @@ mod tests {
     #[test]
     fn zoom_goes_from_the_whole_run_to_one_round_trip_and_no_further() {
         let hour = 3.6e9;
-        let mut now = VisibleRange::whole(AxisUnit::Time, hour, 1000.0);
+        let mut now = VisibleAxisRange::whole(TermHistoryAxisUnit::Time, hour, 1000.0);
         assert_eq!((now.from, now.to()), (0.0, hour));
         for _ in 0..100 {
             now = now.zoomed(0.5, 500.0, hour);
@@ -287,7 +287,7 @@ mod tests {
         assert_eq!(now.showing(0.0, 0.2, end).from, 0.0);
     }
 
-    fn labels(window: VisibleRange) -> String {
+    fn labels(window: VisibleAxisRange) -> String {
         window.ticks().into_iter().filter_map(|tick| tick.label).collect::<Vec<_>>().join(" | ")
     }
 
@@ -310,7 +310,11 @@ mod tests {
             "1.500 s | 1.502 s | 1.504 s | 1.506 s | 1.508 s | 1.510 s | 1.512 s | 1.514 s | 1.516 s | 1.518 s | 1.520 s"
         );
         assert_eq!(
-            labels(VisibleRange { measure: AxisUnit::Events, width: 300.0, ..window(95.0, 12.0) }),
+            labels(VisibleAxisRange {
+                measure: TermHistoryAxisUnit::Events,
+                width: 300.0,
+                ..window(95.0, 12.0)
+            }),
             "95 | 100 | 105"
         );
     }

@@ -1,10 +1,12 @@
 //! Lays out the visible part of a run's [term history](crate::timeline::TermHistory), in pixels.
 
 mod axis;
-mod picture;
+mod segments_and_marks;
 
-pub use axis::{AxisTick, AxisUnit, VisibleRange};
-pub use picture::{PlacedMark, StateSegment, TermHistoryPicture, at, cut_off, sides};
+pub use axis::{AxisTick, TermHistoryAxisUnit, VisibleAxisRange};
+pub use segments_and_marks::{
+    PositionedEventMarker, TermHistoryLayout, TermHistorySegment, at, cut_off, sides,
+};
 
 #[doc(hidden)]
 pub use crate::compat::layout_term_history::*;

@@ -29,7 +29,7 @@ pub(super) enum EdnValue<'a> {
 
 impl<'a> EdnValue<'a> {
     /// Returns the text of a symbol, number, keyword or string.
-    pub(super) fn name(&self) -> Option<&str> {
+    pub(super) fn as_text(&self) -> Option<&str> {
         match self {
             EdnValue::Word(name) | EdnValue::Keyword(name) => Some(name),
             EdnValue::Text(text) => Some(text),
@@ -45,7 +45,7 @@ impl<'a> EdnValue<'a> {
     }
 
     /// Returns both elements of a list of length two.
-    pub(super) fn pair(&self) -> Option<(&EdnValue<'a>, &EdnValue<'a>)> {
+    pub(super) fn as_pair(&self) -> Option<(&EdnValue<'a>, &EdnValue<'a>)> {
         if let EdnValue::List(values) = self
             && let [first, second] = &values[..]
         {
@@ -61,12 +61,12 @@ impl<'a> EdnValue<'a> {
         match self {
             EdnValue::Nil => None,
             EdnValue::Text(text) => Some(format!("\"{text}\"")),
-            other => Some(other.nested()),
+            other => Some(other.canonical_in_collection()),
         }
     }
 
     /// Returns the canonical form within a collection, where strings need escapes.
-    fn nested(&self) -> String {
+    fn canonical_in_collection(&self) -> String {
         let sorted = |mut all: Vec<String>| {
             collections::sort(&mut all);
             all
@@ -81,20 +81,28 @@ impl<'a> EdnValue<'a> {
                 character(name).map_or((*name).into(), |letter| letter.escape_debug().to_string())
             ),
             EdnValue::List(values) => {
-                format!("[{}]", values.iter().map(EdnValue::nested).collect::<Vec<_>>().join(" "))
+                format!(
+                    "[{}]",
+                    values.iter().map(EdnValue::canonical_in_collection).collect::<Vec<_>>().join(" ")
+                )
             }
             EdnValue::Set(values) => {
-                format!("#{{{}}}", sorted(values.iter().map(EdnValue::nested).collect()).join(" "))
+                format!(
+                    "#{{{}}}",
+                    sorted(values.iter().map(EdnValue::canonical_in_collection).collect()).join(" ")
+                )
             }
             EdnValue::Map(pairs) => {
-                let pairs = pairs.iter().map(|(key, value)| format!("{} {}", key.nested(), value.nested()));
+                let pairs = pairs.iter().map(|(key, value)| {
+                    format!("{} {}", key.canonical_in_collection(), value.canonical_in_collection())
+                });
                 format!("{{{}}}", sorted(pairs.collect()).join(", "))
             }
-            EdnValue::Tagged("uuid", id) => format!("#uuid {}", id.nested().to_lowercase()),
-            EdnValue::Tagged("inst", time) if let Some(us) = time.name().and_then(parse_timestamp) => {
+            EdnValue::Tagged("uuid", id) => format!("#uuid {}", id.canonical_in_collection().to_lowercase()),
+            EdnValue::Tagged("inst", time) if let Some(us) = time.as_text().and_then(parse_timestamp) => {
                 format!("#inst {us}")
             }
-            EdnValue::Tagged(tag, value) => format!("#{tag} {}", value.nested()),
+            EdnValue::Tagged(tag, value) => format!("#{tag} {}", value.canonical_in_collection()),
         }
     }
 
@@ -109,7 +117,7 @@ impl<'a> EdnValue<'a> {
 
     /// Looks up a map's key, which may be a keyword or a string.
     pub(super) fn get(&self, key: &str) -> Option<&EdnValue<'a>> {
-        self.fields().iter().find(|(name, _)| name.name() == Some(key)).map(|(_, value)| value)
+        self.fields().iter().find(|(name, _)| name.as_text() == Some(key)).map(|(_, value)| value)
     }
 }
 
@@ -161,7 +169,7 @@ impl<'a> EdnParser<'a> {
     }
 
     /// Returns the current line number, counted from 1.
-    pub(super) fn line(&self) -> usize {
+    pub(super) fn line_number(&self) -> usize {
         1 + self.text.as_bytes()[..self.at.min(self.text.len())].iter().filter(|byte| **byte == b'\n').count()
     }
 
@@ -203,7 +211,7 @@ impl<'a> EdnParser<'a> {
     }
 
     /// Parses the next value, treating a list as one value. Returns `None` on an error.
-    pub(super) fn first(&mut self) -> Option<EdnValue<'a>> {
+    pub(super) fn parse_whole_value(&mut self) -> Option<EdnValue<'a>> {
         self.value(0).ok()
     }
 
@@ -220,10 +228,10 @@ impl<'a> EdnParser<'a> {
             '{' => self.map(depth),
             '"' => self.text(),
             ':' => self.word().map(EdnValue::Keyword),
-            '\\' => self.character(),
+            '\\' => self.parse_character(),
             // Skip the metadata, and parse the value that follows it.
             '^' => self.value(depth + 1).and_then(|_| self.value(depth + 1)),
-            '#' => self.tagged(depth),
+            '#' => self.parse_tagged(depth),
             ']' | ')' | '}' => Err(say!("history-edn-bracket", bracket = next.to_string())),
             _ => {
                 self.at -= next.len_utf8();
@@ -245,7 +253,7 @@ impl<'a> EdnParser<'a> {
     }
 
     /// Parses a character literal after its backslash: a single character, or a name such as `newline`.
-    fn character(&mut self) -> Result<EdnValue<'a>, LocalizedText> {
+    fn parse_character(&mut self) -> Result<EdnValue<'a>, LocalizedText> {
         let rest = self.rest();
         match rest.chars().next() {
             Some(sign) if !sign.is_alphanumeric() => {
@@ -300,7 +308,7 @@ impl<'a> EdnParser<'a> {
 
     /// Parses the form after a `#`: a set, `##NaN` or `##Inf`, a var, a regular expression, or a tagged
     /// value.
-    fn tagged(&mut self, depth: usize) -> Result<EdnValue<'a>, LocalizedText> {
+    fn parse_tagged(&mut self, depth: usize) -> Result<EdnValue<'a>, LocalizedText> {
         let begin = self.at - 1;
         match self.rest().chars().next() {
             Some('{') => {
@@ -376,7 +384,7 @@ mod tests {
         }
         let [edn, json] = ["{:f :read, :value [1 {:a 2}]}", r#"{"f":"read", "value":[1,{"a":2}]}"#]
             .map(|text| EdnParser::new(text).next().unwrap().unwrap());
-        assert_eq!(edn.get("f").unwrap().name(), json.get("f").unwrap().name());
+        assert_eq!(edn.get("f").unwrap().as_text(), json.get("f").unwrap().as_text());
         assert_eq!(edn.get("value").unwrap().canonical().as_deref(), Some("[1 {:a 2}]"));
         assert_eq!(json.get("value").unwrap().canonical().as_deref(), Some("[1 {\"a\" 2}]"));
     }

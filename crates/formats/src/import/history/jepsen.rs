@@ -7,7 +7,9 @@
 //! - The events of the nemesis are annotations.
 
 use super::edn::{EdnParser, EdnValue, unquoted};
-use super::jepsen_values::{JepsenValueShape, ValueShapeDetector, check_versions, split_key, unquote_values};
+use super::jepsen_values::{
+    JepsenValueShape, JepsenValueShapeDetector, check_versions, split_key, unquote_values,
+};
 use super::monotonic_clock::MonotonicClock;
 use super::{
     ClientNumbering, HistoryAnnotation, ImportedHistory, REGISTER, add_initial_writes, missing_key_remark,
@@ -49,7 +51,7 @@ impl JepsenEvent<'_> {
     /// without an invocation.
     fn is_fault(&self, has_invoked: bool) -> bool {
         let is_number = self.process.number().is_some();
-        self.process.name() == Some("nemesis") || !is_number && self.kind == "info" && !has_invoked
+        self.process.as_text() == Some("nemesis") || !is_number && self.kind == "info" && !has_invoked
     }
 }
 
@@ -59,7 +61,7 @@ pub(super) fn is_log(text: &str) -> bool {
 }
 
 pub(super) fn read(text: &str, initial: Option<&str>) -> Result<ImportedHistory, String> {
-    let mut survey = ValueShapeDetector::default();
+    let mut survey = JepsenValueShapeDetector::default();
     each_event(text, &mut |event| {
         if event.kind == "invoke" && event.key.is_none() && !event.is_fault(false) {
             survey.add_invocation(&event.f, &event.value);
@@ -87,9 +89,9 @@ fn each_event(
     }
 
     let mut reader = EdnParser::new(text);
-    while let Some(value) = reader.next().map_err(|why| wrong(reader.line(), why))? {
+    while let Some(value) = reader.next().map_err(|why| wrong(reader.line_number(), why))? {
         let event = event_from_map(&value).ok_or_else(|| say!("history-jepsen-event"));
-        event.and_then(&mut *see).map_err(|why| wrong(reader.line(), why))?;
+        event.and_then(&mut *see).map_err(|why| wrong(reader.line_number(), why))?;
     }
     Ok(())
 }
@@ -100,7 +102,7 @@ fn time_us(time: &EdnValue) -> Option<u64> {
         EdnValue::Tagged(_, date) => time_us(date),
         EdnValue::Text(date) => parse_timestamp(date)?.try_into().ok(),
         _ if let Some(ns) = time.number() => (ns / 1000).try_into().ok(),
-        _ => time.name()?.parse::<f64>().ok().map(|seconds| (seconds * 1e6) as u64),
+        _ => time.as_text()?.parse::<f64>().ok().map(|seconds| (seconds * 1e6) as u64),
     }
 }
 
@@ -116,12 +118,12 @@ fn event_from_map<'a>(map: &EdnValue<'a>) -> Option<JepsenEvent<'a>> {
     let others = map
         .fields()
         .iter()
-        .filter_map(|(name, _)| name.name())
+        .filter_map(|(name, _)| name.as_text())
         .filter(|name| !STANDARD_FIELDS.contains(name));
     Some(JepsenEvent {
         process: field("process")?,
         kind,
-        f: field("f")?.name()?.trim_start_matches(':').into(),
+        f: field("f")?.as_text()?.trim_start_matches(':').into(),
         key: field("key"),
         value: field("value").unwrap_or(EdnValue::Nil),
         at_us: map.get("time").and_then(time_us),
@@ -138,9 +140,9 @@ fn event_from_log_line(line: &str) -> Option<JepsenEvent<'_>> {
     let kind = words().nth(at)?;
     let process = process.strip_prefix(':').map_or(EdnValue::Word(process), EdnValue::Keyword);
     let mut rest = EdnParser::new(&line[line.find(kind)? + kind.len()..]);
-    let f = rest.first()?.name()?.into();
+    let f = rest.parse_whole_value()?.as_text()?.into();
     // Unparsable text here is an error message, in an event whose value is never used.
-    let value = rest.first().unwrap_or(EdnValue::Nil);
+    let value = rest.parse_whole_value().unwrap_or(EdnValue::Nil);
     let at_us = parse_timestamp(line).and_then(|us| us.try_into().ok());
     Some(JepsenEvent { process, kind: &kind[1..], f, key: None, value, at_us, others: Vec::new() })
 }
@@ -175,11 +177,11 @@ impl JepsenHistoryBuilder {
         let place = self.events;
         self.events += 1;
         let since = event.at_us.map(|at_us| at_us.saturating_sub(*self.begin_us.get_or_insert(at_us)));
-        let at_us = self.clock.at(since);
+        let at_us = self.clock.next_timestamp(since);
 
         let process = unquoted(&event.process.canonical().unwrap_or_default()).to_owned();
         if event.is_fault(self.open.contains_key(&process)) {
-            self.fault(event, at_us);
+            self.record_fault(event, at_us);
             return Ok(());
         }
         if event.kind == "invoke" {
@@ -200,7 +202,10 @@ impl JepsenHistoryBuilder {
     }
 
     /// Splits an event's value into key, version and value. Returns `None` if it lacks the history's shape.
-    fn unwrapped<'a>(&self, event: &JepsenEvent<'a>) -> Option<(Option<String>, Option<i64>, EdnValue<'a>)> {
+    fn split_key_version_value<'a>(
+        &self,
+        event: &JepsenEvent<'a>,
+    ) -> Option<(Option<String>, Option<i64>, EdnValue<'a>)> {
         let (key, value) = match &event.key {
             Some(key) => (key.canonical(), event.value.clone()),
             None if self.shape.keyed => {
@@ -208,7 +213,7 @@ impl JepsenHistoryBuilder {
             }
             None => (None, event.value.clone()),
         };
-        match value.pair() {
+        match value.as_pair() {
             Some((version, value)) if self.shape.versioned => Some((key, version.number(), value.clone())),
             None if self.shape.versioned && value != EdnValue::Nil => None,
             _ => Some((key, None, value)),
@@ -222,14 +227,15 @@ impl JepsenHistoryBuilder {
         call_us: u64,
         place: usize,
     ) -> Result<(), LocalizedText> {
-        let (key, _, value) = self.unwrapped(event).ok_or_else(|| say!("history-mixed-keys"))?;
+        let (key, _, value) =
+            self.split_key_version_value(event).ok_or_else(|| say!("history-mixed-keys"))?;
         if key.is_none() {
             let in_read =
-                value.fields().iter().filter(|_| event.f == "read").filter_map(|(name, _)| name.name());
+                value.fields().iter().filter(|_| event.f == "read").filter_map(|(name, _)| name.as_text());
             self.ignored.extend(event.others.iter().cloned().chain(in_read.map(String::from)));
         }
 
-        let op = operation(&event.f, key.unwrap_or_else(|| REGISTER.into()), &value)?;
+        let op = to_kv_operation(&event.f, key.unwrap_or_else(|| REGISTER.into()), &value)?;
         let client = self.clients.number(say!("history-process", process = process.as_str()).into());
         // If the process never completed its previous operation, that one stays unanswered and may still take
         // effect.
@@ -240,7 +246,7 @@ impl JepsenHistoryBuilder {
     }
 
     fn complete(&mut self, open: usize, event: &JepsenEvent, at_us: u64) -> Result<(), LocalizedText> {
-        let unwrapped = self.unwrapped(event);
+        let unwrapped = self.split_key_version_value(event);
         self.versions
             .extend(unwrapped.as_ref().and_then(|(_, version, _)| Some((self.places[open], (*version)?))));
 
@@ -263,7 +269,7 @@ impl JepsenHistoryBuilder {
     }
 
     /// Records a fault event. The events that begin and end a fault become one annotation.
-    fn fault(&mut self, event: &JepsenEvent, at_us: u64) {
+    fn record_fault(&mut self, event: &JepsenEvent, at_us: u64) {
         let with = event.value.canonical().map(|value| format!(" {}", unquoted(&value))).unwrap_or_default();
         let text = shortened_to(FAULT_MAX, format!("{}{with}", event.f));
         let fault = HistoryAnnotation { from_us: at_us, to_us: at_us, text };
@@ -288,7 +294,7 @@ impl JepsenHistoryBuilder {
     }
 
     fn finish(mut self, initial: Option<&str>) -> ImportedHistory {
-        let end_us = self.clock.at(None);
+        let end_us = self.clock.next_timestamp(None);
         let last = self.faults.into_iter().map(|(_, fault)| HistoryAnnotation { to_us: end_us, ..fault });
         self.annotations.extend(last);
 
@@ -315,7 +321,8 @@ impl JepsenHistoryBuilder {
             remarks,
         };
 
-        let initial = initial.map(|text| EdnParser::new(text).first().unwrap_or(EdnValue::Text(text.into())));
+        let initial = initial
+            .map(|text| EdnParser::new(text).parse_whole_value().unwrap_or(EdnValue::Text(text.into())));
         add_initial_writes(&mut history, initial.as_ref().and_then(EdnValue::canonical).as_deref());
         unquote_values(&mut history.history.0);
         if self.shape.versioned {
@@ -366,7 +373,7 @@ fn read_of_failed_write(
 }
 
 /// Converts a Jepsen function and its argument to a key-value operation.
-fn operation(f: &str, key: String, value: &EdnValue) -> Result<Op, LocalizedText> {
+fn to_kv_operation(f: &str, key: String, value: &EdnValue) -> Result<Op, LocalizedText> {
     Ok(match (f, value.canonical()) {
         ("read" | "get", _) => Op::Get { key },
         ("write", Some(value)) => Op::Put { key, value },
@@ -376,7 +383,7 @@ fn operation(f: &str, key: String, value: &EdnValue) -> Result<Op, LocalizedText
         ("append", Some(value)) => Op::Append { key, value },
         ("cas", _) => {
             let both =
-                value.pair().and_then(|(expect, value)| Some((expect.canonical(), value.canonical()?)));
+                value.as_pair().and_then(|(expect, value)| Some((expect.canonical(), value.canonical()?)));
             let (expect, value) = both.ok_or_else(|| say!("history-cas-values"))?;
             Op::Cas { key, expect, value }
         }

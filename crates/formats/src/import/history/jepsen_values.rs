@@ -18,7 +18,7 @@ pub(super) struct JepsenValueShape {
 
 /// Counts the forms of all invocations' values to infer the [`JepsenValueShape`].
 #[derive(Default)]
-pub(super) struct ValueShapeDetector {
+pub(super) struct JepsenValueShapeDetector {
     with_key: usize,
     without_key: usize,
     /// The number of writes. `versioned` counts those of the form `[nil value]`: at the top level, and inside
@@ -27,13 +27,13 @@ pub(super) struct ValueShapeDetector {
     versioned: [usize; 2],
 }
 
-impl ValueShapeDetector {
+impl JepsenValueShapeDetector {
     pub(super) fn add_invocation(&mut self, f: &str, value: &EdnValue) {
         let inner = split_key(f, value).filter(|(key, _)| *key != EdnValue::Nil).map(|(_, inner)| inner);
         *(if inner.is_some() { &mut self.with_key } else { &mut self.without_key }) += 1;
         if !matches!(f, "read" | "get") {
             // `[nil 1]` is a `cas` that expects nothing.
-            let is_versioned = |value: &EdnValue| matches!(value.pair(), Some((EdnValue::Nil, rest)) if f != "cas" || rest.pair().is_some());
+            let is_versioned = |value: &EdnValue| matches!(value.as_pair(), Some((EdnValue::Nil, rest)) if f != "cas" || rest.as_pair().is_some());
             self.writes += 1;
             self.versioned[0] += usize::from(is_versioned(value));
             self.versioned[1] += usize::from(inner.as_ref().is_some_and(is_versioned));
@@ -59,13 +59,13 @@ pub(super) fn split_key<'a>(f: &str, value: &EdnValue<'a>) -> Option<(EdnValue<'
     let EdnValue::List(values) = value else { return None };
     match &values[..] {
         [key, rest @ ..] if f == "cas" && rest.len() == 2 => Some((key.clone(), EdnValue::List(rest.into()))),
-        [key, value] if f != "cas" || value.pair().is_some() => Some((key.clone(), value.clone())),
+        [key, value] if f != "cas" || value.as_pair().is_some() => Some((key.clone(), value.clone())),
         _ => None,
     }
 }
 
 /// The key of an operation, and the values that it writes, expects and reads.
-fn texts(operation: &mut HistoryOperation) -> (Option<&mut String>, Vec<&mut String>) {
+fn key_and_values(operation: &mut HistoryOperation) -> (Option<&mut String>, Vec<&mut String>) {
     let (key, mut values) = match &mut operation.op {
         Op::Put { key, value } | Op::Append { key, value } => (Some(key), vec![value]),
         Op::Cas { key, expect, value } => (Some(key), expect.iter_mut().chain([value]).collect()),
@@ -88,7 +88,7 @@ pub(super) fn unquote_values(operations: &mut [HistoryOperation]) {
     let appends = operations.iter().any(|operation| matches!(operation.op, Op::Append { .. }));
     let mut keys = Vec::new();
     let mut values = Vec::new();
-    for (key, own) in operations.iter_mut().map(texts) {
+    for (key, own) in operations.iter_mut().map(key_and_values) {
         keys.extend(key);
         values.extend(own);
     }

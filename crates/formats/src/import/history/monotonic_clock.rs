@@ -10,7 +10,7 @@ pub(super) struct MonotonicClock {
 impl MonotonicClock {
     /// Returns the next event's time: the file's time `said_us` if that is late enough, or else the next free
     /// one.
-    pub(super) fn at(&mut self, said_us: Option<u64>) -> u64 {
+    pub(super) fn next_timestamp(&mut self, said_us: Option<u64>) -> u64 {
         let at_us = said_us.unwrap_or(0).max(self.next_us);
         self.next_us = at_us.saturating_add(1);
         at_us

@@ -39,7 +39,11 @@ fn unreadable(why: impl Into<String>) -> String {
 }
 
 /// Parses the operations, each with the byte offset of its end (0 in an array).
-fn operations(text: &str, is_array: bool, strict: &str) -> Result<Vec<(usize, OperationFields)>, String> {
+fn parse_operations(
+    text: &str,
+    is_array: bool,
+    strict: &str,
+) -> Result<Vec<(usize, OperationFields)>, String> {
     if is_array {
         // Prefer the strict parser's clearer message for wrong types. It may miss a syntax error, since it
         // stops at the first unknown field.
@@ -62,7 +66,7 @@ fn operations(text: &str, is_array: bool, strict: &str) -> Result<Vec<(usize, Op
 
 fn read_leniently(text: &str, strict: &str) -> Result<ImportedHistory, String> {
     let is_array = text.trim_start().starts_with('[');
-    let mut operations = operations(text, is_array, strict)?;
+    let mut operations = parse_operations(text, is_array, strict)?;
     let calls = to_microseconds(&mut operations);
 
     let mut builder = JsonHistoryBuilder::default();

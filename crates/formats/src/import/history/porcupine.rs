@@ -66,16 +66,16 @@ enum PorcupinePageData {
     #[serde(rename_all = "PascalCase")]
     Noted {
         #[serde(default, alias = "partitions")]
-        partitions: Option<Vec<PorcupinePartition>>,
+        partitions: Option<Vec<PorcupineHistoryPartition>>,
         #[serde(default, alias = "annotations")]
         annotations: Option<Vec<PorcupineAnnotation>>,
     },
-    Partitions(Vec<PorcupinePartition>),
+    Partitions(Vec<PorcupineHistoryPartition>),
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct PorcupinePartition {
+struct PorcupineHistoryPartition {
     #[serde(default, alias = "history")]
     history: Vec<PorcupinePageOperation>,
 }
@@ -180,10 +180,10 @@ fn history_from_page(
         return Err(say!("history-page-without", notes = notes.len()).into());
     }
 
-    let parsed: Option<Vec<ParsedOperation>> =
-        drawn.iter().map(|drawn| ParsedOperation::of(&drawn.description)).collect();
+    let parsed: Option<Vec<ParsedPorcupineOperation>> =
+        drawn.iter().map(|drawn| ParsedPorcupineOperation::of(&drawn.description)).collect();
     let Some(parsed) = parsed else {
-        let strange = drawn.iter().find(|drawn| ParsedOperation::of(&drawn.description).is_none());
+        let strange = drawn.iter().find(|drawn| ParsedPorcupineOperation::of(&drawn.description).is_none());
         let name =
             strange.map(|drawn| shortened_to(WORDS_MAX, drawn.description.clone())).unwrap_or_default();
         return Err(say!("history-unknown-description", name).into());
@@ -257,7 +257,7 @@ fn build_history(
     let mut clock = MonotonicClock::default();
     let mut times = vec![(0, 0); timed.len()];
     for (at_ns, returns, at) in moments {
-        let at_us = clock.at(Some(since(at_ns)));
+        let at_us = clock.next_timestamp(Some(since(at_ns)));
         *if returns { &mut times[at].1 } else { &mut times[at].0 } = at_us;
     }
 
@@ -292,7 +292,7 @@ fn write_operation(key: String, value: &str) -> Op {
 
 /// An operation parsed from its description in the HTML page.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum ParsedOperation<'a> {
+enum ParsedPorcupineOperation<'a> {
     /// The key and the value read. The empty string means a missing key.
     Get(&'a str, &'a str),
     Put(&'a str, &'a str),
@@ -305,17 +305,22 @@ enum ParsedOperation<'a> {
     PutVersion(&'a str, &'a str, u64, &'a str),
 }
 
-impl<'a> ParsedOperation<'a> {
-    fn of(words: &'a str) -> Option<ParsedOperation<'a>> {
+impl<'a> ParsedPorcupineOperation<'a> {
+    fn of(words: &'a str) -> Option<ParsedPorcupineOperation<'a>> {
         let pair = |text: &'a str| text.split_once("', '");
         if let Some(rest) = words.strip_prefix("get('") {
             let (key, out) = rest.split_once("') -> ")?;
             if let Some(answer) = out.strip_prefix("('").and_then(|out| out.strip_suffix("')")) {
                 let (answer, came_out) = answer.rsplit_once("', '")?;
                 let (value, version) = answer.rsplit_once("', '")?;
-                return Some(ParsedOperation::GetVersion(key, value, version.parse().ok()?, came_out));
+                return Some(ParsedPorcupineOperation::GetVersion(
+                    key,
+                    value,
+                    version.parse().ok()?,
+                    came_out,
+                ));
             }
-            return Some(ParsedOperation::Get(key, quoted(out)?));
+            return Some(ParsedPorcupineOperation::Get(key, quoted(out)?));
         }
 
         if let Some(rest) = words.strip_prefix("put('") {
@@ -324,33 +329,38 @@ impl<'a> ParsedOperation<'a> {
             {
                 let (key, rest) = pair(rest)?;
                 let (value, version) = rest.rsplit_once("', '")?;
-                return Some(ParsedOperation::PutVersion(key, value, version.parse().ok()?, came_out));
+                return Some(ParsedPorcupineOperation::PutVersion(
+                    key,
+                    value,
+                    version.parse().ok()?,
+                    came_out,
+                ));
             }
             let rest = rest.strip_suffix("')")?;
             // A put without a key writes a register whose initial value is 0.
             return Some(
-                pair(rest).map_or(ParsedOperation::Put(REGISTER, not_zero(rest)), |(key, value)| {
-                    ParsedOperation::Put(key, value)
+                pair(rest).map_or(ParsedPorcupineOperation::Put(REGISTER, not_zero(rest)), |(key, value)| {
+                    ParsedPorcupineOperation::Put(key, value)
                 }),
             );
         }
 
         if let Some(rest) = words.strip_prefix("append('") {
             let (key, value) = pair(rest.strip_suffix("')")?)?;
-            return Some(ParsedOperation::Append(key, value));
+            return Some(ParsedPorcupineOperation::Append(key, value));
         }
         if let Some(out) = words.strip_prefix("get() -> ") {
-            return Some(ParsedOperation::Get(REGISTER, not_zero(quoted(out)?)));
+            return Some(ParsedPorcupineOperation::Get(REGISTER, not_zero(quoted(out)?)));
         }
         if let Some(out) = words.strip_prefix("read() -> ") {
-            return Some(ParsedOperation::Get(REGISTER, if out == "null" { "" } else { out }));
+            return Some(ParsedPorcupineOperation::Get(REGISTER, if out == "null" { "" } else { out }));
         }
         if let Some(value) = words.strip_prefix("write(") {
-            return Some(ParsedOperation::Put(REGISTER, value.strip_suffix(')')?));
+            return Some(ParsedPorcupineOperation::Put(REGISTER, value.strip_suffix(')')?));
         }
         let (values, came_out) = words.strip_prefix("cas(")?.split_once(") -> ")?;
         let (expect, value) = values.split_once(", ")?;
-        Some(ParsedOperation::Cas(expect, value, came_out))
+        Some(ParsedPorcupineOperation::Cas(expect, value, came_out))
     }
 }
 
@@ -370,10 +380,10 @@ fn not_zero(value: &str) -> &str {
 struct ValuesByVersion<'a>(HashMap<(&'a str, u64), &'a str>);
 
 impl<'a> ValuesByVersion<'a> {
-    fn of(parsed: &[ParsedOperation<'a>]) -> ValuesByVersion<'a> {
+    fn of(parsed: &[ParsedPorcupineOperation<'a>]) -> ValuesByVersion<'a> {
         let mut values = HashMap::new();
         for parsed in parsed {
-            if let ParsedOperation::GetVersion(key, value, version, "OK") = *parsed {
+            if let ParsedPorcupineOperation::GetVersion(key, value, version, "OK") = *parsed {
                 values.entry((key, version)).or_insert(value);
             }
         }
@@ -388,17 +398,19 @@ impl<'a> ValuesByVersion<'a> {
         }
     }
 
-    fn operation(&self, parsed: ParsedOperation) -> (Op, Option<OperationResult>) {
+    fn operation(&self, parsed: ParsedPorcupineOperation) -> (Op, Option<OperationResult>) {
         let done = |output: KvOutput| Some(output.into());
         match parsed {
-            ParsedOperation::Get(key, out) => {
+            ParsedPorcupineOperation::Get(key, out) => {
                 (Op::Get { key: key.into() }, done(KvOutput::Value(non_empty(out))))
             }
-            ParsedOperation::Put(key, value) => (write_operation(key.into(), value), done(KvOutput::Done)),
-            ParsedOperation::Append(key, value) => {
+            ParsedPorcupineOperation::Put(key, value) => {
+                (write_operation(key.into(), value), done(KvOutput::Done))
+            }
+            ParsedPorcupineOperation::Append(key, value) => {
                 (Op::Append { key: key.into(), value: value.into() }, done(KvOutput::Done))
             }
-            ParsedOperation::Cas(expect, value, came_out) => {
+            ParsedPorcupineOperation::Cas(expect, value, came_out) => {
                 let expect = Some(String::from(expect));
                 let answer = match came_out {
                     "ok" => done(KvOutput::Cas { swapped: true, was: expect.clone() }),
@@ -407,7 +419,7 @@ impl<'a> ValuesByVersion<'a> {
                 };
                 (Op::Cas { key: REGISTER.into(), expect, value: value.into() }, answer)
             }
-            ParsedOperation::GetVersion(key, value, version, came_out) => {
+            ParsedPorcupineOperation::GetVersion(key, value, version, came_out) => {
                 let answer = match came_out {
                     "OK" => done(KvOutput::Value(Some(self.text(key, version, Some(value))))),
                     "ErrNoKey" => done(KvOutput::Value(None)),
@@ -415,7 +427,7 @@ impl<'a> ValuesByVersion<'a> {
                 };
                 (Op::Get { key: key.into() }, answer)
             }
-            ParsedOperation::PutVersion(key, value, version, came_out) => {
+            ParsedPorcupineOperation::PutVersion(key, value, version, came_out) => {
                 let expect = (version > 0).then(|| self.text(key, version, None));
                 let answer = match came_out {
                     "OK" => done(KvOutput::Cas { swapped: true, was: expect.clone() }),
@@ -437,25 +449,28 @@ mod tests {
     #[test]
     fn operations_are_read_from_their_descriptions() {
         let table = [
-            ("get('k') -> 'x 0 1 y'", Some(ParsedOperation::Get("k", "x 0 1 y"))),
-            ("put('k', 'it's, ' so')", Some(ParsedOperation::Put("k", "it's, ' so"))),
-            ("append('k', '')", Some(ParsedOperation::Append("k", ""))),
-            ("get('k') -> ('v', '3', 'OK')", Some(ParsedOperation::GetVersion("k", "v", 3, "OK"))),
-            ("get('k') -> ('', '0', 'ErrNoKey')", Some(ParsedOperation::GetVersion("k", "", 0, "ErrNoKey"))),
+            ("get('k') -> 'x 0 1 y'", Some(ParsedPorcupineOperation::Get("k", "x 0 1 y"))),
+            ("put('k', 'it's, ' so')", Some(ParsedPorcupineOperation::Put("k", "it's, ' so"))),
+            ("append('k', '')", Some(ParsedPorcupineOperation::Append("k", ""))),
+            ("get('k') -> ('v', '3', 'OK')", Some(ParsedPorcupineOperation::GetVersion("k", "v", 3, "OK"))),
+            (
+                "get('k') -> ('', '0', 'ErrNoKey')",
+                Some(ParsedPorcupineOperation::GetVersion("k", "", 0, "ErrNoKey")),
+            ),
             (
                 "put('k', 'a', 'b', '3') -> ('ErrMaybe')",
-                Some(ParsedOperation::PutVersion("k", "a', 'b", 3, "ErrMaybe")),
+                Some(ParsedPorcupineOperation::PutVersion("k", "a', 'b", 3, "ErrMaybe")),
             ),
-            ("get() -> '0'", Some(ParsedOperation::Get(REGISTER, ""))),
-            ("put('100')", Some(ParsedOperation::Put(REGISTER, "100"))),
-            ("read() -> null", Some(ParsedOperation::Get(REGISTER, ""))),
-            ("cas(1, 2) -> fail", Some(ParsedOperation::Cas("1", "2", "fail"))),
+            ("get() -> '0'", Some(ParsedPorcupineOperation::Get(REGISTER, ""))),
+            ("put('100')", Some(ParsedPorcupineOperation::Put(REGISTER, "100"))),
+            ("read() -> null", Some(ParsedPorcupineOperation::Get(REGISTER, ""))),
+            ("cas(1, 2) -> fail", Some(ParsedPorcupineOperation::Cas("1", "2", "fail"))),
             ("lock() -> ok", None),
             ("put('", None),
             ("", None),
         ];
         for (words, expected) in table {
-            assert_eq!(ParsedOperation::of(words), expected, "{words}");
+            assert_eq!(ParsedPorcupineOperation::of(words), expected, "{words}");
         }
     }
 

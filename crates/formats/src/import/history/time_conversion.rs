@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 const FIELDS: [&str; 2] = ["call", "ret"];
 
 /// Reads a time in seconds. Dates count from `origin_us`, so that an `f64` keeps their microseconds.
-fn seconds(time: &Value, origin_us: &mut Option<i64>) -> Option<f64> {
+fn parse_seconds(time: &Value, origin_us: &mut Option<i64>) -> Option<f64> {
     let Value::String(text) = time else { return time.as_f64() };
     let of_date = parse_timestamp(text).map(|us| (us - *origin_us.get_or_insert(us)) as f64 / 1e6);
     of_date.or_else(|| text.parse().ok().filter(|seconds: &f64| seconds.is_finite()))
@@ -22,7 +22,7 @@ pub(super) fn to_microseconds(operations: &mut [(usize, Map<String, Value>)]) ->
     let all = || operations.iter().flat_map(|(_, fields)| FIELDS.iter().filter_map(|name| fields.get(*name)));
     all().any(|time| time.is_f64() || time.is_string()).then_some(())?;
 
-    let mut sorted: Vec<f64> = all().filter_map(|time| seconds(time, &mut origin_us)).collect();
+    let mut sorted: Vec<f64> = all().filter_map(|time| parse_seconds(time, &mut origin_us)).collect();
     collections::sort_by(&mut sorted, f64::total_cmp);
     sorted.dedup();
 
@@ -39,7 +39,7 @@ pub(super) fn to_microseconds(operations: &mut [(usize, Map<String, Value>)]) ->
         for time in
             fields.iter_mut().filter(|(name, _)| FIELDS.contains(&name.as_str())).map(|(_, time)| time)
         {
-            if let Some(own) = seconds(time, &mut origin_us) {
+            if let Some(own) = parse_seconds(time, &mut origin_us) {
                 *time = microseconds[sorted.partition_point(|other| *other < own)].into();
             }
         }

@@ -38,7 +38,7 @@ pub(in crate::import) struct TextDecoder {
     /// The number of NULs before the text.
     pub(super) nuls: usize,
     /// Carriage returns whose meaning depends on the next byte.
-    returns: usize,
+    carriage_returns: usize,
 }
 
 impl TextDecoder {
@@ -79,14 +79,14 @@ impl TextDecoder {
             self.waiting.push(0);
             self.decode(out)?;
         }
-        out.extend(std::iter::repeat_n(b'\n', std::mem::take(&mut self.returns)));
+        out.extend(std::iter::repeat_n(b'\n', std::mem::take(&mut self.carriage_returns)));
         Ok(())
     }
 
     fn decode(&mut self, out: &mut Vec<u8>) -> Result<(), LocalizedText> {
         let mut bytes = std::mem::take(&mut self.waiting);
         if self.encoding.is_none() {
-            let (encoding, mark) = detect(&bytes[..bytes.len().min(SAMPLE)])?;
+            let (encoding, mark) = detect_encoding(&bytes[..bytes.len().min(SAMPLE)])?;
             self.encoding = Some(encoding);
             bytes.drain(..mark);
         }
@@ -104,15 +104,15 @@ impl TextDecoder {
 
     /// Copies bytes with `\n` for every kind of line end, and without the NULs that a crash leaves in a log.
     fn normalise_line_ends(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
-        if self.returns == 0 && !bytes.contains(&b'\r') && !bytes.contains(&0) {
+        if self.carriage_returns == 0 && !bytes.contains(&b'\r') && !bytes.contains(&0) {
             return out.extend_from_slice(bytes);
         }
         for &byte in bytes {
             match byte {
                 0 => {}
-                b'\r' => self.returns += 1,
+                b'\r' => self.carriage_returns += 1,
                 _ => {
-                    let returns = std::mem::take(&mut self.returns);
+                    let returns = std::mem::take(&mut self.carriage_returns);
                     out.extend(std::iter::repeat_n(b'\n', if byte == b'\n' { 0 } else { returns }));
                     out.push(byte);
                 }
@@ -122,7 +122,7 @@ impl TextDecoder {
 }
 
 /// Detects the encoding from a file's first bytes. Also returns the length of its byte-order mark.
-fn detect(sample: &[u8]) -> Result<(TextEncoding, usize), LocalizedText> {
+fn detect_encoding(sample: &[u8]) -> Result<(TextEncoding, usize), LocalizedText> {
     let is_at = |at: usize, mark: &[u8]| sample.get(at..).is_some_and(|rest| rest.starts_with(mark));
     if let Some((kind, ..)) = ARCHIVES.iter().find(|(_, at, mark)| is_at(*at, mark)) {
         return Err(say!("file-archive", kind = *kind));

@@ -17,7 +17,7 @@ const PIECE: usize = 1 << 16;
 const HEADER_MAX: usize = 1 << 17;
 
 /// A callback that receives each decompressed chunk.
-type ChunkSink<'a> = &'a mut dyn FnMut(&[u8]) -> Result<(), LocalizedText>;
+type DecompressedChunkCallback<'a> = &'a mut dyn FnMut(&[u8]) -> Result<(), LocalizedText>;
 
 /// Decompresses a stream if it is gzip, and passes it through otherwise.
 #[derive(Default)]
@@ -35,7 +35,11 @@ impl AutoDecompressor {
     ///
     /// # Errors
     /// When the gzip data is damaged, or `out` fails.
-    pub(in crate::import) fn feed(&mut self, piece: &[u8], out: ChunkSink) -> Result<(), LocalizedText> {
+    pub(in crate::import) fn feed(
+        &mut self,
+        piece: &[u8],
+        out: DecompressedChunkCallback,
+    ) -> Result<(), LocalizedText> {
         let begin = match self {
             AutoDecompressor::Plain => return out(piece),
             AutoDecompressor::Packed(gunzip) => return gunzip.feed(piece, out),
@@ -59,10 +63,13 @@ impl AutoDecompressor {
     ///
     /// # Errors
     /// When `out` fails.
-    pub(in crate::import) fn finish(self, out: ChunkSink) -> Result<Option<LocalizedText>, LocalizedText> {
+    pub(in crate::import) fn finish(
+        self,
+        out: DecompressedChunkCallback,
+    ) -> Result<Option<LocalizedText>, LocalizedText> {
         match self {
             AutoDecompressor::Begun(begin) => out(&begin).map(|()| None),
-            AutoDecompressor::Packed(gunzip) => Ok(gunzip.loss()),
+            AutoDecompressor::Packed(gunzip) => Ok(gunzip.truncation_warning()),
             AutoDecompressor::Empty | AutoDecompressor::Plain => Ok(None),
         }
     }
@@ -103,14 +110,14 @@ impl GzipDecoder {
     ///
     /// # Errors
     /// When the gzip data is damaged, or `out` fails.
-    fn feed(&mut self, piece: &[u8], out: ChunkSink) -> Result<(), LocalizedText> {
+    fn feed(&mut self, piece: &[u8], out: DecompressedChunkCallback) -> Result<(), LocalizedText> {
         self.waiting.extend_from_slice(piece);
-        while self.step(out)? {}
+        while self.process_section(out)? {}
         Ok(())
     }
 
     /// Returns a warning if the finished stream was truncated or had stray bytes.
-    fn loss(&self) -> Option<LocalizedText> {
+    fn truncation_warning(&self) -> Option<LocalizedText> {
         if !matches!(self.stage, GzipSection::Header) || !self.waiting.is_empty() {
             return Some(say!("foreign-gzip-cut-off"));
         }
@@ -118,7 +125,7 @@ impl GzipDecoder {
     }
 
     /// Processes the current header, data or trailer. Returns `false` if more input is needed.
-    fn step(&mut self, out: ChunkSink) -> Result<bool, LocalizedText> {
+    fn process_section(&mut self, out: DecompressedChunkCallback) -> Result<bool, LocalizedText> {
         let begins_member = |rest: &[u8]| MAGIC.starts_with(&rest[..rest.len().min(MAGIC.len())]);
         match self.stage {
             GzipSection::Header if !begins_member(&self.waiting) => {
@@ -128,7 +135,7 @@ impl GzipDecoder {
                 Ok(true)
             }
             GzipSection::Header => {
-                let Some(length) = header(&self.waiting) else {
+                let Some(length) = header_length(&self.waiting) else {
                     let too_long = self.waiting.len() > HEADER_MAX;
                     return if too_long { Err(say!("foreign-gzip-damaged")) } else { Ok(false) };
                 };
@@ -152,14 +159,14 @@ impl GzipDecoder {
         }
     }
 
-    fn inflate(&mut self, out: ChunkSink) -> Result<bool, LocalizedText> {
+    fn inflate(&mut self, out: DecompressedChunkCallback) -> Result<bool, LocalizedText> {
         let mut unpacked = vec![0; PIECE];
         let mut used = 0;
         let ended = loop {
             let result = inflate(&mut self.state, &self.waiting[used..], &mut unpacked, MZFlush::None);
             used += result.bytes_consumed;
             let piece = &unpacked[..result.bytes_written];
-            self.crc = GZIP.of(self.crc, piece);
+            self.crc = GZIP.extend(self.crc, piece);
             self.length = self.length.wrapping_add(piece.len() as u32);
             out(piece)?;
             match result.status {
@@ -179,7 +186,7 @@ impl GzipDecoder {
 }
 
 /// Returns the length of a gzip header, or `None` if it is incomplete.
-fn header(bytes: &[u8]) -> Option<usize> {
+fn header_length(bytes: &[u8]) -> Option<usize> {
     const FIXED_LENGTH: usize = 10;
     // The flags for optional fields, as RFC 1952 names them.
     const FHCRC: u8 = 2;

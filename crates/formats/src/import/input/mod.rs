@@ -48,14 +48,14 @@ pub fn text(bytes: &[u8], bytes_max: usize) -> Result<String, LocalizedText> {
 pub fn preview(head: &[u8]) -> String {
     let mut decoder = TextDecoder::default();
     let mut decoded = Vec::new();
-    match decoder.feed(&unpacked(head), &mut decoded).and_then(|()| decoder.finish(&mut decoded)) {
+    match decoder.feed(&decompressed_head(head), &mut decoded).and_then(|()| decoder.finish(&mut decoded)) {
         Ok(()) => to_text(&decoded).into_owned(),
         Err(_) => String::new(),
     }
 }
 
 /// Returns the first bytes of a file, decompressed if it is gzip.
-pub(super) fn unpacked(head: &[u8]) -> Vec<u8> {
+pub(super) fn decompressed_head(head: &[u8]) -> Vec<u8> {
     if !head.starts_with(&MAGIC) {
         return head.to_vec();
     }

@@ -3,8 +3,10 @@
 //! The messages come from `raft.go` and `node.go` in etcd-io/raft, formerly `raft/` in etcd. Each names the
 //! server that logs it. They say nothing about entries, acknowledgements or commits.
 
-use super::lines::match_pattern;
-use super::server_log::{LogReader, PendingServerNames, SequencesByServer, ServerLogLine, split_json};
+use super::line_splitter::match_pattern;
+use super::server_log_preprocessor::{
+    FactSequencesByServer, PendingServerNames, ServerLogLine, ServerLogParser, split_json,
+};
 use crate::import::cluster_log::{ImportedRole, IndexAndTerm, LogFactKind, ServerIndex};
 use crate::import::election_causes::KnownElectionCause;
 use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
@@ -44,7 +46,7 @@ struct EtcdLogLine<'a> {
 
 #[derive(Default)]
 pub(super) struct EtcdLogReader {
-    strands: SequencesByServer,
+    sequences: FactSequencesByServer,
     names: PendingServerNames,
     /// The cluster ID and last term, if known, of each server that has logged a line.
     writers: HashMap<ServerIndex, (Option<String>, Option<u64>)>,
@@ -112,7 +114,7 @@ impl<'a> EtcdLogLine<'a> {
     }
 }
 
-impl LogReader for EtcdLogReader {
+impl ServerLogParser for EtcdLogReader {
     fn is_own(line: &str) -> bool {
         if !line.contains("\"msg\"") {
             return split_text(line).is_some();
@@ -133,7 +135,12 @@ impl LogReader for EtcdLogReader {
             Some((prefix, at_us, line, false))
         };
         let of_text = |(prefix, msg)| {
-            (prefix, timestamps::last(prefix), EtcdLogLine::of_text(str::trim_end(msg)), record.is_open)
+            (
+                prefix,
+                timestamps::last_in_prefix(prefix),
+                EtcdLogLine::of_text(str::trim_end(msg)),
+                record.is_open,
+            )
         };
 
         let parsed =
@@ -163,7 +170,7 @@ impl EtcdLogReader {
         place: LogLinePosition,
         draft: &mut FileFacts,
     ) -> FactSequenceId {
-        let strand = self.strands.of(own, None, place.at_us, draft);
+        let strand = self.sequences.sequence_for(own, None, place.at_us, draft);
         let (cluster, _) = self.writers.entry(own).or_default();
         if cluster.is_some() {
             draft.sequences[strand].cluster.clone_from(cluster);
@@ -180,9 +187,9 @@ impl EtcdLogReader {
         draft: &mut FileFacts,
     ) -> Option<()> {
         if line.msg == "starting an etcd server" {
-            self.names.state(prefix, line.name.as_deref()?);
+            self.names.remember(prefix, line.name.as_deref()?);
         } else if line.msg.contains("local member") && !place.is_open {
-            let own = server(line.member.as_deref()?, draft)?;
+            let own = server_by_hex_id(line.member.as_deref()?, draft)?;
             let published =
                 line.attributes.as_deref().and_then(|all| match_pattern(all, "{Name:{} ClientURLs"));
             let stated =
@@ -194,7 +201,7 @@ impl EtcdLogReader {
             self.sequence_of(own, place, draft);
         } else if let Some(id) = line.removed.as_deref().filter(|id| Some(*id) == line.member.as_deref()) {
             // A removed member shuts down. A leader does so without logging that it steps down.
-            let own = server(id, draft)?;
+            let own = server_by_hex_id(id, draft)?;
             let strand = self.sequence_of(own, place, draft);
             draft.add_fact(strand, own, place.line, place.at_us, LogFactKind::Left);
         } else {
@@ -207,19 +214,19 @@ impl EtcdLogReader {
     fn read_raft_message(&mut self, msg: &str, place: LogLinePosition, draft: &mut FileFacts) -> Option<()> {
         let LogLinePosition { line: at, at_us, is_open } = place;
         if let Some([own, voters]) = match_pattern(msg, "{} switched to configuration voters={}") {
-            let own = server(own, draft).filter(|_| voters.ends_with(')'))?;
+            let own = server_by_hex_id(own, draft).filter(|_| voters.ends_with(')'))?;
             let strand = self.sequence_of(own, place, draft);
             // Voters are logged as `(1 2)`, or `(1 2)&&(1)` in joint consensus. Only here are IDs decimal,
             // not hexadecimal.
             let voters = voters.split(" learners").next()?.split(|letter: char| !letter.is_ascii_digit());
             let voters = voters.filter_map(|id| id.parse::<u64>().ok());
-            let voters = voters.map(|id| draft.server(&format!("{id:x}"))).collect();
+            let voters = voters.map(|id| draft.get_or_add_server(&format!("{id:x}"))).collect();
             draft.set_voters(strand, at, at_us, voters);
             return Some(());
         }
 
         if msg.starts_with("newRaft ") {
-            return self.start(msg, place, draft);
+            return self.record_start(msg, place, draft);
         }
         if msg.starts_with("tocommit(") && self.writers.len() == 1 {
             // The server panics, because the leader believes that it has entries which it has lost.
@@ -229,8 +236,8 @@ impl EtcdLogReader {
             return Some(());
         }
 
-        let cause = KnownElectionCause::of(msg).filter(|_| !is_open).and_then(|_| {
-            let own = server(msg.trim_start_matches("raft.node: ").split(' ').next()?, draft)?;
+        let cause = KnownElectionCause::from_log_message(msg).filter(|_| !is_open).and_then(|_| {
+            let own = server_by_hex_id(msg.trim_start_matches("raft.node: ").split(' ').next()?, draft)?;
             let strand = self.sequence_of(own, place, draft);
             draft.add_fact(strand, own, at, at_us, LogFactKind::Remark { text: msg.into() });
             Some(())
@@ -239,22 +246,22 @@ impl EtcdLogReader {
         let Some((own, who, what)) = parse_raft_message(msg, draft) else { return cause };
         let (_, known) = self.writers.entry(own).or_default();
         // In a truncated line, a term lower than the previous one has probably lost a digit.
-        if is_open && (what.term().is_none() || what.term() < *known) {
+        if is_open && (what.proven_term().is_none() || what.proven_term() < *known) {
             return None;
         }
 
-        *known = what.term().or(*known);
+        *known = what.proven_term().or(*known);
         let strand = self.sequence_of(own, place, draft);
         draft.add_fact(strand, who, at, at_us, what);
         Some(())
     }
 
     /// Records a server's start, and the state that it loaded from its disk.
-    fn start(&mut self, msg: &str, place: LogLinePosition, draft: &mut FileFacts) -> Option<()> {
+    fn record_start(&mut self, msg: &str, place: LogLinePosition, draft: &mut FileFacts) -> Option<()> {
         let form = "newRaft {} [peers: [{}], term: {}, commit: {}, applied: {}, lastindex: {}, lastterm: {}]";
         let [own, _, term, commit, _, last, _] = match_pattern(msg, form)?;
         let [term, commit, last] = [term, commit, last].map(|number| number.parse::<u64>().ok());
-        let own = server(own, draft)?;
+        let own = server_by_hex_id(own, draft)?;
         let term = term?;
         let found = [
             LogFactKind::Term { term },
@@ -275,13 +282,16 @@ impl EtcdLogReader {
 }
 
 /// Returns the server with this hexadecimal ID. Returns `None` for an invalid ID, or for 0.
-fn server(id: &str, draft: &mut FileFacts) -> Option<ServerIndex> {
-    u64::from_str_radix(id, 16).ok().filter(|id| *id != 0).map(|id| draft.server(&format!("{id:x}")))
+fn server_by_hex_id(id: &str, draft: &mut FileFacts) -> Option<ServerIndex> {
+    u64::from_str_radix(id, 16)
+        .ok()
+        .filter(|id| *id != 0)
+        .map(|id| draft.get_or_add_server(&format!("{id:x}")))
 }
 
 /// Parses a Raft message into the server that logged it, the server that it is about, and the fact.
 fn parse_raft_message(msg: &str, draft: &mut FileFacts) -> Option<(ServerIndex, ServerIndex, LogFactKind)> {
-    let mut server = |id: &str| server(id, draft);
+    let mut server = |id: &str| server_by_hex_id(id, draft);
     let term = |text: &str| text.split([':', ' ']).next()?.parse::<u64>().ok();
     if let Some([own, role, at]) = match_pattern(msg, "{} became {} at term {}") {
         let role = match role {

@@ -4,7 +4,7 @@
 //! `server/etcdserver/api/membership/cluster.go`.
 
 use crate::import::file_facts::FileFacts;
-use crate::import::protobuf::{fields, numbers};
+use crate::import::protobuf::{decode_fields, integer_fields};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,7 +35,7 @@ struct EtcdMemberInfo {
 
 impl EtcdMemberChange {
     /// Returns the ID of the voter that this change adds, if any.
-    pub(super) fn adds(&self) -> Option<u64> {
+    pub(super) fn added_voter(&self) -> Option<u64> {
         (self.kind == ADD).then_some(self.id)
     }
 
@@ -46,21 +46,25 @@ impl EtcdMemberChange {
 
 /// Decodes the membership changes in an entry of type 1 (`ConfChange`, which also has the member's name) or 2
 /// (`ConfChangeV2`).
-pub(super) fn changes(kind: u64, body: &[u8], draft: &mut FileFacts) -> Box<[EtcdMemberChange]> {
-    let with_key = |wanted| fields(body).into_iter().flatten().filter(move |(key, _)| *key == wanted);
+pub(super) fn decode_member_changes(
+    kind: u64,
+    body: &[u8],
+    draft: &mut FileFacts,
+) -> Box<[EtcdMemberChange]> {
+    let with_key = |wanted| decode_fields(body).into_iter().flatten().filter(move |(key, _)| *key == wanted);
     match kind {
-        1 if let Some([_, kind, id]) = numbers(body) => {
+        1 if let Some([_, kind, id]) = integer_fields(body) => {
             let member = with_key(4)
                 .find_map(|(_, context)| serde_json::from_str(str::from_utf8(context.bytes()).ok()?).ok());
             let member: EtcdMemberInfo = member.unwrap_or_default();
             if !member.name.is_empty() {
-                let server = draft.server(&format!("{id:x}"));
+                let server = draft.get_or_add_server(&format!("{id:x}"));
                 draft.set_label(server, &member.name);
             }
             [EtcdMemberChange { kind, id, member }].into()
         }
         2 => {
-            let all = with_key(2).filter_map(|(_, change)| numbers(change.bytes()));
+            let all = with_key(2).filter_map(|(_, change)| integer_fields(change.bytes()));
             all.map(|[kind, id]| EtcdMemberChange { kind, id, member: EtcdMemberInfo::default() }).collect()
         }
         _ => Box::default(),
@@ -69,8 +73,9 @@ pub(super) fn changes(kind: u64, body: &[u8], draft: &mut FileFacts) -> Box<[Etc
 
 /// Returns the voters in a snapshot record's field `conf_state`, which exists since etcd 3.5.
 pub(super) fn voters_of(snapshot: &[u8]) -> Option<Box<[u64]>> {
-    let (_, state) = fields(snapshot)?.into_iter().find(|(key, _)| *key == 3)?;
-    let voters = fields(state.bytes())?.into_iter().filter(|(key, _)| *key == 1).map(|(_, id)| id.number());
+    let (_, state) = decode_fields(snapshot)?.into_iter().find(|(key, _)| *key == 3)?;
+    let voters =
+        decode_fields(state.bytes())?.into_iter().filter(|(key, _)| *key == 1).map(|(_, id)| id.number());
     Some(voters.collect::<Box<[u64]>>()).filter(|voters| !voters.is_empty() && !voters.contains(&0))
 }
 
@@ -85,7 +90,7 @@ pub(super) struct EtcdMembership {
 
 impl EtcdMembership {
     /// Returns the empty membership before a cluster's first entry.
-    pub(super) fn none() -> EtcdMembership {
+    pub(super) fn empty() -> EtcdMembership {
         EtcdMembership { voters: Some(BTreeSet::new()), ..EtcdMembership::default() }
     }
 

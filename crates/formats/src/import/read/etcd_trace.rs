@@ -3,7 +3,7 @@
 //! One event a line, with the server's state after it: `state_trace.go` in etcd-io/raft, built with the tag `with_tla`; an example is
 //! `tla/example.ndjson` there. All servers are in one file, in order.
 
-use super::server_log::{LogReader, ServerLogLine, split_json};
+use super::server_log_preprocessor::{ServerLogLine, ServerLogParser, split_json};
 use crate::collections;
 use crate::import::cluster_log::{ImportedMessage, ImportedRole, LogFactKind, ServerIndex};
 use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
@@ -76,11 +76,11 @@ struct PreviousServerState {
 
 #[derive(Default)]
 pub(super) struct EtcdTraceReader {
-    strand: Option<FactSequenceId>,
+    sequence: Option<FactSequenceId>,
     servers: HashMap<ServerIndex, PreviousServerState>,
 }
 
-impl LogReader for EtcdTraceReader {
+impl ServerLogParser for EtcdTraceReader {
     fn is_own(line: &str) -> bool {
         line.contains("\"nid\"") && line.contains("\"event\"")
     }
@@ -92,8 +92,8 @@ impl LogReader for EtcdTraceReader {
             return draft.count_skipped(SkipReason::Lines);
         };
 
-        let strand = *self.strand.get_or_insert_with(|| draft.add_sequence(None, None, 0));
-        let server = draft.server(&event.nid);
+        let strand = *self.sequence.get_or_insert_with(|| draft.add_sequence(None, None, 0));
+        let server = draft.get_or_add_server(&event.nid);
         let before = self.servers.entry(server).or_default();
         let at_us = ts.map(|seconds| (seconds * 1e6) as i64);
         if event.name == "InitState" {
@@ -119,8 +119,8 @@ impl LogReader for EtcdTraceReader {
 fn convert_message(message: &EtcdTraceMessage, draft: &mut FileFacts) -> Box<ImportedMessage> {
     Box::new(ImportedMessage {
         kind: message.kind.as_ref().into(),
-        from: draft.server(&message.from),
-        to: draft.server(&message.to),
+        from: draft.get_or_add_server(&message.from),
+        to: draft.get_or_add_server(&message.to),
         term: message.term,
         index: message.index,
         log_term: message.log_term,
@@ -153,7 +153,7 @@ impl PreviousServerState {
             changes.push(LogFactKind::Role { role, term });
         }
 
-        let vote = (state.vote != "0").then(|| draft.server(&state.vote));
+        let vote = (state.vote != "0").then(|| draft.get_or_add_server(&state.vote));
         if vote != self.vote
             && let Some(candidate) = vote
         {
@@ -169,7 +169,8 @@ impl PreviousServerState {
         }
 
         // In joint consensus there are two lists: the second is that of the configuration before.
-        let mut voters: Vec<ServerIndex> = event.conf.iter().flatten().map(|id| draft.server(id)).collect();
+        let mut voters: Vec<ServerIndex> =
+            event.conf.iter().flatten().map(|id| draft.get_or_add_server(id)).collect();
         collections::sort(&mut voters);
         voters.dedup();
         if !voters.is_empty() && voters != self.voters {

@@ -5,13 +5,13 @@
 //! zero marks its end.
 
 use super::FormatReader;
-use super::etcd_members::{changes, voters_of};
-use super::etcd_segments::{WalHardState, WalRecord, WalSegment};
+use super::etcd_members::{decode_member_changes, voters_of};
+use super::etcd_wal_segments::{WalHardState, WalRecord, WalSegment};
 use crate::i18n::say;
 use crate::import::checksums::{CASTAGNOLI, hash_bytes};
 use crate::import::cluster_log::{FileDamage, ImportedEntryKind, IndexAndTerm};
 use crate::import::file_facts::{FileFacts, ImportLimit, SkipReason};
-use crate::import::protobuf::{fields, numbers};
+use crate::import::protobuf::{decode_fields, integer_fields};
 
 /// The most records that are kept of one file.
 const RECORDS_MAX: usize = 2_000_000;
@@ -30,7 +30,7 @@ const SNAPSHOT: u64 = 5;
 /// Whether `head` begins like a segment: with a record that holds the previous segment's CRC.
 pub(super) fn has_signature(head: &[u8]) -> bool {
     let Some((length, _)) = head.first_chunk().and_then(|frame| frame_of(*frame)) else { return false };
-    let record = head.get(8..).and_then(|rest| rest.get(..length)).and_then(fields);
+    let record = head.get(8..).and_then(|rest| rest.get(..length)).and_then(decode_fields);
     length < 32
         && record
             .is_some_and(|record| record.first().is_some_and(|(key, kind)| (*key, kind.number()) == (1, CRC)))
@@ -99,7 +99,7 @@ impl EtcdWalReader {
     }
 
     fn record(&mut self, bytes: &[u8], draft: &mut FileFacts) {
-        let record = fields(bytes);
+        let record = decode_fields(bytes);
         let field = |number| record.as_ref()?.iter().find(|(key, _)| *key == number).map(|(_, field)| *field);
         let kind = field(1).map_or(0, |kind| kind.number());
         let crc = field(2).map_or(0, |crc| crc.number() as u32);
@@ -110,7 +110,7 @@ impl EtcdWalReader {
             return;
         }
 
-        let is_whole = record.is_some() && CASTAGNOLI.of(self.segment.last_crc, data) == crc;
+        let is_whole = record.is_some() && CASTAGNOLI.extend(self.segment.last_crc, data) == crc;
         if !is_whole && self.is_torn(bytes) {
             draft.damage.push(FileDamage { at: self.at, what: say!("foreign-torn"), usual: true });
             self.ended = true;
@@ -119,7 +119,7 @@ impl EtcdWalReader {
 
         // Continue from the stored CRC, so that one damaged record does not invalidate all later ones.
         self.segment.last_crc = crc;
-        if !is_whole || self.keep(kind, data, draft).is_none() {
+        if !is_whole || self.store_record(kind, data, draft).is_none() {
             let is_changed = record.is_some() && !is_whole;
             draft.report_damage(
                 self.at,
@@ -147,16 +147,16 @@ impl EtcdWalReader {
     }
 
     /// Decodes and stores a record. Returns `None` if it is malformed.
-    fn keep(&mut self, kind: u64, data: &[u8], draft: &mut FileFacts) -> Option<()> {
+    fn store_record(&mut self, kind: u64, data: &[u8], draft: &mut FileFacts) -> Option<()> {
         match kind {
-            METADATA => self.segment.member = self.segment.member.or(Some(numbers(data)?)),
+            METADATA => self.segment.member = self.segment.member.or(Some(integer_fields(data)?)),
             ENTRY => self.entry(data, draft)?,
             STATE => {
-                let [term, vote, commit] = numbers(data)?;
+                let [term, vote, commit] = integer_fields(data)?;
                 self.push(WalRecord::State(WalHardState { term, vote, commit }), draft);
             }
             SNAPSHOT => {
-                let [index, term] = numbers(data)?;
+                let [index, term] = integer_fields(data)?;
                 self.push(WalRecord::Snapshot(IndexAndTerm { index, term }, voters_of(data)), draft);
             }
             _ => draft.count_skipped(SkipReason::Details),
@@ -165,11 +165,13 @@ impl EtcdWalReader {
     }
 
     fn entry(&mut self, data: &[u8], draft: &mut FileFacts) -> Option<()> {
-        let [kind, term, index] = numbers(data)?;
-        let body =
-            fields(data)?.into_iter().find(|(key, _)| *key == 4).map_or(&[][..], |(_, body)| body.bytes());
+        let [kind, term, index] = integer_fields(data)?;
+        let body = decode_fields(data)?
+            .into_iter()
+            .find(|(key, _)| *key == 4)
+            .map_or(&[][..], |(_, body)| body.bytes());
         let content = hash_bytes(body) ^ kind;
-        let changes = changes(kind, body, draft);
+        let changes = decode_member_changes(kind, body, draft);
         let kind = match (kind, body.is_empty()) {
             (0, true) => ImportedEntryKind::Noop,
             (0, false) => ImportedEntryKind::Data,

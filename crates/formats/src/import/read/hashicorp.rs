@@ -5,11 +5,11 @@
 //! candidates log terms and, at level DEBUG, votes.
 
 use super::hashicorp_events::{HashicorpEvent, HashicorpEventKind, HashicorpLogLine, split_text};
-use super::server_log::{JUMP_US, LogReader, SequencesByServer, ServerLogLine};
+use super::server_log_preprocessor::{FactSequencesByServer, JUMP_US, ServerLogLine, ServerLogParser};
 use crate::i18n::say;
 use crate::import::cluster_log::{ImportedRole, LogFactKind, ServerIndex};
 use crate::import::election_causes::{
-    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, ElectionConsequence,
+    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, LoggedCauseConsequence,
 };
 use crate::import::file_facts::{FileFacts, ImportLimit, SkipReason};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -24,7 +24,7 @@ pub(super) struct HashicorpLogReader {
     events: usize,
 }
 
-impl LogReader for HashicorpLogReader {
+impl ServerLogParser for HashicorpLogReader {
     fn is_own(line: &str) -> bool {
         line.contains("\"@module\"") && line.contains("raft") || split_text(line).is_some()
     }
@@ -48,7 +48,7 @@ impl LogReader for HashicorpLogReader {
     }
 
     fn end(&mut self, draft: &mut FileFacts) {
-        let mut strands = SequencesByServer::default();
+        let mut strands = FactSequencesByServer::default();
         for ((product, origin), events) in std::mem::take(&mut self.sources) {
             let writers = match events.iter().any(|event| event.address.is_some()) {
                 true => named_writers(&events, draft),
@@ -66,13 +66,13 @@ impl LogReader for HashicorpLogReader {
                     continue;
                 };
 
-                let strand = strands.of(own, product, event.at_us, draft);
+                let strand = strands.sequence_for(own, product, event.at_us, draft);
                 let writer = states.entry(own).or_default();
-                if writer.strand.replace(strand) != Some(strand) {
+                if writer.sequence.replace(strand) != Some(strand) {
                     *writer =
-                        HashicorpServerState { strand: Some(strand), ..HashicorpServerState::default() };
+                        HashicorpServerState { sequence: Some(strand), ..HashicorpServerState::default() };
                 }
-                for (server, what) in writer.facts(own, event, draft) {
+                for (server, what) in writer.implied_facts(own, event, draft) {
                     draft.add_fact(strand, server, event.line, event.at_us, what);
                 }
             }
@@ -147,8 +147,8 @@ fn named_writers(events: &[HashicorpEvent], draft: &mut FileFacts) -> Vec<Option
             (HashicorpEventKind::Cause(_, cause), _) => {
                 let follows = matches!(
                     (cause.2, next),
-                    (ElectionConsequence::Election, Some(HashicorpEventKind::Candidate(_)))
-                        | (ElectionConsequence::SteppingDown, Some(HashicorpEventKind::Follower))
+                    (LoggedCauseConsequence::Election, Some(HashicorpEventKind::Candidate(_)))
+                        | (LoggedCauseConsequence::SteppingDown, Some(HashicorpEventKind::Follower))
                 );
                 writers[at] = if follows { named[at + 1] } else { only };
             }
@@ -225,7 +225,7 @@ fn second_writer(events: &[HashicorpEvent]) -> Option<u64> {
 /// What is known of a server from its lines so far.
 #[derive(Default)]
 struct HashicorpServerState {
-    strand: Option<usize>,
+    sequence: Option<usize>,
     /// The server's last known term since it started.
     term: Option<u64>,
     /// The term that the server is trying to win.
@@ -244,13 +244,13 @@ fn remark(words: &str) -> LogFactKind {
 }
 
 /// The remark that a server tries to win a term.
-fn attempt(term: Option<u64>) -> String {
+fn election_attempt_remark(term: Option<u64>) -> String {
     term.map_or(ENTERING_CANDIDATE.into(), |term| format!("{ENTERING_CANDIDATE}: term={term}"))
 }
 
 impl HashicorpServerState {
     /// Returns the facts that an event implies, each with the server that it is about.
-    fn facts(
+    fn implied_facts(
         &mut self,
         own: ServerIndex,
         event: &HashicorpEvent,
@@ -260,7 +260,7 @@ impl HashicorpServerState {
         match &event.kind {
             HashicorpEventKind::Start(voters) => {
                 *self = HashicorpServerState {
-                    strand: self.strand,
+                    sequence: self.sequence,
                     voters: std::mem::take(&mut self.voters),
                     ..HashicorpServerState::default()
                 };
@@ -269,10 +269,10 @@ impl HashicorpServerState {
                 facts.extend(if voters.is_empty() {
                     Some(LogFactKind::LogEnd { index: 0 })
                 } else {
-                    self.voters(voters, draft)
+                    self.configuration_fact(voters, draft)
                 });
             }
-            HashicorpEventKind::Voters(voters) => facts.extend(self.voters(voters, draft)),
+            HashicorpEventKind::Voters(voters) => facts.extend(self.configuration_fact(voters, draft)),
             HashicorpEventKind::Follower => {
                 self.attempted_term = None;
                 let has_acted = std::mem::take(&mut self.has_acted);
@@ -288,19 +288,21 @@ impl HashicorpServerState {
                 }
                 (self.attempted_term, self.term, self.has_acted) = (*term, now, true);
                 facts.extend(now.map(|term| LogFactKind::Term { term }));
-                facts.push(remark(&attempt(*term)));
+                facts.push(remark(&election_attempt_remark(*term)));
             }
             HashicorpEventKind::Cause(words, _) => {
                 self.has_acted = true;
                 facts.push(remark(words));
             }
             HashicorpEventKind::StartsElection(term, id) => {
-                id.iter().for_each(|id| draft.identify(own, id));
+                id.iter().for_each(|id| draft.set_server_id(own, id));
                 facts.extend(self.become_candidate(own, *term));
             }
             HashicorpEventKind::Vote(term, voter) => {
-                let vote =
-                    (draft.server(voter), LogFactKind::Vote { term: *term, candidate: own, logs: None });
+                let vote = (
+                    draft.get_or_add_server(voter),
+                    LogFactKind::Vote { term: *term, candidate: own, logs: None },
+                );
                 return self
                     .confirm_candidacy(own, *term, draft)
                     .into_iter()
@@ -338,9 +340,10 @@ impl HashicorpServerState {
     /// otherwise its facts are returned.
     fn confirm_candidacy(&mut self, own: ServerIndex, term: u64, draft: &mut FileFacts) -> Vec<LogFactKind> {
         let facts = self.become_candidate(own, term);
-        let confirm =
-            |strand| !facts.is_empty() && draft.replace_remark(strand, &attempt(Some(term)), &facts);
-        if self.strand.is_some_and(confirm) { Vec::new() } else { facts }
+        let confirm = |strand| {
+            !facts.is_empty() && draft.replace_remark(strand, &election_attempt_remark(Some(term)), &facts)
+        };
+        if self.sequence.is_some_and(confirm) { Vec::new() } else { facts }
     }
 
     fn win(
@@ -363,10 +366,10 @@ impl HashicorpServerState {
     }
 
     /// Returns a fact for the configuration, if it has changed.
-    fn voters(&mut self, voters: &[String], draft: &mut FileFacts) -> Option<LogFactKind> {
+    fn configuration_fact(&mut self, voters: &[String], draft: &mut FileFacts) -> Option<LogFactKind> {
         (self.voters != voters).then(|| {
             self.voters = voters.into();
-            LogFactKind::Voters { voters: voters.iter().map(|id| draft.server(id)).collect() }
+            LogFactKind::Voters { voters: voters.iter().map(|id| draft.get_or_add_server(id)).collect() }
         })
     }
 }

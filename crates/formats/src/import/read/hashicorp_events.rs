@@ -3,8 +3,8 @@
 //! The messages come from `raft.go` and `api.go` in hashicorp/raft. Since 1.1.2 they have named fields, in
 //! the format of hashicorp/go-hclog. Earlier versions embed the values in the message.
 
-use super::lines::match_pattern;
-use super::server_log::{ServerLogLine, origin, split_json};
+use super::line_splitter::match_pattern;
+use super::server_log_preprocessor::{ServerLogLine, origin_from_prefix, split_json};
 use crate::import::election_causes::KnownElectionCause;
 use crate::import::timestamps::{self, parse_timestamp};
 use serde::Deserialize;
@@ -119,7 +119,7 @@ fn is_raft(logger: &str) -> bool {
 }
 
 /// Rewrites a message of hashicorp/raft up to 1.1.1 into its later form.
-fn reworded(text: &str) -> Option<String> {
+fn modernise_message(text: &str) -> Option<String> {
     Some(if let Some([node, role, rest]) = match_pattern(text, "Node at {} entering {} state{}") {
         let term = rest.strip_prefix(" in term ").map(|term| format!(" term={term}")).unwrap_or_default();
         format!("entering {} state: node=\"Node at {node}\"{term}", role.to_lowercase())
@@ -155,7 +155,7 @@ impl<'a> HashicorpLogLine<'a> {
 
     fn of_text(record: ServerLogLine<'a>) -> Option<HashicorpLogLine<'a>> {
         let (prefix, logger, text) = split_text(record.text)?;
-        let reworded = reworded(text);
+        let reworded = modernise_message(text);
         let text = reworded.as_deref().unwrap_or(text);
 
         // zap's console format has the fields as JSON.
@@ -181,7 +181,7 @@ impl<'a> HashicorpLogLine<'a> {
         Some(HashicorpLogLine {
             prefix,
             logger: logger.into(),
-            at_us: timestamps::last(prefix),
+            at_us: timestamps::last_in_prefix(prefix),
             sentence,
             fields,
         })
@@ -262,7 +262,7 @@ impl<'a> HashicorpLogLine<'a> {
             }
             "vote granted" => HashicorpEventKind::Vote(term?, self.field("from")?.into()),
             "election won" => HashicorpEventKind::Won(term),
-            sentence => KnownElectionCause::of(sentence)
+            sentence => KnownElectionCause::from_log_message(sentence)
                 .map(|cause| HashicorpEventKind::Cause(self.with_peer(), cause))?,
         };
 
@@ -280,6 +280,13 @@ impl<'a> HashicorpLogLine<'a> {
         let products = [("nomad", "Nomad"), ("agent.", "Consul"), ("storage.", "Vault"), ("ha.", "Vault")];
         let product =
             products.iter().find(|(begin, _)| self.logger.starts_with(begin)).map(|(_, name)| *name);
-        Some(HashicorpEvent { line, at_us: self.at_us, origin: origin(self.prefix), product, address, kind })
+        Some(HashicorpEvent {
+            line,
+            at_us: self.at_us,
+            origin: origin_from_prefix(self.prefix),
+            product,
+            address,
+            kind,
+        })
     }
 }

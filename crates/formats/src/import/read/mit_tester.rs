@@ -21,9 +21,9 @@ const EPOCH_NS_MIN: i64 = 1_000_000_000_000_000;
 const FAULT_GAP_NS: i64 = 1000;
 const FAULT_GAP_RANKS: i64 = 100;
 
-pub(super) struct MitTesterReader;
+pub(super) struct MitTesterReportReader;
 
-impl FormatReader for MitTesterReader {
+impl FormatReader for MitTesterReportReader {
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         if !last {
             return 0;
@@ -41,24 +41,28 @@ impl FormatReader for MitTesterReader {
 
 /// The current partition and the crashed servers.
 #[derive(Default)]
-struct TesterFaultState {
+struct PartitionAndCrashState {
     groups: Box<[Box<[ServerIndex]>]>,
     crashed: BTreeSet<ServerIndex>,
 }
 
-impl TesterFaultState {
-    fn of(words: &str, draft: &mut FileFacts) -> Option<TesterFaultState> {
+impl PartitionAndCrashState {
+    fn of(words: &str, draft: &mut FileFacts) -> Option<PartitionAndCrashState> {
         let (groups, crashed) = words.split_once("/ crash = ").unwrap_or((words, ""));
-        let groups = lists(groups.strip_prefix("partition = ")?, draft);
-        let crashed = lists(crashed, draft).into_iter().flatten().collect();
-        Some(TesterFaultState {
+        let groups = parse_server_lists(groups.strip_prefix("partition = ")?, draft);
+        let crashed = parse_server_lists(crashed, draft).into_iter().flatten().collect();
+        Some(PartitionAndCrashState {
             groups: if groups.len() > 1 { groups.into() } else { Box::default() },
             crashed,
         })
     }
 
     /// Switches to `next`, and returns the crashes, restarts and change of partition that this implies.
-    fn change(&mut self, next: TesterFaultState, anyone: ServerIndex) -> Vec<(ServerIndex, LogFactKind)> {
+    fn transition_to(
+        &mut self,
+        next: PartitionAndCrashState,
+        anyone: ServerIndex,
+    ) -> Vec<(ServerIndex, LogFactKind)> {
         let crashes = next.crashed.difference(&self.crashed).map(|server| (*server, LogFactKind::Crashed));
         let starts = self.crashed.difference(&next.crashed).map(|server| (*server, LogFactKind::Started));
         let split =
@@ -70,14 +74,14 @@ impl TesterFaultState {
 }
 
 /// Parses the non-empty lists of servers in a text such as `[0] [1 2]`.
-fn lists(text: &str, draft: &mut FileFacts) -> Vec<Box<[ServerIndex]>> {
+fn parse_server_lists(text: &str, draft: &mut FileFacts) -> Vec<Box<[ServerIndex]>> {
     let lists = text.split(['[', ']']).filter(|list| !list.trim().is_empty());
-    lists.map(|list| list.split_whitespace().map(|id| draft.server(id)).collect()).collect()
+    lists.map(|list| list.split_whitespace().map(|id| draft.get_or_add_server(id)).collect()).collect()
 }
 
 /// Returns the annotations in order of time, each with its time and number. `None` marks the end of a fault
 /// that no other replaces.
-fn moments(notes: &[PorcupineAnnotation]) -> Vec<(i64, u64, Option<&PorcupineAnnotation>)> {
+fn sorted_annotations(notes: &[PorcupineAnnotation]) -> Vec<(i64, u64, Option<&PorcupineAnnotation>)> {
     // Skip the empty annotations that the tester writes when it ends an interval that never began.
     let notes = || (1..).zip(notes).filter(|(_, note)| !note.description.is_empty());
     let faults = || notes().filter(|(_, note)| note.tag == FAULT);
@@ -104,21 +108,21 @@ fn moments(notes: &[PorcupineAnnotation]) -> Vec<(i64, u64, Option<&PorcupineAnn
 
 fn read_annotations(notes: &[PorcupineAnnotation], draft: &mut FileFacts) {
     let strand = draft.add_sequence(None, None, 0);
-    let anyone = draft.server("0");
+    let anyone = draft.get_or_add_server("0");
     let size = notes.first().and_then(|note| note.description.strip_suffix(" servers)")?.rsplit_once('('));
     for id in 0..size.and_then(|(_, size)| size.parse::<u8>().ok()).unwrap_or(0) {
-        draft.server(&id.to_string());
+        draft.get_or_add_server(&id.to_string());
     }
 
-    let mut fault = TesterFaultState::default();
-    for (time, number, note) in moments(notes) {
+    let mut fault = PartitionAndCrashState::default();
+    for (time, number, note) in sorted_annotations(notes) {
         let facts = match note {
-            None => fault.change(TesterFaultState::default(), anyone),
+            None => fault.transition_to(PartitionAndCrashState::default(), anyone),
             Some(note)
                 if note.tag == FAULT
-                    && let Some(next) = TesterFaultState::of(&note.description, draft) =>
+                    && let Some(next) = PartitionAndCrashState::of(&note.description, draft) =>
             {
-                fault.change(next, anyone)
+                fault.transition_to(next, anyone)
             }
             Some(PorcupineAnnotation { tag, description, .. }) => {
                 let text = format!("{}: {description}", tag.trim_start_matches("$ "));

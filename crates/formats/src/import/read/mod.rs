@@ -3,30 +3,30 @@
 
 mod etcd_log;
 mod etcd_members;
-mod etcd_segments;
 mod etcd_trace;
 mod etcd_wal;
+mod etcd_wal_segments;
 mod hashicorp;
 mod hashicorp_events;
-mod lines;
+mod line_splitter;
 mod mit_tester;
 mod nats;
 mod nats_status;
 mod ovsdb;
 mod pysyncobj;
-mod server_log;
+mod server_log_preprocessor;
 mod shiviz;
 mod tla;
 
-pub(super) use etcd_segments::{WalSegment, join_segments};
+pub(super) use etcd_wal_segments::{WalSegment, join_segments};
 
-use super::cluster_log::LogFormat;
+use super::cluster_log::ImportedLogFormat;
 use super::file_facts::FileFacts;
 use crate::file_type::{FileType, recognise};
 use crate::i18n::{LocalizedText, say};
-use lines::LineSplitter;
+use line_splitter::LineSplitter;
 use serde_json::Value;
-use server_log::{LogReader, ServerLogPreprocessor};
+use server_log_preprocessor::{ServerLogParser, ServerLogPreprocessor};
 
 /// A streaming parser for one file format.
 pub(super) trait FormatReader {
@@ -49,47 +49,47 @@ const DOCUMENT_MAX: usize = 64 << 20;
 const VALUES_MAX: usize = 2_000_000;
 
 /// Detects a binary format from a file's first bytes.
-pub(super) fn binary_system(head: &[u8]) -> Option<LogFormat> {
-    let wal = etcd_wal::has_signature(head).then_some(LogFormat::EtcdWal);
-    wal.or(pysyncobj::has_signature(head).then_some(LogFormat::PySyncObj))
+pub(super) fn binary_system(head: &[u8]) -> Option<ImportedLogFormat> {
+    let wal = etcd_wal::has_signature(head).then_some(ImportedLogFormat::EtcdWal);
+    wal.or(pysyncobj::has_signature(head).then_some(ImportedLogFormat::PySyncObj))
 }
 
 /// Detects a text format from the start of a file.
 ///
 /// # Errors
 /// When the format is unsupported. The message says what the file is, and what to do with it.
-pub(super) fn text_system(head: &str) -> Result<LogFormat, LocalizedText> {
+pub(super) fn text_system(head: &str) -> Result<ImportedLogFormat, LocalizedText> {
     let kind = recognise(head);
     Ok(match kind {
-        FileType::Ovsdb => LogFormat::Ovsdb,
-        FileType::NatsStatus => LogFormat::NatsStatus,
-        FileType::Shiviz => LogFormat::Shiviz,
-        FileType::Porcupine if head.trim_start().starts_with('<') => LogFormat::Tester,
-        FileType::Tlc => LogFormat::Tlc,
-        FileType::TlcJson => LogFormat::TlcJson,
-        FileType::Itf => LogFormat::Itf,
+        FileType::Ovsdb => ImportedLogFormat::Ovsdb,
+        FileType::NatsStatus => ImportedLogFormat::NatsStatus,
+        FileType::Shiviz => ImportedLogFormat::Shiviz,
+        FileType::Porcupine if head.trim_start().starts_with('<') => ImportedLogFormat::Tester,
+        FileType::Tlc => ImportedLogFormat::Tlc,
+        FileType::TlcJson => ImportedLogFormat::TlcJson,
+        FileType::Itf => ImportedLogFormat::Itf,
         // A value in one of our own files may quote a log.
         FileType::Run | FileType::Trace | FileType::Words | FileType::Hunt | FileType::Way => {
             return Err(not_read(kind, head));
         }
         _ if let Some(system) = log_system(head) => system,
-        FileType::EtcdLog => LogFormat::EtcdLog,
-        FileType::EtcdTrace => LogFormat::EtcdTrace,
-        FileType::Nats => LogFormat::Nats,
-        FileType::Hashicorp => LogFormat::Hashicorp,
+        FileType::EtcdLog => ImportedLogFormat::EtcdLog,
+        FileType::EtcdTrace => ImportedLogFormat::EtcdTrace,
+        FileType::Nats => ImportedLogFormat::Nats,
+        FileType::Hashicorp => ImportedLogFormat::Hashicorp,
         _ => return Err(not_read(kind, head)),
     })
 }
 
 /// Returns the system that wrote the most lines of `head`, if any line is recognised.
-fn log_system(head: &str) -> Option<LogFormat> {
-    let lines = server_log::lines_of(head);
+fn log_system(head: &str) -> Option<ImportedLogFormat> {
+    let lines = server_log_preprocessor::lines_of(head);
     let count = |is_own: fn(&str) -> bool| lines.iter().filter(|line| is_own(line)).count();
     let counts = [
-        (count(etcd_log::EtcdLogReader::is_own), LogFormat::EtcdLog),
-        (count(etcd_trace::EtcdTraceReader::is_own), LogFormat::EtcdTrace),
-        (count(hashicorp::HashicorpLogReader::is_own), LogFormat::Hashicorp),
-        (count(nats::NatsLogReader::is_own), LogFormat::Nats),
+        (count(etcd_log::EtcdLogReader::is_own), ImportedLogFormat::EtcdLog),
+        (count(etcd_trace::EtcdTraceReader::is_own), ImportedLogFormat::EtcdTrace),
+        (count(hashicorp::HashicorpLogReader::is_own), ImportedLogFormat::Hashicorp),
+        (count(nats::NatsLogReader::is_own), ImportedLogFormat::Nats),
     ];
     counts.into_iter().max().filter(|(count, _)| *count > 0).map(|(_, system)| system)
 }
@@ -109,28 +109,32 @@ fn not_read(kind: FileType, head: &str) -> LocalizedText {
 }
 
 /// Creates the reader for a format. `head` is the start of the file's text.
-pub(super) fn reader(system: LogFormat, head: &str) -> Box<dyn FormatReader> {
+pub(super) fn reader_for_format(system: ImportedLogFormat, head: &str) -> Box<dyn FormatReader> {
     match system {
-        LogFormat::Ovsdb => Box::new(ovsdb::OvsdbReader::default()),
-        LogFormat::EtcdWal => Box::new(etcd_wal::EtcdWalReader::default()),
-        LogFormat::EtcdLog => Box::new(ServerLogPreprocessor::<etcd_log::EtcdLogReader>::reader(head)),
-        LogFormat::EtcdTrace => Box::new(ServerLogPreprocessor::<etcd_trace::EtcdTraceReader>::reader(head)),
-        LogFormat::Nats => Box::new(ServerLogPreprocessor::<nats::NatsLogReader>::reader(head)),
-        LogFormat::NatsStatus => Box::new(nats_status::NatsStatusReader),
-        LogFormat::PySyncObj => Box::new(pysyncobj::PySyncObjReader::default()),
-        LogFormat::Hashicorp => {
+        ImportedLogFormat::Ovsdb => Box::new(ovsdb::OvsdbReader::default()),
+        ImportedLogFormat::EtcdWal => Box::new(etcd_wal::EtcdWalReader::default()),
+        ImportedLogFormat::EtcdLog => {
+            Box::new(ServerLogPreprocessor::<etcd_log::EtcdLogReader>::reader(head))
+        }
+        ImportedLogFormat::EtcdTrace => {
+            Box::new(ServerLogPreprocessor::<etcd_trace::EtcdTraceReader>::reader(head))
+        }
+        ImportedLogFormat::Nats => Box::new(ServerLogPreprocessor::<nats::NatsLogReader>::reader(head)),
+        ImportedLogFormat::NatsStatus => Box::new(nats_status::NatsStatusReader),
+        ImportedLogFormat::PySyncObj => Box::new(pysyncobj::PySyncObjReader::default()),
+        ImportedLogFormat::Hashicorp => {
             Box::new(ServerLogPreprocessor::<hashicorp::HashicorpLogReader>::reader(head))
         }
-        LogFormat::Shiviz => Box::new(LineSplitter::new(shiviz::ShivizReader::default())),
-        LogFormat::Tester => Box::new(mit_tester::MitTesterReader),
-        LogFormat::Tlc => Box::new(LineSplitter::new(tla::TlcOutputReader::default())),
-        LogFormat::TlcJson | LogFormat::Itf => Box::new(tla::TlaJsonReader),
+        ImportedLogFormat::Shiviz => Box::new(LineSplitter::new(shiviz::ShivizReader::default())),
+        ImportedLogFormat::Tester => Box::new(mit_tester::MitTesterReportReader),
+        ImportedLogFormat::Tlc => Box::new(LineSplitter::new(tla::TlcOutputReader::default())),
+        ImportedLogFormat::TlcJson | ImportedLogFormat::Itf => Box::new(tla::TlaJsonReader),
     }
 }
 
 /// Parses a file that is one JSON value. Returns `None` until the file is complete, or after recording an
 /// error.
-fn document(bytes: &[u8], last: bool, draft: &mut FileFacts) -> Option<Value> {
+fn parse_json_document(bytes: &[u8], last: bool, draft: &mut FileFacts) -> Option<Value> {
     let values = || bytes.iter().filter(|byte| b",[{".contains(byte)).count();
     if bytes.len() > DOCUMENT_MAX || last && values() > VALUES_MAX {
         draft.refusal =

@@ -3,8 +3,10 @@
 //!
 //! The messages come from `server/raft.go` in nats-io/nats-server. Tested with 2.9.10 and 2.15.1.
 
-use super::lines::match_pattern;
-use super::server_log::{LogReader, PendingServerNames, SequencesByServer, ServerLogLine};
+use super::line_splitter::match_pattern;
+use super::server_log_preprocessor::{
+    FactSequencesByServer, PendingServerNames, ServerLogLine, ServerLogParser,
+};
 use crate::import::cluster_log::{ImportedRole, LogFactKind, ServerIndex};
 use crate::import::election_causes::KnownElectionCause;
 use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
@@ -16,7 +18,7 @@ const REMEMBERED_MAX: usize = 1024;
 
 #[derive(Default)]
 pub(super) struct NatsLogReader {
-    strands: SequencesByServer,
+    sequences: FactSequencesByServer,
     groups: HashMap<FactSequenceId, NatsRaftGroup>,
     pending: PendingServerNames,
     /// The servers' names, by the IDs that Raft has for them.
@@ -34,7 +36,7 @@ struct NatsRaftGroup {
     asked: HashMap<String, (u64, ServerIndex)>,
 }
 
-impl LogReader for NatsLogReader {
+impl ServerLogParser for NatsLogReader {
     fn is_own(line: &str) -> bool {
         match_pattern::<3>(line, "{}RAFT [{} - {}] ").is_some()
             || ["[INF]   Name: ", "[INF]   Node: ", "[INF] Starting nats-server"]
@@ -49,14 +51,14 @@ impl LogReader for NatsLogReader {
         };
 
         // The prefix looks like `[1234] 2026/12/18 18:48:03.496114 [DBG]`. Its time is optional.
-        let at_us = timestamps::last(head);
-        let own = draft.server(peer);
+        let at_us = timestamps::last_in_prefix(head);
+        let own = draft.get_or_add_server(peer);
         let message = message.trim_end();
         if let Some(name) = self.names.get(peer) {
             draft.set_label(own, name);
         }
 
-        let strand = self.strands.of(own, Some(group), at_us, draft);
+        let strand = self.sequences.sequence_for(own, Some(group), at_us, draft);
         let is_cut = is_open && message.matches('{').count() != message.matches('}').count();
         let facts = if is_cut {
             None
@@ -75,7 +77,7 @@ impl LogReader for NatsLogReader {
 impl NatsLogReader {
     fn name(&mut self, text: &str) {
         if let Some((prefix, name)) = text.split_once("[INF]   Name: ") {
-            self.pending.state(prefix, name.trim());
+            self.pending.remember(prefix, name.trim());
         } else if let Some((prefix, id)) = text.split_once("[INF]   Node: ")
             && let Some(name) = self.pending.claim(prefix).filter(|_| self.names.len() < REMEMBERED_MAX)
         {
@@ -85,7 +87,7 @@ impl NatsLogReader {
 }
 
 /// The value of a field in Go's notation of a structure: `{term:3 lastTerm:2}`.
-fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
+fn go_struct_field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     let fields = text.split(['{', ' ', '}']);
     fields.filter_map(|field| field.split_once(':')).find(|(key, _)| *key == name).map(|(_, value)| value)
 }
@@ -98,7 +100,7 @@ impl NatsRaftGroup {
         message: &str,
         draft: &mut FileFacts,
     ) -> Option<Vec<(ServerIndex, LogFactKind)>> {
-        let number = |name| field(message, name)?.parse::<u64>().ok();
+        let number = |name| go_struct_field(message, name)?.parse::<u64>().ok();
         let fact = if message.starts_with("Started (") {
             (self.candidate_term, self.reached) = (None, self.reached.map(|(term, _)| (term, false)));
             (own, LogFactKind::Started)
@@ -122,33 +124,33 @@ impl NatsRaftGroup {
             return Some(stands.map(|what| (own, what)).into());
         } else if message.starts_with("Received a voteRequest") {
             let term = number("term")?;
-            let candidate = draft.server(field(message, "candidate")?);
+            let candidate = draft.get_or_add_server(go_struct_field(message, "candidate")?);
             if self.asked.len() == REMEMBERED_MAX {
                 self.asked.clear();
             }
-            self.asked.insert(field(message, "reply")?.into(), (term, candidate));
+            self.asked.insert(go_struct_field(message, "reply")?.into(), (term, candidate));
             return Some(Vec::new());
         } else if message.starts_with("Sending a voteResponse") {
             // Use the request's term: in NATS 2.9 the response has the voter's term from before the vote.
             let (term, candidate) = self.asked.remove(message.strip_suffix('"')?.rsplit('"').next()?)?;
-            match field(message, "granted")? {
+            match go_struct_field(message, "granted")? {
                 "true" => (own, LogFactKind::Vote { term, candidate, logs: None }),
                 // A server that refuses may already be in a later term.
                 _ => (own, LogFactKind::Refused { term: number("term")?.max(term), candidate }),
             }
         } else if message.starts_with("Received a voteResponse") {
             // In NATS 2.9, a response does not show which election it belongs to.
-            if field(message, "empty").is_none() {
+            if go_struct_field(message, "empty").is_none() {
                 draft.count_skipped(SkipReason::Answers);
                 return Some(Vec::new());
             }
             let term = number("term")?;
-            let voter = draft.server(field(message, "peer")?);
-            match field(message, "granted")? {
+            let voter = draft.get_or_add_server(go_struct_field(message, "peer")?);
+            match go_struct_field(message, "granted")? {
                 "true" => (voter, LogFactKind::Vote { term, candidate: own, logs: None }),
                 _ => (voter, LogFactKind::Refused { term, candidate: own }),
             }
-        } else if KnownElectionCause::of(message).is_some() {
+        } else if KnownElectionCause::from_log_message(message).is_some() {
             (own, LogFactKind::Remark { text: message.into() })
         } else if let Some([_, _, index]) = match_pattern(message, "Installing snapshot of {} bytes [{}:{}]")
         {

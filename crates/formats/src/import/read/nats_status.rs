@@ -10,7 +10,7 @@ pub(super) struct NatsStatusReader;
 
 impl FormatReader for NatsStatusReader {
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
-        let Some(Value::Object(accounts)) = super::document(bytes, last, draft) else { return 0 };
+        let Some(Value::Object(accounts)) = super::parse_json_document(bytes, last, draft) else { return 0 };
         let text = String::from_utf8_lossy(bytes);
         let mut line = 1;
         let mut rest = &text[..];
@@ -32,19 +32,19 @@ impl FormatReader for NatsStatusReader {
 fn read_group(name: &str, group: &Value, at: u64, draft: &mut FileFacts) -> Option<()> {
     let server = |field: &str| group.get(field)?.as_str().filter(|id| !id.is_empty());
     let number = |field: &str| group.get(field)?.as_u64();
-    let own = draft.server(server("id")?);
+    let own = draft.get_or_add_server(server("id")?);
     let term = number("term")?;
     let strand = draft.add_sequence(Some(name.into()), Some(own), 0);
 
     let mut all = vec![LogFactKind::Term { term }];
     all.extend(number("pindex").map(|index| LogFactKind::LogEnd { index }));
     all.extend(number("committed").map(|index| LogFactKind::Commit { index }));
-    let vote = server("voted_for").map(|id| draft.server(id));
+    let vote = server("voted_for").map(|id| draft.get_or_add_server(id));
     all.extend(vote.map(|candidate| LogFactKind::Vote { term, candidate, logs: None }));
     match server("state")? {
         "LEADER" => all.push(LogFactKind::Role { role: ImportedRole::Leader, term }),
         "CANDIDATE" => all.push(LogFactKind::Role { role: ImportedRole::Candidate, term }),
-        "FOLLOWER" => match server("leader").map(|id| draft.server(id)) {
+        "FOLLOWER" => match server("leader").map(|id| draft.get_or_add_server(id)) {
             Some(leader) => all.push(LogFactKind::Follows { term, leader }),
             None => all.push(LogFactKind::Role { role: ImportedRole::Follower, term }),
         },
@@ -54,7 +54,7 @@ fn read_group(name: &str, group: &Value, at: u64, draft: &mut FileFacts) -> Opti
 
     for (id, peer) in group.get("peers").and_then(Value::as_object).into_iter().flatten() {
         if let Some(label) = peer.get("name").and_then(Value::as_str) {
-            let peer = draft.server(id);
+            let peer = draft.get_or_add_server(id);
             draft.set_label(peer, label);
         }
     }

@@ -22,7 +22,7 @@ pub(super) struct OvsdbReader {
     /// The number of lines read so far.
     lines: u64,
     /// Whether the reader is skipping garbage, which is reported only once until the next record.
-    lost: bool,
+    is_skipping_garbage: bool,
     /// Whether a damaged record was skipped. If so, the missing entry is not reported again.
     skipped: bool,
     own: Option<(FactSequenceId, ServerIndex)>,
@@ -36,7 +36,7 @@ impl FormatReader for OvsdbReader {
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         let mut done = 0;
         loop {
-            let used = self.record(&bytes[done..], last, draft);
+            let used = self.read_record(&bytes[done..], last, draft);
             done += used;
             if used == 0 {
                 return done;
@@ -47,7 +47,7 @@ impl FormatReader for OvsdbReader {
 
 impl OvsdbReader {
     /// Reads one record, and returns its length; 0 if it is incomplete.
-    fn record(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+    fn read_record(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         let line = self.lines + 1;
         let Some(end) = bytes.iter().take(HEAD_MAX).position(|byte| *byte == b'\n') else {
             return match bytes.len() {
@@ -61,7 +61,7 @@ impl OvsdbReader {
             };
         };
 
-        let Some((length, hash)) = head(&bytes[..end]) else {
+        let Some((length, hash)) = parse_record_header(&bytes[..end]) else {
             return self.skip_to_next_record(bytes, last, draft);
         };
         let from = end + 1;
@@ -73,7 +73,7 @@ impl OvsdbReader {
             return 0;
         };
 
-        self.lost = false;
+        self.is_skipping_garbage = false;
         self.lines += 1 + body.iter().filter(|byte| **byte == b'\n').count() as u64;
         if sha1(body) != hash {
             self.skipped = true;
@@ -89,7 +89,7 @@ impl OvsdbReader {
 
     /// Skips data that is not a record and continues with the next one.
     fn skip_to_next_record(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
-        if !std::mem::replace(&mut self.lost, true) {
+        if !std::mem::replace(&mut self.is_skipping_garbage, true) {
             draft.report_damage(self.lines + 1, say!("foreign-no-record"));
         }
         let next =
@@ -158,8 +158,8 @@ impl OvsdbReader {
     fn read_header(&mut self, record: &Value, line: u64, draft: &mut FileFacts) {
         let text = |name: &str| record.get(name).and_then(Value::as_str);
         let Some(id) = text("server_id") else { return draft.report_damage(line, say!("foreign-no-header")) };
-        let own = draft.server(id);
-        label(own, id, text("local_address").unwrap_or_default(), draft);
+        let own = draft.get_or_add_server(id);
+        server_label(own, id, text("local_address").unwrap_or_default(), draft);
         let strand = draft.add_sequence(text("cluster_id").map(String::from), Some(own), 0);
         self.own = Some((strand, own));
 
@@ -209,8 +209,8 @@ impl OvsdbReader {
         let (Some((strand, _)), Some(Value::Object(servers))) = (self.own, servers) else { return };
         let mut voters = Vec::new();
         for (id, address) in servers {
-            let server = draft.server(id);
-            label(server, id, address.as_str().unwrap_or_default(), draft);
+            let server = draft.get_or_add_server(id);
+            server_label(server, id, address.as_str().unwrap_or_default(), draft);
             voters.push(server);
         }
         draft.set_voters(strand, line, None, voters);
@@ -218,7 +218,7 @@ impl OvsdbReader {
 }
 
 /// The length and the hash in a record's first line.
-fn head(line: &[u8]) -> Option<(usize, [u8; 20])> {
+fn parse_record_header(line: &[u8]) -> Option<(usize, [u8; 20])> {
     let text = std::str::from_utf8(line.strip_prefix(MAGIC)?).ok()?;
     let (length, digits) = text.split_once(' ')?;
     let mut hash = [0; 20];
@@ -232,11 +232,11 @@ fn head(line: &[u8]) -> Option<(usize, [u8; 20])> {
 }
 
 fn server(record: &Value, field: &str, draft: &mut FileFacts) -> Option<ServerIndex> {
-    record.get(field).and_then(Value::as_str).map(|id| draft.server(id))
+    record.get(field).and_then(Value::as_str).map(|id| draft.get_or_add_server(id))
 }
 
 /// OVSDB's own commands call a server by the name of its Unix socket, else by the first four digits of its ID.
-fn label(server: ServerIndex, id: &str, address: &str, draft: &mut FileFacts) {
+fn server_label(server: ServerIndex, id: &str, address: &str, draft: &mut FileFacts) {
     let socket = address.strip_prefix("unix:").and_then(|path| path.rsplit('/').next());
     let name = socket.and_then(|file| file.split('.').next()).filter(|name| !name.is_empty());
     draft.set_label(server, name.unwrap_or(id.get(..4).unwrap_or(id)));

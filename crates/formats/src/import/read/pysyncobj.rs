@@ -18,12 +18,13 @@ const ENTRY: usize = 16;
 
 /// Whether `head` is the start of a journal or of its metadata file.
 pub(super) fn has_signature(head: &[u8]) -> bool {
-    head.starts_with(MAGIC) || (head.starts_with(b"\x80\x02}") && number(head, "currentTerm").is_some())
+    head.starts_with(MAGIC)
+        || (head.starts_with(b"\x80\x02}") && pickled_integer(head, "currentTerm").is_some())
 }
 
 #[derive(Default)]
 pub(super) struct PySyncObjReader {
-    strand: Option<FactSequenceId>,
+    sequence: Option<FactSequenceId>,
     /// The current byte offset in the file.
     at: usize,
     /// The offset after the last entry. Later bytes belong to deleted entries.
@@ -33,13 +34,13 @@ pub(super) struct PySyncObjReader {
 impl FormatReader for PySyncObjReader {
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         let mut rest = bytes;
-        if self.strand.is_none() {
+        if self.sequence.is_none() {
             if !bytes.starts_with(MAGIC) {
                 read_metadata(bytes, draft);
                 return bytes.len();
             }
             let own = draft.file_owner();
-            self.strand = Some(draft.add_sequence(None, Some(own), 0));
+            self.sequence = Some(draft.add_sequence(None, Some(own), 0));
             let Some((header, after)) = bytes.split_first_chunk::<HEADER>() else {
                 draft.report_truncation(0);
                 return bytes.len();
@@ -74,7 +75,7 @@ impl FormatReader for PySyncObjReader {
 
 impl PySyncObjReader {
     fn entry(&self, record: &[u8], draft: &mut FileFacts) {
-        let (Some((index, rest)), Some(strand)) = (record.split_first_chunk::<8>(), self.strand) else {
+        let (Some((index, rest)), Some(strand)) = (record.split_first_chunk::<8>(), self.sequence) else {
             return;
         };
         let Some((term, command)) = rest.split_first_chunk::<8>() else { return };
@@ -95,17 +96,17 @@ impl PySyncObjReader {
 fn read_metadata(bytes: &[u8], draft: &mut FileFacts) {
     let own = draft.file_owner();
     let strand = draft.add_sequence(None, Some(own), i64::MAX);
-    if let Some(term) = number(bytes, "currentTerm") {
+    if let Some(term) = pickled_integer(bytes, "currentTerm") {
         draft.add_fact(strand, own, 0, None, LogFactKind::Term { term });
     }
-    if let Some(index) = number(bytes, "raftCommitIndex") {
+    if let Some(index) = pickled_integer(bytes, "raftCommitIndex") {
         draft.add_fact(strand, own, 0, None, LogFactKind::Commit { index });
     }
     draft.count_skipped(SkipReason::Details);
 }
 
 /// Looks up an integer by its key in a dictionary that Python's `pickle` wrote with protocol 2.
-fn number(pickle: &[u8], name: &str) -> Option<u64> {
+fn pickled_integer(pickle: &[u8], name: &str) -> Option<u64> {
     let found = pickle.windows(name.len()).position(|word| word == name.as_bytes())?;
     // Skip pickle's memo opcode `q` and its one-byte argument.
     let [b'q', _, kind, value @ ..] = &pickle[found + name.len()..] else { return None };
@@ -142,7 +143,7 @@ mod tests {
             (b"\x80\x02}q\x00X\x01\x00\x00\x00aq\x01\x8a\xff", None),
         ];
         for (pickle, value) in table {
-            assert_eq!(number(pickle, "a"), value);
+            assert_eq!(pickled_integer(pickle, "a"), value);
         }
     }
 }

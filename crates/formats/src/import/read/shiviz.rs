@@ -4,7 +4,7 @@
 //! next. It is on the previous line if the log begins with an event, or with a regular expression that says
 //! so. ShiViz's rules for clocks are in `js/parser.js` and `js/util` of DistributedClocks/shiviz.
 
-use super::lines::LineReader;
+use super::line_splitter::LineFormatParser;
 use crate::import::cluster_log::{LogFactKind, ServerIndex};
 use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -19,7 +19,7 @@ pub(super) struct ShivizReader {
     executions: u64,
     /// The hosts whose first event has appeared in the current execution.
     begun: HashSet<ServerIndex>,
-    strands: HashMap<ServerIndex, FactSequenceId>,
+    sequences: HashMap<ServerIndex, FactSequenceId>,
     /// An event's text that waits for its clock.
     event: Option<String>,
     /// A clock that waits for its event's text, with its line number and host.
@@ -28,7 +28,7 @@ pub(super) struct ShivizReader {
 
 type ServerVectorClock = Box<[(ServerIndex, u64)]>;
 
-impl LineReader for ShivizReader {
+impl LineFormatParser for ShivizReader {
     fn line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
         if number == 1 && line.contains("(?<") {
             self.event_first = line.find("(?<event>") < line.find("(?<clock>");
@@ -41,7 +41,7 @@ impl LineReader for ShivizReader {
         } else if line.starts_with("=== ") && line.ends_with(" ===") {
             self.end(draft);
             self.next_execution(draft);
-        } else if let Some((server, clock, rest)) = clock(line, draft) {
+        } else if let Some((server, clock, rest)) = parse_clock_line(line, draft) {
             self.end(draft);
             if !rest.is_empty() {
                 self.add_event(number, server, clock, rest, draft);
@@ -55,7 +55,7 @@ impl LineReader for ShivizReader {
             self.event = Some(line.into());
         } else if let Some((number, server, clock)) = self.clock.take() {
             self.add_event(number, server, clock, line.into(), draft);
-        } else if self.strands.is_empty() && !line.is_empty() {
+        } else if self.sequences.is_empty() && !line.is_empty() {
             self.event_first = true;
             self.event = Some(line.into());
         } else if !line.is_empty() {
@@ -74,9 +74,9 @@ impl LineReader for ShivizReader {
 impl ShivizReader {
     /// Each execution in a file is a cluster of its own.
     fn next_execution(&mut self, draft: &mut FileFacts) {
-        self.executions += u64::from(!self.strands.is_empty());
+        self.executions += u64::from(!self.sequences.is_empty());
         self.begun.clear();
-        for (_, strand) in self.strands.drain() {
+        for (_, strand) in self.sequences.drain() {
             draft.sequences[strand].cluster.get_or_insert_with(|| "#1".into());
         }
     }
@@ -95,14 +95,15 @@ impl ShivizReader {
         }
 
         let name = (self.executions > 0).then(|| format!("#{}", self.executions + 1));
-        let strand = self.strands.entry(server).or_insert_with(|| draft.add_sequence(name, Some(server), 0));
+        let strand =
+            self.sequences.entry(server).or_insert_with(|| draft.add_sequence(name, Some(server), 0));
         draft.add_fact(*strand, server, at, None, LogFactKind::Event { text: text.into(), clock });
     }
 }
 
 /// Splits a line into host, vector clock and remaining text. Returns `None` unless it has a clock that
 /// includes its own host.
-fn clock(line: &str, draft: &mut FileFacts) -> Option<(ServerIndex, ServerVectorClock, String)> {
+fn parse_clock_line(line: &str, draft: &mut FileFacts) -> Option<(ServerIndex, ServerVectorClock, String)> {
     let from = line.find("{\"")?;
     let to = from + line[from..].find('}')? + 1;
     let times: BTreeMap<&str, u64> = serde_json::from_str(&line[from..to]).ok()?;
@@ -111,7 +112,10 @@ fn clock(line: &str, draft: &mut FileFacts) -> Option<(ServerIndex, ServerVector
     times.get(host).filter(|time| **time > 0)?;
 
     let rest = format!("{}{}", &before[..before.len() - host.len()], &line[to..]).trim().to_string();
-    let clock =
-        times.iter().filter(|(_, time)| **time > 0).map(|(host, time)| (draft.server(host), *time)).collect();
-    Some((draft.server(host), clock, rest))
+    let clock = times
+        .iter()
+        .filter(|(_, time)| **time > 0)
+        .map(|(host, time)| (draft.get_or_add_server(host), *time))
+        .collect();
+    Some((draft.get_or_add_server(host), clock, rest))
 }

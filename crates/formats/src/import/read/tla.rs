@@ -5,7 +5,7 @@
 //! Tested with TLC 2.15 and Quint 0.30.
 
 use super::FormatReader;
-use super::lines::LineReader;
+use super::line_splitter::LineFormatParser;
 use crate::i18n::say;
 use crate::import::checksums::hash_bytes;
 use crate::import::cluster_log::{ImportedEntryKind, ImportedRole, IndexAndTerm, LogFactKind, ServerIndex};
@@ -25,7 +25,7 @@ const READ: [&str; 5] = ["currentTerm", "state", "votedFor", "log", "commitIndex
 /// Turns successive TLA+ states into facts by comparing each with the previous one.
 #[derive(Default)]
 struct TlaStateTracker {
-    strand: Option<FactSequenceId>,
+    sequence: Option<FactSequenceId>,
     servers: HashMap<ServerIndex, TlaServerState>,
 }
 
@@ -49,15 +49,15 @@ impl TlaStateTracker {
             return draft.report_damage(at, say!("foreign-no-term"));
         };
 
-        if self.strand.is_none() {
+        if self.sequence.is_none() {
             let others = state.keys().filter(|name| !READ.contains(&name.as_str()));
             others.for_each(|_| draft.count_skipped(SkipReason::Variables));
         }
 
-        let strand = *self.strand.get_or_insert_with(|| draft.add_sequence(None, None, 0));
+        let strand = *self.sequence.get_or_insert_with(|| draft.add_sequence(None, None, 0));
         let names: Vec<&String> = terms.iter().map(|(name, _)| name).collect();
         for (name, term) in &terms {
-            let server = draft.server(name);
+            let server = draft.get_or_add_server(name);
             let of = |variable: &str| {
                 let all = state.get(variable).map(TlaValue::by_name).unwrap_or_default();
                 all.into_iter().find(|(other, _)| other == name).map(|(_, value)| value)
@@ -74,7 +74,7 @@ impl TlaStateTracker {
 
 impl TlaServerState {
     fn of<'a>(term: u64, of: &dyn Fn(&str) -> Option<&'a TlaValue>) -> TlaServerState {
-        let role = of("state").and_then(TlaValue::word).and_then(|word| {
+        let role = of("state").and_then(TlaValue::scalar_text).and_then(|word| {
             let word = word.to_lowercase();
             let roles = [
                 ("leader", ImportedRole::Leader),
@@ -94,7 +94,7 @@ impl TlaServerState {
             _ => None,
         };
 
-        let vote = of("votedFor").and_then(TlaValue::word);
+        let vote = of("votedFor").and_then(TlaValue::scalar_text);
         let commit = of("commitIndex").and_then(TlaValue::number);
         TlaServerState { term, role, vote, log, commit }
     }
@@ -118,7 +118,11 @@ impl TlaServerState {
         }
         let vote = now.vote.as_ref().filter(|_| (&now.vote, term) != (&self.vote, self.term));
         if let Some(candidate) = vote.filter(|vote| servers.contains(vote)) {
-            changes.push(LogFactKind::Vote { term, candidate: draft.server(candidate), logs: None });
+            changes.push(LogFactKind::Vote {
+                term,
+                candidate: draft.get_or_add_server(candidate),
+                logs: None,
+            });
         }
 
         if let Some(log) = &now.log {
@@ -151,7 +155,7 @@ pub(super) struct TlcOutputReader {
     bytes: usize,
 }
 
-impl LineReader for TlcOutputReader {
+impl LineFormatParser for TlcOutputReader {
     fn line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
         // `State 2: <Next …>`, and with `-tool` only `2: <Next …>`. A behaviour that ends in stuttering or a loop has no new state there.
         let heading = line.strip_prefix("State ").unwrap_or(line).split_once(':');
@@ -169,7 +173,7 @@ impl LineReader for TlcOutputReader {
         } else {
             self.bytes += line.len() + 1;
             if line.starts_with("/\\ ") {
-                self.variable(draft);
+                self.parse_buffered_variable(draft);
             }
             self.variable.push_str(line);
             self.variable.push('\n');
@@ -177,7 +181,7 @@ impl LineReader for TlcOutputReader {
     }
 
     fn end(&mut self, draft: &mut FileFacts) {
-        self.variable(draft);
+        self.parse_buffered_variable(draft);
         if let Some((at, state)) = self.state.take() {
             self.states.add_state(at, &state, draft);
         }
@@ -186,7 +190,7 @@ impl LineReader for TlcOutputReader {
 
 impl TlcOutputReader {
     /// Parses the buffered text of one variable into the current state.
-    fn variable(&mut self, draft: &mut FileFacts) {
+    fn parse_buffered_variable(&mut self, draft: &mut FileFacts) {
         let text = std::mem::take(&mut self.variable);
         let Some((at, state)) = self.state.as_mut().filter(|_| !text.is_empty()) else { return };
         let named = text.trim_start_matches("/\\").split_once('=');
@@ -202,7 +206,7 @@ pub(super) struct TlaJsonReader;
 
 impl FormatReader for TlaJsonReader {
     fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
-        let Some(document) = super::document(bytes, last, draft) else { return 0 };
+        let Some(document) = super::parse_json_document(bytes, last, draft) else { return 0 };
         // The first versions of TLC that wrote JSON had no other fields around the counterexample.
         let found = document.get("counterexample").unwrap_or(&document);
         let all = document.get("states").or(found.get("state")).and_then(Json::as_array);

@@ -13,9 +13,9 @@
 
 mod notation;
 
-use super::{JudgeFinding, judge};
-use crate::checks::FindingSeverity;
-use notation::JudgeFixture;
+use super::{GuestTestFinding, judge};
+use crate::stages_and_checks::FindingSeverity;
+use notation::ScriptedServer;
 
 /// Defines a test for each source file, from the table of the same name.
 macro_rules! tables {
@@ -29,7 +29,7 @@ macro_rules! tables {
     )+};
 }
 
-tables!(candidate disk follower leader obligations terms timers voter);
+tables!(candidate deferred_obligations follower leader persistence rules_for_all_servers timers voter);
 
 fn assert_verdicts(table: &str) {
     let mut given = "";
@@ -71,7 +71,7 @@ fn assert_covers(table: &str, source: &str) {
 }
 
 fn last_verdict(given: &str, steps: &[(&str, &str)]) -> String {
-    let mut scenario = JudgeFixture::parse(given);
+    let mut scenario = ScriptedServer::parse(given);
     let mut findings = Vec::new();
     for (input, reaction) in steps {
         let step = scenario.step(input, reaction);
@@ -81,7 +81,7 @@ fn last_verdict(given: &str, steps: &[(&str, &str)]) -> String {
     if names.is_empty() { "ok".into() } else { names.join(" ") }
 }
 
-fn describe(finding: &JudgeFinding) -> String {
+fn describe(finding: &GuestTestFinding) -> String {
     let name = finding.check.name() + &"?".repeat(finding.ambiguity);
     if finding.kind == FindingSeverity::Note { format!("({name})") } else { name }
 }

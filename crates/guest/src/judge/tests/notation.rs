@@ -13,8 +13,8 @@
 //! - Every timer takes 40 ms, and deferred work may wait for 100 ms.
 
 use crate::codec::ProtocolCodec;
-use crate::judge::{JudgeContext, ServerObservations};
-use crate::naming::FieldNaming;
+use crate::field_naming::FieldNaming;
+use crate::judge::{ServerObservations, StepCheckContext};
 use crate::raft::{
     AppendOutcome, Configuration, DurableState, Entry, HeartbeatRound, Index, Message, MessageBody, Payload,
     RoleName, ServerId, Term, TimerRange,
@@ -27,8 +27,8 @@ use std::collections::BTreeMap;
 const TIMER_US: u64 = 40_000;
 
 /// The state of S1 between two steps, and the observations of it so far.
-pub struct JudgeFixture {
-    pub context: JudgeContext,
+pub struct ScriptedServer {
+    pub context: StepCheckContext,
     pub observed: ServerObservations,
     state: ReportedState,
     disk: DurableState,
@@ -36,9 +36,9 @@ pub struct JudgeFixture {
     at_us: u64,
 }
 
-impl JudgeFixture {
+impl ScriptedServer {
     /// Parses a `given` line into a server whose state is saved, and whose election or heartbeat timer runs.
-    pub fn parse(given: &str) -> JudgeFixture {
+    pub fn parse(given: &str) -> ScriptedServer {
         let mut fields = parse_fields(given);
         let mut has = |name| fields.remove(name).is_some();
         let uses = DeclaredExtensions {
@@ -53,8 +53,8 @@ impl JudgeFixture {
         let mut state = ReportedState::from_disk(&DurableState::new(Configuration::of_first(servers)));
         update(&mut state, fields);
         let timer = if state.leads() { "heartbeat" } else { ELECTION };
-        JudgeFixture {
-            context: JudgeContext {
+        ScriptedServer {
+            context: StepCheckContext {
                 servers,
                 uses,
                 naming: FieldNaming::Protocol,

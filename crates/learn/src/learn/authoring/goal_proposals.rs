@@ -28,8 +28,8 @@ pub struct GoalProposal {
 #[must_use]
 pub fn proposals(before: &Run, after: &Run) -> Vec<GoalProposal> {
     let mut found: Vec<GoalProposal> = Vec::new();
-    let change = GoalProposer { before, after, play: IntermediateFacts::of(before, after) };
-    for (goal, text) in change.all() {
+    let change = GoalProposer { before, after, intermediate: IntermediateStateFacts::of(before, after) };
+    for (goal, text) in change.candidate_goals() {
         // Skip conditions that the goal language cannot express.
         let Ok(goal) = goal.parse::<Goal>() else { continue };
         if found.iter().all(|known| known.goal != goal) {
@@ -50,16 +50,16 @@ pub fn proposals(before: &Run, after: &Run) -> Vec<GoalProposal> {
 
 /// Facts about the states between the first and the last.
 #[derive(Default)]
-struct IntermediateFacts {
+struct IntermediateStateFacts {
     /// The most leaders at once.
     leaders: usize,
     /// Every entry that was at some time the last of a log.
     entries: BTreeSet<(Index, Term)>,
 }
 
-impl IntermediateFacts {
-    fn of(before: &Run, after: &Run) -> IntermediateFacts {
-        let (mut run, mut play) = (before.clone(), IntermediateFacts::default());
+impl IntermediateStateFacts {
+    fn of(before: &Run, after: &Run) -> IntermediateStateFacts {
+        let (mut run, mut play) = (before.clone(), IntermediateStateFacts::default());
         let rest = after.actions().get(run.actions().len()..).unwrap_or_default();
         let mut script = ReplayCursor::rest(rest, after.stamp());
         play.observe(&run);
@@ -84,30 +84,30 @@ fn leads(server: &Server) -> bool {
 struct GoalProposer<'a> {
     before: &'a Run,
     after: &'a Run,
-    play: IntermediateFacts,
+    intermediate: IntermediateStateFacts,
 }
 
 type CandidateGoal = (String, LocalizedText);
 
 impl GoalProposer<'_> {
     /// Returns the conditions that may have become true, the most significant first.
-    fn all(&self) -> Vec<CandidateGoal> {
+    fn candidate_goals(&self) -> Vec<CandidateGoal> {
         let parts: [fn(&Self) -> Vec<CandidateGoal>; 9] = [
             Self::violations,
-            Self::lost,
+            Self::lost_entry_goal,
             Self::leaders,
             Self::committed,
             Self::equal,
-            Self::logs,
-            Self::known,
+            Self::log_goals,
+            Self::commit_and_leader_goals,
             Self::members,
-            Self::states,
+            Self::server_state_goals,
         ];
         parts.iter().flat_map(|part| part(self)).collect()
     }
 
     /// Returns each server's id, its earlier state if it existed, and its final state.
-    fn servers(&self) -> impl Iterator<Item = (ServerId, Option<&Server>, &Server)> {
+    fn servers_before_and_after(&self) -> impl Iterator<Item = (ServerId, Option<&Server>, &Server)> {
         let pair = |now: &'_ Server| (now.node.id(), self.before.world().server(now.node.id()));
         self.after.world().servers().iter().map(move |now| (pair(now).0, pair(now).1, now))
     }
@@ -123,12 +123,12 @@ impl GoalProposer<'_> {
     }
 
     /// Proposes the loss of the first entry that was in a log, and is in none now.
-    fn lost(&self) -> Vec<CandidateGoal> {
+    fn lost_entry_goal(&self) -> Vec<CandidateGoal> {
         let logs = || self.after.world().servers().iter().map(|server| server.node.log());
         let stands = |(index, term): &(Index, Term)| {
             logs().any(|log| *index <= log.base_index() || log.term_at(*index) == Some(*term))
         };
-        let lost = self.play.entries.iter().find(|entry| !stands(entry));
+        let lost = self.intermediate.entries.iter().find(|entry| !stands(entry));
         let propose = |(index, term): &(Index, Term)| {
             let text = say!("author-lost", index = *index, term = *term);
             (format!("lost({index} of term {term})"), text)
@@ -137,7 +137,7 @@ impl GoalProposer<'_> {
     }
 
     fn leaders(&self) -> Vec<CandidateGoal> {
-        let count = self.play.leaders;
+        let count = self.intermediate.leaders;
         let several = (count > 1).then(|| (format!("leaders >= {count}"), say!("author-leaders", count)));
         let leaders = self.after.world().servers().iter().filter(|server| leads(server));
         let one = leaders.map(|server| {
@@ -162,9 +162,9 @@ impl GoalProposer<'_> {
     }
 
     /// Proposes the exact content of logs that lost entries, and a minimum length for logs that only grew.
-    fn logs(&self) -> Vec<CandidateGoal> {
+    fn log_goals(&self) -> Vec<CandidateGoal> {
         let mut all = Vec::new();
-        for (server, was, now) in self.servers() {
+        for (server, was, now) in self.servers_before_and_after() {
             let (log, last) = (now.node.log(), now.node.log().last_index());
             let kept =
                 |index: Index| was.is_none_or(|was| was.node.log().term_at(index) == log.term_at(index));
@@ -173,7 +173,7 @@ impl GoalProposer<'_> {
             let replaced = last < before || (first..=before.0).any(|index| !kept(Index(index)));
 
             if replaced && log.base_index().0 == 0 && last.0 <= LOG_MAX {
-                let terms = terms(&now.node);
+                let terms = format_log_terms(&now.node);
                 let each = i18n::all(log.iter().map(|entry| entry.term));
                 let text = say!("author-log", server, count = last.0, terms = each);
                 all.insert(0, (format!("log({server}) = {terms}"), text));
@@ -186,15 +186,15 @@ impl GoalProposer<'_> {
     }
 
     /// Proposes conditions on each server's commitIndex and known leader.
-    fn known(&self) -> Vec<CandidateGoal> {
+    fn commit_and_leader_goals(&self) -> Vec<CandidateGoal> {
         let mut all = Vec::new();
-        for (server, was, now) in self.servers() {
+        for (server, was, now) in self.servers_before_and_after() {
             let index = now.node.commit();
             if was.is_none_or(|was| was.node.commit() < index) {
                 all.push((format!("commit({server}) >= {index}"), say!("author-commit", server, index)));
             }
         }
-        for (server, _, now) in self.servers() {
+        for (server, _, now) in self.servers_before_and_after() {
             if let Some(leader) = now.node.leader().filter(|leader| *leader != server && now.up) {
                 all.push((format!("leader({server}) = {leader}"), say!("author-follows", server, leader)));
             }
@@ -215,10 +215,10 @@ impl GoalProposer<'_> {
     }
 
     /// Terms, votes, candidates, crashes, snapshots, and who can win.
-    fn states(&self) -> Vec<CandidateGoal> {
+    fn server_state_goals(&self) -> Vec<CandidateGoal> {
         let mut all = Vec::new();
         let scene = (self.after.world(), self.after.checker());
-        for (server, _, now) in self.servers() {
+        for (server, _, now) in self.servers_before_and_after() {
             let (node, term) = (&now.node, now.node.term());
             if !now.up {
                 all.push((format!("not up({server})"), say!("author-down", server)));
@@ -245,7 +245,7 @@ impl GoalProposer<'_> {
 }
 
 /// Formats a log in the goal language (`docs/goals.md`).
-fn terms(node: &Node) -> String {
+fn format_log_terms(node: &Node) -> String {
     let terms: Vec<u64> = node.log().iter().map(|entry| entry.term.0).collect();
     let text = |apart: &str| terms.iter().map(u64::to_string).collect::<Vec<_>>().join(apart);
     match terms.as_slice() {

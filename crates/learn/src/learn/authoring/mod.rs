@@ -25,13 +25,13 @@ pub struct LessonDraft {
     /// The run from the start to the goals.
     pub solution: Option<Recording>,
     /// The goals that the learner must reach.
-    pub goals: Vec<DraftCondition>,
+    pub goals: Vec<DraftLessonGoal>,
     /// A hint.
     pub hint: String,
     /// A run that shows a typical mistake, and misses the goals.
     pub wrong: Option<Recording>,
     /// The condition that detects that mistake, and the feedback for it.
-    pub reply: DraftCondition,
+    pub reply: DraftLessonGoal,
     /// What the learner reads at the end.
     pub end: String,
     /// Whether the learner should match the author's number of moves.
@@ -41,7 +41,7 @@ pub struct LessonDraft {
 /// A condition in the goal language, and its text for the learner.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
-pub struct DraftCondition {
+pub struct DraftLessonGoal {
     /// The condition.
     pub goal: String,
     /// The sentence.
@@ -50,7 +50,7 @@ pub struct DraftCondition {
 
 /// The steps of recording a lesson, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AuthoringStep {
+pub enum LessonAuthoringStage {
     /// The state in which the learner's turn begins.
     Turn,
     /// A run that reaches the goals.
@@ -67,40 +67,40 @@ pub enum AuthoringStep {
     Reply,
 }
 
-impl AuthoringStep {
+impl LessonAuthoringStage {
     /// All parts, in order.
-    pub const ALL: [AuthoringStep; 7] = [
-        AuthoringStep::Turn,
-        AuthoringStep::Solution,
-        AuthoringStep::Goals,
-        AuthoringStep::Title,
-        AuthoringStep::Task,
-        AuthoringStep::Hint,
-        AuthoringStep::Reply,
+    pub const ALL: [LessonAuthoringStage; 7] = [
+        LessonAuthoringStage::Turn,
+        LessonAuthoringStage::Solution,
+        LessonAuthoringStage::Goals,
+        LessonAuthoringStage::Title,
+        LessonAuthoringStage::Task,
+        LessonAuthoringStage::Hint,
+        LessonAuthoringStage::Reply,
     ];
 
     /// Whether a lesson may omit this part.
     #[must_use]
     pub fn is_optional(self) -> bool {
-        matches!(self, AuthoringStep::Hint | AuthoringStep::Reply)
+        matches!(self, LessonAuthoringStage::Hint | LessonAuthoringStage::Reply)
     }
 }
 
 impl LessonDraft {
     /// Whether a part is done.
     #[must_use]
-    pub fn has(&self, part: AuthoringStep) -> bool {
+    pub fn has(&self, part: LessonAuthoringStage) -> bool {
         let is_written = |text: &str| !text.trim().is_empty();
         match part {
-            AuthoringStep::Turn => self.turn.is_some(),
-            AuthoringStep::Solution => self.solution.is_some(),
-            AuthoringStep::Goals => {
+            LessonAuthoringStage::Turn => self.turn.is_some(),
+            LessonAuthoringStage::Solution => self.solution.is_some(),
+            LessonAuthoringStage::Goals => {
                 !self.goals.is_empty() && self.goals.iter().all(|aim| is_written(&aim.text))
             }
-            AuthoringStep::Title => is_written(&self.title),
-            AuthoringStep::Task => is_written(&self.task),
-            AuthoringStep::Hint => is_written(&self.hint),
-            AuthoringStep::Reply => {
+            LessonAuthoringStage::Title => is_written(&self.title),
+            LessonAuthoringStage::Task => is_written(&self.task),
+            LessonAuthoringStage::Hint => is_written(&self.hint),
+            LessonAuthoringStage::Reply => {
                 self.wrong.is_some() && is_written(&self.reply.goal) && is_written(&self.reply.text)
             }
         }
@@ -108,8 +108,8 @@ impl LessonDraft {
 
     /// Returns the first required part that is missing, or `None` if the draft is complete.
     #[must_use]
-    pub fn next(&self) -> Option<AuthoringStep> {
-        AuthoringStep::ALL.into_iter().find(|part| !part.is_optional() && !self.has(*part))
+    pub fn next(&self) -> Option<LessonAuthoringStage> {
+        LessonAuthoringStage::ALL.into_iter().find(|part| !part.is_optional() && !self.has(*part))
     }
 
     /// Whether a run goes on from where the learner's turn begins.
@@ -122,7 +122,7 @@ impl LessonDraft {
     }
 
     /// Replays up to the learner's turn, and on to the end of `way`. Returns both runs.
-    fn runs(&self, way: &Recording) -> Result<(Run, Run), RecordingError> {
+    fn replay_before_and_after(&self, way: &Recording) -> Result<(Run, Run), RecordingError> {
         let turn = self.turn.as_ref().map_or_else(|| Run::replay(way), Run::replay)?;
         let rest = way.actions.get(turn.actions().len()..).unwrap_or_default();
         let (mut run, mut script) = (turn.clone(), ReplayCursor::rest(rest, way.end));
@@ -136,10 +136,10 @@ impl LessonDraft {
     /// # Errors
     /// If a recording cannot be replayed.
     pub fn proposals(&self, way: &Recording, is_wrong: bool) -> Result<Vec<GoalProposal>, RecordingError> {
-        let (turn, end) = self.runs(way)?;
+        let (turn, end) = self.replay_before_and_after(way)?;
         let mut found = proposals(&turn, &end);
         if let Some(solution) = self.solution.as_ref().filter(|_| is_wrong) {
-            let (_, good) = self.runs(solution)?;
+            let (_, good) = self.replay_before_and_after(solution)?;
             let mut watch = GoalTracker::new(&turn, found.iter().map(|it| it.goal.clone()).collect());
             watch.follow(&good, u64::MAX);
             let mut needed = watch.reached().iter();
@@ -154,7 +154,7 @@ impl LessonDraft {
     /// If a recording cannot be replayed.
     pub fn solution_moves(&self) -> Result<u32, RecordingError> {
         let Some(solution) = &self.solution else { return Ok(0) };
-        let (turn, end) = self.runs(solution)?;
+        let (turn, end) = self.replay_before_and_after(solution)?;
         let mut watch = GoalTracker::new(&turn, Vec::new());
         watch.follow(&end, u64::MAX);
         Ok(watch.moves())
@@ -165,14 +165,14 @@ impl LessonDraft {
     /// # Errors
     /// If a recording cannot be replayed.
     pub fn to_markdown(&self) -> Result<String, RecordingError> {
-        let mut text = format!("# {}\nminutes: 5\n", line(&self.title));
+        let mut text = format!("# {}\nminutes: 5\n", collapse_whitespace(&self.title));
         let moves = if self.challenge { self.solution_moves()? } else { 0 };
         if moves > 0 {
             text.push_str(&format!("par: {moves} or fewer\n"));
         }
 
         text.push('\n');
-        text.push_str(&paragraphs(&self.task));
+        text.push_str(&to_markdown_paragraphs(&self.task));
 
         if let Some(turn) = &self.turn {
             let mut lines = lesson::opening(&turn.setup, &turn.start);
@@ -184,28 +184,31 @@ impl LessonDraft {
 
         if !self.end.trim().is_empty() {
             text.push_str("\n---\n\n");
-            text.push_str(paragraphs(&self.end).trim_end());
+            text.push_str(to_markdown_paragraphs(&self.end).trim_end());
             text.push('\n');
         }
         Ok(text)
     }
 
     fn write_task(&self, text: &mut String, turn: &Run) {
-        let aim = |word: &str, aim: &DraftCondition| {
-            format!("{word}: {} :: {}\n", line(&aim.text), line(&aim.goal))
+        let aim = |word: &str, aim: &DraftLessonGoal| {
+            format!("{word}: {} :: {}\n", collapse_whitespace(&aim.text), collapse_whitespace(&aim.goal))
         };
         let way = |name, way: &Recording| block(name, &lesson::commands(&mut turn.clone(), way));
 
         self.goals.iter().for_each(|goal| text.push_str(&aim("goal", goal)));
-        if self.has(AuthoringStep::Hint) {
-            text.push_str(&format!("hint: {}\n", line(&self.hint)));
+        if self.has(LessonAuthoringStage::Hint) {
+            text.push_str(&format!("hint: {}\n", collapse_whitespace(&self.hint)));
         }
-        if self.has(AuthoringStep::Reply) {
+        if self.has(LessonAuthoringStage::Reply) {
             text.push_str(&aim("wrong", &self.reply));
         }
         text.extend(self.solution.as_ref().map(|solution| way("solution", solution)));
         text.extend(
-            self.wrong.as_ref().filter(|_| self.has(AuthoringStep::Reply)).map(|wrong| way("wrong", wrong)),
+            self.wrong
+                .as_ref()
+                .filter(|_| self.has(LessonAuthoringStage::Reply))
+                .map(|wrong| way("wrong", wrong)),
         );
     }
 
@@ -247,13 +250,13 @@ fn block(name: &str, lines: &[String]) -> String {
 }
 
 /// Collapses all whitespace to single spaces.
-fn line(text: &str) -> String {
+fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Makes each line a Markdown paragraph, and neutralises anything that would parse as lesson syntax.
-fn paragraphs(text: &str) -> String {
-    let lines = text.lines().map(line).filter(|line| !line.is_empty());
+fn to_markdown_paragraphs(text: &str) -> String {
+    let lines = text.lines().map(collapse_whitespace).filter(|line| !line.is_empty());
     lines.map(|line| format!("{}\n\n", escape_markup(line))).collect()
 }
 

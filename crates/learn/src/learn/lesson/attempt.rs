@@ -14,7 +14,7 @@ const MESSAGE_TOOLS: [&str; 5] = ["deliver", "drop", "hold", "release", "duplica
 #[derive(Clone, Debug)]
 pub struct TaskAttempt {
     /// Tracks the step's goals, followed by its `wrong:` conditions.
-    watch: GoalTracker,
+    tracker: GoalTracker,
     unstarted: GoalTracker,
     goals: usize,
     /// The number of actions and events before the learner's turn, and its time.
@@ -26,7 +26,7 @@ pub struct TaskAttempt {
 /// Why the learner should undo or restart an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum StuckReason {
+pub enum LearnerStuckReason {
     /// The step's `wrong:` condition with this index has held.
     Wrong(usize),
     /// The step offers nothing that can still be done.
@@ -50,7 +50,7 @@ impl TaskAttempt {
 
         TaskAttempt {
             unstarted: watch.clone(),
-            watch,
+            tracker: watch,
             goals: step.goals.len(),
             given: (run.actions().len(), world.events(), world.now_us()),
             actions_max: longest.map_or(usize::MAX, |moves| 2 * moves + SPARE_ACTIONS),
@@ -61,23 +61,23 @@ impl TaskAttempt {
 
     /// Processes at most `steps` more steps of the run. Returns whether it has caught up.
     pub fn follow(&mut self, run: &Run, steps: u64) -> bool {
-        if self.watch.is_of(run) && !self.watch.leads_to(run) {
-            self.watch = self.unstarted.clone();
+        if self.tracker.is_of(run) && !self.tracker.leads_to(run) {
+            self.tracker = self.unstarted.clone();
         }
-        self.watch.follow(run, steps)
+        self.tracker.follow(run, steps)
     }
 
     /// Returns the tracker of the attempt's goals.
     #[must_use]
     pub fn watch(&self) -> &GoalTracker {
-        &self.watch
+        &self.tracker
     }
 
     /// Returns the run up to the first moment at which all `goal:` conditions held at once. `kept:`
     /// conditions are not considered.
     #[must_use]
     pub fn solution(&self) -> Option<&Recording> {
-        self.watch.met()
+        self.tracker.met()
     }
 
     /// How many events there were before the learner's turn.
@@ -94,17 +94,18 @@ impl TaskAttempt {
 
     /// Returns why an unfinished attempt is stuck, if it is.
     #[must_use]
-    pub fn stuck(&self, run: &Run, shown: &StepPresentation) -> Option<StuckReason> {
-        if let Some(wrong) = self.watch.reached()[self.goals..].iter().position(|taken| *taken) {
-            return Some(StuckReason::Wrong(wrong));
+    pub fn stuck(&self, run: &Run, shown: &StepPresentation) -> Option<LearnerStuckReason> {
+        if let Some(wrong) = self.tracker.reached()[self.goals..].iter().position(|taken| *taken) {
+            return Some(LearnerStuckReason::Wrong(wrong));
         }
         if !has_move(run, shown) {
-            return Some(StuckReason::NoMove);
+            return Some(LearnerStuckReason::NoMove);
         }
 
         let acted_us = run.actions().last().map_or(0, |last| last.when.at_us).max(self.given.2);
         let waited_us = run.world().now_us().saturating_sub(acted_us);
-        (self.actions(run) > self.actions_max || waited_us > self.patience_us).then_some(StuckReason::TooLong)
+        (self.actions(run) > self.actions_max || waited_us > self.patience_us)
+            .then_some(LearnerStuckReason::TooLong)
     }
 }
 

@@ -8,27 +8,27 @@ use crate::explore::threads;
 use crate::i18n::{LocalizedText, say};
 
 /// A part of a line, with the line's number.
-pub(super) type NumberedText = (usize, String);
+pub(super) type TextWithLineNumber = (usize, String);
 
 /// The lines of a step that are about an experiment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct ExperimentStep {
+pub struct ExperimentLessonStep {
     /// The text and first line of the step's `measure` block, or of the last one before it.
-    pub(super) block: NumberedText,
+    pub(super) block: TextWithLineNumber,
     /// The conditions of its answers and goals.
-    pub(super) answers: Vec<NumberedText>,
-    pub(super) goals: Vec<NumberedText>,
+    pub(super) answers: Vec<TextWithLineNumber>,
+    pub(super) goals: Vec<TextWithLineNumber>,
     /// The slider positions that must reach the goals, and those that must not.
-    pub(super) solutions: Vec<NumberedText>,
-    pub(super) wrong: Vec<NumberedText>,
+    pub(super) solutions: Vec<TextWithLineNumber>,
+    pub(super) wrong: Vec<TextWithLineNumber>,
 }
 
 fn at_line(line: usize) -> impl Fn(LocalizedText) -> LessonError {
     move |what| LessonError { line, what }
 }
 
-impl ExperimentStep {
+impl ExperimentLessonStep {
     /// Parses the step's experiment.
     ///
     /// # Errors
@@ -41,7 +41,7 @@ impl ExperimentStep {
 
     /// Whether both steps show the experiment of one block.
     #[must_use]
-    pub fn has_same_block(&self, other: &ExperimentStep) -> bool {
+    pub fn has_same_block(&self, other: &ExperimentLessonStep) -> bool {
         self.block == other.block
     }
 
@@ -54,7 +54,7 @@ impl ExperimentStep {
     /// Whether the step has goals, and these results reach all of them.
     #[must_use]
     pub fn is_reached_by(&self, results: &ExperimentResults) -> bool {
-        let holds = |(_, text): &NumberedText| {
+        let holds = |(_, text): &TextWithLineNumber| {
             MeasuredClaim::parse(text, results.experiment()).is_ok_and(|claim| claim.holds(results))
         };
         !self.goals.is_empty() && self.goals.iter().all(holds)
@@ -62,11 +62,16 @@ impl ExperimentStep {
 
     /// Runs the experiment. Fails on a wrongly marked answer, a solution that misses the goals, or another
     /// slider position that reaches them.
-    pub(super) fn validate(&self, step: &LessonStep, cache: &mut ResultsCache) -> Result<(), LessonError> {
+    pub(super) fn validate(
+        &self,
+        step: &LessonStep,
+        cache: &mut ExperimentResultsCache,
+    ) -> Result<(), LessonError> {
         let experiment = self.experiment()?;
-        let read =
-            |(line, text): &NumberedText| MeasuredClaim::parse(text, &experiment).map_err(at_line(*line));
-        let moved = |(line, at): &NumberedText| experiment.with_slider_at(at).map_err(at_line(*line));
+        let read = |(line, text): &TextWithLineNumber| {
+            MeasuredClaim::parse(text, &experiment).map_err(at_line(*line))
+        };
+        let moved = |(line, at): &TextWithLineNumber| experiment.with_slider_at(at).map_err(at_line(*line));
 
         for choice in step.question.iter().flat_map(|question| &question.choices) {
             let Some(answer) = self.answers.iter().find(|(line, _)| *line == choice.line) else { continue };
@@ -109,9 +114,9 @@ impl ExperimentStep {
 
 /// The results of the experiments so far, since steps and students share most settings.
 #[derive(Debug, Default)]
-pub(in crate::learn) struct ResultsCache(Vec<ExperimentResults>);
+pub(in crate::learn) struct ExperimentResultsCache(Vec<ExperimentResults>);
 
-impl ResultsCache {
+impl ExperimentResultsCache {
     pub(in crate::learn) fn measure(&mut self, experiment: &Experiment) -> &ExperimentResults {
         let index = self.0.iter().position(|known| known.experiment() == experiment).unwrap_or_else(|| {
             let begun = match self.0.last() {

@@ -45,7 +45,7 @@ pub fn shorten(task: &LessonTask, solution: &LessonScript) -> Option<(FewestMove
         let before = best.moves.len();
         for length in (1..=REMOVED_MAX).rev() {
             for from in (0..best.moves.len()).rev() {
-                let Some(shorter) = without(task, &best, from, length) else { continue };
+                let Some(shorter) = script_without_commands(task, &best, from, length) else { continue };
                 if let Some(fewer) = task.play(&shorter).filter(|fewer| *fewer <= moves) {
                     (moves, best) = (fewer, shorter);
                 }
@@ -58,7 +58,12 @@ pub fn shorten(task: &LessonTask, solution: &LessonScript) -> Option<(FewestMove
 }
 
 /// The script without these commands, and without later ones that depended on them.
-fn without(task: &LessonTask, script: &LessonScript, from: usize, length: usize) -> Option<LessonScript> {
+fn script_without_commands(
+    task: &LessonTask,
+    script: &LessonScript,
+    from: usize,
+    length: usize,
+) -> Option<LessonScript> {
     let mut moves = [script.moves.get(..from)?, script.moves.get(from + length..)?].concat();
     let mut run = task.begun().clone();
     moves.retain(|(_, command)| command.perform(&mut run).is_ok());

@@ -20,11 +20,11 @@ pub struct GoalTracker {
     /// After a fork, the number of shared actions. `from` moves back to the fork if that is earlier.
     forked: Option<usize>,
     /// How many actions the run had at the beginning. They are not the learner's.
-    given: usize,
+    initial_action_count: usize,
     /// The number of moves that the learner has made.
     moves: u32,
     /// The goals that have to hold at once, and the run up to the first moment at which they did.
-    together: Vec<usize>,
+    simultaneous_goals: Vec<usize>,
     met: Option<Recording>,
 }
 
@@ -33,15 +33,15 @@ impl GoalTracker {
     #[must_use]
     pub fn new(run: &Run, goals: Vec<Goal>) -> GoalTracker {
         let mut watch = GoalTracker {
-            run: beginning(run),
+            run: initial_run(run),
             monitors: Vec::new(),
             holds: vec![false; goals.len()],
             reached: vec![false; goals.len()],
             from: run.world().events(),
             forked: None,
-            given: run.actions().len(),
+            initial_action_count: run.actions().len(),
             moves: 0,
-            together: Vec::new(),
+            simultaneous_goals: Vec::new(),
             met: None,
             goals,
         };
@@ -51,7 +51,7 @@ impl GoalTracker {
 
     /// Also records the first moment at which the goals with these indexes hold at once.
     pub(super) fn with_together(self, together: Vec<usize>) -> GoalTracker {
-        GoalTracker { together, ..self }
+        GoalTracker { simultaneous_goals: together, ..self }
     }
 
     pub(super) fn met(&self) -> Option<&Recording> {
@@ -104,7 +104,7 @@ impl GoalTracker {
         let parted = common < known.len() && (common < done.len() || differs(known.get(common), run.stamp()))
             || common == known.len() && differs(done.get(common), self.run.stamp());
         if parted {
-            self.run = beginning(run);
+            self.run = initial_run(run);
             self.forked = Some(common);
             self.begin();
         } else if common < known.len() {
@@ -115,7 +115,7 @@ impl GoalTracker {
         let mut script = ReplayCursor::rest(&run.actions()[self.run.actions().len()..], run.stamp());
         for _ in 0..steps {
             let known = self.run.actions().len();
-            let next = run.actions().get(known).filter(|_| known >= self.given);
+            let next = run.actions().get(known).filter(|_| known >= self.initial_action_count);
             let costs = next.map_or(0, |next| move_cost(&self.run, &next.action));
             if !script.step(&mut self.run, &mut |_, _| {}) {
                 return true;
@@ -147,7 +147,8 @@ impl GoalTracker {
             self.reached[n] |= self.holds[n] && events >= self.from;
         }
 
-        let all_hold = !self.together.is_empty() && self.together.iter().all(|goal| self.holds[*goal]);
+        let all_hold = !self.simultaneous_goals.is_empty()
+            && self.simultaneous_goals.iter().all(|goal| self.holds[*goal]);
         if all_hold && events >= self.from && self.met.is_none() {
             self.met = Some(self.run.recording());
         }
@@ -155,7 +156,7 @@ impl GoalTracker {
 }
 
 /// Returns the run in its initial state, with the trace turned off.
-fn beginning(run: &Run) -> Run {
+fn initial_run(run: &Run) -> Run {
     let begun = Run::from_start(run.world().setup(), run.start().clone());
     let mut begun = begun.unwrap_or_else(|_| run.clone());
     begun.keep_events(0);

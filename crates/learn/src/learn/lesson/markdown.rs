@@ -26,7 +26,7 @@ pub(super) fn normalised(text: &str) -> String {
         rest.split_once("<!--").and_then(|(before, rest)| Some((before, rest.split_once("-->")?)))
     {
         kept.push_str(before);
-        let is_in_block = kept.lines().filter_map(fence).count() % 2 == 1;
+        let is_in_block = kept.lines().filter_map(fence_name).count() % 2 == 1;
         if is_in_block || kept.rsplit('\n').next().unwrap_or_default().matches('`').count() % 2 == 1 {
             kept.push_str("<!--");
             rest = &rest[before.len() + 4..];
@@ -46,7 +46,7 @@ pub(super) fn is_horizontal_rule(line: &str) -> bool {
 }
 
 /// What follows the bullet of a list item.
-pub(super) fn item(line: &str) -> Option<&str> {
+pub(super) fn list_item_text(line: &str) -> Option<&str> {
     line.trim_start().strip_prefix(['-', '*', '+', '–', '—', '•'])?.strip_prefix(' ').map(str::trim_start)
 }
 
@@ -64,20 +64,20 @@ pub(super) fn checkbox_item(answer: &str) -> Option<(&str, bool)> {
 }
 
 /// Parses `![alt](decode_path)` into its two parts. `None` unless the path is below the lesson's folder.
-pub(super) fn picture(line: &str) -> Option<(&str, &str)> {
+pub(super) fn parse_image(line: &str) -> Option<(&str, &str)> {
     let (words, address) = line.trim().strip_prefix("![")?.strip_suffix(')')?.split_once("](")?;
     let is_below = !address.starts_with('/') && !address.contains([':', '\\']) && !address.contains("..");
     is_below.then_some((words, address))
 }
 
 /// The name of the block that a line opens; empty for the line that closes one.
-pub(super) fn fence(line: &str) -> Option<&str> {
+pub(super) fn fence_name(line: &str) -> Option<&str> {
     let line = line.trim();
     (line.starts_with("```") || line.starts_with("~~~")).then(|| line.trim_start_matches(['`', '~']).trim())
 }
 
 /// A keyword in any letter case, and what follows its colon.
-pub(super) fn keyword<'a>(line: &'a str, known: &[&'static str]) -> Option<(&'static str, &'a str)> {
+pub(super) fn split_keyword<'a>(line: &'a str, known: &[&'static str]) -> Option<(&'static str, &'a str)> {
     let (word, rest) = line.split_once([':', '：'])?;
     known
         .iter()
@@ -88,17 +88,18 @@ pub(super) fn keyword<'a>(line: &'a str, known: &[&'static str]) -> Option<(&'st
 /// Returns an error for a line of prose that was probably meant as a directive.
 pub(super) fn suspect_directive(line: &str, number: usize) -> Option<LessonError> {
     let outside_code: String = line.split('`').step_by(2).collect();
-    let (word, value) = item(line).unwrap_or(line).split_once([':', '：']).unwrap_or_default();
+    let (word, value) = list_item_text(line).unwrap_or(line).split_once([':', '：']).unwrap_or_default();
     let (bare, value) = (word.trim_matches(['*', '_', ' ']), value.trim_matches(['*', '_', ' ']));
 
     // A bold word is usually a heading. `because` is always reported, since as prose it would reveal the
     // answer.
     let is_plain =
-        word.trim() == bare && item(line).is_none() && !["Task", "Tasks", "Reason"].contains(&bare);
+        word.trim() == bare && list_item_text(line).is_none() && !["Task", "Tasks", "Reason"].contains(&bare);
     let is_near = !bare.ends_with('\\')
         && (is_plain && nearest(bare, DIRECTIVES.into_iter()).is_some()
             || bare.eq_ignore_ascii_case("because")
-            || nearest(bare, DIRECTIVES_2.into_iter()).is_some_and(|directive| takes(directive, value)));
+            || nearest(bare, DIRECTIVES_2.into_iter())
+                .is_some_and(|directive| directive_accepts_value(directive, value)));
 
     let found: String = line.trim().chars().take(30).collect();
     (is_near || outside_code.contains(" :: "))
@@ -106,7 +107,7 @@ pub(super) fn suspect_directive(line: &str, number: usize) -> Option<LessonError
 }
 
 /// Whether a directive of format 2 takes such a value. Sentences may begin with the same words.
-fn takes(directive: &str, value: &str) -> bool {
+fn directive_accepts_value(directive: &str, value: &str) -> bool {
     let mut items = value.split(',').map(str::trim);
     match directive {
         "show" => items.all(|item| LAYERS.iter().any(|layer| layer.eq_ignore_ascii_case(item))),

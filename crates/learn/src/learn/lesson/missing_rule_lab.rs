@@ -2,8 +2,8 @@
 //! to violate.
 
 use super::{
-    FewestMoves, InlineSpan, LabelledGoal, Lesson, LessonScript, LessonStep, Paragraph, ScriptCommand,
-    StartBlock,
+    FewestMoves, InlineSpan, LabelledGoal, Lesson, LessonScript, LessonStartBlock, LessonStep, Paragraph,
+    ScriptCommand,
 };
 use crate::check::Property;
 use crate::i18n::{LocalizedText, all, say};
@@ -32,14 +32,14 @@ pub fn experiment(
     let by_hand =
         matches!(recording.actions.first().map(|first| &first.action), Some(Action::Manual { on: true }));
     let moves = by_hand.then_some((1, ScriptCommand::Manual(true))).into_iter().collect();
-    let opening = StartBlock {
+    let opening = LessonStartBlock {
         line: 1,
         setup: recording.setup.clone(),
         start: recording.start.clone(),
         script: LessonScript { line: 1, moves },
     };
 
-    let (name, mut prose) = if damage(rules).is_some() {
+    let (name, mut prose) = if target_failure(rules).is_some() {
         (say!("lab-availability"), vec![text(say!("lab-task-availability"))])
     } else {
         let task = say!("lab-task", count = rules.len(), property = property.name());
@@ -51,7 +51,7 @@ pub fn experiment(
         say!("lab-how", manual = by_hand)
     }));
 
-    let (sentence, goal) = match damage(rules) {
+    let (sentence, goal) = match target_failure(rules) {
         Some((damage, goal)) => (say!("lab-goal-damage", damage), goal.parse().ok()),
         None => {
             (say!("lab-goal", property = name.clone()), format!("violated({})", property.word()).parse().ok())
@@ -85,7 +85,7 @@ pub fn experiment(
 
 /// The damage to aim for, as its key in the catalogue and a goal. Without these rules a cluster loses availability in ways that the
 /// checker of Liveness tolerates.
-fn damage(rules: &[Rule]) -> Option<(&'static str, &'static str)> {
+fn target_failure(rules: &[Rule]) -> Option<(&'static str, &'static str)> {
     Some(match rules {
         [Rule::TransferWaitsForCatchUp | Rule::PreVoteLogUpToDate] => {
             ("election", "any l, s: role(l) = leader and role(s) = candidate and last(s) < commit(l)")

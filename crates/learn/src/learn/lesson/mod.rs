@@ -8,40 +8,44 @@ mod attempt;
 mod experiment_step;
 mod fewest_moves;
 mod goal_tracker;
+mod inline_markup;
 mod markdown;
 mod missing_rule_lab;
 mod move_count;
+mod offered_tools;
 mod ordering_puzzle;
 mod parser;
 mod presentation;
-mod prose;
-mod quiz;
+mod quiz_generator;
+mod run_to_script;
 mod script;
 mod solution_search;
 mod student_copy;
 mod task;
-mod to_script;
-mod tools;
 mod validate;
 
 pub use answer_key::{AnswerKind, HIDDEN, NUMBER_MAX};
-pub use attempt::{StuckReason, TaskAttempt};
-pub use experiment_step::ExperimentStep;
-pub(super) use experiment_step::ResultsCache;
+pub use attempt::{LearnerStuckReason, TaskAttempt};
+pub use experiment_step::ExperimentLessonStep;
+pub(super) use experiment_step::ExperimentResultsCache;
 pub use fewest_moves::{FewestMoves, shorten};
 pub use goal_tracker::GoalTracker;
+pub use inline_markup::{InlineReferenceTarget, InlineSpan, Paragraph};
 pub use missing_rule_lab::experiment;
-pub use ordering_puzzle::{EVENTS, EventTrigger, OrderVerdict, OrderingPuzzle, PuzzleEvent, sorting};
+pub use offered_tools::TOOLS;
+pub use ordering_puzzle::{
+    EVENTS, OrderingPuzzle, OrderingPuzzleVerdict, PuzzleEvent, PuzzleEventTrigger, sorting,
+};
 pub use parser::{TEXT_MAX, parse, parse_presented};
-pub use presentation::{LessonControl, LessonImage, LessonPresentation, StepPresentation, unversioned};
-pub use prose::{InlineSpan, Paragraph, ReferenceTarget};
-pub use quiz::{EvidenceRun, GeneratedQuiz, LEVEL_MAX, question};
-pub use script::{LessonScript, MessageAction, ScriptCommand};
+pub use presentation::{
+    LessonButtonOrSlider, LessonImage, LessonPresentation, StepPresentation, unversioned,
+};
+pub use quiz_generator::{GeneratedQuizQuestion, LEVEL_MAX, QuizEvidenceRun, question};
+pub use run_to_script::{commands, opening};
+pub use script::{InFlightMessageAction, LessonScript, ScriptCommand};
 pub use solution_search::all_of;
 pub use student_copy::without_solutions;
-pub use task::{Disqualification, LessonTask};
-pub use to_script::{commands, opening};
-pub use tools::TOOLS;
+pub use task::{LessonTask, RunDisqualificationReason};
 pub use validate::{judge, judge_presented};
 
 use crate::check::goal::Goal;
@@ -101,7 +105,7 @@ pub struct LessonStep {
     /// The step's paragraphs.
     pub prose: Vec<Paragraph>,
     /// The step's `start` block. Without one, the previous step's run continues.
-    pub opening: Option<StartBlock>,
+    pub opening: Option<LessonStartBlock>,
     /// The names of the offered tools. `None` offers all.
     pub tools: Option<Vec<String>>,
     /// The prediction that the step asks for.
@@ -138,7 +142,7 @@ pub struct LabelledGoal {
 
 /// A `start` block: the setup, initial state and opening commands of a run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct StartBlock {
+pub struct LessonStartBlock {
     /// The line in the lesson file.
     pub line: usize,
     /// The setup.
@@ -192,7 +196,7 @@ impl PredictionQuestion {
     pub fn rule(&self) -> Option<Rule> {
         self.then.as_ref()?;
         self.because.iter().find_map(|span| match span {
-            InlineSpan::Thing(_, ReferenceTarget::Rule(rule)) => Some(*rule),
+            InlineSpan::Thing(_, InlineReferenceTarget::Rule(rule)) => Some(*rule),
             _ => None,
         })
     }
@@ -215,8 +219,8 @@ impl Lesson {
         // Steps before the first `start` block show that block's state.
         let first = steps.iter().rposition(opens).or_else(|| self.steps.iter().position(opens)).unwrap_or(0);
         let mut run = match self.steps.get(first).and_then(|step| step.opening.as_ref()) {
-            Some(opening) => opening.run()?,
-            None => StartBlock::usual().run()?,
+            Some(opening) => opening.create_run()?,
+            None => LessonStartBlock::default_cluster().create_run()?,
         };
 
         for step in steps.iter().take(steps.len() - 1).skip(first) {
@@ -243,10 +247,10 @@ impl LessonStep {
     }
 }
 
-impl StartBlock {
+impl LessonStartBlock {
     /// Returns the default: five fresh servers.
-    fn usual() -> StartBlock {
-        StartBlock {
+    fn default_cluster() -> LessonStartBlock {
+        LessonStartBlock {
             line: 1,
             setup: Setup::new(5, 1),
             start: StartState::Empty,
@@ -255,7 +259,7 @@ impl StartBlock {
     }
 
     /// Creates the run, and plays the opening commands.
-    fn run(&self) -> Result<Run, LessonError> {
+    fn create_run(&self) -> Result<Run, LessonError> {
         let wrong = |why: crate::timeline::RecordingError| LessonError { line: self.line, what: why.said() };
         let mut run = Run::from_start(&self.setup, self.start.clone()).map_err(wrong)?;
         self.script.perform(&mut run)?;

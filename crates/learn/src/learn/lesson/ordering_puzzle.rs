@@ -5,10 +5,10 @@
 //! which the events were generated is irrelevant.
 
 use super::script::LessonScript;
-use super::{InlineSpan, Lesson, LessonStep, ScriptCommand, StartBlock, quiz};
+use super::{InlineSpan, Lesson, LessonStartBlock, LessonStep, ScriptCommand, quiz_generator};
 use crate::collections;
 use crate::explain::{TraceContext, sentence};
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::Op;
 use crate::raft::{Rule, Rules, ServerId, Timer};
 use crate::sim::{Action, Endpoint, EventKind, PacketContent, Setup, within};
@@ -35,7 +35,7 @@ const FORBIDDING: [Rule; 5] = [
 
 /// The input that triggers an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EventTrigger {
+pub enum PuzzleEventTrigger {
     /// A server's election timer fires.
     Timeout(ServerId),
     /// A client's command reaches a leader.
@@ -48,7 +48,7 @@ pub enum EventTrigger {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PuzzleEvent {
     /// The event's trigger.
-    pub cause: EventTrigger,
+    pub cause: PuzzleEventTrigger,
     /// What happens: a sentence without a full stop.
     pub text: LocalizedText,
 }
@@ -76,7 +76,7 @@ impl PartialEq for OrderingPuzzle {
 
 /// The result of checking an order of events.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum OrderVerdict {
+pub enum OrderingPuzzleVerdict {
     /// The order is possible and complete.
     Right,
     /// The order is possible, but omits this possible event.
@@ -98,7 +98,7 @@ pub fn sorting(seed: u64) -> Option<OrderingPuzzle> {
     (0..TRIES).find_map(|n| {
         let drawn = seed.wrapping_mul(TRIES).wrapping_add(n);
         try_generate(
-            quiz::random_state(drawn, SERVERS)?,
+            quiz_generator::random_state(drawn, SERVERS)?,
             &mut PuzzleRng(Xoshiro256PlusPlus::seed_from_u64(drawn)),
         )
     })
@@ -136,7 +136,7 @@ fn lesson(state: String) -> Lesson {
     let prose = [say!("sort-about"), say!("sort-task")].map(|text| vec![InlineSpan::Plain(text.into())]);
     let script = LessonScript { line: 1, moves: vec![(1, ScriptCommand::Manual(true))] };
     let opening =
-        StartBlock { line: 1, setup: Setup::new(SERVERS, 1), start: StartState::State(state), script };
+        LessonStartBlock { line: 1, setup: Setup::new(SERVERS, 1), start: StartState::State(state), script };
     let step = LessonStep { prose: prose.into(), opening: Some(opening), ..LessonStep::begin(1) };
     Lesson {
         title: say!("sort-title").into(),
@@ -161,19 +161,19 @@ impl PuzzleRng {
     }
 }
 
-impl EventTrigger {
+impl PuzzleEventTrigger {
     /// Returns all triggers that are available now.
-    fn all(run: &Run) -> Vec<EventTrigger> {
+    fn available(run: &Run) -> Vec<PuzzleEventTrigger> {
         let servers = run.world().servers().iter().filter(|server| server.up);
         let own = servers.map(|server| match server.node.id() {
-            leader if server.node.is_leader() => EventTrigger::Command(leader),
-            other => EventTrigger::Timeout(other),
+            leader if server.node.is_leader() => PuzzleEventTrigger::Command(leader),
+            other => PuzzleEventTrigger::Timeout(other),
         });
         let messages = run.world().network().packets().filter_map(|packet| {
             let (from, to) = (packet.name.from.server()?, packet.name.to.server()?);
-            Some(EventTrigger::Message(from, to))
+            Some(PuzzleEventTrigger::Message(from, to))
         });
-        let mut all: Vec<EventTrigger> = own.collect();
+        let mut all: Vec<PuzzleEventTrigger> = own.collect();
         for message in messages {
             if !all.contains(&message) {
                 all.push(message);
@@ -185,11 +185,11 @@ impl EventTrigger {
     /// Returns the alternative actions for this trigger.
     fn actions(self, run: &Run) -> Vec<Action> {
         match self {
-            EventTrigger::Timeout(server) => vec![Action::Fire { server, timer: Timer::Election }],
-            EventTrigger::Command(server) => {
+            PuzzleEventTrigger::Timeout(server) => vec![Action::Fire { server, timer: Timer::Election }],
+            PuzzleEventTrigger::Command(server) => {
                 vec![Action::Propose { server, op: Op::Put { key: "x".into(), value: "1".into() } }]
             }
-            EventTrigger::Message(from, to) => {
+            PuzzleEventTrigger::Message(from, to) => {
                 let own = run.world().network().between(Endpoint::Server(from), Endpoint::Server(to));
                 let raft = own.filter(|packet| matches!(packet.content, PacketContent::Raft(_)));
                 let mut names: Vec<_> = raft.map(|packet| packet.name).collect();
@@ -233,9 +233,9 @@ fn act_and_describe(before: &Run, action: Action) -> Option<(Run, LocalizedText)
 fn sample_events(start: &Run, dice: &mut PuzzleRng) -> Option<Vec<PuzzleEvent>> {
     let (mut run, mut events) = (start.clone(), Vec::<PuzzleEvent>::new());
     while events.len() < EVENTS {
-        let mut causes = EventTrigger::all(&run);
-        let messages: Vec<EventTrigger> =
-            causes.iter().copied().filter(|cause| matches!(cause, EventTrigger::Message(..))).collect();
+        let mut causes = PuzzleEventTrigger::available(&run);
+        let messages: Vec<PuzzleEventTrigger> =
+            causes.iter().copied().filter(|cause| matches!(cause, PuzzleEventTrigger::Message(..))).collect();
         if !messages.is_empty() && dice.below(4) > 0 {
             // Prefer deliveries, which depend on earlier events. Independent events would fit in any order.
             causes = messages;
@@ -285,7 +285,7 @@ fn find_impossible_event(start: &[Run], events: &[PuzzleEvent], dice: &mut Puzzl
     visit_sequences(start, events, &mut Vec::new(), &mut |_, runs| {
         let mut broken = runs[0].clone();
         let _ = broken.act(Action::SetRules { off: Rules::without(&FORBIDDING) });
-        for cause in EventTrigger::all(&broken) {
+        for cause in PuzzleEventTrigger::available(&broken) {
             for (_, text) in cause.outcomes(&broken) {
                 let Some(text) = strip_rule_off_note(&text) else { continue };
                 if !some.iter().any(|event| event.text == text) {
@@ -307,7 +307,7 @@ fn find_impossible_event(start: &[Run], events: &[PuzzleEvent], dice: &mut Puzzl
 fn strip_rule_off_note(text: &LocalizedText) -> Option<LocalizedText> {
     let arg = |wanted: &str| text.args().iter().find(|(name, _)| *name == wanted).map(|(_, arg)| arg);
     match (arg("first"), arg("next")) {
-        (Some(TextArgument::Said(first)), Some(TextArgument::Said(next)))
+        (Some(LocalizedTextArgument::Said(first)), Some(LocalizedTextArgument::Said(next)))
             if next.name() == "event-rule-off" =>
         {
             Some(first.clone())
@@ -319,7 +319,7 @@ fn strip_rule_off_note(text: &LocalizedText) -> Option<LocalizedText> {
 impl OrderingPuzzle {
     /// Checks an order. Also returns the run that plays it, up to its end or its first deviation.
     #[must_use]
-    pub fn judge(&self, order: &[usize]) -> (OrderVerdict, Run) {
+    pub fn judge(&self, order: &[usize]) -> (OrderingPuzzleVerdict, Run) {
         let mut runs = vec![self.start.clone()];
         for (place, event) in order.iter().enumerate() {
             let next = runs_after(&runs, &self.events[*event]);
@@ -333,15 +333,22 @@ impl OrderingPuzzle {
                 Some((run, text)) => (run, Some(text)),
                 None => (runs.swap_remove(0), None),
             };
-            return (OrderVerdict::Wrong { place, instead, pair: self.pair(order, place) }, run);
+            return (
+                OrderingPuzzleVerdict::Wrong {
+                    place,
+                    instead,
+                    pair: self.find_misordered_event(order, place),
+                },
+                run,
+            );
         }
 
         let missing = (0..self.events.len()).find(|event| *event != self.odd && !order.contains(event));
-        (missing.map_or(OrderVerdict::Right, OrderVerdict::Missing), runs.swap_remove(0))
+        (missing.map_or(OrderingPuzzleVerdict::Right, OrderingPuzzleVerdict::Missing), runs.swap_remove(0))
     }
 
     /// Finds an event whose order with the one at `place` is the reverse in every right order.
-    fn pair(&self, order: &[usize], place: usize) -> Option<(usize, usize)> {
+    fn find_misordered_event(&self, order: &[usize], place: usize) -> Option<(usize, usize)> {
         let event = order[place];
         let always = |&(first, then): &(usize, usize)| {
             let at = |order: &[usize], wanted| order.iter().position(|event| *event == wanted);
@@ -355,17 +362,19 @@ impl OrderingPuzzle {
 
     /// Describes a verdict, with positions counted from 1.
     #[must_use]
-    pub fn said(&self, verdict: &OrderVerdict, order: &[usize]) -> LocalizedText {
+    pub fn said(&self, verdict: &OrderingPuzzleVerdict, order: &[usize]) -> LocalizedText {
         let line = |event: usize| order.iter().position(|other| *other == event).map_or(0, |place| place + 1);
         match verdict {
-            OrderVerdict::Right => say!("sort-right", others = self.orders.len() - 1),
-            OrderVerdict::Missing(event) => say!("sort-missing", event = self.events[*event].text.clone()),
-            OrderVerdict::Wrong { place, instead, pair } => {
+            OrderingPuzzleVerdict::Right => say!("sort-right", others = self.orders.len() - 1),
+            OrderingPuzzleVerdict::Missing(event) => {
+                say!("sort-missing", event = self.events[*event].text.clone())
+            }
+            OrderingPuzzleVerdict::Wrong { place, instead, pair } => {
                 let why = match (instead, self.events[order[*place]].cause) {
                     (Some(instead), _) => say!("sort-instead", instead = instead.clone()),
-                    (None, EventTrigger::Message(from, to)) => say!("sort-no-message", from, to),
-                    (None, EventTrigger::Command(server)) => say!("sort-no-leader", server),
-                    (None, EventTrigger::Timeout(server)) => say!("sort-no-timer", server),
+                    (None, PuzzleEventTrigger::Message(from, to)) => say!("sort-no-message", from, to),
+                    (None, PuzzleEventTrigger::Command(server)) => say!("sort-no-leader", server),
+                    (None, PuzzleEventTrigger::Timeout(server)) => say!("sort-no-timer", server),
                 };
                 let (first, then) = pair.map_or((0, 0), |(first, then)| (line(first), line(then)));
                 say!("sort-wrong", line = place + 1, why, first, then)

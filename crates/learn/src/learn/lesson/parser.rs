@@ -1,20 +1,20 @@
 //! Parses a lesson file, collecting all errors.
 
 pub(super) mod experiments;
-mod format_2;
+mod presentation_directives;
 mod questions;
 
-use super::experiment_step::ExperimentStep;
+use super::experiment_step::ExperimentLessonStep;
 use super::markdown::{
-    self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, checkbox_item, fence, is_horizontal_rule, item, keyword,
-    numbered_item,
+    self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, checkbox_item, fence_name, is_horizontal_rule,
+    list_item_text, numbered_item, split_keyword,
 };
+use super::offered_tools::TOOLS;
 use super::presentation::{self, LessonImage, LessonPresentation, StepPresentation};
 use super::script::{LessonScript, ScriptCommand, goal_error};
-use super::tools::TOOLS;
 use super::{
-    AnswerChoice, ChoiceCorrectness, FewestMoves, InlineSpan, LabelledGoal, Lesson, LessonError, LessonStep,
-    Paragraph, PredictionQuestion, StartBlock, prose,
+    AnswerChoice, ChoiceCorrectness, FewestMoves, InlineSpan, LabelledGoal, Lesson, LessonError,
+    LessonStartBlock, LessonStep, Paragraph, PredictionQuestion, inline_markup,
 };
 use crate::check::goal::Goal;
 use crate::collections::sort_by_key;
@@ -56,19 +56,21 @@ pub fn parse_presented(text: &str) -> Result<(Lesson, LessonPresentation), Vec<L
 }
 
 fn read(text: &str, lenient: bool) -> Result<(Lesson, LessonPresentation), Vec<LessonError>> {
-    let (lines, presentation) =
-        (text.lines().peekable(), format_2::is_declared(text).then(LessonPresentation::default));
+    let (lines, presentation) = (
+        text.lines().peekable(),
+        presentation_directives::is_declared(text).then(LessonPresentation::default),
+    );
     let mut parser = LessonParser {
         lines,
         line: 0,
         errors: Vec::new(),
         lenient,
         presentation,
-        shown: format_2::step(None),
+        shown: presentation_directives::initial_step_presentation(None),
         assignment: None,
         start: StartState::Empty,
         claims: Vec::new(),
-        measured: ExperimentStep::default(),
+        measured: ExperimentLessonStep::default(),
         colon_lines: Vec::new(),
     };
 
@@ -110,7 +112,7 @@ struct LessonParser<'a> {
     /// This step's `reachable` and `impossible` choices: each one's line, and whether it says `reachable`.
     claims: Vec<(usize, bool)>,
     /// The current step's lines about an experiment.
-    measured: ExperimentStep,
+    measured: ExperimentLessonStep,
     colon_lines: Vec<(usize, String)>,
 }
 
@@ -138,7 +140,7 @@ impl<'a> LessonParser<'a> {
             Some(title) => lesson.title = title.trim_start_matches('#').trim().into(),
             None => self.report(1, say!("lesson-no-title")),
         }
-        self.head(&mut lesson);
+        self.parse_header(&mut lesson);
 
         let mut step = LessonStep::begin(self.line + 1);
         while let Some(line) = self.next() {
@@ -160,11 +162,11 @@ impl<'a> LessonParser<'a> {
     }
 
     /// Parses the header below the title. It ends at a blank line, unless another header keyword follows.
-    fn head(&mut self, lesson: &mut Lesson) {
+    fn parse_header(&mut self, lesson: &mut Lesson) {
         let mut minutes = false;
         while let Some(line) = self.next_of_head() {
             let (name, value) =
-                keyword(line, self.head_words()).or(line.split_once(':')).unwrap_or((line, ""));
+                split_keyword(line, self.head_words()).or(line.split_once(':')).unwrap_or((line, ""));
             let unit = ["minutes", "mins", "min"].iter().find_map(|unit| value.strip_suffix(unit));
             let (value, number) = (value.trim(), unit.unwrap_or(value).trim().parse::<u32>());
             match (name, number) {
@@ -197,7 +199,8 @@ impl<'a> LessonParser<'a> {
 
     fn next_of_head(&mut self) -> Option<&'a str> {
         let mut filled = self.lines.clone().filter(|line| !line.trim().is_empty());
-        if self.lenient && filled.next().is_some_and(|line| keyword(line, self.head_words()).is_some()) {
+        if self.lenient && filled.next().is_some_and(|line| split_keyword(line, self.head_words()).is_some())
+        {
             self.skip_empty_lines();
         }
         let more = self.lines.peek().is_some_and(|line| !line.trim().is_empty() && !is_horizontal_rule(line));
@@ -228,7 +231,7 @@ impl<'a> LessonParser<'a> {
     }
 
     fn step_line(&mut self, line: &'a str, step: &mut LessonStep) {
-        if let Some(block) = fence(line).filter(|_| self.lenient || line.starts_with("```")) {
+        if let Some(block) = fence_name(line).filter(|_| self.lenient || line.starts_with("```")) {
             return self.block(block, step);
         }
 
@@ -236,8 +239,9 @@ impl<'a> LessonParser<'a> {
         let is_asking =
             self.assignment.is_none() && question.as_ref().is_some_and(|it| it.because.is_empty());
         let is_marked = |text: &&str| text.contains("::") || checkbox_item(text).is_some();
-        let bullet =
-            item(line).filter(|text| is_asking || is_marked(text)).or(numbered_item(line).filter(is_marked));
+        let bullet = list_item_text(line)
+            .filter(|text| is_asking || is_marked(text))
+            .or(numbered_item(line).filter(is_marked));
         if let Some(choice) = bullet.filter(|_| self.lenient || line.starts_with("- ")) {
             let choice = self.choice(choice);
             return match (question, choice) {
@@ -255,27 +259,27 @@ impl<'a> LessonParser<'a> {
             };
         }
 
-        match keyword(line, &DIRECTIVES).filter(|_| self.lenient).or(lower_case_keyword(line)) {
+        match split_keyword(line, &DIRECTIVES).filter(|_| self.lenient).or(lower_case_keyword(line)) {
             Some((word, rest)) => self.directive(word, rest.trim(), step),
             None if line.trim().is_empty() => {}
-            None => self.paragraph(line, step),
+            None => self.parse_paragraph(line, step),
         }
     }
 
     /// Parses a paragraph, up to a blank line. Each list item and heading is a paragraph of its own.
-    fn paragraph(&mut self, first: &str, step: &mut LessonStep) {
+    fn parse_paragraph(&mut self, first: &str, step: &mut LessonStep) {
         if let Some((_, heading)) =
             first.split_once("# ").filter(|(marks, _)| marks.bytes().all(|mark| mark == b'#'))
         {
             return step.prose.push(vec![InlineSpan::Strong(heading.trim().into())]);
         }
-        if let Some((words, address)) = markdown::picture(first).filter(|_| self.presentation.is_some()) {
+        if let Some((words, address)) = markdown::parse_image(first).filter(|_| self.presentation.is_some()) {
             self.shown.pictures.push(LessonImage { paragraph: step.prose.len(), address: address.into() });
             return step.prose.push(vec![InlineSpan::Plain(words.into())]);
         }
 
         self.note_colon(first);
-        let mut words = item(first)
+        let mut words = list_item_text(first)
             .map_or_else(|| first.trim_start_matches([' ', '>']).to_owned(), |item| format!("• {item}"));
         let is_numbered = numbered_item(first).is_some();
         // A line of a paragraph may well begin with the “8.” of “Figure 8.”
@@ -297,7 +301,7 @@ impl<'a> LessonParser<'a> {
     }
 
     fn text(&mut self, text: &str) -> Paragraph {
-        self.ok_or_report(prose::read(text)).unwrap_or_default()
+        self.ok_or_report(inline_markup::parse_paragraph(text)).unwrap_or_default()
     }
 
     fn directive(&mut self, word: &str, rest: &'a str, step: &mut LessonStep) {
@@ -412,7 +416,7 @@ impl<'a> LessonParser<'a> {
         loop {
             match self.next() {
                 None => return self.report(begin, say!("lesson-open-block")),
-                Some(line) if fence(line) == Some("") => break,
+                Some(line) if fence_name(line) == Some("") => break,
                 Some(line) => lines.push((self.line, line)),
             }
         }
@@ -428,12 +432,12 @@ impl<'a> LessonParser<'a> {
         }
 
         let commands: Vec<(usize, String)> =
-            lines.iter().map(|(number, line)| (*number, command(line))).collect();
+            lines.iter().map(|(number, line)| (*number, uncapitalise_command(line))).collect();
         let lines = commands.iter().map(|(number, line)| (*number, line.as_str()));
         let (name, lines): (&str, Vec<_>) =
             (&name, lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')).collect());
         if name == "start" {
-            step.opening = Some(self.opening(begin, lines));
+            step.opening = Some(self.parse_start_block(begin, lines));
             return;
         }
 
@@ -458,7 +462,7 @@ impl<'a> LessonParser<'a> {
     fn script(&mut self, line: usize, lines: &[(usize, &str)]) -> LessonScript {
         let mut moves = Vec::new();
         for (line, text) in lines {
-            match ScriptCommand::read(text) {
+            match ScriptCommand::parse(text) {
                 Ok(one) => moves.push((*line, one)),
                 Err(what) => self.report(*line, what),
             }
@@ -467,7 +471,7 @@ impl<'a> LessonParser<'a> {
     }
 
     /// Parses a `start` block. Lines that set the setup or state apply first, and the others become commands.
-    fn opening(&mut self, begin: usize, lines: Vec<(usize, &str)>) -> StartBlock {
+    fn parse_start_block(&mut self, begin: usize, lines: Vec<(usize, &str)>) -> LessonStartBlock {
         let (mut setup, mut start, mut rest) = (Setup::new(5, 1), StartState::Empty, Vec::new());
         for (line, text) in lines {
             let (word, value) = text.split_once(' ').unwrap_or((text, ""));
@@ -500,7 +504,7 @@ impl<'a> LessonParser<'a> {
                 self.report(line, what);
             }
         }
-        StartBlock { line: begin, setup, start, script: self.script(begin, &rest) }
+        LessonStartBlock { line: begin, setup, start, script: self.script(begin, &rest) }
     }
 }
 
@@ -526,17 +530,18 @@ impl LessonStep {
 
 /// Whether a line belongs to the paragraph above it.
 pub(super) fn continues_paragraph(line: &str) -> bool {
-    let begins =
-        fence(line).or(item(line)).is_some() || line.trim_start().starts_with("> ") || line.starts_with('#');
+    let begins = fence_name(line).or(list_item_text(line)).is_some()
+        || line.trim_start().starts_with("> ")
+        || line.starts_with('#');
     !begins
         && !is_directive(line)
-        && markdown::picture(line).is_none()
+        && markdown::parse_image(line).is_none()
         && !line.trim().is_empty()
         && !is_horizontal_rule(line)
 }
 
 pub(super) fn is_directive(line: &str) -> bool {
-    keyword(line, &DIRECTIVES).or(lower_case_keyword(line)).is_some()
+    split_keyword(line, &DIRECTIVES).or(lower_case_keyword(line)).is_some()
 }
 
 /// Splits off a lowercase word before a colon, even an unknown one. Prose would begin with a capital.
@@ -550,7 +555,7 @@ fn is_state(line: &str) -> bool {
 }
 
 /// A line of a block, without the capital that a word processor gives it.
-fn command(line: &str) -> String {
+fn uncapitalise_command(line: &str) -> String {
     let line = line.trim();
     let (word, rest) = line.split_at(line.find(' ').unwrap_or(line.len()));
     if word.bytes().all(|byte| byte.is_ascii_alphabetic()) { word.to_lowercase() + rest } else { line.into() }
@@ -560,9 +565,11 @@ fn command(line: &str) -> String {
 /// holds only commands, is probably a typo instead.
 fn is_code_sample(name: &str, lines: &[(usize, &str)]) -> bool {
     let is_command =
-        |line: &str| is_state(line) || line.starts_with("servers ") || ScriptCommand::read(line).is_ok();
-    let all_commands =
-        lines.iter().map(|(_, line)| command(line)).all(|line| line.is_empty() || is_command(&line));
+        |line: &str| is_state(line) || line.starts_with("servers ") || ScriptCommand::parse(line).is_ok();
+    let all_commands = lines
+        .iter()
+        .map(|(_, line)| uncapitalise_command(line))
+        .all(|line| line.is_empty() || is_command(&line));
     name == "text" || nearest(name, BLOCKS.into_iter()).is_none() && !all_commands
 }
 

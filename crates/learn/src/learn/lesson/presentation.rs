@@ -1,7 +1,7 @@
 //! How a lesson is shown: what format 2 of a lesson file adds to a [`Lesson`].
 
-use super::tools::tools_for_command;
-use super::{AnswerKind, ExperimentStep, HIDDEN, Lesson, NUMBER_MAX, ScriptCommand};
+use super::offered_tools::tools_for_command;
+use super::{AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, NUMBER_MAX, ScriptCommand};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::{Action, Digest};
@@ -46,7 +46,7 @@ pub struct StepPresentation {
     /// The tools on the step's card. `None` offers all.
     pub tools: Option<Vec<String>>,
     /// The step's buttons and sliders.
-    pub controls: Vec<LessonControl>,
+    pub controls: Vec<LessonButtonOrSlider>,
     /// For each goal, whether it stays ticked after it stops holding.
     pub kept: Vec<bool>,
     /// Whether the first solution is a `play` block, which the learner only watches.
@@ -60,7 +60,7 @@ pub struct StepPresentation {
     /// The step's images.
     pub pictures: Vec<LessonImage>,
     /// The experiment that the step shows instead of a cluster.
-    pub measure: Option<ExperimentStep>,
+    pub measure: Option<ExperimentLessonStep>,
 }
 
 /// A picture among a step's paragraphs.
@@ -76,7 +76,7 @@ pub struct LessonImage {
 /// A button or a slider.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct LessonControl {
+pub struct LessonButtonOrSlider {
     /// The control's label.
     pub label: String,
     /// The slider's range. `None` for a button.
@@ -154,7 +154,7 @@ pub(super) fn version(
         let question = step.question.as_ref();
         let then = question.and_then(|question| question.then.as_ref());
         let start = step.opening.iter().flat_map(|opening| opening.line + 1..=lines.len());
-        let start = start.map(line).take_while(|line| super::markdown::fence(line).is_none());
+        let start = start.map(line).take_while(|line| super::markdown::fence_name(line).is_none());
         start.filter(|line| !line.is_empty() && !line.starts_with('#')).for_each(&mut add);
         then.iter().flat_map(|script| &script.moves).for_each(|(number, _)| add(line(*number)));
         for choice in question.iter().flat_map(|question| &question.choices) {
@@ -166,7 +166,7 @@ pub(super) fn version(
         }
 
         step.goals.iter().for_each(|part| add(&part.goal.to_string()));
-        if let Some(ExperimentStep { block: (_, block), goals, .. }) = &shown.measure {
+        if let Some(ExperimentLessonStep { block: (_, block), goals, .. }) = &shown.measure {
             block
                 .lines()
                 .map(str::trim)
@@ -178,9 +178,9 @@ pub(super) fn version(
     digest.to_string().chars().take(8).collect()
 }
 
-impl LessonControl {
+impl LessonButtonOrSlider {
     /// Reads what follows `do:` or `slider:`.
-    pub(super) fn read(text: &str, is_slider: bool) -> Result<LessonControl, LocalizedText> {
+    pub(super) fn parse(text: &str, is_slider: bool) -> Result<LessonButtonOrSlider, LocalizedText> {
         let usage = || {
             let usage = match is_slider {
                 true => "slider: Timeout :: option election 150-{150..600}ms",
@@ -199,7 +199,7 @@ impl LessonControl {
 
         let mut commands: Vec<String> = commands.split(';').map(|command| command.trim().into()).collect();
         let plays = commands.pop_if(|last| last == "play").is_some();
-        let control = LessonControl { label: label.trim().into(), range, plays, commands };
+        let control = LessonButtonOrSlider { label: label.trim().into(), range, plays, commands };
 
         let takes_time = |one: &ScriptCommand| {
             matches!(one, ScriptCommand::Wait(_) | ScriptCommand::Events(_) | ScriptCommand::Until(_))
@@ -221,13 +221,13 @@ impl LessonControl {
             Some(_) => command.replace("{}", &value.to_string()),
             None => command.clone(),
         };
-        self.commands.iter().map(|command| ScriptCommand::read(&filled(command))).collect()
+        self.commands.iter().map(|command| ScriptCommand::parse(&filled(command))).collect()
     }
 
     /// Returns the tools that correspond to the control's commands.
     pub(super) fn tools(&self) -> Vec<String> {
         let moves = self.moves(self.first_value()).unwrap_or_default();
-        moves.iter().flat_map(|one| tools_for_command(one.word())).map(String::from).collect()
+        moves.iter().flat_map(|one| tools_for_command(one.keyword())).map(String::from).collect()
     }
 
     /// Returns the actions that the control would perform, with its slider at `value`.

@@ -41,7 +41,7 @@ pub enum ScriptCommand {
     /// `heartbeat S1`: the leader's heartbeat timer fires.
     Heartbeat(ServerId),
     /// `deliver S1 S2`, `drop`, `hold`, `release`: acts on the first message in flight between the two.
-    Message(MessageAction, Endpoint, Endpoint),
+    Message(InFlightMessageAction, Endpoint, Endpoint),
     /// `exchange S1 S2`: the first message arrives, and then the first one back.
     Exchange(Endpoint, Endpoint),
     /// `propose S1 x=5`: a write for a leader, from a client that waits for no answer.
@@ -54,7 +54,7 @@ pub enum ScriptCommand {
 
 /// An action on a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MessageAction {
+pub enum InFlightMessageAction {
     /// Delivers the message now.
     Deliver,
     /// Drops the message.
@@ -65,13 +65,13 @@ pub enum MessageAction {
     Release,
 }
 
-impl MessageAction {
+impl InFlightMessageAction {
     fn action(self, message: PacketName) -> Action {
         match self {
-            MessageAction::Deliver => Action::Deliver { message },
-            MessageAction::Drop => Action::Drop { message },
-            MessageAction::Hold => Action::Hold { message },
-            MessageAction::Release => Action::Release { message },
+            InFlightMessageAction::Deliver => Action::Deliver { message },
+            InFlightMessageAction::Drop => Action::Drop { message },
+            InFlightMessageAction::Hold => Action::Hold { message },
+            InFlightMessageAction::Release => Action::Release { message },
         }
     }
 }
@@ -81,7 +81,7 @@ impl ScriptCommand {
     ///
     /// # Errors
     /// What is wrong, and the correct syntax.
-    pub(super) fn read(line: &str) -> Result<ScriptCommand, LocalizedText> {
+    pub(super) fn parse(line: &str) -> Result<ScriptCommand, LocalizedText> {
         let line = line.trim();
         let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
         let rest = rest.trim();
@@ -111,13 +111,13 @@ impl ScriptCommand {
                 .map(ScriptCommand::Heartbeat)
                 .map_err(|_| say!("lesson-move-usage", usage = "heartbeat S1")),
             "deliver" => parse_endpoints(word, rest)
-                .map(|(from, to)| ScriptCommand::Message(MessageAction::Deliver, from, to)),
+                .map(|(from, to)| ScriptCommand::Message(InFlightMessageAction::Deliver, from, to)),
             "drop" => parse_endpoints(word, rest)
-                .map(|(from, to)| ScriptCommand::Message(MessageAction::Drop, from, to)),
+                .map(|(from, to)| ScriptCommand::Message(InFlightMessageAction::Drop, from, to)),
             "hold" => parse_endpoints(word, rest)
-                .map(|(from, to)| ScriptCommand::Message(MessageAction::Hold, from, to)),
+                .map(|(from, to)| ScriptCommand::Message(InFlightMessageAction::Hold, from, to)),
             "release" => parse_endpoints(word, rest)
-                .map(|(from, to)| ScriptCommand::Message(MessageAction::Release, from, to)),
+                .map(|(from, to)| ScriptCommand::Message(InFlightMessageAction::Release, from, to)),
             "exchange" => parse_endpoints(word, rest).map(|(from, to)| ScriptCommand::Exchange(from, to)),
             "at" => match rest.split_once(' ').map(|(server, line)| (server.parse(), line)) {
                 Some((Ok(server), line)) if matches!(console::parse(line)?, ConsoleCommand::Ask(..)) => {
@@ -136,17 +136,17 @@ impl ScriptCommand {
     }
 
     /// Returns the command's first word.
-    pub(super) fn word(&self) -> &str {
+    pub(super) fn keyword(&self) -> &str {
         match self {
             ScriptCommand::Typed(line) => line.split_whitespace().next().unwrap_or_default(),
             ScriptCommand::Manual(_) => "manual",
             ScriptCommand::Wait(_) | ScriptCommand::Events(_) => "wait",
             ScriptCommand::Until(_) => "until",
             ScriptCommand::Heartbeat(_) => "heartbeat",
-            ScriptCommand::Message(MessageAction::Deliver, ..) => "deliver",
-            ScriptCommand::Message(MessageAction::Drop, ..) => "drop",
-            ScriptCommand::Message(MessageAction::Hold, ..) => "hold",
-            ScriptCommand::Message(MessageAction::Release, ..) => "release",
+            ScriptCommand::Message(InFlightMessageAction::Deliver, ..) => "deliver",
+            ScriptCommand::Message(InFlightMessageAction::Drop, ..) => "drop",
+            ScriptCommand::Message(InFlightMessageAction::Hold, ..) => "hold",
+            ScriptCommand::Message(InFlightMessageAction::Release, ..) => "release",
             ScriptCommand::Exchange(..) => "exchange",
             ScriptCommand::Propose(..) => "propose",
             ScriptCommand::At(..) => "at",
@@ -186,7 +186,7 @@ impl ScriptCommand {
                 act(run, Action::Fire { server: *server, timer: Timer::Heartbeat })
             }
             ScriptCommand::Message(hand, from, to) => {
-                first_in_flight(run, *from, *to, *hand == MessageAction::Release)
+                first_in_flight(run, *from, *to, *hand == InFlightMessageAction::Release)
                     .and_then(|name| act(run, hand.action(name)))
             }
             ScriptCommand::Exchange(from, to) => {
@@ -205,7 +205,7 @@ impl LessonScript {
     /// # Errors
     /// The first invalid line.
     pub fn read(lines: &[String]) -> Result<LessonScript, LessonError> {
-        let read = |(line, text): (usize, &String)| match ScriptCommand::read(text) {
+        let read = |(line, text): (usize, &String)| match ScriptCommand::parse(text) {
             Ok(one) => Ok((line, one)),
             Err(what) => Err(LessonError { line, what }),
         };

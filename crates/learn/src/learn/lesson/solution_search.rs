@@ -2,7 +2,7 @@
 
 use super::{Lesson, LessonError};
 use crate::check::goal::Goal;
-use crate::explore::{Granularity, ModelState, SearchConfig, bring_to_rest};
+use crate::explore::{ModelState, SearchConfig, SearchStepGranularity, bring_to_rest};
 use crate::i18n::{LocalizedText, say};
 use crate::timeline::Run;
 use std::fmt::Display;
@@ -50,7 +50,7 @@ impl Lesson {
         let search = SearchConfig {
             from: ModelState::of(world, start.checker()),
             rules: world.rules(),
-            ..SearchConfig::new(world.servers().len() as u8, Granularity::Gesture, goal)
+            ..SearchConfig::new(world.servers().len() as u8, SearchStepGranularity::Gesture, goal)
         };
         Ok((start, search))
     }

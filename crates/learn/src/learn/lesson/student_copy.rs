@@ -1,7 +1,8 @@
 //! The students' copy of a lesson: its text without right answers, reasons, solutions and comments.
 
 use super::markdown::{
-    DIRECTIVES, checkbox_item, fence, is_horizontal_rule, item, keyword, normalised, numbered_item,
+    DIRECTIVES, checkbox_item, fence_name, is_horizontal_rule, list_item_text, normalised, numbered_item,
+    split_keyword,
 };
 use super::parser::experiments::split_condition;
 use super::parser::{continues_paragraph, is_directive};
@@ -32,10 +33,15 @@ pub fn without_solutions(text: &str) -> Result<String, Vec<LessonError>> {
             let is_comment = |line: &&mut Option<String>| {
                 line.as_deref().is_some_and(|it| it.trim_start().starts_with('#'))
             };
-            block(&mut lines[first - 1..]).iter_mut().filter(is_comment).for_each(|line| *line = None);
+            leading_fenced_block(&mut lines[first - 1..])
+                .iter_mut()
+                .filter(is_comment)
+                .for_each(|line| *line = None);
         }
         let solutions = step.solutions.iter().filter(|_| !shown.plays);
-        solutions.chain(&step.wrong_ways).for_each(|script| block(&mut lines[script.line - 1..]).fill(None));
+        solutions
+            .chain(&step.wrong_ways)
+            .for_each(|script| leading_fenced_block(&mut lines[script.line - 1..]).fill(None));
     }
 
     if let Some(title) = lines.iter_mut().flatten().find(|line| !line.trim().is_empty()) {
@@ -57,8 +63,8 @@ fn fail_if_any(errors: Vec<LessonError>) -> Result<(), Vec<LessonError>> {
 }
 
 /// Returns the fenced block that starts at the first line.
-fn block(lines: &mut [Option<String>]) -> &mut [Option<String>] {
-    let closes = |line: &Option<String>| line.as_deref().and_then(fence) == Some("");
+fn leading_fenced_block(lines: &mut [Option<String>]) -> &mut [Option<String>] {
+    let closes = |line: &Option<String>| line.as_deref().and_then(fence_name) == Some("");
     let end = lines.iter().skip(1).position(closes).map_or(lines.len(), |at| at + 2);
     &mut lines[..end]
 }
@@ -76,7 +82,7 @@ fn remove_explanation(
     let Some(question) = &step.question else { return Ok(()) };
     let is_reason = |number: &usize| {
         matches!(
-            lines[number - 1].as_deref().and_then(|line| keyword(line, &DIRECTIVES)),
+            lines[number - 1].as_deref().and_then(|line| split_keyword(line, &DIRECTIVES)),
             Some(("because", _))
         )
     };
@@ -92,10 +98,14 @@ fn remove_explanation(
     let (mut number, mut is_apart) = (reason + 1, false);
     while number < goal.unwrap_or(end) {
         let line = lines[number - 1].clone().unwrap_or_default();
-        let length = if fence(&line).is_some() { block(&mut lines[number - 1..]).len() } else { 1 };
+        let length = if fence_name(&line).is_some() {
+            leading_fenced_block(&mut lines[number - 1..]).len()
+        } else {
+            1
+        };
         let is_choice = question.choices.iter().any(|choice| choice.line == number);
         if is_text(&line) && !is_choice && !scripts.contains(&number) {
-            let is_listed = item(&line).or(numbered_item(&line)).is_some();
+            let is_listed = list_item_text(&line).or(numbered_item(&line)).is_some();
             if !has_text || goal.is_some() && is_apart && !is_listed {
                 return Err(LessonError { line: number, what: say!("lesson-text-after-reason") });
             }
@@ -114,17 +124,17 @@ fn remove_answers(step: &LessonStep, end: usize, lines: &mut [Option<String>]) {
     let (mut is_in_block, mut is_in_reason) = (false, false);
     for (number, slot) in (1..end).zip(lines).skip(question.line) {
         let Some(line) = slot.as_deref() else { continue };
-        is_in_block ^= fence(line).is_some();
+        is_in_block ^= fence_name(line).is_some();
         // Also remove the continuation lines of a wrapped reason or reply.
-        let is_reason =
-            line.trim_start().starts_with('>') || matches!(keyword(line, &DIRECTIVES), Some(("because", _)));
+        let is_reason = line.trim_start().starts_with('>')
+            || matches!(split_keyword(line, &DIRECTIVES), Some(("because", _)));
         is_in_reason = !is_in_block && (is_reason || is_in_reason && continues_paragraph(line));
         if is_in_block {
             continue;
         }
 
         if question.choices.iter().any(|choice| choice.line == number) {
-            let choice = item(line).or(numbered_item(line)).unwrap_or(line);
+            let choice = list_item_text(line).or(numbered_item(line)).unwrap_or(line);
             let choice = split_condition(choice).map_or(choice, |(words, _)| words);
             let words = checkbox_item(choice)
                 .map(|(words, _)| words)

@@ -1,6 +1,6 @@
 //! The conditions under which the goals of a step count, for grades and for the best result in a challenge.
 
-use super::tools::tools_for_action;
+use super::offered_tools::tools_for_action;
 use super::{GoalTracker, Lesson, LessonError, LessonScript};
 use crate::check::goal::Goal;
 use crate::raft::Rules;
@@ -26,7 +26,7 @@ pub struct LessonTask {
 
 /// Why a run does not count, even if it reaches the goals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Disqualification {
+pub enum RunDisqualificationReason {
     /// The run switches rules of Raft, and the lesson's solutions do not.
     Rules,
     /// The run uses a tool that the lesson does not offer.
@@ -80,20 +80,20 @@ impl LessonTask {
 
     /// The first violation of the task's conditions in a run.
     #[must_use]
-    pub fn disqualification(&self, run: &Recording) -> Option<Disqualification> {
+    pub fn disqualification(&self, run: &Recording) -> Option<RunDisqualificationReason> {
         run.actions.iter().skip(self.given.actions.len()).find_map(|done| self.forbids(&done.action))
     }
 
     /// Why an action is not allowed in this task, if it is not.
     #[must_use]
-    pub fn forbids(&self, action: &Action) -> Option<Disqualification> {
+    pub fn forbids(&self, action: &Action) -> Option<RunDisqualificationReason> {
         match action {
             _ if self.shown.contains(&discriminant(action)) => None,
-            Action::SetRules { .. } => Some(Disqualification::Rules),
+            Action::SetRules { .. } => Some(RunDisqualificationReason::Rules),
             _ => {
                 let offered =
                     self.tools.as_ref()?.iter().any(|tool| tools_for_action(action).contains(&tool.as_str()));
-                (!offered).then_some(Disqualification::Tools)
+                (!offered).then_some(RunDisqualificationReason::Tools)
             }
         }
     }

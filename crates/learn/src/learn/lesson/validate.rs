@@ -1,9 +1,9 @@
 //! Validates a lesson by playing it in the simulator from start to finish.
 
-use super::experiment_step::ResultsCache;
+use super::experiment_step::ExperimentResultsCache;
 use super::markdown::suspect_directive;
+use super::offered_tools::tools_for_command;
 use super::script::LessonScript;
-use super::tools::tools_for_command;
 use super::{
     AnswerChoice, AnswerKind, ChoiceCorrectness, GoalTracker, InlineSpan, Lesson, LessonError,
     LessonPresentation, LessonStep, StepPresentation, TaskAttempt,
@@ -208,9 +208,9 @@ fn validate_rule(step: &LessonStep, run: &Run, from: u64) -> Option<LessonError>
 fn validate_tools(step: &LessonStep, solution: &LessonScript, errors: &mut Vec<LessonError>) {
     let Some(tools) = &step.tools else { return };
     for (line, one) in &solution.moves {
-        let acts: Vec<&str> = tools_for_command(one.word()).collect();
+        let acts: Vec<&str> = tools_for_command(one.keyword()).collect();
         if !acts.is_empty() && !acts.iter().any(|act| tools.iter().any(|tool| tool == act)) {
-            let what = say!("lesson-tool-missing", command = one.word(), tools = all(acts));
+            let what = say!("lesson-tool-missing", command = one.keyword(), tools = all(acts));
             errors.push(LessonError { line: *line, what });
         }
     }
@@ -218,7 +218,7 @@ fn validate_tools(step: &LessonStep, solution: &LessonScript, errors: &mut Vec<L
 
 /// Runs a lesson's experiments. A students' copy has nothing to compare them with.
 fn validate_experiments(lesson: &Lesson, presentation: &super::LessonPresentation) -> Vec<LessonError> {
-    let mut cache = ResultsCache::default();
+    let mut cache = ExperimentResultsCache::default();
     let judge =
         |(step, shown): (&super::LessonStep, &super::StepPresentation)| match shown.measure.as_ref()? {
             measure if presentation.is_assignment => measure.experiment().err(),

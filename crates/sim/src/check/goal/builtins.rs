@@ -63,7 +63,7 @@ words! {
 
 impl GoalBuiltin {
     /// Looks up a function by name, ignoring case.
-    pub(super) fn of(name: &str) -> Option<GoalBuiltin> {
+    pub(super) fn from_name(name: &str) -> Option<GoalBuiltin> {
         GoalBuiltin::ALL.iter().copied().find(|word| word.name().eq_ignore_ascii_case(name))
     }
 
@@ -85,6 +85,6 @@ pub(super) const ROLES: [&str; 4] = ["follower", "preCandidate", "candidate", "l
 pub fn words() -> impl Iterator<Item = &'static str> {
     let of_table = GoalBuiltin::ALL.iter().map(|word| word.name());
     // `leader` is both a role and a function, so list it only once.
-    let roles = ROLES.into_iter().filter(|role| GoalBuiltin::of(role).is_none());
+    let roles = ROLES.into_iter().filter(|role| GoalBuiltin::from_name(role).is_none());
     of_table.chain(roles).chain(SPECIAL_FORMS).chain(KEYWORDS)
 }

@@ -3,7 +3,7 @@
 use super::builtins::GoalBuiltin;
 use super::expr_type::GoalExprType;
 use super::parser::VARIABLES_MAX;
-use super::syntax::{ComparisonOperator, GoalExpr, MemoryBitRange, QuantifiedVariable, VariableDomain};
+use super::syntax::{ComparisonOperator, GoalExpr, GoalMemoryBitRange, QuantifiedVariable, QuantifierDomain};
 use super::{GoalContext, GoalMemory, can_win};
 use crate::check::Property;
 use crate::check::entry_fate::{ElectableLogs, EntryFate};
@@ -18,34 +18,35 @@ enum GoalValue<'a> {
     Number(i128),
     Server(Option<ServerId>),
     Role(Option<RoleName>),
-    Log(LogOperand<'a>),
+    Log(GoalLogOperand<'a>),
 }
 
 /// A log in a comparison: a server's log, or a literal list of terms.
 #[derive(Clone, Copy)]
-enum LogOperand<'a> {
+enum GoalLogOperand<'a> {
     Of(&'a Node),
     Typed(&'a [Term]),
 }
 
 /// Evaluates expressions on one state of the cluster.
 struct GoalEvaluator<'a, S> {
-    scene: &'a S,
+    context: &'a S,
     memory: u64,
     /// The current value of each variable. A server is stored as its number.
     values: [u64; VARIABLES_MAX],
     /// Computed on first use, since it may need a search.
-    outlook: OnceCell<Option<ElectableLogs>>,
+    electable_logs: OnceCell<Option<ElectableLogs>>,
 }
 
 impl<'a, S> GoalEvaluator<'a, S> {
     fn new(scene: &'a S, memory: u64) -> Self {
-        GoalEvaluator { scene, memory, values: [0; VARIABLES_MAX], outlook: OnceCell::new() }
+        GoalEvaluator { context: scene, memory, values: [0; VARIABLES_MAX], electable_logs: OnceCell::new() }
     }
 }
 
 pub(super) fn is_decided(expr: &GoalExpr, scene: &impl GoalContext) -> bool {
-    !expr.asks_fate() || GoalEvaluator::new(scene, 0).outlook().is_some_and(|outlook| outlook.is_complete())
+    !expr.asks_fate()
+        || GoalEvaluator::new(scene, 0).electable_logs().is_some_and(|outlook| outlook.is_complete())
 }
 
 pub(super) fn holds(condition: &GoalExpr, scene: &impl GoalContext, memory: GoalMemory) -> bool {
@@ -53,7 +54,7 @@ pub(super) fn holds(condition: &GoalExpr, scene: &impl GoalContext, memory: Goal
 }
 
 pub(super) fn number(number: &GoalExpr, scene: &impl GoalContext) -> u64 {
-    GoalEvaluator::new(scene, 0).number(number)
+    GoalEvaluator::new(scene, 0).eval_number(number)
 }
 
 pub(super) fn remember(condition: &GoalExpr, scene: &impl GoalContext, memory: GoalMemory) -> GoalMemory {
@@ -81,12 +82,12 @@ impl<S: GoalContext> GoalEvaluator<'_, S> {
 
     fn set_bits_where(
         &mut self,
-        recall: &MemoryBitRange,
+        recall: &GoalMemoryBitRange,
         axes: &[QuantifiedVariable],
         mut is_so: impl FnMut(&mut Self) -> bool,
     ) {
         self.for_each_binding(axes, 0, false, &mut |look| {
-            let bit = look.bit(recall);
+            let bit = look.memory_bit(recall);
             if look.memory & bit == 0 && is_so(look) {
                 look.memory |= bit;
             }
@@ -95,8 +96,8 @@ impl<S: GoalContext> GoalEvaluator<'_, S> {
     }
 
     /// Returns the memory bit for the variables' current values.
-    fn bit(&self, recall: &MemoryBitRange) -> u64 {
-        recall.bit(&self.values)
+    fn memory_bit(&self, recall: &GoalMemoryBitRange) -> u64 {
+        recall.mask_for(&self.values)
     }
 
     /// Calls `look` for each assignment of `variables[from..]`. Stops and returns false as soon as it returns
@@ -110,17 +111,17 @@ impl<S: GoalContext> GoalEvaluator<'_, S> {
     ) -> bool {
         let Some(variable) = variables.get(from) else { return look(self) };
         let values = match variable.domain {
-            VariableDomain::Servers => 1..=u64::from(self.scene.servers().min(MAX_SERVERS)),
-            VariableDomain::Numbers(first, last) => first..=last,
+            QuantifierDomain::Servers => 1..=u64::from(self.context.servers().min(MAX_SERVERS)),
+            QuantifierDomain::Numbers(first, last) => first..=last,
         };
 
         for value in values {
             self.values[variable.slot] = value;
             let taken = |other: &QuantifiedVariable| {
-                other.domain == VariableDomain::Servers && self.values[other.slot] == value
+                other.domain == QuantifierDomain::Servers && self.values[other.slot] == value
             };
             let is_taken =
-                differ && variable.domain == VariableDomain::Servers && variables[..from].iter().any(taken);
+                differ && variable.domain == QuantifierDomain::Servers && variables[..from].iter().any(taken);
             if !is_taken && !self.for_each_binding(variables, from + 1, differ, look) {
                 return false;
             }
@@ -136,7 +137,7 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
     }
 
     /// Evaluates a term or an index. A result out of range becomes `u64::MAX`, which matches no real one.
-    fn number(&mut self, expr: &GoalExpr) -> u64 {
+    fn eval_number(&mut self, expr: &GoalExpr) -> u64 {
         match self.value(expr) {
             GoalValue::Number(number) => u64::try_from(number).unwrap_or(u64::MAX),
             _ => u64::MAX,
@@ -159,12 +160,12 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
             GoalExpr::Server(id) => GoalValue::Server(Some(*id)),
             GoalExpr::NoServer => GoalValue::Server(None),
             GoalExpr::Role(role) => GoalValue::Role(Some(*role)),
-            GoalExpr::Log(terms) => GoalValue::Log(LogOperand::Typed(terms)),
+            GoalExpr::Log(terms) => GoalValue::Log(GoalLogOperand::Typed(terms)),
             GoalExpr::Variable(variable) => match (variable.domain, self.values[variable.slot]) {
-                (VariableDomain::Servers, number) => {
+                (QuantifierDomain::Servers, number) => {
                     GoalValue::Server(u8::try_from(number).ok().and_then(ServerId::new))
                 }
-                (VariableDomain::Numbers(..), number) => GoalValue::Number(i128::from(number)),
+                (QuantifierDomain::Numbers(..), number) => GoalValue::Number(i128::from(number)),
             },
             GoalExpr::Word(word, arguments) => self.call_builtin(*word, arguments),
             GoalExpr::Count(variables, part) => {
@@ -186,21 +187,21 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
     fn condition(&mut self, expr: &GoalExpr) -> bool {
         match expr {
             GoalExpr::Committed { index, of, within } => {
-                let index = Index(self.number(index));
-                let Some((term, in_term)) = self.scene.committed(index) else { return false };
+                let index = Index(self.eval_number(index));
+                let Some((term, in_term)) = self.context.committed(index) else { return false };
                 let mut is = |wanted: &Option<Box<GoalExpr>>, term: Term| {
-                    wanted.as_ref().is_none_or(|wanted| self.number(wanted) == term.0)
+                    wanted.as_ref().is_none_or(|wanted| self.eval_number(wanted) == term.0)
                 };
                 is(of, term) && is(within, in_term)
             }
             GoalExpr::Lost { index, of, recall } => {
-                self.memory & self.bit(recall) != 0 && !self.is_in_any_log(index, of)
+                self.memory & self.memory_bit(recall) != 0 && !self.is_in_any_log(index, of)
             }
-            GoalExpr::Violated(Some(property)) => self.scene.violated(*property),
+            GoalExpr::Violated(Some(property)) => self.context.violated(*property),
             GoalExpr::Violated(None) => {
-                Property::ALL.into_iter().any(|property| self.scene.violated(property))
+                Property::ALL.into_iter().any(|property| self.context.violated(property))
             }
-            GoalExpr::Once(_, recall) => self.memory & self.bit(recall) != 0,
+            GoalExpr::Once(_, recall) => self.memory & self.memory_bit(recall) != 0,
             GoalExpr::Compare(relation, one, other) => self.compare(*relation, one, other),
             GoalExpr::Not(part) => !self.truth(part),
             GoalExpr::And(parts) => parts.iter().all(|part| self.truth(part)),
@@ -234,7 +235,7 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
     where
         'a: 'v,
     {
-        let scene = self.scene;
+        let scene = self.context;
         let number = |number: u64| GoalValue::Number(i128::from(number));
         let [one, other] = [arguments.first(), arguments.get(1)];
 
@@ -249,7 +250,7 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
                 }));
             }
             [GoalExprType::Number] => {
-                let given = one.map_or(u64::MAX, |one| self.number(one));
+                let given = one.map_or(u64::MAX, |one| self.eval_number(one));
                 let committed = || scene.committed(Index(given)).unwrap_or_default();
                 return match word {
                     GoalBuiltin::LeaderOf => GoalValue::Server(scene.leader_of(Term(given))),
@@ -271,21 +272,21 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
             GoalBuiltin::Term => number(node.term().0),
             GoalBuiltin::Vote => GoalValue::Server(node.voted_for()),
             GoalBuiltin::Leader => GoalValue::Server(node.leader().filter(|_| scene.up(id))),
-            GoalBuiltin::Log => GoalValue::Log(LogOperand::Of(node)),
+            GoalBuiltin::Log => GoalValue::Log(GoalLogOperand::Of(node)),
             GoalBuiltin::Last => number(node.log().last_index().0),
             GoalBuiltin::LastTerm => number(node.log().last_term().0),
             GoalBuiltin::Snapshot => number(node.log().base_index().0),
             GoalBuiltin::Commit => number(node.commit().0),
             GoalBuiltin::Applied => number(node.applied().0),
             GoalBuiltin::TermAt => {
-                let index = other.map_or(u64::MAX, |other| self.number(other));
+                let index = other.map_or(u64::MAX, |other| self.eval_number(other));
                 number(self.term_at(node, Index(index)).unwrap_or_default().0)
             }
             GoalBuiltin::Safe | GoalBuiltin::Open | GoalBuiltin::Doomed => {
-                let index = Index(other.map_or(u64::MAX, |other| self.number(other)));
+                let index = Index(other.map_or(u64::MAX, |other| self.eval_number(other)));
                 let fate = self
                     .term_at(node, index)
-                    .zip(self.outlook.get_or_init(|| self.outlook()).as_ref())
+                    .zip(self.electable_logs.get_or_init(|| self.electable_logs()).as_ref())
                     .map(|(term, it)| it.fate(index, term));
                 GoalValue::Truth(matches!(
                     (word, fate),
@@ -303,16 +304,16 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
 
     /// Evaluates a built-in function that takes two servers.
     fn call_with_two_servers<'v>(&self, word: GoalBuiltin, node: &Node, peer: ServerId) -> GoalValue<'v> {
-        let progress = node.progress(peer).filter(|_| self.scene.up(node.id())).unwrap_or_default();
+        let progress = node.progress(peer).filter(|_| self.context.up(node.id())).unwrap_or_default();
         match word {
             GoalBuiltin::Voter => GoalValue::Truth(node.configuration().all_voters().contains(peer)),
             GoalBuiltin::WouldVote => {
                 let recency = |node: &Node| (node.log().last_term(), node.log().last_index());
-                GoalValue::Truth(self.scene.node(peer).is_some_and(|peer| recency(peer) >= recency(node)))
+                GoalValue::Truth(self.context.node(peer).is_some_and(|peer| recency(peer) >= recency(node)))
             }
             GoalBuiltin::Next => GoalValue::Number(progress.next.0.into()),
             GoalBuiltin::Match => GoalValue::Number(progress.matched.0.into()),
-            GoalBuiltin::Agree => self.scene.node(peer).map_or(default_result(word), |peer| {
+            GoalBuiltin::Agree => self.context.node(peer).map_or(default_result(word), |peer| {
                 let ends = node.log().last_index().min(peer.log().last_index());
                 let differ =
                     |index: &u64| self.term_at(node, Index(*index)) != self.term_at(peer, Index(*index));
@@ -324,8 +325,8 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
 
     /// Computes which logs future leaders can have. `None` unless all rules are on and all servers are
     /// voters.
-    fn outlook(&self) -> Option<ElectableLogs> {
-        let scene = self.scene;
+    fn electable_logs(&self) -> Option<ElectableLogs> {
+        let scene = self.context;
         let state = |server: ServerId| {
             let node = scene.node(server)?;
             let terms = (1..=node.log().last_index().0).map(|index| self.term_at(node, Index(index)));
@@ -350,26 +351,26 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
     fn term_at(&self, node: &Node, index: Index) -> Option<Term> {
         let log = node.log();
         match log.term_at(index).filter(|_| index > Index(0)) {
-            None if index < log.base_index() => self.scene.committed(index).map(|(term, _)| term),
+            None if index < log.base_index() => self.context.committed(index).map(|(term, _)| term),
             term => term,
         }
     }
 
     /// Whether any server, even a crashed one, has the entry with this index and term.
     fn is_in_any_log(&mut self, index: &GoalExpr, of: &GoalExpr) -> bool {
-        let (index, term) = (Index(self.number(index)), Term(self.number(of)));
-        let mut nodes = ServerId::first(self.scene.servers()).filter_map(|id| self.scene.node(id));
+        let (index, term) = (Index(self.eval_number(index)), Term(self.eval_number(of)));
+        let mut nodes = ServerId::first(self.context.servers()).filter_map(|id| self.context.node(id));
         nodes.any(|node| self.term_at(node, index) == Some(term))
     }
 
-    fn same_terms(&self, one: LogOperand, other: LogOperand) -> bool {
-        let length = |terms: LogOperand| match terms {
-            LogOperand::Of(node) => node.log().last_index().0,
-            LogOperand::Typed(terms) => terms.len() as u64,
+    fn same_terms(&self, one: GoalLogOperand, other: GoalLogOperand) -> bool {
+        let length = |terms: GoalLogOperand| match terms {
+            GoalLogOperand::Of(node) => node.log().last_index().0,
+            GoalLogOperand::Typed(terms) => terms.len() as u64,
         };
-        let term = |terms: LogOperand, index: u64| match terms {
-            LogOperand::Of(node) => self.term_at(node, Index(index)),
-            LogOperand::Typed(terms) => terms.get(index as usize - 1).copied(),
+        let term = |terms: GoalLogOperand, index: u64| match terms {
+            GoalLogOperand::Of(node) => self.term_at(node, Index(index)),
+            GoalLogOperand::Typed(terms) => terms.get(index as usize - 1).copied(),
         };
 
         length(one) == length(other) && (1..=length(one)).all(|index| term(one, index) == term(other, index))
@@ -388,7 +389,7 @@ fn default_result<'v>(word: GoalBuiltin) -> GoalValue<'v> {
         GoalExprType::Number => GoalValue::Number(0),
         GoalExprType::Server => GoalValue::Server(None),
         GoalExprType::Role => GoalValue::Role(None),
-        GoalExprType::Log => GoalValue::Log(LogOperand::Typed(&[])),
+        GoalExprType::Log => GoalValue::Log(GoalLogOperand::Typed(&[])),
     }
 }
 

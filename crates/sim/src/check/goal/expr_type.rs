@@ -1,6 +1,6 @@
 //! The types of the goal language.
 
-use crate::i18n::TextArgument;
+use crate::i18n::LocalizedTextArgument;
 
 /// The type of an expression in a goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,8 +18,8 @@ pub(super) enum GoalExprType {
 }
 
 /// Lets an error message choose its wording by type.
-impl From<GoalExprType> for TextArgument {
-    fn from(kind: GoalExprType) -> TextArgument {
-        TextArgument::Name(format!("{kind:?}").to_lowercase())
+impl From<GoalExprType> for LocalizedTextArgument {
+    fn from(kind: GoalExprType) -> LocalizedTextArgument {
+        LocalizedTextArgument::Name(format!("{kind:?}").to_lowercase())
     }
 }

@@ -7,7 +7,7 @@ use crate::i18n::{LocalizedText, say};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct GoalToken {
     pub(super) column: usize,
-    pub(super) piece: GoalTokenKind,
+    pub(super) kind: GoalTokenKind,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,13 +61,13 @@ pub(super) fn tokenize(text: &str) -> Result<Vec<GoalToken>, GoalParseError> {
         let Some(first) = trimmed.chars().next() else { break };
 
         let (piece, bytes) = scan_token(trimmed, first).map_err(|what| GoalParseError { column, what })?;
-        tokens.push(GoalToken { column, piece });
+        tokens.push(GoalToken { column, kind: piece });
         let (taken, after) = trimmed.split_at(bytes);
         column += taken.chars().count();
         rest = after;
     }
 
-    tokens.push(GoalToken { column, piece: GoalTokenKind::End });
+    tokens.push(GoalToken { column, kind: GoalTokenKind::End });
     Ok(tokens)
 }
 

@@ -11,13 +11,13 @@
 mod builtins;
 mod eval;
 mod expr_type;
+mod hypothetical_election;
 mod lexer;
 mod parse_primary;
 mod parser;
 mod partial_state;
 mod syntax;
 mod three_valued_eval;
-mod trial_election;
 
 use crate::check::{Property, PropertyChecker};
 use crate::i18n::{LocalizedText, say};
@@ -29,9 +29,9 @@ use std::str::FromStr;
 use syntax::GoalExpr;
 
 pub use builtins::words;
+pub use hypothetical_election::can_win;
 pub use partial_state::{PartialClusterState, PartialCommitInfo, PartialServerState};
-pub use three_valued_eval::PartialGoalMonitor;
-pub use trial_election::can_win;
+pub use three_valued_eval::ThreeValuedGoalMonitor;
 
 #[doc(hidden)]
 pub use crate::compat::check_goal::*;

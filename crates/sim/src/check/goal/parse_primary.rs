@@ -4,7 +4,7 @@ use super::builtins::{GoalBuiltin, KEYWORDS, ROLES, SPECIAL_FORMS};
 use super::expr_type::GoalExprType;
 use super::lexer::{GoalToken, GoalTokenKind};
 use super::parser::{GoalParseResult, GoalParser, count_bindings, looks_like_server_id};
-use super::syntax::{GoalExpr, MemoryBitRange, QuantifiedVariable, VariableDomain, role_name};
+use super::syntax::{GoalExpr, GoalMemoryBitRange, QuantifiedVariable, QuantifierDomain, role_name};
 use super::{GoalParseError, MEMORY_MAX};
 use crate::check::Property;
 use crate::i18n::{all, say};
@@ -17,19 +17,19 @@ impl GoalParser {
         match self.peek().clone() {
             GoalTokenKind::Digits(digits) => {
                 let number = self.number(&digits)?;
-                self.next();
+                self.advance();
                 Ok(GoalExpr::Number(number))
             }
             GoalTokenKind::Dotted(digits) => match notation::read_terms(&digits) {
                 Some(terms) => {
-                    self.next();
+                    self.advance();
                     Ok(GoalExpr::Log(terms))
                 }
                 None => self.fail(say!("goal-no-log", found = self.describe_token())),
             },
             GoalTokenKind::Symbol("(") => {
-                self.next();
-                let inside = self.expression()?;
+                self.advance();
+                let inside = self.parse_expression()?;
                 self.expect_symbol(")", say!("goal-close-parenthesis"))?;
                 Ok(inside)
             }
@@ -41,7 +41,7 @@ impl GoalParser {
 
     fn parse_identifier(&mut self, word: &str) -> GoalParseResult {
         let is_call =
-            matches!(self.tokens.get(self.at + 1), Some(GoalToken { piece: GoalTokenKind::Symbol("("), .. }));
+            matches!(self.tokens.get(self.at + 1), Some(GoalToken { kind: GoalTokenKind::Symbol("("), .. }));
         if looks_like_server_id(word) {
             let unknown = |_: String| {
                 self.fail(say!(
@@ -52,13 +52,13 @@ impl GoalParser {
             };
             let id: ServerId = word.parse().or_else(unknown)?;
             self.facts.highest = self.facts.highest.max(Some(id));
-            self.next();
+            self.advance();
             return Ok(GoalExpr::Server(id));
         }
 
         if let Some(variable) = self.scope.iter().find(|known| known.name.eq_ignore_ascii_case(word)) {
             let variable = variable.clone();
-            self.next();
+            self.advance();
             return Ok(GoalExpr::Variable(variable));
         }
 
@@ -67,7 +67,7 @@ impl GoalParser {
         if let Some(role) =
             roles.into_iter().find(|&role| !is_call && role_name(role).eq_ignore_ascii_case(word))
         {
-            self.next();
+            self.advance();
             return Ok(GoalExpr::Role(role));
         }
 
@@ -76,13 +76,13 @@ impl GoalParser {
             "empty" => self.consume_as(GoalExpr::Log(Vec::new())),
             "violated" if !is_call => self.consume_as(GoalExpr::Violated(None)),
             "count" | "once" | "committed" | "lost" | "violated" => {
-                self.next();
+                self.advance();
                 self.expect_symbol("(", say!("goal-takes-parentheses", word))?;
                 let whole = self.parse_special_form(&lower)?;
                 self.expect_symbol(")", say!("goal-close-parenthesis"))?;
                 Ok(whole)
             }
-            _ => match GoalBuiltin::of(word) {
+            _ => match GoalBuiltin::from_name(word) {
                 Some(known) => self.parse_call(known),
                 None => self.unknown_name_error(word),
             },
@@ -90,7 +90,7 @@ impl GoalParser {
     }
 
     fn consume_as(&mut self, expr: GoalExpr) -> GoalParseResult {
-        self.next();
+        self.advance();
         Ok(expr)
     }
 
@@ -112,7 +112,7 @@ impl GoalParser {
 
     /// Parses a built-in function and its arguments.
     fn parse_call(&mut self, word: GoalBuiltin) -> GoalParseResult {
-        self.next();
+        self.advance();
         let kinds = word.arguments();
         if kinds.is_empty() {
             return Ok(GoalExpr::Word(word, Vec::new()));
@@ -146,7 +146,7 @@ impl GoalParser {
     fn parse_special_form(&mut self, word: &str) -> GoalParseResult {
         match word {
             "count" => {
-                let (variables, part) = self.quantified()?;
+                let (variables, part) = self.parse_quantifier()?;
                 Ok(GoalExpr::Count(variables, Box::new(part)))
             }
             "once" => {
@@ -157,8 +157,10 @@ impl GoalParser {
             }
             "committed" => {
                 let index = Box::new(self.parse_typed(GoalExprType::Number, GoalParser::argument)?);
-                let of = if self.take_word("of") { Some(Box::new(self.term()?)) } else { None };
-                let within = if self.take_word("in") { Some(Box::new(self.term()?)) } else { None };
+                let of =
+                    if self.take_word("of") { Some(Box::new(self.parse_term_qualifier()?)) } else { None };
+                let within =
+                    if self.take_word("in") { Some(Box::new(self.parse_term_qualifier()?)) } else { None };
                 Ok(GoalExpr::Committed { index, of, within })
             }
             "lost" => {
@@ -167,7 +169,7 @@ impl GoalParser {
                 if !self.take_word("of") {
                     return self.fail(say!("goal-lost-needs-term"));
                 }
-                let of = self.term()?;
+                let of = self.parse_term_qualifier()?;
                 let recall = self.allocate_memory(&[&index, &of], column)?;
                 Ok(GoalExpr::Lost { index: Box::new(index), of: Box::new(of), recall })
             }
@@ -176,7 +178,7 @@ impl GoalParser {
     }
 
     /// Parses `term 3` after `of` or `in`.
-    fn term(&mut self) -> GoalParseResult {
+    fn parse_term_qualifier(&mut self) -> GoalParseResult {
         if !self.take_word("term") {
             return self.fail(say!("goal-needs-term"));
         }
@@ -190,7 +192,7 @@ impl GoalParser {
         };
 
         if let Some((_, property)) = names().find(|(name, _)| name.eq_ignore_ascii_case(word)) {
-            self.next();
+            self.advance();
             return Ok(GoalExpr::Violated(Some(property)));
         }
 
@@ -207,7 +209,7 @@ impl GoalParser {
         &mut self,
         parts: &[&GoalExpr],
         column: usize,
-    ) -> Result<MemoryBitRange, GoalParseError> {
+    ) -> Result<GoalMemoryBitRange, GoalParseError> {
         let used = |variable: &&QuantifiedVariable| parts.iter().any(|part| uses_variable(part, variable));
         let axes: Vec<QuantifiedVariable> = self.scope.iter().filter(used).cloned().collect();
         let bits = u64::from(self.facts.bits).saturating_add(count_bindings(&axes));
@@ -216,9 +218,10 @@ impl GoalParser {
             return Err(GoalParseError { column, what });
         }
 
-        let recall = MemoryBitRange { first: self.facts.bits, axes };
+        let recall = GoalMemoryBitRange { first: self.facts.bits, axes };
         self.facts.bits = bits as u32;
-        self.facts.remembers_servers |= recall.axes.iter().any(|axis| axis.domain == VariableDomain::Servers);
+        self.facts.remembers_servers |=
+            recall.axes.iter().any(|axis| axis.domain == QuantifierDomain::Servers);
         Ok(recall)
     }
 }

@@ -3,7 +3,7 @@
 use super::builtins::{GoalBuiltin, KEYWORDS, ROLES, SPECIAL_FORMS};
 use super::expr_type::GoalExprType;
 use super::lexer::{GoalToken, GoalTokenKind, tokenize};
-use super::syntax::{ComparisonOperator, GoalExpr, QuantifiedVariable, VariableDomain};
+use super::syntax::{ComparisonOperator, GoalExpr, QuantifiedVariable, QuantifierDomain};
 use super::{GoalMetadata, GoalParseError};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::MAX_SERVERS;
@@ -32,7 +32,7 @@ pub(super) fn parse(text: &str, kind: GoalExprType) -> Result<(GoalExpr, GoalMet
         depth: 0,
         facts: GoalMetadata::default(),
     };
-    let condition = parser.parse_typed(kind, GoalParser::expression)?;
+    let condition = parser.parse_typed(kind, GoalParser::parse_expression)?;
 
     match parser.peek() {
         GoalTokenKind::End => {}
@@ -42,15 +42,15 @@ pub(super) fn parse(text: &str, kind: GoalExprType) -> Result<(GoalExpr, GoalMet
         }
     }
 
-    if cost(&condition) > COST_MAX {
+    if evaluation_cost(&condition) > COST_MAX {
         return Err(GoalParseError { column: 1, what: say!("goal-too-many-values") });
     }
     Ok((condition, parser.facts))
 }
 
 /// Returns an upper bound on the number of subexpressions that one evaluation visits.
-fn cost(expr: &GoalExpr) -> u64 {
-    let parts = expr.children().into_iter().map(cost).fold(1_u64, u64::saturating_add);
+fn evaluation_cost(expr: &GoalExpr) -> u64 {
+    let parts = expr.children().into_iter().map(evaluation_cost).fold(1_u64, u64::saturating_add);
     let times = match expr {
         GoalExpr::Any(variables, _) | GoalExpr::All(variables, _) | GoalExpr::Count(variables, _) => {
             count_bindings(variables)
@@ -67,8 +67,8 @@ fn cost(expr: &GoalExpr) -> u64 {
 /// Returns the number of possible assignments of `variables`.
 pub(super) fn count_bindings(variables: &[QuantifiedVariable]) -> u64 {
     let each = variables.iter().map(|variable| match variable.domain {
-        VariableDomain::Servers => u64::from(MAX_SERVERS),
-        VariableDomain::Numbers(from, to) => to.saturating_sub(from).saturating_add(1),
+        QuantifierDomain::Servers => u64::from(MAX_SERVERS),
+        QuantifierDomain::Numbers(from, to) => to.saturating_sub(from).saturating_add(1),
     });
     each.fold(1, u64::saturating_mul)
 }
@@ -86,7 +86,7 @@ pub(super) struct GoalParser {
 // Reading tokens.
 impl GoalParser {
     pub(super) fn peek(&self) -> &GoalTokenKind {
-        &self.tokens[self.at].piece
+        &self.tokens[self.at].kind
     }
 
     pub(super) fn column(&self) -> usize {
@@ -94,14 +94,14 @@ impl GoalParser {
     }
 
     /// Advances to the next token, but never past the end token.
-    pub(super) fn next(&mut self) {
+    pub(super) fn advance(&mut self) {
         self.at = (self.at + 1).min(self.tokens.len() - 1);
     }
 
     pub(super) fn take_symbol(&mut self, sign: &str) -> bool {
         let is = matches!(self.peek(), GoalTokenKind::Symbol(here) if *here == sign);
         if is {
-            self.next();
+            self.advance();
         }
         is
     }
@@ -113,7 +113,7 @@ impl GoalParser {
     pub(super) fn take_word(&mut self, word: &str) -> bool {
         let is = self.is_word(word);
         if is {
-            self.next();
+            self.advance();
         }
         is
     }
@@ -157,11 +157,11 @@ impl GoalParser {
 // The grammar, from the lowest precedence to the highest.
 impl GoalParser {
     pub(super) fn condition(&mut self) -> GoalParseResult {
-        self.parse_typed(GoalExprType::Truth, GoalParser::expression)
+        self.parse_typed(GoalExprType::Truth, GoalParser::parse_expression)
     }
 
     /// Parses an expression of any type.
-    pub(super) fn expression(&mut self) -> GoalParseResult {
+    pub(super) fn parse_expression(&mut self) -> GoalParseResult {
         self.nested(|parser| {
             let column = parser.column();
             let premise = parser.disjunction()?;
@@ -209,13 +209,13 @@ impl GoalParser {
             GoalTokenKind::Word(word) if word.eq_ignore_ascii_case("all") => GoalExpr::All,
             _ => return self.comparison(),
         };
-        self.next();
-        let (variables, part) = self.quantified()?;
+        self.advance();
+        let (variables, part) = self.parse_quantifier()?;
         Ok(quantifier(variables, Box::new(part)))
     }
 
     /// Parses the rest of a quantifier: variables, a colon and a condition.
-    pub(super) fn quantified(&mut self) -> Result<(Vec<QuantifiedVariable>, GoalExpr), GoalParseError> {
+    pub(super) fn parse_quantifier(&mut self) -> Result<(Vec<QuantifiedVariable>, GoalExpr), GoalParseError> {
         let outer = self.scope.len();
         loop {
             let variable = self.new_variable()?;
@@ -240,7 +240,7 @@ impl GoalParser {
             SPECIAL_FORMS.iter().chain(&KEYWORDS).chain(&ROLES).any(|word| word.eq_ignore_ascii_case(&name))
         };
         if looks_like_server_id(&name)
-            || GoalBuiltin::of(&name).is_some_and(GoalBuiltin::is_reserved)
+            || GoalBuiltin::from_name(&name).is_some_and(GoalBuiltin::is_reserved)
             || reserved()
         {
             return self.fail(say!("goal-reserved", found = self.describe_token()));
@@ -252,12 +252,12 @@ impl GoalParser {
             return self.fail(say!("goal-too-many-variables", most = VARIABLES_MAX));
         }
 
-        self.next();
-        let domain = if self.take_word("in") { self.range()? } else { VariableDomain::Servers };
+        self.advance();
+        let domain = if self.take_word("in") { self.range()? } else { QuantifierDomain::Servers };
         Ok(QuantifiedVariable { name, slot: self.scope.len(), domain })
     }
 
-    fn range(&mut self) -> Result<VariableDomain, GoalParseError> {
+    fn range(&mut self) -> Result<QuantifierDomain, GoalParseError> {
         let column = self.column();
         let from = self.plain_number()?;
         self.expect_symbol("..", say!("goal-needs-range"))?;
@@ -268,14 +268,14 @@ impl GoalParser {
                 what: say!("goal-range-reversed", range = format!("{from}..{to}")),
             });
         }
-        Ok(VariableDomain::Numbers(from, to))
+        Ok(QuantifierDomain::Numbers(from, to))
     }
 
     fn plain_number(&mut self) -> Result<u64, GoalParseError> {
         match self.peek() {
             GoalTokenKind::Digits(digits) => {
                 let number = self.number(digits)?;
-                self.next();
+                self.advance();
                 Ok(number)
             }
             _ => self.fail(say!("goal-needs-number", found = self.describe_token())),
@@ -319,7 +319,7 @@ impl GoalParser {
     fn take_relation(&mut self) -> Option<ComparisonOperator> {
         let GoalTokenKind::Symbol(sign) = *self.peek() else { return None };
         let (_, relation) = ComparisonOperator::ALL.into_iter().find(|(known, _)| *known == sign)?;
-        self.next();
+        self.advance();
         Some(relation)
     }
 
@@ -346,7 +346,7 @@ impl GoalParser {
                 _ => break,
             };
             require_type(GoalExprType::Number, &parts[0].1, column)?;
-            self.next();
+            self.advance();
             parts.push((minus, self.parse_typed(GoalExprType::Number, GoalParser::primary)?));
         }
         Ok(if parts.len() > 1 { GoalExpr::Sum(parts) } else { parts.swap_remove(0).1 })

@@ -37,7 +37,7 @@ impl ComparisonOperator {
 
 /// The values that a quantified variable ranges over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum VariableDomain {
+pub(super) enum QuantifierDomain {
     /// Any server of the cluster.
     Servers,
     /// An inclusive range of numbers.
@@ -50,25 +50,25 @@ pub(super) struct QuantifiedVariable {
     pub(super) name: String,
     /// The variable's index in the evaluator's array of values.
     pub(super) slot: usize,
-    pub(super) domain: VariableDomain,
+    pub(super) domain: QuantifierDomain,
 }
 
 /// The memory bits of one `once` or `lost`. They start at `first`, with one bit for each assignment of the
 /// variables in `axes`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct MemoryBitRange {
+pub(super) struct GoalMemoryBitRange {
     pub(super) first: u32,
     pub(super) axes: Vec<QuantifiedVariable>,
 }
 
-impl MemoryBitRange {
+impl GoalMemoryBitRange {
     /// Returns the mask of the bit for these values of the variables.
     #[inline]
-    pub(super) fn bit(&self, values: &[u64]) -> u64 {
+    pub(super) fn mask_for(&self, values: &[u64]) -> u64 {
         let place = self.axes.iter().fold(0, |place, axis| {
             let (from, size) = match axis.domain {
-                VariableDomain::Servers => (1, u64::from(MAX_SERVERS)),
-                VariableDomain::Numbers(from, to) => (from, to - from + 1),
+                QuantifierDomain::Servers => (1, u64::from(MAX_SERVERS)),
+                QuantifierDomain::Numbers(from, to) => (from, to - from + 1),
             };
             place * size + (values[axis.slot] - from)
         });
@@ -96,10 +96,10 @@ pub(super) enum GoalExpr {
     Lost {
         index: Box<GoalExpr>,
         of: Box<GoalExpr>,
-        recall: MemoryBitRange,
+        recall: GoalMemoryBitRange,
     },
     Violated(Option<Property>),
-    Once(Box<GoalExpr>, MemoryBitRange),
+    Once(Box<GoalExpr>, GoalMemoryBitRange),
     Count(Vec<QuantifiedVariable>, Box<GoalExpr>),
     /// The operands, each with a flag that is true if it is subtracted.
     Sum(Vec<(bool, GoalExpr)>),
@@ -119,10 +119,10 @@ impl GoalExpr {
             GoalExpr::Server(_) | GoalExpr::NoServer => GoalExprType::Server,
             GoalExpr::Role(_) => GoalExprType::Role,
             GoalExpr::Log(_) => GoalExprType::Log,
-            GoalExpr::Variable(QuantifiedVariable { domain: VariableDomain::Servers, .. }) => {
+            GoalExpr::Variable(QuantifiedVariable { domain: QuantifierDomain::Servers, .. }) => {
                 GoalExprType::Server
             }
-            GoalExpr::Variable(QuantifiedVariable { domain: VariableDomain::Numbers(..), .. }) => {
+            GoalExpr::Variable(QuantifiedVariable { domain: QuantifierDomain::Numbers(..), .. }) => {
                 GoalExprType::Number
             }
             GoalExpr::Word(word, _) => word.result(),
@@ -294,7 +294,7 @@ impl fmt::Display for VariableList<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (number, QuantifiedVariable { name, domain, .. }) in self.0.iter().enumerate() {
             write!(f, "{}{name}", if number == 0 { "" } else { ", " })?;
-            if let VariableDomain::Numbers(from, to) = domain {
+            if let QuantifierDomain::Numbers(from, to) = domain {
                 write!(f, " in {from}..{to}")?;
             }
         }

@@ -8,7 +8,7 @@ use super::builtins::GoalBuiltin;
 use super::expr_type::GoalExprType;
 use super::parser::VARIABLES_MAX;
 use super::partial_state::{PartialClusterState, PartialCommitInfo, PartialServerState};
-use super::syntax::{ComparisonOperator, GoalExpr, QuantifiedVariable, VariableDomain};
+use super::syntax::{ComparisonOperator, GoalExpr, QuantifiedVariable, QuantifierDomain};
 use crate::check::Property;
 use crate::raft::{RoleName, ServerId, ServerSet, Term, quorum};
 use std::collections::BTreeSet;
@@ -52,7 +52,7 @@ impl NumberInterval {
 
     /// Returns the number if it is known exactly. One out of range becomes `u64::MAX`, which matches no real
     /// term or index.
-    fn known(self) -> Option<u64> {
+    fn exact_value(self) -> Option<u64> {
         (self.0 == self.1).then(|| u64::try_from(self.0).unwrap_or(u64::MAX))
     }
 
@@ -86,33 +86,33 @@ const NO_SERVER: PartialServerState = PartialServerState {
 
 /// Evaluates a goal on successive, partly known states.
 #[derive(Clone, Debug)]
-pub struct PartialGoalMonitor<'a> {
+pub struct ThreeValuedGoalMonitor<'a> {
     condition: &'a GoalExpr,
-    past: PartialGoalMemory,
+    past: ThreeValuedGoalMemory,
     missing: BTreeSet<&'static str>,
 }
 
 /// A goal's memory bits: the conditions that certainly held earlier, and those that may have.
 #[derive(Clone, Copy, Debug, Default)]
-struct PartialGoalMemory {
+struct ThreeValuedGoalMemory {
     surely: u64,
     maybe: u64,
 }
 
-impl<'a> PartialGoalMonitor<'a> {
+impl<'a> ThreeValuedGoalMonitor<'a> {
     /// Creates a monitor that has seen no state yet.
     #[must_use]
-    pub fn new(goal: &'a Goal) -> PartialGoalMonitor<'a> {
-        PartialGoalMonitor {
+    pub fn new(goal: &'a Goal) -> ThreeValuedGoalMonitor<'a> {
+        ThreeValuedGoalMonitor {
             condition: &goal.condition,
-            past: PartialGoalMemory::default(),
+            past: ThreeValuedGoalMemory::default(),
             missing: BTreeSet::new(),
         }
     }
 
     /// Observes the next state. Returns whether the goal holds in it, or `None` if too little is known.
     pub fn observe(&mut self, evidence: &dyn PartialClusterState) -> Option<bool> {
-        let mut look = PartialGoalEvaluator {
+        let mut look = ThreeValuedGoalEvaluator {
             evidence,
             past: self.past,
             values: [0; VARIABLES_MAX],
@@ -135,15 +135,15 @@ impl<'a> PartialGoalMonitor<'a> {
 }
 
 /// Evaluates expressions on one partly known state.
-struct PartialGoalEvaluator<'a> {
+struct ThreeValuedGoalEvaluator<'a> {
     evidence: &'a dyn PartialClusterState,
-    past: PartialGoalMemory,
+    past: ThreeValuedGoalMemory,
     values: [u64; VARIABLES_MAX],
     missing: BTreeSet<&'static str>,
 }
 
 // Variables and memory.
-impl PartialGoalEvaluator<'_> {
+impl ThreeValuedGoalEvaluator<'_> {
     /// Returns `value`, and records the function name `word` if the value is unknown.
     fn record_if_unknown<T>(&mut self, word: &'static str, value: Option<T>) -> Option<T> {
         self.missing.extend(value.is_none().then_some(word));
@@ -160,12 +160,12 @@ impl PartialGoalEvaluator<'_> {
     ) {
         let Some((variable, rest)) = variables.split_first() else { return see(self) };
         let values = match variable.domain {
-            VariableDomain::Servers => 1..=self.evidence.servers().len() as u64,
-            VariableDomain::Numbers(first, last) => first..=last,
+            QuantifierDomain::Servers => 1..=self.evidence.servers().len() as u64,
+            QuantifierDomain::Numbers(first, last) => first..=last,
         };
 
         for value in values {
-            let bit = if variable.domain == VariableDomain::Servers { 1 << value } else { 0 };
+            let bit = if variable.domain == QuantifierDomain::Servers { 1 << value } else { 0 };
             if taken.is_none_or(|taken| taken & bit == 0) {
                 self.values[variable.slot] = value;
                 self.for_each_binding(rest, taken.map(|taken| taken | bit), see);
@@ -190,7 +190,7 @@ impl PartialGoalEvaluator<'_> {
                 _ => None,
             };
 
-            let bit = recall.bit(&look.values);
+            let bit = recall.mask_for(&look.values);
             look.past.surely |= if truth == Some(true) { bit } else { 0 };
             look.past.maybe |= if truth == Some(false) { 0 } else { bit };
         });
@@ -202,17 +202,18 @@ impl PartialGoalEvaluator<'_> {
 }
 
 // Conditions.
-impl PartialGoalEvaluator<'_> {
+impl ThreeValuedGoalEvaluator<'_> {
     fn truth(&mut self, expr: &GoalExpr) -> ThreeValuedBool {
         let (word, truth) = match expr {
             GoalExpr::Word(word, arguments) => (word.name(), self.predicate(*word, arguments)),
             GoalExpr::Committed { index, of, within } => {
                 ("committed", self.committed(index, of.as_deref(), within.as_deref()))
             }
-            GoalExpr::Lost { index, of, recall } => {
-                ("lost", all([self.recalled(recall.bit(&self.values)), not(self.is_in_any_log(index, of))]))
-            }
-            GoalExpr::Once(_, recall) => ("once", self.recalled(recall.bit(&self.values))),
+            GoalExpr::Lost { index, of, recall } => (
+                "lost",
+                all([self.recalled(recall.mask_for(&self.values)), not(self.is_in_any_log(index, of))]),
+            ),
+            GoalExpr::Once(_, recall) => ("once", self.recalled(recall.mask_for(&self.values))),
             GoalExpr::Violated(Some(property)) => ("violated", self.evidence.violated(*property)),
             GoalExpr::Violated(None) => {
                 ("violated", any(Property::ALL.map(|one| self.evidence.violated(one))))
@@ -248,7 +249,7 @@ impl PartialGoalEvaluator<'_> {
     }
 
     fn commit_at(&mut self, index: &GoalExpr) -> PartialCommitInfo {
-        self.number(index).known().map(|index| self.evidence.committed(index)).unwrap_or_default()
+        self.number(index).exact_value().map(|index| self.evidence.committed(index)).unwrap_or_default()
     }
 
     fn committed(
@@ -281,7 +282,7 @@ impl PartialGoalEvaluator<'_> {
             GoalExprType::Server => same(self.server(one), self.server(other)),
             GoalExprType::Role => same(self.role(one), self.role(other)),
             GoalExprType::Log => {
-                let (one, other) = (self.log(one)?, self.log(other)?);
+                let (one, other) = (self.eval_log(one)?, self.eval_log(other)?);
                 let length = NumberInterval::of(self.length(one));
                 let ends = [NumberInterval::of(self.length(other)), self.common_prefix(one, other)];
                 self.record_if_unknown("log", all(ends.map(|end| end.equals(length))))
@@ -292,7 +293,7 @@ impl PartialGoalEvaluator<'_> {
 }
 
 // Servers and numbers.
-impl PartialGoalEvaluator<'_> {
+impl ThreeValuedGoalEvaluator<'_> {
     fn server(&mut self, expr: &GoalExpr) -> Option<Option<ServerId>> {
         match expr {
             GoalExpr::Server(id) => Some(Some(*id)),
@@ -302,7 +303,7 @@ impl PartialGoalEvaluator<'_> {
                 let server = match word {
                     GoalBuiltin::Vote => self.server_state(argument).vote,
                     GoalBuiltin::Leader => self.server_state(argument).leader,
-                    _ => self.evidence.leader_of(self.number(argument).known()?),
+                    _ => self.evidence.leader_of(self.number(argument).exact_value()?),
                 };
                 self.record_if_unknown(word.name(), server)
             }
@@ -338,7 +339,7 @@ impl PartialGoalEvaluator<'_> {
             }),
             GoalExpr::Word(word, arguments) => {
                 let span = self.numeric_builtin(*word, arguments).unwrap_or(NumberInterval::of(None));
-                self.record_if_unknown(word.name(), span.known());
+                self.record_if_unknown(word.name(), span.exact_value());
                 span
             }
             _ => NumberInterval::of(None),
@@ -358,14 +359,14 @@ impl PartialGoalEvaluator<'_> {
             (GoalBuiltin::CommittedTerm, [index]) => self.commit_at(index).of?,
             (GoalBuiltin::CommittedIn, [index]) => self.commit_at(index).within?,
             (GoalBuiltin::LastTerm, [server]) => {
-                self.log(server).and_then(|log| self.term_at(log, self.length(log)?))?
+                self.eval_log(server).and_then(|log| self.term_at(log, self.length(log)?))?
             }
             (GoalBuiltin::TermAt, [server, index]) => {
-                let (log, index) = (self.log(server)?, self.number(index).known()?);
+                let (log, index) = (self.eval_log(server)?, self.number(index).exact_value()?);
                 self.term_at(log, index)?
             }
             (GoalBuiltin::Agree, [one, other]) => {
-                let (one, other) = (self.log(one)?, self.log(other)?);
+                let (one, other) = (self.eval_log(one)?, self.eval_log(other)?);
                 return Some(self.common_prefix(one, other));
             }
             // Imported logs do not reveal `applied`, `next`, `match` or `snapshot`.
@@ -375,12 +376,12 @@ impl PartialGoalEvaluator<'_> {
 }
 
 // Logs.
-impl PartialGoalEvaluator<'_> {
+impl ThreeValuedGoalEvaluator<'_> {
     /// Evaluates a log expression. A server expression means that server's log.
-    fn log<'e>(&mut self, expr: &'e GoalExpr) -> Option<PartialLogOperand<'e>> {
+    fn eval_log<'e>(&mut self, expr: &'e GoalExpr) -> Option<PartialLogOperand<'e>> {
         match expr {
             GoalExpr::Log(terms) => Some(PartialLogOperand::Typed(terms)),
-            GoalExpr::Word(GoalBuiltin::Log, arguments) => self.log(arguments.first()?),
+            GoalExpr::Word(GoalBuiltin::Log, arguments) => self.eval_log(arguments.first()?),
             server => Some(self.server(server)?.map_or(PartialLogOperand::Typed(&[]), PartialLogOperand::Of)),
         }
     }
@@ -393,7 +394,7 @@ impl PartialGoalEvaluator<'_> {
     }
 
     /// See [`PartialClusterState::stretch`].
-    fn stretch(&self, log: PartialLogOperand, index: u64) -> Option<(u64, u64)> {
+    fn same_term_range(&self, log: PartialLogOperand, index: u64) -> Option<(u64, u64)> {
         match log {
             PartialLogOperand::Of(id) => self.evidence.stretch(id, index),
             PartialLogOperand::Typed(terms) => Some((terms.get(index as usize - 1)?.0, index)),
@@ -401,7 +402,11 @@ impl PartialGoalEvaluator<'_> {
     }
 
     fn term_at(&self, log: PartialLogOperand, index: u64) -> Option<u64> {
-        if index == 0 || index > self.length(log)? { Some(0) } else { Some(self.stretch(log, index)?.0) }
+        if index == 0 || index > self.length(log)? {
+            Some(0)
+        } else {
+            Some(self.same_term_range(log, index)?.0)
+        }
     }
 
     /// The last index up to which two logs have the same terms. It goes term by term, since real logs are long.
@@ -412,7 +417,7 @@ impl PartialGoalEvaluator<'_> {
 
         let (end, mut agreed) = (end.min(other_end), 0);
         while agreed < end {
-            match self.stretch(one, agreed + 1).zip(self.stretch(other, agreed + 1)) {
+            match self.same_term_range(one, agreed + 1).zip(self.same_term_range(other, agreed + 1)) {
                 Some((one, other)) if one.0 == other.0 => agreed = one.1.min(other.1),
                 Some(_) => break,
                 None => return NumberInterval(agreed.into(), end.into()),
@@ -423,7 +428,7 @@ impl PartialGoalEvaluator<'_> {
 
     /// Whether the entry of that index and term is in any log.
     fn is_in_any_log(&mut self, index: &GoalExpr, of: &GoalExpr) -> ThreeValuedBool {
-        let (index, term) = (self.number(index).known()?, self.number(of).known()?);
+        let (index, term) = (self.number(index).exact_value()?, self.number(of).exact_value()?);
         let servers = ServerId::first(self.evidence.servers().len() as u8);
         any(servers.map(|id| Some(self.term_at(PartialLogOperand::Of(id), index)? == term && term > 0)))
     }

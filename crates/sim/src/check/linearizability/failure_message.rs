@@ -1,6 +1,6 @@
 //! Builds the message that explains why a history is not linearizable.
 
-use super::sequential_model::{self, RegisterValue, only_reads, overwrites, step};
+use super::sequential_model::{self, RegisterValue, apply_operation, only_reads, overwrites};
 use crate::check::history::{HistoryOperation, OperationResult};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::{KvOutput, Op};
@@ -19,7 +19,7 @@ pub(super) struct NonLinearizableReason {
 
 /// Explains why the first operation of `nowhere` can't follow `order`. Also returns the operations to cite:
 /// the last write, if any, and that operation.
-pub(super) fn reason(
+pub(super) fn non_linearizable_reason(
     order: &[&HistoryOperation],
     nowhere: &[&HistoryOperation],
     impossible: bool,
@@ -35,7 +35,7 @@ pub(super) fn reason(
         };
         (None, seen.map(shorten))
     } else {
-        let (wrote, state) = replayed(order);
+        let (wrote, state) = replay_order(order);
         (wrote, state.map(|text| shorten(text.to_string())))
     };
 
@@ -44,7 +44,7 @@ pub(super) fn reason(
 }
 
 /// Formats the reason as a sentence, using `describe` to describe each operation.
-pub(super) fn sentence(
+pub(super) fn format_reason(
     key: &str,
     operations: &[HistoryOperation],
     reason: &NonLinearizableReason,
@@ -68,7 +68,7 @@ pub(super) fn sentence(
 }
 
 /// Replays `order`. Returns its last write and the final value.
-fn replayed<'a>(order: &[&'a HistoryOperation]) -> (Option<&'a HistoryOperation>, RegisterValue) {
+fn replay_order<'a>(order: &[&'a HistoryOperation]) -> (Option<&'a HistoryOperation>, RegisterValue) {
     let mut wrote = None;
     let mut text: Option<String> = None;
     for operation in order {
@@ -81,7 +81,7 @@ fn replayed<'a>(order: &[&'a HistoryOperation]) -> (Option<&'a HistoryOperation>
             }
             op => {
                 let before: RegisterValue = text.as_deref().map(Into::into);
-                let (after, _) = step(op, &before);
+                let (after, _) = apply_operation(op, &before);
                 if after != before || overwrites(op) {
                     wrote = Some(*operation);
                     text = after.map(|after| after.to_string());

@@ -3,7 +3,7 @@
 
 use super::impossible_reads::find_impossible_read;
 use super::search::{LinearizationOutcome, LinearizationSearch};
-use super::search_input::KeySearchInput;
+use super::search_input::LinearizationSearchInput;
 use super::{
     KeyLinearization, LinearizabilityFailure, LinearizabilityLimits, LinearizabilityProgress,
     LinearizabilityReport, LinearizabilityStopReason, LinearizabilityVerdict, failure_message,
@@ -19,7 +19,7 @@ const STEPS_MAX: u64 = 50_000;
 const STEPS_TO_EXPLAIN: u64 = 20_000;
 
 /// The operations on one key.
-struct KeyOperations<'a> {
+struct OperationsOnKey<'a> {
     key: &'a str,
     /// The operations' indexes in the history.
     places: Vec<usize>,
@@ -27,13 +27,13 @@ struct KeyOperations<'a> {
 }
 
 /// A key whose search has not finished.
-struct PendingKeySearch<'a> {
-    key: KeyOperations<'a>,
+struct PendingKeyLinearization<'a> {
+    key: OperationsOnKey<'a>,
     search: LinearizationSearch<'a>,
     steps: u64,
 }
 
-impl KeyOperations<'_> {
+impl OperationsOnKey<'_> {
     fn places(&self, numbers: &[u32]) -> Vec<usize> {
         numbers.iter().map(|number| self.places[*number as usize]).collect()
     }
@@ -43,20 +43,25 @@ impl KeyOperations<'_> {
             numbers.iter().map(|number| self.operations[*number as usize]).collect()
         };
         let (reason, operations) =
-            failure_message::reason(&operations(order), &operations(nowhere), impossible);
+            failure_message::non_linearizable_reason(&operations(order), &operations(nowhere), impossible);
         LinearizabilityFailure {
             key: self.key.into(),
             of_key: self.operations.len(),
             order: self.places(order),
             nowhere: self.places(nowhere),
-            sentence: failure_message::sentence(self.key, &operations, &reason, &HistoryOperation::describe),
+            sentence: failure_message::format_reason(
+                self.key,
+                &operations,
+                &reason,
+                &HistoryOperation::describe,
+            ),
             operations,
             reason,
         }
     }
 }
 
-impl PendingKeySearch<'_> {
+impl PendingKeyLinearization<'_> {
     fn undecided(self, bound: LinearizabilityStopReason) -> KeyLinearization {
         let (order, _) = self.search.longest();
         KeyLinearization { key: self.key.key.into(), order: self.key.places(&order), bound: Some(bound) }
@@ -64,7 +69,7 @@ impl PendingKeySearch<'_> {
 }
 
 /// Checks all keys. `watch` receives the progress after each turn, and cancels by returning false.
-pub(super) fn judge(
+pub(super) fn check_all_keys(
     history: &ClientHistory,
     bounds: LinearizabilityLimits,
     mut watch: impl FnMut(&LinearizabilityProgress) -> bool,
@@ -85,15 +90,15 @@ pub(super) fn judge(
 
     let mut judged: Vec<KeyLinearization> = Vec::new();
     let mut waiting = keys.into_iter();
-    let mut turns: Vec<PendingKeySearch> = Vec::new();
+    let mut turns: Vec<PendingKeyLinearization> = Vec::new();
     let mut steps_of_turn = STEPS_FIRST;
     loop {
-        let mut others: u64 = turns.iter().map(|turn| turn.search.bytes()).sum();
+        let mut others: u64 = turns.iter().map(|turn| turn.search.allocated_bytes()).sum();
         let mut next = Vec::new();
         let begun = std::mem::take(&mut turns).into_iter();
         let fresh = std::iter::from_fn(|| {
-            waiting.next().map(|key| PendingKeySearch {
-                search: LinearizationSearch::new(KeySearchInput::new(&key.operations)),
+            waiting.next().map(|key| PendingKeyLinearization {
+                search: LinearizationSearch::new(LinearizationSearchInput::new(&key.operations)),
                 key,
                 steps: 0,
             })
@@ -101,17 +106,17 @@ pub(super) fn judge(
 
         let mut all = begun.chain(fresh);
         while let Some(mut turn) = all.next() {
-            others = others.saturating_sub(turn.search.bytes());
+            others = others.saturating_sub(turn.search.allocated_bytes());
             let allowed = steps_of_turn.min(bounds.steps - turn.steps);
             let mut left = allowed;
             let found = turn.search.run(&mut left, bounds.bytes.saturating_sub(others));
             turn.steps += allowed - left;
             progress.steps += allowed - left;
-            progress.bytes = others + turn.search.bytes();
+            progress.bytes = others + turn.search.allocated_bytes();
 
             match found {
                 LinearizationOutcome::Order => {
-                    let order = turn.key.places(&turn.search.found());
+                    let order = turn.key.places(&turn.search.current_order());
                     judged.push(KeyLinearization { key: turn.key.key.into(), order, bound: None });
                     progress.judged += 1;
                 }
@@ -123,15 +128,16 @@ pub(super) fn judge(
                     judged.push(turn.undecided(LinearizabilityStopReason::Steps))
                 }
                 LinearizationOutcome::OutOfSteps => {
-                    others += turn.search.bytes();
+                    others += turn.search.allocated_bytes();
                     next.push(turn);
                 }
                 LinearizationOutcome::OutOfMemory => {
-                    others += turn.search.bytes();
+                    others += turn.search.allocated_bytes();
                     next.push(turn);
-                    let largest = (0..next.len()).max_by_key(|at| next[*at].search.bytes()).unwrap_or(0);
+                    let largest =
+                        (0..next.len()).max_by_key(|at| next[*at].search.allocated_bytes()).unwrap_or(0);
                     let largest = next.remove(largest);
-                    others -= largest.search.bytes();
+                    others -= largest.search.allocated_bytes();
                     judged.push(largest.undecided(LinearizabilityStopReason::Memory));
                 }
             }
@@ -165,14 +171,14 @@ fn judgement(mut judged: Vec<KeyLinearization>, progress: LinearizabilityProgres
     LinearizabilityReport { verdict, keys: judged, progress }
 }
 
-fn by_key(history: &ClientHistory) -> Vec<KeyOperations<'_>> {
-    let mut keys: BTreeMap<&str, KeyOperations> = BTreeMap::new();
+fn by_key(history: &ClientHistory) -> Vec<OperationsOnKey<'_>> {
+    let mut keys: BTreeMap<&str, OperationsOnKey> = BTreeMap::new();
     for (place, operation) in history.0.iter().enumerate() {
         // An unanswered read constrains nothing.
         if let Some(key) = operation.op.key()
             && (operation.done.is_some() || !sequential_model::only_reads(&operation.op))
         {
-            let new = || KeyOperations { key, places: Vec::new(), operations: Vec::new() };
+            let new = || OperationsOnKey { key, places: Vec::new(), operations: Vec::new() };
             let of_key = keys.entry(key).or_insert_with(new);
             of_key.places.push(place);
             of_key.operations.push(operation);
@@ -183,11 +189,11 @@ fn by_key(history: &ClientHistory) -> Vec<KeyOperations<'_>> {
 
 /// Builds the failure for a read of an impossible value, with the longest order that a short search finds.
 fn impossible_failure(
-    key: &KeyOperations,
+    key: &OperationsOnKey,
     which: usize,
     bounds: LinearizabilityLimits,
 ) -> LinearizabilityFailure {
-    let mut search = LinearizationSearch::new(KeySearchInput::new(&key.operations));
+    let mut search = LinearizationSearch::new(LinearizationSearchInput::new(&key.operations));
     let mut steps = STEPS_TO_EXPLAIN.min(bounds.steps);
     search.run(&mut steps, bounds.bytes);
     let (order, _) = search.longest();

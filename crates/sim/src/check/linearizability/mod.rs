@@ -68,7 +68,7 @@ impl LinearizabilityFailure {
     /// The same sentence with other names for the clients: `describe` describes each operation.
     #[must_use]
     pub fn sentence_with(&self, describe: &dyn Fn(&HistoryOperation) -> String) -> String {
-        failure_message::sentence(&self.key, &self.operations, &self.reason, describe)
+        failure_message::format_reason(&self.key, &self.operations, &self.reason, describe)
     }
 }
 
@@ -151,12 +151,14 @@ pub fn judge(
     bounds: LinearizabilityLimits,
     watch: impl FnMut(&LinearizabilityProgress) -> bool,
 ) -> LinearizabilityReport {
-    key_scheduler::judge(history, bounds, watch)
+    key_scheduler::check_all_keys(history, bounds, watch)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::online_key_checker::{InvokedOperation, OnlineKeyChecker, ResponseVerdict};
+    use super::online_key_checker::{
+        InvokedOperation, OnlineKeyLinearizabilityChecker, ResponseConsistencyVerdict,
+    };
     use super::*;
     use crate::check::history::OperationReturn;
     use crate::kv::{KvOutput, Op};
@@ -167,9 +169,9 @@ mod tests {
 
     /// Feeds random operations on one key, some with wrong responses, to both the online checker and the
     /// search.
-    struct DifferentialTest {
-        dice: Xoshiro256PlusPlus,
-        frontier: OnlineKeyChecker,
+    struct LinearizabilityDifferentialTest {
+        rng: Xoshiro256PlusPlus,
+        online_checker: OnlineKeyLinearizabilityChecker,
         history: Vec<HistoryOperation>,
         /// The key's true value.
         state: sequential_model::RegisterValue,
@@ -180,9 +182,9 @@ mod tests {
         known: bool,
     }
 
-    impl DifferentialTest {
+    impl LinearizabilityDifferentialTest {
         fn below(&mut self, n: u64) -> u64 {
-            self.dice.next_u64() % n
+            self.rng.next_u64() % n
         }
 
         fn op(&mut self) -> Op {
@@ -210,7 +212,7 @@ mod tests {
 
         /// Executes an operation. Sometimes loses its write, or returns a random value.
         fn answer(&mut self, which: usize) -> KvOutput {
-            let (after, output) = sequential_model::step(&self.history[which].op, &self.state);
+            let (after, output) = sequential_model::apply_operation(&self.history[which].op, &self.state);
             if self.below(6) > 0 {
                 self.state = after;
             }
@@ -222,7 +224,7 @@ mod tests {
 
         /// Asserts that the search finds the history linearizable exactly if `well`. The response to a
         /// retried operation may belong to either attempt.
-        fn agrees(&self, well: bool) {
+        fn assert_search_agrees(&self, well: bool) {
             let mut other = self.history.clone();
             if let Some((first, second)) = self.twice {
                 other[first].call_us = self.history[second].call_us;
@@ -248,16 +250,16 @@ mod tests {
                 match self.below(14) {
                     0..=5 if open.len() < 3 => {
                         let which = self.call(open.len() as u32 + 1);
-                        self.frontier.call(self.asked(which));
+                        self.online_checker.record_call(self.asked(which));
                         open.push(which);
                     }
                     6 => {
                         let which = self.call(0);
-                        self.frontier.call_without_reply(self.asked(which));
+                        self.online_checker.call_without_reply(self.asked(which));
                     }
                     7 if !open.is_empty() => {
                         let at = self.below(open.len() as u64) as usize;
-                        self.frontier.abandon(open.remove(at) as u64);
+                        self.online_checker.abandon(open.remove(at) as u64);
                     }
                     8 if !open.is_empty() && self.twice.is_none() => {
                         // A retry appears in the history as an unanswered copy.
@@ -266,7 +268,7 @@ mod tests {
                         let again = HistoryOperation { call_us: self.now_us, ..self.history[which].clone() };
                         self.history.push(again);
                         if !sequential_model::only_reads(&self.history[which].op) {
-                            self.frontier.call_again(which as u64);
+                            self.online_checker.call_again(which as u64);
                         }
                     }
                     _ if !open.is_empty() => {
@@ -274,14 +276,14 @@ mod tests {
                         let which = open.remove(at);
                         let output = self.answer(which);
                         let at_us = self.now_us;
-                        let shows = self.frontier.complete(which as u64, &output, at_us);
+                        let shows = self.online_checker.complete(which as u64, &output, at_us);
                         self.history[which].done = Some(OperationReturn { at_us, answer: output.into() });
                         // After one undecided response, the online checker may miss violations.
-                        sure &= shows != ResponseVerdict::Undecided;
-                        if sure || matches!(shows, ResponseVerdict::Wrong(_)) {
-                            self.agrees(shows == ResponseVerdict::Consistent);
+                        sure &= shows != ResponseConsistencyVerdict::Undecided;
+                        if sure || matches!(shows, ResponseConsistencyVerdict::Wrong(_)) {
+                            self.assert_search_agrees(shows == ResponseConsistencyVerdict::Consistent);
                         }
-                        if matches!(shows, ResponseVerdict::Wrong(_)) {
+                        if matches!(shows, ResponseConsistencyVerdict::Wrong(_)) {
                             return Some(false);
                         }
                     }
@@ -292,10 +294,10 @@ mod tests {
         }
     }
 
-    fn both(seed: u64, known: bool) -> DifferentialTest {
-        DifferentialTest {
-            dice: Xoshiro256PlusPlus::seed_from_u64(seed),
-            frontier: OnlineKeyChecker::new(known),
+    fn both(seed: u64, known: bool) -> LinearizabilityDifferentialTest {
+        LinearizabilityDifferentialTest {
+            rng: Xoshiro256PlusPlus::seed_from_u64(seed),
+            online_checker: OnlineKeyLinearizabilityChecker::new(known),
             history: Vec::new(),
             state: None,
             twice: None,
@@ -320,19 +322,39 @@ mod tests {
         assert!(wrong > 200, "{wrong} of 4000 are wrong");
     }
 
-    fn put(frontier: &mut OnlineKeyChecker, id: u64, value: &str) -> ResponseVerdict {
+    fn put(
+        frontier: &mut OnlineKeyLinearizabilityChecker,
+        id: u64,
+        value: &str,
+    ) -> ResponseConsistencyVerdict {
         let op = Op::Put { key: "x".into(), value: value.into() };
-        frontier.call(Arc::new(InvokedOperation { id, client: 1, op, call_us: id, event: EventId(id) }));
+        frontier.record_call(Arc::new(InvokedOperation {
+            id,
+            client: 1,
+            op,
+            call_us: id,
+            event: EventId(id),
+        }));
         frontier.complete(id, &KvOutput::Done, id)
     }
 
-    fn get(frontier: &mut OnlineKeyChecker, id: u64, value: &str) -> ResponseVerdict {
+    fn get(
+        frontier: &mut OnlineKeyLinearizabilityChecker,
+        id: u64,
+        value: &str,
+    ) -> ResponseConsistencyVerdict {
         let op = Op::Get { key: "x".into() };
-        frontier.call(Arc::new(InvokedOperation { id, client: 1, op, call_us: id, event: EventId(id) }));
+        frontier.record_call(Arc::new(InvokedOperation {
+            id,
+            client: 1,
+            op,
+            call_us: id,
+            event: EventId(id),
+        }));
         frontier.complete(id, &KvOutput::Value(Some(value.into())), id)
     }
 
-    fn append_loose(frontier: &mut OnlineKeyChecker, id: u64) {
+    fn append_loose(frontier: &mut OnlineKeyLinearizabilityChecker, id: u64) {
         let op = Op::Append { key: "x".into(), value: id.to_string() };
         frontier.call_without_reply(Arc::new(InvokedOperation {
             id,
@@ -345,27 +367,37 @@ mod tests {
 
     #[test]
     fn where_too_much_is_possible_nothing_is_claimed_until_it_is_clear_again() {
-        let mut frontier = OnlineKeyChecker::new(true);
+        let mut frontier = OnlineKeyLinearizabilityChecker::new(true);
         (0..7).for_each(|id| append_loose(&mut frontier, id));
         // Seven unanswered appends have more orders than the checker explores.
         let op = Op::Append { key: "x".into(), value: "!".into() };
-        frontier.call(Arc::new(InvokedOperation { id: 9, client: 1, op, call_us: 9, event: EventId(9) }));
-        assert_eq!(frontier.complete(9, &KvOutput::Done, 9), ResponseVerdict::Undecided);
-        assert_eq!(get(&mut frontier, 10, "what?"), ResponseVerdict::Undecided);
+        frontier.record_call(Arc::new(InvokedOperation {
+            id: 9,
+            client: 1,
+            op,
+            call_us: 9,
+            event: EventId(9),
+        }));
+        assert_eq!(frontier.complete(9, &KvOutput::Done, 9), ResponseConsistencyVerdict::Undecided);
+        assert_eq!(get(&mut frontier, 10, "what?"), ResponseConsistencyVerdict::Undecided);
         // The read has revealed the value, and the unanswered appends may still follow.
-        assert_eq!(get(&mut frontier, 11, "what?3"), ResponseVerdict::Consistent);
-        assert_eq!(put(&mut frontier, 12, "a"), ResponseVerdict::Consistent);
-        assert_eq!(get(&mut frontier, 13, "a052"), ResponseVerdict::Consistent);
-        assert!(matches!(get(&mut frontier, 14, "a0522"), ResponseVerdict::Wrong(_)));
+        assert_eq!(get(&mut frontier, 11, "what?3"), ResponseConsistencyVerdict::Consistent);
+        assert_eq!(put(&mut frontier, 12, "a"), ResponseConsistencyVerdict::Consistent);
+        assert_eq!(get(&mut frontier, 13, "a052"), ResponseConsistencyVerdict::Consistent);
+        assert!(matches!(get(&mut frontier, 14, "a0522"), ResponseConsistencyVerdict::Wrong(_)));
     }
 
     #[test]
     fn with_too_many_loose_ends_a_key_is_given_up() {
-        let mut frontier = OnlineKeyChecker::new(true);
+        let mut frontier = OnlineKeyLinearizabilityChecker::new(true);
         (0..128).for_each(|id| append_loose(&mut frontier, id));
-        assert_eq!(put(&mut frontier, 200, "a"), ResponseVerdict::Consistent, "it says itself what there is");
+        assert_eq!(
+            put(&mut frontier, 200, "a"),
+            ResponseConsistencyVerdict::Consistent,
+            "it says itself what there is"
+        );
         append_loose(&mut frontier, 201);
-        assert_eq!(put(&mut frontier, 202, "a"), ResponseVerdict::Undecided);
-        assert_eq!(get(&mut frontier, 203, "b"), ResponseVerdict::Undecided);
+        assert_eq!(put(&mut frontier, 202, "a"), ResponseConsistencyVerdict::Undecided);
+        assert_eq!(get(&mut frontier, 203, "b"), ResponseConsistencyVerdict::Undecided);
     }
 }

@@ -1,9 +1,11 @@
 //! Checks linearizability during a run, by passing each call and response to its key's checker.
 
-use super::online_key_checker::{InconsistentResponse, InvokedOperation, OnlineKeyChecker, ResponseVerdict};
-use crate::check::step_view::StepView;
-use crate::check::violation::PropertyFinding;
-use crate::i18n::{TextArgument, say};
+use super::online_key_checker::{
+    InconsistentResponse, InvokedOperation, OnlineKeyLinearizabilityChecker, ResponseConsistencyVerdict,
+};
+use crate::check::server_before_and_after::ServerBeforeAndAfter;
+use crate::check::violation::ViolationDraft;
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::kv::{KvCommand, Op};
 use crate::raft::{Payload, ReadMode};
 use crate::sim::{Client, EventId, FinishedRequest, RequestOutcome, World};
@@ -19,7 +21,7 @@ use std::sync::Arc;
 pub(in crate::check) struct OnlineLinearizabilityChecker {
     /// Whether all keys are absent at the start of the run.
     empty: bool,
-    keys: BTreeMap<String, OnlineKeyChecker>,
+    keys: BTreeMap<String, OnlineKeyLinearizabilityChecker>,
     /// For each client, the serial number of its last finished request, and its pending request.
     clients: Vec<(Option<u32>, Option<OutstandingCall>)>,
     asked: u64,
@@ -50,7 +52,7 @@ impl OnlineLinearizabilityChecker {
 
     /// Returns the number of responses left unchecked, because a key's value was unknown or a limit was
     /// reached.
-    pub(in crate::check) fn unjudged(&self) -> u64 {
+    pub(in crate::check) fn unchecked_responses(&self) -> u64 {
         self.unjudged
     }
 
@@ -59,7 +61,7 @@ impl OnlineLinearizabilityChecker {
         &mut self,
         client: &Client,
         event: EventId,
-    ) -> Option<PropertyFinding> {
+    ) -> Option<ViolationDraft> {
         let slot = usize::from(client.id.0.checked_sub(1)?);
         if self.clients.len() <= slot {
             self.clients.resize_with(slot + 1, || (None, None));
@@ -88,7 +90,13 @@ impl OnlineLinearizabilityChecker {
             Some(_) => {}
             None => {
                 let id = key.map(|key| {
-                    self.call(key, client.id.0, &call.op, (call.called_us, event), OnlineKeyChecker::call)
+                    self.call(
+                        key,
+                        client.id.0,
+                        &call.op,
+                        (call.called_us, event),
+                        OnlineKeyLinearizabilityChecker::record_call,
+                    )
                 });
                 self.clients[slot].1 = Some(OutstandingCall { id, unanswered: call.unanswered });
             }
@@ -97,7 +105,7 @@ impl OnlineLinearizabilityChecker {
     }
 
     /// Records the manual proposals among the entries that a leader has just appended.
-    pub(in crate::check) fn record_proposals(&mut self, look: &StepView) {
+    pub(in crate::check) fn record_proposals(&mut self, look: &ServerBeforeAndAfter) {
         let Some(from) = look.log_from.filter(|_| look.leads()) else { return };
         let log = look.node.log();
         let mut index = from.max(look.before.last.next());
@@ -116,7 +124,7 @@ impl OnlineLinearizabilityChecker {
             && let Some(KvCommand { client: 0, op, .. }) = KvCommand::decode(bytes)
             && let Some(key) = op.key()
         {
-            self.call(key, 0, &op, when, OnlineKeyChecker::call_without_reply);
+            self.call(key, 0, &op, when, OnlineKeyLinearizabilityChecker::call_without_reply);
         }
     }
 
@@ -126,7 +134,7 @@ impl OnlineLinearizabilityChecker {
         client: u8,
         op: &Op,
         (call_us, event): (u64, EventId),
-        take: impl Fn(&mut OnlineKeyChecker, Arc<InvokedOperation>),
+        take: impl Fn(&mut OnlineKeyLinearizabilityChecker, Arc<InvokedOperation>),
     ) -> u64 {
         self.asked += 1;
         let id = self.asked;
@@ -138,7 +146,7 @@ impl OnlineLinearizabilityChecker {
         &mut self,
         id: u64,
         FinishedRequest { op, outcome, returned_us, .. }: &FinishedRequest,
-    ) -> Option<PropertyFinding> {
+    ) -> Option<ViolationDraft> {
         let frontier = self.key(op.key()?);
         let shows = match outcome {
             RequestOutcome::Done(output) => frontier.complete(id, output, *returned_us),
@@ -150,18 +158,18 @@ impl OnlineLinearizabilityChecker {
         };
 
         match shows {
-            ResponseVerdict::Consistent => None,
-            ResponseVerdict::Wrong(wrong) => Some(finding(wrong)),
-            ResponseVerdict::Undecided => {
+            ResponseConsistencyVerdict::Consistent => None,
+            ResponseConsistencyVerdict::Wrong(wrong) => Some(finding(wrong)),
+            ResponseConsistencyVerdict::Undecided => {
                 self.unjudged += 1;
                 None
             }
         }
     }
 
-    fn key(&mut self, key: &str) -> &mut OnlineKeyChecker {
+    fn key(&mut self, key: &str) -> &mut OnlineKeyLinearizabilityChecker {
         if !self.keys.contains_key(key) {
-            self.keys.insert(key.into(), OnlineKeyChecker::new(self.empty));
+            self.keys.insert(key.into(), OnlineKeyLinearizabilityChecker::new(self.empty));
         }
         self.keys.get_mut(key).expect("it is there now")
     }
@@ -169,11 +177,11 @@ impl OnlineLinearizabilityChecker {
 
 fn finding(
     InconsistentResponse { sentence, asked, answered, could_be, by }: InconsistentResponse,
-) -> PropertyFinding {
-    let returned =
-        answered.map_or_else(|| say!("property-failed").into(), |output| TextArgument::from(&output));
+) -> ViolationDraft {
+    let returned = answered
+        .map_or_else(|| say!("property-failed").into(), |output| LocalizedTextArgument::from(&output));
     let reply = say!("property-fact-reply", client = format!("C{}", asked.client), op = &asked.op);
-    let finding = PropertyFinding::new([], sentence).value(reply, returned);
+    let finding = ViolationDraft::new([], sentence).value(reply, returned);
     let name = say!("property-fact-could-be", key = asked.key_label());
     let events = by.iter().map(|wrote| wrote.event).chain([asked.event]);
     could_be.into_iter().fold(finding, |finding, state| finding.value(name.clone(), state)).caused_by(events)

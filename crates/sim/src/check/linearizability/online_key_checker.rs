@@ -10,8 +10,8 @@
 //! checking pauses until an operation that overlaps no other reveals the value. With too many unanswered
 //! operations, it stops for good.
 
-use super::sequential_model::{self, RegisterValue, only_reads, overwrites, step};
-use crate::i18n::{LocalizedText, TextArgument, say};
+use super::sequential_model::{self, RegisterValue, apply_operation, only_reads, overwrites};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvOutput, Op};
 use crate::sim::EventId;
 use std::sync::Arc;
@@ -38,7 +38,7 @@ pub(super) struct InvokedOperation {
 
 impl InvokedOperation {
     fn describe(&self) -> LocalizedText {
-        let (op, at) = (&self.op, TextArgument::Moment(self.call_us));
+        let (op, at) = (&self.op, LocalizedTextArgument::Moment(self.call_us));
         match self.client {
             0 => say!("property-proposal", op, at),
             client => say!("property-request", client = format!("C{client}"), op, at),
@@ -46,7 +46,7 @@ impl InvokedOperation {
     }
 
     /// Returns the operation's key as a message names it.
-    pub(super) fn key_label(&self) -> TextArgument {
+    pub(super) fn key_label(&self) -> LocalizedTextArgument {
         match self.op.key() {
             Some("") | None => say!("property-the-value").into(),
             Some(key) => key.into(),
@@ -60,32 +60,35 @@ struct CandidateLinearization {
     state: RegisterValue,
     /// The pending operations that have already taken effect, sorted by ID, with the output that each must
     /// return.
-    early: Vec<(u64, KvOutput)>,
+    applied_pending: Vec<(u64, KvOutput)>,
     /// A bit set of the unanswered operations that have taken effect.
-    used: u128,
+    applied_unanswered: u128,
     /// The operation that wrote `state`. Used only for messages, and ignored when candidates are compared.
-    wrote: Option<Arc<InvokedOperation>>,
+    last_writer: Option<Arc<InvokedOperation>>,
 }
 
 impl CandidateLinearization {
     /// Returns this candidate extended by one operation, and that operation's output.
     fn apply(&self, asked: &Arc<InvokedOperation>) -> (CandidateLinearization, KvOutput) {
-        let (state, output) = step(&asked.op, &self.state);
-        let wrote =
-            if state == self.state && !overwrites(&asked.op) { &self.wrote } else { &Some(asked.clone()) };
+        let (state, output) = apply_operation(&asked.op, &self.state);
+        let wrote = if state == self.state && !overwrites(&asked.op) {
+            &self.last_writer
+        } else {
+            &Some(asked.clone())
+        };
         (
             CandidateLinearization {
                 state,
-                early: self.early.clone(),
-                used: self.used,
-                wrote: wrote.clone(),
+                applied_pending: self.applied_pending.clone(),
+                applied_unanswered: self.applied_unanswered,
+                last_writer: wrote.clone(),
             },
             output,
         )
     }
 
     fn has_early(&self, id: u64) -> bool {
-        self.early.iter().any(|(early, _)| *early == id)
+        self.applied_pending.iter().any(|(early, _)| *early == id)
     }
 }
 
@@ -96,13 +99,19 @@ struct CandidateLinearizations(Vec<CandidateLinearization>);
 impl CandidateLinearizations {
     /// Adds a candidate and removes those that it subsumes. Returns false if it is subsumed itself.
     fn insert(&mut self, way: CandidateLinearization) -> bool {
-        let same =
-            |a: &CandidateLinearization, b: &CandidateLinearization| a.state == b.state && a.early == b.early;
-        if self.0.iter().any(|other| other.used & !way.used == 0 && same(other, &way)) {
+        let same = |a: &CandidateLinearization, b: &CandidateLinearization| {
+            a.state == b.state && a.applied_pending == b.applied_pending
+        };
+        if self
+            .0
+            .iter()
+            .any(|other| other.applied_unanswered & !way.applied_unanswered == 0 && same(other, &way))
+        {
             return false;
         }
 
-        self.0.retain(|other| !(way.used & !other.used == 0 && same(other, &way)));
+        self.0
+            .retain(|other| !(way.applied_unanswered & !other.applied_unanswered == 0 && same(other, &way)));
         self.0.push(way);
         true
     }
@@ -110,7 +119,7 @@ impl CandidateLinearizations {
 
 /// How much the checker knows about a key's possible values.
 #[derive(Clone, Debug)]
-enum KeyKnowledge {
+enum PossibleKeyValues {
     /// One of these candidates is the true one.
     Candidates(CandidateLinearizations),
     /// The value is unknown until an operation that overlaps no other reveals it.
@@ -121,8 +130,8 @@ enum KeyKnowledge {
 
 /// Checks the responses for one key as they arrive.
 #[derive(Clone, Debug)]
-pub(super) struct OnlineKeyChecker {
-    known: KeyKnowledge,
+pub(super) struct OnlineKeyLinearizabilityChecker {
+    known: PossibleKeyValues,
     /// The operations that were called and have not returned.
     pending: Vec<Arc<InvokedOperation>>,
     /// The ID of the pending operation that has overlapped no other, if any.
@@ -134,15 +143,15 @@ pub(super) struct OnlineKeyChecker {
 /// An operation that will never get a response, but may still take effect.
 #[derive(Clone, Debug)]
 struct UnansweredOperation {
-    asked: Arc<InvokedOperation>,
+    invocation: Arc<InvokedOperation>,
     /// A bit set of the slots that hold an identical operation. Bits of emptied slots are stale, and never
     /// read.
-    alike: u128,
+    identical_slots: u128,
 }
 
 /// The result of checking one response.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum ResponseVerdict {
+pub(super) enum ResponseConsistencyVerdict {
     /// Some linearization explains the response.
     Consistent,
     /// No linearization explains the response.
@@ -163,20 +172,25 @@ pub(super) struct InconsistentResponse {
     pub(super) by: Vec<Arc<InvokedOperation>>,
 }
 
-impl OnlineKeyChecker {
+impl OnlineKeyLinearizabilityChecker {
     /// Creates the checker for a key that starts absent if `known` is true, or else with an unknown value.
-    pub(super) fn new(known: bool) -> OnlineKeyChecker {
-        let start = CandidateLinearization { state: None, early: Vec::new(), used: 0, wrote: None };
-        let known = if known {
-            KeyKnowledge::Candidates(CandidateLinearizations(vec![start]))
-        } else {
-            KeyKnowledge::Unknown
+    pub(super) fn new(known: bool) -> OnlineKeyLinearizabilityChecker {
+        let start = CandidateLinearization {
+            state: None,
+            applied_pending: Vec::new(),
+            applied_unanswered: 0,
+            last_writer: None,
         };
-        OnlineKeyChecker { known, pending: Vec::new(), alone: None, unanswered: Vec::new() }
+        let known = if known {
+            PossibleKeyValues::Candidates(CandidateLinearizations(vec![start]))
+        } else {
+            PossibleKeyValues::Unknown
+        };
+        OnlineKeyLinearizabilityChecker { known, pending: Vec::new(), alone: None, unanswered: Vec::new() }
     }
 
     /// Records the call of an operation.
-    pub(super) fn call(&mut self, asked: Arc<InvokedOperation>) {
+    pub(super) fn record_call(&mut self, asked: Arc<InvokedOperation>) {
         self.alone = self.pending.is_empty().then_some(asked.id);
         self.pending.push(asked);
     }
@@ -185,12 +199,12 @@ impl OnlineKeyChecker {
     pub(super) fn call_again(&mut self, id: u64) {
         let Some(asked) = self.pending.iter().find(|asked| asked.id == id).cloned() else { return };
         let Some(bit) = self.add_unanswered(asked) else { return };
-        let KeyKnowledge::Candidates(ways) = &mut self.known else { return };
+        let PossibleKeyValues::Candidates(ways) = &mut self.known else { return };
 
         for mut way in ways.0.clone() {
             if way.has_early(id) {
-                way.early.retain(|(early, _)| *early != id);
-                way.used |= bit;
+                way.applied_pending.retain(|(early, _)| *early != id);
+                way.applied_unanswered |= bit;
                 ways.insert(way);
             }
         }
@@ -200,31 +214,31 @@ impl OnlineKeyChecker {
     pub(super) fn abandon(&mut self, id: u64) {
         let Some(asked) = self.take(id) else { return };
         let bit = if only_reads(&asked.op) { Some(0) } else { self.add_unanswered(asked) };
-        let (Some(bit), KeyKnowledge::Candidates(ways)) = (bit, &mut self.known) else { return };
+        let (Some(bit), PossibleKeyValues::Candidates(ways)) = (bit, &mut self.known) else { return };
 
         for mut way in std::mem::take(ways).0 {
             if way.has_early(id) {
-                way.early.retain(|(early, _)| *early != id);
-                way.used |= bit;
+                way.applied_pending.retain(|(early, _)| *early != id);
+                way.applied_unanswered |= bit;
             }
             ways.insert(way);
         }
     }
 
     /// Records that operation `id` has definitely failed, and checks that no client saw its effect.
-    pub(super) fn fail(&mut self, id: u64) -> ResponseVerdict {
-        let (Some(asked), KeyKnowledge::Candidates(ways)) = (self.take(id), &mut self.known) else {
-            return ResponseVerdict::Undecided;
+    pub(super) fn fail(&mut self, id: u64) -> ResponseConsistencyVerdict {
+        let (Some(asked), PossibleKeyValues::Candidates(ways)) = (self.take(id), &mut self.known) else {
+            return ResponseConsistencyVerdict::Undecided;
         };
 
         ways.0.retain(|way| !way.has_early(id));
         if !ways.0.is_empty() {
-            return ResponseVerdict::Consistent;
+            return ResponseConsistencyVerdict::Consistent;
         }
 
-        self.known = KeyKnowledge::Unknown;
+        self.known = PossibleKeyValues::Unknown;
         let sentence = say!("property-failure-seen", request = asked.describe());
-        ResponseVerdict::Wrong(InconsistentResponse {
+        ResponseConsistencyVerdict::Wrong(InconsistentResponse {
             sentence,
             asked,
             answered: None,
@@ -241,29 +255,29 @@ impl OnlineKeyChecker {
     }
 
     /// Checks the response to operation `id`.
-    pub(super) fn complete(&mut self, id: u64, output: &KvOutput, at_us: u64) -> ResponseVerdict {
-        let Some(asked) = self.take(id) else { return ResponseVerdict::Undecided };
+    pub(super) fn complete(&mut self, id: u64, output: &KvOutput, at_us: u64) -> ResponseConsistencyVerdict {
+        let Some(asked) = self.take(id) else { return ResponseConsistencyVerdict::Undecided };
         match &self.known {
-            KeyKnowledge::GivenUp => ResponseVerdict::Undecided,
-            KeyKnowledge::Unknown => {
+            PossibleKeyValues::GivenUp => ResponseConsistencyVerdict::Undecided,
+            PossibleKeyValues::Unknown => {
                 self.learn_from(&asked, output);
-                ResponseVerdict::Undecided
+                ResponseConsistencyVerdict::Undecided
             }
-            KeyKnowledge::Candidates(ways) => match self.extend_candidates(ways, &asked, output) {
+            PossibleKeyValues::Candidates(ways) => match self.extend_candidates(ways, &asked, output) {
                 Some(next) if next.0.is_empty() => {
                     let why = explain_inconsistency(ways, &asked, output, at_us);
-                    self.known = KeyKnowledge::Unknown;
-                    ResponseVerdict::Wrong(why)
+                    self.known = PossibleKeyValues::Unknown;
+                    ResponseConsistencyVerdict::Wrong(why)
                 }
                 Some(next) => {
-                    self.known = KeyKnowledge::Candidates(next);
+                    self.known = PossibleKeyValues::Candidates(next);
                     self.drop_applied_unanswered();
-                    ResponseVerdict::Consistent
+                    ResponseConsistencyVerdict::Consistent
                 }
                 None => {
-                    self.known = KeyKnowledge::Unknown;
+                    self.known = PossibleKeyValues::Unknown;
                     self.learn_from(&asked, output);
-                    ResponseVerdict::Undecided
+                    ResponseConsistencyVerdict::Undecided
                 }
             },
         }
@@ -276,13 +290,13 @@ impl OnlineKeyChecker {
 
     /// Adds an unanswered operation and returns its bit. If all slots are full, gives up on the key.
     fn add_unanswered(&mut self, asked: Arc<InvokedOperation>) -> Option<u128> {
-        if matches!(self.known, KeyKnowledge::GivenUp) {
+        if matches!(self.known, PossibleKeyValues::GivenUp) {
             return None;
         }
 
         let at = self.unanswered.iter().position(Option::is_none).unwrap_or(self.unanswered.len());
         if at == UNANSWERED_MAX {
-            (self.known, self.unanswered) = (KeyKnowledge::GivenUp, Vec::new());
+            (self.known, self.unanswered) = (PossibleKeyValues::GivenUp, Vec::new());
             return None;
         }
 
@@ -290,27 +304,27 @@ impl OnlineKeyChecker {
         let (bit, mut alike) = (1 << at, 0);
         for (place, other) in self.unanswered.iter_mut().enumerate() {
             let Some(other) = other else { continue };
-            if other.asked.op == asked.op {
-                other.alike |= bit;
+            if other.invocation.op == asked.op {
+                other.identical_slots |= bit;
                 alike |= 1 << place;
             } else {
-                other.alike &= !bit;
+                other.identical_slots &= !bit;
             }
         }
 
-        self.unanswered[at] = Some(UnansweredOperation { asked, alike });
+        self.unanswered[at] = Some(UnansweredOperation { invocation: asked, identical_slots: alike });
         Some(bit)
     }
 
     /// Frees the slots of the unanswered operations that have taken effect in every candidate.
     fn drop_applied_unanswered(&mut self) {
-        let KeyKnowledge::Candidates(ways) = &mut self.known else { return };
-        let tied = ways.0.iter().fold(u128::MAX, |tied, way| tied & way.used);
+        let PossibleKeyValues::Candidates(ways) = &mut self.known else { return };
+        let tied = ways.0.iter().fold(u128::MAX, |tied, way| tied & way.applied_unanswered);
         if tied == 0 {
             return;
         }
 
-        ways.0.iter_mut().for_each(|way| way.used &= !tied);
+        ways.0.iter_mut().for_each(|way| way.applied_unanswered &= !tied);
         for (at, loose) in self.unanswered.iter_mut().enumerate() {
             if tied >> at & 1 == 1 {
                 *loose = None;
@@ -333,10 +347,10 @@ impl OnlineKeyChecker {
         let mut to_do: Vec<(CandidateLinearization, bool)> = Vec::new();
 
         for way in &ways.0 {
-            match way.early.iter().position(|(early, _)| *early == asked.id) {
-                Some(at) if way.early[at].1 == *output => {
+            match way.applied_pending.iter().position(|(early, _)| *early == asked.id) {
+                Some(at) if way.applied_pending[at].1 == *output => {
                     let mut way = way.clone();
-                    way.early.remove(at);
+                    way.applied_pending.remove(at);
                     next.insert(way);
                 }
                 Some(_) => {}
@@ -364,8 +378,8 @@ impl OnlineKeyChecker {
 
             for other in others {
                 let (mut after, answer) = way.apply(other);
-                let place = after.early.partition_point(|(id, _)| *id < other.id);
-                after.early.insert(place, (other.id, answer));
+                let place = after.applied_pending.partition_point(|(id, _)| *id < other.id);
+                after.applied_pending.insert(place, (other.id, answer));
                 if seen.insert(after.clone()) {
                     to_do.push((after, false));
                 }
@@ -385,7 +399,7 @@ impl OnlineKeyChecker {
     /// Then only prefixes of that value are worth exploring.
     fn required_state(&self, asked: &InvokedOperation, output: &KvOutput) -> Option<RegisterValue> {
         let appends = |loose: &UnansweredOperation| {
-            matches!(loose.asked.op, Op::Append { .. }) || overwrites(&loose.asked.op)
+            matches!(loose.invocation.op, Op::Append { .. }) || overwrites(&loose.invocation.op)
         };
         let only_appends = self.pending.is_empty() && self.unanswered.iter().flatten().all(appends);
         match (&asked.op, output) {
@@ -406,8 +420,8 @@ impl OnlineKeyChecker {
         let mut after = Vec::new();
         let mut before: u128 = 0;
         for (at, loose) in self.unanswered.iter().enumerate() {
-            let Some(UnansweredOperation { asked, alike }) =
-                loose.as_ref().filter(|_| way.used >> at & 1 == 0)
+            let Some(UnansweredOperation { invocation: asked, identical_slots: alike }) =
+                loose.as_ref().filter(|_| way.applied_unanswered >> at & 1 == 0)
             else {
                 continue;
             };
@@ -420,7 +434,7 @@ impl OnlineKeyChecker {
 
             let (mut next, _) = way.apply(asked);
             if next.state != way.state {
-                next.used |= 1 << at;
+                next.applied_unanswered |= 1 << at;
                 after.push(next);
             }
         }
@@ -447,8 +461,13 @@ impl OnlineKeyChecker {
             },
         };
 
-        let way = CandidateLinearization { state, early: Vec::new(), used: 0, wrote: Some(asked.clone()) };
-        self.known = KeyKnowledge::Candidates(CandidateLinearizations(vec![way]));
+        let way = CandidateLinearization {
+            state,
+            applied_pending: Vec::new(),
+            applied_unanswered: 0,
+            last_writer: Some(asked.clone()),
+        };
+        self.known = PossibleKeyValues::Candidates(CandidateLinearizations(vec![way]));
     }
 }
 
@@ -468,15 +487,15 @@ fn explain_inconsistency(
     output: &KvOutput,
     at_us: u64,
 ) -> InconsistentResponse {
-    let (request, at) = (asked.describe(), TextArgument::Moment(at_us));
+    let (request, at) = (asked.describe(), LocalizedTextArgument::Moment(at_us));
     let early = |way: &CandidateLinearization| {
-        way.early.iter().find(|(id, _)| *id == asked.id).map(|(_, output)| output.clone())
+        way.applied_pending.iter().find(|(id, _)| *id == asked.id).map(|(_, output)| output.clone())
     };
     let earlier: Vec<KvOutput> = ways.0.iter().filter_map(early).collect();
 
     let mut could_be: Vec<LocalizedText> = Vec::new();
     let mut by: Vec<Arc<InvokedOperation>> = Vec::new();
-    for CandidateLinearization { state, wrote, .. } in &ways.0 {
+    for CandidateLinearization { state, last_writer: wrote, .. } in &ways.0 {
         let state = sequential_model::describe_value(state);
         let state = match wrote {
             Some(wrote) => say!("property-state-after", state, request = wrote.describe()),

@@ -30,9 +30,9 @@
 //! **A position is skipped if it was visited with a subset of the unanswered operations used.** σ would have
 //! been found from there.
 
-use super::search_input::{CallReturnNode, KeySearchInput, OperationEffect, OperationPrecondition};
+use super::search_input::{CallReturnNode, LinearizationSearchInput, OperationEffect, OperationPrecondition};
 use super::value_interning::InternedValue;
-use super::visited_set::{VisitOutcome, VisitedPositions, push_varint};
+use super::visited_set::{LinearizationVisitedSet, VisitedSetLookup, push_varint};
 
 /// The outcome of running the search for one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,8 +57,8 @@ enum LinearizationMove {
 
 /// A move, with the search's previous state for undoing it.
 #[derive(Clone, Copy, Debug)]
-struct LinearizationStep {
-    put: LinearizationMove,
+struct LinearizationUndoRecord {
+    applied_move: LinearizationMove,
     state: InternedValue,
     target: Option<u32>,
     first: u32,
@@ -71,13 +71,13 @@ struct BacktrackPoint {
     ordered: u32,
     /// The move to try next. `cursor` yields the ones after it.
     next: LinearizationMove,
-    cursor: MoveCursor,
+    cursor: LinearizationMoveCursor,
 }
 
 /// The state of an iteration over a position's possible moves.
 #[derive(Clone, Copy, Debug)]
-struct MoveCursor {
-    pass: MoveScanPhase,
+struct LinearizationMoveCursor {
+    pass: LinearizationMovePhase,
     /// The current node in the list of calls and returns.
     at: usize,
     /// The number of classes of unanswered operations already tried for the current target.
@@ -86,7 +86,7 @@ struct MoveCursor {
 
 /// The groups of moves, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum MoveScanPhase {
+enum LinearizationMovePhase {
     /// Answered operations whose resulting value some operation may observe.
     Useful,
     /// The remaining answered operations.
@@ -99,9 +99,9 @@ enum MoveScanPhase {
 /// A resumable search for a linearization of one key's operations.
 #[derive(Debug)]
 pub(super) struct LinearizationSearch<'a> {
-    problem: KeySearchInput<'a>,
+    problem: LinearizationSearchInput<'a>,
     list: CallReturnList,
-    seen: VisitedPositions,
+    seen: LinearizationVisitedSet,
     state: InternedValue,
     /// The answered operation that the current chain of unanswered ones prepares.
     target: Option<u32>,
@@ -113,11 +113,11 @@ pub(super) struct LinearizationSearch<'a> {
     used: Vec<u32>,
     /// The classes of those ordered operations, sorted, with repeats.
     used_classes: Vec<u32>,
-    order: Vec<LinearizationStep>,
-    forks: Vec<BacktrackPoint>,
+    order: Vec<LinearizationUndoRecord>,
+    backtrack_points: Vec<BacktrackPoint>,
     longest: LongestLinearization,
     /// Reusable buffers for encoding the current position.
-    place: (Vec<u8>, Vec<u8>),
+    position_buffers: (Vec<u8>, Vec<u8>),
 }
 
 /// The longest order so far: that with the most answered operations.
@@ -130,10 +130,10 @@ struct LongestLinearization {
 }
 
 impl<'a> LinearizationSearch<'a> {
-    pub(super) fn new(problem: KeySearchInput<'a>) -> LinearizationSearch<'a> {
+    pub(super) fn new(problem: LinearizationSearchInput<'a>) -> LinearizationSearch<'a> {
         LinearizationSearch {
             list: CallReturnList::of(&problem.in_time),
-            seen: VisitedPositions::new(!problem.unanswered.is_empty()),
+            seen: LinearizationVisitedSet::new(!problem.unanswered.is_empty()),
             state: InternedValue::Absent,
             target: None,
             first: 0,
@@ -141,24 +141,26 @@ impl<'a> LinearizationSearch<'a> {
             used: vec![0; problem.unanswered.len()],
             used_classes: Vec::new(),
             order: Vec::new(),
-            forks: Vec::new(),
+            backtrack_points: Vec::new(),
             longest: LongestLinearization::default(),
-            place: Default::default(),
+            position_buffers: Default::default(),
             problem,
         }
     }
 
     /// Returns the memory that the search has allocated since it started, in bytes.
-    pub(super) fn bytes(&self) -> u64 {
+    pub(super) fn allocated_bytes(&self) -> u64 {
         // Allow for one more push, which may double the capacity.
-        let forks = self.forks.capacity().max(2 * self.forks.len() + 8);
-        self.seen.bytes() + self.problem.texts.bytes() + (forks * size_of::<BacktrackPoint>()) as u64
+        let forks = self.backtrack_points.capacity().max(2 * self.backtrack_points.len() + 8);
+        self.seen.allocated_bytes()
+            + self.problem.texts.allocated_bytes()
+            + (forks * size_of::<BacktrackPoint>()) as u64
     }
 
     /// Continues for at most `steps` steps, which it counts down, and in at most `bytes_max` bytes of memory.
     pub(super) fn run(&mut self, steps: &mut u64, bytes_max: u64) -> LinearizationOutcome {
         while *steps > 0 {
-            if self.bytes() > bytes_max {
+            if self.allocated_bytes() > bytes_max {
                 return LinearizationOutcome::OutOfMemory;
             }
 
@@ -181,16 +183,20 @@ impl<'a> LinearizationSearch<'a> {
     /// Extends the order by one operation, or backtracks. Returns `Some` if the search must stop.
     fn advance(&mut self, bytes_max: u64) -> Option<LinearizationOutcome> {
         let mut cursor = self.start();
-        let next = if self.is_dead_end() { None } else { self.next(&mut cursor) };
+        let next = if self.is_dead_end() { None } else { self.next_untried_move(&mut cursor) };
         let Some(next) = next else { return self.backtrack() };
 
-        if let Some(other) = self.next(&mut cursor) {
+        if let Some(other) = self.next_untried_move(&mut cursor) {
             match self.visit(bytes_max) {
-                VisitOutcome::Known => return self.backtrack(),
-                VisitOutcome::Full => return Some(LinearizationOutcome::OutOfMemory),
-                VisitOutcome::New => {}
+                VisitedSetLookup::Known => return self.backtrack(),
+                VisitedSetLookup::Full => return Some(LinearizationOutcome::OutOfMemory),
+                VisitedSetLookup::New => {}
             }
-            self.forks.push(BacktrackPoint { ordered: self.order.len() as u32, next: other, cursor });
+            self.backtrack_points.push(BacktrackPoint {
+                ordered: self.order.len() as u32,
+                next: other,
+                cursor,
+            });
         }
 
         self.apply_move(next);
@@ -199,25 +205,26 @@ impl<'a> LinearizationSearch<'a> {
 
     fn backtrack(&mut self) -> Option<LinearizationOutcome> {
         self.note_longest();
-        let Some(BacktrackPoint { ordered, next, mut cursor }) = self.forks.pop() else {
+        let Some(BacktrackPoint { ordered, next, mut cursor }) = self.backtrack_points.pop() else {
             return Some(LinearizationOutcome::NoOrder);
         };
         while self.order.len() > ordered as usize {
             self.undo_move();
         }
 
-        if let Some(other) = self.next(&mut cursor) {
-            self.forks.push(BacktrackPoint { ordered, next: other, cursor });
+        if let Some(other) = self.next_untried_move(&mut cursor) {
+            self.backtrack_points.push(BacktrackPoint { ordered, next: other, cursor });
         }
         self.apply_move(next);
         None
     }
 
     /// Looks up the current position in the visited set, and records it.
-    fn visit(&mut self, bytes_max: u64) -> VisitOutcome {
+    fn visit(&mut self, bytes_max: u64) -> VisitedSetLookup {
         // Reserve memory for one more backtrack point, which `bytes` counts twice.
-        let besides = self.bytes() - self.seen.bytes() + 2 * size_of::<BacktrackPoint>() as u64;
-        let (place, used) = &mut self.place;
+        let besides =
+            self.allocated_bytes() - self.seen.allocated_bytes() + 2 * size_of::<BacktrackPoint>() as u64;
+        let (place, used) = &mut self.position_buffers;
         place.clear();
         used.clear();
 
@@ -238,11 +245,11 @@ impl<'a> LinearizationSearch<'a> {
     /// Appends an operation to the order.
     fn apply_move(&mut self, put: LinearizationMove) {
         let (state, target, first) = (self.state, self.target, self.first);
-        self.order.push(LinearizationStep { put, state, target, first });
+        self.order.push(LinearizationUndoRecord { applied_move: put, state, target, first });
 
         match put {
             LinearizationMove::Answered(number) => {
-                self.state = self.problem.after(self.problem.answered[number as usize].effect, state);
+                self.state = self.problem.value_after(self.problem.answered[number as usize].effect, state);
                 self.target = None;
                 self.list.unlink(number);
                 if number != first {
@@ -257,7 +264,7 @@ impl<'a> LinearizationSearch<'a> {
                 self.first = first + 1 + follow as u32;
             }
             LinearizationMove::Unanswered { class, target } => {
-                self.state = self.problem.after(self.problem.unanswered[class as usize].effect, state);
+                self.state = self.problem.value_after(self.problem.unanswered[class as usize].effect, state);
                 self.target = Some(target);
                 self.used[class as usize] += 1;
                 let at = self.used_classes.partition_point(|other| *other < class);
@@ -267,7 +274,10 @@ impl<'a> LinearizationSearch<'a> {
     }
 
     fn undo_move(&mut self) {
-        let Some(LinearizationStep { put, state, target, first }) = self.order.pop() else { return };
+        let Some(LinearizationUndoRecord { applied_move: put, state, target, first }) = self.order.pop()
+        else {
+            return;
+        };
         match put {
             LinearizationMove::Answered(number) => {
                 self.list.relink(number);
@@ -302,7 +312,7 @@ impl<'a> LinearizationSearch<'a> {
                 Some(CallReturnNode::Call(number)) => {
                     let operation = &self.problem.answered[number as usize];
                     if operation.effect == OperationEffect::Read
-                        && self.problem.fits(operation.need, self.state)
+                        && self.problem.satisfies(operation.precondition, self.state)
                     {
                         self.apply_move(LinearizationMove::Answered(number));
                     }
@@ -320,18 +330,18 @@ impl<'a> LinearizationSearch<'a> {
     }
 
     /// Returns the position of the earliest remaining return. An operation called after it can't be next.
-    fn latest(&self) -> u32 {
+    fn earliest_remaining_return(&self) -> u32 {
         self.problem.answered[self.first as usize].ret
     }
 
     // Generating moves.
 
-    fn start(&self) -> MoveCursor {
-        MoveCursor { pass: MoveScanPhase::Useful, at: self.list.first(), nth: 0 }
+    fn start(&self) -> LinearizationMoveCursor {
+        LinearizationMoveCursor { pass: LinearizationMovePhase::Useful, at: self.list.first(), nth: 0 }
     }
 
     /// Returns the next untried move from the current position.
-    fn next(&mut self, cursor: &mut MoveCursor) -> Option<LinearizationMove> {
+    fn next_untried_move(&mut self, cursor: &mut LinearizationMoveCursor) -> Option<LinearizationMove> {
         match self.target {
             Some(target) => self.next_in_chain(target, cursor),
             None => self.next_answered(cursor).or_else(|| self.next_chain(cursor)),
@@ -339,30 +349,35 @@ impl<'a> LinearizationSearch<'a> {
     }
 
     /// Returns the chain's target if it is valid now, or else another unanswered operation.
-    fn next_in_chain(&mut self, target: u32, cursor: &mut MoveCursor) -> Option<LinearizationMove> {
-        if cursor.pass == MoveScanPhase::Useful {
+    fn next_in_chain(
+        &mut self,
+        target: u32,
+        cursor: &mut LinearizationMoveCursor,
+    ) -> Option<LinearizationMove> {
+        if cursor.pass == LinearizationMovePhase::Useful {
             let operation = &self.problem.answered[target as usize];
-            let (effect, need) = (operation.effect, operation.need);
-            let fits = self.problem.fits(need, self.state);
+            let (effect, need) = (operation.effect, operation.precondition);
+            let fits = self.problem.satisfies(need, self.state);
             let done = fits && need != OperationPrecondition::Anything;
-            cursor.pass = if done { MoveScanPhase::Over } else { MoveScanPhase::Unanswered };
+            cursor.pass =
+                if done { LinearizationMovePhase::Over } else { LinearizationMovePhase::Unanswered };
 
             let useful = self.problem.kinds.other_is_useful
                 || need != OperationPrecondition::Anything
-                || self.problem.after(effect, self.state) != InternedValue::Other;
+                || self.problem.value_after(effect, self.state) != InternedValue::Other;
             if fits && useful {
                 return Some(LinearizationMove::Answered(target));
             }
         }
 
-        if cursor.pass == MoveScanPhase::Over {
+        if cursor.pass == LinearizationMovePhase::Over {
             return None;
         }
         self.next_unanswered(target, &mut cursor.nth)
     }
 
-    fn next_answered(&mut self, cursor: &mut MoveCursor) -> Option<LinearizationMove> {
-        while matches!(cursor.pass, MoveScanPhase::Useful | MoveScanPhase::Other) {
+    fn next_answered(&mut self, cursor: &mut LinearizationMoveCursor) -> Option<LinearizationMove> {
+        while matches!(cursor.pass, LinearizationMovePhase::Useful | LinearizationMovePhase::Other) {
             while let Some(CallReturnNode::Call(number)) = self.list.entry(cursor.at) {
                 cursor.at = self.list.after(cursor.at);
                 if self.is_tried_in(number, cursor.pass) {
@@ -370,38 +385,38 @@ impl<'a> LinearizationSearch<'a> {
                 }
             }
             cursor.at = self.list.first();
-            cursor.pass = if cursor.pass == MoveScanPhase::Useful {
-                MoveScanPhase::Other
+            cursor.pass = if cursor.pass == LinearizationMovePhase::Useful {
+                LinearizationMovePhase::Other
             } else {
-                MoveScanPhase::Unanswered
+                LinearizationMovePhase::Unanswered
             };
         }
         None
     }
 
     /// Whether answered operation `number` is a valid move that belongs to `pass`.
-    fn is_tried_in(&mut self, number: u32, pass: MoveScanPhase) -> bool {
+    fn is_tried_in(&mut self, number: u32, pass: LinearizationMovePhase) -> bool {
         let operation = &self.problem.answered[number as usize];
         let effect = operation.effect;
-        if effect == OperationEffect::Read || !self.problem.fits(operation.need, self.state) {
+        if effect == OperationEffect::Read || !self.problem.satisfies(operation.precondition, self.state) {
             return false;
         }
-        let after = self.problem.after(effect, self.state);
-        (after == InternedValue::Other) == (pass == MoveScanPhase::Other)
+        let after = self.problem.value_after(effect, self.state);
+        (after == InternedValue::Other) == (pass == LinearizationMovePhase::Other)
             && !self.has_earlier_equivalent(number)
     }
 
     /// Whether an equivalent operation that returns earlier could be ordered now.
     fn has_earlier_equivalent(&self, number: u32) -> bool {
-        let alike = |number: &u32| self.problem.answered[*number as usize].alike;
-        let latest = self.latest();
+        let alike = |number: &u32| self.problem.answered[*number as usize].previous_equivalent;
+        let latest = self.earliest_remaining_return();
         std::iter::successors(alike(&number), alike)
             .take_while(|other| *other >= self.first)
             .any(|other| !self.is_done(other) && self.problem.answered[other as usize].call < latest)
     }
 
     /// Returns the next unanswered operation that can start a chain before an answered one.
-    fn next_chain(&mut self, cursor: &mut MoveCursor) -> Option<LinearizationMove> {
+    fn next_chain(&mut self, cursor: &mut LinearizationMoveCursor) -> Option<LinearizationMove> {
         if self.problem.unanswered.is_empty() {
             return None;
         }
@@ -409,7 +424,7 @@ impl<'a> LinearizationSearch<'a> {
         while let Some(CallReturnNode::Call(number)) = self.list.entry(cursor.at) {
             let operation = &self.problem.answered[number as usize];
             let appends = matches!(operation.effect, OperationEffect::Append(_));
-            let fits = self.problem.fits(operation.need, self.state);
+            let fits = self.problem.satisfies(operation.precondition, self.state);
             if (appends || !fits) && !self.has_earlier_equivalent(number) {
                 let next = self.next_unanswered(number, &mut cursor.nth);
                 if next.is_some() {
@@ -425,7 +440,7 @@ impl<'a> LinearizationSearch<'a> {
     /// Returns the next unanswered operation that may help to make `target` valid.
     fn next_unanswered(&mut self, target: u32, nth: &mut u32) -> Option<LinearizationMove> {
         let kinds = self.problem.kinds;
-        let need = self.problem.answered[target as usize].need;
+        let need = self.problem.answered[target as usize].precondition;
         let more = kinds.unanswered_appends || kinds.unanswered_swaps || kinds.unanswered_increments;
 
         if let OperationPrecondition::Exactly(wanted) = need
@@ -463,7 +478,7 @@ impl<'a> LinearizationSearch<'a> {
                 continue;
             }
 
-            let after = self.problem.after(effect, self.state);
+            let after = self.problem.value_after(effect, self.state);
             if after != self.state && self.may_lead_to(after, target) {
                 return Some(LinearizationMove::Unanswered { class, target });
             }
@@ -475,7 +490,7 @@ impl<'a> LinearizationSearch<'a> {
     fn is_available(&self, class: u32) -> bool {
         let used = self.used[class as usize] as usize;
         let calls = &self.problem.unanswered[class as usize].calls;
-        calls.get(used).is_some_and(|(call, _)| *call < self.latest())
+        calls.get(used).is_some_and(|(call, _)| *call < self.earliest_remaining_return())
     }
 
     /// Whether `target` could become valid from `state`, possibly after more unanswered operations.
@@ -483,7 +498,7 @@ impl<'a> LinearizationSearch<'a> {
         let kinds = self.problem.kinds;
         let (effect, need) = {
             let operation = &self.problem.answered[target as usize];
-            (operation.effect, operation.need)
+            (operation.effect, operation.precondition)
         };
         let swaps = kinds.unanswered_swaps && state != InternedValue::Other;
 
@@ -500,13 +515,13 @@ impl<'a> LinearizationSearch<'a> {
                 kinds.unanswered_increments
                     || kinds.unanswered_appends
                     || swaps
-                    || self.problem.fits(need, state)
+                    || self.problem.satisfies(need, state)
             }
             OperationPrecondition::Anything if kinds.other_is_useful => true,
             OperationPrecondition::Anything => {
                 let more = kinds.unanswered_appends || kinds.unanswered_swaps;
                 state != InternedValue::Other
-                    && (more || self.problem.after(effect, state) != InternedValue::Other)
+                    && (more || self.problem.value_after(effect, state) != InternedValue::Other)
             }
         }
     }
@@ -523,13 +538,15 @@ impl<'a> LinearizationSearch<'a> {
             match entry {
                 CallReturnNode::Call(number) => {
                     let operation = &self.problem.answered[number as usize];
-                    if operation.overwrites() || matches!(operation.need, OperationPrecondition::Number(_)) {
+                    if operation.overwrites()
+                        || matches!(operation.precondition, OperationPrecondition::Number(_))
+                    {
                         return false;
                     }
                 }
                 CallReturnNode::Return(number) => {
                     let operation = &self.problem.answered[number as usize];
-                    if !self.problem.fits(operation.need, InternedValue::Other) {
+                    if !self.problem.satisfies(operation.precondition, InternedValue::Other) {
                         return !self.can_be_overwritten_before(operation.ret);
                     }
                 }
@@ -560,20 +577,21 @@ impl<'a> LinearizationSearch<'a> {
         }
 
         // Drop trailing unanswered operations, which explain no response.
-        let is_answered = |step: &LinearizationStep| matches!(step.put, LinearizationMove::Answered(_));
+        let is_answered =
+            |step: &LinearizationUndoRecord| matches!(step.applied_move, LinearizationMove::Answered(_));
         let length = self.order.iter().rposition(is_answered).map_or(0, |last| last + 1);
         let common = self.longest.common.min(length);
         self.longest.order.truncate(common);
-        self.longest.order.extend(self.order[common..length].iter().map(|step| step.put));
+        self.longest.order.extend(self.order[common..length].iter().map(|step| step.applied_move));
         self.longest.common = length;
         self.longest.answered = answered;
     }
 
     /// Returns the current order, as indexes among the key's operations.
-    pub(super) fn found(&self) -> Vec<u32> {
+    pub(super) fn current_order(&self) -> Vec<u32> {
         let mut used = vec![0; self.problem.unanswered.len()];
-        let number = |step: &LinearizationStep| match step.put {
-            LinearizationMove::Answered(number) => self.problem.answered[number as usize].which,
+        let number = |step: &LinearizationUndoRecord| match step.applied_move {
+            LinearizationMove::Answered(number) => self.problem.answered[number as usize].index,
             LinearizationMove::Unanswered { class, .. } => {
                 let nth = &mut used[class as usize];
                 *nth += 1;
@@ -608,8 +626,8 @@ impl<'a> LinearizationSearch<'a> {
         let left = (self.first..).zip(&self.problem.answered[self.first as usize..]);
         let latest = left.clone().next().map_or(0, |(_, first)| first.ret);
         let left = left.filter(|(number, operation)| !self.is_done(*number) && operation.call < latest);
-        let nowhere = left.map(|(_, operation)| operation.which).collect();
-        (self.found(), nowhere)
+        let nowhere = left.map(|(_, operation)| operation.index).collect();
+        (self.current_order(), nowhere)
     }
 }
 

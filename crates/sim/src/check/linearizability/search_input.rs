@@ -40,27 +40,28 @@ pub(super) enum OperationPrecondition {
 #[derive(Clone, Debug)]
 pub(super) struct AnsweredOperation<'a> {
     /// The operation's index among those on the key.
-    pub(super) which: u32,
+    pub(super) index: u32,
     /// The position of the call among all calls and returns; likewise `ret`.
     pub(super) call: u32,
     pub(super) ret: u32,
     pub(super) effect: OperationEffect<'a>,
-    pub(super) need: OperationPrecondition,
+    pub(super) precondition: OperationPrecondition,
     /// The previous operation, in order of return, with the same effect and precondition.
-    pub(super) alike: Option<u32>,
+    pub(super) previous_equivalent: Option<u32>,
 }
 
 impl AnsweredOperation<'_> {
     /// Whether this is a blind write, which replaces the value without observing it.
     pub(super) fn overwrites(&self) -> bool {
-        self.need == OperationPrecondition::Anything && matches!(self.effect, OperationEffect::Write(_))
+        self.precondition == OperationPrecondition::Anything
+            && matches!(self.effect, OperationEffect::Write(_))
     }
 }
 
 /// Unanswered operations with the same effect. They are interchangeable, so the search uses them in order of
 /// their calls.
 #[derive(Clone, Debug)]
-pub(super) struct UnansweredClass<'a> {
+pub(super) struct EquivalentUnansweredOperations<'a> {
     pub(super) effect: OperationEffect<'a>,
     /// Each operation's call position and its index among those on the key, sorted.
     pub(super) calls: Vec<(u32, u32)>,
@@ -68,7 +69,7 @@ pub(super) struct UnansweredClass<'a> {
 
 /// Which kinds of operation occur on a key. The search prunes more if some are absent.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct KeyHistoryFeatures {
+pub(super) struct OperationKindsOnKey {
     /// Whether any unanswered operation is an append; likewise the next two fields.
     pub(super) unanswered_appends: bool,
     pub(super) unanswered_swaps: bool,
@@ -80,14 +81,14 @@ pub(super) struct KeyHistoryFeatures {
 
 /// One key's operations, prepared for the search.
 #[derive(Debug)]
-pub(super) struct KeySearchInput<'a> {
+pub(super) struct LinearizationSearchInput<'a> {
     pub(super) texts: ValueInterner<'a>,
     /// Sorted by return time.
     pub(super) answered: Vec<AnsweredOperation<'a>>,
-    pub(super) unanswered: Vec<UnansweredClass<'a>>,
+    pub(super) unanswered: Vec<EquivalentUnansweredOperations<'a>>,
     /// For each value, the classes of unanswered operations that write it.
     pub(super) writers_by_result: HashMap<InternedValue, Vec<u32>>,
-    pub(super) kinds: KeyHistoryFeatures,
+    pub(super) kinds: OperationKindsOnKey,
     /// The calls and returns of the answered operations, in time order.
     pub(super) in_time: Vec<CallReturnNode>,
 }
@@ -99,27 +100,34 @@ pub(super) enum CallReturnNode {
     Return(u32),
 }
 
-impl<'a> KeySearchInput<'a> {
+impl<'a> LinearizationSearchInput<'a> {
     /// Prepares one key's operations, which may be in any order.
-    pub(super) fn new(operations: &[&'a HistoryOperation]) -> KeySearchInput<'a> {
+    pub(super) fn new(operations: &[&'a HistoryOperation]) -> LinearizationSearchInput<'a> {
         let increments = operations.iter().any(|operation| matches!(operation.op, Op::Increment { .. }));
         let mut texts = ValueInterner::new(observed_values(operations), increments);
-        let times = times(operations);
+        let times = call_return_positions(operations);
 
         let mut answered = Vec::new();
-        let mut loose: Vec<UnansweredClass> = Vec::new();
+        let mut loose: Vec<EquivalentUnansweredOperations> = Vec::new();
         let mut alike: HashMap<OperationEffect, usize> = HashMap::new();
         for (&(call, ret), (which, operation)) in times.iter().zip((0..).zip(operations)) {
             match &operation.done {
                 Some(done) => {
                     let (effect, need) = effect_and_precondition(&operation.op, &done.answer, &mut texts);
-                    answered.push(AnsweredOperation { which, call, ret, effect, need, alike: None });
+                    answered.push(AnsweredOperation {
+                        index: which,
+                        call,
+                        ret,
+                        effect,
+                        precondition: need,
+                        previous_equivalent: None,
+                    });
                 }
                 None => {
                     let effect = effect(&operation.op, &mut texts);
                     let class = *alike.entry(effect).or_insert(loose.len());
                     if class == loose.len() {
-                        loose.push(UnansweredClass { effect, calls: Vec::new() });
+                        loose.push(EquivalentUnansweredOperations { effect, calls: Vec::new() });
                     }
                     loose[class].calls.push((call, which));
                 }
@@ -131,7 +139,7 @@ impl<'a> KeySearchInput<'a> {
         link_equivalent(&mut answered);
 
         let mut makes: HashMap<InternedValue, Vec<u32>> = HashMap::new();
-        for (class, UnansweredClass { effect, .. }) in (0..).zip(&loose) {
+        for (class, EquivalentUnansweredOperations { effect, .. }) in (0..).zip(&loose) {
             if let OperationEffect::Write(after) | OperationEffect::Swap(_, after) = effect {
                 makes.entry(*after).or_default().push(class);
             }
@@ -139,11 +147,18 @@ impl<'a> KeySearchInput<'a> {
 
         let kinds = kinds(&answered, &loose);
         let in_time = entries(&answered);
-        KeySearchInput { texts, answered, unanswered: loose, writers_by_result: makes, kinds, in_time }
+        LinearizationSearchInput {
+            texts,
+            answered,
+            unanswered: loose,
+            writers_by_result: makes,
+            kinds,
+            in_time,
+        }
     }
 
     /// Returns the value after applying `effect` to `state`.
-    pub(super) fn after(&mut self, effect: OperationEffect<'a>, state: InternedValue) -> InternedValue {
+    pub(super) fn value_after(&mut self, effect: OperationEffect<'a>, state: InternedValue) -> InternedValue {
         match effect {
             OperationEffect::Read => state,
             OperationEffect::Write(after) => after,
@@ -155,12 +170,12 @@ impl<'a> KeySearchInput<'a> {
     }
 
     /// Whether `state` satisfies the precondition `need`.
-    pub(super) fn fits(&self, need: OperationPrecondition, state: InternedValue) -> bool {
+    pub(super) fn satisfies(&self, need: OperationPrecondition, state: InternedValue) -> bool {
         match need {
             OperationPrecondition::Anything => true,
             OperationPrecondition::Exactly(wanted) => state == wanted,
             OperationPrecondition::Not(unwanted) => state != unwanted,
-            OperationPrecondition::Number(number) => self.texts.number(state) == number,
+            OperationPrecondition::Number(number) => self.texts.as_integer(state) == number,
             OperationPrecondition::Impossible => false,
         }
     }
@@ -239,17 +254,17 @@ fn effect_and_precondition<'a>(
 fn link_equivalent(answered: &mut [AnsweredOperation]) {
     let mut last: HashMap<(OperationEffect, OperationPrecondition), u32> = HashMap::new();
     for (number, operation) in (0..).zip(answered) {
-        operation.alike = last.insert((operation.effect, operation.need), number);
+        operation.previous_equivalent = last.insert((operation.effect, operation.precondition), number);
     }
 }
 
-fn kinds(answered: &[AnsweredOperation], loose: &[UnansweredClass]) -> KeyHistoryFeatures {
+fn kinds(answered: &[AnsweredOperation], loose: &[EquivalentUnansweredOperations]) -> OperationKindsOnKey {
     let any = |what: fn(&OperationEffect) -> bool| loose.iter().any(|class| what(&class.effect));
     let loose_increments = any(|effect| matches!(effect, OperationEffect::Increment));
     let needs = |operation: &AnsweredOperation| {
-        matches!(operation.need, OperationPrecondition::Not(_) | OperationPrecondition::Number(_))
+        matches!(operation.precondition, OperationPrecondition::Not(_) | OperationPrecondition::Number(_))
     };
-    KeyHistoryFeatures {
+    OperationKindsOnKey {
         unanswered_appends: any(|effect| matches!(effect, OperationEffect::Append(_))),
         unanswered_swaps: any(|effect| matches!(effect, OperationEffect::Swap(..))),
         unanswered_increments: loose_increments,
@@ -259,7 +274,7 @@ fn kinds(answered: &[AnsweredOperation], loose: &[UnansweredClass]) -> KeyHistor
 
 /// Returns the positions of each operation's call and return among all calls and returns. A missing return is
 /// at `u32::MAX`.
-fn times(operations: &[&HistoryOperation]) -> Vec<(u32, u32)> {
+fn call_return_positions(operations: &[&HistoryOperation]) -> Vec<(u32, u32)> {
     let mut moments = Vec::with_capacity(2 * operations.len());
     for (which, operation) in operations.iter().enumerate() {
         let at_once = operation.done.as_ref().is_some_and(|done| done.at_us == operation.call_us);

@@ -9,7 +9,7 @@ use std::sync::Arc;
 pub(super) type RegisterValue = Option<Arc<str>>;
 
 /// Applies `op` to `state`. Returns the new state and the output.
-pub(super) fn step(op: &Op, state: &RegisterValue) -> (RegisterValue, KvOutput) {
+pub(super) fn apply_operation(op: &Op, state: &RegisterValue) -> (RegisterValue, KvOutput) {
     let text = || state.as_deref().map(str::to_string);
     match op {
         Op::Get { .. } => (state.clone(), KvOutput::Value(text())),

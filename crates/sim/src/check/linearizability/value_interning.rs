@@ -51,7 +51,7 @@ impl<'a> ValueInterner<'a> {
     }
 
     /// Returns the memory allocated since creation, in bytes.
-    pub(super) fn bytes(&self) -> u64 {
+    pub(super) fn allocated_bytes(&self) -> u64 {
         self.digits.as_ref().map_or(0, |digits| digits.bytes)
     }
 
@@ -161,14 +161,14 @@ impl<'a> ValueInterner<'a> {
     }
 
     /// Returns the value as an increment reads it: 0 unless it is an integer.
-    pub(super) fn number(&self, state: InternedValue) -> i64 {
+    pub(super) fn as_integer(&self, state: InternedValue) -> i64 {
         let text = self.text(state).and_then(|text| std::str::from_utf8(text).ok());
         text.and_then(|text| text.parse().ok()).unwrap_or(0)
     }
 
     /// Returns the value after incrementing `state`.
     pub(super) fn increment(&mut self, state: InternedValue) -> InternedValue {
-        let next = self.number(state).wrapping_add(1).to_string();
+        let next = self.as_integer(state).wrapping_add(1).to_string();
         self.intern(next.as_bytes())
     }
 
@@ -233,12 +233,12 @@ mod tests {
             [("007", 7), ("+5", 5), ("-3", -3), ("+", 0), ("12", 12), ("x", 0), ("99999999999999999999", 0)]
         {
             let state = texts.intern(text.as_bytes());
-            assert_eq!(texts.number(state), number, "{text}");
+            assert_eq!(texts.as_integer(state), number, "{text}");
             let next = (number + 1).to_string();
             assert_eq!(texts.increment(state), texts.intern(next.as_bytes()), "{text}");
         }
         assert_ne!(texts.intern(b"7"), texts.intern(b"07"), "with a digit behind, both are other numbers");
-        assert_eq!((texts.intern(b"x"), texts.number(InternedValue::Absent)), (InternedValue::Other, 0));
+        assert_eq!((texts.intern(b"x"), texts.as_integer(InternedValue::Absent)), (InternedValue::Other, 0));
     }
 
     #[test]

@@ -22,7 +22,7 @@ const HEADER_BYTES: usize = 12;
 
 /// The result of looking up a search position in the visited set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum VisitOutcome {
+pub(super) enum VisitedSetLookup {
     /// No earlier visit covers this one, which is now recorded.
     New,
     /// An earlier visit covers this one.
@@ -34,7 +34,7 @@ pub(super) enum VisitOutcome {
 /// The visited search positions. Rows are found by hash and then compared in full, so collisions are
 /// harmless.
 #[derive(Debug, Default)]
-pub(super) struct VisitedPositions {
+pub(super) struct LinearizationVisitedSet {
     blocks: Vec<Vec<u8>>,
     block_bytes: u64,
     /// Each row's offset and 32-bit hash.
@@ -44,38 +44,40 @@ pub(super) struct VisitedPositions {
     uses: bool,
 }
 
-impl VisitedPositions {
+impl LinearizationVisitedSet {
     /// Creates an empty set. `uses` says whether the key has unanswered operations.
-    pub(super) fn new(uses: bool) -> VisitedPositions {
-        VisitedPositions { uses, ..VisitedPositions::default() }
+    pub(super) fn new(uses: bool) -> LinearizationVisitedSet {
+        LinearizationVisitedSet { uses, ..LinearizationVisitedSet::default() }
     }
 
     /// Returns an upper bound on the memory used, in bytes.
-    pub(super) fn bytes(&self) -> u64 {
+    pub(super) fn allocated_bytes(&self) -> u64 {
         self.block_bytes + ENTRY_BYTES * (self.rows.len() + self.places.len()) as u64
     }
 
     /// Looks up the position `place`, reached with the sorted multiset `used`. Records it if it is new and
     /// the set stays within `bytes_max`.
-    pub(super) fn visit(&mut self, place: &[u8], used: &[u8], bytes_max: u64) -> VisitOutcome {
+    pub(super) fn visit(&mut self, place: &[u8], used: &[u8], bytes_max: u64) -> VisitedSetLookup {
         let (at_place, at_row) = (hash(place, &[]), hash(place, used));
         let same = |&(at, other): &(u32, u32)| other == at_row && self.row(at) == (place, used);
         if self.rows.find(spread(at_row), same).is_some() {
-            return VisitOutcome::Known;
+            return VisitedSetLookup::Known;
         }
 
         let before = if self.uses { self.last_at(place, at_place) } else { None };
         let beside = std::iter::successors(before, |&at| self.before(at)).take(SUBSET_CHECKS_MAX);
         if beside.into_iter().any(|at| is_sub_multiset(self.row(at).1, used)) {
-            return VisitOutcome::Known;
+            return VisitedSetLookup::Known;
         }
 
         let length = (HEADER_BYTES + place.len() + used.len()).next_multiple_of(ALIGN);
-        if length > BLOCK || self.bytes() + self.growth(length) as u64 + 2 * ENTRY_BYTES > bytes_max {
-            return VisitOutcome::Full;
+        if length > BLOCK
+            || self.allocated_bytes() + self.growth_bytes(length) as u64 + 2 * ENTRY_BYTES > bytes_max
+        {
+            return VisitedSetLookup::Full;
         }
 
-        let Some(at) = self.write(before, place, used, length) else { return VisitOutcome::Full };
+        let Some(at) = self.write(before, place, used, length) else { return VisitedSetLookup::Full };
         self.rows.insert_unique(spread(at_row), (at, at_row), |&(_, tag)| spread(tag));
         match before {
             None if !self.uses => {}
@@ -89,7 +91,7 @@ impl VisitedPositions {
                 }
             }
         }
-        VisitOutcome::New
+        VisitedSetLookup::New
     }
 
     fn last_at(&self, place: &[u8], tag: u32) -> Option<u32> {
@@ -102,7 +104,7 @@ impl VisitedPositions {
             self.blocks.push(Vec::new());
         }
 
-        let growth = self.growth(length);
+        let growth = self.growth_bytes(length);
         let number = self.blocks.len() - 1;
         let block = &mut self.blocks[number];
         if growth > 0 {
@@ -121,7 +123,7 @@ impl VisitedPositions {
     }
 
     /// Returns how many bytes the last block must grow for a row of this length. Blocks grow by a quarter.
-    fn growth(&self, length: usize) -> usize {
+    fn growth_bytes(&self, length: usize) -> usize {
         let last = self.blocks.last().filter(|block| block.len() + length <= BLOCK);
         let (size, capacity) = last.map_or((0, 0), |block| (block.len(), block.capacity()));
         if size + length <= capacity {
@@ -209,38 +211,38 @@ mod tests {
 
     #[test]
     fn who_has_used_as_much_or_more_is_known() {
-        let mut seen = VisitedPositions::new(true);
+        let mut seen = LinearizationVisitedSet::new(true);
         let mut visit = |place: &[u8], all: &[u32]| seen.visit(place, &used(all), ROOM);
-        assert_eq!(visit(b"a", &[3, 300]), VisitOutcome::New);
-        assert_eq!(visit(b"a", &[3, 300]), VisitOutcome::Known);
-        assert_eq!(visit(b"a", &[1, 3, 300]), VisitOutcome::Known);
-        assert_eq!(visit(b"a", &[3, 3, 70_000]), VisitOutcome::New);
-        assert_eq!(visit(b"a", &[3, 70_000]), VisitOutcome::New, "once is less than twice");
-        assert_eq!(visit(b"a", &[300]), VisitOutcome::New);
-        assert_eq!(visit(b"a", &[3, 3, 3, 70_000]), VisitOutcome::Known);
-        assert_eq!(visit(b"b", &[3, 300]), VisitOutcome::New, "it is another place");
-        assert_eq!(visit(b"", &[]), VisitOutcome::New);
-        assert_eq!(visit(b"", &[7]), VisitOutcome::Known);
+        assert_eq!(visit(b"a", &[3, 300]), VisitedSetLookup::New);
+        assert_eq!(visit(b"a", &[3, 300]), VisitedSetLookup::Known);
+        assert_eq!(visit(b"a", &[1, 3, 300]), VisitedSetLookup::Known);
+        assert_eq!(visit(b"a", &[3, 3, 70_000]), VisitedSetLookup::New);
+        assert_eq!(visit(b"a", &[3, 70_000]), VisitedSetLookup::New, "once is less than twice");
+        assert_eq!(visit(b"a", &[300]), VisitedSetLookup::New);
+        assert_eq!(visit(b"a", &[3, 3, 3, 70_000]), VisitedSetLookup::Known);
+        assert_eq!(visit(b"b", &[3, 300]), VisitedSetLookup::New, "it is another place");
+        assert_eq!(visit(b"", &[]), VisitedSetLookup::New);
+        assert_eq!(visit(b"", &[7]), VisitedSetLookup::Known);
     }
 
     #[test]
     fn all_that_was_seen_is_remembered_and_no_more_memory_is_taken_than_allowed() {
-        let mut seen = VisitedPositions::new(true);
+        let mut seen = LinearizationVisitedSet::new(true);
         let place = |n: u32| n.to_string().into_bytes();
         let mut full = None;
         for n in 0..1_000_000 {
             match seen.visit(&place(n), &used(&[n]), ROOM) {
-                VisitOutcome::New => assert!(seen.bytes() <= 2 * ROOM, "{n}"),
-                VisitOutcome::Full => {
+                VisitedSetLookup::New => assert!(seen.allocated_bytes() <= 2 * ROOM, "{n}"),
+                VisitedSetLookup::Full => {
                     full = Some(n);
                     break;
                 }
-                VisitOutcome::Known => panic!("{n} is new"),
+                VisitedSetLookup::Known => panic!("{n} is new"),
             }
         }
         let full = full.expect("a megabyte is soon full");
         assert!(full > 5000, "{full}");
-        assert!((0..full).all(|n| seen.visit(&place(n), &used(&[n]), ROOM) == VisitOutcome::Known));
-        assert_eq!(seen.visit(&place(full), &[], ROOM), VisitOutcome::Full);
+        assert!((0..full).all(|n| seen.visit(&place(n), &used(&[n]), ROOM) == VisitedSetLookup::Known));
+        assert_eq!(seen.visit(&place(full), &[], ROOM), VisitedSetLookup::Full);
     }
 }

@@ -10,9 +10,9 @@ pub(super) struct ConnectivityGraph {
     /// The servers that are up and not paused.
     pub(super) active: ServerSet,
     /// For each sender, the servers that it can reach.
-    hear: [ServerSet; SLOTS],
+    reaches: [ServerSet; SLOTS],
     /// For each sender, the servers that it reaches without lost or held messages.
-    hear_all: [ServerSet; SLOTS],
+    reaches_reliably: [ServerSet; SLOTS],
     /// The maximum latency from each sender to each receiver.
     latency_us: [[u64; SLOTS]; SLOTS],
     /// The lowest `latency_us` of any working link, or [`u64::MAX`] if there is none.
@@ -26,8 +26,8 @@ impl ConnectivityGraph {
         let active: ServerSet = running.map(|server| server.node.id()).collect();
         let mut lines = ConnectivityGraph {
             active,
-            hear: Default::default(),
-            hear_all: Default::default(),
+            reaches: Default::default(),
+            reaches_reliably: Default::default(),
             latency_us: Default::default(),
             fastest_us: u64::MAX,
         };
@@ -35,20 +35,20 @@ impl ConnectivityGraph {
         for from in active.iter() {
             let mut hear = active.minus(network.cuts()[from.slot()]);
             hear.remove(from);
-            lines.hear[from.slot()] = hear;
+            lines.reaches[from.slot()] = hear;
             for to in hear.iter() {
                 let link = network.link(Endpoint::Server(from), Endpoint::Server(to));
                 lines.latency_us[from.slot()][to.slot()] = link.latency.max_us;
                 lines.fastest_us = lines.fastest_us.min(link.latency.max_us);
                 if link.loss_ppm == 0 {
-                    lines.hear_all[from.slot()].insert(to);
+                    lines.reaches_reliably[from.slot()].insert(to);
                 }
             }
         }
 
         for held in network.held() {
             if let (Some(from), Some(to)) = (held.name.from.server(), held.name.to.server()) {
-                lines.hear_all[from.slot()].remove(to);
+                lines.reaches_reliably[from.slot()].remove(to);
             }
         }
         lines
@@ -56,12 +56,12 @@ impl ConnectivityGraph {
 
     /// Whether `a` and `b` can reach each other.
     pub(super) fn are_connected(&self, a: ServerId, b: ServerId) -> bool {
-        a == b || self.hear[a.slot()].contains(b) && self.hear[b.slot()].contains(a)
+        a == b || self.reaches[a.slot()].contains(b) && self.reaches[b.slot()].contains(a)
     }
 
     /// Whether `a` and `b` can reach each other without loss.
     pub(super) fn are_reliably_connected(&self, a: ServerId, b: ServerId) -> bool {
-        a == b || self.hear_all[a.slot()].contains(b) && self.hear_all[b.slot()].contains(a)
+        a == b || self.reaches_reliably[a.slot()].contains(b) && self.reaches_reliably[b.slot()].contains(a)
     }
 
     /// Calls `find` on each clique of at least `least` reliably connected servers, largest first, until it
@@ -80,7 +80,9 @@ impl ConnectivityGraph {
     }
 
     fn is_clique(&self, set: ServerSet) -> bool {
-        set.iter().all(|id| set.minus([id].into_iter().collect()).minus(self.hear_all[id.slot()]).is_empty())
+        set.iter().all(|id| {
+            set.minus([id].into_iter().collect()).minus(self.reaches_reliably[id.slot()]).is_empty()
+        })
     }
 
     /// Returns all cliques of reliably connected servers with their sizes, in ascending order of their bit
@@ -90,8 +92,9 @@ impl ConnectivityGraph {
         let mut sets = Vec::with_capacity(1 << self.active.len());
         sets.push((0, ServerSet::EMPTY));
         for id in self.active.iter() {
-            let hears = |other: &ServerId| self.hear_all[other.slot()].contains(id);
-            let mates = self.active.iter().filter(hears).collect::<ServerSet>().and(self.hear_all[id.slot()]);
+            let hears = |other: &ServerId| self.reaches_reliably[other.slot()].contains(id);
+            let mates =
+                self.active.iter().filter(hears).collect::<ServerSet>().and(self.reaches_reliably[id.slot()]);
             for nth in 0..sets.len() {
                 let (size, set) = sets[nth];
                 if set.minus(mates).is_empty() {
@@ -106,7 +109,7 @@ impl ConnectivityGraph {
     pub(super) fn outsiders_reaching(&self, set: ServerSet) -> ServerSet {
         let mut all = set;
         loop {
-            let heard = |id: &ServerId| !self.hear[id.slot()].and(all).is_empty();
+            let heard = |id: &ServerId| !self.reaches[id.slot()].and(all).is_empty();
             let more: ServerSet = self.active.minus(all).iter().filter(heard).collect();
             if more.is_empty() {
                 return all.minus(set);
@@ -117,7 +120,8 @@ impl ConnectivityGraph {
 
     /// Whether every working link within `set` is lossless.
     pub(super) fn is_lossless(&self, set: ServerSet) -> bool {
-        set.iter().all(|id| self.hear[id.slot()].and(set).minus(self.hear_all[id.slot()]).is_empty())
+        set.iter()
+            .all(|id| self.reaches[id.slot()].and(set).minus(self.reaches_reliably[id.slot()]).is_empty())
     }
 
     /// Returns the maximum latency between two servers of `set`.

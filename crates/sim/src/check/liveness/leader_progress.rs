@@ -1,11 +1,11 @@
 //! Checks that a stable leader makes progress in time: followers commit its entries (§5.3), and clients get
 //! responses (§8).
 
-use super::super::violation::PropertyFinding;
+use super::super::violation::ViolationDraft;
 use super::connectivity::ConnectivityGraph;
 use super::preconditions::LivenessTimeBounds;
 use super::{LeaderAndTerm, LivenessSample};
-use crate::i18n::{TextArgument, say};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::{Index, MAX_SERVERS, ReadMode, ServerId, ServerSet, quorum};
 use crate::sim::{Client, Endpoint, Server, World};
 
@@ -19,9 +19,9 @@ pub(super) struct LeaderQuorum {
 
 impl LeaderQuorum {
     /// Returns `None` if the leader's links to a majority are too lossy or slow to guarantee progress.
-    pub(super) fn of(world: &World, lines: &ConnectivityGraph, leader: &Server) -> Option<LeaderQuorum> {
+    pub(super) fn find(world: &World, lines: &ConnectivityGraph, leader: &Server) -> Option<LeaderQuorum> {
         let id = leader.node.id();
-        let servers: ServerSet = following(world, lines, leader)
+        let servers: ServerSet = leader_and_connected_followers(world, lines, leader)
             .iter()
             .filter(|&follower| lines.are_reliably_connected(id, follower))
             .collect();
@@ -29,13 +29,18 @@ impl LeaderQuorum {
             return None;
         }
 
-        let bounds = LivenessTimeBounds::among(world, servers, lines.latency_us_max_around(id, servers))?;
+        let bounds =
+            LivenessTimeBounds::for_servers(world, servers, lines.latency_us_max_around(id, servers))?;
         Some(LeaderQuorum { servers, bounds })
     }
 }
 
 /// Returns the leader and the followers that are connected to it.
-pub(super) fn following(world: &World, lines: &ConnectivityGraph, leader: &Server) -> ServerSet {
+pub(super) fn leader_and_connected_followers(
+    world: &World,
+    lines: &ConnectivityGraph,
+    leader: &Server,
+) -> ServerSet {
     let id = leader.node.id();
     let follows = |server: &&Server| {
         let node = &server.node;
@@ -49,7 +54,7 @@ pub(super) fn following(world: &World, lines: &ConnectivityGraph, leader: &Serve
 /// and no transfer is in progress. Stale redirects end when the old leader steps down and its followers
 /// forget it (D6.2).
 pub(super) fn is_discoverable(world: &World, lines: &ConnectivityGraph, leader: &Server) -> bool {
-    let following = following(world, lines, leader);
+    let following = leader_and_connected_followers(world, lines, leader);
     let astray = |server: &Server| {
         let hint = server.node.leader().filter(|&hint| hint != server.node.id());
         hint.is_some_and(|hint| !following.contains(hint))
@@ -62,8 +67,8 @@ pub(super) fn is_discoverable(world: &World, lines: &ConnectivityGraph, leader: 
 /// An index of the leader's log, and the time within which each member must commit it.
 #[derive(Clone, Debug)]
 pub(super) struct CommitDeadline {
-    reign: LeaderAndTerm,
-    court: LeaderQuorum,
+    leader_and_term: LeaderAndTerm,
+    quorum: LeaderQuorum,
     index: Index,
     since_us: u64,
     /// How long each member may take.
@@ -77,10 +82,10 @@ pub(super) fn check_followers_commit(
     world: &World,
     leader: &Server,
     court: LeaderQuorum,
-) -> Option<PropertyFinding> {
+) -> Option<ViolationDraft> {
     let node = &leader.node;
     let (id, term) = (node.id(), node.term());
-    let known = due.take().filter(|due| due.reign == (id, term) && due.court == court);
+    let known = due.take().filter(|due| due.leader_and_term == (id, term) && due.quorum == court);
     let late = |server: &&Server| known.as_ref().is_some_and(|due| server.node.commit() < due.index);
     let members = court.servers.and(node.configuration().members());
     let waits = members.iter().filter_map(|id| world.server(id)).find(late);
@@ -93,8 +98,8 @@ pub(super) fn check_followers_commit(
         // No member can commit an entry before a majority has caught up.
         let majority_us = all_caught_up_us(world, leader, court);
         *due = own.then(|| CommitDeadline {
-            reign: (id, term),
-            court,
+            leader_and_term: (id, term),
+            quorum: court,
             index,
             since_us: world.now_us(),
             within_us: std::array::from_fn(|slot| {
@@ -108,9 +113,9 @@ pub(super) fn check_followers_commit(
     let over = world.now_us() - known.since_us > known.within_us[behind.slot()];
     let finding = over.then(|| {
         let commit = server.node.commit();
-        let (index, at) = (known.index, TextArgument::Moment(known.since_us));
+        let (index, at) = (known.index, LocalizedTextArgument::Moment(known.since_us));
         let sentence = say!("property-follower-behind", leader = id, index, at, follower = behind, commit);
-        PropertyFinding::new([id, behind], sentence)
+        ViolationDraft::new([id, behind], sentence)
             .at(commit.next())
             .value(say!("property-fact-commit", server = behind), commit)
     });
@@ -145,7 +150,7 @@ pub(super) fn check_clients_answered(
     leader: &Server,
     court: LeaderQuorum,
     seen: &LivenessSample,
-) -> Option<PropertyFinding> {
+) -> Option<ViolationDraft> {
     let options = world.options();
     let LeaderQuorum { servers, bounds } = court;
     let answer_us = 2 * options.link.latency.max_us + 3 * bounds.round_trip_us + bounds.heartbeat_us;
@@ -165,7 +170,10 @@ pub(super) fn check_clients_answered(
         let call = client.call.as_ref()?;
         let id = leader.node.id();
         (world.now_us().saturating_sub(since_us) > within_us).then(|| {
-            let (at, since) = (TextArgument::Moment(call.called_us), TextArgument::Moment(seen.led_since_us));
+            let (at, since) = (
+                LocalizedTextArgument::Moment(call.called_us),
+                LocalizedTextArgument::Moment(seen.led_since_us),
+            );
             let sentence = say!(
                 "property-no-reply",
                 client = client.id,
@@ -174,7 +182,7 @@ pub(super) fn check_clients_answered(
                 leader = id,
                 since
             );
-            PropertyFinding::new([id], sentence).value(say!("property-fact-sent"), at).caused_by([call.cause])
+            ViolationDraft::new([id], sentence).value(say!("property-fact-sent"), at).caused_by([call.cause])
         })
     })
 }

@@ -9,13 +9,14 @@ mod connectivity;
 mod leader_progress;
 mod preconditions;
 
-use super::violation::PropertyFinding;
-use crate::i18n::{TextArgument, say};
+use super::violation::ViolationDraft;
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::{MAX_SERVERS, ServerId, ServerSet, Term, quorum};
 use crate::sim::{Server, World};
 use connectivity::ConnectivityGraph;
 use leader_progress::{
-    CommitDeadline, LeaderQuorum, check_clients_answered, check_followers_commit, following, is_discoverable,
+    CommitDeadline, LeaderQuorum, check_clients_answered, check_followers_commit, is_discoverable,
+    leader_and_connected_followers,
 };
 use preconditions::{HealthyMajority, default_bound_us, pending_work_end_us};
 
@@ -43,9 +44,9 @@ pub(super) struct LivenessChecker {
     leaderless: u32,
     last: Option<LivenessSample>,
     /// The index that the members must commit, and their deadlines.
-    due: Option<CommitDeadline>,
+    commit_deadline: Option<CommitDeadline>,
     /// The number of samples at which a leader was required.
-    judged: u64,
+    samples_requiring_leader: u64,
 }
 
 /// The terms and the leader at one sample of the world.
@@ -73,7 +74,7 @@ impl LivenessSample {
     ) -> LivenessSample {
         let now_us = world.now_us();
         let reign = leader.map(|server| (server.node.id(), server.node.term()));
-        let court = leader.and_then(|leader| LeaderQuorum::of(world, lines, leader));
+        let court = leader.and_then(|leader| LeaderQuorum::find(world, lines, leader));
         let before = before.filter(|before| before.leader == reign);
 
         let since = |holds: bool, known: Option<u64>| match known {
@@ -100,7 +101,7 @@ impl LivenessSample {
 }
 
 /// Returns a leader that a majority follows, preferring a member of the healthy majority.
-fn leader<'a>(
+fn leader_with_majority<'a>(
     world: &'a World,
     lines: &ConnectivityGraph,
     healthy: Option<HealthyMajority>,
@@ -108,7 +109,10 @@ fn leader<'a>(
     let leads = |server: &&Server| {
         server.is_active()
             && server.node.is_leader()
-            && quorum::is_quorum(server.node.configuration(), following(world, lines, server))
+            && quorum::is_quorum(
+                server.node.configuration(),
+                leader_and_connected_followers(world, lines, server),
+            )
     };
     let member = |id| healthy.is_some_and(|healthy| healthy.majority.contains(id));
     world.servers().iter().filter(leads).max_by_key(|s| (member(s.node.id()), s.node.term()))
@@ -116,13 +120,13 @@ fn leader<'a>(
 
 impl LivenessChecker {
     pub(super) fn new(world: &World) -> LivenessChecker {
-        let mut liveness = LivenessChecker::waiting(None, 0, 0);
-        liveness.restart(world, HealthyMajority::find(world, None));
+        let mut liveness = LivenessChecker::before_first_sample(None, 0, 0);
+        liveness.restart_election_deadline(world, HealthyMajority::find(world, None));
         liveness
     }
 
     /// Returns the state before the first sample.
-    fn waiting(healthy: Option<HealthyMajority>, since_us: u64, judged: u64) -> LivenessChecker {
+    fn before_first_sample(healthy: Option<HealthyMajority>, since_us: u64, judged: u64) -> LivenessChecker {
         LivenessChecker {
             healthy_majority: healthy,
             since_us,
@@ -131,16 +135,16 @@ impl LivenessChecker {
             undisturbed: 0,
             leaderless: 0,
             last: None,
-            due: None,
-            judged,
+            commit_deadline: None,
+            samples_requiring_leader: judged,
         }
     }
 
     /// Restarts the time allowed for electing a leader.
-    fn restart(&mut self, world: &World, healthy: Option<HealthyMajority>) {
+    fn restart_election_deadline(&mut self, world: &World, healthy: Option<HealthyMajority>) {
         // Manual mode has no deadlines, and the action that leaves it restarts the wait.
         let since_us = if world.is_manual() { world.now_us() } else { pending_work_end_us(world) };
-        *self = LivenessChecker::waiting(healthy, since_us, self.judged);
+        *self = LivenessChecker::before_first_sample(healthy, since_us, self.samples_requiring_leader);
         self.schedule_sample(world, since_us);
     }
 
@@ -161,24 +165,24 @@ impl LivenessChecker {
     }
 
     /// Returns the number of samples at which a leader was required.
-    pub(super) fn judged(&self) -> u64 {
-        self.judged
+    pub(super) fn samples_requiring_leader(&self) -> u64 {
+        self.samples_requiring_leader
     }
 
     /// Handles a step, and samples the world if that is due. An action (`acted`) restarts the wait.
     #[inline]
-    pub(super) fn check(&mut self, world: &World, acted: bool) -> Option<PropertyFinding> {
+    pub(super) fn check(&mut self, world: &World, acted: bool) -> Option<ViolationDraft> {
         if acted {
-            self.restart(world, HealthyMajority::find(world, None));
+            self.restart_election_deadline(world, HealthyMajority::find(world, None));
         }
         if world.now_us() < self.next_us { None } else { self.take_sample(world) }
     }
 
-    fn take_sample(&mut self, world: &World) -> Option<PropertyFinding> {
+    fn take_sample(&mut self, world: &World) -> Option<ViolationDraft> {
         let healthy = HealthyMajority::find(world, self.healthy_majority);
         if healthy != self.healthy_majority {
             // The configuration has changed, so start over.
-            self.restart(world, healthy);
+            self.restart_election_deadline(world, healthy);
             return None;
         }
 
@@ -186,17 +190,17 @@ impl LivenessChecker {
         self.samples += 1;
 
         let lines = &ConnectivityGraph::of(world);
-        let leads = leader(world, lines, healthy);
+        let leads = leader_with_majority(world, lines, healthy);
         let before = self.last.take();
         let seen = LivenessSample::now(world, lines, leads, before.as_ref());
         self.last = Some(seen.clone());
 
         let stays = leads.filter(|_| before.as_ref().is_none_or(|before| before.leader == seen.leader));
-        self.count(world, before.as_ref(), stays.is_some());
+        self.count_leaderless_samples(world, before.as_ref(), stays.is_some());
 
         let before = before.filter(|_| self.samples >= SAMPLES_PER_BOUND)?;
         match stays.zip(seen.quorum) {
-            Some((leader, court)) => check_followers_commit(&mut self.due, world, leader, court)
+            Some((leader, court)) => check_followers_commit(&mut self.commit_deadline, world, leader, court)
                 .or_else(|| check_clients_answered(world, leader, court, &seen)),
             None if stays.is_none() && self.leaderless >= LEADERLESS_SAMPLES_MIN => {
                 self.no_leader_finding(healthy?, &before, &seen)
@@ -207,7 +211,7 @@ impl LivenessChecker {
 
     /// Counts consecutive samples without a stable leader. A disturbance from outside the majority resets the
     /// count.
-    fn count(&mut self, world: &World, before: Option<&LivenessSample>, led: bool) {
+    fn count_leaderless_samples(&mut self, world: &World, before: Option<&LivenessSample>, led: bool) {
         self.undisturbed += 1;
         self.leaderless = if led { 0 } else { self.leaderless + 1 };
 
@@ -217,7 +221,7 @@ impl LivenessChecker {
         if self.healthy_majority.is_none_or(disturbed) {
             (self.since_us, self.undisturbed, self.leaderless) = (world.now_us(), 0, 0);
         }
-        self.judged += u64::from(self.undisturbed >= SAMPLES_PER_BOUND);
+        self.samples_requiring_leader += u64::from(self.undisturbed >= SAMPLES_PER_BOUND);
     }
 
     /// Reports that the majority has no stable leader, if it has been undisturbed for long enough.
@@ -226,7 +230,7 @@ impl LivenessChecker {
         healthy: HealthyMajority,
         before: &LivenessSample,
         now: &LivenessSample,
-    ) -> Option<PropertyFinding> {
+    ) -> Option<ViolationDraft> {
         if self.undisturbed < SAMPLES_PER_BOUND {
             return None;
         }
@@ -235,14 +239,14 @@ impl LivenessChecker {
         let most =
             |seen: &LivenessSample| able.iter().map(|id| seen.terms[id.slot()]).max().unwrap_or_default();
         let (was, is) = (most(before), most(now));
-        let undisturbed = TextArgument::Time(now.at_us - self.since_us);
+        let undisturbed = LocalizedTextArgument::Time(now.at_us - self.since_us);
         let sentence = if is > was {
             say!("property-elections-go-on", time = undisturbed.clone(), servers = able, was, is)
         } else {
             say!("property-no-leader", time = undisturbed.clone(), servers = able, term = is)
         };
 
-        let finding = PropertyFinding::new(able.iter(), sentence);
+        let finding = ViolationDraft::new(able.iter(), sentence);
         Some(
             finding
                 .value(say!("property-fact-undisturbed"), undisturbed)
@@ -258,7 +262,9 @@ mod tests {
     use crate::check::Property;
     use crate::kv::Op;
     use crate::raft::{Guard, GuardObserver, TimerRange};
-    use crate::sim::{Action, Event, EventId, Setup, SimOptions, StepReport, WorldObserver, notation};
+    use crate::sim::{
+        Action, Event, EventId, Setup, SimOptions, StepFactsForChecker, WorldObserver, notation,
+    };
 
     /// Runs the progress checks with time bounds of zero, which no cluster can meet.
     #[derive(Default)]
@@ -268,7 +274,7 @@ mod tests {
         found: Vec<String>,
     }
 
-    fn violation_text(finding: PropertyFinding) -> String {
+    fn violation_text(finding: ViolationDraft) -> String {
         finding.into_violation(Property::Liveness, EventId(0), 0).sentence.to_string()
     }
 
@@ -281,9 +287,9 @@ mod tests {
     }
 
     impl WorldObserver for ZeroDeadlineObserver {
-        fn happened(&mut self, world: &World, _: &StepReport, _: Option<Event>) {
+        fn happened(&mut self, world: &World, _: &StepFactsForChecker, _: Option<Event>) {
             let lines = ConnectivityGraph::of(world);
-            let Some(leader) = leader(world, &lines, None) else { return };
+            let Some(leader) = leader_with_majority(world, &lines, None) else { return };
             let seen = LivenessSample::now(world, &lines, Some(leader), self.last.as_ref());
             let court = seen.quorum.map(|court| LeaderQuorum {
                 bounds: LivenessTimeBounds { round_trip_us: 0, heartbeat_us: 0, leader_us: 0 },

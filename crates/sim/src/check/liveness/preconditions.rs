@@ -39,7 +39,11 @@ pub(super) struct LivenessTimeBounds {
 impl LivenessTimeBounds {
     /// Returns the bounds for `servers`, given their maximum latency. `None` if their disks or links are too
     /// slow to guarantee progress.
-    pub(super) fn among(world: &World, servers: ServerSet, latency_us: u64) -> Option<LivenessTimeBounds> {
+    pub(super) fn for_servers(
+        world: &World,
+        servers: ServerSet,
+        latency_us: u64,
+    ) -> Option<LivenessTimeBounds> {
         let options = world.options();
         let fsync_us = fsync_us_max(world, servers)?;
         let round_trip_us = 2 * (latency_us + fsync_us);
@@ -68,12 +72,12 @@ pub(super) struct HealthyMajority {
     /// Fully connected servers that are a majority in every relevant configuration.
     pub(super) majority: ServerSet,
     /// The outside servers whose messages reach the majority.
-    heard: ServerSet,
+    heard_outsiders: ServerSet,
     /// The voters of all configurations that the majority and those outsiders use.
     voters: ServerSet,
     /// Whether an outsider's election timeout is too short. Then an existing leader must stay, but no new one
     /// need be elected.
-    hasty: bool,
+    has_short_timeout_outsider: bool,
     pub(super) bounds: LivenessTimeBounds,
 }
 
@@ -103,7 +107,8 @@ impl HealthyMajority {
                 .then(|| HealthyMajority::from_clique(set, &lines, &known, world))
                 .flatten()
         })?;
-        (!healthy.hasty || before == Some(healthy) || healthy.has_stable_leader(world)).then_some(healthy)
+        (!healthy.has_short_timeout_outsider || before == Some(healthy) || healthy.has_stable_leader(world))
+            .then_some(healthy)
     }
 
     fn from_clique(
@@ -120,7 +125,7 @@ impl HealthyMajority {
 
         let heard = lines.outsiders_reaching(majority);
         let all = majority.or(heard);
-        known.among(all).next()?;
+        known.used_by(all).next()?;
         if !known.are_enough(majority, all) || !stickiness && has_non_member_candidate(world, known, all) {
             return None;
         }
@@ -133,15 +138,21 @@ impl HealthyMajority {
         }
 
         let latency_us = lines.latency_us_max(among);
-        let bounds = LivenessTimeBounds::among(world, among, latency_us)?;
+        let bounds = LivenessTimeBounds::for_servers(world, among, latency_us)?;
         let at_most_us = between_heartbeats_us(world, majority, latency_us)?;
         let early = |server: &Server| real_duration_us(server, world.options().election.min_us) < at_most_us;
         let asks = |server: &&Server| may_start_election(server) && (!pre_vote || may_win(server, lines));
         let hasty = active_among(world, heard).filter(asks).any(early);
 
-        let voters = known.among(all).fold(ServerSet::EMPTY, |all, one| all.or(one.all_voters()));
+        let voters = known.used_by(all).fold(ServerSet::EMPTY, |all, one| all.or(one.all_voters()));
         let promised = !active_among(world, majority).any(early) && has_winner(world, majority);
-        promised.then_some(HealthyMajority { majority, heard, voters, hasty, bounds })
+        promised.then_some(HealthyMajority {
+            majority,
+            heard_outsiders: heard,
+            voters,
+            has_short_timeout_outsider: hasty,
+            bounds,
+        })
     }
 
     /// Whether the whole majority follows one of its members, and would vote for no other server.
@@ -157,7 +168,7 @@ impl HealthyMajority {
             let deposes = |server: &Server| server.node.term() > node.term();
 
             members().all(|server| follows(server) && withholds(server))
-                && !active_among(world, self.heard).filter(is_told).any(deposes)
+                && !active_among(world, self.heard_outsiders).filter(is_told).any(deposes)
                 && node.configuration().all_voters().contains(node.id())
                 && node.transferring().is_none()
         })
@@ -181,7 +192,7 @@ impl HealthyMajority {
         };
 
         let recent = |server: &&Server| Some(server.node.term()) >= then;
-        !active_among(world, self.heard).filter(recent).all(harmless)
+        !active_among(world, self.heard_outsiders).filter(recent).all(harmless)
     }
 }
 
@@ -252,14 +263,14 @@ impl ActiveConfigurations {
     }
 
     /// Returns the configurations that any of `servers` uses.
-    fn among(&self, servers: ServerSet) -> impl Iterator<Item = &Configuration> {
+    fn used_by(&self, servers: ServerSet) -> impl Iterator<Item = &Configuration> {
         let known = self.0.iter().filter(move |(_, those)| !those.and(servers).is_empty());
         known.map(|(configuration, _)| configuration)
     }
 
     /// Whether `these` are a majority in every configuration that one of `those` uses.
     fn are_enough(&self, these: ServerSet, those: ServerSet) -> bool {
-        self.among(those).all(|configuration| quorum::is_quorum(configuration, these))
+        self.used_by(those).all(|configuration| quorum::is_quorum(configuration, these))
     }
 }
 
@@ -268,7 +279,7 @@ impl ActiveConfigurations {
 fn has_non_member_candidate(world: &World, known: &ActiveConfigurations, servers: ServerSet) -> bool {
     active_among(world, servers).filter(|server| may_start_election(server)).any(|server| {
         let id = server.node.id();
-        known.among(servers).any(|one| !one.all_voters().contains(id))
+        known.used_by(servers).any(|one| !one.all_voters().contains(id))
     })
 }
 

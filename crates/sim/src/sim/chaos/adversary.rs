@@ -12,7 +12,7 @@ use crate::sim::action::Action;
 use crate::sim::ids::{ClientId, Endpoint, PacketName};
 use crate::sim::network::Packet;
 use crate::sim::packet_content::PacketContent;
-use crate::sim::rng::FaultChoice;
+use crate::sim::rng::FaultSamplePurpose;
 use crate::sim::world::World;
 use rand::SeedableRng;
 use rand::rngs::Xoshiro256PlusPlus;
@@ -56,7 +56,7 @@ const EXTENSIONS: [AdversaryStep; 6] = [Reconfigure, Reconfigure, Reconfigure, T
 
 /// An item on the adversary's stack of planned work.
 #[derive(Clone, Debug)]
-enum PlannedAction {
+enum PlannedAdversaryAction {
     Act(Action),
     /// The next action follows before any disk has finished a write.
     AtOnce,
@@ -79,7 +79,7 @@ pub struct Adversary {
     pub slow: bool,
     steps_left: u64,
     /// The planned work, as a stack: the last item runs first.
-    next: Vec<PlannedAction>,
+    next: Vec<PlannedAdversaryAction>,
 }
 
 impl Adversary {
@@ -87,7 +87,7 @@ impl Adversary {
     /// by the run's seed and its number of events.
     #[must_use]
     pub fn new(world: &World, more: bool) -> Adversary {
-        let seed = FaultChoice::Actions.sample(world.setup().seed, world.events(), 0);
+        let seed = FaultSamplePurpose::Actions.sample(world.setup().seed, world.events(), 0);
         let mut dice = FaultRng(Xoshiro256PlusPlus::seed_from_u64(seed));
 
         let left = dice.between(4, 24);
@@ -104,7 +104,7 @@ impl Adversary {
             steps,
             slow,
             steps_left: left,
-            next: vec![PlannedAction::Act(Action::Manual { on: true })],
+            next: vec![PlannedAdversaryAction::Act(Action::Manual { on: true })],
         }
     }
 
@@ -112,12 +112,14 @@ impl Adversary {
     pub fn next(&mut self, world: &World) -> Option<Action> {
         loop {
             match self.next.pop() {
-                Some(PlannedAction::Act(action)) if world.check(&action).is_ok() => return Some(action),
-                Some(PlannedAction::Act(_) | PlannedAction::AtOnce) => {}
-                Some(PlannedAction::Exchange(from, to, times)) => {
+                Some(PlannedAdversaryAction::Act(action)) if world.check(&action).is_ok() => {
+                    return Some(action);
+                }
+                Some(PlannedAdversaryAction::Act(_) | PlannedAdversaryAction::AtOnce) => {}
+                Some(PlannedAdversaryAction::Exchange(from, to, times)) => {
                     if let Some(message) = latest_message(world, from, to) {
                         if times > 1 {
-                            self.next.push(PlannedAction::Exchange(to, from, times - 1));
+                            self.next.push(PlannedAdversaryAction::Exchange(to, from, times - 1));
                         }
                         return Some(Action::Deliver { message });
                     }
@@ -134,7 +136,7 @@ impl Adversary {
     /// Whether the disks must not advance before its next action.
     #[must_use]
     pub fn interrupts(&self) -> bool {
-        matches!(self.next.last(), Some(PlannedAction::AtOnce))
+        matches!(self.next.last(), Some(PlannedAdversaryAction::AtOnce))
     }
 
     /// Chooses a step, and pushes its actions onto the stack in reverse order.
@@ -146,10 +148,10 @@ impl Adversary {
         let leader = self.rng.index_below(leaders.len()).map(|at| leaders[at]);
 
         match (step, leader) {
-            (Elect, _) => self.elect(world, server),
+            (Elect, _) => self.plan_election(world, server),
             (Restart, _) => self.restart(server),
-            (Deliver | Repeat, _) => self.deliver(world, step == Repeat),
-            (Snapshot, Some(leader)) if leader != server => self.compact(world, leader, server),
+            (Deliver | Repeat, _) => self.plan_delivery(world, step == Repeat),
+            (Snapshot, Some(leader)) if leader != server => self.plan_snapshot_install(world, leader, server),
             (Snapshot, _) => self.act(Action::Snapshot { server }),
             (_, None) => {}
             (Replicate, Some(leader)) => {
@@ -158,10 +160,10 @@ impl Adversary {
                 self.send(leader, heard, times);
             }
             (Command, Some(leader)) if self.uses_extensions && self.rng.one_in(2) => {
-                self.tear(world, leader, server)
+                self.plan_torn_write(world, leader, server)
             }
             (Command, Some(leader)) => self.command(world, leader),
-            (Serve, Some(leader)) => self.serve(world, &leaders, leader),
+            (Serve, Some(leader)) => self.plan_client_request(world, &leaders, leader),
             (Reconfigure, Some(leader)) => self.change(world, leader),
             (Transfer, Some(leader)) => {
                 self.exchange(leader, [server].into_iter().collect(), 2);
@@ -171,11 +173,11 @@ impl Adversary {
     }
 
     fn act(&mut self, action: Action) {
-        self.next.push(PlannedAction::Act(action));
+        self.next.push(PlannedAdversaryAction::Act(action));
     }
 
     fn exchange(&mut self, from: ServerId, heard: ServerSet, times: u8) {
-        let talk = |to| PlannedAction::Exchange(Endpoint::Server(from), Endpoint::Server(to), times);
+        let talk = |to| PlannedAdversaryAction::Exchange(Endpoint::Server(from), Endpoint::Server(to), times);
         self.next.extend(heard.iter().map(talk));
     }
 
@@ -197,7 +199,7 @@ impl Adversary {
         let members = world.server(leader).map(|leader| leader.node.configuration().members());
         let change = match members.is_some_and(|members| members.contains(server)) {
             _ if self.rng.one_in(4) => {
-                let voters = self.rng.group(world.servers().len() as u8);
+                let voters = self.rng.server_subset(world.servers().len() as u8);
                 ConfigChange::Joint { voters, learners: ServerSet::EMPTY, manual: false }
             }
             true => ConfigChange::Remove(server),
@@ -207,16 +209,16 @@ impl Adversary {
     }
 
     /// A follower crashes while it writes a new entry.
-    fn tear(&mut self, world: &World, leader: ServerId, server: ServerId) {
+    fn plan_torn_write(&mut self, world: &World, leader: ServerId, server: ServerId) {
         self.act(Action::Restart { server });
         self.act(Action::Tear { server });
-        self.next.push(PlannedAction::AtOnce);
+        self.next.push(PlannedAdversaryAction::AtOnce);
         self.send(leader, [server].into_iter().collect(), 1);
         self.command(world, leader);
     }
 
     /// A leader commits an entry without one follower, takes a snapshot, and sends it there twice. One copy stays in flight.
-    fn compact(&mut self, world: &World, leader: ServerId, behind: ServerId) {
+    fn plan_snapshot_install(&mut self, world: &World, leader: ServerId, behind: ServerId) {
         self.send(leader, [behind].into_iter().collect(), 6);
         self.act(Action::Send { from: leader, to: behind, empty: false });
         self.act(Action::Snapshot { server: leader });
@@ -234,10 +236,13 @@ impl Adversary {
     }
 
     /// Plans an election in the highest term of the chosen voters, or in the term after it.
-    fn elect(&mut self, world: &World, candidate: ServerId) {
+    fn plan_election(&mut self, world: &World, candidate: ServerId) {
         let Some(node) = world.server(candidate).map(|server| &server.node) else { return };
-        let heard =
-            if self.rng.one_in(3) { self.sample_peers(world, candidate) } else { self.voters(world, node) };
+        let heard = if self.rng.one_in(3) {
+            self.sample_peers(world, candidate)
+        } else {
+            self.possible_voters(world, node)
+        };
 
         match self.rng.between(0, 5) {
             0 | 1 => self.command(world, candidate),
@@ -267,7 +272,7 @@ impl Adversary {
 
     /// Returns the running servers whose logs allow a vote for `candidate`. Leaders are usually left out, so
     /// that they miss the election.
-    fn voters(&mut self, world: &World, candidate: &Node) -> ServerSet {
+    fn possible_voters(&mut self, world: &World, candidate: &Node) -> ServerSet {
         let end = |node: &Node| (node.log().last_term(), node.log().last_index());
         let includes_leaders = self.rng.one_in(4);
         let agrees = |node: &&Node| end(node) <= end(candidate) && (includes_leaders || !node.is_leader());
@@ -276,7 +281,7 @@ impl Adversary {
     }
 
     /// Plans the delivery of a random message in flight, and of its reply.
-    fn deliver(&mut self, world: &World, again: bool) {
+    fn plan_delivery(&mut self, world: &World, again: bool) {
         // Old replies are few, and do more harm than old requests.
         let replies = self.rng.one_in(2);
         let fits = |packet: &&Packet| match &packet.content {
@@ -288,7 +293,7 @@ impl Adversary {
         crate::collections::sort(&mut names);
         let Some(message) = self.rng.index_below(names.len()).map(|at| names[at]) else { return };
 
-        self.next.push(PlannedAction::Exchange(message.to, message.from, 1));
+        self.next.push(PlannedAdversaryAction::Exchange(message.to, message.from, 1));
         self.act(Action::Deliver { message });
         if again {
             self.act(Action::Duplicate { message });
@@ -297,7 +302,7 @@ impl Adversary {
 
     /// Plans a client's write or read. With two leaders, the client writes to the newer one and reads from
     /// the stale one.
-    fn serve(&mut self, world: &World, leaders: &[ServerId], leader: ServerId) {
+    fn plan_client_request(&mut self, world: &World, leaders: &[ServerId], leader: ServerId) {
         let term = |id: &ServerId| world.server(*id).map(|server| server.node.term());
         let latest = leaders.iter().copied().max_by_key(term).unwrap_or(leader);
 
@@ -320,9 +325,9 @@ impl Adversary {
 
         // With sessions, the first request opens one.
         for _ in 0..if world.options().sessions { 2 } else { 1 } {
-            self.next.push(PlannedAction::Exchange(server, client, 1));
+            self.next.push(PlannedAdversaryAction::Exchange(server, client, 1));
             self.send(leader, heard, 6);
-            self.next.push(PlannedAction::Exchange(client, server, 1));
+            self.next.push(PlannedAdversaryAction::Exchange(client, server, 1));
         }
         self.act(Action::Submit { op, to: Some(leader), mode, client: None });
     }
@@ -331,7 +336,7 @@ impl Adversary {
     fn sample_peers(&mut self, world: &World, id: ServerId) -> ServerSet {
         let servers = world.servers().len() as u8;
         let one = [self.rng.server(servers)].into_iter().collect();
-        let some = if self.rng.one_in(2) { self.rng.group(servers) } else { one };
+        let some = if self.rng.one_in(2) { self.rng.server_subset(servers) } else { one };
         some.minus([id].into_iter().collect())
     }
 }

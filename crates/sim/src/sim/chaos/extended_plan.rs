@@ -5,10 +5,10 @@ use super::{FaultRng, plan, range};
 use crate::kv::Op;
 use crate::raft::{ConfigChange, MAX_SERVERS, ReadMode, ServerId};
 use crate::sim::action::Action;
-use crate::sim::fault::ScheduledFault;
-use crate::sim::link_presets::LinkPreset;
+use crate::sim::link_failure_presets::LinkPreset;
 use crate::sim::options::SimOptions;
 use crate::sim::rng::Seed;
+use crate::sim::scheduled_fault_kinds::ScheduledFault;
 use crate::sim::setup::Setup;
 use crate::sim::workload::{BACKGROUND_MAX, Workload};
 use rand::SeedableRng;
@@ -46,7 +46,7 @@ pub fn plan_with_extensions(seed: Seed, servers: u8, until_us: u64) -> (Setup, V
     }
 
     let hurry_ms = dice.pick(&[200, 1000, 4000]);
-    let kinds = dice.subset(0..20);
+    let kinds = dice.fault_kind_subset(0..20);
     let mut booted = setup.servers;
     let mut now_us = 0;
     loop {
@@ -133,8 +133,8 @@ fn sample_admin_action(kinds: &[u64], booted: &mut u8, setup: &Setup, dice: &mut
         5 => change(ConfigChange::Learner(any(dice))),
         6 | 7 => change(ConfigChange::Remove(any(dice))),
         8 | 9 => {
-            let voters = dice.group(*booted);
-            let learners = dice.group(*booted).minus(voters);
+            let voters = dice.server_subset(*booted);
+            let learners = dice.server_subset(*booted).minus(voters);
             change(ConfigChange::Joint { voters, learners, manual: dice.one_in(3) })
         }
         10..=12 => change(ConfigChange::Leave),
@@ -158,7 +158,7 @@ fn sample_admin_action(kinds: &[u64], booted: &mut u8, setup: &Setup, dice: &mut
 /// Samples slow or stalled disks, link presets, fault schedules, workloads and extra heartbeats.
 fn sample_extra_faults(setup: &Setup, until_us: u64, dice: &mut FaultRng) -> Vec<(u64, Action)> {
     let pause_ms = dice.pick(&[1000, 4000, 15_000]);
-    let kinds = dice.subset(0..10);
+    let kinds = dice.fault_kind_subset(0..10);
     let mut actions = Vec::new();
     let mut now_us = 0;
     loop {
@@ -184,7 +184,7 @@ fn sample_extra_faults(setup: &Setup, until_us: u64, dice: &mut FaultRng) -> Vec
                 (schedule, Some(Action::Schedule { fault, every_us: 0, for_us: None }))
             }
             7 => (Action::Workload(workload(dice)), Some(Action::Workload(Workload::none()))),
-            _ => match dice.pair(setup.servers) {
+            _ => match dice.server_pair(setup.servers) {
                 Some((from, to)) => (Action::Send { from, to, empty: true }, None),
                 None => continue,
             },

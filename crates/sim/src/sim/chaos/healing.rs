@@ -35,13 +35,13 @@ pub fn heal_all(world: &World) -> Vec<Action> {
 
     actions.extend(clean_links(world, everyone));
     actions.extend(everyone.iter().flat_map(|id| heal_server(world, id)));
-    actions.extend(release(world, |_| true));
+    actions.extend(release_held_messages(world, |_| true));
     actions
 }
 
 /// A plan that ends the faults for a majority of the servers only.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MajorityHealing {
+pub struct MajorityHealingPlan {
     /// The servers that are healed.
     pub majority: ServerSet,
     /// Whether a server outside the majority stays up with links to it.
@@ -102,12 +102,13 @@ pub fn final_fault(world: &World, among: ServerSet) -> Vec<Action> {
 /// The majority is a quorum in every configuration that its members may use. Returns `None` if no proper
 /// subset of the servers qualifies.
 #[must_use]
-pub fn heal_majority(world: &World) -> Option<MajorityHealing> {
+pub fn heal_majority(world: &World) -> Option<MajorityHealingPlan> {
     let dice = &mut FaultRng(Xoshiro256PlusPlus::seed_from_u64(world.setup().seed.0 ^ 0xca1a_ca1a));
     let majorities = majorities(world);
     let majority = *majorities.get(dice.index_below(majorities.len())?)?;
 
-    let mut calm = MajorityHealing { majority, disturbed: false, actions: end_schedules(world).collect() };
+    let mut calm =
+        MajorityHealingPlan { majority, disturbed: false, actions: end_schedules(world).collect() };
     let outside: Vec<ServerId> = world.ids().filter(|id| !majority.contains(*id)).collect();
     for id in outside {
         calm.exclude_server(world, id, dice);
@@ -123,18 +124,18 @@ pub fn heal_majority(world: &World) -> Option<MajorityHealing> {
     calm.actions.extend(majority.iter().flat_map(|id| heal_server(world, id)));
 
     let inside = |end: Endpoint| end.server().is_none_or(|id| majority.contains(id));
-    calm.actions.extend(release(world, |name| inside(name.from) && inside(name.to)));
+    calm.actions.extend(release_held_messages(world, |name| inside(name.from) && inside(name.to)));
     Some(calm)
 }
 
-impl MajorityHealing {
+impl MajorityHealingPlan {
     /// Plans what happens to a server outside the majority, so that it cannot disrupt the majority.
     fn exclude_server(&mut self, world: &World, id: ServerId, dice: &mut FaultRng) {
         let Some(server) = world.server(id).filter(|server| server.is_active()) else { return };
         let SimOptions { pre_vote, check_quorum, stickiness, .. } = *world.options();
         let ignored = pre_vote && check_quorum && stickiness;
         let enough = possible_configurations(world, server).all(|one| quorum::is_quorum(one, self.majority));
-        let both_ways = |calm: &mut MajorityHealing| {
+        let both_ways = |calm: &mut MajorityHealingPlan| {
             for member in calm.majority.iter() {
                 calm.cut(world, id, member);
                 calm.cut(world, member, id);
@@ -256,7 +257,7 @@ fn heal_server(world: &World, id: ServerId) -> Vec<Action> {
 }
 
 /// Releases the held messages that match `which`, in the order of their names.
-fn release(world: &World, which: impl Fn(PacketName) -> bool) -> impl Iterator<Item = Action> {
+fn release_held_messages(world: &World, which: impl Fn(PacketName) -> bool) -> impl Iterator<Item = Action> {
     let held = world.network().held().map(|packet| packet.name);
     let mut held: Vec<PacketName> = held.filter(|&name| which(name)).collect();
     crate::collections::sort(&mut held);

@@ -10,7 +10,7 @@
 
 use super::ServerShorthand;
 use crate::collections::Map;
-use crate::i18n::{LocalizedText, TextArgument, clauses, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, clauses, say};
 use crate::raft::{Index, RoleName, ServerId, ServerSet, Term, quorum};
 use std::fmt;
 
@@ -32,12 +32,12 @@ impl fmt::Display for UnreachableReason {
 /// Returns the reasons why Raft cannot reach this state. An empty list does not prove it reachable.
 #[must_use]
 pub fn objections(states: &[ServerShorthand]) -> Vec<UnreachableReason> {
-    objections_despite(states, OmittedFields { commits: ServerSet::EMPTY, logs: ServerSet::EMPTY })
+    objections_despite(states, OmittedStateFields { commits: ServerSet::EMPTY, logs: ServerSet::EMPTY })
 }
 
 /// The servers whose commitIndex or log the user left out. The state has 0 or an empty log in their place.
 #[derive(Clone, Copy)]
-pub(super) struct OmittedFields {
+pub(super) struct OmittedStateFields {
     pub(super) commits: ServerSet,
     pub(super) logs: ServerSet,
 }
@@ -45,7 +45,7 @@ pub(super) struct OmittedFields {
 /// Returns the reasons that make a state unreachable for all values of its omitted fields.
 pub(super) fn objections_despite(
     states: &[ServerShorthand],
-    unknown: OmittedFields,
+    unknown: OmittedStateFields,
 ) -> Vec<UnreachableReason> {
     if states.iter().any(|state| state.covered > 0) {
         // The terms of the entries in a snapshot are unknown.
@@ -68,7 +68,7 @@ pub(super) fn objections_despite(
 
 /// What is known of a term that had a leader.
 #[derive(Clone, Copy)]
-struct KnownTerm<'a> {
+struct TermLeaderFacts<'a> {
     /// The server that still leads this term, if any.
     leader: Option<ServerId>,
     /// The log with which its leader was elected.
@@ -83,9 +83,9 @@ pub fn unreachable() -> LocalizedText {
 
 struct ReachabilityCheck<'a> {
     states: &'a [ServerShorthand],
-    unknown: OmittedFields,
+    unknown: OmittedStateFields,
     /// The terms that are known to have had a leader.
-    terms: Map<Term, KnownTerm<'a>>,
+    terms: Map<Term, TermLeaderFacts<'a>>,
     found: Vec<UnreachableReason>,
 }
 
@@ -104,13 +104,13 @@ impl ServerShorthand {
     }
 
     /// Returns the entries of terms before `term`.
-    fn before(&self, term: Term) -> &[Term] {
+    fn entries_before_term(&self, term: Term) -> &[Term] {
         &self.entries[..self.entries.partition_point(|&entry| entry < term)]
     }
 
     /// Returns the index of the first entry of `term`.
     fn first_of(&self, term: Term) -> Option<usize> {
-        let first = self.before(term).len() + 1;
+        let first = self.entries_before_term(term).len() + 1;
         (self.term_at(first) == Some(term)).then_some(first)
     }
 
@@ -200,13 +200,17 @@ impl<'a> ReachabilityCheck<'a> {
     fn collect_terms(&mut self) {
         for state in self.states {
             for &term in &state.entries {
-                self.terms.get_or_insert(term, KnownTerm { leader: None, before: state.before(term) });
+                self.terms.get_or_insert(
+                    term,
+                    TermLeaderFacts { leader: None, before: state.entries_before_term(term) },
+                );
             }
         }
         for state in
             self.states.iter().filter(|state| state.leads() && !self.unknown.logs.contains(state.server))
         {
-            let reign = KnownTerm { leader: Some(state.server), before: state.before(state.term) };
+            let reign =
+                TermLeaderFacts { leader: Some(state.server), before: state.entries_before_term(state.term) };
             self.terms.insert(state.term, reign);
         }
     }
@@ -228,7 +232,7 @@ impl<'a> ReachabilityCheck<'a> {
         self.terms = terms;
     }
 
-    fn check_election(&mut self, term: Term, reign: KnownTerm, terms: &Map<Term, KnownTerm>) {
+    fn check_election(&mut self, term: Term, reign: TermLeaderFacts, terms: &Map<Term, TermLeaderFacts>) {
         let there: Vec<&ServerShorthand> = self.states.iter().filter(|state| state.term >= term).collect();
         let led = match reign.leader {
             Some(leader) => say!("error-term-led", leader, term),
@@ -276,18 +280,23 @@ impl<'a> ReachabilityCheck<'a> {
         &self,
         state: &ServerShorthand,
         term: Term,
-        reign: KnownTerm,
-        terms: &Map<Term, KnownTerm>,
+        reign: TermLeaderFacts,
+        terms: &Map<Term, TermLeaderFacts>,
     ) -> bool {
-        let own = state.before(term);
+        let own = state.entries_before_term(term);
         let up_to_date = (own.last(), own.len()) <= (reign.before.last(), reign.before.len());
         up_to_date || self.may_have_come_later(state, term, terms)
     }
 
     /// Whether a server can have received its last entry from before `term` only later, from the leader of a
     /// later term. Any term that a majority has reached may have had such a leader, even if none is known.
-    fn may_have_come_later(&self, state: &ServerShorthand, term: Term, terms: &Map<Term, KnownTerm>) -> bool {
-        let own = state.before(term);
+    fn may_have_come_later(
+        &self,
+        state: &ServerShorthand,
+        term: Term,
+        terms: &Map<Term, TermLeaderFacts>,
+    ) -> bool {
+        let own = state.entries_before_term(term);
         let later = (term.0 + 1)..=state.term.0;
         let known = || terms.from(&Term(*later.start())).take_while(|(known, _)| known.0 <= *later.end());
         if later.is_empty() {
@@ -333,11 +342,11 @@ impl ReachabilityCheck<'_> {
 
         let most = self.majority_text();
         Err(match reason {
-            Some(CommitObstacle::Later(leader)) => UnreachableReason {
+            Some(ImpossibleCommitReason::Later(leader)) => UnreachableReason {
                 section: "§5.4",
                 why: say!("error-commit-later-leader", server, commit, term = leader),
             },
-            Some(CommitObstacle::Leader(leader)) => UnreachableReason {
+            Some(ImpossibleCommitReason::Leader(leader)) => UnreachableReason {
                 section: "§5.3",
                 why: say!("error-commit-not-by-leader", server, commit, leader),
             },
@@ -354,7 +363,7 @@ impl ReachabilityCheck<'_> {
         state: &ServerShorthand,
         commit: usize,
         term: Term,
-    ) -> Result<(), Option<CommitObstacle>> {
+    ) -> Result<(), Option<ImpossibleCommitReason>> {
         let holders = |index: usize| self.states.iter().filter(move |it| it.term_at(index) == Some(term));
         let first = self.states.iter().find_map(|it| it.first_of(term)).unwrap_or(0).max(commit);
         // By Log Matching, any server with that entry shows the leader's log before it.
@@ -370,16 +379,16 @@ impl ReachabilityCheck<'_> {
         }
 
         let mut later = self.terms.from(&Term(term.0 + 1));
-        let has = |reign: &KnownTerm| reign.before.get(first - 1) == Some(&term);
+        let has = |reign: &TermLeaderFacts| reign.before.get(first - 1) == Some(&term);
         if let Some((&leader, _)) = later.find(|(_, reign)| !has(reign)) {
-            return Err(Some(CommitObstacle::Later(leader)));
+            return Err(Some(ImpossibleCommitReason::Later(leader)));
         }
 
         let leader = self.terms[&term].leader.filter(|id| !self.unknown.commits.contains(*id));
         let leader = leader.and_then(|id| self.states.get(id.slot()));
         match leader {
             Some(leader) if leader.commit < Index(commit as u64) => {
-                Err(Some(CommitObstacle::Leader(leader.server)))
+                Err(Some(ImpossibleCommitReason::Leader(leader.server)))
             }
             _ => Ok(()),
         }
@@ -388,7 +397,7 @@ impl ReachabilityCheck<'_> {
 
 /// Why a term's leader cannot have committed an entry. Later variants have passed more checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum CommitObstacle {
+enum ImpossibleCommitReason {
     /// The leader of this later term lacks the entry.
     Later(Term),
     /// The term's leader is still in office, and its commitIndex is lower.
@@ -396,7 +405,7 @@ enum CommitObstacle {
 }
 
 /// A log in shorthand.
-fn log_text(terms: &[Term]) -> TextArgument {
+fn log_text(terms: &[Term]) -> LocalizedTextArgument {
     if terms.is_empty() { say!("error-empty-log").into() } else { super::write_terms(terms).into() }
 }
 

@@ -15,7 +15,7 @@ pub(super) const EMPTY: [&str; 4] = ["-", "–", "∅", "empty"];
 pub(super) const ANY: [&str; 3] = ["*", "?", "any"];
 
 pub(super) fn read(text: &str) -> Result<Vec<ServerPattern>, LocalizedText> {
-    let parts: Vec<&str> = parts(text.trim_start_matches('\u{feff}')).collect();
+    let parts: Vec<&str> = split_servers(text.trim_start_matches('\u{feff}')).collect();
     // Where logs are written term by term, a log of one entry may have a term above 9.
     let separated =
         parts.iter().map(|part| words(split_name(part).1).filter_map(read_number).collect::<Vec<_>>());
@@ -48,7 +48,7 @@ pub(super) fn read(text: &str) -> Result<Vec<ServerPattern>, LocalizedText> {
 }
 
 /// Splits the text into servers. A comma separates servers only if a name follows it.
-fn parts(text: &str) -> impl Iterator<Item = &str> {
+fn split_servers(text: &str) -> impl Iterator<Item = &str> {
     let is_name = |rest: &str| {
         let word = words(rest).next().unwrap_or_default();
         word.starts_with(|first: char| first.is_alphabetic() || first == '(') && commit(word).is_none()

@@ -4,10 +4,10 @@
 //! reader of pasted texts changes, and can be played without that reader.
 
 use super::pasted::TYPED;
-use super::{ServerPattern, ServerShorthand, StatePattern, objections, shorthand_parser};
+use super::{ClusterStatePattern, ServerPattern, ServerShorthand, objections, shorthand_parser};
 use crate::raft::{RoleName, Term};
 
-/// Reads the shorthand of a cluster as the start of a run. See [`StatePattern::filled`] for what is left out.
+/// Reads the shorthand of a cluster as the start of a run. See [`ClusterStatePattern::filled`] for what is left out.
 ///
 /// # Errors
 /// A sentence that names the unreadable part and what was expected there.
@@ -41,10 +41,10 @@ pub fn with_terms(text: &str) -> String {
         .map_or(text.into(), |states| write(&states))
 }
 
-/// The stored form of a typed state. [`parse`] reads the same servers from it as [`StatePattern::parse`].
+/// The stored form of a typed state. [`parse`] reads the same servers from it as [`ClusterStatePattern::parse`].
 #[must_use]
 pub fn start_text(text: &str) -> String {
-    let pattern = StatePattern::parse(text).ok().filter(|_| !text.contains(TYPED));
+    let pattern = ClusterStatePattern::parse(text).ok().filter(|_| !text.contains(TYPED));
     pattern.map_or(text.into(), |pattern| starting_in(text, &initial_states(&pattern.servers)))
 }
 
@@ -52,7 +52,7 @@ pub fn start_text(text: &str) -> String {
 /// omissions.
 #[must_use]
 pub fn start_text_with_terms(text: &str) -> String {
-    let states = StatePattern::parse(text).ok().and_then(|pattern| choose_terms(&pattern.servers));
+    let states = ClusterStatePattern::parse(text).ok().and_then(|pattern| choose_terms(&pattern.servers));
     states.map_or_else(|| start_text(text), |states| starting_in(text, &states))
 }
 

@@ -1,10 +1,10 @@
 //! A partly specified cluster state, as a user typed it. Course material gives logs, but seldom terms or
 //! commit indexes, so omitted values count as unknown.
 
-use super::reachability::{OmittedFields, objections_despite};
+use super::reachability::{OmittedStateFields, objections_despite};
 use super::server_pattern::ServerPattern;
 use super::{ServerShorthand, UnreachableReason, pasted, shorthand_parser};
-use crate::i18n::{LocalizedText, NameStyle, say};
+use crate::i18n::{LocalizedText, NameSpellingStyle, say};
 use crate::raft::{MAX_SERVERS, RoleName, ServerId, ServerSet, Term};
 use crate::spelling::shortened;
 
@@ -14,58 +14,61 @@ const CHOICES_MAX: usize = 256;
 /// A cluster state that may omit values, and so matches a set of complete states.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct StatePattern {
+pub struct ClusterStatePattern {
     /// The servers, in the order in which they were typed.
     pub servers: Vec<ServerPattern>,
     /// Whether the cluster may have more servers. It may if a term was left out, unless three or more logs were typed and nothing
-    /// else, or [`StatePattern::of_size`] says how many there are.
+    /// else, or [`ClusterStatePattern::of_size`] says how many there are.
     pub may_be_part: bool,
     notes: Vec<LocalizedText>,
 }
 
 /// Spells each server with the name that was typed for it.
-impl NameStyle for StatePattern {
+impl NameSpellingStyle for ClusterStatePattern {
     fn spell_argument(&self, name: &str, _starts_sentence: bool) -> Option<String> {
         let typed = self.servers.iter().find(|typed| typed.server.to_string() == name)?;
         Some(typed.label().into())
     }
 }
 
-impl StatePattern {
+impl ClusterStatePattern {
     /// Reads a state in shorthand, or as slides and homework write it.
     ///
     /// # Errors
     /// A sentence that says where parsing failed, and what was expected there.
-    pub fn parse(text: &str) -> Result<StatePattern, String> {
-        let pattern = StatePattern::parse_lenient(text)?;
+    pub fn parse(text: &str) -> Result<ClusterStatePattern, String> {
+        let pattern = ClusterStatePattern::parse_lenient(text)?;
         pattern.servers.iter().try_for_each(ServerPattern::check)?;
         Ok(pattern)
     }
 
-    /// Like [`StatePattern::parse`], but accepts impossible servers, such as one whose log has decreasing terms.
-    /// [`StatePattern::objections`] reports them.
+    /// Like [`ClusterStatePattern::parse`], but accepts impossible servers, such as one whose log has decreasing terms.
+    /// [`ClusterStatePattern::objections`] reports them.
     ///
     /// # Errors
-    /// As for [`StatePattern::parse`].
-    pub fn parse_lenient(text: &str) -> Result<StatePattern, String> {
-        let (servers, notes) = pasted::read(text).map_err(|why| shortened(why.into()))?;
-        Ok(StatePattern::new(servers, notes))
+    /// As for [`ClusterStatePattern::parse`].
+    pub fn parse_lenient(text: &str) -> Result<ClusterStatePattern, String> {
+        let (servers, notes) = pasted::parse_pasted_text(text).map_err(|why| shortened(why.into()))?;
+        Ok(ClusterStatePattern::new(servers, notes))
     }
 
     /// Parses only the shorthand notation, which needs far less code than pasted course material.
     ///
     /// # Errors
-    /// As for [`StatePattern::parse`].
+    /// As for [`ClusterStatePattern::parse`].
     #[doc(hidden)]
-    pub fn parse_shorthand(text: &str) -> Result<StatePattern, String> {
-        Ok(StatePattern::new(shorthand_parser::read(text).map_err(|why| shortened(why.into()))?, Vec::new()))
+    pub fn parse_shorthand(text: &str) -> Result<ClusterStatePattern, String> {
+        Ok(ClusterStatePattern::new(
+            shorthand_parser::read(text).map_err(|why| shortened(why.into()))?,
+            Vec::new(),
+        ))
     }
 
-    fn new(servers: Vec<ServerPattern>, notes: Vec<LocalizedText>) -> StatePattern {
+    fn new(servers: Vec<ServerPattern>, notes: Vec<LocalizedText>) -> ClusterStatePattern {
         let is_bare = |server: &ServerPattern| server.term.is_none() && server.commit.is_none();
         let is_whole = servers.len() >= 3 && servers.iter().all(is_bare);
         let may_be_part = !is_whole && servers.iter().any(|server| server.term.is_none());
-        StatePattern { servers, may_be_part, notes }
+        ClusterStatePattern { servers, may_be_part, notes }
     }
 
     /// Notes on the parts of the text that were ignored, and on how ambiguous parts were read.
@@ -89,11 +92,15 @@ impl StatePattern {
     /// Pads the cluster to exactly `size` servers; the added ones may have any log. `None` if it already has
     /// more, or `size` is above the limit.
     #[must_use]
-    pub fn of_size(&self, size: u8) -> Option<StatePattern> {
+    pub fn of_size(&self, size: u8) -> Option<ClusterStatePattern> {
         let others = ServerId::first(size.min(MAX_SERVERS)).skip(self.servers.len()).map(ServerPattern::any);
         let servers: Vec<ServerPattern> = self.servers.iter().cloned().chain(others).collect();
         let notes = self.notes.clone();
-        (servers.len() == usize::from(size)).then_some(StatePattern { servers, may_be_part: false, notes })
+        (servers.len() == usize::from(size)).then_some(ClusterStatePattern {
+            servers,
+            may_be_part: false,
+            notes,
+        })
     }
 
     /// Returns a complete state to start a run from. An omitted term becomes that of the server's last entry,
@@ -123,7 +130,7 @@ impl StatePattern {
     /// A leader is in the term of its last entry, or in a later one of which nobody has entries. Beyond the highest term, all that
     /// matters is the leaders' order, and whether there is a term between two of them.
     #[must_use]
-    pub fn with_leader_terms(&self) -> (Vec<StatePattern>, bool) {
+    pub fn with_leader_terms(&self) -> (Vec<ClusterStatePattern>, bool) {
         let open = || self.servers.iter().filter(|server| server.leads() && server.term.is_none());
         let highest = self.highest_term().0 + 2 * open().count() as u64;
         let is_used = |term: &u64| {
@@ -137,7 +144,7 @@ impl StatePattern {
             let terms: Vec<u64> =
                 Some(own).filter(|own| *own > 0).into_iter().chain(later).take(CHOICES_MAX + 1).collect();
 
-            let with = |pattern: &StatePattern, term: u64| {
+            let with = |pattern: &ClusterStatePattern, term: u64| {
                 let mut pattern = pattern.clone();
                 pattern.servers[leader.server.slot()].term = Some(Term(term));
                 pattern
@@ -163,12 +170,12 @@ impl StatePattern {
             return whoever_leads;
         }
 
-        let each = patterns.iter().map(StatePattern::objections_whatever_terms);
+        let each = patterns.iter().map(ClusterStatePattern::objections_whatever_terms);
         let found: Option<Vec<_>> = each.map(|found| Some(found).filter(|found| !found.is_empty())).collect();
         found.and_then(|mut all| all.pop()).unwrap_or_default()
     }
 
-    /// Like [`StatePattern::objections`], but empty if the cluster may have more servers and adding them removes
+    /// Like [`ClusterStatePattern::objections`], but empty if the cluster may have more servers and adding them removes
     /// all objections.
     #[must_use]
     pub fn objections_at_any_size(&self) -> Vec<UnreachableReason> {
@@ -196,7 +203,7 @@ impl StatePattern {
         let those = |lacks: fn(&ServerPattern) -> bool| -> ServerSet {
             self.servers.iter().filter(|server| lacks(server)).map(|server| server.server).collect()
         };
-        let unknown = OmittedFields {
+        let unknown = OmittedStateFields {
             commits: those(|server| server.commit.is_none()),
             logs: those(|server| server.entries.is_none()),
         };

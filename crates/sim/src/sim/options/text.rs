@@ -1,7 +1,7 @@
 //! Converts options to and from text, for the page's URL and form fields.
 
 use super::numbers::{ms, ms_text, percent, percent_text, range, range_text, whole};
-use super::{OptionField, OptionSpec, SimOptions};
+use super::{OptionFieldAccessor, OptionSpec, SimOptions};
 use crate::i18n::{self, LocalizedText, say};
 
 /// The names that are abbreviated in URLs.
@@ -31,12 +31,12 @@ impl OptionSpec {
         // The accessors need `&mut`, so read from a copy.
         let mut options = options.clone();
         match self.field {
-            OptionField::Flag(of) => if *of(&mut options) { "yes" } else { "no" }.into(),
-            OptionField::Count(of) => of(&mut options).to_string(),
-            OptionField::Time(of) => ms_text(*of(&mut options)),
-            OptionField::Range(of) => range_text(*of(&mut options)),
-            OptionField::Share(of) => percent_text(*of(&mut options)),
-            OptionField::Choice(of) => short(of(&mut options).name()).into(),
+            OptionFieldAccessor::Flag(of) => if *of(&mut options) { "yes" } else { "no" }.into(),
+            OptionFieldAccessor::Count(of) => of(&mut options).to_string(),
+            OptionFieldAccessor::Time(of) => ms_text(*of(&mut options)),
+            OptionFieldAccessor::Range(of) => range_text(*of(&mut options)),
+            OptionFieldAccessor::Share(of) => percent_text(*of(&mut options)),
+            OptionFieldAccessor::Choice(of) => short(of(&mut options).name()).into(),
         }
     }
 
@@ -46,18 +46,18 @@ impl OptionSpec {
     /// A message that describes the expected input.
     pub fn set(&self, options: &mut SimOptions, value: &str) -> Result<(), String> {
         match self.field {
-            OptionField::Flag(of) => {
+            OptionFieldAccessor::Flag(of) => {
                 *of(options) = match value.to_ascii_lowercase().as_str() {
                     "" | "1" | "yes" | "true" | "on" => true,
                     "0" | "no" | "false" | "off" => false,
                     _ => return Err(say!("panel-enter-flag", name = short(self.name)).into()),
                 }
             }
-            OptionField::Count(of) => *of(options) = whole(value)?,
-            OptionField::Time(of) => *of(options) = ms(value)?,
-            OptionField::Range(of) => *of(options) = range(value)?,
-            OptionField::Share(of) => *of(options) = percent(value)?,
-            OptionField::Choice(of) => {
+            OptionFieldAccessor::Count(of) => *of(options) = whole(value)?,
+            OptionFieldAccessor::Time(of) => *of(options) = ms(value)?,
+            OptionFieldAccessor::Range(of) => *of(options) = range(value)?,
+            OptionFieldAccessor::Share(of) => *of(options) = percent(value)?,
+            OptionFieldAccessor::Choice(of) => {
                 let choices = self.choices();
                 let chosen = choices.iter().find(|name| short(name).eq_ignore_ascii_case(value));
                 if !of(options).choose(chosen.unwrap_or(&value)) {
@@ -72,7 +72,7 @@ impl OptionSpec {
     /// Returns the names of an enum option's values. Empty for other options.
     #[must_use]
     pub fn choices(&self) -> Vec<&'static str> {
-        if let OptionField::Choice(of) = self.field {
+        if let OptionFieldAccessor::Choice(of) = self.field {
             of(&mut SimOptions::default()).names()
         } else {
             Vec::new()

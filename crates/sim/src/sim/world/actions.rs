@@ -8,15 +8,15 @@ use crate::raft::{
     Rules, ServerId, ServerSet, Timer, Unobserved, rules,
 };
 use crate::sim::action::{Action, ActionRefusal, CLOCK_PPM_MAX, CLOCK_PPM_MIN};
-use crate::sim::bounds::{check_range, check_span};
 use crate::sim::client::{QUEUE_MAX, QueuedRequest};
 use crate::sim::disk::Disk;
 use crate::sim::event::{self, Event, EventId, EventKind};
 use crate::sim::ids::{ClientId, Endpoint, PacketName};
-use crate::sim::link_presets::{CutLinks, PresetRoles};
+use crate::sim::link_failure_presets::{CutLinks, LinkPresetServers};
 use crate::sim::network::{Packet, cuts_between};
 use crate::sim::options::SimOptions;
 use crate::sim::packet_content::DropReason;
+use crate::sim::range_checks::{check_range, check_span};
 use crate::sim::server::{RunningTimer, Server};
 use crate::sim::workload::Workload;
 
@@ -27,8 +27,8 @@ impl World {
     /// The reason why the action would be refused.
     pub fn check(&self, action: &Action) -> Result<(), ActionRefusal> {
         let server = |id| self.existing(id);
-        let running = |id| self.running(id);
-        let active = |id| self.active(id);
+        let running = |id| self.running_server(id);
+        let active = |id| self.active_server(id);
         let message = |name: PacketName| {
             self.network.packet(name).ok_or(ActionRefusal::NoSuchMessage { message: name })
         };
@@ -256,7 +256,7 @@ impl World {
                 leaders.max_by_key(|s| s.node.term()).map(|s| s.node.id()).ok_or(ActionRefusal::NoLeader)?
             }
         };
-        self.active(id).map(|_| id)
+        self.active_server(id).map(|_| id)
     }
 
     fn existing(&self, id: ServerId) -> Result<&Server, ActionRefusal> {
@@ -264,7 +264,7 @@ impl World {
     }
 
     /// A server that has not crashed.
-    fn running(&self, id: ServerId) -> Result<&Server, ActionRefusal> {
+    fn running_server(&self, id: ServerId) -> Result<&Server, ActionRefusal> {
         match self.existing(id)? {
             server if server.up => Ok(server),
             server if server.retired => Err(ActionRefusal::Retired { server: id }),
@@ -273,8 +273,8 @@ impl World {
     }
 
     /// A server that has neither crashed nor been paused.
-    fn active(&self, id: ServerId) -> Result<&Server, ActionRefusal> {
-        let server = self.running(id)?;
+    fn active_server(&self, id: ServerId) -> Result<&Server, ActionRefusal> {
+        let server = self.running_server(id)?;
         if server.paused { Err(ActionRefusal::Paused { server: id }) } else { Ok(server) }
     }
 
@@ -370,7 +370,7 @@ impl World {
                 self.servers[server.slot()].disk.tear(self.now_us);
                 self.crash(*server);
             }
-            Action::Wipe { server } => self.wipe(*server, draft, observer),
+            Action::Wipe { server } => self.wipe_disk(*server, draft, observer),
             Action::Schedule { fault, every_us, for_us } => {
                 self.set_schedule(*fault, *every_us, *for_us, draft.id);
             }
@@ -475,8 +475,9 @@ impl World {
             draft.server = Some(id);
             if let Some(event) = &mut self.current_event {
                 event.server = Some(id);
-                event.change =
-                    observer.compares().then(|| event::ServerChange::none(server.refresh_summary()));
+                event.change = observer
+                    .compares()
+                    .then(|| event::ServerStateChange::unchanged(server.refresh_summary()));
             }
             draft.reborn = true;
         }
@@ -486,7 +487,7 @@ impl World {
 
     /// Destroys a server's disk. Having forgotten its votes and entries, the server must not return under the
     /// same id (D3.8), so a new one boots. With that rule off, it restarts with an empty disk.
-    fn wipe<W: WorldObserver>(&mut self, id: ServerId, draft: &mut EventDraft, observer: &mut W) {
+    fn wipe_disk<W: WorldObserver>(&mut self, id: ServerId, draft: &mut EventDraft, observer: &mut W) {
         self.crash(id);
         let first = self.setup.servers;
         let itself =
@@ -532,7 +533,7 @@ impl World {
 
     /// Chooses the leader and hubs for a link preset. Active servers are preferred as hubs, and retired ones
     /// are left out.
-    fn preset_roles(&self) -> PresetRoles {
+    fn preset_roles(&self) -> LinkPresetServers {
         let leader = self.admin_target(None).ok();
         let here = || self.servers.iter().filter(|server| !server.retired);
         let id = |server: &Server| server.node.id();
@@ -542,7 +543,7 @@ impl World {
             (!server.is_active(), log.last_term(), log.last_index(), id(server))
         };
 
-        PresetRoles {
+        LinkPresetServers {
             servers: here().map(id).collect(),
             leader,
             first: hubs().min_by_key(|server| (!server.is_active(), id(server))).map(id),
@@ -616,7 +617,7 @@ fn named_by(change: &ConfigChange) -> ServerSet {
 
 /// Whether the texts of an operation are short enough.
 fn check_texts(op: &Op) -> Result<(), ActionRefusal> {
-    let longest = texts(op).iter().map(|text| text.len()).max().unwrap_or(0);
+    let longest = keys_and_values(op).iter().map(|text| text.len()).max().unwrap_or(0);
     if longest <= TEXT_MAX {
         return Ok(());
     }
@@ -624,7 +625,7 @@ fn check_texts(op: &Op) -> Result<(), ActionRefusal> {
 }
 
 /// Returns the keys and values in an operation.
-fn texts(op: &Op) -> Vec<&str> {
+fn keys_and_values(op: &Op) -> Vec<&str> {
     match op {
         Op::Get { key } | Op::Delete { key } | Op::Increment { key } => vec![key],
         Op::Put { key, value } | Op::Append { key, value } => vec![key, value],

@@ -101,7 +101,11 @@ impl World {
     }
 
     /// Starts a background client's next request. A busy client skips its turn.
-    pub(super) fn tick<W: WorldObserver>(&mut self, slot: usize, observer: &mut W) -> EventId {
+    pub(super) fn start_workload_request<W: WorldObserver>(
+        &mut self,
+        slot: usize,
+        observer: &mut W,
+    ) -> EventId {
         let client = self.clients[slot].id;
         let mut draft = self.begin_event(None, [None; 2], || EventKind::Ticked { client }, observer);
         let every_us = self.workload.map_or(self.options.workload_every_us, |workload| workload.every_us);
@@ -128,7 +132,7 @@ impl World {
             return QueuedRequest { op, to: None, mode: ReadMode::Log };
         };
 
-        let op = workload.op(self.setup.seed, client.id, n);
+        let op = workload.sample_operation(self.setup.seed, client.id, n);
         let reads = matches!(op, Op::Get { .. });
         let mode = if reads { workload.mode.unwrap_or(self.options.reads) } else { ReadMode::Log };
         let to = (mode == ReadMode::Follower).then(|| client.follower(self.servers.len() as u8));

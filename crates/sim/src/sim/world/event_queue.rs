@@ -7,11 +7,11 @@ use crate::sim::server::Server;
 /// A pending event's time, kind and slot, packed so that integer order is the order of
 /// [`World::step`](super::World::step).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct DueEvent(u64);
+pub(super) struct PendingEventKey(u64);
 
 /// The kinds of pending event, in the order in which they run at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum DueKind {
+pub(super) enum PendingEventKind {
     Write,
     Arrival,
     Timer,
@@ -19,79 +19,81 @@ pub(super) enum DueKind {
     Schedule,
 }
 
-impl DueEvent {
+impl PendingEventKey {
     /// The number of bits for the server's or client's slot.
     const WHICH_BITS: u32 = 4;
-    const BITS: u32 = 3 + DueEvent::WHICH_BITS;
-    const NEVER: DueEvent = DueEvent(u64::MAX);
+    const BITS: u32 = 3 + PendingEventKey::WHICH_BITS;
+    const NEVER: PendingEventKey = PendingEventKey(u64::MAX);
 
     /// Packs an event for slot `which`. An `at_us` of [`u64::MAX`] means never.
-    pub(super) fn new(at_us: u64, kind: DueKind, which: usize) -> DueEvent {
-        let at_us = at_us.min(u64::MAX >> DueEvent::BITS);
-        DueEvent(at_us << DueEvent::BITS | (kind as u64) << DueEvent::WHICH_BITS | which as u64)
+    pub(super) fn new(at_us: u64, kind: PendingEventKind, which: usize) -> PendingEventKey {
+        let at_us = at_us.min(u64::MAX >> PendingEventKey::BITS);
+        PendingEventKey(
+            at_us << PendingEventKey::BITS | (kind as u64) << PendingEventKey::WHICH_BITS | which as u64,
+        )
     }
 
     pub(super) fn at_us(self) -> u64 {
-        self.0 >> DueEvent::BITS
+        self.0 >> PendingEventKey::BITS
     }
 
     pub(super) fn never_comes(self) -> bool {
-        self.at_us() == u64::MAX >> DueEvent::BITS
+        self.at_us() == u64::MAX >> PendingEventKey::BITS
     }
 
-    pub(super) fn kind_and_slot(self) -> (DueKind, usize) {
-        let code = self.0 as usize % (1 << DueEvent::BITS);
-        let kind = match code >> DueEvent::WHICH_BITS {
-            0 => DueKind::Write,
-            1 => DueKind::Arrival,
-            2 => DueKind::Timer,
-            3 => DueKind::Client,
-            _ => DueKind::Schedule,
+    pub(super) fn kind_and_slot(self) -> (PendingEventKind, usize) {
+        let code = self.0 as usize % (1 << PendingEventKey::BITS);
+        let kind = match code >> PendingEventKey::WHICH_BITS {
+            0 => PendingEventKind::Write,
+            1 => PendingEventKind::Arrival,
+            2 => PendingEventKind::Timer,
+            3 => PendingEventKind::Client,
+            _ => PendingEventKind::Schedule,
         };
-        (kind, code % (1 << DueEvent::WHICH_BITS))
+        (kind, code % (1 << PendingEventKey::WHICH_BITS))
     }
 
     /// Postpones the event to `us`, if it is earlier.
-    pub(super) fn not_before(self, us: u64) -> DueEvent {
-        self.max(DueEvent((us << DueEvent::BITS) | (self.0 % (1 << DueEvent::BITS))))
+    pub(super) fn not_before(self, us: u64) -> PendingEventKey {
+        self.max(PendingEventKey((us << PendingEventKey::BITS) | (self.0 % (1 << PendingEventKey::BITS))))
     }
 }
 
 /// Caches the next event of each server and of the clients. It is read before every event, and most events
 /// change little of it.
 #[derive(Clone, Debug)]
-pub(super) struct EventQueue {
+pub(super) struct NextEventCache {
     /// Each server's next write or timeout.
-    servers: [DueEvent; MAX_SERVERS as usize],
+    servers: [PendingEventKey; MAX_SERVERS as usize],
     /// The minimum of `servers`.
-    first: DueEvent,
+    first: PendingEventKey,
     /// The earliest event of any client.
-    clients: DueEvent,
+    clients: PendingEventKey,
 }
 
-impl EventQueue {
-    pub(super) fn new() -> EventQueue {
-        EventQueue {
-            servers: [DueEvent::NEVER; MAX_SERVERS as usize],
-            first: DueEvent::NEVER,
-            clients: DueEvent::NEVER,
+impl NextEventCache {
+    pub(super) fn new() -> NextEventCache {
+        NextEventCache {
+            servers: [PendingEventKey::NEVER; MAX_SERVERS as usize],
+            first: PendingEventKey::NEVER,
+            clients: PendingEventKey::NEVER,
         }
     }
 
     /// Returns the earliest event of any server or client.
     #[inline]
-    pub(super) fn first(&self) -> DueEvent {
+    pub(super) fn earliest(&self) -> PendingEventKey {
         self.first.min(self.clients)
     }
 
     /// Returns the earliest event of any client.
-    pub(super) fn clients(&self) -> DueEvent {
+    pub(super) fn earliest_of_clients(&self) -> PendingEventKey {
         self.clients
     }
 
     /// Recomputes a server's next event.
     #[inline]
-    pub(super) fn put(&mut self, slot: usize, server: &Server) {
+    pub(super) fn update_server(&mut self, slot: usize, server: &Server) {
         let next = write_of((slot, server)).min(timer_of((slot, server)));
         let before = std::mem::replace(&mut self.servers[slot], next);
         if next <= self.first {
@@ -101,8 +103,8 @@ impl EventQueue {
         }
     }
 
-    fn look_for_first(&self) -> DueEvent {
-        self.servers.iter().fold(DueEvent::NEVER, |first, next| first.min(*next))
+    fn look_for_first(&self) -> PendingEventKey {
+        self.servers.iter().fold(PendingEventKey::NEVER, |first, next| first.min(*next))
     }
 
     /// Recomputes the clients' next event.
@@ -120,38 +122,38 @@ impl EventQueue {
 
 /// The write of a server that is done next; none while it is paused.
 #[inline]
-fn write_of((slot, server): (usize, &Server)) -> DueEvent {
+fn write_of((slot, server): (usize, &Server)) -> PendingEventKey {
     let done_us = server.disk.next_done_us().filter(|_| !server.paused);
-    DueEvent::new(done_us.unwrap_or(u64::MAX), DueKind::Write, slot)
+    PendingEventKey::new(done_us.unwrap_or(u64::MAX), PendingEventKind::Write, slot)
 }
 
 /// The timer of a server that fires next; none while it is paused.
 #[inline]
-fn timer_of((slot, server): (usize, &Server)) -> DueEvent {
+fn timer_of((slot, server): (usize, &Server)) -> PendingEventKey {
     let timer = server.next_timer().filter(|_| !server.paused);
-    DueEvent::new(timer.map_or(u64::MAX, |(fires_us, _)| fires_us), DueKind::Timer, slot)
+    PendingEventKey::new(timer.map_or(u64::MAX, |(fires_us, _)| fires_us), PendingEventKind::Timer, slot)
 }
 
 /// The first write of these servers.
-pub(super) fn first_write(servers: &[Server]) -> DueEvent {
-    servers.iter().enumerate().map(write_of).min().unwrap_or(DueEvent::NEVER)
+pub(super) fn first_write(servers: &[Server]) -> PendingEventKey {
+    servers.iter().enumerate().map(write_of).min().unwrap_or(PendingEventKey::NEVER)
 }
 
 /// The first timer of these servers.
-pub(super) fn first_timer(servers: &[Server]) -> DueEvent {
-    servers.iter().enumerate().map(timer_of).min().unwrap_or(DueEvent::NEVER)
+pub(super) fn first_timer(servers: &[Server]) -> PendingEventKey {
+    servers.iter().enumerate().map(timer_of).min().unwrap_or(PendingEventKey::NEVER)
 }
 
 /// Returns the earliest timeout or background request of any client.
-fn first_client_event(clients: &[Client]) -> DueEvent {
+fn first_client_event(clients: &[Client]) -> PendingEventKey {
     let due = |(slot, client): (usize, &Client)| {
         let wake_us = client.call.as_ref().map_or(u64::MAX, |call| call.wake_us);
         let tick_us = client.tick_us.unwrap_or(u64::MAX);
-        DueEvent::new(wake_us, DueKind::Client, 2 * slot).min(DueEvent::new(
+        PendingEventKey::new(wake_us, PendingEventKind::Client, 2 * slot).min(PendingEventKey::new(
             tick_us,
-            DueKind::Client,
+            PendingEventKind::Client,
             2 * slot + 1,
         ))
     };
-    clients.iter().enumerate().map(due).min().unwrap_or(DueEvent::NEVER)
+    clients.iter().enumerate().map(due).min().unwrap_or(PendingEventKey::NEVER)
 }

@@ -10,12 +10,12 @@ use std::panic::RefUnwindSafe;
 /// Executes the steps of a world's guests. The bounds preserve the auto traits of [`World`].
 pub trait GuestDriver: Debug + Send + Sync + RefUnwindSafe {
     /// Feeds an input to a guest. If this returns `None`, the world pauses that server.
-    fn step(&self, call: &GuestCall) -> Option<GuestStepResult>;
+    fn step(&self, call: &GuestStepInput) -> Option<GuestStepResult>;
 }
 
 /// An input for a guest. An event has at most one.
 #[derive(Debug)]
-pub struct GuestCall<'a> {
+pub struct GuestStepInput<'a> {
     /// The world before the step.
     pub world: &'a World,
     /// The guest.

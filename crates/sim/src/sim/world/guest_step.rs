@@ -1,14 +1,14 @@
 //! Runs a guest's step, and copies the result into its node. The result may come from a file, so it is
 //! validated first.
 
-use super::guest::{GuestCall, GuestDriver, GuestStepResult};
+use super::guest::{GuestDriver, GuestStepInput, GuestStepResult};
 use super::{EventDraft, World, WorldObserver};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{
     Effect, FollowerProgress, Index, Input, LeaderState, Log, LogSuffix, Payload, ReplicationMode, Role,
     RoleName, ServerId, ServerSet,
 };
-use crate::sim::event::StepSource;
+use crate::sim::event::ServerImplementationKind;
 use std::sync::Arc;
 
 impl World {
@@ -58,11 +58,20 @@ impl World {
         draft: &mut EventDraft,
         observer: &mut W,
     ) {
-        let call =
-            GuestCall { world: self, server: id, input, id: draft.id, event: self.current_event.as_ref() };
+        let call = GuestStepInput {
+            world: self,
+            server: id,
+            input,
+            id: draft.id,
+            event: self.current_event.as_ref(),
+        };
         let report = self.guests.as_ref().and_then(|guests| guests.step(&call));
         if let Some(event) = &mut self.current_event {
-            event.set_source(if self.is_black_box { StepSource::BlackBox } else { StepSource::Guest });
+            event.set_source(if self.is_black_box {
+                ServerImplementationKind::BlackBox
+            } else {
+                ServerImplementationKind::Guest
+            });
         }
 
         let Some(report) = report.filter(|report| self.can_carry_out(id, report)) else {

@@ -4,12 +4,12 @@ use super::{World, WorldObserver};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::action::{Action, ActionRefusal};
-use crate::sim::bounds::SPAN_US_MAX;
 use crate::sim::event::{EventId, EventKind};
-use crate::sim::fault::ScheduledFault;
-use crate::sim::fault_schedule::{DueScheduleItem, FaultSchedule, ScheduledRecovery};
+use crate::sim::fault_schedule::{DueFaultOrRecovery, FaultSchedule, ScheduledRecovery};
 use crate::sim::ids::Endpoint;
-use crate::sim::rng::{SamplePurpose, sample, within};
+use crate::sim::range_checks::SPAN_US_MAX;
+use crate::sim::rng::{RandomSamplePurpose, sample, within};
+use crate::sim::scheduled_fault_kinds::ScheduledFault;
 use crate::sim::server::Server;
 
 /// The shortest period of a schedule, in microseconds.
@@ -65,10 +65,10 @@ impl World {
     /// Carries out the next due injection or recovery.
     pub(super) fn do_scheduled<W: WorldObserver>(&mut self, observer: &mut W) -> Option<EventId> {
         match self.schedules.take_due(self.now_us)? {
-            DueScheduleItem::Ending(ScheduledRecovery { action, cause, .. }) => {
+            DueFaultOrRecovery::Ending(ScheduledRecovery { action, cause, .. }) => {
                 Some(self.act_with_cause(&action, Some(cause), observer).0)
             }
-            DueScheduleItem::Schedule(schedule) => Some(self.inject_fault(&schedule, observer)),
+            DueFaultOrRecovery::Schedule(schedule) => Some(self.inject_fault(&schedule, observer)),
         }
     }
 
@@ -85,7 +85,7 @@ impl World {
         };
 
         let (id, done) = self.act_with_cause(&action, Some(schedule.cause), observer);
-        let undo = undo(&action).filter(|_| done.is_ok());
+        let undo = recovery_action(&action).filter(|_| done.is_ok());
         if let Some((for_us, action)) = schedule.for_us.zip(undo) {
             let at_us = self.now_us + for_us;
             self.schedules.end_later(ScheduledRecovery { at_us, action, cause: id });
@@ -99,7 +99,7 @@ impl World {
         let nobody = || nothing(say!("cannot-no-server-runs"));
         let word = |k| {
             let number = schedule.fault.number();
-            sample(self.setup.seed, SamplePurpose::Schedule, number, schedule.done, k)
+            sample(self.setup.seed, RandomSamplePurpose::Schedule, number, schedule.done, k)
         };
         let one_of = |these: Vec<ServerId>| {
             let last = these.len().checked_sub(1)?;
@@ -168,7 +168,7 @@ impl World {
 }
 
 /// Returns the action that undoes a fault.
-fn undo(action: &Action) -> Option<Action> {
+fn recovery_action(action: &Action) -> Option<Action> {
     match *action {
         Action::Crash { server } => Some(Action::Restart { server }),
         Action::Pause { server } => Some(Action::Resume { server }),

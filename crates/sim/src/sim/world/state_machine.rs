@@ -67,7 +67,7 @@ impl World {
     }
 
     /// Applies the log to the state machine, and answers the clients whose requests these were.
-    pub(super) fn apply<W: WorldObserver>(
+    pub(super) fn apply_committed<W: WorldObserver>(
         &mut self,
         id: ServerId,
         upto: Index,
@@ -82,15 +82,21 @@ impl World {
             let Some(Entry { term, payload }) = server.node.log().get(index) else { continue };
             let term = *term;
             let output = match payload {
-                Payload::Command(bytes) => decode(&mut self.last_decoded, bytes).map(|command| {
-                    let once = is_deduplicated(&server.store, command, self.rules, observer);
-                    let ApplyResult { output, carried_out } = server.store.apply(index.0, command, once);
-                    if carried_out && command.session {
-                        let KvCommand { client, serial, .. } = *command;
-                        self.took_effect.push(ExecutedCommand { index, client: ClientId(client), serial });
-                    }
-                    output
-                }),
+                Payload::Command(bytes) => {
+                    decode_command_cached(&mut self.last_decoded, bytes).map(|command| {
+                        let once = is_deduplicated(&server.store, command, self.rules, observer);
+                        let ApplyResult { output, carried_out } = server.store.apply(index.0, command, once);
+                        if carried_out && command.session {
+                            let KvCommand { client, serial, .. } = *command;
+                            self.took_effect.push(ExecutedCommand {
+                                index,
+                                client: ClientId(client),
+                                serial,
+                            });
+                        }
+                        output
+                    })
+                }
                 Payload::Noop | Payload::Configuration(_) => None,
             };
 
@@ -118,7 +124,12 @@ impl World {
 
     /// Replaces the state machine with a leader's snapshot. The results of requests that it covers are
     /// unknown here, so their clients time out and retry.
-    pub(super) fn restore<W: WorldObserver>(&mut self, id: ServerId, snapshot: &Snapshot, observer: &mut W) {
+    pub(super) fn restore_snapshot<W: WorldObserver>(
+        &mut self,
+        id: ServerId,
+        snapshot: &Snapshot,
+        observer: &mut W,
+    ) {
         let store = KvStore::decode(&snapshot.data).unwrap_or_default();
         let sessions = store.sessions().len() as u32;
         let server = &mut self.servers[id.slot()];
@@ -146,7 +157,10 @@ impl World {
 }
 
 /// Decodes a command, with `last` as a cache of one entry.
-fn decode<'a>(last: &'a mut Option<(Arc<[u8]>, Arc<KvCommand>)>, bytes: &Arc<[u8]>) -> Option<&'a KvCommand> {
+fn decode_command_cached<'a>(
+    last: &'a mut Option<(Arc<[u8]>, Arc<KvCommand>)>,
+    bytes: &Arc<[u8]>,
+) -> Option<&'a KvCommand> {
     if last.as_ref().is_none_or(|(known, _)| !Arc::ptr_eq(known, bytes)) {
         *last = Some((Arc::clone(bytes), Arc::new(KvCommand::decode(bytes)?)));
     }

@@ -4,8 +4,8 @@
 use super::FuzzArgs;
 use crate::arguments::value_parsers::thread_count;
 use crate::campaign::shard::{CampaignSettings, CampaignShard, CampaignTotals};
-use crate::campaign::shard_writer::{ShardWriter, describe_shard, open_shard};
-use crate::campaign::watchdog::{AbortReason, Watchdog};
+use crate::campaign::shard_writer::{CampaignShardWriter, describe_shard, open_shard};
+use crate::campaign::watchdog::{FuzzRunAbortReason, FuzzRunWatchdog};
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::pluralise;
 use crate::interrupt;
@@ -41,12 +41,12 @@ pub fn run_shard(arguments: &FuzzArgs, folder: &Path, seeds: Range<u64>) -> CliR
         shard.canary = check_canary(arguments, shard.next_seed())?;
     }
 
-    let writer = ShardWriter::new(path, shard, arguments.budget);
+    let writer = CampaignShardWriter::new(path, shard, arguments.budget);
     let writer = Arc::new(Mutex::new(writer));
     // Save at once, so that a random first seed survives an early kill.
     lock(&writer).save()?;
 
-    let watchdog = Watchdog::new(arguments.run_limit, abort_handler(&writer, arguments));
+    let watchdog = FuzzRunWatchdog::new(arguments.run_limit, abort_handler(&writer, arguments));
     let config = arguments.fuzz_config(0..0);
     while !lock(&writer).shard.is_done() && should_continue(arguments) {
         run_remaining_seeds(arguments, &config, &writer, &watchdog);
@@ -77,7 +77,7 @@ fn should_continue(arguments: &FuzzArgs) -> bool {
 fn collect_settings(arguments: &FuzzArgs) -> Result<CampaignSettings, CliError> {
     let config = arguments.fuzz_config(0..1);
     let probe = FuzzConfig { until_us: config.until_us.min(PROBE_US), ..config.clone() };
-    let result = fuzz_seeds(&probe, 1, |options| arguments.restrict(options), |_| true);
+    let result = fuzz_seeds(&probe, 1, |options| arguments.apply_paper_flag(options), |_| true);
 
     let mut digest = Digest::default();
     if let Some(run) = result.first.or(result.held) {
@@ -113,8 +113,12 @@ pub fn check_canary(arguments: &FuzzArgs, from: u64) -> Result<Option<Rule>, Cli
 
     let off = config.off.set(rule, false);
     let config = FuzzConfig { off, all: false, ..config };
-    let result =
-        fuzz_seeds(&config, thread_count(arguments.threads), |options| arguments.restrict(options), |_| true);
+    let result = fuzz_seeds(
+        &config,
+        thread_count(arguments.threads),
+        |options| arguments.apply_paper_flag(options),
+        |_| true,
+    );
     match result.hits {
         _ if result.cancelled => Err(CliError::Interrupted("stopped by Ctrl-C before the first run.".into())),
         0 => Err(CliError::Message(format!(
@@ -126,7 +130,7 @@ pub fn check_canary(arguments: &FuzzArgs, from: u64) -> Result<Option<Rule>, Cli
     }
 }
 
-fn lock(writer: &Mutex<ShardWriter>) -> MutexGuard<'_, ShardWriter> {
+fn lock(writer: &Mutex<CampaignShardWriter>) -> MutexGuard<'_, CampaignShardWriter> {
     writer.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -134,8 +138,8 @@ fn lock(writer: &Mutex<ShardWriter>) -> MutexGuard<'_, ShardWriter> {
 fn run_remaining_seeds(
     arguments: &FuzzArgs,
     config: &FuzzConfig,
-    writer: &Arc<Mutex<ShardWriter>>,
-    watchdog: &Watchdog,
+    writer: &Arc<Mutex<CampaignShardWriter>>,
+    watchdog: &FuzzRunWatchdog,
 ) {
     let (seeds, given_up) = {
         let shard = &lock(writer).shard;
@@ -145,9 +149,9 @@ fn run_remaining_seeds(
         if let Some((_, why)) = given_up.iter().find(|(lost, _)| lost.0 == seed) {
             return Some(CampaignTotals::from_aborted_run(seed, why.clone()));
         }
-        watchdog.during(seed, || {
+        watchdog.watch_run(seed, || {
             let one = FuzzConfig { seeds: seed..seed + 1, ..config.clone() };
-            let result = fuzz_seeds(&one, 1, |options| arguments.restrict(options), |_| true);
+            let result = fuzz_seeds(&one, 1, |options| arguments.apply_paper_flag(options), |_| true);
             // A cancelled run is incomplete, so it is not counted.
             (!result.cancelled).then(|| CampaignTotals::from_report(result))
         })
@@ -162,16 +166,16 @@ fn run_remaining_seeds(
 /// Returns the handler for a run that panics or hangs. It records the seed in the shard, and restarts the
 /// program.
 fn abort_handler(
-    writer: &Arc<Mutex<ShardWriter>>,
+    writer: &Arc<Mutex<CampaignShardWriter>>,
     arguments: &FuzzArgs,
-) -> impl Fn(u64, AbortReason) + Send + Sync + use<> {
+) -> impl Fn(u64, FuzzRunAbortReason) + Send + Sync + use<> {
     let writer = Arc::clone(writer);
     let until = arguments.budget;
     move |seed, why| {
         let writer = &mut *lock(&writer);
         let what = match &why {
-            AbortReason::Panic(place) => format!("panicked at {place}"),
-            AbortReason::TimeLimit => "took longer than --run-limit".into(),
+            FuzzRunAbortReason::Panic(place) => format!("panicked at {place}"),
+            FuzzRunAbortReason::TimeLimit => "took longer than --run-limit".into(),
         };
         print_diagnostic(&format!(
             "the run of seed {seed} {what}. It counts as a find, and the others go on."

@@ -2,7 +2,7 @@
 
 use crate::arguments::value_parsers::parse_time_us;
 use wavetank::sim::options::numbers::ms_text;
-use wavetank::sim::options::{self, OptionField};
+use wavetank::sim::options::{self, OptionFieldAccessor};
 
 /// The parameters of experiments that are times, besides the options of a run.
 const TIME_PARAMETERS: [&str; 7] = ["timeout", "limit", "every", "for", "within", "duration", "disk"];
@@ -25,7 +25,7 @@ pub fn convert_setting(setting: &str) -> String {
 fn is_time(name: &str) -> bool {
     TIME_PARAMETERS.iter().any(|known| known.eq_ignore_ascii_case(name))
         || options::rows()
-            .filter(|row| matches!(row.field, OptionField::Time(_) | OptionField::Range(_)))
+            .filter(|row| matches!(row.field, OptionFieldAccessor::Time(_) | OptionFieldAccessor::Range(_)))
             .any(|row| {
                 row.name.eq_ignore_ascii_case(name) || options::short(row.name).eq_ignore_ascii_case(name)
             })

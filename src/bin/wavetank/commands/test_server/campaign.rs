@@ -1,18 +1,18 @@
 //! `wavetank test --seeds`: tests a user's server under random faults, as one shard of a campaign.
 
-use super::TestArgs;
+use super::TestServerArgs;
 use crate::arguments::value_parsers::thread_count;
 use crate::campaign::shard::{
-    CampaignFinding, CampaignSettings, CampaignShard, CampaignTotals, FindingCause, shard_seeds,
+    CampaignFinding, CampaignFindingCause, CampaignSettings, CampaignShard, CampaignTotals, shard_seeds,
 };
-use crate::campaign::shard_writer::{ShardWriter, describe_shard, open_shard};
+use crate::campaign::shard_writer::{CampaignShardWriter, describe_shard, open_shard};
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::interrupt;
 use crate::terminal::print_report;
 use std::ops::Range;
 use std::path::Path;
 use std::time::Duration;
-use wavetank::explore::{FaultPlan, HealingMode, for_seeds};
+use wavetank::explore::{FuzzFeatureSet, HealingMode, for_seeds};
 use wavetank::raft::Rules;
 use wavetank::sim::{Digest, Seed};
 use wavetank::timeline::SEMANTICS;
@@ -24,7 +24,7 @@ const SAVE_EVERY: Duration = Duration::from_secs(10);
 type FaultRunFn<'a> = &'a (dyn Fn(u64, bool) -> Result<StageOutcome, String> + Sync);
 
 pub fn run_shard(
-    arguments: &TestArgs,
+    arguments: &TestServerArgs,
     digest: Digest,
     length_us: u64,
     test_fault_run: FaultRunFn,
@@ -39,7 +39,7 @@ pub fn run_shard(
         wavetank: env!("CARGO_PKG_VERSION").into(),
         semantics: SEMANTICS,
         digest: digest.to_string(),
-        plan: FaultPlan::Figure2,
+        plan: FuzzFeatureSet::Figure2,
         length_us,
         ending: HealingMode::Healed,
         servers: None,
@@ -55,7 +55,7 @@ pub fn run_shard(
     );
 
     let (path, shard) = open_shard(folder, wanted)?;
-    let mut writer = ShardWriter::new(path, shard, None);
+    let mut writer = CampaignShardWriter::new(path, shard, None);
     writer.save()?;
 
     while !writer.shard.is_done() && !interrupt::is_requested() {
@@ -67,7 +67,12 @@ pub fn run_shard(
             |seed, outcome| {
                 // `merge` can't run the user's server, so the first failure of each check is shrunk here.
                 let is_known = |check: &str| {
-                    writer.shard.sums.finds.iter().any(|find| find.what == FindingCause::Guest(check.into()))
+                    writer
+                        .shard
+                        .sums
+                        .finds
+                        .iter()
+                        .any(|find| find.what == CampaignFindingCause::Guest(check.into()))
                 };
                 let outcome = outcome.and_then(|outcome| match &outcome.failure {
                     Some(failure) if !is_known(&failure.verdict.check) => test_fault_run(seed, true),
@@ -98,7 +103,7 @@ pub fn run_shard(
 
 fn to_totals(seed: u64, outcome: StageOutcome) -> CampaignTotals {
     let find = outcome.failure.map(|mut failure| CampaignFinding {
-        what: FindingCause::Guest(failure.verdict.check.clone()),
+        what: CampaignFindingCause::Guest(failure.verdict.check.clone()),
         runs: 1,
         seed: Seed(seed),
         recording: None,

@@ -2,17 +2,17 @@
 
 mod build;
 
-use super::{TestArgs, TestStageResult, TestStageStatus, campaign, finish};
+use super::{TestServerArgs, TestStageResult, TestStageStatus, campaign, write_reports};
 use crate::arguments::value_parsers::thread_count;
 use crate::exit::{CliError, CliResult};
 use crate::formatting::quote_for_shell;
 use crate::interrupt;
 use crate::progress::ProgressLine;
-use build::BuiltSolution;
+use build::CompiledGoSolution;
 use clap::Args;
 use std::path::{Path, PathBuf};
-use wavetank_guest::go_lab::{LabPart, LabTestOutcome, LabTestSuite, STATE_FIELDS};
-use wavetank_guest::{GuestProgram, LaunchConfig};
+use wavetank_guest::go_lab::{GoLabPart, GoLabTestOutcome, GoLabTestSuite, STATE_FIELDS};
+use wavetank_guest::{GuestLaunchConfig, GuestProgram};
 
 #[derive(Args)]
 #[command(next_help_heading = "MIT's Go lab")]
@@ -22,7 +22,7 @@ pub struct GoLabArgs {
     pub folder: Option<PathBuf>,
     /// Test only up to this part: A elections, B the log, C persistence, D snapshots
     #[arg(long, value_name = "A-D", value_parser = read_part, requires = "lab", conflicts_with = "program")]
-    part: Option<LabPart>,
+    part: Option<GoLabPart>,
     /// Play only this storm of --part
     #[arg(long, value_name = "N", requires = "part", conflicts_with_all = ["seed", "seeds"])]
     #[arg(value_parser = clap::value_parser!(u64).range(..u64::MAX))]
@@ -33,9 +33,9 @@ pub struct GoLabArgs {
 }
 
 /// Parses a part's letter, or the course's name for it, such as 2B or 3B.
-fn read_part(text: &str) -> Result<LabPart, String> {
+fn read_part(text: &str) -> Result<GoLabPart, String> {
     let letter = text.trim_start_matches(['2', '3']).to_uppercase();
-    LabPart::ALL.into_iter().find(|part| format!("{part:?}") == letter).ok_or("use A, B, C or D".into())
+    GoLabPart::ALL.into_iter().find(|part| format!("{part:?}") == letter).ok_or("use A, B, C or D".into())
 }
 
 fn read_field(text: &str) -> Result<(String, String), String> {
@@ -45,25 +45,25 @@ fn read_field(text: &str) -> Result<(String, String), String> {
     Ok((name.into(), path.strip_prefix("rf.").unwrap_or(path).into()))
 }
 
-pub fn test(arguments: &TestArgs, folder: &Path) -> CliResult {
+pub fn test(arguments: &TestServerArgs, folder: &Path) -> CliResult {
     let stop = interrupt::enable_graceful_stop_with_children();
     let mut progress = ProgressLine::new();
     progress.show(|| "Compiling. The first time takes about half a minute".into());
-    let built = BuiltSolution::build(folder);
+    let built = CompiledGoSolution::build(folder);
     drop(progress);
     if interrupt::is_requested() {
         return Err(CliError::Interrupted("stopped before the first storm.".into()));
     }
     let built = built?;
 
-    let launch = LaunchConfig { words: vec![built.program()], limit: arguments.step_limit, stop };
+    let launch = GuestLaunchConfig { words: vec![built.program()], limit: arguments.step_limit, stop };
     let start = || Ok(Box::new(launch.start()?) as Box<dyn GuestProgram>);
     let fields = arguments.lab.field.iter().cloned().collect();
     let suite =
-        LabTestSuite::new(&start, fields, thread_count(arguments.threads)).map_err(CliError::Message)?;
+        GoLabTestSuite::new(&start, fields, thread_count(arguments.threads)).map_err(CliError::Message)?;
 
-    let last = arguments.lab.part.unwrap_or(if suite.has_snapshots() { LabPart::D } else { LabPart::C });
-    if last == LabPart::D && !suite.has_snapshots() {
+    let last = arguments.lab.part.unwrap_or(if suite.has_snapshots() { GoLabPart::D } else { GoLabPart::C });
+    if last == GoLabPart::D && !suite.has_snapshots() {
         return Err(CliError::Message(format!("part D can't be tested: {NO_SNAPSHOTS}")));
     }
 
@@ -73,22 +73,27 @@ pub fn test(arguments: &TestArgs, folder: &Path) -> CliResult {
     let digest = suite.digest(last).map_err(CliError::Message)?;
     let test_fault_run =
         |seed: u64, shrinks| Ok(suite.test(last, seed..seed + 1, shrinks, &mut |_| true)?.outcome);
-    campaign::run_shard(arguments, digest, LabTestSuite::FAULTS_DURATION_US, &test_fault_run, seeds, shards)
+    campaign::run_shard(arguments, digest, GoLabTestSuite::FAULTS_DURATION_US, &test_fault_run, seeds, shards)
 }
 
 const NO_SNAPSHOTS: &str = "the solution lacks the method Snapshot(index, snapshot), or ApplyMsg its fields SnapshotValid, \
                             Snapshot, SnapshotTerm and SnapshotIndex.";
 
-fn test_parts(arguments: &TestArgs, folder: &Path, suite: &LabTestSuite, last: LabPart) -> CliResult {
-    let first = u64::from(arguments.seed) * LabTestSuite::FAULT_RUNS;
+fn test_parts(
+    arguments: &TestServerArgs,
+    folder: &Path,
+    suite: &GoLabTestSuite,
+    last: GoLabPart,
+) -> CliResult {
+    let first = u64::from(arguments.seed) * GoLabTestSuite::FAULT_RUNS;
     let run_numbers = arguments
         .lab
         .storm
-        .map_or(first..first + LabTestSuite::FAULT_RUNS, |run_number| run_number..run_number + 1);
-    let is_wanted = |part: &LabPart| *part == last || *part < last && arguments.lab.storm.is_none();
+        .map_or(first..first + GoLabTestSuite::FAULT_RUNS, |run_number| run_number..run_number + 1);
+    let is_wanted = |part: &GoLabPart| *part == last || *part < last && arguments.lab.storm.is_none();
     let (mut results, mut last_reason): (Vec<TestStageResult>, _) = (Vec::new(), None);
 
-    for part in LabPart::ALL.into_iter().filter(is_wanted) {
+    for part in GoLabPart::ALL.into_iter().filter(is_wanted) {
         let is_first_failure = results.iter().all(|done| done.status == TestStageStatus::Passed);
         let mut result = TestStageResult::new(part as u8, format!("Part {part:?}"));
         if is_first_failure || arguments.keep_going {
@@ -104,11 +109,11 @@ fn test_parts(arguments: &TestArgs, folder: &Path, suite: &LabTestSuite, last: L
                 return Err(CliError::Interrupted(format!("stopped in part {part:?}.")));
             }
 
-            let LabTestOutcome { outcome, storm: run_number, judged, obstacle, .. } =
+            let GoLabTestOutcome { outcome, storm: run_number, judged, obstacle, .. } =
                 tested.map_err(CliError::Message)?;
             let repeat = write_repeat(arguments, folder, part, run_number.unwrap_or_default());
             result.conclude(outcome, repeat, arguments, is_first_failure);
-            result.lab = Some(StepCheckCoverage { judged_storms: judged, obstacle });
+            result.lab = Some(Figure2CheckCoverage { judged_storms: judged, obstacle });
             if !arguments.json {
                 let head = format!("{} ({})", result.name, part.task());
                 let mut text = result.format_text(&head, "", &results, arguments.keep_going);
@@ -120,34 +125,34 @@ fn test_parts(arguments: &TestArgs, folder: &Path, suite: &LabTestSuite, last: L
     }
 
     let ending = match arguments.lab.part {
-        None if last < LabPart::D => format!("\nPart D was not tested: {NO_SNAPSHOTS}\n"),
+        None if last < GoLabPart::D => format!("\nPart D was not tested: {NO_SNAPSHOTS}\n"),
         None => "\nAll four parts pass. Each --seed gives other storms. Data races are not detected: use `go test -race`.\n".into(),
         Some(_) => String::new(),
     };
-    finish(arguments, results, &ending)
+    write_reports(arguments, results, &ending)
 }
 
 /// In how many fault runs every step could be checked against Figure 2, and why not in the others.
 #[derive(serde::Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct StepCheckCoverage {
+pub struct Figure2CheckCoverage {
     judged_storms: u64,
     obstacle: Option<String>,
 }
 
 /// Explains why a part was tested only as a black box, unless `last_reason` already holds the same reason.
-fn explain_obstacle(result: &TestStageResult, part: LabPart, last_reason: &mut Option<String>) -> String {
-    let Some(StepCheckCoverage { judged_storms, obstacle: Some(why) }) = &result.lab else {
+fn explain_obstacle(result: &TestStageResult, part: GoLabPart, last_reason: &mut Option<String>) -> String {
+    let Some(Figure2CheckCoverage { judged_storms, obstacle: Some(why) }) = &result.lab else {
         return String::new();
     };
-    if part == LabPart::D || last_reason.replace(why.clone()).as_ref() == Some(why) {
+    if part == GoLabPart::D || last_reason.replace(why.clone()).as_ref() == Some(why) {
         return String::new();
     }
     let subject = if *judged_storms == 0 { "It is" } else { "In some storms it is" };
     format!("  {subject} tested only as a black box, because {why}.\n")
 }
 
-fn write_repeat(arguments: &TestArgs, folder: &Path, part: LabPart, run_number: u64) -> String {
+fn write_repeat(arguments: &TestServerArgs, folder: &Path, part: GoLabPart, run_number: u64) -> String {
     let fields: String = arguments
         .lab
         .field

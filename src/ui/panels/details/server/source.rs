@@ -1,12 +1,12 @@
 //! Reads the details of a server and its disk from the run.
 
 use crate::explain::span;
-use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::questions::reset_by;
 use crate::raft::{CatchUpStatus, Index, ReplicationMode, Role, RoleName, ServerId, Timer, TimerRange};
 use crate::sim::{Endpoint, Server, SimOptions, World};
 use crate::timeline::Run;
-use crate::ui::labels::{LabelledValue, clip, line, state_label};
+use crate::ui::labels::{LabelledValue, line, state_label, truncate_with_ellipsis};
 use crate::ui::panels::membership;
 use crate::ui::state::run_store::RunStore;
 
@@ -19,7 +19,7 @@ pub struct ServerDetailsView {
     pub persistent: Vec<LabelledValue>,
     /// The volatile state, which a crash loses.
     pub volatile: Vec<LabelledValue>,
-    pub peers: Vec<PeerRowView>,
+    pub peers: Vec<PeerReplicationRow>,
     pub store: Vec<(String, String)>,
     pub leads: bool,
     pub disk: DiskSettingsView,
@@ -27,7 +27,7 @@ pub struct ServerDetailsView {
 
 /// The selected server's links to one peer, and its replication progress there.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PeerRowView {
+pub struct PeerReplicationRow {
     pub id: ServerId,
     /// On a leader: nextIndex, matchIndex and the replication mode for this peer.
     pub progress: Option<(Index, Index, LocalizedText)>,
@@ -45,7 +45,8 @@ pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
     let server = world.server(id)?;
     let node = &server.node;
     let summary = server.summary();
-    let some = |id: Option<ServerId>| id.map_or_else(|| say!("panel-none").into(), TextArgument::from);
+    let some =
+        |id: Option<ServerId>| id.map_or_else(|| say!("panel-none").into(), LocalizedTextArgument::from);
 
     let mut lines: Vec<LabelledValue> = vec![line(say!("panel-line-state"), state_label(world, server))];
     let (mut kept, mut memory): (Vec<LabelledValue>, Vec<LabelledValue>) = (Vec::new(), Vec::new());
@@ -59,8 +60,8 @@ pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
         lines.extend(timer_lines(run, server));
 
         let disk = &server.disk.durable;
-        let end = |index, term| TextArgument::from(say!("panel-log-end", index, term));
-        let both = |disk: TextArgument, memory: TextArgument| {
+        let end = |index, term| LocalizedTextArgument::from(say!("panel-log-end", index, term));
+        let both = |disk: LocalizedTextArgument, memory: LocalizedTextArgument| {
             let same = disk == memory || !server.up;
             if same { disk } else { say!("panel-on-disk", disk, memory).into() }
         };
@@ -82,7 +83,7 @@ pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
     if let Some((from, at_us)) = server.heard {
         lines.push(line(
             say!("panel-line-heard"),
-            say!("panel-heard", from, at = TextArgument::Moment(at_us)),
+            say!("panel-heard", from, at = LocalizedTextArgument::Moment(at_us)),
         ));
     }
     lines.extend(disk_lines(world, server));
@@ -91,7 +92,7 @@ pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
     }
 
     let cut = |from, to| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to));
-    let peers = world.ids().filter(|peer| *peer != id).map(|peer| PeerRowView {
+    let peers = world.ids().filter(|peer| *peer != id).map(|peer| PeerReplicationRow {
         id: peer,
         progress: node
             .progress(peer)
@@ -107,7 +108,12 @@ pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
         volatile: memory,
         peers: peers.collect(),
         disk: DiskSettingsView::of(world, server),
-        store: server.store.iter().map(|(k, v)| (clip(k, 24), clip(v, 48))).take(12).collect(),
+        store: server
+            .store
+            .iter()
+            .map(|(k, v)| (truncate_with_ellipsis(k, 24), truncate_with_ellipsis(v, 48)))
+            .take(12)
+            .collect(),
         leads: server.up && summary.role == RoleName::Leader,
     })
 }
@@ -123,14 +129,16 @@ fn timer_lines(run: &Run, server: &Server) -> Vec<LabelledValue> {
     ];
     let running = |(timer, name)| {
         let running = server.timer(timer)?;
-        let at = TextArgument::Moment(running.fires_us);
+        let at = LocalizedTextArgument::Moment(running.fires_us);
         if timer != Timer::Election {
             return Some(line(name, say!("panel-runs-out", at)));
         }
 
         let (why, from) = reset_by(run, server.node.id(), &running);
-        let (from, reset) =
-            (from.map_or_else(|| "".into(), TextArgument::from), TextArgument::Moment(running.from_us));
+        let (from, reset) = (
+            from.map_or_else(|| "".into(), LocalizedTextArgument::from),
+            LocalizedTextArgument::Moment(running.from_us),
+        );
         Some(line(name, say!("panel-expires", at, reset, why, from)))
     };
     timers.into_iter().filter_map(running).collect()
@@ -175,7 +183,7 @@ fn membership_lines(server: &Server) -> Vec<LabelledValue> {
     }
 
     if let Some(timer) = server.timer(Timer::Stickiness).filter(|_| node.hears_leader()) {
-        let until = TextArgument::Moment(timer.fires_us);
+        let until = LocalizedTextArgument::Moment(timer.fires_us);
         lines.push(line(say!("panel-line-stickiness"), say!("panel-stickiness", until)));
     }
     lines
@@ -189,7 +197,7 @@ fn leader_lines(server: &Server) -> Vec<LabelledValue> {
         (lease == crate::raft::Lease::Held).then(|| server.timer(timer))?.map(|running| running.fires_us)
     };
     if let Some(until_us) = Timer::LEASES.into_iter().zip(leading.leases).filter_map(held).max() {
-        lines.push(line(say!("panel-line-lease"), TextArgument::Moment(until_us)));
+        lines.push(line(say!("panel-line-lease"), LocalizedTextArgument::Moment(until_us)));
     }
 
     if !leading.reads.is_empty() {
@@ -287,7 +295,7 @@ fn disk_lines(world: &World, server: &Server) -> Vec<LabelledValue> {
         lines.push(line(say!("panel-line-write-time"), say!("panel-disk-own", time = span(range))));
     }
     if disk.stalls_until_us > world.now_us() {
-        let until = TextArgument::Moment(disk.stalls_until_us);
+        let until = LocalizedTextArgument::Moment(disk.stalls_until_us);
         lines.push(line(say!("panel-line-stall"), say!("panel-disk-stall", until)));
     }
     lines

@@ -1,6 +1,6 @@
 //! The card of a waiting message, and the list of an inbox.
 
-use super::card_slots::{CardSlot, NARROW_CARD};
+use super::card_slots::{MessageCardSlot, NARROW_CARD};
 use super::source::MessageCard;
 use crate::i18n::say;
 use crate::sim::PacketName;
@@ -30,14 +30,16 @@ pub fn list_other_commands(scene: &CommandContext, name: PacketName) -> Vec<&'st
 
 /// Whether the open lesson lets the learner deliver messages.
 pub fn offers_delivery(scene: &CommandContext, name: PacketName) -> bool {
-    commands::named("deliver")
+    commands::find_by_name("deliver")
         .is_some_and(|act| act.button_state(scene, CommandTarget::Message(name)).is_some())
 }
 
 /// Delivers a message, or says why that is not possible now. Returns whether it was delivered.
 pub fn deliver(scene: &CommandContext, name: PacketName) -> bool {
     let on = CommandTarget::Message(name);
-    let Some(act) = commands::named("deliver").filter(|_| offers_delivery(scene, name)) else { return false };
+    let Some(act) = commands::find_by_name("deliver").filter(|_| offers_delivery(scene, name)) else {
+        return false;
+    };
     let is_possible = act.disabled_reason(scene, on).is_none();
     act.perform(scene, on);
     is_possible
@@ -48,7 +50,7 @@ pub fn describe(card: &MessageCard) -> String {
     say!("inbox-message", text = card.text.as_str(), kind = card.kind.as_str(), from, to).into()
 }
 
-pub fn style_slot(CardSlot { middle, size, .. }: CardSlot) -> String {
+pub fn style_slot(MessageCardSlot { middle, size, .. }: MessageCardSlot) -> String {
     let left = middle.x - size.width / 2.0;
     let top = middle.y - size.height / 2.0;
     format!("left:{left:.1}px;top:{top:.1}px;width:{:.0}px;height:{:.0}px", size.width, size.height)

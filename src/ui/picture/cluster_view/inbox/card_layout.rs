@@ -1,9 +1,9 @@
 //! Decides which undelivered messages get a card, and where each card is during an animation.
 
-use super::card_slots::{CardSlot, TOUCH_TARGET};
+use super::card_slots::{MessageCardSlot, TOUCH_TARGET};
 use super::source::MessageCard;
 use crate::sim::PacketName;
-use crate::ui::picture::geometry::{BezierPath, ViewPoint};
+use crate::ui::picture::geometry::{BezierPath, SvgPoint};
 use crate::ui::state::run_store::AnimatedMovement;
 
 /// The width of a message counter that also shows a word.
@@ -11,11 +11,11 @@ const WIDE_COUNT: f64 = 84.0;
 
 /// The layout of one inbox while nothing is animated.
 pub struct InboxLayout<'a> {
-    pub cards: Vec<(&'a MessageCard, CardSlot)>,
+    pub cards: Vec<(&'a MessageCard, MessageCardSlot)>,
     /// The messages that get no card, and appear only in a counter.
-    pub counted: Vec<&'a MessageCard>,
+    pub overflow: Vec<&'a MessageCard>,
     /// The button that lists all messages.
-    pub opener: Option<CardSlot>,
+    pub list_button: Option<MessageCardSlot>,
 }
 
 impl<'a> InboxLayout<'a> {
@@ -23,7 +23,7 @@ impl<'a> InboxLayout<'a> {
     /// message has a card.
     pub fn new(
         messages: impl Iterator<Item = &'a MessageCard>,
-        slots: &[CardSlot],
+        slots: &[MessageCardSlot],
         needs_list: bool,
     ) -> Self {
         let (mut counted, mut shown): (Vec<_>, Vec<_>) = messages.partition(|card| card.is_folded);
@@ -40,32 +40,36 @@ impl<'a> InboxLayout<'a> {
             _ => TOUCH_TARGET,
         };
         let opener = has_opener.then(|| slots[count].narrowed(width));
-        InboxLayout { cards: shown.into_iter().zip(slots.iter().copied()).collect(), counted, opener }
+        InboxLayout {
+            cards: shown.into_iter().zip(slots.iter().copied()).collect(),
+            overflow: counted,
+            list_button: opener,
+        }
     }
 
     /// Returns a message's slot, and whether it has a visible card there.
-    fn locate(&self, name: PacketName) -> Option<(CardSlot, bool)> {
+    fn locate(&self, name: PacketName) -> Option<(MessageCardSlot, bool)> {
         let card = self.cards.iter().find(|(card, _)| card.name == name).map(|(_, slot)| (*slot, true));
         card.or(self
-            .opener
-            .filter(|_| self.counted.iter().any(|card| card.name == name))
+            .list_button
+            .filter(|_| self.overflow.iter().any(|card| card.name == name))
             .map(|slot| (slot, false)))
     }
 }
 
 /// How a card is drawn in one frame.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct CardPose {
-    pub slot: CardSlot,
+pub struct MessageCardPose {
+    pub slot: MessageCardSlot,
     pub scale: f64,
     pub opacity: f64,
 }
 
 /// Returns the curve along which a card travels from its sender.
-pub fn path_to_card(sender: ViewPoint, card: ViewPoint) -> BezierPath {
+pub fn path_to_card(sender: SvgPoint, card: SvgPoint) -> BezierPath {
     BezierPath {
         from: sender,
-        via: ViewPoint { x: card.x, y: sender.y + (card.y - sender.y) * 0.3 },
+        via: SvgPoint { x: card.x, y: sender.y + (card.y - sender.y) * 0.3 },
         to: card,
     }
 }
@@ -84,14 +88,14 @@ pub fn list_moving(movement: &AnimatedMovement) -> &[PacketName] {
 pub fn pose_card(
     name: PacketName,
     [with, without]: [&InboxLayout; 2],
-    full: CardSlot,
-    [sender, receiver]: [ViewPoint; 2],
+    full: MessageCardSlot,
+    [sender, receiver]: [SvgPoint; 2],
     (movement, part): &(AnimatedMovement, f64),
-) -> Option<CardPose> {
+) -> Option<MessageCardPose> {
     let (own, is_seen) = with.locate(name)?;
     let pose = |middle, scale, opacity| {
-        let slot = CardSlot { middle, ..if is_seen { own } else { full } };
-        Some(CardPose { slot, scale, opacity }).filter(|pose| pose.opacity > 0.0)
+        let slot = MessageCardSlot { middle, ..if is_seen { own } else { full } };
+        Some(MessageCardPose { slot, scale, opacity }).filter(|pose| pose.opacity > 0.0)
     };
 
     let fade = ((1.0 - part) * 4.0).min(1.0);

@@ -1,6 +1,6 @@
 //! Computes the positions of the inboxes' message cards, in CSS pixels.
 
-use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, PixelSize, ViewPoint};
+use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, PixelSize, SvgPoint};
 use crate::ui::state::page_state::ServerArrangement;
 
 /// The minimum size of a touch target.
@@ -15,33 +15,37 @@ const CARDS_MAX: usize = 4;
 
 /// The position and size of a message card.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct CardSlot {
-    pub middle: ViewPoint,
+pub struct MessageCardSlot {
+    pub middle: SvgPoint,
     pub size: PixelSize,
     /// Whether the receiver is to the left of the card.
     pub points_left: bool,
 }
 
-impl CardSlot {
+impl MessageCardSlot {
     /// Returns whether the slot is wide enough for a card, not only for a counter.
     pub fn holds_card(self) -> bool {
         self.size.width >= NARROW_CARD - GAP
     }
 
     /// Returns the slot cut to at most `width`, keeping the end that faces the receiver.
-    pub fn narrowed(self, width: f64) -> CardSlot {
+    pub fn narrowed(self, width: f64) -> MessageCardSlot {
         let width = width.min(self.size.width);
         let shift = (self.size.width - width) / if self.points_left { -2.0 } else { 2.0 };
-        CardSlot { middle: self.middle.moved(shift, 0.0), size: PixelSize { width, ..self.size }, ..self }
+        MessageCardSlot {
+            middle: self.middle.moved(shift, 0.0),
+            size: PixelSize { width, ..self.size },
+            ..self
+        }
     }
 
-    fn overlaps(self, middle: ViewPoint, size: PixelSize) -> bool {
+    fn overlaps(self, middle: SvgPoint, size: PixelSize) -> bool {
         (self.middle.x - middle.x).abs() < (self.size.width + size.width) / 2.0
             && (self.middle.y - middle.y).abs() < (self.size.height + size.height) / 2.0
     }
 
     fn is_inside(self, room: PixelSize) -> bool {
-        let CardSlot { middle: ViewPoint { x, y }, size, .. } = self;
+        let MessageCardSlot { middle: SvgPoint { x, y }, size, .. } = self;
         x.min(room.width - x) >= size.width / 2.0 && y.min(room.height - y) >= size.height / 2.0
     }
 }
@@ -51,16 +55,16 @@ pub fn place_slots(
     geometry: ClusterGeometry,
     room: PixelSize,
     places: &ClusterPositions,
-) -> Vec<Vec<CardSlot>> {
+) -> Vec<Vec<MessageCardSlot>> {
     let scale = room.width / geometry.width;
-    let to_pixels = |at: &ViewPoint| ViewPoint::default().towards(*at, scale);
-    let servers: Vec<ViewPoint> = places.servers.iter().map(to_pixels).collect();
+    let to_pixels = |at: &SvgPoint| SvgPoint::default().towards(*at, scale);
+    let servers: Vec<SvgPoint> = places.servers.iter().map(to_pixels).collect();
     let client = places.clients.first().map(|(_, at)| to_pixels(at)).unwrap_or_default();
 
     if geometry.arrangement == ServerArrangement::Rows {
         let mut slots: Vec<_> = servers.iter().map(|server| place_in_row(geometry, *server)).collect();
         let size = PixelSize { height: TOUCH_TARGET, ..CARD };
-        slots.push(vec![CardSlot {
+        slots.push(vec![MessageCardSlot {
             middle: client.moved(42.0 + size.width / 2.0, 0.0),
             size,
             points_left: true,
@@ -68,9 +72,9 @@ pub fn place_slots(
         return slots;
     }
 
-    let mut slots = place_around_ring(&servers, scale, geometry.radius() * scale, room);
+    let mut slots = place_around_ring(&servers, scale, geometry.server_radius() * scale, room);
     let middle = client.moved(0.0, -16.0 * scale - CARD.height / 2.0);
-    slots.push(vec![CardSlot { middle, size: CARD, points_left: false }]);
+    slots.push(vec![MessageCardSlot { middle, size: CARD, points_left: false }]);
     slots
 }
 
@@ -80,16 +84,16 @@ pub fn has_room_for_actions(geometry: ClusterGeometry) -> bool {
 }
 
 /// Places slots to the left of a server, as many as fit.
-fn place_in_row(geometry: ClusterGeometry, server: ViewPoint) -> Vec<CardSlot> {
-    let mut right = server.x - geometry.radius() - GAP;
+fn place_in_row(geometry: ClusterGeometry, server: SvgPoint) -> Vec<MessageCardSlot> {
+    let mut right = server.x - geometry.server_radius() - GAP;
     let widest = if right >= 1.5 * CARD.width { CARD.width } else { NARROW_CARD };
     let height = geometry.rows.pitch.min(if widest < CARD.width { TOUCH_TARGET } else { CARD.height });
 
     let mut slots = Vec::new();
     while slots.is_empty() || right >= TOUCH_TARGET && slots.len() <= CARDS_MAX {
         let width = widest.min(right);
-        let middle = ViewPoint { x: right - width / 2.0, y: server.y };
-        slots.push(CardSlot { middle, size: PixelSize { width, height }, points_left: false });
+        let middle = SvgPoint { x: right - width / 2.0, y: server.y };
+        slots.push(MessageCardSlot { middle, size: PixelSize { width, height }, points_left: false });
         right -= width + GAP / 2.0;
     }
     slots
@@ -97,13 +101,18 @@ fn place_in_row(geometry: ClusterGeometry, server: ViewPoint) -> Vec<CardSlot> {
 
 /// Places slots outside the ring. Each server gets the slot beside it, and then they take turns at the free
 /// ones nearby.
-fn place_around_ring(servers: &[ViewPoint], scale: f64, radius: f64, room: PixelSize) -> Vec<Vec<CardSlot>> {
-    let list_candidates = |server: &ViewPoint| {
+fn place_around_ring(
+    servers: &[SvgPoint],
+    scale: f64,
+    radius: f64,
+    room: PixelSize,
+) -> Vec<Vec<MessageCardSlot>> {
+    let list_candidates = |server: &SvgPoint| {
         let slot = |points_left: bool, column: f64, row: f64| {
             let across = radius + 2.0 * GAP + CARD.width / 2.0 + column * (CARD.width + GAP);
             let middle =
                 server.moved(if points_left { across } else { -across }, row * (CARD.height + ACTIONS));
-            CardSlot { middle, size: CARD, points_left }
+            MessageCardSlot { middle, size: CARD, points_left }
         };
         let is_right = server.x > room.width / 2.0;
         match (server.x - room.width / 2.0).abs() < 1.0 {
@@ -127,7 +136,10 @@ fn place_around_ring(servers: &[ViewPoint], scale: f64, radius: f64, room: Pixel
             let is_free = slot.is_inside(room)
                 && !servers.iter().any(|other| slot.overlaps(other.moved(0.0, 12.0 * scale), server_size))
                 && !servers.iter().any(|other| slot.overlaps(other.moved(0.0, -56.0 * scale), remark_size))
-                && !slots.iter().flatten().any(|other: &CardSlot| slot.overlaps(other.middle, card_size));
+                && !slots
+                    .iter()
+                    .flatten()
+                    .any(|other: &MessageCardSlot| slot.overlaps(other.middle, card_size));
             if turn == 0 || is_free {
                 slots[n].push(slot);
             }
@@ -155,13 +167,13 @@ mod tests {
                 servers,
                 ClusterLayout { has_inboxes: true, ..ClusterLayout::ring(room) },
             );
-            let places = geometry.places(&Default::default(), &[ClientId::PERSON]);
+            let places = geometry.positions(&Default::default(), &[ClientId::PERSON]);
             let slots = place_slots(geometry, room, &places).concat();
             let scale = room.width / geometry.width;
             let disc = PixelSize { width: 72.0 * scale, height: 72.0 * scale };
             for (n, slot) in slots.iter().enumerate() {
                 let covers_server =
-                    |at: &ViewPoint| slot.overlaps(ViewPoint::default().towards(*at, scale), disc);
+                    |at: &SvgPoint| slot.overlaps(SvgPoint::default().towards(*at, scale), disc);
                 assert!(
                     slot.is_inside(room) && !places.servers.iter().any(covers_server),
                     "{room:?} {servers} {slot:?}"

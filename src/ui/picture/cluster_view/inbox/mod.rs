@@ -11,14 +11,14 @@ use crate::ui::browser::hooks::{clone, use_styles};
 use crate::ui::browser::{dom, preferences};
 use crate::ui::commands::CommandContext;
 use crate::ui::labels::term_class;
-use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, PixelSize, ViewPoint};
-use crate::ui::picture::lesson_layers::LessonLayers;
+use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, PixelSize, SvgPoint};
+use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
 use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::state::run_store::{AnimatedMovement, SelectedItem};
 use card::{InboxList, MessageActions, describe, draw_face, style_slot};
-use card_layout::{CardPose, InboxLayout, list_moving, path_to_card, pose_card};
-use card_slots::{CardSlot, TOUCH_TARGET, has_room_for_actions, place_slots};
+use card_layout::{InboxLayout, MessageCardPose, list_moving, path_to_card, pose_card};
+use card_slots::{MessageCardSlot, TOUCH_TARGET, has_room_for_actions, place_slots};
 use source::MessageCard;
 use std::rc::Rc;
 use web_sys::Element;
@@ -29,7 +29,7 @@ pub struct InboxesProps {
     pub geometry: ClusterGeometry,
     pub room: PixelSize,
     pub places: ClusterPositions,
-    pub layers: Option<Rc<LessonLayers>>,
+    pub layers: Option<Rc<LessonDisplaySettings>>,
 }
 
 #[derive(PartialEq)]
@@ -41,7 +41,7 @@ struct InboxesView {
     offers_other_acts: bool,
 }
 
-fn read_view(scene: &CommandContext, layers: Option<&LessonLayers>) -> InboxesView {
+fn read_view(scene: &CommandContext, layers: Option<&LessonDisplaySettings>) -> InboxesView {
     let cards = source::list_cards(scene.run_store, layers);
     let any = cards.first().map(|card| card.name);
     InboxesView {
@@ -59,17 +59,17 @@ fn find_inbox(name: PacketName, servers: u8) -> usize {
 }
 
 /// The data that the functions which draw inboxes share.
-struct InboxContext<'a> {
+struct InboxRenderContext<'a> {
     props: &'a InboxesProps,
     view: &'a InboxesView,
-    scene: CommandContext<'a>,
+    command_context: CommandContext<'a>,
     /// The current animation and its progress. Without one, an animation of no messages.
     movement: (AnimatedMovement, f64),
     /// Opens the list of an inbox at the button that was pressed.
     open_list: Callback<(usize, MouseEvent)>,
 }
 
-impl InboxContext<'_> {
+impl InboxRenderContext<'_> {
     fn list_cards(&self, inbox: usize) -> impl Iterator<Item = &MessageCard> {
         self.view.cards.iter().filter(move |card| find_inbox(card.name, self.props.geometry.servers) == inbox)
     }
@@ -87,11 +87,11 @@ impl InboxContext<'_> {
         self.props.room.width / self.props.geometry.width
     }
 
-    fn locate(&self, end: Endpoint) -> ViewPoint {
-        ViewPoint::default().towards(self.props.places.of(end), self.scale())
+    fn locate(&self, end: Endpoint) -> SvgPoint {
+        SvgPoint::default().towards(self.props.places.position_of(end), self.scale())
     }
 
-    fn draw_inbox(&self, inbox: usize, slots: &[CardSlot]) -> Option<Html> {
+    fn draw_inbox(&self, inbox: usize, slots: &[MessageCardSlot]) -> Option<Html> {
         let receiver = self.list_cards(inbox).next()?.name.to;
         // If hovering cannot reveal a card's actions, offer them in the list.
         let needs_list = self.view.offers_other_acts
@@ -106,7 +106,7 @@ impl InboxContext<'_> {
             Some(self.draw_card(inbox, card, pose))
         });
         let trails = with.cards.iter().filter(|(card, _)| card.is_new && self.view.movement.is_none());
-        let is_selected = without.counted.iter().any(|card| self.is_selected(card));
+        let is_selected = without.overflow.iter().any(|card| self.is_selected(card));
         let onclick = self.open_list.reform(move |event| (inbox, event));
 
         Some(html! {
@@ -120,24 +120,24 @@ impl InboxContext<'_> {
 
     /// Draws the path from a new message's sender to its card, so that the origin is clear without the
     /// animation.
-    fn draw_trail(&self, card: &MessageCard, slot: CardSlot) -> Html {
-        let radius = self.props.geometry.radius() * self.scale();
+    fn draw_trail(&self, card: &MessageCard, slot: MessageCardSlot) -> Html {
+        let radius = self.props.geometry.server_radius() * self.scale();
         let mut way = path_to_card(self.locate(card.name.from), slot.middle);
         way.from = way.from.towards(way.via, radius / way.from.distance(way.via).max(radius));
-        html! { <path class={card.colour.map_or("tc", term_class)} d={way.path()} /> }
+        html! { <path class={card.colour.map_or("tc", term_class)} d={way.svg_path_data()} /> }
     }
 
     fn draw_card(
         &self,
         inbox: usize,
         card: &MessageCard,
-        CardPose { slot, scale, opacity }: CardPose,
+        MessageCardPose { slot, scale, opacity }: MessageCardPose,
     ) -> Html {
         let name = card.name;
         let onclick = clone!(
             [
-                run_store = self.scene.run_store.clone(),
-                page = self.scene.page.clone(),
+                run_store = self.command_context.run_store.clone(),
+                page = self.command_context.page.clone(),
                 open_list = self.open_list.clone()
             ],
             move |event: MouseEvent| {
@@ -181,10 +181,10 @@ pub fn Inboxes(props: &InboxesProps) -> Html {
     let keep_focus = use_restored_focus(&root, view.movement.is_some());
     let set_listed = Callback::from(listed.setter());
 
-    let context = InboxContext {
+    let context = InboxRenderContext {
         props,
         view: &view,
-        scene: CommandContext { run_store: &run_store, page: &page },
+        command_context: CommandContext { run_store: &run_store, page: &page },
         movement: view.movement.clone().unwrap_or((AnimatedMovement::Drop(Vec::new()), 0.0)),
         open_list: set_listed
             .reform(|(inbox, event): (usize, MouseEvent)| Some((inbox, dom::closest(&event, "button")?))),
@@ -226,9 +226,9 @@ fn draw_opener(
     is_selected: bool,
     onclick: Callback<MouseEvent>,
 ) -> Option<Html> {
-    let slot = layout.opener?;
-    let count = layout.counted.len();
-    let top = layout.counted.first().filter(|card| layout.cards.is_empty() && !card.is_folded);
+    let slot = layout.list_button?;
+    let count = layout.overflow.len();
+    let top = layout.overflow.first().filter(|card| layout.cards.is_empty() && !card.is_folded);
     let class = classes!(
         "mail-more",
         slot.points_left.then_some("points-left"),
@@ -242,7 +242,7 @@ fn draw_opener(
                 { draw_face(card, slot.size.width) }if count > 1 { <i>{ format!("+{}", count - 1) }</i> }
             } else if count == 0 {
                 { "⋯" }
-            } else if layout.counted.iter().any(|card| !card.is_folded) {
+            } else if layout.overflow.iter().any(|card| !card.is_folded) {
                 <b>{ format!("+{count}") }</b>
             } else if slot.size.width > TOUCH_TARGET {
                 { say!("inbox-heartbeats", count).to_string() }

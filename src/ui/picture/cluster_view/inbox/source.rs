@@ -6,8 +6,8 @@ use crate::raft::{Effect, Index, Input, Message, MessageBody, Node, Role, Term, 
 use crate::sim::{ClientId, Endpoint, Packet, PacketContent, PacketName, World};
 use crate::ui::labels::{command_text, content_name, kind_label};
 use crate::ui::picture::cluster_view::source::glyph;
-use crate::ui::picture::cluster_view::view::MessageLabel;
-use crate::ui::picture::lesson_layers::{LessonLayers, PictureLayer};
+use crate::ui::picture::cluster_view::view_model::MessageLabel;
+use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use crate::ui::state::run_store::RunStore;
 
 /// The contents of an undelivered message's card.
@@ -34,7 +34,7 @@ pub struct MessageCard {
 }
 
 /// Returns the undelivered messages, oldest first. While the clock runs, only held messages count.
-pub fn list_cards(run_store: &RunStore, layers: Option<&LessonLayers>) -> Vec<MessageCard> {
+pub fn list_cards(run_store: &RunStore, layers: Option<&LessonDisplaySettings>) -> Vec<MessageCard> {
     let move_start = run_store.move_start().unwrap_or(u64::MAX);
     run_store.with_shown(|run| {
         let world = run.world();
@@ -45,7 +45,12 @@ pub fn list_cards(run_store: &RunStore, layers: Option<&LessonLayers>) -> Vec<Me
     })
 }
 
-fn read_card(world: &World, packet: &Packet, layers: Option<&LessonLayers>, is_new: bool) -> MessageCard {
+fn read_card(
+    world: &World,
+    packet: &Packet,
+    layers: Option<&LessonDisplaySettings>,
+    is_new: bool,
+) -> MessageCard {
     let message = if let PacketContent::Raft(message) = &packet.content { Some(message) } else { None };
     let is_heartbeat = match message.map(|message| &message.body) {
         Some(MessageBody::AppendEntries { entries, .. }) => entries.is_empty(),
@@ -75,7 +80,7 @@ fn read_card(world: &World, packet: &Packet, layers: Option<&LessonLayers>, is_n
     let term = message.map(|message| message.term);
     MessageCard {
         name: packet.name,
-        term: term.filter(|_| layers.is_none_or(|layers| layers.shows(PictureLayer::Terms))),
+        term: term.filter(|_| layers.is_none_or(|layers| layers.shows(HideablePictureLayer::Terms))),
         colour: term,
         text,
         short_text,
@@ -90,7 +95,7 @@ fn read_card(world: &World, packet: &Packet, layers: Option<&LessonLayers>, is_n
 
 /// Labels an AppendEntries with its command or its indexes. An empty one is shown as a check of prevLogIndex
 /// (§5.3).
-fn describe_append(body: &MessageBody, layers: Option<&LessonLayers>, short: bool) -> String {
+fn describe_append(body: &MessageBody, layers: Option<&LessonDisplaySettings>, short: bool) -> String {
     let MessageBody::AppendEntries { prev_index, entries, .. } = body else { return String::new() };
     let command = |(index, entry): (u64, &crate::raft::Entry)| {
         let mut text = command_text(&entry.payload);
@@ -101,8 +106,9 @@ fn describe_append(body: &MessageBody, layers: Option<&LessonLayers>, short: boo
     let last = Index(prev_index.0 + entries.len() as u64);
     let commands: Vec<String> = (first.0..).zip(entries.iter()).take(2).map(command).collect();
 
-    let shows_logs =
-        layers.is_none_or(|layers| layers.shows(PictureLayer::Logs) && layers.shows(PictureLayer::Terms));
+    let shows_logs = layers.is_none_or(|layers| {
+        layers.shows(HideablePictureLayer::Logs) && layers.shows(HideablePictureLayer::Terms)
+    });
     match &commands[..] {
         [] if prev_index.0 > 0 && shows_logs => say!("inbox-probe", index = *prev_index, short).into(),
         [] => say!("inbox-leads").into(),

@@ -1,14 +1,14 @@
 //! Draws an AppendEntries or a change of nextIndex, aligned with the logs' columns. The origin is the top of
 //! the deciding server's cells.
 
-use super::view::{AppendEntriesView, NextIndexMove};
+use super::view_model::{AppendEntriesView, NextIndexChangeView};
 use crate::i18n::say;
 use crate::raft::{Index, Term};
 use crate::ui::labels::term_class;
 use crate::ui::picture::geometry::LogRowSize;
-use crate::ui::picture::logs::columns::LogColumns;
-use crate::ui::picture::logs::row::{SMALL_FONT_SIZE, below_cells, fit_font_size, inset, text_at};
-use crate::ui::picture::logs::view::DeletedEntry;
+use crate::ui::picture::logs::columns::LogColumnLayout;
+use crate::ui::picture::logs::row::{SMALL_FONT_SIZE, below_cells, cell_bounds, fit_font_size, text_at};
+use crate::ui::picture::logs::view_model::DeletedLogEntryView;
 use crate::ui::picture::text_width;
 use yew::prelude::*;
 
@@ -19,14 +19,14 @@ const LINE: f64 = 18.0;
 /// instead.
 pub fn draw_append_entries(
     piece: &AppendEntriesView,
-    columns: &LogColumns,
+    columns: &LogColumnLayout,
     size: LogRowSize,
-    ghosts: &[DeletedEntry],
+    ghosts: &[DeletedLogEntryView],
 ) -> Html {
     let (top, height) = below_cells(size);
     let is_free = |index: Index| ghosts.iter().all(|ghost| ghost.index != index);
     let draw_cell = |index: Index, term: Term, command: &str, class: &'static str| {
-        let (left, width) = inset(columns.span(index.0).filter(|_| is_free(index))?);
+        let (left, width) = cell_bounds(columns.span(index.0).filter(|_| is_free(index))?);
         let letters = fit_font_size(height);
         let named = if command.is_empty() { say!("stage-term", term).into() } else { command.to_owned() };
         let words = if text_width::width(&named) * letters <= width - 4.0 { named } else { term.to_string() };
@@ -56,8 +56,8 @@ fn describe(piece: &AppendEntriesView) -> String {
 }
 
 /// Draws `=` or `≠` between prevLogTerm and the receiver's entry, with an empty box if that entry is missing.
-fn draw_sign(piece: &AppendEntriesView, columns: &LogColumns, size: LogRowSize) -> Option<Html> {
-    let (left, width) = inset(columns.span(piece.prev_index.0)?);
+fn draw_sign(piece: &AppendEntriesView, columns: &LogColumnLayout, size: LogRowSize) -> Option<Html> {
+    let (left, width) = cell_bounds(columns.span(piece.prev_index.0)?);
     let (top, _) = below_cells(size);
     let is_roomy = top - size.cell >= 16.0;
     // If rows are close, put the sign at the cell's corner, where it covers no text.
@@ -78,7 +78,12 @@ fn draw_sign(piece: &AppendEntriesView, columns: &LogColumns, size: LogRowSize) 
 }
 
 /// Draws the caption below an AppendEntries.
-fn draw_title(piece: &AppendEntriesView, columns: &LogColumns, has_deleted: bool, y: f64) -> Option<Html> {
+fn draw_title(
+    piece: &AppendEntriesView,
+    columns: &LogColumnLayout,
+    has_deleted: bool,
+    y: f64,
+) -> Option<Html> {
     let kind = match () {
         () if has_deleted => "deleted",
         () if piece.prev_index.0 == 0 => "append",
@@ -92,7 +97,7 @@ fn draw_title(piece: &AppendEntriesView, columns: &LogColumns, has_deleted: bool
 }
 
 /// An arrow from the old nextIndex to the new one, below the leader's log.
-pub fn draw_next(moved: NextIndexMove, columns: &LogColumns, size: LogRowSize) -> Html {
+pub fn draw_next(moved: NextIndexChangeView, columns: &LogColumnLayout, size: LogRowSize) -> Html {
     let locate = |index: Index| {
         let after_all = (columns.end_of(index.prev().0) + 12.0).min(columns.right - 8.0);
         columns.span(index.0).map_or(after_all, |(left, width)| left + width / 2.0)
@@ -122,8 +127,13 @@ pub fn draw_next(moved: NextIndexMove, columns: &LogColumns, size: LogRowSize) -
 }
 
 /// A tick on a copy that was counted, or a frame around an entry that was compared.
-pub fn mark_cell(index: Index, is_counted: bool, columns: &LogColumns, size: LogRowSize) -> Option<Html> {
-    let (left, width) = inset(columns.span(index.0)?);
+pub fn mark_cell(
+    index: Index,
+    is_counted: bool,
+    columns: &LogColumnLayout,
+    size: LogRowSize,
+) -> Option<Html> {
+    let (left, width) = cell_bounds(columns.span(index.0)?);
     let scale = if size.cell >= 50.0 { 0.9 } else { 0.62 };
     Some(html! {
         if is_counted {

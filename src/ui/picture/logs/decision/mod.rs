@@ -2,20 +2,20 @@
 
 pub mod append_entries;
 pub mod source;
-pub mod view;
+pub mod view_model;
 
 use crate::i18n::say;
 use crate::raft::{ServerId, ServerSet};
 use crate::ui::browser::hooks::use_styles;
 use crate::ui::labels::term_class;
 use crate::ui::picture::geometry::{LogRowSize, PixelSize};
-use crate::ui::picture::lesson_layers::{LessonLayers, PictureLayer};
-use crate::ui::picture::logs::columns::LogColumns;
-use crate::ui::picture::logs::view::{DeletedEntry, LogRowView};
+use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
+use crate::ui::picture::logs::columns::LogColumnLayout;
+use crate::ui::picture::logs::view_model::{DeletedLogEntryView, LogRowView};
 use crate::ui::picture::majority::MajorityCount;
 use crate::ui::state::hooks::{use_run_store, use_view_of};
 use std::rc::Rc;
-use view::{ComparedValue, DrawnComparison, DrawnDecision, QuorumTally};
+use view_model::{QuorumTally, RuleComparisonOperand, RuleComparisonView, ServerDecisionView};
 use yew::prelude::*;
 
 /// The minimum gap between rows for drawing a decision. With less, only the cells are marked.
@@ -23,16 +23,18 @@ const GAP_MIN: f64 = 18.0;
 
 /// Draws a comparison or a count as a line of boxes. Returns `None` for decisions that must line up with the
 /// logs' columns.
-pub fn draw_line(decision: &DrawnDecision) -> Option<Html> {
+pub fn draw_line(decision: &ServerDecisionView) -> Option<Html> {
     match decision {
-        DrawnDecision::Compare(comparison) => Some(draw_comparison(comparison)),
-        DrawnDecision::Count(tally) => Some(draw_tally(tally)),
-        DrawnDecision::Append(_) | DrawnDecision::Next(_) => None,
+        ServerDecisionView::Compare(comparison) => Some(draw_comparison(comparison)),
+        ServerDecisionView::Count(tally) => Some(draw_tally(tally)),
+        ServerDecisionView::Append(_) | ServerDecisionView::Next(_) => None,
     }
 }
 
-fn draw_comparison(DrawnComparison { theirs, sign, own, is_vote, is_accepted }: &DrawnComparison) -> Html {
-    let draw_value = |value: &ComparedValue| {
+fn draw_comparison(
+    RuleComparisonView { theirs, sign, own, is_vote, is_accepted }: &RuleComparisonView,
+) -> Html {
+    let draw_value = |value: &RuleComparisonOperand| {
         html! {
             <span class={classes!("compared-value", value.term.map_or("tc", term_class))}>
                 <small>{ &value.title }</small><b data-owner={value.server.to_string()} data-short={value.short.clone()}>{ &value.text }</b>
@@ -68,41 +70,45 @@ fn draw_tally(&QuorumTally { server, index, counted, voters, outgoing }: &Quorum
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct DecisionBandProps {
-    pub layers: Rc<LessonLayers>,
+pub struct LastDecisionRowProps {
+    pub layers: Rc<LessonDisplaySettings>,
 }
 
 /// Below a lesson's picture: the two tallies of joint consensus, or the last decision if there are no logs to draw it in.
 #[component]
-pub fn DecisionBand(props: &DecisionBandProps) -> Html {
+pub fn LastDecisionRow(props: &LastDecisionRowProps) -> Html {
     let run_store = use_run_store();
     let decision = use_view_of(run_store, Rc::clone(&props.layers), |run_store, layers| {
         let latest =
             source::list_decisions(run_store, Some(layers)).into_iter().map(|(_, decision)| decision);
-        let mut lines = latest.filter(|it| matches!(it, DrawnDecision::Compare(_) | DrawnDecision::Count(_)));
+        let mut lines =
+            latest.filter(|it| matches!(it, ServerDecisionView::Compare(_) | ServerDecisionView::Count(_)));
         // Prefer the counts with which a server has just won an election or committed an entry.
-        let decided =
-            lines.clone().find(|it| matches!(it, DrawnDecision::Count(tally) if !tally.outgoing.is_empty()));
-        let counting = || source::read_joint_tally(run_store).map(DrawnDecision::Count);
-        decided.or_else(counting).or_else(|| lines.next().filter(|_| !layers.shows(PictureLayer::Logs)))
+        let decided = lines
+            .clone()
+            .find(|it| matches!(it, ServerDecisionView::Count(tally) if !tally.outgoing.is_empty()));
+        let counting = || source::read_joint_tally(run_store).map(ServerDecisionView::Count);
+        decided
+            .or_else(counting)
+            .or_else(|| lines.next().filter(|_| !layers.shows(HideablePictureLayer::Logs)))
     });
     html! { <div class="decision-band">{ for decision.as_ref().as_ref().and_then(draw_line) }</div> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct LogDecisionsProps {
-    pub decisions: Rc<Vec<(ServerId, DrawnDecision)>>,
+pub struct LogDecisionOverlayProps {
+    pub decisions: Rc<Vec<(ServerId, ServerDecisionView)>>,
     pub rows: Rc<Vec<Rc<LogRowView>>>,
-    pub ghosts: Rc<Vec<DeletedEntry>>,
-    pub columns: Rc<LogColumns>,
+    pub ghosts: Rc<Vec<DeletedLogEntryView>>,
+    pub columns: Rc<LogColumnLayout>,
     pub size: LogRowSize,
     pub room: PixelSize,
 }
 
 /// An overlay on the logs that shows each server's last decision in the gap below its row.
 #[component]
-pub fn LogDecisions(
-    &LogDecisionsProps { ref decisions, ref rows, ref ghosts, ref columns, size, room }: &LogDecisionsProps,
+pub fn LogDecisionOverlay(
+    &LogDecisionOverlayProps { ref decisions, ref rows, ref ghosts, ref columns, size, room }: &LogDecisionOverlayProps,
 ) -> Html {
     let root = use_styles();
     let mut cells: Vec<_> = decisions.iter().flat_map(|(_, decision)| decision.list_cells()).collect();
@@ -113,10 +119,10 @@ pub fn LogDecisions(
 
     let draw_row = |(n, row): (usize, &Rc<LogRowView>)| {
         let aligned = match find_decision(row) {
-            Some(DrawnDecision::Append(it)) => {
+            Some(ServerDecisionView::Append(it)) => {
                 append_entries::draw_append_entries(it, columns, size, &row.deleted_entries(ghosts))
             }
-            Some(DrawnDecision::Next(it)) => append_entries::draw_next(*it, columns, size),
+            Some(ServerDecisionView::Next(it)) => append_entries::draw_next(*it, columns, size),
             _ => Html::default(),
         };
         let own = cells.iter().filter(|(id, ..)| *id == row.id);

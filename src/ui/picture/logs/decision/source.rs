@@ -1,7 +1,8 @@
 //! Reads decisions from the events of the run.
 
-use super::view::{
-    AppendEntriesView, ComparedValue, DrawnComparison, DrawnDecision, NextIndexMove, QuorumTally,
+use super::view_model::{
+    AppendEntriesView, NextIndexChangeView, QuorumTally, RuleComparisonOperand, RuleComparisonView,
+    ServerDecisionView,
 };
 use crate::explain::{SentenceClaim, TraceContext, is_routine, sentence};
 use crate::i18n::{LocalizedText, say};
@@ -12,8 +13,8 @@ use crate::raft::{
 use crate::sim::{Event, EventId, EventKind, PacketContent, Server};
 use crate::timeline::Run;
 use crate::ui::labels::command_text;
-use crate::ui::picture::lesson_layers::{LessonLayers, PictureLayer};
-use crate::ui::picture::logs::view::LogCellView;
+use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
+use crate::ui::picture::logs::view_model::LogCellView;
 use crate::ui::state::run_store::RunStore;
 
 /// The number of latest events that are searched for decisions.
@@ -23,7 +24,10 @@ const ENTRIES_MAX: usize = 24;
 
 /// Returns each server's last decision since the user's last move, latest first. In a lesson with a running
 /// clock, the whole step counts as that move.
-pub fn list_decisions(run_store: &RunStore, layers: Option<&LessonLayers>) -> Vec<(ServerId, DrawnDecision)> {
+pub fn list_decisions(
+    run_store: &RunStore,
+    layers: Option<&LessonDisplaySettings>,
+) -> Vec<(ServerId, ServerDecisionView)> {
     if layers.is_none() && run_store.move_start().is_none() {
         Vec::new()
     } else {
@@ -31,7 +35,10 @@ pub fn list_decisions(run_store: &RunStore, layers: Option<&LessonLayers>) -> Ve
     }
 }
 
-fn search_decisions(run_store: &RunStore, layers: Option<&LessonLayers>) -> Vec<(ServerId, DrawnDecision)> {
+fn search_decisions(
+    run_store: &RunStore,
+    layers: Option<&LessonDisplaySettings>,
+) -> Vec<(ServerId, ServerDecisionView)> {
     let is_manual = run_store.is_manual();
     let is_whole_step = layers.is_some() && (!is_manual || run_store.walkthrough().is_some());
     let start = if is_whole_step { Some(0) } else { run_store.move_start() };
@@ -41,26 +48,28 @@ fn search_decisions(run_store: &RunStore, layers: Option<&LessonLayers>) -> Vec<
     let mut found = run_store.with_shown(|run| find_latest(run, start, is_whole_step && !is_manual));
     let Some(layers) = layers else { return found };
     found.retain_mut(|(_, decision)| match decision {
-        DrawnDecision::Count(tally) => {
-            layers.shows(PictureLayer::Roles) && (tally.index.is_none() || layers.shows(PictureLayer::Logs))
+        ServerDecisionView::Count(tally) => {
+            layers.shows(HideablePictureLayer::Roles)
+                && (tally.index.is_none() || layers.shows(HideablePictureLayer::Logs))
         }
-        DrawnDecision::Compare(it) => {
-            layers.shows(PictureLayer::Terms) && (it.own.index.is_none() || layers.shows(PictureLayer::Logs))
+        ServerDecisionView::Compare(it) => {
+            layers.shows(HideablePictureLayer::Terms)
+                && (it.own.index.is_none() || layers.shows(HideablePictureLayer::Logs))
         }
-        DrawnDecision::Next(_) => layers.shows(PictureLayer::Terms),
-        DrawnDecision::Append(piece) => {
+        ServerDecisionView::Next(_) => layers.shows(HideablePictureLayer::Terms),
+        ServerDecisionView::Append(piece) => {
             piece
                 .entries
                 .iter_mut()
                 .for_each(|cell| layers.fill_command(cell.index, cell.term, &mut cell.text));
-            layers.shows(PictureLayer::Terms)
+            layers.shows(HideablePictureLayer::Terms)
         }
     });
     found
 }
 
-fn find_latest(run: &Run, start: u64, skips_routine: bool) -> Vec<(ServerId, DrawnDecision)> {
-    let mut found: Vec<(ServerId, DrawnDecision)> = Vec::new();
+fn find_latest(run: &Run, start: u64, skips_routine: bool) -> Vec<(ServerId, ServerDecisionView)> {
+    let mut found: Vec<(ServerId, ServerDecisionView)> = Vec::new();
     // Ignore a server's decisions from before its last change of state, since they may contradict the
     // picture.
     let mut settled = ServerSet::EMPTY;
@@ -78,8 +87,8 @@ fn find_latest(run: &Run, start: u64, skips_routine: bool) -> Vec<(ServerId, Dra
         match (read_decision(run, event), known) {
             (Some(decision), None) => found.push((server, decision)),
             // Show a commit rather than the changes of nextIndex that followed it.
-            (Some(commit @ DrawnDecision::Count(QuorumTally { index: Some(_), .. })), Some(known))
-                if matches!(found[known].1, DrawnDecision::Next(_)) =>
+            (Some(commit @ ServerDecisionView::Count(QuorumTally { index: Some(_), .. })), Some(known))
+                if matches!(found[known].1, ServerDecisionView::Next(_)) =>
             {
                 found[known].1 = commit;
             }
@@ -92,13 +101,15 @@ fn find_latest(run: &Run, start: u64, skips_routine: bool) -> Vec<(ServerId, Dra
 
     // A commit ticks each copy of the entry, which makes the accepted AppendEntries redundant.
     let has_commit =
-        found.iter().any(|(_, it)| matches!(it, DrawnDecision::Count(tally) if tally.index.is_some()));
-    found.retain(|(_, it)| !(has_commit && matches!(it, DrawnDecision::Append(piece) if piece.is_accepted)));
+        found.iter().any(|(_, it)| matches!(it, ServerDecisionView::Count(tally) if tally.index.is_some()));
+    found.retain(|(_, it)| {
+        !(has_commit && matches!(it, ServerDecisionView::Append(piece) if piece.is_accepted))
+    });
     found
 }
 
 /// Returns the server that decided in an event and its decision, for a standalone figure.
-pub fn find_decision(run_store: &RunStore, event: EventId) -> Option<(ServerId, DrawnDecision)> {
+pub fn find_decision(run_store: &RunStore, event: EventId) -> Option<(ServerId, ServerDecisionView)> {
     run_store.with_run(|run| {
         let event = run.event(event)?;
         Some((event.server?, read_decision(run, event)?))
@@ -139,9 +150,9 @@ fn count(server: ServerId, index: Option<Index>, counted: ServerSet, of: &Config
     QuorumTally { server, index, counted, voters: of.voters, outgoing: of.outgoing }
 }
 
-fn read_decision(run: &Run, event: &Event) -> Option<DrawnDecision> {
+fn read_decision(run: &Run, event: &Event) -> Option<ServerDecisionView> {
     if let Some(tally) = read_tally(run, event) {
-        return Some(DrawnDecision::Count(tally));
+        return Some(ServerDecisionView::Count(tally));
     }
 
     let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &event.what else { return None };
@@ -150,15 +161,17 @@ fn read_decision(run: &Run, event: &Event) -> Option<DrawnDecision> {
         find_guard(&[Rule::RefuseStaleAppend, Rule::RefuseStaleVoteRequest]).filter(|it| it.refused());
     let given = find_guard(&[Rule::OneVotePerTerm]).filter(|guard| !guard.held);
     if let Some(guard) = stale.or(given).or(find_guard(&[Rule::LogUpToDate, Rule::PreVoteLogUpToDate])) {
-        return read_comparison(message, guard).map(DrawnDecision::Compare);
+        return read_comparison(message, guard).map(ServerDecisionView::Compare);
     }
 
     match message.body {
-        MessageBody::AppendEntries { .. } => read_append_entries(event, message).map(DrawnDecision::Append),
+        MessageBody::AppendEntries { .. } => {
+            read_append_entries(event, message).map(ServerDecisionView::Append)
+        }
         MessageBody::AppendEntriesReply { prev_index, outcome, .. } if outcome != AppendOutcome::Stale => {
             let to = run.world().server(message.to)?.node.progress(message.from)?.next;
-            let moved = NextIndexMove { follower: message.from, from: prev_index.next(), to };
-            (moved.from != moved.to).then_some(DrawnDecision::Next(moved))
+            let moved = NextIndexChangeView { follower: message.from, from: prev_index.next(), to };
+            (moved.from != moved.to).then_some(ServerDecisionView::Next(moved))
         }
         _ => None,
     }
@@ -181,15 +194,15 @@ fn read_tally(run: &Run, event: &Event) -> Option<QuorumTally> {
     })
 }
 
-fn read_comparison(message: &Message, guard: &Guard) -> Option<DrawnComparison> {
+fn read_comparison(message: &Message, guard: &Guard) -> Option<RuleComparisonView> {
     let value = |server, kind: &str, text: LocalizedText, term, index| {
         let title = say!("decision-value", server, kind).into();
-        ComparedValue { server, title, text: text.to_string(), short: text.into(), term, index }
+        RuleComparisonOperand { server, title, text: text.to_string(), short: text.into(), term, index }
     };
     let term = |server, term: Term| value(server, "term", say!("stage-term", term), Some(term), None);
     let end = |server, term: Term, index: Index| match index.0 {
         0 => value(server, "last", say!("decision-empty"), None, Some(index)),
-        _ => ComparedValue {
+        _ => RuleComparisonOperand {
             short: say!("decision-entry-short", term, index).into(),
             ..value(server, "last", say!("decision-entry", term, index), Some(term), Some(index))
         },
@@ -211,7 +224,7 @@ fn read_comparison(message: &Message, guard: &Guard) -> Option<DrawnComparison> 
             )
         }
         (GuardValue::Server(Some(vote)), _) => (
-            ComparedValue {
+            RuleComparisonOperand {
                 short: say!("stage-message-word", kind = "vote").into(),
                 ..value(message.from, "asks", say!("decision-wants", vote = message.from), None, None)
             },
@@ -223,7 +236,7 @@ fn read_comparison(message: &Message, guard: &Guard) -> Option<DrawnComparison> 
 
     let is_vote =
         !matches!(message.body, MessageBody::AppendEntries { .. } | MessageBody::InstallSnapshot { .. });
-    Some(DrawnComparison { theirs, sign, own, is_vote, is_accepted: !guard.refused() })
+    Some(RuleComparisonView { theirs, sign, own, is_vote, is_accepted: !guard.refused() })
 }
 
 fn read_append_entries(event: &Event, message: &Message) -> Option<AppendEntriesView> {
@@ -260,21 +273,25 @@ mod tests {
         };
         let since = play(format!("{start}\nmanual")).world().events();
         let describe = |(server, decision)| match decision {
-            DrawnDecision::Append(AppendEntriesView {
-                prev_index, prev_term, own_term, is_accepted, ..
+            ServerDecisionView::Append(AppendEntriesView {
+                prev_index,
+                prev_term,
+                own_term,
+                is_accepted,
+                ..
             }) => {
                 format!(
                     "{server}: at {prev_index}, {prev_term} for {:?}, {is_accepted}",
                     own_term.map(|term| term.0)
                 )
             }
-            DrawnDecision::Next(NextIndexMove { follower, from, to }) => {
+            ServerDecisionView::Next(NextIndexChangeView { follower, from, to }) => {
                 format!("{server}: {follower} from {from} to {to}")
             }
-            DrawnDecision::Compare(it) => {
+            ServerDecisionView::Compare(it) => {
                 format!("{server}: {} {} {}, {}", it.theirs.text, it.sign, it.own.text, it.is_accepted)
             }
-            DrawnDecision::Count(it) => {
+            ServerDecisionView::Count(it) => {
                 format!("{server}: {} for {:?}", it.counted.len(), it.index.map(|index| index.0))
             }
         };

@@ -11,7 +11,7 @@ use crate::ui::state::run_store::walkthrough::WalkthroughState;
 const FRAME_MS: f64 = 1000.0 / 60.0;
 
 fn run_store(setup: &Setup) -> RunStore {
-    RunStore::create(setup, StartState::Empty, &NoAutosave, true).unwrap()
+    RunStore::new_headless(setup, StartState::Empty, &NoAutosave, true).unwrap()
 }
 
 /// Five servers that all know their leader.

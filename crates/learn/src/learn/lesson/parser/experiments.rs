@@ -1,6 +1,6 @@
 //! Parses the lines of a step that shows an experiment.
 
-use super::super::experiment_step::ExperimentStep;
+use super::super::experiment_step::ExperimentLessonStep;
 use super::super::{LessonScript, LessonStep};
 use super::LessonParser;
 use crate::i18n::say;
@@ -71,7 +71,7 @@ impl LessonParser<'_> {
             }
             let before = self.presentation.as_ref().and_then(|it| it.steps.last()?.measure.as_ref());
             match (before, first_use) {
-                (Some(ExperimentStep { block, .. }), _) => own.block = block.clone(),
+                (Some(ExperimentLessonStep { block, .. }), _) => own.block = block.clone(),
                 (None, Some(line)) => return self.report(line, say!("measure-no-block")),
                 (None, None) => return,
             }

@@ -6,7 +6,7 @@ use super::super::{AnswerKind, ChoiceCorrectness, LessonStep};
 use super::LessonParser;
 use crate::explore;
 use crate::i18n::say;
-use crate::sim::notation::StatePattern;
+use crate::sim::notation::ClusterStatePattern;
 
 /// The most points of a question or a task.
 const POINTS_MAX: u32 = 1000;
@@ -16,7 +16,7 @@ impl LessonParser<'_> {
     pub(super) fn about_answer(&mut self, word: &str, rest: &str, step: &LessonStep) {
         let usage = |usage: &str| say!("lesson-move-usage", usage);
         match (word, &step.question) {
-            ("points", _) => self.points(rest, step),
+            ("points", _) => self.parse_points(rest, step),
             (_, None) => self.report(self.line, say!("lesson-kind-without-question", word)),
             ("order", _) => {
                 // A word that is no number counts as a choice that does not exist.
@@ -36,7 +36,7 @@ impl LessonParser<'_> {
     }
 
     /// Parses `points:`, which applies to the question or the goals, whichever came last.
-    fn points(&mut self, rest: &str, step: &LessonStep) {
+    fn parse_points(&mut self, rest: &str, step: &LessonStep) {
         let Some(points) = rest.parse().ok().filter(|points| *points <= POINTS_MAX) else {
             return self.report(self.line, say!("lesson-no-points", found = rest, most = POINTS_MAX));
         };
@@ -94,6 +94,6 @@ impl LessonParser<'_> {
 
 /// Whether Raft can reach a state as it was typed, if that is known without a search.
 fn is_reachable(text: &str) -> Option<bool> {
-    let answer = explore::check_reachability(&StatePattern::parse_shorthand(text).ok()?);
+    let answer = explore::check_reachability(&ClusterStatePattern::parse_shorthand(text).ok()?);
     if answer.objections.is_empty() { answer.steps.map(|_| true) } else { Some(false) }
 }

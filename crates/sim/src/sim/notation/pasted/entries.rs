@@ -12,13 +12,13 @@ const GAPS: [&str; 7] = [GAP, "__", "-", "–", "—", ".", "∅"];
 
 /// Rewrites the log of each row, and returns the index of the first entry. `heading` is the first number in
 /// the header row of indexes, if there is one.
-pub(super) fn rewrite(
+pub(super) fn rewrite_logs_as_terms(
     rows: &mut [PastedServerRow],
     heading: Option<u64>,
     notes: &mut Vec<LocalizedText>,
 ) -> Result<u64, LocalizedText> {
-    let logs: Vec<Vec<EntryFields>> = rows.iter().map(|row| entries(&row.log)).collect();
-    let has_fields = |log: &Vec<EntryFields>| {
+    let logs: Vec<Vec<PastedEntryFields>> = rows.iter().map(|row| split_entries(&row.log)).collect();
+    let has_fields = |log: &Vec<PastedEntryFields>| {
         log.iter().any(|entry| entry.term.is_some())
             || log.iter().filter(|entry| entry.is_compound).count() > 1
     };
@@ -26,7 +26,7 @@ pub(super) fn rewrite(
         return rewrite_fields(rows, &logs, heading, notes);
     }
 
-    let lists: Vec<Vec<String>> = rows.iter().map(|row| list(&row.log)).collect();
+    let lists: Vec<Vec<String>> = rows.iter().map(|row| plain_list_words(&row.log)).collect();
     let numbers = |list: &Vec<String>| list.iter().filter_map(|word| read_number(word)).collect::<Vec<_>>();
     let spaced: Vec<u64> = lists.iter().map(numbers).filter(|log| log.len() > 1).flatten().collect();
 
@@ -67,7 +67,7 @@ pub(super) fn rewrite(
 }
 
 /// The words of a plain list, without brackets, arrows and a final full stop.
-fn list(log: &str) -> Vec<String> {
+fn plain_list_words(log: &str) -> Vec<String> {
     let spaced = log.replace("->", " ").replace(|sign| ",[](){}<>|→".contains(sign), " ");
     let mut words: Vec<String> = spaced.split_whitespace().map(String::from).collect();
     if let [word] = &words[..]
@@ -98,7 +98,7 @@ fn disambiguate(word: &mut String, spaced: &[u64], server: &str, notes: &mut Vec
 }
 
 /// An entry that is written with more than its term: `[2,1]`, `t1`, `1:x=3`.
-struct EntryFields {
+struct PastedEntryFields {
     /// The number labelled as the term, as in `t2`.
     term: Option<u64>,
     index: Option<u64>,
@@ -110,7 +110,7 @@ struct EntryFields {
 
 /// Splits a log into entries: its innermost bracket groups if no number is outside them, and otherwise its
 /// words.
-fn entries(log: &str) -> Vec<EntryFields> {
+fn split_entries(log: &str) -> Vec<PastedEntryFields> {
     let mut log = log.to_lowercase().replace("<-", "=").replace("->", " ");
     // Keep the sign of a labelled term apart from a hyphen, as in `term-1`.
     for label in ["term: -", "term = -", "term:-", "term=-", "term -"] {
@@ -158,13 +158,13 @@ fn with_indexes_in_brackets(log: &str) -> String {
     log.split_inclusive('t').map(|piece| rewrite(piece).unwrap_or_else(|| piece.into())).collect()
 }
 
-fn fields(text: &str, is_group: bool) -> EntryFields {
+fn fields(text: &str, is_group: bool) -> PastedEntryFields {
     let is_spaced = !text.contains([',', ':', ';']) && !text.contains(char::is_alphabetic)
         || text.starts_with(['t', 'i']);
     let parts = text.split(|sign| ",:;.@-/".contains(sign) || is_spaced && sign == ' ').map(str::trim);
     let parts: Vec<&str> = parts.filter(|part| !part.is_empty()).collect();
     let named = |letter| parts.iter().find_map(|part| read_number(part.strip_prefix(letter)?));
-    EntryFields {
+    PastedEntryFields {
         term: named('t').or_else(|| read_number(text.strip_prefix('i')?.split_once('t')?.1)),
         index: named('i'),
         numbers: parts.iter().filter_map(|part| read_number(part)).collect(),
@@ -175,15 +175,15 @@ fn fields(text: &str, is_group: bool) -> EntryFields {
 
 fn rewrite_fields(
     rows: &mut [PastedServerRow],
-    logs: &[Vec<EntryFields>],
+    logs: &[Vec<PastedEntryFields>],
     heading: Option<u64>,
     notes: &mut Vec<LocalizedText>,
 ) -> Result<u64, LocalizedText> {
     // Finds the first value of a column that counts up in every log, and so may hold the indexes.
-    let start_of = |column: &dyn Fn(&EntryFields) -> Option<u64>| {
+    let start_of = |column: &dyn Fn(&PastedEntryFields) -> Option<u64>| {
         let first = column(logs.iter().flatten().next()?)?;
         let counts_up =
-            |log: &Vec<EntryFields>| (first..).zip(log).all(|(index, it)| column(it) == Some(index));
+            |log: &Vec<PastedEntryFields>| (first..).zip(log).all(|(index, it)| column(it) == Some(index));
         logs.iter().all(counts_up).then_some(first)
     };
 
@@ -191,7 +191,7 @@ fn rewrite_fields(
     let pair = logs.iter().flatten().find(|entry| entry.term.is_none() && entry.numbers.len() > 1);
     let (column, first_index) = match (pair, left, right) {
         (None, ..) => {
-            let beside_term = |entry: &EntryFields| entry.term.and(entry.numbers.first().copied());
+            let beside_term = |entry: &PastedEntryFields| entry.term.and(entry.numbers.first().copied());
             (0, start_of(&|entry| entry.index.or(beside_term(entry))))
         }
         (Some(_), Some(left), Some(right)) if left == right => (0, Some(left)),
@@ -211,7 +211,7 @@ fn rewrite_fields(
             return Err(say!("error-state-gap", server = row.label.as_str(), index));
         }
 
-        let term = |entry: &EntryFields| {
+        let term = |entry: &PastedEntryFields| {
             // `numbers` holds no signs, so check the fields for index and term. A later value may be negative.
             let fields = entry.text.split([',', ':', ';']).map(str::trim);
             let is_negative = fields.take(2).any(super::server_facts::starts_negative);

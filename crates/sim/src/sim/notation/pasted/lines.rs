@@ -33,7 +33,7 @@ const INDEX_WORDS: [&str; 22] = [
 const REMARK_SIGNS: [&str; 12] = ["<-", "<=", "←", "⬅", " //", " #", " -- ", "—", " - ", " – ", "->", "→"];
 
 /// A pasted text, split into one row for each server.
-pub(super) struct PastedRows {
+pub(super) struct PastedClusterRows {
     /// The text of each server, and the remark after it.
     pub(super) rows: Vec<(String, String)>,
     /// The first number in the header row of indexes, if there is one.
@@ -41,11 +41,11 @@ pub(super) struct PastedRows {
     pub(super) ignored: Vec<String>,
 }
 
-pub(super) fn split(text: &str) -> PastedRows {
+pub(super) fn split(text: &str) -> PastedClusterRows {
     let plain = normalize_punctuation(text);
     let lines = table::flatten(plain.lines().filter(|line| !is_decoration(line)).collect());
 
-    let mut layout = PastedRows { rows: Vec::new(), first_index: None, ignored: Vec::new() };
+    let mut layout = PastedClusterRows { rows: Vec::new(), first_index: None, ignored: Vec::new() };
     let mut heading = "";
     for (number, line) in lines.iter().enumerate() {
         let filled = table::mark_gaps(line, heading);
@@ -60,7 +60,7 @@ pub(super) fn split(text: &str) -> PastedRows {
         {
             *row = format!("{row}{} {more}", if row.contains(':') { "" } else { ":" });
         } else {
-            for part in parts(text) {
+            for part in split_servers(text) {
                 match first_index(part, &layout, false).filter(|_| part != text) {
                     Some(first) => layout.first_index = Some(first),
                     None => layout.rows.push((part.into(), String::new())),
@@ -152,7 +152,7 @@ fn is_prose(line: &str) -> bool {
 
 /// Returns the first number of a header row of indexes. A line is one if its numbers count up, and it is
 /// labelled "index" or precedes all servers.
-fn first_index(line: &str, layout: &PastedRows, is_last: bool) -> Option<u64> {
+fn first_index(line: &str, layout: &PastedClusterRows, is_last: bool) -> Option<u64> {
     let words = line.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     let (numbers, names): (Vec<&str>, Vec<&str>) = words.partition(|word| read_number(word).is_some());
     let names: Vec<String> = names.iter().map(|name| name.to_lowercase()).collect();
@@ -191,7 +191,7 @@ fn continuation<'a>(line: &'a str, above: &str) -> Option<&'a str> {
 }
 
 /// Splits a line into servers. A comma separates servers only if a name follows it.
-fn parts(line: &str) -> Vec<&str> {
+fn split_servers(line: &str) -> Vec<&str> {
     let is_name = |rest: &str| {
         let (rest, word) = (rest.trim_start(), first_word(rest));
         let is_bracketed = rest.starts_with('(') && rest[1..].starts_with(char::is_alphabetic);

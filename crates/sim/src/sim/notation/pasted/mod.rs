@@ -23,16 +23,18 @@ const QUOTED_MAX: usize = 6;
 const QUOTE_LENGTH_MAX: usize = 60;
 
 /// Parses pasted text. Returns the servers, and notes on how the text was interpreted.
-pub(super) fn read(text: &str) -> Result<(Vec<ServerPattern>, Vec<LocalizedText>), LocalizedText> {
+pub(super) fn parse_pasted_text(
+    text: &str,
+) -> Result<(Vec<ServerPattern>, Vec<LocalizedText>), LocalizedText> {
     let text = text.split_once(TYPED).map_or(text, |(_, typed)| typed);
-    let lines::PastedRows { rows, first_index, mut ignored } = lines::split(text);
+    let lines::PastedClusterRows { rows, first_index, mut ignored } = lines::split(text);
     if rows.len() > usize::from(MAX_SERVERS) {
         return Err(say!("error-cluster-size", most = u64::from(MAX_SERVERS)));
     }
 
     let mut rows = server_row::read_all(&rows, &mut ignored);
     let mut notes = Vec::new();
-    let first_index = entries::rewrite(&mut rows, first_index, &mut notes)?;
+    let first_index = entries::rewrite_logs_as_terms(&mut rows, first_index, &mut notes)?;
 
     let numbers: Option<Vec<u64>> = rows.iter().map(own_number).collect();
     if numbers.is_some() {
@@ -131,7 +133,7 @@ mod tests {
 
     /// Returns the first server in shorthand, or the error.
     fn first_server(text: &str) -> String {
-        read(text).map_or_else(String::from, |(servers, _)| servers[0].filled().to_string())
+        parse_pasted_text(text).map_or_else(String::from, |(servers, _)| servers[0].filled().to_string())
     }
 
     #[test]

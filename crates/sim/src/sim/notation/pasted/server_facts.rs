@@ -29,7 +29,7 @@ const FILLERS: [&str; 13] =
     ["in", "of", "for", "the", "new", "is", "at", "with", "index", "log", "logs", "entries", "日志"];
 
 /// Parses the name of a role. `Some(None)` means that the server has crashed.
-pub(super) fn role(word: &str) -> Option<Option<RoleName>> {
+pub(super) fn parse_role(word: &str) -> Option<Option<RoleName>> {
     match word.to_lowercase().as_str() {
         "leader" | "领导者" => Some(Some(RoleName::Leader)),
         "follower" | "跟随者" => Some(Some(RoleName::Follower)),
@@ -51,7 +51,7 @@ pub(super) fn is_field(word: &str) -> bool {
 
 /// Whether a word belongs to the description of a role, term or commitIndex, and so is not part of a name.
 pub(super) fn is_keyword(word: &str) -> bool {
-    is_field(word) || is_among(word, &[&FILLERS]) || role(word).is_some()
+    is_field(word) || is_among(word, &[&FILLERS]) || parse_role(word).is_some()
 }
 
 /// Whether a word has the form `t2` or `term2`.
@@ -66,7 +66,7 @@ pub(super) fn continues_row(word: &str, text: &str) -> bool {
     let is_commit = letters == "c" && !digits.is_empty();
     // A role is a name if a log follows it.
     let after = text.trim_start().trim_start_matches('(').get(word.len()..).unwrap_or_default();
-    let is_role = role(word).is_some() && (after.trim().is_empty() || after.starts_with([',', ')']));
+    let is_role = parse_role(word).is_some() && (after.trim().is_empty() || after.starts_with([',', ')']));
     is_commit || is_role || is_entry_term(word) || is_field(word) || is_among(word, &[&FILLERS])
 }
 
@@ -116,7 +116,7 @@ impl PastedServerFacts {
     /// Parses each part of a comma-separated list. Parts with unknown words go to `ignored`.
     pub(super) fn read_list(&mut self, list: &str, ignored: &mut Vec<String>) {
         for part in list.split([',', ';']).map(str::trim).filter(|part| !part.is_empty()) {
-            match self.with(part) {
+            match self.extended_from_text(part) {
                 Some(facts) => *self = facts,
                 None => ignored.push(part.into()),
             }
@@ -124,12 +124,12 @@ impl PastedServerFacts {
     }
 
     /// Returns these facts plus those in `text`, or `None` if `text` has unknown words.
-    pub(super) fn with(mut self, text: &str) -> Option<PastedServerFacts> {
+    pub(super) fn extended_from_text(mut self, text: &str) -> Option<PastedServerFacts> {
         let mut words = tokenize(text).into_iter();
         while let Some(word) = words.next() {
             let mut number =
                 || words.find(|word| !is_among(word, &[&FILLERS])).and_then(|it| read_signed(&it));
-            match role(&word) {
+            match parse_role(&word) {
                 Some(role) => self.add_role(role),
                 None if word == "l" => self.add_role(Some(RoleName::Leader)),
                 None if word == "t" || is_among(&word, &[&TERM]) => self.term = Some(number()?),

@@ -50,14 +50,15 @@ fn split_name(text: &str, is_shared: bool, ignored: &mut Vec<String>) -> PastedS
         let (next, after) = take_word(rest);
         let leads_in = server_facts::is_keyword(first)
             && next.starts_with(char::is_alphabetic)
-            && (server_facts::role(first).is_none() || next.ends_with(|last: char| last.is_ascii_digit()))
+            && (server_facts::parse_role(first).is_none()
+                || next.ends_with(|last: char| last.is_ascii_digit()))
             && !server_facts::is_entry_term(next)
             && !(next.starts_with('c') && server_facts::continues_row(next, next));
         let is_described = ["old", "new", "current"].contains(&first.to_lowercase().as_str());
         if !leads_in || is_described {
             break;
         }
-        (facts, first, rest) = (facts.with(first).unwrap_or(facts), next, after);
+        (facts, first, rest) = (facts.extended_from_text(first).unwrap_or(facts), next, after);
     }
 
     let mut label = first.strip_suffix("'s").unwrap_or(first).to_owned();
@@ -66,7 +67,7 @@ fn split_name(text: &str, is_shared: bool, ignored: &mut Vec<String>) -> PastedS
     let ends_name = after.trim_start().starts_with([':', '=']) || second.ends_with("'s");
     let is_word = second.starts_with(char::is_alphanumeric) || second.starts_with('#') || is_shared;
     let is_leader =
-        server_facts::role(second).is_some() && !label.eq_ignore_ascii_case(second) && label.len() > 2;
+        server_facts::parse_role(second).is_some() && !label.eq_ignore_ascii_case(second) && label.len() > 2;
     if is_bare
         && is_word
         && !second.is_empty()
@@ -77,13 +78,13 @@ fn split_name(text: &str, is_shared: bool, ignored: &mut Vec<String>) -> PastedS
             || after.trim_start().starts_with('(') && head_end(after).is_some())
     {
         if is_leader && !label.eq_ignore_ascii_case("old") {
-            facts = facts.with(second).unwrap_or(facts);
+            facts = facts.extended_from_text(second).unwrap_or(facts);
         }
         label = format!("{label} {}", second.strip_suffix("'s").unwrap_or(second));
         rest = after;
     }
 
-    facts = server_facts::role(first).and_then(|_| facts.with(first)).unwrap_or(facts);
+    facts = server_facts::parse_role(first).and_then(|_| facts.extended_from_text(first)).unwrap_or(facts);
     facts.end_name();
 
     let (head, log) = head_end(rest).map_or(("", rest), |at| (&rest[..at], &rest[at + 1..]));
@@ -112,7 +113,7 @@ fn head_end(rest: &str) -> Option<usize> {
     let (at, _) = rest.match_indices([':', '=']).find(|(at, _)| bracket_depth(&rest[..*at]) == 0)?;
     let head = rest[..at].trim();
     let is_bracketed = head.ends_with([')', ']']) && head.contains(char::is_alphabetic);
-    (is_bracketed || PastedServerFacts::default().with(head).is_some()).then_some(at)
+    (is_bracketed || PastedServerFacts::default().extended_from_text(head).is_some()).then_some(at)
 }
 
 /// Moves words before and after the entries into the facts, or to `ignored`.
@@ -132,7 +133,9 @@ fn take_facts(row: &mut PastedServerRow, has_named_entries: bool, ignored: &mut 
     };
     let leading =
         boundaries(log).into_iter().rev().filter(|at| has_long_word(&log[..*at]) && !is_entry(&log[..*at]));
-    if let Some((at, facts)) = leading.filter_map(|at| Some((at, row.facts.with(&log[..at])?))).next() {
+    if let Some((at, facts)) =
+        leading.filter_map(|at| Some((at, row.facts.extended_from_text(&log[..at])?))).next()
+    {
         // The facts may end with the bracket that opens the log.
         (row.facts, log) = (facts, log[at..].trim_start_matches([' ', ',', '=', ':']));
     }

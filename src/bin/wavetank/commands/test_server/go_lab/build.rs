@@ -21,10 +21,10 @@ const GO_SETTINGS: [(&str, &str); 6] = [
 ];
 
 /// A compiled solution in a temporary folder, which is removed on drop.
-pub struct BuiltSolution(TempDir);
+pub struct CompiledGoSolution(TempDir);
 
-impl BuiltSolution {
-    pub fn build(solution: &Path) -> Result<BuiltSolution, CliError> {
+impl CompiledGoSolution {
+    pub fn build(solution: &Path) -> Result<CompiledGoSolution, CliError> {
         let no_room = |why| CliError::Message(format!("a temporary folder can't be written ({why})."));
         let folder = tempfile::Builder::new().prefix("wavetank-lab-").tempdir().map_err(no_room)?;
         let kit = folder.path().join("kit");
@@ -49,7 +49,7 @@ impl BuiltSolution {
                 text.trim_end().trim_end_matches("exit status 1").trim_end().into(),
             ));
         }
-        Ok(BuiltSolution(folder))
+        Ok(CompiledGoSolution(folder))
     }
 
     /// Returns the path of the compiled server.

@@ -1,0 +1,174 @@
+//! Splits streamed text into lines, or JSON objects, for the readers of line-based formats.
+
+use super::FormatReader;
+use crate::import::file_facts::{FileFacts, ImportLimit, SkipReason};
+use crate::import::input::{to_text, without_colours};
+
+/// The longest line that is read, in bytes.
+const LINE_MAX: usize = 1 << 20;
+/// The deepest nesting of a JSON record that spans lines. It bounds how often a byte is looked at.
+const DEPTH_MAX: usize = 16;
+
+/// A parser for a line-based format.
+pub(super) trait LineFormatParser {
+    /// Whether a JSON object counts as one line, also where it is pretty-printed or a member of an array.
+    const JSON: bool = false;
+
+    /// Reads a line, without its line break and colour codes. `number` counts from 1.
+    fn line(&mut self, line: &str, number: u64, draft: &mut FileFacts);
+
+    /// Reads a last line that has no line break, and so may be truncated.
+    fn open_line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
+        self.line(line, number, draft);
+    }
+
+    /// Called after the last line.
+    fn end(&mut self, _draft: &mut FileFacts) {}
+}
+
+/// Cuts a file into lines.
+pub(super) struct LineSplitter<R> {
+    pub(super) reader: R,
+    /// The number of line breaks so far.
+    breaks: u64,
+    /// Whether the current line exceeds [`LINE_MAX`], and is being skipped.
+    too_long: bool,
+}
+
+/// The result of looking for a JSON object at the start of the input.
+enum JsonObjectSpan {
+    /// The byte range of an object that is pretty-printed or a member of an array.
+    At(usize, usize),
+    Incomplete,
+    None,
+}
+
+impl<R: LineFormatParser> LineSplitter<R> {
+    pub(super) fn new(reader: R) -> LineSplitter<R> {
+        LineSplitter { reader, breaks: 0, too_long: false }
+    }
+
+    fn line(&mut self, line: &[u8], is_open: bool, draft: &mut FileFacts) {
+        if std::mem::take(&mut self.too_long) || line.len() > LINE_MAX {
+            return draft.count_skipped(SkipReason::Beyond(ImportLimit::LineLength));
+        }
+
+        let text = to_text(line);
+        // Files that were joined keep their byte-order marks.
+        let text = without_colours(text.trim_start_matches('\u{feff}'));
+        match is_open {
+            true => self.reader.open_line(&text, self.breaks + 1, draft),
+            false => self.reader.line(&text, self.breaks + 1, draft),
+        }
+    }
+
+    /// Reads one line or object, and returns its length; 0 if it is incomplete.
+    fn next(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+        let breaks = |bytes: &[u8]| bytes.iter().filter(|byte| **byte == b'\n').count() as u64;
+        match if R::JSON && !self.too_long { find_json_object(bytes) } else { JsonObjectSpan::None } {
+            JsonObjectSpan::At(from, to) => {
+                self.breaks += breaks(&bytes[..from]);
+                self.line(&bytes[from..to], false, draft);
+                self.breaks += breaks(&bytes[from..to]);
+                return to;
+            }
+            JsonObjectSpan::Incomplete if !last => return 0,
+            _ => {}
+        }
+
+        match bytes.iter().position(|byte| *byte == b'\n') {
+            Some(end) => {
+                self.line(&bytes[..end], false, draft);
+                self.breaks += 1;
+                return end + 1;
+            }
+            None if last => self.line(bytes, true, draft),
+            // Discard the overlong line so far, so that memory stays bounded.
+            None if bytes.len() > LINE_MAX => self.too_long = true,
+            None => return 0,
+        }
+        bytes.len()
+    }
+}
+
+impl<R: LineFormatParser> FormatReader for LineSplitter<R> {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+        let mut done = 0;
+        while done < bytes.len() {
+            match self.next(&bytes[done..], last, draft) {
+                0 => return done,
+                used => done += used,
+            }
+        }
+        if last {
+            self.reader.end(draft);
+        }
+        done
+    }
+}
+
+/// Finds a JSON object that follows `[` or `,`, or whose first line is only its brace.
+fn find_json_object(bytes: &[u8]) -> JsonObjectSpan {
+    let (begin, is_member) = match bytes.trim_ascii_start() {
+        _ if bytes.starts_with(b"\n") => return JsonObjectSpan::None,
+        [b'[' | b',', rest @ ..] => (rest.trim_ascii_start(), true),
+        begin => (begin, false),
+    };
+    let from = bytes.len() - begin.len();
+    match begin {
+        [] | [b'{'] if bytes.len() < LINE_MAX => return JsonObjectSpan::Incomplete,
+        [b'{', next, ..] if is_member || *next == b'\n' => {}
+        _ => return JsonObjectSpan::None,
+    }
+
+    let mut depth = 0;
+    let mut in_string = false;
+    let mut escaped = false;
+    for (at, byte) in begin.iter().enumerate().take(LINE_MAX) {
+        match byte {
+            b'\n' if in_string => return JsonObjectSpan::None,
+            _ if escaped => escaped = false,
+            b'\\' => escaped = true,
+            b'"' => in_string = !in_string,
+            _ if in_string => {}
+            // An object that was cut off ends where the next one begins.
+            b'{' if depth == DEPTH_MAX || at > 0 && begin[at - 1] == b'\n' => return JsonObjectSpan::None,
+            b'{' => depth += 1,
+            b'}' if depth == 1 => return JsonObjectSpan::At(from, from + at + 1),
+            b'}' => depth -= 1,
+            _ => {}
+        }
+    }
+    if begin.len() < LINE_MAX { JsonObjectSpan::Incomplete } else { JsonObjectSpan::None }
+}
+
+/// Matches `text` against a pattern, like `scanf`, and returns the text of each `{}`. A placeholder extends
+/// to the pattern's next literal, or else to the end.
+pub(super) fn match_pattern<'a, const N: usize>(text: &'a str, pattern: &str) -> Option<[&'a str; N]> {
+    let mut words = pattern.split("{}");
+    let mut rest = text.strip_prefix(words.next()?)?;
+    let mut found = [""; N];
+    for part in &mut found {
+        let next = words.next()?;
+        let end = if next.is_empty() { rest.len() } else { rest.find(next)? };
+        *part = &rest[..end];
+        rest = &rest[end + next.len()..];
+    }
+    Some(found)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parts_match_the_placeholders_of_the_pattern() {
+        assert_eq!(
+            match_pattern("a1 became leader at term 2", "{} became leader at term {}"),
+            Some(["a1", "2"])
+        );
+        assert_eq!(match_pattern("x [y: 1] z", "x [y: {}]"), Some(["1"]));
+        assert_eq!(match_pattern::<1>("x [y: 1", "x [y: {}]"), None);
+        assert_eq!(match_pattern::<1>("y", "x{}"), None);
+    }
+}

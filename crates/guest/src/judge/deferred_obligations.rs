@@ -1,0 +1,139 @@
+//! Checks the work that a server may defer to a later step: replying, requesting votes, becoming leader, and
+//! the first heartbeat. Such an obligation is broken once none of the server's timers fires before its
+//! deadline.
+
+use super::GuestStepChecker;
+use crate::i18n::{LocalizedText, all};
+use crate::raft::{AppendOutcome, MessageBody, RoleName, ServerId};
+use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
+use crate::step::{ELECTION, GuestInput, UnansweredRequest};
+use crate::verdict_text::{say, with_hint};
+use std::collections::BTreeSet;
+
+/// How many unanswered requests are kept. A server that refuses silently leaves some unanswered forever.
+const OPEN_MAX: usize = 1000;
+
+#[derive(Clone, Debug)]
+pub(super) enum DeferrableObligation {
+    /// Answer the request that arrived in the step of this number. The check and the text are reported
+    /// otherwise.
+    Reply(u64, JudgeCheck, LocalizedText),
+    AskForVotes,
+    Lead,
+    SendHeartbeat,
+}
+
+#[derive(Debug)]
+pub(super) struct PendingObligation {
+    obligation: DeferrableObligation,
+    since_us: u64,
+}
+
+impl GuestStepChecker<'_> {
+    pub(super) fn add_obligation(&mut self, duty: DeferrableObligation) {
+        self.observed
+            .term
+            .obligations
+            .push(PendingObligation { obligation: duty, since_us: self.step.at_us });
+    }
+
+    /// Tracks unanswered requests, and checks that a late reply claims success only if the server accepted
+    /// the request on arrival.
+    pub(super) fn check_late_replies(&mut self) {
+        for mail in self.step.sent() {
+            let Some(request) = &mail.earlier else { continue };
+            self.observed.open.retain(|open| open.id != request.id);
+            let check = match mail.message.body {
+                MessageBody::RequestVoteReply { granted: true, .. } => JudgeCheck::RecordVote,
+                MessageBody::AppendEntriesReply { outcome: AppendOutcome::Success, .. } => {
+                    JudgeCheck::AppendNewEntries
+                }
+                _ => continue,
+            };
+            if !request.is_accepted {
+                let (to, kind) = (mail.message.to, request.mail.kind());
+                self.report_error(check, say!("verdict-late-acceptance", server = self.me, to, kind));
+            }
+        }
+
+        if let GuestInput::Message(mail) = &self.step.input
+            && mail.message.is_request()
+            && self.step.replies().next().is_none()
+        {
+            let (id, term, open) = (self.step.number, self.step.after.term, &mut self.observed.open);
+            open.push_back(UnansweredRequest { id, mail: mail.clone(), term, is_accepted: self.is_accepted });
+            open.drain(..open.len().saturating_sub(OPEN_MAX));
+        }
+    }
+
+    pub(super) fn check_obligations(&mut self) {
+        for mail in self.step.sent() {
+            match mail.message.body {
+                MessageBody::RequestVote { .. } => _ = self.observed.term.asked.insert(mail.message.to),
+                MessageBody::AppendEntries { .. } => {
+                    _ = self.observed.term.sent_append.insert(mail.message.to)
+                }
+                _ => {}
+            }
+        }
+
+        for open in std::mem::take(&mut self.observed.term.obligations) {
+            let Some((check, message)) = self.describe_unmet(&open.obligation) else { continue };
+            if self.can_wait(&open) {
+                self.observed.term.obligations.push(open);
+                continue;
+            }
+
+            let ms = (self.step.at_us - open.since_us) / 1000;
+            let message = if ms > 0 { with_hint(message, say!("verdict-hint-overdue", ms)) } else { message };
+            match open.obligation {
+                DeferrableObligation::SendHeartbeat => {
+                    self.note_habit(check, MistakeConsequence::EarlyElection, message)
+                }
+                _ => self.report_error(check, message),
+            }
+        }
+    }
+
+    fn can_wait(&self, PendingObligation { obligation: duty, since_us }: &PendingObligation) -> bool {
+        // The first heartbeat gets half the time, because the other servers' election timers have been
+        // running since they voted.
+        let share = if matches!(duty, DeferrableObligation::SendHeartbeat) { 2 } else { 1 };
+        let deadline_us =
+            self.context.max_delay_us.map_or(u64::MAX, |patience_us| since_us + patience_us / share);
+        let mut timers =
+            self.observed.timers.iter().filter(|(name, _)| *name != ELECTION || self.context.polls);
+        timers.any(|(_, due_us)| *due_us <= deadline_us)
+    }
+
+    /// Describes an obligation that is still unmet. `None` if it is met or no longer applies.
+    fn describe_unmet(&self, duty: &DeferrableObligation) -> Option<(JudgeCheck, LocalizedText)> {
+        let (server, role, term) = (self.me, self.step.after.role, self.step.after.term);
+        let without = |reached: &BTreeSet<ServerId>| {
+            let peers: Vec<ServerId> = self.peers().filter(|peer| !reached.contains(peer)).collect();
+            (!peers.is_empty()).then(|| all(peers))
+        };
+
+        match (duty, role) {
+            (DeferrableObligation::Reply(id, check, message), _) => {
+                self.observed.open.iter().rev().any(|open| open.id == *id).then(|| (*check, message.clone()))
+            }
+            (DeferrableObligation::AskForVotes, RoleName::Candidate) => {
+                let unasked = without(&self.observed.term.asked)?;
+                Some((JudgeCheck::AskAllServers, say!("verdict-not-all-asked", server, term, unasked)))
+            }
+            (DeferrableObligation::Lead, RoleName::Candidate) => Some((
+                JudgeCheck::LeadOnMajority,
+                say!("verdict-no-win", server, term, tally = self.describe_votes()),
+            )),
+            (DeferrableObligation::SendHeartbeat, RoleName::Leader) => {
+                let untold = without(&self.observed.term.sent_append)?;
+                Some((
+                    JudgeCheck::HeartbeatOnElection,
+                    say!("verdict-no-first-heartbeat", server, term, untold),
+                ))
+            }
+            _ => None,
+        }
+    }
+}

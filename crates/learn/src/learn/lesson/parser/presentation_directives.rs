@@ -1,0 +1,90 @@
+//! Parses the header lines and directives that format 2 of lesson files adds.
+
+use super::super::markdown::LAYERS;
+use super::super::markdown::{HEAD_2, split_keyword};
+use super::super::presentation::{LessonButtonOrSlider, StepPresentation};
+use super::super::{InlineReferenceTarget, LessonStep};
+use super::LessonParser;
+use crate::i18n::say;
+use crate::raft::{Index, Term};
+
+/// Whether the head has a line `format:`. It may come after lines that depend on it.
+pub(super) fn is_declared(text: &str) -> bool {
+    let below_title =
+        text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with("assignment: ")).skip(1);
+    let mut head = below_title.map_while(|line| split_keyword(line, &HEAD_2));
+    head.any(|(word, value)| word == "format" && value.parse::<u32>().is_ok())
+}
+
+/// Returns the initial presentation of a step.
+pub(super) fn initial_step_presentation(layers: Option<Vec<&'static str>>) -> StepPresentation {
+    StepPresentation { layers, tools: Some(Vec::new()), ..StepPresentation::default() }
+}
+
+/// Reads `2 of term 3 is x = 1`.
+fn read_value(item: &str) -> Option<(Index, Term, String)> {
+    let (entry, value) = item.split_once(" is ")?;
+    let (index, term) = entry.split_once(" of term ")?;
+    Some((Index(index.parse().ok()?), Term(term.parse().ok()?), value.trim().into()))
+}
+
+impl LessonParser<'_> {
+    pub(super) fn head_of_format_2(&mut self, name: &str, value: &str) {
+        let Some(presentation) = &mut self.presentation else { return };
+        match (name, value.to_lowercase().as_str()) {
+            ("format", "2") => {}
+            ("format", _) => self.report(self.line, say!("lesson-other-format", found = value)),
+            ("layout", "tour") => presentation.is_tour = true,
+            ("layout", _) => self.report(self.line, say!("lesson-move-usage", usage = "layout: tour")),
+            ("extra", "rule") => presentation.asks_rule = true,
+            ("extra", _) => self.report(self.line, say!("lesson-move-usage", usage = "extra: rule")),
+            _ => self.unknown("head", name, &HEAD_2),
+        }
+    }
+
+    pub(super) fn directive_of_format_2(&mut self, word: &str, rest: &str) {
+        let items = rest.split(',').map(str::trim).filter(|item| !item.is_empty());
+        match word {
+            "show" => self.shown.layers = Some(items.filter_map(|item| self.layer(item)).collect()),
+            "point" => items.for_each(|item| match InlineReferenceTarget::read(item) {
+                Some(InlineReferenceTarget::Entry(server, index)) => self.shown.cells.push((server, index)),
+                _ => self.report(self.line, say!("lesson-move-usage", usage = "point: S1:2, S3:2")),
+            }),
+            "values" => items.for_each(|item| match read_value(item) {
+                Some(value) => self.shown.values.push(value),
+                None => {
+                    self.report(self.line, say!("lesson-move-usage", usage = "values: 2 of term 3 is x = 1"))
+                }
+            }),
+            _ => {
+                let control = self.ok_or_report(LessonButtonOrSlider::parse(rest, word == "slider"));
+                self.shown.controls.extend(control);
+            }
+        }
+    }
+
+    fn layer(&mut self, name: &str) -> Option<&'static str> {
+        let layer = LAYERS.into_iter().find(|layer| layer.eq_ignore_ascii_case(name));
+        if layer.is_none() {
+            self.unknown("layer", name, &LAYERS);
+        }
+        layer
+    }
+
+    pub(super) fn end_in_format_2(&mut self, ended: &mut LessonStep) {
+        let next = initial_step_presentation(self.shown.layers.clone());
+        let mut shown = std::mem::replace(&mut self.shown, next);
+        if shown.plays && (ended.question.is_some() || !ended.goals.is_empty() || ended.solutions.len() > 1) {
+            self.report(ended.line, say!("lesson-play-not-alone"));
+        }
+
+        let Some(presentation) = &mut self.presentation else { return };
+        if let Some(before) = presentation.steps.last().filter(|_| ended.opening.is_none()) {
+            shown.values.extend_from_slice(&before.values);
+        }
+        // The actions of the step's buttons are allowed, however the learner performs them.
+        let of_controls = shown.controls.iter().flat_map(LessonButtonOrSlider::tools);
+        ended.tools = shown.tools.clone().map(|tools| tools.into_iter().chain(of_controls).collect());
+        presentation.steps.push(shown);
+    }
+}

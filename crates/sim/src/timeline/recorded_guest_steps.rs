@@ -1,0 +1,431 @@
+//! Records the steps of guests (servers that run somebody else's code), so that a run can be replayed without
+//! that code.
+//!
+//! [`StartState`] is released and cannot gain a variant, so the steps are stored in the text of [`StartState::State`]:
+//!
+//! - a line `guests`, with their count, their ids, and a final 1 if they are black boxes;
+//! - a line with the cluster in shorthand;
+//! - a line of numbers for each step, which keeps the page's parser small.
+
+use super::recording::StartState;
+use crate::i18n::say;
+use crate::raft::{
+    AppendOutcome, DiskWrite, Effect, Entries, Entry, HardState, HeartbeatRound, Index, LogSuffix, Message,
+    MessageBody, Payload, RoleName, ServerId, ServerSet, Term, Timer, TimerRange, WriteToken,
+};
+use crate::sim::guest::{GuestDriver, GuestStepInput, GuestStepResult};
+use crate::sim::{EventId, Setup, World, notation};
+use std::fmt::Write as _;
+use std::sync::Arc;
+
+const HEADER: &str = "guests ";
+/// The bound on parsed numbers, which keeps their sums from overflowing.
+const NUMBER_MAX: u64 = 1 << 40;
+const ROLES: [RoleName; 4] =
+    [RoleName::Follower, RoleName::Candidate, RoleName::Leader, RoleName::PreCandidate];
+const OUTCOMES: [AppendOutcome; 3] =
+    [AppendOutcome::Success, AppendOutcome::Stale, AppendOutcome::Mismatch { hint: None }];
+
+/// The steps of the guests, in the order of their events.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RecordedGuestSteps(pub Vec<RecordedGuestStep>);
+
+/// One step of a guest.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecordedGuestStep {
+    /// The step's event.
+    pub event: EventId,
+    /// The step's time, in microseconds.
+    pub at_us: u64,
+    /// The guest that took the step.
+    pub server: ServerId,
+    /// The guest's new state and effects.
+    pub report: GuestStepResult,
+}
+
+impl GuestDriver for RecordedGuestSteps {
+    fn step(&self, call: &GuestStepInput) -> Option<GuestStepResult> {
+        let answer = self.0.get(self.0.partition_point(|answer| answer.event < call.id))?;
+        let fits = (answer.event, answer.at_us, answer.server) == (call.id, call.world.now_us(), call.server);
+        fits.then(|| answer.report.clone())
+    }
+}
+
+/// The contents of a [`StartState`], with the two uses of its text told apart.
+pub(super) enum StartStateKind<'a> {
+    NewCluster,
+    /// A cluster state in shorthand.
+    Shorthand(&'a str),
+    /// A cluster state and the steps of its guests, in this module's format.
+    WithGuests(&'a str),
+}
+
+impl StartState {
+    pub(super) fn kind(&self) -> StartStateKind<'_> {
+        match self {
+            StartState::Empty => StartStateKind::NewCluster,
+            StartState::State(text) if text.starts_with(HEADER) => StartStateKind::WithGuests(text),
+            StartState::State(text) => StartStateKind::Shorthand(text),
+        }
+    }
+
+    /// Whether the run has guests, whose recorded steps this holds.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_guests(&self) -> bool {
+        matches!(self.kind(), StartStateKind::WithGuests(_))
+    }
+
+    /// Returns the initial cluster state in shorthand, without any guests' steps. `None` for a new cluster.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shorthand(&self) -> Option<&str> {
+        match self.kind() {
+            StartStateKind::WithGuests(text) => text.lines().nth(1),
+            StartStateKind::Shorthand(text) => Some(text),
+            StartStateKind::NewCluster => None,
+        }
+    }
+}
+
+/// Builds the initial world from a text with guests' steps.
+#[inline(never)]
+pub(super) fn initial_world(setup: &Setup, text: &str) -> Result<World, String> {
+    let damaged = |line: usize| String::from(say!("error-recording-answers", line));
+    let mut lines = text.lines();
+    let mut reader = GuestStepReader { numbers: Vec::new(), commands: Vec::new() };
+    let header = lines.next().and_then(|line| line.strip_prefix(HEADER));
+    let header = header.and_then(|line| reader.line(line, GuestStepReader::header));
+    let (guest_ids, is_black_box) = header.ok_or_else(|| damaged(1))?;
+
+    let mut world = World::in_state(setup, &notation::parse(lines.next().unwrap_or_default())?)?;
+    if !guest_ids.iter().all(|id| world.server(id).is_some_and(|server| !server.up)) {
+        return Err(damaged(2));
+    }
+
+    world.attach_guests(guest_ids, Arc::new(parse_steps(text).map_err(damaged)?));
+    if is_black_box {
+        world.mark_black_box();
+    }
+    Ok(world)
+}
+
+/// Parses the guests' steps in `start`. `None` if it has no guests or is damaged.
+pub(super) fn from_start_state(start: &StartState) -> Option<RecordedGuestSteps> {
+    match start.kind() {
+        StartStateKind::WithGuests(text) => parse_steps(text).ok(),
+        _ => None,
+    }
+}
+
+/// Parses the guests' steps. An error holds the number of the damaged line.
+#[inline(never)]
+fn parse_steps(text: &str) -> Result<RecordedGuestSteps, usize> {
+    let mut reader = GuestStepReader { numbers: Vec::new(), commands: Vec::new() };
+    let answer = |(number, line)| reader.line(line, GuestStepReader::answer).ok_or(number);
+    (1..).zip(text.lines()).skip(2).map(answer).collect::<Result<_, _>>().map(RecordedGuestSteps)
+}
+
+struct GuestStepReader {
+    /// The rest of the line, last number first.
+    numbers: Vec<u64>,
+    commands: Vec<Payload>,
+}
+
+impl GuestStepReader {
+    fn line<T>(&mut self, line: &str, read: fn(&mut GuestStepReader) -> Option<T>) -> Option<T> {
+        for word in line.rsplit(' ') {
+            self.numbers.push(word.parse().ok().filter(|number| *number < NUMBER_MAX)?);
+        }
+        read(self).filter(|_| self.numbers.is_empty())
+    }
+
+    fn number(&mut self) -> Option<u64> {
+        self.numbers.pop()
+    }
+
+    fn one_of<T: Copy>(&mut self, all: &[T]) -> Option<T> {
+        all.get(usize::try_from(self.number()?).ok()?).copied()
+    }
+
+    fn server(&mut self) -> Option<Option<ServerId>> {
+        Some(ServerId::new(u8::try_from(self.number()?).ok()?))
+    }
+
+    fn servers(&mut self) -> Option<ServerSet> {
+        let mut servers = ServerSet::EMPTY;
+        for _ in 0..self.number()? {
+            servers.insert(self.server()??);
+        }
+        Some(servers)
+    }
+
+    fn header(&mut self) -> Option<(ServerSet, bool)> {
+        Some((self.servers()?, self.numbers.pop_if(|flag| *flag == 1).is_some()))
+    }
+
+    fn hard(&mut self) -> Option<HardState> {
+        Some(HardState { term: Term(self.number()?), voted_for: self.server()? })
+    }
+
+    /// Reads a payload: 0 for a no-op, or else a command's number, followed by its bytes on first use.
+    fn read_payload(&mut self) -> Option<Payload> {
+        let Some(known) = usize::try_from(self.number()?).ok()?.checked_sub(1) else {
+            return Some(Payload::Noop);
+        };
+        if known == self.commands.len() {
+            let mut bytes = Vec::new();
+            for _ in 0..self.number()? {
+                bytes.push(u8::try_from(self.number()?).ok()?);
+            }
+            self.commands.push(Payload::Command(bytes.into()));
+        }
+        self.commands.get(known).cloned()
+    }
+
+    fn entries(&mut self) -> Option<Entries> {
+        let mut entries = Vec::new();
+        for _ in 0..self.number()? {
+            entries.push(Entry { term: Term(self.number()?), payload: self.read_payload()? });
+        }
+        Some(entries.into_iter().collect())
+    }
+
+    fn suffix(&mut self) -> Option<Option<LogSuffix>> {
+        Some(match self.number()? {
+            0 => None,
+            from => Some(LogSuffix { from: Index(from), entries: self.entries()? }),
+        })
+    }
+
+    fn body(&mut self) -> Option<MessageBody> {
+        let [kind, a, b, c] = [self.number()?, self.number()?, self.number()?, self.number()?];
+        let round = HeartbeatRound(0);
+        Some(match kind {
+            0 => MessageBody::RequestVote { last_index: Index(a), last_term: Term(b), transfer: false },
+            1 => MessageBody::RequestVoteReply { asked: Term(a), granted: b == 1 },
+            2 => MessageBody::PreVote { asked: Term(a), last_index: Index(b), last_term: Term(c) },
+            3 => MessageBody::PreVoteReply { asked: Term(a), granted: b == 1 },
+            4 => {
+                let (prev_index, prev_term, leader_commit) = (Index(a), Term(b), Index(c));
+                MessageBody::AppendEntries {
+                    prev_index,
+                    prev_term,
+                    leader_commit,
+                    entries: self.entries()?,
+                    round,
+                }
+            }
+            5 => {
+                let outcome = self.one_of(&OUTCOMES)?;
+                MessageBody::AppendEntriesReply {
+                    asked: Term(a),
+                    prev_index: Index(b),
+                    count: c,
+                    outcome,
+                    round,
+                }
+            }
+            _ => MessageBody::UNKNOWN,
+        })
+    }
+
+    fn effect(&mut self, from: ServerId) -> Option<Effect> {
+        Some(match self.number()? {
+            0 => {
+                let (to, term) = (self.server()??, Term(self.number()?));
+                Effect::Send(Message { from, to, term, body: self.body()? }, None)
+            }
+            1 => {
+                let (hard, log) = (Some(self.hard()?), self.suffix()?);
+                Effect::Persist(DiskWrite { token: WriteToken(0), hard, snapshot: None, log })
+            }
+            2 => Effect::Apply(Index(self.number()?)),
+            3 => {
+                let timer = self.one_of(&Timer::ALL)?;
+                Effect::SetTimer(timer, TimerRange { min_us: self.number()?, max_us: self.number()? })
+            }
+            4 => Effect::CancelTimer(self.one_of(&Timer::ALL)?),
+            _ => return None,
+        })
+    }
+
+    fn answer(&mut self) -> Option<RecordedGuestStep> {
+        let (event, at_us, server) = (EventId(self.number()?), self.number()?, self.server()??);
+        let mut report = GuestStepResult {
+            role: self.one_of(&ROLES)?,
+            hard: self.hard()?,
+            leader: self.server()?,
+            granted: self.servers()?,
+            commit: Index(self.number()?),
+            log: self.suffix()?,
+            progress: Vec::new(),
+            effects: Vec::new(),
+        };
+
+        for _ in 0..self.number()? {
+            report.progress.push((Index(self.number()?), Index(self.number()?)));
+        }
+        while !self.numbers.is_empty() {
+            report.effects.push(self.effect(server)?);
+        }
+        Some(RecordedGuestStep { event, at_us, server, report })
+    }
+}
+
+impl RecordedGuestSteps {
+    /// Returns the first step before the event `before` that `others` lacks.
+    pub(super) fn first_missing(
+        &self,
+        others: &RecordedGuestSteps,
+        before: EventId,
+    ) -> Option<&RecordedGuestStep> {
+        let mut others = others.0.iter();
+        self.0
+            .iter()
+            .take_while(|answer| answer.event < before)
+            .find(|answer| !others.any(|it| it == *answer))
+    }
+
+    /// Encodes these steps as the start of a run in which the servers in `guest_ids` are guests.
+    #[must_use]
+    pub fn start(&self, guest_ids: ServerSet, shorthand: &str) -> StartState {
+        self.write(guest_ids, false, shorthand)
+    }
+
+    /// Like [`RecordedGuestSteps::start`], for the guests of `world`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn start_in(&self, world: &World, shorthand: &str) -> StartState {
+        self.write(world.guest_ids(), world.is_black_box(), shorthand)
+    }
+
+    fn write(&self, guest_ids: ServerSet, is_black_box: bool, shorthand: &str) -> StartState {
+        let mut writer = GuestStepWriter { text: HEADER.into(), commands: Vec::new() };
+        writer.servers(guest_ids);
+        writer.numbers(is_black_box.then_some(1));
+        writer.end_line();
+
+        writer.text += shorthand;
+        writer.text.push('\n');
+
+        for answer in &self.0 {
+            writer.answer(answer);
+            writer.end_line();
+        }
+        StartState::State(writer.text)
+    }
+}
+
+struct GuestStepWriter {
+    text: String,
+    commands: Vec<Arc<[u8]>>,
+}
+
+fn server_code(server: Option<ServerId>) -> u64 {
+    server.map_or(0, |id| id.number().into())
+}
+
+fn position_of<T: PartialEq>(all: &[T], one: &T) -> u64 {
+    all.iter().position(|other| other == one).unwrap_or(all.len()) as u64
+}
+
+impl GuestStepWriter {
+    fn numbers(&mut self, numbers: impl IntoIterator<Item = u64>) {
+        for number in numbers {
+            // Writing to a string never fails.
+            let _ = write!(self.text, "{number} ");
+        }
+    }
+
+    fn end_line(&mut self) {
+        self.text.pop();
+        self.text.push('\n');
+    }
+
+    fn servers(&mut self, servers: ServerSet) {
+        self.numbers([servers.len().into()]);
+        self.numbers(servers.iter().map(Some).map(server_code));
+    }
+
+    fn entries(&mut self, entries: &[Entry]) {
+        self.numbers([entries.len() as u64]);
+        for Entry { term, payload } in entries {
+            let Payload::Command(bytes) = payload else {
+                self.numbers([term.0, 0]);
+                continue;
+            };
+
+            let known = position_of(&self.commands, bytes);
+            self.numbers([term.0, known + 1]);
+            if known == self.commands.len() as u64 {
+                self.commands.push(Arc::clone(bytes));
+                self.numbers([bytes.len() as u64]);
+                self.numbers(bytes.iter().map(|byte| u64::from(*byte)));
+            }
+        }
+    }
+
+    fn suffix(&mut self, suffix: Option<&LogSuffix>) {
+        self.numbers([suffix.map_or(0, |suffix| suffix.from.0)]);
+        if let Some(suffix) = suffix {
+            self.entries(&suffix.entries);
+        }
+    }
+
+    fn body(&mut self, body: &MessageBody) {
+        match body {
+            MessageBody::RequestVote { last_index, last_term, .. } => {
+                self.numbers([0, last_index.0, last_term.0, 0])
+            }
+            MessageBody::RequestVoteReply { asked, granted } => {
+                self.numbers([1, asked.0, u64::from(*granted), 0])
+            }
+            MessageBody::PreVote { asked, last_index, last_term } => {
+                self.numbers([2, asked.0, last_index.0, last_term.0])
+            }
+            MessageBody::PreVoteReply { asked, granted } => {
+                self.numbers([3, asked.0, u64::from(*granted), 0])
+            }
+            MessageBody::AppendEntries { prev_index, prev_term, entries, leader_commit, .. } => {
+                self.numbers([4, prev_index.0, prev_term.0, leader_commit.0]);
+                self.entries(entries);
+            }
+            MessageBody::AppendEntriesReply { asked, prev_index, count, outcome, .. } => {
+                self.numbers([5, asked.0, prev_index.0, *count, position_of(&OUTCOMES, outcome)]);
+            }
+            _ => self.numbers([6, 0, 0, 0]),
+        }
+    }
+
+    fn effect(&mut self, effect: &Effect) {
+        match effect {
+            Effect::Send(message, _) => {
+                self.numbers([0, server_code(Some(message.to)), message.term.0]);
+                self.body(&message.body);
+            }
+            Effect::Persist(write) => {
+                let hard = write.hard.unwrap_or_default();
+                self.numbers([1, hard.term.0, server_code(hard.voted_for)]);
+                self.suffix(write.log.as_ref());
+            }
+            Effect::Apply(index) => self.numbers([2, index.0]),
+            Effect::SetTimer(timer, range) => {
+                self.numbers([3, timer.place() as u64, range.min_us, range.max_us])
+            }
+            Effect::CancelTimer(timer) => self.numbers([4, timer.place() as u64]),
+            _ => {}
+        }
+    }
+
+    fn answer(&mut self, RecordedGuestStep { event, at_us, server, report }: &RecordedGuestStep) {
+        self.numbers([event.0, *at_us, server_code(Some(*server)), position_of(&ROLES, &report.role)]);
+        self.numbers([report.hard.term.0, server_code(report.hard.voted_for), server_code(report.leader)]);
+        self.servers(report.granted);
+        self.numbers([report.commit.0]);
+        self.suffix(report.log.as_ref());
+        self.numbers([report.progress.len() as u64]);
+        self.numbers(report.progress.iter().flat_map(|(next, matched)| [next.0, matched.0]));
+        report.effects.iter().for_each(|effect| self.effect(effect));
+    }
+}

@@ -1,0 +1,129 @@
+//! The canvas over the cluster view. It shows moving messages, or lines of traffic when they are too fast to
+//! follow. Two hundred moving SVG elements cost the browser ten times as much.
+
+use super::message::RoundedMessageAngle;
+use super::message_position::MessagePose;
+use super::sprites::{MessageSprite, MessageSpriteCache};
+use super::view_model::PacketView;
+use crate::ui::browser::{canvas, dom};
+use crate::ui::picture::geometry::{BezierPath, ClusterGeometry, SvgPoint};
+use wasm_bindgen::JsCast;
+use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement};
+
+/// The maximum device pixel ratio. A higher resolution is not visible on moving objects.
+const RATIO_MAX: f64 = 2.0;
+
+/// The canvas for moving messages, with its transform and cached sprites.
+pub struct MessageCanvas {
+    canvas: HtmlCanvasElement,
+    context: CanvasRenderingContext2d,
+    /// The SVG element under the canvas.
+    svg: Element,
+    /// A hidden SVG group, into which shapes are briefly inserted to read their computed style.
+    style_probe_group: Element,
+    /// Device pixels per SVG unit, and the SVG's origin in device pixels.
+    scale: f64,
+    origin: SvgPoint,
+    sprites: MessageSpriteCache,
+    /// The opacity that was used last, or `None` while the canvas is empty.
+    opacity: Option<f64>,
+}
+
+impl MessageCanvas {
+    /// Wraps the canvas that follows the cluster's SVG element. Returns `None` if the browser provides none.
+    pub fn next_to_svg(stage: &Element) -> Option<MessageCanvas> {
+        let canvas: HtmlCanvasElement = stage.next_element_sibling()?.dyn_into().ok()?;
+        Some(MessageCanvas {
+            context: canvas::context(&canvas)?,
+            canvas,
+            style_probe_group: stage.query_selector(".samples").ok()??,
+            svg: stage.clone(),
+            scale: 0.0,
+            origin: SvgPoint::default(),
+            sprites: MessageSpriteCache::default(),
+            opacity: None,
+        })
+    }
+
+    /// Resizes the canvas to cover the SVG exactly.
+    pub fn resize_to_svg(&mut self, geometry: ClusterGeometry) {
+        let rect = self.svg.get_bounding_client_rect();
+        let ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(0.5, RATIO_MAX);
+        let width = rect.width() * ratio;
+        let height = rect.height() * ratio;
+        if canvas::resize(&self.canvas, width, height) {
+            // The SVG is as wide as its panel, but its height varies, so copy that.
+            dom::set_style(&self.canvas, "height", &format!("{}px", rect.height()));
+        }
+
+        self.scale = (width / geometry.width).min(height / geometry.height);
+        self.origin = SvgPoint {
+            x: (width - geometry.width * self.scale) / 2.0,
+            y: (height - geometry.height * self.scale) / 2.0,
+        };
+    }
+
+    /// Sets the theme and scale in which messages are rendered.
+    pub fn set_theme(&mut self, theme: Option<String>, geometry: ClusterGeometry) {
+        self.sprites.set_scale_and_theme(self.scale * geometry.message_scale(), theme);
+    }
+
+    /// Returns the sprite of a message.
+    pub fn sprite(&mut self, packet: &PacketView, heading: RoundedMessageAngle) -> Option<MessageSprite> {
+        self.sprites.get_or_render((packet.glyph.clone(), heading, packet.selected), &self.style_probe_group)
+    }
+
+    /// Erases the previous frame.
+    pub fn clear(&mut self) {
+        if self.opacity.take().is_some() {
+            self.context.clear_rect(0.0, 0.0, self.canvas.width().into(), self.canvas.height().into());
+        }
+    }
+
+    /// Converts from SVG units to device pixels.
+    fn to_device_pixels(&self, at: SvgPoint) -> SvgPoint {
+        SvgPoint { x: self.origin.x + at.x * self.scale, y: self.origin.y + at.y * self.scale }
+    }
+
+    /// Draws a message's sprite. With `snap`, it is aligned to whole pixels, which saves the browser from
+    /// resampling it.
+    pub fn draw_sprite(&mut self, sprite: &MessageSprite, pose: MessagePose, snap: bool) {
+        let (SvgPoint { x, y }, half) = (self.to_device_pixels(pose.at), sprite.half * pose.scale);
+        let [x, y] = [x - half, y - half].map(|at| if snap { at.floor() } else { at });
+        self.set_opacity(pose.opacity);
+        // Drawing fails only for an empty sprite, which has nothing to show.
+        let _ = self.context.draw_image_with_html_canvas_element_and_dw_and_dh(
+            &sprite.canvas,
+            x,
+            y,
+            2.0 * half,
+            2.0 * half,
+        );
+    }
+
+    /// Sets the opacity for the following drawing, if it has changed.
+    fn set_opacity(&mut self, opacity: f64) {
+        if self.opacity.replace(opacity) != Some(opacity) {
+            self.context.set_global_alpha(opacity);
+        }
+    }
+
+    /// Draws the traffic on a link as a line, whose width and opacity grow with `strength`, from 0 to 1.
+    pub fn draw_flow(&mut self, colour: &str, way: BezierPath, strength: f64) {
+        self.set_opacity(strength * 0.5);
+        let ([from, via, to], context) =
+            ([way.from, way.via, way.to].map(|at| self.to_device_pixels(at)), &self.context);
+        context.set_stroke_style_str(colour);
+        context.set_line_cap("round");
+        context.set_line_width((1.5 + strength * 6.0) * self.scale);
+        context.begin_path();
+        context.move_to(from.x, from.y);
+        context.quadratic_curve_to(via.x, via.y, to.x, to.y);
+        context.stroke();
+    }
+
+    /// Returns the colour of the traffic lines, from the style sheet.
+    pub fn flow_colour(&self) -> String {
+        dom::computed_style(&self.canvas)("color")
+    }
+}

@@ -1,0 +1,77 @@
+//! A lesson's settings for the picture: which parts are hidden, and which entries are marked.
+
+use crate::raft::{Index, ServerId, Term};
+use crate::ui::state::page_state::ServerArrangement;
+
+/// A part of the picture that a lesson can hide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HideablePictureLayer {
+    Roles,
+    Terms,
+    Timers,
+    Logs,
+    Values,
+    Client,
+}
+
+impl HideablePictureLayer {
+    /// Returns the layer's name in lesson files, and in the attribute `data-without`, by which the style sheet hides it.
+    pub fn name(self) -> &'static str {
+        match self {
+            HideablePictureLayer::Roles => "roles",
+            HideablePictureLayer::Terms => "terms",
+            HideablePictureLayer::Timers => "timers",
+            HideablePictureLayer::Logs => "logs",
+            HideablePictureLayer::Values => "values",
+            HideablePictureLayer::Client => "client",
+        }
+    }
+}
+
+/// The display settings of a lesson's current step.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct LessonDisplaySettings {
+    pub arrangement: Option<ServerArrangement>,
+    /// The parts of the picture that the lesson hides.
+    pub hidden: Vec<HideablePictureLayer>,
+    /// The log entries that are highlighted.
+    pub highlighted_entries: Vec<(ServerId, Index)>,
+    /// The commands to show in entries that have none of their own.
+    pub values: Vec<(Index, Term, String)>,
+    /// Whether the learner acts on messages, which then wait in inboxes whenever time stops.
+    pub offers_messages: bool,
+    /// The first event after the set-up. Earlier decisions are not drawn.
+    pub since: u64,
+    /// The last index that the logs are expected to reach in this step.
+    pub columns: u64,
+}
+
+impl LessonDisplaySettings {
+    /// All layers that a lesson can hide.
+    pub const OPTIONAL: [HideablePictureLayer; 6] = [
+        HideablePictureLayer::Roles,
+        HideablePictureLayer::Terms,
+        HideablePictureLayer::Timers,
+        HideablePictureLayer::Logs,
+        HideablePictureLayer::Values,
+        HideablePictureLayer::Client,
+    ];
+
+    pub fn shows(&self, layer: HideablePictureLayer) -> bool {
+        !self.hidden.contains(&layer)
+    }
+
+    /// Returns the names of the hidden layers, separated by spaces.
+    pub fn hidden_names(&self) -> String {
+        self.hidden.iter().map(|layer| layer.name()).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Gives an entry without a command the one that the lesson names.
+    pub fn fill_command(&self, index: Index, term: Term, text: &mut String) {
+        if let Some((.., value)) =
+            self.values.iter().find(|it| (it.0, it.1) == (index, term) && text.is_empty())
+        {
+            text.clone_from(value);
+        }
+    }
+}

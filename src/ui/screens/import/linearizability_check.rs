@@ -1,0 +1,100 @@
+//! Shows the linearizability check of an imported client history, which runs in the worker.
+
+use crate::i18n::say;
+use crate::ui::browser::hooks::{clone, use_svg_url};
+use crate::ui::browser::{dom, files};
+use crate::ui::jobs::job_update::{JobUpdate, LinearizabilityJobProgress, LinearizabilityJobReport};
+use crate::ui::state::hooks::use_run_store;
+use crate::ui::state::run_store::NoticeKind;
+use crate::ui::widgets::fields::submitted_value;
+use crate::ui::widgets::localized_html::IntoHtml;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct LinearizabilityCheckPanelProps {
+    /// The file's name.
+    pub name: String,
+    pub job_update: Option<JobUpdate>,
+    /// Repeats the check with this initial value for every key.
+    pub restart: Callback<Option<String>>,
+    pub close: Callback<()>,
+}
+
+/// The progress of the check, and then its verdict.
+#[component]
+pub fn LinearizabilityCheckPanel(props: &LinearizabilityCheckPanelProps) -> Html {
+    let onsubmit = props.restart.reform(|event: SubmitEvent| {
+        submitted_value(&event).map(|value| value.trim().to_owned()).filter(|value| !value.is_empty())
+    });
+    let cancel = props.close.reform(|_: MouseEvent| ());
+    let shown = match &props.job_update {
+        Some(JobUpdate::Judged(judged)) => {
+            html! { <LinearizabilityVerdictPanel judged={(**judged).clone()} name={props.name.clone()} /> }
+        }
+        Some(JobUpdate::Failed(why)) => html! { <p class="trouble" role="alert">{ why }</p> },
+        update => {
+            let LinearizabilityJobProgress { judged, keys, steps } =
+                if let Some(JobUpdate::Judging(at)) = update {
+                    *at
+                } else {
+                    LinearizabilityJobProgress::default()
+                };
+            html! {
+                <div class="judging">
+                    <p role="status">{ (if keys == 0 { say!("history-reading") } else { say!("history-judging", judged, keys, steps) }).into_html() }</p>
+                    <progress max={keys.max(1).to_string()} value={judged.to_string()} aria-label={say!("history-progress").to_string()}></progress>
+                    <button type="button" class="button" data-do="history-cancel" onclick={cancel}>{ say!("export-cancel").into_html() }</button>
+                </div>
+            }
+        }
+    };
+
+    html! {
+        <div class="judged">
+            <p class="faint">{ &props.name }</p>
+            <form class="group" {onsubmit}>
+                <label>{ say!("history-initial-field").into_html() }{ " " }<input class="field mono" type="text" name="initial" size="8" autocomplete="off" spellcheck="false" /></label>
+                <button type="submit" class="button">{ say!("history-again").into_html() }</button>
+            </form>
+            { shown }
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct LinearizabilityVerdictPanelProps {
+    judged: LinearizabilityJobReport,
+    name: String,
+}
+
+/// The verdict, its reason, and the picture.
+#[component]
+fn LinearizabilityVerdictPanel(props: &LinearizabilityVerdictPanelProps) -> Html {
+    let LinearizabilityJobReport { title, reason, notes, drawing, stuck_at, file } = &props.judged;
+    let run_store = use_run_store();
+    let src = use_svg_url(Some(drawing.clone()));
+    let onload = clone!([stuck_at = *stuck_at], move |event: Event| {
+        if let (Some(room), Some(stuck_at)) = (dom::closest(&event, ".judged-picture"), stuck_at) {
+            // Centre the operation at which linearization fails, so that the earlier ones are visible too.
+            room.set_scroll_left(stuck_at as i32 - room.client_width() / 2);
+        }
+    });
+    let save = clone!([file, name = format!("{}.svg", props.name)], move |_: MouseEvent| {
+        if files::download_as(&file.as_str().into(), "image/svg+xml", &name).is_err() {
+            run_store.notify(NoticeKind::Error, say!("run-not-saved"));
+        }
+    });
+
+    html! {
+        <>
+            <div role="status"><h3>{ title }</h3></div>
+            if let Some(reason) = reason { <p>{ reason }</p> }
+            <p class="faint">{ notes.join(" ") }</p>
+            <div class="judged-picture" role="group" tabindex="0" aria-label={say!("history-picture").to_string()}>
+                <img {src} alt={title.clone()} {onload} />
+            </div>
+            <p class="faint">{ say!("history-picture-signs").into_html() }</p>
+            <button type="button" class="button" data-do="history-save" onclick={save}>{ say!("history-save").into_html() }</button>
+        </>
+    }
+}

@@ -1,0 +1,152 @@
+//! Loads a lesson by its name: a built-in one, a file on this site, the user's own lesson, an experiment, or a generated question.
+
+use super::open_lesson::{LoadedLesson, MissingRuleExperiment, QUIZ, SORT, is_address, is_generated};
+use super::{course_index, custom_lesson_library, rule_pairs, store};
+use crate::i18n::say;
+use crate::learn::custom_lessons::{OWN, version_of};
+use crate::learn::lesson::{
+    FewestMoves, GeneratedQuizQuestion, LessonError, experiment, parse_presented, question, sorting,
+};
+use crate::learn::progress::CourseProgress;
+use crate::timeline::link;
+use crate::ui::browser::fetch;
+use crate::ui::panels::rules_panel;
+use crate::ui::runs::new_run::fresh_seed;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::setup::screen_route::{LessonLink, SHARED};
+use std::collections::BTreeMap;
+
+/// The prefix of an experiment's name. The file name of its recording follows.
+pub const LAB: &str = "lab:";
+/// The prefix for an experiment with two rules off.
+pub const PAIR: &str = "pair:";
+/// How many kinds of questions a level mixes.
+const QUIZ_KINDS: u64 = 3;
+
+/// A generated question, or a sentence if its seed gave none.
+fn require_question<T>(question: Option<T>) -> Result<T, String> {
+    question.ok_or_else(|| say!("quiz-none").into())
+}
+
+/// Loads a lesson, an experiment or a new question, or tells the user why not.
+pub async fn find(page: &PageHandle, link: &LessonLink) -> Option<LoadedLesson> {
+    let name = link.name.as_str();
+    let found = if name == SHARED {
+        read(page, &add_linked_lesson(page, &link.hash)?).await
+    } else if is_generated(name) || name.starts_with(PAIR) || name.starts_with(LAB) {
+        generate(page, name).await
+    } else {
+        read(page, name).await
+    };
+    found.map_err(|why| page.warn(why)).ok()
+}
+
+/// Adds the lesson in a link to the library, and returns its name.
+fn add_linked_lesson(page: &PageHandle, hash: &str) -> Option<String> {
+    let text = link::lesson(hash).map_or(Err(say!("own-no-link")), |text| text.map_err(|why| why.said()));
+    custom_lesson_library::add(page, &say!("own-link").to_string(), &text.map_err(|why| page.warn(why)).ok()?)
+}
+
+/// Makes the lesson of a question or an experiment.
+async fn generate(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
+    if name == QUIZ {
+        // The seed's remainder chooses the kind, so the kinds take turns.
+        let CourseProgress { asked, level, .. } = *store::get(page).read().record();
+        let quiz = question(fresh_seed().0 * QUIZ_KINDS + u64::from(asked), level);
+        let GeneratedQuizQuestion { lesson, evidence } = require_question(quiz)?;
+        return Ok(LoadedLesson { evidence, ..lesson.into() });
+    }
+
+    if name == SORT {
+        let sorting = require_question(sorting(fresh_seed().0))?;
+        return Ok(LoadedLesson { ordering_puzzle: Some(sorting.clone().into()), ..sorting.lesson.into() });
+    }
+
+    if let Some(recorded) = name.strip_prefix(PAIR) {
+        let (pair, recording) = rule_pairs::find(recorded).await?;
+        let par = FewestMoves { gestures: pair.par, proven: true };
+        let lesson = experiment(&recording, &pair.rules, pair.property, None, Some(par));
+        let experiment = Some(MissingRuleExperiment { rules: pair.rules, recording });
+        return Ok(LoadedLesson { experiment, ..lesson.into() });
+    }
+
+    let recorded = name.strip_prefix(LAB).unwrap_or(name);
+    let rows = rules_panel::fetch_index().await?;
+    let row = rows.iter().find(|row| row.recording.as_deref() == Some(recorded));
+    let Some((row, property)) = row.and_then(|row| Some((row, row.property?))) else {
+        return Err(say!("learn-no-experiment").into());
+    };
+    let recording = rules_panel::fetch_recording(recorded).await?;
+    let lesson = experiment(
+        &recording,
+        &[row.rule],
+        property,
+        Some(row.description()),
+        fetch_fewest_moves(recorded).await,
+    );
+    Ok(LoadedLesson {
+        experiment: Some(MissingRuleExperiment { rules: vec![row.rule], recording }),
+        ..lesson.into()
+    })
+}
+
+/// Loads a lesson's text from the user's library, a path on this site, or the built-in lessons.
+pub async fn load_text(page: &PageHandle, name: &str) -> Result<String, String> {
+    if name.starts_with(OWN) {
+        let lesson = custom_lesson_library::lessons(page).into_iter().find(|lesson| lesson.name == name);
+        return lesson.map(|lesson| lesson.text).ok_or_else(|| say!("own-gone").into());
+    }
+    if is_address(name) {
+        if name.contains([':', '\\']) || name.starts_with("//") {
+            return Err(say!("learn-other-site").into());
+        }
+        let rows = course_index::rows(page).await.unwrap_or_default();
+        let translated = rows.iter().find(|row| row.lesson == name).and_then(|row| row.file.as_deref());
+        return fetch::text(&fetch::escape_path(translated.unwrap_or(name))).await;
+    }
+    if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
+        return Err(say!("learn-no-lesson").into());
+    }
+    course_index::fetch_lesson_file(&format!("{name}.md")).await
+}
+
+async fn read(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
+    let first = |errors: Vec<LessonError>| errors.first().map(LessonError::to_string).unwrap_or_default();
+    let text = load_text(page, name).await?;
+    let (lesson, presentation) =
+        parse_presented(&text).map_err(|errors| say!("learn-unreadable", why = first(errors)))?;
+
+    if name.starts_with(OWN) {
+        // Release 53864b0 stored progress without a version. It is still valid, since the name is a digest of
+        // the whole text.
+        let is_old = store::get(page).read().progress(name).is_some();
+        let versioned =
+            Some(if is_old { name.into() } else { format!("{name}@{}", version_of(&lesson, &presentation)) });
+        return Ok(LoadedLesson { presentation, versioned_name: versioned, ..lesson.into() });
+    }
+
+    // Without the index, the lesson only lacks its number.
+    let rows = course_index::rows(page).await.unwrap_or_default();
+    let (versioned, place) =
+        (Some(presentation.progress_name(name)), Some(course_index::position_of(&rows, name)));
+    Ok(LoadedLesson { presentation, versioned_name: versioned, course_position: place, ..lesson.into() })
+}
+
+/// Fetches the fewest moves for an experiment, which `tests/it/learn/fewest_moves.rs` computes.
+async fn fetch_fewest_moves(recorded: &str) -> Option<FewestMoves> {
+    let pars = fetch::text("lessons/experiments.json").await.ok()?;
+    serde_json::from_str::<BTreeMap<String, String>>(&pars).ok()?.get(recorded)?.parse().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_seed_without_a_question_asks_to_try_again() {
+        assert_eq!(
+            require_question::<GeneratedQuizQuestion>(None).unwrap_err(),
+            "No question was found. Try again."
+        );
+    }
+}

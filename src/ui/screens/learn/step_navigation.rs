@@ -1,0 +1,181 @@
+//! Opens a loaded lesson and moves through its steps.
+
+use super::open_lesson::{AnsweredPrediction, LoadedLesson, OpenLessonState};
+use super::source::{self, AttemptStart};
+use super::store::{self, lesson, update_lesson};
+use super::{attempt_tracking, playback};
+use crate::learn::lesson::LessonTask;
+use crate::learn::progress::LessonProgress;
+use crate::timeline::{Recording, SeekTarget};
+use crate::ui::jobs::job_manager;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
+use crate::ui::widgets::notices::report_error;
+use std::rc::Rc;
+
+/// Opens the lesson that `page` was loading, unless the user has moved on since that handle was made. Without a step, it opens
+/// where it was left.
+pub fn open_loaded(page: &PageHandle, found: Option<LoadedLesson>) {
+    let Some(link) = page.loading.clone().filter(|_| page.latest().navigations == page.navigations) else {
+        return;
+    };
+    let Some(found) = found else { return page.cancel_loading() };
+
+    let store = store::get(page);
+    let name = found.versioned_name.clone().unwrap_or_else(|| link.name.clone());
+    let progress = store
+        .read()
+        .progress(&name)
+        .unwrap_or_else(|| LessonProgress { lesson: name, ..LessonProgress::default() });
+    let open = OpenLessonState::new(found, progress, link.clone());
+    let step = link.step.checked_sub(1).unwrap_or(if open.is_last() { 0 } else { open.progress.step });
+    // Reload, Back and another language return to the step that the address names.
+    let is_return = page.addressed_screen() == ScreenRoute::Lesson(link);
+
+    store.update(|store| store.lesson = Some(open));
+    enter(page, step);
+    if !is_return || resume_attempt(page).is_none() {
+        restart(page);
+    }
+    store.read().warning().into_iter().for_each(|warning| page.warn(warning));
+}
+
+/// Continues the tab's attempt at the goals of the open step, if it has one.
+fn resume_attempt(page: &PageHandle) -> Option<()> {
+    let mut open = lesson(page)?;
+    let attempt = attempt_tracking::load_attempt(page, &open)?;
+    // The goals come after the prediction.
+    let stored = open.progress.answers.iter().find(|(at, _)| *at == open.progress.step);
+    let answer =
+        stored.map(|(_, answer)| AnsweredPrediction { chosen: Some(answer.chosen), right: answer.right });
+    open.step_state.answer = answer;
+
+    let (beginning, handover) = source::start_from_lesson_run(&open).ok()?;
+    (open.pending_question().is_none() && continues(&attempt, &beginning))
+        .then(|| page.run_store().load(&attempt).ok())??;
+    update_lesson(page, |open| open.step_state.answer = answer);
+    begin_attempt(page, handover);
+    Some(())
+}
+
+fn continues(run: &Recording, earlier: &Recording) -> bool {
+    (&run.setup, &run.start) == (&earlier.setup, &earlier.start)
+        && run.actions.starts_with(&earlier.actions)
+        && run.end >= earlier.end
+}
+
+/// Goes to the next step. Keeps the learner's run if it solved this step, and otherwise loads the lesson's
+/// own.
+pub fn next(page: &PageHandle) {
+    let Some(before) = lesson(page) else { return };
+    let run_store = &page.run_store();
+    // While the predicted event plays, *Next* only skips to its end, so that the explanation is always shown.
+    let has_run = before.step_presentation().measure.is_none();
+    if has_run
+        && before.step_state.answer.is_some()
+        && source::is_playing_clip(run_store)
+        && playback::shows_prediction(run_store)
+    {
+        return run_store.seek(SeekTarget::End);
+    }
+    if before.is_quiz() {
+        return page.open_lesson(before.name(), 0);
+    }
+
+    let is_own = has_run
+        && before.pending_question().is_none()
+        && before.is_solved()
+        && !before.step_state.shows_solution;
+    let is_own =
+        is_own && !source::is_playing_clip(run_store) && attempt_tracking::is_watched(run_store, &before);
+    enter(page, before.progress.step + 1);
+    let Some(open) = lesson(page) else { return };
+
+    let is_fair = |task: Rc<LessonTask>| {
+        open.step().goals.is_empty() || task.disqualification(&run_store.recording()).is_none()
+    };
+    // If the learner took exactly the lesson's actions, use the lesson's run, whose timing the text assumes.
+    let goes_on = is_own && !source::is_as_shown(run_store, &open) && open.task().is_some_and(is_fair);
+    // A laboratory lesson ends with the violating run, whether it is the learner's or the solution.
+    let keeps_run = (goes_on || open.experiment.is_some()) && open.step().opening.is_none();
+    let clip =
+        (keeps_run && open.step_presentation().plays).then(|| source::play_on(run_store, &open)).flatten();
+    if keeps_run && (clip.is_some() || !open.step_presentation().plays) {
+        run_store.end_walkthrough();
+        run_store.pause();
+        begin_attempt(page, source::start_from_current_run(run_store, &open));
+        clip.into_iter().for_each(|clip| playback::play_clip(run_store, clip));
+    } else {
+        restart(page);
+    }
+
+    if open.lesson.par.is_some() && is_own {
+        update_lesson(page, |open| open.step_state.status.moves = before.step_state.status.moves);
+    }
+}
+
+pub fn back(page: &PageHandle) {
+    lesson(page).iter().for_each(|open| go_to(page, open.progress.step.saturating_sub(1)));
+}
+
+/// Goes one step forward or back for a presenter. Going forward first reveals a pending answer. Returns
+/// whether anything happened.
+pub fn move_as_presenter(page: &PageHandle, forward: bool) -> bool {
+    let Some(open) = lesson(page) else { return false };
+    match forward {
+        true if open.pending_question().is_some() => playback::reveal_answer(page),
+        true if !open.is_last() || open.is_quiz() => next(page),
+        false if open.progress.step > 0 => back(page),
+        _ => return false,
+    }
+    true
+}
+
+/// Goes to a step, counted from 0, with the run that belongs to it.
+pub fn go_to(page: &PageHandle, step: usize) {
+    enter(page, step);
+    restart(page);
+}
+
+fn enter(page: &PageHandle, step: usize) {
+    update_lesson(page, |open| open.enter_step(step));
+    let Some(open) = store::get(page).read().lesson.clone() else { return };
+    let screen = ScreenRoute::Lesson(LessonLink { step: open.progress.step + 1, ..open.link.clone() });
+    // An address that names no step of this lesson is corrected, or Back would lead to it again and again.
+    if let ScreenRoute::Lesson(link) = page.addressed_screen()
+        && link.is_same_lesson(&open.link)
+        && !(1..=open.lesson.steps.len()).contains(&link.step)
+    {
+        page.set_address(&screen, false);
+    }
+
+    page.show(screen);
+    page.run_store().use_automatic_speed();
+    job_manager::cancel(&page.run_store());
+}
+
+/// Begins the step again. In a challenge this is a new attempt, which has to reach every goal again.
+pub fn restart(page: &PageHandle) {
+    let Some(open) = lesson(page) else { return };
+    if open.is_challenge() {
+        let own = open.progress.step;
+        update_lesson(page, |open| open.progress.reached.retain(|(step, _)| *step != own));
+    }
+    match source::start_from_lesson_run(&open) {
+        Ok((recording, handover)) => {
+            report_error(&page.run_store(), page.run_store().load(&recording));
+            begin_attempt(page, handover);
+            if open.step_presentation().plays {
+                playback::play_step(&page.run_store(), &open);
+            }
+        }
+        Err(error) => playback::report_lesson_error(&page.run_store(), &error),
+    }
+}
+
+/// Starts the learner's turn. The setup's events and violations are not reported.
+fn begin_attempt(page: &PageHandle, handover: AttemptStart) {
+    page.run_store().dismiss_violations();
+    update_lesson(page, |open| open.step_state.since = handover.attempt.first_event());
+    attempt_tracking::begin(page, handover);
+}

@@ -1,0 +1,87 @@
+//! Mounts the code editor (`static/write/editor.js`), and keeps its text in sync with the stored code.
+
+use super::controller::WriteServerController;
+use super::store::LearnerCodeTestOutcome;
+use crate::i18n::say;
+use crate::ui::jobs::editor_bindings::{CodeEditor, EditorOptions, create_editor};
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::prelude::*;
+use yew::prelude::*;
+
+/// The number of the line on which a method is defined.
+fn find_method_line(code: &str, method: &str) -> Option<u32> {
+    let defines = |line: &str| {
+        let rest = line.trim_start().trim_start_matches("def ").strip_prefix(method);
+        rest.is_some_and(|rest| rest.starts_with('('))
+    };
+    (1..).zip(code.lines()).find(|(_, line)| defines(line)).map(|(number, _)| number)
+}
+
+/// Creates the editor inside `parent`. Every edit updates `shown` and the stored code.
+fn create(
+    screen: &WriteServerController,
+    parent: &NodeRef,
+    shown: Rc<RefCell<String>>,
+) -> Option<CodeEditor> {
+    let language = screen.language();
+    shown.replace(screen.shown_code());
+    let options = serde_json::json!({
+        "language": language.name,
+        "value": *shown.borrow(),
+        "label": say!("write-editor", file = language.file).to_string(),
+        "describedBy": "editor-keys",
+        "readOnly": screen.store.read().linked.is_some(),
+    });
+    let options: EditorOptions = js_sys::JSON::parse(&options.to_string()).ok()?.unchecked_into();
+
+    let code = Rc::clone(&screen.code);
+    let edit =
+        move |text: String| code.update(|code| code.edit(language, &shown.replace(text.clone()), &text));
+    options.set_on_change(Closure::<dyn Fn(String)>::new(edit).into_js_value());
+    let screen = screen.clone();
+    options.set_on_test(Closure::<dyn Fn()>::new(move || screen.test()).into_js_value());
+    create_editor(&parent.get()?, &options).ok()
+}
+
+/// Mounts a code editor in the element to which the returned reference is attached.
+#[hook]
+pub fn use_editor(screen: &WriteServerController) -> NodeRef {
+    let parent = use_node_ref();
+    let editor = use_mut_ref(|| None);
+    let shown = use_mut_ref(String::new);
+    let store = screen.store.read();
+
+    // Another language, or code from a link, needs another editor.
+    let kind = (store.language(), store.linked.is_some());
+    let captured = (screen.clone(), parent.clone(), editor.clone(), shown.clone());
+    use_effect_with(kind, move |_| {
+        let (screen, parent, editor, shown) = captured;
+        editor.replace(create(&screen, &parent, shown));
+        move || editor.take().iter().for_each(CodeEditor::remove)
+    });
+
+    let first_line = find_method_line(&screen.shown_code(), store.first_method_to_edit());
+    let with_editor = move |call: &dyn Fn(&CodeEditor)| editor.borrow().iter().for_each(call);
+    let [set_value, show_line, mark_line] = [(); 3].map(|()| with_editor.clone());
+    let screen = screen.clone();
+    use_effect(move || {
+        let code = screen.shown_code();
+        if shown.replace(code.clone()) != code {
+            set_value(&|editor| editor.set_value(&code));
+        }
+    });
+
+    use_effect_with((kind, store.stage), move |_| {
+        show_line(&|editor| editor.show_line(first_line.unwrap_or(0)))
+    });
+
+    let line = match &store.outcome {
+        LearnerCodeTestOutcome::Failed(report) => report.line,
+        LearnerCodeTestOutcome::Stopped(_, line) => *line,
+        _ => None,
+    };
+    let line = line.filter(|_| store.progress.is_none()).map(|line| line as u32);
+    use_effect_with(line, move |line| mark_line(&|editor| editor.mark_line(*line)));
+    parent
+}

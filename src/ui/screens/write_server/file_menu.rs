@@ -1,0 +1,122 @@
+//! The editor's file menu: opens, downloads and shares the learner's code, and restores earlier versions.
+
+use super::controller::WriteServerController;
+use crate::grading::submitted_servers::{CODE_MAX, normalise_code};
+use crate::i18n::{LocalizedText, say};
+use crate::ui::browser::{files, link_compression};
+use crate::ui::commands::{self, CommandButton, CommandTarget};
+use crate::ui::jobs::editor_bindings;
+use crate::ui::runs::address_bar;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::run_store::NoticeKind;
+use crate::ui::state::setup::screen_route::{LearnerCodeLink, ScreenRoute};
+use crate::ui::widgets::menu::Menu;
+use crate::ui::widgets::share_link_field::copy_to_clipboard;
+
+use wasm_bindgen_futures::spawn_local;
+use wavetank_guest::{LANGUAGES, ProgrammingLanguage};
+use web_sys::File;
+use yew::prelude::*;
+
+const MENU: &str = "code-menu";
+const PICKER: &str = "code-file";
+
+/// Shows the learner's own code in a language.
+pub fn open_own_code(screen: &WriteServerController, language: ProgrammingLanguage) {
+    screen.store.update(|store| store.open_language(language));
+    if matches!(screen.page.latest().screen, ScreenRoute::Write(Some(_))) {
+        screen.page.show(ScreenRoute::Write(None));
+    }
+}
+
+/// Replaces the learner's code, and keeps the old code as an earlier version.
+pub fn replace_own_code(screen: &WriteServerController, language: ProgrammingLanguage, code: &str) {
+    screen.code.update(|store| store.replace_with_imported(language, code));
+    show_replaced(screen, language);
+}
+
+pub fn show_replaced(screen: &WriteServerController, language: ProgrammingLanguage) {
+    open_own_code(screen, language);
+    screen.page.run_store().notify(NoticeKind::Note, say!("write-replaced", file = language.file));
+}
+
+/// Opens the first of these files in the editor, passing over the support library (`wavetank.py` or
+/// `wavetank.mjs`).
+pub fn open_files(page: &PageHandle, files: Vec<File>) {
+    let screen = WriteServerController::new(page.clone());
+    let run_store = page.run_store();
+    spawn_local(async move {
+        let Some(file) = files.iter().find(|file| !file.name().starts_with("wavetank.")).or(files.first())
+        else {
+            return;
+        };
+        let read = async {
+            let language = ProgrammingLanguage::of_file(&file.name()).ok_or(say!("write-not-code"))?;
+            Ok::<_, LocalizedText>((language, normalise_code(&files::read_text(file, CODE_MAX).await?)?))
+        };
+        match read.await {
+            Ok((language, code)) => replace_own_code(&screen, language, &code),
+            Err(why) => {
+                run_store.notify(NoticeKind::Error, say!("write-not-opened", file = file.name(), why))
+            }
+        }
+    });
+}
+
+fn download(screen: &WriteServerController) {
+    // With a more specific MIME type, a browser may append that type's extension to the name.
+    if files::download_as(&screen.shown_code().into(), "application/octet-stream", screen.language().file)
+        .is_err()
+    {
+        screen.page.run_store().notify(NoticeKind::Error, say!("run-not-saved"));
+    }
+}
+
+fn copy_link(screen: &WriteServerController) {
+    let run_store = screen.page.run_store();
+    let code = screen.shown_code();
+    let language = screen.language().name.into();
+    spawn_local(async move {
+        let link = link_compression::code_link(&code)
+            .await
+            .map(|packed| LearnerCodeLink { language, hash: format!("#{packed}") });
+        match link.map(|link| address_bar::with_query(&ScreenRoute::Write(Some(link)).address(false))) {
+            Ok(link) if copy_to_clipboard(&link).await => {
+                run_store.notify(NoticeKind::Note, say!("write-link-copied"))
+            }
+            Ok(link) => run_store.notify(NoticeKind::Sender, link),
+            Err(why) => run_store.notify(NoticeKind::Error, why),
+        }
+    });
+}
+
+/// The button with the file's name, and its menu.
+pub fn menu(screen: &WriteServerController) -> Html {
+    let language = screen.language();
+    let file = language.file;
+    let page = screen.page.clone();
+    let onchange = move |event: Event| open_files(&page, files::take_chosen(&event));
+    let switch = |other: ProgrammingLanguage| {
+        let label = say!("write-switch", language = other.title);
+        screen.button("code-language", label, move |screen| open_own_code(screen, other))
+    };
+    let bring_back = move |screen: &WriteServerController| {
+        screen.code.update(|code| code.restore_earlier(language));
+        open_own_code(screen, language);
+    };
+    html! {
+        <>
+            <button type="button" class="button write-file" popovertarget={MENU} data-do="code-menu"><span>{ format!("{} · ", language.title) }</span>{ format!("{file} ▾") }</button>
+            <Menu id={MENU} label={file}>
+                { for LANGUAGES.into_iter().filter(|other| *other != language).map(switch) }
+                { screen.button("code-download", say!("write-download", file), download) }
+                { screen.button("code-open", say!("write-open"), |_| files::open_picker(PICKER)) }
+                { screen.button("code-link", say!("write-link"), copy_link) }
+                { screen.button("code-reset", say!("write-reset"), move |screen| replace_own_code(screen, language, &editor_bindings::starter(language.name))) }
+                if !screen.code.read().earlier_versions(language).is_empty() { { screen.button("code-earlier", say!("write-earlier"), bring_back) } }
+                { for commands::find_by_name("language").map(|act| html! { <CommandButton {act} on={CommandTarget::All} /> }) }
+            </Menu>
+            <input id={PICKER} type="file" class="unseen" accept=".py,.mjs,.js,.txt" tabindex="-1" aria-hidden="true" {onchange} />
+        </>
+    }
+}

@@ -1,0 +1,125 @@
+//! Tests the recordings of failed tests: they replay without the server's code, refuse actions that need it,
+//! and never panic when damaged.
+
+use crate::builtin_server_as_guest::own;
+use crate::{LIMIT, first_failure};
+use rand::rngs::Xoshiro256PlusPlus;
+use rand::{RngExt, SeedableRng};
+use wavetank::explain::{TraceContext, sentence};
+use wavetank::explore::{FuzzTarget, bring_to_rest, shrink};
+use wavetank::raft::{Index, Options, Rule, ServerId};
+use wavetank::sim::Action;
+use wavetank::timeline::{Recording, Run, RunDocument, RunDriver, StartState, Timeline};
+use wavetank_guest::{GuestTestFailure, GuestTestSuite};
+
+fn step_test_failure() -> GuestTestFailure {
+    first_failure(&own(Options::default(), &[Rule::OneVotePerTerm])).unwrap()
+}
+
+fn fault_run_failure() -> GuestTestFailure {
+    let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
+    let suite = GuestTestSuite::new(&start, LIMIT, 1);
+    (0..200).find_map(|seed| suite.test_fault_run(seed, false).failure).unwrap()
+}
+
+fn recording(failure: &GuestTestFailure) -> Recording {
+    let saved = failure.run.as_ref().unwrap().to_json();
+    RunDocument::from_text(&saved).unwrap().branches.remove(0).recording
+}
+
+fn event_sentences(run: &Run) -> Vec<String> {
+    run.events().iter().map(|event| sentence(event, TraceContext::of(run)).to_string()).collect()
+}
+
+#[test]
+fn a_step_test_replays_with_the_guests_mistake() {
+    let run = Run::replay(&recording(&step_test_failure())).unwrap();
+    let votes: Vec<String> = event_sentences(&run)
+        .into_iter()
+        .filter(|line| line.contains("S1 receives") && line.contains("It votes for"))
+        .collect();
+    assert_eq!(votes.len(), 2, "{:#?}", event_sentences(&run));
+    assert_eq!(run.violations()[0].property.word(), "OneVote");
+}
+
+#[test]
+fn a_fault_run_replays_to_its_last_step_and_stops_there() {
+    let failure = fault_run_failure();
+    let mut run = Run::replay(&recording(&failure)).unwrap();
+    let last = run.events().iter().rfind(|event| event.change.is_some()).unwrap();
+    let change = last.change.as_ref().unwrap();
+    assert!(
+        change.after.last_index < change.before.last_index && change.after.last_index > Index(0),
+        "{}",
+        failure.to_terminal_text()
+    );
+    assert!(event_sentences(&run).iter().all(|line| !line.contains("gives no answer")));
+    assert_eq!(run.step(), None);
+}
+
+#[test]
+fn every_failing_fault_run_fails_again_when_it_is_replayed() {
+    let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
+    let suite = GuestTestSuite::new(&start, LIMIT, 1);
+    let failures: Vec<GuestTestFailure> =
+        (0..20).filter_map(|seed| suite.test_fault_run(seed, false).failure).collect();
+    assert!(failures.len() > 5 && failures.iter().all(|failure| failure.run.is_some()), "{failures:#?}");
+}
+
+#[test]
+fn what_needs_the_guests_code_is_refused_with_the_reason() {
+    let recording = recording(&step_test_failure());
+    let run = Run::replay(&recording).unwrap();
+    let s1 = ServerId::new(1).unwrap();
+    let refusal = Timeline::of(&recording).unwrap().act(Action::crash(s1)).unwrap_err().to_string();
+    assert!(refusal.contains("code that is not in this file"), "{refusal}");
+    let reasons = [
+        bring_to_rest(&run).err().unwrap(),
+        shrink(&recording, &FuzzTarget::Any, 10, |_, _| true).unwrap_err().to_string(),
+        wavetank::explain::forecast_election(run.world(), s1).unwrap_err(),
+    ];
+    for reason in reasons {
+        assert!(reason.contains("other code"), "{reason}");
+    }
+}
+
+#[test]
+fn only_a_recording_with_answers_has_the_format_that_earlier_releases_refuse() {
+    let recording = recording(&step_test_failure());
+    assert_eq!(recording.format, 2);
+    assert_eq!(Recording::new(recording.setup, StartState::Empty).format, 1);
+}
+
+#[test]
+fn a_stored_run_replays_to_its_digest() {
+    let document = RunDocument::from_text(include_str!("../golden/guest.wavetank.json")).unwrap();
+    let branch = document.branch().unwrap();
+    let run = Run::replay(&branch.recording).unwrap();
+    assert_eq!(run.digest(), branch.marks.last().unwrap().digest);
+    assert!(
+        event_sentences(&run).iter().any(|line| line.contains("It deletes entries 5–6")),
+        "{:#?}",
+        event_sentences(&run)
+    );
+}
+
+#[test]
+fn damaged_answers_never_panic() {
+    let dice = &mut Xoshiro256PlusPlus::seed_from_u64(1);
+    let (mut refused, mut opened) = (0, 0);
+    for recording in [recording(&step_test_failure()), recording(&fault_run_failure())] {
+        let StartState::State(text) = &recording.start else { panic!("answers are in the start") };
+        for _ in 0..if crate::is_long() { 5000 } else { 500 } {
+            let mut words: Vec<&str> = text.split(' ').collect();
+            for _ in 0..dice.random_range(1..4) {
+                let at = dice.random_range(0..words.len());
+                words[at] = ["0", "1", "2", "3", "4", "7", "9", "1099511627775"][dice.random_range(0..8)];
+            }
+            match Run::replay(&Recording { start: StartState::State(words.join(" ")), ..recording.clone() }) {
+                Ok(run) => opened += event_sentences(&run).len().min(1),
+                Err(_) => refused += 1,
+            }
+        }
+    }
+    assert!(refused > 100 && opened > 100, "{refused} refused, {opened} opened");
+}

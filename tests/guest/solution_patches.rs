@@ -1,0 +1,96 @@
+//! Python servers made from solution.py by the patches in variants.txt, habits.txt and mistakes.txt.
+
+use std::ffi::OsString;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+use std::sync::LazyLock;
+use wavetank_guest::CourseStage;
+
+/// The interpreter itself. `python3` may be a version manager's script, which takes longer to start than most servers run.
+static PYTHON: LazyLock<OsString> = LazyLock::new(|| {
+    let output = Command::new("python3").args(["-c", "import sys; print(sys.executable)"]).output();
+    String::from_utf8(output.expect("Python is on the PATH").stdout).unwrap().trim_end().into()
+});
+
+/// How a server keeps time: all its timers take `factor` times as long, and it may poll deadlines instead.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct ServerTimerStyle {
+    factor: f64,
+    polls: bool,
+}
+
+pub const PLAIN: ServerTimerStyle = ServerTimerStyle { factor: 1.0, polls: false };
+/// The timer styles besides the default. Their election timeouts are 50 to 100 ms, the paper's, or 2.4 to 4.8
+/// s.
+pub const OTHER_STYLES: [ServerTimerStyle; 5] = [
+    ServerTimerStyle { factor: 1.0, polls: true },
+    ServerTimerStyle { factor: 16.0, polls: false },
+    ServerTimerStyle { factor: 0.334, polls: true },
+    ServerTimerStyle { factor: 0.334, polls: false },
+    ServerTimerStyle { factor: 16.0, polls: true },
+];
+
+pub struct SolutionPatch {
+    pub name: String,
+    /// The checks that are accepted as a diagnosis of the planted mistake.
+    pub checks: Vec<String>,
+    /// The stage that must detect the mistake, or that a legal variant affects most.
+    pub stage: Option<CourseStage>,
+    /// Pairs of whole source lines and their replacements.
+    hunks: Vec<(String, String)>,
+}
+
+pub fn read(text: &str) -> Vec<SolutionPatch> {
+    let patch = |block: &str| {
+        let (head, body) = block.split_once('\n').unwrap();
+        let (name, checks) = head.split_once(": ").unwrap_or((head, ""));
+        let lines = |hunk: &str, sign| {
+            hunk.lines()
+                .filter_map(|line| line.strip_prefix(sign))
+                .fold(String::new(), |all, line| all + line + "\n")
+        };
+        let hunks = body.split("\n@\n").map(|hunk| (lines(hunk, '-'), lines(hunk, '+'))).collect();
+        let stage = body.lines().find_map(|line| line.strip_prefix("stage "));
+        let stage = stage.map(|number| CourseStage::ALL[number.parse::<usize>().unwrap() - 1]);
+        SolutionPatch {
+            name: name.into(),
+            checks: checks.split('|').map(String::from).collect(),
+            stage,
+            hunks,
+        }
+    };
+    text.split("\n## ").skip(1).map(patch).collect()
+}
+
+impl SolutionPatch {
+    pub fn source(&self) -> String {
+        self.hunks.iter().fold(include_str!("solution.py").to_owned(), |source, (old, new)| {
+            let old = format!("\n{old}");
+            assert_eq!(source.matches(&old).count(), 1, "{}: {old}", self.name);
+            source.replace(&old, &format!("\n{new}"))
+        })
+    }
+
+    pub fn command(&self) -> Vec<OsString> {
+        self.styled_command(PLAIN)
+    }
+
+    /// Writes the patched server beside `wavetank.py`, and returns the command that runs it with this timer
+    /// style.
+    pub fn styled_command(&self, style: ServerTimerStyle) -> Vec<OsString> {
+        // Tests run at the same time, and must not rewrite each other's files.
+        let test = std::thread::current().name().unwrap_or_default().replace(':', "-");
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("patched").join(test).join(&self.name);
+        fs::create_dir_all(&folder).unwrap();
+        let [(server, _), (kit, kit_source)] = wavetank_guest::PYTHON;
+        fs::write(folder.join(kit), kit_source).unwrap();
+        fs::write(folder.join(server), self.source()).unwrap();
+        if style == PLAIN {
+            return vec![PYTHON.clone(), folder.join(server).into()];
+        }
+        fs::write(folder.join("styles.py"), include_str!("styles.py")).unwrap();
+        let [factor, polls] = [style.factor.to_string(), style.polls.to_string()].map(OsString::from);
+        vec![PYTHON.clone(), folder.join("styles.py").into(), folder.join(server).into(), factor, polls]
+    }
+}

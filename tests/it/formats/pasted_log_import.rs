@@ -1,0 +1,160 @@
+//! Tests the import of pasted server logs: attributing lines, unknown prefixes, the reasons for elections,
+//! and limits.
+
+use super::real_systems::{files, import_cluster, opened, violated};
+use wavetank::import::cluster_log::ImportedClusterLog;
+use wavetank::import::{LogPropertyVerdict, history, judge, key_events, nothing_read};
+
+fn made(name: &str, end: &str) -> ImportedClusterLog {
+    import_cluster(&files(&format!("made/{name}"), &[end]))
+}
+
+fn pasted(text: &str) -> Vec<(String, Vec<u8>)> {
+    vec![("pasted.log".into(), text.into())]
+}
+
+/// Formats each key event after its line number and its time in seconds.
+fn key_event_lines(cluster_log: &ImportedClusterLog) -> Vec<String> {
+    let start = cluster_log.facts[0].at_us.unwrap_or(0);
+    let line = |line: wavetank::import::ImportedKeyEvent| {
+        let fact = &cluster_log.facts[line.fact];
+        format!("{} {}s {}", fact.at, (fact.at_us.unwrap_or(0) - start) / 1_000_000, line.sentence)
+    };
+    key_events(cluster_log).into_iter().map(line).collect()
+}
+
+#[test]
+fn an_address_without_a_host_identifies_no_server() {
+    assert_eq!(violated(&made("same-address/two-leaders", ".log")).len(), 1);
+    for address in ["[::]:8201", "0.0.0.0:8201", ":8201"] {
+        let mut logs = files("made/same-address/healthy", &[".log"]);
+        for (_, bytes) in &mut logs {
+            *bytes = String::from_utf8_lossy(bytes).replace("[::]:8201", address).into();
+        }
+        let healthy = import_cluster(&logs);
+        let mut leaders: Vec<u32> = healthy.leaders().values().map(|leader| leader.server).collect();
+        leaders.sort_unstable();
+        leaders.dedup();
+        assert_eq!((leaders.len(), violated(&healthy).len()), (3, 0), "{address}");
+        assert!(!key_event_lines(&healthy).concat().contains("comes back"), "{address}");
+    }
+}
+
+#[test]
+fn each_attempt_is_reported_at_its_own_line_and_time() {
+    let own = "192.0.2.1:8201";
+    assert_eq!(
+        key_event_lines(&made("attempts", "three-elections.log")),
+        [
+            format!("1 0s {own} starts an election for term 4"),
+            format!("2 7s {own} starts an election for term 5"),
+            format!("3 14s {own} tries to win term 6")
+        ]
+    );
+    assert_eq!(
+        key_event_lines(&made("attempts", "lost-election.log")),
+        [
+            format!("1 0s {own} tries to win term 9"),
+            format!("2 1s {own} has not won, and becomes a follower again")
+        ]
+    );
+}
+
+#[test]
+fn hashicorps_causes_are_reported_with_what_they_led_to() {
+    let log = r#"
+2026-03-02T10:00:00.000Z [WARN]  raft: heartbeat timeout reached, starting election: last-leader-addr=b:1 last-leader-id=birch
+2026-03-02T10:00:00.000Z [INFO]  raft: entering candidate state: node="Node at a:1 [Candidate]" term=4
+2026-03-02T10:00:02.000Z [INFO]  raft: election won: term=4 tally=2
+2026-03-02T10:00:02.000Z [INFO]  raft: entering leader state: leader="Node at a:1 [Leader]"
+2026-03-02T10:00:09.000Z [WARN]  raft: failed to contact quorum of nodes, stepping down
+2026-03-02T10:00:09.000Z [INFO]  raft: entering follower state: follower="Node at a:1 [Follower]" leader-address= leader-id=
+2026-03-02T10:00:11.000Z [WARN]  raft: rejecting vote request since we have a leader: from=c:1 leader=b:1
+"#;
+    assert_eq!(
+        key_event_lines(&import_cluster(&pasted(log.trim_start()))),
+        [
+            "2 0s a:1 starts an election for term 4, because it has heard nothing from its leader birch in time",
+            "3 2s a:1 becomes the leader of term 4",
+            "6 9s a:1 steps down as the leader of term 4, because it cannot reach a majority",
+            "7 11s a:1 refuses c:1 its vote, since it still has a leader",
+        ]
+    );
+    // Without a term there is no verdict, but the logged reason is still reported.
+    let excerpt: String = log.lines().skip(5).take(2).map(|line| format!("{line}\n")).collect();
+    let why = nothing_read(&opened(&pasted(&excerpt), 4096).unwrap()).unwrap().to_string();
+    assert!(why.contains("line 2: a:1 steps down, because it cannot reach a majority."), "{why}");
+}
+
+#[test]
+fn etcds_causes_are_reported_with_what_they_led_to() {
+    let log = "\
+Mar  2 10:00:00 h etcd[8]: a1 became leader at term 4
+Mar  2 10:00:01 h etcd[8]: a1 [logterm: 4, index: 9, vote: a1] ignored MsgVote from b2 [logterm: 4, index: 9] at term 4: lease is not expired (remaining ticks: 3)
+Mar  2 10:00:02 h etcd[8]: a1 [term: 4] received a MsgAppResp message with higher term from b2 [term: 5]
+Mar  2 10:00:02 h etcd[8]: a1 became follower at term 5
+Mar  2 10:00:05 h etcd[8]: a1 became pre-candidate at term 5
+";
+    assert_eq!(
+        key_event_lines(&import_cluster(&pasted(log))),
+        [
+            "1 0s a1 becomes the leader of term 4",
+            "2 1s a1, in term 4, refuses to vote for b2, because it has recently heard from a leader (the lease has not expired)",
+            "4 2s a1 steps down as the leader of term 4, because it learns of a higher term from b2",
+            "5 5s a1 tries to win term 6",
+        ]
+    );
+}
+
+#[test]
+fn rafts_sentences_are_recognised_after_anything() {
+    for name in ["etcd-journal.log", "etcd-space.log", "caller.log", "no-level.log"] {
+        assert_eq!(Vec::from_iter(made("loggers", name).leaders().into_keys()), [4], "{name}");
+    }
+    for log in [
+        "time=\"2026-03-02T10:00:00Z\" level=info msg=\"a1b2c3d4e5f60718 became leader at term 4\" module=raft\n",
+        "2026-03-02T10:00:00Z\tINFO\traft/raft.go:771\ta1b2c3d4e5f60718 became leader at term 4\t{\"a\": 1}\n",
+        "INFO\tnode\tentering candidate state\t{\"node\": \"Node at a:1 [Candidate]\", \"term\": 4}\nINFO\tnode\telection won\t{\"term\": 4}\n",
+        "level=info msg=\"entering candidate state\" node=\"Node at a:1 [Candidate]\" term=4\nlevel=info msg=\"election won\" term=4 tally=2\n",
+        "{\"level\":\"info\",\"msg\":\"election won\",\"term\":4}\n",
+        "[INFO]\u{a0} raft:\u{a0}entering candidate state: node=\"Node\u{a0}at a:1 [Candidate]\" term=4\n[INFO] raft: election won: term=4 tally=2\n",
+        "RAFT [AAAAaaaa - _meta_] Sending out voteRequest {term:4 lastTerm:1 lastIndex:2}\nRAFT [AAAAaaaa - _meta_] Switching to leader\n",
+    ] {
+        let cluster_log = import_cluster(&pasted(log));
+        assert_eq!(
+            (Vec::from_iter(cluster_log.leaders().into_keys()), cluster_log.servers.len()),
+            (vec![4], 1),
+            "{log}"
+        );
+    }
+    // Leaders of two Raft groups in one database must not count as two leaders of one cluster.
+    assert!(!wavetank::import::is_supported(
+        b"[n1,r7/1] 1 became leader at term 6\n[n2,r8/2] 2 became leader at term 6\n"
+    ));
+}
+
+#[test]
+fn a_history_is_read_after_a_line_of_text_and_a_failed_write_is_named_as_a_source() {
+    let text = String::from_utf8(files("made/loggers", &[".edn"]).remove(0).1).unwrap();
+    assert_eq!(history::read(&text).unwrap().history.0.len(), 2);
+    let failed =
+        history::read(&text.replace(":ok, :f :write", ":fail, :f :write").replace('8', "7")).unwrap();
+    let remarks: String = failed.remarks.iter().map(ToString::to_string).collect();
+    assert!(
+        remarks.contains("The value 7 was read, but only a write that was reported as failed"),
+        "{remarks}"
+    );
+}
+
+#[test]
+fn past_a_limit_nothing_has_held_in_any_cluster() {
+    let cluster_logs = opened(&files("made/past-the-limit", &[".log", ".gz"]), 4096).unwrap();
+    assert_eq!(cluster_logs.len(), 257);
+    for judgement in cluster_logs.iter().flat_map(judge) {
+        assert_eq!(judgement.verdict, LogPropertyVerdict::Unknown);
+        assert!(
+            judgement.sentence.to_string().contains("beyond the limit of 256 Raft groups"),
+            "{judgement:?}"
+        );
+    }
+}

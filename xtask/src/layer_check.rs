@@ -1,0 +1,176 @@
+//! Within a crate, and within the page, a layer imports only from the layers below it. Cargo orders the crates.
+
+use crate::imports::{imports, module_of};
+use crate::repo_files;
+use crate::subprocess::TaskResult;
+use crate::tokens::tokens;
+use std::path::Path;
+
+/// Modules that consist of layers, each with its layers from the bottom up.
+const LAYERS: [(&str, &str); 6] = [
+    ("base", "collections i18n json spelling file_type"),
+    ("sim", "kv sim check timeline"),
+    ("explain", "layout explain questions"),
+    ("formats", "import export"),
+    ("learn", "console learn"),
+    (PAGE, "browser labels state runs jobs widgets commands picture panels export screens page"),
+];
+
+const PAGE: &str = "wavetank::ui";
+
+/// Reads every source file, and reports the imports from a higher layer.
+pub fn check() -> TaskResult {
+    let sources = repo_files::sources()?;
+    for (parent, layers) in LAYERS {
+        for layer in layers.split(' ').map(|layer| format!("{parent}::{layer}")) {
+            if !sources.iter().any(|(path, _)| module_of(path).join("::") == layer) {
+                return Err(format!("there is no layer `{layer}`: update xtask/src/layer_check.rs."));
+            }
+        }
+    }
+    let breaches: Vec<String> = sources.iter().flat_map(|(path, text)| breaches_in(path, text)).collect();
+    breaches.iter().for_each(|breach| eprintln!("{breach}"));
+    match breaches.len() {
+        0 => Ok(()),
+        n => Err(format!("{n} imports point upwards: move what is shared to a lower layer.")),
+    }
+}
+
+/// Returns a file's imports from higher layers, each as `file:line: explanation`.
+fn breaches_in(path: &Path, source: &str) -> Vec<String> {
+    let module = module_of(path);
+    let mut breaches: Vec<String> = imports(&tokens(source), &module, &[])
+        .into_iter()
+        .filter_map(|(line, import)| Some((line, explain_forbidden_import(&module, &import)?)))
+        .map(|(line, sentence)| format!("{}:{line}: {sentence}", path.display()))
+        .collect();
+    // Report a line only once, even if it names a layer twice.
+    breaches.dedup();
+    breaches
+}
+
+/// Why `module` may not import `path`, or `None` if it may.
+fn explain_forbidden_import(module: &[String], path: &[String]) -> Option<String> {
+    LAYERS.iter().find_map(|(parent, layers)| {
+        let prefix: Vec<String> = parent.split("::").map(String::from).collect();
+        // The parent's own file is above all of its layers.
+        let own = module.strip_prefix(&prefix[..])?.first()?;
+        let name = path.strip_prefix(&prefix[..])?.first().map_or("*", String::as_str);
+        // `compat` has the old names of all layers, and each layer re-exports its share.
+        if own == "compat" || name == "compat" {
+            return None;
+        }
+        let height = |layer: &str| layers.split(' ').position(|other| other == layer);
+        match (height(own), height(name)) {
+            (None, _) => {
+                Some(format!("`{own}` is no layer of `{parent}`: add it to xtask/src/layer_check.rs."))
+            }
+            (Some(here), Some(there)) => {
+                (there > here).then(|| format!("`{own}` imports from `{name}`, which is not below it."))
+            }
+            // Any other name at the root of a crate comes from a crate below it.
+            (Some(_), None) if *parent != PAGE && name != "*" => None,
+            (Some(_), None) => Some(format!("`{own}` names `{parent}::{name}`: name it by its layer.")),
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the check's messages for `source` in the file `path`, without their locations.
+    fn breach_messages(path: &str, source: &str) -> Vec<String> {
+        breaches_in(Path::new(path), source)
+            .into_iter()
+            .map(|breach| breach.splitn(3, ':').nth(2).unwrap().trim().to_string())
+            .collect()
+    }
+
+    #[test]
+    fn an_import_from_above_is_named_with_file_and_line() {
+        let source = "//! The store.\nuse crate::raft::Term;\nuse crate::sim::World;\n";
+        assert_eq!(
+            breaches_in(Path::new("crates/sim/src/kv/store.rs"), source),
+            ["crates/sim/src/kv/store.rs:3: `kv` imports from `sim`, which is not below it."]
+        );
+    }
+
+    /// Each case has a file of the crate `sim`, its source, and the expected number of forbidden imports.
+    #[test]
+    fn every_way_to_write_a_path_is_followed() {
+        let cases = [
+            ("kv/mod.rs", "use crate::raft::Index;", 0),
+            ("kv/mod.rs", "use crate::sim::World;", 1),
+            ("sim/mod.rs", "use crate::{kv::Store, raft::{self, Node}};", 0),
+            ("sim/mod.rs", "use crate::{kv::Store, check::{Check, Goal as G}, raft};", 1),
+            ("sim/network.rs", "use crate::{check, kv, timeline};", 2),
+            ("check.rs", "fn f() -> crate::timeline::Run { crate::timeline::Run::new() }", 1),
+            ("sim/mod.rs", "use crate::check as checks;", 1),
+            // Relative paths.
+            ("kv/store.rs", "use super::Op;", 0),
+            ("kv/store.rs", "use super::super::sim::World;", 1),
+            ("kv/mod.rs", "use super::sim;", 1),
+            ("kv/store/segment.rs", "use super::super::Op;", 0),
+            ("kv/mod.rs", "use self::sessions::Session;", 0),
+            ("kv/store.rs", "mod tests { use super::*; use super::super::Op; }", 0),
+            ("kv/store.rs", "mod tests { use super::super::super::sim::World; }", 1),
+            ("kv/store.rs", "mod a { fn f() {} } use super::super::sim;", 1),
+            // In macros, and through a glob.
+            ("kv/mod.rs", "macro_rules! m { () => { $crate::sim::now() } }", 1),
+            ("kv/mod.rs", "use crate::*;", 1),
+            ("kv/mod.rs", "use super::*;", 1),
+            // Comments, strings, visibilities and other crates' paths are not imports.
+            ("kv/mod.rs", "// use crate::sim;\n/* crate::sim */ const A: &str = \"crate::sim\";", 0),
+            ("kv/mod.rs", "pub(crate) fn f() {} pub(in crate::kv) fn g() {} use std::sim::X;", 0),
+            // The crate's root may import every layer, and a new folder must be added to the list of layers.
+            ("lib.rs", "pub mod kv; pub use crate::sim::World;", 0),
+            ("compat.rs", "pub use crate::timeline::Run as Old;", 0),
+            ("kv/mod.rs", "pub use crate::compat::kv::*;", 0),
+            ("attic/mod.rs", "use crate::raft::Node;", 1),
+        ];
+        for (path, source, expected) in cases {
+            let breaches = breach_messages(&format!("crates/sim/src/{path}"), source);
+            assert_eq!(breaches.len(), expected, "{path}: {source}\n{breaches:#?}");
+        }
+    }
+
+    #[test]
+    fn the_page_has_layers_of_its_own() {
+        let cases = [
+            ("src/ui/panels/event_feed.rs", "use crate::ui::{state::RunStore, widgets::menu, labels};", 0),
+            ("src/ui/panels/feed/view.rs", "use super::super::members::Members;", 0),
+            ("src/ui/state/hooks.rs", "use crate::ui::runs::saved_runs;", 1),
+            ("src/ui/browser/link_compression.rs", "use super::super::export::file;", 1),
+            (
+                "src/ui/picture/cluster_view/view_model.rs",
+                "use crate::ui::{panels::members, state::RunStore};",
+                1,
+            ),
+            ("src/ui/state/mod.rs", "use super::{browser::dom, widgets};", 1),
+            ("src/ui/panels/event_feed.rs", "use crate::ui::RunStore;", 1),
+            ("src/ui/attic.rs", "use crate::ui::state::RunStore;", 1),
+            ("src/ui/mod.rs", "pub use self::page::start::start; use crate::ui::state;", 0),
+        ];
+        for (path, source, expected) in cases {
+            let breaches = breach_messages(path, source);
+            assert_eq!(breaches.len(), expected, "{path}: {source}\n{breaches:#?}");
+        }
+        let source = "use crate::ui::runs::saved_runs;";
+        assert_eq!(
+            breach_messages("src/ui/state/mod.rs", source),
+            ["`state` imports from `runs`, which is not below it."]
+        );
+    }
+
+    #[test]
+    fn a_breach_says_what_is_wrong() {
+        assert_eq!(
+            breach_messages("src/ui/state/mod.rs", "use crate::ui::{runs, RunStore};"),
+            [
+                "`state` imports from `runs`, which is not below it.",
+                "`state` names `wavetank::ui::RunStore`: name it by its layer.",
+            ]
+        );
+    }
+}
