@@ -12,7 +12,7 @@ pub fn root() -> PathBuf {
     xtask.parent().expect("xtask lies in the repository's root").to_path_buf()
 }
 
-/// Where cargo builds: `CARGO_TARGET_DIR`, else `target_dir`.
+/// Where cargo builds: `CARGO_TARGET_DIR`, else `target`.
 pub fn target_dir() -> PathBuf {
     match std::env::var_os("CARGO_TARGET_DIR") {
         Some(folder) => root().join(folder),

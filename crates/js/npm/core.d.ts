@@ -1,4 +1,4 @@
-// What the package's program takes from wasm-bindgen's core.js (crates/js/src/lessons.rs, crates/grading/src/js.rs).
+// What the package's program takes from wasm-bindgen's core.js (crates/js/src/lesson_validation.rs, crates/grading/src/js.rs).
 // It is no part of the package's interface.
 
 export function checkLesson(

@@ -33,7 +33,7 @@ pub fn CommandButton(props: &CommandButtonProps) -> Html {
     let CommandButtonProps { act, on, shows_key, skips_tab } = *props;
     let has_key = page.takes_shortcut(act.key) && !act.key.is_empty();
     let look = use_view_of(run_store.clone(), page.clone(), move |run_store, page| {
-        act.button_state(&CommandContext { run_store: run_store, page }, on)
+        act.button_state(&CommandContext { run_store, page }, on)
     });
     let Some(look) = &*look else { return html! {} };
     let CommandButtonState { label, hint, pressed, icon, why_not, aria_label: spoken } = look.clone();

@@ -42,7 +42,7 @@ fn write_at_most(
     }
 
     let done = {
-        let clock = ExportProgressReporter { at_us: &at_us, report: report, events: 0 };
+        let clock = ExportProgressReporter { at_us: &at_us, report, events: 0 };
         // Ignore warnings about what the format omits: the export dialog describes that.
         let writer = order.form.writer(&mut out, &|_| ());
         export::replay_into(&order.recording, &mut (writer, clock)).map(drop)

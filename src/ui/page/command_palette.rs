@@ -45,7 +45,7 @@ fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarg
             {
                 page.show(ScreenRoute::Explore);
             }
-            act.perform(&CommandContext { run_store: run_store, page }, on);
+            act.perform(&CommandContext { run_store, page }, on);
         }
         CommandPaletteTarget::Example(name) => examples::show(&page.enter_explore(), name, 0),
         CommandPaletteTarget::Lesson(link) => page.open_link(link),

@@ -124,7 +124,7 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
         return true;
     }
 
-    let context = CommandContext { run_store: run_store, page };
+    let context = CommandContext { run_store, page };
     if let Some(number) = name.parse().ok().and_then(ServerId::new) {
         return select_server(&context, number);
     }

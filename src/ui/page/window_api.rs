@@ -67,8 +67,8 @@ fn call_method(page: &PageHandle, name: &str, argument: &JsValue, options: &JsVa
             run_store.set_speed(number(argument, "speed", SPEED_MIN, SPEED_MAX)?);
             Ok(JsValue::UNDEFINED)
         }
-        "do" => perform(&CommandContext { run_store: run_store, page }, argument),
-        "acts" => list_commands(&CommandContext { run_store: run_store, page }),
+        "do" => perform(&CommandContext { run_store, page }, argument),
+        "acts" => list_commands(&CommandContext { run_store, page }),
         "recording" => plain(&run_store.recording()),
         "document" => plain(&run_store.document()),
         "seek" => seek(run_store, argument),

@@ -17,9 +17,8 @@ const MENU: &str = "sea-menu";
 pub fn FaultPresetMenu() -> Html {
     let (run_store, page) = (use_run_store(), use_page());
     let preset = use_view_of(run_store, page, |run_store, page| {
-        let offered = commands::at_location(CommandButtonLocation::FaultPresets).any(|act| {
-            act.button_state(&CommandContext { run_store: run_store, page }, CommandTarget::All).is_some()
-        });
+        let offered = commands::at_location(CommandButtonLocation::FaultPresets)
+            .any(|act| act.button_state(&CommandContext { run_store, page }, CommandTarget::All).is_some());
         offered.then(|| source::active_preset(run_store))
     });
     let Some(preset) = *preset else { return html! {} };

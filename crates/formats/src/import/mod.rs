@@ -8,6 +8,7 @@
 //! 1. [`StreamingLogImporter`] reads the bytes of one file in chunks.
 //! 2. [`merge`] merges the files into one [`ImportedClusterLog`] per cluster.
 //! 3. [`property_checks`] checks the properties, [`key_events`] lists the key events, and [`ClusterLogView`] prepares both for
+//!
 //! display.
 
 mod causal_order;

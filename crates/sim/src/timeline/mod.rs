@@ -217,7 +217,7 @@ impl Run {
             keep: TRACE_MAX,
             guard_lists: GuardListCache::default(),
         };
-        Ok(Run { world, observer: observer, recording: Recording::new(setup, start), guards: Vec::new() })
+        Ok(Run { world, observer, recording: Recording::new(setup, start), guards: Vec::new() })
     }
 
     /// Replays a recording to its end.
@@ -374,7 +374,7 @@ impl Run {
             end: recording.end,
             ..Recording::new(recording.setup.clone(), recording.start.clone())
         };
-        Run { world, observer: observer, recording, guards: Vec::new() }
+        Run { world, observer, recording, guards: Vec::new() }
     }
 
     /// Returns a copy of the run as it was at `moment`, or at the current moment if that is earlier.

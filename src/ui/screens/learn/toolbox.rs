@@ -154,7 +154,7 @@ struct CommandTargetButtonsProps {
 fn CommandTargetButtons(&CommandTargetButtonsProps { act }: &CommandTargetButtonsProps) -> Html {
     let (run_store, page) = (use_run_store(), use_page());
     let targets = use_view_of(run_store.clone(), page.clone(), move |run_store, page| {
-        source::command_targets(&CommandContext { run_store: run_store, page }, act)
+        source::command_targets(&CommandContext { run_store, page }, act)
     });
     let target = |target: &source::LessonToolTarget| {
         let (run_store, page, on) = (run_store.clone(), page.clone(), target.on);

@@ -174,7 +174,7 @@ pub fn Inboxes(props: &InboxesProps) -> Html {
     let run_store = use_run_store();
     let page = use_page();
     let view = use_view_of(run_store.clone(), (page.clone(), layers.clone()), |run_store, (page, layers)| {
-        read_view(&CommandContext { run_store: run_store, page }, layers.as_deref())
+        read_view(&CommandContext { run_store, page }, layers.as_deref())
     });
     let listed = use_state(|| None::<(usize, Element)>);
     let root = use_styles();
