@@ -57,7 +57,7 @@ impl SubmissionWalker<'_> {
         result.or_else(|why| self.visit_submission(path, 0, &|| Err(why.clone())))
     }
 
-    /// Visits all files of a class. `read` takes an index into `files`, and `progress` a percentage.
+    /// Visits all students' files. `read` takes an index into `files`, and `progress` a percentage.
     pub fn visit_all(
         &mut self,
         files: &[SubmittedFile],

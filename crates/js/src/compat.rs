@@ -8,6 +8,7 @@ pub mod args {
     };
 }
 
+#[cfg(feature = "js")]
 pub mod bridge {
     pub use crate::bridge::JsResult as Answer;
 }

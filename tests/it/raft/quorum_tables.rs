@@ -289,7 +289,7 @@ fn the_oracle_sees_majorities_that_share_no_server() {
     assert!(overlap(&of("123"), &of("1234")) && overlap(&of("123"), &of("23")));
     assert!(!overlap(&of("123"), &of("12345")), "two more at once: {{1, 2}} and {{3, 4, 5}}");
     assert!(!overlap(&of("123"), &of("345")));
-    // The 2015 bug: from four, two leaders change one server each, neither knowing of the other.
+    // The membership bug of 2015: from servers 1 to 4, one leader adds 5 while another removes 4.
     assert!(!overlap(&of("12345"), &of("123")), "one added, one removed");
 }
 

@@ -20,7 +20,7 @@ struct PendingTransfer {
     accepted_us: u64,
     /// When the target had caught up and was sent TimeoutNow.
     asked_us: Option<u64>,
-    /// Whether a request to start an election was lost: it is repeated with the next heartbeat (§5.1).
+    /// Whether a TimeoutNow was lost: it is repeated with the next heartbeat (§5.1).
     lost: bool,
 }
 

@@ -140,9 +140,10 @@ impl IdenticalMessageMatcher {
         self.last = Some(fact);
     }
 
-    /// Matches a receipt to a sending fact, and returns whether the match is certain. It picks the latest:
-    /// with the earliest, one lost heartbeat would shift all later arrows. If none is in flight, the network
-    /// has duplicated one.
+    /// Returns the index of the send that matches this receive, and whether the match is certain.
+    ///
+    /// It picks the latest unmatched send, so that a lost heartbeat does not shift all later arrows. If every
+    /// send is matched, the network has duplicated the last one.
     fn match_receipt(&mut self) -> Option<(usize, bool)> {
         self.in_flight.pop().map(|fact| (fact, !self.is_ambiguous)).or(self.last.map(|fact| (fact, false)))
     }

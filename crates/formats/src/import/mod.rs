@@ -6,10 +6,9 @@
 //! This module does no I/O. The pipeline is:
 //!
 //! 1. [`StreamingLogImporter`] reads the bytes of one file in chunks.
-//! 2. [`merge`] merges the files into one [`ImportedClusterLog`] per cluster.
-//! 3. [`property_checks`] checks the properties, [`key_events`] lists the key events, and [`ClusterLogView`] prepares both for
-//!
-//! display.
+//! 2. [`merge_files`] merges the files into one [`ImportedClusterLog`] per cluster.
+//! 3. [`judge`] checks the properties, [`key_events()`] lists the key events, and [`ClusterLogView`]
+//!    prepares both for display.
 
 mod causal_order;
 mod checksums;

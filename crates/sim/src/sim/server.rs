@@ -145,7 +145,7 @@ impl Server {
         self.synced
     }
 
-    /// The timer that fires first, and when.
+    /// The timer that fires first, and its time in microseconds.
     #[inline]
     #[must_use]
     pub fn next_timer(&self) -> Option<(u64, Timer)> {

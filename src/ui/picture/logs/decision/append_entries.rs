@@ -15,8 +15,7 @@ use yew::prelude::*;
 /// The line height of small text.
 const LINE: f64 = 18.0;
 
-/// Draws an AppendEntries below its receiver's log. In a column with a deleted entry, that entry is shown
-/// instead.
+/// Draws an AppendEntries below its receiver's log. Skips columns that show a deleted entry.
 pub fn draw_append_entries(
     piece: &AppendEntriesView,
     columns: &LogColumnLayout,
