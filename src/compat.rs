@@ -5,7 +5,7 @@
 pub mod root {
     pub use crate::{
         collections as order, export as formats, file_type as recognise, i18n as words, import as foreign,
-        js as simulation, layout as pictures,
+        js as simulation, layout as pictures, why_questions as questions,
     };
 }
 

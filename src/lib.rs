@@ -21,7 +21,7 @@
 //! | to | use |
 //! |---|---|
 //! | inject faults, or turn a rule of Raft off | [`sim::Action`], [`raft::Rule`] |
-//! | say what happened, and why | [`explain`], [`questions`] |
+//! | say what happened, and why | [`explain`], [`why_questions`] |
 //! | search, fuzz and shrink | [`explore`] |
 //! | read the logs of real systems, or write files for other tools | [`import`], [`export`] |
 //! | run typed commands and lessons | [`console`], [`learn`] |
@@ -43,7 +43,7 @@ mod compat;
 #[doc(inline)]
 pub use {
     wavetank_base::{collections, file_type, i18n},
-    wavetank_explain::{layout, questions},
+    wavetank_explain::{layout, why_questions},
     wavetank_explore as explore,
     wavetank_formats::{export, import},
     wavetank_js as js,

@@ -4,7 +4,7 @@ mod differential;
 mod histories;
 mod search;
 mod search_cross_check;
-mod simulation;
+mod simulator_benchmark;
 mod statistics;
 mod throughput;
 
@@ -30,13 +30,13 @@ fn main() -> ExitCode {
     let number = arguments.next().map(|text| text.parse::<u64>());
     match (mode.as_deref(), number.transpose()) {
         (None, _) => {
-            simulation::run();
+            simulator_benchmark::run();
             println!();
             throughput::run(throughput::ROUNDS);
             println!();
             search::run(search::ROUNDS);
         }
-        (Some("simulation"), Ok(None)) => simulation::run(),
+        (Some("simulation"), Ok(None)) => simulator_benchmark::run(),
         (Some("throughput"), Ok(rounds)) => throughput::run(rounds.unwrap_or(throughput::ROUNDS)),
         (Some("search"), Ok(rounds)) => search::run(rounds.unwrap_or(search::ROUNDS)),
         (Some("differential"), Ok(seeds)) => {

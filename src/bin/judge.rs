@@ -7,14 +7,14 @@ use std::time::Duration;
 use wasm_bindgen::prelude::*;
 use wavetank_base::i18n::{self, say};
 use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestProgress};
-use wavetank_guest::{GuestProgram, GuestTestSuite};
+use wavetank_guest::{GuestLineTransport, GuestTestSuite};
 
 /// The real time that one step may take. The sandbox enforces it.
 const STEP_LIMIT: Duration = Duration::from_secs(2);
 
 thread_local! {
     /// The `ask` and `progress` callbacks of the current job. JavaScript's functions can't be part of a
-    /// [`GuestProgram`].
+    /// [`GuestLineTransport`].
     static CALLBACKS: RefCell<Option<(Function, Function)>> = const { RefCell::new(None) };
     static LAST_PROGRESS: Cell<Option<SandboxTestProgress>> = const { Cell::new(None) };
     /// The test suite outlives a job, so that a later job can continue the run that the learner is watching.
@@ -24,7 +24,7 @@ thread_local! {
 /// The learner's server, reached through the `ask` callback.
 struct LearnerProgram;
 
-impl GuestProgram for LearnerProgram {
+impl GuestLineTransport for LearnerProgram {
     fn ask(&mut self, line: &str) -> Result<String, String> {
         let answer = CALLBACKS.with_borrow(|callbacks| {
             callbacks.as_ref()?.0.call1(&JsValue::NULL, &line.into()).ok()?.as_string()

@@ -3,10 +3,13 @@
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::kv::{KvCommand, Op};
 use crate::raft::{
-    AppendOutcome, Message, MessageBody, Payload, ReadMode, ReportedTerm, RoleName, SnapshotOutcome, Term,
+    AppendOutcome, Message, MessageBody, Payload, ReadMode, ReportedEntryTerm, RoleName, SnapshotOutcome,
+    Term,
 };
 use crate::sim::options::EnumOption;
-use crate::sim::{ClientReply, FaultSchedule, PacketContent, RequestOutcome, ScheduledFault, Server, World};
+use crate::sim::{
+    ClientReply, PacketContent, PeriodicFaultSchedule, RequestOutcome, ScheduledFault, Server, World,
+};
 use std::fmt::Display;
 
 /// A label and a value, as listed in a panel. The names of Raft's fields are not translated.
@@ -62,9 +65,9 @@ pub fn state_label(world: &World, server: &Server) -> LocalizedText {
 /// Formats an entry's term, or `?` if a guest does not reveal it.
 #[must_use]
 pub fn entry_term_text(term: Term) -> String {
-    match ReportedTerm::of(term) {
-        ReportedTerm::Known(term) => term.to_string(),
-        ReportedTerm::Unknown => "?".into(),
+    match ReportedEntryTerm::of(term) {
+        ReportedEntryTerm::Known(term) => term.to_string(),
+        ReportedEntryTerm::Unknown => "?".into(),
     }
 }
 
@@ -347,7 +350,7 @@ pub fn fault_text(fault: ScheduledFault) -> (LocalizedText, LocalizedText) {
 
 /// A schedule in a few words: "crash a server every 5 s for 1 s".
 #[must_use]
-pub fn schedule_text(schedule: &FaultSchedule) -> LocalizedText {
+pub fn schedule_text(schedule: &PeriodicFaultSchedule) -> LocalizedText {
     let fault = fault_text(schedule.fault).0;
     let every = LocalizedTextArgument::Time(schedule.every_us);
     match schedule.for_us {

@@ -11,10 +11,10 @@ mod determinism;
 mod golden_fault_runs;
 #[path = "../common/golden_links.rs"]
 mod golden_links;
-mod links;
 #[path = "../common/seeking.rs"]
 mod random_seeks;
 mod seeking;
+mod share_link_replay;
 
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 

@@ -2,7 +2,7 @@
 
 use super::{file, folder, wavetank};
 use std::fs;
-use wavetank::learn::custom_lessons::name_of;
+use wavetank::learn::custom_lesson_ids::name_of;
 use wavetank::learn::lesson::parse_presented;
 use wavetank::learn::progress::{CourseProgress, LessonProgress};
 

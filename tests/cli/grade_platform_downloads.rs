@@ -5,7 +5,7 @@ use rawzip::{CompressionMethod, ZipArchive, ZipArchiveWriter};
 use std::fs;
 use std::io::Write;
 use std::path::Path;
-use wavetank::learn::custom_lessons::{name_of, version_of};
+use wavetank::learn::custom_lesson_ids::{name_of, version_of};
 use wavetank::learn::lesson::parse_presented;
 use wavetank::learn::stored_progress::StoredProgress;
 

@@ -5,7 +5,7 @@ use super::new_and_test_server::in_folder;
 use super::{file, folder, wavetank};
 use serde_json::Value;
 use std::fs;
-use wavetank::learn::custom_lessons::{name_of, version_of};
+use wavetank::learn::custom_lesson_ids::{name_of, version_of};
 use wavetank::learn::lesson::{parse_presented, without_solutions};
 
 fn teacher(name: &str) -> String {

@@ -3,9 +3,9 @@
 mod atomic_writes;
 mod bad_input;
 mod broken_rules_doc;
-mod detection_time;
 mod file_arguments;
 mod fuzz_campaign;
+mod fuzzer_detection_time;
 mod go_lab;
 mod grade;
 mod grade_platform_downloads;

@@ -4,7 +4,7 @@
 use serde::Serialize;
 use wavetank::check::goal::{Goal, GoalMemory};
 use wavetank::check::{Property, Violation};
-use wavetank::explain::{TraceContext, describe_guard, sentence};
+use wavetank::explain::{EventDescriptionContext, describe_guard, sentence};
 use wavetank::i18n::LocalizedText;
 use wavetank::learn::broken_rules::{BrokenRuleDemo, TABLE};
 use wavetank::raft::{Guard, Rule, Rules, ServerId};
@@ -135,7 +135,7 @@ fn judge(row: &'static BrokenRuleDemo) -> BrokenRuleResult {
         event: event.id,
         at_us: event.at_us,
         server: event.server,
-        sentence: sentence(event, TraceContext::of(&on)).to_string(),
+        sentence: sentence(event, EventDescriptionContext::of(&on)).to_string(),
         because: describe_guard(guard),
     };
     BrokenRuleResult { row, falls: list_violations(row, &off), refusal: Some(refusal) }

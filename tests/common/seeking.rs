@@ -8,7 +8,7 @@ use wavetank::timeline::{BranchId, Recording, ReplayCursor, Run, RunDriver, Seek
 
 /// Counts of the comparisons made.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ComparisonCounts {
+pub struct SeekComparisonCounts {
     pub moments: u32,
     pub branches: u32,
     pub backwards: u32,
@@ -111,10 +111,10 @@ fn check_trace(timeline: &Timeline, whole: &Run, seed: u64) {
 }
 
 /// Checks `moments` random moments of one seed's recording.
-pub fn seek_everywhere(seed: u64, until_us: u64, moments: u32) -> ComparisonCounts {
+pub fn seek_everywhere(seed: u64, until_us: u64, moments: u32) -> SeekComparisonCounts {
     let recording = record_fault_run(seed, until_us);
     let mut dice = SeekRng(Seed(seed), 0);
-    let mut compared = ComparisonCounts::default();
+    let mut compared = SeekComparisonCounts::default();
     let mut timeline = Timeline::of(&recording).expect("a storm makes a run");
     let mut whole = Run::replay(&recording).expect("it does");
     let mut shown = recording;

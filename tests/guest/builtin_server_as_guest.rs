@@ -8,7 +8,7 @@ use wavetank::raft::{
     Index, Input, Message, MessageBody, Node, Options, Payload, Rule, Rules, ServerId, Term, Timer,
     Unobserved,
 };
-use wavetank_guest::GuestProgram;
+use wavetank_guest::GuestLineTransport;
 
 pub struct BuiltinServerAsGuest {
     options: Options,
@@ -19,11 +19,11 @@ pub struct BuiltinServerAsGuest {
 pub fn own(
     options: Options,
     off: &[Rule],
-) -> impl Fn() -> Result<Box<dyn GuestProgram>, String> + Sync + use<> {
+) -> impl Fn() -> Result<Box<dyn GuestLineTransport>, String> + Sync + use<> {
     let rules = Rules::without(off);
     move || {
         Ok(Box::new(BuiltinServerAsGuest { options, rules, servers: BTreeMap::new() })
-            as Box<dyn GuestProgram>)
+            as Box<dyn GuestLineTransport>)
     }
 }
 
@@ -184,7 +184,7 @@ impl BuiltinServerAsGuest {
     }
 }
 
-impl GuestProgram for BuiltinServerAsGuest {
+impl GuestLineTransport for BuiltinServerAsGuest {
     fn ask(&mut self, line: &str) -> Result<String, String> {
         let line: Value = serde_json::from_str(line).unwrap();
         if line["in"] != "hello" {

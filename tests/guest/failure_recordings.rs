@@ -5,8 +5,8 @@ use crate::builtin_server_as_guest::own;
 use crate::{LIMIT, first_failure};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
-use wavetank::explain::{TraceContext, sentence};
-use wavetank::explore::{FuzzTarget, bring_to_rest, shrink};
+use wavetank::explain::{EventDescriptionContext, sentence};
+use wavetank::explore::{SoughtViolationOrGoal, bring_to_rest, shrink};
 use wavetank::raft::{Index, Options, Rule, ServerId};
 use wavetank::sim::Action;
 use wavetank::timeline::{Recording, Run, RunDocument, RunDriver, StartState, Timeline};
@@ -28,7 +28,7 @@ fn recording(failure: &GuestTestFailure) -> Recording {
 }
 
 fn event_sentences(run: &Run) -> Vec<String> {
-    run.events().iter().map(|event| sentence(event, TraceContext::of(run)).to_string()).collect()
+    run.events().iter().map(|event| sentence(event, EventDescriptionContext::of(run)).to_string()).collect()
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn what_needs_the_guests_code_is_refused_with_the_reason() {
     assert!(refusal.contains("code that is not in this file"), "{refusal}");
     let reasons = [
         bring_to_rest(&run).err().unwrap(),
-        shrink(&recording, &FuzzTarget::Any, 10, |_, _| true).unwrap_err().to_string(),
+        shrink(&recording, &SoughtViolationOrGoal::Any, 10, |_, _| true).unwrap_err().to_string(),
         wavetank::explain::forecast_election(run.world(), s1).unwrap_err(),
     ];
     for reason in reasons {

@@ -4,7 +4,7 @@ mod builtin_server_as_guest;
 mod failure_recordings;
 #[cfg(unix)]
 mod go_lab;
-mod live_run;
+mod lookahead_run;
 mod planted_mistakes;
 mod solution_patches;
 mod third_party;
@@ -13,7 +13,7 @@ mod unusual_servers;
 use std::ffi::OsString;
 use std::time::Duration;
 use wavetank_guest::{
-    CourseStage, GuestLaunchConfig, GuestProgram, GuestTestFailure, GuestTestKind, GuestTestSuite,
+    CourseStage, GuestLaunchConfig, GuestLineTransport, GuestTestFailure, GuestTestKind, GuestTestSuite,
     StageOutcome,
 };
 
@@ -22,15 +22,15 @@ const LIMIT: Duration = Duration::from_secs(60);
 
 const RANDOM_STEP_TESTS: u64 = 400;
 
-type ProgramLauncher<'a> = &'a (dyn Fn() -> Result<Box<dyn GuestProgram>, String> + Sync);
+type ProgramLauncher<'a> = &'a (dyn Fn() -> Result<Box<dyn GuestLineTransport>, String> + Sync);
 
 fn is_long() -> bool {
     std::env::var_os("WAVETANK_LONG").is_some()
 }
 
-fn process(words: &[OsString]) -> impl Fn() -> Result<Box<dyn GuestProgram>, String> + Sync + use<> {
+fn process(words: &[OsString]) -> impl Fn() -> Result<Box<dyn GuestLineTransport>, String> + Sync + use<> {
     let launch = GuestLaunchConfig { words: words.to_vec(), limit: LIMIT, stop: Default::default() };
-    move || Ok(Box::new(launch.start()?) as Box<dyn GuestProgram>)
+    move || Ok(Box::new(launch.start()?) as Box<dyn GuestLineTransport>)
 }
 
 fn stage(suite: &GuestTestSuite, stage: CourseStage, seed: u64) -> StageOutcome {

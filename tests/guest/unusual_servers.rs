@@ -6,7 +6,7 @@ use crate::{LIMIT, failure_in, process, sample, stage};
 use serde_json::Value;
 use wavetank::raft::Options;
 use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestResult};
-use wavetank_guest::{CourseStage, GuestProgram, GuestTestFailure, GuestTestSuite};
+use wavetank_guest::{CourseStage, GuestLineTransport, GuestTestFailure, GuestTestSuite};
 
 fn patch(hunks: &str) -> SolutionPatch {
     read(&format!("\n## patched\n{hunks}")).remove(0)
@@ -22,9 +22,9 @@ fn assert_says(failure: &GuestTestFailure, piece: &str) {
 }
 
 /// Wraps a server, and passes each of its answers through a function that changes it.
-struct ReplyRewritingServer<F>(Box<dyn GuestProgram>, F);
+struct ReplyRewritingServer<F>(Box<dyn GuestLineTransport>, F);
 
-impl<F: FnMut(&Value, &mut Value) + Send> GuestProgram for ReplyRewritingServer<F> {
+impl<F: FnMut(&Value, &mut Value) + Send> GuestLineTransport for ReplyRewritingServer<F> {
     fn ask(&mut self, line: &str) -> Result<String, String> {
         let mut answer = serde_json::from_str(&self.0.ask(line)?).unwrap();
         self.1(&serde_json::from_str(line).unwrap(), &mut answer);
@@ -60,8 +60,9 @@ fn an_undeclared_extension_is_named_with_the_line_that_declares_it() {
                 (answer["uses"], answer["language"]) = (Value::Null, language.into());
             }
         };
-        let start =
-            || Ok(Box::new(ReplyRewritingServer(own(options, &[])()?, undeclare)) as Box<dyn GuestProgram>);
+        let start = || {
+            Ok(Box::new(ReplyRewritingServer(own(options, &[])()?, undeclare)) as Box<dyn GuestLineTransport>)
+        };
         assert_says(&failure_in(&start, one, 0).expect(line), line);
     }
 }
@@ -72,7 +73,7 @@ fn a_declared_election_timeout_sets_the_time_scale() {
         let declare = move |_: &Value, answer: &mut Value| answer["electionTimeout"] = declared.clone();
         let start = || {
             Ok(Box::new(ReplyRewritingServer(own(Options::default(), &[])()?, declare.clone()))
-                as Box<dyn GuestProgram>)
+                as Box<dyn GuestLineTransport>)
         };
         GuestTestSuite::new(&start, LIMIT, 1).test_fault_run(0, false).simulated_us
     };

@@ -1,5 +1,5 @@
 // Questions and their answers, as a person asks them: from one input, and from the thing that they are about. States and exact
-// answers are those of `tests/it/explain/questions.rs`.
+// answers are those of `tests/it/explain/why_questions.rs`.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -1,5 +1,5 @@
 //! `cargo xtask bench --builds DIR`: compares the simulator's speed with that of another checkout. One
-//! program (peers/builds) is built against both, and they run alternately, so that other load on the machine
+//! program (peers/version_benchmark) is built against both, and they run alternately, so that other load on the machine
 //! affects both alike.
 
 use crate::repo_files;
@@ -68,7 +68,7 @@ pub fn compare(other: &str, rounds: u32) -> TaskResult {
 /// Builds the benchmark program against a checkout's library, with this project's build settings.
 fn build(name: &str, checkout: &Path) -> TaskResult<PathBuf> {
     let folder = repo_files::target_dir().join("builds").join(name);
-    let source = repo_files::root().join("peers/builds/src/main.rs");
+    let source = repo_files::root().join("peers/version_benchmark/src/main.rs");
     // Here the checkout's crates are dependencies, which would be built for size.
     let crates = fs::read_dir(checkout.join("crates")).into_iter().flatten().flatten();
     let crates = crates.map(|folder| format!("wavetank-{}", folder.file_name().display()));

@@ -5,8 +5,8 @@
 
 use crate::imports::{ModulePath, imports, module_of};
 use crate::repo_files;
+use crate::rust_tokenizer::{RustToken, RustTokenKind, tokens};
 use crate::subprocess::TaskResult;
-use crate::tokens::{RustToken, RustTokenKind, tokens};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Folders whose modules may import each other, each with the reason.

@@ -1,7 +1,7 @@
 //! Reads what a source file imports from its own crate: every path that starts at `crate`, `self` or `super`, through groups
 //! and inline modules, in code, tests and macros alike.
 
-use crate::tokens::{RustToken, RustTokenKind};
+use crate::rust_tokenizer::{RustToken, RustTokenKind};
 use std::path::Path;
 
 /// The path of a module or an item. It starts with the crate: the name of its folder in `crates/`, or `wavetank`.

@@ -2,15 +2,15 @@
 
 use crate::imports::{imports, module_of};
 use crate::repo_files;
+use crate::rust_tokenizer::tokens;
 use crate::subprocess::TaskResult;
-use crate::tokens::tokens;
 use std::path::Path;
 
 /// Modules that consist of layers, each with its layers from the bottom up.
 const LAYERS: [(&str, &str); 6] = [
     ("base", "collections i18n json spelling file_type"),
     ("sim", "kv sim check timeline"),
-    ("explain", "layout explain questions"),
+    ("explain", "layout explain why_questions"),
     ("formats", "import export"),
     ("learn", "console learn"),
     (PAGE, "browser labels state runs jobs widgets commands picture panels export screens page"),

@@ -5,24 +5,24 @@
 mod bench;
 mod browser_setup;
 mod campaign_doc_tests;
-mod check;
 mod compare_builds;
 mod doc_links;
 mod fewest_moves;
 mod import_cycles;
 mod imports;
 mod layer_check;
-mod machine_paths;
+mod local_path_lint;
 mod message_catalogue;
 mod npm;
 mod options;
 mod python_kit;
 mod repo_files;
+mod rust_tokenizer;
 mod screenshots;
 mod setup;
+mod static_checks;
 mod subprocess;
 mod testing;
-mod tokens;
 mod translation_check;
 mod trunk;
 mod view_separation;
@@ -79,7 +79,9 @@ fn dispatch(arguments: &[String]) -> TaskResult {
     match command.as_str() {
         "serve" => trunk::serve(&TaskArguments::parse(rest, &["--open", "--release"], &["--port"])?),
         "test" => testing::test(rest),
-        "check" => TaskArguments::parse(rest, &[], &["--only"]).and_then(|options| check::check(&options)),
+        "check" => {
+            TaskArguments::parse(rest, &[], &["--only"]).and_then(|options| static_checks::check(&options))
+        }
         "kit" => TaskArguments::parse(rest, &[], &[]).and_then(|_| python_kit::write()),
         "pars" => TaskArguments::parse(rest, &[], &[]).and_then(|_| fewest_moves::update_lessons()),
         "words" => match rest {

@@ -4,8 +4,8 @@
 
 use crate::message_catalogue::{self, ENGLISH};
 use crate::repo_files;
+use crate::rust_tokenizer::{RustToken, RustTokenKind, tokens};
 use crate::subprocess::TaskResult;
-use crate::tokens::{RustToken, RustTokenKind, tokens};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The folder of the catalogues, with a subfolder for each language.

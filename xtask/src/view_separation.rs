@@ -2,8 +2,8 @@
 //! the run, and they draw nothing.
 
 use crate::repo_files;
+use crate::rust_tokenizer::{RustToken, RustTokenKind, tokens};
 use crate::subprocess::TaskResult;
-use crate::tokens::{RustToken, RustTokenKind, tokens};
 
 /// The types that hold a run.
 const RUN_TYPES: [&str; 3] = ["Run", "Timeline", "World"];

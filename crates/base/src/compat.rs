@@ -6,7 +6,7 @@ use crate::i18n::LocalizedText;
 use crate::spelling::JsonParseError;
 
 pub mod file_type {
-    pub use crate::file_type::FileType as Kind;
+    pub use crate::file_type::DetectedFileType as Kind;
 }
 
 pub mod i18n {

@@ -14,7 +14,7 @@ const LINES: usize = 200;
 
 /// The type of a file, as detected from its beginning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FileType {
+pub enum DetectedFileType {
     /// An empty file, or only white space.
     Empty,
     /// A run: a document or a recording, of any version.
@@ -61,14 +61,14 @@ pub enum FileType {
     Text,
 }
 
-impl fmt::Display for FileType {
+impl fmt::Display for DetectedFileType {
     /// Writes the type's name as used in error messages.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         say!("error-kind", kind = format!("{self:?}")).fmt(f)
     }
 }
 
-impl FileType {
+impl DetectedFileType {
     /// Returns advice for a user who opened a file of this type as a run.
     #[must_use]
     pub fn instead_of_a_run(self) -> LocalizedText {
@@ -84,32 +84,32 @@ impl FileType {
 
 /// Detects the type of a file from the beginning of its text.
 #[must_use]
-pub fn recognise(text: &str) -> FileType {
+pub fn recognise(text: &str) -> DetectedFileType {
     let text = text.trim_start_matches('\u{feff}').trim_start();
     let head = &text[..text.floor_char_boundary(HEAD)];
     let lines = || head.lines().take(LINES);
 
     if text.is_empty() {
-        return FileType::Empty;
+        return DetectedFileType::Empty;
     }
     // Browsers decode binary data to NULs and replacement characters.
     if head.contains(['\0', char::REPLACEMENT_CHARACTER]) {
-        return FileType::Binary;
+        return DetectedFileType::Binary;
     }
 
     if [":invoke", ":process"].iter().any(|word| head.contains(word)) {
-        return FileType::Jepsen;
+        return DetectedFileType::Jepsen;
     }
     if head.starts_with("OVSDB CLUSTER ") {
-        return FileType::Ovsdb;
+        return DetectedFileType::Ovsdb;
     }
     if head.contains("TLC2 Version")
         || lines().any(|line| line.trim_start_matches("State ").starts_with("1: <"))
     {
-        return FileType::Tlc;
+        return DetectedFileType::Tlc;
     }
     if lines().any(|line| bracketed_log_level(line).is_some_and(|level| NATS.contains(&level))) {
-        return FileType::Nats;
+        return DetectedFileType::Nats;
     }
 
     // A leading bracket alone does not mean JSON, since many logs begin with one.
@@ -118,45 +118,47 @@ pub fn recognise(text: &str) -> FileType {
         return detect_json_type(head);
     }
     if head.starts_with('<') && head.contains("<title>Porcupine") {
-        return FileType::Porcupine;
+        return DetectedFileType::Porcupine;
     }
 
     let words = lines().next().is_some_and(|line| line.starts_with("Wavetank: ") && line.contains(" seed "));
     match words {
-        true => FileType::Words,
+        true => DetectedFileType::Words,
         false
             if lines()
                 .any(|line| bracketed_log_level(line).is_some_and(|level| HASHICORP.contains(&level))) =>
         {
-            FileType::Hashicorp
+            DetectedFileType::Hashicorp
         }
-        false if head.starts_with("(?<") || lines().any(has_a_clock) => FileType::Shiviz,
-        false => FileType::Text,
+        false if head.starts_with("(?<") || lines().any(has_a_clock) => DetectedFileType::Shiviz,
+        false => DetectedFileType::Text,
     }
 }
 
 /// Classifies a text that begins like JSON. It may be truncated, or have one value per line.
-fn detect_json_type(head: &str) -> FileType {
+fn detect_json_type(head: &str) -> DetectedFileType {
     let has = |names: &[&str]| names.iter().all(|name| head.contains(&format!("\"{name}\"")));
     match leading_format_field(head) {
-        Some("wavetank-trace") => FileType::Trace,
-        Some("wavetank-fuzz" | "wavetank-shard" | "wavetank-merge") => FileType::Hunt,
-        Some("wavetank-reach") => FileType::Way,
-        _ if has(&["event", "nid"]) => FileType::EtcdTrace,
+        Some("wavetank-trace") => DetectedFileType::Trace,
+        Some("wavetank-fuzz" | "wavetank-shard" | "wavetank-merge") => DetectedFileType::Hunt,
+        Some("wavetank-reach") => DetectedFileType::Way,
+        _ if has(&["event", "nid"]) => DetectedFileType::EtcdTrace,
         _ if has(&["level", "caller", "msg"]) && (head.contains("etcd") || head.contains("raft")) => {
-            FileType::EtcdLog
+            DetectedFileType::EtcdLog
         }
-        _ if has(&["@level", "@message"]) => FileType::Hashicorp,
-        _ if has(&["quorum_needed", "pindex"]) => FileType::NatsStatus,
+        _ if has(&["@level", "@message"]) => DetectedFileType::Hashicorp,
+        _ if has(&["quorum_needed", "pindex"]) => DetectedFileType::NatsStatus,
         _ if has(&["action", "state"]) && TLC.iter().any(|begin| head.starts_with(begin)) => {
-            FileType::TlcJson
+            DetectedFileType::TlcJson
         }
-        _ if has(&["vars", "states"]) => FileType::Itf,
-        _ if has(&["process", "type", "f"]) => FileType::Jepsen,
-        _ if has(&["ClientId", "Input", "Call"]) => FileType::Porcupine,
-        _ if has(&["client", "op", "call"]) => FileType::History,
-        _ if head.starts_with('{') && (has(&["wavetank"]) || has(&["format", "semantics"])) => FileType::Run,
-        _ => FileType::Json,
+        _ if has(&["vars", "states"]) => DetectedFileType::Itf,
+        _ if has(&["process", "type", "f"]) => DetectedFileType::Jepsen,
+        _ if has(&["ClientId", "Input", "Call"]) => DetectedFileType::Porcupine,
+        _ if has(&["client", "op", "call"]) => DetectedFileType::History,
+        _ if head.starts_with('{') && (has(&["wavetank"]) || has(&["format", "semantics"])) => {
+            DetectedFileType::Run
+        }
+        _ => DetectedFileType::Json,
     }
 }
 
@@ -198,54 +200,60 @@ fn has_a_clock(line: &str) -> bool {
 mod tests {
     use super::*;
 
-    const TABLE: &[(&str, FileType)] = &[
-        ("", FileType::Empty),
-        (" \n\t", FileType::Empty),
-        ("{\"wavetank\":1,\"branches\":[", FileType::Run),
-        ("\u{feff}{\n  \"format\": 9,\n  \"semantics\": 7, \"setup\":", FileType::Run),
-        ("{\"format\":\"wavetank-trace\",\"version\":1,\"sem", FileType::Trace),
-        ("{ \"format\" : \"wavetank-fuzz\"}", FileType::Hunt),
-        ("{\"format\":\"wavetank-reach\"}", FileType::Way),
-        ("Wavetank: 3 servers, seed 4, from the start to 600 ms.\n\n", FileType::Words),
-        ("[{\"client\":1,\"key\":\"x\",\"op\":\"get\",\"call\":0,\"ret\":null}]", FileType::History),
-        ("{\"client\":1,\"key\":\"x\",\"op\":\"get\",\"call\":0,\"ret\":null}\n", FileType::History),
-        ("{:process 0, :type :invoke, :f :write, :value 1}", FileType::Jepsen),
-        ("[{:type :invoke :f :read :value nil :process 2}\n", FileType::Jepsen),
-        ("INFO  jepsen.util - 0\t:invoke\t:write\t3\n", FileType::Jepsen),
-        ("[{\"process\":0,\"type\":\"invoke\",\"f\":\"read\",\"value\":null}]", FileType::Jepsen),
-        ("[{\"ClientId\":0,\"Input\":{\"Op\":0},\"Call\":1,\"Output\":", FileType::Porcupine),
-        ("<!doctype html>\n<html lang=\"en\">\n<head><title>Porcupine</title>\n", FileType::Porcupine),
-        ("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nS2 {\"S2\":1}\n", FileType::Shiviz),
-        ("chord-1 {\"chord-1\":1}\nInitialization Complete\n", FileType::Shiviz),
-        ("Initialization Complete\nchord-1 {\"chord-1\":1}\n", FileType::Shiviz),
-        ("chord-1 {\"chord-1\":1} Initialization Complete\n", FileType::Shiviz),
+    const TABLE: &[(&str, DetectedFileType)] = &[
+        ("", DetectedFileType::Empty),
+        (" \n\t", DetectedFileType::Empty),
+        ("{\"wavetank\":1,\"branches\":[", DetectedFileType::Run),
+        ("\u{feff}{\n  \"format\": 9,\n  \"semantics\": 7, \"setup\":", DetectedFileType::Run),
+        ("{\"format\":\"wavetank-trace\",\"version\":1,\"sem", DetectedFileType::Trace),
+        ("{ \"format\" : \"wavetank-fuzz\"}", DetectedFileType::Hunt),
+        ("{\"format\":\"wavetank-reach\"}", DetectedFileType::Way),
+        ("Wavetank: 3 servers, seed 4, from the start to 600 ms.\n\n", DetectedFileType::Words),
+        ("[{\"client\":1,\"key\":\"x\",\"op\":\"get\",\"call\":0,\"ret\":null}]", DetectedFileType::History),
+        ("{\"client\":1,\"key\":\"x\",\"op\":\"get\",\"call\":0,\"ret\":null}\n", DetectedFileType::History),
+        ("{:process 0, :type :invoke, :f :write, :value 1}", DetectedFileType::Jepsen),
+        ("[{:type :invoke :f :read :value nil :process 2}\n", DetectedFileType::Jepsen),
+        ("INFO  jepsen.util - 0\t:invoke\t:write\t3\n", DetectedFileType::Jepsen),
+        ("[{\"process\":0,\"type\":\"invoke\",\"f\":\"read\",\"value\":null}]", DetectedFileType::Jepsen),
+        ("[{\"ClientId\":0,\"Input\":{\"Op\":0},\"Call\":1,\"Output\":", DetectedFileType::Porcupine),
+        (
+            "<!doctype html>\n<html lang=\"en\">\n<head><title>Porcupine</title>\n",
+            DetectedFileType::Porcupine,
+        ),
+        ("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nS2 {\"S2\":1}\n", DetectedFileType::Shiviz),
+        ("chord-1 {\"chord-1\":1}\nInitialization Complete\n", DetectedFileType::Shiviz),
+        ("Initialization Complete\nchord-1 {\"chord-1\":1}\n", DetectedFileType::Shiviz),
+        ("chord-1 {\"chord-1\":1} Initialization Complete\n", DetectedFileType::Shiviz),
         (
             "{\"tag\":\"trace\",\"event\":{\"name\":\"InitState\",\"nid\":\"1\",\"state\":{}}}",
-            FileType::EtcdTrace,
+            DetectedFileType::EtcdTrace,
         ),
-        ("OVSDB CLUSTER 455 11c1f0", FileType::Ovsdb),
-        ("[7] 2026/12/18 18:48:03.496114 [INF] Starting nats-server\n", FileType::Nats),
+        ("OVSDB CLUSTER 455 11c1f0", DetectedFileType::Ovsdb),
+        ("[7] 2026/12/18 18:48:03.496114 [INF] Starting nats-server\n", DetectedFileType::Nats),
         (
             "2026-12-18T18:48:03.496Z [INFO]  agent: raft: initial configuration: index=0\n",
-            FileType::Hashicorp,
+            DetectedFileType::Hashicorp,
         ),
-        ("{\"@level\":\"info\",\"@message\":\"entering follower state\"}", FileType::Hashicorp),
+        ("{\"@level\":\"info\",\"@message\":\"entering follower state\"}", DetectedFileType::Hashicorp),
         (
             "{\"level\":\"info\",\"ts\":\"2026-12-18T18:45:24.736Z\",\"caller\":\"embed/etcd.go:117\",\"msg\":\"configuring\"}",
-            FileType::EtcdLog,
+            DetectedFileType::EtcdLog,
         ),
-        ("TLC2 Version 2.15 of Day Month 20??\nStarting...", FileType::Tlc),
-        ("State 1: <Initial predicate>\n/\\ log = <<>>", FileType::Tlc),
-        ("{\"$SYS\":{\"_meta_\":{\"id\":\"x\",\"quorum_needed\":2,\"pindex\":4", FileType::NatsStatus),
-        ("{\"counterexample\":{\"action\":[[[1,{\"state\":{\"s1\":\"Follower\"}", FileType::TlcJson),
-        ("{\"#meta\":{\"format\":\"ITF\"},\"vars\":[\"log\"],\"states\":[]}", FileType::Itf),
-        ("{\"name\":\"x\",\"version\":\"1.0.0\"}", FileType::Json),
-        ("[]", FileType::Json),
-        ("[2026-03-09 09:00:01,004] INFO started", FileType::Text),
-        ("[main] starts\nmain {\"main\":1}\n", FileType::Shiviz),
-        ("PNG\u{fffd}\0\u{1}", FileType::Binary),
-        ("Dear reader,\n", FileType::Text),
-        ("<html>", FileType::Text),
+        ("TLC2 Version 2.15 of Day Month 20??\nStarting...", DetectedFileType::Tlc),
+        ("State 1: <Initial predicate>\n/\\ log = <<>>", DetectedFileType::Tlc),
+        (
+            "{\"$SYS\":{\"_meta_\":{\"id\":\"x\",\"quorum_needed\":2,\"pindex\":4",
+            DetectedFileType::NatsStatus,
+        ),
+        ("{\"counterexample\":{\"action\":[[[1,{\"state\":{\"s1\":\"Follower\"}", DetectedFileType::TlcJson),
+        ("{\"#meta\":{\"format\":\"ITF\"},\"vars\":[\"log\"],\"states\":[]}", DetectedFileType::Itf),
+        ("{\"name\":\"x\",\"version\":\"1.0.0\"}", DetectedFileType::Json),
+        ("[]", DetectedFileType::Json),
+        ("[2026-03-09 09:00:01,004] INFO started", DetectedFileType::Text),
+        ("[main] starts\nmain {\"main\":1}\n", DetectedFileType::Shiviz),
+        ("PNG\u{fffd}\0\u{1}", DetectedFileType::Binary),
+        ("Dear reader,\n", DetectedFileType::Text),
+        ("<html>", DetectedFileType::Text),
     ];
 
     #[test]
@@ -254,7 +262,10 @@ mod tests {
             assert_eq!(recognise(text), *kind, "{text}");
             // A long tail must not matter, even if the head ends within a multi-byte character.
             assert_eq!(
-                recognise(&format!("{text}{}", "é".repeat(2 * HEAD * usize::from(*kind != FileType::Empty)))),
+                recognise(&format!(
+                    "{text}{}",
+                    "é".repeat(2 * HEAD * usize::from(*kind != DetectedFileType::Empty))
+                )),
                 *kind
             );
         }
@@ -268,7 +279,13 @@ mod tests {
                 let cut = recognise(&text[..place]);
                 assert!(
                     cut == *kind
-                        || matches!(cut, FileType::Empty | FileType::Json | FileType::Text | FileType::Run),
+                        || matches!(
+                            cut,
+                            DetectedFileType::Empty
+                                | DetectedFileType::Json
+                                | DetectedFileType::Text
+                                | DetectedFileType::Run
+                        ),
                     "{cut:?}"
                 );
             }

@@ -7,13 +7,13 @@ use crate::layout::diagram::DiagramViewport;
 
 pub mod explain {
     pub use crate::explain::{
-        ClusterProblem as Situation, DiskWriteKind as Written, ElectionForecast as Ballot,
-        EventCategory as Kind, EventFilter as Filter, EventSentence as Sentence,
-        HeadlineEventLookup as Headline, KeyEventGroup as StoryItem, LogEntriesChange as Fate,
-        RoleChangeCause as Because, SentenceClaim as Claim, SentenceSubject as About, TraceContext as Scene,
-        VoteExplanation as Vote, VoteForecast as Verdict, describe_guard as because,
-        describe_replay_status as standing, describe_workload as load, forecast_election as ballot,
-        is_key_event as matters,
+        ClusterProgressObstacle as Situation, DiskWriteKind as Written, ElectionForecast as Ballot,
+        EventCategory as Kind, EventDescriptionContext as Scene, EventFilter as Filter,
+        EventSentence as Sentence, HeadlineLookupResult as Headline, KeyEventGroup as StoryItem,
+        LogEntriesChange as Fate, RoleChangeCause as Because, SentenceClaim as Claim,
+        SentenceReferences as About, VoteExplanation as Vote, VoteForecast as Verdict,
+        describe_guard as because, describe_replay_status as standing, describe_workload as load,
+        forecast_election as ballot, is_key_event as matters,
     };
 }
 
@@ -49,12 +49,12 @@ pub mod layout_term_history {
 }
 
 pub mod questions {
-    pub use crate::questions::{
+    pub use crate::why_questions::{
         AnswerDemonstrationRun as Shown, AskableEventKind as Occasion, EntryOriginAndReplicas as Story,
         Figure2Line as Line, LogEntryRef as Slot, QuestionAnswer as Answer, QuestionAtEvent as Asked,
         QuestionSearchMatch as Meant, RunHeadline as Status, RunQuestion as Question,
-        ServerQuestion as AboutServer, WhatIfDelivery as Fate, entry_before as had, entry_history as story,
-        request_events as life,
+        ServerWhyQuestion as AboutServer, WhatIfDelivery as Fate, entry_before as had,
+        entry_history as story, request_events as life,
     };
 }
 

@@ -1,20 +1,20 @@
-//! Presents runs to people: a sentence for each event ([`explain`]), answers to [`questions`], and the
+//! Presents runs to people: a sentence for each event ([`explain`]), answers to [`why_questions`], and the
 //! [`layout`] of diagrams. Nothing here changes a run.
 //!
 //! ```
-//! use wavetank_explain::explain::{TraceContext, sentence};
+//! use wavetank_explain::explain::{EventDescriptionContext, sentence};
 //! use wavetank_sim::{sim::Setup, timeline::Run};
 //!
 //! let mut run = Run::new(&Setup::new(3, 1)).expect("three servers, seed 1");
 //! run.run_until(1_000_000);
-//! let mut story = run.events().iter().map(|event| sentence(event, TraceContext::of(&run)).to_string());
+//! let mut story = run.events().iter().map(|event| sentence(event, EventDescriptionContext::of(&run)).to_string());
 //! assert!(story.any(|line| line.contains("leader")));
 //! ```
 
 mod compat;
 pub mod explain;
 pub mod layout;
-pub mod questions;
+pub mod why_questions;
 
 use wavetank_base::{collections, i18n, spelling};
 use wavetank_raft as raft;

@@ -37,23 +37,23 @@ pub use fuzz::parallel_seeds::for_seeds;
 #[doc(hidden)]
 pub use fuzz::shrink::shrink_with;
 pub use fuzz::shrink::{ShrinkError, ShrinkResult, shrink};
-pub use fuzz::target::FuzzTarget;
+pub use fuzz::target_monitor::SoughtViolationOrGoal;
 pub use fuzz::violation_fingerprint::ViolationFingerprint;
-pub use search::bound::{BoundSet, SearchBoundKind};
 pub use search::bound_advice::suggest_bounds;
+pub use search::bound_kinds::{BoundSet, SearchBoundKind};
 pub use search::breadth_first::{
     SearchConfig, SearchProgress, SearchResult, SearchStopReason, first_violations, search, states, threads,
 };
+pub use search::goal_evaluation::ModelStateView;
 pub use search::model::{ModelState, SearchBounds};
 pub use search::model_server::{ModelServer, UnsyncedDisk};
 pub use search::replay::{SearchStepReplayError, bring_to_rest, new_manual_run, replay};
-pub use search::rule_pairs;
+pub use search::rule_pair_interactions;
 pub use search::safety_history::SafetyHistory;
-pub use search::state_view::ModelStateView;
 pub use search::step::{RpcToSend, SearchStep, SearchStepGranularity};
 pub use sheet::reachability::{ReachabilityAnswer, check_reachability};
 pub use sheet::run_to_state::construct_run;
-pub use sheet::state_goal::{crashed, extent, goal_of, replay_to_state, search_for};
+pub use sheet::state_as_search_goal::{crashed, extent, goal_of, replay_to_state, search_for};
 
 use wavetank_base::{collections, i18n, json, spelling};
 use wavetank_explain::{explain, layout};

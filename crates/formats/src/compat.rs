@@ -44,8 +44,8 @@ pub mod export {
 pub mod import {
     pub use crate::import::{
         ClusterLogView as View, ImportedClusterLog as Account, ImportedKeyEvent as Line,
-        ImportedLogCheck as Question, ImportedLogFormat as System, ImportedServerState as Standing,
-        LogCheckResult as Judgement, LogFact as Fact, LogFactKind as What, LogGoalSearchResult as Sought,
+        ImportedLogCheckKind as Question, ImportedLogCheckResult as Judgement, ImportedLogFormat as System,
+        ImportedServerState as Standing, LogFact as Fact, LogFactKind as What, LogGoalSearchResult as Sought,
         LogPropertyVerdict as Verdict, ParsedLogFile as Reading, ServerIndex as Server,
         ServerStateField as Field, StreamingLogImporter as Intake, cluster_log as account,
         final_states as standings, find_goal as seek, first_and_last_key_events as story_ends,
@@ -69,13 +69,13 @@ pub mod import_diagram {
 }
 
 pub mod import_history {
-    pub use crate::import::history::{HistoryAnnotation as Annotation, ImportedHistory as Account};
+    pub use crate::import::history::{ImportedHistory as Account, TimeIntervalNote as Annotation};
 }
 
 pub mod import_view {
     pub use crate::import::view::{
-        ClusterLogView as View, GoalResultView as Found, ImportedKeyEventView as Step,
-        ImportedServerView as Row, LogCheckView as Judged, describe_file as told,
+        ClusterLogView as View, GoalSearchResultView as Found, ImportedKeyEventView as Step,
+        ImportedServerView as Row, PropertyVerdictView as Judged, describe_file as told,
     };
 }
 

@@ -2,7 +2,7 @@
 
 use super::{ClassGrades, GradedFile};
 use crate::i18n::{LocalizedText, say};
-use crate::learn::grade::{QuestionStatistics, StudentGrade, TaskGradingOutcome};
+use crate::learn::grade::{QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
 
 /// How many columns come before those of single questions and tasks.
 pub const SUMMARY_COLUMNS: usize = 6;
@@ -111,8 +111,8 @@ impl ClassGrades {
     /// A sentence for each question that was answered.
     #[must_use]
     pub fn statistics(&self) -> Vec<String> {
-        let sentence = |item: QuestionStatistics| {
-            let QuestionStatistics { step, answered, right, .. } = item;
+        let sentence = |item: QuizQuestionStatistics| {
+            let QuizQuestionStatistics { step, answered, right, .. } = item;
             let is_single = self.assignment.presentation().steps[step - 1].answer_kind == Default::default();
             let favourite = item.favourite.map(|(answer, times)| {
                 let answer = self.answer_text(step - 1, answer - usize::from(is_single));

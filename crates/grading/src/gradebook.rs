@@ -4,7 +4,7 @@
 //! require. A student without a mark gets no line, because an empty cell would clear the grade that Canvas has.
 
 use super::csv::{self, escape_formula};
-use super::learning_platform::{LearningPlatform, PlatformStudentIdentity};
+use super::submission_file_names::{LearningPlatform, PlatformStudentIdentity};
 use crate::i18n::{LocalizedText, say};
 
 /// The points that one file has earned.

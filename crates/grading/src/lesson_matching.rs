@@ -3,9 +3,9 @@
 //! The version hash is not enough: that of the students' copy omits prose and answer keys, so all quizzes of
 //! one shape share it. Work stored under different addresses is therefore never merged.
 
-use super::lesson_path::NormalisedLessonPath;
+use super::lesson_path_normalisation::NormalisedLessonPath;
 use crate::i18n::{LocalizedText, all, say};
-use crate::learn::custom_lessons::{OWN, name_of, version_of};
+use crate::learn::custom_lesson_ids::{OWN, name_of, version_of};
 use crate::learn::grade::AssignmentGrader;
 use crate::learn::lesson::{Lesson, LessonPresentation, unversioned, without_solutions};
 use crate::learn::progress::LessonProgress;

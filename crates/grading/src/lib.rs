@@ -5,10 +5,10 @@ mod grade_table;
 mod gradebook;
 #[cfg(feature = "npm")]
 mod js;
-mod learning_platform;
 mod lesson_matching;
-mod lesson_path;
+mod lesson_path_normalisation;
 mod report;
+mod submission_file_names;
 mod submission_walker;
 mod submitted_file;
 #[cfg(feature = "servers")]
@@ -18,20 +18,20 @@ mod zip_reader;
 
 pub use grade_table::SUMMARY_COLUMNS;
 pub use gradebook::{GradebookCsv, SubmissionScore};
-pub use learning_platform::LearningPlatform;
 pub use report::{GradeReport, GradeReportFormat};
+pub use submission_file_names::LearningPlatform;
 pub use submission_walker::FILES_MAX;
 pub use submitted_file::SubmittedFile;
 pub use workbook::workbook;
 pub use zip_reader::{ARCHIVE_MAX, is_zip};
 
 use crate::i18n::{LocalizedText, all, say};
-use crate::learn::grade::{AssignmentGrader, QuestionStatistics, StudentGrade, TaskGradingOutcome};
+use crate::learn::grade::{AssignmentGrader, QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
 use crate::learn::lesson::parse_presented;
 use crate::learn::progress::{ProgressFileIntegrity, RECORD_MAX};
 use crate::learn::stored_progress::StoredProgress;
 use lesson_matching::{LessonProgressMatcher, MatchedLessonProgress};
-use lesson_path::NormalisedLessonPath;
+use lesson_path_normalisation::NormalisedLessonPath;
 use submission_walker::{SubmissionWalker, UnpackTotals};
 use wavetank_base::{collections, i18n};
 use wavetank_formats::import;
@@ -203,7 +203,7 @@ impl ClassGrades {
 
     /// Returns statistics for each question.
     #[must_use]
-    pub fn question_statistics(&self) -> Vec<QuestionStatistics> {
+    pub fn question_statistics(&self) -> Vec<QuizQuestionStatistics> {
         self.assignment.items(&self.rows.iter().filter_map(|row| row.grade.clone()).collect::<Vec<_>>())
     }
 }

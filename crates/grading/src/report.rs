@@ -2,7 +2,7 @@
 
 use super::csv::{self, escape_formula};
 use super::{ClassGrades, GradebookCsv, GradedFile, LearningPlatform};
-use crate::learn::grade::{QuestionStatistics, StudentGrade, TaskGradingOutcome};
+use crate::learn::grade::{QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
 use serde::Serialize;
 use std::fmt::Write as _;
 
@@ -184,7 +184,7 @@ fn format_json(class: &ClassGrades, lesson: &str, rows: &[&GradedFile]) -> Strin
         version: u32,
         assignment: &'a str,
         files: Vec<GradedFileJson<'a>>,
-        questions: Vec<QuestionStatistics>,
+        questions: Vec<QuizQuestionStatistics>,
     }
     let files = rows.iter().map(|row| {
         let ((right, reached), grade) = (count_right_and_reached(class, row), row.grade.as_ref());

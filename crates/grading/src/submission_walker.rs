@@ -1,6 +1,6 @@
 //! Walks through the files of a class, and through the archives among them.
 
-use super::learning_platform::LearningPlatform;
+use super::submission_file_names::LearningPlatform;
 use super::submitted_file::{SubmissionPath, SubmittedFile, is_archive, name_files};
 use super::zip_reader::{self, ARCHIVE_MAX};
 use crate::i18n::{LocalizedText, say};

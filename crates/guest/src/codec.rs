@@ -7,7 +7,7 @@ use crate::raft::{
     AppendOutcome, DurableState, Entry, HardState, HeartbeatRound, Index, Log, Message, MessageBody, Payload,
     RoleName, ServerId, Term, TimerRange,
 };
-use crate::step::{
+use crate::server_step_record::{
     DeclaredExtensions, GuestEffect, GuestHandshake, GuestInput, GuestMessage, ReportedState,
     UnansweredRequest,
 };

@@ -2,9 +2,9 @@
 //! to answer.
 
 use crate::codec::excerpt;
-use crate::process::GuestProgram;
+use crate::process::GuestLineTransport;
+use crate::server_step_record::GuestHandshake;
 use crate::stages_and_checks::JudgeCheck;
-use crate::step::GuestHandshake;
 use crate::verdict_text::say;
 use serde_json::Value;
 use std::time::{Duration, Instant};
@@ -14,7 +14,7 @@ pub const PRINTED_MAX: usize = 2000;
 
 /// A running program under test that has completed its handshake.
 pub struct GuestConnection {
-    pub program: Box<dyn GuestProgram>,
+    pub program: Box<dyn GuestLineTransport>,
     pub hello: GuestHandshake,
     /// The wall-clock time limit for one answer.
     pub limit: Duration,

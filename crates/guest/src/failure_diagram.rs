@@ -6,10 +6,10 @@ use crate::judge::{GuestTestFinding, allowed_log};
 use crate::kv::KvCommand;
 use crate::protocol_host::GuestInputAndAnswer;
 use crate::raft::{Entry, Log, MessageBody, Payload, RoleName, ServerId, Term};
+use crate::server_step_record::{GuestEffect, GuestInput, GuestMessage, ReportedState, common_prefix};
 use crate::stages_and_checks::FindingSeverity;
-use crate::step::{GuestEffect, GuestInput, GuestMessage, ReportedState, common_prefix};
-use crate::test_run::GuestTestRun;
-use crate::transcript;
+use crate::test_cluster_run::GuestTestRun;
+use crate::transcript_text;
 use serde::{Deserialize, Serialize};
 
 /// The number of log indexes that are shown.
@@ -112,9 +112,9 @@ fn changed_indexes(before: &ReportedState, after: &ReportedState, naming: FieldN
 /// Returns the rows for one step, and the log index that must be visible.
 fn step_rows(turn: &GuestInputAndAnswer, naming: FieldNaming) -> (Vec<FailureDiagramRow>, u64) {
     let (server, before) = (turn.server, &turn.before);
-    let lines = vec![transcript::describe_input(server, &turn.input, naming).into()];
+    let lines = vec![transcript_text::describe_input(server, &turn.input, naming).into()];
     let lists_entries = matches!(&turn.input, GuestInput::Message(GuestMessage { json, .. })
-        if transcript::lists_entries(json) || transcript::lists_entries(&json["request"]));
+        if transcript_text::lists_entries(json) || transcript_text::lists_entries(&json["request"]));
     let mut input = FailureDiagramRow {
         part: FailureDiagramRowKind::Input,
         server,
@@ -135,11 +135,11 @@ fn step_rows(turn: &GuestInputAndAnswer, naming: FieldNaming) -> (Vec<FailureDia
     let mut rows = vec![state_row(FailureDiagramRowKind::Before, server, before), input];
     let Some(step) = &turn.step else { return (rows, focus) };
     let mut lines = changed_indexes(before, &step.after, naming);
-    lines.extend(transcript::describe_effects(step, naming).iter().map(|line| line.format_with(&naming)));
-    let lists_entries = step
-        .effects
-        .iter()
-        .any(|effect| matches!(effect, GuestEffect::Send(mail) if transcript::lists_entries(&mail.json)));
+    lines
+        .extend(transcript_text::describe_effects(step, naming).iter().map(|line| line.format_with(&naming)));
+    let lists_entries = step.effects.iter().any(
+        |effect| matches!(effect, GuestEffect::Send(mail) if transcript_text::lists_entries(&mail.json)),
+    );
     let mut after = FailureDiagramRow {
         lines,
         lists_entries,

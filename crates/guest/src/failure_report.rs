@@ -6,12 +6,12 @@ use crate::failure_diagram::{self, FailureDiagramRow};
 use crate::guest_host::GuestHost;
 use crate::i18n::{DefaultNameSpelling, LocalizedTextArgument, NameSpellingStyle, all};
 use crate::judge::GuestTestFinding;
+use crate::server_step_record::{GuestHandshake, GuestInput};
 use crate::sim::{Action, EventId};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
-use crate::step::{GuestHandshake, GuestInput};
-use crate::test_run::GuestTestRun;
+use crate::test_cluster_run::GuestTestRun;
 use crate::timeline::{CAPTION_MAX, Caption, RunDocument, TimedAction};
-use crate::transcript;
+use crate::transcript_text;
 use crate::verdict_text::{in_braces, say};
 use serde::{Deserialize, Serialize};
 
@@ -142,15 +142,18 @@ impl GuestTestFailure {
 
         let mut script = Vec::new();
         for (nth, turn) in turns.iter().enumerate() {
-            let mut input =
-                LocalizedTextArgument::from(transcript::describe_input(turn.server, &turn.input, naming));
+            let mut input = LocalizedTextArgument::from(transcript_text::describe_input(
+                turn.server,
+                &turn.input,
+                naming,
+            ));
             if is_timed {
                 input = with_timestamp(turn.at_us, input);
             } else if nth > 0 && matches!(turn.input, GuestInput::Start) {
                 input = say!("verdict-input-restart", server = turn.server).into();
             }
             let outcome =
-                turn.step.iter().flat_map(|step| transcript::describe_outcome(step, nth == 0, naming));
+                turn.step.iter().flat_map(|step| transcript_text::describe_outcome(step, nth == 0, naming));
             script.push(FailureTranscriptStep {
                 input: input.format_with(&naming),
                 printed: turn.printed.clone(),

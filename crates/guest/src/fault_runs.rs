@@ -8,7 +8,7 @@ use crate::raft::ServerSet;
 use crate::sim::chaos::{self, heal_all, perturb_message};
 use crate::sim::{Action, Seed, Setup, SimOptions, Workload};
 use crate::stages_and_checks::{CourseStage, JudgeCheck};
-use crate::test_run::{GuestTestRun, empty_followers};
+use crate::test_cluster_run::{GuestTestRun, empty_followers};
 use crate::timeline::{Recording, RunTimestamp, StartState, TimedAction};
 
 /// How long a run injects faults, before scaling to the tested server's election timeout.

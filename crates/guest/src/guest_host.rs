@@ -4,7 +4,7 @@ use crate::check::Violation;
 use crate::judge::GuestTestFinding;
 use crate::raft::ServerId;
 use crate::sim::Event;
-use crate::sim::guest::{GuestStepInput, GuestStepResult};
+use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
 use crate::time_scale::GuestTimeScale;
 use crate::timeline::recorded_guest_steps::RecordedGuestSteps;
 

@@ -6,7 +6,7 @@ use crate::protocol_host::GuestUnderTest;
 use crate::raft::ServerSet;
 use crate::sim::Setup;
 use crate::stages_and_checks::CourseStage;
-use crate::test_run::{GuestTestRun, empty_followers};
+use crate::test_cluster_run::{GuestTestRun, empty_followers};
 use crate::timeline::{Recording, RunTimestamp, TimedAction, moment};
 use serde::{Deserialize, Serialize};
 
@@ -18,7 +18,7 @@ const PRINTED_STEPS_MAX: usize = 5000;
 
 /// A request to simulate a run with a learner's code up to a given time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct LiveRunRequest {
+pub struct LearnerCodeRunRequest {
     /// The cluster's size, seed and options.
     pub setup: Setup,
     /// The servers that run the learner's code.
@@ -34,7 +34,7 @@ pub struct LiveRunRequest {
 
 /// The result of simulating a run with a learner's code.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct LiveRunResult {
+pub struct LearnerCodeRunResult {
     /// The recording with the answers of the learner's servers. It ends at the last action.
     pub recording: Recording,
     /// The number of events that the recorded answers cover.
@@ -49,7 +49,7 @@ pub struct LiveRunResult {
     pub is_full: bool,
 }
 
-impl LiveRunRequest {
+impl LearnerCodeRunRequest {
     pub(crate) fn stage(&self) -> CourseStage {
         if self.saves { CourseStage::Survive } else { CourseStage::Commit }
     }
@@ -70,7 +70,7 @@ impl LiveRunRequest {
             && self.actions.strip_prefix(&trial.actions[..]).is_some_and(is_ahead)
     }
 
-    pub(crate) fn play(&self, trial: &mut GuestTestRun) -> LiveRunResult {
+    pub(crate) fn play(&self, trial: &mut GuestTestRun) -> LearnerCodeRunResult {
         let has_room = |trial: &GuestTestRun| trial.host().answers.0.len() < LIVE_STEPS_MAX;
         for stamped in self.actions.iter().skip(trial.actions.len()) {
             trial.replay(stamped);
@@ -83,7 +83,7 @@ impl LiveRunRequest {
 
         let host = trial.host();
         let printed = host.exchanges.iter().filter(|turn| !turn.printed.is_empty()).take(PRINTED_STEPS_MAX);
-        LiveRunResult {
+        LearnerCodeRunResult {
             recording,
             events: trial.world.events(),
             printed: printed.map(|turn| (turn.event.0, turn.printed.clone())).collect(),

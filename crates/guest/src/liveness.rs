@@ -5,11 +5,11 @@ use crate::guest_host::GuestHost;
 use crate::i18n::{LocalizedText, all};
 use crate::kv::Op;
 use crate::raft::{Index, Payload, ServerId, Term};
+use crate::server_step_record::common_prefix;
 use crate::sim::{Action, Server};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
-use crate::step::common_prefix;
-use crate::test_run::GuestTestRun;
-use crate::transcript::terms;
+use crate::test_cluster_run::GuestTestRun;
+use crate::transcript_text::terms;
 use crate::verdict_text::{say, with_hint};
 
 pub const SECOND_US: u64 = 1_000_000;

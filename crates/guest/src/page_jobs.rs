@@ -2,7 +2,7 @@
 
 use crate::failure_diagram::FailureDiagramRow;
 use crate::failure_report::{FindingDescription, GuestTestFailure};
-use crate::live_run::{LiveRunRequest, LiveRunResult};
+use crate::live_run::{LearnerCodeRunRequest, LearnerCodeRunResult};
 use crate::raft::Rule;
 use crate::stage_outcome::StageOutcome;
 use crate::stages_and_checks::CourseStage;
@@ -23,7 +23,7 @@ pub enum SandboxTestJob {
     /// Looks for a fault run in which breaking the named check leads to a property violation.
     Cost(CourseStage, String),
     /// Advances a live run that the learner steers.
-    Watch(Box<LiveRunRequest>),
+    Watch(Box<LearnerCodeRunRequest>),
 }
 
 /// A job's progress: the current stage of the course, and the percentage of it that is done.
@@ -37,7 +37,7 @@ pub enum SandboxTestResult {
     /// A stage failed.
     Failed(Box<PageFailureReport>),
     /// A live run was advanced.
-    Watched(Box<LiveRunResult>),
+    Watched(Box<LearnerCodeRunResult>),
 }
 
 /// A failure as the page shows it.

@@ -20,7 +20,7 @@ const STDERR_MAX: usize = 2000;
 const POLL: Duration = Duration::from_millis(20);
 
 /// A program under test, which answers each line of JSON with one line.
-pub trait GuestProgram: Send {
+pub trait GuestLineTransport: Send {
     /// Sends a line to the program, and returns its answer.
     ///
     /// # Errors
@@ -220,7 +220,7 @@ fn wait_briefly(mut is_done: impl FnMut() -> bool) {
     }
 }
 
-impl GuestProgram for GuestProcess {
+impl GuestLineTransport for GuestProcess {
     fn ask(&mut self, line: &str) -> Result<String, String> {
         let limit = if self.has_answered { self.limit } else { self.limit + STARTUP_ALLOWANCE };
         lock(&self.watched).deadline = Some(Instant::now() + limit);

@@ -8,18 +8,18 @@ use crate::guest_host::GuestHost;
 use crate::judge::{GuestTestFinding, StepCheckContext, judge};
 use crate::process::lock;
 use crate::raft::{
-    self, DiskWrite, DurableState, Index, Message, MessageBody, MessageProtocol, ServerId, WriteToken,
+    self, DiskWrite, DurableState, Index, Message, MessageBody, RaftOrUnknownMessage, ServerId, WriteToken,
 };
 use crate::server_state::GuestServerState;
-use crate::sim::guest::{GuestStepInput, GuestStepResult};
-use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName, RandomSamplePurpose, World, sample};
-use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
-use crate::step::{
+use crate::server_step_record::{
     DeclaredExtensions, ELECTION, GuestHandshake, GuestInput, GuestMessage, GuestStep, ReportedState, suffix,
 };
+use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
+use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName, RandomSamplePurpose, World, sample};
+use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
 use crate::time_scale::GuestTimeScale;
 use crate::timeline::recorded_guest_steps::{RecordedGuestStep, RecordedGuestSteps};
-use crate::transcript;
+use crate::transcript_text;
 use crate::verdict_text::say;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -51,7 +51,7 @@ pub enum FindingTolerance {
 
 /// A message's original JSON, and that of the request it answers, if known.
 #[derive(Clone)]
-struct JsonMessage {
+struct OriginalMessageJson {
     json: Arc<Value>,
     request: Option<Arc<Value>>,
 }
@@ -83,9 +83,9 @@ pub struct JsonProtocolGuestHost {
     codec: ProtocolCodec,
     pub servers: BTreeMap<ServerId, GuestServerState>,
     /// The JSON of the messages sent so far.
-    packets: HashMap<PacketName, JsonMessage>,
+    packets: HashMap<PacketName, OriginalMessageJson>,
     /// The messages of the current step, which the simulator has not named yet.
-    outgoing: Vec<JsonMessage>,
+    outgoing: Vec<OriginalMessageJson>,
     /// The request that arrived in each event, kept so that it can be attached to its reply.
     requests: HashMap<EventId, Arc<Value>>,
     committed: Index,
@@ -243,13 +243,14 @@ impl JsonProtocolGuestHost {
     fn incoming_message(&mut self, message: &Message, event: &Event) -> Option<GuestMessage> {
         let EventKind::Delivered { message: name, .. } = &event.what else { return None };
         let name = PacketName { copy: 0, ..*name };
-        let ours = || JsonMessage { json: Arc::new(self.codec.write_message(message)), request: None };
-        let JsonMessage { mut json, request } = self.packets.entry(name).or_insert_with(ours).clone();
+        let ours =
+            || OriginalMessageJson { json: Arc::new(self.codec.write_message(message)), request: None };
+        let OriginalMessageJson { mut json, request } = self.packets.entry(name).or_insert_with(ours).clone();
 
         // Unless it is late, a reply was sent in the event in which its request arrived.
         let request = request.as_ref().or(event.causes[0].and_then(|cause| self.requests.get(&cause)));
         if let Some(request) =
-            request.filter(|_| !message.is_request() && message.protocol() == MessageProtocol::Raft)
+            request.filter(|_| !message.is_request() && message.protocol() == RaftOrUnknownMessage::Raft)
         {
             Arc::make_mut(&mut json)["request"] = Value::clone(request);
         }
@@ -353,7 +354,7 @@ impl JsonProtocolGuestHost {
     }
 
     fn describe_input(&self, turn: &GuestInputAndAnswer) -> String {
-        transcript::describe_input(turn.server, &turn.input, self.hello.naming).into()
+        transcript_text::describe_input(turn.server, &turn.input, self.hello.naming).into()
     }
 
     fn exchange(
@@ -469,7 +470,7 @@ impl JsonProtocolGuestHost {
                 || self.hello.uses != DeclaredExtensions::default()
         });
         sent.sort_by_key(|mail| mail.message.to);
-        let written = |mail: &&GuestMessage| JsonMessage {
+        let written = |mail: &&GuestMessage| OriginalMessageJson {
             json: Arc::clone(&mail.json),
             request: mail.earlier.as_ref().map(|request| Arc::clone(&request.mail.json)),
         };

@@ -8,7 +8,7 @@ mod whole_cluster;
 use crate::i18n::LocalizedText;
 use crate::protocol_host::GuestUnderTest;
 use crate::stages_and_checks::CourseStage;
-use crate::test_run::GuestTestRun;
+use crate::test_cluster_run::GuestTestRun;
 use crate::verdict_text::say;
 
 /// A scripted test of a cluster in simulated time.

@@ -3,9 +3,9 @@
 
 use crate::judge::ServerObservations;
 use crate::raft::{self, DurableState, GuestTimer, Index, ServerId, Timer, TimerRange};
-use crate::sim::guest::GuestStepResult;
+use crate::server_step_record::{ELECTION, GuestEffect, GuestStep, ReportedState};
+use crate::sim::guest_server_interface::GuestStepResult;
 use crate::sim::within;
-use crate::step::{ELECTION, GuestEffect, GuestStep, ReportedState};
 use crate::verdict_text::say;
 use std::collections::BTreeMap;
 

@@ -3,8 +3,8 @@
 
 use crate::judge::GuestTestFinding;
 use crate::raft::{MessageBody, RoleName, ServerSet};
+use crate::server_step_record::{GuestInput, GuestStep, common_prefix};
 use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck};
-use crate::step::{GuestInput, GuestStep, common_prefix};
 use crate::verdict_text::say;
 use std::collections::BTreeSet;
 

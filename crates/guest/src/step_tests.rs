@@ -12,7 +12,7 @@ use crate::server_state::GuestServerState;
 use crate::sim::notation::{self, ServerShorthand};
 use crate::sim::{Action, Endpoint, PacketName, Setup};
 use crate::stages_and_checks::JudgeCheck;
-use crate::test_run::GuestTestRun;
+use crate::test_cluster_run::GuestTestRun;
 use std::collections::BTreeMap;
 
 /// How long a step test waits for the server under test, in multiples of its longest election timeout.

@@ -7,8 +7,8 @@ use crate::failure_report::{FindingDescription, GuestTestFailure, count_inputs};
 use crate::fault_runs::GuestFaultScript;
 use crate::i18n::LocalizedText;
 use crate::judge::GuestTestFinding;
-use crate::live_run::{LiveRunRequest, LiveRunResult};
-use crate::process::{GuestProgram, lock};
+use crate::live_run::{LearnerCodeRunRequest, LearnerCodeRunResult};
+use crate::process::{GuestLineTransport, lock};
 use crate::protocol_host::{FindingTolerance, GuestUnderTest};
 use crate::scenarios::scenarios_of;
 use crate::sim::Digest;
@@ -17,10 +17,10 @@ use crate::stage_outcome::{DetectedFailure, StageOutcome, StageOutcomeBuilder, T
 use crate::stages_and_checks::{CourseStage, JudgeCheck};
 use crate::step_tests::StepTest;
 use crate::step_tests::fixed_cases::cases;
-use crate::test_run::GuestTestRun;
+use crate::test_cluster_run::GuestTestRun;
 use crate::time_scale::GuestTimeScale;
 use crate::timeout_probe::measure_timing;
-use crate::transcript;
+use crate::transcript_text;
 use crate::verdict_text::{join_clauses, say};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -39,7 +39,7 @@ const TWICE_EVERY: u64 = 10;
 const FAILURES_SHRUNK: usize = 4;
 
 type SharedGuest = Arc<Mutex<GuestConnection>>;
-type GuestLauncher<'a> = &'a (dyn Fn() -> Result<Box<dyn GuestProgram>, String> + Sync);
+type GuestLauncher<'a> = &'a (dyn Fn() -> Result<Box<dyn GuestLineTransport>, String> + Sync);
 
 /// The kinds of runs with which a stage is tested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -388,7 +388,10 @@ impl<'a> GuestTestSuite<'a> {
     }
 
     /// Advances a live run. It continues the previous one if possible, and otherwise replays from the start.
-    pub(crate) fn play_live(&self, watch: &LiveRunRequest) -> Result<LiveRunResult, Box<GuestTestFailure>> {
+    pub(crate) fn play_live(
+        &self,
+        watch: &LearnerCodeRunRequest,
+    ) -> Result<LearnerCodeRunResult, Box<GuestTestFailure>> {
         self.with_program(|guest| {
             let examinee = GuestUnderTest {
                 guest,
@@ -450,7 +453,7 @@ fn find_nondeterminism(first: &GuestTestRun, second: &GuestTestRun) -> Option<Gu
     let [one, other] = [&first, &second].map(|host| host.exchanges.iter().find(|turn| turn.event == event));
     let [this, that] = [one, other].map(|turn| match turn.map(|turn| &turn.step) {
         Some(Some(step)) => {
-            join_clauses(transcript::describe_outcome(step, true, naming)).format_with(&naming)
+            join_clauses(transcript_text::describe_outcome(step, true, naming)).format_with(&naming)
         }
         Some(None) => say!("verdict-step-fails").into(),
         None => say!("verdict-step-nothing").into(),
@@ -459,7 +462,7 @@ fn find_nondeterminism(first: &GuestTestRun, second: &GuestTestRun) -> Option<Gu
     let one = one.or(other)?;
     let sentence = format!(
         "{}\n  {}\n  {}\n{}",
-        say!("verdict-differs", input = transcript::describe_input(one.server, &one.input, naming)),
+        say!("verdict-differs", input = transcript_text::describe_input(one.server, &one.input, naming)),
         say!("verdict-differs-first", outcome = this),
         say!("verdict-differs-second", outcome = that),
         say!("verdict-differs-hint")

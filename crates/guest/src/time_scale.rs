@@ -2,7 +2,7 @@
 //! test.
 
 use crate::raft::TimerRange;
-use crate::sim::{Action, LinkOptions, SimOptions};
+use crate::sim::{Action, NetworkLinkOptions, SimOptions};
 
 /// The election timeouts of the paper (§5.2).
 const PAPER: TimerRange = TimerRange { min_us: 150_000, max_us: 300_000 };
@@ -47,8 +47,8 @@ impl GuestTimeScale {
         TimerRange { min_us: self.scale_short(range.min_us), max_us: self.scale_short(range.max_us) }
     }
 
-    pub fn scale_link(self, link: LinkOptions) -> LinkOptions {
-        LinkOptions { latency: self.short_range(link.latency), ..link }
+    pub fn scale_link(self, link: NetworkLinkOptions) -> NetworkLinkOptions {
+        NetworkLinkOptions { latency: self.short_range(link.latency), ..link }
     }
 
     /// Scales the latencies and timeouts in an action.

@@ -4,8 +4,8 @@
 use crate::codec::timer_range;
 use crate::connection::GuestConnection;
 use crate::raft::TimerRange;
+use crate::server_step_record::ELECTION;
 use crate::stages_and_checks::CourseStage;
-use crate::step::ELECTION;
 use crate::time_scale::{GuestTimeScale, SUPPORTED_TIMEOUTS};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

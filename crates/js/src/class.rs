@@ -6,7 +6,7 @@ use super::bridge::{self, JsResult, bad_recording, error, json, number, plain};
 use super::panic_report::PanicRecording;
 use super::reach;
 use crate::check::goal::{Goal, GoalMonitor, GoalParseError};
-use crate::explain::{self, EventSentence, TraceContext, sentence};
+use crate::explain::{self, EventDescriptionContext, EventSentence, sentence};
 use crate::i18n::{LocalizedText, say};
 use crate::sim::{Action, Event};
 use crate::timeline::{
@@ -279,7 +279,7 @@ impl Core {
         let world = self.timeline.run().world();
         let to = world.events().min(id + 1);
         let trace = self.timeline.trace(id.saturating_sub(CONTEXT), to, CONTEXT as usize + 1).into();
-        let scene = TraceContext { servers: world.servers().len() as u8, trace: &trace };
+        let scene = EventDescriptionContext { servers: world.servers().len() as u8, trace: &trace };
 
         match trace.back() {
             Some(event) if event.id.0 == id => Ok(sentence(event, scene)),

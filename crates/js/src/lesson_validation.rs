@@ -11,7 +11,7 @@ use wavetank_learn::learn::lesson::{
 /// The result of checking a lesson: its errors, or else its metadata and the text to publish.
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct CheckedLesson {
+struct LessonValidationResult {
     flaws: Vec<(usize, String)>,
     text: String,
     has_solutions: bool,
@@ -25,9 +25,9 @@ struct CheckedLesson {
 /// Checks the lesson in a file's bytes.
 #[wasm_bindgen(js_name = checkLesson)]
 pub fn check_lesson(bytes: &[u8], is_assignment: bool) -> JsResult {
-    let refused = |errors: Vec<LessonError>| CheckedLesson {
+    let refused = |errors: Vec<LessonError>| LessonValidationResult {
         flaws: errors.iter().map(|error| (error.line, error.sentence())).collect(),
-        ..CheckedLesson::default()
+        ..LessonValidationResult::default()
     };
     plain(&checked(bytes, is_assignment).unwrap_or_else(refused))
 }
@@ -38,7 +38,7 @@ pub fn read_text(bytes: &[u8], bytes_max: usize) -> Option<String> {
     import::text(bytes, bytes_max).ok()
 }
 
-fn checked(bytes: &[u8], is_assignment: bool) -> Result<CheckedLesson, Vec<LessonError>> {
+fn checked(bytes: &[u8], is_assignment: bool) -> Result<LessonValidationResult, Vec<LessonError>> {
     let text = import::text(bytes, TEXT_MAX).map_err(|what| vec![LessonError { line: 1, what }])?;
     let (lesson, presentation) = parse_presented(&text)?;
     let errors = judge_presented(&lesson, &presentation);
@@ -50,7 +50,7 @@ fn checked(bytes: &[u8], is_assignment: bool) -> Result<CheckedLesson, Vec<Lesso
     // List the pictures of the published text, since a removed solution may have had some.
     let (_, published) = parse_presented(&text)?;
     let pictures = published.steps.iter().flat_map(|step| &step.pictures);
-    Ok(CheckedLesson {
+    Ok(LessonValidationResult {
         flaws: Vec::new(),
         text,
         has_solutions: !published.is_assignment

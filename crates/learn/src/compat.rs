@@ -12,20 +12,21 @@ use wavetank_sim::timeline::{Recording, RecordingError, Run};
 pub mod console {
     pub use crate::console::{
         CommandHelp as Help, ConsoleCommand as Command, ConsoleOutput as Line, ConsoleShell as Shell,
-        OptionAssignment as Setting, ParsedClientRequest as Request, TargetRole as Target,
+        OptionAssignment as Setting, ParsedClientRequest as Request, RequestedServerRole as Target,
     };
 }
 
 pub mod learn {
     pub use crate::learn::{
-        authoring as author, broken_rules as broken, custom_lessons as own, progress as record,
+        authoring as author, broken_rules as broken, custom_lesson_ids as own, progress as record,
         rule_pairs_report as together, stored_progress as saved,
     };
 }
 
 pub mod learn_authoring {
     pub use crate::learn::authoring::{
-        DraftLessonGoal as Aim, GoalProposal as Proposal, LessonAuthoringStage as Part, LessonDraft as Draft,
+        DraftLessonGoal as Aim, LessonAuthoringStage as Part, LessonDraft as Draft,
+        SuggestedLessonGoal as Proposal,
     };
 }
 
@@ -39,21 +40,21 @@ pub mod learn_figure2 {
 
 pub mod learn_grade {
     pub use crate::learn::grade::{
-        AssignmentGrader as Assignment, QuestionStatistics as Item, StudentGrade as Grade,
+        AssignmentGrader as Assignment, QuizQuestionStatistics as Item, StudentGrade as Grade,
         TaskGradingOutcome as Outcome,
     };
 }
 
 pub mod learn_lesson {
     pub use crate::learn::lesson::{
-        AnswerChoice as Choice, ChoiceCorrectness as Right, ExperimentLessonStep as MeasureStep,
+        AnswerChoice as Choice, ChoiceCorrectnessRule as Right, ExperimentLessonStep as MeasureStep,
         FewestMoves as Par, GeneratedQuizQuestion as Quiz, GoalTracker as Watch,
         InFlightMessageAction as Hand, InlineReferenceTarget as Thing, InlineSpan as Span,
         LabelledGoal as Part, LearnerStuckReason as Stuck, LessonButtonOrSlider as Control,
         LessonError as Flaw, LessonImage as Picture, LessonPresentation as Presentation,
         LessonScript as Script, LessonStartBlock as Opening, LessonStep as Step, LessonTask as Task,
-        OrderingPuzzle as Sorting, OrderingPuzzleVerdict as Verdict, Paragraph as Text,
-        PredictionQuestion as Question, PuzzleEvent as Happening, PuzzleEventTrigger as Cause,
+        OrderingPuzzle as Sorting, OrderingPuzzleEvent as Happening, OrderingPuzzleVerdict as Verdict,
+        Paragraph as Text, PredictionQuestion as Question, PuzzleEventTrigger as Cause,
         QuizEvidenceRun as Evidence, RunDisqualificationReason as Foul, ScriptCommand as Move,
         TaskAttempt as Attempt, parse_presented as parse_built_in,
     };

@@ -25,7 +25,7 @@
 //! | `transfer.rs` | leadership transfer (D3.10) |
 //! | [`types`], [`log`], [`quorum`] | terms and indexes, the log's storage, majorities |
 //! | [`interface`], [`options`], [`rules`] | inputs and effects, settings, the rules' switches |
-//! | `guest_support.rs`, `canonical.rs` | not Raft: support for other people's servers, and for the search |
+//! | `guest_state_mirror.rs`, `canonical.rs` | not Raft: support for other people's servers, and for the search |
 //!
 //! # Guards and choices
 //!
@@ -61,7 +61,7 @@ mod canonical;
 mod compat;
 pub mod config;
 mod election;
-mod guest_support;
+mod guest_state_mirror;
 pub mod interface;
 pub mod log;
 mod membership;
@@ -81,7 +81,7 @@ pub mod types;
 
 pub use config::{ConfigChange, ConfigChangeError, Configuration};
 #[doc(hidden)]
-pub use guest_support::{GuestTimer, MessageProtocol, ReportedTerm};
+pub use guest_state_mirror::{GuestTimer, RaftOrUnknownMessage, ReportedEntryTerm};
 pub use interface::{Effect, Input, RefusalReason};
 pub use log::{Entries, Entry, Log, Payload};
 pub use message::{AppendOutcome, ConflictHint, Message, MessageBody, SnapshotChunk, SnapshotOutcome};

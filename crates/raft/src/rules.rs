@@ -240,8 +240,8 @@ impl Serialize for Rules {
 
 impl<'de> Deserialize<'de> for Rules {
     fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Rules, D::Error> {
-        struct Off;
-        impl<'de> serde::de::Visitor<'de> for Off {
+        struct DisabledRulesVisitor;
+        impl<'de> serde::de::Visitor<'de> for DisabledRulesVisitor {
             type Value = Rules;
 
             fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -257,7 +257,7 @@ impl<'de> Deserialize<'de> for Rules {
             }
         }
 
-        deserializer.deserialize_seq(Off)
+        deserializer.deserialize_seq(DisabledRulesVisitor)
     }
 }
 

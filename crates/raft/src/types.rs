@@ -239,8 +239,8 @@ impl Serialize for ServerSet {
 
 impl<'de> Deserialize<'de> for ServerSet {
     fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<ServerSet, D::Error> {
-        struct Servers;
-        impl<'de> serde::de::Visitor<'de> for Servers {
+        struct ServerSetVisitor;
+        impl<'de> serde::de::Visitor<'de> for ServerSetVisitor {
             type Value = ServerSet;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -256,7 +256,7 @@ impl<'de> Deserialize<'de> for ServerSet {
                 Ok(set)
             }
         }
-        deserializer.deserialize_seq(Servers)
+        deserializer.deserialize_seq(ServerSetVisitor)
     }
 }
 

@@ -5,7 +5,7 @@
 use crate::check::PropertyChecker;
 use crate::check::goal::{GoalContext, GoalMonitor, PartialClusterState, ThreeValuedGoalMonitor};
 use crate::check::history::HistoryOperation;
-use crate::check::imported_history::ImportedHistory;
+use crate::check::imported_history_data::ImportedHistory;
 use crate::sim::client::{ClientNextStep, RetryPolicy};
 use crate::sim::notation::{ClusterStatePattern, ServerPattern};
 use crate::sim::{Client, ClientId, ClientReply, Server, ServerSummary, StepFactsForChecker, World};
@@ -33,9 +33,10 @@ pub mod check_history {
 
 pub mod check_linearizability {
     pub use crate::check::linearizability::{
-        KeyLinearization as OfKey, LinearizabilityFailure as Failure, LinearizabilityLimits as Bounds,
-        LinearizabilityProgress as Progress, LinearizabilityReport as Judgement,
-        LinearizabilityStopReason as Bound, LinearizabilityVerdict as Verdict,
+        KeyLinearizabilityResult as OfKey, LinearizabilityFailure as Failure,
+        LinearizabilityLimits as Bounds, LinearizabilityProgress as Progress,
+        LinearizabilityReport as Judgement, LinearizabilityStopReason as Bound,
+        LinearizabilityVerdict as Verdict,
     };
 }
 
@@ -49,7 +50,7 @@ pub mod check_entry_fate {
 
 pub mod kv {
     pub use crate::kv::{
-        ApplyResult as Applied, ClientSession as Session, KvCommand as Command, KvOutput as Output,
+        ClientSession as Session, KvApplyResult as Applied, KvCommand as Command, KvOutput as Output,
         KvStore as Store,
     };
 }
@@ -69,8 +70,8 @@ pub mod sim_notation {
 
 pub mod sim_options {
     pub use crate::sim::options::{
-        EnumOption as Choice, LinkOptions as Link, NamedVariants as Named, OptionFieldAccessor as Field,
-        OptionSpec as Row, SimOptions as Options,
+        EnumOption as Choice, NamedVariants as Named, NetworkLinkOptions as Link,
+        OptionFieldAccessor as Field, OptionSpec as Row, SimOptions as Options,
     };
 }
 
@@ -78,12 +79,12 @@ pub mod sim {
     pub use crate::sim::{
         ActionRefusal as Refusal, ActiveRequest as Call, ClientReply as Answer, CutLinks as Cuts,
         DistributionShape as Shape, DynEventSink as Anyone, EventKind as What, EventSink as Audience,
-        ExecutedCommand as TookEffect, FaultSchedule as Schedule, FaultSchedules as Schedules,
-        FinishedRequest as Finished, GuardList as Guards, LinkOptions as Link, LinkPresetServers as Places,
-        MessageAwaitingWrite as Waiting, PacketContent as Content, PendingClientRead as Read,
-        PendingWrite as Pending, ProposedRequest as Request, QueuedRequest as Wish,
-        RandomSamplePurpose as Purpose, RequestOutcome as Outcome, RunningTimer as Running,
-        ScheduledFault as Fault, ScheduledRecovery as Ending, SentPackets as Sent,
+        ExecutedSessionCommand as TookEffect, FaultSchedules as Schedules, FinishedRequest as Finished,
+        GuardList as Guards, LinkPresetServers as Places, MessageAwaitingWrite as Waiting,
+        NetworkLinkOptions as Link, PacketContent as Content, PendingClientRead as Read,
+        PendingWrite as Pending, PeriodicFaultSchedule as Schedule, ProposedRequest as Request,
+        QueuedRequest as Wish, RandomSamplePurpose as Purpose, RequestOutcome as Outcome,
+        RunningTimer as Running, ScheduledFault as Fault, ScheduledRecovery as Ending, SentPackets as Sent,
         ServerStateChange as Change, ServerSummary as Brief, SimOptions as Options,
         StepFactsForChecker as Stepped, WorldObserver as Watch, sample as draw,
     };
@@ -119,9 +120,9 @@ pub mod timeline_run_list {
 
 pub mod timeline_term_history {
     pub use crate::timeline::term_history::{
-        LeaderConfiguration as InForce, NotableEvent as MarkKind, NotableEventKind as Class,
-        RecordedCutLinks as Cuts, ServerProcessStatus as Life, ServerStatusRoleTerm as Standing,
-        TermHistory as Tape, TimedNotableEvent as Mark,
+        LeaderConfiguration as InForce, NotableEventKind as Class, RecordedCutLinks as Cuts,
+        ServerProcessStatus as Life, ServerStatusRoleTerm as Standing, TermHistory as Tape,
+        TermHistoryEvent as MarkKind, TimedNotableEvent as Mark,
     };
 }
 

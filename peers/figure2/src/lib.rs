@@ -2,7 +2,7 @@
 //! 2014). It cross-checks Wavetank's search, with which it shares a specification but no code.
 //!
 //! Start at [`search`], a plain breadth-first search. A [`ClusterState`] holds the servers' variables and the
-//! delayed messages, and a [`SearchStep`] leads to the next. `protocol.rs` can be read beside the figure. The
+//! delayed messages, and a [`SearchStep`] leads to the next. `state_transitions.rs` can be read beside the figure. The
 //! properties are the five of Figure 3 ([`Property`]).
 //!
 //! # Steps
@@ -40,16 +40,16 @@
 #![forbid(unsafe_code)]
 
 mod property;
-mod protocol;
-mod rules;
+mod rule_switches;
 mod search;
 mod search_step;
 mod state;
 mod state_encoding;
+mod state_transitions;
 mod visited_states;
 
 pub use property::{Property, PropertySet};
-pub use rules::{Rule, Rules};
+pub use rule_switches::{Rule, Rules};
 pub use search::{SearchBounds, SearchConfig, SearchGoal, SearchResult, StopReason, search};
 pub use search_step::{RpcDelivery, SearchStep, apply, enabled_steps};
 pub use state::{

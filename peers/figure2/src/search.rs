@@ -1,7 +1,7 @@
 //! Breadth-first search over the states, so each violation is found by a shortest run.
 
 use crate::property::{Property, PropertySet};
-use crate::rules::Rules;
+use crate::rule_switches::Rules;
 use crate::search_step::{SearchStep, apply, enabled_steps};
 use crate::state::{ClusterState, ENTRIES, SERVERS, TERMS};
 use crate::state_encoding::StateEncoder;

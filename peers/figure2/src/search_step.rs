@@ -2,9 +2,9 @@
 
 use crate::SearchConfig;
 use crate::property::PropertySet;
-use crate::protocol::ClusterTransition;
-use crate::rules::Rule;
+use crate::rule_switches::Rule;
 use crate::state::{ClusterState, Message, MessageBody, Role, Server, ServerId, Term, TermLeaders};
+use crate::state_transitions::ClusterTransition;
 use std::fmt;
 
 /// Whether an RPC completes, or its request or reply is delayed.

@@ -1,5 +1,5 @@
 //! Fuzzing campaigns: a range of seeds is divided into shards, which workers run separately and `merge` adds up.
 
-pub mod shard;
+pub mod shard_file;
 pub mod shard_writer;
 pub mod watchdog;

@@ -14,7 +14,7 @@ pub mod open_logs;
 pub mod reach_state;
 pub mod rule_pairs;
 pub mod rules;
-pub mod run;
+pub mod run_recording;
 pub mod search;
 pub mod shrink;
 pub mod test_server;

@@ -1,7 +1,7 @@
 //! Extends clap's help with groups of commands, examples, and pages of the manual.
 
 mod examples;
-mod markdown;
+mod markdown_to_text;
 pub mod topic_pages;
 
 use crate::formatting::HELP_WIDTH;

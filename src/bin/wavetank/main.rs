@@ -1,6 +1,5 @@
 //! The `wavetank` program: parses the command line, runs one command, and returns its exit code.
 
-mod arguments;
 mod builtin_lessons;
 mod campaign;
 mod commands;
@@ -12,6 +11,7 @@ mod interrupt;
 mod output_file;
 mod overwrite_check;
 mod progress;
+mod shared_arguments;
 mod terminal;
 mod unreachable_state;
 
@@ -20,7 +20,7 @@ use crate::terminal::{print_diagnostic, print_report};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use commands::{
     answer_sheet, check_history, detection_time, export, fuzz, grade, lesson, measure, merge_shards,
-    new_server, open_logs, reach_state, rule_pairs, rules, run, search, shrink, test_server,
+    new_server, open_logs, reach_state, rule_pairs, rules, run_recording, search, shrink, test_server,
 };
 use std::process::ExitCode;
 
@@ -35,7 +35,7 @@ struct CliArgs {
 #[derive(Subcommand)]
 enum CliCommand {
     /// Replay a recording and report what happened
-    Run(run::RunArgs),
+    Run(run_recording::RunArgs),
     /// Look for violations under random faults, one run per seed
     Fuzz(fuzz::FuzzArgs),
     /// Add up a fuzzing campaign's shards, and shrink its findings
@@ -67,7 +67,7 @@ enum CliCommand {
     /// List the rules that can be turned off
     Rules,
     /// Measure how soon random faults show that a rule is off
-    Power(detection_time::DetectionTimeArgs),
+    Power(detection_time::BugDetectionTimeArgs),
     /// Find violations that need several rules off
     Together(rule_pairs::RulePairsArgs),
     /// Print a completion script for a shell
@@ -115,7 +115,7 @@ fn run_command_line() -> CliResult {
     let matches = help::extend(CliArgs::command()).get_matches();
     let cli = CliArgs::from_arg_matches(&matches).unwrap_or_else(|why| why.exit());
     match cli.command {
-        CliCommand::Run(arguments) => run::run(&arguments),
+        CliCommand::Run(arguments) => run_recording::run(&arguments),
         CliCommand::Fuzz(arguments) => fuzz::fuzz(&arguments),
         CliCommand::Merge(arguments) => merge_shards::merge(&arguments),
         CliCommand::Measure(arguments) => measure::measure(&arguments),

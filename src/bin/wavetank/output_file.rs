@@ -47,13 +47,13 @@ impl OutputFile {
 
     pub fn create(&self) -> Result<AtomicOutputWriter, CliError> {
         if self.is_stdout() {
-            let out = BufWriter::new(OutputFileTarget::Direct(Box::new(io::stdout())));
+            let out = BufWriter::new(DirectOrTemporaryFile::Direct(Box::new(io::stdout())));
             return Ok(AtomicOutputWriter { path: "standard output".into(), out });
         }
 
         // Ctrl-C must no longer exit at once, or the temporary file would stay behind.
         interrupt::enable_graceful_stop();
-        let out = OutputFileTarget::open(self).map_err(|why| write_error(self, &why))?;
+        let out = DirectOrTemporaryFile::open(self).map_err(|why| write_error(self, &why))?;
         Ok(AtomicOutputWriter { path: self.0.clone(), out: BufWriter::new(out) })
     }
 
@@ -87,28 +87,28 @@ pub fn print_beside<'a>(
 /// which replaces the old file at the end.
 pub struct AtomicOutputWriter {
     path: PathBuf,
-    out: BufWriter<OutputFileTarget>,
+    out: BufWriter<DirectOrTemporaryFile>,
 }
 
-enum OutputFileTarget {
+enum DirectOrTemporaryFile {
     /// Standard output, a device or a pipe, which can't be replaced atomically.
     Direct(Box<dyn Write>),
     /// A temporary file, and the path to rename it to.
     Temporary(NamedTempFile, PathBuf),
 }
 
-impl Write for OutputFileTarget {
+impl Write for DirectOrTemporaryFile {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         match self {
-            OutputFileTarget::Direct(out) => out.write(bytes),
-            OutputFileTarget::Temporary(file, _) => file.write(bytes),
+            DirectOrTemporaryFile::Direct(out) => out.write(bytes),
+            DirectOrTemporaryFile::Temporary(file, _) => file.write(bytes),
         }
     }
 
     fn flush(&mut self) -> io::Result<()> {
         match self {
-            OutputFileTarget::Direct(out) => out.flush(),
-            OutputFileTarget::Temporary(file, _) => file.flush(),
+            DirectOrTemporaryFile::Direct(out) => out.flush(),
+            DirectOrTemporaryFile::Temporary(file, _) => file.flush(),
         }
     }
 }
@@ -123,13 +123,13 @@ impl AtomicOutputWriter {
     pub fn finish(self) -> Result<(), CliError> {
         let AtomicOutputWriter { path, out } = self;
         let written =
-            out.into_inner().map_err(io::IntoInnerError::into_error).and_then(OutputFileTarget::finish);
+            out.into_inner().map_err(io::IntoInnerError::into_error).and_then(DirectOrTemporaryFile::finish);
         written.map_err(|why| write_error(&path, &why))
     }
 }
 
-impl OutputFileTarget {
-    fn open(path: &Path) -> io::Result<OutputFileTarget> {
+impl DirectOrTemporaryFile {
+    fn open(path: &Path) -> io::Result<DirectOrTemporaryFile> {
         // Replace the target of a symbolic link, not the link.
         let target = follow_links(path)?;
         let old = match File::options().append(true).open(&target) {
@@ -141,7 +141,7 @@ impl OutputFileTarget {
         if let Some(old) = old
             && (is_descriptor_path(&target) || !metadata.as_ref().is_some_and(fs::Metadata::is_file))
         {
-            return Ok(OutputFileTarget::Direct(Box::new(old)));
+            return Ok(DirectOrTemporaryFile::Direct(Box::new(old)));
         }
 
         let folder = target.parent().filter(|folder| !folder.as_os_str().is_empty());
@@ -157,13 +157,13 @@ impl OutputFileTarget {
         if let Some(metadata) = metadata {
             file.as_file().set_permissions(metadata.permissions())?;
         }
-        Ok(OutputFileTarget::Temporary(file, target))
+        Ok(DirectOrTemporaryFile::Temporary(file, target))
     }
 
     /// Syncs the file before renaming it, so that neither a full disk nor a power loss leaves half a file.
     fn finish(mut self) -> io::Result<()> {
         self.flush()?;
-        let OutputFileTarget::Temporary(file, target) = self else { return Ok(()) };
+        let DirectOrTemporaryFile::Temporary(file, target) = self else { return Ok(()) };
         file.as_file().sync_all()?;
         file.persist(target).map(drop).map_err(|why| why.error)
     }

@@ -10,7 +10,7 @@ pub mod hooks;
 pub mod language;
 pub mod link_compression;
 pub mod panic_flag;
-pub mod preferences;
 pub mod resize_observer;
 pub mod scrolling;
+pub mod user_preferences;
 pub mod wall_clock;

@@ -2,7 +2,7 @@
 
 use super::lesson_restrictions::is_restricted;
 use crate::console::{ConsoleCommand, other_meaning, parse, request};
-use crate::explain::{TraceContext, sentence};
+use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::say;
 use crate::raft::{ReadMode, ServerId};
 use crate::sim::Action;
@@ -62,7 +62,9 @@ pub fn submit_request(
     // A client sends one request at a time, so tell the user if this one is queued.
     let waits = run_store.with_run(|run| {
         let waits = client.is_none() && !run.world().clients()[0].queue.is_empty();
-        waits.then(|| run.event(sent).map(|event| sentence(event, TraceContext::of(run)).text)).flatten()
+        waits
+            .then(|| run.event(sent).map(|event| sentence(event, EventDescriptionContext::of(run)).text))
+            .flatten()
     });
     if let Some(waits) = waits {
         run_store.notify(NoticeKind::Note, labels::clause_to_sentence(waits));

@@ -7,7 +7,7 @@
 use super::{CommandButtonLocation, CommandEffect, CommandLabelSource, DEFAULTS, PageCommand};
 use crate::i18n::say;
 use crate::raft::TimerRange;
-use crate::sim::{Action, LinkOptions, ScheduledFault, SimOptions, World};
+use crate::sim::{Action, NetworkLinkOptions, ScheduledFault, SimOptions, World};
 
 /// A combination of network quality, disk speed and recurring faults.
 pub struct FaultPreset {
@@ -83,7 +83,7 @@ impl FaultPreset {
     /// Returns `others` with this preset's network and disks.
     #[must_use]
     pub fn apply_to_options(&self, others: &SimOptions) -> SimOptions {
-        let link = LinkOptions {
+        let link = NetworkLinkOptions {
             latency: self.latency,
             loss_ppm: self.loss_percent * 10_000,
             duplicate_ppm: self.duplicate_percent * 10_000,

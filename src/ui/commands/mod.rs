@@ -14,7 +14,7 @@ mod dispatch;
 mod fault_presets;
 mod lesson_restrictions;
 mod membership;
-mod messages;
+mod messages_and_network_links;
 mod page;
 mod playback;
 mod servers;
@@ -234,7 +234,7 @@ pub fn all() -> impl Iterator<Item = &'static PageCommand> {
         fault_presets::COMMANDS,
         membership::COMMANDS,
         servers::COMMANDS,
-        messages::COMMANDS,
+        messages_and_network_links::COMMANDS,
         page::COMMANDS,
     ]
     .into_iter()

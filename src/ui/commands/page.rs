@@ -4,9 +4,8 @@ use super::{
     CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, CommandTarget, DEFAULTS,
     PageCommand, shortcut_command,
 };
-use crate::explain::{HeadlineEventLookup, headline};
+use crate::explain::{HeadlineLookupResult, headline};
 use crate::i18n::say;
-use crate::questions::latest;
 use crate::sim::{EventId, Setup};
 use crate::timeline::StartState;
 use crate::ui::browser::{files, language};
@@ -14,6 +13,7 @@ use crate::ui::runs::new_run;
 use crate::ui::state::page_state::{DialogKind, PageDisplayMode, PageStateChange, ServerArrangement};
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::state::sidebar_tab::SidebarTab;
+use crate::why_questions::latest;
 use wasm_bindgen_futures::spawn_local;
 
 const HEADER: PageCommand = PageCommand { location: CommandButtonLocation::Header, ..DEFAULTS };
@@ -123,7 +123,7 @@ pub const COMMANDS: &[PageCommand] = &[
         disabled_if: |context, _| {
             let has_news = context
                 .run_store
-                .with_run(|run| matches!(headline(run, EventId(0)), HeadlineEventLookup::Found(_)));
+                .with_run(|run| matches!(headline(run, EventId(0)), HeadlineLookupResult::Found(_)));
             (!has_news).then(|| say!("act-nothing-happened"))
         },
         effect: CommandEffect::Callback(|context, _| {

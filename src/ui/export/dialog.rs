@@ -5,7 +5,7 @@ use super::handout::Handout;
 use super::logs_picture::ExportedLogsPicture;
 use super::settings::{self, ExportSettings, ExportSubject};
 use super::standalone_svg::StandaloneSvg;
-use super::worker_job::{self, ExportJobSlot};
+use super::text_export_job::{self, ExportJobSlot};
 use super::{build_picture, create_blob, png_and_clipboard, recording_to_export};
 use crate::i18n::{self, say};
 use crate::ui::browser::files;
@@ -82,7 +82,7 @@ fn ExportForm() -> Html {
     let room = use_node_ref();
     use_paused(&run_store);
     // Cancel a running export when the dialog closes.
-    use_effect_with((), clone!([job_slot], |()| move || worker_job::cancel(&job_slot)));
+    use_effect_with((), clone!([job_slot], |()| move || text_export_job::cancel(&job_slot)));
 
     let last = use_view(|run_store| logs::source::index_range(run_store).last);
     let ((first, end), columns_note) = settings::clamp_index_range(choice.columns, *last);
@@ -96,7 +96,7 @@ fn ExportForm() -> Html {
             export(&run_store, &choice, room.cast(), &job_slot, &status, to_clipboard);
         })
     };
-    let cancel = clone!([job_slot], move |_: MouseEvent| worker_job::cancel(&job_slot));
+    let cancel = clone!([job_slot], move |_: MouseEvent| text_export_job::cancel(&job_slot));
     let busy = matches!(*status, ExportStatus::Busy(_));
     let end_us = recording_to_export(&run_store, &choice).end.at_us;
     let follows = use_view(|run_store| run_store.with_timeline(|timeline| !timeline.is_at_end()));

@@ -5,7 +5,7 @@ use crate::raft::ReplicationMode;
 use crate::ui::labels::term_class;
 use crate::ui::picture::geometry::LogRowSize;
 use crate::ui::picture::logs;
-use crate::ui::picture::logs::columns::LogColumnLayout;
+use crate::ui::picture::logs::column_widths::LogColumnLayout;
 use crate::ui::picture::logs::row::LogRow;
 use crate::ui::picture::logs::view_model::{LogRowView, LogViewOptions};
 use crate::ui::state::hooks::{use_run_store, use_view_of};

@@ -4,7 +4,7 @@
 //! drawing and one palette. **Text comes from a replay** in the worker, so a long run does not block the
 //! page.
 
-mod colour;
+mod css_colour_to_hex;
 mod dialog;
 mod form_fields;
 mod handout;
@@ -13,7 +13,7 @@ pub(super) mod png_and_clipboard;
 mod settings;
 pub mod standalone_svg;
 pub mod svg_helpers;
-mod worker_job;
+mod text_export_job;
 
 pub use dialog::ExportDialog;
 
@@ -26,8 +26,8 @@ use crate::ui::picture::space_time_diagram;
 use crate::ui::state::run_store::RunStore;
 use settings::{ExportColourScheme, ExportSettings, ExportSubject, ImageFormat};
 use standalone_svg::{PictureExportOptions, StandaloneSvg};
+use text_export_job::ExportJobSlot;
 use web_sys::{Blob, Element};
-use worker_job::ExportJobSlot;
 use yew::Callback;
 
 /// Returns a picture's caption: the time, the seed, the number of servers and any disabled rules.
@@ -122,7 +122,7 @@ async fn create_blob(
 
     let order = ExportRequest { recording: recording_to_export(&run_store, &choice), form };
     let blob =
-        wasm_bindgen_futures::JsFuture::from(worker_job::start_export(order, kind, &job_slot, progress))
+        wasm_bindgen_futures::JsFuture::from(text_export_job::start_export(order, kind, &job_slot, progress))
             .await;
     blob.map(Into::into)
         .map_err(|why| why.as_string().unwrap_or_else(png_and_clipboard::picture_failed_message))

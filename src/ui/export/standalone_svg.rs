@@ -4,7 +4,7 @@
 //! computed styles as attributes. Classes, ARIA labels and click targets are dropped, so the file needs no
 //! style sheet or script.
 
-use super::colour::{self, HexColour};
+use super::css_colour_to_hex::{self, HexColour};
 use super::svg_helpers::{format_number, parse_length, scale_dash_array, wrap_lines, write_attribute};
 use crate::layout::escape_xml;
 use crate::ui::browser::dom;
@@ -87,7 +87,7 @@ impl ComputedStyle {
 
     /// Returns the colour of `fill` or `stroke`, or `None` if it is invisible.
     fn paint_colour(&self, name: &str) -> Option<HexColour> {
-        let colour = colour::parse(&self.get(name))?;
+        let colour = css_colour_to_hex::parse(&self.get(name))?;
         let alpha = colour.alpha * self.number(&format!("{name}-opacity"));
         Some(HexColour { alpha, ..colour }).filter(|colour| colour.alpha > 0.0)
     }
@@ -200,7 +200,7 @@ fn write_picture(
     svg += " font-family=\"sans-serif\">\n";
     svg += &format!("<title>{}</title>\n", escape_xml(format!("{} {}", look.title, look.subtitle).trim()));
     if !look.transparent
-        && let Some(ground) = colour::parse(&style.get("background-color"))
+        && let Some(ground) = css_colour_to_hex::parse(&style.get("background-color"))
     {
         svg += "<rect width=\"100%\" height=\"100%\"";
         write_colour(&mut svg, "fill", Some(&ground));
@@ -334,7 +334,7 @@ fn caption(look: &PictureExportOptions, width: f64, top: f64, style: &ComputedSt
             write_attribute(&mut out, "y", &format_number(top + high - size * 0.4));
             write_attribute(&mut out, "font-size", &format_number(size));
             write_attribute(&mut out, "font-weight", weight);
-            write_colour(&mut out, "fill", colour::parse(&style.get(ink)).as_ref());
+            write_colour(&mut out, "fill", css_colour_to_hex::parse(&style.get(ink)).as_ref());
             out += &format!(">{}</text>\n", escape_xml(&line));
         }
     }

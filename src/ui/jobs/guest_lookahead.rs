@@ -7,7 +7,7 @@ use crate::timeline::{BranchId, Timeline};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen_futures::spawn_local;
-use wavetank_guest::live_run::{LIVE_STEPS_MAX, LiveRunRequest, LiveRunResult};
+use wavetank_guest::live_run::{LIVE_STEPS_MAX, LearnerCodeRunRequest, LearnerCodeRunResult};
 use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestResult};
 
 /// The minimum lead of the sandbox over the display, in virtual microseconds. It is topped up when half is
@@ -23,8 +23,8 @@ struct LiveRunGeneration(u64);
 async fn play(
     sandbox: &CodeSandbox,
     code: &str,
-    watch: &LiveRunRequest,
-) -> Result<LiveRunResult, SandboxError> {
+    watch: &LearnerCodeRunRequest,
+) -> Result<LearnerCodeRunResult, SandboxError> {
     match sandbox.start_job(code, &SandboxTestJob::Watch(Box::new(watch.clone())), |_| ()).await? {
         SandboxTestResult::Watched(watched) => Ok(*watched),
         SandboxTestResult::Failed(report) => Err(SandboxError::Code(report.verdict.sentence, report.line)),
@@ -35,10 +35,10 @@ async fn play(
 /// Opens a live run whose servers have just started in `sandbox`.
 pub fn begin(
     run_store: &RunStore,
-    first: &LiveRunResult,
+    first: &LearnerCodeRunResult,
     sandbox: CodeSandbox,
     code: String,
-    watch: LiveRunRequest,
+    watch: LearnerCodeRunRequest,
 ) {
     let run_store = run_store.clone();
     let begun = run_store.begin_live(first);
@@ -64,7 +64,7 @@ async fn poll_sandbox(
     run_store: &RunStore,
     sandbox: &CodeSandbox,
     code: &str,
-    mut watch: LiveRunRequest,
+    mut watch: LearnerCodeRunRequest,
 ) -> Result<(), String> {
     let count = run_store.panel_store::<LiveRunGeneration>();
     let own = count.read().0;

@@ -5,12 +5,12 @@ use super::job_update::{JobUpdate, SearchJobProgress, SearchJobResult, ShrinkJob
 use super::linearizability::check_history;
 use super::log_import::import_logs;
 use super::run_export::{self, ExportRequest};
-use super::{experiment_trials, teaching};
+use super::{experiment_trials, teacher_jobs};
 use crate::check::Property;
 use crate::check::goal::Goal;
 use crate::explore::{
-    self, FuzzTarget, ModelState, SearchBoundKind, SearchBounds, SearchConfig, SearchStep,
-    SearchStepGranularity, SearchStopReason,
+    self, ModelState, SearchBoundKind, SearchBounds, SearchConfig, SearchStep, SearchStepGranularity,
+    SearchStopReason, SoughtViolationOrGoal,
 };
 use crate::export::ExportFormat;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
@@ -148,12 +148,12 @@ pub fn run(job: WorkerJob, files: &[File], report: &dyn Fn(JobUpdate)) {
         WorkerJob::Export(order) => run_export::write(&order, report),
         WorkerJob::Judge(text, initial) => check_history(&text, initial.as_deref(), report),
         WorkerJob::Open(goal) => import_logs(files, goal.as_deref(), report),
-        WorkerJob::Sheet(state) => teaching::build_answer_sheet(&state),
-        WorkerJob::Servers => teaching::extract_servers(files),
+        WorkerJob::Sheet(state) => teacher_jobs::build_answer_sheet(&state),
+        WorkerJob::Servers => teacher_jobs::extract_servers(files),
         WorkerJob::Grade(name, lesson, address) => {
-            teaching::grade(&name, &lesson, address.as_deref(), files, report)
+            teacher_jobs::grade(&name, &lesson, address.as_deref(), files, report)
         }
-        WorkerJob::Lesson(text) => Ok(teaching::list_lesson_errors(&text)),
+        WorkerJob::Lesson(text) => Ok(teacher_jobs::list_lesson_errors(&text)),
         WorkerJob::Measure(text, setting, first) => experiment_trials::run_trials(&text, setting, first),
     };
     report(result.unwrap_or_else(JobUpdate::Failed));
@@ -294,15 +294,20 @@ fn shrink(
     report: &dyn Fn(JobUpdate),
 ) -> Result<JobUpdate, String> {
     let mut reported_actions = usize::MAX;
-    let shrunk = explore::shrink(recording, &FuzzTarget::Property(property), REPLAYS_MAX, |best, replays| {
-        let actions = best.actions.len();
-        // Report sparingly, since the page renders every update.
-        if actions != reported_actions || replays.is_multiple_of(REPORT_EVERY_REPLAYS) {
-            reported_actions = actions;
-            report(JobUpdate::Shrinking(ShrinkJobProgress { actions, replays }));
-        }
-        true
-    });
+    let shrunk = explore::shrink(
+        recording,
+        &SoughtViolationOrGoal::Property(property),
+        REPLAYS_MAX,
+        |best, replays| {
+            let actions = best.actions.len();
+            // Report sparingly, since the page renders every update.
+            if actions != reported_actions || replays.is_multiple_of(REPORT_EVERY_REPLAYS) {
+                reported_actions = actions;
+                report(JobUpdate::Shrinking(ShrinkJobProgress { actions, replays }));
+            }
+            true
+        },
+    );
 
     let explore::ShrinkResult { recording, replays, .. } = shrunk.map_err(|error| error.to_string())?;
     let shrunk = ShrinkJobProgress { actions: recording.actions.len(), replays };

@@ -12,5 +12,5 @@ mod linearizability;
 pub mod log_import;
 pub mod run_export;
 pub mod sandbox;
-mod teaching;
+mod teacher_jobs;
 pub mod worker;

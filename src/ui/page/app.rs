@@ -11,7 +11,7 @@ use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::page::header::Header;
 use crate::ui::page::hover_highlight::HoverHighlight;
 use crate::ui::page::keyboard::{ShortcutsDialog, use_keys};
-use crate::ui::page::presentation::{self, PresentationScreen};
+use crate::ui::page::presentation_screen::{self, PresentationScreen};
 use crate::ui::page::toolbar_focus::ToolbarFocus;
 use crate::ui::panels::examples;
 use crate::ui::panels::figure2::RuleDialog;
@@ -20,7 +20,7 @@ use crate::ui::panels::property_status::PropertyDialog;
 use crate::ui::panels::saved_runs::RunsDialog;
 use crate::ui::panels::setup_form::SetupDialog;
 use crate::ui::panels::share::{PrintedLink, ShareDialog};
-use crate::ui::panels::state_shorthand::use_paste;
+use crate::ui::panels::state_shorthand_editor::use_paste;
 use crate::ui::runs::address_bar;
 use crate::ui::screens::explore::ExploreScreen;
 use crate::ui::screens::import::ImportDialog;
@@ -110,7 +110,7 @@ fn draw_screen(page: &PageHandle) -> Html {
             html! { <main class="boot-rest" id="main" /> }
         }
         ScreenRoute::Lesson(_) => {
-            html! { <LessonScreen>if !is_whole { { presentation::exit_button(page.layout) } }</LessonScreen> }
+            html! { <LessonScreen>if !is_whole { { presentation_screen::exit_button(page.layout) } }</LessonScreen> }
         }
         _ if !is_whole => html! { <PresentationScreen /> },
         ScreenRoute::Explore | ScreenRoute::Import => html! { <ExploreScreen /> },

@@ -1,7 +1,7 @@
 //! The command palette (Ctrl K), which searches questions, commands, lessons, examples, panels and glossary
 //! terms.
 
-mod corpus;
+mod lesson_and_example_index;
 mod ranking;
 mod source;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -22,7 +22,7 @@ use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::widgets::dialog::{page_dialog, use_paused};
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
-use corpus::{PaletteSearchCorpus, fetch_corpus};
+use lesson_and_example_index::{PaletteSearchCorpus, fetch_corpus};
 use source::{CommandPaletteResult, CommandPaletteTarget, find_results};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;

@@ -4,12 +4,12 @@ use crate::file_type;
 use crate::grading::{is_progress, is_zip};
 use crate::i18n::say;
 use crate::import::{self, history::is_history};
-use crate::learn::custom_lessons::is_lesson;
+use crate::learn::custom_lesson_ids::is_lesson;
 use crate::timeline::RunDocument;
 use crate::ui::browser::files;
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::panels::saved_runs;
-use crate::ui::runs::saved_runs::run_list;
+use crate::ui::runs::saved_runs::run_list_operations;
 use crate::ui::screens::{self, learn, teach, write_server};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::{DialogKind, PageDisplayMode};
@@ -43,7 +43,7 @@ fn classify(name: &str, head: &[u8]) -> OpenedFileKind {
         OpenedFileKind::Log
     } else if let Some(why) = import::unsupported_log_hint(head) {
         OpenedFileKind::UnsupportedLog(why.into())
-    } else if file_type::recognise(&text) == file_type::FileType::Run {
+    } else if file_type::recognise(&text) == file_type::DetectedFileType::Run {
         OpenedFileKind::Run
     } else {
         OpenedFileKind::Other
@@ -106,13 +106,13 @@ async fn open_by_kind(page: &PageHandle, files: Vec<File>, kinds: Vec<OpenedFile
             OpenedFileKind::Lesson => learn::take_file(page, file),
             OpenedFileKind::Log => logs.push(file),
             OpenedFileKind::UnsupportedLog(why) => documents.push((file.name(), Err(why))),
-            _ => match run_list::read_file(&file).await {
+            _ => match run_list_operations::read_file(&file).await {
                 Ok(text) if kind == OpenedFileKind::Other && is_history(&text) => {
                     history = Some((file, text))
                 }
-                Ok(text) => {
-                    documents.extend(run_list::parse_runs(&file.name(), &text).map(|run| (file.name(), run)))
-                }
+                Ok(text) => documents.extend(
+                    run_list_operations::parse_runs(&file.name(), &text).map(|run| (file.name(), run)),
+                ),
                 Err(why) => documents.push((file.name(), Err(why))),
             },
         }
@@ -145,8 +145,8 @@ async fn add_runs(
     let mut count = 0_usize;
     for (file, run) in runs {
         let result = match run {
-            Ok(document) if shows => run_list::open_new(&page.enter_explore(), &document),
-            Ok(document) => run_list::save_new(&document).await,
+            Ok(document) if shows => run_list_operations::open_new(&page.enter_explore(), &document),
+            Ok(document) => run_list_operations::save_new(&document).await,
             Err(why) => Err(why),
         };
         match result {

@@ -47,7 +47,7 @@ fn Navigation() -> Html {
     let page = use_page();
     let in_lesson = page.screen.is_lesson();
     let writes = matches!(page.screen, ScreenRoute::Write(_));
-    let begun = learn::store::has_begun(&page, page.student);
+    let begun = learn::lesson_progress_store::has_begun(&page, page.student);
     let has_guests = *use_view(RunStore::has_guests);
     let explores = page.screen.shows_explore();
 

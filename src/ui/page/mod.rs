@@ -2,18 +2,18 @@
 //! `window.wavetank`.
 
 pub mod app;
-mod browser_services;
 mod command_palette;
 pub mod file_drop;
 mod file_routing;
 pub mod header;
 pub mod hover_highlight;
 pub mod keyboard;
-pub mod presentation;
+pub mod presentation_screen;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod random_navigation_tests;
 mod router;
 pub mod startup;
 pub mod status_bar;
+mod storage_and_history;
 pub mod toolbar_focus;
 pub mod window_api;

@@ -9,15 +9,15 @@ use crate::sim::{Action, Setup};
 use crate::timeline::{RunDocument, RunTimestamp, StartState};
 use crate::ui::commands::{self, CommandContext};
 use crate::ui::runs::saved_runs::eviction::{StoredRunHeader, select_for_full_disk, select_surplus};
-use crate::ui::screens::learn::open_lesson::LoadedLesson;
-use crate::ui::screens::learn::store::{self, LessonProgressStore};
-use crate::ui::screens::learn::{attempt_tracking, playback, step_navigation, student_profiles};
+use crate::ui::screens::learn::lesson_progress_store::{self, LessonProgressStore};
+use crate::ui::screens::learn::open_lesson_state::LoadedLesson;
+use crate::ui::screens::learn::{attempt_tracking, scripted_run_playback, step_navigation, student_profiles};
 use crate::ui::state::learner_code::LearnerCodeStore;
 use crate::ui::state::page_handle::{AddressBar, BrowserServices, PageHandle};
 use crate::ui::state::page_state::{PageDisplayMode, PageStateChange};
 use crate::ui::state::run_store::{Autosave, NoAutosave, RunAuthor, RunStore};
 use crate::ui::state::setup::screen_route::ScreenRoute;
-use crate::ui::state::store::storage::{MemoryStorage, NamespacedStorage};
+use crate::ui::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 use std::cell::{Cell, RefCell};
@@ -76,16 +76,16 @@ impl Autosave for MemoryAutosave {
 
 /// Something that a student has made.
 #[derive(Clone, Debug)]
-enum StudentWork {
+enum StudentAnswerOrCode {
     /// The lesson, the step, and the choice if it is known to be the first.
     Answer(String, usize, Option<usize>),
     CodeLine(String),
 }
 
-impl StudentWork {
+impl StudentAnswerOrCode {
     fn is_in(&self, page: &PageHandle, student: usize) -> bool {
         match self {
-            StudentWork::Answer(lesson, step, chosen) => {
+            StudentAnswerOrCode::Answer(lesson, step, chosen) => {
                 let progress =
                     page.store_of::<LessonProgressStore>(student).read().progress(lesson).unwrap_or_default();
                 progress
@@ -93,7 +93,7 @@ impl StudentWork {
                     .iter()
                     .any(|(at, answer)| at == step && chosen.is_none_or(|it| it == answer.chosen))
             }
-            StudentWork::CodeLine(line) => {
+            StudentAnswerOrCode::CodeLine(line) => {
                 let store = page.store_of::<LearnerCodeStore>(student);
                 let earlier = store.read().earlier_versions(LANGUAGES[0]);
                 store.read().written(LANGUAGES[0]).iter().chain(&earlier).any(|code| code.contains(line))
@@ -130,7 +130,7 @@ struct SimulatedBrowserTab {
     download: Option<PageHandle>,
     writes: Vec<String>,
     /// Each piece of work, with its student and whether the page reported it as saved.
-    work: Vec<(usize, StudentWork, bool)>,
+    work: Vec<(usize, StudentAnswerOrCode, bool)>,
 }
 
 impl SimulatedBrowserTab {
@@ -151,10 +151,12 @@ impl SimulatedBrowserTab {
         }
     }
 
-    fn remember(&mut self, work: StudentWork) {
+    fn remember(&mut self, work: StudentAnswerOrCode) {
         let is_saved = match work {
-            StudentWork::Answer(..) => store::get(&self.page).read().warning().is_none(),
-            StudentWork::CodeLine(_) => self.page.store::<LearnerCodeStore>().read().is_saved(),
+            StudentAnswerOrCode::Answer(..) => {
+                lesson_progress_store::get(&self.page).read().warning().is_none()
+            }
+            StudentAnswerOrCode::CodeLine(_) => self.page.store::<LearnerCodeStore>().read().is_saved(),
         };
         assert!(is_saved || self.autosave.storage.is_full.get());
         self.work.push((self.page.latest().student, work, is_saved));
@@ -182,7 +184,7 @@ impl SimulatedBrowserTab {
                     page.store::<LearnerCodeStore>().read().written(LANGUAGES[0]).unwrap_or_default();
                 page.store::<LearnerCodeStore>()
                     .update(|code| code.edit(LANGUAGES[0], &before, &(before.clone() + &mark)));
-                self.remember(StudentWork::CodeLine(mark));
+                self.remember(StudentAnswerOrCode::CodeLine(mark));
             }
             (_, 0) if student_profiles::switch(page, student_profiles::count(page)) => {
                 assert_eq!(student_profiles::export(page).record.lessons, [])
@@ -195,26 +197,26 @@ impl SimulatedBrowserTab {
                 .unwrap();
                 file.set_server(LANGUAGES[0].name, &mark);
                 student_profiles::merge_file(page, file);
-                self.remember(StudentWork::Answer("a".into(), 2, None));
-                self.remember(StudentWork::CodeLine(mark));
+                self.remember(StudentAnswerOrCode::Answer("a".into(), 2, None));
+                self.remember(StudentAnswerOrCode::CodeLine(mark));
             }
         }
     }
 
     fn use_lesson(&mut self, choice: usize) {
         let page = &self.page.latest();
-        let open = store::lesson(page).unwrap();
+        let open = lesson_progress_store::lesson(page).unwrap();
         if open.pending_question().is_none() {
             _ = commands::perform_named(&CommandContext { run_store: &page.run_store(), page }, "fire S1");
             attempt_tracking::check_new_events(page);
             return if choice == 0 { step_navigation::back(page) } else { step_navigation::next(page) };
         }
-        let answer = |chosen| StudentWork::Answer(open.name().into(), open.progress.step, chosen);
-        store::get(page).update(|store| store.saved.refresh());
+        let answer = |chosen| StudentAnswerOrCode::Answer(open.name().into(), open.progress.step, chosen);
+        lesson_progress_store::get(page).update(|store| store.saved.refresh());
         if answer(None).is_in(page, page.student) {
-            return playback::submit_answer(page, Some(choice % 2));
+            return scripted_run_playback::submit_answer(page, Some(choice % 2));
         }
-        playback::submit_answer(page, Some(choice % 2));
+        scripted_run_playback::submit_answer(page, Some(choice % 2));
         // While the storage is full, an unsaved answer may be replaced by another tab's.
         self.remember(answer((!self.autosave.storage.is_full.get()).then_some(choice % 2)));
     }

@@ -27,7 +27,7 @@ fn follow_run(page: &PageHandle) {
     };
     let page = page.clone();
     spawn_local(async move {
-        if let Err(why) = saved_runs::run_list::open(&run_store, &id).await {
+        if let Err(why) = saved_runs::run_list_operations::open(&run_store, &id).await {
             page.warn(why);
         }
     });

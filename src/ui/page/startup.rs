@@ -1,13 +1,13 @@
 //! Starts the page with the tab's previous run, the run in the URL, or a new one.
 
 use super::app::{App, AppProps};
-use super::{browser_services, router, window_api};
+use super::{router, storage_and_history, window_api};
 use crate::i18n;
 use crate::sim::Setup;
 use crate::timeline::StartState;
 use crate::ui::browser::dom;
 use crate::ui::browser::language;
-use crate::ui::browser::preferences::{self, ColourTheme};
+use crate::ui::browser::user_preferences::{self, ColourTheme};
 use crate::ui::jobs::worker;
 use crate::ui::picture::cluster_and_logs;
 use crate::ui::runs::saved_runs::BrowserAutosave;
@@ -34,7 +34,7 @@ pub fn start() {
 
     language::init();
     panic_screen::install_panic_hook();
-    ColourTheme::from_name(preferences::read("theme").as_deref()).apply();
+    ColourTheme::from_name(user_preferences::read("theme").as_deref()).apply();
     wasm_bindgen_futures::spawn_local(open(saved_runs::run_id_to_resume()));
 }
 
@@ -103,7 +103,7 @@ async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
     saved_runs::install(&run_store);
     let is_embedded = wanted.as_ref().is_some_and(|wanted| wanted.embed);
     let layout = if is_embedded { PageDisplayMode::Embed } else { PageDisplayMode::Workbench };
-    let page = PageHandle::new(browser_services::create(), run_store.clone(), layout);
+    let page = PageHandle::new(storage_and_history::create(), run_store.clone(), layout);
 
     if wanted.is_none() && page.addressed_screen() != ScreenRoute::Explore {
         // The restored run is off screen. If it has no actions, let it play when Explore opens, as on a first
@@ -116,7 +116,7 @@ async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
         }
     }
 
-    browser_services::follow_storage(&page);
+    storage_and_history::follow_storage(&page);
     router::install(&page);
     // The page also works without `window.wavetank`.
     let _ = window_api::install(&page);

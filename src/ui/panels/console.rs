@@ -8,7 +8,7 @@ use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::commands;
-use crate::ui::panels::{fuzz_panel, state_shorthand};
+use crate::ui::panels::{fuzz_panel, state_shorthand_editor};
 use crate::ui::state::hooks::{use_page, use_run_store, use_store};
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::store::StoreRef;
@@ -77,7 +77,7 @@ impl ConsoleStore {
 
         for answer in commands::execute_console_line(run_store, self.shell.get_mut(), line) {
             let answer = match answer {
-                ConsoleOutput::Begin(state) => state_shorthand::open(run_store, &state)
+                ConsoleOutput::Begin(state) => state_shorthand_editor::open(run_store, &state)
                     .map_or_else(ConsoleOutput::Error, ConsoleOutput::Text),
                 ConsoleOutput::Hunt(plan, runs) => {
                     fuzz_panel::start(run_store, plan, runs);

@@ -10,8 +10,8 @@ mod tests;
 
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::ServerId;
-use crate::sim::options::numbers::{percent_text, range, range_text};
-use crate::sim::{Action, EventId, LinkOptions};
+use crate::sim::options::number_parsing_and_formatting::{percent_text, range, range_text};
+use crate::sim::{Action, EventId, NetworkLinkOptions};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands;
@@ -168,12 +168,12 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
 }
 
 /// Draws the field that edits the latency of one direction of a link.
-fn latency_field(run_store: &RunStore, from: ServerId, to: ServerId, link: LinkOptions) -> Html {
+fn latency_field(run_store: &RunStore, from: ServerId, to: ServerId, link: NetworkLinkOptions) -> Html {
     let run_store = run_store.clone();
     let onchange = move |event: Event| match range(value_of(&event).trim().trim_end_matches("ms")) {
         Ok(latency) => commands::dispatch_action(
             &run_store,
-            Action::SetLink { from: Some(from), to: Some(to), link: LinkOptions { latency, ..link } },
+            Action::SetLink { from: Some(from), to: Some(to), link: NetworkLinkOptions { latency, ..link } },
         ),
         Err(why) => run_store
             .notify(NoticeKind::Error, say!("panel-unchanged", field = say!("panel-link-latency"), why)),

@@ -10,7 +10,7 @@ use crate::sim::{Action, Setup};
 use crate::timeline::StartState;
 use crate::ui::commands;
 use crate::ui::labels::truncate_with_ellipsis;
-use crate::ui::panels::{rules_panel, state_shorthand};
+use crate::ui::panels::{rules_panel, state_shorthand_editor};
 use crate::ui::runs::new_run;
 use crate::ui::state::hooks::{use_page, use_run_store};
 use crate::ui::state::page_handle::PageHandle;
@@ -76,7 +76,7 @@ fn open(run_store: &RunStore, name: &'static str, opens: &ExampleSource, steps: 
             rules_panel::show_recording(run_store, recording, say!("panel-example", name).to_string(), steps);
         }
         ExampleSource::State(text) => {
-            report_error(run_store, state_shorthand::open(run_store, text).map(drop));
+            report_error(run_store, state_shorthand_editor::open(run_store, text).map(drop));
         }
         ExampleSource::FaultPreset(fault_preset, every_ms) => {
             let setup = fault_preset_setup(fault_preset, *every_ms);

@@ -1,7 +1,7 @@
 //! The form that starts, lists and stops recurring faults.
 
 use crate::i18n::say;
-use crate::sim::options::numbers::ms;
+use crate::sim::options::number_parsing_and_formatting::ms;
 use crate::sim::{Action, LinkPreset, ScheduledFault};
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands;

@@ -1,12 +1,12 @@
 //! The glossary: every term with its meaning.
 
 use crate::i18n::say;
-use crate::questions::TERMS;
 use crate::ui::state::hooks::use_page;
 use crate::ui::state::page_state::DialogKind;
 use crate::ui::widgets::dialog::page_dialog;
 use crate::ui::widgets::glossary_tooltip::{definition, name};
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::why_questions::TERMS;
 use yew::prelude::*;
 
 /// The list of all terms.

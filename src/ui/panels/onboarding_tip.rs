@@ -4,7 +4,7 @@ mod source;
 
 use crate::i18n::say;
 use crate::sim::Action;
-use crate::ui::browser::preferences;
+use crate::ui::browser::user_preferences;
 use crate::ui::state::hooks::use_view;
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -44,7 +44,7 @@ const STEPS: [OnboardingStep; 6] = [
 const KEY: &str = "invitation";
 
 fn tried() -> usize {
-    preferences::read(KEY).and_then(|text| text.parse().ok()).unwrap_or(0)
+    user_preferences::read(KEY).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
 /// Skips the completed tips, saves their number, and returns the index of the next.
@@ -52,7 +52,7 @@ fn skip_completed(run_store: &RunStore, tried: &mut usize) -> usize {
     let more = STEPS.iter().skip(*tried).take_while(|offer| (offer.tried)(run_store)).count();
     if more > 0 {
         *tried += more;
-        preferences::write(KEY, &tried.to_string());
+        user_preferences::write(KEY, &tried.to_string());
     }
     *tried
 }

@@ -7,7 +7,7 @@ use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::{dom, files};
 use crate::ui::labels::clause_to_sentence;
 use crate::ui::runs::saved_runs::indexed_db::{self, RunStorageError};
-use crate::ui::runs::saved_runs::run_list::{self, RunOwnerTab, SavedRunListEntry};
+use crate::ui::runs::saved_runs::run_list_operations::{self, RunOwnerTab, SavedRunListEntry};
 use crate::ui::state::hooks::{use_page, use_run_store, use_store};
 use crate::ui::state::page_state::{DialogKind, PageStateChange};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
@@ -106,7 +106,7 @@ fn use_entries(revision: u32) -> UseStateHandle<LoadedRunList> {
     use_effect_with(revision, move |_| {
         let read = move || {
             let setter = setter.clone();
-            spawn_local(async move { setter.set(Some(run_list::entries().await.map(Rc::new))) });
+            spawn_local(async move { setter.set(Some(run_list_operations::entries().await.map(Rc::new))) });
         };
         read();
         indexed_db::listen(&Closure::<dyn Fn()>::new(read).into_js_value());
@@ -118,7 +118,7 @@ fn use_entries(revision: u32) -> UseStateHandle<LoadedRunList> {
 fn rows(all: &Rc<Vec<SavedRunListEntry>>, list: &SavedRunListContext) -> Html {
     let bytes: u64 = all.iter().map(|entry| entry.record.bytes).sum();
     let titles: Rc<Vec<String>> = Rc::new(all.iter().map(|entry| entry.record.title()).collect());
-    let save_all = list.change_handler(async |_| run_list::export_all().await);
+    let save_all = list.change_handler(async |_| run_list_operations::export_all().await);
 
     // *Delete all* spares the runs that are open in a tab.
     let unshown: Vec<(String, String)> = all
@@ -127,7 +127,7 @@ fn rows(all: &Rc<Vec<SavedRunListEntry>>, list: &SavedRunListContext) -> Html {
         .map(|entry| (entry.id.clone(), entry.record.title()))
         .collect();
     let none = unshown.is_empty().then(|| say!("panel-runs-none-to-delete"));
-    let delete_all = list.change_handler(async move |_| run_list::delete(unshown.clone()).await);
+    let delete_all = list.change_handler(async move |_| run_list_operations::delete(unshown.clone()).await);
 
     html! {
         <>
@@ -206,20 +206,24 @@ fn SavedRunRow(props: &SavedRunRowProps) -> Html {
     let here = (place == RunOwnerTab::Here).then(|| say!("panel-run-here"));
     let unreadable = broken.is_some().then(|| say!("panel-run-broken"));
 
-    let rename = list.change_handler(clone!([run_store, id], async move |name: String| run_list::rename(
-        &run_store, &id, &name
-    )
-    .await));
+    let rename =
+        list.change_handler(clone!([run_store, id], async move |name: String| run_list_operations::rename(
+            &run_store, &id, &name
+        )
+        .await));
     let open = list.change_handler(clone!([id], async move |_| {
-        run_list::open(&run_store, &id)
+        run_list_operations::open(&run_store, &id)
             .await
             .map(|()| page.dispatch(PageStateChange::Close(DialogKind::Runs)))
     }));
-    let duplicate =
-        list.change_handler(clone!([id, titles], async move |_| run_list::duplicate(&id, &titles).await));
-    let export = list.change_handler(clone!([id, title], async move |_| run_list::export(&id, &title).await));
+    let duplicate = list
+        .change_handler(
+            clone!([id, titles], async move |_| run_list_operations::duplicate(&id, &titles).await)
+        );
+    let export = list
+        .change_handler(clone!([id, title], async move |_| run_list_operations::export(&id, &title).await));
     let deleted = vec![(id, title.clone())];
-    let delete = list.change_handler(async move |_| run_list::delete(deleted.clone()).await);
+    let delete = list.change_handler(async move |_| run_list_operations::delete(deleted.clone()).await);
 
     let (is_here, is_elsewhere) = (here.is_some(), elsewhere.is_some());
     html! {
@@ -263,14 +267,14 @@ fn draw_button(
 /// A button that restores the most recently deleted runs.
 #[component]
 fn UndoDeleteButton(list: &SavedRunListContext) -> Html {
-    let (last, count) = run_list::latest_deletion();
+    let (last, count) = run_list_operations::latest_deletion();
     let before = use_mut_ref(|| count).replace(count);
     // The delete button has disappeared with its row, so focus the undo button.
     let place = use_element(count, move |button| dom::focus((count > before).then_some(button)));
 
     let [first, ..] = &last[..] else { return Html::default() };
     let text = say!("panel-run-deleted", title = first.title.clone(), count = last.len());
-    let onclick = list.change_handler(async move |_| run_list::restore(&last).await);
+    let onclick = list.change_handler(async move |_| run_list_operations::restore(&last).await);
     html! {
         <span class="group run-undo">
             <span role="status">{ text.into_html() }</span>

@@ -128,7 +128,7 @@ fn SetupForm() -> Html {
                     html! { <p key={name.clone()} class="trouble">{ say!("panel-setup-trouble", name, value, why).into_html() }</p> }
                 }) }
                 { crate::ui::panels::options_panel::warnings(&wanted.setup.options) }
-                if let StartState::State(state) = &wanted.start { { crate::ui::panels::state_shorthand::draw_objections(state) } }
+                if let StartState::State(state) = &wanted.start { { crate::ui::panels::state_shorthand_editor::draw_objections(state) } }
             </div>
             <button type="submit" class="button primary" aria-disabled={bad.to_string()}
                 title={say!("panel-setup-start-hint", bad).to_string()}>{ say!("panel-setup-start").into_html() }</button>

@@ -6,7 +6,7 @@ use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::ServerId;
 use crate::ui::browser::hooks::clone;
 use crate::ui::labels::kind_label;
-use crate::ui::panels::state_shorthand::ShorthandPanel;
+use crate::ui::panels::state_shorthand_editor::ShorthandPanel;
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::widgets::localized_html::IntoHtml;

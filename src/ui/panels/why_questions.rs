@@ -6,7 +6,6 @@ mod source;
 pub use source::{DescribedEvent, describe_events};
 
 use crate::i18n::{LocalizedTextArgument, say};
-use crate::questions::{QuestionAnswer, QuestionAtEvent, RunQuestion};
 use crate::raft::ServerId;
 use crate::timeline::SeekTarget;
 use crate::ui::browser::hooks::clone;
@@ -19,6 +18,7 @@ use crate::ui::widgets::button::button;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::report_error;
 use crate::ui::widgets::nowrap_durations::with_nowrap_durations;
+use crate::why_questions::{QuestionAnswer, QuestionAtEvent, RunQuestion};
 use source::TimestampedAnswer;
 use yew::prelude::*;
 
@@ -166,7 +166,7 @@ fn draw_main_decisions(run_store: &RunStore, given: &TimestampedAnswer) -> Optio
 fn run_button(
     run_store: &RunStore,
     asked: QuestionAtEvent,
-    shown: &crate::questions::AnswerDemonstrationRun,
+    shown: &crate::why_questions::AnswerDemonstrationRun,
 ) -> Html {
     let onclick = clone!([run_store, shown], move |_: MouseEvent| {
         let title = run_store.question_text(asked).to_string();

@@ -4,7 +4,7 @@ use crate::explain;
 use crate::i18n::say;
 use crate::raft::ReadMode;
 use crate::sim::options::NamedVariants;
-use crate::sim::options::numbers::{ms, ms_text, percent, percent_text, whole};
+use crate::sim::options::number_parsing_and_formatting::{ms, ms_text, percent, percent_text, whole};
 use crate::sim::{Action, BACKGROUND_MAX, Workload};
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands;

@@ -66,7 +66,7 @@ pub enum LogEntriesOrigin {
 
 /// The facts about a run that affect the picture's layout.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct PictureLayoutInputs {
+pub struct VisualizationLayoutInputs {
     pub servers: usize,
     pub entries: LogEntriesOrigin,
     /// Whether the run is in manual mode, in which messages wait for the user to deliver them.
@@ -95,7 +95,7 @@ fn split_at_width(room: PixelSize, width: f64) -> (PixelSize, Option<PixelSize>)
 fn lay_out_plain(
     room: PixelSize,
     chosen: Option<ServerArrangement>,
-    contents: PictureLayoutInputs,
+    contents: VisualizationLayoutInputs,
 ) -> ClusterAndLogsLayout {
     let narrow = room.width < RING_AND_LOGS_MIN.width;
     let entries = contents.entries;
@@ -128,7 +128,7 @@ fn lay_out_plain(
 pub fn lay_out_picture(
     room: PixelSize,
     chosen: Option<ServerArrangement>,
-    contents: PictureLayoutInputs,
+    contents: VisualizationLayoutInputs,
     layers: Option<&LessonDisplaySettings>,
 ) -> ClusterAndLogsLayout {
     if layers.is_none() && !contents.is_manual {
@@ -142,7 +142,7 @@ pub fn lay_out_picture(
 fn lay_out_with_decisions(
     room: PixelSize,
     chosen: Option<ServerArrangement>,
-    contents: PictureLayoutInputs,
+    contents: VisualizationLayoutInputs,
     layers: Option<&LessonDisplaySettings>,
 ) -> ClusterAndLogsLayout {
     let shows = |layer| layers.is_none_or(|layers| layers.shows(layer));
@@ -205,7 +205,7 @@ fn lay_out_with_decisions(
 fn cluster_width_in_rows(
     width: f64,
     rows: LogRowSize,
-    contents: PictureLayoutInputs,
+    contents: VisualizationLayoutInputs,
     layers: Option<&LessonDisplaySettings>,
 ) -> f64 {
     let acts_on_messages = layers.is_none_or(|layers| layers.offers_messages);
@@ -261,7 +261,7 @@ mod tests {
             ((390.0, 480.0), None, LogEntriesOrigin::None, true, Rows, true),
         ];
         for ((width, height), chosen, entries, is_manual, arrangement, has_logs) in table {
-            let contents = PictureLayoutInputs {
+            let contents = VisualizationLayoutInputs {
                 servers: 5,
                 entries,
                 is_manual,

@@ -4,25 +4,25 @@ use super::area_layout::{ClusterAndLogsLayout, lay_out_picture};
 use super::cluster_view::ClusterPanel;
 use super::geometry::PixelSize;
 use super::lesson_display_settings::LessonDisplaySettings;
-use super::logs::decision::LastDecisionRow;
+use super::logs::decision_overlay::LastDecisionRow;
 use super::logs::{self, LogGrid};
 use super::selection_toolbar::SelectionToolbar;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view, use_view_of};
-use crate::ui::state::page_handle::{PageHandle, ScreenStore};
+use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
 use crate::ui::state::page_state::ServerArrangement;
-use crate::ui::state::store::storage::NamespacedStorage;
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// The picture's last measured size. A new picture starts with it, so that the layout does not jump.
-struct LastMeasuredPictureSize(PixelSize);
+struct LastVisualizationSize(PixelSize);
 
-impl ScreenStore for LastMeasuredPictureSize {
-    fn load(_: NamespacedStorage) -> LastMeasuredPictureSize {
-        LastMeasuredPictureSize(PixelSize { width: 1400.0, height: 560.0 })
+impl PerScreenStore for LastVisualizationSize {
+    fn load(_: NamespacedStorage) -> LastVisualizationSize {
+        LastVisualizationSize(PixelSize { width: 1400.0, height: 560.0 })
     }
 }
 
@@ -30,7 +30,7 @@ impl ScreenStore for LastMeasuredPictureSize {
 pub fn store_measured_size(page: &PageHandle, picture: &Element) {
     let rect = picture.get_bounding_client_rect();
     let room = PixelSize { width: rect.width().floor(), height: rect.height().floor() };
-    let store = page.store::<LastMeasuredPictureSize>();
+    let store = page.store::<LastVisualizationSize>();
     // A hidden picture has no size.
     if room.width >= 1.0 && room.height >= 1.0 && store.read().0 != room {
         store.update(|size| size.0 = room);
@@ -54,7 +54,7 @@ pub struct ClusterAndLogsProps {
 pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
     let run_store = use_run_store();
     let page = use_page();
-    let room = use_store(page.store::<LastMeasuredPictureSize>()).read().0;
+    let room = use_store(page.store::<LastVisualizationSize>()).read().0;
     let watch =
         clone!([page], |root: Element| ResizeListener::watch(&root.clone(), move || store_measured_size(
             &page, &root

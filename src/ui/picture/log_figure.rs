@@ -1,9 +1,9 @@
 //! Standalone figures of a log or a server's decision, for the *Why?* panel and for test verdicts.
 
 use super::geometry::LogRowSize;
-use super::logs::columns::LogColumnLayout;
-use super::logs::decision::view_model::{AppendEntriesView, ServerDecisionView};
-use super::logs::decision::{append_entries, draw_line, source};
+use super::logs::column_widths::LogColumnLayout;
+use super::logs::decision_overlay::view_model::{AppendEntriesView, ServerDecisionView};
+use super::logs::decision_overlay::{append_entries, draw_line, source};
 use super::logs::row::{LogRow, below_cells};
 use super::logs::view_model::{DeletedLogEntryView, LogCellView, LogRowView};
 use super::logs::{self, draw_indexes};

@@ -1,8 +1,8 @@
 //! Draws the logs as a grid: a row for each server, a column for each index, and the state machine's values
 //! at the end of each row.
 
-pub mod columns;
-pub mod decision;
+pub mod column_widths;
+pub mod decision_overlay;
 pub mod row;
 pub mod source;
 pub mod view_model;
@@ -19,10 +19,10 @@ use crate::ui::state::hooks::{use_run_store, use_view, use_view_of};
 use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::widgets::localized_html::IntoHtml;
-use columns::LogColumnLayout;
-use decision::LogDecisionOverlay;
-use decision::source::list_decisions;
-use decision::view_model::ServerDecisionView;
+use column_widths::LogColumnLayout;
+use decision_overlay::LogDecisionOverlay;
+use decision_overlay::source::list_decisions;
+use decision_overlay::view_model::ServerDecisionView;
 use row::LogRow;
 use std::rc::Rc;
 use view_model::{LogRowView, LogViewOptions};

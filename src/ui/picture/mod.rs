@@ -9,7 +9,7 @@ pub mod geometry;
 pub mod lesson_display_settings;
 pub mod log_figure;
 pub mod logs;
-mod majority;
+mod majority_count;
 mod selection_toolbar;
 pub mod space_time_diagram;
 pub mod term_history;

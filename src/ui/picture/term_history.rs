@@ -5,12 +5,12 @@ mod colours;
 mod descriptions;
 mod dimensions;
 mod event_dots;
+mod frame_state;
 mod jump_buttons;
 mod paint;
 mod source;
 mod thumbnail;
 mod view_model;
-mod viewport;
 
 pub use source::is_manual;
 pub use thumbnail::thumbnail;
@@ -20,17 +20,17 @@ use crate::layout::term_history::TermHistoryAxisUnit;
 use crate::timeline::{JumpEventKind, SeekTarget};
 use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::browser::preferences;
-use crate::ui::browser::preferences::use_media;
 use crate::ui::browser::resize_observer::ResizeListener;
+use crate::ui::browser::user_preferences;
+use crate::ui::browser::user_preferences::use_media;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view};
-use crate::ui::state::run_store::{AnimatedPart, RunStore};
+use crate::ui::state::run_store::{AnimatedPageLayer, RunStore};
 use crate::ui::widgets::localized_html::IntoHtml;
 use colours::swatch_classes;
+use frame_state::{PointerPosition, TermHistoryCanvasState, TermHistoryElements};
 use jump_buttons::JumpButtons;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use viewport::{PointerPosition, TermHistoryElements, TermHistoryViewport};
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
@@ -46,16 +46,16 @@ const LAPTOP: &str = "(max-height: 51.25em) and (width > 56.25em)";
 #[derive(Clone)]
 struct TermHistoryHandle {
     run_store: RunStore,
-    viewport: Rc<RefCell<TermHistoryViewport>>,
+    viewport: Rc<RefCell<TermHistoryCanvasState>>,
     follows: UseStateSetter<bool>,
 }
 
 /// The term history, with the button that hides it.
 #[component]
 pub fn TermHistoryPanel() -> Html {
-    let open = use_state(|| preferences::read("tape").as_deref() != Some("hidden"));
+    let open = use_state(|| user_preferences::read("tape").as_deref() != Some("hidden"));
     let toggle = clone!([open], move |_: MouseEvent| {
-        preferences::write("tape", if *open { "hidden" } else { "shown" });
+        user_preferences::write("tape", if *open { "hidden" } else { "shown" });
         open.set(!*open);
     });
     html! {
@@ -70,7 +70,7 @@ pub fn TermHistoryPanel() -> Html {
 }
 
 /// Applies a change to the viewport, and repaints.
-fn update_viewport(handle: &TermHistoryHandle, change: impl FnOnce(&mut TermHistoryViewport, &RunStore)) {
+fn update_viewport(handle: &TermHistoryHandle, change: impl FnOnce(&mut TermHistoryCanvasState, &RunStore)) {
     change(&mut handle.viewport.borrow_mut(), &handle.run_store);
     refresh(handle);
 }
@@ -86,7 +86,7 @@ fn refresh(TermHistoryHandle { run_store, viewport: scope, follows }: &TermHisto
 fn OpenTermHistory() -> Html {
     let run_store = use_run_store();
     let theme = use_page().theme;
-    let scope = use_mut_ref(TermHistoryViewport::default);
+    let scope = use_mut_ref(TermHistoryCanvasState::default);
     let follows = use_state_eq(|| true);
 
     // Time does not advance in manual mode, so the axis counts events by default.
@@ -98,14 +98,14 @@ fn OpenTermHistory() -> Html {
     let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
     let dark = use_media("(prefers-color-scheme: dark)");
     let laptop = use_media(LAPTOP);
-    let unfolded = use_state(|| preferences::read("lanes").as_deref() == Some("all"));
+    let unfolded = use_state(|| user_preferences::read("lanes").as_deref() == Some("all"));
     let folded = laptop && !*unfolded;
 
     let handle =
         TermHistoryHandle { run_store: run_store.clone(), viewport: scope, follows: follows.setter() };
     // Attaching again after a change of theme triggers a frame in the new colours.
     let root = use_element((run_store, theme), clone!([handle], move |root| attach_listeners(handle, root)));
-    let configure = move |scope: &mut TermHistoryViewport, run_store: &RunStore| {
+    let configure = move |scope: &mut TermHistoryCanvasState, run_store: &RunStore| {
         (scope.has_thin_lanes, scope.folded, scope.dark) = (low, folded, dark);
         scope.set_measure(measure, run_store);
     };
@@ -114,7 +114,7 @@ fn OpenTermHistory() -> Html {
         clone!([handle], move |_| update_viewport(&handle, configure)),
     );
 
-    let act = |act: fn(&mut TermHistoryViewport, &RunStore)| {
+    let act = |act: fn(&mut TermHistoryCanvasState, &RunStore)| {
         clone!([handle], move |_: MouseEvent| update_viewport(&handle, act))
     };
     let other = if measure == TermHistoryAxisUnit::Time {
@@ -124,7 +124,7 @@ fn OpenTermHistory() -> Html {
     };
     let set_measure = move |_: MouseEvent| chosen_unit.set(Some(other));
     let fold = move |_: MouseEvent| {
-        preferences::write("lanes", if folded { "all" } else { "one" });
+        user_preferences::write("lanes", if folded { "all" } else { "one" });
         unfolded.set(folded);
     };
 
@@ -145,7 +145,7 @@ fn OpenTermHistory() -> Html {
                         { say!("tape-scale", by = if measure == TermHistoryAxisUnit::Time { "time" } else { "events" }).into_html() }
                     </button>
                     <button type="button" class={classes!("button", "small", (*follows).then_some("unneeded"))} data-do="follow" aria-pressed={follows.to_string()}
-                        onclick={act(TermHistoryViewport::show_moment)} title={say!("tape-follow-about").to_string()}>{ say!("tape-follow").into_html() }</button>
+                        onclick={act(TermHistoryCanvasState::show_moment)} title={say!("tape-follow-about").to_string()}>{ say!("tape-follow").into_html() }</button>
                 </div>
             </div>
             { slider(&handle, &root) }
@@ -156,7 +156,7 @@ fn OpenTermHistory() -> Html {
 /// Renders the chart as an ARIA slider, whose value is the number of events up to the current moment.
 fn slider(history: &TermHistoryHandle, root: &NodeRef) -> Html {
     // Every pointer handler updates the viewport, seeks if that returns a target, and repaints.
-    let handle = |act: fn(&mut TermHistoryViewport, PointerPosition, &RunStore) -> Option<SeekTarget>| {
+    let handle = |act: fn(&mut TermHistoryCanvasState, PointerPosition, &RunStore) -> Option<SeekTarget>| {
         clone!([history, root], move |event: PointerEvent| {
             let Some(root) = root.cast::<Element>() else { return };
             let target = act(&mut history.viewport.borrow_mut(), pointer(&event, &root), &history.run_store);
@@ -219,7 +219,7 @@ fn pointer(event: &PointerEvent, root: &Element) -> PointerPosition {
 }
 
 /// Handles a key press, and returns whether the term history uses that key.
-fn press_key(event: &KeyboardEvent, scope: &RefCell<TermHistoryViewport>, run_store: &RunStore) -> bool {
+fn press_key(event: &KeyboardEvent, scope: &RefCell<TermHistoryCanvasState>, run_store: &RunStore) -> bool {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return false;
     }
@@ -240,7 +240,7 @@ fn press_key(event: &KeyboardEvent, scope: &RefCell<TermHistoryViewport>, run_st
 }
 
 fn go_to_landmark(
-    scope: &RefCell<TermHistoryViewport>,
+    scope: &RefCell<TermHistoryCanvasState>,
     run_store: &RunStore,
     what: JumpEventKind,
     forward: bool,
@@ -249,7 +249,7 @@ fn go_to_landmark(
     run_store.go_to(what, forward);
 }
 
-fn seek(scope: &RefCell<TermHistoryViewport>, run_store: &RunStore, target: SeekTarget) {
+fn seek(scope: &RefCell<TermHistoryCanvasState>, run_store: &RunStore, target: SeekTarget) {
     scope.borrow_mut().follows = true;
     run_store.seek(target);
 }
@@ -257,7 +257,7 @@ fn seek(scope: &RefCell<TermHistoryViewport>, run_store: &RunStore, target: Seek
 /// Subscribes to frames, resizes and the mouse wheel, until the result is dropped.
 fn attach_listeners(handle: TermHistoryHandle, root: Element) -> impl Sized {
     let TermHistoryHandle { run_store, viewport: scope, .. } = handle.clone();
-    let measure = clone!([root], move |scope: &mut TermHistoryViewport| scope
+    let measure = clone!([root], move |scope: &mut TermHistoryCanvasState| scope
         .set_elements(TermHistoryElements::find(&root), root.get_bounding_client_rect().width()));
     measure(&mut scope.borrow_mut());
 
@@ -265,7 +265,7 @@ fn attach_listeners(handle: TermHistoryHandle, root: Element) -> impl Sized {
     let frames = run_store.on_frame(clone!([scope, run_store], move |moment| {
         waited_ms.set(waited_ms.get() + moment.passed_ms);
         if let (true, Ok(mut scope)) =
-            (moment.should_update(AnimatedPart::TermHistory), scope.try_borrow_mut())
+            (moment.should_update(AnimatedPageLayer::TermHistory), scope.try_borrow_mut())
         {
             scope.paint(&run_store, waited_ms.take());
         }

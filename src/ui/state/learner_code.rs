@@ -1,20 +1,20 @@
 //! Stores the server code that a learner writes. Each edit is saved at once. Code that is replaced as a whole
 //! is kept as an earlier version, and never deleted.
 
-use super::page_handle::ScreenStore;
-use crate::ui::state::store::storage::NamespacedStorage;
+use super::page_handle::PerScreenStore;
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
 
 /// A learner's code, earlier versions and passed stages in one programming language.
 #[derive(Clone, Default, PartialEq)]
-struct LearnerServerCode {
+struct LearnerCodeAndProgress {
     code: Option<String>,
     /// Earlier versions. A restored one stays in this list, so a write that fails halfway cannot lose it.
     earlier: Vec<String>,
     passed: Vec<CourseStage>,
 }
 
-impl LearnerServerCode {
+impl LearnerCodeAndProgress {
     fn replace(&mut self, code: Option<String>) {
         if let Some(old) = self.code.take().filter(|old| Some(old) != code.as_ref()) {
             self.earlier.retain(|version| *version != old);
@@ -27,8 +27,8 @@ impl LearnerServerCode {
 /// The work of this tab, and what the storage held when it was last read or written.
 #[derive(Default)]
 struct TabSyncedServerCode {
-    own: LearnerServerCode,
-    stored: LearnerServerCode,
+    own: LearnerCodeAndProgress,
+    stored: LearnerCodeAndProgress,
 }
 
 fn to_digit(stage: &CourseStage) -> char {
@@ -40,7 +40,7 @@ impl TabSyncedServerCode {
     fn read(&mut self, storage: &NamespacedStorage, language: ProgrammingLanguage) {
         let get = |part: &str| storage.get(&format!("server.{}{part}", language.name));
         let digits = get(".passed").unwrap_or_default();
-        let new = LearnerServerCode {
+        let new = LearnerCodeAndProgress {
             code: get(""),
             earlier: get(".earlier").and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default(),
             passed: CourseStage::ALL.into_iter().filter(|stage| digits.contains(to_digit(stage))).collect(),
@@ -93,7 +93,7 @@ pub struct LearnerCodeStore {
     slots: [TabSyncedServerCode; LANGUAGES.len()],
 }
 
-impl ScreenStore for LearnerCodeStore {
+impl PerScreenStore for LearnerCodeStore {
     const IS_PER_STUDENT: bool = true;
 
     fn load(storage: NamespacedStorage) -> LearnerCodeStore {
@@ -135,7 +135,7 @@ impl LearnerCodeStore {
         self.slots[find_slot(language)].own.passed.contains(&stage)
     }
 
-    fn change(&mut self, language: ProgrammingLanguage, change: impl FnOnce(&mut LearnerServerCode)) {
+    fn change(&mut self, language: ProgrammingLanguage, change: impl FnOnce(&mut LearnerCodeAndProgress)) {
         self.refresh();
         let slot = &mut self.slots[find_slot(language)];
         change(&mut slot.own);

@@ -6,7 +6,7 @@ use crate::sim::Setup;
 use crate::timeline::StartState;
 use crate::ui::state::run_store::{NoAutosave, NoticeKind, RunAuthor, RunStore};
 use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
-use crate::ui::state::store::storage::NamespacedStorage;
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use crate::ui::state::store::{ChangeSignal, ChangeSubscription, ObservableStore, StoreRef, StoresByType};
 use std::cell::{OnceCell, RefCell};
 use std::ops::Deref;
@@ -16,7 +16,7 @@ use std::rc::Rc;
 const STUDENT: &str = "student";
 
 /// The state of a screen.
-pub trait ScreenStore: 'static {
+pub trait PerScreenStore: 'static {
     /// Whether each student on this computer has one of their own.
     const IS_PER_STUDENT: bool = false;
 
@@ -41,7 +41,7 @@ pub struct BrowserServices {
     pub is_course_site: bool,
 }
 
-struct SharedPageData {
+struct PageHandleInner {
     services: BrowserServices,
     state: StoreRef<Rc<PageState>>,
     explore: RunStore,
@@ -54,7 +54,7 @@ struct SharedPageData {
 /// A handle on the page. It dereferences to the state at the time when it was made, so that Yew can compare two handles.
 #[derive(Clone)]
 pub struct PageHandle {
-    owner: Rc<SharedPageData>,
+    owner: Rc<PageHandleInner>,
     state: Rc<PageState>,
 }
 
@@ -80,7 +80,7 @@ impl PageHandle {
     /// Creates the page on the screen that the URL names. A lesson opens later, once it has loaded.
     pub fn new(platform: BrowserServices, explore: RunStore, layout: PageDisplayMode) -> PageHandle {
         let state = Rc::new(PageState::new(&platform.storage, layout, read_student(&platform.storage)));
-        let owner = SharedPageData {
+        let owner = PageHandleInner {
             services: platform,
             state: ObservableStore::new(Rc::clone(&state)),
             explore,
@@ -245,11 +245,11 @@ impl PageHandle {
     }
 
     /// The store of a screen, for the current student.
-    pub fn store<T: ScreenStore>(&self) -> StoreRef<T> {
+    pub fn store<T: PerScreenStore>(&self) -> StoreRef<T> {
         self.store_of(if T::IS_PER_STUDENT { self.latest().student } else { 0 })
     }
 
-    pub fn store_of<T: ScreenStore>(&self, student: usize) -> StoreRef<T> {
+    pub fn store_of<T: PerScreenStore>(&self, student: usize) -> StoreRef<T> {
         self.stores_of(student).get_or_create(|| {
             let store = ObservableStore::new(T::load(self.platform().storage.for_student(student)));
             let refreshed = Rc::clone(&store);

@@ -2,10 +2,10 @@
 
 use crate::raft::{Rule, ServerId, ServerSet};
 use crate::ui::browser::language::PageLanguage;
-use crate::ui::browser::preferences::ColourTheme;
+use crate::ui::browser::user_preferences::ColourTheme;
 use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
 use crate::ui::state::sidebar_tab::{SidebarTab, TabGroup};
-use crate::ui::state::store::storage::NamespacedStorage;
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 
 /// The characters that are shortcuts even while the tools are closed. No console command begins with one.
 pub const BASIC_KEYS: [&str; 5] = [" ", ".", "0", "?", "/"];

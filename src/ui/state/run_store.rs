@@ -7,24 +7,24 @@
 mod animation_frames;
 mod autosave;
 mod event_lookup;
-mod generated_branches;
+mod generated_branch_eviction;
 mod live_guest_runs;
 pub mod membership;
 mod navigation;
 mod notices;
 mod playback_speed;
 mod selection;
-mod settings;
+mod setting_getters;
 mod step_animation;
 mod walkthrough;
 
-pub use animation_frames::{AnimatedPart, AnimationFrameTiming};
+pub use animation_frames::{AnimatedPageLayer, AnimationFrameTiming};
 pub use autosave::{Autosave, NoAutosave, RunAuthor};
-use navigation::BackHistoryEntry;
+use navigation::PreviousBranchOrRun;
 pub use notices::NoticeKind;
 pub use selection::SelectedItem;
 pub use step_animation::AnimatedMovement;
-use step_animation::StepAnimation;
+use step_animation::SingleSteppingAnimation;
 
 use crate::i18n::say;
 use crate::sim::{Action, ActionRefusal, EventId, Setup};
@@ -33,13 +33,13 @@ use crate::timeline::{
     SeekTarget, StartState, Timeline,
 };
 use crate::ui::browser::frame_loop::AnimationFrameLoop;
-use crate::ui::browser::preferences;
+use crate::ui::browser::user_preferences;
 use crate::ui::state::store::{ChangeSignal, ChangeSubscription, ObservableStore, StoreRef, StoresByType};
 use notices::NoticeQueue;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
-use walkthrough::WalkthroughState;
+use walkthrough::CaptionedWalkthroughState;
 
 /// The slowest speed: virtual seconds per real second.
 pub const SPEED_MIN: f64 = 0.001;
@@ -54,11 +54,11 @@ struct RunStoreState {
     autosave: &'static dyn Autosave,
     timeline: RefCell<Timeline>,
     /// The step-by-step walkthrough in progress.
-    walkthrough: RefCell<Option<WalkthroughState>>,
+    walkthrough: RefCell<Option<CaptionedWalkthroughState>>,
     /// The branches that the page has added and the user has not changed, oldest first.
     generated: RefCell<Vec<BranchId>>,
     /// The branches and runs that were open before, latest first.
-    back_history: RefCell<VecDeque<BackHistoryEntry>>,
+    back_history: RefCell<VecDeque<PreviousBranchOrRun>>,
     /// The target of an unfinished seek, and whether to play on arrival.
     pending_seek: Cell<Option<(SeekTarget, bool)>>,
     /// A second target, to seek once the first is reached.
@@ -70,7 +70,7 @@ struct RunStoreState {
     /// Whether a new violation pauses the run.
     stops_at_violations: Cell<bool>,
     view_us: Cell<f64>,
-    animation: RefCell<StepAnimation>,
+    animation: RefCell<SingleSteppingAnimation>,
     /// The speed that the user has set. `None` means automatic.
     chosen_speed: Cell<Option<f64>>,
     playing: Cell<bool>,
@@ -117,7 +117,12 @@ impl RunStore {
         start: StartState,
         autosave: &'static dyn Autosave,
     ) -> Result<RunStore, RecordingError> {
-        RunStore::new_headless(setup, start, autosave, preferences::read("stop").as_deref() != Some("off"))
+        RunStore::new_headless(
+            setup,
+            start,
+            autosave,
+            user_preferences::read("stop").as_deref() != Some("off"),
+        )
     }
 
     /// The part of [`RunStore::new`] that needs no browser.
@@ -442,12 +447,15 @@ impl RunStore {
         self.0.printed.take();
         self.0.generated.take();
 
-        self.0.back_history.borrow_mut().retain(|earlier| matches!(earlier, BackHistoryEntry::Document(..)));
+        self.0
+            .back_history
+            .borrow_mut()
+            .retain(|earlier| matches!(earlier, PreviousBranchOrRun::Document(..)));
         // There is no way back to an unsaved run, such as that of a lesson's earlier step.
         let is_saved = !self.0.autosave.id().is_empty();
         let has_history = before.run().world().events() > 0 || before.branches().count() > 1;
         if is_saved && has_history {
-            self.push_back_history(BackHistoryEntry::Document(
+            self.push_back_history(PreviousBranchOrRun::Document(
                 self.0.autosave.id(),
                 Box::new(before.document()),
             ));

@@ -4,9 +4,9 @@
 use super::localized_html::IntoHtml;
 use super::popover;
 use crate::i18n::{LocalizedText, say};
-use crate::questions::TERMS;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
+use crate::why_questions::TERMS;
 use std::cell::Cell;
 use std::fmt::Display;
 use web_sys::Element;

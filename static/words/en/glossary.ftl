@@ -1,4 +1,4 @@
-# The glossary: what a term means, and what the paper's Figure 2 says about it, in our words. `crates/explain/src/questions/glossary.rs` lists the terms.
+# The glossary: what a term means, and what the paper's Figure 2 says about it, in our words. `crates/explain/src/why_questions/glossary.rs` lists the terms.
 
 term-glossary = Glossary
 term-glossary-hint = Look up a Raft term

@@ -1,4 +1,4 @@
-# 术语表：每个术语的含义，以及论文 Figure 2 中的相关内容（转述）。术语列在 crates/explain/src/questions/glossary.rs 中。
+# 术语表：每个术语的含义，以及论文 Figure 2 中的相关内容（转述）。术语列在 crates/explain/src/why_questions/glossary.rs 中。
 
 term-glossary = 术语表
 term-glossary-hint = 查阅 Raft 的术语

@@ -2,8 +2,8 @@
 
 use wavetank::check::Property;
 use wavetank::explain::{
-    EventCategory, EventSentence, TraceContext, decided_by, decides, describe_guard, forecast_election,
-    sentence, who_believes, why_not_committed, why_vote, would_vote,
+    EventCategory, EventDescriptionContext, EventSentence, decided_by, decides, describe_guard,
+    forecast_election, sentence, who_believes, why_not_committed, why_vote, would_vote,
 };
 use wavetank::kv::Op;
 use wavetank::raft::{Guard, Index, Rule, Rules, ServerId, ServerSet, Timer};
@@ -81,11 +81,11 @@ fn begins_in_capitals(text: &str) -> bool {
 }
 
 fn event_text(run: &Run, event: &Event) -> String {
-    sentence(event, TraceContext::of(run)).to_string()
+    sentence(event, EventDescriptionContext::of(run)).to_string()
 }
 
 fn sentences(run: &Run) -> Vec<EventSentence> {
-    run.events().iter().map(|event| sentence(event, TraceContext::of(run))).collect()
+    run.events().iter().map(|event| sentence(event, EventDescriptionContext::of(run))).collect()
 }
 
 /// An end-to-end case for one rule: its explanation, and the effect of turning it off.

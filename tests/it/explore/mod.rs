@@ -1,3 +1,3 @@
-//! Experiments. The searches of this crate are in `tests/storms`.
+//! Experiments. The searches of this crate are in `tests/randomised`.
 
 mod measure;

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use wavetank::import::cluster_log::{ImportedClusterLog, ImportedLogFormat, ImportedRole, LogFactKind};
 use wavetank::import::{
-    ClusterLogView, ImportedLogCheck, ImportedServerState, LogPropertyVerdict, StreamingLogImporter,
+    ClusterLogView, ImportedLogCheckKind, ImportedServerState, LogPropertyVerdict, StreamingLogImporter,
     final_states, judge, key_events, merge_files, notes,
 };
 
@@ -591,7 +591,7 @@ fn every_question_has_an_answer_or_a_reason() {
     for (name, ends) in MOMENTS {
         for cluster_log in opened(&files(name, ends), 1 << 16).unwrap() {
             let judgements = judge(&cluster_log);
-            assert_eq!(judgements.len(), ImportedLogCheck::ALL.len());
+            assert_eq!(judgements.len(), ImportedLogCheckKind::ALL.len());
             for judgement in judgements {
                 assert!(judgement.sentence.to_string().len() > 3, "{name}: {judgement:?}");
             }

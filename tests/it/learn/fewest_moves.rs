@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use wavetank::explore::rule_pairs::{PROPERTIES, RULES};
+use wavetank::explore::rule_pair_interactions::{PROPERTIES, RULES};
 use wavetank::explore::{SearchBounds, SearchConfig, search};
 use wavetank::learn::broken_rules;
 use wavetank::learn::lesson::{FewestMoves, Lesson, LessonScript, commands, experiment, parse, shorten};

@@ -5,7 +5,7 @@
 
 use crate::common::seeds;
 use std::collections::HashSet;
-use wavetank::explain::{TraceContext, sentence};
+use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::explore::ModelServer;
 use wavetank::kv::Op;
 use wavetank::learn::lesson::{
@@ -236,7 +236,7 @@ fn line(event: &Event, run: &Run) -> String {
         );
     }
     let plain = Event { causes: [event.causes[0], None], waiting: 0, ..event.clone() };
-    sentence(&plain, TraceContext::of(run)).text.to_string()
+    sentence(&plain, EventDescriptionContext::of(run)).text.to_string()
 }
 
 /// Returns every manual action on a run's servers and messages.

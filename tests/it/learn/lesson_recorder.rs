@@ -100,7 +100,7 @@ fn draft() -> LessonDraft {
         end: "A majority of all servers is two.".into(),
         ..LessonDraft::default()
     };
-    let aim = |found: &wavetank::learn::authoring::GoalProposal| DraftLessonGoal {
+    let aim = |found: &wavetank::learn::authoring::SuggestedLessonGoal| DraftLessonGoal {
         goal: found.goal.to_string(),
         text: found.text.to_string(),
     };

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use wavetank::check::Property;
-use wavetank::explain::{TraceContext, sentence};
+use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Seed, Setup, chaos};
 use wavetank::timeline::Run;
@@ -76,7 +76,7 @@ fn the_types_have_the_fields_of_every_claim() {
             let _ = run.act(action);
         }
         for event in run.events() {
-            claims.extend(sentence(event, TraceContext::of(&run)).claims);
+            claims.extend(sentence(event, EventDescriptionContext::of(&run)).claims);
         }
     }
     let values: Vec<serde_json::Value> =

@@ -7,7 +7,7 @@ use common::node_harness::*;
 use common::*;
 use wavetank::kv::KvOutput;
 use wavetank::raft::{ConfigChange, Configuration, Effect, Input, MessageBody, Options, Timer, TimerRange};
-use wavetank::sim::{Action, EventKind, LinkOptions, PacketContent, RequestOutcome, Setup};
+use wavetank::sim::{Action, EventKind, NetworkLinkOptions, PacketContent, RequestOutcome, Setup};
 use wavetank::timeline::Run;
 
 /// S1, the leader of term 2 of three, with one entry that S2 and S3 have as well.
@@ -247,8 +247,10 @@ fn leadership_goes_round_while_clients_write_and_none_of_them_fails() {
 fn commands_that_come_meanwhile_wait_and_are_answered_by_the_new_leader() {
     let mut run = led_by_1(&setup(3));
     // S2 has a high latency, so that the transfer takes a while.
-    let far =
-        LinkOptions { latency: TimerRange { min_us: 80_000, max_us: 80_000 }, ..LinkOptions::default() };
+    let far = NetworkLinkOptions {
+        latency: TimerRange { min_us: 80_000, max_us: 80_000 },
+        ..NetworkLinkOptions::default()
+    };
     act(&mut run, Action::SetLink { from: Some(s(1)), to: Some(s(2)), link: far });
     transfer(&mut run, 2);
     submit(&mut run, put("x", "1"));

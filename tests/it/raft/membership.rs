@@ -9,7 +9,7 @@ use wavetank::kv::KvOutput;
 use wavetank::raft::{
     Backtracking, ConfigChange, Configuration, Index, Options, RoleName, ServerSet, Timer, TimerRange,
 };
-use wavetank::sim::{Action, ActionRefusal, LinkOptions, RequestOutcome, Setup};
+use wavetank::sim::{Action, ActionRefusal, NetworkLinkOptions, RequestOutcome, Setup};
 use wavetank::timeline::Run;
 
 fn noop() -> Options {
@@ -663,7 +663,10 @@ fn a_slow_newcomer_stays_a_learner_and_a_fast_one_becomes_a_voter() {
         wait(&mut run, 1000);
         act(&mut run, Action::Boot { server: s(4) });
         let us = one_way_ms * 1000;
-        let link = LinkOptions { latency: TimerRange { min_us: us, max_us: us }, ..LinkOptions::default() };
+        let link = NetworkLinkOptions {
+            latency: TimerRange { min_us: us, max_us: us },
+            ..NetworkLinkOptions::default()
+        };
         for n in 1..=3 {
             act(&mut run, Action::SetLink { from: Some(s(n)), to: Some(s(4)), link });
             act(&mut run, Action::SetLink { from: Some(s(4)), to: Some(s(n)), link });

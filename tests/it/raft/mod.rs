@@ -3,8 +3,8 @@
 mod election_extensions;
 mod figure2;
 mod follower_reads;
-mod heartbeats;
 mod leadership_transfer;
+mod manual_heartbeats;
 mod membership;
 mod paper;
 mod pipelining;

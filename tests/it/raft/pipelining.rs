@@ -10,7 +10,7 @@ use wavetank::raft::{
     Backtracking, Configuration, Effect, Index, Input, Message, MessageBody, Options, Payload,
     ReplicationMode, Rule, Rules, Term, Timer, TimerRange,
 };
-use wavetank::sim::{Action, LinkOptions, RequestOutcome, Setup};
+use wavetank::sim::{Action, NetworkLinkOptions, RequestOutcome, Setup};
 use wavetank::timeline::Run;
 
 fn piped(window: u32, max_entries: u32) -> Options {
@@ -355,8 +355,12 @@ fn a_pipeline_over_a_link_that_loses_doubles_and_reorders_delivers_everything_in
             setup.options.write_before_send = write_before_send;
             let latency = TimerRange { min_us: 1000, max_us: 60_000 };
             let mut run = state_with(&setup, "S1:L1 / S2:F1 / S3:F1");
-            let link =
-                LinkOptions { latency, loss_ppm: 200_000, duplicate_ppm: 200_000, ..LinkOptions::default() };
+            let link = NetworkLinkOptions {
+                latency,
+                loss_ppm: 200_000,
+                duplicate_ppm: 200_000,
+                ..NetworkLinkOptions::default()
+            };
             act(&mut run, Action::SetLink { from: None, to: None, link });
             let mut proposed = 0;
             for n in 0..300 {
@@ -367,7 +371,7 @@ fn a_pipeline_over_a_link_that_loses_doubles_and_reorders_delivers_everything_in
                 wait(&mut run, 2);
             }
             assert!(proposed > 100);
-            act(&mut run, Action::SetLink { from: None, to: None, link: LinkOptions::default() });
+            act(&mut run, Action::SetLink { from: None, to: None, link: NetworkLinkOptions::default() });
             all_equal(&mut run, 100);
         }
     }
@@ -382,8 +386,10 @@ fn a_pipeline_sends_each_entry_once_where_nothing_is_lost() {
             propose(&mut run, 1, &n.to_string());
             wait(&mut run, 1);
         }
-        let steady =
-            LinkOptions { latency: TimerRange { min_us: 10_000, max_us: 10_000 }, ..LinkOptions::default() };
+        let steady = NetworkLinkOptions {
+            latency: TimerRange { min_us: 10_000, max_us: 10_000 },
+            ..NetworkLinkOptions::default()
+        };
         act(&mut run, Action::SetLink { from: None, to: None, link: steady });
         wait(&mut run, 500);
         let before = run.events().len();

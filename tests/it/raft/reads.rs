@@ -9,7 +9,7 @@ use wavetank::raft::{
     AppendOutcome, Configuration, Effect, Input, Options, ReadId, ReadMode, ReplicationMode, ServerId, Timer,
     TimerRange,
 };
-use wavetank::sim::{Action, LinkOptions, RequestOutcome, Seed, Setup};
+use wavetank::sim::{Action, NetworkLinkOptions, RequestOutcome, Seed, Setup};
 use wavetank::timeline::Run;
 
 fn noop() -> Options {
@@ -360,8 +360,10 @@ fn swift(servers: u8) -> Setup {
     setup.options.stickiness = true;
     setup.options.lease = true;
     setup.options.election = TimerRange { min_us: 150_000, max_us: 155_000 };
-    setup.options.link =
-        LinkOptions { latency: TimerRange { min_us: 1000, max_us: 1000 }, ..LinkOptions::default() };
+    setup.options.link = NetworkLinkOptions {
+        latency: TimerRange { min_us: 1000, max_us: 1000 },
+        ..NetworkLinkOptions::default()
+    };
     setup.options.fsync = TimerRange { min_us: 100, max_us: 100 };
     setup
 }

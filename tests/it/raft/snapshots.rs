@@ -9,7 +9,7 @@ use wavetank::raft::{
     AppendOutcome, Backtracking, ConfigChange, Configuration, ConflictHint, Effect, Index, Input,
     MessageBody, Options, ReplicationMode, SnapshotOutcome, Term, Timer, TimerRange,
 };
-use wavetank::sim::{Action, Endpoint, EventKind, LinkOptions, PacketContent, Setup};
+use wavetank::sim::{Action, Endpoint, EventKind, NetworkLinkOptions, PacketContent, Setup};
 use wavetank::timeline::Run;
 
 fn three() -> Configuration {
@@ -568,7 +568,12 @@ fn a_server_that_was_down_for_long_gets_a_snapshot_in_pieces_over_a_link_that_lo
             let mut setup = busy(3);
             setup.options.window = window;
             let latency = TimerRange { min_us: 1000, max_us: 30_000 };
-            let bad = LinkOptions { latency, loss_ppm, duplicate_ppm: 200_000, ..LinkOptions::default() };
+            let bad = NetworkLinkOptions {
+                latency,
+                loss_ppm,
+                duplicate_ppm: 200_000,
+                ..NetworkLinkOptions::default()
+            };
             let mut run = left_behind(&setup);
             act(&mut run, Action::SetLink { from: None, to: None, link: bad });
             until(&mut run, 20_000, "it has caught up", |run| {

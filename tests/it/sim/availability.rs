@@ -1,18 +1,18 @@
 //! Regression tests for availability when features are combined: a healthy leader is not deposed, a transfer
 //! ends with a leader, an impossible change is aborted with a reason, and every request is answered.
-//! `tests/storms/feature_pairs.rs` searches for such bugs with random faults.
+//! `tests/randomised/feature_pairs.rs` searches for such bugs with random faults.
 
 use crate::common;
 
 use common::node_harness::*;
 use common::*;
-use wavetank::explain::{TraceContext, sentence};
+use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::kv::Op;
 use wavetank::raft::{
     CatchUpStatus, ConfigChange, Configuration, Index, Options, ReadMode, RoleName, Rule, ServerSet, Timer,
     TimerRange,
 };
-use wavetank::sim::{Action, EventKind, LinkOptions, RequestOutcome, Setup};
+use wavetank::sim::{Action, EventKind, NetworkLinkOptions, RequestOutcome, Setup};
 use wavetank::timeline::{Run, RunDriver, StartState, Timeline};
 
 fn noop() -> Options {
@@ -308,7 +308,7 @@ fn a_catch_up_whose_last_round_is_too_long_is_aborted_and_an_event_says_so() {
     });
     let event = run.events().back().expect("it has just happened").clone();
     assert!(matches!(event.what, EventKind::Fired { timer: Timer::CatchUp }), "{:?}", event.what);
-    let text = sentence(&event, TraceContext::of(&run)).to_string();
+    let text = sentence(&event, EventDescriptionContext::of(&run)).to_string();
     assert!(text.starts_with(&format!("{id} cancels the membership change: S4 did not catch up")), "{text}");
     assert!(text.contains("and stays a non-voting member"), "{text}");
     assert!(server(&run, id.number()).node.configuration().learners.contains(s(4)));
@@ -496,7 +496,7 @@ fn the_sentence_says_that_a_removed_leader_transfers_leadership() {
     let old = leader(&run).unwrap();
     act(&mut run, Action::Change { change: ConfigChange::Remove(old), at: None });
     until(&mut run, 2000, "it hands over", |run| server(run, old.number()).node.transferring().is_some());
-    let text = sentence(run.events().back().unwrap(), TraceContext::of(&run)).to_string();
+    let text = sentence(run.events().back().unwrap(), EventDescriptionContext::of(&run)).to_string();
     let expected = "is not a voter in the committed configuration and transfers its leadership to S";
     assert!(text.contains(&format!("{old} {expected}")), "{text}");
 }
@@ -518,7 +518,7 @@ fn gap_us(seed: u64, hand_over_on_removal: bool) -> u64 {
 fn a_leadership_that_is_handed_over_before_a_removal_leaves_a_shorter_gap() {
     for seed in 1..=10 {
         let (with, without) = (gap_us(seed, true), gap_us(seed, false));
-        let round_trips_us = 2 * 2 * LinkOptions::default().latency.max_us;
+        let round_trips_us = 2 * 2 * NetworkLinkOptions::default().latency.max_us;
         assert!(with <= round_trips_us && without > with, "seed {seed}: {with} and {without} µs");
     }
 }
@@ -573,7 +573,7 @@ fn a_leader_that_loses_its_majority_can_start_an_election() {
         server(run, old.number()).node.role().name() == RoleName::Candidate
     });
     let event = run.events().iter().rev().find(|event| is_loss(&event.what)).unwrap();
-    let text = sentence(event, TraceContext::of(&run)).to_string();
+    let text = sentence(event, EventDescriptionContext::of(&run)).to_string();
     assert!(text.contains("steps down") && text.contains("becomes a candidate"), "{text}");
 }
 

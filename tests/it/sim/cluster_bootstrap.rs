@@ -3,7 +3,7 @@
 use crate::common;
 
 use common::{any_leader, crash, leader, log, restart, s, wait};
-use wavetank::explain::{TraceContext, forecast_election, sentence};
+use wavetank::explain::{EventDescriptionContext, forecast_election, sentence};
 use wavetank::raft::Term;
 use wavetank::sim::{Action, Bootstrap, ScheduledFault, Setup, SimOptions};
 use wavetank::timeline::Run;
@@ -34,7 +34,7 @@ fn only_the_first_leader_needs_every_vote_and_waiting_for_it_violates_nothing() 
 #[test]
 fn explanations_say_why_a_majority_is_not_enough() {
     let run = waiting(1000);
-    let scene = TraceContext::of(&run);
+    let scene = EventDescriptionContext::of(&run);
     let text: String = scene.trace.iter().map(|event| sentence(event, scene).text.to_string()).collect();
     assert!(text.contains("needs every vote") && !text.contains("majority"), "{text}");
     let why = forecast_election(run.world(), s(1)).unwrap().why_not().unwrap().to_string();

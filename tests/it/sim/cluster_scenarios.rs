@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use wavetank::kv::{KvOutput, Op};
 use wavetank::raft::{AppendOutcome, Backtracking, Index, MessageBody, ServerSet, Term, Timer, TimerRange};
 use wavetank::sim::{
-    Action, ActionRefusal, DropReason, EventId, EventKind, LinkOptions, PacketContent, PacketName,
+    Action, ActionRefusal, DropReason, EventId, EventKind, NetworkLinkOptions, PacketContent, PacketName,
     RequestOutcome, Setup, notation,
 };
 use wavetank::timeline::Run;
@@ -418,7 +418,8 @@ fn a_server_that_only_one_other_hears_can_not_lead() {
 #[test]
 fn a_worse_link_loses_and_doubles_messages_and_the_cluster_gets_on() {
     let mut run = cluster(3, 5);
-    let link = LinkOptions { loss_ppm: 200_000, duplicate_ppm: 200_000, ..LinkOptions::default() };
+    let link =
+        NetworkLinkOptions { loss_ppm: 200_000, duplicate_ppm: 200_000, ..NetworkLinkOptions::default() };
     act(&mut run, Action::SetLink { from: None, to: None, link });
     for n in 0..20 {
         let outcome = ask(&mut run, put("x", &n.to_string()));
@@ -672,7 +673,7 @@ fn an_action_that_misses_is_an_event_that_says_so_and_changes_nothing() {
     let (to_paused, _) = in_flight_between(&run, 1, 3)[0];
     crash(&mut run, 2);
     let (one, two, three, nine) = (s(1), s(2), s(3), s(9));
-    let link = LinkOptions { loss_ppm: 2_000_000, ..LinkOptions::default() };
+    let link = NetworkLinkOptions { loss_ppm: 2_000_000, ..NetworkLinkOptions::default() };
     let timer = Timer::Election;
     let long = "x".repeat(5000);
     let mut options = Setup::new(3, 1).options;
@@ -707,7 +708,10 @@ fn an_action_that_misses_is_an_event_that_says_so_and_changes_nothing() {
         (groups("123"), "that is already the case"),
         (Action::Heal, "that is already the case"),
         (Action::SetLink { from: None, to: None, link }, "200% is out of range for loss; use 0% to 100%"),
-        (Action::SetLink { from: Some(one), to: None, link: LinkOptions::default() }, "a link has two ends"),
+        (
+            Action::SetLink { from: Some(one), to: None, link: NetworkLinkOptions::default() },
+            "a link has two ends",
+        ),
         (
             Action::SetOptions { options: options.into() },
             "0 ms is out of range for heartbeat; use 100 µs to 600 s",

@@ -5,7 +5,7 @@ use crate::common;
 use common::{act, cluster, s, set, state};
 use std::sync::Arc;
 use wavetank::check::Property;
-use wavetank::explain::{TraceContext, sentence};
+use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::kv::Op;
 use wavetank::raft::{ReadMode, Rule, Rules, ServerId};
 use wavetank::sim::{
@@ -167,7 +167,7 @@ fn a_schedule_that_finds_nothing_to_do_says_so() {
         run.run_until(now_us + S);
         act(&mut run, Action::Calm);
         let event = run.events().iter().rev().find(|event| event.is_scheduled()).unwrap();
-        sentences.push(sentence(event, TraceContext::of(&run)).to_string());
+        sentences.push(sentence(event, EventDescriptionContext::of(&run)).to_string());
     }
     assert_eq!(
         sentences,
@@ -186,7 +186,7 @@ fn each_thing_that_is_set_and_done_is_described() {
     let mut run = state("S1:L1 1 / S2 1 / S3 1");
     let mut say = |action: Action| {
         let id = act(&mut run, action);
-        sentence(run.event(id).unwrap(), TraceContext::of(&run)).to_string()
+        sentence(run.event(id).unwrap(), EventDescriptionContext::of(&run)).to_string()
     };
     assert_eq!(
         say(every(ScheduledFault::Crash, 5 * S, Some(S))),
@@ -202,7 +202,7 @@ fn each_thing_that_is_set_and_done_is_described() {
     );
     run.run_until(260_000);
     let event = run.events().iter().find(|event| event.is_scheduled()).unwrap();
-    let text = sentence(event, TraceContext::of(&run)).to_string();
+    let text = sentence(event, EventDescriptionContext::of(&run)).to_string();
     assert!(text.starts_with("A schedule cuts links in the pattern ‘one way’"), "{text}");
 }
 

@@ -3,7 +3,7 @@
 use crate::common;
 
 use common::{act, cluster, groups, s, set, state};
-use wavetank::explain::{TraceContext, sentence};
+use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::raft::ServerId;
 use wavetank::sim::{Action, Endpoint, LinkPreset, World};
 use wavetank::timeline::{Run, RunDriver, SeekTarget, Timeline};
@@ -176,7 +176,7 @@ fn the_event_says_which_links_are_left_and_the_term_history_knows_the_cuts() {
     let id = timeline.act(Action::LinkPreset { preset: LinkPreset::OneWay }).unwrap();
     let run = timeline.run();
     let event = run.event(id).unwrap();
-    let text = sentence(event, TraceContext::of(run)).to_string();
+    let text = sentence(event, EventDescriptionContext::of(run)).to_string();
     assert!(
         text.starts_with("Links are cut in the pattern ‘one way’. Remaining links: S1→S2, S1→S3 and S2–S3"),
         "{text}"

@@ -7,7 +7,7 @@ use common::*;
 use wavetank::check::{Property, Violation};
 use wavetank::kv::Op;
 use wavetank::raft::{ConfigChange, ReadMode, Rule, Rules, ServerSet, Timer, TimerRange};
-use wavetank::sim::{Action, LinkOptions, Setup, SimOptions};
+use wavetank::sim::{Action, NetworkLinkOptions, Setup, SimOptions};
 use wavetank::timeline::{Recording, Run, StartState};
 
 const LED: &str = "S1:L2 2 / S2:F2 2 / S3:F2 2";
@@ -164,7 +164,7 @@ fn where_something_is_in_the_way_nothing_is_guaranteed() {
 }
 
 /// Gives one link between two servers its own settings.
-fn one_link(run: &mut Run, link: LinkOptions) {
+fn one_link(run: &mut Run, link: NetworkLinkOptions) {
     act(run, Action::SetLink { from: Some(s(1)), to: Some(s(2)), link });
 }
 
@@ -173,11 +173,17 @@ fn one_bad_link_a_slow_disk_and_timeouts_that_are_too_close_are_in_the_way_as_we
     let nothing = |_: &mut Run| {};
     let runs = [
         ("a lossy link", {
-            without_chance(|_| {}, |run| one_link(run, LinkOptions { loss_ppm: 1, ..LinkOptions::default() }))
+            without_chance(
+                |_| {},
+                |run| one_link(run, NetworkLinkOptions { loss_ppm: 1, ..NetworkLinkOptions::default() }),
+            )
         }),
         ("a slow link", {
             let latency = TimerRange { min_us: 10_000, max_us: 80_000 };
-            without_chance(|_| {}, |run| one_link(run, LinkOptions { latency, ..LinkOptions::default() }))
+            without_chance(
+                |_| {},
+                |run| one_link(run, NetworkLinkOptions { latency, ..NetworkLinkOptions::default() }),
+            )
         }),
         ("a slow disk", {
             let fsync = TimerRange { min_us: 500, max_us: 50_001 };
@@ -237,8 +243,10 @@ fn a_leader_from_before_the_no_op_was_switched_on_owes_no_such_read_either() {
 
 #[test]
 fn a_server_that_has_forgotten_in_a_crash_that_it_was_removed_needs_stickiness_to_be_ignored() {
-    let far =
-        LinkOptions { latency: TimerRange { min_us: 45_000, max_us: 50_000 }, ..LinkOptions::default() };
+    let far = NetworkLinkOptions {
+        latency: TimerRange { min_us: 45_000, max_us: 50_000 },
+        ..NetworkLinkOptions::default()
+    };
     for stickiness in [false, true] {
         let options = SimOptions { stickiness, link: far, noop: true, ..SimOptions::default() };
         let setup = without(&Setup { options, ..Setup::new(3, 1) }, &[Rule::Stickiness]);
@@ -275,10 +283,10 @@ fn five(ignoring: bool, script: impl Fn(&mut Run)) -> Run {
 
 /// All links from and to these are lossy from now on.
 fn lossy(run: &mut Run, servers: &str) {
-    let link = LinkOptions {
+    let link = NetworkLinkOptions {
         loss_ppm: 300_000,
         latency: TimerRange { min_us: 0, max_us: 900_000 },
-        ..LinkOptions::default()
+        ..NetworkLinkOptions::default()
     };
     for bad in set(servers).iter() {
         for other in set("12345").iter().filter(|&other| other != bad) {
@@ -377,8 +385,10 @@ fn a_client_that_is_sent_to_and_fro_by_servers_that_are_cut_off_is_guaranteed_no
 
 #[test]
 fn logs_far_behind_are_given_time_and_so_are_clients_until_then() {
-    let link =
-        LinkOptions { latency: TimerRange { min_us: 45_000, max_us: 50_000 }, ..LinkOptions::default() };
+    let link = NetworkLinkOptions {
+        latency: TimerRange { min_us: 45_000, max_us: 50_000 },
+        ..NetworkLinkOptions::default()
+    };
     let options = SimOptions { link, client_attempts: 1000, ..SimOptions::default() };
     let setup = Setup { options, ..Setup::new(3, 1) };
     let long = "1".repeat(300);
@@ -421,7 +431,10 @@ fn each_action_begins_the_waiting_anew_and_questions_do_not() {
 
 #[test]
 fn a_cluster_that_changes_all_the_time_is_well() {
-    let link = LinkOptions { latency: TimerRange { min_us: 1000, max_us: 30_000 }, ..LinkOptions::default() };
+    let link = NetworkLinkOptions {
+        latency: TimerRange { min_us: 1000, max_us: 30_000 },
+        ..NetworkLinkOptions::default()
+    };
     for seed in 1..4 {
         let options = SimOptions {
             noop: true,

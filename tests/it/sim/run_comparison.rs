@@ -5,7 +5,7 @@ use crate::common;
 use common::s;
 use proptest::prelude::*;
 use wavetank::check::PropertyChecker;
-use wavetank::explain::{TraceContext, difference, sentence};
+use wavetank::explain::{EventDescriptionContext, difference, sentence};
 use wavetank::explore::{FuzzFeatureSet, inject_faults};
 use wavetank::kv::Op;
 use wavetank::raft::Rules;
@@ -79,7 +79,7 @@ fn a_message_that_is_lost_is_the_first_difference() {
     let parting = comparison.parting.as_ref().expect("they part");
     assert_eq!(parting.same, before.world().events());
     let event = parting.first[1].as_ref().unwrap();
-    let words = sentence(event, TraceContext::of(&parting.runs[1])).to_string();
+    let words = sentence(event, EventDescriptionContext::of(&parting.runs[1])).to_string();
     assert!(words.contains(&message.to.to_string()), "{words}");
     assert_eq!(comparison.tapes[1].events(), dropped.world().events());
 }

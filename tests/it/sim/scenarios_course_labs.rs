@@ -9,7 +9,7 @@ use common::*;
 use std::collections::BTreeSet;
 use wavetank::check::Property;
 use wavetank::raft::{AppendOutcome, Backtracking, MessageBody, Rule, ServerId, ServerSet, TimerRange};
-use wavetank::sim::{Action, EventKind, LinkOptions, PacketContent, Setup};
+use wavetank::sim::{Action, EventKind, NetworkLinkOptions, PacketContent, Setup};
 use wavetank::timeline::Run;
 
 // 3A: elections.
@@ -434,7 +434,7 @@ fn figure_8_with_messages_that_are_late_lost_and_out_of_order() {
             if round == 200 {
                 // From now on a message can overtake those that were sent a long time before it.
                 let latency = TimerRange { min_us: 1_000, max_us: 120_000 };
-                let link = LinkOptions { latency, loss_ppm: 100_000, ..LinkOptions::default() };
+                let link = NetworkLinkOptions { latency, loss_ppm: 100_000, ..NetworkLinkOptions::default() };
                 act(&mut run, Action::SetLink { from: None, to: None, link });
             }
             propose_to_leaders(&mut run);
@@ -455,7 +455,7 @@ fn figure_8_with_messages_that_are_late_lost_and_out_of_order() {
             }
         }
         assert!(led > 10, "{led}");
-        act(&mut run, Action::SetLink { from: None, to: None, link: LinkOptions::default() });
+        act(&mut run, Action::SetLink { from: None, to: None, link: NetworkLinkOptions::default() });
         assert_converges(&mut run);
     }
 }
@@ -463,11 +463,11 @@ fn figure_8_with_messages_that_are_late_lost_and_out_of_order() {
 #[test]
 fn on_bad_links_everything_is_agreed_on_all_the_same() {
     let mut setup = Setup::new(5, 17);
-    setup.options.link = LinkOptions {
+    setup.options.link = NetworkLinkOptions {
         latency: TimerRange { min_us: 0, max_us: 27_000 },
         loss_ppm: 100_000,
         duplicate_ppm: 50_000,
-        ..LinkOptions::default()
+        ..NetworkLinkOptions::default()
     };
     let mut run = run_of(&setup);
     let mut asked = 0;
@@ -534,8 +534,12 @@ fn replies_to_clients_are_correct_on_bad_links_as_well() {
     for seed in 0..4 {
         let mut setup = Setup::new(5, seed);
         let latency = TimerRange { min_us: 0, max_us: 27_000 };
-        setup.options.link =
-            LinkOptions { latency, loss_ppm: 100_000, duplicate_ppm: 50_000, ..LinkOptions::default() };
+        setup.options.link = NetworkLinkOptions {
+            latency,
+            loss_ppm: 100_000,
+            duplicate_ppm: 50_000,
+            ..NetworkLinkOptions::default()
+        };
         let done = churn(&setup, seed);
         assert!(done > 100, "{done} of 200");
     }

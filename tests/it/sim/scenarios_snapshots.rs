@@ -8,7 +8,9 @@ use cluster_scenarios::*;
 use common::*;
 use wavetank::kv::{KvOutput, Op};
 use wavetank::raft::{Message, MessageBody, ServerSet, TimerRange};
-use wavetank::sim::{Action, EventKind, LinkOptions, PacketContent, RequestOutcome, Setup, SimOptions};
+use wavetank::sim::{
+    Action, EventKind, NetworkLinkOptions, PacketContent, RequestOutcome, Setup, SimOptions,
+};
 use wavetank::timeline::Run;
 
 /// How many applied entries make a snapshot.
@@ -68,8 +70,12 @@ fn snapshots_under(trouble: SnapshotFaults, seed: u64) {
     let mut options = SimOptions { snapshot_chunk: chunk, ..options() };
     if bad_links {
         let latency = TimerRange { min_us: 0, max_us: 27_000 };
-        options.link =
-            LinkOptions { latency, loss_ppm: 100_000, duplicate_ppm: 50_000, ..LinkOptions::default() };
+        options.link = NetworkLinkOptions {
+            latency,
+            loss_ppm: 100_000,
+            duplicate_ppm: 50_000,
+            ..NetworkLinkOptions::default()
+        };
     }
     let mut run = cluster_with(3, seed, options);
     let all = ServerSet::first(3);

@@ -3,7 +3,7 @@
 use crate::common::seeds;
 use crate::common::seeking;
 
-use seeking::{ComparisonCounts, seek_everywhere};
+use seeking::{SeekComparisonCounts, seek_everywhere};
 use wavetank::raft::{Rule, Rules, ServerId};
 use wavetank::sim::{Action, EventKind, Setup, SimOptions};
 use wavetank::timeline::tape::NotableEventKind;
@@ -19,7 +19,7 @@ fn any_recording_sought_in_any_order_is_what_a_straight_replay_shows() {
     let workers: Vec<_> = (0..2)
         .map(|worker| {
             std::thread::spawn(move || {
-                let mut all = ComparisonCounts::default();
+                let mut all = SeekComparisonCounts::default();
                 for seed in (worker..seeds).step_by(2) {
                     // Make some runs long enough for several checkpoints.
                     let until_us = if seed % 16 == 5 { 40_000_000 } else { 1_000_000 + 500_000 * (seed % 8) };
@@ -32,7 +32,7 @@ fn any_recording_sought_in_any_order_is_what_a_straight_replay_shows() {
             })
         })
         .collect();
-    let mut all = ComparisonCounts::default();
+    let mut all = SeekComparisonCounts::default();
     for worker in workers {
         let compared = worker.join().expect("no moment differs");
         all.moments += compared.moments;

@@ -8,7 +8,8 @@ use wavetank::check::{Property, PropertyChecker, Violation};
 use wavetank::kv::Op;
 use wavetank::raft::{ConfigChange, Index, RoleName, Rule, Rules};
 use wavetank::sim::{
-    Action, ClientId, Endpoint, Event, EventId, ExecutedCommand, PacketName, Setup, StepFactsForChecker,
+    Action, ClientId, Endpoint, Event, EventId, ExecutedSessionCommand, PacketName, Setup,
+    StepFactsForChecker,
 };
 use wavetank::timeline::{Recording, Run};
 
@@ -575,7 +576,7 @@ fn a_command_that_is_applied_on_every_server_and_once_more_after_a_restart_took_
     assert_eq!(run.violations(), []);
     // Each execution was reported to the checker.
     let index = Index(3);
-    let twice = [ExecutedCommand { index: index.next(), client: ClientId(1), serial: 2 }];
+    let twice = [ExecutedSessionCommand { index: index.next(), client: ClientId(1), serial: 2 }];
     let event = EventId(run.world().events() - 1);
     let mut checker: PropertyChecker = run.checker().clone();
     let step = StepFactsForChecker {

@@ -14,7 +14,7 @@ use std::process::Command;
 const NATIVE: [&str; 3] = ["--workspace", "--features", "cli,page"];
 
 /// The packages whose tests take long to compile or to run: one that uses the engine, and one that doesn't.
-const STORMS: &str = "storms";
+const RANDOMISED: &str = "randomised";
 const STANDALONE: &str = "figure2";
 
 /// In the other packages, slow tests have this in their module path.
@@ -28,7 +28,7 @@ pub fn native(selection: TestSelection) -> TaskResult<TestCounts> {
 }
 
 fn select_quick_packages() -> impl Iterator<Item = &'static str> {
-    NATIVE.into_iter().chain([STANDALONE, STORMS].into_iter().flat_map(|name| ["--exclude", name]))
+    NATIVE.into_iter().chain([STANDALONE, RANDOMISED].into_iter().flat_map(|name| ["--exclude", name]))
 }
 
 /// The native tests that [`native`] leaves out.
@@ -37,12 +37,12 @@ pub fn slow(selection: TestSelection) -> TaskResult<TestCounts> {
     modules.args(select_quick_packages()).args(["--tests", selection.filter.unwrap_or(SLOW_MODULE)]);
     modules.env("PATH", setup::add_go_to_path()?);
     // With `--package`, the engine would get other features and be built again.
-    let mut storms = prepare_native(selection)?;
-    storms.args(NATIVE).args(["--test", STORMS]).args(selection.filter);
+    let mut randomised = prepare_native(selection)?;
+    randomised.args(NATIVE).args(["--test", RANDOMISED]).args(selection.filter);
     let mut standalone = prepare_native(selection)?;
     standalone.args(["--package", STANDALONE]).args(selection.filter);
     let rust: TaskResult<TestCounts> =
-        [modules, storms, standalone].iter_mut().map(|tests| run_rust(tests, selection.times)).sum();
+        [modules, randomised, standalone].iter_mut().map(|tests| run_rust(tests, selection.times)).sum();
     Ok([rust?, go_kit(selection)?].into_iter().sum())
 }
 

@@ -90,7 +90,7 @@ fn read_catalogues<T>(look: impl FnOnce(&LoadedCatalogues) -> T) -> T {
     #[cfg(not(feature = "external-catalog"))]
     {
         static BEGUN: std::sync::Once = std::sync::Once::new();
-        BEGUN.call_once(|| super::english::ENGLISH.iter().copied().for_each(add));
+        BEGUN.call_once(|| super::english_catalogue::ENGLISH.iter().copied().for_each(add));
     }
     look(&CATALOGUES.read().unwrap_or_else(PoisonError::into_inner))
 }

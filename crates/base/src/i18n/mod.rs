@@ -11,12 +11,12 @@
 mod catalogue;
 #[cfg(not(feature = "external-catalog"))]
 mod chinese;
-mod display;
 #[cfg(not(feature = "external-catalog"))]
-mod english;
+mod english_catalogue;
 mod localized_text;
 mod message_coverage;
 mod name_style;
+mod string_conversion;
 mod value_formatting;
 
 pub use catalogue::{add, current_catalogue, load_from_source, names, set_catalogue, source};

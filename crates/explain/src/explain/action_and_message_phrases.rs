@@ -5,7 +5,7 @@ use super::formatting::{format_command, format_entry_range, format_request, memb
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::raft::{
-    ConfigChange, Configuration, Entries, Index, Message, MessageBody, MessageProtocol, ReadMode, Rules,
+    ConfigChange, Configuration, Entries, Index, Message, MessageBody, RaftOrUnknownMessage, ReadMode, Rules,
     ServerId, ServerSet, Timer,
 };
 use crate::sim::options::{OptionFieldAccessor, OptionSpec};
@@ -114,8 +114,10 @@ fn network_action_phrase(action: &Action, by: ActionPhraseForm) -> Option<Locali
         Action::Heal => say!("deed-heal", by),
         Action::LinkPreset { preset } => say!("deed-link-preset", by, preset = preset.title()),
         Action::SetLink { from: Some(from), to: Some(to), link } => {
-            let (latency, loss) =
-                (span(link.latency), crate::sim::options::numbers::percent_text(link.loss_ppm));
+            let (latency, loss) = (
+                span(link.latency),
+                crate::sim::options::number_parsing_and_formatting::percent_text(link.loss_ppm),
+            );
             say!("deed-set-link", by, from = *from, to = *to, latency, loss, loses = link.loss_ppm > 0)
         }
         Action::SetLink { .. } => say!("deed-set-links", by),
@@ -272,7 +274,7 @@ fn message_phrase(message: &Message) -> LocalizedText {
         MessageBody::InstallSnapshotReply { .. } => ("installSnapshotReply", message.term),
         MessageBody::TimeoutNow => ("timeoutNow", message.term),
         MessageBody::ReadIndex { .. } => ("readIndex", message.term),
-        _ if message.protocol() == MessageProtocol::Unknown => ("unknown", message.term),
+        _ if message.protocol() == RaftOrUnknownMessage::Unknown => ("unknown", message.term),
         MessageBody::ReadIndexReply { .. } => ("readIndexReply", message.term),
     };
     say!("deed-message", kind, term)

@@ -11,7 +11,7 @@ use super::guards::{deciding_guard, find_guard, find_passed, find_refused};
 use super::role_changes::role_change;
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
 use super::sentence_claims::{LogEntriesChange, SentenceClaim};
-use super::trace_context::TraceContext;
+use super::trace_context::EventDescriptionContext;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::kv::Op;
 use crate::raft::{ConfigChange, ReadMode, RoleName, Rule, ServerId, ServerSet, TimerRange};
@@ -25,7 +25,7 @@ pub(super) fn describe_action(
     event: &Event,
     action: &Action,
     refused: Option<&ActionRefusal>,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     let by = if event.is_scheduled() { "schedule" } else { "done" };
     if let Some(why) = refused {
@@ -159,7 +159,7 @@ fn describe_partition(
     event: &Event,
     groups: &[ServerSet],
     by: ActionPhraseForm,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     let hears_all = |id: &ServerId| event.cuts.as_ref().is_none_or(|cuts| cuts[id.slot()].is_empty());
     if ServerId::first(scene.servers).all(|id| hears_all(&id)) {
@@ -180,7 +180,7 @@ fn describe_disk_change(
     server: ServerId,
     lies: bool,
     fsync: Option<TimerRange>,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     let Some((lied, took)) =
         disk_settings(scene, event.id, server).or((lies || fsync.is_some()).then_some((false, None)))

@@ -7,8 +7,8 @@ use super::past_log_entries::command_before;
 use super::role_changes::{role_change, step_down_clause};
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sentence, join_clauses};
 use super::sentence_claims::{LogEntriesChange, SentenceClaim};
-use super::term_checks::{describe_higher_term, describe_rival_leader, describe_stale_reply};
-use super::trace_context::{TraceContext, change_of};
+use super::term_comparison_sentences::{describe_higher_term, describe_rival_leader, describe_stale_reply};
+use super::trace_context::{EventDescriptionContext, change_of};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{
     AppendOutcome, ConflictHint, GuardValue, Index, Message, MessageBody, RoleName, Rule, ServerId, Term,
@@ -24,7 +24,7 @@ pub(super) fn describe_request(
     message: &Message,
     prev: Index,
     last: Index,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     let (_, after) = change_of(event);
     let Message { from, to, .. } = *message;
@@ -74,7 +74,7 @@ fn describe_accepted(
     message: &Message,
     prev: Index,
     last: Index,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     let (before, after) = change_of(event);
     let Message { from, to, .. } = *message;
@@ -121,7 +121,7 @@ fn clause_for_claim(
     event: &Event,
     claim: &SentenceClaim,
     leader: ServerId,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
     deletes_entries: bool,
 ) -> Option<LocalizedText> {
     Some(match *claim {

@@ -6,8 +6,8 @@ use super::guards::{find_passed, find_refused};
 use super::role_changes::role_change;
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sentence};
 use super::sentence_claims::{LogEntriesChange, SentenceClaim};
-use super::term_checks::describe_higher_term;
-use super::trace_context::{TraceContext, change_of};
+use super::term_comparison_sentences::describe_higher_term;
+use super::trace_context::{EventDescriptionContext, change_of};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::{KvOutput, Op};
 use crate::raft::{Index, Message, ReadMode, RoleName, Rule, ServerSet, Term};
@@ -17,7 +17,7 @@ use crate::sim::{
 };
 
 /// Whether an event is a step of a request that an action submitted, as opposed to one of the background workload.
-pub(super) fn is_step_of_submitted(event: &Event, scene: TraceContext) -> bool {
+pub(super) fn is_step_of_submitted(event: &Event, scene: EventDescriptionContext) -> bool {
     let Some(client) = affected_client(event) else { return false };
     // Clients other than the user's also run the workload, so check where the latest request came from.
     let by_action = |other: &Event| match other.what {
@@ -217,7 +217,7 @@ pub(super) fn describe_response(
     event: &Event,
     name: PacketName,
     answer: &ClientReply,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     let (server, client) = (name.from, name.to);
     let ended = matches!(answer, ClientReply::Done(KvOutput::NoSession | KvOutput::Outdated));
@@ -275,7 +275,7 @@ fn describe_final_response(
 }
 
 /// Returns the server that the client contacted last, or `None` if its request has ended.
-fn pending_target(scene: TraceContext, event: &Event, client: Endpoint) -> Option<Endpoint> {
+fn pending_target(scene: EventDescriptionContext, event: &Event, client: Endpoint) -> Option<Endpoint> {
     let over =
         |other: &Event| other.finished.as_ref().is_some_and(|over| Endpoint::Client(over.client) == client);
     let asked = |other: &Event| other.sent.iter().rev().find(|name| name.from == client).map(|name| name.to);

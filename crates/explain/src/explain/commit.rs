@@ -6,7 +6,7 @@ use super::guards::{find_broken, find_guard};
 use super::past_log_entries::command_before;
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
 use super::sentence_claims::SentenceClaim;
-use super::trace_context::{TraceContext, change_of};
+use super::trace_context::{EventDescriptionContext, change_of};
 use super::vote_and_replica_counts::{self, describe_share};
 use crate::i18n::say;
 use crate::raft::{GuardValue, RoleName, Rule, ServerId, quorum};
@@ -19,7 +19,11 @@ pub(super) fn advances_commit_index(event: &Event) -> bool {
 }
 
 /// Describes which entries the leader commits, and on which servers it counted them.
-pub(super) fn describe_commit(event: &Event, leader: ServerId, scene: TraceContext) -> EventSentenceBuilder {
+pub(super) fn describe_commit(
+    event: &Event,
+    leader: ServerId,
+    scene: EventDescriptionContext,
+) -> EventSentenceBuilder {
     let (before, after) = change_of(event);
     let index = after.commit;
     let configuration = before.configuration;

@@ -7,7 +7,7 @@ use super::guards::find_guard;
 use super::role_changes::{role_change, started_election};
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sentence};
 use super::sentence_claims::{DiskWriteKind, SentenceClaim};
-use super::trace_context::{TraceContext, change_of};
+use super::trace_context::{EventDescriptionContext, change_of};
 use super::votes;
 use crate::collections::Set;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
@@ -21,7 +21,7 @@ const SLOW_US: u64 = 10_000;
 /// The most events that are searched for a sign of a disk's speed.
 const LOOK_BACK: usize = 2000;
 
-pub(super) fn describe_sync(event: &Event, scene: TraceContext) -> EventSentenceBuilder {
+pub(super) fn describe_sync(event: &Event, scene: EventDescriptionContext) -> EventSentenceBuilder {
     let Some(server) = event.server.filter(|_| event.change.is_some()) else {
         return fallback_sentence(EventCategory::Disk, "§5.1");
     };
@@ -64,7 +64,7 @@ pub(super) fn describe_sync(event: &Event, scene: TraceContext) -> EventSentence
 
 /// Returns `lies` and `fsync` of the server's last `SetDisk` action before an event, if the trace has one.
 pub(super) fn disk_settings(
-    scene: TraceContext,
+    scene: EventDescriptionContext,
     before: EventId,
     id: ServerId,
 ) -> Option<(bool, Option<TimerRange>)> {
@@ -79,7 +79,7 @@ pub(super) fn disk_settings(
 }
 
 /// Whether the disk of the event's server is slow or stalled, judged by the last thing that happened to it.
-pub(super) fn is_slow(event: &Event, scene: TraceContext) -> bool {
+pub(super) fn is_slow(event: &Event, scene: EventDescriptionContext) -> bool {
     let sign = |other: &Event| match &other.what {
         EventKind::Acted { action: Action::SetDisk { server, fsync, .. }, refused: None }
             if event.server == Some(*server) =>
@@ -104,7 +104,7 @@ pub(super) fn is_slow(event: &Event, scene: TraceContext) -> bool {
 fn describe_write(
     event: &Event,
     id: ServerId,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> (LocalizedTextArgument, DiskWriteKind) {
     let other = || (say!("event-write-some").into(), DiskWriteKind::Other);
     let Some((cause, change)) = write_cause(event, scene) else { return other() };
@@ -154,7 +154,10 @@ fn token(event: &Event) -> WriteToken {
 }
 
 /// Returns the event that started the write, and its state change.
-fn write_cause<'a>(event: &Event, scene: TraceContext<'a>) -> Option<(&'a Event, &'a ServerStateChange)> {
+fn write_cause<'a>(
+    event: &Event,
+    scene: EventDescriptionContext<'a>,
+) -> Option<(&'a Event, &'a ServerStateChange)> {
     let cause = scene.event(event.causes[0]?)?;
     Some((cause, cause.change.as_ref()?))
 }
@@ -164,7 +167,7 @@ fn describe_released_messages(
     event: &Event,
     id: ServerId,
     now: ServerSummary,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> Option<LocalizedText> {
     if event.sent.is_empty() {
         return None;

@@ -1,6 +1,6 @@
 //! Predicts votes and elections by stepping clones of the servers.
 
-use super::cluster_problem::can_reach;
+use super::cluster_problem_detection::can_reach;
 use super::guards::{reason, vote_outcome};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{

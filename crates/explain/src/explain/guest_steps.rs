@@ -7,12 +7,12 @@ use super::formatting::format_entry_range;
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
 use super::sentence_claims::{RoleChangeCause, SentenceClaim};
 use crate::i18n::say;
-use crate::raft::{Index, MessageProtocol, RoleName, Timer};
+use crate::raft::{Index, RaftOrUnknownMessage, RoleName, Timer};
 use crate::sim::{Action, Event, EventKind, PacketContent, ServerImplementationKind, ServerSummary};
 
 /// Describes a guest's step, or the delivery of a guest's custom message. `None` for other events.
 pub(super) fn describe_step(event: &Event) -> Option<EventSentenceBuilder> {
-    let is_unknown = matches!(&event.what, EventKind::Delivered { content: PacketContent::Raft(it), .. } if it.protocol() == MessageProtocol::Unknown);
+    let is_unknown = matches!(&event.what, EventKind::Delivered { content: PacketContent::Raft(it), .. } if it.protocol() == RaftOrUnknownMessage::Unknown);
     (event.source() != ServerImplementationKind::BuiltIn || is_unknown)
         .then(|| describe_changes(event))
         .flatten()

@@ -4,7 +4,7 @@
 use super::event_category::EventCategory;
 use super::sentence::{EventSentence, sentence};
 use super::sentence_claims::{LogEntriesChange, SentenceClaim};
-use super::trace_context::TraceContext;
+use super::trace_context::EventDescriptionContext;
 use crate::kv::Op;
 use crate::raft::{MessageBody, RoleName, ServerId, Term, Timer};
 use crate::sim::{
@@ -40,7 +40,7 @@ pub fn is_routine(event: &Event) -> bool {
 
 /// Whether a voter only refuses again what it has refused before: a candidate repeats its RequestVote until a reply arrives.
 #[must_use]
-pub fn is_repeated_refusal(event: &Event, scene: TraceContext) -> bool {
+pub fn is_repeated_refusal(event: &Event, scene: EventDescriptionContext) -> bool {
     let Some((voter, candidate, term)) = refused_vote(event) else { return false };
     let same_role = event.change.as_ref().is_none_or(|change| change.before.role == change.after.role);
 
@@ -60,25 +60,25 @@ fn refused_vote(event: &Event) -> Option<(ServerId, ServerId, Term)> {
 
 /// The latest [headline](is_headline) from the event `since` on.
 #[must_use]
-pub fn headline(run: &Run, since: EventId) -> HeadlineEventLookup {
+pub fn headline(run: &Run, since: EventId) -> HeadlineLookupResult {
     let events = run.events().iter().rev().take_while(|event| event.id >= since);
     for (described_count, event) in events.filter(|event| !is_routine(event)).enumerate() {
         if described_count == DESCRIBED_MAX {
-            return HeadlineEventLookup::Unknown;
+            return HeadlineLookupResult::Unknown;
         }
-        let event_sentence = sentence(event, TraceContext::of(run));
+        let event_sentence = sentence(event, EventDescriptionContext::of(run));
         if is_headline(event, &event_sentence, run) {
-            return HeadlineEventLookup::Found(event_sentence);
+            return HeadlineLookupResult::Found(event_sentence);
         }
     }
 
     let forgotten = run.events().front().is_some_and(|first| first.id > since);
-    if forgotten { HeadlineEventLookup::Unknown } else { HeadlineEventLookup::NoNews }
+    if forgotten { HeadlineLookupResult::Unknown } else { HeadlineLookupResult::NoNews }
 }
 
 /// The result of [`headline`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum HeadlineEventLookup {
+pub enum HeadlineLookupResult {
     /// The sentence of the latest headline.
     Found(EventSentence),
     /// There is no new headline, so the previous one remains valid.

@@ -1,7 +1,7 @@
 //! Describes a run in natural language: a sentence for each event, the values that each guard compared, and
 //! the reasons for votes and commits.
 //!
-//! Each sentence comes with the facts that it states, as data ([`SentenceClaim`]). `tests/storms/sentence_claims.rs` checks
+//! Each sentence comes with the facts that it states, as data ([`SentenceClaim`]). `tests/randomised/sentence_claims.rs` checks
 //! them against the run.
 //!
 //! **Text never influences a run.** It is generated from events on demand, and no digest, recording or check
@@ -11,7 +11,7 @@ mod action_and_message_phrases;
 mod actions;
 mod append_entries;
 mod client;
-mod cluster_problem;
+mod cluster_problem_detection;
 mod commit;
 mod disk;
 mod election_forecast;
@@ -30,10 +30,10 @@ mod run_differences;
 mod sentence;
 mod sentence_builder;
 mod sentence_claims;
-mod side_effects;
+mod side_effect_sentences;
 mod snapshots;
 mod split_vote;
-mod term_checks;
+mod term_comparison_sentences;
 mod timers;
 mod trace_context;
 mod vote_and_commit_reasons;
@@ -42,9 +42,9 @@ mod votes;
 
 pub use action_and_message_phrases::{action_message, option_value, phrase};
 pub use actions::describe_workload;
-pub use cluster_problem::{ClusterProblem, situation};
+pub use cluster_problem_detection::{ClusterProgressObstacle, situation};
 #[doc(hidden)]
-pub use cluster_problem::{can_reach, reached};
+pub use cluster_problem_detection::{can_reach, reached};
 pub use election_forecast::{ElectionForecast, VoteForecast, forecast_election, would_vote};
 pub use election_groups::{KeyEventGroup, election_of, fold_elections};
 pub use event_category::EventCategory;
@@ -52,15 +52,15 @@ pub use event_filter::EventFilter;
 pub use formatting::{duration, list, members, rules_off, span, split_headline};
 pub use guards::{decided_by, decides, describe_guard, reason};
 pub use key_events::{
-    HeadlineEventLookup, headline, is_headline, is_key_event, is_repeated_refusal, is_routine,
+    HeadlineLookupResult, headline, is_headline, is_key_event, is_repeated_refusal, is_routine,
 };
 pub(crate) use past_log_entries::written_entry;
 pub use replay_warning::describe_replay_status;
 pub use run_differences::difference;
-pub use sentence::{EventSentence, SentenceSubject, sentence};
+pub use sentence::{EventSentence, SentenceReferences, sentence};
 pub use sentence_claims::{DiskWriteKind, LogEntriesChange, RoleChangeCause, SentenceClaim};
 pub use split_vote::split_term;
-pub use trace_context::TraceContext;
+pub use trace_context::EventDescriptionContext;
 pub(crate) use vote_and_commit_reasons::all_absent;
 pub use vote_and_commit_reasons::{VoteExplanation, absent, who_believes, why_not_committed, why_vote};
 

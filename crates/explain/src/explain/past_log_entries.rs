@@ -1,7 +1,7 @@
 //! Recovers past log entries from the events that wrote them.
 
 use super::formatting::format_command;
-use super::trace_context::TraceContext;
+use super::trace_context::EventDescriptionContext;
 use crate::i18n::LocalizedText;
 use crate::kv::{KvCommand, Op};
 use crate::raft::{Guard, Index, MessageBody, Payload, ReadMode, RoleName, Term};
@@ -49,7 +49,7 @@ pub(super) fn op_of(payload: &Payload) -> Option<Op> {
 pub(super) fn command_before(
     event: &Event,
     index: Index,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> Option<(Term, LocalizedText)> {
     // A restart may bring back an entry that was replaced only in memory.
     let decides = |other: &&Event| {

@@ -4,10 +4,10 @@ use super::event_category::EventCategory;
 use super::guards::deciding_guard;
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
 use super::sentence_claims::SentenceClaim;
-use super::trace_context::TraceContext;
+use super::trace_context::EventDescriptionContext;
 use super::{
-    action_and_message_phrases, actions, append_entries, client, commit, disk, guest_steps, side_effects,
-    snapshots, timers, votes,
+    action_and_message_phrases, actions, append_entries, client, commit, disk, guest_steps,
+    side_effect_sentences, snapshots, timers, votes,
 };
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, Message, MessageBody, ServerId, ServerSet};
@@ -28,7 +28,7 @@ pub struct EventSentence {
     /// The servers that the event concerns.
     pub servers: ServerSet,
     /// The event, server, message and entry that the sentence refers to.
-    pub about: SentenceSubject,
+    pub about: SentenceReferences,
     /// The facts that the text states.
     pub claims: Vec<SentenceClaim>,
     /// Whether the event is an action, of a person or of a schedule.
@@ -45,7 +45,7 @@ pub struct EventSentence {
 /// The objects that a sentence refers to. A click on the sentence selects them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct SentenceSubject {
+pub struct SentenceReferences {
     /// The event.
     pub event: EventId,
     /// The server at which the event happened.
@@ -76,7 +76,7 @@ impl fmt::Display for EventSentence {
 
 /// Describes an event.
 #[must_use]
-pub fn sentence(event: &Event, scene: TraceContext) -> EventSentence {
+pub fn sentence(event: &Event, scene: EventDescriptionContext) -> EventSentence {
     let draft = guest_steps::describe_step(event).unwrap_or_else(|| describe_event(event, scene));
 
     // A rule may cite several sections in one string. Cite each once.
@@ -96,7 +96,7 @@ pub fn sentence(event: &Event, scene: TraceContext) -> EventSentence {
         acted: matches!(event.what, EventKind::Acted { .. }),
         submitted: client::is_step_of_submitted(event, scene),
         commits: event.change.is_some() && commit::advances_commit_index(event),
-        about: SentenceSubject {
+        about: SentenceReferences {
             event: event.id,
             server: event.server.or_else(|| action_targets(event).iter().next()),
             message: message_of(event),
@@ -106,7 +106,7 @@ pub fn sentence(event: &Event, scene: TraceContext) -> EventSentence {
 }
 
 /// Describes an event of the built-in Raft or the simulator, with reasons and side effects.
-fn describe_event(event: &Event, scene: TraceContext) -> EventSentenceBuilder {
+fn describe_event(event: &Event, scene: EventDescriptionContext) -> EventSentenceBuilder {
     let mut draft = match &event.what {
         EventKind::Acted { action, refused } => {
             actions::describe_action(event, action, refused.as_ref(), scene)
@@ -130,7 +130,7 @@ fn describe_event(event: &Event, scene: TraceContext) -> EventSentenceBuilder {
         EventKind::Ticked { client } => client::describe_workload_tick(event, *client),
     };
 
-    side_effects::append_side_effects(&mut draft, event, scene);
+    side_effect_sentences::append_side_effects(&mut draft, event, scene);
     if let Some(guard) = deciding_guard(event).filter(|guard| guard.broken()) {
         draft = draft.and(say!("event-rule-off", rule = guard.rule.title()));
         draft.sections.push(guard.rule.section());
@@ -139,7 +139,11 @@ fn describe_event(event: &Event, scene: TraceContext) -> EventSentenceBuilder {
 }
 
 /// Describes the delivery of a message from one server to another.
-fn describe_delivery(event: &Event, message: &Message, scene: TraceContext) -> EventSentenceBuilder {
+fn describe_delivery(
+    event: &Event,
+    message: &Message,
+    scene: EventDescriptionContext,
+) -> EventSentenceBuilder {
     // The simulator records a state change for every delivery, but a constructed event may lack one.
     if event.change.is_none() {
         return begin_sentence(EventCategory::Election, &[], say!("event-bare"));

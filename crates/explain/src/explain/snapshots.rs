@@ -6,7 +6,7 @@ use super::guards::{find_guard, find_refused};
 use super::role_changes::{role_change, step_down_clause};
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sentence, join_clauses};
 use super::sentence_claims::SentenceClaim;
-use super::term_checks::{describe_higher_term, describe_rival_leader, describe_stale_reply};
+use super::term_comparison_sentences::{describe_higher_term, describe_rival_leader, describe_stale_reply};
 use super::trace_context::change_of;
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::{Index, Message, MessageBody, RoleName, Rule, SnapshotOutcome, Term};

@@ -1,6 +1,6 @@
 //! Split votes (§5.2), recognised from the servers' states: now, or as the trace shows them before an election.
 
-use super::trace_context::{TraceContext, change_of};
+use super::trace_context::{EventDescriptionContext, change_of};
 use crate::raft::{ServerId, ServerSet, Term, quorum};
 use crate::sim::{DropReason, Event, EventKind, ServerSummary};
 use std::cmp::Ordering;
@@ -40,7 +40,7 @@ pub fn split_term(servers: &[(ServerId, ServerSummary)]) -> Option<Term> {
 }
 
 /// Whether the votes were split in the term that a server leaves in this event. The answer is no unless recent events show every voter.
-pub(super) fn follows_split_vote(event: &Event, scene: TraceContext) -> bool {
+pub(super) fn follows_split_vote(event: &Event, scene: EventDescriptionContext) -> bool {
     let (before, _) = change_of(event);
     // Most elections are the first, or follow a leader.
     let Some(server) = event.server.filter(|_| before.term > Term(0) && before.leader.is_none()) else {

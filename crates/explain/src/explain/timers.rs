@@ -6,14 +6,18 @@ use super::guards::{find_guard, find_passed, find_refused};
 use super::role_changes::role_change;
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sentence};
 use super::sentence_claims::{LogEntriesChange, SentenceClaim};
-use super::trace_context::{TraceContext, change_of};
+use super::trace_context::{EventDescriptionContext, change_of};
 use super::vote_and_replica_counts::describe_share;
 use super::votes::heard_leader;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{GuardValue, RoleName, Rule, ServerId, ServerSet, Timer};
 use crate::sim::Event;
 
-pub(super) fn describe_timeout(event: &Event, timer: Timer, scene: TraceContext) -> EventSentenceBuilder {
+pub(super) fn describe_timeout(
+    event: &Event,
+    timer: Timer,
+    scene: EventDescriptionContext,
+) -> EventSentenceBuilder {
     let Some(id) = event.server.filter(|_| event.change.is_some()) else {
         return fallback_sentence(EventCategory::Election, "§5.2");
     };
@@ -54,7 +58,7 @@ fn catch_up_timeout(event: &Event, leader: ServerId) -> EventSentenceBuilder {
     begin_sentence(EventCategory::Replication, &["D4.2.1"], text)
 }
 
-fn election_timeout(event: &Event, server: ServerId, scene: TraceContext) -> EventSentenceBuilder {
+fn election_timeout(event: &Event, server: ServerId, scene: EventDescriptionContext) -> EventSentenceBuilder {
     let (before, now) = change_of(event);
     let manual = is_manual(event);
     if now.term > before.term {
@@ -126,7 +130,7 @@ fn describe_idle_candidate(event: &Event, server: ServerId, pre: bool) -> Locali
     say!("event-no-majority-yet", server, term = now.term, pre, why)
 }
 
-fn quorum_timeout(event: &Event, leader: ServerId, scene: TraceContext) -> EventSentenceBuilder {
+fn quorum_timeout(event: &Event, leader: ServerId, scene: EventDescriptionContext) -> EventSentenceBuilder {
     let sections = &["D6.2"];
     let Some(guard) = find_guard(event, Rule::CheckQuorum) else {
         return begin_sentence(

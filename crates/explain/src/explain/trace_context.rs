@@ -7,18 +7,18 @@ use std::sync::Arc;
 
 /// The context for describing an event: the size of the cluster and the trace.
 #[derive(Clone, Copy, Debug)]
-pub struct TraceContext<'a> {
+pub struct EventDescriptionContext<'a> {
     /// How many servers there are.
     pub servers: u8,
     /// The retained events, oldest first.
     pub trace: &'a VecDeque<Arc<Event>>,
 }
 
-impl<'a> TraceContext<'a> {
+impl<'a> EventDescriptionContext<'a> {
     /// Returns the context of a run.
     #[must_use]
-    pub fn of(run: &'a Run) -> TraceContext<'a> {
-        TraceContext { servers: run.world().servers().len() as u8, trace: run.events() }
+    pub fn of(run: &'a Run) -> EventDescriptionContext<'a> {
+        EventDescriptionContext { servers: run.world().servers().len() as u8, trace: run.events() }
     }
 
     /// Returns an event, or `None` if it is not in the trace.

@@ -4,7 +4,7 @@
 use super::guards::{self, find_passed};
 use super::role_changes::started_election;
 use super::sentence_claims::SentenceClaim;
-use super::trace_context::TraceContext;
+use super::trace_context::EventDescriptionContext;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{
     AppendOutcome, Configuration, Guard, GuardValue, Index, Message, MessageBody, Payload, RoleName, Rule,
@@ -29,7 +29,7 @@ const LOOK_BACK: usize = 4000;
 /// Returns the server's events up to and including `event`, newest first, with its state before and after
 /// each.
 fn server_history<'a>(
-    scene: TraceContext<'a>,
+    scene: EventDescriptionContext<'a>,
     event: &'a Event,
     server: ServerId,
 ) -> impl Iterator<Item = (&'a Event, ServerSummary, ServerSummary)> {
@@ -95,7 +95,11 @@ impl CountedVotes {
 }
 
 /// The votes that a candidate had counted, after this event.
-pub(super) fn count_votes(scene: TraceContext, event: &Event, candidate: ServerId) -> CountedVotes {
+pub(super) fn count_votes(
+    scene: EventDescriptionContext,
+    event: &Event,
+    candidate: ServerId,
+) -> CountedVotes {
     let mut tally = CountedVotes::default();
     // The candidate's own vote counts once a write completes that began with the election or later.
     let mut written: Option<EventId> = None;
@@ -126,12 +130,16 @@ pub(super) fn count_votes(scene: TraceContext, event: &Event, candidate: ServerI
 }
 
 /// Whether the trace begins with the run's first event, and is short enough to search in full.
-pub(super) fn has_whole_trace(scene: TraceContext) -> bool {
+pub(super) fn has_whole_trace(scene: EventDescriptionContext) -> bool {
     scene.trace.len() <= LOOK_BACK && scene.trace.front().is_some_and(|event| event.id == EventId(0))
 }
 
 /// Returns the pre-votes that a server had counted after this event, including its own (D9.6).
-pub(super) fn count_pre_votes(scene: TraceContext, event: &Event, candidate: ServerId) -> CountedVotes {
+pub(super) fn count_pre_votes(
+    scene: EventDescriptionContext,
+    event: &Event,
+    candidate: ServerId,
+) -> CountedVotes {
     let mut tally = CountedVotes { voters: [candidate].into_iter().collect(), ..CountedVotes::default() };
     for (event, ..) in server_history(scene, event, candidate) {
         if let Some(Message { from, body: MessageBody::PreVoteReply { granted: true, .. }, .. }) =
@@ -158,7 +166,7 @@ pub(super) struct CountedReplicas {
 }
 
 pub(super) fn count_replicas(
-    scene: TraceContext,
+    scene: EventDescriptionContext,
     event: &Event,
     leader: ServerId,
     index: Index,
@@ -203,7 +211,7 @@ fn acknowledging_server(event: &Event, index: Index) -> Option<ServerId> {
 }
 
 /// Whether this event committed the entry with the server's current configuration.
-pub(super) fn commits_configuration(scene: TraceContext, event: &Event, server: ServerId) -> bool {
+pub(super) fn commits_configuration(scene: EventDescriptionContext, event: &Event, server: ServerId) -> bool {
     let Some(change) = &event.change else { return false };
     let (was, now) = (change.before.commit, change.after.commit);
     if now <= was {

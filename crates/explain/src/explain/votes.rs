@@ -6,15 +6,20 @@ use super::role_changes::{role_change, step_down_clause};
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence, join_clauses, join_sentences};
 use super::sentence_claims::SentenceClaim;
 use super::split_vote::follows_split_vote;
-use super::term_checks::{describe_higher_term, describe_stale_reply};
-use super::trace_context::{TraceContext, change_of};
+use super::term_comparison_sentences::{describe_higher_term, describe_stale_reply};
+use super::trace_context::{EventDescriptionContext, change_of};
 use super::vote_and_replica_counts::{self, CountedVotes, describe_share};
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{Guard, GuardValue, Index, Message, MessageBody, RoleName, Rule, ServerId, Term, quorum};
 use crate::sim::{Action, Event, EventKind, PacketContent, vote_refused};
 
 /// Returns a clause that says why the voter refused a vote or pre-vote.
-fn refusal_reason(event: &Event, guard: &Guard, candidate: ServerId, scene: TraceContext) -> LocalizedText {
+fn refusal_reason(
+    event: &Event,
+    guard: &Guard,
+    candidate: ServerId,
+    scene: EventDescriptionContext,
+) -> LocalizedText {
     let (before, after) = change_of(event);
     match (guard.rule, guard.left, guard.right) {
         (Rule::Stickiness | Rule::PreVote, ..) if before.role == RoleName::Leader => say!("event-is-leader"),
@@ -53,7 +58,7 @@ fn describe_outdated_log(
 }
 
 /// Returns why a server withholds its vote: `true` if it heard from a leader, `false` if it has just started.
-pub(super) fn heard_leader(event: &Event, scene: TraceContext) -> bool {
+pub(super) fn heard_leader(event: &Event, scene: EventDescriptionContext) -> bool {
     change_of(event).0.leader.is_some()
         || scene
             .before(event.id)
@@ -80,7 +85,7 @@ fn withholds_for_leader(event: &Event) -> Option<bool> {
 pub(super) fn describe_request(
     event: &Event,
     message: &Message,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     let (voter, candidate, term) = (message.to, message.from, message.term);
     let (before, after) = change_of(event);
@@ -124,7 +129,7 @@ pub(super) fn describe_request(
 /// Describes a won election: the voters and, if a rule is off, why a minority was enough.
 pub(super) fn describe_win(
     event: &Event,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
     candidate: ServerId,
 ) -> (LocalizedText, Option<SentenceClaim>) {
     let tally = vote_and_replica_counts::count_votes(scene, event, candidate);
@@ -186,7 +191,7 @@ pub(super) fn describe_reply(
     message: &Message,
     asked: Term,
     granted: bool,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     if let Some(draft) = describe_higher_term(event, message)
         .or_else(|| describe_stale_reply(event, message, asked, "RequestVote"))
@@ -238,7 +243,7 @@ pub(super) fn describe_pre_vote_request(
     event: &Event,
     message: &Message,
     asked: Term,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     let (voter, candidate) = (message.to, message.from);
     let refusal_by = vote_refused(&event.guards);
@@ -262,7 +267,7 @@ pub(super) fn describe_pre_vote_reply(
     message: &Message,
     asked: Term,
     granted: bool,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     if let Some(draft) = describe_higher_term(event, message) {
         return draft;
@@ -295,7 +300,7 @@ pub(super) fn describe_pre_vote_reply(
 pub(super) fn describe_timeout_now(
     event: &Event,
     message: &Message,
-    scene: TraceContext,
+    scene: EventDescriptionContext,
 ) -> EventSentenceBuilder {
     let (before, after) = change_of(event);
     let (to, from) = (message.to, message.from);
@@ -317,14 +322,22 @@ pub(super) fn describe_timeout_now(
 
 impl EventSentenceBuilder {
     /// Appends a sentence saying that the server starts an election.
-    pub(super) fn becomes_candidate(self, event: &Event, scene: TraceContext) -> EventSentenceBuilder {
+    pub(super) fn becomes_candidate(
+        self,
+        event: &Event,
+        scene: EventDescriptionContext,
+    ) -> EventSentenceBuilder {
         let (before, after) = change_of(event);
         let again = before.role == RoleName::Candidate;
         self.and(say!("event-becomes-candidate", term = after.term, again)).starts_election(event, scene)
     }
 
     /// Adds the claims for the start of an election, and mentions a preceding split vote.
-    pub(super) fn starts_election(self, event: &Event, scene: TraceContext) -> EventSentenceBuilder {
+    pub(super) fn starts_election(
+        self,
+        event: &Event,
+        scene: EventDescriptionContext,
+    ) -> EventSentenceBuilder {
         let term = change_of(event).0.term;
         let split = follows_split_vote(event, scene).then(|| say!("event-after-split-vote", term));
         split

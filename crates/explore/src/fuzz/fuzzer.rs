@@ -7,7 +7,7 @@ use super::fault_run::{
     inject_faults,
 };
 use super::parallel_seeds::for_seeds;
-use super::target::{FuzzTarget, FuzzTargetMonitor};
+use super::target_monitor::{FuzzTargetMonitor, SoughtViolationOrGoal};
 use crate::check::{Property, PropertyChecker, Violation};
 use crate::raft::{Guard, GuardObserver, Rules};
 use crate::sim::{Event, SimOptions, StepFactsForChecker, World, WorldObserver};
@@ -37,7 +37,7 @@ pub struct FuzzConfig {
     /// The rules that are off.
     pub off: Rules,
     /// The violation or goal to look for.
-    pub target: FuzzTarget,
+    pub target: SoughtViolationOrGoal,
     /// Whether to continue after the first run that reaches the target.
     pub all: bool,
     /// Set this flag to cancel fuzzing. A run that is in progress is discarded.
@@ -56,7 +56,7 @@ impl FuzzConfig {
             until_us: FAULT_DURATION_US,
             ending: HealingMode::default(),
             off: Rules::ALL_ON,
-            target: FuzzTarget::Any,
+            target: SoughtViolationOrGoal::Any,
             all: false,
             stop: Arc::default(),
         }

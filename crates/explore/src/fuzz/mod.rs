@@ -5,5 +5,5 @@ pub(crate) mod fault_run;
 pub(crate) mod fuzzer;
 pub(crate) mod parallel_seeds;
 pub(crate) mod shrink;
-pub(crate) mod target;
+pub(crate) mod target_monitor;
 pub(crate) mod violation_fingerprint;

@@ -4,7 +4,7 @@
 //! rules switched on again, fewer servers, default options, shorter times. This repeats until none succeeds.
 //! The result is a local minimum: no single action can be removed, but a smaller recording may exist.
 
-use super::target::{FuzzTarget, FuzzTargetMonitor};
+use super::target_monitor::{FuzzTargetMonitor, SoughtViolationOrGoal};
 use super::violation_fingerprint::ViolationFingerprint;
 use crate::check::Property;
 use crate::i18n::say;
@@ -13,7 +13,7 @@ use crate::kv::Op;
 use crate::raft::{Guard, GuardObserver, Rules, ServerSet};
 use crate::sim::notation::{self, ServerShorthand};
 use crate::sim::{
-    Action, Event, EventSink, LinkOptions, Seed, SimOptions, StepFactsForChecker, World, WorldObserver,
+    Action, Event, EventSink, NetworkLinkOptions, Seed, SimOptions, StepFactsForChecker, World, WorldObserver,
 };
 use crate::timeline::{
     Recording, RecordingError, RunTimestamp, StartState, StoppableReplayObserver, TimedAction, play,
@@ -45,7 +45,7 @@ pub enum ShrinkError {
     /// The recording cannot be replayed.
     Recording(RecordingError),
     /// The recording does not reach the target.
-    NotThere(FuzzTarget),
+    NotThere(SoughtViolationOrGoal),
     /// Shrinking was cancelled during the first replay.
     CalledOff,
 }
@@ -55,14 +55,14 @@ impl fmt::Display for ShrinkError {
         match self {
             ShrinkError::Recording(why) => why.fmt(f),
             ShrinkError::CalledOff => say!("goal-shrink-called-off").fmt(f),
-            ShrinkError::NotThere(FuzzTarget::Any) => say!("goal-nothing-violated").fmt(f),
-            ShrinkError::NotThere(FuzzTarget::Property(property)) => {
+            ShrinkError::NotThere(SoughtViolationOrGoal::Any) => say!("goal-nothing-violated").fmt(f),
+            ShrinkError::NotThere(SoughtViolationOrGoal::Property(property)) => {
                 say!("goal-not-violated", property = property.name()).fmt(f)
             }
-            ShrinkError::NotThere(FuzzTarget::Like(like)) => {
+            ShrinkError::NotThere(SoughtViolationOrGoal::Like(like)) => {
                 say!("goal-not-violated", property = like.property.name()).fmt(f)
             }
-            ShrinkError::NotThere(FuzzTarget::Goal(goal)) => {
+            ShrinkError::NotThere(SoughtViolationOrGoal::Goal(goal)) => {
                 say!("goal-never-holds", goal = goal.to_string()).fmt(f)
             }
         }
@@ -74,14 +74,14 @@ impl std::error::Error for ShrinkError {}
 /// Shrinks a recording in at most `replays_max` replays.
 ///
 /// After each replay, and periodically during one, `go_on` receives the smallest recording so far and returns
-/// whether to continue. With [`FuzzTarget::Any`], the result violates the property that the original violates
+/// whether to continue. With [`SoughtViolationOrGoal::Any`], the result violates the property that the original violates
 /// first.
 ///
 /// # Errors
 /// If the recording cannot be replayed or does not reach the target, or if the first replay is cancelled.
 pub fn shrink(
     recording: &Recording,
-    target: &FuzzTarget,
+    target: &SoughtViolationOrGoal,
     replays_max: u32,
     mut go_on: impl FnMut(&Recording, u32) -> bool,
 ) -> Result<ShrinkResult, ShrinkError> {
@@ -99,7 +99,7 @@ pub fn shrink(
         None => return Err(ShrinkError::NotThere(target.clone())),
     };
     let target = match (target, fell) {
-        (FuzzTarget::Any, Some(property)) => FuzzTarget::Property(property),
+        (SoughtViolationOrGoal::Any, Some(property)) => SoughtViolationOrGoal::Property(property),
         _ => target.clone(),
     };
 
@@ -141,7 +141,7 @@ const CANCEL_CHECK_EVENTS: u32 = 1 << 12;
 /// Replays a recording until it reaches `target`, ends, or is cancelled.
 fn replay_until_target(
     recording: &Recording,
-    target: &FuzzTarget,
+    target: &SoughtViolationOrGoal,
     go_on: &mut dyn FnMut() -> bool,
 ) -> Result<ShrinkCandidateResult, RecordingError> {
     let played = play(recording, |world| ShrinkObserver {
@@ -164,7 +164,7 @@ fn replay_until_target(
     });
 
     let found = found.filter(|found| match (target, first) {
-        (FuzzTarget::Like(like), Some(first)) => {
+        (SoughtViolationOrGoal::Like(like), Some(first)) => {
             like.property == first.property && ViolationFingerprint::of(found, first) == *like
         }
         _ => true,
@@ -336,7 +336,7 @@ impl RecordingShrinker<'_> {
             Action::SetLink { from, to, link } => {
                 let from = *from;
                 let to = *to;
-                let plainer = list_resets(link, &LinkOptions::default());
+                let plainer = list_resets(link, &NetworkLinkOptions::default());
                 plainer.into_iter().map(|link| Action::SetLink { from, to, link }).collect()
             }
             _ => Vec::new(),

@@ -1,7 +1,7 @@
 //! Groups violations by their likely cause, so that a bug which appears in a thousand runs is reported once.
 
 use crate::check::{Property, Violation};
-use crate::explain::{EventCategory, TraceContext, decided_by, sentence};
+use crate::explain::{EventCategory, EventDescriptionContext, decided_by, sentence};
 use crate::raft::Rule;
 use crate::sim::{EventId, World};
 use crate::timeline::Recording;
@@ -70,7 +70,7 @@ impl ReplayListener for ViolationFingerprintCollector<'_> {
         if self.events.contains(&event.id) {
             self.passed = by.or(self.passed);
             self.decided = decided_by(event).or(self.decided);
-            let scene = TraceContext { servers: world.servers().len() as u8, trace };
+            let scene = EventDescriptionContext { servers: world.servers().len() as u8, trace };
             self.kinds.insert(sentence(event, scene).kind);
         }
         Ok(())

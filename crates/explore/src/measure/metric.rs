@@ -1,7 +1,7 @@
 //! The three values that a trial can measure.
 
 use crate::i18n::{LocalizedText, say};
-use crate::sim::options::numbers::{decimal, ms_text};
+use crate::sim::options::number_parsing_and_formatting::{decimal, ms_text};
 
 /// An availability of 100%, in parts per million.
 pub(super) const MILLION: u32 = 1_000_000;

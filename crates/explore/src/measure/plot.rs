@@ -3,7 +3,7 @@
 use super::distribution::{PercentileStatistic, TrialDistribution};
 use super::metric::TrialMetric;
 use super::plot_axis::MetricPlotAxis;
-use super::results::ExperimentResults;
+use super::trial_runner_and_results::ExperimentResults;
 
 pub(super) const FONT_PX: f64 = 13.0;
 /// The margins around the plot, which hold the labels of the axes.

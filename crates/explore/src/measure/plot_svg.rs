@@ -2,9 +2,9 @@
 //! class.
 
 use super::distribution::PercentileStatistic;
-use super::experiment::SETTINGS_MAX;
+use super::experiment_parser::SETTINGS_MAX;
 use super::plot::{CumulativePlot, CurveLabel, FONT_PX, LABEL_GAP_PX, estimate_width};
-use super::results::ExperimentResults;
+use super::trial_runner_and_results::ExperimentResults;
 use crate::i18n::say;
 use crate::layout::escape_xml;
 

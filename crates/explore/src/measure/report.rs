@@ -3,9 +3,9 @@
 use super::distribution::{PercentileStatistic, TrialDistribution};
 use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
-use super::results::{ExperimentResults, SettingTrialResults};
-use super::setting::TrialSetting;
 use super::trial::TRIAL_EVENTS_MAX;
+use super::trial_parameters::TrialSetting;
+use super::trial_runner_and_results::{ExperimentResults, SettingTrialResults};
 use crate::i18n::{LocalizedText, all, say};
 use std::fmt::Write as _;
 

@@ -1,7 +1,7 @@
 //! Simulates one trial of an experiment, and measures its value.
 
 use super::metric::{MILLION, TrialMetric};
-use super::setting::TrialSetting;
+use super::trial_parameters::TrialSetting;
 use crate::kv::Op;
 use crate::raft::{Index, RoleName, ServerId, Term, Unobserved};
 use crate::sim::notation::ServerShorthand;

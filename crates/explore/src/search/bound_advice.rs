@@ -1,6 +1,6 @@
 //! Suggests which bounds to raise or lower after a search that found nothing.
 
-use super::bound::SearchBoundKind;
+use super::bound_kinds::SearchBoundKind;
 use super::breadth_first::{SearchConfig, SearchResult, SearchStopReason};
 use super::step::SearchStepGranularity;
 

@@ -4,7 +4,7 @@
 //! compute their successors. Then each worker inserts the new states into its own shards of the visited set.
 //! The order of the states does not depend on the number of workers, so neither does the run that is found.
 
-use super::bound::BoundSet;
+use super::bound_kinds::BoundSet;
 use super::compact_step::CompactSearchStep;
 use super::model::{ModelState, SearchBounds};
 use super::state_space::{SharedInternPools, StateSpace, StateSpaceConfig};

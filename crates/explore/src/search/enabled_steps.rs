@@ -1,9 +1,9 @@
 //! Lists the steps that are possible in a state, within the bounds of the search.
 
-use super::bound::SearchBoundKind;
+use super::bound_kinds::SearchBoundKind;
 use super::compact_step::{CompactSearchStep, RequestEntriesMode};
+use super::interned_value_summaries::SafetyHistorySummary;
 use super::state_space::{StateSpace, StateSpaceConfig};
-use super::state_summaries::SafetyHistorySummary;
 use super::step::{RpcToSend, SearchStep, SearchStepGranularity};
 use crate::raft::Index;
 

@@ -8,21 +8,21 @@
 //!   matter.
 //! - Visited states are kept in shards, which workers fill in parallel (`visited_states.rs`).
 
-pub(crate) mod bound;
 pub(crate) mod bound_advice;
+pub(crate) mod bound_kinds;
 pub(crate) mod breadth_first;
 mod compact_step;
 mod enabled_steps;
+pub(crate) mod goal_evaluation;
 mod intern_pool;
+mod interned_value_summaries;
 pub(crate) mod model;
 pub(crate) mod model_server;
 mod permutations;
 pub(crate) mod replay;
-pub mod rule_pairs;
+pub mod rule_pair_interactions;
 pub(crate) mod safety_history;
 mod state_space;
-mod state_summaries;
-pub(crate) mod state_view;
 pub(crate) mod step;
 mod symmetry;
 mod visited_states;

@@ -4,14 +4,14 @@
 //! message in flight. The effect of a step on a server is computed once by [`ModelServer`], and cached. Each worker
 //! has its own caches; the ids are shared.
 
-use super::bound::{BoundSet, SearchBoundKind};
+use super::bound_kinds::{BoundSet, SearchBoundKind};
 use super::compact_step::{CompactSearchStep, RequestEntriesMode};
 use super::intern_pool::{InternPool, WorkerInternCache};
+use super::interned_value_summaries::{ModelMessageSummary, ModelServerSummary, SafetyHistorySummary};
 use super::model::{ModelState, SearchBounds};
 use super::model_server::ModelServer;
 use super::permutations::{SYMMETRY_SERVERS_MAX, permutations};
 use super::safety_history::{SafetyHistory, SafetyHistoryUpdate, ServerChangeFlags, logs_match};
-use super::state_summaries::{ModelMessageSummary, ModelServerSummary, SafetyHistorySummary};
 use super::step::SearchStepGranularity;
 use crate::check::Property;
 use crate::raft::{Index, LeaderState, Message, Rule, Rules, ServerId, Term};

@@ -15,7 +15,7 @@ const LISTED_MAX: usize = 12;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
-pub struct LogRepair {
+pub struct FollowerLogRepairSteps {
     /// The leader.
     pub leader: ServerId,
     /// The follower.
@@ -47,7 +47,10 @@ pub struct LogRepairRequest {
 
 /// Returns the repair of each follower whose log the user gave. `chosen` is a complete state, with a term for
 /// each leader.
-pub(super) fn list_repairs(pattern: &ClusterStatePattern, chosen: &[ServerShorthand]) -> Vec<LogRepair> {
+pub(super) fn list_repairs(
+    pattern: &ClusterStatePattern,
+    chosen: &[ServerShorthand],
+) -> Vec<FollowerLogRepairSteps> {
     let is_typed = |state: &ServerShorthand| pattern.servers[state.server.slot()].entries.is_some();
     let leaders = chosen.iter().filter(|state| state.role == Some(RoleName::Leader));
     let Some(leader) = leaders.max_by_key(|state| state.term).filter(|it| is_typed(it)) else {
@@ -70,7 +73,7 @@ fn simulate_repair(
     servers: u8,
     leader: &ServerShorthand,
     follower: &ServerShorthand,
-) -> Option<LogRepair> {
+) -> Option<FollowerLogRepairSteps> {
     let from = leader.server;
     let to = follower.server;
     let mut setup = Setup::new(servers, 1);
@@ -92,7 +95,7 @@ fn simulate_repair(
     let log = run.world().server(to)?.node.log();
     let kept =
         (1..).zip(&follower.entries).take_while(|(index, term)| log.term_at(Index(*index)) == Some(**term));
-    Some(LogRepair {
+    Some(FollowerLogRepairSteps {
         leader: from,
         follower: to,
         requests,
@@ -138,17 +141,17 @@ impl LogRepairRequest {
     }
 }
 
-pub(super) fn describe_repairs(repairs: &[LogRepair]) -> Vec<LocalizedText> {
+pub(super) fn describe_repairs(repairs: &[FollowerLogRepairSteps]) -> Vec<LocalizedText> {
     let Some(first) = repairs.first() else { return vec![say!("sheet-no-leader", server = "S1")] };
     [say!("sheet-repairs", leader = first.leader)]
         .into_iter()
-        .chain(repairs.iter().map(LogRepair::describe))
+        .chain(repairs.iter().map(FollowerLogRepairSteps::describe))
         .collect()
 }
 
-impl LogRepair {
+impl FollowerLogRepairSteps {
     fn describe(&self) -> LocalizedText {
-        let LogRepair { leader, follower, deleted, surplus, .. } = *self;
+        let FollowerLogRepairSteps { leader, follower, deleted, surplus, .. } = *self;
         let (Some(accepted), Some(last)) = (self.requests.iter().find(|it| it.success), self.requests.last())
         else {
             return say!("sheet-deposed", leader, follower);

@@ -5,14 +5,14 @@ mod electable_servers;
 mod entry_fates;
 mod log_reachability;
 mod log_repair;
+mod model_run_builder;
 pub(crate) mod reachability;
-mod run_builder;
 pub(crate) mod run_to_state;
-pub(crate) mod state_goal;
+pub(crate) mod state_as_search_goal;
 
 pub use electable_servers::ServerElectability;
 pub use entry_fates::EntryOutlook;
-pub use log_repair::{LogRepair, LogRepairRequest};
+pub use log_repair::{FollowerLogRepairSteps, LogRepairRequest};
 
 use crate::i18n::{DefaultNameSpelling, LocalizedText, NameSpellingStyle, say};
 use crate::raft::Rules;
@@ -22,7 +22,7 @@ use crate::search::step::{SearchStep, SearchStepGranularity};
 use crate::sim::notation::{ClusterStatePattern, ServerShorthand, UnreachableReason};
 use reachability::{ReachabilityAnswer, check_reachability};
 use serde::Serialize;
-use state_goal::{crashed, replay_to_state, search_for};
+use state_as_search_goal::{crashed, replay_to_state, search_for};
 
 #[doc(hidden)]
 pub use crate::compat::sheet::*;
@@ -49,7 +49,7 @@ pub struct AnswerSheet {
     /// Whether each entry is safe, sorted by term and then by index.
     pub entries: Vec<EntryOutlook>,
     /// What the leader of the latest term sends to each follower.
-    pub repairs: Vec<LogRepair>,
+    pub repairs: Vec<FollowerLogRepairSteps>,
     /// The name that was typed for each server. The other fields say S1, S2 and so on.
     pub names: Vec<String>,
     #[serde(skip)]
@@ -64,7 +64,7 @@ pub struct AnswerSheet {
 /// A question of the sheet, and its answer in sentences.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct AnswerSheetSection {
+pub struct SheetQuestionAndAnswer {
     /// The question.
     pub question: LocalizedText,
     /// The sentences of the answer.
@@ -112,7 +112,7 @@ impl AnswerSheet {
     /// Returns the four questions with their answers, using the user's names for the servers. The run's steps
     /// are not included.
     #[must_use]
-    pub fn sections(&self) -> [AnswerSheetSection; 4] {
+    pub fn sections(&self) -> [SheetQuestionAndAnswer; 4] {
         let verdict =
             say!("sheet-occurs", verdict = verdict_selector(self.can_occur), steps = self.steps.len());
         let reasons =
@@ -122,14 +122,14 @@ impl AnswerSheet {
         let section = |question: &str, answers: Vec<LocalizedText>| {
             let answers =
                 if self.pattern.is_well_formed() { answers } else { vec![say!("sheet-no-such-log")] };
-            AnswerSheetSection {
+            SheetQuestionAndAnswer {
                 question: say!("sheet-question", question),
                 answers: answers.iter().map(|answer| answer.format_with(&self.pattern)).collect(),
             }
         };
 
         [
-            AnswerSheetSection { answers: occurs, ..section("occurs", Vec::new()) },
+            SheetQuestionAndAnswer { answers: occurs, ..section("occurs", Vec::new()) },
             section(
                 "elections",
                 self.elections.iter().map(|one| one.describe(self.elections.len())).collect(),

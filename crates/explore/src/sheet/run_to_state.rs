@@ -7,7 +7,7 @@
 //! The result is compared with the target, so a returned run is correct. A run may exist even if none is
 //! found.
 
-use super::run_builder::ModelRunBuilder;
+use super::model_run_builder::ModelRunBuilder;
 use crate::collections::Map;
 use crate::raft::{RoleName, ServerId, Term, quorum};
 use crate::search::step::SearchStep;

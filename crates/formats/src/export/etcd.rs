@@ -16,7 +16,9 @@
 //! - The specification has no duplicate messages.
 
 use super::ReplayListener;
-use super::durable_order::{DurableOrderExporter, ExportedTransition, ReceivedMessage, SpecTransitionWriter};
+use super::durable_transition_order::{
+    DurableTransitionExporter, ExportedMessageReceipt, ExportedTransition, SpecTransitionWriter,
+};
 use crate::collections::{Map, Set};
 use crate::i18n::say;
 use crate::raft::{
@@ -34,7 +36,7 @@ const BEGIN_S: u64 = 1_000_000_000;
 
 /// Writes a trace as etcd's raft does.
 pub fn etcd<W: Write>(out: W) -> impl ReplayListener {
-    DurableOrderExporter::new(EtcdTraceWriter {
+    DurableTransitionExporter::new(EtcdTraceWriter {
         out,
         last: (0, 0),
         servers: Vec::new(),
@@ -49,7 +51,7 @@ struct EtcdTraceWriter<W> {
     /// The timestamp of the last line, and a counter for lines with that timestamp.
     last: (u64, u32),
     /// Indexed by server.
-    servers: Vec<EtcdServerState>,
+    servers: Vec<EtcdSpecServerState>,
     /// The values that etcd would have sent instead of ours: the commitIndex of an AppendEntries, or the
     /// index in its reply. Keyed by the creating event, the receiver and prevLogIndex.
     index_overrides: Map<(EventId, ServerId, Index), Index>,
@@ -59,7 +61,7 @@ struct EtcdTraceWriter<W> {
 
 /// A server as the specification sees it.
 #[derive(Clone, Copy, Debug)]
-struct EtcdServerState {
+struct EtcdSpecServerState {
     role: RoleName,
     term: Term,
     vote: Option<ServerId>,
@@ -127,9 +129,9 @@ struct EtcdMemberChangeJson {
     action: &'static str,
 }
 
-impl EtcdServerState {
-    fn of(summary: &ServerSummary, commit: Index, kept: Index) -> EtcdServerState {
-        EtcdServerState {
+impl EtcdSpecServerState {
+    fn of(summary: &ServerSummary, commit: Index, kept: Index) -> EtcdSpecServerState {
+        EtcdSpecServerState {
             role: summary.role,
             term: summary.term,
             vote: summary.voted_for,
@@ -155,7 +157,7 @@ impl<W: Write> EtcdTraceWriter<W> {
         what: &'static str,
         at_us: u64,
         id: ServerId,
-        view: &EtcdServerState,
+        view: &EtcdSpecServerState,
         msg: Option<&EtcdMessageJson>,
         prop: Option<EtcdPropertiesJson>,
     ) -> io::Result<()> {
@@ -257,7 +259,7 @@ impl<W: Write> EtcdTraceWriter<W> {
     fn self_message(
         id: ServerId,
         kind: &'static str,
-        view: &EtcdServerState,
+        view: &EtcdSpecServerState,
         index: Index,
     ) -> EtcdMessageJson {
         let from = name(id);
@@ -273,12 +275,12 @@ impl<W: Write> EtcdTraceWriter<W> {
         }
     }
 
-    fn receive(&mut self, deed: &ExportedTransition, view: &mut EtcdServerState) -> io::Result<()> {
+    fn receive(&mut self, deed: &ExportedTransition, view: &mut EtcdSpecServerState) -> io::Result<()> {
         let at_us = deed.at_us;
         let id = deed.server;
-        let Some(ReceivedMessage { message, cause, .. }) = &deed.received else {
+        let Some(ExportedMessageReceipt { message, cause, .. }) = &deed.received else {
             if view.role != RoleName::Follower && deed.after.role == RoleName::Follower {
-                *view = EtcdServerState::of(&deed.after, view.commit, view.durable_commit);
+                *view = EtcdSpecServerState::of(&deed.after, view.commit, view.durable_commit);
                 self.write_event("BecomeFollower", at_us, id, view, None, None)?;
             }
             return Ok(());
@@ -319,7 +321,11 @@ impl<W: Write> EtcdTraceWriter<W> {
         Ok(())
     }
 
-    fn write_log_changes(&mut self, deed: &ExportedTransition, view: &mut EtcdServerState) -> io::Result<()> {
+    fn write_log_changes(
+        &mut self,
+        deed: &ExportedTransition,
+        view: &mut EtcdSpecServerState,
+    ) -> io::Result<()> {
         let at_us = deed.at_us;
         let id = deed.server;
         for entry in &deed.appended {
@@ -352,7 +358,7 @@ impl<W: Write> EtcdTraceWriter<W> {
     fn write_sent_messages(
         &mut self,
         deed: &ExportedTransition,
-        view: &EtcdServerState,
+        view: &EtcdSpecServerState,
         says: impl Fn(&MessageBody) -> bool,
     ) -> io::Result<()> {
         for message in deed.created.iter().filter(|message| says(&message.body)) {
@@ -392,7 +398,7 @@ impl<W: Write> SpecTransitionWriter for EtcdTraceWriter<W> {
 
         for server in world.servers() {
             let summary = server.summary();
-            let view = EtcdServerState::of(&summary, summary.commit, summary.commit);
+            let view = EtcdSpecServerState::of(&summary, summary.commit, summary.commit);
             self.servers.push(view);
             self.write_event("InitState", 0, server.node.id(), &view, None, None)?;
         }
@@ -403,14 +409,14 @@ impl<W: Write> SpecTransitionWriter for EtcdTraceWriter<W> {
         let ExportedTransition { at_us, server: id, after, .. } = deed;
         let at_us = *at_us;
         let id = *id;
-        let fresh = EtcdServerState::of(after, Index(0), Index(0));
+        let fresh = EtcdSpecServerState::of(after, Index(0), Index(0));
         while self.servers.len() <= id.slot() {
             self.servers.push(fresh);
         }
 
         let mut view = self.servers[id.slot()];
         if deed.restarted {
-            view = EtcdServerState::of(after, view.durable_commit, view.durable_commit);
+            view = EtcdSpecServerState::of(after, view.durable_commit, view.durable_commit);
             self.servers[id.slot()] = view;
             return self.write_event("InitState", at_us, id, &view, None, None);
         }
@@ -439,9 +445,9 @@ impl<W: Write> SpecTransitionWriter for EtcdTraceWriter<W> {
         let leads = after.role == RoleName::Leader;
         if !leads {
             // Take the follower's log and vote from its state after the message.
-            view = EtcdServerState {
+            view = EtcdSpecServerState {
                 configuration: view.configuration,
-                ..EtcdServerState::of(after, view.commit, view.durable_commit)
+                ..EtcdSpecServerState::of(after, view.commit, view.durable_commit)
             };
         }
 

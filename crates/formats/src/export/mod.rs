@@ -8,7 +8,7 @@
 
 mod calls_and_returns;
 mod diagram_labels;
-mod durable_order;
+mod durable_transition_order;
 pub mod etcd;
 pub mod history;
 pub mod itf;

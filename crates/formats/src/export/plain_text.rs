@@ -1,7 +1,7 @@
 //! Exports a run as plain text, with one sentence for each event.
 
 use super::{ReplayListener, ReplayedEvent};
-use crate::explain::{EventSentence, TraceContext, sentence};
+use crate::explain::{EventDescriptionContext, EventSentence, sentence};
 use crate::i18n::{LocalizedTextArgument, all, say};
 use crate::sim::World;
 use crate::timeline::Recording;
@@ -13,7 +13,7 @@ const CONTEXT_EVENTS: usize = 2000;
 /// Describes the current event of a replay in a sentence.
 #[must_use]
 pub fn describe_event(moment: ReplayedEvent) -> EventSentence {
-    let scene = TraceContext { servers: moment.world.servers().len() as u8, trace: moment.trace };
+    let scene = EventDescriptionContext { servers: moment.world.servers().len() as u8, trace: moment.trace };
     sentence(moment.event, scene)
 }
 
@@ -85,7 +85,7 @@ mod tests {
         assert_eq!(lines.len() as u64, run.world().events());
         assert!(text.starts_with("Wavetank: 3 servers, seed 7, from the start to 700 ms.\n\n"), "{text}");
         for (line, event) in lines.iter().zip(run.events()) {
-            let words = sentence(event, TraceContext::of(&run)).to_string();
+            let words = sentence(event, EventDescriptionContext::of(&run)).to_string();
             assert_eq!(line.split_once(" ms  ").unwrap().1, words);
         }
     }

@@ -10,7 +10,9 @@
 //! - The terms of a log's entries are compared after each change of that log.
 
 use super::ReplayListener;
-use super::durable_order::{DurableOrderExporter, ExportedTransition, ReceivedMessage, SpecTransitionWriter};
+use super::durable_transition_order::{
+    DurableTransitionExporter, ExportedMessageReceipt, ExportedTransition, SpecTransitionWriter,
+};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{AppendOutcome, Message, MessageBody, RoleName, ServerId, Term};
 use crate::sim::{ServerSummary, World};
@@ -35,7 +37,7 @@ pub fn objection(recording: &Recording) -> Option<LocalizedText> {
 
 /// Returns a replay listener that writes the TLA+ module. The run must be restricted to Figure 2.
 pub fn tla<W: Write>(out: W) -> impl ReplayListener {
-    DurableOrderExporter::new(TlaModuleWriter { out, count: 0, values: 0, servers: Vec::new() })
+    DurableTransitionExporter::new(TlaModuleWriter { out, count: 0, values: 0, servers: Vec::new() })
 }
 
 #[derive(Debug)]
@@ -161,7 +163,7 @@ impl<W: Write> SpecTransitionWriter for TlaModuleWriter<W> {
             return self.write_state_check(id, &before, after, None);
         }
 
-        let tells = |received: &&ReceivedMessage| {
+        let tells = |received: &&ExportedMessageReceipt| {
             let reply = matches!(received.message.body, MessageBody::AppendEntriesReply { .. });
             !reply || received.changed_progress || before.term != after.term
         };

@@ -1,7 +1,7 @@
 //! Exports a run in Wavetank's own trace format: one line of JSON for the setup, then one for each event.
 
 use super::trace_schema::{
-    RunLengthLogTerms, TraceDiskWrite, TraceMessage, TraceRuleCheck, TraceServerState,
+    RunLengthLogTerms, TraceDiskWrite, TraceMessage, TraceRuleDecision, TraceServerState,
 };
 use super::{ReplayListener, ReplayedEvent};
 use crate::collections;
@@ -59,7 +59,7 @@ struct TraceEventLine<'a> {
     causes: Vec<EventId>,
     #[serde(flatten)]
     what: TraceEventDetails<'a>,
-    guards: Vec<TraceRuleCheck>,
+    guards: Vec<TraceRuleDecision>,
     wrote: Vec<TraceDiskWrite>,
     sent: Vec<TraceMessage<'a>>,
     waiting: u32,
@@ -223,7 +223,7 @@ impl<W: Write> ReplayListener for TraceExporter<W> {
             server: event.server,
             causes: causes(event),
             what,
-            guards: event.guards.iter().map(TraceRuleCheck::of).collect(),
+            guards: event.guards.iter().map(TraceRuleDecision::of).collect(),
             wrote: own.map_or_else(Vec::new, |server| requested_writes(server, event)),
             sent: event.sent.iter().filter_map(|&name| sent_message(world.network(), name, event)).collect(),
             waiting: event.waiting,

@@ -295,7 +295,7 @@ impl TraceDiskWrite {
 
 /// A condition of the protocol that a server evaluated, with its rule, operands and result.
 #[derive(Serialize)]
-pub(super) struct TraceRuleCheck {
+pub(super) struct TraceRuleDecision {
     rule: Rule,
     section: &'static str,
     on: bool,
@@ -304,10 +304,10 @@ pub(super) struct TraceRuleCheck {
     right: GuardValue,
 }
 
-impl TraceRuleCheck {
-    pub(super) fn of(guard: &crate::raft::Guard) -> TraceRuleCheck {
+impl TraceRuleDecision {
+    pub(super) fn of(guard: &crate::raft::Guard) -> TraceRuleDecision {
         let crate::raft::Guard { rule, on, held, left, right } = *guard;
-        TraceRuleCheck { rule, section: rule.section(), on, held, left, right }
+        TraceRuleDecision { rule, section: rule.section(), on, held, left, right }
     }
 }
 

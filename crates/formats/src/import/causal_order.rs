@@ -8,8 +8,8 @@ use super::cluster_log::{
     ClockCorrection, ImportedFile, ImportedMessage, ImportedRole, IndexAndTerm, LogFact, LogFactKind,
     ServerIndex,
 };
-use super::file_facts::FactSequence;
 use super::leaders_by_term::LeadersByTerm;
+use super::parsed_file_contents::LogFactSequence;
 use std::collections::{BTreeMap, HashMap};
 
 /// The index of a fact's sequence, and the fact's index within it.
@@ -41,7 +41,7 @@ enum CausalDependencyKey<'a> {
 
 /// Returns all facts in causal order, and the clock corrections that this required.
 pub(super) fn order_causally(
-    mut strands: Vec<FactSequence>,
+    mut strands: Vec<LogFactSequence>,
     files: &[ImportedFile],
 ) -> (Vec<LogFact>, Vec<ClockCorrection>) {
     if let [alone] = &mut strands[..] {
@@ -68,7 +68,7 @@ pub(super) fn order_causally(
 
 /// An index from each causal event to the first fact that reports it.
 struct CausalDependencyIndex<'a> {
-    sequences: &'a [FactSequence],
+    sequences: &'a [LogFactSequence],
     leaders: LeadersByTerm,
     first: HashMap<CausalDependencyKey<'a>, FactPosition>,
     /// Votes without a timestamp, by candidate and term. They must precede that candidate's victory.
@@ -76,7 +76,7 @@ struct CausalDependencyIndex<'a> {
 }
 
 impl<'a> CausalDependencyIndex<'a> {
-    fn of(strands: &'a [FactSequence], files: &[ImportedFile]) -> CausalDependencyIndex<'a> {
+    fn of(strands: &'a [LogFactSequence], files: &[ImportedFile]) -> CausalDependencyIndex<'a> {
         let leaders = LeadersByTerm::from_facts(strands.iter().flat_map(|strand| &strand.facts), files);
         let mut causes = CausalDependencyIndex {
             sequences: strands,
@@ -176,7 +176,7 @@ impl<'a> CausalDependencyIndex<'a> {
 
 /// Returns the microseconds to add to each sequence's clock so that no effect precedes its cause. Returns
 /// zeros if that is impossible.
-fn clock_offsets(strands: &[FactSequence], files: &[ImportedFile]) -> Vec<i64> {
+fn clock_offsets(strands: &[LogFactSequence], files: &[ImportedFile]) -> Vec<i64> {
     let causes = CausalDependencyIndex::of(strands, files);
     let time = |(strand, at): FactPosition| strands[strand].facts[at].at_us;
 
@@ -214,7 +214,7 @@ fn clock_offsets(strands: &[FactSequence], files: &[ImportedFile]) -> Vec<i64> {
 }
 
 /// Returns the merged order, as the index of the sequence that supplies each successive fact.
-fn merge_order(strands: &[FactSequence], files: &[ImportedFile]) -> Vec<usize> {
+fn merge_order(strands: &[LogFactSequence], files: &[ImportedFile]) -> Vec<usize> {
     let causes = CausalDependencyIndex::of(strands, files);
     let mut next = vec![0; strands.len()];
     let unmet = |place: FactPosition, next: &[usize]| {
@@ -227,8 +227,8 @@ fn merge_order(strands: &[FactSequence], files: &[ImportedFile]) -> Vec<usize> {
         found
     };
 
-    let mut heads: Vec<NextFactSortKey> =
-        strands.iter().map(|strand| NextFactSortKey::default().after(strand.facts.first())).collect();
+    let mut heads: Vec<CausalMergeSortKey> =
+        strands.iter().map(|strand| CausalMergeSortKey::default().after(strand.facts.first())).collect();
     for (strand, head) in heads.iter_mut().enumerate() {
         head.waits = unmet((strand, 0), &next);
     }
@@ -269,7 +269,10 @@ fn same_record(facts: &[LogFact]) -> bool {
 
 /// Picks the sequence with the earliest timestamp. One without timestamps goes first, unless it is in a later
 /// term.
-fn next_sequence(heads: &[NextFactSortKey], strands: impl Iterator<Item = usize> + Clone) -> Option<usize> {
+fn next_sequence(
+    heads: &[CausalMergeSortKey],
+    strands: impl Iterator<Item = usize> + Clone,
+) -> Option<usize> {
     let timed = strands
         .clone()
         .filter(|strand| heads[*strand].at_us.is_some())
@@ -284,7 +287,7 @@ fn next_sequence(heads: &[NextFactSortKey], strands: impl Iterator<Item = usize>
 
 /// The sort keys of a sequence's next fact during the merge.
 #[derive(Clone, Copy, Default)]
-struct NextFactSortKey {
+struct CausalMergeSortKey {
     /// The latest timestamp up to and including this fact.
     at_us: Option<i64>,
     /// The term or, for an event with a vector clock, the sum of its counters.
@@ -293,8 +296,8 @@ struct NextFactSortKey {
     waits: Option<FactPosition>,
 }
 
-impl NextFactSortKey {
-    fn after(self, fact: Option<&LogFact>) -> NextFactSortKey {
+impl CausalMergeSortKey {
+    fn after(self, fact: Option<&LogFact>) -> CausalMergeSortKey {
         let Some(fact) = fact else { return self };
         let rank = match &fact.what {
             LogFactKind::Event { clock, .. } => {
@@ -302,6 +305,6 @@ impl NextFactSortKey {
             }
             what => what.proven_term().unwrap_or(0),
         };
-        NextFactSortKey { at_us: fact.at_us.max(self.at_us), rank: rank.max(self.rank), waits: None }
+        CausalMergeSortKey { at_us: fact.at_us.max(self.at_us), rank: rank.max(self.rank), waits: None }
     }
 }

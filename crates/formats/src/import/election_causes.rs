@@ -8,7 +8,7 @@ use crate::i18n::{LocalizedText, say};
 
 /// The event that is expected to follow a logged reason.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum LoggedCauseConsequence {
+pub(super) enum ExpectedEventAfterCause {
     Election,
     SteppingDown,
     Refusal,
@@ -21,51 +21,51 @@ pub(super) enum LoggedCauseConsequence {
 pub(super) struct KnownElectionCause(
     pub(super) &'static str,
     &'static str,
-    pub(super) LoggedCauseConsequence,
+    pub(super) ExpectedEventAfterCause,
 );
 
 /// The phrases of hashicorp/raft (`raft.go`, `replication.go`), etcd's Raft (`raft.go`, `node.go`) and NATS
 /// (`raft.go`). The first match wins, so more specific phrases come first.
 pub(super) static CAUSES: [KnownElectionCause; 20] = [
-    KnownElectionCause("not triggering a leader election", "noVoter", LoggedCauseConsequence::None),
+    KnownElectionCause("not triggering a leader election", "noVoter", ExpectedEventAfterCause::None),
     KnownElectionCause(
         "not part of stable configuration, aborting election",
         "noVoter",
-        LoggedCauseConsequence::None,
+        ExpectedEventAfterCause::None,
     ),
-    KnownElectionCause("no known peers, aborting election", "noPeers", LoggedCauseConsequence::None),
-    KnownElectionCause("heartbeat timeout ", "heartbeat", LoggedCauseConsequence::Election),
-    KnownElectionCause("election timeout reached", "election", LoggedCauseConsequence::Election),
-    KnownElectionCause("pre-vote campaign failed", "preVote", LoggedCauseConsequence::None),
-    KnownElectionCause("failed to contact quorum of nodes", "quorum", LoggedCauseConsequence::SteppingDown),
-    KnownElectionCause("has newer term, stopping replication", "term", LoggedCauseConsequence::SteppingDown),
+    KnownElectionCause("no known peers, aborting election", "noPeers", ExpectedEventAfterCause::None),
+    KnownElectionCause("heartbeat timeout ", "heartbeat", ExpectedEventAfterCause::Election),
+    KnownElectionCause("election timeout reached", "election", ExpectedEventAfterCause::Election),
+    KnownElectionCause("pre-vote campaign failed", "preVote", ExpectedEventAfterCause::None),
+    KnownElectionCause("failed to contact quorum of nodes", "quorum", ExpectedEventAfterCause::SteppingDown),
+    KnownElectionCause("has newer term, stopping replication", "term", ExpectedEventAfterCause::SteppingDown),
     KnownElectionCause(
         "lost leadership because received a requestvote",
         "term",
-        LoggedCauseConsequence::SteppingDown,
+        ExpectedEventAfterCause::SteppingDown,
     ),
     KnownElectionCause(
         "newer term discovered, fallback to follower",
         "term",
-        LoggedCauseConsequence::SteppingDown,
+        ExpectedEventAfterCause::SteppingDown,
     ),
-    KnownElectionCause("new leader elected, stepping down", "leader", LoggedCauseConsequence::SteppingDown),
-    KnownElectionCause("since we have a leader", "refusesLease", LoggedCauseConsequence::None),
-    KnownElectionCause("since our last term is greater", "refusesLog", LoggedCauseConsequence::None),
-    KnownElectionCause("since our last index is greater", "refusesLog", LoggedCauseConsequence::None),
+    KnownElectionCause("new leader elected, stepping down", "leader", ExpectedEventAfterCause::SteppingDown),
+    KnownElectionCause("since we have a leader", "refusesLease", ExpectedEventAfterCause::None),
+    KnownElectionCause("since our last term is greater", "refusesLog", ExpectedEventAfterCause::None),
+    KnownElectionCause("since our last index is greater", "refusesLog", ExpectedEventAfterCause::None),
     KnownElectionCause(
         "stepped down to follower since quorum is not active",
         "quorum",
-        LoggedCauseConsequence::SteppingDown,
+        ExpectedEventAfterCause::SteppingDown,
     ),
-    KnownElectionCause("message with higher term from", "term", LoggedCauseConsequence::SteppingDown),
-    KnownElectionCause("lease is not expired", "lease", LoggedCauseConsequence::Refusal),
-    KnownElectionCause("received msgtimeoutnow from", "transfer", LoggedCauseConsequence::Election),
-    KnownElectionCause(" lost leader ", "lost", LoggedCauseConsequence::None),
+    KnownElectionCause("message with higher term from", "term", ExpectedEventAfterCause::SteppingDown),
+    KnownElectionCause("lease is not expired", "lease", ExpectedEventAfterCause::Refusal),
+    KnownElectionCause("received msgtimeoutnow from", "transfer", ExpectedEventAfterCause::Election),
+    KnownElectionCause(" lost leader ", "lost", ExpectedEventAfterCause::None),
     KnownElectionCause(
         "stepping down from leader, detected higher term",
         "term",
-        LoggedCauseConsequence::SteppingDown,
+        ExpectedEventAfterCause::SteppingDown,
     ),
 ];
 

@@ -6,8 +6,8 @@
 use super::cluster_log::{
     ImportedClusterLog, ImportedLogFormat, ImportedRole, LogFact, LogFactKind, ServerIndex,
 };
-use super::property_checks::{ImportedLogCheck, LogCheckResult, LogPropertyVerdict};
-use super::replay::{ClusterLogReplay, ServerStateField};
+use super::property_checks::{ImportedLogCheckKind, ImportedLogCheckResult, LogPropertyVerdict};
+use super::server_state_reconstruction::{ClusterLogReplay, ServerStateField};
 use crate::check::Property;
 use crate::check::goal::{
     Goal, PartialClusterState, PartialCommitInfo, PartialServerState, ThreeValuedGoalMonitor,
@@ -54,7 +54,7 @@ impl LogGoalSearchResult {
 /// When the log has no facts or too many servers, or lacks a server that the goal names.
 pub fn find_goal(
     cluster_log: &ImportedClusterLog,
-    judgements: &[LogCheckResult],
+    judgements: &[ImportedLogCheckResult],
     goal: &Goal,
 ) -> Result<LogGoalSearchResult, String> {
     let servers = u8::try_from(cluster_log.servers.len()).ok().filter(|count| *count <= MAX_SERVERS);
@@ -88,7 +88,7 @@ fn id(server: ServerIndex) -> Option<ServerId> {
 /// The cluster's state after some prefix of the facts, against which a goal is evaluated.
 struct LogGoalEvaluationState<'a> {
     cluster_log: &'a ImportedClusterLog,
-    judgements: &'a [LogCheckResult],
+    judgements: &'a [ImportedLogCheckResult],
     replay: ClusterLogReplay<'a>,
     happened: usize,
     servers: Vec<PartialServerState>,
@@ -102,7 +102,7 @@ struct LogGoalEvaluationState<'a> {
 impl<'a> LogGoalEvaluationState<'a> {
     fn first(
         cluster_log: &'a ImportedClusterLog,
-        judgements: &'a [LogCheckResult],
+        judgements: &'a [ImportedLogCheckResult],
     ) -> LogGoalEvaluationState<'a> {
         let replay = ClusterLogReplay::of(cluster_log);
         let servers = vec![PartialServerState::default(); cluster_log.servers.len()];
@@ -222,7 +222,7 @@ impl PartialClusterState for LogGoalEvaluationState<'_> {
 
     fn violated(&self, property: Property) -> Option<bool> {
         let judgement =
-            self.judgements.iter().find(|one| one.question == ImportedLogCheck::Property(property))?;
+            self.judgements.iter().find(|one| one.question == ImportedLogCheckKind::Property(property))?;
         match judgement.verdict {
             LogPropertyVerdict::Held => Some(false),
             LogPropertyVerdict::Violated => Some(judgement.facts.iter().all(|fact| *fact < self.happened)),

@@ -6,11 +6,11 @@ use super::cluster_log::{
     ServerIndex, place,
 };
 use super::election_causes::{
-    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, KnownElectionCause, LoggedCauseConsequence,
+    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, ExpectedEventAfterCause, KnownElectionCause,
     server_remark,
 };
-use super::replay::{ReconstructedServer, replay};
 use super::rollbacks::find_rollbacks;
+use super::server_state_reconstruction::{ReconstructedServer, replay};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::spelling::printable;
 use std::collections::{BTreeMap, BTreeSet};
@@ -89,7 +89,7 @@ struct KeyEventCollector<'a> {
     /// The servers whose attempt to be elected has not ended yet.
     campaigning: BTreeSet<ServerIndex>,
     /// The reason given in the last line, if any: its server, its expected consequence and its text.
-    cause: Option<(ServerIndex, LoggedCauseConsequence, LocalizedText)>,
+    cause: Option<(ServerIndex, ExpectedEventAfterCause, LocalizedText)>,
     /// The highest commitIndex of any server so far.
     commit: u64,
     /// If the last line is a commit, its server and first index.
@@ -147,7 +147,7 @@ impl<'a> KeyEventCollector<'a> {
     fn with_cause(
         &mut self,
         server: ServerIndex,
-        consequence: LoggedCauseConsequence,
+        consequence: ExpectedEventAfterCause,
         event: LocalizedText,
     ) -> LocalizedText {
         match self.cause.take_if(|cause| (cause.0, cause.1) == (server, consequence)) {
@@ -173,7 +173,7 @@ impl<'a> KeyEventCollector<'a> {
             self.campaigning.insert(server);
             let term = term.trim_start_matches(": term=");
             let attempt = say!("foreign-tries", server = name, has_term = !term.is_empty(), term);
-            self.with_cause(server, LoggedCauseConsequence::Election, attempt)
+            self.with_cause(server, ExpectedEventAfterCause::Election, attempt)
         } else if words == ENTERING_LEADER {
             self.campaigning.remove(&server);
             say!("foreign-leads-unknown-term", server = name)
@@ -200,11 +200,11 @@ impl<'a> KeyEventCollector<'a> {
     /// The sentence for a server that becomes a follower, if that ends an attempt or has a cause.
     fn follows_again(&mut self, server: ServerIndex) -> Option<LocalizedText> {
         let has_cause =
-            matches!(self.cause, Some((own, LoggedCauseConsequence::SteppingDown, _)) if own == server);
+            matches!(self.cause, Some((own, ExpectedEventAfterCause::SteppingDown, _)) if own == server);
         let has_tried = self.campaigning.remove(&server);
         let sentence = say!("foreign-follows-again", server = self.cluster_log.name(server), has_tried);
         (has_tried || has_cause)
-            .then(|| self.with_cause(server, LoggedCauseConsequence::SteppingDown, sentence))
+            .then(|| self.with_cause(server, ExpectedEventAfterCause::SteppingDown, sentence))
     }
 
     fn add_fact(&mut self, state: &ReconstructedServer, number: usize, fact: &'a LogFact) {
@@ -236,7 +236,7 @@ impl<'a> KeyEventCollector<'a> {
                 }
                 self.with_cause(
                     fact.server,
-                    LoggedCauseConsequence::Election,
+                    ExpectedEventAfterCause::Election,
                     say!("foreign-election", server, term = term.to_string()),
                 )
             }
@@ -255,7 +255,7 @@ impl<'a> KeyEventCollector<'a> {
                         || self.cause.as_ref().is_some_and(|cause| cause.0 == fact.server)) =>
             {
                 let sentence = say!("foreign-steps-down", server, term = state.term.to_string());
-                self.with_cause(fact.server, LoggedCauseConsequence::SteppingDown, sentence)
+                self.with_cause(fact.server, ExpectedEventAfterCause::SteppingDown, sentence)
             }
             LogFactKind::Role { role: ImportedRole::Follower, .. } => {
                 let Some(sentence) = self.follows_again(fact.server) else { return };
@@ -286,7 +286,7 @@ impl<'a> KeyEventCollector<'a> {
                     term = term.to_string(),
                     candidate = cluster_log.name(*candidate)
                 );
-                self.with_cause(fact.server, LoggedCauseConsequence::Refusal, sentence)
+                self.with_cause(fact.server, ExpectedEventAfterCause::Refusal, sentence)
             }
             LogFactKind::PreVote { term, candidate, granted }
                 if self.reported.insert(ReportedEventKey::PreVote(
@@ -299,7 +299,7 @@ impl<'a> KeyEventCollector<'a> {
                 let candidate = cluster_log.name(*candidate);
                 let sentence =
                     say!("foreign-pre-vote", granted = *granted, server, term = term.to_string(), candidate);
-                self.with_cause(fact.server, LoggedCauseConsequence::Refusal, sentence)
+                self.with_cause(fact.server, ExpectedEventAfterCause::Refusal, sentence)
             }
             LogFactKind::Entry { last, content, .. } => {
                 let old =

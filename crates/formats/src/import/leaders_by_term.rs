@@ -68,7 +68,7 @@ impl LeadersByTerm {
 
 /// A server's configuration and vote after the facts read so far.
 #[derive(Default)]
-struct VoterState<'a> {
+struct ServerConfigurationAndVote<'a> {
     configuration: Option<&'a [ServerIndex]>,
     /// The term and candidate, if the server has voted in its current term.
     vote: Option<(u64, ServerIndex)>,
@@ -81,7 +81,7 @@ fn tally_persisted_votes<'a>(
     files: &[ImportedFile],
 ) -> BTreeMap<(u64, ServerIndex), VoteTally<'a>> {
     let mut elections: BTreeMap<_, VoteTally> = BTreeMap::new();
-    let mut servers: BTreeMap<ServerIndex, VoterState> = BTreeMap::new();
+    let mut servers: BTreeMap<ServerIndex, ServerConfigurationAndVote> = BTreeMap::new();
     for fact in facts.filter(|fact| files[fact.file as usize].system.records_disk_state()) {
         let voter = servers.entry(fact.server).or_default();
         if voter.file.replace(fact.file) != Some(fact.file) && files[fact.file as usize].follows_gap() {

@@ -5,7 +5,7 @@ use super::cluster_log::{
     ImportedClusterLog, ImportedFile, ImportedLogFormat, LogFact, LogFactKind, ServerIdentity, ServerIndex,
     SkippedInputCount,
 };
-use super::file_facts::{FactSequence, FileFacts, ServerAliases};
+use super::parsed_file_contents::{ImportedFileFacts, LogFactSequence, ServerAliases};
 use super::read::join_segments;
 use super::stream_reader::ParsedLogFile;
 use super::timestamps;
@@ -82,7 +82,7 @@ struct ClusterFiles {
     files: Vec<ImportedFile>,
     /// The index of the last file added, among all files, and the offset of its servers in `servers`.
     last_file: Option<(usize, ServerIndex)>,
-    sequences: Vec<FactSequence>,
+    sequences: Vec<LogFactSequence>,
     /// The names of all servers; the same one may be there several times.
     servers: Vec<ServerAliases>,
     /// The IDs that were seen at each address.
@@ -124,7 +124,7 @@ impl ClusterFiles {
         &mut self,
         number: usize,
         file: &ImportedFile,
-        draft: &FileFacts,
+        draft: &ImportedFileFacts,
         has_servers: bool,
     ) -> ServerIndex {
         if let Some((_, offset)) = self.last_file.filter(|(last, _)| *last == number) {
@@ -158,7 +158,13 @@ impl ClusterFiles {
         }
     }
 
-    fn add(&mut self, number: usize, file: &ImportedFile, draft: &FileFacts, mut strand: FactSequence) {
+    fn add(
+        &mut self,
+        number: usize,
+        file: &ImportedFile,
+        draft: &ImportedFileFacts,
+        mut strand: LogFactSequence,
+    ) {
         let offset = self.add_file(number, file, draft, true);
         let file = self.files.len() as u32 - 1;
         let moved = &mut |server: &mut ServerIndex| *server += offset;
@@ -222,7 +228,7 @@ impl ClusterFiles {
     /// Concatenates the sequences of one server and format, such as rotated log files. Of those with the same
     /// start, only the longest is kept.
     fn join_sequences(&mut self) {
-        let mut kept: Vec<JoinedFactSequence> = Vec::new();
+        let mut kept: Vec<JoinedLogFactSequence> = Vec::new();
         let mut strands = std::mem::take(&mut self.sequences);
         collections::sort_by_key(&mut strands, |strand| (strand.start_position, Reverse(strand.facts.len())));
         for strand in strands {
@@ -230,7 +236,7 @@ impl ClusterFiles {
             let file = first.file as usize;
             let begins = (strand.start_position, first.at);
             let system = self.files[file].system;
-            let same = |one: &&mut JoinedFactSequence| {
+            let same = |one: &&mut JoinedLogFactSequence| {
                 one.system == system && one.sequence.owner.is_some() && one.sequence.owner == strand.owner
             };
             match kept.iter_mut().find(same) {
@@ -243,7 +249,7 @@ impl ClusterFiles {
                     let repeated = overlapping_fact_count(&one.sequence.facts, &strand.facts);
                     one.sequence.facts.extend(strand.facts.into_iter().skip(repeated));
                 }
-                None => kept.push(JoinedFactSequence { system, file, begins, sequence: strand }),
+                None => kept.push(JoinedLogFactSequence { system, file, begins, sequence: strand }),
             }
         }
 
@@ -268,12 +274,12 @@ fn overlapping_fact_count(earlier: &[LogFact], later: &[LogFact]) -> usize {
 }
 
 /// A sequence of facts concatenated from several files.
-struct JoinedFactSequence {
+struct JoinedLogFactSequence {
     system: ImportedLogFormat,
     /// The file of the last part. `begins` is that part's start.
     file: usize,
     begins: (i64, u64),
-    sequence: FactSequence,
+    sequence: LogFactSequence,
 }
 
 /// Merges servers that share an ID. Returns them sorted by name, and the new index for each old one.

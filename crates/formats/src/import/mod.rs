@@ -11,22 +11,22 @@
 //!    prepares both for display.
 
 mod causal_order;
-mod checksums;
 pub mod cluster_log;
 pub mod diagram;
 mod election_causes;
-mod file_facts;
 mod goal_search;
+mod hash_functions;
 pub mod history;
 mod input;
 mod key_events;
 mod leaders_by_term;
 mod merge;
+mod parsed_file_contents;
 mod property_checks;
 mod protobuf;
 mod read;
-mod replay;
 mod rollbacks;
+mod server_state_reconstruction;
 mod stream_reader;
 mod timestamps;
 mod tla_value;
@@ -37,8 +37,8 @@ pub use goal_search::{LogGoalSearchResult, find_goal};
 pub use input::{PREVIEW, preview, text};
 pub use key_events::{ImportedKeyEvent, first_and_last_key_events, key_events, notes, nothing_read};
 pub use merge::merge_files;
-pub use property_checks::{ImportedLogCheck, LogCheckResult, LogPropertyVerdict, judge};
-pub use replay::{ImportedServerState, ServerStateField, final_states};
+pub use property_checks::{ImportedLogCheckKind, ImportedLogCheckResult, LogPropertyVerdict, judge};
+pub use server_state_reconstruction::{ImportedServerState, ServerStateField, final_states};
 pub use stream_reader::{ParsedLogFile, StreamingLogImporter, is_supported, unsupported_log_hint};
 pub use view::ClusterLogView;
 

@@ -8,8 +8,10 @@
 use super::cluster_log::{
     ImportedClusterLog, ImportedLeader, ImportedLogFormat, IndexAndTerm, LogFact, LogFactKind, ServerIndex,
 };
-use super::replay::{PersistentStateRollback, ReconstructedServer, ReconstructedServers, replay};
 use super::rollbacks::find_rollbacks;
+use super::server_state_reconstruction::{
+    PersistentStateRollback, ReconstructedServer, ReconstructedServers, replay,
+};
 use crate::check::Property;
 use crate::i18n::{LocalizedText, say};
 use serde::{Deserialize, Serialize};
@@ -18,7 +20,7 @@ use std::collections::{BTreeMap, HashMap};
 /// A check that is run on an imported log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub enum ImportedLogCheck {
+pub enum ImportedLogCheckKind {
     /// Whether each vote went to a candidate whose log was at least as up-to-date as the voter's (§5.4.1).
     UpToDateVotes,
     /// Whether this property held.
@@ -26,26 +28,26 @@ pub enum ImportedLogCheck {
     Property(Property),
 }
 
-impl ImportedLogCheck {
+impl ImportedLogCheckKind {
     /// All checks, in the order of their results.
-    pub const ALL: [ImportedLogCheck; 9] = [
-        ImportedLogCheck::Property(Property::ElectionSafety),
-        ImportedLogCheck::Property(Property::LeaderAppendOnly),
-        ImportedLogCheck::Property(Property::LogMatching),
-        ImportedLogCheck::Property(Property::LeaderCompleteness),
-        ImportedLogCheck::Property(Property::StateMachineSafety),
-        ImportedLogCheck::Property(Property::OneVote),
-        ImportedLogCheck::UpToDateVotes,
-        ImportedLogCheck::Property(Property::Monotone),
-        ImportedLogCheck::Property(Property::Order),
+    pub const ALL: [ImportedLogCheckKind; 9] = [
+        ImportedLogCheckKind::Property(Property::ElectionSafety),
+        ImportedLogCheckKind::Property(Property::LeaderAppendOnly),
+        ImportedLogCheckKind::Property(Property::LogMatching),
+        ImportedLogCheckKind::Property(Property::LeaderCompleteness),
+        ImportedLogCheckKind::Property(Property::StateMachineSafety),
+        ImportedLogCheckKind::Property(Property::OneVote),
+        ImportedLogCheckKind::UpToDateVotes,
+        ImportedLogCheckKind::Property(Property::Monotone),
+        ImportedLogCheckKind::Property(Property::Order),
     ];
 
     /// Returns the check's display name.
     #[must_use]
     pub fn name(self) -> LocalizedText {
         match self {
-            ImportedLogCheck::Property(property) => property.name(),
-            ImportedLogCheck::UpToDateVotes => say!("foreign-up-to-date-votes"),
+            ImportedLogCheckKind::Property(property) => property.name(),
+            ImportedLogCheckKind::UpToDateVotes => say!("foreign-up-to-date-votes"),
         }
     }
 }
@@ -53,9 +55,9 @@ impl ImportedLogCheck {
 /// The result of one check on an imported log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct LogCheckResult {
+pub struct ImportedLogCheckResult {
     /// The check that was run.
-    pub question: ImportedLogCheck,
+    pub question: ImportedLogCheckKind,
     /// Whether the check passed.
     pub verdict: LogPropertyVerdict,
     /// Explains the verdict: the violation, what was compared, or which data is missing.
@@ -76,9 +78,9 @@ pub enum LogPropertyVerdict {
     Unknown,
 }
 
-/// Runs every check, in the order of [`ImportedLogCheck::ALL`].
+/// Runs every check, in the order of [`ImportedLogCheckKind::ALL`].
 #[must_use]
-pub fn judge(cluster_log: &ImportedClusterLog) -> Vec<LogCheckResult> {
+pub fn judge(cluster_log: &ImportedClusterLog) -> Vec<ImportedLogCheckResult> {
     let leaders = cluster_log.leaders();
     let mut judge = ImportedLogChecker {
         cluster_log,
@@ -95,8 +97,8 @@ pub fn judge(cluster_log: &ImportedClusterLog) -> Vec<LogCheckResult> {
     judge.check_commits_beyond_log(&states);
     judge.check_leader_completeness();
 
-    let mut judgements: Vec<LogCheckResult> =
-        ImportedLogCheck::ALL.into_iter().map(|question| judge.answer(question)).collect();
+    let mut judgements: Vec<ImportedLogCheckResult> =
+        ImportedLogCheckKind::ALL.into_iter().map(|question| judge.answer(question)).collect();
     if judgements.iter().any(|judgement| judgement.verdict == LogPropertyVerdict::Violated) {
         let rollbacks = find_rollbacks(cluster_log);
         judgements.iter_mut().for_each(|judgement| blame_rollback(judgement, cluster_log, &rollbacks));
@@ -107,7 +109,7 @@ pub fn judge(cluster_log: &ImportedClusterLog) -> Vec<LogCheckResult> {
 /// Names the last data loss before a violation as its cause, since Raft guarantees nothing after one. Prefers
 /// a loss on the violating server.
 fn blame_rollback(
-    judgement: &mut LogCheckResult,
+    judgement: &mut ImportedLogCheckResult,
     cluster_log: &ImportedClusterLog,
     rollbacks: &[(usize, PersistentStateRollback)],
 ) {
@@ -126,9 +128,9 @@ struct ImportedLogChecker<'a> {
     cluster_log: &'a ImportedClusterLog,
     leaders: &'a BTreeMap<u64, ImportedLeader>,
     /// The first violation found by each check.
-    violations: BTreeMap<ImportedLogCheck, (LocalizedText, Vec<usize>)>,
+    violations: BTreeMap<ImportedLogCheckKind, (LocalizedText, Vec<usize>)>,
     /// The number of cases that each check has examined.
-    case_counts: BTreeMap<ImportedLogCheck, u64>,
+    case_counts: BTreeMap<ImportedLogCheckKind, u64>,
     /// The vote of each server in each term.
     votes: HashMap<(ServerIndex, u64), (ServerIndex, usize)>,
     /// The first entry of each index and term.
@@ -159,14 +161,14 @@ struct ObservedCommit {
     commit: usize,
 }
 
-const ELECTION_SAFETY: ImportedLogCheck = ImportedLogCheck::Property(Property::ElectionSafety);
-const APPEND_ONLY: ImportedLogCheck = ImportedLogCheck::Property(Property::LeaderAppendOnly);
-const LOG_MATCHING: ImportedLogCheck = ImportedLogCheck::Property(Property::LogMatching);
-const COMPLETENESS: ImportedLogCheck = ImportedLogCheck::Property(Property::LeaderCompleteness);
-const SAFETY: ImportedLogCheck = ImportedLogCheck::Property(Property::StateMachineSafety);
-const ONE_VOTE: ImportedLogCheck = ImportedLogCheck::Property(Property::OneVote);
-const MONOTONE: ImportedLogCheck = ImportedLogCheck::Property(Property::Monotone);
-const ORDER: ImportedLogCheck = ImportedLogCheck::Property(Property::Order);
+const ELECTION_SAFETY: ImportedLogCheckKind = ImportedLogCheckKind::Property(Property::ElectionSafety);
+const APPEND_ONLY: ImportedLogCheckKind = ImportedLogCheckKind::Property(Property::LeaderAppendOnly);
+const LOG_MATCHING: ImportedLogCheckKind = ImportedLogCheckKind::Property(Property::LogMatching);
+const COMPLETENESS: ImportedLogCheckKind = ImportedLogCheckKind::Property(Property::LeaderCompleteness);
+const SAFETY: ImportedLogCheckKind = ImportedLogCheckKind::Property(Property::StateMachineSafety);
+const ONE_VOTE: ImportedLogCheckKind = ImportedLogCheckKind::Property(Property::OneVote);
+const MONOTONE: ImportedLogCheckKind = ImportedLogCheckKind::Property(Property::Monotone);
+const ORDER: ImportedLogCheckKind = ImportedLogCheckKind::Property(Property::Order);
 
 impl<'a> ImportedLogChecker<'a> {
     fn name(&self, server: ServerIndex) -> &'a str {
@@ -178,13 +180,13 @@ impl<'a> ImportedLogChecker<'a> {
     }
 
     /// Counts one more case that a check has examined.
-    fn count_case(&mut self, question: ImportedLogCheck) {
+    fn count_case(&mut self, question: ImportedLogCheckKind) {
         *self.case_counts.entry(question).or_default() += 1;
     }
 
     fn violated(
         &mut self,
-        question: ImportedLogCheck,
+        question: ImportedLogCheckKind,
         facts: impl IntoIterator<Item = usize>,
         sentence: LocalizedText,
     ) {
@@ -262,7 +264,7 @@ impl<'a> ImportedLogChecker<'a> {
     }
 
     fn check_up_to_date(&mut self, number: usize, candidate: ServerIndex, [own, theirs]: [IndexAndTerm; 2]) {
-        self.count_case(ImportedLogCheck::UpToDateVotes);
+        self.count_case(ImportedLogCheckKind::UpToDateVotes);
         if !theirs.is_up_to_date(own) {
             let voter = self.server(number);
             let candidate = self.name(candidate);
@@ -275,7 +277,7 @@ impl<'a> ImportedLogChecker<'a> {
                 own_index = own.index,
                 own_term = own.term
             );
-            self.violated(ImportedLogCheck::UpToDateVotes, [number], sentence);
+            self.violated(ImportedLogCheckKind::UpToDateVotes, [number], sentence);
         }
     }
 
@@ -487,11 +489,11 @@ impl<'a> ImportedLogChecker<'a> {
         }
     }
 
-    fn answer(&mut self, question: ImportedLogCheck) -> LogCheckResult {
+    fn answer(&mut self, question: ImportedLogCheckKind) -> ImportedLogCheckResult {
         let compared = self.case_counts.get(&question).copied().unwrap_or(0);
         let word = match question {
-            ImportedLogCheck::Property(property) => property.word(),
-            ImportedLogCheck::UpToDateVotes => "UpToDateVotes".into(),
+            ImportedLogCheckKind::Property(property) => property.word(),
+            ImportedLogCheckKind::UpToDateVotes => "UpToDateVotes".into(),
         };
         let (verdict, sentence, facts) = match self.violations.remove(&question) {
             Some((sentence, facts)) => (LogPropertyVerdict::Violated, sentence, facts),
@@ -505,17 +507,17 @@ impl<'a> ImportedLogChecker<'a> {
             ),
             None => (LogPropertyVerdict::Unknown, self.describe_missing_data(question), Vec::new()),
         };
-        LogCheckResult { question, verdict, sentence, facts }
+        ImportedLogCheckResult { question, verdict, sentence, facts }
     }
 
     /// Describes the data that the files lack for this check.
-    fn describe_missing_data(&self, question: ImportedLogCheck) -> LocalizedText {
+    fn describe_missing_data(&self, question: ImportedLogCheckKind) -> LocalizedText {
         let has = |what: fn(&LogFactKind) -> bool| self.cluster_log.facts.iter().any(|fact| what(&fact.what));
         let entries = has(|what| matches!(what, LogFactKind::Entry { .. }));
         let missing = match question {
             ELECTION_SAFETY => "leaders",
             ONE_VOTE => "votes",
-            ImportedLogCheck::UpToDateVotes => "logEnds",
+            ImportedLogCheckKind::UpToDateVotes => "logEnds",
             ORDER if self.case_counts.contains_key(&MONOTONE) => "commits",
             MONOTONE | ORDER => "disks",
             _ if !entries => "entries",

@@ -2,7 +2,7 @@
 //! explains later violations.
 
 use super::cluster_log::{ImportedClusterLog, ServerIndex};
-use super::replay::{PersistentStateRollback, replay};
+use super::server_state_reconstruction::{PersistentStateRollback, replay};
 use crate::i18n::{LocalizedText, say};
 
 /// Returns all rollbacks in order, each with the index of the fact that reveals it.

@@ -1,10 +1,10 @@
 //! Reads an imported file chunk by chunk: detects its format, and feeds it to the matching reader.
 
-use super::checksums::GZIP;
 use super::cluster_log::{FileDamage, ImportedLogFormat};
-use super::file_facts::FileFacts;
+use super::hash_functions::GZIP;
 use super::history::porcupine::has_only_notes;
 use super::input::{AutoDecompressor, PREVIEW, TextDecoder, decompressed_head, preview, to_text};
+use super::parsed_file_contents::ImportedFileFacts;
 use super::read::{self, FormatReader, WalSegment, binary_system, reader_for_format, text_system};
 use crate::i18n::{LocalizedText, say};
 use crate::spelling::printable;
@@ -26,7 +26,7 @@ pub struct StreamingLogImporter {
 #[derive(Debug)]
 pub struct ParsedLogFile {
     pub(super) name: String,
-    pub(super) file_facts: FileFacts,
+    pub(super) file_facts: ImportedFileFacts,
     /// The CRC and length of the contents, for detecting duplicate files.
     pub(super) fingerprint: (u32, u64),
     /// The records of a write-ahead log, which become facts together with those of its other files.
@@ -39,7 +39,7 @@ struct FormatDispatcher {
     /// Input that is not parsed yet. It is decoded to UTF-8 once the file is known to be text.
     waiting: Vec<u8>,
     decoder: Option<TextDecoder>,
-    active_reader: Option<(Box<dyn FormatReader>, FileFacts)>,
+    active_reader: Option<(Box<dyn FormatReader>, ImportedFileFacts)>,
     fingerprint: (u32, u64),
 }
 
@@ -120,7 +120,7 @@ impl FormatDispatcher {
         if self.active_reader.is_none() && (last || self.waiting.len() >= PREVIEW) {
             let head = to_text(&self.waiting[..self.waiting.len().min(PREVIEW)]);
             let system = text_system(&head)?;
-            self.active_reader = Some((reader_for_format(system, &head), FileFacts::new(system)));
+            self.active_reader = Some((reader_for_format(system, &head), ImportedFileFacts::new(system)));
         }
 
         if let Some((reader, draft)) = &mut self.active_reader {
@@ -133,7 +133,7 @@ impl FormatDispatcher {
 
     fn detect_binary_or_text(&mut self) -> Result<(), LocalizedText> {
         if let Some(system) = binary_system(&self.waiting) {
-            self.active_reader = Some((reader_for_format(system, ""), FileFacts::new(system)));
+            self.active_reader = Some((reader_for_format(system, ""), ImportedFileFacts::new(system)));
             return Ok(());
         }
         let bytes = std::mem::take(&mut self.waiting);

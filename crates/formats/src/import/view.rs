@@ -7,8 +7,8 @@ use super::cluster_log::{
 use super::diagram::{ImportedDiagramEvent, diagram};
 use super::goal_search::find_goal;
 use super::key_events::{first_and_last_key_events, notes};
-use super::property_checks::{LogCheckResult, LogPropertyVerdict, judge};
-use super::replay::{ClusterLogReplay, ImportedServerState, ServerStateField};
+use super::property_checks::{ImportedLogCheckResult, LogPropertyVerdict, judge};
+use super::server_state_reconstruction::{ClusterLogReplay, ImportedServerState, ServerStateField};
 use crate::check::goal::Goal;
 use crate::collections;
 use crate::i18n::{LocalizedText, all, say};
@@ -45,14 +45,14 @@ pub struct ClusterLogView {
     /// Whether the files have terms and roles. A ShiViz log may be of any system.
     pub is_raft: bool,
     /// The results of the property checks.
-    pub verdicts: Vec<LogCheckView>,
+    pub verdicts: Vec<PropertyVerdictView>,
     /// The result of the search for a goal, if one was given.
-    pub goal: Option<GoalResultView>,
+    pub goal: Option<GoalSearchResultView>,
 }
 
 /// The result of searching an imported log for a goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct GoalResultView {
+pub struct GoalSearchResultView {
     /// The result, or why there is none.
     pub sentence: String,
     /// The first step at which the goal holds.
@@ -111,7 +111,7 @@ impl ImportedServerView {
 /// The result of a property check, for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct LogCheckView {
+pub struct PropertyVerdictView {
     /// The check's name, or several names if they are undecided for the same reason.
     pub question: String,
     /// Whether the check passed.
@@ -202,13 +202,16 @@ impl ClusterLogView {
 }
 
 /// Converts the results for display. Undecided checks come last, grouped by their reason.
-fn check_views(judgements: &[LogCheckResult], steps: &[ImportedKeyEventView]) -> Vec<LogCheckView> {
+fn check_views(
+    judgements: &[ImportedLogCheckResult],
+    steps: &[ImportedKeyEventView],
+) -> Vec<PropertyVerdictView> {
     let (unknown, known): (Vec<_>, Vec<_>) =
         judgements.iter().partition(|judgement| judgement.verdict == LogPropertyVerdict::Unknown);
     let answers = known.chunks(1).chain(unknown.chunk_by(|one, next| one.sentence == next.sentence));
     let verdicts = answers.map(|same| {
         let sentence = String::from(same[0].sentence.clone());
-        LogCheckView {
+        PropertyVerdictView {
             question: all(same.iter().map(|judgement| judgement.question.name())).to_string(),
             verdict: same[0].verdict,
             step: steps.iter().position(|step| step.violates && step.sentence == sentence),
@@ -235,7 +238,7 @@ impl KeyEventDescription {
 /// Returns the key events and the violations, in order.
 fn key_events_and_violations(
     cluster_log: &ImportedClusterLog,
-    judgements: &[LogCheckResult],
+    judgements: &[ImportedLogCheckResult],
 ) -> Vec<KeyEventDescription> {
     let (key_events, left_out) = first_and_last_key_events(cluster_log, STEPS_KEPT);
     let mut lines: Vec<KeyEventDescription> =
@@ -258,20 +261,21 @@ fn key_events_and_violations(
 /// Looks for a goal, and adds a line where it holds.
 fn add_goal_line(
     cluster_log: &ImportedClusterLog,
-    judgements: &[LogCheckResult],
+    judgements: &[ImportedLogCheckResult],
     goal: &Goal,
     lines: &mut Vec<KeyEventDescription>,
-) -> GoalResultView {
+) -> GoalSearchResultView {
     let insert = |fact| {
         let step = lines.partition_point(|line| line.fact <= fact);
         lines.insert(step, KeyEventDescription::at(fact, say!("foreign-goal-step", goal = goal.to_string())));
         step
     };
     match find_goal(cluster_log, judgements, goal) {
-        Ok(sought) => {
-            GoalResultView { sentence: sought.sentence(cluster_log).into(), step: sought.fact.map(insert) }
-        }
-        Err(sentence) => GoalResultView { sentence, step: None },
+        Ok(sought) => GoalSearchResultView {
+            sentence: sought.sentence(cluster_log).into(),
+            step: sought.fact.map(insert),
+        },
+        Err(sentence) => GoalSearchResultView { sentence, step: None },
     }
 }
 

@@ -2,9 +2,9 @@
 
 use super::findings::TimedFinding;
 use super::host::{GoLabHost, RecordedLabStep};
-use super::messages::command_number;
-use super::server_names::ZeroBasedServerNames;
-use super::test_run::GoLabTestRun;
+use super::rpc_and_command_conversion::command_number;
+use super::test_cluster_control::GoLabTestRun;
+use super::zero_based_server_names::ZeroBasedServerNames;
 use crate::failure_report::{
     FailureTranscriptStep, FindingDescription, GuestTestFailure, STEPS_SHOWN, captioned_document,
     describe_faults, with_timestamp,
@@ -12,10 +12,10 @@ use crate::failure_report::{
 use crate::field_naming::FieldNaming;
 use crate::i18n::{DefaultNameSpelling, LocalizedTextArgument, NameSpellingStyle};
 use crate::judge::GuestTestFinding;
+use crate::server_step_record::{GuestEffect, GuestInput, GuestStep};
 use crate::sim::Action;
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
-use crate::step::{GuestEffect, GuestInput, GuestStep};
-use crate::transcript;
+use crate::transcript_text;
 use crate::verdict_text::concat_text;
 
 fn add_quote(mut verdict: FindingDescription, quote: &str) -> FindingDescription {
@@ -107,7 +107,7 @@ fn write_line(
         GuestInput::Command(payload) => {
             concat_text!(server, format!(" gets Start({})", command_number(payload).unwrap_or_default()))
         }
-        input => transcript::describe_input(server, input, FieldNaming::Protocol).into(),
+        input => transcript_text::describe_input(server, input, FieldNaming::Protocol).into(),
     };
 
     // Omit the generic "saves", since `lines` has it with the source location.
@@ -117,12 +117,12 @@ fn write_line(
     let mut outcome: Vec<LocalizedTextArgument> =
         lines.iter().cloned().map(LocalizedTextArgument::from).collect();
     if host.is_black_box {
-        outcome.extend(transcript::describe_effects(step, FieldNaming::Protocol));
+        outcome.extend(transcript_text::describe_effects(step, FieldNaming::Protocol));
         let role = if step.after.leads() { "leader" } else { "a non-leader" };
         outcome
             .extend((!step.keeps_state()).then(|| format!("is {role} in term {}", step.after.term).into()));
     } else if !step.effects.is_empty() || !step.keeps_state() {
-        outcome.extend(transcript::describe_outcome(step, false, FieldNaming::Protocol));
+        outcome.extend(transcript_text::describe_outcome(step, false, FieldNaming::Protocol));
     }
 
     let outcome = outcome.iter().map(|line| line.format_with(names)).collect();

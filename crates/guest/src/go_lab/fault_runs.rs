@@ -2,16 +2,16 @@
 //! labrpc has too, and then a check of recovery.
 
 use super::host::GoSolutionUnderTest;
+use super::liveness_checks::recover;
 use super::part::GoLabPart;
-use super::recovery_checks::recover;
-use super::test_run::{GoLabTestRun, begin, isolate, propose};
+use super::test_cluster_control::{GoLabTestRun, begin, isolate, propose};
 use crate::explore::shrink_with;
 use crate::liveness::SECOND_US;
 use crate::raft::ServerId;
 use crate::sim::chaos::{self, heal_all, perturb_message};
 use crate::sim::{
-    Action, FaultSamplePurpose, LinkOptions, Packet, PacketContent, PacketName, Seed, Setup, SimOptions,
-    World, within,
+    Action, FaultSamplePurpose, NetworkLinkOptions, Packet, PacketContent, PacketName, Seed, Setup,
+    SimOptions, World, within,
 };
 use crate::stages_and_checks::JudgeCheck;
 use crate::timeline::{Recording, RunTimestamp, StartState, TimedAction};
@@ -43,8 +43,8 @@ fn run_and_check_recovery(trial: &mut GoLabTestRun, part: GoLabPart, end_us: u64
 }
 
 /// Turns off duplication on a link, since MIT's labrpc never delivers a message twice.
-fn without_duplicates(link: LinkOptions) -> LinkOptions {
-    LinkOptions { duplicate_ppm: 0, ..link }
+fn without_duplicates(link: NetworkLinkOptions) -> NetworkLinkOptions {
+    NetworkLinkOptions { duplicate_ppm: 0, ..link }
 }
 
 /// Adapts a planned fault to a part of the lab. `None` if it does not apply to Go solutions.

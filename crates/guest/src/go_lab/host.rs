@@ -4,11 +4,11 @@
 use super::applied_commands::AppliedCommandsChecker;
 use super::findings::{RunFindings, TimedFinding};
 use super::kit_protocol::{
-    GoKitAnswer, GoKitConnection, GoKitError, GoKitInput, GoKitRunSettings, GoroutineLockWait,
+    GoKitConnection, GoKitError, GoKitInput, GoKitResponse, GoKitRunSettings, GoroutineLockWait,
 };
-use super::messages::{command_number, command_payload, unsigned};
 use super::part::GoLabPart;
 use super::pending_rpcs::PendingRpcs;
+use super::rpc_and_command_conversion::{command_number, command_payload, unsigned};
 use super::server_state::GoLabServerState;
 use super::state_inference::ObservedVotesAndLeaders;
 use crate::check::{Property, Violation};
@@ -17,10 +17,10 @@ use crate::i18n::LocalizedTextArgument;
 use crate::judge::GuestTestFinding;
 use crate::process::lock;
 use crate::raft::{self, GuestTimer, Index, ServerId, Timer, TimerRange};
-use crate::sim::guest::{GuestStepInput, GuestStepResult};
+use crate::server_step_record::{GuestEffect, GuestInput, GuestStep};
+use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
 use crate::sim::{Event, EventId, EventKind, Setup};
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
-use crate::step::{GuestEffect, GuestInput, GuestStep};
 use crate::time_scale::GuestTimeScale;
 use crate::timeline::recorded_guest_steps::{RecordedGuestStep, RecordedGuestSteps};
 use crate::verdict_text::concat_text;
@@ -192,7 +192,7 @@ impl GoLabHost {
         call: &GuestStepInput,
         server_state: &mut GoLabServerState,
         step: &GuestStep,
-        answer: &GoKitAnswer,
+        answer: &GoKitResponse,
     ) {
         if let Some(why) = server_state.find_obstacle(answer, step, self.calls.is_handling(step.server)) {
             self.findings.obstacle.get_or_insert(why);
@@ -213,7 +213,7 @@ impl GoLabHost {
         self.committed = self.committed.max(step.after.commit.min(step.after.log.last_index()));
     }
 
-    fn check_applied(&mut self, server: ServerId, answer: &GoKitAnswer) {
+    fn check_applied(&mut self, server: ServerId, answer: &GoKitResponse) {
         for message in &answer.applied {
             if let Some(finding) = self.applied.add(server, message) {
                 self.findings.end_unless_note(finding);
@@ -231,7 +231,7 @@ impl GoLabHost {
         }
     }
 
-    fn list_lines(&self, sent: &[u64], answer: &GoKitAnswer) -> Vec<String> {
+    fn list_lines(&self, sent: &[u64], answer: &GoKitResponse) -> Vec<String> {
         let requests =
             sent.iter().filter_map(|id| self.calls.get(*id)).filter(|it| it.caller == it.mail.message.from);
         let mut lines: Vec<String> = requests.map(|it| format!("calls at {}", it.at)).collect();

@@ -2,7 +2,7 @@
 
 use crate::codec::excerpt;
 use crate::connection::PRINTED_MAX;
-use crate::process::GuestProgram;
+use crate::process::GuestLineTransport;
 use crate::raft::ServerId;
 use crate::stages_and_checks::JudgeCheck;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -15,7 +15,7 @@ pub const STATE_FIELDS: [&str; 6] =
 
 /// The connection to the Go process that runs a solution.
 pub struct GoKitConnection {
-    program: Box<dyn GuestProgram>,
+    program: Box<dyn GuestLineTransport>,
     /// Whether the process has exited or broken the protocol, and must not be used again.
     pub is_broken: bool,
 }
@@ -51,7 +51,7 @@ pub enum GoKitInput {
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub struct GoKitAnswer {
+pub struct GoKitResponse {
     pub snapshots: bool,
     pub state: Option<GetStateResult>,
     /// Whether `GetState` is blocked, so that `state` is from an earlier call.
@@ -146,15 +146,15 @@ struct GoPanic {
 }
 
 impl GoKitConnection {
-    pub fn new(program: Box<dyn GuestProgram>) -> GoKitConnection {
+    pub fn new(program: Box<dyn GuestLineTransport>) -> GoKitConnection {
         GoKitConnection { program, is_broken: false }
     }
 
-    pub fn greet(&mut self) -> Result<GoKitAnswer, GoKitError> {
+    pub fn greet(&mut self) -> Result<GoKitResponse, GoKitError> {
         self.ask(r#"{"in":"hello"}"#)
     }
 
-    pub fn begin_run(&mut self, settings: &GoKitRunSettings) -> Result<GoKitAnswer, GoKitError> {
+    pub fn begin_run(&mut self, settings: &GoKitRunSettings) -> Result<GoKitResponse, GoKitError> {
         let mut line = serde_json::json!(settings);
         line["in"] = "run".into();
         self.ask(&line.to_string())
@@ -167,7 +167,7 @@ impl GoKitConnection {
         input: GoKitInput,
         now_us: u64,
         lost: &[u64],
-    ) -> Result<GoKitAnswer, GoKitError> {
+    ) -> Result<GoKitResponse, GoKitError> {
         let (kind, id, command) = match input {
             GoKitInput::Start => ("start", 0, 0),
             GoKitInput::Wake => ("wake", 0, 0),
@@ -181,11 +181,11 @@ impl GoKitConnection {
         ))
     }
 
-    fn ask(&mut self, line: &str) -> Result<GoKitAnswer, GoKitError> {
+    fn ask(&mut self, line: &str) -> Result<GoKitResponse, GoKitError> {
         let unusable = |quote| GoKitError { check: JudgeCheck::Protocol, quote };
         self.is_broken = true;
         let text = self.program.ask(line).map_err(|what| unusable(format!("The program {what}")))?;
-        let mut answer: GoKitAnswer = serde_json::from_str(&text)
+        let mut answer: GoKitResponse = serde_json::from_str(&text)
             .map_err(|why| unusable(format!("The program wrote `{}` ({why})", excerpt(&text))))?;
         self.is_broken = false;
 

@@ -5,22 +5,22 @@
 //! identified, each step is also checked against Figure 2.
 
 mod applied_commands;
-mod calibration;
 mod failure_report;
 mod fault_runs;
 mod findings;
 mod host;
 mod kit_protocol;
-mod messages;
+mod liveness_checks;
 mod part;
 mod pending_rpcs;
-mod recovery_checks;
-mod server_names;
+mod rpc_and_command_conversion;
 mod server_state;
 mod severity;
 mod state_inference;
 mod suite;
-mod test_run;
+mod test_cluster_control;
+mod timing_and_capability_probes;
+mod zero_based_server_names;
 
 pub use kit_protocol::STATE_FIELDS;
 pub use part::GoLabPart;

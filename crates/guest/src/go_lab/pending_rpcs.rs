@@ -2,10 +2,10 @@
 //! message was lost.
 
 use super::kit_protocol::GoKitMessage;
-use super::messages::SentRpcMessage;
-use crate::raft::{Message, MessageProtocol, ServerId, Term};
+use super::rpc_and_command_conversion::SentRpcMessage;
+use crate::raft::{Message, RaftOrUnknownMessage, ServerId, Term};
+use crate::server_step_record::GuestMessage;
 use crate::sim::{Action, Event, EventKind, PacketName};
-use crate::step::GuestMessage;
 use std::collections::{BTreeMap, HashMap};
 
 #[derive(Default)]
@@ -59,7 +59,7 @@ impl PendingRpcs {
                 self.messages.remove(&request)
             });
             let message = SentRpcMessage::read(message, from, to, term, request.as_ref());
-            if message.mail.message.protocol() == MessageProtocol::Unknown && !message.is_flagged {
+            if message.mail.message.protocol() == RaftOrUnknownMessage::Unknown && !message.is_flagged {
                 self.unknown_method = Some(message.mail.kind().into());
             }
             self.messages.insert(id, message);

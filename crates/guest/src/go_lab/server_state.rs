@@ -2,18 +2,18 @@
 //! simulator state.
 
 use super::applied_commands::AppliedCommandsChecker;
-use super::kit_protocol::{GetStateResult, GoKitAnswer};
-use super::messages::{empty_disk, unsigned};
+use super::kit_protocol::{GetStateResult, GoKitResponse};
+use super::rpc_and_command_conversion::{empty_disk, unsigned};
 use super::severity::FindingSeverityContext;
 use super::state_inference::{GoRaftStateFields, ObservedVotesAndLeaders};
 use crate::judge::{GuestTestFinding, ServerObservations, StepCheckContext, judge};
 use crate::raft::{
     self, DiskWrite, DurableState, HardState, Index, MessageBody, RoleName, ServerId, Term, WriteToken,
 };
+use crate::server_step_record::{GuestEffect, GuestInput, GuestMessage, GuestStep, ReportedState, suffix};
 use crate::sim::Server;
-use crate::sim::guest::GuestStepResult;
+use crate::sim::guest_server_interface::GuestStepResult;
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
-use crate::step::{GuestEffect, GuestInput, GuestMessage, GuestStep, ReportedState, suffix};
 use crate::verdict_text::concat_text;
 
 pub struct GoLabServerState {
@@ -64,7 +64,7 @@ impl GoLabServerState {
     }
 
     /// Returns the server's term after this answer.
-    pub fn term(&self, answer: &GoKitAnswer) -> Term {
+    pub fn term(&self, answer: &GoKitResponse) -> Term {
         Term(unsigned(answer.state.unwrap_or(self.public).term))
     }
 
@@ -72,7 +72,7 @@ impl GoLabServerState {
     pub fn step(
         &mut self,
         input: GuestInput,
-        answer: &mut GoKitAnswer,
+        answer: &mut GoKitResponse,
         sent: Vec<GuestMessage>,
         at_us: u64,
         elections: &mut ObservedVotesAndLeaders,
@@ -126,7 +126,12 @@ impl GoLabServerState {
     }
 
     /// Returns the reason why this step can't be checked against Figure 2, if there is one.
-    pub fn find_obstacle(&self, answer: &GoKitAnswer, step: &GuestStep, is_handling: bool) -> Option<String> {
+    pub fn find_obstacle(
+        &self,
+        answer: &GoKitResponse,
+        step: &GuestStep,
+        is_handling: bool,
+    ) -> Option<String> {
         let is_late = matches!(step.input, GuestInput::Message(_)) && is_handling;
         Some(match answer.missing.first() {
             Some(field) => format!("no field of it fits {field}. Name one with --field {field}=PATH"),

@@ -6,8 +6,8 @@
 use super::state_inference::ObservedVotesAndLeaders;
 use crate::judge::GuestTestFinding;
 use crate::raft::{AppendOutcome, Index, Message, MessageBody};
+use crate::server_step_record::{GuestInput, GuestStep, common_prefix};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
-use crate::step::{GuestInput, GuestStep, common_prefix};
 
 /// A step, with the earlier observations that decide how severe its findings are.
 pub struct FindingSeverityContext<'a> {

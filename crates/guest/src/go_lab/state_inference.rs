@@ -1,11 +1,11 @@
 //! Infers a Go server's Raft state from its struct fields and from the messages that it has sent.
 
 use super::kit_protocol::GoStateFieldsUpdate;
-use super::messages::{empty_disk, read_entry, unsigned};
+use super::rpc_and_command_conversion::{empty_disk, read_entry, unsigned};
 use crate::raft::{
-    DurableState, HardState, Index, Log, Message, MessageBody, MessageProtocol, RoleName, ServerId, Term,
+    DurableState, HardState, Index, Log, Message, MessageBody, RaftOrUnknownMessage, RoleName, ServerId, Term,
 };
-use crate::step::ReportedState;
+use crate::server_step_record::ReportedState;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The Raft fields of a Go server's memory or disk, as last reported.
@@ -107,7 +107,7 @@ impl ObservedVotesAndLeaders {
         received: Option<&Message>,
     ) -> bool {
         let is_told = received.is_some_and(|message| {
-            message.term == memory.term() && message.protocol() == MessageProtocol::Raft
+            message.term == memory.term() && message.protocol() == RaftOrUnknownMessage::Raft
         });
         memory.term() > before && !is_told && memory.vote() == Some(server)
     }

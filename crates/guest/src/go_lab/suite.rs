@@ -1,16 +1,16 @@
 //! Runs the tests of a part of the Go lab in parallel. The result does not depend on the number of threads.
 
-use super::calibration::{find_obstacle, measure_timing};
 use super::failure_report::{write_failure, write_verdict};
 use super::fault_runs::{FAULTS_DURATION_US, GoLabFaultScript};
 use super::findings::{RunFindings, TimedFinding};
 use super::host::GoSolutionUnderTest;
 use super::kit_protocol::GoKitConnection;
 use super::part::GoLabPart;
+use super::timing_and_capability_probes::{find_obstacle, measure_timing};
 use crate::explore::for_seeds;
 use crate::failure_report::GuestTestFailure;
 use crate::judge::GuestTestFinding;
-use crate::process::{GuestProgram, lock};
+use crate::process::{GuestLineTransport, lock};
 use crate::sim::Digest;
 use crate::stage_outcome::StageOutcome;
 use crate::stages_and_checks::JudgeCheck;
@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::{Arc, Mutex};
 
-type GoSolutionLauncher<'a> = &'a (dyn Fn() -> Result<Box<dyn GuestProgram>, String> + Sync);
+type GoSolutionLauncher<'a> = &'a (dyn Fn() -> Result<Box<dyn GuestLineTransport>, String> + Sync);
 
 /// The test suite for one compiled Go solution.
 pub struct GoLabTestSuite<'a> {

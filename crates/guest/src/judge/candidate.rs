@@ -4,9 +4,9 @@ use super::deferred_obligations::DeferrableObligation;
 use super::{GuestStepChecker, server_or_nobody};
 use crate::i18n::{LocalizedText, all};
 use crate::raft::{Message, MessageBody, RoleName, ServerId};
+use crate::server_step_record::GuestInput;
 use crate::stages_and_checks::JudgeCheck;
-use crate::step::GuestInput;
-use crate::transcript::role;
+use crate::transcript_text::role;
 use crate::verdict_text::{say, with_hint};
 use std::collections::BTreeSet;
 

@@ -4,11 +4,11 @@
 use super::{GuestStepChecker, last_entry};
 use crate::i18n::all;
 use crate::raft::{
-    AppendOutcome, Entry, Index, Message, MessageBody, MessageProtocol, Payload, RoleName, ServerId,
+    AppendOutcome, Entry, Index, Message, MessageBody, Payload, RaftOrUnknownMessage, RoleName, ServerId,
 };
+use crate::server_step_record::{GuestInput, ReportedState, common_prefix};
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
-use crate::step::{GuestInput, ReportedState, common_prefix};
-use crate::transcript::{role, terms};
+use crate::transcript_text::{role, terms};
 use crate::verdict_text::{say, with_hint};
 
 /// A reply to AppendEntries.
@@ -335,7 +335,7 @@ impl GuestStepChecker<'_> {
 
             let sender = if is_earlier && mail.message.is_request() { before } else { after };
             let is_as_then = mail.earlier.as_ref().is_some_and(|request| request.term == *term);
-            if *term != sender.term && !is_as_then && mail.message.protocol() == MessageProtocol::Raft {
+            if *term != sender.term && !is_as_then && mail.message.protocol() == RaftOrUnknownMessage::Raft {
                 let message = say!(
                     "verdict-sent-wrong-term",
                     server = self.me,

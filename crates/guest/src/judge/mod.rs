@@ -21,9 +21,9 @@ pub use follower::allowed_log;
 use crate::check::Violation;
 use crate::field_naming::FieldNaming;
 use crate::i18n::{LocalizedText, LocalizedTextArgument};
-use crate::raft::{Index, MessageProtocol, ServerId, Term};
+use crate::raft::{Index, RaftOrUnknownMessage, ServerId, Term};
+use crate::server_step_record::{DeclaredExtensions, GuestInput, GuestStep, UnansweredRequest};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
-use crate::step::{DeclaredExtensions, GuestInput, GuestStep, UnansweredRequest};
 use crate::verdict_text::{say, with_hint};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -240,7 +240,7 @@ impl GuestStepChecker<'_> {
 
     /// Whether the input is a message of a custom type, which may have any effect.
     fn is_unknown_input(&self) -> bool {
-        self.step.received().is_some_and(|message| message.protocol() == MessageProtocol::Unknown)
+        self.step.received().is_some_and(|message| message.protocol() == RaftOrUnknownMessage::Unknown)
     }
 }
 

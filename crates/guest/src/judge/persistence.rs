@@ -3,9 +3,9 @@
 use super::{GuestStepChecker, server_or_nobody};
 use crate::i18n::LocalizedText;
 use crate::raft::{AppendOutcome, DurableState, Index, MessageBody, RoleName, Term};
+use crate::server_step_record::{GuestEffect, GuestInput, GuestMessage, common_prefix};
 use crate::stages_and_checks::JudgeCheck;
-use crate::step::{GuestEffect, GuestInput, GuestMessage, common_prefix};
-use crate::transcript::{role, terms};
+use crate::transcript_text::{role, terms};
 use crate::verdict_text::say;
 
 impl GuestStepChecker<'_> {

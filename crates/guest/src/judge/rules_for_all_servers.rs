@@ -2,9 +2,9 @@
 
 use super::GuestStepChecker;
 use crate::raft::{Index, MessageBody, Payload, RoleName, Term};
+use crate::server_step_record::{GuestEffect, GuestInput};
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
-use crate::step::{GuestEffect, GuestInput};
-use crate::transcript::role;
+use crate::transcript_text::role;
 use crate::verdict_text::say;
 
 impl GuestStepChecker<'_> {

@@ -2,9 +2,9 @@
 
 use super::GuestStepChecker;
 use crate::raft::{Message, MessageBody, RoleName};
+use crate::server_step_record::{ELECTION, GuestEffect, GuestInput};
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
-use crate::step::{ELECTION, GuestEffect, GuestInput};
-use crate::transcript::role;
+use crate::transcript_text::role;
 use crate::verdict_text::say;
 
 impl GuestStepChecker<'_> {

@@ -4,8 +4,8 @@ use super::deferred_obligations::DeferrableObligation;
 use super::{GuestStepChecker, last_entry, server_or_nobody};
 use crate::i18n::LocalizedText;
 use crate::raft::{Index, Message, MessageBody, ServerId, Term};
+use crate::server_step_record::GuestInput;
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
-use crate::step::GuestInput;
 use crate::verdict_text::{say, with_hint};
 
 /// Term and index of a log's last entry. The greater one is more up-to-date (§5.4.1).

@@ -4,8 +4,8 @@ use crate::liveness::SECOND_US;
 use crate::protocol_host::GuestUnderTest;
 use crate::raft::{ServerSet, TimerRange};
 use crate::sim::notation::{self, ServerShorthand};
-use crate::sim::{LinkOptions, Setup, SimOptions};
-use crate::test_run::{GuestTestRun, empty_followers};
+use crate::sim::{NetworkLinkOptions, Setup, SimOptions};
+use crate::test_cluster_run::{GuestTestRun, empty_followers};
 
 pub fn parse_state(shorthand: &str) -> Vec<ServerShorthand> {
     notation::parse(shorthand).expect("the scenes' states are valid")
@@ -27,7 +27,12 @@ pub fn mixed_cluster(
     )
 }
 
-pub fn guest_cluster(examinee: GuestUnderTest, servers: u8, seed: u64, link: LinkOptions) -> GuestTestRun {
+pub fn guest_cluster(
+    examinee: GuestUnderTest,
+    servers: u8,
+    seed: u64,
+    link: NetworkLinkOptions,
+) -> GuestTestRun {
     let options = examinee.timing.scale_options(SimOptions { link, ..SimOptions::default() });
     let setup = Setup { options, ..Setup::new(servers, seed) };
     GuestTestRun::new(examinee, &setup, &empty_followers(servers), ServerSet::first(servers), false)

@@ -7,9 +7,9 @@ use crate::judge::GuestTestFinding;
 use crate::liveness::elect;
 use crate::protocol_host::GuestUnderTest;
 use crate::raft::{ServerId, Term, Timer};
-use crate::sim::{Action, LinkOptions};
+use crate::sim::{Action, NetworkLinkOptions};
 use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
-use crate::test_run::GuestTestRun;
+use crate::test_cluster_run::GuestTestRun;
 use crate::verdict_text::say;
 
 /// How long a server is observed, in multiples of its longest election timeout. One that sleeps and then
@@ -53,7 +53,7 @@ fn report_missing_timeout(trial: &mut GuestTestRun, check: JudgeCheck, cause: &s
 
 /// Isolates five servers from each other. Each must keep starting elections, at random intervals.
 pub fn all_isolated(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
-    let mut trial = guest_cluster(examinee, 5, seed, LinkOptions::default());
+    let mut trial = guest_cluster(examinee, 5, seed, NetworkLinkOptions::default());
     trial.act(Action::Partition { groups: Vec::new() });
     trial.advance_by(TIMEOUTS * examinee.timing.longest_us);
 

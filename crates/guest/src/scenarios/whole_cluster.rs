@@ -9,9 +9,9 @@ use crate::liveness::{SECOND_US, elect, keep_leader, replicate};
 use crate::process::lock;
 use crate::protocol_host::GuestUnderTest;
 use crate::raft::{MessageBody, ServerId, ServerSet, Term, TimerRange};
-use crate::sim::{Action, LinkOptions, Workload};
+use crate::sim::{Action, NetworkLinkOptions, Workload};
 use crate::stages_and_checks::{CourseStage, JudgeCheck, MistakeConsequence};
-use crate::test_run::GuestTestRun;
+use crate::test_cluster_run::GuestTestRun;
 use crate::verdict_text::say;
 use std::collections::BTreeMap;
 
@@ -36,24 +36,24 @@ pub fn needed_vote(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
 }
 
 pub fn election_on_bad_network(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
-    let link = LinkOptions {
+    let link = NetworkLinkOptions {
         latency: TimerRange { min_us: 1000, max_us: 120_000 },
         duplicate_ppm: 300_000,
-        ..LinkOptions::default()
+        ..NetworkLinkOptions::default()
     };
     let mut trial = guest_cluster(examinee, cluster_size(seed), seed, link);
     trial.advance_by(examinee.timing.scale_long(2 * SECOND_US));
     trial.act(Action::SetLink {
         from: None,
         to: None,
-        link: examinee.timing.scale_link(LinkOptions::default()),
+        link: examinee.timing.scale_link(NetworkLinkOptions::default()),
     });
     elect(&mut trial, Term(0));
     trial
 }
 
 pub fn lost_leaders(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
-    let mut trial = guest_cluster(examinee, cluster_size(seed), seed, LinkOptions::default());
+    let mut trial = guest_cluster(examinee, cluster_size(seed), seed, NetworkLinkOptions::default());
     for crashes in [true, false] {
         let Some(server) = keep_leader(&mut trial) else { return trial };
         let term = trial.server(server).node.term();
@@ -104,7 +104,7 @@ fn find_slow_heartbeat(trial: &GuestTestRun) -> Option<GuestTestFinding> {
 
 /// Tests a cluster of one server. A failure here can't harm a larger cluster, so it is only a note.
 pub fn single_server(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
-    let mut trial = guest_cluster(examinee, 1, seed, LinkOptions::default());
+    let mut trial = guest_cluster(examinee, 1, seed, NetworkLinkOptions::default());
     if examinee.stage >= CourseStage::Commit {
         replicate(&mut trial, true);
     } else {
@@ -161,7 +161,7 @@ pub fn figure_8(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
 
 pub fn bare_majority(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
     let servers = cluster_size(seed);
-    let mut trial = guest_cluster(examinee, servers, seed, LinkOptions::default());
+    let mut trial = guest_cluster(examinee, servers, seed, NetworkLinkOptions::default());
     for server in ServerId::first((servers - 1) / 2) {
         trial.act(Action::Crash { server });
     }
@@ -171,7 +171,7 @@ pub fn bare_majority(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
 
 /// Runs clients while leaders are isolated. The property checker verifies that their history is linearizable.
 pub fn clients(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
-    let mut trial = guest_cluster(examinee, cluster_size(seed), seed, LinkOptions::default());
+    let mut trial = guest_cluster(examinee, cluster_size(seed), seed, NetworkLinkOptions::default());
     trial.act(Action::Workload(Workload {
         clients: 3,
         every_us: examinee.timing.scale_long(150_000),
@@ -196,7 +196,7 @@ pub fn clients(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
 /// Crashes all servers during an election and a write. Each block of 40 seeds shares one run, and crashes it
 /// at 40 successive steps.
 pub fn crash(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
-    let mut trial = guest_cluster(examinee, 3, seed / 40, LinkOptions::default());
+    let mut trial = guest_cluster(examinee, 3, seed / 40, NetworkLinkOptions::default());
     trial.act(Action::submit(Op::put("x", "1")));
     trial.wait(examinee.timing.scale_long(2 * SECOND_US), |trial| {
         trial.host().exchanges.len() as u64 > 3 + seed % 40

@@ -7,7 +7,7 @@ use crate::raft::{Index, RoleName, ServerId, Term, Timer};
 use crate::sim::notation::ServerShorthand;
 use crate::sim::{Setup, SimOptions};
 use crate::stages_and_checks::CourseStage;
-use crate::test_run::GuestTestRun;
+use crate::test_cluster_run::GuestTestRun;
 use StepTestInstruction::*;
 
 /// One instruction of a test case. The server under test is S1, and a `u8` is the number of a built-in

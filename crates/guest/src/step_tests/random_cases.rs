@@ -5,7 +5,7 @@ use crate::protocol_host::GuestUnderTest;
 use crate::raft::{Index, RoleName, ServerId, Timer};
 use crate::sim::{Setup, SimOptions, within};
 use crate::stages_and_checks::CourseStage;
-use crate::test_run::{GuestTestRun, empty_followers};
+use crate::test_cluster_run::{GuestTestRun, empty_followers};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 

@@ -1,6 +1,6 @@
 //! The commands, and what `help` says of each.
 
-use super::options::OptionAssignment;
+use super::option_commands::OptionAssignment;
 use crate::explore::FuzzFeatureSet;
 use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
@@ -9,7 +9,7 @@ use crate::sim::{LinkPreset, ScheduledFault, Workload};
 
 /// The role that the `state` command gives a server, using only legal Raft steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TargetRole {
+pub enum RequestedServerRole {
     /// The server steps down.
     Follower,
     /// The server times out once.
@@ -50,7 +50,7 @@ pub enum ConsoleCommand {
     /// A server's election timer fires now.
     Timeout(Vec<ServerId>),
     /// Drives a server into a role.
-    State(ServerId, TargetRole),
+    State(ServerId, RequestedServerRole),
     /// Prints the state of all servers in shorthand notation.
     Shorthand,
     /// Starts a new run from this state, in shorthand notation.

@@ -2,7 +2,7 @@
 
 use super::command::CommandHelp;
 use super::membership;
-use super::options;
+use super::option_commands;
 use super::parse::command_names;
 use super::tokenizer::split;
 use crate::raft::{ReadMode, Rule};
@@ -75,8 +75,8 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
         ("clock", 1) => own(&["+10%", "-10%", "0"]),
         ("disk", 1) => own(&["3s", "1-5ms", "common", "stall", "lies", "honest"]),
         ("disk", 2) if arguments[1].eq_ignore_ascii_case("stall") => own(&["2s"]),
-        ("set" | "option", 0) => own(&options::option_names().collect::<Vec<_>>()),
-        ("set" | "option", 1) => own(&options::values_of(arguments[0])),
+        ("set" | "option", 0) => own(&option_commands::option_names().collect::<Vec<_>>()),
+        ("set" | "option", 1) => own(&option_commands::values_of(arguments[0])),
         ("get", _) if arguments.last().is_some_and(|last| last.eq_ignore_ascii_case("--mode")) => {
             own(&ReadMode::default().names())
         }

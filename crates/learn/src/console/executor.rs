@@ -1,7 +1,7 @@
 //! Applies the console's actions to a run, and describes their results.
 
 use super::output::{ConsoleOutput, refusal_line};
-use crate::explain::{TraceContext, sentence};
+use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::say;
 use crate::sim::{Action, ActionRefusal, EventId};
 use crate::timeline::{RunDriver, RunTimestamp};
@@ -37,7 +37,7 @@ impl ConsoleActionExecutor<'_> {
         let event = self.run.run().event(id);
         event.map_or_else(
             || say!("console-done").into(),
-            |event| sentence(event, TraceContext::of(self.run.run())).to_string(),
+            |event| sentence(event, EventDescriptionContext::of(self.run.run())).to_string(),
         )
     }
 }

@@ -4,26 +4,26 @@
 //! Users' input stays plain text, and is never treated as markup.
 
 mod command;
+mod command_interpreter;
 mod completion;
 mod executor;
 mod force_election;
 mod membership;
-mod options;
+mod option_commands;
 mod output;
 mod parse;
-mod shell;
 mod tables;
 mod tokenizer;
 
-pub use command::{COMMANDS, CommandHelp, ConsoleCommand, TargetRole};
+pub use command::{COMMANDS, CommandHelp, ConsoleCommand, RequestedServerRole};
+pub use command_interpreter::ConsoleShell;
 pub use completion::complete;
-pub use options::OptionAssignment;
+pub use option_commands::OptionAssignment;
 #[doc(hidden)]
-pub use options::changed as changed_options;
-pub(crate) use options::{format_time, parse_time};
+pub use option_commands::changed as changed_options;
+pub(crate) use option_commands::{format_time, parse_time};
 pub use output::ConsoleOutput;
 pub use parse::{LINE_MAX, ParsedClientRequest, other_meaning, parse, request};
-pub use shell::ConsoleShell;
 
 #[doc(hidden)]
 pub use crate::compat::console::*;

@@ -1,7 +1,7 @@
 //! Parses a console line into a command, or into an error that helps the user.
 
-use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, TargetRole};
-use super::options::{self, OptionAssignment, is_option, parse_share, value_by_name};
+use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, RequestedServerRole};
+use super::option_commands::{self, OptionAssignment, is_option, parse_share, value_by_name};
 use super::tokenizer::{CommandToken, SHOWN_MAX, abbreviate, split, unknown_name_error};
 use crate::explore::FuzzFeatureSet;
 use crate::i18n::{LocalizedText, all, say};
@@ -49,11 +49,12 @@ fn parse_shorthand(line: &str, words: &[CommandToken], is_reserved: fn(&str) -> 
 
     let key = |key: &str| {
         let key = key.trim();
-        let known = is_reserved(key) || options::find_option(key).is_some();
+        let known = is_reserved(key) || option_commands::find_option(key).is_some();
         (!key.is_empty() && !known && !key.contains(char::is_whitespace)).then(|| key.to_string())
     };
     if let Some((name, value)) = text.split_once(['=', '←']) {
-        let switches = is_switch(value.trim()) && nearest(name.trim(), options::option_names()).is_some();
+        let switches =
+            is_switch(value.trim()) && nearest(name.trim(), option_commands::option_names()).is_some();
         return key(name).filter(|_| !switches).map(|key| Op::Put { key, value: value.trim().into() });
     }
     text.strip_suffix('?').and_then(key).map(|key| Op::Get { key })
@@ -135,8 +136,8 @@ fn meant_option(word: &CommandToken, rest: &[CommandToken]) -> Option<String> {
     let (name, value) = word.text.split_once('=').unwrap_or((&word.text, ""));
     let value = [value].into_iter().chain(rest.iter().map(|word| word.text.as_str()));
     let value = value.filter(|word| !word.is_empty() && *word != "=").collect::<Vec<_>>().join(" ");
-    let switched = is_switch(&value).then(|| nearest(name, options::option_names())).flatten();
-    let option = options::find_option(name).or(switched).filter(|_| !word.quoted)?;
+    let switched = is_switch(&value).then(|| nearest(name, option_commands::option_names())).flatten();
+    let option = option_commands::find_option(name).or(switched).filter(|_| !word.quoted)?;
     let value = if value.is_empty() { "VALUE" } else { &value };
     (value.chars().count() <= SHOWN_MAX).then(|| format!("option {option} {value}"))
 }
@@ -282,9 +283,9 @@ impl CommandParser<'_> {
 
         let server = self.server(server)?;
         let target = match target.text.to_ascii_lowercase().as_str() {
-            "follower" => TargetRole::Follower,
-            "candidate" => TargetRole::Candidate,
-            "leader" => TargetRole::Leader,
+            "follower" => RequestedServerRole::Follower,
+            "candidate" => RequestedServerRole::Candidate,
+            "leader" => RequestedServerRole::Leader,
             _ => return Err(say!("console-not-a-role", word = abbreviate(&target.text))),
         };
         Ok(ConsoleCommand::State(server, target))
@@ -379,7 +380,7 @@ impl CommandParser<'_> {
             _ => return Ok(()),
         };
 
-        let near = nearest(word, options::option_names());
+        let near = nearest(word, option_commands::option_names());
         if near.is_none() && !is_switch(value) {
             return Ok(());
         }
@@ -447,7 +448,7 @@ impl CommandParser<'_> {
         };
         let change = if ["stall", "stalls"].iter().any(|name| name.eq_ignore_ascii_case(&how.text)) {
             let text = texts(rest);
-            let span_us = options::parse_time(&text).filter(|_| !rest.is_empty());
+            let span_us = option_commands::parse_time(&text).filter(|_| !rest.is_empty());
             DiskBehaviourChange::Stall(span_us.ok_or_else(|| say!("console-stall", server))?)
         } else {
             let text = texts(&self.words[1..]);
@@ -457,7 +458,8 @@ impl CommandParser<'_> {
                 ("honest", DiskBehaviourChange::Lies(false)),
                 ("common", DiskBehaviourChange::Fsync(None)),
             ];
-            let range = || options::parse_range(&text).map(|range| DiskBehaviourChange::Fsync(Some(range)));
+            let range =
+                || option_commands::parse_range(&text).map(|range| DiskBehaviourChange::Fsync(Some(range)));
             value_by_name(&known, &text)
                 .or_else(range)
                 .ok_or_else(|| say!("console-not-a-disk", word = abbreviate(&text)))?
@@ -620,7 +622,7 @@ fn fault_of(text: &str) -> Result<ScheduledFault, LocalizedText> {
 
 /// Parses a positive duration into microseconds.
 fn span_of(text: &str) -> Result<u64, LocalizedText> {
-    options::parse_time(text)
+    option_commands::parse_time(text)
         .filter(|&us| us > 0)
         .ok_or_else(|| say!("console-not-a-time", word = abbreviate(text)))
 }

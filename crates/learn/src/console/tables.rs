@@ -6,7 +6,9 @@ use crate::explain;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvCommand, Op};
 use crate::raft::{Entry, Index, Payload, Rule, Rules, ServerId};
-use crate::sim::{FaultSchedule, FinishedRequest, LinkPreset, RequestOutcome, Server, World, notation};
+use crate::sim::{
+    FinishedRequest, LinkPreset, PeriodicFaultSchedule, RequestOutcome, Server, World, notation,
+};
 
 /// How many entries of a log are shown, from the end.
 const SHOWN_MAX: u64 = 100;
@@ -158,7 +160,7 @@ pub(super) fn schedules(world: &World) -> ConsoleOutput {
         return text(say!("console-no-schedules"));
     }
     let time = |us| LocalizedTextArgument::Time(us).to_string();
-    let row = |schedule: &FaultSchedule| {
+    let row = |schedule: &PeriodicFaultSchedule| {
         vec![
             schedule.fault.to_string(),
             time(schedule.every_us),

@@ -64,7 +64,7 @@ pub struct StudentGrade {
 /// Statistics of one question over a class.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct QuestionStatistics {
+pub struct QuizQuestionStatistics {
     /// The number of the question's step, from 1.
     pub step: usize,
     /// The number of students who answered.
@@ -250,7 +250,7 @@ impl AssignmentGrader {
 
     /// Returns the statistics of each question.
     #[must_use]
-    pub fn items(&self, grades: &[StudentGrade]) -> Vec<QuestionStatistics> {
+    pub fn items(&self, grades: &[StudentGrade]) -> Vec<QuizQuestionStatistics> {
         let item = |(number, (step, right)): (usize, &(usize, usize))| {
             let answers: Vec<usize> = grades.iter().filter_map(|grade| grade.answers[number]).collect();
             let times = |choice: &usize| answers.iter().filter(|answer| *answer == choice).count();
@@ -262,7 +262,7 @@ impl AssignmentGrader {
                 let own = grade.answers[number] == Some(*right);
                 (f64::from(u8::from(own)), (self.right(grade) - usize::from(own)) as f64)
             });
-            QuestionStatistics {
+            QuizQuestionStatistics {
                 step: step + 1,
                 answered: answers.len(),
                 right: times(right),

@@ -2,7 +2,7 @@
 
 pub mod authoring;
 pub mod broken_rules;
-pub mod custom_lessons;
+pub mod custom_lesson_ids;
 pub mod figure2;
 pub mod grade;
 pub mod lesson;

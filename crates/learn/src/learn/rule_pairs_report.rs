@@ -1,6 +1,6 @@
 //! The report of `wavetank together`: which rules need each other. `docs/broken-rules.md` includes it.
 
-use crate::explore::rule_pairs::{
+use crate::explore::rule_pair_interactions::{
     EXTENTS, InterdependentRulePair, PROPERTIES, RULES, RuleDependencyKind, RulePairSearchResult, SERVERS,
     extents, fewest_steps, is_harmless, plan_search, rows, rule_sets,
 };

@@ -11,7 +11,7 @@ use crate::collections::Map;
 use crate::i18n::say;
 use crate::kv::KvCommand;
 use crate::raft::{Index, Log, Payload, ServerId};
-use crate::sim::{EventId, ExecutedCommand};
+use crate::sim::{EventId, ExecutedSessionCommand};
 
 /// Remembers the log index at which each command took effect.
 #[derive(Clone, Debug, Default)]
@@ -33,14 +33,14 @@ impl AtMostOnceChecker {
     pub(super) fn check(
         &mut self,
         look: &ServerBeforeAndAfter,
-        took_effect: &[ExecutedCommand],
+        took_effect: &[ExecutedSessionCommand],
     ) -> Option<ViolationDraft> {
         let mut finding = None;
         for now in took_effect {
             let effects = self.effects.get_or_insert(now.client.0, SegmentedVec::default());
             match effects.find(now.serial, |effect| effect.serial) {
                 None => {
-                    let ExecutedCommand { serial, index, .. } = *now;
+                    let ExecutedSessionCommand { serial, index, .. } = *now;
                     let effect = FirstCommandExecution { serial, index, server: look.id, event: look.event };
                     effects.insert(effect, |effect| effect.serial);
                 }
@@ -57,7 +57,7 @@ impl AtMostOnceChecker {
 
 impl FirstCommandExecution {
     /// Whether `log` also has this command at this index. Entries under a snapshot are assumed to match.
-    fn is_in(&self, log: &Log, now: &ExecutedCommand) -> bool {
+    fn is_in(&self, log: &Log, now: &ExecutedSessionCommand) -> bool {
         match log.get(self.index).map(|entry| &entry.payload) {
             None => self.index <= log.base_index(),
             Some(Payload::Command(bytes)) => KvCommand::decode(bytes)
@@ -67,7 +67,7 @@ impl FirstCommandExecution {
     }
 
     #[cold]
-    fn duplicate_finding(&self, now: &ExecutedCommand, look: &ServerBeforeAndAfter) -> ViolationDraft {
+    fn duplicate_finding(&self, now: &ExecutedSessionCommand, look: &ServerBeforeAndAfter) -> ViolationDraft {
         let FirstCommandExecution { serial, index: first, server: on, event } = *self;
         let (id, second, client) = (look.id, now.index, now.client);
         let sentence = say!("property-took-effect-twice", serial, client, server = id, first, second);

@@ -11,7 +11,7 @@ pub mod entry_fate;
 pub mod goal;
 pub mod history;
 #[doc(hidden)]
-pub mod imported_history;
+pub mod imported_history_data;
 mod index_order;
 mod latest_configuration;
 mod leader_append_only;

@@ -3,7 +3,7 @@
 
 mod store;
 
-pub use store::{ApplyResult, ClientSession, KvStore};
+pub use store::{ClientSession, KvApplyResult, KvStore};
 
 use crate::i18n::{LocalizedTextArgument, say};
 use serde::{Deserialize, Serialize};

@@ -34,7 +34,7 @@ pub struct ClientSession {
 
 /// The result of applying a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ApplyResult {
+pub struct KvApplyResult {
     /// The response for the client.
     pub output: KvOutput,
     /// Whether the command was executed, rather than rejected or answered from the session's cache.
@@ -87,7 +87,7 @@ impl KvStore {
     ///
     /// The same commands in the same order give the same store on every server, because even session expiry
     /// depends only on the log (D6.3).
-    pub fn apply(&mut self, index: u64, command: &KvCommand, once: bool) -> ApplyResult {
+    pub fn apply(&mut self, index: u64, command: &KvCommand, once: bool) -> KvApplyResult {
         self.end_sessions(index);
 
         let KvCommand { client, serial, session, op } = command;
@@ -98,11 +98,11 @@ impl KvStore {
             if self.sessions.get(client).is_none_or(|known| known.serial < *serial) {
                 Arc::make_mut(&mut self.sessions).insert(*client, new);
             }
-            return ApplyResult { output: KvOutput::Done, carried_out: false };
+            return KvApplyResult { output: KvOutput::Done, carried_out: false };
         }
 
         if !*session || !once {
-            return ApplyResult { output: self.carry_out(op), carried_out: true };
+            return KvApplyResult { output: self.carry_out(op), carried_out: true };
         }
 
         let output = match self.sessions.get(client) {
@@ -120,10 +120,10 @@ impl KvStore {
                     ended: false,
                 };
                 Arc::make_mut(&mut self.sessions).insert(*client, new);
-                return ApplyResult { output, carried_out: true };
+                return KvApplyResult { output, carried_out: true };
             }
         };
-        ApplyResult { output, carried_out: false }
+        KvApplyResult { output, carried_out: false }
     }
 
     fn end_sessions(&mut self, index: u64) {

@@ -2,7 +2,7 @@
 
 use super::ids::{ClientId, Endpoint, PacketName};
 use super::link_failure_presets::LinkPreset;
-use super::options::{LinkOptions, SimOptions};
+use super::options::{NetworkLinkOptions, SimOptions};
 use super::scheduled_fault_kinds::ScheduledFault;
 use super::workload::Workload;
 use crate::i18n::{LocalizedText, say};
@@ -117,7 +117,7 @@ pub enum Action {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         to: Option<ServerId>,
         /// The new settings.
-        link: LinkOptions,
+        link: NetworkLinkOptions,
     },
     /// Overwrites a leader's nextIndex for a follower, as far as matchIndex and its log allow. nextIndex is
     /// only a guess, so a wrong value should do no harm.

@@ -5,15 +5,15 @@
 //! so [`perturb_message`] picks those during the run.
 
 mod adversary;
-mod extended_plan;
+mod fault_plan_with_extensions;
 mod healing;
 
 pub use adversary::Adversary;
-pub use extended_plan::plan_with_extensions;
+pub use fault_plan_with_extensions::plan_with_extensions;
 pub use healing::{MajorityHealingPlan, final_fault, heal_all, heal_majority, heals_a_majority_only};
 
 use super::action::Action;
-use super::options::{LinkOptions, SimOptions};
+use super::options::{NetworkLinkOptions, SimOptions};
 use super::rng::{DistributionShape, FaultSamplePurpose, Seed, within};
 use super::setup::Setup;
 use super::world::World;
@@ -113,7 +113,7 @@ const fn range(min_us: u64, max_us: u64) -> TimerRange {
     TimerRange { min_us, max_us }
 }
 
-fn link(dice: &mut FaultRng) -> LinkOptions {
+fn link(dice: &mut FaultRng) -> NetworkLinkOptions {
     let latency = dice.pick(&[
         range(0, 0),
         range(100, 2000),
@@ -123,7 +123,7 @@ fn link(dice: &mut FaultRng) -> LinkOptions {
         range(1000, 60_000),
         range(5000, 250_000),
     ]);
-    LinkOptions {
+    NetworkLinkOptions {
         latency,
         shape: dice.pick(&[DistributionShape::Uniform, DistributionShape::LongTail]),
         loss_ppm: dice.pick(&[0, 0, 1000, 20_000, 100_000, 300_000]),

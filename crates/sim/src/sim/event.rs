@@ -366,13 +366,13 @@ pub struct StepFactsForChecker<'a> {
     /// Whether the server booted or restarted, which resets commitIndex and lastApplied.
     pub reborn: bool,
     /// The session commands that the server's state machine executed.
-    pub took_effect: &'a [ExecutedCommand],
+    pub took_effect: &'a [ExecutedSessionCommand],
 }
 
 /// A session command that a state machine executed, instead of answering it from the session's cached reply
 /// (D6.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ExecutedCommand {
+pub struct ExecutedSessionCommand {
     /// The command's log index.
     pub index: Index,
     /// The client that sent the command.

@@ -11,7 +11,7 @@ use serde::Serialize;
 /// A running schedule that injects one kind of fault periodically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct FaultSchedule {
+pub struct PeriodicFaultSchedule {
     /// The fault to inject.
     pub fault: ScheduledFault,
     /// The period, in microseconds.
@@ -28,7 +28,7 @@ pub struct FaultSchedule {
     pub cause: EventId,
 }
 
-impl FaultSchedule {
+impl PeriodicFaultSchedule {
     /// Returns the action that sets this schedule.
     #[must_use]
     pub fn action(&self) -> Action {
@@ -51,7 +51,7 @@ pub struct ScheduledRecovery {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultSchedules {
     /// Sorted by [`ScheduledFault::number`].
-    running: Vec<FaultSchedule>,
+    running: Vec<PeriodicFaultSchedule>,
     /// Sorted by time, and then by the order in which the faults began.
     endings: Vec<ScheduledRecovery>,
     /// The time of the next injection or recovery, or [`u64::MAX`] if there is none.
@@ -69,13 +69,13 @@ pub(super) enum DueFaultOrRecovery {
     /// A temporary fault ends.
     Ending(ScheduledRecovery),
     /// A schedule injects its fault. Holds the schedule as it was before its counters advanced.
-    Schedule(FaultSchedule),
+    Schedule(PeriodicFaultSchedule),
 }
 
 impl FaultSchedules {
     /// The schedules in force.
     #[must_use]
-    pub fn running(&self) -> &[FaultSchedule] {
+    pub fn running(&self) -> &[PeriodicFaultSchedule] {
         &self.running
     }
 
@@ -93,16 +93,16 @@ impl FaultSchedules {
 
     /// The schedule in force of this kind of fault.
     #[must_use]
-    pub fn of(&self, fault: ScheduledFault) -> Option<&FaultSchedule> {
+    pub fn of(&self, fault: ScheduledFault) -> Option<&PeriodicFaultSchedule> {
         self.running.iter().find(|schedule| schedule.fault.number() == fault.number())
     }
 
     /// Starts a schedule. It replaces one of the same kind, and inherits its count of injections.
-    pub(super) fn begin(&mut self, schedule: FaultSchedule) {
+    pub(super) fn begin(&mut self, schedule: PeriodicFaultSchedule) {
         let done = self.of(schedule.fault).map_or(0, |known| known.done);
         self.end(schedule.fault);
         let place = self.running.partition_point(|known| known.fault.number() < schedule.fault.number());
-        self.running.insert(place, FaultSchedule { done, ..schedule });
+        self.running.insert(place, PeriodicFaultSchedule { done, ..schedule });
         self.update_next_us();
     }
 

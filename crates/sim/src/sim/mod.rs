@@ -6,13 +6,13 @@
 //! seed and a key ([`sample()`]).
 
 mod action;
-mod bootstrap;
 pub mod chaos;
 pub(crate) mod client;
 mod disk;
 mod event;
 mod fault_schedule;
 mod ids;
+mod initial_disk;
 mod link_failure_presets;
 mod network;
 pub mod notation;
@@ -27,20 +27,20 @@ mod workload;
 mod world;
 
 pub use action::{Action, ActionRefusal, CLOCK_PPM_MAX, CLOCK_PPM_MIN};
-pub use bootstrap::Bootstrap;
 pub use client::{ActiveRequest, Client, QUEUE_MAX, QueuedRequest};
 pub use disk::{Disk, PendingWrite};
 #[doc(hidden)]
 pub use event::ServerImplementationKind;
 pub use event::{
-    Digest, Event, EventId, EventKind, ExecutedCommand, FinishedRequest, GuardList, RequestOutcome,
+    Digest, Event, EventId, EventKind, ExecutedSessionCommand, FinishedRequest, GuardList, RequestOutcome,
     SentPackets, ServerStateChange, ServerSummary, StepFactsForChecker, vote_refused,
 };
-pub use fault_schedule::{FaultSchedule, FaultSchedules, ScheduledRecovery};
+pub use fault_schedule::{FaultSchedules, PeriodicFaultSchedule, ScheduledRecovery};
 pub use ids::{ClientId, Endpoint, PacketName};
+pub use initial_disk::Bootstrap;
 pub use link_failure_presets::{CutLinks, LinkPreset, LinkPresetServers};
 pub use network::{Network, Packet, cuts_between};
-pub use options::{LinkOptions, SimOptions};
+pub use options::{NetworkLinkOptions, SimOptions};
 pub use packet_content::{ClientReply, DropReason, PacketContent};
 pub use range_checks::SPAN_US_MAX;
 #[doc(hidden)]
@@ -51,7 +51,7 @@ pub use server::{MessageAwaitingWrite, PendingClientRead, ProposedRequest, Runni
 pub use setup::Setup;
 pub use workload::{BACKGROUND_MAX, Workload};
 #[doc(hidden)]
-pub use world::guest;
+pub use world::guest_server_interface;
 pub use world::{DynEventSink, EventSink, World, WorldObserver};
 
 #[doc(hidden)]

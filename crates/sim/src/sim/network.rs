@@ -2,7 +2,7 @@
 
 use super::event::EventId;
 use super::ids::{Endpoint, PacketName};
-use super::options::LinkOptions;
+use super::options::NetworkLinkOptions;
 use super::packet_content::{DropReason, PacketContent};
 use super::rng::{KeyedSampler, RandomSamplePurpose, Seed, happens};
 use crate::raft::{MAX_SERVERS, ServerId, ServerSet};
@@ -138,9 +138,9 @@ struct PacketSamplers {
 pub struct Network {
     samplers: PacketSamplers,
     /// The settings of links that have no override.
-    pub default: LinkOptions,
+    pub default: NetworkLinkOptions,
     /// Overrides of link settings, by sender and receiver. Empty until the first is set.
-    links: Vec<[Option<LinkOptions>; MAX_SERVERS as usize]>,
+    links: Vec<[Option<NetworkLinkOptions>; MAX_SERVERS as usize]>,
     /// For each sender, the servers that it cannot reach.
     cuts: [ServerSet; MAX_SERVERS as usize],
     /// The messages in flight, unordered. `free` lists the empty slots.
@@ -156,7 +156,7 @@ pub struct Network {
 impl Network {
     /// Creates an empty, fully connected network.
     #[must_use]
-    pub fn new(seed: Seed, default: LinkOptions) -> Network {
+    pub fn new(seed: Seed, default: NetworkLinkOptions) -> Network {
         Network {
             samplers: PacketSamplers {
                 latency: KeyedSampler::new(seed, RandomSamplePurpose::Latency),
@@ -177,7 +177,7 @@ impl Network {
 
     /// Returns the effective settings of a directed link.
     #[must_use]
-    pub fn link(&self, from: Endpoint, to: Endpoint) -> LinkOptions {
+    pub fn link(&self, from: Endpoint, to: Endpoint) -> NetworkLinkOptions {
         match (from, to) {
             (Endpoint::Server(from), Endpoint::Server(to)) => self.own_link(from, to).unwrap_or(self.default),
             _ => self.default,
@@ -186,12 +186,12 @@ impl Network {
 
     /// Returns the override for a directed link, if it has one.
     #[must_use]
-    pub fn own_link(&self, from: ServerId, to: ServerId) -> Option<LinkOptions> {
+    pub fn own_link(&self, from: ServerId, to: ServerId) -> Option<NetworkLinkOptions> {
         self.links.get(from.slot())?[to.slot()]
     }
 
     /// Overrides the settings of a directed link.
-    pub fn set_link(&mut self, from: ServerId, to: ServerId, link: LinkOptions) {
+    pub fn set_link(&mut self, from: ServerId, to: ServerId, link: NetworkLinkOptions) {
         self.links.resize(MAX_SERVERS as usize, Default::default());
         self.links[from.slot()][to.slot()] = Some(link);
     }
@@ -453,7 +453,7 @@ mod tests {
 
     #[test]
     fn messages_of_one_instant_have_different_names_and_arrive_in_the_order_of_their_times() {
-        let mut network = Network::new(Seed(1), LinkOptions::default());
+        let mut network = Network::new(Seed(1), NetworkLinkOptions::default());
         let names: Vec<PacketName> = (0..20).map(|_| request(&mut network, "C1", "S1", 5000)).collect();
         assert_eq!(names.iter().map(|name| name.k).collect::<Vec<_>>(), (0..20).collect::<Vec<_>>());
         let arrivals: Vec<u64> =
@@ -465,7 +465,7 @@ mod tests {
 
     #[test]
     fn a_held_message_stays_until_it_is_released_and_a_copy_follows_its_original() {
-        let mut network = Network::new(Seed(1), LinkOptions::default());
+        let mut network = Network::new(Seed(1), NetworkLinkOptions::default());
         let name = request(&mut network, "S1", "S2", 0);
         network.hold(name);
         assert_eq!(network.next_arrival_us(), None);
@@ -480,7 +480,7 @@ mod tests {
 
     #[test]
     fn a_message_is_found_by_its_link_whether_it_flies_or_is_held() {
-        let mut network = Network::new(Seed(1), LinkOptions::default());
+        let mut network = Network::new(Seed(1), NetworkLinkOptions::default());
         let [flies, held, _] = ["S2", "S2", "S3"].map(|to| request(&mut network, "S1", to, 0));
         network.hold(held);
         let names = |packets: &mut dyn Iterator<Item = &Packet>| packets.map(|p| p.name).collect::<Vec<_>>();
@@ -499,11 +499,11 @@ mod tests {
     #[test]
     fn a_draw_does_not_depend_on_what_other_links_carry() {
         let alone = {
-            let mut network = Network::new(Seed(9), LinkOptions::default());
+            let mut network = Network::new(Seed(9), NetworkLinkOptions::default());
             request(&mut network, "S1", "S2", 77);
             network.take_next().unwrap().arrives_us
         };
-        let mut network = Network::new(Seed(9), LinkOptions::default());
+        let mut network = Network::new(Seed(9), NetworkLinkOptions::default());
         request(&mut network, "S2", "S1", 70);
         request(&mut network, "S1", "S3", 77);
         let name = request(&mut network, "S1", "S2", 77);

@@ -12,18 +12,18 @@
 //! [`ClusterStatePattern`] reads the same text, and the spellings of lecture notes, without filling in what was left out.
 
 mod pasted;
-mod reachability;
 mod server_pattern;
 mod shorthand_parser;
-mod start_state;
+mod start_state_completion;
 mod state_pattern;
+mod unreachability_proofs;
 
-pub use reachability::{UnreachableReason, objections, unreachable};
 pub use server_pattern::ServerPattern;
-pub use start_state::{parse, with_terms};
+pub use start_state_completion::{parse, with_terms};
 #[doc(hidden)]
-pub use start_state::{start_text, start_text_with_terms, without_typed};
+pub use start_state_completion::{start_text, start_text_with_terms, without_typed};
 pub use state_pattern::ClusterStatePattern;
+pub use unreachability_proofs::{UnreachableReason, objections, unreachable};
 
 use super::setup::Setup;
 use super::world::World;

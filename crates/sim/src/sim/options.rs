@@ -1,13 +1,13 @@
 //! The simulation's options: their defaults, their validation, and the table by which they are set by name.
 
 #[doc(hidden)]
-pub mod numbers;
-mod text;
+pub mod number_parsing_and_formatting;
+mod text_conversion;
 
 #[doc(hidden)]
-pub use text::short;
+pub use text_conversion::short;
 
-use super::bootstrap::Bootstrap;
+use super::initial_disk::Bootstrap;
 use super::range_checks::{DisplayUnit, SPAN_US_MAX, check_range};
 use super::rng::DistributionShape;
 use crate::i18n::{LocalizedText, say};
@@ -32,7 +32,7 @@ pub struct SimOptions {
     /// The interval between a leader's heartbeats.
     pub heartbeat_us: u64,
     /// The default settings of network links.
-    pub link: LinkOptions,
+    pub link: NetworkLinkOptions,
     /// How long a write to the disk takes.
     pub fsync: TimerRange,
     /// Whether a leader begins its term with an entry that does nothing (§8).
@@ -116,7 +116,7 @@ pub(super) fn is_off<T: Default + PartialEq>(value: &T) -> bool {
 /// Latency, loss and duplication for one direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase", deny_unknown_fields)]
-pub struct LinkOptions {
+pub struct NetworkLinkOptions {
     /// The range of latencies. Messages with different latencies can be reordered.
     pub latency: TimerRange,
     /// The distribution of latencies within their range.
@@ -132,9 +132,14 @@ pub(super) const fn ms(min: u64, max: u64) -> TimerRange {
     TimerRange { min_us: min * 1000, max_us: max * 1000 }
 }
 
-impl Default for LinkOptions {
-    fn default() -> LinkOptions {
-        LinkOptions { latency: ms(10, 15), shape: DistributionShape::Uniform, loss_ppm: 0, duplicate_ppm: 0 }
+impl Default for NetworkLinkOptions {
+    fn default() -> NetworkLinkOptions {
+        NetworkLinkOptions {
+            latency: ms(10, 15),
+            shape: DistributionShape::Uniform,
+            loss_ppm: 0,
+            duplicate_ppm: 0,
+        }
     }
 }
 
@@ -144,7 +149,7 @@ impl Default for SimOptions {
         SimOptions {
             election: ms(150, 300),
             heartbeat_us: 50_000,
-            link: LinkOptions::default(),
+            link: NetworkLinkOptions::default(),
             fsync: TimerRange { min_us: 500, max_us: 1500 },
             noop: false,
             backtracking: Backtracking::StepByOne,

@@ -3,7 +3,9 @@
 
 use super::client::Client;
 use super::disk::Disk;
-use super::event::{Event, EventId, EventKind, ExecutedCommand, ServerStateChange, StepFactsForChecker};
+use super::event::{
+    Event, EventId, EventKind, ExecutedSessionCommand, ServerStateChange, StepFactsForChecker,
+};
 use super::fault_schedule::FaultSchedules;
 use super::ids::{ClientId, Endpoint, PacketName};
 use super::network::{Network, Packet};
@@ -19,13 +21,13 @@ use crate::raft::{
     Rules, ServerId, ServerSet, Timer, TimerRange, Unobserved, WriteToken,
 };
 use event_queue::{NextEventCache, PendingEventKey, PendingEventKind};
-use guest::GuestDriver;
+use guest_server_interface::GuestDriver;
 use std::sync::Arc;
 
 mod actions;
 mod clients;
 mod event_queue;
-pub mod guest;
+pub mod guest_server_interface;
 mod guest_step;
 mod scheduled_faults;
 mod state_machine;
@@ -128,7 +130,7 @@ pub struct World {
     /// A reusable buffer for a step's effects. Empty between steps.
     effects: Vec<Effect>,
     /// The session commands executed in the current event.
-    took_effect: Vec<ExecutedCommand>,
+    took_effect: Vec<ExecutedSessionCommand>,
     /// The event being built. `None` if the observer wants no events.
     current_event: Option<Event>,
     /// Whether the servers' cached summaries may be stale, because an event ran without a [`ServerStateChange`].

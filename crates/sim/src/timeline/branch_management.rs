@@ -6,7 +6,7 @@ use super::navigation::{SeekTarget, Timeline, UNLIMITED_BUDGET};
 use super::run_document::{
     BRANCHES_MAX, BranchData, Caption, DOCUMENT, DigestMark, InitialPlayback, RunDocument,
 };
-use super::undo::BranchUndo;
+use super::undo_entry::BranchUndo;
 use super::{JsonParseError, Recording, RecordingError, Run, SEMANTICS};
 use crate::i18n::say;
 use std::collections::VecDeque;

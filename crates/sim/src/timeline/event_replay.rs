@@ -143,7 +143,7 @@ pub fn replay_into(
     recording: &Recording,
     listener: &mut dyn ReplayListener,
 ) -> Result<ReplayFinalState, EventReplayError> {
-    let played = play(recording, |world| ReplayListenerAdapter {
+    let played = play(recording, |world| CheckingEventForwarder {
         result: listener.begin(recording, world),
         listener,
         checker: PropertyChecker::new(world),
@@ -152,13 +152,13 @@ pub fn replay_into(
     });
 
     let UntracedReplayResult { world, watch, .. } = played?;
-    let ReplayListenerAdapter { listener, checker, digest, result: went, .. } = watch;
+    let CheckingEventForwarder { listener, checker, digest, result: went, .. } = watch;
     went.and_then(|()| listener.end(&world)).map_err(EventReplayError::Listener)?;
     Ok(ReplayFinalState { world, checker, digest })
 }
 
 /// Checks and hashes each event, and forwards it to a listener.
-struct ReplayListenerAdapter<'a> {
+struct CheckingEventForwarder<'a> {
     listener: &'a mut dyn ReplayListener,
     checker: PropertyChecker,
     digest: Digest,
@@ -167,7 +167,7 @@ struct ReplayListenerAdapter<'a> {
     result: io::Result<()>,
 }
 
-impl EventSink for ReplayListenerAdapter<'_> {
+impl EventSink for CheckingEventForwarder<'_> {
     fn watches(&self) -> bool {
         true
     }
@@ -203,7 +203,7 @@ impl EventSink for ReplayListenerAdapter<'_> {
     }
 }
 
-impl StoppableReplayObserver for ReplayListenerAdapter<'_> {
+impl StoppableReplayObserver for CheckingEventForwarder<'_> {
     fn has_seen_enough(&mut self) -> bool {
         self.result.is_err()
     }

@@ -4,8 +4,7 @@
 //! **A run is a replay of its recording, and of nothing else.** The trace is a cache of what the replay
 //! would show.
 
-mod action_journal;
-mod bounded_list;
+mod bounded_list_deserialisation;
 mod branch;
 mod branch_management;
 mod checkpoints;
@@ -13,12 +12,11 @@ pub mod compare;
 mod digest;
 #[doc(hidden)]
 pub mod event_replay;
-mod guest_lookahead;
 pub mod link;
 mod navigation;
 #[doc(hidden)]
 pub mod recorded_guest_steps;
-mod recording;
+mod recorded_run_inputs;
 mod replay_cursor;
 mod replay_verification;
 mod run_document;
@@ -26,13 +24,14 @@ pub mod saved_run_list;
 mod state_dump;
 pub mod term_history;
 mod time_series;
-mod undo;
+mod undo_entry;
+mod unsaved_action_journal;
 mod untraced_replay;
+mod worker_guest_sync;
 
-pub use action_journal::{ActionJournal, JournalPlaybackPosition};
 pub use branch::{Branch, BranchId};
 pub use digest::digest_event;
-pub use recording::{
+pub use recorded_run_inputs::{
     ACTIONS_MAX, FORMAT, RUN_US_MAX, Recording, RecordingError, RunTimestamp, SEMANTICS, StartState,
     TEXT_MAX, TimedAction,
 };
@@ -40,6 +39,7 @@ pub use run_document::{
     BRANCHES_MAX, BranchData, CAPTION_MAX, CAPTIONS_MAX, Caption, DOCUMENT, DOCUMENT_ACTIONS_MAX, DigestMark,
     DocumentError, InitialPlayback, MARKS_MAX, NAME_MAX, RunDocument,
 };
+pub use unsaved_action_journal::{ActionJournal, JournalPlaybackPosition};
 pub use untraced_replay::{StoppableReplayObserver, UntracedReplayResult, moment, play};
 
 pub use crate::spelling::JsonParseError;
@@ -75,7 +75,7 @@ const CACHED_GUARD_LISTS: usize = 8;
 #[derive(Clone, Debug)]
 pub struct Run {
     world: World,
-    observer: RunObserver,
+    observer: RunEventRecorder,
     recording: Recording,
     /// A reusable buffer for a step's rule checks. Empty between steps.
     guards: Vec<Guard>,
@@ -123,7 +123,7 @@ impl RunDriver for Run {
 
 /// Feeds a run's events to its checker, trace and digest.
 #[derive(Clone, Debug)]
-struct RunObserver {
+struct RunEventRecorder {
     checker: PropertyChecker,
     events: VecDeque<Arc<Event>>,
     digest: Digest,
@@ -153,7 +153,7 @@ impl GuardListCache {
     }
 }
 
-impl EventSink for RunObserver {
+impl EventSink for RunEventRecorder {
     fn watches(&self) -> bool {
         true
     }
@@ -210,7 +210,7 @@ impl Run {
         let world = start.world(setup)?;
         let setup = world.setup().clone();
 
-        let observer = RunObserver {
+        let observer = RunEventRecorder {
             checker: PropertyChecker::new(&world),
             events: VecDeque::new(),
             digest: Digest::default(),
@@ -360,7 +360,7 @@ impl Run {
         }
 
         let done = recording.actions.iter().take(actions).cloned().collect();
-        let observer = RunObserver {
+        let observer = RunEventRecorder {
             checker,
             events: VecDeque::new(),
             digest,

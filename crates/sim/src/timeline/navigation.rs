@@ -8,7 +8,7 @@ use super::checkpoints::{Checkpoint, Checkpoints};
 use super::replay_verification::ReplayDigestVerifier;
 use super::run_document::RunDocument;
 use super::term_history::NotableEventKind;
-use super::undo::BranchUndo;
+use super::undo_entry::BranchUndo;
 use super::{Recording, RecordingError, Run, RunDriver, RunTimestamp, StartState, TRACE_MAX, TermHistory};
 use crate::sim::{Action, ActionRefusal, Event, EventId, EventKind, Setup};
 use std::collections::VecDeque;

@@ -7,13 +7,13 @@
 //! - a line with the cluster in shorthand;
 //! - a line of numbers for each step, which keeps the page's parser small.
 
-use super::recording::StartState;
+use super::recorded_run_inputs::StartState;
 use crate::i18n::say;
 use crate::raft::{
     AppendOutcome, DiskWrite, Effect, Entries, Entry, HardState, HeartbeatRound, Index, LogSuffix, Message,
     MessageBody, Payload, RoleName, ServerId, ServerSet, Term, Timer, TimerRange, WriteToken,
 };
-use crate::sim::guest::{GuestDriver, GuestStepInput, GuestStepResult};
+use crate::sim::guest_server_interface::{GuestDriver, GuestStepInput, GuestStepResult};
 use crate::sim::{EventId, Setup, World, notation};
 use std::fmt::Write as _;
 use std::sync::Arc;

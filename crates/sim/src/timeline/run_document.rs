@@ -1,10 +1,10 @@
 //! The stored form of a run with all its branches, used for files, links and the browser's storage.
 
 use super::EVENTS_MAX;
-use super::bounded_list::{BoundedListItem, bounded};
+use super::bounded_list_deserialisation::{BoundedListItem, bounded};
 use super::link::{self, LINK_JSON_MAX, LinkError, ShareLinkTooLong};
-use super::recording::{ACTIONS_MAX, Recording, RecordingError, RecordingVersion, TEXT_MAX};
-use crate::file_type::{FileType, recognise};
+use super::recorded_run_inputs::{ACTIONS_MAX, Recording, RecordingError, RecordingVersion, TEXT_MAX};
+use crate::file_type::{DetectedFileType, recognise};
 use crate::i18n::{LocalizedText, say};
 use crate::sim::Digest;
 use crate::spelling::JsonParseError;
@@ -153,9 +153,9 @@ pub enum DocumentError {
     /// The text is longer than [`TEXT_MAX`] bytes.
     TooLong(usize),
     /// The text is in no known format. Holds its general kind, such as JSON or binary.
-    NotOurs(FileType),
+    NotOurs(DetectedFileType),
     /// The text is in a known format that is not a run.
-    Other(FileType),
+    Other(DetectedFileType),
     /// The JSON is malformed or has the wrong shape.
     Unreadable(JsonParseError),
     /// A later version of Wavetank wrote the document.
@@ -437,10 +437,11 @@ fn unreadable(why: serde_json::Error) -> DocumentError {
 fn wrong_file_error(text: &str) -> DocumentError {
     match recognise(text) {
         // The text resembles a run, but has already failed to parse as one.
-        FileType::Run => DocumentError::NotOurs(FileType::Json),
-        kind @ (FileType::Empty | FileType::Json | FileType::Binary | FileType::Text) => {
-            DocumentError::NotOurs(kind)
-        }
+        DetectedFileType::Run => DocumentError::NotOurs(DetectedFileType::Json),
+        kind @ (DetectedFileType::Empty
+        | DetectedFileType::Json
+        | DetectedFileType::Binary
+        | DetectedFileType::Text) => DocumentError::NotOurs(kind),
         kind => DocumentError::Other(kind),
     }
 }
@@ -449,15 +450,15 @@ fn wrong_file_error(text: &str) -> DocumentError {
 fn newer_branch(text: &str) -> Option<DocumentError> {
     #[derive(Deserialize)]
     struct BranchVersions {
-        branches: Vec<BranchVersion>,
+        branches: Vec<BranchFormatVersion>,
     }
     #[derive(Deserialize)]
-    struct BranchVersion {
+    struct BranchFormatVersion {
         recording: RecordingVersion,
     }
 
     let BranchVersions { branches } = serde_json::from_str(text).ok()?;
-    (1..).zip(branches).find_map(|(number, BranchVersion { recording })| {
+    (1..).zip(branches).find_map(|(number, BranchFormatVersion { recording })| {
         recording.check().err().map(|why| DocumentError::Branch(number, why))
     })
 }

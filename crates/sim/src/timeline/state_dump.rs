@@ -7,8 +7,8 @@ use crate::collections::Map;
 use crate::kv::KvCommand;
 use crate::raft::{FollowerProgress, Index, Payload, Role, ServerId, ServerSet, Term};
 use crate::sim::{
-    ClientId, DropReason, FaultSchedule, FinishedRequest, Packet, PacketContent, PacketName, Seed, Server,
-    ServerSummary, Workload, notation,
+    ClientId, DropReason, FinishedRequest, Packet, PacketContent, PacketName, PeriodicFaultSchedule, Seed,
+    Server, ServerSummary, Workload, notation,
 };
 use serde::Serialize;
 
@@ -35,7 +35,7 @@ pub struct RunStateDump {
     /// For each server with cut links, the servers that it cannot reach.
     pub cuts: Map<ServerId, ServerSet>,
     /// The schedules that inject periodic faults.
-    pub schedules: Vec<FaultSchedule>,
+    pub schedules: Vec<PeriodicFaultSchedule>,
     /// The background workload, if an action has overridden the one in the options.
     pub workload: Option<Workload>,
     /// The property violations found so far.

@@ -42,7 +42,7 @@ pub struct ServerStatusRoleTerm {
 
 /// A notable event in the term history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NotableEvent {
+pub enum TermHistoryEvent {
     /// A server was elected.
     Leader {
         /// The new leader.
@@ -104,26 +104,26 @@ pub enum NotableEvent {
 }
 
 /// A notable event, with its position in the run.
-pub type TimedNotableEvent = SeriesPoint<NotableEvent>;
+pub type TimedNotableEvent = SeriesPoint<TermHistoryEvent>;
 
-/// The variants of [`NotableEvent`], without their data.
+/// The variants of [`TermHistoryEvent`], without their data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum NotableEventKind {
-    /// See [`NotableEvent::Leader`].
+    /// See [`TermHistoryEvent::Leader`].
     Leader,
-    /// See [`NotableEvent::Commit`].
+    /// See [`TermHistoryEvent::Commit`].
     Commit,
-    /// See [`NotableEvent::Action`].
+    /// See [`TermHistoryEvent::Action`].
     Action,
-    /// See [`NotableEvent::Violation`].
+    /// See [`TermHistoryEvent::Violation`].
     Violation,
-    /// See [`NotableEvent::Snapshot`].
+    /// See [`TermHistoryEvent::Snapshot`].
     Snapshot,
-    /// See [`NotableEvent::Deleted`].
+    /// See [`TermHistoryEvent::Deleted`].
     Deleted,
-    /// See [`NotableEvent::Unserved`].
+    /// See [`TermHistoryEvent::Unserved`].
     Unserved,
-    /// See [`NotableEvent::Scheduled`].
+    /// See [`TermHistoryEvent::Scheduled`].
     Scheduled,
 }
 
@@ -141,19 +141,19 @@ impl NotableEventKind {
     ];
 }
 
-impl NotableEvent {
+impl TermHistoryEvent {
     /// Returns the variant without its data.
     #[must_use]
     pub fn class(self) -> NotableEventKind {
         match self {
-            NotableEvent::Leader { .. } => NotableEventKind::Leader,
-            NotableEvent::Commit { .. } => NotableEventKind::Commit,
-            NotableEvent::Action { .. } => NotableEventKind::Action,
-            NotableEvent::Scheduled { .. } => NotableEventKind::Scheduled,
-            NotableEvent::Violation { .. } => NotableEventKind::Violation,
-            NotableEvent::Snapshot { .. } => NotableEventKind::Snapshot,
-            NotableEvent::Deleted { .. } => NotableEventKind::Deleted,
-            NotableEvent::Unserved { .. } => NotableEventKind::Unserved,
+            TermHistoryEvent::Leader { .. } => NotableEventKind::Leader,
+            TermHistoryEvent::Commit { .. } => NotableEventKind::Commit,
+            TermHistoryEvent::Action { .. } => NotableEventKind::Action,
+            TermHistoryEvent::Scheduled { .. } => NotableEventKind::Scheduled,
+            TermHistoryEvent::Violation { .. } => NotableEventKind::Violation,
+            TermHistoryEvent::Snapshot { .. } => NotableEventKind::Snapshot,
+            TermHistoryEvent::Deleted { .. } => NotableEventKind::Deleted,
+            TermHistoryEvent::Unserved { .. } => NotableEventKind::Unserved,
         }
     }
 
@@ -161,14 +161,14 @@ impl NotableEvent {
     #[must_use]
     pub fn server(self) -> Option<ServerId> {
         match self {
-            NotableEvent::Leader { server, .. }
-            | NotableEvent::Commit { server, .. }
-            | NotableEvent::Snapshot { server, .. }
-            | NotableEvent::Deleted { server, .. } => Some(server),
-            NotableEvent::Action { server, .. }
-            | NotableEvent::Violation { server, .. }
-            | NotableEvent::Scheduled { server, .. } => server,
-            NotableEvent::Unserved { .. } => None,
+            TermHistoryEvent::Leader { server, .. }
+            | TermHistoryEvent::Commit { server, .. }
+            | TermHistoryEvent::Snapshot { server, .. }
+            | TermHistoryEvent::Deleted { server, .. } => Some(server),
+            TermHistoryEvent::Action { server, .. }
+            | TermHistoryEvent::Violation { server, .. }
+            | TermHistoryEvent::Scheduled { server, .. } => server,
+            TermHistoryEvent::Unserved { .. } => None,
         }
     }
 }
@@ -195,7 +195,7 @@ pub struct TermHistory {
     lanes: Vec<TimeSeries<ServerStatusRoleTerm>>,
     cuts: TimeSeries<RecordedCutLinks>,
     configurations: TimeSeries<LeaderConfiguration>,
-    marks: [TimeSeries<NotableEvent>; NotableEventKind::ALL.len()],
+    marks: [TimeSeries<TermHistoryEvent>; NotableEventKind::ALL.len()],
 }
 
 // Queries.
@@ -235,7 +235,7 @@ impl TermHistory {
 
     /// The marks of one class.
     #[must_use]
-    pub fn marks(&self, class: NotableEventKind) -> &TimeSeries<NotableEvent> {
+    pub fn marks(&self, class: NotableEventKind) -> &TimeSeries<TermHistoryEvent> {
         &self.marks[class as usize]
     }
 
@@ -328,8 +328,8 @@ impl TermHistory {
             self.mark(
                 event.at_us,
                 match event.is_scheduled() {
-                    true => NotableEvent::Scheduled { server, refused: refused.is_some() },
-                    false => NotableEvent::Action { server, refused: refused.is_some() },
+                    true => TermHistoryEvent::Scheduled { server, refused: refused.is_some() },
+                    false => TermHistoryEvent::Action { server, refused: refused.is_some() },
                 },
             );
         }
@@ -342,7 +342,8 @@ impl TermHistory {
             && !matches!(finished.outcome, RequestOutcome::Done(_))
         {
             let failed = finished.outcome == RequestOutcome::Failed;
-            let kind = NotableEvent::Unserved { client: finished.client, serial: finished.serial, failed };
+            let kind =
+                TermHistoryEvent::Unserved { client: finished.client, serial: finished.serial, failed };
             self.mark(event.at_us, kind);
         }
     }
@@ -350,10 +351,10 @@ impl TermHistory {
     /// Records a violation, right after the event that revealed it.
     pub fn note_violation(&mut self, violation: &Violation) {
         let Violation { property, servers, at_us, .. } = *violation;
-        self.mark(at_us, NotableEvent::Violation { property, server: servers.iter().next() });
+        self.mark(at_us, TermHistoryEvent::Violation { property, server: servers.iter().next() });
     }
 
-    fn mark(&mut self, at_us: u64, what: NotableEvent) {
+    fn mark(&mut self, at_us: u64, what: TermHistoryEvent) {
         let after = self.events;
         self.marks[what.class() as usize].push(SeriesPoint { after, at_us, what });
     }
@@ -376,16 +377,16 @@ impl TermHistory {
         }
 
         if after.role == RoleName::Leader && (before.role, before.term) != (after.role, after.term) {
-            self.mark(at_us, NotableEvent::Leader { server, term: after.term });
+            self.mark(at_us, TermHistoryEvent::Leader { server, term: after.term });
         }
         if after.commit > self.committed_so_far() {
-            self.mark(at_us, NotableEvent::Commit { server, index: after.commit });
+            self.mark(at_us, TermHistoryEvent::Commit { server, index: after.commit });
         }
         if before.up && after.up && before.first_index < after.first_index {
-            self.mark(at_us, NotableEvent::Snapshot { server, index: after.first_index.prev() });
+            self.mark(at_us, TermHistoryEvent::Snapshot { server, index: after.first_index.prev() });
         }
         if let Some(from) = deleted_from(change) {
-            self.mark(at_us, NotableEvent::Deleted { server, from });
+            self.mark(at_us, TermHistoryEvent::Deleted { server, from });
         }
 
         if after.up && after.role == RoleName::Leader {
@@ -408,7 +409,7 @@ impl TermHistory {
 
     fn committed_so_far(&self) -> Index {
         match self.marks(NotableEventKind::Commit).last() {
-            Some(SeriesPoint { what: NotableEvent::Commit { index, .. }, .. }) => *index,
+            Some(SeriesPoint { what: TermHistoryEvent::Commit { index, .. }, .. }) => *index,
             _ => self.committed,
         }
     }

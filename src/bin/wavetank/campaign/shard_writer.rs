@@ -1,6 +1,6 @@
 //! Opens or resumes a shard's file, and keeps it up to date while seeds are run.
 
-use super::shard::{CampaignShard, CampaignTotals};
+use super::shard_file::{CampaignShard, CampaignTotals};
 use crate::exit::{CliError, file_error, write_error};
 use crate::formatting::{format_duration, pluralise};
 use crate::progress::ProgressLine;

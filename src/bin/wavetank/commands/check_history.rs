@@ -1,6 +1,5 @@
 //! `wavetank check-history`: is a history of clients linearizable?
 
-use crate::arguments::value_parsers::parse_size;
 use crate::exit::{CliOutcome, CliResult, file_error};
 use crate::formatting::{json_line, pluralise};
 use crate::input_file::InputFile;
@@ -8,6 +7,7 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::shared_arguments::value_parsers::parse_size;
 use crate::terminal::StyledTerminalText;
 use clap::Args;
 use serde::Serialize;

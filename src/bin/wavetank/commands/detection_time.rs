@@ -3,10 +3,10 @@
 //! A fuzzer that finds nothing proves little unless it is known to find bugs, so each rule is turned off in
 //! turn. `wavetank fuzz` runs as a child process, so that another build can be measured too.
 
-use crate::arguments::value_parsers::parse_length_us;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
 use crate::interrupt;
 use crate::progress::ProgressLine;
+use crate::shared_arguments::value_parsers::parse_length_us;
 use crate::terminal::print_report;
 use clap::Args;
 use serde::Deserialize;
@@ -20,7 +20,7 @@ use wavetank::learn::broken_rules;
 use wavetank::raft::Rule;
 
 #[derive(Args)]
-pub struct DetectionTimeArgs {
+pub struct BugDetectionTimeArgs {
     /// Which faults occur: figure2 or all
     #[arg(long, default_value = "all", value_parser = ["figure2", "all"])]
     plan: String,
@@ -55,7 +55,7 @@ struct FirstFailingSeed {
     seed: String,
 }
 
-pub fn print_detection_times(arguments: &DetectionTimeArgs) -> CliResult {
+pub fn print_detection_times(arguments: &BugDetectionTimeArgs) -> CliResult {
     interrupt::enable_graceful_stop();
     let program = match &arguments.program {
         Some(program) => program.clone(),
@@ -99,7 +99,7 @@ struct RuleDetectionTime {
 fn measure_detection(
     program: &Path,
     rule: Rule,
-    arguments: &DetectionTimeArgs,
+    arguments: &BugDetectionTimeArgs,
 ) -> Result<RuleDetectionTime, CliError> {
     let (times, budget_us) = (usize::from(arguments.times), arguments.budget);
     let (mut waits, mut violated) = (Vec::new(), BTreeSet::new());
@@ -146,7 +146,7 @@ fn run_fuzz_process(
     program: &Path,
     rule: Rule,
     seeds: std::ops::Range<u64>,
-    arguments: &DetectionTimeArgs,
+    arguments: &BugDetectionTimeArgs,
 ) -> Result<FuzzSubprocessResult, CliError> {
     let mut fuzz = Command::new(program);
     fuzz.args(["fuzz", "--json", "--plan", &arguments.plan, "--off", rule.name()]);

@@ -1,12 +1,12 @@
 //! `wavetank export`: replays a run, and writes it in another program's format.
 
-use crate::arguments::recording::{ReplayArgs, describe_recording_error};
-use crate::arguments::value_parsers::parse_time_us;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
 use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::shared_arguments::recording_files::{RecordingReplayOptions, describe_recording_error};
+use crate::shared_arguments::value_parsers::parse_time_us;
 use crate::terminal::print_diagnostic;
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
@@ -19,7 +19,7 @@ use wavetank::timeline::Recording;
 #[derive(Args)]
 pub struct ExportArgs {
     #[command(flatten)]
-    source: ReplayArgs,
+    source: RecordingReplayOptions,
     /// Output format
     #[arg(long, value_parser = format_parser(), value_name = "FORMAT")]
     to: ExportFormat,

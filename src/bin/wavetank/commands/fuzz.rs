@@ -5,19 +5,19 @@
 
 mod campaign;
 
-use crate::arguments::recording::SaveRecordingArgs;
-use crate::arguments::value_parsers::{
-    output_folder, parse_deadline, parse_duration, parse_length_us, parse_seeds, parse_shard, thread_count,
-};
-use crate::campaign::shard::shard_seeds;
+use crate::campaign::shard_file::shard_seeds;
 use crate::campaign::shard_writer::estimate_progress;
-use crate::commands::run::{collect_violations, format_violation};
+use crate::commands::run_recording::{collect_violations, format_violation};
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::{json_line, pluralise};
 use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::shared_arguments::recording_files::SaveRecordingArgs;
+use crate::shared_arguments::value_parsers::{
+    output_folder, parse_deadline, parse_duration, parse_length_us, parse_seeds, parse_shard, thread_count,
+};
 use crate::terminal::StyledTerminalText;
 use campaign::{check_canary, run_shard};
 use clap::{Args, ValueEnum};

@@ -1,11 +1,11 @@
 //! `wavetank lesson`: checks, lists and exports lessons, and finds the fewest moves that solve a challenge.
 
-use crate::arguments::search_limits::{SearchLimitArgs, search_outcome, search_with_progress};
 use crate::builtin_lessons::{list_lessons, read_lesson};
 use crate::commands::search::replay_and_describe;
 use crate::exit::{CliOutcome, CliResult, file_error};
 use crate::formatting::format_table;
 use crate::input_file::InputFile;
+use crate::shared_arguments::search_limits::{SearchLimitArgs, search_outcome, search_with_progress};
 use crate::terminal::{StyledTerminalText, print_report};
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;

@@ -2,13 +2,13 @@
 
 mod time_units;
 
-use crate::arguments::value_parsers::thread_count;
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::{format_table, json_line};
 use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::shared_arguments::value_parsers::thread_count;
 use crate::terminal::StyledTerminalText;
 use clap::Args;
 use serde::Serialize;

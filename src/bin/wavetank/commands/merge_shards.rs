@@ -1,9 +1,7 @@
 //! `wavetank merge`: adds up the shards of a fuzzing campaign, lists missing seeds, and shrinks one run for
 //! each finding.
 
-use crate::arguments::recording::describe_recording_error;
-use crate::arguments::value_parsers::{output_folder, thread_count};
-use crate::campaign::shard::{
+use crate::campaign::shard_file::{
     CampaignFinding, CampaignFindingCause, CampaignSettings, CampaignShard, CampaignTotals, shard_of,
 };
 use crate::campaign::watchdog::FuzzRunAbortReason;
@@ -12,6 +10,8 @@ use crate::formatting::{format_duration, format_table, json_line, pluralise};
 use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::progress::ProgressLine;
+use crate::shared_arguments::recording_files::describe_recording_error;
+use crate::shared_arguments::value_parsers::{output_folder, thread_count};
 use crate::terminal::{StyledTerminalText, print_report};
 use clap::Args;
 use serde::Serialize;
@@ -23,7 +23,9 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use wavetank::explain::EventCategory;
-use wavetank::explore::{FuzzTarget, ShrinkError, ShrinkResult, ViolationFingerprint, for_seeds, shrink};
+use wavetank::explore::{
+    ShrinkError, ShrinkResult, SoughtViolationOrGoal, ViolationFingerprint, for_seeds, shrink,
+};
 use wavetank::sim::Seed;
 use wavetank::timeline::{Recording, RunDocument};
 use wavetank_guest::GuestTestFailure;
@@ -61,7 +63,7 @@ struct MergedCampaign {
     /// The number of files skipped because another file covers all their seeds.
     repeated: usize,
     worked_ms: u64,
-    missing: Vec<MissingSeeds>,
+    missing: Vec<UnrunCampaignSeeds>,
     runs: u64,
     simulated_us: u64,
     counts: std::collections::BTreeMap<String, u64>,
@@ -71,7 +73,7 @@ struct MergedCampaign {
 /// The seeds of a campaign that no shard has run.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct MissingSeeds {
+struct UnrunCampaignSeeds {
     /// The campaign's range of seeds, which is divided into `of` shards.
     campaign: [Seed; 2],
     of: u64,
@@ -210,7 +212,7 @@ fn drop_covered_shards(mut files: Vec<ShardWithPath>) -> Result<(Vec<ShardWithPa
 }
 
 /// Returns the missing seeds of each campaign that the shards belong to.
-fn find_missing_seeds(files: &[ShardWithPath]) -> Vec<MissingSeeds> {
+fn find_missing_seeds(files: &[ShardWithPath]) -> Vec<UnrunCampaignSeeds> {
     let campaigns = files.iter().filter_map(|(_, shard)| Some((shard.campaign?, shard.shard[1])));
     let campaigns: BTreeSet<_> = campaigns.collect();
     let lack = |([from, to], of): ([Seed; 2], u64)| {
@@ -229,7 +231,7 @@ fn find_missing_seeds(files: &[ShardWithPath]) -> Vec<MissingSeeds> {
             if first == last { first.to_string() } else { format!("{first}-{last}") }
         };
         let shards = shards.iter().map(range).collect::<Vec<_>>().join(",");
-        MissingSeeds {
+        UnrunCampaignSeeds {
             campaign: [from, to],
             of,
             seeds: gaps.iter().map(|gap| gap.end - gap.start).sum(),
@@ -270,7 +272,9 @@ fn shrink_findings(mut finds: Vec<CampaignFinding>, replays: u32) -> Result<Vec<
         else {
             return None;
         };
-        Some(shrink(recording, &FuzzTarget::Like(like.clone()), replays, |_, _| !interrupt::is_requested()))
+        Some(shrink(recording, &SoughtViolationOrGoal::Like(like.clone()), replays, |_, _| {
+            !interrupt::is_requested()
+        }))
     };
 
     for_seeds(0..large.len() as u64, thread_count(None), one, |number, shrunk| {
@@ -373,7 +377,7 @@ impl MergedCampaign {
                 pluralise(*repeated as u64, "shard")
             );
         }
-        for MissingSeeds { campaign: [from, to], of, seeds, shards } in &self.missing {
+        for UnrunCampaignSeeds { campaign: [from, to], of, seeds, shards } in &self.missing {
             let _ = writeln!(
                 text,
                 "Missing: {} of {from}..{to}, in these shards of {of}: {shards}",

@@ -1,9 +1,9 @@
 //! `wavetank new`: writes starter code for a user's own Raft server, and the library that it imports.
 
-use crate::arguments::value_parsers::output_folder;
 use crate::exit::{CliOutcome, CliResult, file_error, write_error};
 use crate::formatting::quote_for_shell;
 use crate::output_file::OutputFile;
+use crate::shared_arguments::value_parsers::output_folder;
 use crate::terminal::print_report;
 use clap::{Args, ValueEnum};
 use std::fs;

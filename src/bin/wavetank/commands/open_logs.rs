@@ -16,7 +16,7 @@ use wavetank::i18n::all;
 use wavetank::import::cluster_log::{ImportedClusterLog, ImportedLeader};
 use wavetank::import::view::{self, title};
 use wavetank::import::{
-    ImportedKeyEvent, ImportedServerState, LogCheckResult, LogGoalSearchResult, LogPropertyVerdict,
+    ImportedKeyEvent, ImportedLogCheckResult, ImportedServerState, LogGoalSearchResult, LogPropertyVerdict,
     ParsedLogFile, StreamingLogImporter, final_states, find_goal, first_and_last_key_events, judge,
     merge_files, notes, nothing_read,
 };
@@ -127,7 +127,7 @@ struct CheckedClusterLog {
     account: ImportedClusterLog,
     standings: Vec<ImportedServerState>,
     leaders: BTreeMap<u64, ImportedLeader>,
-    judgements: Vec<LogCheckResult>,
+    judgements: Vec<ImportedLogCheckResult>,
     #[serde(skip_serializing_if = "Option::is_none")]
     goal: Option<LogGoalSearchResult>,
 }
@@ -258,8 +258,8 @@ impl CheckedClusterLog {
         if lines.is_empty() { "  nothing that these files tell\n".into() } else { text }
     }
 
-    fn describe_judgement(&self, judgement: &LogCheckResult) -> String {
-        let LogCheckResult { question, verdict, sentence, facts } = judgement;
+    fn describe_judgement(&self, judgement: &ImportedLogCheckResult) -> String {
+        let ImportedLogCheckResult { question, verdict, sentence, facts } = judgement;
         let name = question.name();
         match verdict {
             LogPropertyVerdict::Held | LogPropertyVerdict::Unknown => {

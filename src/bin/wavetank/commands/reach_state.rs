@@ -1,16 +1,16 @@
 //! `wavetank reach`: is there a run that leads to this state?
 
-use crate::arguments::recording::SaveRecordingArgs;
-use crate::arguments::search_limits::{
-    SearchLimitArgs, TERM_AND_LOG_MAX, describe_bounds, describe_explored, format_size, search_outcome,
-    search_with_progress, stop_reason_name, suggest_flags,
-};
 use crate::commands::search::replay_and_describe;
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::{json_line, pluralise};
 use crate::input_file::{InputFile, read_state};
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
+use crate::shared_arguments::recording_files::SaveRecordingArgs;
+use crate::shared_arguments::search_limits::{
+    SearchLimitArgs, TERM_AND_LOG_MAX, describe_bounds, describe_explored, format_size, search_outcome,
+    search_with_progress, stop_reason_name, suggest_flags,
+};
 use crate::terminal::{StyledTerminalText, print_diagnostic};
 use crate::unreachable_state::format_objections;
 use clap::Args;

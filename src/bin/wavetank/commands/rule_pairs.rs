@@ -1,6 +1,5 @@
 //! `wavetank together`: searches for violations that occur only when several rules are off at once.
 
-use crate::arguments::value_parsers::{output_folder, thread_count};
 use crate::exit::{CliError, CliOutcome, CliResult, file_error, read_error};
 use crate::formatting::{json_line, pluralise};
 use crate::input_file::InputFile;
@@ -8,11 +7,12 @@ use crate::interrupt::enable_graceful_stop;
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::shared_arguments::value_parsers::{output_folder, thread_count};
 use crate::terminal::print_diagnostic;
 use clap::Args;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use wavetank::explore::rule_pairs::{
+use wavetank::explore::rule_pair_interactions::{
     InterdependentRulePair, RulePairSearchResult, SERVERS, extents, plan_search, rows, rule_sets, run_of,
     search_without,
 };
@@ -35,7 +35,7 @@ pub struct RulePairsArgs {
     #[arg(long, value_name = "N", default_value_t = usize::MAX, hide_default_value = true)]
     sets: usize,
     /// Stop a search when it uses this much memory
-    #[arg(long, value_name = "SIZE", default_value = "4GiB", value_parser = crate::arguments::value_parsers::parse_size)]
+    #[arg(long, value_name = "SIZE", default_value = "4GiB", value_parser = crate::shared_arguments::value_parsers::parse_size)]
     memory: u64,
     /// Number of threads [default: one per core]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]

@@ -1,23 +1,23 @@
 //! `wavetank search`: finds the shortest run that reaches a goal.
 
-use crate::arguments::recording::{SaveRecordingArgs, describe_recording_error, read_recording};
-use crate::arguments::search_limits::{
-    SearchLimitArgs, TERM_AND_LOG_MAX, describe_bounds, describe_explored, format_size, search_outcome,
-    search_with_progress, stop_reason_name, suggest_flags,
-};
-use crate::commands::run::{ViolationJson, violations_to_json};
+use crate::commands::run_recording::{ViolationJson, violations_to_json};
 use crate::exit::{CliError, CliResult, file_error};
 use crate::formatting::{json_line, pluralise};
 use crate::input_file::{InputFile, read_state};
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
+use crate::shared_arguments::recording_files::{SaveRecordingArgs, describe_recording_error, read_recording};
+use crate::shared_arguments::search_limits::{
+    SearchLimitArgs, TERM_AND_LOG_MAX, describe_bounds, describe_explored, format_size, search_outcome,
+    search_with_progress, stop_reason_name, suggest_flags,
+};
 use crate::terminal::StyledTerminalText;
 use crate::unreachable_state::warn_if_unreachable;
 use clap::Args;
 use serde::Serialize;
 use std::fmt::Write as _;
 use wavetank::check::goal::Goal;
-use wavetank::explain::{EventCategory, TraceContext, sentence};
+use wavetank::explain::{EventCategory, EventDescriptionContext, sentence};
 use wavetank::explore::{
     ModelState, SearchBounds, SearchConfig, SearchResult, SearchStep, SearchStepGranularity,
     SearchStopReason, bring_to_rest, new_manual_run, replay_to_state,
@@ -177,7 +177,7 @@ pub fn replay_and_describe(
     let again = replay_to_state(start, states, granularity, steps, |run, step| {
         number += 1;
         let _ = writeln!(text, "{number:>3}. {step}.");
-        let scene = TraceContext::of(run);
+        let scene = EventDescriptionContext::of(run);
         for event in run.events().iter().filter(|event| event.id.0 >= next_event) {
             let line = sentence(event, scene);
             if !matches!(line.kind, EventCategory::Network | EventCategory::Action | EventCategory::Disk) {

@@ -1,7 +1,8 @@
 //! `wavetank shrink`: reduces a recording to a small one with the same violation or goal.
 
-use crate::arguments::recording::{SaveRecordingArgs, describe_recording_error, read_recording};
-use crate::commands::run::{ViolationJson, collect_violations, format_violation, violations_to_json};
+use crate::commands::run_recording::{
+    ViolationJson, collect_violations, format_violation, violations_to_json,
+};
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
 use crate::formatting::{json_line, pluralise};
 use crate::input_file::InputFile;
@@ -9,12 +10,13 @@ use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::shared_arguments::recording_files::{SaveRecordingArgs, describe_recording_error, read_recording};
 use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::Args;
 use serde::Serialize;
 use wavetank::check::Property;
 use wavetank::check::goal::Goal;
-use wavetank::explore::{FuzzTarget, ShrinkError, shrink};
+use wavetank::explore::{ShrinkError, SoughtViolationOrGoal, shrink};
 use wavetank::i18n::LocalizedTextArgument;
 use wavetank::timeline::Recording;
 
@@ -58,9 +60,9 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
     let large = read_recording(file)?;
     check_outputs(&arguments.out, [file])?;
     let target = match (&arguments.goal, arguments.property) {
-        (Some(goal), _) => FuzzTarget::Goal(goal.clone()),
-        (None, Some(property)) => FuzzTarget::Property(property),
-        (None, None) => FuzzTarget::Any,
+        (Some(goal), _) => SoughtViolationOrGoal::Goal(goal.clone()),
+        (None, Some(property)) => SoughtViolationOrGoal::Property(property),
+        (None, None) => SoughtViolationOrGoal::Any,
     };
 
     interrupt::enable_graceful_stop();

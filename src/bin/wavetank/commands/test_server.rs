@@ -5,14 +5,14 @@ mod go_lab;
 mod junit;
 mod server_files;
 
-use crate::arguments::value_parsers;
-use crate::arguments::value_parsers::{output_folder, thread_count};
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
 use crate::formatting::{json_line, pluralise, quote_for_shell};
 use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::shared_arguments::value_parsers;
+use crate::shared_arguments::value_parsers::{output_folder, thread_count};
 use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::Args;
 use serde::Serialize;
@@ -22,7 +22,7 @@ use std::path::PathBuf;
 use std::sync::Mutex;
 use std::time::Duration;
 use wavetank_guest::{
-    CourseStage, FAULTS_DURATION_US, GuestLaunchConfig, GuestProgram, GuestTestKind, GuestTestSuite,
+    CourseStage, FAULTS_DURATION_US, GuestLaunchConfig, GuestLineTransport, GuestTestKind, GuestTestSuite,
     StageOutcome,
 };
 
@@ -141,7 +141,7 @@ pub fn test(arguments: &TestServerArgs) -> CliResult {
     let first = Mutex::new(Some(first));
     let start = || {
         let first = first.lock().ok().and_then(|mut first| first.take());
-        Ok(Box::new(first.map_or_else(|| launch.start(), Ok)?) as Box<dyn GuestProgram>)
+        Ok(Box::new(first.map_or_else(|| launch.start(), Ok)?) as Box<dyn GuestLineTransport>)
     };
     let suite = GuestTestSuite::new(&start, arguments.step_limit, thread_count(arguments.threads));
     let suite = if arguments.strict { suite.strict() } else { suite };

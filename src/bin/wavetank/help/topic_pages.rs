@@ -1,6 +1,6 @@
 //! The pages of the manual that `wavetank help TOPIC` prints.
 
-use super::markdown;
+use super::markdown_to_text;
 use crate::exit::CliError;
 use crate::terminal::{is_dumb, print_report};
 use std::io::{self, IsTerminal, Write};
@@ -28,7 +28,7 @@ pub fn list_topics() -> String {
 
 /// Returns a page as wrapped plain text.
 pub fn render_topic(name: &str) -> Option<String> {
-    TOPICS.iter().find(|(topic, _)| *topic == name).map(|(_, text)| markdown::render(text))
+    TOPICS.iter().find(|(topic, _)| *topic == name).map(|(_, text)| markdown_to_text::render(text))
 }
 
 /// Prints a text, on a terminal through `$PAGER` or `less`.

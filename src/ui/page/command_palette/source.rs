@@ -1,9 +1,8 @@
 //! Collects and orders the palette's results: questions about the run, commands, lessons, examples and
 //! panels.
 
-use super::corpus::{PaletteCorpusEntry, PaletteSearchCorpus};
+use super::lesson_and_example_index::{PalettePassageSource, PaletteSearchCorpus};
 use crate::i18n::{LocalizedText, say};
-use crate::questions::{self, QuestionAtEvent, QuestionSearchMatch};
 use crate::ui::commands::{
     self, CommandContext, CommandLabelSource, CommandTarget, CommandTargetKind, PageCommand,
 };
@@ -11,6 +10,7 @@ use crate::ui::panels::{examples, search_panel};
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::setup::screen_route::LessonLink;
 use crate::ui::state::sidebar_tab::SidebarTab;
+use crate::why_questions::{self, QuestionAtEvent, QuestionSearchMatch};
 
 /// The most results shown.
 const SHOWN_MAX: usize = 14;
@@ -79,7 +79,7 @@ impl CommandPaletteResult {
 
     fn from_question(run_store: &RunStore, asked: QuestionAtEvent) -> CommandPaletteResult {
         let keywords = match asked.question {
-            questions::RunQuestion::Meaning(term) => say!("term-keywords", term),
+            why_questions::RunQuestion::Meaning(term) => say!("term-keywords", term),
             question => say!("ask-keywords", question = question.name()),
         };
         CommandPaletteResult::new(
@@ -89,14 +89,14 @@ impl CommandPaletteResult {
         )
     }
 
-    fn from_entry(entry: &PaletteCorpusEntry) -> CommandPaletteResult {
+    fn from_entry(entry: &PalettePassageSource) -> CommandPaletteResult {
         match entry.clone() {
-            PaletteCorpusEntry::Example(name) => CommandPaletteResult::new(
+            PalettePassageSource::Example(name) => CommandPaletteResult::new(
                 CommandPaletteTarget::Example(name),
                 say!("panel-example", name),
                 say!("panel-example-about", name),
             ),
-            PaletteCorpusEntry::Step { lesson, title, step, label } => {
+            PalettePassageSource::Step { lesson, title, step, label } => {
                 let goal =
                     CommandPaletteTarget::Lesson(LessonLink { name: lesson, step, hash: String::new() });
                 let place = (step > 1).then(|| say!("palette-step", step, title).into());
@@ -139,7 +139,7 @@ impl CommandPaletteResult {
     pub fn category_label(&self) -> LocalizedText {
         let kind = match self.target {
             CommandPaletteTarget::Question(QuestionAtEvent {
-                question: questions::RunQuestion::Meaning(_),
+                question: why_questions::RunQuestion::Meaning(_),
                 ..
             }) => "word",
             CommandPaletteTarget::Question(_) | CommandPaletteTarget::Search(_) => "question",
@@ -161,7 +161,7 @@ pub fn find_results(
     let run_store = context.run_store;
     if typed.trim().is_empty() {
         let asked = run_store
-            .with_run(questions::now)
+            .with_run(why_questions::now)
             .into_iter()
             .map(|question| CommandPaletteResult::from_question(run_store, question.into()));
         let acts = commands::all().filter(|act| OFFERED.contains(&act.name));
@@ -189,7 +189,7 @@ pub fn find_results(
     }
 
     all.extend(
-        examples::names().map(|name| CommandPaletteResult::from_entry(&PaletteCorpusEntry::Example(name))),
+        examples::names().map(|name| CommandPaletteResult::from_entry(&PalettePassageSource::Example(name))),
     );
     all.extend(SidebarTab::all().map(|tab| {
         CommandPaletteResult::new(
@@ -207,7 +207,7 @@ pub fn find_results(
         QuestionSearchMatch::Question(asked) => CommandPaletteResult::from_question(run_store, asked),
         QuestionSearchMatch::Other(at) => all[at].clone(),
     };
-    let meant = run_store.with_run(|run| questions::find(run, typed, texts));
+    let meant = run_store.with_run(|run| why_questions::find(run, typed, texts));
     merge_corpus_results(meant.into_iter().take(SHOWN_MAX).map(found).collect(), corpus, typed)
 }
 

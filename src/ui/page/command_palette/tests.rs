@@ -1,6 +1,6 @@
 //! Tests the ranking of the command palette's results against lists of queries.
 
-use super::corpus::PaletteSearchCorpus;
+use super::lesson_and_example_index::PaletteSearchCorpus;
 use super::source::{CommandPaletteResult, CommandPaletteTarget, find_results};
 use crate::learn::lesson::parse;
 use crate::sim::Setup;

@@ -1,14 +1,15 @@
 //! Chooses the caption's text from the state and the recent events of the run.
 
 use crate::explain::{
-    HeadlineEventLookup, LogEntriesChange, SentenceClaim, TraceContext, headline, sentence, situation,
+    EventDescriptionContext, HeadlineLookupResult, LogEntriesChange, SentenceClaim, headline, sentence,
+    situation,
 };
 use crate::i18n::say;
-use crate::questions::{QuestionAtEvent, RunHeadline};
 use crate::raft::{RoleName, ServerId};
 use crate::sim::{EventId, Server, World};
 use crate::timeline::{Run, StartState};
 use crate::ui::state::run_store::RunStore;
+use crate::why_questions::{QuestionAtEvent, RunHeadline};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -80,25 +81,25 @@ impl CaptionCache {
             let from = self.next.max(self.since.unwrap_or(0));
             match headline(run, EventId(from)) {
                 // In manual mode the learner delivers each message, so describe even routine ones.
-                HeadlineEventLookup::NoNews
+                HeadlineLookupResult::NoNews
                     if self.since.is_some() && run.world().is_manual() && happened > from =>
                 {
                     self.key_event = last_decision(run, from).or(self.key_event.take());
                 }
-                HeadlineEventLookup::Found(sentence) if sentence.acted && self.since.is_some() => {
+                HeadlineLookupResult::Found(sentence) if sentence.acted && self.since.is_some() => {
                     self.key_event = last_decision(run, from).filter(|_| run.world().is_manual())
                 }
-                HeadlineEventLookup::Found(sentence) if sentence.acted && run.world().is_manual() => {
+                HeadlineLookupResult::Found(sentence) if sentence.acted && run.world().is_manual() => {
                     let decision = last_decision(run, sentence.about.event.0);
                     self.key_event =
                         decision.or_else(|| Some(Rc::new(RunHeadline::of_event(run, &sentence))));
                 }
-                HeadlineEventLookup::Found(sentence) => {
+                HeadlineLookupResult::Found(sentence) => {
                     self.key_event = Some(Rc::new(RunHeadline::of_event(run, &sentence)))
                 }
-                HeadlineEventLookup::NoNews => {}
+                HeadlineLookupResult::NoNews => {}
                 // The old sentence may no longer be true.
-                HeadlineEventLookup::Unknown => self.key_event = None,
+                HeadlineLookupResult::Unknown => self.key_event = None,
             }
 
             self.next = happened;
@@ -120,7 +121,7 @@ fn last_decision(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
         .rev()
         .take_while(|event| event.id.0 >= from)
         .find(|event| !event.guards.is_empty())?;
-    Some(Rc::new(RunHeadline::of_event(run, &sentence(event, TraceContext::of(run)))))
+    Some(Rc::new(RunHeadline::of_event(run, &sentence(event, EventDescriptionContext::of(run)))))
 }
 
 /// Describes the most important event from number `from` on. The later event wins a tie.
@@ -136,8 +137,9 @@ fn find_most_important(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
     };
 
     let events = run.events().iter().rev().take_while(|event| event.id.0 >= from).take(RANKED_MAX);
-    let sentences =
-        events.filter(|event| !event.guards.is_empty()).map(|event| sentence(event, TraceContext::of(run)));
+    let sentences = events
+        .filter(|event| !event.guards.is_empty())
+        .map(|event| sentence(event, EventDescriptionContext::of(run)));
     let ranked = sentences
         .map(|event_sentence| (event_sentence.claims.iter().filter_map(rank_claim).max(), event_sentence));
 

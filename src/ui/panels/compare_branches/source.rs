@@ -1,6 +1,6 @@
 //! Replays two branches, and reads from them what the comparison shows.
 
-use crate::explain::{TraceContext, sentence};
+use crate::explain::{EventDescriptionContext, sentence};
 use crate::layout::term_history::{TermHistoryAxisUnit, TermHistoryLayout, VisibleAxisRange};
 use crate::timeline::BranchId;
 use crate::timeline::compare::{
@@ -103,7 +103,7 @@ fn divergence_view(
 ) -> BranchDivergenceView {
     let next = |at: usize| {
         let event = first[at].as_ref()?;
-        Some((event.at_us, sentence(event, TraceContext::of(&runs[at])).to_string()))
+        Some((event.at_us, sentence(event, EventDescriptionContext::of(&runs[at])).to_string()))
     };
     BranchDivergenceView { same: *same, same_until_us: *same_until_us, next: [next(0), next(1)] }
 }

@@ -2,11 +2,11 @@
 
 use super::{lines_html, source};
 use crate::i18n::say;
-use crate::questions::about_entry;
 use crate::raft::{Index, ServerId};
 use crate::ui::panels::why_questions::{draw_answer, draw_questions};
 use crate::ui::state::hooks::{use_run_store, use_view_of};
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::why_questions::about_entry;
 use std::rc::Rc;
 use yew::prelude::*;
 

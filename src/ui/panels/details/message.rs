@@ -3,7 +3,6 @@
 use super::lines_html;
 use super::source::{self, InFlightMessageView};
 use crate::i18n::{LocalizedTextArgument, say};
-use crate::questions::about_message;
 use crate::sim::{EventId, PacketName};
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandButtonLocation, CommandTarget};
@@ -14,6 +13,7 @@ use crate::ui::state::hooks::{use_run_store, use_view_of};
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::why_questions::about_message;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -1,19 +1,19 @@
 //! Reads from the run the details of an event, a link, a message, a client and an entry.
 
-use crate::explain::{TraceContext, sentence};
+use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::{LocalizedTextArgument, say};
-use crate::questions::{
-    LogEntryRef, QuestionAnswer, QuestionAtEvent, RunQuestion, arrival, entry_history, reply_to,
-    request_events,
-};
 use crate::raft::{Index, Payload, ServerId, ServerSet, Term};
 use crate::sim::{
-    ClientId, Endpoint, Event, EventId, LinkOptions, PacketContent, PacketName, Server, ServerSummary,
+    ClientId, Endpoint, Event, EventId, NetworkLinkOptions, PacketContent, PacketName, Server, ServerSummary,
 };
 use crate::timeline::{BranchId, Run};
 use crate::ui::labels::{LabelledValue, line, outcome_text, payload_text, truncate_with_ellipsis};
 use crate::ui::panels::why_questions::{DescribedEvent, describe_events};
 use crate::ui::state::run_store::RunStore;
+use crate::why_questions::{
+    LogEntryRef, QuestionAnswer, QuestionAtEvent, RunQuestion, arrival, entry_history, reply_to,
+    request_events,
+};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -34,7 +34,7 @@ pub fn event(run_store: &RunStore, id: EventId) -> Option<(Arc<Event>, String)> 
         .into();
     let event = trace.back().filter(|event| event.id == id).cloned()?;
     let servers = run_store.server_count();
-    let text = sentence(&event, TraceContext { servers, trace: &trace }).to_string();
+    let text = sentence(&event, EventDescriptionContext { servers, trace: &trace }).to_string();
     Some((event, text))
 }
 
@@ -44,7 +44,7 @@ pub struct LinkDirectionView {
     pub from: ServerId,
     pub to: ServerId,
     pub cut: bool,
-    pub link: LinkOptions,
+    pub link: NetworkLinkOptions,
     /// The number of messages in flight in this direction.
     pub in_flight: usize,
 }

@@ -2,8 +2,8 @@
 //! window reaches it.
 
 use crate::explain::{
-    EventFilter, EventSentence, TraceContext, election_of, fold_elections, is_repeated_refusal, is_routine,
-    sentence,
+    EventDescriptionContext, EventFilter, EventSentence, election_of, fold_elections, is_repeated_refusal,
+    is_routine, sentence,
 };
 use crate::i18n::LocalizedText;
 use crate::raft::{MessageBody, Term};
@@ -197,7 +197,7 @@ impl EventFeedCache {
         filter: EventFilter,
         events: std::ops::Range<u64>,
     ) -> Vec<Rc<FeedEvent>> {
-        let scene = TraceContext::of(run);
+        let scene = EventDescriptionContext::of(run);
         let candidates = events.rev().filter_map(|id| run.event(EventId(id))).filter(|event| {
             let is_hidden = filter.story && (is_routine(event) || is_repeated_refusal(event, scene));
             !is_hidden || is_always_shown(run, run_store, event.id)

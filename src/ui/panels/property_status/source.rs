@@ -1,7 +1,7 @@
 //! Reads from the run which properties are violated, and how.
 
 use crate::check::{Property, Violation};
-use crate::explain::{TraceContext, sentence};
+use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::sim::EventId;
 use crate::ui::state::run_store::RunStore;
@@ -27,7 +27,7 @@ pub fn violations(run_store: &RunStore) -> Vec<(Violation, Vec<String>)> {
     run_store.with_run(|run| {
         let words = |id: &EventId| {
             let event = run.event(*id)?;
-            let what = sentence(event, TraceContext::of(run)).to_string();
+            let what = sentence(event, EventDescriptionContext::of(run)).to_string();
             Some(say!("panel-event", at = LocalizedTextArgument::Moment(event.at_us), what).to_string())
         };
         let of = |violation: &Violation| violation.events.iter().filter_map(words).collect();

@@ -1,6 +1,6 @@
 //! Captures the run for the share dialog.
 
-use crate::learn::custom_lessons::OWN;
+use crate::learn::custom_lesson_ids::OWN;
 use crate::timeline::RunDocument;
 use crate::ui::runs::address_bar;
 use crate::ui::state::page_handle::PageHandle;

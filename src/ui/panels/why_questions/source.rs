@@ -1,9 +1,9 @@
 //! Reads the available questions and their answers from the run.
 
-use crate::questions::{QuestionAnswer, QuestionAtEvent, about_server};
 use crate::raft::{RoleName, ServerId, Term};
 use crate::sim::{EventId, Server};
 use crate::ui::state::run_store::RunStore;
+use crate::why_questions::{QuestionAnswer, QuestionAtEvent, about_server};
 
 /// The most events offered under "Show me".
 const EVENTS_MAX: usize = 6;

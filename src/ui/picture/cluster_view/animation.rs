@@ -5,14 +5,14 @@
 use super::message::RoundedMessageAngle;
 use super::message_canvas::MessageCanvas;
 use super::message_position::{MessagesAtPointer, pose};
+use super::message_sprite_cache::MessageSprite;
 use super::source::{self, ProgressArcSubject};
-use super::sprites::MessageSprite;
 use super::view_model::{ClusterView, PacketView, elapsed_fraction};
 use crate::sim::Endpoint;
 use crate::ui::browser::dom;
-use crate::ui::browser::preferences::current_theme;
+use crate::ui::browser::user_preferences::current_theme;
 use crate::ui::picture::geometry::{BezierPath, SvgPoint};
-use crate::ui::state::run_store::{AnimatedPart, AnimationFrameTiming, RunStore};
+use crate::ui::state::run_store::{AnimatedPageLayer, AnimationFrameTiming, RunStore};
 use std::rc::Rc;
 use web_sys::Element;
 
@@ -113,12 +113,12 @@ impl ClusterAnimator {
     /// Draws the frame for `moment`.
     pub fn paint(&mut self, run_store: &RunStore, moment: AnimationFrameTiming) {
         let Some(view) = self.view.clone() else { return };
-        if moment.should_update(AnimatedPart::Arcs) {
+        if moment.should_update(AnimatedPageLayer::Arcs) {
             self.write_arcs(run_store, moment.view_us);
         }
 
         let moved = self.fastest * (moment.view_us - self.painted_us).abs();
-        if !moment.should_update(AnimatedPart::Messages) && moved < STEP_MAX {
+        if !moment.should_update(AnimatedPageLayer::Messages) && moved < STEP_MAX {
             return;
         }
         if self.seen_revision.replace(run_store.revision()) != Some(run_store.revision()) {

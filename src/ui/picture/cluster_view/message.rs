@@ -41,10 +41,10 @@ impl RoundedMessageAngle {
 pub struct MessageDrawingPart {
     /// The CSS classes that style this part.
     pub class: String,
-    pub content: PathOrText,
+    pub content: SvgPathOrText,
 }
 
-pub enum PathOrText {
+pub enum SvgPathOrText {
     /// SVG path data.
     Path(String),
     /// A centred text.
@@ -82,7 +82,7 @@ impl MessageDrawing {
             let across_x = -dy * half;
             let across_y = dx * half;
             let corners = [x + across_x, y + across_y, x - across_x, y - across_y, dx * tip, dy * tip];
-            PathOrText::Path(format!("M{}z", corners.map(|number| format!("{number:.1}")).join(" ")))
+            SvgPathOrText::Path(format!("M{}z", corners.map(|number| format!("{number:.1}")).join(" ")))
         };
 
         let words: String = match &glyph.label {
@@ -98,8 +98,8 @@ impl MessageDrawing {
         let parts = vec![
             part("glyph-tail", triangle(4.0 - edge, -edge - TAIL, 4.0)),
             part("glyph-arrow", triangle(edge + 2.0, edge + 12.0, 6.0)),
-            part("glyph", PathOrText::Path(rounded_box(half_width, radius))),
-            part("glyph-letter", PathOrText::Text(words)),
+            part("glyph", SvgPathOrText::Path(rounded_box(half_width, radius))),
+            part("glyph-letter", SvgPathOrText::Text(words)),
         ];
         MessageDrawing { parts, radius: half_width + TAIL + 2.0 }
     }
@@ -111,8 +111,8 @@ impl MessageDrawing {
 
     pub fn into_svg(self) -> Html {
         let write = |MessageDrawingPart { class, content: ink }: MessageDrawingPart| match ink {
-            PathOrText::Path(path) => html! { <path {class} d={path} /> },
-            PathOrText::Text(text) => html! { <text {class} y={BASELINE.to_string()}>{ text }</text> },
+            SvgPathOrText::Path(path) => html! { <path {class} d={path} /> },
+            SvgPathOrText::Text(text) => html! { <text {class} y={BASELINE.to_string()}>{ text }</text> },
         };
         self.parts.into_iter().map(write).collect()
     }

@@ -3,7 +3,7 @@
 
 use super::message::RoundedMessageAngle;
 use super::message_position::MessagePose;
-use super::sprites::{MessageSprite, MessageSpriteCache};
+use super::message_sprite_cache::{MessageSprite, MessageSpriteCache};
 use super::view_model::PacketView;
 use crate::ui::browser::{canvas, dom};
 use crate::ui::picture::geometry::{BezierPath, ClusterGeometry, SvgPoint};

@@ -21,7 +21,7 @@ use crate::timeline::Run;
 use crate::ui::labels;
 use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, LABEL_WIDTH, groups};
 use crate::ui::picture::lesson_display_settings::HideablePictureLayer;
-use crate::ui::picture::majority::MajorityCount;
+use crate::ui::picture::majority_count::MajorityCount;
 use crate::ui::picture::text_width::{self, shortened};
 use crate::ui::state::run_store::{AnimatedMovement, RunStore, SelectedItem, membership};
 

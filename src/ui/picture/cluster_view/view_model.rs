@@ -5,7 +5,7 @@ use crate::raft::{Index, RoleName, ServerId, Term};
 use crate::sim::{ClientId, PacketName};
 use crate::ui::labels;
 use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, SvgPoint};
-use crate::ui::picture::majority::MajorityCount;
+use crate::ui::picture::majority_count::MajorityCount;
 use crate::ui::state::run_store::membership::MembershipStatus;
 use yew::AttrValue;
 

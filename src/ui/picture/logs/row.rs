@@ -1,16 +1,16 @@
 //! Draws one server's log: its entries, a block for older ones, deleted entries, and the leader's progress
 //! marks.
 
-use super::columns::{LogColumnLayout, NOTE_GAP, TWO_LINES, term_room};
+use super::column_widths::{LogColumnLayout, NOTE_GAP, TWO_LINES, term_room};
 use super::view_model::{CommitBlocker, DeletedLogEntryView, LogCellView, LogRowView};
 use crate::i18n::{LocalizedText, say};
-use crate::questions::{LogEntryRef, RunQuestion};
 use crate::raft::FollowerProgress;
 use crate::ui::labels::{entry_term_text, term_class};
 use crate::ui::picture::geometry::LogRowSize;
 use crate::ui::picture::text_width;
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::why_questions::{LogEntryRef, RunQuestion};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -5,18 +5,18 @@ use super::view_model::{
 };
 use crate::i18n::say;
 use crate::kv::Op;
-use crate::questions::entry_before;
 use crate::raft::{Configuration, Index, Payload, Rules, ServerId, ServerSet, Term};
 use crate::sim::{Action, EventId, Server, World};
-use crate::timeline::tape::{NotableEvent, NotableEventKind};
+use crate::timeline::tape::{NotableEventKind, TermHistoryEvent};
 use crate::timeline::{Run, StartState, TimedAction};
 use crate::ui::labels::command_text;
-use crate::ui::picture::area_layout::{LogEntriesOrigin, PictureLayoutInputs};
+use crate::ui::picture::area_layout::{LogEntriesOrigin, VisualizationLayoutInputs};
 use crate::ui::picture::cluster_view::source::reachable_minority;
 use crate::ui::picture::geometry::row_order;
 use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
-use crate::ui::picture::majority::MajorityCount;
+use crate::ui::picture::majority_count::MajorityCount;
 use crate::ui::state::run_store::{RunStore, SelectedItem};
+use crate::why_questions::entry_before;
 use std::rc::Rc;
 
 /// How long a deleted entry stays visible, in virtual microseconds.
@@ -40,7 +40,7 @@ pub fn index_range(run_store: &RunStore) -> LogsIndexRange {
 }
 
 /// Reads the facts that affect the picture's layout. `is_given` says whether the run began with entries.
-pub fn layout_inputs(run_store: &RunStore, is_given: bool) -> PictureLayoutInputs {
+pub fn layout_inputs(run_store: &RunStore, is_given: bool) -> VisualizationLayoutInputs {
     run_store.with_shown(|run| {
         let world = run.world();
         let mut nodes = world.servers().iter().map(|server| &server.node);
@@ -49,7 +49,7 @@ pub fn layout_inputs(run_store: &RunStore, is_given: bool) -> PictureLayoutInput
             () if nodes.clone().any(|node| node.log().last_index().0 > 0) => LogEntriesOrigin::Written,
             () => LogEntriesOrigin::None,
         };
-        PictureLayoutInputs {
+        VisualizationLayoutInputs {
             servers: world.servers().len(),
             entries,
             is_manual: world.is_manual(),
@@ -229,7 +229,7 @@ pub fn recent_truncations(run_store: &RunStore) -> Vec<(ServerId, Index, EventId
         let old = marks.count_while(|mark| mark.at_us + DELETED_VISIBLE_US < world.now_us());
         let lately = marks.from(old).take_while(|mark| mark.after <= shown);
         let deletion = |what| match what {
-            NotableEvent::Deleted { server, from } => Some((server, from)),
+            TermHistoryEvent::Deleted { server, from } => Some((server, from)),
             _ => None,
         };
         lately

@@ -4,7 +4,7 @@
 use crate::i18n::LocalizedTextArgument;
 use crate::raft::{FollowerProgress, Index, ServerId, Term};
 use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
-use crate::ui::picture::majority::MajorityCount;
+use crate::ui::picture::majority_count::MajorityCount;
 use std::rc::Rc;
 
 /// An entry in a log.

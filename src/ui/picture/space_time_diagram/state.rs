@@ -3,7 +3,7 @@
 
 use super::source;
 use crate::collections::Set;
-use crate::explain::{EventSentence, TraceContext, sentence};
+use crate::explain::{EventDescriptionContext, EventSentence, sentence};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::layout::diagram::{
     CausalCone, CausalRelation, DeliveryOutcome, DiagramHighlight, DiagramHit, DiagramRow, DiagramViewport,
@@ -473,7 +473,7 @@ impl SpaceTimeDiagramState {
     /// Describes a loaded event.
     pub fn describe_event(&self, id: EventId) -> Option<EventSentence> {
         let place = self.viewport.diagram.place(id)?;
-        let scene = TraceContext { servers: self.servers, trace: &self.loaded_events };
+        let scene = EventDescriptionContext { servers: self.servers, trace: &self.loaded_events };
         Some(sentence(&self.loaded_events[place], scene))
     }
 

@@ -4,7 +4,8 @@ use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::layout::term_history::{TermHistoryAxisUnit, VisibleAxisRange, at, cut_off, sides};
 use crate::raft::{RoleName, ServerId};
 use crate::timeline::tape::{
-    NotableEvent, NotableEventKind, ServerProcessStatus, ServerStatusRoleTerm, TermHistory, TimedNotableEvent,
+    NotableEventKind, ServerProcessStatus, ServerStatusRoleTerm, TermHistory, TermHistoryEvent,
+    TimedNotableEvent,
 };
 use crate::ui::picture::{join_clauses, role_key};
 use std::fmt::Display;
@@ -70,19 +71,19 @@ pub fn moment_text(history: &TermHistory, us: f64, events: u64) -> String {
 /// Describes a mark. An action's mark does not store the action, so `action` supplies its text.
 fn mark_text<T: Display>(mark: &TimedNotableEvent, action: impl FnOnce() -> Option<T>) -> Option<String> {
     let text = match mark.what {
-        NotableEvent::Leader { server, term } => say!("tape-mark-leader", server, term),
-        NotableEvent::Commit { server, index } => say!("tape-mark-commit", server, index),
-        NotableEvent::Action { .. } => return action().map(|action| format!("▾ {action}")),
-        NotableEvent::Scheduled { server: Some(server), refused } => {
+        TermHistoryEvent::Leader { server, term } => say!("tape-mark-leader", server, term),
+        TermHistoryEvent::Commit { server, index } => say!("tape-mark-commit", server, index),
+        TermHistoryEvent::Action { .. } => return action().map(|action| format!("▾ {action}")),
+        TermHistoryEvent::Scheduled { server: Some(server), refused } => {
             say!("tape-mark-fault-on", server, refused)
         }
-        NotableEvent::Scheduled { server: None, refused } => say!("tape-mark-fault", refused),
-        NotableEvent::Violation { property, .. } => {
+        TermHistoryEvent::Scheduled { server: None, refused } => say!("tape-mark-fault", refused),
+        TermHistoryEvent::Violation { property, .. } => {
             say!("tape-mark-violation", property = property.to_string())
         }
-        NotableEvent::Snapshot { server, index } => say!("tape-mark-snapshot", server, index),
-        NotableEvent::Deleted { server, from } => say!("tape-mark-deleted", server, from),
-        NotableEvent::Unserved { client, serial, failed } => {
+        TermHistoryEvent::Snapshot { server, index } => say!("tape-mark-snapshot", server, index),
+        TermHistoryEvent::Deleted { server, from } => say!("tape-mark-deleted", server, from),
+        TermHistoryEvent::Unserved { client, serial, failed } => {
             say!("tape-mark-unserved", client, request = serial, failed)
         }
     };

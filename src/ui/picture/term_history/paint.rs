@@ -4,15 +4,15 @@
 use super::colours::TermHistoryColours;
 use super::dimensions::{AXIS, COMMITS, GUTTER, STRIP, TermHistoryDimensions, bar_height_share};
 use super::event_dots::{EventDot, EventDotKind};
-use super::view_model::TimeAxisMarkers;
+use super::view_model::BranchExtentAndSelection;
 use crate::i18n::say;
 use crate::layout::term_history::{
     PositionedEventMarker, TermHistoryLayout, TermHistorySegment, VisibleAxisRange, cut_off, sides,
 };
 use crate::raft::{RoleName, ServerId};
 use crate::timeline::tape::{
-    LeaderConfiguration, NotableEvent, NotableEventKind, RecordedCutLinks, ServerProcessStatus,
-    ServerStatusRoleTerm,
+    LeaderConfiguration, NotableEventKind, RecordedCutLinks, ServerProcessStatus, ServerStatusRoleTerm,
+    TermHistoryEvent,
 };
 use crate::ui::browser::canvas;
 use crate::ui::picture::role_key;
@@ -66,7 +66,7 @@ impl<'a> TermHistoryPainter<'a> {
         picture: &TermHistoryLayout,
         dots: impl Iterator<Item = EventDot>,
         window: &VisibleAxisRange,
-        places: &TimeAxisMarkers,
+        places: &BranchExtentAndSelection,
     ) {
         let c = self.context;
         let frame = self.dimensions;
@@ -122,7 +122,7 @@ impl<'a> TermHistoryPainter<'a> {
     }
 
     /// Hatches the part of the run that has not been replayed yet.
-    fn unreplayed_part(&self, window: &VisibleAxisRange, places: &TimeAxisMarkers) {
+    fn unreplayed_part(&self, window: &VisibleAxisRange, places: &BranchExtentAndSelection) {
         let from = window.x(places.known).max(0.0);
         let to = window.x(places.end).min(self.dimensions.plot_width());
         if to - from < 1.0 {
@@ -493,7 +493,7 @@ impl<'a> TermHistoryPainter<'a> {
             canvas::stroke(c, &self.colours.accent, 1.0);
         }
         for spot in marks_of(picture, NotableEventKind::Action) {
-            let refused = matches!(spot.mark.what, NotableEvent::Action { refused: true, .. });
+            let refused = matches!(spot.mark.what, TermHistoryEvent::Action { refused: true, .. });
             wedge(spot.x, 3.5);
             if refused && spot.merged == 1 {
                 canvas::stroke(c, &self.colours.secondary_text, 1.0);

@@ -1,7 +1,7 @@
 //! Reads the data of the term history from the run.
 
-use super::view_model::{PlayheadPosition, TermHistoryView, TimeAxisMarkers};
-use crate::explain::{TraceContext, phrase, sentence};
+use super::view_model::{BranchExtentAndSelection, PlayheadPosition, TermHistoryView};
+use crate::explain::{EventDescriptionContext, phrase, sentence};
 use crate::layout::term_history::TermHistoryAxisUnit;
 use crate::sim::Event;
 use crate::timeline::Timeline;
@@ -55,7 +55,7 @@ fn position(timeline: &Timeline, run_store: &RunStore, measure: TermHistoryAxisU
             (timeline.run().world().events() as f64, known, known)
         }
     };
-    PlayheadPosition { head, markers: TimeAxisMarkers { known, end, fork, selected } }
+    PlayheadPosition { head, markers: BranchExtentAndSelection { known, end, fork, selected } }
 }
 
 /// Returns whether the run is in manual mode, in which time does not advance.
@@ -79,5 +79,5 @@ pub fn action_text(run_store: &RunStore, n: usize) -> Option<String> {
 
 /// Describes an event.
 pub fn event_text(run_store: &RunStore, event: &Event) -> String {
-    run_store.with_run(|run| sentence(event, TraceContext::of(run)).to_string())
+    run_store.with_run(|run| sentence(event, EventDescriptionContext::of(run)).to_string())
 }

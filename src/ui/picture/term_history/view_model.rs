@@ -5,7 +5,7 @@ use crate::timeline::TermHistory;
 
 /// The notable positions of a run on the axis, and the selected server.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct TimeAxisMarkers {
+pub struct BranchExtentAndSelection {
     /// The end of the part that has been simulated or replayed.
     pub known: f64,
     /// The end of the recording.
@@ -22,7 +22,7 @@ pub struct PlayheadPosition {
     /// The position of the playhead.
     pub head: f64,
     /// The positions of the run's end and of its fork.
-    pub markers: TimeAxisMarkers,
+    pub markers: BranchExtentAndSelection,
 }
 
 /// The term history at the current moment.

@@ -1,7 +1,7 @@
 //! Reads the view of the time bar from the run.
 
 use crate::raft::Term;
-use crate::timeline::tape::{NotableEvent, NotableEventKind};
+use crate::timeline::tape::{NotableEventKind, TermHistoryEvent};
 use crate::ui::state::run_store::RunStore;
 
 /// The number of latest terms that are coloured.
@@ -24,7 +24,7 @@ pub fn bar(run_store: &RunStore) -> TimeBarView {
         let world = timeline.run().world();
         let marks = timeline.term_history().marks(NotableEventKind::Leader);
         let leaders = marks.from(marks.len().saturating_sub(TERMS_MAX)).filter_map(|mark| match mark.what {
-            NotableEvent::Leader { term, .. } => Some((mark.after, term)),
+            TermHistoryEvent::Leader { term, .. } => Some((mark.after, term)),
             _ => None,
         });
         TimeBarView {

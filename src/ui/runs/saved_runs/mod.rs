@@ -15,11 +15,11 @@
 //! A run from an earlier version of the simulator is *protected* until it is known to replay identically: it
 //! is never overwritten, and continuing it makes a copy.
 
+mod action_journal;
 pub mod eviction;
 pub mod indexed_db;
-mod journal;
 mod resume;
-pub mod run_list;
+pub mod run_list_operations;
 
 pub use resume::{
     count_failure, open_resumed, put_setup_in_address, remember_session, restore_when_read, resume,
@@ -72,7 +72,7 @@ impl OpenRunSaveState {
 
     /// Whether the database has everything in the journal.
     fn is_settled(&self) -> bool {
-        self.is_stored && self.run.record.line == journal::last_line_number()
+        self.is_stored && self.run.record.line == action_journal::last_line_number()
     }
 }
 
@@ -98,7 +98,7 @@ struct TabAutosaveState {
     stored_at: (u64, u64),
     ticks: u32,
     /// The deletions that can be undone, oldest first.
-    deleted: Vec<Vec<run_list::DeletedRun>>,
+    deleted: Vec<Vec<run_list_operations::DeletedRun>>,
 }
 
 thread_local! {
@@ -143,18 +143,18 @@ impl Autosave for BrowserAutosave {
     }
 
     fn save_branches(&self, document: &RunDocument) {
-        journal::record_document(document);
+        action_journal::record_document(document);
         store_soon();
     }
 
     fn save_action(&self, when: RunTimestamp, action: &Action) {
-        journal::append_action(when, action);
+        action_journal::append_action(when, action);
         store_soon();
     }
 
     fn save_position(&self, at: RunTimestamp, events: u64) {
         if !self.is_protected() {
-            journal::set_position(at, events);
+            action_journal::set_position(at, events);
         }
     }
 
@@ -175,7 +175,7 @@ impl Autosave for BrowserAutosave {
     fn copy_if_protected(&self) {
         let Some(run_store) = run_store().filter(|_| self.is_protected()) else { return };
         let mut shown = shown();
-        let unstored = journal::document().filter(|_| !shown.is_settled());
+        let unstored = action_journal::document().filter(|_| !shown.is_settled());
         if let Some(document) = &unstored {
             shown.run.record.describe(document, "");
         }
@@ -185,7 +185,7 @@ impl Autosave for BrowserAutosave {
     }
 
     fn id(&self) -> String {
-        journal::id()
+        action_journal::id()
     }
 
     fn prepare_reopen(&self, id: &str) {
@@ -206,13 +206,13 @@ impl Autosave for BrowserAutosave {
 /// Returns the open run as JSON, from the journal. Safe to call after a panic.
 #[must_use]
 pub fn document_json() -> Option<String> {
-    journal::document().map(|document| document.to_json())
+    action_journal::document().map(|document| document.to_json())
 }
 
 /// Starts a run's journal, and takes its lock.
 fn start_journal_and_lock(shown: OpenRunSaveState, document: &RunDocument) {
     let id = shown.run.id.clone();
-    journal::begin(&id, document, shown.run.record.line, shown.is_stored);
+    action_journal::begin(&id, document, shown.run.record.line, shown.is_stored);
     with_database(|database| {
         database.previous_runs.retain(|left| left.run.id != id);
         database.shown = shown;
@@ -227,16 +227,16 @@ fn start_journal_and_lock(shown: OpenRunSaveState, document: &RunDocument) {
 /// Stores the run that was shown, unless nothing ever happened in it.
 fn store_closing_run() {
     let mut shown = shown();
-    let Some(document) = journal::document().filter(|_| !shown.run.id.is_empty()) else { return };
+    let Some(document) = action_journal::document().filter(|_| !shown.run.id.is_empty()) else { return };
     let is_untouched = document.branches.iter().all(|branch| branch.recording.actions.is_empty());
-    if is_untouched && !shown.is_stored && journal::moment().at == RunTimestamp::default() {
+    if is_untouched && !shown.is_stored && action_journal::moment().at == RunTimestamp::default() {
         return release(shown.run, None);
     }
 
     // Only an unchanged, protected run is certainly in the database. Any other is journalled again when it is
     // reopened.
     shown.is_stored = BrowserAutosave.is_protected() && shown.is_settled();
-    shown.run.record.line = journal::last_line_number();
+    shown.run.record.line = action_journal::last_line_number();
     release(shown.run.clone(), (!shown.is_stored).then_some(document));
 
     with_database(|database| {
@@ -248,16 +248,16 @@ fn store_closing_run() {
 /// Gives up the journal and the lock of the run that was shown, after storing its document if one is given.
 fn release(mut run: StoredRunHeader, unstored: Option<RunDocument>) {
     let Some(document) = unstored else {
-        journal::forget(&run.id);
+        action_journal::forget(&run.id);
         return indexed_db::release(&run.id);
     };
-    run.record.line = journal::last_line_number();
+    run.record.line = action_journal::last_line_number();
     spawn_local(async move {
         let is_stored = save_own(&mut run, &document).await.is_ok();
         // The run may have been reopened during the write.
-        if journal::id() != run.id {
+        if action_journal::id() != run.id {
             if is_stored {
-                journal::forget(&run.id);
+                action_journal::forget(&run.id);
             }
             indexed_db::release(&run.id);
         }
@@ -309,9 +309,9 @@ fn write_position() {
         return;
     }
     if let Some(run_store) = run_store() {
-        run_store.with_run(|run| journal::set_position(run.stamp(), run.world().events()));
+        run_store.with_run(|run| action_journal::set_position(run.stamp(), run.world().events()));
     }
-    journal::write_position();
+    action_journal::write_position();
 }
 
 fn tick() {
@@ -325,8 +325,8 @@ fn tick() {
     let is_due = with_database(|database| {
         database.ticks += 1;
         let (line, at_us) = database.stored_at;
-        journal::last_line_number() != line
-            || journal::moment().at.at_us != at_us && database.ticks >= TICKS_MAX
+        action_journal::last_line_number() != line
+            || action_journal::moment().at.at_us != at_us && database.ticks >= TICKS_MAX
     });
     if is_due {
         store_soon();
@@ -364,19 +364,20 @@ async fn store_now() {
     }
 
     write_position();
-    let Some(document) = run_store().map(|run_store| run_store.document()).or_else(journal::document) else {
+    let Some(document) = run_store().map(|run_store| run_store.document()).or_else(action_journal::document)
+    else {
         return;
     };
     let mut run = shown().run;
-    run.record.line = journal::last_line_number();
+    run.record.line = action_journal::last_line_number();
     with_database(|database| {
         database.is_storing = true;
-        database.stored_at = (run.record.line, journal::moment().at.at_us);
+        database.stored_at = (run.record.line, action_journal::moment().at.at_us);
         database.ticks = 0;
     });
 
     let trouble = save_own(&mut run, &document).await.err();
-    let is_shown = journal::id() == run.id;
+    let is_shown = action_journal::id() == run.id;
     let trouble_before = with_database(|database| {
         database.is_storing = false;
         if is_shown && trouble.is_none() {
@@ -391,7 +392,7 @@ async fn store_now() {
     });
 
     match (trouble, run_store()) {
-        (None, _) if journal::last_line_number() != run.record.line => store_soon(),
+        (None, _) if action_journal::last_line_number() != run.record.line => store_soon(),
         (Some(RunStorageError::Taken), Some(run_store)) if is_shown => {
             release(run, None);
             continue_in_copy(&run_store, shown(), |name| say!("run-taken-over", name));
@@ -410,7 +411,7 @@ async fn save(run: &mut StoredRunHeader, document: &RunDocument, seize: bool) ->
     let text = serde_json::to_string(document).unwrap_or_default();
     run.record.describe(document, &text);
     indexed_db::store(&run.id, &run.to_json(), Some(&text), seize).await?;
-    journal::remove_up_to(&run.id, run.record.line);
+    action_journal::remove_up_to(&run.id, run.record.line);
     Ok(())
 }
 
@@ -432,7 +433,7 @@ async fn list_runs() -> Result<Vec<StoredRunHeader>, RunStorageError> {
     let read = |(id, json): (String, String)| {
         let mut run = StoredRunHeader::from_json(id, &json);
         // After a crash or on a full disk, only the journal shows that the user has acted.
-        if run.author == RunAuthor::Page && journal::has_actions_after(&run.id, run.record.line) {
+        if run.author == RunAuthor::Page && action_journal::has_actions_after(&run.id, run.record.line) {
             run.author = RunAuthor::User;
         }
         run
@@ -443,7 +444,7 @@ async fn list_runs() -> Result<Vec<StoredRunHeader>, RunStorageError> {
 /// Lists the runs that are open in any tab.
 async fn list_shown() -> Vec<String> {
     let mut ids = indexed_db::open_in_other_tabs().await;
-    ids.push(journal::id());
+    ids.push(action_journal::id());
     ids
 }
 
@@ -465,8 +466,8 @@ async fn make_room(author: RunAuthor) {
 async fn evict(runs: &[&StoredRunHeader]) {
     for run in runs {
         // It may have been opened since it was selected.
-        if run.id != journal::id() && indexed_db::remove(&run.id).await.is_ok() {
-            journal::forget(&run.id);
+        if run.id != action_journal::id() && indexed_db::remove(&run.id).await.is_ok() {
+            action_journal::forget(&run.id);
         }
     }
 }

@@ -2,14 +2,14 @@
 
 use super::eviction::StoredRunHeader;
 use super::indexed_db::RunStorageError;
-use super::{OpenRunSaveState, indexed_db, journal, list_runs, name_of_copy, now_ms, save};
+use super::{OpenRunSaveState, action_journal, indexed_db, list_runs, name_of_copy, now_ms, save};
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::timeline::saved_run_list::SavedRunMetadata;
 use crate::timeline::{DocumentError, RunDocument};
 use crate::ui::runs::address_bar;
 use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
 use crate::ui::state::setup::url_query;
-use crate::ui::state::store::storage::{BrowserStorage, StorageBackend};
+use crate::ui::state::store::namespaced_storage::{BrowserStorage, StorageBackend};
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
@@ -38,7 +38,7 @@ fn current_address() -> String {
 
 /// Remembers which run this tab shows, and at which address.
 pub(super) fn remember_address() {
-    storage().set(SESSION, &format!("{} {}", journal::id(), current_address()));
+    storage().set(SESSION, &format!("{} {}", action_journal::id(), current_address()));
 }
 
 /// Calls [`remember_address`], and marks this entry of the browser's history with the run. A timer must not do that: the entry may
@@ -47,7 +47,7 @@ pub fn remember_session() {
     remember_address();
     if let Some(history) = history() {
         // In a frame that has no history, *Back* leaves the page as it is.
-        let _ = history.replace_state(&journal::id().into(), "");
+        let _ = history.replace_state(&action_journal::id().into(), "");
     }
 }
 
@@ -92,7 +92,7 @@ fn shown_last(now: &str) -> Option<String> {
 /// Counts one more failure of the open run.
 pub fn count_failure() {
     // Save the position too, since the timer stops doing so after a panic.
-    journal::write_position();
+    action_journal::write_position();
     storage().set(TRIES, &(tries() + 1).to_string());
 }
 
@@ -177,7 +177,8 @@ pub(super) async fn load(id: &str) -> Result<LoadedSavedRun, RunLoadError> {
         None => None,
     };
 
-    let (document, line) = journal::read(id).applied_to(stored.clone()).ok_or(RunLoadError::Missing)?;
+    let (document, line) =
+        action_journal::read(id).applied_to(stored.clone()).ok_or(RunLoadError::Missing)?;
     let as_stored =
         stored.is_some_and(|(stored, known)| known == line && stored.branches == document.branches);
     run.record.line = line;
@@ -191,8 +192,8 @@ pub(super) async fn load(id: &str) -> Result<LoadedSavedRun, RunLoadError> {
 pub(super) fn recover_orphaned_journals() {
     spawn_local(async {
         let elsewhere = indexed_db::open_in_other_tabs().await;
-        for id in journal::journalled_run_ids() {
-            if id != journal::id() && !elsewhere.contains(&id) && indexed_db::lock(&id, 0).await {
+        for id in action_journal::journalled_run_ids() {
+            if id != action_journal::id() && !elsewhere.contains(&id) && indexed_db::lock(&id, 0).await {
                 recover_journal(&id).await;
                 release_unless_shown(&id);
             }
@@ -201,7 +202,7 @@ pub(super) fn recover_orphaned_journals() {
 }
 
 fn release_unless_shown(id: &str) {
-    if id != journal::id() {
+    if id != action_journal::id() {
         indexed_db::release(id);
     }
 }
@@ -209,17 +210,17 @@ fn release_unless_shown(id: &str) {
 async fn recover_journal(id: &str) {
     match load(id).await {
         // With a slow storage, the run may have been opened meanwhile.
-        _ if id == journal::id() => {}
+        _ if id == action_journal::id() => {}
         Ok(LoadedSavedRun { mut run, document, .. }) => {
             let record = &mut run.record;
             record.stored_ms = if record.stored_ms == 0 { now_ms() } else { record.stored_ms };
             record.began_ms = if record.began_ms == 0 { record.stored_ms } else { record.began_ms };
-            if save(&mut run, &document, true).await.is_ok() && id != journal::id() {
-                journal::forget(id);
+            if save(&mut run, &document, true).await.is_ok() && id != action_journal::id() {
+                action_journal::forget(id);
             }
         }
         // The journal belongs to no run.
-        Err(RunLoadError::Missing) => journal::forget(id),
+        Err(RunLoadError::Missing) => action_journal::forget(id),
         // Keep the journal: a later attempt or version may be able to read the run.
         Err(_) => {}
     }
@@ -240,12 +241,12 @@ pub async fn restore_when_read(
     run_store: RunStore,
     resuming: impl Future<Output = Result<ResumedRun, String>>,
 ) {
-    let at_start = (journal::id(), journal::last_line_number());
+    let at_start = (action_journal::id(), action_journal::last_line_number());
     let notice = run_store.add_notice(NoticeKind::Error, say!("run-restoring-slowly").into());
     let result = resuming.await;
     run_store.dismiss_notice(notice);
     match result {
-        Ok(resumed) if at_start == (journal::id(), journal::last_line_number()) => {
+        Ok(resumed) if at_start == (action_journal::id(), action_journal::last_line_number()) => {
             show_resumed(&run_store, resumed)
         }
         Ok(resumed) => {

@@ -1,9 +1,9 @@
 //! The Explore screen: the cluster, a caption and a few controls. The tools open around them.
 
-mod controls;
+mod playback_and_cluster_controls;
 mod sidebar;
 mod sidebar_divider;
-mod sidebar_topics;
+mod sidebar_topic_selection;
 mod source;
 
 use crate::i18n::say;
@@ -29,7 +29,7 @@ use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::Notices;
 use crate::ui::widgets::tabs::Tabs;
-use controls::{ClusterControls, FullPlaybackControls, SimplePlaybackControls};
+use playback_and_cluster_controls::{ClusterControls, FullPlaybackControls, SimplePlaybackControls};
 use sidebar::{StandalonePanel, TopicPanels};
 use sidebar_divider::SidebarDivider;
 use yew::prelude::*;
@@ -56,7 +56,7 @@ fn draw_tabs(selected: SidebarTab) -> Html {
 pub fn ExploreScreen() -> Html {
     let page = use_page();
     let (has_details, in_walkthrough) = *use_page_view(|run_store, page| {
-        (sidebar_topics::shows_details(run_store, page), run_store.walkthrough().is_some())
+        (sidebar_topic_selection::shows_details(run_store, page), run_store.walkthrough().is_some())
     });
     let tools = page.tools;
     let tab = page.tab;

@@ -2,12 +2,12 @@
 //! only, half the page, or all of it.
 
 use super::sidebar_divider::parent;
-use super::sidebar_topics::{self, TopicBackButton};
+use super::sidebar_topic_selection::{self, TopicBackButton};
 use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::details::DetailsPanel;
-use crate::ui::panels::state_shorthand::ReachabilityNote;
+use crate::ui::panels::state_shorthand_editor::ReachabilityNote;
 use crate::ui::panels::violation::{PlaybackPanel, ShrinkPanel, ViolationPanel};
 use crate::ui::screens::teach::LessonRecorder;
 use crate::ui::state::hooks::{use_page, use_page_view, use_run_store};
@@ -78,7 +78,7 @@ const DRAG_THRESHOLD: f64 = 6.0;
 #[component]
 pub fn TopicPanels() -> Html {
     let is_recording = use_page().is_recording;
-    let has_details = *use_page_view(sidebar_topics::shows_details);
+    let has_details = *use_page_view(sidebar_topic_selection::shows_details);
 
     html! {
         <>
@@ -118,7 +118,7 @@ pub fn StandalonePanel(props: &ChildrenProps) -> Html {
 #[hook]
 fn use_raised(stop: &UseStateHandle<BottomSheetHeight>, place: &NodeRef) {
     let page = use_page();
-    let open_topics = use_page_view(sidebar_topics::list_open_topics);
+    let open_topics = use_page_view(sidebar_topic_selection::list_open_topics);
     let raised = stop.clone();
     let place = place.clone();
     let before = use_mut_ref(Rc::default);

@@ -1,10 +1,10 @@
 //! The divider that resizes the sidebar, by pointer or arrow keys. Its position is stored. Dragged to the
 //! edge, it collapses the sidebar to icons until there is something new to show.
 
-use super::sidebar_topics;
+use super::sidebar_topic_selection;
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
-use crate::ui::browser::preferences;
+use crate::ui::browser::user_preferences;
 use crate::ui::state::hooks::{use_page, use_page_view};
 use crate::ui::state::page_state::PageStateChange;
 use crate::ui::state::sidebar_tab::TabGroup;
@@ -44,7 +44,7 @@ pub fn parent(line: &NodeRef) -> Option<HtmlElement> {
 /// divider's parent.
 #[hook]
 fn use_width(line: &NodeRef) -> (i32, Callback<i32>) {
-    let width = use_state_eq(|| preferences::read("rail").and_then(|text| text.parse::<i32>().ok()));
+    let width = use_state_eq(|| user_preferences::read("rail").and_then(|text| text.parse::<i32>().ok()));
     let shown = line.clone();
     let line = line.clone();
     use_effect_with(*width, move |width| {
@@ -59,7 +59,7 @@ fn use_width(line: &NodeRef) -> (i32, Callback<i32>) {
     let setter = width.setter();
     let set = move |pixels: i32| {
         let width = width_for(pixels, parent(&line).map_or(0, |layout| layout.client_width()));
-        preferences::write("rail", &width.to_string());
+        user_preferences::write("rail", &width.to_string());
         setter.set(Some(width));
     };
     (width.unwrap_or(WIDTH_DEFAULT), Callback::from(set))
@@ -72,7 +72,7 @@ pub fn SidebarDivider() -> Html {
     let line = use_node_ref();
     let (now, set) = use_width(&line);
 
-    let shown = (page.tab_requests, (*use_page_view(sidebar_topics::list_open_topics)).clone());
+    let shown = (page.tab_requests, (*use_page_view(sidebar_topic_selection::list_open_topics)).clone());
     let before = use_mut_ref(|| shown.clone());
     let unfold = set.clone();
     use_effect_with(shown, move |shown| {

@@ -1,6 +1,6 @@
 //! The form that searches an imported log for a goal, such as `leaders >= 2`.
 
-use super::log_viewer_selection::LogViewerSelectionProps;
+use super::shared_panel_props::LogViewerSelectionProps;
 use crate::check::goal::{GOAL_MAX, Goal};
 use crate::i18n::say;
 use crate::import::view::goal_names;

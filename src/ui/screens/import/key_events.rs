@@ -1,6 +1,6 @@
 //! Lists an imported log's key events, and the results of its property checks.
 
-use super::log_viewer_selection::LogViewerSelectionProps;
+use super::shared_panel_props::LogViewerSelectionProps;
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::import::LogPropertyVerdict;
 use crate::ui::browser::dom;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The list of checked properties, each with its verdict.
 #[component]
 pub fn ImportedVerdicts(props: &LogViewerSelectionProps) -> Html {
-    let row = |judged: &crate::import::view::LogCheckView| {
+    let row = |judged: &crate::import::view::PropertyVerdictView| {
         let (class, sign) = match judged.verdict {
             LogPropertyVerdict::Held => ("holds", "✓"),
             LogPropertyVerdict::Violated => ("trouble", "✕"),

@@ -1,14 +1,14 @@
 //! Draws the imported servers' logs at one step. If the files have no entries, it shows only each log's
 //! length.
 
-use super::log_viewer_selection::{LEFT, LogViewerSelectionProps, server_states_at};
+use super::shared_panel_props::{LEFT, LogViewerSelectionProps, server_states_at};
 use crate::i18n::say;
 use crate::import::cluster_log::ImportedEntryKind;
 use crate::import::view;
 use crate::raft::{Index, MAX_SERVERS, ServerId, Term};
 use crate::ui::labels::{clip_name, term_class};
 use crate::ui::picture::geometry::LogRowSize;
-use crate::ui::picture::logs::columns::LogColumnLayout;
+use crate::ui::picture::logs::column_widths::LogColumnLayout;
 use crate::ui::picture::logs::draw_indexes;
 use crate::ui::picture::logs::row::LogRow;
 use crate::ui::picture::logs::view_model::{LogCellView, LogRowView};

@@ -1,12 +1,12 @@
 //! The viewer for imported logs: selects a cluster and a step, and lays out the panels.
 
-use super::cluster::ImportedCluster;
-use super::diagram::ImportedDiagram;
 use super::goal_search_form::LogGoalSearch;
+use super::imported_cluster_view::ImportedCluster;
 use super::key_events::{ImportedKeyEvents, ImportedVerdicts};
 use super::log_grid::ImportedLogs;
-use super::log_viewer_selection::{LEFT, LogViewerSelectionProps};
 use super::server_inspector::ImportedServerInspector;
+use super::shared_panel_props::{LEFT, LogViewerSelectionProps};
+use super::space_time_diagram::ImportedDiagram;
 use super::term_history::ImportedTermHistory;
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::import::ClusterLogView;

@@ -2,15 +2,15 @@
 //!
 //! The files are read in the worker, which sends views of a bounded size.
 
-mod cluster;
-mod diagram;
 mod goal_search_form;
+mod imported_cluster_view;
 mod key_events;
 mod linearizability_check;
 mod log_grid;
 mod log_viewer;
-mod log_viewer_selection;
 mod server_inspector;
+mod shared_panel_props;
+mod space_time_diagram;
 mod store;
 mod term_history;
 

@@ -1,6 +1,6 @@
 //! Shows an imported server's state at one step, with the source location of each value.
 
-use super::log_viewer_selection::{LogViewerSelectionProps, server_states_at};
+use super::shared_panel_props::{LogViewerSelectionProps, server_states_at};
 use crate::i18n::say;
 use crate::import::view::ImportedServerView;
 use crate::import::{ClusterLogView, ImportedServerState, ServerIndex, ServerStateField};

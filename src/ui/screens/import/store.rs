@@ -3,8 +3,8 @@
 use crate::import::ClusterLogView;
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::jobs::job_update::JobUpdate;
-use crate::ui::state::page_handle::ScreenStore;
-use crate::ui::state::store::storage::NamespacedStorage;
+use crate::ui::state::page_handle::PerScreenStore;
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use std::rc::Rc;
 
 /// The Import screen's job, files and results. `F` is the file handle, which tests replace.
@@ -19,7 +19,7 @@ pub struct ImportScreenStore<F> {
     pub views: Option<Rc<Vec<ClusterLogView>>>,
 }
 
-impl<F: 'static> ScreenStore for ImportScreenStore<F> {
+impl<F: 'static> PerScreenStore for ImportScreenStore<F> {
     fn load(_: NamespacedStorage) -> Self {
         ImportScreenStore { job: None, files: Vec::new(), job_number: 0, job_update: None, views: None }
     }
@@ -58,7 +58,7 @@ impl<F> ImportScreenStore<F> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::store::storage::MemoryStorage;
+    use crate::ui::state::store::namespaced_storage::MemoryStorage;
 
     #[test]
     fn views_outlast_a_goal_but_not_other_files() {

@@ -1,7 +1,7 @@
 //! Draws each imported server's terms, roles, crashes and partitions as a lane. All steps have the same
 //! width, since many files have no times.
 
-use super::log_viewer_selection::{LEFT, LogViewerSelectionProps};
+use super::shared_panel_props::{LEFT, LogViewerSelectionProps};
 use crate::i18n::say;
 use crate::import::ClusterLogView;
 use crate::import::cluster_log::ImportedRole;

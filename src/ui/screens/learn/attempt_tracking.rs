@@ -1,8 +1,8 @@
 //! Follows the learner's attempt at the goals of the open step, and stores what it achieves.
 
-use super::open_lesson::{GoalAttemptStatus, GoalAttemptTracker, OpenLessonState};
+use super::lesson_progress_store;
+use super::open_lesson_state::{GoalAttemptStatus, GoalAttemptTracker, OpenLessonState};
 use super::source::{self, AttemptStart};
-use super::store;
 use crate::learn::progress::SubmittedSolution;
 use crate::timeline::Recording;
 use crate::ui::commands::{LessonAllowedCommands, restrict};
@@ -22,7 +22,7 @@ const ATTEMPT: &str = "attempt";
 
 /// Begins an attempt.
 pub fn begin(page: &PageHandle, AttemptStart { attempt, actions }: AttemptStart) {
-    store::update_lesson(page, |open| {
+    lesson_progress_store::update_lesson(page, |open| {
         open.tracker.replace(Some(GoalAttemptTracker { attempt, moves: vec![actions], saved_at: None }));
         (open.step_state.shows_solution, open.step_state.status) = (false, GoalAttemptStatus::default());
         (open.step_state.slider_at, open.step_state.watched) = (None, None);
@@ -70,7 +70,7 @@ pub fn is_watched(run_store: &RunStore, open: &OpenLessonState) -> bool {
 /// Takes back the last move.
 pub fn undo(page: &PageHandle) {
     let run_store = &page.run_store();
-    let before = store::lesson(page)
+    let before = lesson_progress_store::lesson(page)
         .and_then(|open| open.tracker.borrow().as_ref()?.moves.iter().nth_back(1).copied());
     let mut recording = run_store.recording();
     let Some(first) = before.and_then(|before| recording.actions.drain(before..).next()) else { return };
@@ -84,7 +84,7 @@ fn show(run_store: &RunStore, recording: &Recording) {
 /// Checks the run's new events against the goals, and saves the attempt.
 pub fn check_new_events(page: &PageHandle) {
     let run_store = &page.run_store();
-    let Some(open) = store::lesson(page).filter(|open| {
+    let Some(open) = lesson_progress_store::lesson(page).filter(|open| {
         open.pending_question().is_none()
             && !open.step().goals.is_empty()
             && open.step_presentation().measure.is_none()
@@ -150,7 +150,7 @@ fn update(
         return;
     }
 
-    store::update_lesson(page, |open| {
+    lesson_progress_store::update_lesson(page, |open| {
         open.step_state.status = status;
         if let Some(run) = run.clone().filter(|_| !is_disqualified) {
             let from = attempt.first_event();

@@ -1,7 +1,7 @@
 //! The order of the course, from the index beside its lessons.
 
-use super::open_lesson::CoursePosition;
-use super::store;
+use super::lesson_progress_store;
+use super::open_lesson_state::CoursePosition;
 use crate::i18n::say;
 use crate::learn::lesson::unversioned;
 use crate::learn::progress::{CourseProgress, LessonProgress};
@@ -9,8 +9,8 @@ use crate::ui::browser::dom::read_meta;
 use crate::ui::browser::fetch;
 use crate::ui::browser::hooks::use_async;
 use crate::ui::browser::language::{LANGUAGES, PageLanguage};
-use crate::ui::state::page_handle::{PageHandle, ScreenStore};
-use crate::ui::state::store::storage::NamespacedStorage;
+use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use serde::Deserialize;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -51,7 +51,7 @@ impl CourseIndexEntry {
 #[derive(Default)]
 struct CourseIndex(&'static str, Rc<Vec<CourseIndexEntry>>);
 
-impl ScreenStore for CourseIndex {
+impl PerScreenStore for CourseIndex {
     fn load(_: NamespacedStorage) -> CourseIndex {
         CourseIndex::default()
     }
@@ -74,7 +74,8 @@ pub fn continue_course(page: &PageHandle) {
     let page = page.latest();
     spawn_local(async move {
         let rows = rows(&page).await.map_err(|why| page.warn(why)).unwrap_or_default();
-        let row = next_unfinished_lesson(&rows, store::get(&page).read().record()).or(rows.first());
+        let row =
+            next_unfinished_lesson(&rows, lesson_progress_store::get(&page).read().record()).or(rows.first());
         if let Some(row) = row.filter(|_| page.latest().navigations == page.navigations) {
             page.open_lesson(&row.lesson, 0);
         }

@@ -2,8 +2,8 @@
 
 use super::course_index::{self, CourseIndexEntry, STUDY};
 use super::hand_in::StudentWorkControls;
-use super::missing_rule_lab::MissingRuleLab;
-use super::{open_lesson, store, user_study_comparison};
+use super::missing_rule_lesson_list::MissingRuleLab;
+use super::{lesson_progress_store, open_lesson_state, user_study_score_comparison};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::learn::progress::CourseProgress;
 use crate::ui::state::hooks::{use_page, use_store};
@@ -31,7 +31,7 @@ pub fn CourseScreen(props: &ChildrenProps) -> Html {
 pub fn CourseMap(props: &ChildrenProps) -> Html {
     let page = use_page();
     let rows = course_index::use_rows(&page);
-    let record = use_store(store::get(&page)).read().record().clone();
+    let record = use_store(lesson_progress_store::get(&page)).read().record().clone();
     let chapter = |own: &[CourseIndexEntry]| {
         let group = own[0].group.as_str();
         let title = own[0].chapter.clone().unwrap_or_else(|| say!("learn-group", group).into());
@@ -41,11 +41,11 @@ pub fn CourseMap(props: &ChildrenProps) -> Html {
                 <ul class="plain">
                     { own.iter().map(|row| draw_lesson(&page, &rows, row, &record)).collect::<Html>() }
                     // Each kind of practice follows the chapter whose rules it needs.
-                    if group == "log" { { draw_practice(&page, open_lesson::SORT, say!("sort-begin")) } }
-                    if group == "safety" { { draw_practice(&page, open_lesson::QUIZ, say!("quiz-title")) } }
+                    if group == "log" { { draw_practice(&page, open_lesson_state::SORT, say!("sort-begin")) } }
+                    if group == "safety" { { draw_practice(&page, open_lesson_state::QUIZ, say!("quiz-title")) } }
                     if group == "measure" { { draw_experiments(&page) } }
                 </ul>
-                if group == STUDY { { user_study_comparison::results(&record) } }
+                if group == STUDY { { user_study_score_comparison::results(&record) } }
             </section>
         }
     };

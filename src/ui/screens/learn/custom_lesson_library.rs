@@ -1,12 +1,12 @@
 //! Lessons that do not come with the page: opened from a file or a link, or recorded here. All students share them.
 
 use crate::i18n::say;
-use crate::learn::custom_lessons::name_of;
+use crate::learn::custom_lesson_ids::name_of;
 use crate::learn::lesson::{TEXT_MAX, parse};
 use crate::ui::browser::files;
-use crate::ui::state::page_handle::{PageHandle, ScreenStore};
-use crate::ui::state::store::persisted::{Persistable, PersistedValue};
-use crate::ui::state::store::storage::NamespacedStorage;
+use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
+use crate::ui::state::store::persisted_value::{Persistable, PersistedValue};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -52,7 +52,7 @@ pub struct CustomLessonLibrary {
     pub added: Option<(String, AddLessonFileOutcome)>,
 }
 
-impl ScreenStore for CustomLessonLibrary {
+impl PerScreenStore for CustomLessonLibrary {
     fn load(storage: NamespacedStorage) -> CustomLessonLibrary {
         CustomLessonLibrary { lessons: PersistedValue::load(storage), added: None }
     }

@@ -1,6 +1,6 @@
 //! The last hint of a challenge: the number of moves to its goals, found by a search in the worker.
 
-use super::store;
+use super::lesson_progress_store;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::all_of;
 use crate::ui::browser::scrolling::ScrollIntoView;
@@ -14,10 +14,10 @@ use yew::prelude::*;
 
 /// Shows the next hint. After the written ones, it searches from the current moment for the goals that are left.
 pub fn show_hint(page: &PageHandle) {
-    let Some(open) = store::lesson(page) else { return };
+    let Some(open) = lesson_progress_store::lesson(page) else { return };
     let step = open.step();
     if open.step_state.hints < step.hints.len() {
-        return store::update_lesson(page, |open| open.step_state.hints += 1);
+        return lesson_progress_store::update_lesson(page, |open| open.step_state.hints += 1);
     }
     let left = (0..step.goals.len()).filter(|goal| !open.is_ticked(*goal));
     let goal = all_of(left.map(|goal| &step.goals[goal].goal));

@@ -1,15 +1,15 @@
 //! The plot that an experiment step shows instead of a cluster.
 
-use super::open_lesson::OpenLessonState;
+use super::open_lesson_state::OpenLessonState;
 use super::source::PlaybackClip;
-use super::{playback, store};
+use super::{lesson_progress_store, scripted_run_playback};
 use crate::explore::measure::{ExperimentResults, TrialRun};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::progress::{DecodedSubmittedSolution, SubmittedSolution};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandButton, CommandTarget};
-use crate::ui::panels::plot::{ExperimentPlotPanel, use_results};
+use crate::ui::panels::experiment_plot::{ExperimentPlotPanel, use_results};
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::widgets::button::page_button;
@@ -21,7 +21,7 @@ use yew::prelude::*;
 #[component]
 pub fn LessonPlot() -> Html {
     let page = use_page();
-    let open = use_store(store::get(&page)).read().lesson.clone();
+    let open = use_store(lesson_progress_store::get(&page)).read().lesson.clone();
     let visit = open.as_ref().map(|open| open.step_state.clone()).unwrap_or_default();
     let measure = open.as_ref().and_then(|open| open.step_presentation().measure.clone());
     let slider_at = open.as_ref().and_then(find_slider_position);
@@ -41,7 +41,7 @@ pub fn LessonPlot() -> Html {
     use_focus(visit.watched.is_some());
 
     let on_slide = Callback::from(clone!([page], move |at| {
-        store::update_lesson(&page, |open| open.step_state.slider_at = Some(at));
+        lesson_progress_store::update_lesson(&page, |open| open.step_state.slider_at = Some(at));
     }));
     let on_open = Callback::from(clone!([page], move |(run, point)| watch(&page, run, point)));
 
@@ -117,14 +117,16 @@ fn use_focus(is_watching: bool) {
 }
 
 fn watch(page: &PageHandle, TrialRun { recording, from, lasts_us, .. }: TrialRun, point: LocalizedText) {
-    store::update_lesson(page, |open| (open.step_state.watched, open.step_state.since) = (Some(point), from));
-    playback::play_clip(&page.run_store(), PlaybackClip { recording, from, lasts_us });
+    lesson_progress_store::update_lesson(page, |open| {
+        (open.step_state.watched, open.step_state.since) = (Some(point), from)
+    });
+    scripted_run_playback::play_clip(&page.run_store(), PlaybackClip { recording, from, lasts_us });
 }
 
 fn return_to_plot(page: &PageHandle) {
     page.run_store().end_walkthrough();
     page.run_store().pause();
-    store::update_lesson(page, |open| open.step_state.watched = None);
+    lesson_progress_store::update_lesson(page, |open| open.step_state.watched = None);
 }
 
 /// Stores the slider's position if it reaches the goals. Grading repeats the experiment with it.
@@ -134,12 +136,12 @@ fn tick_goals(page: &PageHandle, results: &ExperimentResults) {
             open.step_presentation().measure.as_ref().is_some_and(|it| it.is_reached_by(results));
         is_reached && !open.step_state.shows_solution && !open.is_solved()
     };
-    let Some(open) = store::lesson(page).filter(counts) else { return };
+    let Some(open) = lesson_progress_store::lesson(page).filter(counts) else { return };
 
     let trial = results.replay(results.curves().len() - 1, 0);
     let Some((slider, trial)) = results.experiment().slider().zip(trial) else { return };
     let (step, goals) = (open.progress.step, Vec::from_iter(0..open.step().goals.len()));
-    store::update_lesson(page, |open| {
+    lesson_progress_store::update_lesson(page, |open| {
         open.progress.reached.extend(goals.iter().map(|goal| (step, *goal)));
         open.progress.works.push(SubmittedSolution::from_slider(
             step,

@@ -1,6 +1,6 @@
 //! The controls that save, load and hand in a student's work, and change the student.
 
-use super::{store, student_profiles};
+use super::{lesson_progress_store, student_profiles};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::progress::RECORD_MAX;
 use crate::learn::stored_progress::{STUDENT_MAX, StoredProgress};
@@ -119,7 +119,7 @@ pub fn HandInForm(props: &HandInFormProps) -> Html {
 #[component]
 pub fn StudentWorkControls() -> Html {
     let page = use_page();
-    let warning = use_store(store::get(&page)).read().warning();
+    let warning = use_store(lesson_progress_store::get(&page)).read().warning();
     let other_file = use_state(|| None::<StoredProgress>);
     let name = student_profiles::display_name(&page, page.student);
 

@@ -1,7 +1,7 @@
 //! The errors in the lesson file that was added last, as `wavetank lesson check` words them.
 
 use super::custom_lesson_library::{AddLessonFileOutcome, CustomLessonLibrary};
-use super::store;
+use super::lesson_progress_store;
 use crate::i18n::say;
 use crate::ui::jobs::job_hook::use_job;
 use crate::ui::jobs::job_runner::WorkerJob;
@@ -22,23 +22,23 @@ pub fn LessonErrors() -> Html {
             draw_errors(&page, &file, &errors, false)
         }
         Some((file, AddLessonFileOutcome::Parsed(lesson)))
-            if store::lesson(&page).is_some_and(|open| open.name() == lesson.name) =>
+            if lesson_progress_store::lesson(&page).is_some_and(|open| open.name() == lesson.name) =>
         {
-            html! { <LessonCheck {file} text={lesson.text} /> }
+            html! { <LessonValidation {file} text={lesson.text} /> }
         }
         _ => Html::default(),
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct LessonCheckProps {
+struct LessonValidationProps {
     file: String,
     text: String,
 }
 
 /// Plays the lesson in a worker, while the user can already work in it.
 #[component]
-fn LessonCheck(props: &LessonCheckProps) -> Html {
+fn LessonValidation(props: &LessonValidationProps) -> Html {
     let page = use_page();
     let update = use_job(WorkerJob::Lesson(props.text.clone()), Vec::new());
     match &*update {

@@ -1,9 +1,9 @@
 //! Loads a lesson by its name: a built-in one, a file on this site, the user's own lesson, an experiment, or a generated question.
 
-use super::open_lesson::{LoadedLesson, MissingRuleExperiment, QUIZ, SORT, is_address, is_generated};
-use super::{course_index, custom_lesson_library, rule_pairs, store};
+use super::open_lesson_state::{LoadedLesson, MissingRuleLessonData, QUIZ, SORT, is_address, is_generated};
+use super::{course_index, custom_lesson_library, lesson_progress_store, rule_pair_demo_list};
 use crate::i18n::say;
-use crate::learn::custom_lessons::{OWN, version_of};
+use crate::learn::custom_lesson_ids::{OWN, version_of};
 use crate::learn::lesson::{
     FewestMoves, GeneratedQuizQuestion, LessonError, experiment, parse_presented, question, sorting,
 };
@@ -51,7 +51,7 @@ fn add_linked_lesson(page: &PageHandle, hash: &str) -> Option<String> {
 async fn generate(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
     if name == QUIZ {
         // The seed's remainder chooses the kind, so the kinds take turns.
-        let CourseProgress { asked, level, .. } = *store::get(page).read().record();
+        let CourseProgress { asked, level, .. } = *lesson_progress_store::get(page).read().record();
         let quiz = question(fresh_seed().0 * QUIZ_KINDS + u64::from(asked), level);
         let GeneratedQuizQuestion { lesson, evidence } = require_question(quiz)?;
         return Ok(LoadedLesson { evidence, ..lesson.into() });
@@ -63,10 +63,10 @@ async fn generate(page: &PageHandle, name: &str) -> Result<LoadedLesson, String>
     }
 
     if let Some(recorded) = name.strip_prefix(PAIR) {
-        let (pair, recording) = rule_pairs::find(recorded).await?;
+        let (pair, recording) = rule_pair_demo_list::find(recorded).await?;
         let par = FewestMoves { gestures: pair.par, proven: true };
         let lesson = experiment(&recording, &pair.rules, pair.property, None, Some(par));
-        let experiment = Some(MissingRuleExperiment { rules: pair.rules, recording });
+        let experiment = Some(MissingRuleLessonData { rules: pair.rules, recording });
         return Ok(LoadedLesson { experiment, ..lesson.into() });
     }
 
@@ -85,7 +85,7 @@ async fn generate(page: &PageHandle, name: &str) -> Result<LoadedLesson, String>
         fetch_fewest_moves(recorded).await,
     );
     Ok(LoadedLesson {
-        experiment: Some(MissingRuleExperiment { rules: vec![row.rule], recording }),
+        experiment: Some(MissingRuleLessonData { rules: vec![row.rule], recording }),
         ..lesson.into()
     })
 }
@@ -119,7 +119,7 @@ async fn read(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
     if name.starts_with(OWN) {
         // Release 53864b0 stored progress without a version. It is still valid, since the name is a digest of
         // the whole text.
-        let is_old = store::get(page).read().progress(name).is_some();
+        let is_old = lesson_progress_store::get(page).read().progress(name).is_some();
         let versioned =
             Some(if is_old { name.into() } else { format!("{name}@{}", version_of(&lesson, &presentation)) });
         return Ok(LoadedLesson { presentation, versioned_name: versioned, ..lesson.into() });

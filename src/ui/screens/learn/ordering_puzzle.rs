@@ -1,7 +1,7 @@
 //! The list in which the learner orders events. It uses buttons instead of dragging, for keyboards, touch and
 //! screen readers.
 
-use super::{playback, store};
+use super::{lesson_progress_store, scripted_run_playback};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::{OrderingPuzzle, OrderingPuzzleVerdict};
 use crate::ui::browser::dom;
@@ -106,7 +106,7 @@ pub fn OrderingPuzzleList(OrderingPuzzleListProps { sorting }: &OrderingPuzzleLi
         let (verdict, _) = sorting.judge(&order.lines);
         let message = sorting.said(&verdict, &order.lines);
         if order.checks == 0 {
-            store::count_answer(&page, verdict == OrderingPuzzleVerdict::Right);
+            lesson_progress_store::count_answer(&page, verdict == OrderingPuzzleVerdict::Right);
         }
         order.set(OrderingPuzzleState {
             verdict: Some((verdict, message)),
@@ -124,8 +124,11 @@ pub fn OrderingPuzzleList(OrderingPuzzleListProps { sorting }: &OrderingPuzzleLi
 
     let verdict = |(verdict, message): &(OrderingPuzzleVerdict, LocalizedText)| {
         let right = *verdict == OrderingPuzzleVerdict::Right;
-        let watch =
-            clone!([page, sorting, order], move || playback::show_order(&page, &sorting, &order.lines));
+        let watch = clone!([page, sorting, order], move || scripted_run_playback::show_order(
+            &page,
+            &sorting,
+            &order.lines
+        ));
         html! {
             <div data-right={right.to_string()}>
                 <p class={if right { "is-right" } else { "is-wrong" }}>{ message.clone().into_html() }</p>

@@ -1,10 +1,10 @@
 //! A step's question. Its answers stay in their places, and are marked once the predicted event has happened.
 
+use super::deciding_rule_quiz::DecidingRuleQuiz;
 use super::hand_in::draw_new_student;
-use super::open_lesson::{AnsweredPrediction, OpenLessonState};
+use super::open_lesson_state::{ChosenAndCorrectAnswer, OpenLessonState};
 use super::prose::{draw_text, to_plain_text};
-use super::rule_question::DecidingRuleQuiz;
-use super::{playback, store};
+use super::{lesson_progress_store, scripted_run_playback};
 use crate::i18n::say;
 use crate::learn::lesson::{AnswerChoice, AnswerKind, NUMBER_MAX, PredictionQuestion};
 use crate::ui::browser::scrolling::ScrollIntoView;
@@ -33,8 +33,10 @@ pub fn draw_prediction(
         let (idle, page) = (answer.is_some(), page.clone());
         let onclick = move |_: MouseEvent| match (idle, is_several) {
             (true, _) => {}
-            (_, true) => store::update_lesson(&page, |open| open.step_state.selected ^= 1 << n),
-            _ => playback::submit_answer(&page, Some(n)),
+            (_, true) => {
+                lesson_progress_store::update_lesson(&page, |open| open.step_state.selected ^= 1 << n)
+            }
+            _ => scripted_run_playback::submit_answer(&page, Some(n)),
         };
         let class = classes!(
             "choice",
@@ -82,7 +84,7 @@ fn draw_form(page: &PageHandle, open: &OpenLessonState) -> Html {
         // The browser has checked that a typed number is whole and in range.
         let typed =
             submitted_value(&event).map(|text| text.trim().parse::<f64>().unwrap_or_default() as usize);
-        playback::submit_answer(&page, Some(typed.unwrap_or(selected)));
+        scripted_run_playback::submit_answer(&page, Some(typed.unwrap_or(selected)));
     };
     html! {
         <form class="answer-form" {onsubmit}>
@@ -113,9 +115,9 @@ fn draw_explanation(
     page: &PageHandle,
     open: &OpenLessonState,
     question: &PredictionQuestion,
-    answer: AnsweredPrediction,
+    answer: ChosenAndCorrectAnswer,
 ) -> Html {
-    let AnsweredPrediction { chosen, right } = answer;
+    let ChosenAndCorrectAnswer { chosen, right } = answer;
     let kind = &open.step_presentation().answer_kind;
     let picked =
         question.choices.iter().enumerate().filter(|(at, _)| chosen.is_some_and(|it| kind.has(it, *at)));
@@ -137,6 +139,7 @@ fn draw_explanation(
 }
 
 fn draw_evidence_button(page: &PageHandle, open: &OpenLessonState) -> Option<Html> {
-    open.evidence()
-        .map(|_| page_button(page, "lesson-evidence", say!("learn-evidence"), "", playback::show_evidence))
+    open.evidence().map(|_| {
+        page_button(page, "lesson-evidence", say!("learn-evidence"), "", scripted_run_playback::show_evidence)
+    })
 }

@@ -1,9 +1,9 @@
 //! The print layout of the open lesson: all steps with their clusters, and the answers on a separate page.
 
-use super::open_lesson::{LoadedLesson, OpenLessonState};
+use super::lesson_progress_store;
+use super::open_lesson_state::{LoadedLesson, OpenLessonState};
 use super::prose::{paragraphs, to_plain_text};
 use super::source::{self, PrintableLessonStep};
-use super::store;
 use crate::i18n::say;
 use crate::learn::lesson::{AnswerKind, LessonStep, Paragraph};
 use crate::ui::state::hooks::{use_page, use_store};
@@ -15,7 +15,7 @@ use yew::prelude::*;
 #[component]
 pub fn LessonPrintout() -> Html {
     let page = use_page();
-    let open = use_store(store::get(&page)).read().lesson.clone();
+    let open = use_store(lesson_progress_store::get(&page)).read().lesson.clone();
     let sheets =
         use_memo(open.as_ref().map(|open| Rc::as_ptr(&open.loaded)), |_| open.as_ref().map(draw_pages));
     sheets.as_ref().clone().unwrap_or_default()

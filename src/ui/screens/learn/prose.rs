@@ -1,7 +1,7 @@
 //! Renders a lesson's text, with its references to servers, entries and rules. The text is never treated as
 //! HTML.
 
-use super::open_lesson::{OpenLessonState, is_address};
+use super::open_lesson_state::{OpenLessonState, is_address};
 use super::source;
 use crate::i18n::say;
 use crate::learn::lesson::{InlineReferenceTarget, InlineSpan, Paragraph};

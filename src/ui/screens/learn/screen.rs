@@ -1,10 +1,10 @@
 //! The lesson screen: the step's card beside the cluster or plot.
 
 use super::experiment_plot::LessonPlot;
-use super::open_lesson::OpenLessonState;
+use super::open_lesson_state::OpenLessonState;
 use super::printout::LessonPrintout;
 use super::step_card::StepCard;
-use super::{attempt_tracking, playback, source, store};
+use super::{attempt_tracking, lesson_progress_store, scripted_run_playback, source};
 use crate::ui::commands::{self, CommandTargetKind};
 use crate::ui::panels::caption::CaptionPanel;
 use crate::ui::picture::cluster_and_logs::ClusterAndLogs;
@@ -47,15 +47,16 @@ fn choose_layers(open: &OpenLessonState, columns: u64) -> LessonDisplaySettings 
 #[component]
 pub fn LessonScreen(props: &ChildrenProps) -> Html {
     let page = use_page();
-    let open = use_store(store::get(&page)).read().lesson.clone();
+    let open = use_store(lesson_progress_store::get(&page)).read().lesson.clone();
     let followed = page.clone();
     use_memo((), |()| {
         page.lesson_run_store().subscribe(move || attempt_tracking::check_new_events(&followed))
     });
 
     // A solution has captions of its own.
-    let has_captions =
-        *use_view(|run_store| run_store.walkthrough().is_some() && !playback::shows_prediction(run_store));
+    let has_captions = *use_view(|run_store| {
+        run_store.walkthrough().is_some() && !scripted_run_playback::shows_prediction(run_store)
+    });
     let step = open.as_ref().map(|open| (Rc::as_ptr(&open.loaded), open.progress.step));
     let columns = *use_memo(step, |_| open.as_ref().and_then(source::predict_last_index).unwrap_or(0));
 

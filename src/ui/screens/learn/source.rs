@@ -1,7 +1,7 @@
 //! Reads what the lesson screen needs from the learner's run, and from runs that it simulates in the
 //! background.
 
-use super::open_lesson::OpenLessonState;
+use super::open_lesson_state::OpenLessonState;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::{
     InlineReferenceTarget, LearnerStuckReason, Lesson, LessonButtonOrSlider, LessonError, LessonPresentation,

@@ -1,13 +1,16 @@
 //! The card of the open step: its text, question, tools and navigation buttons.
 
 use super::hand_in::HandInForm;
-use super::open_lesson::OpenLessonState;
+use super::lesson_step_controls::LessonToolbox;
+use super::open_lesson_state::OpenLessonState;
 use super::ordering_puzzle::OrderingPuzzleList;
 use super::prediction::draw_prediction;
 use super::prose::{draw_text, paragraphs};
 use super::source::is_playing_clip;
-use super::toolbox::LessonToolbox;
-use super::{attempt_tracking, distance_hint, goals, playback, step_navigation, store};
+use super::{
+    attempt_tracking, distance_hint, goal_status_and_hints, lesson_progress_store, scripted_run_playback,
+    step_navigation,
+};
 use crate::i18n::say;
 use crate::learn::progress::CourseProgress;
 use crate::ui::browser::dom;
@@ -24,9 +27,10 @@ use yew::prelude::*;
 #[component]
 pub fn StepCard() -> Html {
     let page = use_page();
-    let open = use_store(store::get(&page)).read().lesson.clone();
-    let (happening, predicted) =
-        *use_view(|run_store| (is_playing_clip(run_store), playback::shows_prediction(run_store)));
+    let open = use_store(lesson_progress_store::get(&page)).read().lesson.clone();
+    let (happening, predicted) = *use_view(|run_store| {
+        (is_playing_clip(run_store), scripted_run_playback::shows_prediction(run_store))
+    });
     use_focus(open.as_ref());
     let Some(open) = &open else { return html! {} };
 
@@ -60,16 +64,16 @@ pub fn StepCard() -> Html {
                 if let Some(question) = &step.question { { draw_prediction(&page, open, question, watching) } }
                 if let Some(sorting) = open.ordering_puzzle.clone() { <OrderingPuzzleList {sorting} /> }
                 if has_tools { <LessonToolbox open={open.clone()} /> }
-                if is_task { { goals::draw_hints(open) } }
-                if open.is_quiz() { { draw_tally(store::get(&page).read().record()) } }
+                if is_task { { goal_status_and_hints::draw_hints(open) } }
+                if open.is_quiz() { { draw_tally(lesson_progress_store::get(&page).read().record()) } }
                 if can_hand_in { <HandInForm open={is_due} /> }
                 if let Some(experiment) = open.experiment.as_ref().filter(|_| is_end) {
                     <p title={say!("lab-repair-hint", count = experiment.rules.len()).to_string()}>
-                        { page_button(&page, "lesson-repair", say!("lab-repair-button", count = experiment.rules.len()), "", playback::replay_with_rules_on) }
+                        { page_button(&page, "lesson-repair", say!("lab-repair-button", count = experiment.rules.len()), "", scripted_run_playback::replay_with_rules_on) }
                     </p>
                 }
             </div>
-            if is_task { { goals::draw_status(&page, open) } }
+            if is_task { { goal_status_and_hints::draw_status(&page, open) } }
             { draw_navigation(&page, open, is_task, watching, predicted) }
         </section>
     }
@@ -115,7 +119,7 @@ fn draw_header(open: &OpenLessonState) -> Html {
 fn draw_ending(open: &OpenLessonState) -> Html {
     html! {
         if open.lesson.par.is_some() {
-            { goals::draw_result(open) }
+            { goal_status_and_hints::draw_result(open) }
         } else if open.presentation.is_format_2 && !open.presentation.is_tour {
             <h3 class={classes!("lesson-learned", open.progress.done.then_some("is-right"))}>{ say!("learn-learned").into_html() }</h3>
         }
@@ -166,10 +170,10 @@ fn draw_navigation(
             if has_played && !is_task { { page_button(page, "lesson-replay", say!("learn-replay"), "quiet", |page| page.run_store().restart_walkthrough()) } }
             if can_restart && !is_tour { { page_button(page, "lesson-again", say!("learn-again"), "quiet", step_navigation::restart) } }
             if needs_help && open.has_hint() { { page_button(page, "lesson-hint", say!("learn-hint"), "quiet", distance_hint::show_hint) } }
-            if needs_help && open.has_solution() && !visit.shows_solution { { page_button(page, "lesson-show", say!("learn-show"), "quiet", playback::play_solution) } }
+            if needs_help && open.has_solution() && !visit.shows_solution { { page_button(page, "lesson-show", say!("learn-show"), "quiet", scripted_run_playback::play_solution) } }
             <span class="lesson-onward">
                 if reveals {
-                    { page_button(page, "lesson-reveal", say!("learn-reveal"), "primary", playback::reveal_answer) }
+                    { page_button(page, "lesson-reveal", say!("learn-reveal"), "primary", scripted_run_playback::reveal_answer) }
                 } else if !has_next {
                     { draw_exits(page, open, is_ready) }
                 } else if !is_skip {

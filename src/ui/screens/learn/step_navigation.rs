@@ -1,9 +1,9 @@
 //! Opens a loaded lesson and moves through its steps.
 
-use super::open_lesson::{AnsweredPrediction, LoadedLesson, OpenLessonState};
+use super::lesson_progress_store::{self, lesson, update_lesson};
+use super::open_lesson_state::{ChosenAndCorrectAnswer, LoadedLesson, OpenLessonState};
 use super::source::{self, AttemptStart};
-use super::store::{self, lesson, update_lesson};
-use super::{attempt_tracking, playback};
+use super::{attempt_tracking, scripted_run_playback};
 use crate::learn::lesson::LessonTask;
 use crate::learn::progress::LessonProgress;
 use crate::timeline::{Recording, SeekTarget};
@@ -21,7 +21,7 @@ pub fn open_loaded(page: &PageHandle, found: Option<LoadedLesson>) {
     };
     let Some(found) = found else { return page.cancel_loading() };
 
-    let store = store::get(page);
+    let store = lesson_progress_store::get(page);
     let name = found.versioned_name.clone().unwrap_or_else(|| link.name.clone());
     let progress = store
         .read()
@@ -47,7 +47,7 @@ fn resume_attempt(page: &PageHandle) -> Option<()> {
     // The goals come after the prediction.
     let stored = open.progress.answers.iter().find(|(at, _)| *at == open.progress.step);
     let answer =
-        stored.map(|(_, answer)| AnsweredPrediction { chosen: Some(answer.chosen), right: answer.right });
+        stored.map(|(_, answer)| ChosenAndCorrectAnswer { chosen: Some(answer.chosen), right: answer.right });
     open.step_state.answer = answer;
 
     let (beginning, handover) = source::start_from_lesson_run(&open).ok()?;
@@ -74,7 +74,7 @@ pub fn next(page: &PageHandle) {
     if has_run
         && before.step_state.answer.is_some()
         && source::is_playing_clip(run_store)
-        && playback::shows_prediction(run_store)
+        && scripted_run_playback::shows_prediction(run_store)
     {
         return run_store.seek(SeekTarget::End);
     }
@@ -104,7 +104,7 @@ pub fn next(page: &PageHandle) {
         run_store.end_walkthrough();
         run_store.pause();
         begin_attempt(page, source::start_from_current_run(run_store, &open));
-        clip.into_iter().for_each(|clip| playback::play_clip(run_store, clip));
+        clip.into_iter().for_each(|clip| scripted_run_playback::play_clip(run_store, clip));
     } else {
         restart(page);
     }
@@ -123,7 +123,7 @@ pub fn back(page: &PageHandle) {
 pub fn move_as_presenter(page: &PageHandle, forward: bool) -> bool {
     let Some(open) = lesson(page) else { return false };
     match forward {
-        true if open.pending_question().is_some() => playback::reveal_answer(page),
+        true if open.pending_question().is_some() => scripted_run_playback::reveal_answer(page),
         true if !open.is_last() || open.is_quiz() => next(page),
         false if open.progress.step > 0 => back(page),
         _ => return false,
@@ -139,7 +139,7 @@ pub fn go_to(page: &PageHandle, step: usize) {
 
 fn enter(page: &PageHandle, step: usize) {
     update_lesson(page, |open| open.enter_step(step));
-    let Some(open) = store::get(page).read().lesson.clone() else { return };
+    let Some(open) = lesson_progress_store::get(page).read().lesson.clone() else { return };
     let screen = ScreenRoute::Lesson(LessonLink { step: open.progress.step + 1, ..open.link.clone() });
     // An address that names no step of this lesson is corrected, or Back would lead to it again and again.
     if let ScreenRoute::Lesson(link) = page.addressed_screen()
@@ -166,10 +166,10 @@ pub fn restart(page: &PageHandle) {
             report_error(&page.run_store(), page.run_store().load(&recording));
             begin_attempt(page, handover);
             if open.step_presentation().plays {
-                playback::play_step(&page.run_store(), &open);
+                scripted_run_playback::play_step(&page.run_store(), &open);
             }
         }
-        Err(error) => playback::report_lesson_error(&page.run_store(), &error),
+        Err(error) => scripted_run_playback::report_lesson_error(&page.run_store(), &error),
     }
 }
 

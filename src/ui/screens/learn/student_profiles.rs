@@ -1,6 +1,6 @@
 //! The students who share this browser, and their work as files.
 
-use super::store::{self, LessonProgressStore};
+use super::lesson_progress_store::{self, LessonProgressStore};
 use crate::grading::submitted_servers::LANGUAGES;
 use crate::i18n::say;
 use crate::learn::progress::LessonProgress;
@@ -20,7 +20,7 @@ pub fn display_name(page: &PageHandle, student: usize) -> String {
 
 /// Students are numbered from 0, and each but the first is stored when added.
 pub fn count(page: &PageHandle) -> usize {
-    1 + (1..).take_while(|student| store::has_begun(page, *student)).count()
+    1 + (1..).take_while(|student| lesson_progress_store::has_begun(page, *student)).count()
 }
 
 fn find(page: &PageHandle, name: &str) -> Option<usize> {
@@ -72,7 +72,7 @@ pub fn merge_file(page: &PageHandle, file: StoredProgress) {
             page.store::<LearnerCodeStore>().update(|store| store.merge(language, code));
         }
     }
-    store::get(page).update(|store| store.saved.edit(move |saved| saved.merge(file.clone())));
+    lesson_progress_store::get(page).update(|store| store.saved.edit(move |saved| saved.merge(file.clone())));
 }
 
 /// Switches to the student whom the file names, and adds it to their work.
@@ -83,12 +83,12 @@ pub fn open_as_owner(page: &PageHandle, file: StoredProgress) {
 }
 
 pub fn set_name(page: &PageHandle, name: String) {
-    store::get(page).update(|store| store.saved.edit(move |saved| saved.set_student(&name)));
+    lesson_progress_store::get(page).update(|store| store.saved.edit(move |saved| saved.set_student(&name)));
 }
 
 /// The current student's progress and code.
 pub fn export(page: &PageHandle) -> StoredProgress {
-    let mut saved = store::get(page).read().saved.get().clone();
+    let mut saved = lesson_progress_store::get(page).read().saved.get().clone();
     for language in LANGUAGES {
         if let Some(code) = page.store::<LearnerCodeStore>().read().written(language) {
             saved.set_server(language.name, &code);

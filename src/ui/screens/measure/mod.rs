@@ -7,8 +7,8 @@ use crate::explore::measure::{Experiment, ExperimentResults, TrialRun, preset_na
 use crate::i18n::{LocalizedText, say};
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::clone;
-use crate::ui::panels::plot::{ExperimentPlotPanel, use_results};
-use crate::ui::panels::state_shorthand::close_state_note;
+use crate::ui::panels::experiment_plot::{ExperimentPlotPanel, use_results};
+use crate::ui::panels::state_shorthand_editor::close_state_note;
 use crate::ui::runs::address_bar::with_query;
 use crate::ui::state::hooks::use_page;
 use crate::ui::state::page_handle::PageHandle;

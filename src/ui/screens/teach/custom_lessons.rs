@@ -6,7 +6,7 @@ use crate::ui::browser::hooks::{clone, use_async};
 use crate::ui::browser::{files, link_compression};
 use crate::ui::runs::address_bar;
 use crate::ui::screens::learn::custom_lesson_library::{self, CustomLesson, CustomLessonLibrary, take_file};
-use crate::ui::screens::learn::{course_index, store};
+use crate::ui::screens::learn::{course_index, lesson_progress_store};
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageStateChange;
@@ -22,7 +22,7 @@ use yew::prelude::*;
 pub fn CustomLessonList() -> Html {
     let page = use_page();
     let lessons = use_store(page.store::<CustomLessonLibrary>()).read().lessons.get().clone();
-    let progress = use_store(store::get(&page));
+    let progress = use_store(lesson_progress_store::get(&page));
     let shared = use_state(|| None::<String>);
     let removed = use_state(|| None::<CustomLesson>);
     let onchange = clone!([page], move |event: Event| {

@@ -5,7 +5,7 @@ use super::grading_store::{GradedAssignmentKind, GradingStore};
 use super::server_grades::ServerGrades;
 use crate::collections::sort_by_key;
 use crate::i18n::say;
-use crate::learn::custom_lessons::is_lesson;
+use crate::learn::custom_lesson_ids::is_lesson;
 use crate::learn::lesson::TEXT_MAX;
 use crate::ui::browser::files;
 use crate::ui::jobs::job_hook::use_job;

@@ -1,8 +1,8 @@
 //! The state of the grading dialog.
 
 use crate::ui::jobs::job_runner::WorkerJob;
-use crate::ui::state::page_handle::ScreenStore;
-use crate::ui::state::store::storage::NamespacedStorage;
+use crate::ui::state::page_handle::PerScreenStore;
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 
 /// What the class had to hand in.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub struct GradingStore<F> {
     pub files: Vec<F>,
 }
 
-impl<F: 'static> ScreenStore for GradingStore<F> {
+impl<F: 'static> PerScreenStore for GradingStore<F> {
     fn load(_: NamespacedStorage) -> Self {
         GradingStore { subject: None, job: None, files: Vec::new() }
     }

@@ -10,12 +10,12 @@ use crate::ui::jobs::job_manager as work;
 use crate::ui::jobs::job_runner::{StateSearchRequest, WorkerJob};
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::screens::learn::custom_lesson_library::{self, CustomLessonLibrary};
-use crate::ui::screens::learn::store;
+use crate::ui::screens::learn::lesson_progress_store;
 use crate::ui::state::hooks::{use_page, use_store, use_view};
-use crate::ui::state::page_handle::{PageHandle, ScreenStore};
+use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
 use crate::ui::state::page_state::PageStateChange;
-use crate::ui::state::store::persisted::{Persistable, PersistedValue};
-use crate::ui::state::store::storage::NamespacedStorage;
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
+use crate::ui::state::store::persisted_value::{Persistable, PersistedValue};
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -52,7 +52,7 @@ impl Persistable for LessonRecorderState {
 
 type LessonDraftStore = PersistedValue<LessonRecorderState>;
 
-impl ScreenStore for LessonDraftStore {
+impl PerScreenStore for LessonDraftStore {
     fn load(storage: NamespacedStorage) -> LessonDraftStore {
         PersistedValue::load(storage)
     }
@@ -168,7 +168,7 @@ fn preview_lesson(page: &PageHandle) {
         page.open_lesson(&name, 1);
         if let Some(before) = before.filter(|before| *before != name) {
             page.store::<CustomLessonLibrary>().update(|library| library.remove(before.clone()));
-            store::get(page).update(|store| {
+            lesson_progress_store::get(page).update(|store| {
                 store
                     .saved
                     .edit(move |saved| saved.record.lessons.retain(|one| unversioned(&one.lesson) != before))

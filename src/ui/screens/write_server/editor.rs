@@ -1,6 +1,6 @@
 //! Mounts the code editor (`static/write/editor.js`), and keeps its text in sync with the stored code.
 
-use super::controller::WriteServerController;
+use super::code_run_controller::ServerEditorController;
 use super::store::LearnerCodeTestOutcome;
 use crate::i18n::say;
 use crate::ui::jobs::editor_bindings::{CodeEditor, EditorOptions, create_editor};
@@ -20,7 +20,7 @@ fn find_method_line(code: &str, method: &str) -> Option<u32> {
 
 /// Creates the editor inside `parent`. Every edit updates `shown` and the stored code.
 fn create(
-    screen: &WriteServerController,
+    screen: &ServerEditorController,
     parent: &NodeRef,
     shown: Rc<RefCell<String>>,
 ) -> Option<CodeEditor> {
@@ -46,7 +46,7 @@ fn create(
 
 /// Mounts a code editor in the element to which the returned reference is attached.
 #[hook]
-pub fn use_editor(screen: &WriteServerController) -> NodeRef {
+pub fn use_editor(screen: &ServerEditorController) -> NodeRef {
     let parent = use_node_ref();
     let editor = use_mut_ref(|| None);
     let shown = use_mut_ref(String::new);

@@ -5,7 +5,7 @@ use crate::i18n::say;
 use crate::raft::{Index, RoleName};
 use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::picture::log_figure::{draw_log, fit_columns, make_row};
-use crate::ui::picture::logs::decision::view_model::AppendEntriesView;
+use crate::ui::picture::logs::decision_overlay::view_model::AppendEntriesView;
 use crate::ui::picture::logs::view_model::{DeletedLogEntryView, LogCellView};
 use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
 use std::ops::RangeInclusive;

@@ -1,6 +1,6 @@
 //! The editor's file menu: opens, downloads and shares the learner's code, and restores earlier versions.
 
-use super::controller::WriteServerController;
+use super::code_run_controller::ServerEditorController;
 use crate::grading::submitted_servers::{CODE_MAX, normalise_code};
 use crate::i18n::{LocalizedText, say};
 use crate::ui::browser::{files, link_compression};
@@ -22,7 +22,7 @@ const MENU: &str = "code-menu";
 const PICKER: &str = "code-file";
 
 /// Shows the learner's own code in a language.
-pub fn open_own_code(screen: &WriteServerController, language: ProgrammingLanguage) {
+pub fn open_own_code(screen: &ServerEditorController, language: ProgrammingLanguage) {
     screen.store.update(|store| store.open_language(language));
     if matches!(screen.page.latest().screen, ScreenRoute::Write(Some(_))) {
         screen.page.show(ScreenRoute::Write(None));
@@ -30,12 +30,12 @@ pub fn open_own_code(screen: &WriteServerController, language: ProgrammingLangua
 }
 
 /// Replaces the learner's code, and keeps the old code as an earlier version.
-pub fn replace_own_code(screen: &WriteServerController, language: ProgrammingLanguage, code: &str) {
+pub fn replace_own_code(screen: &ServerEditorController, language: ProgrammingLanguage, code: &str) {
     screen.code.update(|store| store.replace_with_imported(language, code));
     show_replaced(screen, language);
 }
 
-pub fn show_replaced(screen: &WriteServerController, language: ProgrammingLanguage) {
+pub fn show_replaced(screen: &ServerEditorController, language: ProgrammingLanguage) {
     open_own_code(screen, language);
     screen.page.run_store().notify(NoticeKind::Note, say!("write-replaced", file = language.file));
 }
@@ -43,7 +43,7 @@ pub fn show_replaced(screen: &WriteServerController, language: ProgrammingLangua
 /// Opens the first of these files in the editor, passing over the support library (`wavetank.py` or
 /// `wavetank.mjs`).
 pub fn open_files(page: &PageHandle, files: Vec<File>) {
-    let screen = WriteServerController::new(page.clone());
+    let screen = ServerEditorController::new(page.clone());
     let run_store = page.run_store();
     spawn_local(async move {
         let Some(file) = files.iter().find(|file| !file.name().starts_with("wavetank.")).or(files.first())
@@ -63,7 +63,7 @@ pub fn open_files(page: &PageHandle, files: Vec<File>) {
     });
 }
 
-fn download(screen: &WriteServerController) {
+fn download(screen: &ServerEditorController) {
     // With a more specific MIME type, a browser may append that type's extension to the name.
     if files::download_as(&screen.shown_code().into(), "application/octet-stream", screen.language().file)
         .is_err()
@@ -72,7 +72,7 @@ fn download(screen: &WriteServerController) {
     }
 }
 
-fn copy_link(screen: &WriteServerController) {
+fn copy_link(screen: &ServerEditorController) {
     let run_store = screen.page.run_store();
     let code = screen.shown_code();
     let language = screen.language().name.into();
@@ -91,7 +91,7 @@ fn copy_link(screen: &WriteServerController) {
 }
 
 /// The button with the file's name, and its menu.
-pub fn menu(screen: &WriteServerController) -> Html {
+pub fn menu(screen: &ServerEditorController) -> Html {
     let language = screen.language();
     let file = language.file;
     let page = screen.page.clone();
@@ -100,7 +100,7 @@ pub fn menu(screen: &WriteServerController) -> Html {
         let label = say!("write-switch", language = other.title);
         screen.button("code-language", label, move |screen| open_own_code(screen, other))
     };
-    let bring_back = move |screen: &WriteServerController| {
+    let bring_back = move |screen: &ServerEditorController| {
         screen.code.update(|code| code.restore_earlier(language));
         open_own_code(screen, language);
     };

@@ -1,7 +1,7 @@
 //! The layout of *Write your own*: stage tabs, task, editor and toolbar on one side, test result and hints on
 //! the other.
 
-use super::controller::{self, WriteServerController};
+use super::code_run_controller::{self, ServerEditorController};
 use super::editor::use_editor;
 use super::stage_guide::{draw_guide, draw_inline_code};
 use super::store::{LearnerCodeTestOutcome, WriteServerStore, stage_number};
@@ -10,7 +10,7 @@ use crate::i18n::say;
 use crate::ui::browser::scrolling::scroll_into_view;
 use crate::ui::jobs::{editor_bindings, sandbox};
 use crate::ui::state::hooks::{use_page, use_run_store, use_signal};
-use crate::ui::state::page_handle::ScreenStore;
+use crate::ui::state::page_handle::PerScreenStore;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::html_builders::wrap_in_element;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -25,7 +25,7 @@ const WATCH_MENU: &str = "watch-menu";
 /// How many servers are the learner's in a mixed cluster. Ours are a majority, so it works from the first stage on.
 const MIXED_GUESTS: u8 = 2;
 
-fn draw_stage_tabs(screen: &WriteServerController, store: &WriteServerStore) -> Html {
+fn draw_stage_tabs(screen: &ServerEditorController, store: &WriteServerStore) -> Html {
     let tab = |stage: CourseStage| {
         let has_passed = screen.code.read().has_passed(store.language(), stage);
         let name = say!("course-name", stage = stage_number(stage));
@@ -41,7 +41,7 @@ fn draw_stage_tabs(screen: &WriteServerController, store: &WriteServerStore) -> 
 }
 
 /// Draws the notice above code from a shared link, which does not run until the user asks.
-fn link_note(screen: &WriteServerController) -> Html {
+fn link_note(screen: &ServerEditorController) -> Html {
     html! {
         <div class="write-task">
             <p>{ say!("write-linked").into_html() }</p>
@@ -53,13 +53,13 @@ fn link_note(screen: &WriteServerController) -> Html {
     }
 }
 
-fn draw_toolbar(screen: &WriteServerController, store: &WriteServerStore) -> Html {
+fn draw_toolbar(screen: &ServerEditorController, store: &WriteServerStore) -> Html {
     let is_running = store.progress.is_some();
     let is_linked = store.linked.is_some();
     let tested = screen.clone();
     let onclick = move |_: MouseEvent| if is_running { tested.cancel() } else { tested.test() };
     let watch = |name, guests: u8| {
-        let ours = u32::from(controller::SERVERS - guests);
+        let ours = u32::from(code_run_controller::SERVERS - guests);
         let label = say!("write-watch-with", guests = u32::from(guests), ours);
         screen.button(name, label, move |screen| screen.open_live_cluster(guests))
     };
@@ -68,7 +68,7 @@ fn draw_toolbar(screen: &WriteServerController, store: &WriteServerStore) -> Htm
             <button type="button" class="button primary" data-do="test" {onclick}>{ say!("write-test", is_running, is_linked).into_html() }</button>
             if !is_linked || store.outcome != LearnerCodeTestOutcome::Untested {
                 <button type="button" class="button" popovertarget={WATCH_MENU} data-do="watch">{ say!("write-watch").into_html() }</button>
-                <Menu id={WATCH_MENU} label={say!("write-watch").to_string()}>{ watch("watch-alone", controller::SERVERS) }{ watch("watch-mixed", MIXED_GUESTS) }</Menu>
+                <Menu id={WATCH_MENU} label={say!("write-watch").to_string()}>{ watch("watch-alone", code_run_controller::SERVERS) }{ watch("watch-mixed", MIXED_GUESTS) }</Menu>
             }
             { file_menu::menu(screen) }
         </div>
@@ -84,7 +84,7 @@ struct ServerEditorLayoutProps {
 #[component]
 fn ServerEditorLayout(props: &ServerEditorLayoutProps) -> Html {
     let page = use_page();
-    let screen = use_memo((), |()| WriteServerController::new(page.clone()));
+    let screen = use_memo((), |()| ServerEditorController::new(page.clone()));
     use_signal(&screen.store.changed);
     use_signal(&screen.code.changed);
 
@@ -93,7 +93,7 @@ fn ServerEditorLayout(props: &ServerEditorLayoutProps) -> Html {
         if let ScreenRoute::Write(link) = shown {
             opened.store.update(|store| store.follow_link(link.as_ref()));
             // The storage may have room again.
-            opened.code.update(ScreenStore::refresh);
+            opened.code.update(PerScreenStore::refresh);
             opened.watch_loading();
         }
         move || opened.close()

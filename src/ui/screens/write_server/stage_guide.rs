@@ -1,6 +1,6 @@
 //! The help for a stage of the course: its rules from Figure 2, its lesson, hints, and our solution.
 
-use super::controller::WriteServerController;
+use super::code_run_controller::ServerEditorController;
 use super::file_menu::show_replaced;
 use super::store::stage_number;
 use crate::i18n::{LocalizedText, say};
@@ -23,11 +23,11 @@ pub fn draw_inline_code(text: &str) -> Html {
 
 /// Draws the `|`-separated items of a message, with field names spelled as in the learner's programming
 /// language.
-fn draw_list_items(screen: &WriteServerController, list: LocalizedText) -> Vec<Html> {
+fn draw_list_items(screen: &ServerEditorController, list: LocalizedText) -> Vec<Html> {
     list.format_with(&FieldNaming::of(screen.language().name)).split(" | ").map(draw_inline_code).collect()
 }
 
-fn insert_stage_solution(screen: &WriteServerController) {
+fn insert_stage_solution(screen: &ServerEditorController) {
     let language = screen.language();
     let stage = screen.store.read().stage;
     let Ok(code) = editor_bindings::take_part(language.name, &screen.shown_code(), stage as u8) else {
@@ -38,7 +38,7 @@ fn insert_stage_solution(screen: &WriteServerController) {
 }
 
 /// Draws the hints as nested collapsible sections. The first also has the button that inserts our solution.
-fn hints(screen: &WriteServerController, stage: CourseStage) -> Html {
+fn hints(screen: &ServerEditorController, stage: CourseStage) -> Html {
     let hints = draw_list_items(screen, say!("course-hints", stage = stage_number(stage)));
     let can_skip = stage != CourseStage::Storm;
     hints.into_iter().enumerate().rev().fold(Html::default(), |further, (at, hint)| {
@@ -54,7 +54,7 @@ fn hints(screen: &WriteServerController, stage: CourseStage) -> Html {
 }
 
 /// Draws the rules, the lesson link and the hints for a stage of the course.
-pub fn draw_guide(screen: &WriteServerController, stage: CourseStage) -> Html {
+pub fn draw_guide(screen: &ServerEditorController, stage: CourseStage) -> Html {
     let page = screen.page.clone();
     let onclick = move |_: MouseEvent| page.open_lesson(LESSONS[stage as usize - 1], 0);
     let rules = draw_list_items(screen, say!("course-figure", stage = stage_number(stage)));

@@ -5,9 +5,9 @@ use crate::grading::submitted_servers::normalise_code;
 use crate::i18n::say;
 use crate::timeline::link;
 use crate::ui::state::learner_code::LearnerCodeStore;
-use crate::ui::state::page_handle::ScreenStore;
+use crate::ui::state::page_handle::PerScreenStore;
 use crate::ui::state::setup::screen_route::LearnerCodeLink;
-use crate::ui::state::store::storage::NamespacedStorage;
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use std::rc::Rc;
 use wavetank_guest::page_jobs::{PageFailureReport, SandboxTestProgress, SandboxTestResult};
 use wavetank_guest::{CourseStage, FindingDescription, LANGUAGES, ProgrammingLanguage};
@@ -58,7 +58,7 @@ fn unpack(link: &LearnerCodeLink) -> Result<Option<(ProgrammingLanguage, String)
     Ok(Some((ProgrammingLanguage::named(&link.language).ok_or(say!("write-link-no-language"))?, code)))
 }
 
-impl ScreenStore for WriteServerStore {
+impl PerScreenStore for WriteServerStore {
     const IS_PER_STUDENT: bool = true;
 
     fn load(storage: NamespacedStorage) -> WriteServerStore {

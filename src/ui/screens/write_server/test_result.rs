@@ -1,7 +1,7 @@
 //! Draws the result of testing the learner's code: a summary, a diagram of the failure, and buttons for the
 //! next steps.
 
-use super::controller::WriteServerController;
+use super::code_run_controller::ServerEditorController;
 use super::failure_diagram::draw_failure_diagram;
 use super::stage_guide::draw_inline_code;
 use super::store::{LearnerCodeTestOutcome, SandboxJobKind, WriteServerStore, stage_number};
@@ -53,7 +53,7 @@ pub fn draw_summary(store: &WriteServerStore) -> Html {
     }
 }
 
-fn draw_failure(screen: &WriteServerController, report: &Rc<PageFailureReport>) -> Html {
+fn draw_failure(screen: &ServerEditorController, report: &Rc<PageFailureReport>) -> Html {
     let costly = Rc::clone(report);
     // These checks, such as an exception in a handler, are not rules of Raft.
     let is_rule =
@@ -87,7 +87,7 @@ fn draw_failure(screen: &WriteServerController, report: &Rc<PageFailureReport>) 
 }
 
 /// Draws the details below the summary: the failure, or the notes and the button for the next stage.
-pub fn draw_details(screen: &WriteServerController, store: &WriteServerStore) -> Html {
+pub fn draw_details(screen: &ServerEditorController, store: &WriteServerStore) -> Html {
     match &store.outcome {
         LearnerCodeTestOutcome::Failed(report) => draw_failure(screen, report),
         LearnerCodeTestOutcome::Passed(stage, notes) => {

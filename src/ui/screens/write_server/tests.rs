@@ -2,16 +2,16 @@
 
 use super::store::{LearnerCodeTestOutcome, SandboxJobKind, WriteServerStore};
 use crate::ui::state::learner_code::LearnerCodeStore;
-use crate::ui::state::page_handle::ScreenStore;
+use crate::ui::state::page_handle::PerScreenStore;
 use crate::ui::state::setup::screen_route::LearnerCodeLink;
-use crate::ui::state::store::storage::{MemoryStorage, NamespacedStorage, StorageBackend};
+use crate::ui::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage, StorageBackend};
 use std::rc::Rc;
 use wavetank_guest::page_jobs::SandboxTestResult;
 use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
 
 const PYTHON: ProgrammingLanguage = LANGUAGES[0];
 
-fn open_tab<T: ScreenStore>(storage: &Rc<MemoryStorage>) -> T {
+fn open_tab<T: PerScreenStore>(storage: &Rc<MemoryStorage>) -> T {
     T::load(NamespacedStorage::new(storage.clone()))
 }
 

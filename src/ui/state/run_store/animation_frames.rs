@@ -17,18 +17,18 @@ const RENDER_INTERVAL_MS: f64 = 170.0;
 /// With this many messages in flight, each frame repaints only one part of the page.
 const CROWDED_MESSAGES: usize = 50;
 /// The order in which parts repaint, one per frame. At 60 frames a second, none waits longer than 100 ms.
-const TURNS: [AnimatedPart; 6] = [
-    AnimatedPart::Messages,
-    AnimatedPart::TermHistory,
-    AnimatedPart::Messages,
-    AnimatedPart::Arcs,
-    AnimatedPart::Messages,
-    AnimatedPart::Text,
+const TURNS: [AnimatedPageLayer; 6] = [
+    AnimatedPageLayer::Messages,
+    AnimatedPageLayer::TermHistory,
+    AnimatedPageLayer::Messages,
+    AnimatedPageLayer::Arcs,
+    AnimatedPageLayer::Messages,
+    AnimatedPageLayer::Text,
 ];
 
 /// A part of the page that changes as time passes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AnimatedPart {
+pub enum AnimatedPageLayer {
     /// The messages in flight.
     Messages,
     /// The bar that shows the history of terms.
@@ -47,13 +47,13 @@ pub struct AnimationFrameTiming {
     /// Real milliseconds since the frame before, at most `FRAME_MS_MAX`.
     pub passed_ms: f64,
     /// With many messages in flight, the only part to repaint. Repainting all would make the frame too slow.
-    pub only_part: Option<AnimatedPart>,
+    pub only_part: Option<AnimatedPageLayer>,
 }
 
 impl AnimationFrameTiming {
     /// Whether this part is brought up to date in this frame.
     #[must_use]
-    pub fn should_update(self, part: AnimatedPart) -> bool {
+    pub fn should_update(self, part: AnimatedPageLayer) -> bool {
         self.only_part.is_none_or(|turn| turn == part)
     }
 }
@@ -111,8 +111,8 @@ impl RunStore {
         let moment = AnimationFrameTiming { passed_ms, only_part: self.next_turn(), ..self.current_frame() };
         let since_ms = self.0.since_notified_ms.get() + passed_ms;
         self.0.since_notified_ms.set(since_ms);
-        let waits =
-            (self.is_flow() || !moment.should_update(AnimatedPart::Text)) && since_ms < RENDER_INTERVAL_MS;
+        let waits = (self.is_flow() || !moment.should_update(AnimatedPageLayer::Text))
+            && since_ms < RENDER_INTERVAL_MS;
         if self.0.notified_revision.get() != revision && !waits {
             self.0.notified_revision.set(revision);
             self.0.since_notified_ms.set(0.0);
@@ -142,7 +142,7 @@ impl RunStore {
             && self.with_run(|run| run.world().network().flying()) >= CROWDED_MESSAGES
     }
 
-    fn next_turn(&self) -> Option<AnimatedPart> {
+    fn next_turn(&self) -> Option<AnimatedPageLayer> {
         let turn = (self.0.turn.get() + 1) % TURNS.len();
         self.0.turn.set(turn);
         self.is_crowded().then(|| TURNS[turn])

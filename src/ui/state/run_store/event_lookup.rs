@@ -1,10 +1,10 @@
 //! Looks up the run's events and their descriptions, for panels.
 
 use super::RunStore;
-use crate::explain::{EventSentence, TraceContext, sentence};
+use crate::explain::{EventDescriptionContext, EventSentence, sentence};
 use crate::i18n::LocalizedText;
-use crate::questions::{QuestionAtEvent, why};
 use crate::sim::{Event, EventId};
+use crate::why_questions::{QuestionAtEvent, why};
 use std::sync::Arc;
 
 impl RunStore {
@@ -17,7 +17,7 @@ impl RunStore {
     /// Describes an event in a sentence.
     #[must_use]
     pub fn describe_event(&self, event: &Event) -> EventSentence {
-        self.with_run(|run| sentence(event, TraceContext::of(run)))
+        self.with_run(|run| sentence(event, EventDescriptionContext::of(run)))
     }
 
     /// The question that asks why an event happened.

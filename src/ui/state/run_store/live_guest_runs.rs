@@ -4,12 +4,12 @@ use super::{RunAuthor, RunStore};
 use crate::i18n::LocalizedText;
 use crate::sim::EventId;
 use crate::timeline::Timeline;
-use wavetank_guest::live_run::LiveRunResult;
+use wavetank_guest::live_run::LearnerCodeRunResult;
 
 impl RunStore {
     /// Opens a live run with its guests' first steps. If the recording is invalid, the current run stays
     /// open.
-    pub fn begin_live(&self, watched: &LiveRunResult) -> Result<(), String> {
+    pub fn begin_live(&self, watched: &LearnerCodeRunResult) -> Result<(), String> {
         let mut timeline = Timeline::of(&watched.recording).map_err(|why| why.to_string())?;
         timeline.set_live(true);
         // Otherwise the first picture would show servers that have not started.
@@ -26,7 +26,7 @@ impl RunStore {
     }
 
     /// Adds the guests' new steps to the open branch. Fails if they contradict earlier steps.
-    pub fn take_answers(&self, watched: LiveRunResult) -> Result<(), LocalizedText> {
+    pub fn take_answers(&self, watched: LearnerCodeRunResult) -> Result<(), LocalizedText> {
         self.0.printed.replace(watched.printed);
         self.0.timeline.borrow_mut().take_answers(watched.recording.start, watched.events)?;
         self.save_branches();

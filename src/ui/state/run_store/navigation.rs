@@ -1,7 +1,7 @@
 //! Navigation: seeking in time, switching branches, and returning to earlier runs.
 
 use super::{NoticeKind, RunStore};
-use crate::explain::{self, TraceContext, sentence};
+use crate::explain::{self, EventDescriptionContext, sentence};
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::sim::EventKind;
 use crate::timeline::{
@@ -23,7 +23,7 @@ const BACK_HISTORY_MAX: usize = 12;
 const NAME_MAX: usize = 60;
 
 /// A branch or run that was open before, and to which the user can return.
-pub enum BackHistoryEntry {
+pub enum PreviousBranchOrRun {
     /// A branch of the open run.
     Branch(BranchId),
     /// Another run, with its id among the saved runs.
@@ -195,7 +195,7 @@ impl RunStore {
                 .iter()
                 .skip_while(|event| Some(event.id.0) < timeline.branch().origin().map(|(_, fork)| fork));
             let event = events.find(|event| matches!(event.what, EventKind::Acted { .. }))?;
-            let text = sentence(event, TraceContext::of(run)).text.to_string();
+            let text = sentence(event, EventDescriptionContext::of(run)).text.to_string();
             let short = text.split([':', ';', '.', ',', '：', '。', '，']).next().unwrap_or_default();
             let when = match event.at_us {
                 0 => LocalizedTextArgument::from(say!("run-at-start")),
@@ -215,7 +215,7 @@ impl RunStore {
         drop(timeline);
 
         if let Some(parent) = origin {
-            self.push_back_history(BackHistoryEntry::Branch(parent));
+            self.push_back_history(PreviousBranchOrRun::Branch(parent));
         }
         if full {
             self.notify(NoticeKind::Note, say!("run-branches-full", most = BRANCHES_MAX));
@@ -231,7 +231,7 @@ impl RunStore {
             return;
         }
 
-        self.push_back_history(BackHistoryEntry::Branch(before));
+        self.push_back_history(PreviousBranchOrRun::Branch(before));
         self.reset_view();
 
         let (at, own) = self
@@ -269,7 +269,7 @@ impl RunStore {
         self.0
             .back_history
             .borrow_mut()
-            .retain(|earlier| !matches!(earlier, BackHistoryEntry::Branch(gone) if *gone == id));
+            .retain(|earlier| !matches!(earlier, PreviousBranchOrRun::Branch(gone) if *gone == id));
         self.save_branches();
     }
 
@@ -306,7 +306,7 @@ impl RunStore {
         self.save_branches();
     }
 
-    pub(super) fn push_back_history(&self, what: BackHistoryEntry) {
+    pub(super) fn push_back_history(&self, what: PreviousBranchOrRun) {
         let mut earlier = self.0.back_history.borrow_mut();
         earlier.push_front(what);
         earlier.truncate(BACK_HISTORY_MAX);
@@ -316,10 +316,10 @@ impl RunStore {
     #[must_use]
     pub fn back_target(&self) -> Option<(bool, String)> {
         match self.0.back_history.borrow().front()? {
-            BackHistoryEntry::Branch(id) => {
+            PreviousBranchOrRun::Branch(id) => {
                 self.with_timeline(|timeline| Some((true, timeline.find_branch(*id)?.name().to_owned())))
             }
-            BackHistoryEntry::Document(_, document) => {
+            PreviousBranchOrRun::Document(_, document) => {
                 let Recording { setup, actions, end, .. } = &document.branch()?.recording;
                 let seed = setup.seed.to_string();
                 let time = LocalizedTextArgument::Time(end.at_us);
@@ -329,10 +329,10 @@ impl RunStore {
     }
 
     /// Reopens an entry of the back history.
-    fn return_to(&self, earlier: BackHistoryEntry) {
+    fn return_to(&self, earlier: PreviousBranchOrRun) {
         match earlier {
-            BackHistoryEntry::Branch(id) => self.switch(id),
-            BackHistoryEntry::Document(id, document) => {
+            PreviousBranchOrRun::Branch(id) => self.switch(id),
+            PreviousBranchOrRun::Document(id, document) => {
                 self.0.autosave.prepare_reopen(&id);
                 if let Err(error) = self.open_document(&document) {
                     self.notify(NoticeKind::Error, error.to_string());
@@ -349,8 +349,8 @@ impl RunStore {
 
         // Append the entry that was just left. If the run has changed, drop the old run's branches.
         let mut left = self.0.back_history.take();
-        if matches!(left.front(), Some(BackHistoryEntry::Document(..))) {
-            others.retain(|earlier| matches!(earlier, BackHistoryEntry::Document(..)));
+        if matches!(left.front(), Some(PreviousBranchOrRun::Document(..))) {
+            others.retain(|earlier| matches!(earlier, PreviousBranchOrRun::Document(..)));
         }
         others.append(&mut left);
         self.0.back_history.replace(others);

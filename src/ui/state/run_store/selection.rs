@@ -1,9 +1,9 @@
 //! The user's selection: the server, message or other item whose details are shown.
 
 use super::RunStore;
-use crate::questions::QuestionAtEvent;
 use crate::raft::{Index, ServerId};
 use crate::sim::{ClientId, EventId, PacketName};
+use crate::why_questions::QuestionAtEvent;
 
 /// An item that the details panel can describe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 use super::RunStore;
 use crate::sim::{Action, PacketName};
 use crate::timeline::Run;
-use crate::ui::browser::preferences::reduced_motion;
+use crate::ui::browser::user_preferences::reduced_motion;
 use std::collections::VecDeque;
 
 /// The most actions of one input that are animated. A program that acts faster gets no animation, and pays for no copies.
@@ -41,7 +41,7 @@ struct StepAnimationPhase {
 }
 
 #[derive(Default)]
-pub(super) struct StepAnimation {
+pub(super) struct SingleSteppingAnimation {
     phases: VecDeque<StepAnimationPhase>,
     /// How long the first phase has been shown.
     elapsed_ms: f64,
@@ -56,7 +56,7 @@ fn list_new_messages(before: &Run, after: &Run) -> Vec<PacketName> {
     names.filter(|name| before.world().network().packet(*name).is_none()).collect()
 }
 
-impl StepAnimation {
+impl SingleSteppingAnimation {
     fn push(&mut self, run: &Run, movement: AnimatedMovement) {
         match (self.phases.back_mut().map(|phase| &mut phase.movement), movement) {
             (Some(AnimatedMovement::Drop(dropped)), AnimatedMovement::Drop(more)) => dropped.extend(more),
@@ -152,7 +152,9 @@ impl RunStore {
 
     /// Ends the animation, so that the picture shows the run as it is.
     pub(super) fn reset_animation(&self, move_start: Option<u64>) {
-        self.0.animation.replace(StepAnimation { move_start, ..StepAnimation::default() });
+        self.0
+            .animation
+            .replace(SingleSteppingAnimation { move_start, ..SingleSteppingAnimation::default() });
     }
 
     pub(super) fn advance_animation(&self, passed_ms: f64) {
@@ -167,7 +169,11 @@ impl RunStore {
         let mut animation = self.0.animation.take();
         if animation.calls == 0 || animation.calls >= ACTIONS_MAX {
             let move_start = Some(self.with_run(|run| run.world().events()));
-            animation = StepAnimation { calls: animation.calls, move_start, ..StepAnimation::default() };
+            animation = SingleSteppingAnimation {
+                calls: animation.calls,
+                move_start,
+                ..SingleSteppingAnimation::default()
+            };
         }
         animation.calls += 1;
 
@@ -209,7 +215,7 @@ mod tests {
         let reply =
             list_new_messages(&start, &run).into_iter().filter(|name| !requests.contains(name)).collect();
 
-        let mut animation = StepAnimation::default();
+        let mut animation = SingleSteppingAnimation::default();
         animation.add_phases(start, 0.0, &run);
         let phases: Vec<_> =
             animation.phases.iter().map(|it| (it.movement.clone(), list_terms(&it.run))).collect();

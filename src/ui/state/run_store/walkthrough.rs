@@ -1,16 +1,16 @@
 //! Walkthroughs, which show a branch as captioned steps, and pausing when a property is violated.
 
-use super::navigation::BackHistoryEntry;
+use super::navigation::PreviousBranchOrRun;
 use super::{NoticeKind, RunStore, SPEED_MAX};
 use crate::check::Violation;
-use crate::explain::{TraceContext, describe_guard, reason, rules_off, sentence};
+use crate::explain::{EventDescriptionContext, describe_guard, reason, rules_off, sentence};
 use crate::i18n::say;
 use crate::raft::{Index, Rules, ServerSet};
 use crate::sim::{Action, Event, EventId};
 use crate::timeline::{
     Branch, BranchId, Caption, EVENTS_MAX, Recording, RecordingError, ReplayCursor, Run, SeekTarget, Timeline,
 };
-use crate::ui::browser::preferences;
+use crate::ui::browser::user_preferences;
 use crate::ui::labels;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -26,7 +26,7 @@ const STEP_MS: f64 = 900.0;
 
 /// A walkthrough in progress, whose steps are a branch's captions. Child branches add steps of their own,
 /// like the alternative endings of a figure.
-pub(super) struct WalkthroughState {
+pub(super) struct CaptionedWalkthroughState {
     /// The first branch, and then its children in the order in which they are shown.
     branches: Vec<BranchId>,
     title: Rc<str>,
@@ -40,9 +40,9 @@ pub(super) struct WalkthroughState {
     speed_min: f64,
 }
 
-impl WalkthroughState {
-    pub(super) fn new(branches: Vec<BranchId>, title: Rc<str>, from: u64) -> WalkthroughState {
-        WalkthroughState { branches, title, from, shown_ms: 0.0, example: None, speed_min: 0.0 }
+impl CaptionedWalkthroughState {
+    pub(super) fn new(branches: Vec<BranchId>, title: Rc<str>, from: u64) -> CaptionedWalkthroughState {
+        CaptionedWalkthroughState { branches, title, from, shown_ms: 0.0, example: None, speed_min: 0.0 }
     }
 
     /// Lists the steps with their branches. A child branch contributes only the steps after its fork.
@@ -120,7 +120,7 @@ impl RunStore {
 
     /// Sets whether a violation pauses the run, and stores that preference.
     pub fn set_stops_at_violations(&self, stops: bool) {
-        preferences::write("stop", if stops { "on" } else { "off" });
+        user_preferences::write("stop", if stops { "on" } else { "off" });
         self.0.stops_at_violations.set(stops);
         self.request_urgent_update();
     }
@@ -191,12 +191,12 @@ impl RunStore {
         self.pause();
         self.0.timeline.borrow_mut().switch(branch);
         if branch != before {
-            self.push_back_history(BackHistoryEntry::Branch(before));
+            self.push_back_history(PreviousBranchOrRun::Branch(before));
         }
 
         self.reset_view();
         self.save_branches();
-        self.0.walkthrough.replace(Some(WalkthroughState::new(vec![branch], title, from)));
+        self.0.walkthrough.replace(Some(CaptionedWalkthroughState::new(vec![branch], title, from)));
         self.seek(SeekTarget::Events(from));
         Ok(())
     }
@@ -211,7 +211,7 @@ impl RunStore {
             };
             let branches = std::iter::once(first).chain(timeline.branches().filter(goes_on)).map(Branch::id);
             (!first.captions().is_empty())
-                .then(|| WalkthroughState::new(branches.collect(), first.name().into(), 0))
+                .then(|| CaptionedWalkthroughState::new(branches.collect(), first.name().into(), 0))
         });
         self.0.walkthrough.replace(walkthrough);
     }
@@ -252,7 +252,7 @@ impl RunStore {
                     // Describe the action's effect, which says more than the action itself.
                     let event = run.event(EventId((events - 1).min(before + 1)));
                     let text = event.map(|event| {
-                        labels::clause_to_sentence(sentence(event, TraceContext::of(&run)).text)
+                        labels::clause_to_sentence(sentence(event, EventDescriptionContext::of(&run)).text)
                     });
                     marks.push(Caption { until: events, text: text.unwrap_or_default() });
                 }
@@ -387,7 +387,7 @@ impl RunStore {
             let mut steps: Vec<_> = trace.iter().rev().filter(concerned).take(LAST_STEPS).collect();
             steps.reverse();
 
-            let scene = TraceContext::of(timeline.run());
+            let scene = EventDescriptionContext::of(timeline.run());
             let mark = |event: &&Arc<Event>| Caption {
                 until: event.id.0 + 1,
                 text: labels::clause_to_sentence(sentence(event, scene).text),
@@ -418,7 +418,7 @@ impl RunStore {
             let refused = new.flat_map(|event| event.guards.iter().map(move |guard| (event, guard)));
             let mut refused = refused.filter(|(_, guard)| guard.refused() && !rules.is_on(guard.rule));
             if let Some((event, guard)) = refused.next() {
-                let what = sentence(event, TraceContext::of(&run)).to_string();
+                let what = sentence(event, EventDescriptionContext::of(&run)).to_string();
                 let why = describe_guard(guard);
                 let rule = guard.rule.title();
                 let has_reason = what.contains(&reason(guard).to_string());

@@ -1,7 +1,7 @@
 //! Observable stores: values that outlive components and notify subscribers of changes.
 
-pub mod persisted;
-pub mod storage;
+pub mod namespaced_storage;
+pub mod persisted_value;
 
 use std::any::Any;
 use std::cell::{Ref, RefCell};

@@ -3,22 +3,23 @@
 use super::{check, error, lines};
 use crate::common::{cluster, in_flight_between, put, s, state, submit, wait};
 use wavetank::console::{ConsoleOutput, ConsoleShell};
-use wavetank::explain::{TraceContext, difference, phrase, sentence};
+use wavetank::explain::{EventDescriptionContext, difference, phrase, sentence};
 use wavetank::explore::{
-    FuzzTarget, RpcToSend, SearchStep, SearchStepGranularity, bring_to_rest, goal_of, replay, shrink,
+    RpcToSend, SearchStep, SearchStepGranularity, SoughtViolationOrGoal, bring_to_rest, goal_of, replay,
+    shrink,
 };
 use wavetank::export::{ExportFormat, replay_into};
 use wavetank::js::reach::reach;
 use wavetank::layout::diagram::SpaceTimeDiagram;
 use wavetank::learn::authoring::proposals;
 use wavetank::learn::lesson::LessonScript;
-use wavetank::questions::{
-    self, QuestionAtEvent, QuestionSearchMatch, RunQuestion, ServerQuestion, WhatIfDelivery, arrival, find,
-};
 use wavetank::raft::Index;
 use wavetank::sim::{Action, ClientId, Event, EventId, Setup, World, notation};
 use wavetank::timeline::compare::RunComparer;
 use wavetank::timeline::{Recording, Run};
+use wavetank::why_questions::{
+    self, QuestionAtEvent, QuestionSearchMatch, RunQuestion, ServerWhyQuestion, WhatIfDelivery, arrival, find,
+};
 
 fn read(path: &str) -> String {
     std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
@@ -36,13 +37,18 @@ fn play(run: &mut Run, commands: &str) -> String {
         return error.to_string();
     }
     let new = run.events().iter().filter(|event| event.id.0 >= from);
-    lines(new.map(|event| sentence(event, TraceContext::of(run))))
+    lines(new.map(|event| sentence(event, EventDescriptionContext::of(run))))
 }
 
 fn answer(run: &Run, question: impl Into<QuestionAtEvent>) -> String {
     let asked: QuestionAtEvent = question.into();
     let answer = asked.answer(run);
-    format!("{} {} {}", asked.label(run), answer.text, lines(answer.line.map(questions::Figure2Line::said)))
+    format!(
+        "{} {} {}",
+        asked.label(run),
+        answer.text,
+        lines(answer.line.map(why_questions::Figure2Line::said))
+    )
 }
 
 fn console(output: Vec<ConsoleOutput>) -> String {
@@ -119,7 +125,7 @@ fn questions_about_what_is_not_there_are_answered() {
         (RunQuestion::WhatIf(message, WhatIfDelivery::Late), "not in flight now"),
         (RunQuestion::Event(EventId(0)), "no longer in memory"),
         (RunQuestion::Client(ClientId(7)), "There is no client C7."),
-        (RunQuestion::Server(ServerQuestion::NEXT, s(4)), "There is no S4. This cluster has S1 to S3."),
+        (RunQuestion::Server(ServerWhyQuestion::NEXT, s(4)), "There is no S4. This cluster has S1 to S3."),
     ];
     check(cases.map(|(question, fragment)| (answer(&run, question), fragment)));
 }
@@ -181,7 +187,7 @@ fn shrinking_can_be_cancelled_before_it_finds_anything() {
     let mut run = cluster(5, 1);
     wait(&mut run, 40_000);
     check([(
-        error(shrink(&run.recording(), &FuzzTarget::Any, 1, |_, _| false)),
+        error(shrink(&run.recording(), &SoughtViolationOrGoal::Any, 1, |_, _| false)),
         "cancelled before it found",
     )]);
 }
@@ -206,7 +212,7 @@ fn an_event_without_details_still_has_a_sentence() {
     play(&mut run, "manual; timeout S1");
     let mut event = Event::clone(run.events().back().unwrap());
     event.change = None;
-    let description = sentence(&event, TraceContext::of(&run)).to_string();
+    let description = sentence(&event, EventDescriptionContext::of(&run)).to_string();
     let message = in_flight_between(&run, 1, 2)[0].0;
     run.keep_events(0);
     check([description, error(arrival(&run, message))].map(|text| (text, "no details are known")));

@@ -5,19 +5,19 @@ use super::extensions::{THREE, act, change, later, set};
 use super::{by_hand, deliver, put, s, settle, start_election};
 use std::collections::BTreeSet;
 use wavetank::explain::{
-    HeadlineEventLookup, TraceContext, election_of, fold_elections, headline, is_key_event,
+    EventDescriptionContext, HeadlineLookupResult, election_of, fold_elections, headline, is_key_event,
     is_repeated_refusal, sentence, situation,
 };
 use wavetank::kv::Op;
-use wavetank::questions::{LogEntryRef, RunHeadline, RunQuestion};
 use wavetank::raft::{ConfigChange, Index, Rule, Rules, ServerId, Timer, TimerRange};
 use wavetank::sim::{Action, EventId, Setup};
 use wavetank::timeline::{Run, StartState};
+use wavetank::why_questions::{LogEntryRef, RunHeadline, RunQuestion};
 
 fn status(run: &Run) -> Option<RunHeadline> {
     match (situation(run.world()), headline(run, EventId(0))) {
         (Some(situation), _) => Some(RunHeadline::of_situation(run, situation)),
-        (_, HeadlineEventLookup::Found(sentence)) => Some(RunHeadline::of_event(run, &sentence)),
+        (_, HeadlineLookupResult::Found(sentence)) => Some(RunHeadline::of_event(run, &sentence)),
         _ => None,
     }
 }
@@ -30,7 +30,7 @@ fn assert_says(run: &Run, text: &str, detail: &str) {
 
 /// Returns the groups of key events, each with its size.
 fn key_event_groups(run: &Run) -> Vec<(String, usize)> {
-    let scene = TraceContext::of(run);
+    let scene = EventDescriptionContext::of(run);
     let events = run.events().iter().filter(|event| !is_repeated_refusal(event, scene));
     let described: Vec<_> = events
         .map(|event| (event, sentence(event, scene)))
@@ -145,7 +145,9 @@ fn a_copy_of_a_committed_entry_that_a_late_request_removes_is_not_called_uncommi
     act(&mut run, Action::Mislead { leader: s(5), follower: s(4), next: Index(2) });
     act(&mut run, Action::Send { from: s(5), to: s(4), empty: false });
     deliver(&mut run, 5, 4);
-    let HeadlineEventLookup::Found(sentence) = headline(&run, EventId(0)) else { panic!("the loss is news") };
+    let HeadlineLookupResult::Found(sentence) = headline(&run, EventId(0)) else {
+        panic!("the loss is news")
+    };
     let lost = RunHeadline::of_event(&run, &sentence);
     assert_eq!(lost.text, "S4 discards entry 2 to match S5's log");
     assert!(run.violations().is_empty() && !lost.detail.contains("never"), "{lost:?}");

@@ -6,8 +6,8 @@ use super::{begins_in_capitals, event_text, plain, s};
 use crate::common::seeds;
 use std::collections::BTreeSet;
 use wavetank::explain::{
-    TraceContext, decided_by, decides, describe_guard, duration, forecast_election, list, members, sentence,
-    who_believes, why_not_committed, why_vote, would_vote,
+    EventDescriptionContext, decided_by, decides, describe_guard, duration, forecast_election, list, members,
+    sentence, who_believes, why_not_committed, why_vote, would_vote,
 };
 use wavetank::raft::{
     ConfigChange, Configuration, Guard, GuardValue, HeartbeatRound, Index, MessageBody, Rule, Rules,
@@ -349,5 +349,5 @@ fn a_word_to_vote_is_explained_like_a_vote() {
     assert!(votes.iter().any(|vote| vote.sentence.starts_with("S1 said that it would not vote for S3 because the request is for term 2, but the voter is already in term 2")), "{votes:?}");
     let asked = |event: &&std::sync::Arc<wavetank::sim::Event>| matches!(&event.what, EventKind::Delivered { content: PacketContent::Raft(message), .. } if matches!(message.body, MessageBody::PreVote { .. }));
     let event = run.events().iter().find(asked).unwrap();
-    assert_eq!(sentence(event, TraceContext::of(&run)).sections[0], "D9.6");
+    assert_eq!(sentence(event, EventDescriptionContext::of(&run)).sections[0], "D9.6");
 }

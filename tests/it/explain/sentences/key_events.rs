@@ -3,14 +3,14 @@
 use super::{by_hand, deliver, put, s, sentences};
 use std::sync::Arc;
 use wavetank::explain::{
-    EventCategory, EventFilter, EventSentence, HeadlineEventLookup, TraceContext, headline, is_headline,
-    is_key_event, is_repeated_refusal, sentence,
+    EventCategory, EventDescriptionContext, EventFilter, EventSentence, HeadlineLookupResult, headline,
+    is_headline, is_key_event, is_repeated_refusal, sentence,
 };
 use wavetank::kv::Op;
-use wavetank::questions::{is_harmless_deletion, split_vote};
 use wavetank::raft::{Index, Rule, Rules, ServerId, Term, Timer, TimerRange};
-use wavetank::sim::{Action, ClientId, Event, EventId, EventKind, LinkOptions, Setup, SimOptions};
+use wavetank::sim::{Action, ClientId, Event, EventId, EventKind, NetworkLinkOptions, Setup, SimOptions};
 use wavetank::timeline::Run;
+use wavetank::why_questions::{is_harmless_deletion, split_vote};
 
 /// Returns the sentences of a run's key events, and those of the others.
 fn partition_sentences(run: &Run) -> (Vec<String>, Vec<String>) {
@@ -86,7 +86,7 @@ fn request(run: &mut Run, empty: bool) -> (bool, String) {
     let arrives =
         |event: &&Arc<Event>| event.server == Some(s(2)) && matches!(event.what, EventKind::Delivered { .. });
     let event = run.events().iter().skip(before).find(arrives).expect("it arrives");
-    let sentence = sentence(event, TraceContext::of(run));
+    let sentence = sentence(event, EventDescriptionContext::of(run));
     (is_key_event(&sentence), sentence.to_string())
 }
 
@@ -160,14 +160,14 @@ fn your_own_request_is_the_headline_at_once_and_those_of_the_background_client_a
     for action in [put("x", "1"), put("y", "2"), direct] {
         let event = run.act(action).unwrap();
         assert!(
-            matches!(headline(&run, event), HeadlineEventLookup::Found(event_sentence) if event_sentence.about.event == event)
+            matches!(headline(&run, event), HeadlineLookupResult::Found(event_sentence) if event_sentence.about.event == event)
         );
     }
     let tick = run
         .events()
         .iter()
         .rfind(|event| matches!(event.what, EventKind::Ticked { .. }) && !event.sent.is_empty());
-    assert!(!is_key_event(&sentence(tick.unwrap(), TraceContext::of(&run))));
+    assert!(!is_key_event(&sentence(tick.unwrap(), EventDescriptionContext::of(&run))));
 }
 
 /// Asserts that exactly these key events mention a request.
@@ -191,7 +191,7 @@ fn a_submitted_write_is_described_from_request_to_reply_and_those_of_the_workloa
         run.run_until(1_199_000);
         let found = headline(&run, sent);
         assert!(
-            matches!(&found, HeadlineEventLookup::Found(sentence) if sentence.to_string().contains(" commits ")),
+            matches!(&found, HeadlineLookupResult::Found(sentence) if sentence.to_string().contains(" commits ")),
             "{found:?}"
         );
         run.run_until(2_000_000);
@@ -208,8 +208,10 @@ fn a_submitted_write_is_described_from_request_to_reply_and_those_of_the_workloa
 
 #[test]
 fn a_commit_is_the_headline_even_if_its_entries_were_appended_long_before() {
-    let link =
-        LinkOptions { latency: TimerRange { min_us: 450_000, max_us: 550_000 }, ..LinkOptions::default() };
+    let link = NetworkLinkOptions {
+        latency: TimerRange { min_us: 450_000, max_us: 550_000 },
+        ..NetworkLinkOptions::default()
+    };
     let election = TimerRange { min_us: 3_000_000, max_us: 6_000_000 };
     let options = SimOptions { link, election, heartbeat_us: 40_000, ..SimOptions::default() };
     let mut run = Run::new(&Setup { options, ..Setup::new(9, 3) }).unwrap();
@@ -219,7 +221,7 @@ fn a_commit_is_the_headline_even_if_its_entries_were_appended_long_before() {
         run.act(Action::Propose { server, op: Op::Submit { text: n.to_string() } }).unwrap();
     }
     run.run_until(10_000_000);
-    let HeadlineEventLookup::Found(sentence) = headline(&run, EventId(0)) else { panic!("nothing is news") };
+    let HeadlineLookupResult::Found(sentence) = headline(&run, EventId(0)) else { panic!("nothing is news") };
     assert!(sentence.to_string().starts_with(&format!("{server} commits entries 193–200")), "{sentence}");
 }
 
@@ -228,7 +230,7 @@ fn a_request_to_a_crashed_server_is_reported_as_lost_and_is_the_headline_until_t
     let (mut run, first) = plain_run();
     let sent = run.act(put("x", "2")).unwrap();
     run.run_until(2_050_000);
-    let HeadlineEventLookup::Found(sentence) = headline(&run, sent) else { panic!("the request is news") };
+    let HeadlineLookupResult::Found(sentence) = headline(&run, sent) else { panic!("the request is news") };
     let lost = format!("C1's request x = 2 does not reach {first}, which is down");
     let waits = "C1 waits for a reply until it times out";
     assert_eq!(sentence.text.to_string(), format!("{lost}. {waits}"));
@@ -259,7 +261,7 @@ fn a_refused_vote_matters_and_is_the_headline_until_the_election_is_won() {
         deliver(&mut run, from, to);
         let event =
             run.events().iter().rfind(|event| matches!(event.what, EventKind::Delivered { .. })).unwrap();
-        let event_sentence = sentence(event, TraceContext::of(&run));
+        let event_sentence = sentence(event, EventDescriptionContext::of(&run));
         (is_key_event(&event_sentence), is_headline(event, &event_sentence, &run))
     };
     assert_eq!(arrival(1, 2), (true, true), "S2 refuses");
@@ -311,8 +313,8 @@ fn a_refusal_is_repeated_only_by_the_same_voter_for_the_same_candidate_and_term(
         deliver(run, from, to);
         let event =
             run.events().iter().rfind(|event| matches!(event.what, EventKind::Delivered { .. })).unwrap();
-        assert!(sentence(event, TraceContext::of(run)).to_string().contains("refuses to vote"));
-        is_repeated_refusal(event, TraceContext::of(run))
+        assert!(sentence(event, EventDescriptionContext::of(run)).to_string().contains("refuses to vote"));
+        is_repeated_refusal(event, EventDescriptionContext::of(run))
     };
     super::start_election(&mut run, 1);
     super::start_election(&mut run, 4);
@@ -337,13 +339,13 @@ fn a_command_of_free_text_is_quoted() {
 fn a_headline_is_found_behind_a_minute_of_heartbeats_and_is_unknown_once_the_trace_has_lost_it() {
     let mut run = Run::new(&Setup::new(5, 7)).unwrap();
     run.run_until(60_000_000);
-    let HeadlineEventLookup::Found(sentence) = headline(&run, EventId(0)) else {
+    let HeadlineLookupResult::Found(sentence) = headline(&run, EventId(0)) else {
         panic!("the election was not found")
     };
     assert!(sentence.to_string().contains("becomes leader in term 1"), "{sentence}");
-    assert_eq!(headline(&run, EventId(sentence.about.event.0 + 1)), HeadlineEventLookup::NoNews);
+    assert_eq!(headline(&run, EventId(sentence.about.event.0 + 1)), HeadlineLookupResult::NoNews);
     run.run_until(600_000_000);
-    assert_eq!(headline(&run, EventId(0)), HeadlineEventLookup::Unknown);
+    assert_eq!(headline(&run, EventId(0)), HeadlineLookupResult::Unknown);
 }
 
 #[test]

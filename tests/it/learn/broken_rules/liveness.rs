@@ -8,7 +8,7 @@
 use super::common::*;
 use super::script_helpers::*;
 use wavetank::raft::{ConfigChange, Rule, Timer, TimerRange};
-use wavetank::sim::{Action, LinkOptions, Setup, SimOptions};
+use wavetank::sim::{Action, NetworkLinkOptions, Setup, SimOptions};
 use wavetank::timeline::Run;
 
 fn with(options: SimOptions) -> Setup {
@@ -16,8 +16,11 @@ fn with(options: SimOptions) -> Setup {
 }
 
 /// Links on which a message takes a good part of an election timeout.
-fn far() -> LinkOptions {
-    LinkOptions { latency: TimerRange { min_us: 40_000, max_us: 50_000 }, ..LinkOptions::default() }
+fn far() -> NetworkLinkOptions {
+    NetworkLinkOptions {
+        latency: TimerRange { min_us: 40_000, max_us: 50_000 },
+        ..NetworkLinkOptions::default()
+    }
 }
 
 #[test]

@@ -8,7 +8,7 @@ mod svg;
 
 pub use svg::{drawing, svg};
 
-use crate::check::imported_history::ImportedHistory;
+use crate::check::imported_history_data::ImportedHistory;
 use crate::check::linearizability::{LinearizabilityFailure, LinearizabilityReport, LinearizabilityVerdict};
 use crate::collections::Set;
 use crate::i18n::say;

@@ -6,8 +6,8 @@
 use super::axis::{TermHistoryAxisUnit, VisibleAxisRange};
 use crate::raft::{RoleName, ServerId, ServerSet};
 use crate::timeline::term_history::{
-    LeaderConfiguration, NotableEvent, NotableEventKind, RecordedCutLinks, ServerProcessStatus,
-    ServerStatusRoleTerm, TermHistory, TimedNotableEvent,
+    LeaderConfiguration, NotableEventKind, RecordedCutLinks, ServerProcessStatus, ServerStatusRoleTerm,
+    TermHistory, TermHistoryEvent, TimedNotableEvent,
 };
 use crate::timeline::{SeriesPoint, TimeSeries};
 
@@ -145,7 +145,7 @@ fn visible_segments<T: Copy>(
 /// Returns the visible marks, merged into bins of `spacing` pixels. The bins do not depend on the scroll
 /// position, so nothing flickers while scrolling.
 fn visible_marks(
-    row: &TimeSeries<NotableEvent>,
+    row: &TimeSeries<TermHistoryEvent>,
     window: &VisibleAxisRange,
     spacing: f64,
 ) -> Vec<PositionedEventMarker> {

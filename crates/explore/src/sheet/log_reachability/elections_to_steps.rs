@@ -5,7 +5,7 @@ use super::election_search::PlannedElection;
 use super::log_tree::{LogBitSet, at_most, members, only};
 use crate::raft::{RoleName, ServerId, Term};
 use crate::search::step::SearchStep;
-use crate::sheet::run_builder::ModelRunBuilder;
+use crate::sheet::model_run_builder::ModelRunBuilder;
 use crate::sim::notation::{ClusterStatePattern, ServerPattern, ServerShorthand};
 
 /// The highest term for which a run is built, since each term takes at least one step.

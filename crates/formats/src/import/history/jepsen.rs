@@ -12,7 +12,7 @@ use super::jepsen_values::{
 };
 use super::monotonic_clock::MonotonicClock;
 use super::{
-    ClientNumbering, HistoryAnnotation, ImportedHistory, REGISTER, add_initial_writes, missing_key_remark,
+    ClientNumbering, ImportedHistory, REGISTER, TimeIntervalNote, add_initial_writes, missing_key_remark,
 };
 use crate::check::history::{ClientHistory, HistoryOperation, OperationResult, OperationReturn};
 use crate::i18n::{LocalizedText, say};
@@ -168,8 +168,8 @@ struct JepsenHistoryBuilder {
     /// The unknown fields of operations without a key. One of them may be meant as the key.
     ignored: BTreeSet<String>,
     /// The injected faults that are still active, by their name without the prefix `start`.
-    faults: Vec<(String, HistoryAnnotation)>,
-    annotations: Vec<HistoryAnnotation>,
+    faults: Vec<(String, TimeIntervalNote)>,
+    annotations: Vec<TimeIntervalNote>,
 }
 
 impl JepsenHistoryBuilder {
@@ -272,13 +272,13 @@ impl JepsenHistoryBuilder {
     fn record_fault(&mut self, event: &JepsenEvent, at_us: u64) {
         let with = event.value.canonical().map(|value| format!(" {}", unquoted(&value))).unwrap_or_default();
         let text = shortened_to(FAULT_MAX, format!("{}{with}", event.f));
-        let fault = HistoryAnnotation { from_us: at_us, to_us: at_us, text };
+        let fault = TimeIntervalNote { from_us: at_us, to_us: at_us, text };
 
         let same = |name: &str| self.faults.iter().position(|(other, _)| other == name);
         if let Some(name) = event.f.strip_prefix("stop") {
             if let Some(begun) = same(name) {
                 let (_, begun) = self.faults.remove(begun);
-                self.annotations.push(HistoryAnnotation { to_us: at_us, ..begun });
+                self.annotations.push(TimeIntervalNote { to_us: at_us, ..begun });
             }
         } else if let Some(name) = event.f.strip_prefix("start") {
             match same(name) {
@@ -287,7 +287,7 @@ impl JepsenHistoryBuilder {
             }
         } else if let Some(begun) = same(&event.f) {
             let (_, begun) = self.faults.remove(begun);
-            self.annotations.push(HistoryAnnotation { to_us: at_us, text: fault.text, ..begun });
+            self.annotations.push(TimeIntervalNote { to_us: at_us, text: fault.text, ..begun });
         } else {
             self.faults.push((event.f.clone(), fault));
         }
@@ -295,7 +295,7 @@ impl JepsenHistoryBuilder {
 
     fn finish(mut self, initial: Option<&str>) -> ImportedHistory {
         let end_us = self.clock.next_timestamp(None);
-        let last = self.faults.into_iter().map(|(_, fault)| HistoryAnnotation { to_us: end_us, ..fault });
+        let last = self.faults.into_iter().map(|(_, fault)| TimeIntervalNote { to_us: end_us, ..fault });
         self.annotations.extend(last);
 
         let mut remarks = Vec::new();

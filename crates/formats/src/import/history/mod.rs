@@ -18,11 +18,11 @@ pub(super) mod porcupine;
 mod time_conversion;
 
 #[doc(inline)]
-pub use crate::check::imported_history::{HistoryAnnotation, ImportedHistory};
+pub use crate::check::imported_history_data::{ImportedHistory, TimeIntervalNote};
 pub use porcupine::UNANSWERED;
 
 use crate::check::history::{HistoryOperation, OperationReturn};
-use crate::file_type::{FileType, recognise};
+use crate::file_type::{DetectedFileType, recognise};
 use crate::i18n::{LocalizedText, all, say};
 use crate::kv::{KvOutput, Op};
 use crate::spelling::shortened_to;
@@ -39,9 +39,9 @@ const REGISTER: &str = "x";
 #[must_use]
 pub fn is_history(text: &str) -> bool {
     match recognise(&without_remarks(text)) {
-        FileType::Jepsen | FileType::Porcupine | FileType::History => true,
+        DetectedFileType::Jepsen | DetectedFileType::Porcupine | DetectedFileType::History => true,
         // `jepsen.log` may begin with a long description of the test, so search the whole text.
-        FileType::Text => jepsen::is_log(text),
+        DetectedFileType::Text => jepsen::is_log(text),
         _ => false,
     }
 }
@@ -68,10 +68,10 @@ pub fn read_from(text: &str, initial: Option<&str>) -> Result<ImportedHistory, S
         history
     };
     let mut history = match recognise(text) {
-        FileType::Jepsen => jepsen::read(text, initial),
-        FileType::Porcupine => porcupine::read(text).map(started),
-        FileType::History | FileType::Json => native_json::read(text).map(started),
-        FileType::Text if jepsen::is_log(text) => jepsen::read(text, initial),
+        DetectedFileType::Jepsen => jepsen::read(text, initial),
+        DetectedFileType::Porcupine => porcupine::read(text).map(started),
+        DetectedFileType::History | DetectedFileType::Json => native_json::read(text).map(started),
+        DetectedFileType::Text if jepsen::is_log(text) => jepsen::read(text, initial),
         kind => {
             Err(say!("history-is-none", kind = kind.to_string(), instead = kind.instead_of_a_history())
                 .into())

@@ -7,7 +7,7 @@
 //! Porcupine treats a call and a return at the same time as concurrent, so calls are sorted first.
 
 use super::monotonic_clock::MonotonicClock;
-use super::{ClientNumbering, HistoryAnnotation, ImportedHistory, REGISTER};
+use super::{ClientNumbering, ImportedHistory, REGISTER, TimeIntervalNote};
 use crate::check::history::{HistoryOperation, OperationResult, OperationReturn};
 use crate::i18n::say;
 use crate::kv::{KvOutput, Op};
@@ -273,7 +273,7 @@ fn build_history(
 
     let notes = notes.into_iter();
     history.annotations = notes
-        .map(|(from, to, text)| HistoryAnnotation { from_us: since(from), to_us: since(to.max(from)), text })
+        .map(|(from, to, text)| TimeIntervalNote { from_us: since(from), to_us: since(to.max(from)), text })
         .collect();
     Ok(history)
 }

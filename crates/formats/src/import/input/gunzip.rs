@@ -5,7 +5,7 @@
 //! trailer as a wrong checksum. A truncated log must still be read, and a corrupt one refused.
 
 use crate::i18n::{LocalizedText, say};
-use crate::import::checksums::GZIP;
+use crate::import::hash_functions::GZIP;
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZError, MZFlush, MZStatus};
 

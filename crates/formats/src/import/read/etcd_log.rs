@@ -9,7 +9,7 @@ use super::server_log_preprocessor::{
 };
 use crate::import::cluster_log::{ImportedRole, IndexAndTerm, LogFactKind, ServerIndex};
 use crate::import::election_causes::KnownElectionCause;
-use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
+use crate::import::parsed_file_contents::{FactSequenceId, ImportedFileFacts, SkipReason};
 use crate::import::timestamps::{self, parse_timestamp};
 use serde::Deserialize;
 use serde_json::Value;
@@ -124,7 +124,7 @@ impl ServerLogParser for EtcdLogReader {
         signs.iter().any(|sign| line.contains(sign)) || split_at_sentence(line).is_some()
     }
 
-    fn record(&mut self, record: ServerLogLine, draft: &mut FileFacts) {
+    fn record(&mut self, record: ServerLogLine, draft: &mut ImportedFileFacts) {
         let of_json = |(prefix, json)| {
             let line = EtcdLogLine::deserialize(&mut serde_json::Deserializer::from_str(json)).ok()?;
             let at_us = match &line.ts {
@@ -168,7 +168,7 @@ impl EtcdLogReader {
         &mut self,
         own: ServerIndex,
         place: LogLinePosition,
-        draft: &mut FileFacts,
+        draft: &mut ImportedFileFacts,
     ) -> FactSequenceId {
         let strand = self.sequences.sequence_for(own, None, place.at_us, draft);
         let (cluster, _) = self.writers.entry(own).or_default();
@@ -184,7 +184,7 @@ impl EtcdLogReader {
         prefix: &str,
         line: &EtcdLogLine,
         place: LogLinePosition,
-        draft: &mut FileFacts,
+        draft: &mut ImportedFileFacts,
     ) -> Option<()> {
         if line.msg == "starting an etcd server" {
             self.names.remember(prefix, line.name.as_deref()?);
@@ -211,7 +211,12 @@ impl EtcdLogReader {
     }
 
     /// Records the facts in a message of etcd's raft library. Returns `None` if it has none.
-    fn read_raft_message(&mut self, msg: &str, place: LogLinePosition, draft: &mut FileFacts) -> Option<()> {
+    fn read_raft_message(
+        &mut self,
+        msg: &str,
+        place: LogLinePosition,
+        draft: &mut ImportedFileFacts,
+    ) -> Option<()> {
         let LogLinePosition { line: at, at_us, is_open } = place;
         if let Some([own, voters]) = match_pattern(msg, "{} switched to configuration voters={}") {
             let own = server_by_hex_id(own, draft).filter(|_| voters.ends_with(')'))?;
@@ -257,7 +262,12 @@ impl EtcdLogReader {
     }
 
     /// Records a server's start, and the state that it loaded from its disk.
-    fn record_start(&mut self, msg: &str, place: LogLinePosition, draft: &mut FileFacts) -> Option<()> {
+    fn record_start(
+        &mut self,
+        msg: &str,
+        place: LogLinePosition,
+        draft: &mut ImportedFileFacts,
+    ) -> Option<()> {
         let form = "newRaft {} [peers: [{}], term: {}, commit: {}, applied: {}, lastindex: {}, lastterm: {}]";
         let [own, _, term, commit, _, last, _] = match_pattern(msg, form)?;
         let [term, commit, last] = [term, commit, last].map(|number| number.parse::<u64>().ok());
@@ -282,7 +292,7 @@ impl EtcdLogReader {
 }
 
 /// Returns the server with this hexadecimal ID. Returns `None` for an invalid ID, or for 0.
-fn server_by_hex_id(id: &str, draft: &mut FileFacts) -> Option<ServerIndex> {
+fn server_by_hex_id(id: &str, draft: &mut ImportedFileFacts) -> Option<ServerIndex> {
     u64::from_str_radix(id, 16)
         .ok()
         .filter(|id| *id != 0)
@@ -290,7 +300,10 @@ fn server_by_hex_id(id: &str, draft: &mut FileFacts) -> Option<ServerIndex> {
 }
 
 /// Parses a Raft message into the server that logged it, the server that it is about, and the fact.
-fn parse_raft_message(msg: &str, draft: &mut FileFacts) -> Option<(ServerIndex, ServerIndex, LogFactKind)> {
+fn parse_raft_message(
+    msg: &str,
+    draft: &mut ImportedFileFacts,
+) -> Option<(ServerIndex, ServerIndex, LogFactKind)> {
     let mut server = |id: &str| server_by_hex_id(id, draft);
     let term = |text: &str| text.split([':', ' ']).next()?.parse::<u64>().ok();
     if let Some([own, role, at]) = match_pattern(msg, "{} became {} at term {}") {

@@ -3,7 +3,7 @@
 //! etcd commits every change, and decides only when it applies one whether it is valid: `ValidateConfigurationChange` in
 //! `server/etcdserver/api/membership/cluster.go`.
 
-use crate::import::file_facts::FileFacts;
+use crate::import::parsed_file_contents::ImportedFileFacts;
 use crate::import::protobuf::{decode_fields, integer_fields};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,7 +49,7 @@ impl EtcdMemberChange {
 pub(super) fn decode_member_changes(
     kind: u64,
     body: &[u8],
-    draft: &mut FileFacts,
+    draft: &mut ImportedFileFacts,
 ) -> Box<[EtcdMemberChange]> {
     let with_key = |wanted| decode_fields(body).into_iter().flatten().filter(move |(key, _)| *key == wanted);
     match kind {

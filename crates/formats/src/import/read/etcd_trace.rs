@@ -6,7 +6,7 @@
 use super::server_log_preprocessor::{ServerLogLine, ServerLogParser, split_json};
 use crate::collections;
 use crate::import::cluster_log::{ImportedMessage, ImportedRole, LogFactKind, ServerIndex};
-use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
+use crate::import::parsed_file_contents::{FactSequenceId, ImportedFileFacts, SkipReason};
 use serde::Deserialize;
 use std::borrow::Cow;
 use std::collections::HashMap;
@@ -85,7 +85,11 @@ impl ServerLogParser for EtcdTraceReader {
         line.contains("\"nid\"") && line.contains("\"event\"")
     }
 
-    fn record(&mut self, ServerLogLine { text, line: number, .. }: ServerLogLine, draft: &mut FileFacts) {
+    fn record(
+        &mut self,
+        ServerLogLine { text, line: number, .. }: ServerLogLine,
+        draft: &mut ImportedFileFacts,
+    ) {
         let parse =
             |(_, json)| EtcdTraceLine::deserialize(&mut serde_json::Deserializer::from_str(json)).ok();
         let Some(EtcdTraceLine { ts, event }) = split_json(text).and_then(parse) else {
@@ -116,7 +120,7 @@ impl ServerLogParser for EtcdTraceReader {
     }
 }
 
-fn convert_message(message: &EtcdTraceMessage, draft: &mut FileFacts) -> Box<ImportedMessage> {
+fn convert_message(message: &EtcdTraceMessage, draft: &mut ImportedFileFacts) -> Box<ImportedMessage> {
     Box::new(ImportedMessage {
         kind: message.kind.as_ref().into(),
         from: draft.get_or_add_server(&message.from),
@@ -132,7 +136,7 @@ fn convert_message(message: &EtcdTraceMessage, draft: &mut FileFacts) -> Box<Imp
 
 impl PreviousServerState {
     /// Returns a fact for each change since the server's previous line, and remembers the new state.
-    fn changes(&mut self, event: &EtcdTraceEvent, draft: &mut FileFacts) -> Vec<LogFactKind> {
+    fn changes(&mut self, event: &EtcdTraceEvent, draft: &mut ImportedFileFacts) -> Vec<LogFactKind> {
         let EtcdTraceEvent { state, log, .. } = event;
         let term = state.term;
         let role = match event.role.as_ref() {

@@ -8,9 +8,9 @@ use super::FormatReader;
 use super::etcd_members::{decode_member_changes, voters_of};
 use super::etcd_wal_segments::{WalHardState, WalRecord, WalSegment};
 use crate::i18n::say;
-use crate::import::checksums::{CASTAGNOLI, hash_bytes};
 use crate::import::cluster_log::{FileDamage, ImportedEntryKind, IndexAndTerm};
-use crate::import::file_facts::{FileFacts, ImportLimit, SkipReason};
+use crate::import::hash_functions::{CASTAGNOLI, hash_bytes};
+use crate::import::parsed_file_contents::{ImportLimit, ImportedFileFacts, SkipReason};
 use crate::import::protobuf::{decode_fields, integer_fields};
 
 /// The most records that are kept of one file.
@@ -54,7 +54,7 @@ pub(super) struct EtcdWalReader {
 }
 
 impl FormatReader for EtcdWalReader {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize {
         let mut done = 0;
         while !self.ended {
             let rest = &bytes[done..];
@@ -91,14 +91,14 @@ impl FormatReader for EtcdWalReader {
 }
 
 impl EtcdWalReader {
-    fn cut_off(&mut self, cut: bool, draft: &mut FileFacts) {
+    fn cut_off(&mut self, cut: bool, draft: &mut ImportedFileFacts) {
         if cut {
             draft.report_truncation(self.at);
             self.ended = true;
         }
     }
 
-    fn record(&mut self, bytes: &[u8], draft: &mut FileFacts) {
+    fn record(&mut self, bytes: &[u8], draft: &mut ImportedFileFacts) {
         let record = decode_fields(bytes);
         let field = |number| record.as_ref()?.iter().find(|(key, _)| *key == number).map(|(_, field)| *field);
         let kind = field(1).map_or(0, |kind| kind.number());
@@ -139,7 +139,7 @@ impl EtcdWalReader {
             .any(|part| part.len() > 1 && part.iter().all(|byte| *byte == 0))
     }
 
-    fn push(&mut self, record: WalRecord, draft: &mut FileFacts) {
+    fn push(&mut self, record: WalRecord, draft: &mut ImportedFileFacts) {
         match self.segment.records.len() < RECORDS_MAX {
             true => self.segment.records.push((self.at, record)),
             false => draft.count_skipped(SkipReason::Beyond(ImportLimit::Records)),
@@ -147,7 +147,7 @@ impl EtcdWalReader {
     }
 
     /// Decodes and stores a record. Returns `None` if it is malformed.
-    fn store_record(&mut self, kind: u64, data: &[u8], draft: &mut FileFacts) -> Option<()> {
+    fn store_record(&mut self, kind: u64, data: &[u8], draft: &mut ImportedFileFacts) -> Option<()> {
         match kind {
             METADATA => self.segment.member = self.segment.member.or(Some(integer_fields(data)?)),
             ENTRY => self.entry(data, draft)?,
@@ -164,7 +164,7 @@ impl EtcdWalReader {
         Some(())
     }
 
-    fn entry(&mut self, data: &[u8], draft: &mut FileFacts) -> Option<()> {
+    fn entry(&mut self, data: &[u8], draft: &mut ImportedFileFacts) -> Option<()> {
         let [kind, term, index] = integer_fields(data)?;
         let body = decode_fields(data)?
             .into_iter()

@@ -7,7 +7,7 @@ use crate::i18n::say;
 use crate::import::cluster_log::{
     FileDamage, ImportedEntryKind, IndexAndTerm, LogFactKind, ServerIndex, missing_segment,
 };
-use crate::import::file_facts::{FactSequenceId, FileFacts};
+use crate::import::parsed_file_contents::{FactSequenceId, ImportedFileFacts};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -65,7 +65,7 @@ impl WalSegment {
 /// Adds the facts of each write-ahead log segment to its file. Returns a map from each duplicate file to the
 /// longer original.
 pub(in crate::import) fn join_segments(
-    mut files: Vec<(Option<WalSegment>, &mut FileFacts)>,
+    mut files: Vec<(Option<WalSegment>, &mut ImportedFileFacts)>,
 ) -> BTreeMap<usize, usize> {
     let mut logs: BTreeMap<[u64; 2], Vec<(usize, WalSegment)>> = BTreeMap::new();
     let mut originals = BTreeMap::new();
@@ -98,13 +98,13 @@ pub(in crate::import) fn join_segments(
     originals
 }
 
-fn server(id: u64, draft: &mut FileFacts) -> ServerIndex {
+fn server(id: u64, draft: &mut ImportedFileFacts) -> ServerIndex {
     draft.get_or_add_server(&format!("{id:x}"))
 }
 
 /// Receives the facts of one segment.
 struct WalSegmentFactSink<'a> {
-    file_facts: &'a mut FileFacts,
+    file_facts: &'a mut ImportedFileFacts,
     sequence: FactSequenceId,
     own: ServerIndex,
 }

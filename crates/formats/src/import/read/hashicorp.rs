@@ -9,9 +9,9 @@ use super::server_log_preprocessor::{FactSequencesByServer, JUMP_US, ServerLogLi
 use crate::i18n::say;
 use crate::import::cluster_log::{ImportedRole, LogFactKind, ServerIndex};
 use crate::import::election_causes::{
-    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, LoggedCauseConsequence,
+    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, ExpectedEventAfterCause,
 };
-use crate::import::file_facts::{FileFacts, ImportLimit, SkipReason};
+use crate::import::parsed_file_contents::{ImportLimit, ImportedFileFacts, SkipReason};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 /// The most events that are kept of one file.
@@ -29,7 +29,7 @@ impl ServerLogParser for HashicorpLogReader {
         line.contains("\"@module\"") && line.contains("raft") || split_text(line).is_some()
     }
 
-    fn record(&mut self, record: ServerLogLine, draft: &mut FileFacts) {
+    fn record(&mut self, record: ServerLogLine, draft: &mut ImportedFileFacts) {
         let Some(line) = HashicorpLogLine::of(record) else { return draft.count_skipped(SkipReason::Lines) };
         line.addresses().into_iter().for_each(|(id, address)| draft.add_address(id, address));
         match line.event(record.line) {
@@ -47,7 +47,7 @@ impl ServerLogParser for HashicorpLogReader {
         }
     }
 
-    fn end(&mut self, draft: &mut FileFacts) {
+    fn end(&mut self, draft: &mut ImportedFileFacts) {
         let mut strands = FactSequencesByServer::default();
         for ((product, origin), events) in std::mem::take(&mut self.sources) {
             let writers = match events.iter().any(|event| event.address.is_some()) {
@@ -86,7 +86,7 @@ fn are_close(one: &HashicorpEvent, other: &HashicorpEvent) -> bool {
 }
 
 /// Attributes each event to a server, in a log whose changes of role include an address.
-fn named_writers(events: &[HashicorpEvent], draft: &mut FileFacts) -> Vec<Option<ServerIndex>> {
+fn named_writers(events: &[HashicorpEvent], draft: &mut ImportedFileFacts) -> Vec<Option<ServerIndex>> {
     let named: Vec<Option<ServerIndex>> =
         events.iter().map(|event| event.address.as_deref().map(|address| draft.server_at(address))).collect();
     let all: BTreeSet<ServerIndex> =
@@ -147,8 +147,8 @@ fn named_writers(events: &[HashicorpEvent], draft: &mut FileFacts) -> Vec<Option
             (HashicorpEventKind::Cause(_, cause), _) => {
                 let follows = matches!(
                     (cause.2, next),
-                    (LoggedCauseConsequence::Election, Some(HashicorpEventKind::Candidate(_)))
-                        | (LoggedCauseConsequence::SteppingDown, Some(HashicorpEventKind::Follower))
+                    (ExpectedEventAfterCause::Election, Some(HashicorpEventKind::Candidate(_)))
+                        | (ExpectedEventAfterCause::SteppingDown, Some(HashicorpEventKind::Follower))
                 );
                 writers[at] = if follows { named[at + 1] } else { only };
             }
@@ -174,7 +174,7 @@ fn is_alone(events: &[HashicorpEvent], at: usize) -> bool {
 fn unnamed_writers(
     events: &[HashicorpEvent],
     origin: &str,
-    draft: &mut FileFacts,
+    draft: &mut ImportedFileFacts,
 ) -> Vec<Option<ServerIndex>> {
     let goes_on = |one: &HashicorpEvent, next: &HashicorpEvent| {
         one.at_us.zip(next.at_us).is_none_or(|(one, next)| next >= one.saturating_sub(JUMP_US))
@@ -254,7 +254,7 @@ impl HashicorpServerState {
         &mut self,
         own: ServerIndex,
         event: &HashicorpEvent,
-        draft: &mut FileFacts,
+        draft: &mut ImportedFileFacts,
     ) -> Vec<(ServerIndex, LogFactKind)> {
         let mut facts = Vec::new();
         match &event.kind {
@@ -338,7 +338,12 @@ impl HashicorpServerState {
 
     /// Records a candidacy that a later line proves. It replaces the logged attempt if there is one;
     /// otherwise its facts are returned.
-    fn confirm_candidacy(&mut self, own: ServerIndex, term: u64, draft: &mut FileFacts) -> Vec<LogFactKind> {
+    fn confirm_candidacy(
+        &mut self,
+        own: ServerIndex,
+        term: u64,
+        draft: &mut ImportedFileFacts,
+    ) -> Vec<LogFactKind> {
         let facts = self.become_candidate(own, term);
         let confirm = |strand| {
             !facts.is_empty() && draft.replace_remark(strand, &election_attempt_remark(Some(term)), &facts)
@@ -351,7 +356,7 @@ impl HashicorpServerState {
         own: ServerIndex,
         term: u64,
         event: &HashicorpEvent,
-        draft: &mut FileFacts,
+        draft: &mut ImportedFileFacts,
     ) -> Vec<LogFactKind> {
         // Excerpts of one log that do not name their server are recognised by the lines that they share.
         if let Some(at_us) = event.at_us {
@@ -366,7 +371,11 @@ impl HashicorpServerState {
     }
 
     /// Returns a fact for the configuration, if it has changed.
-    fn configuration_fact(&mut self, voters: &[String], draft: &mut FileFacts) -> Option<LogFactKind> {
+    fn configuration_fact(
+        &mut self,
+        voters: &[String],
+        draft: &mut ImportedFileFacts,
+    ) -> Option<LogFactKind> {
         (self.voters != voters).then(|| {
             self.voters = voters.into();
             LogFactKind::Voters { voters: voters.iter().map(|id| draft.get_or_add_server(id)).collect() }

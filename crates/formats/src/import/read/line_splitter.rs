@@ -1,8 +1,8 @@
 //! Splits streamed text into lines, or JSON objects, for the readers of line-based formats.
 
 use super::FormatReader;
-use crate::import::file_facts::{FileFacts, ImportLimit, SkipReason};
 use crate::import::input::{to_text, without_colours};
+use crate::import::parsed_file_contents::{ImportLimit, ImportedFileFacts, SkipReason};
 
 /// The longest line that is read, in bytes.
 const LINE_MAX: usize = 1 << 20;
@@ -10,20 +10,20 @@ const LINE_MAX: usize = 1 << 20;
 const DEPTH_MAX: usize = 16;
 
 /// A parser for a line-based format.
-pub(super) trait LineFormatParser {
+pub(super) trait LineBasedLogReader {
     /// Whether a JSON object counts as one line, also where it is pretty-printed or a member of an array.
     const JSON: bool = false;
 
     /// Reads a line, without its line break and colour codes. `number` counts from 1.
-    fn line(&mut self, line: &str, number: u64, draft: &mut FileFacts);
+    fn line(&mut self, line: &str, number: u64, draft: &mut ImportedFileFacts);
 
     /// Reads a last line that has no line break, and so may be truncated.
-    fn open_line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
+    fn open_line(&mut self, line: &str, number: u64, draft: &mut ImportedFileFacts) {
         self.line(line, number, draft);
     }
 
     /// Called after the last line.
-    fn end(&mut self, _draft: &mut FileFacts) {}
+    fn end(&mut self, _draft: &mut ImportedFileFacts) {}
 }
 
 /// Cuts a file into lines.
@@ -36,19 +36,19 @@ pub(super) struct LineSplitter<R> {
 }
 
 /// The result of looking for a JSON object at the start of the input.
-enum JsonObjectSpan {
+enum JsonObjectScanResult {
     /// The byte range of an object that is pretty-printed or a member of an array.
     At(usize, usize),
     Incomplete,
     None,
 }
 
-impl<R: LineFormatParser> LineSplitter<R> {
+impl<R: LineBasedLogReader> LineSplitter<R> {
     pub(super) fn new(reader: R) -> LineSplitter<R> {
         LineSplitter { reader, breaks: 0, too_long: false }
     }
 
-    fn line(&mut self, line: &[u8], is_open: bool, draft: &mut FileFacts) {
+    fn line(&mut self, line: &[u8], is_open: bool, draft: &mut ImportedFileFacts) {
         if std::mem::take(&mut self.too_long) || line.len() > LINE_MAX {
             return draft.count_skipped(SkipReason::Beyond(ImportLimit::LineLength));
         }
@@ -63,16 +63,16 @@ impl<R: LineFormatParser> LineSplitter<R> {
     }
 
     /// Reads one line or object, and returns its length; 0 if it is incomplete.
-    fn next(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+    fn next(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize {
         let breaks = |bytes: &[u8]| bytes.iter().filter(|byte| **byte == b'\n').count() as u64;
-        match if R::JSON && !self.too_long { find_json_object(bytes) } else { JsonObjectSpan::None } {
-            JsonObjectSpan::At(from, to) => {
+        match if R::JSON && !self.too_long { find_json_object(bytes) } else { JsonObjectScanResult::None } {
+            JsonObjectScanResult::At(from, to) => {
                 self.breaks += breaks(&bytes[..from]);
                 self.line(&bytes[from..to], false, draft);
                 self.breaks += breaks(&bytes[from..to]);
                 return to;
             }
-            JsonObjectSpan::Incomplete if !last => return 0,
+            JsonObjectScanResult::Incomplete if !last => return 0,
             _ => {}
         }
 
@@ -91,8 +91,8 @@ impl<R: LineFormatParser> LineSplitter<R> {
     }
 }
 
-impl<R: LineFormatParser> FormatReader for LineSplitter<R> {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+impl<R: LineBasedLogReader> FormatReader for LineSplitter<R> {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize {
         let mut done = 0;
         while done < bytes.len() {
             match self.next(&bytes[done..], last, draft) {
@@ -108,17 +108,17 @@ impl<R: LineFormatParser> FormatReader for LineSplitter<R> {
 }
 
 /// Finds a JSON object that follows `[` or `,`, or whose first line is only its brace.
-fn find_json_object(bytes: &[u8]) -> JsonObjectSpan {
+fn find_json_object(bytes: &[u8]) -> JsonObjectScanResult {
     let (begin, is_member) = match bytes.trim_ascii_start() {
-        _ if bytes.starts_with(b"\n") => return JsonObjectSpan::None,
+        _ if bytes.starts_with(b"\n") => return JsonObjectScanResult::None,
         [b'[' | b',', rest @ ..] => (rest.trim_ascii_start(), true),
         begin => (begin, false),
     };
     let from = bytes.len() - begin.len();
     match begin {
-        [] | [b'{'] if bytes.len() < LINE_MAX => return JsonObjectSpan::Incomplete,
+        [] | [b'{'] if bytes.len() < LINE_MAX => return JsonObjectScanResult::Incomplete,
         [b'{', next, ..] if is_member || *next == b'\n' => {}
-        _ => return JsonObjectSpan::None,
+        _ => return JsonObjectScanResult::None,
     }
 
     let mut depth = 0;
@@ -126,20 +126,22 @@ fn find_json_object(bytes: &[u8]) -> JsonObjectSpan {
     let mut escaped = false;
     for (at, byte) in begin.iter().enumerate().take(LINE_MAX) {
         match byte {
-            b'\n' if in_string => return JsonObjectSpan::None,
+            b'\n' if in_string => return JsonObjectScanResult::None,
             _ if escaped => escaped = false,
             b'\\' => escaped = true,
             b'"' => in_string = !in_string,
             _ if in_string => {}
             // An object that was cut off ends where the next one begins.
-            b'{' if depth == DEPTH_MAX || at > 0 && begin[at - 1] == b'\n' => return JsonObjectSpan::None,
+            b'{' if depth == DEPTH_MAX || at > 0 && begin[at - 1] == b'\n' => {
+                return JsonObjectScanResult::None;
+            }
             b'{' => depth += 1,
-            b'}' if depth == 1 => return JsonObjectSpan::At(from, from + at + 1),
+            b'}' if depth == 1 => return JsonObjectScanResult::At(from, from + at + 1),
             b'}' => depth -= 1,
             _ => {}
         }
     }
-    if begin.len() < LINE_MAX { JsonObjectSpan::Incomplete } else { JsonObjectSpan::None }
+    if begin.len() < LINE_MAX { JsonObjectScanResult::Incomplete } else { JsonObjectScanResult::None }
 }
 
 /// Matches `text` against a pattern, like `scanf`, and returns the text of each `{}`. A placeholder extends

@@ -8,8 +8,8 @@ use super::FormatReader;
 use crate::collections;
 use crate::i18n::say;
 use crate::import::cluster_log::{LogFactKind, ServerIndex};
-use crate::import::file_facts::{FileFacts, SkipReason};
 use crate::import::history::porcupine::{PorcupineAnnotation, parse_page};
+use crate::import::parsed_file_contents::{ImportedFileFacts, SkipReason};
 use std::collections::BTreeSet;
 
 /// The tag of partitions and crashes.
@@ -24,7 +24,7 @@ const FAULT_GAP_RANKS: i64 = 100;
 pub(super) struct MitTesterReportReader;
 
 impl FormatReader for MitTesterReportReader {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize {
         if !last {
             return 0;
         }
@@ -47,7 +47,7 @@ struct PartitionAndCrashState {
 }
 
 impl PartitionAndCrashState {
-    fn of(words: &str, draft: &mut FileFacts) -> Option<PartitionAndCrashState> {
+    fn of(words: &str, draft: &mut ImportedFileFacts) -> Option<PartitionAndCrashState> {
         let (groups, crashed) = words.split_once("/ crash = ").unwrap_or((words, ""));
         let groups = parse_server_lists(groups.strip_prefix("partition = ")?, draft);
         let crashed = parse_server_lists(crashed, draft).into_iter().flatten().collect();
@@ -74,7 +74,7 @@ impl PartitionAndCrashState {
 }
 
 /// Parses the non-empty lists of servers in a text such as `[0] [1 2]`.
-fn parse_server_lists(text: &str, draft: &mut FileFacts) -> Vec<Box<[ServerIndex]>> {
+fn parse_server_lists(text: &str, draft: &mut ImportedFileFacts) -> Vec<Box<[ServerIndex]>> {
     let lists = text.split(['[', ']']).filter(|list| !list.trim().is_empty());
     lists.map(|list| list.split_whitespace().map(|id| draft.get_or_add_server(id)).collect()).collect()
 }
@@ -106,7 +106,7 @@ fn sorted_annotations(notes: &[PorcupineAnnotation]) -> Vec<(i64, u64, Option<&P
     moments
 }
 
-fn read_annotations(notes: &[PorcupineAnnotation], draft: &mut FileFacts) {
+fn read_annotations(notes: &[PorcupineAnnotation], draft: &mut ImportedFileFacts) {
     let strand = draft.add_sequence(None, None, 0);
     let anyone = draft.get_or_add_server("0");
     let size = notes.first().and_then(|note| note.description.strip_suffix(" servers)")?.rsplit_once('('));

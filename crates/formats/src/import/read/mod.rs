@@ -21,8 +21,8 @@ mod tla;
 pub(super) use etcd_wal_segments::{WalSegment, join_segments};
 
 use super::cluster_log::ImportedLogFormat;
-use super::file_facts::FileFacts;
-use crate::file_type::{FileType, recognise};
+use super::parsed_file_contents::ImportedFileFacts;
+use crate::file_type::{DetectedFileType, recognise};
 use crate::i18n::{LocalizedText, say};
 use line_splitter::LineSplitter;
 use serde_json::Value;
@@ -32,7 +32,7 @@ use server_log_preprocessor::{ServerLogParser, ServerLogPreprocessor};
 pub(super) trait FormatReader {
     /// Parses buffered input, and returns the number of bytes consumed; 0 means that it needs more. `last`
     /// marks the end of the file.
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize;
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize;
 
     /// The records that have to wait for the other files of a write-ahead log.
     fn into_segment(self: Box<Self>) -> Option<WalSegment> {
@@ -61,22 +61,26 @@ pub(super) fn binary_system(head: &[u8]) -> Option<ImportedLogFormat> {
 pub(super) fn text_system(head: &str) -> Result<ImportedLogFormat, LocalizedText> {
     let kind = recognise(head);
     Ok(match kind {
-        FileType::Ovsdb => ImportedLogFormat::Ovsdb,
-        FileType::NatsStatus => ImportedLogFormat::NatsStatus,
-        FileType::Shiviz => ImportedLogFormat::Shiviz,
-        FileType::Porcupine if head.trim_start().starts_with('<') => ImportedLogFormat::Tester,
-        FileType::Tlc => ImportedLogFormat::Tlc,
-        FileType::TlcJson => ImportedLogFormat::TlcJson,
-        FileType::Itf => ImportedLogFormat::Itf,
+        DetectedFileType::Ovsdb => ImportedLogFormat::Ovsdb,
+        DetectedFileType::NatsStatus => ImportedLogFormat::NatsStatus,
+        DetectedFileType::Shiviz => ImportedLogFormat::Shiviz,
+        DetectedFileType::Porcupine if head.trim_start().starts_with('<') => ImportedLogFormat::Tester,
+        DetectedFileType::Tlc => ImportedLogFormat::Tlc,
+        DetectedFileType::TlcJson => ImportedLogFormat::TlcJson,
+        DetectedFileType::Itf => ImportedLogFormat::Itf,
         // A value in one of our own files may quote a log.
-        FileType::Run | FileType::Trace | FileType::Words | FileType::Hunt | FileType::Way => {
+        DetectedFileType::Run
+        | DetectedFileType::Trace
+        | DetectedFileType::Words
+        | DetectedFileType::Hunt
+        | DetectedFileType::Way => {
             return Err(not_read(kind, head));
         }
         _ if let Some(system) = log_system(head) => system,
-        FileType::EtcdLog => ImportedLogFormat::EtcdLog,
-        FileType::EtcdTrace => ImportedLogFormat::EtcdTrace,
-        FileType::Nats => ImportedLogFormat::Nats,
-        FileType::Hashicorp => ImportedLogFormat::Hashicorp,
+        DetectedFileType::EtcdLog => ImportedLogFormat::EtcdLog,
+        DetectedFileType::EtcdTrace => ImportedLogFormat::EtcdTrace,
+        DetectedFileType::Nats => ImportedLogFormat::Nats,
+        DetectedFileType::Hashicorp => ImportedLogFormat::Hashicorp,
         _ => return Err(not_read(kind, head)),
     })
 }
@@ -97,11 +101,11 @@ fn log_system(head: &str) -> Option<ImportedLogFormat> {
 /// Returns a message that names the system, if `head` is the start of one of [`OTHER_LOGS`].
 pub(super) fn other_log(head: &str) -> Option<LocalizedText> {
     let (system, _) = OTHER_LOGS.iter().find(|(_, words)| head.contains(words))?;
-    matches!(recognise(head), FileType::Text | FileType::Json)
+    matches!(recognise(head), DetectedFileType::Text | DetectedFileType::Json)
         .then(|| say!("foreign-other-log", system = *system))
 }
 
-fn not_read(kind: FileType, head: &str) -> LocalizedText {
+fn not_read(kind: DetectedFileType, head: &str) -> LocalizedText {
     let several = head.contains("\n{\"wavetank\":").then(|| say!("foreign-several-runs"));
     other_log(head)
         .or(several)
@@ -134,7 +138,7 @@ pub(super) fn reader_for_format(system: ImportedLogFormat, head: &str) -> Box<dy
 
 /// Parses a file that is one JSON value. Returns `None` until the file is complete, or after recording an
 /// error.
-fn parse_json_document(bytes: &[u8], last: bool, draft: &mut FileFacts) -> Option<Value> {
+fn parse_json_document(bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> Option<Value> {
     let values = || bytes.iter().filter(|byte| b",[{".contains(byte)).count();
     if bytes.len() > DOCUMENT_MAX || last && values() > VALUES_MAX {
         draft.refusal =

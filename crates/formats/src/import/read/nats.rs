@@ -9,7 +9,7 @@ use super::server_log_preprocessor::{
 };
 use crate::import::cluster_log::{ImportedRole, LogFactKind, ServerIndex};
 use crate::import::election_causes::KnownElectionCause;
-use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
+use crate::import::parsed_file_contents::{FactSequenceId, ImportedFileFacts, SkipReason};
 use crate::import::timestamps;
 use std::collections::HashMap;
 
@@ -44,7 +44,11 @@ impl ServerLogParser for NatsLogReader {
                 .any(|sign| line.contains(sign))
     }
 
-    fn record(&mut self, ServerLogLine { text, line, is_open }: ServerLogLine, draft: &mut FileFacts) {
+    fn record(
+        &mut self,
+        ServerLogLine { text, line, is_open }: ServerLogLine,
+        draft: &mut ImportedFileFacts,
+    ) {
         let Some([head, peer, group, message]) = match_pattern(text, "{}RAFT [{} - {}] {}") else {
             self.name(text);
             return draft.count_skipped(SkipReason::Lines);
@@ -98,7 +102,7 @@ impl NatsRaftGroup {
         &mut self,
         own: ServerIndex,
         message: &str,
-        draft: &mut FileFacts,
+        draft: &mut ImportedFileFacts,
     ) -> Option<Vec<(ServerIndex, LogFactKind)>> {
         let number = |name| go_struct_field(message, name)?.parse::<u64>().ok();
         let fact = if message.starts_with("Started (") {

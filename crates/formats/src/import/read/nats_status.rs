@@ -3,13 +3,13 @@
 
 use super::FormatReader;
 use crate::import::cluster_log::{ImportedRole, LogFactKind};
-use crate::import::file_facts::{FileFacts, SkipReason};
+use crate::import::parsed_file_contents::{ImportedFileFacts, SkipReason};
 use serde_json::Value;
 
 pub(super) struct NatsStatusReader;
 
 impl FormatReader for NatsStatusReader {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize {
         let Some(Value::Object(accounts)) = super::parse_json_document(bytes, last, draft) else { return 0 };
         let text = String::from_utf8_lossy(bytes);
         let mut line = 1;
@@ -29,7 +29,7 @@ impl FormatReader for NatsStatusReader {
 }
 
 /// Records the state of one Raft group. Returns `None` if a required field is missing.
-fn read_group(name: &str, group: &Value, at: u64, draft: &mut FileFacts) -> Option<()> {
+fn read_group(name: &str, group: &Value, at: u64, draft: &mut ImportedFileFacts) -> Option<()> {
     let server = |field: &str| group.get(field)?.as_str().filter(|id| !id.is_empty());
     let number = |field: &str| group.get(field)?.as_u64();
     let own = draft.get_or_add_server(server("id")?);

@@ -5,9 +5,9 @@
 
 use super::FormatReader;
 use crate::i18n::say;
-use crate::import::checksums::{self, sha1};
 use crate::import::cluster_log::{ImportedEntryKind, ImportedRole, IndexAndTerm, LogFactKind, ServerIndex};
-use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
+use crate::import::hash_functions::{self, sha1};
+use crate::import::parsed_file_contents::{FactSequenceId, ImportedFileFacts, SkipReason};
 use serde_json::Value;
 
 /// The first bytes of each record.
@@ -33,7 +33,7 @@ pub(super) struct OvsdbReader {
 }
 
 impl FormatReader for OvsdbReader {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize {
         let mut done = 0;
         loop {
             let used = self.read_record(&bytes[done..], last, draft);
@@ -47,7 +47,7 @@ impl FormatReader for OvsdbReader {
 
 impl OvsdbReader {
     /// Reads one record, and returns its length; 0 if it is incomplete.
-    fn read_record(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+    fn read_record(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize {
         let line = self.lines + 1;
         let Some(end) = bytes.iter().take(HEAD_MAX).position(|byte| *byte == b'\n') else {
             return match bytes.len() {
@@ -88,7 +88,7 @@ impl OvsdbReader {
     }
 
     /// Skips data that is not a record and continues with the next one.
-    fn skip_to_next_record(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+    fn skip_to_next_record(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize {
         if !std::mem::replace(&mut self.is_skipping_garbage, true) {
             draft.report_damage(self.lines + 1, say!("foreign-no-record"));
         }
@@ -101,7 +101,7 @@ impl OvsdbReader {
         used
     }
 
-    fn read_json(&mut self, record: &Value, line: u64, draft: &mut FileFacts) {
+    fn read_json(&mut self, record: &Value, line: u64, draft: &mut ImportedFileFacts) {
         let Some((strand, own)) = self.own else { return self.read_header(record, line, draft) };
         let number = |name: &str| record.get(name).and_then(Value::as_u64);
         let mut tell = |what| draft.add_fact(strand, own, line, None, what);
@@ -155,7 +155,7 @@ impl OvsdbReader {
     }
 
     /// Reads the first record: the server's identity, and the snapshot that its log begins with.
-    fn read_header(&mut self, record: &Value, line: u64, draft: &mut FileFacts) {
+    fn read_header(&mut self, record: &Value, line: u64, draft: &mut ImportedFileFacts) {
         let text = |name: &str| record.get(name).and_then(Value::as_str);
         let Some(id) = text("server_id") else { return draft.report_damage(line, say!("foreign-no-header")) };
         let own = draft.get_or_add_server(id);
@@ -177,7 +177,7 @@ impl OvsdbReader {
         self.read_voters(record.get("prev_servers"), line, draft);
     }
 
-    fn read_entry(&mut self, record: &Value, last: IndexAndTerm, line: u64, draft: &mut FileFacts) {
+    fn read_entry(&mut self, record: &Value, last: IndexAndTerm, line: u64, draft: &mut ImportedFileFacts) {
         let Some((strand, own)) = self.own else { return };
         let skipped = std::mem::take(&mut self.skipped);
         if last.index > self.last.saturating_add(1) && !skipped {
@@ -194,8 +194,8 @@ impl OvsdbReader {
             (None, Some(_)) => ImportedEntryKind::Configuration,
             (None, None) => ImportedEntryKind::Noop,
         };
-        let parts = [data, servers, record.get("eid")].map(|part| part.map_or(0, checksums::hash_json));
-        let content = checksums::hash_bytes(&parts.map(u64::to_le_bytes).concat());
+        let parts = [data, servers, record.get("eid")].map(|part| part.map_or(0, hash_functions::hash_json));
+        let content = hash_functions::hash_bytes(&parts.map(u64::to_le_bytes).concat());
 
         // Use the entry's date only on the leader, since followers merely copy it.
         let date = || data?.get(1)?.get("_date")?.as_i64()?.checked_mul(1000);
@@ -205,7 +205,7 @@ impl OvsdbReader {
     }
 
     /// Reads a configuration, which maps server IDs to addresses.
-    fn read_voters(&mut self, servers: Option<&Value>, line: u64, draft: &mut FileFacts) {
+    fn read_voters(&mut self, servers: Option<&Value>, line: u64, draft: &mut ImportedFileFacts) {
         let (Some((strand, _)), Some(Value::Object(servers))) = (self.own, servers) else { return };
         let mut voters = Vec::new();
         for (id, address) in servers {
@@ -231,12 +231,12 @@ fn parse_record_header(line: &[u8]) -> Option<(usize, [u8; 20])> {
     length.parse().ok().filter(|length| (1..=RECORD_MAX).contains(length)).map(|length| (length, hash))
 }
 
-fn server(record: &Value, field: &str, draft: &mut FileFacts) -> Option<ServerIndex> {
+fn server(record: &Value, field: &str, draft: &mut ImportedFileFacts) -> Option<ServerIndex> {
     record.get(field).and_then(Value::as_str).map(|id| draft.get_or_add_server(id))
 }
 
 /// OVSDB's own commands call a server by the name of its Unix socket, else by the first four digits of its ID.
-fn server_label(server: ServerIndex, id: &str, address: &str, draft: &mut FileFacts) {
+fn server_label(server: ServerIndex, id: &str, address: &str, draft: &mut ImportedFileFacts) {
     let socket = address.strip_prefix("unix:").and_then(|path| path.rsplit('/').next());
     let name = socket.and_then(|file| file.split('.').next()).filter(|name| !name.is_empty());
     draft.set_label(server, name.unwrap_or(id.get(..4).unwrap_or(id)));

@@ -6,9 +6,9 @@
 
 use super::FormatReader;
 use crate::i18n::say;
-use crate::import::checksums::hash_bytes;
 use crate::import::cluster_log::{ImportedEntryKind, IndexAndTerm, LogFactKind};
-use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
+use crate::import::hash_functions::hash_bytes;
+use crate::import::parsed_file_contents::{FactSequenceId, ImportedFileFacts, SkipReason};
 
 const MAGIC: &[u8] = b"PYSYNCOBJ\0";
 /// The size of the journal's header: name, versions, and the offset after the last entry.
@@ -32,7 +32,7 @@ pub(super) struct PySyncObjReader {
 }
 
 impl FormatReader for PySyncObjReader {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize {
         let mut rest = bytes;
         if self.sequence.is_none() {
             if !bytes.starts_with(MAGIC) {
@@ -74,7 +74,7 @@ impl FormatReader for PySyncObjReader {
 }
 
 impl PySyncObjReader {
-    fn entry(&self, record: &[u8], draft: &mut FileFacts) {
+    fn entry(&self, record: &[u8], draft: &mut ImportedFileFacts) {
         let (Some((index, rest)), Some(strand)) = (record.split_first_chunk::<8>(), self.sequence) else {
             return;
         };
@@ -93,7 +93,7 @@ impl PySyncObjReader {
 }
 
 /// Reads the term and commitIndex from the metadata file. They are ordered after all entries of the journal.
-fn read_metadata(bytes: &[u8], draft: &mut FileFacts) {
+fn read_metadata(bytes: &[u8], draft: &mut ImportedFileFacts) {
     let own = draft.file_owner();
     let strand = draft.add_sequence(None, Some(own), i64::MAX);
     if let Some(term) = pickled_integer(bytes, "currentTerm") {

@@ -2,10 +2,10 @@
 //! servers, and put the newest line first.
 
 use super::FormatReader;
-use super::line_splitter::{LineFormatParser, LineSplitter};
+use super::line_splitter::{LineBasedLogReader, LineSplitter};
 use crate::import::cluster_log::{ImportedLogFormat, ServerIndex};
-use crate::import::file_facts::{FactSequenceId, FileFacts, ImportLimit, SkipReason};
 use crate::import::input::without_colours;
+use crate::import::parsed_file_contents::{FactSequenceId, ImportLimit, ImportedFileFacts, SkipReason};
 use crate::import::timestamps;
 use serde_json::Value;
 use std::borrow::Cow;
@@ -45,10 +45,10 @@ pub(super) trait ServerLogParser: Default {
     fn is_own(line: &str) -> bool;
 
     /// Reads a line that passed [`ServerLogParser::is_own`].
-    fn record(&mut self, record: ServerLogLine, draft: &mut FileFacts);
+    fn record(&mut self, record: ServerLogLine, draft: &mut ImportedFileFacts);
 
     /// Called after the last line.
-    fn end(&mut self, _draft: &mut FileFacts) {}
+    fn end(&mut self, _draft: &mut ImportedFileFacts) {}
 }
 
 pub(super) struct ServerLogPreprocessor<R> {
@@ -65,7 +65,7 @@ impl<R: ServerLogParser> ServerLogPreprocessor<R> {
         LineSplitter::new(ServerLogPreprocessor { reader: R::default(), reversed, reversed_bytes: 0 })
     }
 
-    fn take(&mut self, text: &str, line: u64, is_open: bool, draft: &mut FileFacts) {
+    fn take(&mut self, text: &str, line: u64, is_open: bool, draft: &mut ImportedFileFacts) {
         // Skip blank lines, and the closing bracket of a JSON array.
         if text.trim_matches([' ', ']']).is_empty() {
             return;
@@ -94,18 +94,18 @@ impl<R: ServerLogParser> ServerLogPreprocessor<R> {
     }
 }
 
-impl<R: ServerLogParser> LineFormatParser for ServerLogPreprocessor<R> {
+impl<R: ServerLogParser> LineBasedLogReader for ServerLogPreprocessor<R> {
     const JSON: bool = true;
 
-    fn line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
+    fn line(&mut self, line: &str, number: u64, draft: &mut ImportedFileFacts) {
         self.take(line, number, false, draft);
     }
 
-    fn open_line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
+    fn open_line(&mut self, line: &str, number: u64, draft: &mut ImportedFileFacts) {
         self.take(line, number, true, draft);
     }
 
-    fn end(&mut self, draft: &mut FileFacts) {
+    fn end(&mut self, draft: &mut ImportedFileFacts) {
         for (line, text) in self.reversed.take().into_iter().flatten().rev() {
             self.reader.record(ServerLogLine { text: &text, line, is_open: false }, draft);
         }
@@ -113,10 +113,10 @@ impl<R: ServerLogParser> LineFormatParser for ServerLogPreprocessor<R> {
     }
 }
 
-impl LineFormatParser for Vec<String> {
+impl LineBasedLogReader for Vec<String> {
     const JSON: bool = true;
 
-    fn line(&mut self, line: &str, _: u64, _: &mut FileFacts) {
+    fn line(&mut self, line: &str, _: u64, _: &mut ImportedFileFacts) {
         self.push(unwrap_collector_json(line).into());
     }
 }
@@ -124,7 +124,7 @@ impl LineFormatParser for Vec<String> {
 /// The lines of the head of a log, unwrapped.
 pub(super) fn lines_of(head: &str) -> Vec<String> {
     let mut lines = LineSplitter::new(Vec::new());
-    lines.read(head.as_bytes(), true, &mut FileFacts::new(ImportedLogFormat::EtcdLog));
+    lines.read(head.as_bytes(), true, &mut ImportedFileFacts::new(ImportedLogFormat::EtcdLog));
     lines.reader
 }
 
@@ -205,7 +205,7 @@ impl FactSequencesByServer {
         own: ServerIndex,
         cluster: Option<&str>,
         at_us: Option<i64>,
-        draft: &mut FileFacts,
+        draft: &mut ImportedFileFacts,
     ) -> FactSequenceId {
         let key = (own, cluster.map(String::from));
         let known = self.0.get(&key).copied();

@@ -4,9 +4,9 @@
 //! next. It is on the previous line if the log begins with an event, or with a regular expression that says
 //! so. ShiViz's rules for clocks are in `js/parser.js` and `js/util` of DistributedClocks/shiviz.
 
-use super::line_splitter::LineFormatParser;
+use super::line_splitter::LineBasedLogReader;
 use crate::import::cluster_log::{LogFactKind, ServerIndex};
-use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
+use crate::import::parsed_file_contents::{FactSequenceId, ImportedFileFacts, SkipReason};
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 #[derive(Default)]
@@ -28,8 +28,8 @@ pub(super) struct ShivizReader {
 
 type ServerVectorClock = Box<[(ServerIndex, u64)]>;
 
-impl LineFormatParser for ShivizReader {
-    fn line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
+impl LineBasedLogReader for ShivizReader {
+    fn line(&mut self, line: &str, number: u64, draft: &mut ImportedFileFacts) {
         if number == 1 && line.contains("(?<") {
             self.event_first = line.find("(?<event>") < line.find("(?<clock>");
             self.event_follows = line.contains("\\n(?<event>");
@@ -64,7 +64,7 @@ impl LineFormatParser for ShivizReader {
     }
 
     /// Emits a pending clock whose event has no text.
-    fn end(&mut self, draft: &mut FileFacts) {
+    fn end(&mut self, draft: &mut ImportedFileFacts) {
         if let Some((number, server, clock)) = self.clock.take() {
             self.add_event(number, server, clock, String::new(), draft);
         }
@@ -73,7 +73,7 @@ impl LineFormatParser for ShivizReader {
 
 impl ShivizReader {
     /// Each execution in a file is a cluster of its own.
-    fn next_execution(&mut self, draft: &mut FileFacts) {
+    fn next_execution(&mut self, draft: &mut ImportedFileFacts) {
         self.executions += u64::from(!self.sequences.is_empty());
         self.begun.clear();
         for (_, strand) in self.sequences.drain() {
@@ -87,7 +87,7 @@ impl ShivizReader {
         server: ServerIndex,
         clock: ServerVectorClock,
         text: String,
-        draft: &mut FileFacts,
+        draft: &mut ImportedFileFacts,
     ) {
         if clock.contains(&(server, 1)) && !self.begun.insert(server) {
             self.next_execution(draft);
@@ -103,7 +103,10 @@ impl ShivizReader {
 
 /// Splits a line into host, vector clock and remaining text. Returns `None` unless it has a clock that
 /// includes its own host.
-fn parse_clock_line(line: &str, draft: &mut FileFacts) -> Option<(ServerIndex, ServerVectorClock, String)> {
+fn parse_clock_line(
+    line: &str,
+    draft: &mut ImportedFileFacts,
+) -> Option<(ServerIndex, ServerVectorClock, String)> {
     let from = line.find("{\"")?;
     let to = from + line[from..].find('}')? + 1;
     let times: BTreeMap<&str, u64> = serde_json::from_str(&line[from..to]).ok()?;

@@ -5,11 +5,11 @@
 //! Tested with TLC 2.15 and Quint 0.30.
 
 use super::FormatReader;
-use super::line_splitter::LineFormatParser;
+use super::line_splitter::LineBasedLogReader;
 use crate::i18n::say;
-use crate::import::checksums::hash_bytes;
 use crate::import::cluster_log::{ImportedEntryKind, ImportedRole, IndexAndTerm, LogFactKind, ServerIndex};
-use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
+use crate::import::hash_functions::hash_bytes;
+use crate::import::parsed_file_contents::{FactSequenceId, ImportedFileFacts, SkipReason};
 use crate::import::tla_value::TlaValue;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, HashMap};
@@ -41,7 +41,7 @@ struct TlaServerState {
 
 impl TlaStateTracker {
     /// Records a fact for each change since the previous state.
-    fn add_state(&mut self, at: u64, state: &TlaVariables, draft: &mut FileFacts) {
+    fn add_state(&mut self, at: u64, state: &TlaVariables, draft: &mut ImportedFileFacts) {
         let terms = state.get("currentTerm").map(TlaValue::by_name).unwrap_or_default();
         let terms: Option<Vec<_>> =
             terms.into_iter().map(|(name, term)| Some((name, term.number()?))).collect();
@@ -101,7 +101,12 @@ impl TlaServerState {
 
     /// Returns the facts that lead from this state to `now`. A votedFor that is not in `servers`, such as
     /// `Nil`, is no vote.
-    fn changes(&self, now: &TlaServerState, servers: &[&String], draft: &mut FileFacts) -> Vec<LogFactKind> {
+    fn changes(
+        &self,
+        now: &TlaServerState,
+        servers: &[&String],
+        draft: &mut ImportedFileFacts,
+    ) -> Vec<LogFactKind> {
         let mut changes = Vec::new();
         let term = now.term;
         // Only a restart resets commitIndex to 0.
@@ -155,8 +160,8 @@ pub(super) struct TlcOutputReader {
     bytes: usize,
 }
 
-impl LineFormatParser for TlcOutputReader {
-    fn line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
+impl LineBasedLogReader for TlcOutputReader {
+    fn line(&mut self, line: &str, number: u64, draft: &mut ImportedFileFacts) {
         // `State 2: <Next …>`, and with `-tool` only `2: <Next …>`. A behaviour that ends in stuttering or a loop has no new state there.
         let heading = line.strip_prefix("State ").unwrap_or(line).split_once(':');
         if let Some((_, action)) = heading.filter(|(count, _)| count.parse::<u64>().is_ok()) {
@@ -180,7 +185,7 @@ impl LineFormatParser for TlcOutputReader {
         }
     }
 
-    fn end(&mut self, draft: &mut FileFacts) {
+    fn end(&mut self, draft: &mut ImportedFileFacts) {
         self.parse_buffered_variable(draft);
         if let Some((at, state)) = self.state.take() {
             self.states.add_state(at, &state, draft);
@@ -190,7 +195,7 @@ impl LineFormatParser for TlcOutputReader {
 
 impl TlcOutputReader {
     /// Parses the buffered text of one variable into the current state.
-    fn parse_buffered_variable(&mut self, draft: &mut FileFacts) {
+    fn parse_buffered_variable(&mut self, draft: &mut ImportedFileFacts) {
         let text = std::mem::take(&mut self.variable);
         let Some((at, state)) = self.state.as_mut().filter(|_| !text.is_empty()) else { return };
         let named = text.trim_start_matches("/\\").split_once('=');
@@ -205,7 +210,7 @@ impl TlcOutputReader {
 pub(super) struct TlaJsonReader;
 
 impl FormatReader for TlaJsonReader {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) -> usize {
         let Some(document) = super::parse_json_document(bytes, last, draft) else { return 0 };
         // The first versions of TLC that wrote JSON had no other fields around the counterexample.
         let found = document.get("counterexample").unwrap_or(&document);

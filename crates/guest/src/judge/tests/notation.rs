@@ -19,7 +19,7 @@ use crate::raft::{
     AppendOutcome, Configuration, DurableState, Entry, HeartbeatRound, Index, Message, MessageBody, Payload,
     RoleName, ServerId, Term, TimerRange,
 };
-use crate::step::{
+use crate::server_step_record::{
     DeclaredExtensions, ELECTION, GuestEffect, GuestInput, GuestMessage, GuestStep, ReportedState,
 };
 use std::collections::BTreeMap;

@@ -16,7 +16,7 @@ const LOG_MAX: u64 = 12;
 
 /// A condition that became true, and its text for the learner.
 #[derive(Clone, Debug, PartialEq)]
-pub struct GoalProposal {
+pub struct SuggestedLessonGoal {
     /// The condition.
     pub goal: Goal,
     /// Its sentence, without a full stop.
@@ -26,14 +26,14 @@ pub struct GoalProposal {
 /// Returns the conditions that became true between `before` and its continuation `after`, the most
 /// significant first. Numbers are lower bounds, so a learner may do more.
 #[must_use]
-pub fn proposals(before: &Run, after: &Run) -> Vec<GoalProposal> {
-    let mut found: Vec<GoalProposal> = Vec::new();
+pub fn proposals(before: &Run, after: &Run) -> Vec<SuggestedLessonGoal> {
+    let mut found: Vec<SuggestedLessonGoal> = Vec::new();
     let change = GoalProposer { before, after, intermediate: IntermediateStateFacts::of(before, after) };
     for (goal, text) in change.candidate_goals() {
         // Skip conditions that the goal language cannot express.
         let Ok(goal) = goal.parse::<Goal>() else { continue };
         if found.iter().all(|known| known.goal != goal) {
-            found.push(GoalProposal { goal, text });
+            found.push(SuggestedLessonGoal { goal, text });
         }
     }
 

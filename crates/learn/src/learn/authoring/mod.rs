@@ -2,7 +2,7 @@
 
 mod goal_proposals;
 
-pub use goal_proposals::{GoalProposal, proposals};
+pub use goal_proposals::{SuggestedLessonGoal, proposals};
 
 use super::lesson::{self, GoalTracker, all_of};
 use crate::check::goal::Goal;
@@ -135,7 +135,11 @@ impl LessonDraft {
     ///
     /// # Errors
     /// If a recording cannot be replayed.
-    pub fn proposals(&self, way: &Recording, is_wrong: bool) -> Result<Vec<GoalProposal>, RecordingError> {
+    pub fn proposals(
+        &self,
+        way: &Recording,
+        is_wrong: bool,
+    ) -> Result<Vec<SuggestedLessonGoal>, RecordingError> {
         let (turn, end) = self.replay_before_and_after(way)?;
         let mut found = proposals(&turn, &end);
         if let Some(solution) = self.solution.as_ref().filter(|_| is_wrong) {

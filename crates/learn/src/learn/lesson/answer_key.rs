@@ -1,6 +1,6 @@
 //! The kinds of answers, and which answer is right. Every answer is one number, which is how progress stores it.
 
-use super::{ChoiceCorrectness, GoalTracker, PredictionQuestion};
+use super::{ChoiceCorrectnessRule, GoalTracker, PredictionQuestion};
 use crate::check::goal::NumericGoalExpr;
 use crate::timeline::Run;
 
@@ -53,15 +53,15 @@ impl PredictionQuestion {
     /// The numbers of the choices that are right in a run in which the event has happened.
     pub(super) fn right_choices(&self, run: &Run) -> Vec<usize> {
         let goals = self.choices.iter().filter_map(|choice| match &choice.right {
-            ChoiceCorrectness::If(goal) => Some(goal.clone()),
-            ChoiceCorrectness::Stated(_) => None,
+            ChoiceCorrectnessRule::If(goal) => Some(goal.clone()),
+            ChoiceCorrectnessRule::Stated(_) => None,
         });
         let mut watch = GoalTracker::new(run, goals.collect());
         watch.follow(run, u64::MAX);
         let mut held = watch.holds().iter();
         let is_right = |at: &usize| match self.choices[*at].right {
-            ChoiceCorrectness::Stated(right) => right,
-            ChoiceCorrectness::If(_) => held.next() == Some(&true),
+            ChoiceCorrectnessRule::Stated(right) => right,
+            ChoiceCorrectnessRule::If(_) => held.next() == Some(&true),
         };
         (0..self.choices.len()).filter(is_right).collect()
     }

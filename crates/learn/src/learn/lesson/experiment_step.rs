@@ -2,7 +2,7 @@
 //!
 //! The parser only keeps their lines. So the page needs the code of experiments only when it shows one.
 
-use super::{ChoiceCorrectness, LessonError, LessonStep};
+use super::{ChoiceCorrectnessRule, LessonError, LessonStep};
 use crate::explore::measure::{Experiment, ExperimentResults, MeasuredClaim};
 use crate::explore::threads;
 use crate::i18n::{LocalizedText, say};
@@ -75,7 +75,7 @@ impl ExperimentLessonStep {
 
         for choice in step.question.iter().flat_map(|question| &question.choices) {
             let Some(answer) = self.answers.iter().find(|(line, _)| *line == choice.line) else { continue };
-            let (claim, right) = (read(answer)?, choice.right == ChoiceCorrectness::Stated(true));
+            let (claim, right) = (read(answer)?, choice.right == ChoiceCorrectnessRule::Stated(true));
             let results = cache.measure(&experiment);
             if claim.holds(results) != right {
                 return Err(at_line(choice.line)(say!(

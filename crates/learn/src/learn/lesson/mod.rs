@@ -5,47 +5,47 @@
 
 mod answer_key;
 mod attempt;
+mod display_settings;
 mod experiment_step;
 mod fewest_moves;
 mod goal_tracker;
+mod grading_conditions;
 mod inline_markup;
-mod markdown;
-mod missing_rule_lab;
+mod markdown_line_parser;
+mod missing_rule_lesson_generator;
 mod move_count;
 mod offered_tools;
 mod ordering_puzzle;
 mod parser;
-mod presentation;
 mod quiz_generator;
 mod run_to_script;
 mod script;
 mod solution_search;
 mod student_copy;
-mod task;
 mod validate;
 
 pub use answer_key::{AnswerKind, HIDDEN, NUMBER_MAX};
 pub use attempt::{LearnerStuckReason, TaskAttempt};
+pub use display_settings::{
+    LessonButtonOrSlider, LessonImage, LessonPresentation, StepPresentation, unversioned,
+};
 pub use experiment_step::ExperimentLessonStep;
 pub(super) use experiment_step::ExperimentResultsCache;
 pub use fewest_moves::{FewestMoves, shorten};
 pub use goal_tracker::GoalTracker;
+pub use grading_conditions::{LessonTask, RunDisqualificationReason};
 pub use inline_markup::{InlineReferenceTarget, InlineSpan, Paragraph};
-pub use missing_rule_lab::experiment;
+pub use missing_rule_lesson_generator::experiment;
 pub use offered_tools::TOOLS;
 pub use ordering_puzzle::{
-    EVENTS, OrderingPuzzle, OrderingPuzzleVerdict, PuzzleEvent, PuzzleEventTrigger, sorting,
+    EVENTS, OrderingPuzzle, OrderingPuzzleEvent, OrderingPuzzleVerdict, PuzzleEventTrigger, sorting,
 };
 pub use parser::{TEXT_MAX, parse, parse_presented};
-pub use presentation::{
-    LessonButtonOrSlider, LessonImage, LessonPresentation, StepPresentation, unversioned,
-};
 pub use quiz_generator::{GeneratedQuizQuestion, LEVEL_MAX, QuizEvidenceRun, question};
 pub use run_to_script::{commands, opening};
 pub use script::{InFlightMessageAction, LessonScript, ScriptCommand};
 pub use solution_search::all_of;
 pub use student_copy::without_solutions;
-pub use task::{LessonTask, RunDisqualificationReason};
 pub use validate::{judge, judge_presented};
 
 use crate::check::goal::Goal;
@@ -176,14 +176,14 @@ pub struct AnswerChoice {
     /// The answer.
     pub text: Paragraph,
     /// Decides whether this choice is correct.
-    pub right: ChoiceCorrectness,
+    pub right: ChoiceCorrectnessRule,
     /// The feedback for a learner who picks this choice.
     pub reply: Option<Paragraph>,
 }
 
 /// How a choice's correctness is decided.
 #[derive(Clone, Debug, PartialEq)]
-pub enum ChoiceCorrectness {
+pub enum ChoiceCorrectnessRule {
     /// The author has marked the choice as correct or incorrect.
     Stated(bool),
     /// The choice is correct if this condition holds after the predicted event.

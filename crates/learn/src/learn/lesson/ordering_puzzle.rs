@@ -7,7 +7,7 @@
 use super::script::LessonScript;
 use super::{InlineSpan, Lesson, LessonStartBlock, LessonStep, ScriptCommand, quiz_generator};
 use crate::collections;
-use crate::explain::{TraceContext, sentence};
+use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::Op;
 use crate::raft::{Rule, Rules, ServerId, Timer};
@@ -46,7 +46,7 @@ pub enum PuzzleEventTrigger {
 
 /// One of the events to put in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PuzzleEvent {
+pub struct OrderingPuzzleEvent {
     /// The event's trigger.
     pub cause: PuzzleEventTrigger,
     /// What happens: a sentence without a full stop.
@@ -59,7 +59,7 @@ pub struct OrderingPuzzle {
     /// A one-step lesson with the initial state and the instructions.
     pub lesson: Lesson,
     /// The events, shuffled.
-    pub events: Vec<PuzzleEvent>,
+    pub events: Vec<OrderingPuzzleEvent>,
     /// The index of the event that is impossible in any position.
     pub odd: usize,
     /// Every right order of the possible events.
@@ -110,7 +110,7 @@ fn try_generate(state: String, dice: &mut PuzzleRng) -> Option<OrderingPuzzle> {
     let mut events = sample_events(&start, dice)?;
 
     let from = [start.clone()];
-    let orders = |events: &[PuzzleEvent]| {
+    let orders = |events: &[OrderingPuzzleEvent]| {
         let mut orders = Vec::new();
         visit_sequences(&from, events, &mut Vec::new(), &mut |way, _| {
             if way.len() == EVENTS {
@@ -222,7 +222,7 @@ fn act_and_describe(before: &Run, action: Action) -> Option<(Run, LocalizedText)
         // Leave the manual trigger and any wait for the disk out of the description.
         let mut event = (**event).clone();
         (event.causes[1], event.waiting) = (None, 0);
-        sentence(&event, TraceContext::of(&run)).text
+        sentence(&event, EventDescriptionContext::of(&run)).text
     };
 
     run.run_until(run.world().now_us());
@@ -230,8 +230,8 @@ fn act_and_describe(before: &Run, action: Action) -> Option<(Run, LocalizedText)
 }
 
 /// Samples six consecutive events. `None` if two have the same description.
-fn sample_events(start: &Run, dice: &mut PuzzleRng) -> Option<Vec<PuzzleEvent>> {
-    let (mut run, mut events) = (start.clone(), Vec::<PuzzleEvent>::new());
+fn sample_events(start: &Run, dice: &mut PuzzleRng) -> Option<Vec<OrderingPuzzleEvent>> {
+    let (mut run, mut events) = (start.clone(), Vec::<OrderingPuzzleEvent>::new());
     while events.len() < EVENTS {
         let mut causes = PuzzleEventTrigger::available(&run);
         let messages: Vec<PuzzleEventTrigger> =
@@ -246,14 +246,14 @@ fn sample_events(start: &Run, dice: &mut PuzzleRng) -> Option<Vec<PuzzleEvent>> 
         if events.iter().any(|event| event.text == text) {
             return None;
         }
-        events.push(PuzzleEvent { cause, text });
+        events.push(OrderingPuzzleEvent { cause, text });
         run = after;
     }
     Some(events)
 }
 
 /// Returns every run in which `event` happens next, with its listed description.
-fn runs_after(runs: &[Run], event: &PuzzleEvent) -> Vec<Run> {
+fn runs_after(runs: &[Run], event: &OrderingPuzzleEvent) -> Vec<Run> {
     let ways = runs.iter().flat_map(|run| event.cause.outcomes(run));
     ways.filter(|(_, text)| *text == event.text).map(|(run, _)| run).collect()
 }
@@ -262,7 +262,7 @@ fn runs_after(runs: &[Run], event: &PuzzleEvent) -> Vec<Run> {
 /// Stops when `see` returns `false`.
 fn visit_sequences(
     runs: &[Run],
-    events: &[PuzzleEvent],
+    events: &[OrderingPuzzleEvent],
     way: &mut Vec<usize>,
     see: &mut dyn FnMut(&[usize], &[Run]) -> bool,
 ) -> bool {
@@ -280,8 +280,12 @@ fn visit_sequences(
 }
 
 /// An event that could happen somewhere among these if a rule were off, and never can with all rules on.
-fn find_impossible_event(start: &[Run], events: &[PuzzleEvent], dice: &mut PuzzleRng) -> Option<PuzzleEvent> {
-    let mut some: Vec<PuzzleEvent> = Vec::new();
+fn find_impossible_event(
+    start: &[Run],
+    events: &[OrderingPuzzleEvent],
+    dice: &mut PuzzleRng,
+) -> Option<OrderingPuzzleEvent> {
+    let mut some: Vec<OrderingPuzzleEvent> = Vec::new();
     visit_sequences(start, events, &mut Vec::new(), &mut |_, runs| {
         let mut broken = runs[0].clone();
         let _ = broken.act(Action::SetRules { off: Rules::without(&FORBIDDING) });
@@ -289,7 +293,7 @@ fn find_impossible_event(start: &[Run], events: &[PuzzleEvent], dice: &mut Puzzl
             for (_, text) in cause.outcomes(&broken) {
                 let Some(text) = strip_rule_off_note(&text) else { continue };
                 if !some.iter().any(|event| event.text == text) {
-                    some.push(PuzzleEvent { cause, text });
+                    some.push(OrderingPuzzleEvent { cause, text });
                 }
             }
         }

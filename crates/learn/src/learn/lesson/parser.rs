@@ -4,16 +4,16 @@ pub(super) mod experiments;
 mod presentation_directives;
 mod questions;
 
+use super::display_settings::{self, LessonImage, LessonPresentation, StepPresentation};
 use super::experiment_step::ExperimentLessonStep;
-use super::markdown::{
+use super::markdown_line_parser::{
     self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, checkbox_item, fence_name, is_horizontal_rule,
     list_item_text, numbered_item, split_keyword,
 };
 use super::offered_tools::TOOLS;
-use super::presentation::{self, LessonImage, LessonPresentation, StepPresentation};
 use super::script::{LessonScript, ScriptCommand, goal_error};
 use super::{
-    AnswerChoice, ChoiceCorrectness, FewestMoves, InlineSpan, LabelledGoal, Lesson, LessonError,
+    AnswerChoice, ChoiceCorrectnessRule, FewestMoves, InlineSpan, LabelledGoal, Lesson, LessonError,
     LessonStartBlock, LessonStep, Paragraph, PredictionQuestion, inline_markup,
 };
 use crate::check::goal::Goal;
@@ -50,7 +50,7 @@ pub fn parse_presented(text: &str) -> Result<(Lesson, LessonPresentation), Vec<L
         let what = say!("lesson-too-long", bytes = text.len(), most = TEXT_MAX);
         return Err(vec![LessonError { line: 1, what }]);
     }
-    let text = markdown::normalised(text);
+    let text = markdown_line_parser::normalised(text);
     // Earlier versions took “Goal: …” for prose. Their lessons still open, and `judge` points at such paragraphs.
     read(&text, true).or_else(|errors| read(&text, false).map_err(|_| errors))
 }
@@ -86,7 +86,7 @@ fn read(text: &str, lenient: bool) -> Result<(Lesson, LessonPresentation), Vec<L
     };
     presentation.colon_lines = parser.colon_lines;
     presentation.is_assignment = parser.assignment.is_some();
-    let version = |with_key| presentation::version(&lesson, &presentation, text, with_key);
+    let version = |with_key| display_settings::version(&lesson, &presentation, text, with_key);
     (presentation.version, presentation.students_version) = match parser.assignment {
         Some(named) => (named.clone(), named),
         None => (version(true), version(false)),
@@ -273,7 +273,9 @@ impl<'a> LessonParser<'a> {
         {
             return step.prose.push(vec![InlineSpan::Strong(heading.trim().into())]);
         }
-        if let Some((words, address)) = markdown::parse_image(first).filter(|_| self.presentation.is_some()) {
+        if let Some((words, address)) =
+            markdown_line_parser::parse_image(first).filter(|_| self.presentation.is_some())
+        {
             self.shown.pictures.push(LessonImage { paragraph: step.prose.len(), address: address.into() });
             return step.prose.push(vec![InlineSpan::Plain(words.into())]);
         }
@@ -390,16 +392,16 @@ impl<'a> LessonParser<'a> {
         let measured = self.take_measured_answer(rest);
         let rest = measured.unwrap_or(rest);
         let (text, right) = match (checkbox_item(rest), rest.rsplit_once("::")) {
-            (Some((text, right)), _) => (text, ChoiceCorrectness::Stated(right)),
+            (Some((text, right)), _) => (text, ChoiceCorrectnessRule::Stated(right)),
             (None, _) if measured.is_some() => {
                 self.report(self.line, say!("measure-needs-mark"));
-                (rest, ChoiceCorrectness::Stated(false))
+                (rest, ChoiceCorrectnessRule::Stated(false))
             }
             (None, Some((text, claim))) if ["reachable", "impossible"].contains(&claim.trim()) => {
                 self.claims.push((self.line, claim.trim() == "reachable"));
-                (text, ChoiceCorrectness::Stated(false))
+                (text, ChoiceCorrectnessRule::Stated(false))
             }
-            (None, Some((text, goal))) => (text, ChoiceCorrectness::If(self.goal(goal)?)),
+            (None, Some((text, goal))) => (text, ChoiceCorrectnessRule::If(self.goal(goal)?)),
             (None, None) => {
                 self.report(self.line, say!("lesson-undecided-choice"));
                 return None;
@@ -535,7 +537,7 @@ pub(super) fn continues_paragraph(line: &str) -> bool {
         || line.starts_with('#');
     !begins
         && !is_directive(line)
-        && markdown::parse_image(line).is_none()
+        && markdown_line_parser::parse_image(line).is_none()
         && !line.trim().is_empty()
         && !is_horizontal_rule(line)
 }

@@ -4,13 +4,13 @@ use super::script::act;
 use super::{InlineSpan, Lesson, ScriptCommand, parse};
 use crate::check::goal::can_win;
 use crate::collections;
-use crate::explain::{TraceContext, sentence};
+use crate::explain::{EventDescriptionContext, sentence};
 use crate::explore::{self, FuzzFeatureSet, SearchStepGranularity};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
-use crate::questions::{self, LogEntryRef, QuestionAtEvent};
 use crate::raft::{Index, RoleName, Rules, ServerId, Term, Timer};
 use crate::sim::{Action, Endpoint, Server, Setup, notation};
 use crate::timeline::{Recording, Run, StartState};
+use crate::why_questions::{self, LogEntryRef, QuestionAtEvent};
 
 /// How long the run is that leads to a question, in microseconds.
 const RUN_US: u64 = 1_500_000;
@@ -55,7 +55,7 @@ struct QuizQuestionDraft {
 }
 
 /// The engine's answer to a question.
-fn answer_to(question: questions::RunQuestion) -> Box<dyn Fn(&Run) -> String> {
+fn answer_to(question: why_questions::RunQuestion) -> Box<dyn Fn(&Run) -> String> {
     Box::new(move |run| QuestionAtEvent::from(question).answer(run).text)
 }
 
@@ -63,7 +63,7 @@ fn answer_to(question: questions::RunQuestion) -> Box<dyn Fn(&Run) -> String> {
 fn last_receipt(server: ServerId) -> Box<dyn Fn(&Run) -> String> {
     Box::new(move |run| {
         let decided = run.events().iter().rev().find(|it| it.server == Some(server) && !it.guards.is_empty());
-        let explanation = decided.map(|event| sentence(event, TraceContext::of(run)).text);
+        let explanation = decided.map(|event| sentence(event, EventDescriptionContext::of(run)).text);
         explanation.map(|text| format!("{text}{}", say!("full-stop"))).unwrap_or_default()
     })
 }
@@ -243,7 +243,7 @@ fn winners_question(run: &Run, _: u64) -> Option<QuizQuestionDraft> {
         ask: say!("quiz-winners"),
         choices: sets.iter().map(|set| right_if(named(set), condition(set))).collect(),
         then: String::new(),
-        case: answer_to(questions::RunQuestion::Elections),
+        case: answer_to(why_questions::RunQuestion::Elections),
         because: say!("quiz-winners-why"),
         evidence: sets.iter().map(refutation).collect(),
     })
@@ -263,7 +263,7 @@ fn vote_question(run: &Run, seed: u64) -> Option<QuizQuestionDraft> {
             right_if(say!("quiz-vote-log"), format!("{same} and {vote} = none")),
         ],
         then: format!("timeout {candidate}\ndeliver {candidate} {voter}"),
-        case: answer_to(questions::RunQuestion::Vote { voter, candidate }),
+        case: answer_to(why_questions::RunQuestion::Vote { voter, candidate }),
         because: say!("quiz-vote-why"),
         evidence: Vec::new(),
     })
@@ -389,7 +389,7 @@ fn entry_safety_question(run: &Run, seed: u64) -> Option<QuizQuestionDraft> {
 
     let evidence = if lost {
         let asked =
-            QuestionAtEvent::from(questions::RunQuestion::Safe(LogEntryRef { index, log: Some(server) }));
+            QuestionAtEvent::from(why_questions::RunQuestion::Safe(LogEntryRef { index, log: Some(server) }));
         QuizEvidenceRun { title: say!("quiz-safe-run", index), run: asked.answer(run).run?.recording, from }
     } else {
         let mut all_up = run.clone();
@@ -411,7 +411,7 @@ fn entry_safety_question(run: &Run, seed: u64) -> Option<QuizQuestionDraft> {
         ask: say!("quiz-safe", server, index),
         choices: yes_or_no(lost),
         then: String::new(),
-        case: answer_to(questions::RunQuestion::Safe(LogEntryRef { index, log: Some(server) })),
+        case: answer_to(why_questions::RunQuestion::Safe(LogEntryRef { index, log: Some(server) })),
         because: say!("quiz-safe-why", lost),
         evidence: vec![Some(evidence); 2],
     })

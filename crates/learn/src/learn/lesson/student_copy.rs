@@ -1,6 +1,6 @@
 //! The students' copy of a lesson: its text without right answers, reasons, solutions and comments.
 
-use super::markdown::{
+use super::markdown_line_parser::{
     DIRECTIVES, checkbox_item, fence_name, is_horizontal_rule, list_item_text, normalised, numbered_item,
     split_keyword,
 };
@@ -158,7 +158,7 @@ fn check_step_without_solutions(
     let step = Some(&lesson.steps[at]).filter(|_| presentation.steps[at].measure.is_none())?;
     let is_about_run = step.question.as_ref().is_some_and(|question| {
         question.then.is_some()
-            || question.choices.iter().any(|it| matches!(it.right, super::ChoiceCorrectness::If(_)))
+            || question.choices.iter().any(|it| matches!(it.right, super::ChoiceCorrectnessRule::If(_)))
     });
     let is_number = matches!(presentation.steps[at].answer_kind, super::AnswerKind::Number(_));
     let opening = |lesson: &Lesson| lesson.opening(at).ok().map(|run| run.recording());

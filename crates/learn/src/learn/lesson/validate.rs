@@ -1,11 +1,11 @@
 //! Validates a lesson by playing it in the simulator from start to finish.
 
 use super::experiment_step::ExperimentResultsCache;
-use super::markdown::suspect_directive;
+use super::markdown_line_parser::suspect_directive;
 use super::offered_tools::tools_for_command;
 use super::script::LessonScript;
 use super::{
-    AnswerChoice, AnswerKind, ChoiceCorrectness, GoalTracker, InlineSpan, Lesson, LessonError,
+    AnswerChoice, AnswerKind, ChoiceCorrectnessRule, GoalTracker, InlineSpan, Lesson, LessonError,
     LessonPresentation, LessonStep, StepPresentation, TaskAttempt,
 };
 use crate::i18n::{all, say};
@@ -175,7 +175,7 @@ fn validate_question(
 ) -> Option<LessonError> {
     let question = lesson.steps[at].question.as_ref()?;
     let (right, scene) = (question.right_choices(run), (run.world(), run.checker()));
-    let is_undecided = |choice: &AnswerChoice| matches!(&choice.right, ChoiceCorrectness::If(goal) if !goal.is_decided(&scene));
+    let is_undecided = |choice: &AnswerChoice| matches!(&choice.right, ChoiceCorrectnessRule::If(goal) if !goal.is_decided(&scene));
     if question.choices.iter().any(is_undecided)
         || matches!(&presentation.steps[at].answer_kind, AnswerKind::Number(Some(it)) if !it.is_decided(&scene))
     {

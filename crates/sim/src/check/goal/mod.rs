@@ -15,7 +15,7 @@ mod hypothetical_election;
 mod lexer;
 mod parse_primary;
 mod parser;
-mod partial_state;
+mod partly_known_state;
 mod syntax;
 mod three_valued_eval;
 
@@ -30,7 +30,7 @@ use syntax::GoalExpr;
 
 pub use builtins::words;
 pub use hypothetical_election::can_win;
-pub use partial_state::{PartialClusterState, PartialCommitInfo, PartialServerState};
+pub use partly_known_state::{PartialClusterState, PartialCommitInfo, PartialServerState};
 pub use three_valued_eval::ThreeValuedGoalMonitor;
 
 #[doc(hidden)]

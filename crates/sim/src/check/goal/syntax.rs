@@ -238,7 +238,9 @@ impl fmt::Display for GoalExpr {
             GoalExpr::Violated(None) => f.write_str("violated"),
             GoalExpr::Violated(Some(property)) => write!(f, "violated({})", property.word()),
             GoalExpr::Once(part, _) => write!(f, "once({part})"),
-            GoalExpr::Count(variables, part) => write!(f, "count({}: {part})", VariableList(variables)),
+            GoalExpr::Count(variables, part) => {
+                write!(f, "count({}: {part})", QuantifiedVariablesFormatter(variables))
+            }
             GoalExpr::Sum(parts) => {
                 for (number, (minus, part)) in parts.iter().enumerate() {
                     match (number, minus) {
@@ -272,8 +274,12 @@ impl fmt::Display for GoalExpr {
             GoalExpr::Implies(one, other) => {
                 write!(f, "{} implies {other}", MaybeParenthesized(one, one.needs_parentheses()))
             }
-            GoalExpr::Any(variables, part) => write!(f, "any {}: {part}", VariableList(variables)),
-            GoalExpr::All(variables, part) => write!(f, "all {}: {part}", VariableList(variables)),
+            GoalExpr::Any(variables, part) => {
+                write!(f, "any {}: {part}", QuantifiedVariablesFormatter(variables))
+            }
+            GoalExpr::All(variables, part) => {
+                write!(f, "all {}: {part}", QuantifiedVariablesFormatter(variables))
+            }
         }
     }
 }
@@ -288,9 +294,9 @@ fn join(f: &mut fmt::Formatter<'_>, parts: &[GoalExpr], by: &str) -> fmt::Result
     Ok(())
 }
 
-struct VariableList<'a>(&'a [QuantifiedVariable]);
+struct QuantifiedVariablesFormatter<'a>(&'a [QuantifiedVariable]);
 
-impl fmt::Display for VariableList<'_> {
+impl fmt::Display for QuantifiedVariablesFormatter<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (number, QuantifiedVariable { name, domain, .. }) in self.0.iter().enumerate() {
             write!(f, "{}{name}", if number == 0 { "" } else { ", " })?;

@@ -7,7 +7,7 @@ use super::Goal;
 use super::builtins::GoalBuiltin;
 use super::expr_type::GoalExprType;
 use super::parser::VARIABLES_MAX;
-use super::partial_state::{PartialClusterState, PartialCommitInfo, PartialServerState};
+use super::partly_known_state::{PartialClusterState, PartialCommitInfo, PartialServerState};
 use super::syntax::{ComparisonOperator, GoalExpr, QuantifiedVariable, QuantifierDomain};
 use crate::check::Property;
 use crate::raft::{RoleName, ServerId, ServerSet, Term, quorum};
@@ -67,7 +67,7 @@ impl NumberInterval {
 
 /// A log in a comparison: a server's log, or a literal list of terms.
 #[derive(Clone, Copy)]
-enum PartialLogOperand<'a> {
+enum LogComparisonOperand<'a> {
     Of(ServerId),
     Typed(&'a [Term]),
 }
@@ -378,30 +378,32 @@ impl ThreeValuedGoalEvaluator<'_> {
 // Logs.
 impl ThreeValuedGoalEvaluator<'_> {
     /// Evaluates a log expression. A server expression means that server's log.
-    fn eval_log<'e>(&mut self, expr: &'e GoalExpr) -> Option<PartialLogOperand<'e>> {
+    fn eval_log<'e>(&mut self, expr: &'e GoalExpr) -> Option<LogComparisonOperand<'e>> {
         match expr {
-            GoalExpr::Log(terms) => Some(PartialLogOperand::Typed(terms)),
+            GoalExpr::Log(terms) => Some(LogComparisonOperand::Typed(terms)),
             GoalExpr::Word(GoalBuiltin::Log, arguments) => self.eval_log(arguments.first()?),
-            server => Some(self.server(server)?.map_or(PartialLogOperand::Typed(&[]), PartialLogOperand::Of)),
+            server => {
+                Some(self.server(server)?.map_or(LogComparisonOperand::Typed(&[]), LogComparisonOperand::Of))
+            }
         }
     }
 
-    fn length(&self, log: PartialLogOperand) -> Option<u64> {
+    fn length(&self, log: LogComparisonOperand) -> Option<u64> {
         match log {
-            PartialLogOperand::Of(id) => self.evidence.servers().get(id.slot()).unwrap_or(&NO_SERVER).last,
-            PartialLogOperand::Typed(terms) => Some(terms.len() as u64),
+            LogComparisonOperand::Of(id) => self.evidence.servers().get(id.slot()).unwrap_or(&NO_SERVER).last,
+            LogComparisonOperand::Typed(terms) => Some(terms.len() as u64),
         }
     }
 
     /// See [`PartialClusterState::stretch`].
-    fn same_term_range(&self, log: PartialLogOperand, index: u64) -> Option<(u64, u64)> {
+    fn same_term_range(&self, log: LogComparisonOperand, index: u64) -> Option<(u64, u64)> {
         match log {
-            PartialLogOperand::Of(id) => self.evidence.stretch(id, index),
-            PartialLogOperand::Typed(terms) => Some((terms.get(index as usize - 1)?.0, index)),
+            LogComparisonOperand::Of(id) => self.evidence.stretch(id, index),
+            LogComparisonOperand::Typed(terms) => Some((terms.get(index as usize - 1)?.0, index)),
         }
     }
 
-    fn term_at(&self, log: PartialLogOperand, index: u64) -> Option<u64> {
+    fn term_at(&self, log: LogComparisonOperand, index: u64) -> Option<u64> {
         if index == 0 || index > self.length(log)? {
             Some(0)
         } else {
@@ -410,7 +412,7 @@ impl ThreeValuedGoalEvaluator<'_> {
     }
 
     /// The last index up to which two logs have the same terms. It goes term by term, since real logs are long.
-    fn common_prefix(&self, one: PartialLogOperand, other: PartialLogOperand) -> NumberInterval {
+    fn common_prefix(&self, one: LogComparisonOperand, other: LogComparisonOperand) -> NumberInterval {
         let (Some(end), Some(other_end)) = (self.length(one), self.length(other)) else {
             return NumberInterval::of(None);
         };
@@ -430,6 +432,6 @@ impl ThreeValuedGoalEvaluator<'_> {
     fn is_in_any_log(&mut self, index: &GoalExpr, of: &GoalExpr) -> ThreeValuedBool {
         let (index, term) = (self.number(index).exact_value()?, self.number(of).exact_value()?);
         let servers = ServerId::first(self.evidence.servers().len() as u8);
-        any(servers.map(|id| Some(self.term_at(PartialLogOperand::Of(id), index)? == term && term > 0)))
+        any(servers.map(|id| Some(self.term_at(LogComparisonOperand::Of(id), index)? == term && term > 0)))
     }
 }

@@ -5,7 +5,7 @@ use super::impossible_reads::find_impossible_read;
 use super::search::{LinearizationOutcome, LinearizationSearch};
 use super::search_input::LinearizationSearchInput;
 use super::{
-    KeyLinearization, LinearizabilityFailure, LinearizabilityLimits, LinearizabilityProgress,
+    KeyLinearizabilityResult, LinearizabilityFailure, LinearizabilityLimits, LinearizabilityProgress,
     LinearizabilityReport, LinearizabilityStopReason, LinearizabilityVerdict, failure_message,
     sequential_model,
 };
@@ -62,9 +62,13 @@ impl OperationsOnKey<'_> {
 }
 
 impl PendingKeyLinearization<'_> {
-    fn undecided(self, bound: LinearizabilityStopReason) -> KeyLinearization {
+    fn undecided(self, bound: LinearizabilityStopReason) -> KeyLinearizabilityResult {
         let (order, _) = self.search.longest();
-        KeyLinearization { key: self.key.key.into(), order: self.key.places(&order), bound: Some(bound) }
+        KeyLinearizabilityResult {
+            key: self.key.key.into(),
+            order: self.key.places(&order),
+            bound: Some(bound),
+        }
     }
 }
 
@@ -88,7 +92,7 @@ pub(super) fn check_all_keys(
         }
     }
 
-    let mut judged: Vec<KeyLinearization> = Vec::new();
+    let mut judged: Vec<KeyLinearizabilityResult> = Vec::new();
     let mut waiting = keys.into_iter();
     let mut turns: Vec<PendingKeyLinearization> = Vec::new();
     let mut steps_of_turn = STEPS_FIRST;
@@ -117,7 +121,7 @@ pub(super) fn check_all_keys(
             match found {
                 LinearizationOutcome::Order => {
                     let order = turn.key.places(&turn.search.current_order());
-                    judged.push(KeyLinearization { key: turn.key.key.into(), order, bound: None });
+                    judged.push(KeyLinearizabilityResult { key: turn.key.key.into(), order, bound: None });
                     progress.judged += 1;
                 }
                 LinearizationOutcome::NoOrder => {
@@ -161,7 +165,10 @@ pub(super) fn check_all_keys(
     }
 }
 
-fn judgement(mut judged: Vec<KeyLinearization>, progress: LinearizabilityProgress) -> LinearizabilityReport {
+fn judgement(
+    mut judged: Vec<KeyLinearizabilityResult>,
+    progress: LinearizabilityProgress,
+) -> LinearizabilityReport {
     crate::collections::sort_by(&mut judged, |one, other| one.key.cmp(&other.key));
     let undecided = judged.iter().any(|key| key.bound.is_some());
     if undecided {

@@ -119,14 +119,14 @@ pub struct LinearizabilityReport {
     pub verdict: LinearizabilityVerdict,
     /// The results, sorted by key: all keys if the history is linearizable, the undecided keys if it is
     /// undecided, and none if it is not linearizable.
-    pub keys: Vec<KeyLinearization>,
+    pub keys: Vec<KeyLinearizabilityResult>,
     /// The progress when the check ended.
     pub progress: LinearizabilityProgress,
 }
 
 /// The result of the search for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct KeyLinearization {
+pub struct KeyLinearizabilityResult {
     /// The key.
     pub key: String,
     /// A valid order of the key's operations, as indexes into the history; the longest one found if the

@@ -23,14 +23,14 @@ pub(in crate::check) struct OnlineLinearizabilityChecker {
     empty: bool,
     keys: BTreeMap<String, OnlineKeyLinearizabilityChecker>,
     /// For each client, the serial number of its last finished request, and its pending request.
-    clients: Vec<(Option<u32>, Option<OutstandingCall>)>,
+    clients: Vec<(Option<u32>, Option<PendingClientCall>)>,
     asked: u64,
     unjudged: u64,
 }
 
 /// A client's pending request.
 #[derive(Clone, Debug)]
-struct OutstandingCall {
+struct PendingClientCall {
     /// The operation's ID, or `None` if it has no key or is a local read.
     id: Option<u64>,
     /// The number of attempts that got no response.
@@ -73,7 +73,7 @@ impl OnlineLinearizabilityChecker {
             && *over != Some(finished.serial)
         {
             *over = Some(finished.serial);
-            if let Some(OutstandingCall { id: Some(id), .. }) = open.take() {
+            if let Some(PendingClientCall { id: Some(id), .. }) = open.take() {
                 wrong = self.finish(id, finished);
             }
         }
@@ -81,7 +81,7 @@ impl OnlineLinearizabilityChecker {
         let Some(call) = &client.call else { return wrong };
         let key = call.op.key().filter(|_| call.mode != ReadMode::Local);
         match &mut self.clients[slot].1 {
-            Some(OutstandingCall { id, unanswered }) if *unanswered < call.unanswered => {
+            Some(PendingClientCall { id, unanswered }) if *unanswered < call.unanswered => {
                 *unanswered = call.unanswered;
                 if let (Some(id), Some(key), false) = (*id, key, call.session || is_read(&call.op)) {
                     self.key(key).call_again(id);
@@ -98,7 +98,7 @@ impl OnlineLinearizabilityChecker {
                         OnlineKeyLinearizabilityChecker::record_call,
                     )
                 });
-                self.clients[slot].1 = Some(OutstandingCall { id, unanswered: call.unanswered });
+                self.clients[slot].1 = Some(PendingClientCall { id, unanswered: call.unanswered });
             }
         }
         wrong

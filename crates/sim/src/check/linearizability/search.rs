@@ -66,7 +66,7 @@ struct LinearizationUndoRecord {
 
 /// A position with untried moves, to which the search can backtrack.
 #[derive(Debug)]
-struct BacktrackPoint {
+struct LinearizationBacktrackPoint {
     /// The length of the order at this position.
     ordered: u32,
     /// The move to try next. `cursor` yields the ones after it.
@@ -114,7 +114,7 @@ pub(super) struct LinearizationSearch<'a> {
     /// The classes of those ordered operations, sorted, with repeats.
     used_classes: Vec<u32>,
     order: Vec<LinearizationUndoRecord>,
-    backtrack_points: Vec<BacktrackPoint>,
+    backtrack_points: Vec<LinearizationBacktrackPoint>,
     longest: LongestLinearization,
     /// Reusable buffers for encoding the current position.
     position_buffers: (Vec<u8>, Vec<u8>),
@@ -154,7 +154,7 @@ impl<'a> LinearizationSearch<'a> {
         let forks = self.backtrack_points.capacity().max(2 * self.backtrack_points.len() + 8);
         self.seen.allocated_bytes()
             + self.problem.texts.allocated_bytes()
-            + (forks * size_of::<BacktrackPoint>()) as u64
+            + (forks * size_of::<LinearizationBacktrackPoint>()) as u64
     }
 
     /// Continues for at most `steps` steps, which it counts down, and in at most `bytes_max` bytes of memory.
@@ -192,7 +192,7 @@ impl<'a> LinearizationSearch<'a> {
                 VisitedSetLookup::Full => return Some(LinearizationOutcome::OutOfMemory),
                 VisitedSetLookup::New => {}
             }
-            self.backtrack_points.push(BacktrackPoint {
+            self.backtrack_points.push(LinearizationBacktrackPoint {
                 ordered: self.order.len() as u32,
                 next: other,
                 cursor,
@@ -205,7 +205,8 @@ impl<'a> LinearizationSearch<'a> {
 
     fn backtrack(&mut self) -> Option<LinearizationOutcome> {
         self.note_longest();
-        let Some(BacktrackPoint { ordered, next, mut cursor }) = self.backtrack_points.pop() else {
+        let Some(LinearizationBacktrackPoint { ordered, next, mut cursor }) = self.backtrack_points.pop()
+        else {
             return Some(LinearizationOutcome::NoOrder);
         };
         while self.order.len() > ordered as usize {
@@ -213,7 +214,7 @@ impl<'a> LinearizationSearch<'a> {
         }
 
         if let Some(other) = self.next_untried_move(&mut cursor) {
-            self.backtrack_points.push(BacktrackPoint { ordered, next: other, cursor });
+            self.backtrack_points.push(LinearizationBacktrackPoint { ordered, next: other, cursor });
         }
         self.apply_move(next);
         None
@@ -222,8 +223,8 @@ impl<'a> LinearizationSearch<'a> {
     /// Looks up the current position in the visited set, and records it.
     fn visit(&mut self, bytes_max: u64) -> VisitedSetLookup {
         // Reserve memory for one more backtrack point, which `bytes` counts twice.
-        let besides =
-            self.allocated_bytes() - self.seen.allocated_bytes() + 2 * size_of::<BacktrackPoint>() as u64;
+        let besides = self.allocated_bytes() - self.seen.allocated_bytes()
+            + 2 * size_of::<LinearizationBacktrackPoint>() as u64;
         let (place, used) = &mut self.position_buffers;
         place.clear();
         used.clear();

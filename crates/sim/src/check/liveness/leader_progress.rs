@@ -11,15 +11,19 @@ use crate::sim::{Client, Endpoint, Server, World};
 
 /// A majority made of a leader and the followers that are reliably connected to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct LeaderQuorum {
+pub(super) struct LeaderConnectedMajority {
     /// The followers and the leader itself.
     pub(super) servers: ServerSet,
     pub(super) bounds: LivenessTimeBounds,
 }
 
-impl LeaderQuorum {
+impl LeaderConnectedMajority {
     /// Returns `None` if the leader's links to a majority are too lossy or slow to guarantee progress.
-    pub(super) fn find(world: &World, lines: &ConnectivityGraph, leader: &Server) -> Option<LeaderQuorum> {
+    pub(super) fn find(
+        world: &World,
+        lines: &ConnectivityGraph,
+        leader: &Server,
+    ) -> Option<LeaderConnectedMajority> {
         let id = leader.node.id();
         let servers: ServerSet = leader_and_connected_followers(world, lines, leader)
             .iter()
@@ -31,7 +35,7 @@ impl LeaderQuorum {
 
         let bounds =
             LivenessTimeBounds::for_servers(world, servers, lines.latency_us_max_around(id, servers))?;
-        Some(LeaderQuorum { servers, bounds })
+        Some(LeaderConnectedMajority { servers, bounds })
     }
 }
 
@@ -68,7 +72,7 @@ pub(super) fn is_discoverable(world: &World, lines: &ConnectivityGraph, leader: 
 #[derive(Clone, Debug)]
 pub(super) struct CommitDeadline {
     leader_and_term: LeaderAndTerm,
-    quorum: LeaderQuorum,
+    quorum: LeaderConnectedMajority,
     index: Index,
     since_us: u64,
     /// How long each member may take.
@@ -81,7 +85,7 @@ pub(super) fn check_followers_commit(
     due: &mut Option<CommitDeadline>,
     world: &World,
     leader: &Server,
-    court: LeaderQuorum,
+    court: LeaderConnectedMajority,
 ) -> Option<ViolationDraft> {
     let node = &leader.node;
     let (id, term) = (node.id(), node.term());
@@ -138,7 +142,7 @@ fn catching_up_us(world: &World, leader: &Server, slot: usize, bounds: LivenessT
 }
 
 /// Returns the time allowed for the slowest follower to catch up.
-fn all_caught_up_us(world: &World, leader: &Server, court: LeaderQuorum) -> u64 {
+fn all_caught_up_us(world: &World, leader: &Server, court: LeaderConnectedMajority) -> u64 {
     let each = court.servers.iter().map(|id| catching_up_us(world, leader, id.slot(), court.bounds));
     each.max().unwrap_or(0)
 }
@@ -148,11 +152,11 @@ fn all_caught_up_us(world: &World, leader: &Server, court: LeaderQuorum) -> u64 
 pub(super) fn check_clients_answered(
     world: &World,
     leader: &Server,
-    court: LeaderQuorum,
+    court: LeaderConnectedMajority,
     seen: &LivenessSample,
 ) -> Option<ViolationDraft> {
     let options = world.options();
-    let LeaderQuorum { servers, bounds } = court;
+    let LeaderConnectedMajority { servers, bounds } = court;
     let answer_us = 2 * options.link.latency.max_us + 3 * bounds.round_trip_us + bounds.heartbeat_us;
 
     // No response is required if clients time out too early to receive one, or their messages may be lost.

@@ -15,7 +15,7 @@ use crate::raft::{MAX_SERVERS, ServerId, ServerSet, Term, quorum};
 use crate::sim::{Server, World};
 use connectivity::ConnectivityGraph;
 use leader_progress::{
-    CommitDeadline, LeaderQuorum, check_clients_answered, check_followers_commit, is_discoverable,
+    CommitDeadline, LeaderConnectedMajority, check_clients_answered, check_followers_commit, is_discoverable,
     leader_and_connected_followers,
 };
 use preconditions::{HealthyMajority, default_bound_us, pending_work_end_us};
@@ -55,7 +55,7 @@ struct LivenessSample {
     terms: [Term; MAX_SERVERS as usize],
     leader: Option<LeaderAndTerm>,
     /// The majority that the leader reaches.
-    quorum: Option<LeaderQuorum>,
+    quorum: Option<LeaderConnectedMajority>,
     /// The time of the first sample with this leader.
     led_since_us: u64,
     /// The time since which clients can find the leader and it reaches its majority, or [`u64::MAX`].
@@ -74,7 +74,7 @@ impl LivenessSample {
     ) -> LivenessSample {
         let now_us = world.now_us();
         let reign = leader.map(|server| (server.node.id(), server.node.term()));
-        let court = leader.and_then(|leader| LeaderQuorum::find(world, lines, leader));
+        let court = leader.and_then(|leader| LeaderConnectedMajority::find(world, lines, leader));
         let before = before.filter(|before| before.leader == reign);
 
         let since = |holds: bool, known: Option<u64>| match known {
@@ -291,7 +291,7 @@ mod tests {
             let lines = ConnectivityGraph::of(world);
             let Some(leader) = leader_with_majority(world, &lines, None) else { return };
             let seen = LivenessSample::now(world, &lines, Some(leader), self.last.as_ref());
-            let court = seen.quorum.map(|court| LeaderQuorum {
+            let court = seen.quorum.map(|court| LeaderConnectedMajority {
                 bounds: LivenessTimeBounds { round_trip_us: 0, heartbeat_us: 0, leader_us: 0 },
                 ..court
             });
@@ -314,7 +314,7 @@ mod tests {
         let mut world = World::in_state(&setup, &states).expect("it makes a world");
         let mut hurried = ZeroDeadlineObserver::default();
         let latency = TimerRange { min_us: between_servers_us, max_us: between_servers_us };
-        let link = crate::sim::LinkOptions { latency, ..Default::default() };
+        let link = crate::sim::NetworkLinkOptions { latency, ..Default::default() };
         for from in world.ids() {
             for to in world.ids().filter(|&to| to != from) {
                 let action = Action::SetLink { from: Some(from), to: Some(to), link };
@@ -346,7 +346,7 @@ mod tests {
     #[test]
     fn a_client_that_is_not_answered_is_noticed() {
         let near = TimerRange { min_us: 1000, max_us: 1000 };
-        let link = crate::sim::LinkOptions { latency: near, ..Default::default() };
+        let link = crate::sim::NetworkLinkOptions { latency: near, ..Default::default() };
         let options =
             SimOptions { link, client_timeout_us: 10_000, client_attempts: 10_000, ..SimOptions::default() };
         let expected = "C1 sent x = 1 at 20.000 s and still has no result, although S1 has led a majority";

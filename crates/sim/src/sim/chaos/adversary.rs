@@ -19,7 +19,7 @@ use rand::rngs::Xoshiro256PlusPlus;
 
 /// A kind of step that the adversary can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum AdversaryStep {
+enum AdversaryStepKind {
     /// A server starts an election, and some peers receive its request.
     Elect,
     /// A leader sends missing entries to some followers.
@@ -42,17 +42,17 @@ enum AdversaryStep {
     Snapshot,
 }
 
-use AdversaryStep::{
+use AdversaryStepKind::{
     Command, Deliver, Elect, Reconfigure, Repeat, Replicate, Restart, Serve, Snapshot, Transfer,
 };
 
 /// The steps within Figure 2 of the paper. Repeats make a step more likely.
-const FIGURE2: [AdversaryStep; 13] = [
+const FIGURE2: [AdversaryStepKind; 13] = [
     Elect, Elect, Elect, Elect, Replicate, Replicate, Replicate, Replicate, Command, Restart, Deliver,
     Repeat, Serve,
 ];
 /// The steps that need the dissertation's extensions.
-const EXTENSIONS: [AdversaryStep; 6] = [Reconfigure, Reconfigure, Reconfigure, Transfer, Snapshot, Serve];
+const EXTENSIONS: [AdversaryStepKind; 6] = [Reconfigure, Reconfigure, Reconfigure, Transfer, Snapshot, Serve];
 
 /// An item on the adversary's stack of planned work.
 #[derive(Clone, Debug)]
@@ -74,7 +74,7 @@ pub struct Adversary {
     /// unfinished.
     key: String,
     /// The random subset of steps that this burst uses.
-    steps: Vec<AdversaryStep>,
+    steps: Vec<AdversaryStepKind>,
     /// Whether disks are slow: then one write is done between two steps, and a crash can lose others.
     pub slow: bool,
     steps_left: u64,

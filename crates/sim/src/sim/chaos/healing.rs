@@ -4,7 +4,7 @@ use super::{FaultRng, range};
 use crate::raft::{Configuration, Index, ServerId, ServerSet, Timer, quorum};
 use crate::sim::action::Action;
 use crate::sim::ids::{Endpoint, PacketName};
-use crate::sim::options::{LinkOptions, SimOptions};
+use crate::sim::options::{NetworkLinkOptions, SimOptions};
 use crate::sim::rng::{DistributionShape, Seed};
 use crate::sim::server::Server;
 use crate::sim::workload::Workload;
@@ -13,7 +13,7 @@ use rand::SeedableRng;
 use rand::rngs::Xoshiro256PlusPlus;
 
 /// A fast link without loss or duplication.
-const CLEAN: LinkOptions = LinkOptions {
+const CLEAN: NetworkLinkOptions = NetworkLinkOptions {
     latency: range(1000, 2000),
     shape: DistributionShape::Uniform,
     loss_ppm: 0,

@@ -1,8 +1,8 @@
 //! A partly specified cluster state, as a user typed it. Course material gives logs, but seldom terms or
 //! commit indexes, so omitted values count as unknown.
 
-use super::reachability::{OmittedStateFields, objections_despite};
 use super::server_pattern::ServerPattern;
+use super::unreachability_proofs::{OmittedNotationFields, objections_despite};
 use super::{ServerShorthand, UnreachableReason, pasted, shorthand_parser};
 use crate::i18n::{LocalizedText, NameSpellingStyle, say};
 use crate::raft::{MAX_SERVERS, RoleName, ServerId, ServerSet, Term};
@@ -203,7 +203,7 @@ impl ClusterStatePattern {
         let those = |lacks: fn(&ServerPattern) -> bool| -> ServerSet {
             self.servers.iter().filter(|server| lacks(server)).map(|server| server.server).collect()
         };
-        let unknown = OmittedStateFields {
+        let unknown = OmittedNotationFields {
             commits: those(|server| server.commit.is_none()),
             logs: those(|server| server.entries.is_none()),
         };

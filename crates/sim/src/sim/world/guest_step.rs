@@ -1,7 +1,7 @@
 //! Runs a guest's step, and copies the result into its node. The result may come from a file, so it is
 //! validated first.
 
-use super::guest::{GuestDriver, GuestStepInput, GuestStepResult};
+use super::guest_server_interface::{GuestDriver, GuestStepInput, GuestStepResult};
 use super::{EventDraft, World, WorldObserver};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{

@@ -5,7 +5,7 @@ use crate::i18n::{LocalizedText, say};
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::action::{Action, ActionRefusal};
 use crate::sim::event::{EventId, EventKind};
-use crate::sim::fault_schedule::{DueFaultOrRecovery, FaultSchedule, ScheduledRecovery};
+use crate::sim::fault_schedule::{DueFaultOrRecovery, PeriodicFaultSchedule, ScheduledRecovery};
 use crate::sim::ids::Endpoint;
 use crate::sim::range_checks::SPAN_US_MAX;
 use crate::sim::rng::{RandomSamplePurpose, sample, within};
@@ -59,7 +59,7 @@ impl World {
             return self.schedules.end(fault);
         }
         let next_us = self.now_us + every_us;
-        self.schedules.begin(FaultSchedule { fault, every_us, for_us, next_us, done: 0, cause });
+        self.schedules.begin(PeriodicFaultSchedule { fault, every_us, for_us, next_us, done: 0, cause });
     }
 
     /// Carries out the next due injection or recovery.
@@ -74,7 +74,11 @@ impl World {
 
     /// Injects a schedule's fault. If there is no target, the event shows the schedule's own action as
     /// refused.
-    fn inject_fault<W: WorldObserver>(&mut self, schedule: &FaultSchedule, observer: &mut W) -> EventId {
+    fn inject_fault<W: WorldObserver>(
+        &mut self,
+        schedule: &PeriodicFaultSchedule,
+        observer: &mut W,
+    ) -> EventId {
         let action = match self.sample_action(schedule) {
             Ok(action) => action,
             Err(refusal) => {
@@ -94,7 +98,7 @@ impl World {
     }
 
     /// Samples the action for a schedule's next injection.
-    fn sample_action(&self, schedule: &FaultSchedule) -> Result<Action, ActionRefusal> {
+    fn sample_action(&self, schedule: &PeriodicFaultSchedule) -> Result<Action, ActionRefusal> {
         let nothing = |why: LocalizedText| ActionRefusal::Nonsense { why };
         let nobody = || nothing(say!("cannot-no-server-runs"));
         let word = |k| {

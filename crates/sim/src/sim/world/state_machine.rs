@@ -2,9 +2,9 @@
 //! and takes and restores snapshots.
 
 use super::{EventDraft, World, WorldObserver};
-use crate::kv::{ApplyResult, KvCommand, KvStore, Op};
+use crate::kv::{KvApplyResult, KvCommand, KvStore, Op};
 use crate::raft::{Entry, Index, Input, Payload, ReadId, ReadMode, Rule, ServerId, Snapshot, rules};
-use crate::sim::event::{EventId, ExecutedCommand};
+use crate::sim::event::{EventId, ExecutedSessionCommand};
 use crate::sim::ids::ClientId;
 use crate::sim::packet_content::ClientReply;
 use crate::sim::server::PendingClientRead;
@@ -85,10 +85,11 @@ impl World {
                 Payload::Command(bytes) => {
                     decode_command_cached(&mut self.last_decoded, bytes).map(|command| {
                         let once = is_deduplicated(&server.store, command, self.rules, observer);
-                        let ApplyResult { output, carried_out } = server.store.apply(index.0, command, once);
+                        let KvApplyResult { output, carried_out } =
+                            server.store.apply(index.0, command, once);
                         if carried_out && command.session {
                             let KvCommand { client, serial, .. } = *command;
-                            self.took_effect.push(ExecutedCommand {
+                            self.took_effect.push(ExecutedSessionCommand {
                                 index,
                                 client: ClientId(client),
                                 serial,

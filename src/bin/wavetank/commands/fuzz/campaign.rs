@@ -2,13 +2,13 @@
 //! process can be killed at any moment; any machine that sees the folder can resume it.
 
 use super::FuzzArgs;
-use crate::arguments::value_parsers::thread_count;
-use crate::campaign::shard::{CampaignSettings, CampaignShard, CampaignTotals};
+use crate::campaign::shard_file::{CampaignSettings, CampaignShard, CampaignTotals};
 use crate::campaign::shard_writer::{CampaignShardWriter, describe_shard, open_shard};
 use crate::campaign::watchdog::{FuzzRunAbortReason, FuzzRunWatchdog};
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::pluralise;
 use crate::interrupt;
+use crate::shared_arguments::value_parsers::thread_count;
 use crate::terminal::{print_diagnostic, print_report};
 use std::env;
 use std::ffi::OsString;

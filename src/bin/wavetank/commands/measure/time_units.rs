@@ -1,7 +1,7 @@
 //! Converts the times in an experiment's settings to milliseconds, the only unit of an experiment's text.
 
-use crate::arguments::value_parsers::parse_time_us;
-use wavetank::sim::options::numbers::ms_text;
+use crate::shared_arguments::value_parsers::parse_time_us;
+use wavetank::sim::options::number_parsing_and_formatting::ms_text;
 use wavetank::sim::options::{self, OptionFieldAccessor};
 
 /// The parameters of experiments that are times, besides the options of a run.

@@ -1,13 +1,13 @@
 //! `wavetank test --seeds`: tests a user's server under random faults, as one shard of a campaign.
 
 use super::TestServerArgs;
-use crate::arguments::value_parsers::thread_count;
-use crate::campaign::shard::{
+use crate::campaign::shard_file::{
     CampaignFinding, CampaignFindingCause, CampaignSettings, CampaignShard, CampaignTotals, shard_seeds,
 };
 use crate::campaign::shard_writer::{CampaignShardWriter, describe_shard, open_shard};
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::interrupt;
+use crate::shared_arguments::value_parsers::thread_count;
 use crate::terminal::print_report;
 use std::ops::Range;
 use std::path::Path;

@@ -3,16 +3,16 @@
 mod build;
 
 use super::{TestServerArgs, TestStageResult, TestStageStatus, campaign, write_reports};
-use crate::arguments::value_parsers::thread_count;
 use crate::exit::{CliError, CliResult};
 use crate::formatting::quote_for_shell;
 use crate::interrupt;
 use crate::progress::ProgressLine;
+use crate::shared_arguments::value_parsers::thread_count;
 use build::CompiledGoSolution;
 use clap::Args;
 use std::path::{Path, PathBuf};
 use wavetank_guest::go_lab::{GoLabPart, GoLabTestOutcome, GoLabTestSuite, STATE_FIELDS};
-use wavetank_guest::{GuestLaunchConfig, GuestProgram};
+use wavetank_guest::{GuestLaunchConfig, GuestLineTransport};
 
 #[derive(Args)]
 #[command(next_help_heading = "MIT's Go lab")]
@@ -57,7 +57,7 @@ pub fn test(arguments: &TestServerArgs, folder: &Path) -> CliResult {
     let built = built?;
 
     let launch = GuestLaunchConfig { words: vec![built.program()], limit: arguments.step_limit, stop };
-    let start = || Ok(Box::new(launch.start()?) as Box<dyn GuestProgram>);
+    let start = || Ok(Box::new(launch.start()?) as Box<dyn GuestLineTransport>);
     let fields = arguments.lab.field.iter().cloned().collect();
     let suite =
         GoLabTestSuite::new(&start, fields, thread_count(arguments.threads)).map_err(CliError::Message)?;

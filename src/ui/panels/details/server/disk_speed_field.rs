@@ -4,7 +4,7 @@ use super::source::DiskSettingsView;
 use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::sim::Action;
-use crate::sim::options::numbers::{range, range_text};
+use crate::sim::options::number_parsing_and_formatting::{range, range_text};
 use crate::ui::commands;
 use crate::ui::state::hooks::use_run_store;
 use crate::ui::state::run_store::NoticeKind;

@@ -2,13 +2,13 @@
 
 use crate::explain::span;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
-use crate::questions::reset_by;
 use crate::raft::{CatchUpStatus, Index, ReplicationMode, Role, RoleName, ServerId, Timer, TimerRange};
 use crate::sim::{Endpoint, Server, SimOptions, World};
 use crate::timeline::Run;
 use crate::ui::labels::{LabelledValue, line, state_label, truncate_with_ellipsis};
 use crate::ui::panels::membership;
 use crate::ui::state::run_store::RunStore;
+use crate::why_questions::reset_by;
 
 /// The data that the details panel shows for a server.
 #[derive(Clone, Debug, PartialEq)]

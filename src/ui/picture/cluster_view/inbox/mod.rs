@@ -8,7 +8,7 @@ mod source;
 use crate::i18n::say;
 use crate::sim::{Endpoint, PacketName};
 use crate::ui::browser::hooks::{clone, use_styles};
-use crate::ui::browser::{dom, preferences};
+use crate::ui::browser::{dom, user_preferences};
 use crate::ui::commands::CommandContext;
 use crate::ui::labels::term_class;
 use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, PixelSize, SvgPoint};
@@ -95,7 +95,7 @@ impl InboxRenderContext<'_> {
         let receiver = self.list_cards(inbox).next()?.name.to;
         // If hovering cannot reveal a card's actions, offer them in the list.
         let needs_list = self.view.offers_other_acts
-            && (preferences::has_touch() || !has_room_for_actions(self.props.geometry));
+            && (user_preferences::has_touch() || !has_room_for_actions(self.props.geometry));
         let with = InboxLayout::new(self.list_cards(inbox), slots, needs_list);
         let without =
             InboxLayout::new(self.list_cards(inbox).filter(|it| !self.is_moving(it)), slots, needs_list);

@@ -6,7 +6,7 @@ use crate::raft::{ReadMode, TimerRange};
 use crate::sim::{Action, Setup};
 use crate::timeline::{Run, SeekTarget, StartState};
 use crate::ui::state::run_store::NoAutosave;
-use crate::ui::state::run_store::walkthrough::WalkthroughState;
+use crate::ui::state::run_store::walkthrough::CaptionedWalkthroughState;
 
 const FRAME_MS: f64 = 1000.0 / 60.0;
 
@@ -180,7 +180,7 @@ fn replay(run_store: &RunStore) {
     run_store.0.timeline.borrow_mut().seek(SeekTarget::Events(0), u64::MAX);
     run_store.0.view_us.set(0.0);
     let branch = run_store.with_timeline(|timeline| timeline.branch().id());
-    run_store.0.walkthrough.replace(Some(WalkthroughState::new(vec![branch], "replay".into(), 0)));
+    run_store.0.walkthrough.replace(Some(CaptionedWalkthroughState::new(vec![branch], "replay".into(), 0)));
 }
 
 #[test]

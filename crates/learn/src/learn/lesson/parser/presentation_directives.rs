@@ -1,8 +1,8 @@
 //! Parses the header lines and directives that format 2 of lesson files adds.
 
-use super::super::markdown::LAYERS;
-use super::super::markdown::{HEAD_2, split_keyword};
-use super::super::presentation::{LessonButtonOrSlider, StepPresentation};
+use super::super::display_settings::{LessonButtonOrSlider, StepPresentation};
+use super::super::markdown_line_parser::LAYERS;
+use super::super::markdown_line_parser::{HEAD_2, split_keyword};
 use super::super::{InlineReferenceTarget, LessonStep};
 use super::LessonParser;
 use crate::i18n::say;

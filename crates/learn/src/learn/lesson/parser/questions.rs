@@ -2,7 +2,7 @@
 
 use super::super::answer_key::CHOICES_MAX;
 use super::super::script::goal_error;
-use super::super::{AnswerKind, ChoiceCorrectness, LessonStep};
+use super::super::{AnswerKind, ChoiceCorrectnessRule, LessonStep};
 use super::LessonParser;
 use crate::explore;
 use crate::i18n::say;
@@ -86,7 +86,7 @@ impl LessonParser<'_> {
         };
         for choice in &mut question.choices {
             if let Some((_, claim)) = claims.iter().find(|(line, _)| *line == choice.line) {
-                choice.right = ChoiceCorrectness::Stated(*claim == is_reachable);
+                choice.right = ChoiceCorrectnessRule::Stated(*claim == is_reachable);
             }
         }
     }

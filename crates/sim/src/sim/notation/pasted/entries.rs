@@ -132,7 +132,7 @@ fn split_entries(log: &str) -> Vec<PastedEntryFields> {
     }
 
     let is_one_list = matches!(groups[..], [one] if one.matches(':').count() > 1 || one.matches('.').count() > 1
-        || one.split([',', ' ']).filter(|word| super::server_facts::is_entry_term(word)).count() > 1);
+        || one.split([',', ' ']).filter(|word| super::server_field_parser::is_entry_term(word)).count() > 1);
     let text = if is_one_list { groups[0] } else { &outside };
     if !is_one_list && !outside.contains(|letter: char| letter.is_ascii_digit()) {
         return groups
@@ -214,7 +214,7 @@ fn rewrite_fields(
         let term = |entry: &PastedEntryFields| {
             // `numbers` holds no signs, so check the fields for index and term. A later value may be negative.
             let fields = entry.text.split([',', ':', ';']).map(str::trim);
-            let is_negative = fields.take(2).any(super::server_facts::starts_negative);
+            let is_negative = fields.take(2).any(super::server_field_parser::starts_negative);
             let unlabelled = if is_negative { None } else { entry.numbers.get(column).copied() };
             let term = entry.term.or(unlabelled).filter(|term| *term > 0);
             term.map(Term)

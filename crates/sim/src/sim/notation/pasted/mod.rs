@@ -3,9 +3,9 @@
 //! Nothing is dropped or guessed silently: what is left aside, and each ambiguous spelling, gets a note or an error.
 
 mod entries;
-mod lines;
-mod server_facts;
+mod server_field_parser;
 mod server_row;
+mod server_text_extraction;
 mod table;
 
 use super::server_pattern::ServerPattern;
@@ -27,7 +27,8 @@ pub(super) fn parse_pasted_text(
     text: &str,
 ) -> Result<(Vec<ServerPattern>, Vec<LocalizedText>), LocalizedText> {
     let text = text.split_once(TYPED).map_or(text, |(_, typed)| typed);
-    let lines::PastedClusterRows { rows, first_index, mut ignored } = lines::split(text);
+    let server_text_extraction::PastedClusterRows { rows, first_index, mut ignored } =
+        server_text_extraction::split(text);
     if rows.len() > usize::from(MAX_SERVERS) {
         return Err(say!("error-cluster-size", most = u64::from(MAX_SERVERS)));
     }

@@ -1,8 +1,8 @@
 //! Splits one server's pasted text into its name, its log, and its role, term and commitIndex.
 
 use super::super::shorthand_parser::{ANY, EMPTY};
-use super::lines::bracket_depth;
-use super::server_facts::{self, PastedServerFacts};
+use super::server_field_parser::{self, PastedServerStatus};
+use super::server_text_extraction::bracket_depth;
 use super::table::first_word;
 
 pub(super) struct PastedServerRow {
@@ -10,7 +10,7 @@ pub(super) struct PastedServerRow {
     pub(super) text: String,
     pub(super) label: String,
     pub(super) has_colon: bool,
-    pub(super) facts: PastedServerFacts,
+    pub(super) facts: PastedServerStatus,
     /// The entries, and the shorthand's role and commitIndex.
     pub(super) log: String,
 }
@@ -37,23 +37,23 @@ pub(super) fn read_all(rows: &[(String, String)], ignored: &mut Vec<String>) -> 
 /// How many terms are written as `t2` or `term 2`.
 fn named_terms(log: &str) -> usize {
     let words = log.split(|letter: char| !letter.is_alphanumeric());
-    words.filter(|word| word.eq_ignore_ascii_case("term") || server_facts::is_entry_term(word)).count()
+    words.filter(|word| word.eq_ignore_ascii_case("term") || server_field_parser::is_entry_term(word)).count()
 }
 
 /// Splits off the server's name. `is_shared` means that other rows begin with the same word, so the name has
 /// a second word, as in `Server 1`.
 fn split_name(text: &str, is_shared: bool, ignored: &mut Vec<String>) -> PastedServerRow {
-    let mut facts = PastedServerFacts::default();
+    let mut facts = PastedServerStatus::default();
     let (mut first, mut rest) = take_word(text);
     // Skip words before the name, as in "Log of S1" or "Leader S1".
     loop {
         let (next, after) = take_word(rest);
-        let leads_in = server_facts::is_keyword(first)
+        let leads_in = server_field_parser::is_keyword(first)
             && next.starts_with(char::is_alphabetic)
-            && (server_facts::parse_role(first).is_none()
+            && (server_field_parser::parse_role(first).is_none()
                 || next.ends_with(|last: char| last.is_ascii_digit()))
-            && !server_facts::is_entry_term(next)
-            && !(next.starts_with('c') && server_facts::continues_row(next, next));
+            && !server_field_parser::is_entry_term(next)
+            && !(next.starts_with('c') && server_field_parser::continues_row(next, next));
         let is_described = ["old", "new", "current"].contains(&first.to_lowercase().as_str());
         if !leads_in || is_described {
             break;
@@ -66,12 +66,13 @@ fn split_name(text: &str, is_shared: bool, ignored: &mut Vec<String>) -> PastedS
     let is_bare = label.chars().all(char::is_alphabetic);
     let ends_name = after.trim_start().starts_with([':', '=']) || second.ends_with("'s");
     let is_word = second.starts_with(char::is_alphanumeric) || second.starts_with('#') || is_shared;
-    let is_leader =
-        server_facts::parse_role(second).is_some() && !label.eq_ignore_ascii_case(second) && label.len() > 2;
+    let is_leader = server_field_parser::parse_role(second).is_some()
+        && !label.eq_ignore_ascii_case(second)
+        && label.len() > 2;
     if is_bare
         && is_word
         && !second.is_empty()
-        && (is_leader || !server_facts::is_keyword(second))
+        && (is_leader || !server_field_parser::is_keyword(second))
         && (is_shared
             || ends_name
             || is_leader
@@ -84,7 +85,8 @@ fn split_name(text: &str, is_shared: bool, ignored: &mut Vec<String>) -> PastedS
         rest = after;
     }
 
-    facts = server_facts::parse_role(first).and_then(|_| facts.extended_from_text(first)).unwrap_or(facts);
+    facts =
+        server_field_parser::parse_role(first).and_then(|_| facts.extended_from_text(first)).unwrap_or(facts);
     facts.end_name();
 
     let (head, log) = head_end(rest).map_or(("", rest), |at| (&rest[..at], &rest[at + 1..]));
@@ -113,14 +115,14 @@ fn head_end(rest: &str) -> Option<usize> {
     let (at, _) = rest.match_indices([':', '=']).find(|(at, _)| bracket_depth(&rest[..*at]) == 0)?;
     let head = rest[..at].trim();
     let is_bracketed = head.ends_with([')', ']']) && head.contains(char::is_alphabetic);
-    (is_bracketed || PastedServerFacts::default().extended_from_text(head).is_some()).then_some(at)
+    (is_bracketed || PastedServerStatus::default().extended_from_text(head).is_some()).then_some(at)
 }
 
 /// Moves words before and after the entries into the facts, or to `ignored`.
 fn take_facts(row: &mut PastedServerRow, has_named_entries: bool, ignored: &mut Vec<String>) {
     let is_entry = |text: &str| has_named_entries && named_terms(text) > 0;
     let mut log = row.log.as_str();
-    if !server_facts::starts_negative(log) {
+    if !server_field_parser::starts_negative(log) {
         log = log.trim_start_matches(['-', '>', '→']).trim();
     }
     if log.is_empty() {
@@ -150,7 +152,7 @@ fn take_facts(row: &mut PastedServerRow, has_named_entries: bool, ignored: &mut 
             && !is_entry(words)
             && bracket_depth(before) == 0
             && (!words.contains(|it: char| it.is_ascii_digit())
-                || server_facts::is_keyword(word)
+                || server_field_parser::is_keyword(word)
                 || after.starts_with(" (") && after.find(')') == Some(after.trim_end_matches('.').len() - 1))
     };
     let signs =

@@ -1,7 +1,7 @@
 //! Turns tables into rows of text, with a mark for each empty cell.
 
 use super::super::read_number;
-use super::server_facts;
+use super::server_field_parser;
 
 /// The placeholder for an empty cell.
 pub(super) const GAP: &str = "_";
@@ -35,7 +35,7 @@ fn cells(line: &str) -> Option<Vec<&str>> {
         let cells: Vec<&str> = inner.strip_suffix('|').unwrap_or(inner).split('|').map(str::trim).collect();
         let word = first_word(second.trim_start().trim_start_matches('('));
         let has_servers = word.starts_with(char::is_alphabetic)
-            && !server_facts::continues_row(word, second)
+            && !server_field_parser::continues_row(word, second)
             && !word.eq_ignore_ascii_case("index");
         return (trimmed.starts_with('|') || !has_servers).then_some(cells);
     }
@@ -75,7 +75,7 @@ fn rows(mut table: Vec<Vec<&str>>) -> Vec<String> {
 fn is_field(heading: &str) -> bool {
     let word = first_word(heading);
     !heading.contains(|it: char| it.is_ascii_digit())
-        && (server_facts::is_field(word)
+        && (server_field_parser::is_field(word)
             || ["log", "logs", "entries", "日志"].contains(&word.to_lowercase().as_str()))
 }
 

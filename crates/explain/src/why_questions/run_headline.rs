@@ -1,0 +1,88 @@
+//! The caption of a run's current state: a headline, a detail, and the question that explains them.
+
+use super::fault_model_compliance::is_harmless_deletion;
+use super::suggestions::why;
+use super::{LogEntryRef, QuestionAtEvent, RunQuestion};
+use crate::check::Violation;
+use crate::explain::{
+    ClusterProgressObstacle, EventSentence, LogEntriesChange, SentenceClaim, split_headline, written_entry,
+};
+use crate::i18n::say;
+use crate::sim::ClientId;
+use crate::timeline::Run;
+
+/// A headline and a second line, both without their full stops.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RunHeadline {
+    /// The headline.
+    pub text: String,
+    /// A second sentence. May be empty.
+    pub detail: String,
+    question: RunQuestion,
+}
+
+impl RunHeadline {
+    fn new(text: &str, question: RunQuestion) -> RunHeadline {
+        let (headline, rest) = split_headline(text);
+        RunHeadline { text: headline.into(), detail: split_headline(rest).0.into(), question }
+    }
+
+    /// Builds the caption from the first two sentences of an event's description.
+    #[must_use]
+    pub fn of_event(run: &Run, sentence: &EventSentence) -> RunHeadline {
+        let mut status =
+            RunHeadline::new(&sentence.text.to_string(), RunQuestion::Event(sentence.about.event));
+        if let Some(count) = discards_uncommitted(run, sentence) {
+            status.detail = say!("situation-never-committed", count).into();
+        }
+        status
+    }
+
+    /// Builds the caption for an ongoing problem of the cluster.
+    #[must_use]
+    pub fn of_situation(run: &Run, situation: ClusterProgressObstacle) -> RunHeadline {
+        let question = match situation {
+            ClusterProgressObstacle::StuckWrite { leader, index, .. } => {
+                RunQuestion::Committed(LogEntryRef { index, log: Some(leader) })
+            }
+            ClusterProgressObstacle::TwoLeaders { .. } => RunQuestion::Believes,
+            ClusterProgressObstacle::ClientWaits { .. } => RunQuestion::Client(ClientId::PERSON),
+            ClusterProgressObstacle::SplitVote { term } => RunQuestion::Term(term),
+            _ => RunQuestion::Progress,
+        };
+        RunHeadline::new(&situation.said(run.world()).to_string(), question)
+    }
+
+    /// Builds the caption for a violated property.
+    #[must_use]
+    pub fn of_violation(violation: &Violation) -> RunHeadline {
+        let (property, what) = (violation.property.name(), violation.sentence.clone());
+        RunHeadline::new(
+            &say!("situation-violated", property, what).to_string(),
+            RunQuestion::Event(violation.event),
+        )
+    }
+
+    /// The question whose answer explains the headline.
+    #[must_use]
+    pub fn why(&self, run: &Run) -> QuestionAtEvent {
+        match self.question {
+            RunQuestion::Event(event) => why(run, event),
+            question => question.into(),
+        }
+    }
+}
+
+/// How many entries an event discards, if none of them was ever committed. Raft's rules alone do not show that: a delayed request of an
+/// old leader can remove one copy of an entry that a newer leader has committed.
+fn discards_uncommitted(run: &Run, sentence: &EventSentence) -> Option<u64> {
+    let (from, to) = sentence.claims.iter().find_map(|claim| match *claim {
+        SentenceClaim::Entries { from, to, fate: LogEntriesChange::Deleted, .. } => Some((from, to)),
+        _ => None,
+    })?;
+    let (replacement, _) = written_entry(run.event(sentence.about.event)?, from)?;
+    let checker = run.checker();
+    let never = checker.committed() < from || checker.committed_at(from)?.0 == replacement;
+    (never && is_harmless_deletion(run, sentence)).then_some(to.0 - from.0 + 1)
+}

@@ -1,0 +1,171 @@
+//! Runs the trials of an experiment, and stores their values.
+
+use super::distribution::TrialDistribution;
+use super::experiment_parser::Experiment;
+use super::parameter::TrialParameter;
+use super::trial::TrialRun;
+use super::trial_parameters::TrialSetting;
+use crate::fuzz::parallel_seeds::for_seeds;
+use crate::i18n::LocalizedText;
+
+/// A thread takes this many trials at once, since one may take only microseconds.
+const BATCH: u32 = 32;
+
+/// One setting, and the values of the trials that have run so far.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SettingTrialResults {
+    setting: TrialSetting,
+    compared: TrialParameter,
+    values: Vec<Option<u32>>,
+    /// Whether the limit of events stopped the first unfinished trial. `None` while all trials have finished.
+    pub(super) reached_event_limit: Option<bool>,
+}
+
+impl SettingTrialResults {
+    /// Appends the values of the next trials, as far as the experiment has trials left.
+    fn append(&mut self, experiment: &Experiment, values: &[Option<u32>]) {
+        for (trial, &value) in (self.values.len() as u32..experiment.trials()).zip(values) {
+            // A value does not say why its trial is unfinished, so the first such trial is run again.
+            if value.is_none() && self.reached_event_limit.is_none() {
+                self.reached_event_limit = Some(self.setting.reaches_event_limit(experiment.seed(trial)));
+            }
+            self.values.push(value);
+        }
+    }
+
+    /// Returns the curve's label: its value of the compared parameter.
+    #[must_use]
+    pub fn label(&self) -> LocalizedText {
+        self.setting.curve_label(self.compared)
+    }
+
+    /// Returns the compared parameter in the syntax of an experiment, such as `election=150-300`.
+    #[must_use]
+    pub fn name(&self) -> String {
+        let parameter = self.compared.canonical();
+        format!("{}={}", parameter.name(), self.setting.format_value(parameter))
+    }
+
+    /// The value of each trial so far, or `None` if it did not finish.
+    #[must_use]
+    pub fn values(&self) -> &[Option<u32>] {
+        &self.values
+    }
+
+    /// Returns the values sorted from best to worst.
+    #[must_use]
+    pub fn distribution(&self) -> TrialDistribution {
+        TrialDistribution::new(self.setting.metric, &self.values)
+    }
+}
+
+/// An experiment with a curve for each setting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExperimentResults {
+    experiment: Experiment,
+    curves: Vec<SettingTrialResults>,
+}
+
+impl ExperimentResults {
+    /// Returns empty results, in which no trial has run.
+    #[must_use]
+    pub fn new(experiment: Experiment) -> ExperimentResults {
+        let compared = experiment.varied_parameter();
+        let curve = |setting: &TrialSetting| SettingTrialResults {
+            setting: setting.clone(),
+            compared,
+            values: Vec::new(),
+            reached_event_limit: None,
+        };
+        ExperimentResults { curves: experiment.settings().iter().map(curve).collect(), experiment }
+    }
+
+    /// Runs the missing trials, alternating between the settings, until `go_on` returns false. The values
+    /// don't depend on the number of threads.
+    #[must_use]
+    pub fn complete(
+        mut self,
+        threads: usize,
+        mut go_on: impl FnMut(&ExperimentResults) -> bool + Send,
+    ) -> ExperimentResults {
+        let experiment = self.experiment.clone();
+        let known: Vec<u32> = self.curves.iter().map(|curve| curve.values.len() as u32).collect();
+        let count = known.len() as u64;
+        let trials = experiment.trials();
+
+        let work = |batch: u64| {
+            let curve = (batch % count) as usize;
+            let first = known[curve] + (batch / count) as u32 * BATCH;
+            let measure = |trial| experiment.settings()[curve].measure(experiment.seed(trial));
+            (first..trials.min(first + BATCH)).map(measure).collect::<Vec<_>>()
+        };
+
+        for_seeds(0..count * u64::from(trials.div_ceil(BATCH)), threads, work, |batch, values| {
+            self.curves[(batch % count) as usize].append(&experiment, &values);
+            go_on(&self)
+        });
+        self
+    }
+
+    /// Returns results for another experiment, which reuse the values of the settings that both have.
+    #[must_use]
+    pub fn reused_for(&self, experiment: Experiment) -> ExperimentResults {
+        let mut results = ExperimentResults::new(experiment);
+        if results.experiment.seed(0) != self.experiment.seed(0) {
+            return results;
+        }
+
+        for curve in &mut results.curves {
+            let Some(known) = self.curves.iter().find(|known| known.setting == curve.setting) else {
+                continue;
+            };
+            curve.values.extend(known.values.iter().take(results.experiment.trials() as usize));
+            if curve.values.contains(&None) {
+                curve.reached_event_limit = known.reached_event_limit;
+            }
+        }
+        results
+    }
+
+    /// Appends the values of consecutive seeds to each curve that has this setting and needs `first_seed`
+    /// next.
+    pub fn add(&mut self, setting: &TrialSetting, first_seed: u64, values: &[Option<u32>]) {
+        for curve in self.curves.iter_mut().filter(|curve| curve.setting == *setting) {
+            if self.experiment.seed(curve.values.len() as u32) == first_seed {
+                curve.append(&self.experiment, values);
+            }
+        }
+    }
+
+    /// Returns the experiment that these results belong to.
+    #[must_use]
+    pub fn experiment(&self) -> &Experiment {
+        &self.experiment
+    }
+
+    /// Returns one curve for each setting.
+    #[must_use]
+    pub fn curves(&self) -> &[SettingTrialResults] {
+        &self.curves
+    }
+
+    /// Returns the number of trials that have run, and the total number.
+    #[must_use]
+    pub fn progress(&self) -> (usize, usize) {
+        let done = self.curves.iter().map(|curve| curve.values.len()).sum();
+        (done, self.curves.len() * self.experiment.trials() as usize)
+    }
+
+    /// Whether all trials have been run.
+    #[must_use]
+    pub fn is_complete(&self) -> bool {
+        let (done, all) = self.progress();
+        done == all
+    }
+
+    /// Runs a trial again, and records it.
+    #[must_use]
+    pub fn replay(&self, curve: usize, trial: u32) -> Option<TrialRun> {
+        self.curves.get(curve)?.setting.record(self.experiment.seed(trial))
+    }
+}

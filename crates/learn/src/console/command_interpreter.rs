@@ -1,0 +1,323 @@
+//! The console without its user interface: executes lines, and keeps the command history.
+
+use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, RequestedServerRole};
+use super::executor::ConsoleActionExecutor;
+use super::option_commands::{self, OptionAssignment};
+use super::output::{ConsoleOutput, error, refusal_line, table, text};
+use super::parse::{other_meaning, parse};
+use super::{force_election, membership, tables};
+use crate::explain::span;
+use crate::i18n::{all, say};
+use crate::raft::{ServerId, ServerSet, Timer};
+use crate::sim::{Action, ActionRefusal};
+use crate::timeline::{Run, RunDriver, RunTimestamp};
+
+/// The most lines in the history.
+const HISTORY_MAX: usize = 500;
+
+/// The state of a console session.
+#[derive(Clone, Debug, Default)]
+pub struct ConsoleShell {
+    history: Vec<String>,
+    /// While the user browses the history: the current index, and the unsent input.
+    history_cursor: Option<(usize, String)>,
+    /// The serial number of C1's last request whose outcome was reported.
+    last_reported: u32,
+}
+
+impl ConsoleShell {
+    /// Creates a console with an empty history.
+    #[must_use]
+    pub fn new() -> ConsoleShell {
+        ConsoleShell::default()
+    }
+
+    /// Switches to this run. Requests that have already finished will not be reported.
+    pub fn attach(&mut self, run: &Run) {
+        self.last_reported = last_finished(run);
+    }
+
+    /// Executes a line, and returns its output.
+    pub fn execute(&mut self, line: &str, run: &mut dyn RunDriver) -> Vec<ConsoleOutput> {
+        self.execute_noting(line, run, &mut |_, _| ())
+    }
+
+    /// Executes a line, and calls `note` with each action before it is applied.
+    pub fn execute_noting(
+        &mut self,
+        line: &str,
+        run: &mut dyn RunDriver,
+        note: &mut dyn FnMut(RunTimestamp, &Action),
+    ) -> Vec<ConsoleOutput> {
+        self.remember(line);
+        match parse(line) {
+            Ok(command) => self.carry_out(command, &mut ConsoleActionExecutor { run, before_action: note }),
+            Err(why) => vec![error(why)],
+        }
+    }
+
+    fn carry_out(&self, command: ConsoleCommand, executor: &mut ConsoleActionExecutor) -> Vec<ConsoleOutput> {
+        match command {
+            ConsoleCommand::Status => vec![tables::status(executor.run.run().world())],
+            ConsoleCommand::Ask(op, to, mode) => {
+                let note = other_meaning(&op).map(text);
+                std::iter::once(executor.act_and_describe(Action::Submit { op, to, mode, client: None }, 0))
+                    .chain(note)
+                    .collect()
+            }
+            ConsoleCommand::ShowLog(None) => vec![tables::logs(executor.run.run().world())],
+            ConsoleCommand::ShowLog(Some(server)) => tables::log(executor.run.run().world(), server),
+            ConsoleCommand::Kill(servers) => {
+                act_on_each(executor, servers, |server| Action::Crash { server })
+            }
+            ConsoleCommand::Restart(servers) => {
+                act_on_each(executor, servers, |server| Action::Restart { server })
+            }
+            ConsoleCommand::Pause(servers) => {
+                act_on_each(executor, servers, |server| Action::Pause { server })
+            }
+            ConsoleCommand::Resume(servers) => {
+                act_on_each(executor, servers, |server| Action::Resume { server })
+            }
+            ConsoleCommand::Timeout(servers) => {
+                let fire =
+                    |server| executor.act_and_describe(Action::Fire { server, timer: Timer::Election }, 1);
+                servers.into_iter().map(fire).collect()
+            }
+            ConsoleCommand::State(server, target) => vec![change_role(executor, server, target)],
+            ConsoleCommand::Shorthand => vec![ConsoleOutput::Text(executor.run.run().shorthand())],
+            ConsoleCommand::Open(state) => vec![ConsoleOutput::Begin(state)],
+            ConsoleCommand::Partition(groups) => vec![partition_network(executor, groups)],
+            ConsoleCommand::Cut(from, to) => vec![executor.act_and_describe(Action::Cut { from, to }, 0)],
+            ConsoleCommand::Mend(from, to) => vec![executor.act_and_describe(Action::Mend { from, to }, 0)],
+            ConsoleCommand::Send(from, to, empty) => {
+                vec![executor.act_and_describe(Action::Send { from, to, empty }, 0)]
+            }
+            ConsoleCommand::Heal => vec![executor.act_and_describe(Action::Heal, 0)],
+            ConsoleCommand::Links(Some(preset)) => {
+                vec![executor.act_and_describe(Action::LinkPreset { preset }, 0)]
+            }
+            ConsoleCommand::Links(None) => vec![tables::link_presets()],
+            ConsoleCommand::Schedule(fault, every_us, for_us) => {
+                vec![executor.act_and_describe(Action::Schedule { fault, every_us, for_us }, 0)]
+            }
+            ConsoleCommand::Schedules => vec![tables::schedules(executor.run.run().world())],
+            ConsoleCommand::Workload(Some(workload)) => {
+                vec![executor.act_and_describe(Action::Workload(workload), 0)]
+            }
+            ConsoleCommand::Workload(None) => vec![tables::workload_summary(executor.run.run().world())],
+            ConsoleCommand::Calm => vec![executor.act_and_describe(Action::Calm, 0)],
+            ConsoleCommand::Change(change) => membership::request_change(executor, change),
+            ConsoleCommand::Boot(server) => vec![membership::boot_server(executor, server)],
+            ConsoleCommand::Configurations => {
+                vec![membership::configuration_table(executor.run.run().world())]
+            }
+            ConsoleCommand::Transfer(to) => {
+                vec![executor.act_and_describe(Action::Transfer { to, at: None }, 0)]
+            }
+            ConsoleCommand::Snapshot(servers) => {
+                act_on_each(executor, servers, |server| Action::Snapshot { server })
+            }
+            ConsoleCommand::Tear(servers) => {
+                servers.into_iter().map(|server| crash_during_write(executor, server)).collect()
+            }
+            ConsoleCommand::Wipe(servers) => act_on_each(executor, servers, |server| Action::Wipe { server }),
+            ConsoleCommand::Clock(server, ppm) => {
+                vec![executor.act_and_describe(Action::SetClock { server, ppm }, 0)]
+            }
+            ConsoleCommand::Disk(server, change) => change_disk(executor, server, change),
+            ConsoleCommand::Set(setting) if setting.is_of_link() => {
+                let actions = setting.link_actions(executor.run.run().world());
+                actions.into_iter().map(|action| executor.act_and_describe(action, 0)).collect()
+            }
+            ConsoleCommand::Set(setting) => set_option(executor, &setting),
+            ConsoleCommand::Fuzz(plan, runs) => vec![ConsoleOutput::Hunt(plan, runs)],
+            ConsoleCommand::Options => {
+                vec![option_commands::options_table(executor.run.run().world().options())]
+            }
+            ConsoleCommand::Rule(rule, on) => {
+                let off = executor.run.run().world().rules().set(rule, on);
+                vec![executor.act_and_describe(Action::SetRules { off }, 0)]
+            }
+            ConsoleCommand::Rules => vec![tables::rules(executor.run.run().world().rules())],
+            ConsoleCommand::History => self.history.iter().cloned().map(ConsoleOutput::Text).collect(),
+            ConsoleCommand::Help(Some(help)) => help_of(help),
+            ConsoleCommand::Help(None) => vec![help_table()],
+            ConsoleCommand::Clear => vec![ConsoleOutput::Clear],
+            ConsoleCommand::Nothing => Vec::new(),
+        }
+    }
+
+    /// Returns a line for each of C1's requests that has finished since the last call.
+    pub fn poll(&mut self, run: &Run) -> Vec<ConsoleOutput> {
+        let last = last_finished(run);
+        // After a reset or a step back, requests that finish again are reported again.
+        let last_reported = std::mem::replace(&mut self.last_reported, last).min(last);
+        let Some(client) = run.world().clients().first() else { return Vec::new() };
+        let replies: Vec<ConsoleOutput> = client
+            .finished
+            .iter()
+            .filter(|one| one.serial > last_reported)
+            .map(tables::describe_finished_request)
+            .collect();
+        let missed = (last - last_reported) as usize - replies.len().min((last - last_reported) as usize);
+        let missed = (missed > 0).then(|| text(say!("console-missed", count = missed)));
+        missed.into_iter().chain(replies).collect()
+    }
+
+    // Command history.
+
+    fn remember(&mut self, line: &str) {
+        self.history_cursor = None;
+        let line = line.trim();
+        if line.is_empty() || self.history.last().is_some_and(|last| last == line) {
+            return;
+        }
+        if self.history.len() == HISTORY_MAX {
+            self.history.remove(0);
+        }
+        self.history.push(line.to_string());
+    }
+
+    /// Returns the previous line of the history, or `None` at its start. `typed` is the current input.
+    pub fn older(&mut self, typed: &str) -> Option<String> {
+        let (place, draft) = match self.history_cursor.take() {
+            Some((place, draft)) => (place, draft),
+            None => (self.history.len(), typed.to_string()),
+        };
+        let older = place.checked_sub(1);
+        self.history_cursor =
+            Some((older.unwrap_or(place), draft)).filter(|(place, _)| *place < self.history.len());
+        self.history.get(older?).cloned()
+    }
+
+    /// Returns the next line of the history, or at its end the input from before the user browsed it.
+    pub fn newer(&mut self) -> Option<String> {
+        let (place, draft) = self.history_cursor.take()?;
+        match self.history.get(place + 1) {
+            Some(line) => {
+                self.history_cursor = Some((place + 1, draft));
+                Some(line.clone())
+            }
+            None => Some(draft),
+        }
+    }
+}
+
+fn last_finished(run: &Run) -> u32 {
+    let client = run.world().clients().first();
+    client.and_then(|client| client.finished.back()).map_or(0, |finished| finished.serial)
+}
+
+fn act_on_each(
+    executor: &mut ConsoleActionExecutor,
+    servers: Vec<ServerId>,
+    action: fn(ServerId) -> Action,
+) -> Vec<ConsoleOutput> {
+    servers.into_iter().map(|server| executor.act_and_describe(action(server), 0)).collect()
+}
+
+/// Crashes a server during a write. If no write is pending, explains how to get one.
+fn crash_during_write(executor: &mut ConsoleActionExecutor, server: ServerId) -> ConsoleOutput {
+    match executor.act(Action::Tear { server }) {
+        Ok(id) => ConsoleOutput::Text(executor.describe(id)),
+        Err(ActionRefusal::Nonsense { why }) => {
+            let world = executor.run.run().world();
+            let own = world.server(server).and_then(|server| server.disk.fsync);
+            let lasts = span(own.unwrap_or(world.options().fsync));
+            error(say!("console-tear", why, lasts, server, manual = world.is_manual()))
+        }
+        Err(refusal) => refusal_line(&refusal),
+    }
+}
+
+/// Sets an option, and reports any new warnings about the options.
+fn set_option(executor: &mut ConsoleActionExecutor, setting: &OptionAssignment) -> Vec<ConsoleOutput> {
+    let before = executor.run.run().world().options().clone();
+    let mut options = before.clone();
+    if let Err(why) = setting.apply(&mut options) {
+        return vec![error(why)];
+    }
+    if options == before {
+        return vec![refusal_line(&ActionRefusal::Already)];
+    }
+
+    let known = before.warnings();
+    let description = setting.describe(&options);
+    match executor.act(Action::SetOptions { options: options.clone().into() }) {
+        Err(refusal) => vec![refusal_line(&refusal)],
+        Ok(_) => {
+            let warnings = options.warnings().into_iter().filter(|warning| !known.contains(warning));
+            std::iter::once(text(description)).chain(warnings.map(ConsoleOutput::Text)).collect()
+        }
+    }
+}
+
+/// Changes one setting of a disk, and warns if the disk is now too slow.
+fn change_disk(
+    executor: &mut ConsoleActionExecutor,
+    server: ServerId,
+    change: DiskBehaviourChange,
+) -> Vec<ConsoleOutput> {
+    let world = executor.run.run().world();
+    let options = world.options().clone();
+    let now = world.server(server).map(|server| &server.disk);
+    let (lies, fsync) = now.map_or((false, None), |disk| (disk.lies, disk.fsync));
+    let action = match change {
+        DiskBehaviourChange::Lies(lies) => Action::SetDisk { server, lies, fsync },
+        DiskBehaviourChange::Fsync(fsync) => Action::SetDisk { server, lies, fsync },
+        DiskBehaviourChange::Stall(for_us) => Action::StallDisk { server, for_us },
+    };
+
+    let line = executor.act_and_describe(action, 0);
+    let warnings = match (change, &line) {
+        (DiskBehaviourChange::Fsync(Some(range)), ConsoleOutput::Text(_)) => options.warnings_of_disk(range),
+        _ => Vec::new(),
+    };
+    std::iter::once(line).chain(warnings.into_iter().map(ConsoleOutput::Text)).collect()
+}
+
+/// Partitions the network. A single group is separated from all other servers.
+fn partition_network(executor: &mut ConsoleActionExecutor, mut groups: Vec<ServerSet>) -> ConsoleOutput {
+    if let [one] = groups.as_slice() {
+        let others = executor.run.run().world().ids().collect::<ServerSet>().minus(*one);
+        if !others.is_empty() {
+            groups.push(others);
+        }
+    }
+    executor.act_and_describe(Action::Partition { groups }, 0)
+}
+
+fn change_role(
+    executor: &mut ConsoleActionExecutor,
+    server: ServerId,
+    target: RequestedServerRole,
+) -> ConsoleOutput {
+    let leads = executor.run.run().world().server(server).is_some_and(|s| s.up && s.node.is_leader());
+    match target {
+        RequestedServerRole::Follower => executor.act_and_describe(Action::StepDown { server }, 0),
+        RequestedServerRole::Leader => match force_election::elect(executor, server) {
+            Ok(message) => text(message),
+            Err(why) => error(why),
+        },
+        RequestedServerRole::Candidate => {
+            // A leader has no election timer: it steps down first, as it may at any time.
+            if leads && let Err(refusal) = executor.act(Action::StepDown { server }) {
+                return refusal_line(&refusal);
+            }
+            executor.act_and_describe(Action::Fire { server, timer: Timer::Election }, 1)
+        }
+    }
+}
+
+fn help_of(help: &CommandHelp) -> Vec<ConsoleOutput> {
+    let mut lines = vec![text(say!("console-help-line", usage = help.usage(), does = help.does()))];
+    if !help.aliases.is_empty() {
+        lines.push(text(say!("console-aliases", names = all(help.aliases.iter().copied()))));
+    }
+    lines
+}
+
+fn help_table() -> ConsoleOutput {
+    table(&["command", "does"], COMMANDS.iter().map(|help| vec![help.usage(), help.does().into()]))
+}

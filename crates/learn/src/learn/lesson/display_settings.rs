@@ -1,0 +1,252 @@
+//! How a lesson is shown: what format 2 of a lesson file adds to a [`Lesson`].
+
+use super::offered_tools::tools_for_command;
+use super::{AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, NUMBER_MAX, ScriptCommand};
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{Index, ServerId, Term};
+use crate::sim::{Action, Digest};
+use crate::timeline::Run;
+use std::ops::RangeInclusive;
+
+/// How a lesson is shown.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct LessonPresentation {
+    /// A digest of the file's steps, commands, conditions and right answers. Translations share it.
+    pub version: String,
+    /// The version of the students' copy. It omits the right answers, which students could work out from a
+    /// digest.
+    pub students_version: String,
+    /// Whether the file says `format: 2`.
+    pub is_format_2: bool,
+    /// Whether this is the students' copy, which has no right answers and no solutions.
+    pub is_assignment: bool,
+    /// Whether the lesson uses the tour layout: one large sentence below the picture.
+    pub is_tour: bool,
+    /// Whether the learner may pick the deciding rule after a prediction.
+    pub asks_rule: bool,
+    /// The presentation of each step.
+    pub steps: Vec<StepPresentation>,
+    /// The numbered lines of prose that contain a colon. Validation searches them for mistyped directives.
+    pub(super) colon_lines: Vec<(usize, String)>,
+}
+
+/// How a step is shown.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct StepPresentation {
+    /// The parts of the picture named by the latest `show:` line. `None` shows everything.
+    pub layers: Option<Vec<&'static str>>,
+    /// The highlighted log entries.
+    pub cells: Vec<(ServerId, Index)>,
+    /// The commands that are drawn in entries which have none, by index and term.
+    pub values: Vec<(Index, Term, String)>,
+    /// The display order of the choices. Answers are stored by their order in the file.
+    pub order: Vec<usize>,
+    /// The tools on the step's card. `None` offers all.
+    pub tools: Option<Vec<String>>,
+    /// The step's buttons and sliders.
+    pub controls: Vec<LessonButtonOrSlider>,
+    /// For each goal, whether it stays ticked after it stops holding.
+    pub kept: Vec<bool>,
+    /// Whether the first solution is a `play` block, which the learner only watches.
+    pub plays: bool,
+    /// How the step's question is answered.
+    pub answer_kind: AnswerKind,
+    /// The points for the right answer, if the lesson sets them.
+    pub question_points: Option<u32>,
+    /// The points for reaching all goals, if the lesson sets them.
+    pub goal_points: Option<u32>,
+    /// The step's images.
+    pub pictures: Vec<LessonImage>,
+    /// The experiment that the step shows instead of a cluster.
+    pub measure: Option<ExperimentLessonStep>,
+}
+
+/// A picture among a step's paragraphs.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct LessonImage {
+    /// The index of the paragraph that holds the alternative text.
+    pub paragraph: usize,
+    /// The image's path, relative to the lesson's folder.
+    pub address: String,
+}
+
+/// A button or a slider.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct LessonButtonOrSlider {
+    /// The control's label.
+    pub label: String,
+    /// The slider's range. `None` for a button.
+    pub range: Option<RangeInclusive<u32>>,
+    /// Whether the simulation starts playing after the commands.
+    pub plays: bool,
+    /// Its commands, with `{}` for a slider's value.
+    commands: Vec<String>,
+}
+
+impl LessonPresentation {
+    /// The right answer to a step's question, in a run in which its event has happened.
+    #[must_use]
+    pub fn right(&self, lesson: &Lesson, step: usize, run: &Run) -> Option<usize> {
+        let question = lesson.steps.get(step)?.question.as_ref()?;
+        match &self.steps.get(step)?.answer_kind {
+            _ if self.is_assignment => Some(HIDDEN),
+            AnswerKind::One => question.right(run),
+            AnswerKind::Several => {
+                question.right_choices(run).into_iter().map(|at| 1 << at).reduce(|a, b| a | b)
+            }
+            AnswerKind::Number(quantity) => {
+                let value = quantity.as_ref()?.value(&(run.world(), run.checker()))?;
+                usize::try_from(value).ok().filter(|value| *value <= NUMBER_MAX)
+            }
+        }
+    }
+
+    /// Returns the default presentation, for generated lessons and those in format 1.
+    #[must_use]
+    pub fn plain(lesson: &Lesson) -> LessonPresentation {
+        let steps = lesson.steps.iter().map(|step| StepPresentation {
+            tools: step.tools.clone(),
+            kept: vec![true; step.goals.len()],
+            order: (0..step.question.as_ref().map_or(0, |question| question.choices.len())).collect(),
+            ..StepPresentation::default()
+        });
+        LessonPresentation { asks_rule: true, steps: steps.collect(), ..LessonPresentation::default() }
+    }
+
+    /// The name under which progress in this version of a lesson is stored.
+    #[must_use]
+    pub fn progress_name(&self, lesson: &str) -> String {
+        format!("{lesson}@{}", self.version)
+    }
+}
+
+/// The lesson that progress belongs to, whatever its version.
+#[must_use]
+pub fn unversioned(progress_name: &str) -> &str {
+    progress_name.rsplit_once('@').map_or(progress_name, |(lesson, _)| lesson)
+}
+
+/// The [`LessonPresentation::version`] of a lesson.
+pub(super) fn version(
+    lesson: &Lesson,
+    presentation: &LessonPresentation,
+    text: &str,
+    with_key: bool,
+) -> String {
+    let lines: Vec<&str> = text.lines().collect();
+    let line = |number: usize| lines.get(number - 1).copied().unwrap_or_default().trim();
+    let mut digest = Digest::default();
+    let mut add = |part: &str| digest.bytes(format!("{part}\n").as_bytes());
+
+    for (step, shown) in lesson.steps.iter().zip(&presentation.steps) {
+        add("---");
+        match &shown.answer_kind {
+            AnswerKind::Several => add("all"),
+            AnswerKind::Number(Some(quantity)) if with_key => add(&quantity.to_string()),
+            AnswerKind::Number(_) => add("number"),
+            _ => {}
+        }
+
+        let question = step.question.as_ref();
+        let then = question.and_then(|question| question.then.as_ref());
+        let start = step.opening.iter().flat_map(|opening| opening.line + 1..=lines.len());
+        let start =
+            start.map(line).take_while(|line| super::markdown_line_parser::fence_name(line).is_none());
+        start.filter(|line| !line.is_empty() && !line.starts_with('#')).for_each(&mut add);
+        then.iter().flat_map(|script| &script.moves).for_each(|(number, _)| add(line(*number)));
+        for choice in question.iter().flat_map(|question| &question.choices) {
+            match &choice.right {
+                _ if !with_key => add("choice"),
+                super::ChoiceCorrectnessRule::Stated(right) => add(&right.to_string()),
+                super::ChoiceCorrectnessRule::If(goal) => add(&goal.to_string()),
+            }
+        }
+
+        step.goals.iter().for_each(|part| add(&part.goal.to_string()));
+        if let Some(ExperimentLessonStep { block: (_, block), goals, .. }) = &shown.measure {
+            block
+                .lines()
+                .map(str::trim)
+                .filter(|it| !it.is_empty() && !it.starts_with('#'))
+                .for_each(&mut add);
+            goals.iter().for_each(|(_, condition)| add(condition));
+        }
+    }
+    digest.to_string().chars().take(8).collect()
+}
+
+impl LessonButtonOrSlider {
+    /// Reads what follows `do:` or `slider:`.
+    pub(super) fn parse(text: &str, is_slider: bool) -> Result<LessonButtonOrSlider, LocalizedText> {
+        let usage = || {
+            let usage = match is_slider {
+                true => "slider: Timeout :: option election 150-{150..600}ms",
+                false => "do: Crash S1 :: kill S1",
+            };
+            say!("lesson-move-usage", usage)
+        };
+
+        let (label, commands) = text.split_once("::").ok_or_else(usage)?;
+        let (commands, range) = match is_slider {
+            true => {
+                without_range(commands).map(|(commands, range)| (commands, Some(range))).ok_or_else(usage)?
+            }
+            false => (commands.into(), None),
+        };
+
+        let mut commands: Vec<String> = commands.split(';').map(|command| command.trim().into()).collect();
+        let plays = commands.pop_if(|last| last == "play").is_some();
+        let control = LessonButtonOrSlider { label: label.trim().into(), range, plays, commands };
+
+        let takes_time = |one: &ScriptCommand| {
+            matches!(one, ScriptCommand::Wait(_) | ScriptCommand::Events(_) | ScriptCommand::Until(_))
+        };
+        if control.moves(control.first_value())?.iter().any(takes_time) {
+            return Err(say!("lesson-control-waits"));
+        }
+        if control.label.is_empty() { Err(usage()) } else { Ok(control) }
+    }
+
+    /// Returns the slider's initial value, or 0 for a button.
+    #[must_use]
+    pub fn first_value(&self) -> u32 {
+        self.range.as_ref().map_or(0, |range| *range.start())
+    }
+
+    fn moves(&self, value: u32) -> Result<Vec<ScriptCommand>, LocalizedText> {
+        let filled = |command: &String| match self.range {
+            Some(_) => command.replace("{}", &value.to_string()),
+            None => command.clone(),
+        };
+        self.commands.iter().map(|command| ScriptCommand::parse(&filled(command))).collect()
+    }
+
+    /// Returns the tools that correspond to the control's commands.
+    pub(super) fn tools(&self) -> Vec<String> {
+        let moves = self.moves(self.first_value()).unwrap_or_default();
+        moves.iter().flat_map(|one| tools_for_command(one.keyword())).map(String::from).collect()
+    }
+
+    /// Returns the actions that the control would perform, with its slider at `value`.
+    ///
+    /// # Errors
+    /// Why one of its commands would fail.
+    pub fn actions(&self, run: &Run, value: u32) -> Result<Vec<Action>, LocalizedText> {
+        let mut tried = run.clone();
+        self.moves(value)?.iter().try_for_each(|one| one.perform(&mut tried))?;
+        Ok(tried.actions()[run.actions().len()..].iter().map(|done| done.action.clone()).collect())
+    }
+}
+
+/// The text with `{}` in the place of a range such as `{150..600}`, and that range.
+fn without_range(text: &str) -> Option<(String, RangeInclusive<u32>)> {
+    let (before, rest) = text.split_once('{')?;
+    let (range, after) = rest.split_once('}')?;
+    let (least, most) = range.split_once("..")?;
+    let range = least.parse().ok()?..=most.parse().ok()?;
+    (!range.is_empty()).then(|| (format!("{before}{{}}{after}"), range))
+}

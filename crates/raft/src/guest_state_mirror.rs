@@ -1,0 +1,133 @@
+//! Support for guests, which are servers that run somebody else's code. None of this is in the paper.
+//!
+//! A guest's node takes no steps: it only copies the state that the guest reports. Guests also have messages,
+//! timers and terms that our released types cannot express. Each is stored as a reserved value, which only
+//! this file knows.
+
+use super::log::Log;
+use super::message::{Message, MessageBody};
+use super::node::Node;
+use super::persistence::HardState;
+use super::role::Role;
+use super::types::{Index, ReadId, Term, Timer};
+
+impl Node {
+    /// Copies a guest's reported state into this node. `disk` is the guest's durable log.
+    ///
+    /// commitIndex is clamped, because checks and pictures assume that it never decreases and stays within
+    /// the log.
+    #[doc(hidden)]
+    pub fn copy_guest_state(
+        &mut self,
+        hard: HardState,
+        role: Role,
+        log: Log,
+        commit: Index,
+        applied: Index,
+        disk: &Log,
+    ) {
+        let mut durable = log.last_index().min(disk.last_index());
+        while log.get(durable) != disk.get(durable) {
+            durable = durable.prev();
+        }
+
+        self.commit_index = self.commit_index.max(commit).min(log.last_index());
+        self.last_applied = self.last_applied.max(applied).min(log.last_index());
+        self.writes.durable_index = durable;
+        self.current_term = hard.term;
+        self.voted_for = hard.voted_for;
+        self.role = role;
+        self.log = log;
+    }
+}
+
+/// The read that marks a message of a guest's own type. No node asks for it, so all ignore the reply.
+const UNKNOWN_READ: ReadId = ReadId(u64::MAX);
+
+/// The protocol that defines a message's type.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RaftOrUnknownMessage {
+    /// One of Raft's RPCs.
+    Raft,
+    /// A type that only the sending guest knows. The body is a placeholder.
+    Unknown,
+}
+
+impl MessageBody {
+    /// The placeholder body of a message in [`RaftOrUnknownMessage::Unknown`].
+    #[doc(hidden)]
+    pub const UNKNOWN: MessageBody =
+        MessageBody::ReadIndexReply { asked: Term(0), read: UNKNOWN_READ, index: None };
+}
+
+impl Message {
+    /// Returns whether this is one of Raft's messages or a guest's own.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn protocol(&self) -> RaftOrUnknownMessage {
+        match self.body {
+            MessageBody::ReadIndexReply { read: UNKNOWN_READ, .. } => RaftOrUnknownMessage::Unknown,
+            _ => RaftOrUnknownMessage::Raft,
+        }
+    }
+}
+
+/// The term of a log entry, which a guest may not reveal.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReportedEntryTerm {
+    /// The entry's real term.
+    Known(Term),
+    /// The guest reports only the commands that it applies.
+    Unknown,
+}
+
+impl ReportedEntryTerm {
+    /// No real entry has term 0.
+    const RESERVED: Term = Term(0);
+
+    /// Interprets the term that is stored in a log entry.
+    #[must_use]
+    pub fn of(stored: Term) -> ReportedEntryTerm {
+        if stored == ReportedEntryTerm::RESERVED {
+            ReportedEntryTerm::Unknown
+        } else {
+            ReportedEntryTerm::Known(stored)
+        }
+    }
+
+    /// Returns the term to store in a log entry.
+    #[must_use]
+    pub fn to_term(self) -> Term {
+        match self {
+            ReportedEntryTerm::Known(term) => term,
+            ReportedEntryTerm::Unknown => ReportedEntryTerm::RESERVED,
+        }
+    }
+}
+
+/// The kinds of timer that a guest can set.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GuestTimer {
+    /// The election timeout.
+    Election,
+    /// The heartbeat interval.
+    Heartbeat,
+    /// The earliest of the timers that the guest has defined itself.
+    Custom,
+}
+
+impl GuestTimer {
+    /// Returns the simulator's timer that runs for this one. A guest's node never checks its quorum, so that
+    /// timer is free.
+    #[must_use]
+    pub const fn to_timer(self) -> Timer {
+        match self {
+            GuestTimer::Election => Timer::Election,
+            GuestTimer::Heartbeat => Timer::Heartbeat,
+            GuestTimer::Custom => Timer::Quorum,
+        }
+    }
+}

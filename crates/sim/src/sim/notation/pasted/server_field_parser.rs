@@ -1,0 +1,176 @@
+//! Parses a server's role, term and commitIndex from phrases such as `leader, term 3` or `commitIndex=2`.
+
+use super::super::read_number;
+use super::super::server_pattern::ServerPattern;
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{Index, RoleName, Term};
+
+/// The role, term and commitIndex that the text gives for a server.
+#[derive(Clone, Copy, Default)]
+pub(super) struct PastedServerStatus {
+    role: Option<RoleName>,
+    /// The role in a name such as `Follower 1`. It counts only if no role is stated.
+    role_in_name: Option<RoleName>,
+    /// Whether the text gave different roles, as in "follower of the leader".
+    has_conflicting_roles: bool,
+    /// A crash overrides any role: a "crashed leader" does not lead.
+    is_crashed: bool,
+    term: Option<i64>,
+    /// As written, in the text's own numbering of entries.
+    commit: Option<i64>,
+}
+
+const TERM: [&str; 5] = ["term", "currentterm", "curterm", "任期", "当前任期"];
+const COMMIT: [&str; 3] = ["commit", "commitindex", "committed"];
+/// Fields of Figure 2 that are recognised, but not used.
+const UNUSED: [&str; 3] = ["votedfor", "voted", "lastapplied"];
+const FIELDS: [&str; 5] = ["role", "state", "status", "current", "角色"];
+const FILLERS: [&str; 13] =
+    ["in", "of", "for", "the", "new", "is", "at", "with", "index", "log", "logs", "entries", "日志"];
+
+/// Parses the name of a role. `Some(None)` means that the server has crashed.
+pub(super) fn parse_role(word: &str) -> Option<Option<RoleName>> {
+    match word.to_lowercase().as_str() {
+        "leader" | "领导者" => Some(Some(RoleName::Leader)),
+        "follower" | "跟随者" => Some(Some(RoleName::Follower)),
+        "candidate" | "候选人" => Some(Some(RoleName::Candidate)),
+        "crashed" | "down" | "dead" | "failed" | "offline" | "宕机" => Some(None),
+        _ => None,
+    }
+}
+
+fn is_among(word: &str, lists: &[&[&str]]) -> bool {
+    let word = word.to_lowercase();
+    lists.iter().any(|list| list.contains(&word.as_str()))
+}
+
+/// Whether a word names a field of a server.
+pub(super) fn is_field(word: &str) -> bool {
+    is_among(word, &[&TERM, &COMMIT, &UNUSED, &FIELDS])
+}
+
+/// Whether a word belongs to the description of a role, term or commitIndex, and so is not part of a name.
+pub(super) fn is_keyword(word: &str) -> bool {
+    is_field(word) || is_among(word, &[&FILLERS]) || parse_role(word).is_some()
+}
+
+/// Whether a word has the form `t2` or `term2`.
+pub(super) fn is_entry_term(word: &str) -> bool {
+    let (letters, digits) = split_digits(word);
+    is_among(letters, &[&["t", "term"]]) && !digits.is_empty()
+}
+
+/// Whether the text after a separator, which begins with this word, is about the same server.
+pub(super) fn continues_row(word: &str, text: &str) -> bool {
+    let (letters, digits) = split_digits(word);
+    let is_commit = letters == "c" && !digits.is_empty();
+    // A role is a name if a log follows it.
+    let after = text.trim_start().trim_start_matches('(').get(word.len()..).unwrap_or_default();
+    let is_role = parse_role(word).is_some() && (after.trim().is_empty() || after.starts_with([',', ')']));
+    is_commit || is_role || is_entry_term(word) || is_field(word) || is_among(word, &[&FILLERS])
+}
+
+fn split_digits(word: &str) -> (&str, &str) {
+    word.split_at(word.trim_end_matches(|letter: char| letter.is_ascii_digit()).len())
+}
+
+/// Whether `text` begins with a minus sign and a digit.
+pub(super) fn starts_negative(text: &str) -> bool {
+    text.strip_prefix(['-', '−', '–']).is_some_and(|rest| rest.starts_with(|it: char| it.is_ascii_digit()))
+}
+
+/// Splits text into lowercase words and signed numbers. A dash that follows a word, as in `term-2`, is a hyphen.
+fn tokenize(text: &str) -> Vec<String> {
+    let mut spaced = String::new();
+    for (at, letter) in text.char_indices() {
+        if letter.is_alphanumeric() || letter == '_' {
+            spaced.push(letter);
+        } else if starts_negative(&text[at..]) && !text[..at].ends_with(char::is_alphanumeric) {
+            spaced.push_str(" -");
+        } else {
+            spaced.push(' ');
+        }
+    }
+
+    let mut tokens = Vec::new();
+    for word in spaced.split_whitespace() {
+        match split_digits(word) {
+            ("" | "-", _) | (_, "") => tokens.push(word),
+            (letters, digits) => tokens.extend([letters, digits]),
+        }
+    }
+    tokens.iter().map(|token| token.replace('_', "").to_lowercase()).collect()
+}
+
+fn read_signed(token: &str) -> Option<i64> {
+    read_number(token.trim_start_matches('-'))?;
+    token.parse().ok()
+}
+
+impl PastedServerStatus {
+    /// Marks the role that was read so far as a part of the server's name.
+    pub(super) fn end_name(&mut self) {
+        self.role_in_name = self.role.take();
+    }
+
+    /// Parses each part of a comma-separated list. Parts with unknown words go to `ignored`.
+    pub(super) fn read_list(&mut self, list: &str, ignored: &mut Vec<String>) {
+        for part in list.split([',', ';']).map(str::trim).filter(|part| !part.is_empty()) {
+            match self.extended_from_text(part) {
+                Some(facts) => *self = facts,
+                None => ignored.push(part.into()),
+            }
+        }
+    }
+
+    /// Returns these facts plus those in `text`, or `None` if `text` has unknown words.
+    pub(super) fn extended_from_text(mut self, text: &str) -> Option<PastedServerStatus> {
+        let mut words = tokenize(text).into_iter();
+        while let Some(word) = words.next() {
+            let mut number =
+                || words.find(|word| !is_among(word, &[&FILLERS])).and_then(|it| read_signed(&it));
+            match parse_role(&word) {
+                Some(role) => self.add_role(role),
+                None if word == "l" => self.add_role(Some(RoleName::Leader)),
+                None if word == "t" || is_among(&word, &[&TERM]) => self.term = Some(number()?),
+                None if is_among(&word, &[&COMMIT]) => self.commit = Some(number()?),
+                None if word == "s" || is_among(&word, &[&FILLERS, &FIELDS]) => {}
+                None => return None,
+            }
+        }
+        Some(self)
+    }
+
+    /// Records a role, or a crash for `None`.
+    pub(super) fn add_role(&mut self, role: Option<RoleName>) {
+        if role.is_none() {
+            self.is_crashed = true;
+        } else {
+            self.has_conflicting_roles |= self.role.is_some() && self.role != role;
+            self.role = role;
+        }
+    }
+
+    /// Writes these facts into `pattern`. `first_index` is the index that the text gives to the first entry.
+    pub(super) fn apply(&self, pattern: &mut ServerPattern, first_index: u64) -> Result<(), LocalizedText> {
+        if self.has_conflicting_roles {
+            return Err(say!("error-state-two-roles", server = pattern.label()));
+        }
+        pattern.role = if self.is_crashed { None } else { self.role.or(self.role_in_name).or(pattern.role) };
+
+        if let Some(term) = self.term {
+            let term = u64::try_from(term)
+                .map_err(|_| say!("error-state-negative-term", server = pattern.label()))?;
+            pattern.term = Some(Term(term));
+        }
+
+        if let Some(commit) = self.commit {
+            // Where indexes start at 0, a commitIndex of -1 means that nothing is committed.
+            let commit = if first_index == 0 { commit + 1 } else { commit };
+            let commit = u64::try_from(commit)
+                .map_err(|_| say!("error-state-negative-commit", server = pattern.label()))?;
+            pattern.commit = Some(Index(commit));
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,137 @@
+//! The search index of lessons and examples. `static/lessons/search` adds synonyms and everyday questions.
+
+use super::ranking::FullTextIndex;
+use super::tokenizer::SearchThesaurus;
+use crate::i18n::say;
+use crate::learn::lesson::{Lesson, parse_presented};
+use crate::ui::browser::fetch;
+use crate::ui::browser::language::{LANGUAGES, PageLanguage};
+use crate::ui::panels::examples;
+use crate::ui::screens::learn::open_lesson_state::is_address;
+use crate::ui::screens::learn::{course_index, lesson_loading, prose::to_plain_text};
+use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
+use futures_util::future::join_all;
+
+/// How many times the words of a title or an everyday question count.
+const HEADING_WEIGHT: f64 = 2.0;
+
+/// The example or lesson step that an indexed passage belongs to. Steps count from 1, and their labels never
+/// reveal an answer.
+#[derive(Clone)]
+pub enum PalettePassageSource {
+    Example(&'static str),
+    Step { lesson: String, title: String, step: usize, label: String },
+}
+
+#[derive(Default)]
+pub struct PaletteSearchCorpus {
+    pub thesaurus: SearchThesaurus,
+    pub is_loading: bool,
+    pub is_incomplete: bool,
+    language: &'static str,
+    index: FullTextIndex,
+    /// One entry for each passage of the index.
+    entries: Vec<PalettePassageSource>,
+}
+
+impl PerScreenStore for PaletteSearchCorpus {
+    fn load(_: NamespacedStorage) -> PaletteSearchCorpus {
+        PaletteSearchCorpus::default()
+    }
+}
+
+/// The questions in the line `key: question | question` of a file.
+fn list_questions<'a>(file: &'a str, key: &str) -> impl Iterator<Item = &'a str> + use<'a> {
+    let line = file.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(": "));
+    line.into_iter().flat_map(|line| line.split(" | "))
+}
+
+impl PaletteSearchCorpus {
+    /// Indexes named lessons and all examples. The last of the `word_files` is in the page's language.
+    pub fn new(lessons: &[(String, Lesson)], word_files: &[String]) -> PaletteSearchCorpus {
+        let mut corpus = PaletteSearchCorpus::default();
+        word_files.iter().for_each(|file| corpus.thesaurus.add_file(file));
+        let mut add = |document, entry: PalettePassageSource, key: &str, title: Option<&str>, text: &str| {
+            let headings =
+                title.into_iter().chain(word_files.iter().flat_map(|file| list_questions(file, key)));
+            for (text, weight) in headings.map(|text| (text, HEADING_WEIGHT)).chain([(text, 1.0)]) {
+                corpus.index.add(document, &corpus.thesaurus.analyze(text), weight);
+                corpus.entries.push(entry.clone());
+            }
+        };
+
+        for (document, (name, Lesson { title, steps, .. })) in lessons.iter().enumerate() {
+            for (number, step) in (1..).zip(steps) {
+                let key = format!("{name} {number}");
+                let question = step.question.as_ref().map(|question| &question.text);
+                // Do not index a teacher's explanations, since a match would give away the answer.
+                let because = step.question.iter().filter(|_| !is_address(name)).map(|it| &it.because);
+                let text: Vec<String> =
+                    step.prose.iter().chain(question).chain(because).map(to_plain_text).collect();
+                let everyday = word_files.last().and_then(|file| list_questions(file, &key).next());
+                let label = everyday.map(String::from).or(question.map(to_plain_text)).filter(|_| number > 1);
+                let label = label.unwrap_or_else(|| title.clone());
+                let entry = PalettePassageSource::Step {
+                    lesson: name.clone(),
+                    title: title.clone(),
+                    step: number,
+                    label,
+                };
+                add(document, entry, &key, (number == 1).then_some(title), &text.join(" "));
+            }
+        }
+
+        for (document, name) in (lessons.len()..).zip(examples::names()) {
+            let title = say!("panel-example", name).to_string();
+            let about = say!("panel-example-about", name).to_string();
+            add(document, PalettePassageSource::Example(name), name, Some(&title), &about);
+        }
+        corpus
+    }
+
+    /// The matching examples, and the best step of each matching lesson, best first.
+    pub fn search(&self, query: &str) -> impl Iterator<Item = &PalettePassageSource> {
+        self.index.search(&self.thesaurus.analyze(query)).into_iter().map(|passage| &self.entries[passage])
+    }
+}
+
+/// Fetches and indexes the course, unless the store has all of it in the page's language.
+pub async fn fetch_corpus(page: PageHandle) {
+    let store = page.store::<PaletteSearchCorpus>();
+    let language = PageLanguage::current().code;
+    if store.read().language == language && !store.read().is_incomplete {
+        return;
+    }
+
+    store.update(|corpus| {
+        *corpus = PaletteSearchCorpus { language, is_loading: true, ..PaletteSearchCorpus::default() }
+    });
+    let rows = course_index::rows(&page).await;
+    let mut is_incomplete = rows.is_err();
+    let rows = rows.unwrap_or_default();
+    let lessons = join_all(rows.iter().filter(|row| row.href.is_none()).map(|row| async {
+        Some((
+            row.lesson.clone(),
+            parse_presented(&lesson_loading::load_text(&page, &row.lesson).await.ok()?).ok()?.0,
+        ))
+    }))
+    .await;
+    is_incomplete |= lessons.iter().any(Option::is_none);
+
+    let mut word_files = Vec::new();
+    // People use English terms in every language.
+    for code in [LANGUAGES[0].code].into_iter().filter(|code| *code != language).chain([language]) {
+        let file = fetch::text(&format!("lessons/search/{code}.txt")).await;
+        is_incomplete |= file.is_err();
+        word_files.push(file.unwrap_or_default());
+    }
+
+    // If the language changed during the downloads, the files are a mix of two.
+    is_incomplete |= PageLanguage::current().code != language;
+    if store.read().language == language {
+        let loaded =
+            PaletteSearchCorpus::new(&lessons.into_iter().flatten().collect::<Vec<_>>(), &word_files);
+        store.update(|corpus| *corpus = PaletteSearchCorpus { language, is_incomplete, ..loaded });
+    }
+}

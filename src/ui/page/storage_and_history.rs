@@ -1,0 +1,46 @@
+//! Connects the page to the browser's storage and history.
+
+use crate::ui::browser::event_listeners::listen;
+use crate::ui::runs::{address_bar, saved_runs};
+use crate::ui::screens::learn::course_title;
+use crate::ui::state::page_handle::{AddressBar, BrowserServices, PageHandle};
+use crate::ui::state::store::namespaced_storage::{BrowserStorage, NamespacedStorage};
+use gloo_utils::window;
+use std::rc::Rc;
+use web_sys::StorageEvent;
+
+struct BrowserHistory;
+
+impl AddressBar for BrowserHistory {
+    fn address(&self) -> String {
+        address_bar::query() + &address_bar::hash()
+    }
+
+    fn set_address(&self, address: &str, is_new_entry: bool) {
+        let (query, hash) = address.split_at(address.find('#').unwrap_or(address.len()));
+        address_bar::go_to(query, hash, is_new_entry);
+        saved_runs::remember_session();
+    }
+}
+
+pub fn create() -> BrowserServices {
+    let wrap =
+        |storage: Result<_, _>| NamespacedStorage::new(Rc::new(BrowserStorage(storage.ok().flatten())));
+    BrowserServices {
+        storage: wrap(window().local_storage()),
+        tab_storage: wrap(window().session_storage()),
+        address_bar: Rc::new(BrowserHistory),
+        is_course_site: course_title().is_some(),
+    }
+}
+
+/// Tells the page what other tabs store. Their journals change every second, and belong to no store.
+pub fn follow_storage(page: &PageHandle) {
+    let page = page.clone();
+    let refresh = move |event: &StorageEvent| {
+        if event.key().is_none_or(|key| !key.starts_with("wavetank.journal.")) {
+            page.refresh();
+        }
+    };
+    listen(&window(), "storage", refresh).forget();
+}

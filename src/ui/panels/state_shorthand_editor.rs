@@ -1,0 +1,299 @@
+//! The panel that shows the cluster's state in shorthand notation, opens a typed or pasted state, and says
+//! whether Raft can reach it.
+
+mod answer_sheet;
+mod source;
+
+use crate::i18n::{LocalizedText, say};
+use crate::sim::notation::{self, ClusterStatePattern};
+use crate::timeline::StartState;
+use crate::timeline::link::is_link;
+use crate::ui::browser::dom;
+use crate::ui::browser::event_listeners::listen;
+use crate::ui::browser::hooks::clone;
+use crate::ui::jobs::job_manager;
+use crate::ui::jobs::job_runner::{StateSearchRequest, WorkerJob};
+use crate::ui::labels::clause_to_sentence;
+use crate::ui::panels::search_panel;
+use crate::ui::runs::address_bar;
+use crate::ui::runs::new_run;
+use crate::ui::runs::saved_runs;
+use crate::ui::state::hooks::{use_run_store, use_view};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
+use crate::ui::widgets::fields::{on_submit, value_of};
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::share_link_field::copy_field;
+use answer_sheet::StateAnalysisPanel;
+use web_sys::ClipboardEvent;
+use yew::prelude::*;
+
+/// The longest accepted text of a state, in bytes.
+const STATE_MAX: usize = 4000;
+/// The most reasons that are shown for why a state is unreachable.
+const REASONS_MAX: usize = 5;
+
+/// Parses a typed state, unless the text is too long.
+fn parse_state(text: &str) -> Result<ClusterStatePattern, String> {
+    if text.len() > STATE_MAX {
+        return Err(say!("panel-state-long", bytes = text.len(), most = STATE_MAX).into());
+    }
+    ClusterStatePattern::parse(text)
+}
+
+/// Returns the reasons that a quick check finds for why Raft can't reach a typed state. The answer sheet
+/// checks more thoroughly.
+fn objections(text: &str) -> Vec<String> {
+    ClusterStatePattern::parse_lenient(text).as_ref().map(objections_to).unwrap_or_default()
+}
+
+fn objections_to(pattern: &ClusterStatePattern) -> Vec<String> {
+    pattern.objections_at_any_size().iter().map(|why| pattern.describe_objection(why)).collect()
+}
+
+/// Starts a new run in a typed state, with the current run's setup, and returns a sentence on whether Raft
+/// can reach that state. The run is paused, so that the user can inspect it first.
+fn start_run_at(
+    run_store: &RunStore,
+    pattern: Result<ClusterStatePattern, String>,
+    start: String,
+) -> Result<String, String> {
+    let pattern = pattern.map_err(|why| say!("panel-state-unreadable", why).to_string())?;
+
+    let mut setup = run_store.recording().setup;
+    setup.servers = pattern.servers.len() as u8;
+    setup.options = run_store.options();
+    setup.rules_off = run_store.rules();
+    if run_store.open_as(RunAuthor::User, || new_run::start_run(run_store, &setup, StartState::State(start)))
+    {
+        run_store.pause();
+    }
+
+    let verdict = match objections_to(&pattern).split_first() {
+        None => say!("panel-state-possible"),
+        Some((first, rest)) => say!("panel-state-impossible", why = first.as_str(), more = rest.len()),
+    };
+    Ok(verdict.into())
+}
+
+/// Starts a run in a state given in shorthand notation, and returns a sentence on whether Raft can reach it.
+///
+/// # Errors
+/// A sentence that says why the text can't be parsed.
+pub fn open(run_store: &RunStore, text: &str) -> Result<String, String> {
+    start_run_at(run_store, ClusterStatePattern::parse_shorthand(text), notation::with_terms(text))
+}
+
+fn open_pasted(run_store: &RunStore, text: &str) -> Result<String, String> {
+    let pattern = parse_state(text);
+    let start =
+        if pattern.is_ok() { notation::start_text_with_terms(text.trim_end()) } else { String::new() };
+    start_run_at(run_store, pattern, start)
+}
+
+/// Draws the known reasons why Raft can't reach a typed state.
+pub fn draw_objections(text: &str) -> Html {
+    let objections = objections(text);
+    if objections.is_empty() {
+        return html! {};
+    }
+    let more = objections.len().saturating_sub(REASONS_MAX);
+    html! {
+        <div class="state-reasons">
+            <p>{ say!("panel-state-reasons").into_html() }</p>
+            <ul>{ for objections.iter().take(REASONS_MAX).map(|objection| html! { <li key={objection.to_string()}>{ objection.to_string() }</li> }) }</ul>
+            if more > 0 { <p>{ say!("panel-state-more", count = more).into_html() }</p> }
+        </div>
+    }
+}
+
+/// The state whose note the user has closed.
+#[derive(Default)]
+struct DismissedReachabilityNote(Option<String>);
+
+/// The state that [`ReachabilityNote`] describes, if any.
+#[must_use]
+pub fn state_note(run_store: &RunStore) -> Option<String> {
+    source::starting_state(run_store)
+        .filter(|text| run_store.panel_store::<DismissedReachabilityNote>().read().0.as_ref() != Some(text))
+}
+
+pub fn close_state_note(run_store: &RunStore) {
+    run_store
+        .panel_store::<DismissedReachabilityNote>()
+        .update(|note| note.0 = source::starting_state(run_store));
+}
+
+/// A dismissible note on whether Raft can reach the run's initial state.
+#[component]
+pub fn ReachabilityNote() -> Html {
+    let run_store = use_run_store();
+    let note = use_view(state_note);
+    let has_sheet = *use_view(source::is_untouched);
+    let Some(text) = (*note).clone() else { return html! {} };
+    let objections = objections(&text);
+
+    let close = move |_: MouseEvent| close_state_note(&run_store);
+    let way = match objections.is_empty() {
+        true => html! { <ReachStateSearch state={text.clone()} /> },
+        false => html! { <p class="faint">{ say!("panel-start-state-anyway").into_html() }</p> },
+    };
+
+    html! {
+        <section class={classes!("panel", "start-state", (!objections.is_empty()).then_some("impossible"))} aria-label={say!("panel-start-state").to_string()} data-possible={objections.is_empty().to_string()}>
+            if has_sheet {
+                <h2>{ say!("sheet-heading").into_html() }</h2>
+                <StateAnalysisPanel state={text}>{ way }</StateAnalysisPanel>
+            } else {
+                if objections.is_empty() { <p>{ say!("panel-start-state-possible").into_html() }</p> }
+                { draw_objections(&text) }{ way }
+            }
+            <button type="button" class="button small" onclick={close}>{ say!("panel-close-note").into_html() }</button>
+        </section>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ReachStateSearchProps {
+    state: String,
+}
+
+/// A button that searches for a run to the given state, and the search's result.
+#[component]
+fn ReachStateSearch(props: &ReachStateSearchProps) -> Html {
+    let run_store = use_run_store();
+    let trouble = use_state(String::new);
+    let task = use_view(job_manager::job_status);
+    let is_mine = |job: &WorkerJob| matches!(job, WorkerJob::Search(wanted) if wanted.state.as_ref() == Some(&props.state));
+    let task = (*task).as_ref().filter(|task| is_mine(&task.job));
+    let busy = task.is_some_and(|task| task.result.is_none());
+
+    let state = props.state.clone();
+    let onclick = clone!(
+        [run_store, trouble],
+        move |_: MouseEvent| match StateSearchRequest::for_typed_state(&state) {
+            Ok(wanted) => job_manager::start(&run_store, WorkerJob::Search(wanted)),
+            Err(why) => trouble.set(say!("panel-state-no-search", why).into()),
+        }
+    );
+    let cancel = clone!([run_store], move |_: MouseEvent| job_manager::cancel(&run_store));
+
+    html! {
+        <div class="state-way">
+            <div class="group">
+                if !busy {
+                    <button type="button" class="button" data-do="find-way" {onclick} title={say!("panel-state-find-hint").to_string()}>{ say!("panel-state-find").into_html() }</button>
+                } else {
+                    <button type="button" class="button" onclick={cancel}>{ say!("panel-cancel").into_html() }</button>
+                }
+            </div>
+            <p class="trouble" role="alert">{ (*trouble).clone() }</p>
+            { for task.map(|task| search_panel::draw_search_status(&run_store, task)) }
+        </div>
+    }
+}
+
+/// Shows the current state in shorthand notation, and a field for typing another one.
+#[component]
+pub fn ShorthandPanel() -> Html {
+    let run_store = use_run_store();
+    let now = use_view(source::current_state);
+    let typed = use_state(String::new);
+    let notice = use_state(String::new);
+    let field = use_node_ref();
+
+    let copy = copy_field(
+        &field,
+        Callback::from(clone!([notice], move |outcome: LocalizedText| notice.set(outcome.into()))),
+    );
+    let oninput = clone!([typed, notice], move |event: InputEvent| {
+        typed.set(value_of(&event));
+        notice.set(String::new());
+    });
+    let submit = clone!([typed, notice], move || notice
+        .set(open_pasted(&run_store, &typed).unwrap_or_else(|why| why)));
+    let onsubmit = on_submit(submit.clone());
+    // Pasted logs keep their lines, and Enter opens them.
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Enter" && !event.shift_key() && !event.is_composing() {
+            event.prevent_default();
+            submit();
+        }
+    };
+
+    // An impossible server is already listed among the objections, so it is not shown as a parse error too.
+    let wrong = (!typed.trim().is_empty() && objections(&typed).is_empty())
+        .then(|| parse_state(&typed).err())
+        .flatten();
+
+    html! {
+        <div class="shorthand">
+            <h3 id="shorthand-now">{ say!("panel-state").into_html() }</h3>
+            <div class="group">
+                <input ref={field} class="field mono" type="text" readonly=true value={(*now).clone()} aria-labelledby="shorthand-now" spellcheck="false" />
+                <button type="button" class="button" data-do="copy-state" onclick={copy} title={say!("panel-state-copy-hint").to_string()}>{ say!("panel-copy").into_html() }</button>
+            </div>
+            <form class="group" {onsubmit}>
+                <textarea class="field mono" rows="3" name="open-state" value={(*typed).clone()} {oninput} {onkeydown} maxlength={STATE_MAX.to_string()} aria-label={say!("panel-state-field").to_string()}
+                    placeholder="S1:L4 1122224 c2 / S2:F4 1122 / S3:x1 1" autocomplete="off" autocapitalize="off" spellcheck="false" aria-invalid={wrong.is_some().to_string()} />
+                <button type="submit" class="button" title={say!("panel-state-open-hint").to_string()}>{ say!("panel-state-open").into_html() }</button>
+            </form>
+            <div role="status">
+                { for wrong.map(|why| html! { <p class="trouble">{ clause_to_sentence(why) }</p> }) }
+                if !typed.trim().is_empty() { { draw_objections(&typed) } }
+                if !notice.is_empty() { <p>{ (*notice).clone() }</p> }
+            </div>
+            <details class="faint">
+                <summary>{ say!("panel-state-notation").into_html() }</summary>
+                <p>{ say!("panel-state-notation-text").into_html() }</p>
+            </details>
+        </div>
+    }
+}
+
+/// Opens states and links that are pasted anywhere but into a field.
+#[hook]
+pub fn use_paste(page: &PageHandle) {
+    let page = page.clone();
+    use_effect_with((), |()| {
+        let listener = listen(&gloo_utils::document(), "paste", move |event| paste(&page, event));
+        move || drop(listener)
+    });
+}
+
+fn paste(page: &PageHandle, event: &ClipboardEvent) {
+    let text = event.clipboard_data().and_then(|data| data.get_data("text/plain").ok()).unwrap_or_default();
+    let is_typing = dom::closest(event, "input, textarea, select, dialog, [contenteditable]").is_some();
+    if is_typing {
+        return;
+    }
+
+    if is_link(&text) {
+        let run_store = page.enter_explore();
+        if address_bar::open_link(&run_store, &text) {
+            saved_runs::put_setup_in_address(&run_store);
+        }
+    } else if text.contains(|letter: char| letter.is_ascii_digit()) {
+        paste_state(page, &text);
+    }
+}
+
+fn paste_state(page: &PageHandle, text: &str) {
+    if !looks_like_state(text) {
+        return;
+    }
+    // Stay on the current screen if the text is invalid.
+    let run_store = if parse_state(text).is_ok() { page.enter_explore() } else { page.run_store() };
+    match open_pasted(&run_store, text) {
+        Ok(verdict) => run_store.notify(NoticeKind::Note, verdict),
+        Err(why) => run_store.notify(NoticeKind::Error, why),
+    }
+}
+
+/// Whether pasted text is probably meant as a cluster state, even if it has errors.
+fn looks_like_state(text: &str) -> bool {
+    let text = text.trim();
+    let has_logs = |pattern: ClusterStatePattern| pattern.servers.len() > 1 && pattern.highest_term().0 > 0;
+    text.len() <= STATE_MAX
+        && (text.starts_with("S1") || text.starts_with("s1") || parse_state(text).is_ok_and(has_logs))
+}

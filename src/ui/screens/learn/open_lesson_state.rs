@@ -1,0 +1,311 @@
+//! The state of an open lesson: its step, and what the learner has done there.
+
+use crate::i18n::LocalizedText;
+use crate::learn::custom_lesson_ids::OWN;
+use crate::learn::lesson::{
+    LearnerStuckReason, Lesson, LessonPresentation, LessonStep, LessonTask, OrderingPuzzle,
+    PredictionQuestion, QuizEvidenceRun, StepPresentation, TaskAttempt, unversioned,
+};
+use crate::learn::progress::LessonProgress;
+use crate::raft::Rule;
+use crate::timeline::Recording;
+use crate::ui::state::setup::screen_route::LessonLink;
+use std::cell::{OnceCell, RefCell};
+use std::ops::Deref;
+use std::rc::Rc;
+
+/// The lesson name that opens a newly generated prediction question.
+pub const QUIZ: &str = "quiz";
+/// The lesson name that opens a newly generated ordering puzzle.
+pub const SORT: &str = "sort";
+
+/// The extra data of a laboratory lesson, in which rules are off.
+pub struct MissingRuleLessonData {
+    /// The rules that are off.
+    pub rules: Vec<Rule>,
+    /// One way to violate the property.
+    pub recording: Recording,
+}
+
+/// Whether this name generates a new question each time it is opened.
+pub fn is_generated(name: &str) -> bool {
+    name == QUIZ || name == SORT
+}
+
+/// A parsed or generated lesson, with everything needed to show it.
+pub struct LoadedLesson {
+    pub lesson: Lesson,
+    pub presentation: LessonPresentation,
+    /// The name under which progress is stored, if that includes a version.
+    pub versioned_name: Option<String>,
+    /// The position in the course. `None` for custom and generated lessons.
+    pub course_position: Option<CoursePosition>,
+    pub experiment: Option<MissingRuleLessonData>,
+    /// Events to be put in order.
+    pub ordering_puzzle: Option<Rc<OrderingPuzzle>>,
+    /// For each answer to a generated question, the run that confirms or refutes it.
+    pub evidence: Vec<Option<QuizEvidenceRun>>,
+}
+
+impl From<Lesson> for LoadedLesson {
+    fn from(lesson: Lesson) -> LoadedLesson {
+        let presentation = LessonPresentation::plain(&lesson);
+        LoadedLesson {
+            lesson,
+            presentation,
+            versioned_name: None,
+            course_position: None,
+            experiment: None,
+            ordering_puzzle: None,
+            evidence: Vec::new(),
+        }
+    }
+}
+
+/// Whether a lesson's name is the address of its file.
+pub fn is_address(name: &str) -> bool {
+    name.ends_with(".md")
+}
+
+/// A lesson's position in the course.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct CoursePosition {
+    /// The lesson's number, and the total of numbered lessons. `None` for challenges and tests.
+    pub number: Option<(usize, usize)>,
+    /// The name and title of the next numbered lesson.
+    pub next: Option<(String, String)>,
+    pub is_challenge: bool,
+}
+
+/// Follows the learner's run through a step.
+pub struct GoalAttemptTracker {
+    pub attempt: TaskAttempt,
+    /// How many actions the run had at first, and after each move. One button may take several actions.
+    pub moves: Vec<usize>,
+    /// The numbers of actions and events at which the run was last saved for a reload.
+    pub saved_at: Option<(usize, u64)>,
+}
+
+/// The open lesson, with the learner's progress in it.
+#[derive(Clone)]
+pub struct OpenLessonState {
+    /// The `Deref` target. The pointer distinguishes two openings of the same lesson.
+    pub loaded: Rc<LoadedLesson>,
+    /// The link that opened the lesson.
+    pub link: LessonLink,
+    /// Changes in every frame, so it is shared, and causes no redraw.
+    pub tracker: Rc<RefCell<Option<GoalAttemptTracker>>>,
+    /// The part of the state that is saved.
+    pub progress: LessonProgress,
+    pub step_state: LessonStepState,
+    /// The step's task, built on first use because that replays all its solutions.
+    task: Rc<OnceCell<Option<Rc<LessonTask>>>>,
+}
+
+/// What has happened since the step was opened. A question is asked anew each time, and only its first answer is stored.
+#[derive(Clone, Default, PartialEq)]
+pub struct LessonStepState {
+    pub answer: Option<ChosenAndCorrectAnswer>,
+    /// In a multiple-answer question, a bit for each selected choice.
+    pub selected: usize,
+    /// How many hints are shown.
+    pub hints: usize,
+    /// Whether the solution is playing. Goals reached meanwhile do not count.
+    pub shows_solution: bool,
+    /// The number of events when the step opened. The caption describes only later events.
+    pub since: u64,
+    pub status: GoalAttemptStatus,
+    /// Where the learner has put the slider of the step's experiment.
+    pub slider_at: Option<String>,
+    /// The label of the experiment's trial that is playing.
+    pub watched: Option<LocalizedText>,
+}
+
+/// The chosen and the right answer to a question.
+#[derive(Clone, Copy, PartialEq)]
+pub struct ChosenAndCorrectAnswer {
+    /// `None` if a presenter has revealed the answer.
+    pub chosen: Option<usize>,
+    pub right: usize,
+}
+
+/// The state of the learner's attempt at the step's goals.
+#[derive(Clone, Default, PartialEq)]
+pub struct GoalAttemptStatus {
+    /// Which goals hold now.
+    pub holds: Vec<bool>,
+    /// Whether all `goal:` conditions have held at once. `kept:` conditions are not considered.
+    pub is_met: bool,
+    /// Whether the goals were reached with a forbidden rule or tool, or without exploiting the missing rule.
+    pub is_disqualified: bool,
+    pub stuck: Option<LearnerStuckReason>,
+    /// Whether any event has happened since the attempt began.
+    pub is_begun: bool,
+    pub can_undo: bool,
+    /// The number of moves so far, or up to the success.
+    pub moves: u32,
+}
+
+impl Deref for OpenLessonState {
+    type Target = LoadedLesson;
+
+    fn deref(&self) -> &LoadedLesson {
+        &self.loaded
+    }
+}
+
+impl PartialEq for OpenLessonState {
+    fn eq(&self, other: &OpenLessonState) -> bool {
+        Rc::ptr_eq(&self.loaded, &other.loaded)
+            && self.progress == other.progress
+            && self.step_state == other.step_state
+    }
+}
+
+impl OpenLessonState {
+    /// A lesson that has just been loaded.
+    #[must_use]
+    pub fn new(found: LoadedLesson, mut progress: LessonProgress, link: LessonLink) -> OpenLessonState {
+        progress.step = progress.step.min(found.lesson.steps.len() - 1);
+        let found = Rc::new(found);
+        OpenLessonState {
+            loaded: found,
+            link,
+            progress,
+            tracker: Rc::default(),
+            step_state: LessonStepState::default(),
+            task: Rc::default(),
+        }
+    }
+
+    /// Returns the lesson's name without its version.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        unversioned(&self.progress.lesson)
+    }
+
+    /// Moves to a step, by its number from 0, or to the last one.
+    pub fn enter_step(&mut self, step: usize) {
+        self.progress.step = step.min(self.lesson.steps.len() - 1);
+        self.step_state = LessonStepState::default();
+        self.task = Rc::default();
+        self.tracker = Rc::default();
+    }
+
+    /// The task of the open step, unless one of the lesson's commands fails.
+    #[must_use]
+    pub fn task(&self) -> Option<Rc<LessonTask>> {
+        self.task.get_or_init(|| self.lesson.task(self.progress.step).ok().map(Rc::new)).clone()
+    }
+
+    /// The step that is open.
+    #[must_use]
+    pub fn step(&self) -> &LessonStep {
+        &self.lesson.steps[self.progress.step]
+    }
+
+    #[must_use]
+    pub fn step_presentation(&self) -> &StepPresentation {
+        &self.presentation.steps[self.progress.step]
+    }
+
+    #[must_use]
+    pub fn is_last(&self) -> bool {
+        self.progress.step + 1 == self.lesson.steps.len()
+    }
+
+    /// Whether a goal was reached in any attempt.
+    #[must_use]
+    pub fn is_reached(&self, goal: usize) -> bool {
+        self.progress.reached.contains(&(self.progress.step, goal))
+    }
+
+    /// Whether a goal has its tick.
+    #[must_use]
+    pub fn is_ticked(&self, goal: usize) -> bool {
+        if self.step_presentation().kept[goal] {
+            self.is_reached(goal)
+        } else {
+            self.step_state.status.holds.get(goal) == Some(&true)
+        }
+    }
+
+    /// Whether this attempt has reached the step's goals.
+    #[must_use]
+    pub fn is_solved(&self) -> bool {
+        let is_met = |(goal, kept): (usize, &bool)| {
+            if *kept { self.is_reached(goal) } else { self.step_state.status.is_met }
+        };
+        self.step_presentation().kept.iter().enumerate().all(is_met)
+    }
+
+    /// Whether everything that the step asks for is done, now or earlier.
+    #[must_use]
+    pub fn is_done(&self) -> bool {
+        self.pending_question().is_none() && (0..self.step().goals.len()).all(|goal| self.is_reached(goal))
+    }
+
+    /// Whether the learner may act. In format 2 that ends with success, so that the next step begins there.
+    #[must_use]
+    pub fn is_learners_turn(&self) -> bool {
+        // `kept:` goals may be from an earlier attempt, so they alone do not end the turn.
+        let is_over = self.is_solved() && (self.step_state.status.is_met || self.step().goals.is_empty());
+        !self.presentation.is_format_2
+            || self.pending_question().is_none() && !is_over && !self.step_state.shows_solution
+    }
+
+    /// Whether the lesson is complete. Skipping its goals does not complete it.
+    #[must_use]
+    pub fn is_complete(&self) -> bool {
+        let (steps, progress) = (&self.lesson.steps, &self.progress);
+        let solved =
+            |at: usize| (0..steps[at].goals.len()).all(|goal| progress.reached.contains(&(at, goal)));
+        (self.is_challenge() || self.is_last()) && (0..steps.len()).all(solved)
+    }
+
+    /// Whether the step's goals are scored by the number of moves.
+    #[must_use]
+    pub fn is_challenge(&self) -> bool {
+        self.lesson.par.is_some() && !self.step().goals.is_empty()
+    }
+
+    /// Whether there is another hint: a written one, or after those the distance to the goals.
+    #[must_use]
+    pub fn has_hint(&self) -> bool {
+        let searchable =
+            self.step().searchable || self.is_challenge() && self.lesson.par.is_some_and(|par| par.proven);
+        self.step_state.hints < self.step().hints.len() || searchable && !self.step_state.shows_solution
+    }
+
+    /// The run that confirms or refutes the learner's answer.
+    #[must_use]
+    pub fn evidence(&self) -> Option<&QuizEvidenceRun> {
+        let answered = self.step_state.answer.map(|answer| answer.chosen.unwrap_or(answer.right));
+        self.evidence.get(answered?)?.as_ref()
+    }
+
+    /// Whether the lesson is a generated question.
+    #[must_use]
+    pub fn is_quiz(&self) -> bool {
+        is_generated(&self.progress.lesson)
+    }
+
+    /// Whether the lesson is a teacher's file rather than built in.
+    #[must_use]
+    pub fn is_teachers(&self) -> bool {
+        self.name().starts_with(OWN) || is_address(self.name())
+    }
+
+    /// Whether a solution can be shown. It comes after the written hints.
+    #[must_use]
+    pub fn has_solution(&self) -> bool {
+        let step = self.step();
+        (!step.solutions.is_empty() || self.experiment.is_some()) && self.step_state.hints >= step.hints.len()
+    }
+
+    /// Returns the step's question until it is answered. The rest of the step waits for that.
+    #[must_use]
+    pub fn pending_question(&self) -> Option<&PredictionQuestion> {
+        self.step().question.as_ref().filter(|_| self.step_state.answer.is_none())
+    }
+}

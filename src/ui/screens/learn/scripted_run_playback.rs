@@ -1,0 +1,143 @@
+//! Plays a lesson's own runs in the cluster view: predicted events, `play` blocks and solutions.
+
+use super::open_lesson_state::{ChosenAndCorrectAnswer, OpenLessonState};
+use super::source::{self, PlaybackClip, PredictionOutcome};
+use super::{attempt_tracking, lesson_progress_store};
+use crate::i18n::{LocalizedText, say};
+use crate::learn::lesson::{LessonError, OrderingPuzzle, QuizEvidenceRun};
+use crate::learn::progress::RecordedAnswer;
+use crate::raft::Rules;
+use crate::timeline::RecordingError;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::widgets::notices::report_error;
+
+/// The longest time that showing a predicted event takes, in real seconds.
+const SHOWN_S: f64 = 8.0;
+
+/// Whether the current playback is a predicted event or a `play` block.
+#[must_use]
+pub fn shows_prediction(run_store: &RunStore) -> bool {
+    run_store.walkthrough().is_some_and(|playback| *playback.title == *say!("learn-happens").to_string())
+}
+
+/// Records the learner's answer, if any, and plays the predicted event.
+pub fn submit_answer(page: &PageHandle, chosen: Option<usize>) {
+    let run_store = &page.run_store();
+    let Some(open) = lesson_progress_store::lesson(page) else { return };
+    let Some(question) = open.pending_question() else { return };
+    let PredictionOutcome { right, clip, attempt_start: handover } =
+        match source::prediction_outcome(run_store, &open) {
+            Ok(outcome) => outcome,
+            Err(error) => return report_lesson_error(run_store, &error),
+        };
+    let Some(right) = right else {
+        return run_store.notify(NoticeKind::Error, say!("learn-undecided"));
+    };
+
+    if let Some(chosen) = chosen.filter(|_| open.is_quiz()) {
+        lesson_progress_store::count_answer(page, chosen == right);
+    }
+    if question.then.is_some() {
+        play_clip(run_store, clip);
+    }
+
+    lesson_progress_store::update_lesson(page, |open| {
+        let step = open.progress.step;
+        let is_first = open.progress.answers.iter().all(|(at, _)| *at != step);
+        open.progress
+            .answers
+            .extend(chosen.filter(|_| is_first).map(|chosen| (step, RecordedAnswer { chosen, right })));
+        open.step_state.answer = Some(ChosenAndCorrectAnswer { chosen, right });
+    });
+    attempt_tracking::begin(page, handover);
+}
+
+/// Shows the right answer without recording one.
+pub fn reveal_answer(page: &PageHandle) {
+    submit_answer(page, None);
+}
+
+/// Shows the run that confirms or refutes the answer.
+pub fn show_evidence(page: &PageHandle) {
+    let run_store = &page.run_store();
+    if let Some(QuizEvidenceRun { title, run, from }) =
+        lesson_progress_store::lesson(page).and_then(|open| open.evidence().cloned())
+    {
+        play(run_store, run_store.present_from(run, title.to_string(), from));
+    }
+}
+
+/// Says that a command of the lesson has failed.
+pub fn report_lesson_error(run_store: &RunStore, error: &LessonError) {
+    run_store.notify(NoticeKind::Error, say!("learn-unreadable", why = error.to_string()));
+}
+
+/// Plays the run for the learner's order of events.
+pub fn show_order(page: &PageHandle, sorting: &OrderingPuzzle, order: &[usize]) {
+    show(&page.run_store(), source::replay_event_order(sorting, order), &say!("learn-happens"));
+}
+
+/// Plays a predicted event or a `play` block.
+pub fn play_clip(run_store: &RunStore, clip: PlaybackClip) {
+    show(run_store, Ok(clip), &say!("learn-happens"));
+}
+
+/// Plays the block `play` of the open step.
+pub fn play_step(run_store: &RunStore, open: &OpenLessonState) {
+    if let Some(script) = open.step().solutions.first() {
+        show(run_store, source::solution(open, script), &say!("learn-happens"));
+    }
+}
+
+/// Shows the first solution, from the beginning of the step.
+pub fn play_solution(page: &PageHandle) {
+    let run_store = &page.run_store();
+    let Some(open) = lesson_progress_store::lesson(page) else { return };
+    let title = say!("learn-solution");
+    match (&open.experiment, open.step().solutions.first()) {
+        (Some(experiment), _) => {
+            play(run_store, run_store.present_from(experiment.recording.clone(), title.into(), 0))
+        }
+        // The plot moves its slider itself.
+        (None, Some(_)) if open.step_presentation().measure.is_some() => run_store.end_walkthrough(),
+        (None, Some(solution)) => show(run_store, source::solution(&open, solution), &title),
+        (None, None) => return,
+    }
+
+    lesson_progress_store::update_lesson(page, |open| {
+        (open.step_state.shows_solution, open.step_state.slider_at, open.step_state.watched) =
+            (true, None, None);
+        open.progress.looked |= open.is_challenge();
+        attempt_tracking::offer_tools(run_store, open);
+    });
+}
+
+fn show(run_store: &RunStore, clip: Result<PlaybackClip, LessonError>, title: &LocalizedText) {
+    match clip {
+        Ok(PlaybackClip { recording, from, lasts_us }) => {
+            play(run_store, run_store.present_from(recording, title.to_string(), from));
+            run_store.set_walkthrough_speed_min(lasts_us as f64 / 1e6 / SHOWN_S);
+        }
+        Err(error) => report_lesson_error(run_store, &error),
+    }
+}
+
+fn play(run_store: &RunStore, presented: Result<(), RecordingError>) {
+    match presented {
+        Ok(()) => {
+            // `play` dismisses the violations so far, so finish seeking first to include those of the setup.
+            run_store.finish_seek();
+            run_store.play();
+        }
+        Err(error) => run_store.notify(NoticeKind::Error, error.to_string()),
+    }
+}
+
+/// Replays the learner's run with the missing rules on, up to the first step that they refuse.
+pub fn replay_with_rules_on(page: &PageHandle) {
+    let run_store = &page.run_store();
+    let Some(open) = lesson_progress_store::lesson(page) else { return };
+    let Some(experiment) = &open.experiment else { return };
+    report_error(run_store, run_store.repair_and_replay(Rules::without(&experiment.rules)));
+}

@@ -1,0 +1,20 @@
+//! Long tests: random faults over many seeds, and exhaustive searches.
+
+#[path = "../common/mod.rs"]
+mod common;
+
+mod answer_sheet;
+mod campaign_basic_raft;
+mod faults_with_extensions;
+mod feature_pairs;
+mod fuzzer;
+mod healing;
+mod log_reachability;
+mod naive_search;
+mod reference_search;
+mod rule_pairs;
+mod search;
+mod sentence_claims;
+mod shrink;
+mod term_history;
+mod unreachable_states;
