@@ -1,8 +1,8 @@
 //! Benchmarks and cross-checks Wavetank against raft-rs, stateright and porcupine. See `USAGE`.
 
 mod differential;
-mod histories;
-mod search;
+mod linearizability_comparison;
+mod search_benchmark;
 mod search_cross_check;
 mod simulator_benchmark;
 mod statistics;
@@ -34,11 +34,11 @@ fn main() -> ExitCode {
             println!();
             throughput::run(throughput::ROUNDS);
             println!();
-            search::run(search::ROUNDS);
+            search_benchmark::run(search_benchmark::ROUNDS);
         }
         (Some("simulation"), Ok(None)) => simulator_benchmark::run(),
         (Some("throughput"), Ok(rounds)) => throughput::run(rounds.unwrap_or(throughput::ROUNDS)),
-        (Some("search"), Ok(rounds)) => search::run(rounds.unwrap_or(search::ROUNDS)),
+        (Some("search"), Ok(rounds)) => search_benchmark::run(rounds.unwrap_or(search_benchmark::ROUNDS)),
         (Some("differential"), Ok(seeds)) => {
             if !differential::run(seeds.unwrap_or(differential::SEEDS)) {
                 return ExitCode::FAILURE;
@@ -52,12 +52,13 @@ fn main() -> ExitCode {
             }
         }
         (Some("histories"), Ok(number)) => {
-            if !histories::run(number.unwrap_or(histories::HISTORIES)) {
+            if !linearizability_comparison::run(number.unwrap_or(linearizability_comparison::HISTORIES)) {
                 return ExitCode::FAILURE;
             }
         }
         (Some("large-histories"), Ok(number)) => {
-            if !histories::run_large(number.unwrap_or(histories::HISTORIES)) {
+            if !linearizability_comparison::run_large(number.unwrap_or(linearizability_comparison::HISTORIES))
+            {
                 return ExitCode::FAILURE;
             }
         }

@@ -11,7 +11,10 @@ use std::ops::RangeInclusive;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use protocol::{Answer, Command, Effect, Entry, Failure, Input, LogTail, Message, ServerId, Start, State};
+use protocol::{
+    ClientCommandOrNoop, Effect, Entry, GuestOutputLine, GuestStartInput, Input, LogTail, Message,
+    ReportedServerState, ServerErrorMessage, ServerId,
+};
 
 const TICK_MS: u32 = 25;
 /// 50 ms.
@@ -22,27 +25,31 @@ pub const ELECTION_TICKS: RangeInclusive<u32> = 6..=12;
 pub type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
 /// One server of a library.
-pub trait Server {
+pub trait RaftLibraryAdapter {
     /// The fields that the library adds to Figure 2's messages.
     type Extra: Serialize + DeserializeOwned;
 
     fn tick(&mut self) -> Result<Vec<Effect<Self::Extra>>>;
     fn receive(&mut self, from: ServerId, message: Message<Self::Extra>) -> Result<Vec<Effect<Self::Extra>>>;
-    fn propose(&mut self, command: Command) -> Result<Vec<Effect<Self::Extra>>>;
+    fn propose(&mut self, command: ClientCommandOrNoop) -> Result<Vec<Effect<Self::Extra>>>;
     /// The state without the log.
-    fn state(&self) -> State;
+    fn state(&self) -> ReportedServerState;
     /// The log in memory, from this index on.
     fn entries(&self, from: u64) -> Result<Vec<Entry>>;
 }
 
 /// Answers the lines of standard input until it ends. A library's panic ends the process.
-pub fn serve<S: Server>(uses: &[&'static str], start: impl Fn(Start) -> Result<S>) -> Result<()> {
-    let mut host = Host { uses: [uses, &["ticks"]].concat(), start, servers: BTreeMap::new() };
+pub fn serve<S: RaftLibraryAdapter>(
+    uses: &[&'static str],
+    start: impl Fn(GuestStartInput) -> Result<S>,
+) -> Result<()> {
+    let mut host =
+        ServerInputDispatcher { uses: [uses, &["ticks"]].concat(), start, servers: BTreeMap::new() };
     let mut output = io::stdout().lock();
     for line in io::stdin().lock().lines() {
-        let answer = host
-            .answer(&line?)
-            .unwrap_or_else(|error| Answer::Error { error: Failure { text: error.to_string() } });
+        let answer = host.answer(&line?).unwrap_or_else(|error| GuestOutputLine::Error {
+            error: ServerErrorMessage { text: error.to_string() },
+        });
         let mut bytes = serde_json::to_vec(&answer)?;
         bytes.push(b'\n');
         output.write_all(&bytes)?;
@@ -51,17 +58,17 @@ pub fn serve<S: Server>(uses: &[&'static str], start: impl Fn(Start) -> Result<S
     Ok(())
 }
 
-struct Host<S, F> {
+struct ServerInputDispatcher<S, F> {
     uses: Vec<&'static str>,
     start: F,
     servers: BTreeMap<ServerId, S>,
 }
 
-impl<S: Server, F: Fn(Start) -> Result<S>> Host<S, F> {
-    fn answer(&mut self, line: &str) -> Result<Answer<S::Extra>> {
+impl<S: RaftLibraryAdapter, F: Fn(GuestStartInput) -> Result<S>> ServerInputDispatcher<S, F> {
+    fn answer(&mut self, line: &str) -> Result<GuestOutputLine<S::Extra>> {
         let next_tick = Effect::Timer { timer: "tick", min_ms: TICK_MS, max_ms: TICK_MS };
         let (id, effects) = match serde_json::from_str(line)? {
-            Input::Hello => return Ok(Answer::Hello { protocol: 1, uses: self.uses.clone() }),
+            Input::Hello => return Ok(GuestOutputLine::Hello { protocol: 1, uses: self.uses.clone() }),
             Input::Start(start) => (self.start(start)?, vec![next_tick]),
             Input::Timer { to } => (to, self.server(to)?.tick()?.into_iter().chain([next_tick]).collect()),
             Input::Message { to, from, message } => (to, self.server(to)?.receive(from, message)?),
@@ -73,10 +80,10 @@ impl<S: Server, F: Fn(Start) -> Result<S>> Host<S, F> {
         if let Some(from) = effects.iter().filter_map(first_saved_index).min() {
             state.log = Some(LogTail { from, entries: server.entries(from)? });
         }
-        Ok(Answer::Step { state, effects })
+        Ok(GuestOutputLine::Step { state, effects })
     }
 
-    fn start(&mut self, mut start: Start) -> Result<ServerId> {
+    fn start(&mut self, mut start: GuestStartInput) -> Result<ServerId> {
         let id = start.id;
         // Servers with equal seeds would time out together for ever.
         start.seed ^= id.0 << 56;

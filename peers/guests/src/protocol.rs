@@ -31,14 +31,14 @@ impl From<ServerId> for String {
 #[serde(tag = "in", rename_all = "camelCase")]
 pub enum Input<X> {
     Hello,
-    Start(Start),
+    Start(GuestStartInput),
     Timer { to: ServerId },
     Message { to: ServerId, from: ServerId, message: Message<X> },
-    Command { to: ServerId, command: Command },
+    Command { to: ServerId, command: ClientCommandOrNoop },
 }
 
 #[derive(Deserialize)]
-pub struct Start {
+pub struct GuestStartInput {
     #[serde(rename = "to")]
     pub id: ServerId,
     pub peers: Vec<ServerId>,
@@ -46,7 +46,7 @@ pub struct Start {
     pub seed: u64,
 }
 
-impl Start {
+impl GuestStartInput {
     /// All servers, in the order of their numbers.
     pub fn voters(&self) -> Vec<u64> {
         let mut voters: Vec<u64> = self.peers.iter().chain([&self.id]).map(|id| id.0).collect();
@@ -66,14 +66,14 @@ pub struct Disk {
 #[derive(Serialize, Deserialize)]
 pub struct Entry {
     pub term: u64,
-    pub command: Command,
+    pub command: ClientCommandOrNoop,
 }
 
 /// A client's command, or `None` for a no-op.
 #[derive(Serialize, Deserialize)]
-pub struct Command(pub Option<String>);
+pub struct ClientCommandOrNoop(pub Option<String>);
 
-impl Command {
+impl ClientCommandOrNoop {
     /// A no-op has no bytes. A command has a leading byte, so that the empty command is not a no-op.
     pub fn to_bytes(&self) -> Vec<u8> {
         self.0.as_ref().map_or_else(Vec::new, |text| [b">", text.as_bytes()].concat())
@@ -160,7 +160,7 @@ pub enum Role {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct State {
+pub struct ReportedServerState {
     pub role: Role,
     pub current_term: u64,
     pub voted_for: Option<ServerId>,
@@ -169,13 +169,13 @@ pub struct State {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log: Option<LogTail>,
     #[serde(flatten)]
-    pub progress: Option<Progress>,
+    pub progress: Option<PeerReplicationProgress>,
 }
 
 /// What a leader knows of its peers' logs.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Progress {
+pub struct PeerReplicationProgress {
     pub next_index: BTreeMap<ServerId, u64>,
     pub match_index: BTreeMap<ServerId, u64>,
 }
@@ -189,7 +189,7 @@ pub struct LogTail {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Save {
+pub struct PersistentStateUpdate {
     pub current_term: u64,
     pub voted_for: Option<ServerId>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -201,7 +201,7 @@ pub struct Save {
 pub enum Effect<X> {
     Send { send: Message<X>, to: ServerId },
     Reply { reply: Message<X> },
-    Save { save: Save },
+    Save { save: PersistentStateUpdate },
     Apply { apply: u64 },
     Timer { timer: &'static str, min_ms: u32, max_ms: u32 },
 }
@@ -222,22 +222,22 @@ impl<X> Effect<X> {
 /// A line to Wavetank.
 #[derive(Serialize)]
 #[serde(untagged)]
-pub enum Answer<X> {
+pub enum GuestOutputLine<X> {
     Hello {
         protocol: u32,
         uses: Vec<&'static str>,
     },
     Step {
-        state: State,
+        state: ReportedServerState,
         #[serde(rename = "do")]
         effects: Vec<Effect<X>>,
     },
     Error {
-        error: Failure,
+        error: ServerErrorMessage,
     },
 }
 
 #[derive(Serialize)]
-pub struct Failure {
+pub struct ServerErrorMessage {
     pub text: String,
 }

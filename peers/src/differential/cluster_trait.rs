@@ -38,7 +38,7 @@ pub enum MessageKind {
 
 /// Where a message goes, and what kind it is.
 #[derive(Clone, Copy, Debug)]
-pub struct MessageRoute {
+pub struct MessageRouteAndKind {
     pub from: ServerIndex,
     pub to: ServerIndex,
     pub kind: MessageKind,
@@ -92,7 +92,7 @@ pub trait RaftCluster {
     /// Strips a message's entries, keeping its previous index, previous term and commit index.
     fn without_entries(message: Self::Message) -> Self::Message;
     /// Where a message goes.
-    fn route(message: &Self::Message) -> MessageRoute;
+    fn route(message: &Self::Message) -> MessageRouteAndKind;
     /// A server's term.
     fn term(&self, slot: ServerIndex) -> u64;
     /// Whether a server considers itself leader.

@@ -32,7 +32,7 @@ use raft_rs_cluster::{RaftRsCluster, RaftRsSettings};
 use schedule::{LinkMatrix, SERVERS_MAX, ScheduleLimits, ScheduleRound, SplitMix64};
 use std::time::Instant;
 use wavetank::raft::{Backtracking, Options, Rule, Rules};
-use wavetank_cluster::WavetankCluster;
+use wavetank_cluster::WavetankDifferentialCluster;
 
 /// The default number of seeds.
 pub const SEEDS: u64 = 5_000;
@@ -96,7 +96,7 @@ fn is_noticed(rule: Rule, seeds: u64) -> bool {
 }
 
 struct ClusterPair {
-    ours: Network<WavetankCluster>,
+    ours: Network<WavetankDifferentialCluster>,
     theirs: Network<RaftRsCluster>,
     servers: ServerIndex,
     limits: ScheduleLimits,
@@ -122,7 +122,7 @@ impl ClusterPair {
         let (pre_vote, check_quorum, stickiness) = (guarded, guarded, guarded);
         let plain = Options { noop: true, backtracking, max_entries, window, ..Options::default() };
         let options = Options { pre_vote, check_quorum, stickiness, ..plain };
-        let ours = Network::new(WavetankCluster::new(servers, options, rules), servers);
+        let ours = Network::new(WavetankDifferentialCluster::new(servers, options, rules), servers);
         let theirs = Network::new(
             RaftRsCluster::new(servers, RaftRsSettings { max_size_per_msg: max_bytes, guarded }),
             servers,

@@ -3,7 +3,7 @@
 //! Only the results of rounds are comparable, not single messages: raft-rs has separate heartbeats,
 //! broadcasts commits at once, and probes before it streams.
 
-use super::cluster_trait::{MessageKind, MessageRoute, RaftCluster, ServerIndex, ServerInput};
+use super::cluster_trait::{MessageKind, MessageRouteAndKind, RaftCluster, ServerIndex, ServerInput};
 use super::schedule::{DeliveryFilter, SERVERS_MAX, ScheduleRound, ScheduledInput};
 use std::collections::VecDeque;
 
@@ -101,7 +101,7 @@ impl<S: RaftCluster> Network<S> {
 
     /// Whether this is a PreVote for the receiver's current term. raft-rs may grant it and we refuse it. Both
     /// are safe, so it is dropped.
-    fn is_doubtful(&self, route: MessageRoute) -> bool {
+    fn is_doubtful(&self, route: MessageRouteAndKind) -> bool {
         route.about == Some(self.side.term(route.to))
     }
 

@@ -1,19 +1,19 @@
 //! A cluster of raft-rs nodes, for the differential test.
 
 use super::cluster_trait::{
-    ComparedEntry, ComparedState, MessageKind, MessageRoute, RaftCluster, ServerIndex, ServerInput,
+    ComparedEntry, ComparedState, MessageKind, MessageRouteAndKind, RaftCluster, ServerIndex, ServerInput,
 };
 use raft::eraftpb::{Entry, HardState, Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 
-struct Server {
+struct RaftRsServerState {
     node: RawNode<MemStorage>,
     applied: Vec<ComparedEntry>,
 }
 
 pub struct RaftRsCluster {
-    servers: Vec<Server>,
+    servers: Vec<RaftRsServerState>,
     settings: RaftRsSettings,
 }
 
@@ -50,14 +50,14 @@ impl RaftRsCluster {
         let voters: Vec<u64> = (1..=servers as u64).collect();
         let server = |slot| {
             let storage = MemStorage::new_with_conf_state((voters.clone(), vec![]));
-            Server { node: node(slot, storage, settings), applied: Vec::new() }
+            RaftRsServerState { node: node(slot, storage, settings), applied: Vec::new() }
         };
         RaftRsCluster { servers: (0..servers).map(server).collect(), settings }
     }
 
     /// Processes a node's `Ready`, as raft-rs's own example does.
     fn carry_out(&mut self, slot: ServerIndex, out: &mut Vec<Message>) {
-        let Server { node, applied } = &mut self.servers[slot];
+        let RaftRsServerState { node, applied } = &mut self.servers[slot];
         if !node.has_ready() {
             return;
         }
@@ -81,7 +81,7 @@ impl RaftRsCluster {
     }
 
     fn restart(&mut self, slot: ServerIndex) {
-        let Server { node: running, applied } = &mut self.servers[slot];
+        let RaftRsServerState { node: running, applied } = &mut self.servers[slot];
         *running = node(slot, running.store().clone(), self.settings);
         applied.clear();
     }
@@ -136,7 +136,7 @@ impl RaftCluster for RaftRsCluster {
         message
     }
 
-    fn route(message: &Message) -> MessageRoute {
+    fn route(message: &Message) -> MessageRouteAndKind {
         let kind = match message.get_msg_type() {
             MessageType::MsgRequestPreVote => MessageKind::PreVoteRequest,
             MessageType::MsgRequestPreVoteResponse => MessageKind::PreVoteReply,
@@ -149,7 +149,7 @@ impl RaftCluster for RaftRsCluster {
         };
         let fresh = message.entries.iter().any(|entry| entry.term == message.term);
         let about = (kind == MessageKind::PreVoteRequest).then_some(message.term);
-        MessageRoute {
+        MessageRouteAndKind {
             from: message.from as ServerIndex - 1,
             to: message.to as ServerIndex - 1,
             kind,
@@ -167,7 +167,7 @@ impl RaftCluster for RaftRsCluster {
     }
 
     fn view(&self, slot: ServerIndex) -> ComparedState {
-        let Server { node, applied } = &self.servers[slot];
+        let RaftRsServerState { node, applied } = &self.servers[slot];
         let raft = &node.raft;
         ComparedState {
             term: raft.term,

@@ -3,7 +3,7 @@
 //! Both implementations run the same round, so it uses only features that both have. Links fail in both
 //! directions: over a one-way link we would still send entries, while raft-rs waits for a reply first.
 
-use super::cluster_trait::{MessageKind, MessageRoute, ServerIndex, ServerInput};
+use super::cluster_trait::{MessageKind, MessageRouteAndKind, ServerIndex, ServerInput};
 use std::fmt;
 
 /// The maximum number of servers.
@@ -256,7 +256,7 @@ impl ScheduleRound {
     }
 
     /// Whether such a message arrives.
-    pub fn lets_pass(&self, route: MessageRoute) -> bool {
+    pub fn lets_pass(&self, route: MessageRouteAndKind) -> bool {
         let kind = match self.passes {
             DeliveryFilter::Everything | DeliveryFilter::Old => true,
             DeliveryFilter::Votes => is_vote(route.kind),
@@ -267,7 +267,7 @@ impl ScheduleRound {
 
     /// Whether a message is delayed to the next round. PreVotes never are, since raft-rs would count a late
     /// grant for the wrong term.
-    pub fn delays(&self, route: MessageRoute) -> bool {
+    pub fn delays(&self, route: MessageRouteAndKind) -> bool {
         matches!(route.kind, MessageKind::VoteRequest | MessageKind::VoteReply)
             && self.slow.up(route.from, route.to)
     }

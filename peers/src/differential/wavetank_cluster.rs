@@ -1,21 +1,21 @@
 //! A cluster of Wavetank nodes, for the differential test.
 
 use super::cluster_trait::{
-    ComparedEntry, ComparedState, MessageKind, MessageRoute, RaftCluster, ServerIndex, ServerInput,
+    ComparedEntry, ComparedState, MessageKind, MessageRouteAndKind, RaftCluster, ServerIndex, ServerInput,
 };
 use wavetank::raft::{
     Configuration, DurableState, Effect, Entries, Entry, Index, Input, Message, MessageBody, Node, Options,
     Payload, Rules, ServerId, Timer, Unobserved,
 };
 
-struct Server {
+struct WavetankServerState {
     node: Node,
     disk: DurableState,
     applied: Vec<ComparedEntry>,
 }
 
-pub struct WavetankCluster {
-    servers: Vec<Server>,
+pub struct WavetankDifferentialCluster {
+    servers: Vec<WavetankServerState>,
     options: Options,
     rules: Rules,
 }
@@ -32,20 +32,20 @@ fn seen(entry: &Entry) -> ComparedEntry {
     (entry.term.0, command)
 }
 
-impl WavetankCluster {
-    pub fn new(servers: ServerIndex, options: Options, rules: Rules) -> WavetankCluster {
+impl WavetankDifferentialCluster {
+    pub fn new(servers: ServerIndex, options: Options, rules: Rules) -> WavetankDifferentialCluster {
         let configuration = Configuration::of_first(servers as u8);
         let server = |slot| {
             let disk = DurableState::new(configuration);
             let node = Node::new(id(slot), options, &disk, rules, &mut Unobserved);
-            Server { node, disk, applied: Vec::new() }
+            WavetankServerState { node, disk, applied: Vec::new() }
         };
-        WavetankCluster { servers: (0..servers).map(server).collect(), options, rules }
+        WavetankDifferentialCluster { servers: (0..servers).map(server).collect(), options, rules }
     }
 
     /// Steps a node, and carries out its effects until none is left.
     fn step(&mut self, slot: ServerIndex, input: Input, out: &mut Vec<Message>) {
-        let Server { node, disk, applied } = &mut self.servers[slot];
+        let WavetankServerState { node, disk, applied } = &mut self.servers[slot];
         let mut effects = Vec::new();
         node.step(input, self.rules, &mut Unobserved, &mut effects);
         while !effects.is_empty() {
@@ -78,7 +78,7 @@ impl WavetankCluster {
     }
 
     fn restart(&mut self, slot: ServerIndex) {
-        let Server { node, disk, applied } = &mut self.servers[slot];
+        let WavetankServerState { node, disk, applied } = &mut self.servers[slot];
         *node = Node::new(id(slot), self.options, disk, self.rules, &mut Unobserved);
         applied.clear();
     }
@@ -96,7 +96,7 @@ fn is_sent_by_both(message: &Message, options: &Options) -> bool {
     }
 }
 
-impl RaftCluster for WavetankCluster {
+impl RaftCluster for WavetankDifferentialCluster {
     type Message = Message;
 
     fn happen(&mut self, slot: ServerIndex, event: ServerInput, out: &mut Vec<Message>) {
@@ -128,7 +128,7 @@ impl RaftCluster for WavetankCluster {
         message
     }
 
-    fn route(message: &Message) -> MessageRoute {
+    fn route(message: &Message) -> MessageRouteAndKind {
         let kind = match message.body {
             MessageBody::PreVote { .. } => MessageKind::PreVoteRequest,
             MessageBody::PreVoteReply { .. } => MessageKind::PreVoteReply,
@@ -146,7 +146,7 @@ impl RaftCluster for WavetankCluster {
             MessageBody::PreVote { asked, .. } => (false, Some(asked.0)),
             _ => (false, None),
         };
-        MessageRoute { from: message.from.slot(), to: message.to.slot(), kind, fresh, about }
+        MessageRouteAndKind { from: message.from.slot(), to: message.to.slot(), kind, fresh, about }
     }
 
     fn term(&self, slot: ServerIndex) -> u64 {
@@ -158,7 +158,7 @@ impl RaftCluster for WavetankCluster {
     }
 
     fn view(&self, slot: ServerIndex) -> ComparedState {
-        let Server { node, applied, .. } = &self.servers[slot];
+        let WavetankServerState { node, applied, .. } = &self.servers[slot];
         ComparedState {
             term: node.term().0,
             leads: node.is_leader(),

@@ -21,7 +21,7 @@ pub fn run(steps: u32) -> bool {
     let pairs: Vec<_> = pairs.map(|(i, j)| vec![all[i], all[j]]).collect();
     println!("Three servers, bounds of the gesture grain; {} rules and {} pairs.", all.len(), pairs.len());
     println!("| rules off | property | fewest gestures | of figure2 |\n|---|---|---:|---:|");
-    let mut sum = QueryTotals::default();
+    let mut sum = SearchCrossCheckTotals::default();
     alone.for_each(|off| sum.add(off, STEPS[0]));
     pairs.into_iter().for_each(|off| sum.add(off, steps));
     println!(
@@ -33,7 +33,7 @@ pub fn run(steps: u32) -> bool {
 
 /// Totals over all queries.
 #[derive(Default)]
-struct QueryTotals {
+struct SearchCrossCheckTotals {
     asked: u64,
     alike: u64,
     /// The number of violated properties found.
@@ -43,7 +43,7 @@ struct QueryTotals {
     cut: u64,
 }
 
-impl QueryTotals {
+impl SearchCrossCheckTotals {
     fn add(&mut self, off: Vec<Rule>, steps_max: u32) {
         let bounds = SearchBounds::of(SearchStepGranularity::Gesture);
         let question = ViolationQuery { off, bounds, steps_max, bytes_max: BYTES, threads: threads() };

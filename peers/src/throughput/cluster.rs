@@ -35,7 +35,7 @@ pub fn command(number: u64) -> [u8; COMMAND] {
 }
 
 /// A Raft node with the code that drives it. `out` collects the messages that it sends.
-pub trait Server {
+pub trait BenchmarkServer {
     type Message;
 
     /// Handles an election timeout.
@@ -81,18 +81,18 @@ pub enum InputBatching {
 }
 
 /// Servers and the messages between them. Server 0 leads.
-pub struct Cluster<S: Server> {
+pub struct BenchmarkCluster<S: BenchmarkServer> {
     servers: Vec<S>,
     queue: VecDeque<S::Message>,
     out: Vec<S::Message>,
     proposed: u64,
 }
 
-impl<S: Server> Cluster<S> {
+impl<S: BenchmarkServer> BenchmarkCluster<S> {
     /// A cluster that has just elected its leader, and is quiet.
-    pub fn new(servers: impl Iterator<Item = S>) -> Cluster<S> {
+    pub fn new(servers: impl Iterator<Item = S>) -> BenchmarkCluster<S> {
         let servers = servers.collect();
-        let mut cluster = Cluster { servers, queue: VecDeque::new(), out: Vec::new(), proposed: 0 };
+        let mut cluster = BenchmarkCluster { servers, queue: VecDeque::new(), out: Vec::new(), proposed: 0 };
         cluster.tell(0, S::on_election_timeout);
         cluster.settle();
         cluster
@@ -194,7 +194,7 @@ impl ThroughputSample {
 
 /// Runs fresh clusters for at least the given time. Only the span from the election to the last apply is
 /// measured.
-pub fn measure<S: Server>(
+pub fn measure<S: BenchmarkServer>(
     servers: u8,
     workload: Workload,
     at_least: Duration,
@@ -202,7 +202,7 @@ pub fn measure<S: Server>(
 ) -> ThroughputSample {
     let mut taken = ThroughputSample::default();
     while taken.time < at_least {
-        let mut cluster = Cluster::new((1..=servers).map(&server));
+        let mut cluster = BenchmarkCluster::new((1..=servers).map(&server));
         let start = Instant::now();
         cluster.run(workload, COMMANDS);
         taken.add(ThroughputSample { commands: COMMANDS, time: start.elapsed() });

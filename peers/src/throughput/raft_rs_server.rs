@@ -1,6 +1,6 @@
 //! Drives a raft-rs node in the throughput benchmark.
 
-use super::cluster::{AppliedChecksum, Server, command};
+use super::cluster::{AppliedChecksum, BenchmarkServer, command};
 use super::storage::WritableStorage;
 use raft::eraftpb::{Entry, Message, MessageType};
 use raft::{Config, RawNode};
@@ -61,7 +61,7 @@ impl<S: WritableStorage> RaftRsServer<S> {
     }
 }
 
-impl<S: WritableStorage> Server for RaftRsServer<S> {
+impl<S: WritableStorage> BenchmarkServer for RaftRsServer<S> {
     type Message = Message;
 
     fn on_election_timeout(&mut self, _: &mut Vec<Message>) {

@@ -1,6 +1,6 @@
 //! Drives a Wavetank node in the throughput benchmark.
 
-use super::cluster::{AppliedChecksum, Server, command};
+use super::cluster::{AppliedChecksum, BenchmarkServer, command};
 use std::ops::Range;
 use wavetank::raft::{
     Configuration, DurableState, Effect, Index, Input, Message, Node, Options, Payload, Rules, ServerId,
@@ -73,7 +73,7 @@ fn apply(node: &Node, applied: &mut AppliedChecksum, after: Index, upto: Index) 
     }
 }
 
-impl Server for WavetankServer {
+impl BenchmarkServer for WavetankServer {
     type Message = Message;
 
     fn on_election_timeout(&mut self, out: &mut Vec<Message>) {

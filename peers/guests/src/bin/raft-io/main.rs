@@ -4,26 +4,28 @@
 mod messages;
 mod storage;
 
-use guests::protocol::{Body, Command, Effect, Entry, Message, Role, ServerId, Start, State};
-use guests::{ELECTION_TICKS, HEARTBEAT_TICKS, Result, Server};
+use guests::protocol::{
+    Body, ClientCommandOrNoop, Effect, Entry, GuestStartInput, Message, ReportedServerState, Role, ServerId,
+};
+use guests::{ELECTION_TICKS, HEARTBEAT_TICKS, RaftLibraryAdapter, Result};
 use raft_io::{Action, Error, Event, RaftConfig, RaftLog, RaftNode};
 
-use messages::{Extra, export_entries};
+use messages::{RaftIoMessageFields, export_entries};
 use storage::Storage;
 
 fn main() -> Result<()> {
     if std::env::args().len() > 1 {
         return Err("usage: raft-io".into());
     }
-    guests::serve(&["preVote", "stickiness"], Guest::new)
+    guests::serve(&["preVote", "stickiness"], RaftIoGuest::new)
 }
 
-struct Guest {
+struct RaftIoGuest {
     node: RaftNode<Storage>,
 }
 
-impl Guest {
-    fn new(start: Start) -> Result<Self> {
+impl RaftIoGuest {
+    fn new(start: GuestStartInput) -> Result<Self> {
         let config = RaftConfig::new(start.id.0, start.voters())
             .with_election_timeout(*ELECTION_TICKS.start(), *ELECTION_TICKS.end())
             .with_heartbeat_interval(HEARTBEAT_TICKS)
@@ -32,7 +34,7 @@ impl Guest {
     }
 
     /// Steps the node. `request` is the received message behind `event`, if any.
-    fn step(&mut self, event: Event, request: Option<&Body>) -> Result<Vec<Effect<Extra>>> {
+    fn step(&mut self, event: Event, request: Option<&Body>) -> Result<Vec<Effect<RaftIoMessageFields>>> {
         let actions = match self.node.step(event) {
             Err(Error::NotLeader { .. }) => Vec::new(),
             result => result?,
@@ -51,26 +53,30 @@ impl Guest {
     }
 }
 
-impl Server for Guest {
-    type Extra = Extra;
+impl RaftLibraryAdapter for RaftIoGuest {
+    type Extra = RaftIoMessageFields;
 
-    fn tick(&mut self) -> Result<Vec<Effect<Extra>>> {
+    fn tick(&mut self) -> Result<Vec<Effect<RaftIoMessageFields>>> {
         self.step(Event::Tick, None)
     }
 
-    fn receive(&mut self, from: ServerId, message: Message<Extra>) -> Result<Vec<Effect<Extra>>> {
+    fn receive(
+        &mut self,
+        from: ServerId,
+        message: Message<RaftIoMessageFields>,
+    ) -> Result<Vec<Effect<RaftIoMessageFields>>> {
         match messages::import(from.0, &message, self.node.members()) {
             Some(imported) => self.step(Event::Message(imported), Some(&message.body)),
             None => Ok(Vec::new()),
         }
     }
 
-    fn propose(&mut self, command: Command) -> Result<Vec<Effect<Extra>>> {
+    fn propose(&mut self, command: ClientCommandOrNoop) -> Result<Vec<Effect<RaftIoMessageFields>>> {
         self.step(Event::Propose(command.to_bytes()), None)
     }
 
-    fn state(&self) -> State {
-        State {
+    fn state(&self) -> ReportedServerState {
+        ReportedServerState {
             role: match self.node.role() {
                 raft_io::Role::Follower => Role::Follower,
                 raft_io::Role::Candidate => Role::Candidate,

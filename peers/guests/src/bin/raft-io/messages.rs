@@ -2,7 +2,8 @@
 
 use guests::Result;
 use guests::protocol::{
-    AppendReply, AppendRequest, Body, Command, Effect, Entry, Message, ServerId, VoteReply, VoteRequest,
+    AppendReply, AppendRequest, Body, ClientCommandOrNoop, Effect, Entry, Message, ServerId, VoteReply,
+    VoteRequest,
 };
 use raft_io::{
     AppendEntries, AppendEntriesReply, EntryKind, LogEntry, Message as Native, PreVote, PreVoteReply,
@@ -12,17 +13,17 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Extra {
+pub struct RaftIoMessageFields {
     /// In a granted PreVote: the voter's own term, which raft-io sends in place of the request's.
     #[serde(skip_serializing_if = "Option::is_none")]
     voter_term: Option<u64>,
     /// In a refusal of entries: where the leader should go on.
     #[serde(skip_serializing_if = "Option::is_none")]
-    conflict: Option<Conflict>,
+    conflict: Option<LogConflictHint>,
 }
 
 #[derive(Clone, Copy, Serialize, Deserialize)]
-struct Conflict {
+struct LogConflictHint {
     index: u64,
     term: u64,
 }
@@ -30,8 +31,8 @@ struct Conflict {
 /// raft-io's no-op is a configuration entry that repeats the voters.
 pub fn export_entries(entries: &[LogEntry]) -> Vec<Entry> {
     let command = |entry: &LogEntry| match entry.kind {
-        EntryKind::Normal => Command::from_bytes(&entry.command),
-        EntryKind::Config => Command(None),
+        EntryKind::Normal => ClientCommandOrNoop::from_bytes(&entry.command),
+        EntryKind::Config => ClientCommandOrNoop(None),
     };
     entries.iter().map(|entry| Entry { term: entry.term, command: command(entry) }).collect()
 }
@@ -45,8 +46,8 @@ pub fn import_entries(first_index: u64, entries: &[Entry], voters: &[u64]) -> Ve
 }
 
 /// `request` is the message that the server is handling, if any.
-pub fn export(to: ServerId, message: Native, request: Option<&Body>) -> Result<Effect<Extra>> {
-    let mut extra = Extra::default();
+pub fn export(to: ServerId, message: Native, request: Option<&Body>) -> Result<Effect<RaftIoMessageFields>> {
+    let mut extra = RaftIoMessageFields::default();
     let body = match (message, request) {
         (Native::PreVote(PreVote { term, last_log_index, last_log_term, .. }), _) => {
             Body::PreVote(VoteRequest { term, last_log_index, last_log_term })
@@ -67,7 +68,8 @@ pub fn export(to: ServerId, message: Native, request: Option<&Body>) -> Result<E
         (Native::AppendEntries(append), _) => Body::AppendEntries(export_append(&append)),
         (Native::AppendEntriesReply(reply), _) => {
             let AppendEntriesReply { term, success, match_index, conflict_index, conflict_term, .. } = reply;
-            extra.conflict = (!success).then_some(Conflict { index: conflict_index, term: conflict_term });
+            extra.conflict =
+                (!success).then_some(LogConflictHint { index: conflict_index, term: conflict_term });
             Body::AppendEntriesReply(AppendReply {
                 term,
                 success,
@@ -91,7 +93,7 @@ fn export_append(append: &AppendEntries) -> AppendRequest {
 }
 
 /// Returns `None` for a message that raft-io has no form for.
-pub fn import(from: u64, message: &Message<Extra>, voters: &[u64]) -> Option<Native> {
+pub fn import(from: u64, message: &Message<RaftIoMessageFields>, voters: &[u64]) -> Option<Native> {
     Some(match (&message.body, message.request.as_ref().map(|request| &request.body)) {
         (&Body::PreVote(VoteRequest { term, last_log_index, last_log_term }), _) => {
             Native::PreVote(PreVote { term, candidate: from, last_log_index, last_log_term })
@@ -130,11 +132,11 @@ fn import_append(leader: u64, request: &AppendRequest, voters: &[u64]) -> Append
 fn import_append_reply(
     from: u64,
     reply: &AppendReply,
-    conflict: Option<Conflict>,
+    conflict: Option<LogConflictHint>,
     request: &AppendRequest,
 ) -> AppendEntriesReply {
     // Without a hint, the leader goes back by one entry. Term 0 says that the hint has no term.
-    let conflict = conflict.unwrap_or(Conflict { index: request.prev_log_index, term: 0 });
+    let conflict = conflict.unwrap_or(LogConflictHint { index: request.prev_log_index, term: 0 });
     AppendEntriesReply {
         term: reply.term,
         success: reply.success,

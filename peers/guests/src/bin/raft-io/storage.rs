@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use guests::protocol::{LogTail, Save, ServerId, Start};
+use guests::protocol::{GuestStartInput, LogTail, PersistentStateUpdate, ServerId};
 use raft_io::{HardState, LogEntry, MemoryLog, RaftLog, Result};
 
 use crate::messages::{export_entries, import_entries};
@@ -11,11 +11,11 @@ pub struct Storage {
     log: MemoryLog,
     first_unsynced: Option<u64>,
     /// A cell, because the node lends out its log only for reading.
-    saves: RefCell<Vec<Save>>,
+    saves: RefCell<Vec<PersistentStateUpdate>>,
 }
 
 impl Storage {
-    pub fn new(start: &Start) -> Result<Self> {
+    pub fn new(start: &GuestStartInput) -> Result<Self> {
         let disk = &start.disk;
         let mut log = MemoryLog::new();
         log.set_hard_state(HardState { term: disk.current_term, voted_for: disk.voted_for.map(|id| id.0) })?;
@@ -23,7 +23,7 @@ impl Storage {
         Ok(Self { log, first_unsynced: None, saves: RefCell::default() })
     }
 
-    pub fn take_saves(&self) -> Vec<Save> {
+    pub fn take_saves(&self) -> Vec<PersistentStateUpdate> {
         self.saves.take()
     }
 
@@ -72,7 +72,11 @@ impl RaftLog for Storage {
         let first_unsynced = self.first_unsynced.take();
         let log = first_unsynced
             .map(|from| LogTail { from, entries: export_entries(&self.entries(from, self.last_index())) });
-        self.saves.get_mut().push(Save { current_term: term, voted_for: voted_for.map(ServerId), log });
+        self.saves.get_mut().push(PersistentStateUpdate {
+            current_term: term,
+            voted_for: voted_for.map(ServerId),
+            log,
+        });
         Ok(())
     }
 }

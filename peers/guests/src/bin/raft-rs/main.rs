@@ -3,15 +3,16 @@
 mod messages;
 
 use guests::protocol::{
-    Command, Effect, Entry, LogTail, Message, Progress, Role, Save, ServerId, Start, State,
+    ClientCommandOrNoop, Effect, Entry, GuestStartInput, LogTail, Message, PeerReplicationProgress,
+    PersistentStateUpdate, ReportedServerState, Role, ServerId,
 };
-use guests::{ELECTION_TICKS, HEARTBEAT_TICKS, Result, Server};
+use guests::{ELECTION_TICKS, HEARTBEAT_TICKS, RaftLibraryAdapter, Result};
 use raft::storage::MemStorage;
 use raft::{Config, GetEntriesContext, INVALID_ID, RawNode, Ready, StateRole};
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 
-use messages::{Extra, export_entries, import_entries};
+use messages::{RaftRsMessageFields, export_entries, import_entries};
 
 fn main() -> Result<()> {
     let mut config = Config {
@@ -37,18 +38,18 @@ fn main() -> Result<()> {
         // The library has one option for both.
         uses.extend(["checkQuorum", "stickiness"]);
     }
-    guests::serve(&uses, |start| Guest::new(&config, start))
+    guests::serve(&uses, |start| RaftRsGuestServer::new(&config, start))
 }
 
-struct Guest {
+struct RaftRsGuestServer {
     node: RawNode<MemStorage>,
     rng: StdRng,
     /// Replaces the timeout that the library draws from the system's randomness.
     election_ticks: u32,
 }
 
-impl Guest {
-    fn new(config: &Config, start: Start) -> Result<Self> {
+impl RaftRsGuestServer {
+    fn new(config: &Config, start: GuestStartInput) -> Result<Self> {
         let storage = MemStorage::new_with_conf_state((start.voters(), Vec::new()));
         storage.wl().mut_hard_state().term = start.disk.current_term;
         storage.wl().mut_hard_state().vote = start.disk.voted_for.map_or(INVALID_ID, |id| id.0);
@@ -61,7 +62,7 @@ impl Guest {
     }
 
     /// Carries out what the library asks for after an input.
-    fn drain(&mut self) -> Result<Vec<Effect<Extra>>> {
+    fn drain(&mut self) -> Result<Vec<Effect<RaftRsMessageFields>>> {
         let mut effects = Vec::new();
         while self.node.has_ready() {
             let mut ready = self.node.ready();
@@ -84,40 +85,44 @@ impl Guest {
     }
 
     /// Returns `None` if at most the commit index has changed, which the protocol's disk does not keep.
-    fn save(&self, ready: &Ready) -> Result<Option<Save>> {
+    fn save(&self, ready: &Ready) -> Result<Option<PersistentStateUpdate>> {
         let mut storage = self.node.store().wl();
         storage.append(ready.entries())?;
         if let Some(hard_state) = ready.hs() {
             storage.set_hardstate(hard_state.clone());
         }
         let entries = ready.entries();
-        Ok(ready.must_sync().then(|| Save {
+        Ok(ready.must_sync().then(|| PersistentStateUpdate {
             current_term: storage.hard_state().term,
             voted_for: server_id(storage.hard_state().vote),
             log: entries.first().map(|first| LogTail { from: first.index, entries: export_entries(entries) }),
         }))
     }
 
-    fn progress(&self) -> Progress {
+    fn progress(&self) -> PeerReplicationProgress {
         let raft = &self.node.raft;
         let peers = || raft.prs().iter().filter(|(id, _)| **id != raft.id);
-        Progress {
+        PeerReplicationProgress {
             next_index: peers().map(|(id, peer)| (ServerId(*id), peer.next_idx)).collect(),
             match_index: peers().map(|(id, peer)| (ServerId(*id), peer.matched)).collect(),
         }
     }
 }
 
-impl Server for Guest {
-    type Extra = Extra;
+impl RaftLibraryAdapter for RaftRsGuestServer {
+    type Extra = RaftRsMessageFields;
 
-    fn tick(&mut self) -> Result<Vec<Effect<Extra>>> {
+    fn tick(&mut self) -> Result<Vec<Effect<RaftRsMessageFields>>> {
         self.node.raft.set_randomized_election_timeout(self.election_ticks as usize);
         self.node.tick();
         self.drain()
     }
 
-    fn receive(&mut self, from: ServerId, message: Message<Extra>) -> Result<Vec<Effect<Extra>>> {
+    fn receive(
+        &mut self,
+        from: ServerId,
+        message: Message<RaftRsMessageFields>,
+    ) -> Result<Vec<Effect<RaftRsMessageFields>>> {
         let Some(mut message) = messages::import(&message, self.node.raft.term) else {
             return Ok(Vec::new());
         };
@@ -132,7 +137,7 @@ impl Server for Guest {
         Ok(effects)
     }
 
-    fn propose(&mut self, command: Command) -> Result<Vec<Effect<Extra>>> {
+    fn propose(&mut self, command: ClientCommandOrNoop) -> Result<Vec<Effect<RaftRsMessageFields>>> {
         // A follower would forward the command, which the protocol has by then counted as refused.
         if self.node.raft.state == StateRole::Leader {
             self.node.propose(Vec::new(), command.to_bytes())?;
@@ -140,9 +145,9 @@ impl Server for Guest {
         self.drain()
     }
 
-    fn state(&self) -> State {
+    fn state(&self) -> ReportedServerState {
         let raft = &self.node.raft;
-        State {
+        ReportedServerState {
             role: match raft.state {
                 StateRole::Follower => Role::Follower,
                 StateRole::PreCandidate => Role::PreCandidate,

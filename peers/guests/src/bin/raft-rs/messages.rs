@@ -2,7 +2,8 @@
 
 use guests::Result;
 use guests::protocol::{
-    AppendReply, AppendRequest, Body, Command, Effect, Entry, Message, ServerId, VoteReply, VoteRequest,
+    AppendReply, AppendRequest, Body, ClientCommandOrNoop, Effect, Entry, Message, ServerId, VoteReply,
+    VoteRequest,
 };
 use raft::Raft;
 use raft::eraftpb::{self, MessageType};
@@ -11,20 +12,20 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub struct Extra {
+pub struct RaftRsMessageFields {
     /// Marks an empty `AppendEntries` that stands for a `MsgHeartbeat`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     heartbeat: bool,
     /// In vote requests and refusals: the sender's last committed entry. The receiver may commit it too.
     #[serde(skip_serializing_if = "Option::is_none")]
-    committed: Option<Position>,
+    committed: Option<IndexAndTermJson>,
     /// In a refusal of entries: the follower's last entry that may still match.
     #[serde(skip_serializing_if = "Option::is_none")]
-    hint: Option<Position>,
+    hint: Option<IndexAndTermJson>,
 }
 
 #[derive(Clone, Copy, Serialize, Deserialize)]
-struct Position {
+struct IndexAndTermJson {
     index: u64,
     term: u64,
 }
@@ -32,7 +33,7 @@ struct Position {
 pub fn export_entries(entries: &[eraftpb::Entry]) -> Vec<Entry> {
     entries
         .iter()
-        .map(|entry| Entry { term: entry.term, command: Command::from_bytes(&entry.data) })
+        .map(|entry| Entry { term: entry.term, command: ClientCommandOrNoop::from_bytes(&entry.data) })
         .collect()
 }
 
@@ -46,7 +47,7 @@ pub fn import_entries(first_index: u64, entries: &[Entry]) -> Vec<eraftpb::Entry
     entries.iter().zip(first_index..).map(import).collect()
 }
 
-pub fn export(message: &eraftpb::Message, raft: &Raft<MemStorage>) -> Result<Effect<Extra>> {
+pub fn export(message: &eraftpb::Message, raft: &Raft<MemStorage>) -> Result<Effect<RaftRsMessageFields>> {
     let &eraftpb::Message { term, index, log_term, commit, commit_term, reject, .. } = message;
     let vote_request = VoteRequest { term, last_log_index: index, last_log_term: log_term };
     let vote_reply = VoteReply { term, vote_granted: !reject };
@@ -74,17 +75,17 @@ pub fn export(message: &eraftpb::Message, raft: &Raft<MemStorage>) -> Result<Eff
         MessageType::MsgHeartbeatResponse => append_reply(true, None),
         other => return Err(format!("raft-rs sent an unexpected {other:?}").into()),
     };
-    let extra = Extra {
+    let extra = RaftRsMessageFields {
         heartbeat: message.msg_type == MessageType::MsgHeartbeat,
-        committed: (commit_term > 0).then_some(Position { index: commit, term: commit_term }),
+        committed: (commit_term > 0).then_some(IndexAndTermJson { index: commit, term: commit_term }),
         hint: (reject && message.msg_type == MessageType::MsgAppendResponse)
-            .then_some(Position { index: message.reject_hint, term: log_term }),
+            .then_some(IndexAndTermJson { index: message.reject_hint, term: log_term }),
     };
     Ok(Effect::message(ServerId(message.to), body, extra))
 }
 
 /// raft-rs answers a stale leader, if at all, with a bare term and without `reject`. That is a refusal.
-pub fn mark_refusal(effect: &mut Effect<Extra>) {
+pub fn mark_refusal(effect: &mut Effect<RaftRsMessageFields>) {
     if let Effect::Reply { reply: Message { body: Body::AppendEntriesReply(reply), .. } } = effect {
         reply.success = false;
         reply.match_index = None;
@@ -92,7 +93,7 @@ pub fn mark_refusal(effect: &mut Effect<Extra>) {
 }
 
 /// Returns `None` for a message that raft-rs has no form for.
-pub fn import(message: &Message<Extra>, current_term: u64) -> Option<eraftpb::Message> {
+pub fn import(message: &Message<RaftRsMessageFields>, current_term: u64) -> Option<eraftpb::Message> {
     let request = message.request.as_deref();
     let mut imported = match (&message.body, request.map(|request| &request.body)) {
         (Body::PreVote(vote), _) => vote_request(MessageType::MsgRequestPreVote, vote),
@@ -147,7 +148,7 @@ fn append_request(request: &AppendRequest, heartbeat: bool) -> eraftpb::Message 
 
 fn append_reply(
     reply: &AppendReply,
-    hint: Option<Position>,
+    hint: Option<IndexAndTermJson>,
     request: &AppendRequest,
     heartbeat: bool,
 ) -> eraftpb::Message {
@@ -163,6 +164,6 @@ fn append_reply(
     }
     // Without a hint, the leader goes back by one entry. Term 0 says that the hint has no term.
     let index = request.prev_log_index;
-    let hint = hint.unwrap_or(Position { index: index.saturating_sub(1), term: 0 });
+    let hint = hint.unwrap_or(IndexAndTermJson { index: index.saturating_sub(1), term: 0 });
     eraftpb::Message { reject: true, index, reject_hint: hint.index, log_term: hint.term, ..bare }
 }
