@@ -9,7 +9,7 @@ pub enum Rule {
     DropStaleReplies,
     /// Off: a vote request of an older term is handled as if it were current.
     RefuseStaleVoteRequest,
-    /// Off: a server votes for everyone who asks.
+    /// Off: a server may vote for several candidates in one term.
     OneVotePerTerm,
     /// Off: a server forgets its vote when it hears from its term's leader, and when it steps back
     /// within the term.

@@ -83,7 +83,7 @@ pub fn run(rounds: u64) {
     others.iter().for_each(|line| println!("{line}"));
 }
 
-/// Measures one workload, prints its row, and returns a line about all variants of raft-rs.
+/// Measures one workload, prints its row, and returns a line with the throughput of each raft-rs variant.
 fn compare(servers: u8, workload: Workload, rounds: u64) -> String {
     let mut ours = Vec::new();
     let mut theirs = [const { Vec::new() }; RIVALS.len()];

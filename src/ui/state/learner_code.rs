@@ -162,7 +162,7 @@ impl LearnerCodeStore {
     }
 
     /// Adds the code from a progress file. The file may be older, so existing code stays current and keeps
-    /// its passed stages.
+    /// its passed stages. The file's code then becomes an earlier version.
     pub fn merge(&mut self, language: ProgrammingLanguage, code: &str) {
         self.change(language, |own| match &own.code {
             None => own.code = Some(code.into()),

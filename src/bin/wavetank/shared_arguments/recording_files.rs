@@ -159,7 +159,7 @@ pub struct SaveRecordingArgs {
 }
 
 impl SaveRecordingArgs {
-    /// Prints the report, and writes the recording to `out` if there are both.
+    /// Prints the report. Saves `recording`, if any, when `out` is given.
     pub fn print_and_save(
         self,
         words: &StyledTerminalText,

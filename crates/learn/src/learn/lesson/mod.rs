@@ -1,6 +1,6 @@
 //! Lessons, each a Markdown file (`docs/lessons.md` has the grammar).
 //!
-//! **A lesson proves itself.** It contains its solutions and typical mistakes as commands, so [`validate()`] can
+//! **A lesson proves itself.** It contains its solutions and typical mistakes as commands, so [`judge`] can
 //! play it from start to finish. The right answers are whatever happens in the simulator.
 
 mod answer_key;
