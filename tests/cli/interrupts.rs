@@ -247,3 +247,27 @@ fn an_experiment_reports_the_runs_so_far() {
         trials > 0
     });
 }
+
+/// A library that raises SIGINT as soon as the system has a handler for it.
+const EARLY_SIGNAL: &str = r#"
+#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <signal.h>
+int sigaction(int number, const struct sigaction *new, struct sigaction *old) {
+    __typeof__(sigaction) *real = dlsym(RTLD_NEXT, "sigaction");
+    int result = real(number, new, old);
+    if (number == SIGINT && new) raise(SIGINT);
+    return result;
+}"#;
+
+#[test]
+fn ctrl_c_is_not_lost_while_its_handlers_are_installed() {
+    let folder = folder("early_signal");
+    fs::write(folder.join("early.c"), EARLY_SIGNAL).unwrap();
+    let mut compiler = Command::new("cc");
+    compiler.args(["-shared", "-fPIC", "early.c", "-ldl", "-o", "early.so"]).current_dir(&folder);
+    assert!(compiler.status().unwrap().success());
+
+    let output = command(&["rules"]).current_dir(&folder).env("LD_PRELOAD", "./early.so").output().unwrap();
+    assert_eq!(output.status.code(), Some(130));
+}

@@ -1,6 +1,8 @@
 //! Handles Ctrl-C. By default it ends the program at once. After a command calls [`enable_graceful_stop`], the first Ctrl-C
 //! only asks it to stop with partial results, and the second ends the program.
 
+#[cfg(unix)]
+use nix::sys::signal::{SigSet, Signal};
 use signal_hook::consts::SIGINT;
 use signal_hook::flag::{register, register_conditional_shutdown};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -17,11 +19,18 @@ static EXIT_AT_ONCE: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| Arc::new(Atomi
 
 /// Installs the signal handlers. If that fails, Ctrl-C keeps its default effect.
 pub fn install_handlers() {
+    // signal-hook catches the signal a moment before it stores the first action, and would lose one in between.
+    #[cfg(unix)]
+    let _ = SigSet::from(Signal::SIGINT).thread_block();
+
     let flag = |flag: &Arc<AtomicBool>| Arc::clone(flag);
     // Handlers run in the order of registration, so the first Ctrl-C arms the shutdown for the second.
     let _ = register_conditional_shutdown(SIGINT, i32::from(EXIT_CODE), flag(&EXIT_AT_ONCE))
         .and_then(|_| register(SIGINT, flag(&EXIT_AT_ONCE)))
         .and_then(|_| register(SIGINT, flag(&STOP_REQUESTED)));
+
+    #[cfg(unix)]
+    let _ = SigSet::from(Signal::SIGINT).thread_unblock();
 }
 
 /// Makes the next Ctrl-C set the returned flag instead of ending the program. The caller has to poll the
