@@ -109,7 +109,7 @@ impl GuestStepChecker<'_> {
         }
     }
 
-    /// Checks that commitIndex never falls, and rises only with a reason. Rises on a leader or through
+    /// Checks that commitIndex never decreases, and rises only for a reason. Rises on a leader or through
     /// AppendEntries are checked elsewhere.
     pub(super) fn check_commit_index(&mut self) {
         let (before, after) = (self.step.before.commit, self.step.after.commit);
