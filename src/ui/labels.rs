@@ -8,7 +8,7 @@ use crate::raft::{
 };
 use crate::sim::options::EnumOption;
 use crate::sim::{
-    ClientReply, PacketContent, PeriodicFaultSchedule, RequestOutcome, ScheduledFault, Server, World,
+    ClientReply, PacketContent, PeriodicFaultSchedule, RequestOutcome, ScheduledFaultKind, Server, World,
 };
 use std::fmt::Display;
 
@@ -339,9 +339,9 @@ pub fn outcome_text(outcome: &RequestOutcome) -> String {
 
 /// Returns a fault's label and a sentence that describes it.
 #[must_use]
-pub fn fault_text(fault: ScheduledFault) -> (LocalizedText, LocalizedText) {
+pub fn fault_text(fault: ScheduledFaultKind) -> (LocalizedText, LocalizedText) {
     match fault {
-        ScheduledFault::Links(preset) => {
+        ScheduledFaultKind::Links(preset) => {
             (say!("panel-fault-links", links = preset.title()), preset.sentence())
         }
         _ => (say!("panel-fault", fault = fault.name()), say!("panel-fault-sentence", fault = fault.name())),

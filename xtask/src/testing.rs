@@ -3,7 +3,7 @@
 //! Without a flag it runs the quick tier. `CONTRIBUTING.md` says what the other tiers add.
 
 mod counts;
-mod nodejs_test_runner;
+mod javascript_tests;
 mod page;
 mod rust;
 mod slowest;
@@ -73,7 +73,7 @@ const PHASES: [TestPhase; 8] = [
     ("native", TestTier::Quick, rust::native),
     ("wasm", TestTier::Quick, rust::wasm),
     ("slow", TestTier::Full, rust::slow),
-    ("package", TestTier::Full, nodejs_test_runner::test_npm_package),
+    ("package", TestTier::Full, javascript_tests::test_npm_package),
     ("page", TestTier::Full, page::all),
     ("journeys", TestTier::Long, page::journeys),
     ("trunk", TestTier::Long, page::trunk),

@@ -2,10 +2,10 @@
 //!
 //! Each module below is re-exported, hidden from the docs, by the module that had those names.
 
-use crate::learn::authoring::LessonDraft;
 use crate::learn::lesson::{
     GoalTracker, Lesson, LessonError, LessonStep, LessonTask, RunDisqualificationReason,
 };
+use crate::learn::lesson_recorder::LessonDraft;
 use wavetank_explore::SearchConfig;
 use wavetank_sim::timeline::{Recording, RecordingError, Run};
 
@@ -18,13 +18,13 @@ pub mod console {
 
 pub mod learn {
     pub use crate::learn::{
-        authoring as author, broken_rules as broken, custom_lesson_ids as own, progress as record,
+        broken_rules as broken, custom_lesson_ids as own, lesson_recorder as author, progress as record,
         rule_pairs_report as together, stored_progress as saved,
     };
 }
 
-pub mod learn_authoring {
-    pub use crate::learn::authoring::{
+pub mod learn_lesson_recorder {
+    pub use crate::learn::lesson_recorder::{
         DraftLessonGoal as Aim, LessonAuthoringStage as Part, LessonDraft as Draft,
         SuggestedLessonGoal as Proposal,
     };

@@ -76,24 +76,24 @@ impl Message {
 /// The term of a log entry, which a guest may not reveal.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ReportedEntryTerm {
+pub enum GuestEntryTerm {
     /// The entry's real term.
     Known(Term),
     /// The guest reports only the commands that it applies.
     Unknown,
 }
 
-impl ReportedEntryTerm {
+impl GuestEntryTerm {
     /// No real entry has term 0.
     const RESERVED: Term = Term(0);
 
     /// Interprets the term that is stored in a log entry.
     #[must_use]
-    pub fn of(stored: Term) -> ReportedEntryTerm {
-        if stored == ReportedEntryTerm::RESERVED {
-            ReportedEntryTerm::Unknown
+    pub fn of(stored: Term) -> GuestEntryTerm {
+        if stored == GuestEntryTerm::RESERVED {
+            GuestEntryTerm::Unknown
         } else {
-            ReportedEntryTerm::Known(stored)
+            GuestEntryTerm::Known(stored)
         }
     }
 
@@ -101,8 +101,8 @@ impl ReportedEntryTerm {
     #[must_use]
     pub fn to_term(self) -> Term {
         match self {
-            ReportedEntryTerm::Known(term) => term,
-            ReportedEntryTerm::Unknown => ReportedEntryTerm::RESERVED,
+            GuestEntryTerm::Known(term) => term,
+            GuestEntryTerm::Unknown => GuestEntryTerm::RESERVED,
         }
     }
 }

@@ -81,7 +81,7 @@ pub mod types;
 
 pub use config::{ConfigChange, ConfigChangeError, Configuration};
 #[doc(hidden)]
-pub use guest_state_mirror::{GuestTimer, RaftOrUnknownMessage, ReportedEntryTerm};
+pub use guest_state_mirror::{GuestEntryTerm, GuestTimer, RaftOrUnknownMessage};
 pub use interface::{Effect, Input, RefusalReason};
 pub use log::{Entries, Entry, Log, Payload};
 pub use message::{AppendOutcome, ConflictHint, Message, MessageBody, SnapshotChunk, SnapshotOutcome};

@@ -84,8 +84,8 @@ pub mod sim {
         NetworkLinkOptions as Link, PacketContent as Content, PendingClientRead as Read,
         PendingWrite as Pending, PeriodicFaultSchedule as Schedule, ProposedRequest as Request,
         QueuedRequest as Wish, RandomSamplePurpose as Purpose, RequestOutcome as Outcome,
-        RunningTimer as Running, ScheduledFault as Fault, ScheduledRecovery as Ending, SentPackets as Sent,
-        ServerStateChange as Change, ServerSummary as Brief, SimOptions as Options,
+        RunningTimer as Running, ScheduledFaultKind as Fault, ScheduledRecovery as Ending,
+        SentPackets as Sent, ServerStateChange as Change, ServerSummary as Brief, SimOptions as Options,
         StepFactsForChecker as Stepped, WorldObserver as Watch, sample as draw,
     };
 }

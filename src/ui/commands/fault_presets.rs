@@ -7,7 +7,7 @@
 use super::{CommandButtonLocation, CommandEffect, CommandLabelSource, DEFAULTS, PageCommand};
 use crate::i18n::say;
 use crate::raft::TimerRange;
-use crate::sim::{Action, NetworkLinkOptions, ScheduledFault, SimOptions, World};
+use crate::sim::{Action, NetworkLinkOptions, ScheduledFaultKind, SimOptions, World};
 
 /// A combination of network quality, disk speed and recurring faults.
 pub struct FaultPreset {
@@ -18,7 +18,7 @@ pub struct FaultPreset {
     duplicate_percent: u32,
     fsync: TimerRange,
     /// Recurring faults, each with its period and its duration in milliseconds.
-    faults: &'static [(ScheduledFault, u64, u64)],
+    faults: &'static [(ScheduledFaultKind, u64, u64)],
 }
 
 const fn ms(min: u64, max: u64) -> TimerRange {
@@ -42,7 +42,7 @@ pub const FAULT_PRESETS: [FaultPreset; 4] = [
         name: "swell",
         latency: ms(5, 60),
         loss_percent: 3,
-        faults: &[(ScheduledFault::Cut, 2500, 900)],
+        faults: &[(ScheduledFaultKind::Cut, 2500, 900)],
         ..CALM
     },
     FaultPreset {
@@ -51,9 +51,9 @@ pub const FAULT_PRESETS: [FaultPreset; 4] = [
         loss_percent: 8,
         duplicate_percent: 3,
         faults: &[
-            (ScheduledFault::Crash, 3000, 1500),
-            (ScheduledFault::Partition, 5000, 1500),
-            (ScheduledFault::Pause, 4000, 700),
+            (ScheduledFaultKind::Crash, 3000, 1500),
+            (ScheduledFaultKind::Partition, 5000, 1500),
+            (ScheduledFaultKind::Pause, 4000, 700),
         ],
         ..CALM
     },
@@ -64,11 +64,11 @@ pub const FAULT_PRESETS: [FaultPreset; 4] = [
         duplicate_percent: 10,
         fsync: ms(0, 20),
         faults: &[
-            (ScheduledFault::CrashLeader, 2000, 2500),
-            (ScheduledFault::Partition, 3500, 1500),
-            (ScheduledFault::Cut, 1000, 800),
-            (ScheduledFault::Pause, 1700, 600),
-            (ScheduledFault::StallDisk, 2300, 400),
+            (ScheduledFaultKind::CrashLeader, 2000, 2500),
+            (ScheduledFaultKind::Partition, 3500, 1500),
+            (ScheduledFaultKind::Cut, 1000, 800),
+            (ScheduledFaultKind::Pause, 1700, 600),
+            (ScheduledFaultKind::StallDisk, 2300, 400),
         ],
     },
 ];
@@ -172,7 +172,7 @@ mod tests {
     fn a_preset_replaces_any_other_and_leaves_the_rest_alone() {
         let options = SimOptions { pre_vote: true, workload_every_us: 100_000, ..SimOptions::raftscope() };
         let mut run = Run::new(&Setup { options: options.clone(), ..Setup::new(5, 1) }).unwrap();
-        let own = Action::Schedule { fault: ScheduledFault::Transfer, every_us: 700_000, for_us: None };
+        let own = Action::Schedule { fault: ScheduledFaultKind::Transfer, every_us: 700_000, for_us: None };
         assert_eq!(run.act(own).err(), None);
         for first in &FAULT_PRESETS {
             for second in &FAULT_PRESETS {

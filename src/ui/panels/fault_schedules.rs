@@ -2,7 +2,7 @@
 
 use crate::i18n::say;
 use crate::sim::options::number_parsing_and_formatting::ms;
-use crate::sim::{Action, LinkPreset, ScheduledFault};
+use crate::sim::{Action, LinkPreset, ScheduledFaultKind};
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands;
 use crate::ui::labels::{fault_text, schedule_text};
@@ -13,8 +13,8 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 /// The faults to choose from.
-fn faults() -> impl Iterator<Item = ScheduledFault> {
-    ScheduledFault::PLAIN.into_iter().chain(LinkPreset::ALL.map(ScheduledFault::Links))
+fn faults() -> impl Iterator<Item = ScheduledFaultKind> {
+    ScheduledFaultKind::PLAIN.into_iter().chain(LinkPreset::ALL.map(ScheduledFaultKind::Links))
 }
 
 /// The form, and the schedules in force, each with a button that ends it.
@@ -22,7 +22,7 @@ fn faults() -> impl Iterator<Item = ScheduledFault> {
 pub fn FaultSchedulesForm() -> Html {
     let run_store = use_run_store();
     let running = use_view(RunStore::schedules);
-    let fault = use_state(|| ScheduledFault::Crash);
+    let fault = use_state(|| ScheduledFaultKind::Crash);
     let every = use_state(|| "5000".to_owned());
     let length = use_state(|| "1000".to_owned());
 
@@ -67,7 +67,7 @@ pub fn FaultSchedulesForm() -> Html {
                         <input class="field" type="text" name="every" value={(*every).clone()} onchange={typed(&every)} autocomplete="off" />
                     </label>
                     if fault.ends() {
-                        <label><span>{ say!("panel-schedule-length", optional = *fault != ScheduledFault::StallDisk).into_html() }</span>
+                        <label><span>{ say!("panel-schedule-length", optional = *fault != ScheduledFaultKind::StallDisk).into_html() }</span>
                             <input class="field" type="text" name="for" value={(*length).clone()} onchange={typed(&length)} autocomplete="off" />
                         </label>
                     }

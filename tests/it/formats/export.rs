@@ -6,12 +6,12 @@ use crate::common::seeded_fault_runs as storms;
 use crate::common::{least, seeds};
 
 mod client_history;
-mod external_tools;
 mod figure2_only;
 mod formats_doc;
 mod message_causes;
 mod rebuild_state_from_trace;
 mod shiviz;
+mod third_party_formats;
 
 use serde_json::Value;
 use std::io::{self, Write};

@@ -2,8 +2,8 @@
 //! valid lesson.
 
 use wavetank::explore::FuzzFeatureSet;
-use wavetank::learn::authoring::{DraftLessonGoal, LessonAuthoringStage, LessonDraft, proposals};
 use wavetank::learn::lesson::{LessonScript, commands, judge, opening, parse};
+use wavetank::learn::lesson_recorder::{DraftLessonGoal, LessonAuthoringStage, LessonDraft, proposals};
 use wavetank::raft::Rules;
 use wavetank::sim::Setup;
 use wavetank::timeline::{Recording, Run, RunStateDump, StartState};
@@ -100,7 +100,7 @@ fn draft() -> LessonDraft {
         end: "A majority of all servers is two.".into(),
         ..LessonDraft::default()
     };
-    let aim = |found: &wavetank::learn::authoring::SuggestedLessonGoal| DraftLessonGoal {
+    let aim = |found: &wavetank::learn::lesson_recorder::SuggestedLessonGoal| DraftLessonGoal {
         goal: found.goal.to_string(),
         text: found.text.to_string(),
     };

@@ -5,7 +5,7 @@ use crate::common;
 use common::{any_leader, crash, leader, log, restart, s, wait};
 use wavetank::explain::{EventDescriptionContext, forecast_election, sentence};
 use wavetank::raft::Term;
-use wavetank::sim::{Action, Bootstrap, ScheduledFault, Setup, SimOptions};
+use wavetank::sim::{Action, Bootstrap, ScheduledFaultKind, Setup, SimOptions};
 use wavetank::timeline::Run;
 
 fn cluster(options: SimOptions, seed: u64) -> Run {
@@ -50,7 +50,7 @@ fn first_entries_survive_faults_and_their_term_has_no_leader() {
             assert_eq!(log(&run, 2), first);
             crash(&mut run, 1);
             restart(&mut run, 1);
-            for fault in [ScheduledFault::CrashLeader, ScheduledFault::Partition] {
+            for fault in [ScheduledFaultKind::CrashLeader, ScheduledFaultKind::Partition] {
                 run.act(Action::Schedule { fault, every_us: 1_500_000, for_us: Some(400_000) }).unwrap();
             }
             wait(&mut run, 5000);

@@ -9,13 +9,13 @@ use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::kv::Op;
 use wavetank::raft::{ReadMode, Rule, Rules, ServerId};
 use wavetank::sim::{
-    Action, Event, EventId, EventKind, LinkPreset, ScheduledFault, Setup, SimOptions, Workload,
+    Action, Event, EventId, EventKind, LinkPreset, ScheduledFaultKind, Setup, SimOptions, Workload,
 };
 use wavetank::timeline::{Recording, Run, RunDriver, SeekTarget, Timeline};
 
 const S: u64 = 1_000_000;
 
-fn every(fault: ScheduledFault, every_us: u64, for_us: Option<u64>) -> Action {
+fn every(fault: ScheduledFaultKind, every_us: u64, for_us: Option<u64>) -> Action {
     Action::Schedule { fault, every_us, for_us }
 }
 
@@ -39,7 +39,7 @@ fn times(run: &Run, since: EventId) -> Vec<u64> {
 fn a_random_server_crashes_every_five_seconds_and_comes_back_after_one() {
     let mut run = cluster(5, 7);
     run.run_until(S);
-    let id = act(&mut run, every(ScheduledFault::Crash, 5 * S, Some(S)));
+    let id = act(&mut run, every(ScheduledFaultKind::Crash, 5 * S, Some(S)));
     run.run_until(5_999_999);
     assert_eq!(times(&run, id), [] as [u64; 0]);
     run.run_until(22 * S);
@@ -61,7 +61,7 @@ fn a_random_server_crashes_every_five_seconds_and_comes_back_after_one() {
 #[test]
 fn what_a_schedule_does_is_caused_by_its_action_and_is_in_no_recording() {
     let mut run = cluster(5, 7);
-    let id = act(&mut run, every(ScheduledFault::Pause, S, Some(300_000)));
+    let id = act(&mut run, every(ScheduledFaultKind::Pause, S, Some(300_000)));
     run.run_until(5 * S);
     assert_eq!(run.recording().actions.len(), 1);
     let scheduled: Vec<_> = run.events().iter().filter(|event| event.is_scheduled()).collect();
@@ -80,10 +80,10 @@ fn what_a_schedule_does_is_caused_by_its_action_and_is_in_no_recording() {
 fn every_fault_happens_and_ends() {
     let mut run = state("S1:L1 1 / S2 1 / S3 1 / S4 1 / S5 1");
     run.run_until(S);
-    let faults = ScheduledFault::PLAIN.into_iter().chain([ScheduledFault::Links(LinkPreset::Bridge)]);
+    let faults = ScheduledFaultKind::PLAIN.into_iter().chain([ScheduledFaultKind::Links(LinkPreset::Bridge)]);
     for fault in faults {
         // A stall ends without an action.
-        let ends = fault.ends() && fault != ScheduledFault::StallDisk;
+        let ends = fault.ends() && fault != ScheduledFaultKind::StallDisk;
         let length = fault.ends().then_some(S);
         let id = act(&mut run, every(fault, 2 * S, length));
         let end_us = run.world().now_us() + 5 * S;
@@ -93,8 +93,8 @@ fn every_fault_happens_and_ends() {
         assert_eq!(did.len(), if ends { 4 } else { 2 }, "{fault}: {did:?}");
         assert!(did.iter().all(|(_, what)| !what.ends_with('!')), "{fault}: {did:?}");
         let begins = match fault {
-            ScheduledFault::Links(_) => "linkPreset",
-            ScheduledFault::CrashLeader => "crash",
+            ScheduledFaultKind::Links(_) => "linkPreset",
+            ScheduledFaultKind::CrashLeader => "crash",
             fault => fault.name(),
         };
         assert!(did[0].1.contains(&format!("\"{begins}\"")), "{fault}: {did:?}");
@@ -108,7 +108,7 @@ fn every_fault_happens_and_ends() {
 #[test]
 fn a_random_partition_has_a_majority_on_one_side_and_changes() {
     let mut run = cluster(5, 3);
-    let id = act(&mut run, every(ScheduledFault::Partition, S, None));
+    let id = act(&mut run, every(ScheduledFaultKind::Partition, S, None));
     run.run_until(20 * S);
     let mut groups = std::collections::BTreeSet::new();
     for event in run.events().iter().filter(|event| event.id >= id && event.is_scheduled()) {
@@ -125,9 +125,9 @@ fn a_random_partition_has_a_majority_on_one_side_and_changes() {
 #[test]
 fn what_was_ended_by_hand_is_not_ended_again() {
     let mut run = cluster(3, 1);
-    let id = act(&mut run, every(ScheduledFault::Crash, S, Some(5 * S)));
+    let id = act(&mut run, every(ScheduledFaultKind::Crash, S, Some(5 * S)));
     run.run_until(S);
-    act(&mut run, every(ScheduledFault::Crash, 0, None));
+    act(&mut run, every(ScheduledFaultKind::Crash, 0, None));
     let [ending] = run.world().schedules().endings() else { panic!("one server is to come back") };
     let restart = ending.action.clone();
     act(&mut run, restart);
@@ -139,7 +139,7 @@ fn what_was_ended_by_hand_is_not_ended_again() {
 #[test]
 fn of_two_partitions_the_later_one_lasts_as_long_as_it_was_to() {
     let mut run = cluster(5, 1);
-    let id = act(&mut run, every(ScheduledFault::Partition, 2 * S, Some(3 * S)));
+    let id = act(&mut run, every(ScheduledFaultKind::Partition, 2 * S, Some(3 * S)));
     run.run_until(4 * S);
     act(&mut run, Action::Calm);
     run.run_until(20 * S);
@@ -156,11 +156,11 @@ fn a_schedule_that_finds_nothing_to_do_says_so() {
     }
     let mut sentences = Vec::new();
     for fault in [
-        ScheduledFault::Crash,
-        ScheduledFault::CrashLeader,
-        ScheduledFault::Pause,
-        ScheduledFault::Cut,
-        ScheduledFault::Transfer,
+        ScheduledFaultKind::Crash,
+        ScheduledFaultKind::CrashLeader,
+        ScheduledFaultKind::Pause,
+        ScheduledFaultKind::Cut,
+        ScheduledFaultKind::Transfer,
     ] {
         act(&mut run, every(fault, S, None));
         let now_us = run.world().now_us();
@@ -189,15 +189,15 @@ fn each_thing_that_is_set_and_done_is_described() {
         sentence(run.event(id).unwrap(), EventDescriptionContext::of(&run)).to_string()
     };
     assert_eq!(
-        say(every(ScheduledFault::Crash, 5 * S, Some(S))),
+        say(every(ScheduledFaultKind::Crash, 5 * S, Some(S))),
         "From now on, a random server crashes every 5 s, for 1 s each time."
     );
     assert_eq!(
-        say(every(ScheduledFault::Links(LinkPreset::OneWay), 250_000, None)),
+        say(every(ScheduledFaultKind::Links(LinkPreset::OneWay), 250_000, None)),
         "From now on, links are cut in the pattern ‘one way’ every 250 ms."
     );
     assert_eq!(
-        say(every(ScheduledFault::Crash, 0, None)),
+        say(every(ScheduledFaultKind::Crash, 0, None)),
         "The schedule ‘crash’ ends. Faults already in progress last as long as planned."
     );
     run.run_until(260_000);
@@ -210,38 +210,38 @@ fn each_thing_that_is_set_and_done_is_described() {
 fn what_makes_no_schedule_is_refused_with_a_sentence() {
     let mut run = cluster(3, 1);
     let table = [
-        (every(ScheduledFault::Crash, 0, None), "no schedule for ‘crash’ is active"),
-        (every(ScheduledFault::Crash, 999, None), "between 1 ms and 600 s"),
-        (every(ScheduledFault::Crash, 600_000_001, None), "between 1 ms and 600 s"),
-        (every(ScheduledFault::Crash, S, Some(0)), "duration must be between 1 µs and 600 s"),
-        (every(ScheduledFault::Crash, S, Some(u64::MAX)), "duration must be between 1 µs and 600 s"),
-        (every(ScheduledFault::StallDisk, S, None), "give a duration"),
-        (every(ScheduledFault::Transfer, S, Some(S)), "leave out the duration"),
+        (every(ScheduledFaultKind::Crash, 0, None), "no schedule for ‘crash’ is active"),
+        (every(ScheduledFaultKind::Crash, 999, None), "between 1 ms and 600 s"),
+        (every(ScheduledFaultKind::Crash, 600_000_001, None), "between 1 ms and 600 s"),
+        (every(ScheduledFaultKind::Crash, S, Some(0)), "duration must be between 1 µs and 600 s"),
+        (every(ScheduledFaultKind::Crash, S, Some(u64::MAX)), "duration must be between 1 µs and 600 s"),
+        (every(ScheduledFaultKind::StallDisk, S, None), "give a duration"),
+        (every(ScheduledFaultKind::Transfer, S, Some(S)), "leave out the duration"),
         (Action::Calm, "that is already the case"),
     ];
     for (action, words) in table {
         let why = run.act(action.clone()).unwrap_err().to_string();
         assert!(why.contains(words), "{action:?}: {why}");
     }
-    act(&mut run, every(ScheduledFault::Crash, S, None));
+    act(&mut run, every(ScheduledFaultKind::Crash, S, None));
     assert_eq!(
-        run.act(every(ScheduledFault::Crash, S, None)).unwrap_err().to_string(),
+        run.act(every(ScheduledFaultKind::Crash, S, None)).unwrap_err().to_string(),
         "that is already the case"
     );
-    act(&mut run, every(ScheduledFault::Crash, S, Some(S)));
+    act(&mut run, every(ScheduledFaultKind::Crash, S, Some(S)));
     assert_eq!(run.world().schedules().running().len(), 1);
 
     let paper = Setup { options: SimOptions::paper(), ..Setup::new(3, 1) };
     let mut run = Run::new(&paper).unwrap();
-    act(&mut run, every(ScheduledFault::Crash, S, None));
-    let why = run.act(every(ScheduledFault::Transfer, S, None)).unwrap_err().to_string();
+    act(&mut run, every(ScheduledFaultKind::Crash, S, None));
+    let why = run.act(every(ScheduledFaultKind::Transfer, S, None)).unwrap_err().to_string();
     assert!(why.contains("restricted to Figure 2"), "{why}");
 }
 
 #[test]
 fn in_manual_mode_no_schedule_does_anything() {
     let mut run = cluster(3, 1);
-    let id = act(&mut run, every(ScheduledFault::Crash, S, None));
+    let id = act(&mut run, every(ScheduledFaultKind::Crash, S, None));
     act(&mut run, Action::Manual { on: true });
     run.run_until(10 * S);
     assert_eq!(times(&run, id), [] as [u64; 0]);
@@ -252,13 +252,13 @@ fn in_manual_mode_no_schedule_does_anything() {
 fn busy(seed: u64) -> Run {
     let mut run = cluster(5, seed);
     run.run_until(S);
-    act(&mut run, every(ScheduledFault::Crash, 1_700_000, Some(900_000)));
-    act(&mut run, every(ScheduledFault::Pause, 2_300_000, Some(400_000)));
-    act(&mut run, every(ScheduledFault::Partition, 3_100_000, Some(S)));
-    act(&mut run, every(ScheduledFault::Cut, 700_000, Some(350_000)));
-    act(&mut run, every(ScheduledFault::Transfer, 4_100_000, None));
-    act(&mut run, every(ScheduledFault::StallDisk, 2_900_000, Some(200_000)));
-    act(&mut run, every(ScheduledFault::Links(LinkPreset::QuorumLoss), 5_300_000, Some(S)));
+    act(&mut run, every(ScheduledFaultKind::Crash, 1_700_000, Some(900_000)));
+    act(&mut run, every(ScheduledFaultKind::Pause, 2_300_000, Some(400_000)));
+    act(&mut run, every(ScheduledFaultKind::Partition, 3_100_000, Some(S)));
+    act(&mut run, every(ScheduledFaultKind::Cut, 700_000, Some(350_000)));
+    act(&mut run, every(ScheduledFaultKind::Transfer, 4_100_000, None));
+    act(&mut run, every(ScheduledFaultKind::StallDisk, 2_900_000, Some(200_000)));
+    act(&mut run, every(ScheduledFaultKind::Links(LinkPreset::QuorumLoss), 5_300_000, Some(S)));
     run.run_until(8 * S);
     let _ = run.act(Action::Heal);
     // At the instant of a tick, after it.
@@ -329,8 +329,8 @@ fn a_message_that_is_dropped_changes_no_draw_of_a_schedule() {
         }
         run.run_until(2 * S);
         let (id, events) =
-            (act(&mut run, every(ScheduledFault::Crash, 5 * S, Some(S))), run.world().events());
-        act(&mut run, every(ScheduledFault::Partition, 7 * S, Some(S)));
+            (act(&mut run, every(ScheduledFaultKind::Crash, 5 * S, Some(S))), run.world().events());
+        act(&mut run, every(ScheduledFaultKind::Partition, 7 * S, Some(S)));
         run.run_until(60 * S);
         (done(&run, id), events)
     };
@@ -342,12 +342,12 @@ fn a_message_that_is_dropped_changes_no_draw_of_a_schedule() {
 #[test]
 fn a_schedule_that_is_set_anew_goes_on_with_its_draws() {
     let mut run = cluster(9, 5);
-    let id = act(&mut run, every(ScheduledFault::Crash, S, Some(100_000)));
+    let id = act(&mut run, every(ScheduledFaultKind::Crash, S, Some(100_000)));
     run.run_until(3 * S + 500_000);
-    act(&mut run, every(ScheduledFault::Crash, 2 * S, Some(100_000)));
+    act(&mut run, every(ScheduledFaultKind::Crash, 2 * S, Some(100_000)));
     run.run_until(30 * S);
     let mut straight = cluster(9, 5);
-    let other = act(&mut straight, every(ScheduledFault::Crash, S, Some(100_000)));
+    let other = act(&mut straight, every(ScheduledFaultKind::Crash, S, Some(100_000)));
     straight.run_until(30 * S);
     let what = |run: &Run, id| done(run, id).into_iter().map(|(_, what)| what).collect::<Vec<_>>();
     let (now, before) = (what(&run, id), what(&straight, other));
@@ -360,7 +360,7 @@ fn undo_goes_back_before_what_somebody_did_and_not_before_a_scheduled_fault() {
     let mut timeline = Timeline::of(&cluster(3, 1).recording()).unwrap();
     timeline.run_until(S);
     let before = timeline.run().world().events();
-    timeline.act(every(ScheduledFault::Pause, S, Some(S / 2))).unwrap();
+    timeline.act(every(ScheduledFaultKind::Pause, S, Some(S / 2))).unwrap();
     timeline.run_until(5 * S);
     assert_eq!(timeline.before_last_action(), Some(before));
 }
@@ -369,7 +369,7 @@ fn undo_goes_back_before_what_somebody_did_and_not_before_a_scheduled_fault() {
 fn a_leader_that_crashes_again_and_again_is_always_another_one() {
     let mut run = cluster(5, 9);
     run.run_until(2 * S);
-    let id = act(&mut run, every(ScheduledFault::CrashLeader, 3 * S, Some(2_500_000)));
+    let id = act(&mut run, every(ScheduledFaultKind::CrashLeader, 3 * S, Some(2_500_000)));
     run.run_until(32 * S);
     let crashed = |event: &Arc<Event>| match event.what {
         EventKind::Acted { action: Action::Crash { server }, .. } => {
@@ -498,8 +498,8 @@ fn workloads_and_schedules_replay_to_the_same_digest_and_nobody_sees_two_copies(
         let mut run = cluster(5, seed);
         run.run_until(S);
         act(&mut run, Action::Workload(load(4)));
-        act(&mut run, every(ScheduledFault::Crash, 1_300_000, Some(700_000)));
-        act(&mut run, every(ScheduledFault::Partition, 2_100_000, Some(900_000)));
+        act(&mut run, every(ScheduledFaultKind::Crash, 1_300_000, Some(700_000)));
+        act(&mut run, every(ScheduledFaultKind::Partition, 2_100_000, Some(900_000)));
         run.run_until(8 * S);
         act(&mut run, Action::Workload(Workload { mode: Some(ReadMode::ReadIndex), ..load(5) }));
         run.run_until(15 * S);
@@ -521,7 +521,7 @@ fn a_background_client_that_gets_a_wrong_reply_is_noticed() {
         let mut run = Run::new(&Setup { rules_off, options, ..Setup::new(5, seed) }).unwrap();
         run.run_until(S);
         act(&mut run, Action::Workload(workload));
-        act(&mut run, every(ScheduledFault::Links(LinkPreset::MinorityLeader), 4 * S, Some(3 * S)));
+        act(&mut run, every(ScheduledFaultKind::Links(LinkPreset::MinorityLeader), 4 * S, Some(3 * S)));
         run.run_until(20 * S);
         run.violations().iter().any(|violation| violation.property == Property::Linearizability)
     };

@@ -7,7 +7,7 @@
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 use wavetank::raft::Rule;
-use wavetank::sim::{Action, LinkPreset, ScheduledFault, Setup};
+use wavetank::sim::{Action, LinkPreset, ScheduledFaultKind, Setup};
 use wavetank::timeline::{
     BranchData, Caption, DigestMark, DocumentError, InitialPlayback, Recording, RecordingError, RunDocument,
     RunTimestamp, StartState, TimedAction,
@@ -79,7 +79,7 @@ fn actions() -> Vec<Value> {
     ]);
     let presets = LinkPreset::ALL.map(|preset| json!({"linkPreset": {"preset": preset.name()}}));
     actions.extend(presets);
-    let faults = ScheduledFault::PLAIN.into_iter().chain([ScheduledFault::Links(LinkPreset::Ring)]);
+    let faults = ScheduledFaultKind::PLAIN.into_iter().chain([ScheduledFaultKind::Links(LinkPreset::Ring)]);
     actions.extend(faults.map(|fault| json!({"schedule": {"fault": fault, "everyUs": 5_000_000}})));
     actions.extend([
         json!({"schedule": {"fault": "crash", "everyUs": 5_000_000, "forUs": 1_000_000}}),

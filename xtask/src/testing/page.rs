@@ -1,7 +1,7 @@
 //! The test phases that drive the page in a browser.
 
 use super::counts::TestCounts;
-use super::nodejs_test_runner::{self, NodeTestEnvVars};
+use super::javascript_tests::{self, NodeTestEnvVars};
 use super::{TestSelection, TestTier};
 use crate::subprocess::TaskResult;
 use crate::wasm_build_tools::{self, BuildTool};
@@ -20,8 +20,8 @@ pub fn journeys(selection: TestSelection) -> TaskResult<TestCounts> {
 /// Runs all browser tests of the page, or one shard of them.
 pub fn all(selection: TestSelection) -> TaskResult<TestCounts> {
     let (index, count) = selection.shard;
-    let files = [nodejs_test_runner::files("tests/page")?, nodejs_test_runner::files("tests/page/journeys")?]
-        .concat();
+    let files =
+        [javascript_tests::files("tests/page")?, javascript_tests::files("tests/page/journeys")?].concat();
     run(selection, files.into_iter().skip(index).step_by(count).collect(), || {
         let mut environment = environment(selection.build_site()?)?;
         browser_setup::install_optional_browsers();
@@ -57,11 +57,11 @@ fn run(
     files: Vec<PathBuf>,
     prepare: impl Fn() -> TaskResult<NodeTestEnvVars>,
 ) -> TaskResult<TestCounts> {
-    let files = nodejs_test_runner::filter_files(selection, files);
+    let files = javascript_tests::filter_files(selection, files);
     Ok(if files.is_empty() {
         TestCounts::default()
     } else {
-        nodejs_test_runner::run_files(selection, &files, &prepare()?)
+        javascript_tests::run_files(selection, &files, &prepare()?)
     })
 }
 

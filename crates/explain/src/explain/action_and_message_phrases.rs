@@ -9,7 +9,7 @@ use crate::raft::{
     ServerId, ServerSet, Timer,
 };
 use crate::sim::options::{OptionFieldAccessor, OptionSpec};
-use crate::sim::{Action, CutLinks, DropReason, PacketContent, PacketName, ScheduledFault, SimOptions};
+use crate::sim::{Action, CutLinks, DropReason, PacketContent, PacketName, ScheduledFaultKind, SimOptions};
 
 /// The links that work in a cluster of that size: "S1–S2", "S1→S3"; an arrow where the other direction is cut.
 pub(super) fn working_links(cuts: &CutLinks, servers: u8) -> Vec<String> {
@@ -165,9 +165,9 @@ pub fn option_value(row: &OptionSpec, options: &mut SimOptions) -> LocalizedText
 }
 
 /// Returns the phrase for a scheduled fault.
-fn fault_phrase(fault: ScheduledFault) -> LocalizedText {
+fn fault_phrase(fault: ScheduledFaultKind) -> LocalizedText {
     let preset = match fault {
-        ScheduledFault::Links(preset) => preset.title().into(),
+        ScheduledFaultKind::Links(preset) => preset.title().into(),
         _ => LocalizedTextArgument::from(""),
     };
     say!("deed-fault", fault = fault.name(), preset)

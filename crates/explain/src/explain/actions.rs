@@ -17,7 +17,8 @@ use crate::kv::Op;
 use crate::raft::{ConfigChange, ReadMode, RoleName, Rule, ServerId, ServerSet, TimerRange};
 use crate::sim::options::{EnumOption, rows};
 use crate::sim::{
-    Action, ActionRefusal, ClientId, Event, LinkPreset, ScheduledFault, ServerSummary, SimOptions, Workload,
+    Action, ActionRefusal, ClientId, Event, LinkPreset, ScheduledFaultKind, ServerSummary, SimOptions,
+    Workload,
 };
 
 /// Describes an action of a user or a schedule, or why it was refused.
@@ -108,9 +109,8 @@ fn category_and_sections(action: &Action) -> (EventCategory, &'static [&'static 
         Action::StepDown { .. } => (EventCategory::Election, &["§5.1"]),
         Action::Workload(_) => (EventCategory::Client, &[]),
         Action::Propose { .. } => (EventCategory::Client, &["§5.3"]),
-        Action::Schedule { fault: ScheduledFault::Transfer, every_us: 1.., .. } | Action::Transfer { .. } => {
-            (EventCategory::Action, &["D3.10"])
-        }
+        Action::Schedule { fault: ScheduledFaultKind::Transfer, every_us: 1.., .. }
+        | Action::Transfer { .. } => (EventCategory::Action, &["D3.10"]),
         Action::Boot { .. } => (EventCategory::Action, &["D4.2.1"]),
         Action::Snapshot { .. } => (EventCategory::Action, &["§7"]),
         Action::Mislead { .. } => (EventCategory::Action, &["Fig. 2"]),

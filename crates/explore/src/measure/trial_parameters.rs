@@ -6,7 +6,7 @@ use crate::i18n::{LocalizedText, all, say};
 use crate::raft::TimerRange;
 use crate::sim::options::OptionFieldAccessor;
 use crate::sim::options::number_parsing_and_formatting::{ms, ms_text, whole};
-use crate::sim::{LinkPreset, SPAN_US_MAX, ScheduledFault, Seed, Setup, SimOptions};
+use crate::sim::{LinkPreset, SPAN_US_MAX, ScheduledFaultKind, Seed, Setup, SimOptions};
 
 /// One setting of an experiment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub struct TrialSetting {
     pub(super) has_fresh_timers: bool,
     pub(super) has_uneven_logs: bool,
     pub(super) limit_us: u64,
-    pub(super) fault: Option<ScheduledFault>,
+    pub(super) fault: Option<ScheduledFaultKind>,
     pub(super) every_us: u64,
     pub(super) for_us: u64,
     pub(super) within_us: u64,
@@ -29,10 +29,10 @@ pub struct TrialSetting {
     is_heartbeat_set: bool,
 }
 
-fn list_faults() -> impl Iterator<Item = (&'static str, Option<ScheduledFault>)> {
-    let plain = ScheduledFault::PLAIN.into_iter().map(|fault| (fault.name(), Some(fault)));
+fn list_faults() -> impl Iterator<Item = (&'static str, Option<ScheduledFaultKind>)> {
+    let plain = ScheduledFaultKind::PLAIN.into_iter().map(|fault| (fault.name(), Some(fault)));
     let links =
-        LinkPreset::ALL.into_iter().map(|preset| (preset.name(), Some(ScheduledFault::Links(preset))));
+        LinkPreset::ALL.into_iter().map(|preset| (preset.name(), Some(ScheduledFaultKind::Links(preset))));
     [("none", None)].into_iter().chain(plain).chain(links)
 }
 
@@ -67,7 +67,7 @@ impl TrialSetting {
             has_fresh_timers: false,
             has_uneven_logs: false,
             limit_us: 10_000_000,
-            fault: Some(ScheduledFault::CrashLeader),
+            fault: Some(ScheduledFaultKind::CrashLeader),
             every_us: 5_000_000,
             for_us: 2_000_000,
             within_us: 500_000,
@@ -149,8 +149,8 @@ impl TrialSetting {
         }
 
         let least = match self.fault {
-            Some(ScheduledFault::Links(preset)) => preset.servers_min(),
-            Some(ScheduledFault::Cut | ScheduledFault::Partition | ScheduledFault::Transfer) => 2,
+            Some(ScheduledFaultKind::Links(preset)) => preset.servers_min(),
+            Some(ScheduledFaultKind::Cut | ScheduledFaultKind::Partition | ScheduledFaultKind::Transfer) => 2,
             _ => 1,
         };
         if usize::from(self.servers) < least { Err(say!("measure-fault-needs", least)) } else { Ok(()) }

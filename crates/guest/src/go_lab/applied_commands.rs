@@ -4,7 +4,7 @@ use super::kit_protocol::ApplyMessage;
 use super::rpc_and_command_conversion::{command_payload, empty_disk, unsigned};
 use crate::i18n::LocalizedTextArgument;
 use crate::judge::GuestTestFinding;
-use crate::raft::{Entry, Index, Log, ReportedEntryTerm, ServerId};
+use crate::raft::{Entry, GuestEntryTerm, Index, Log, ServerId};
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::verdict_text::concat_text;
 
@@ -128,7 +128,7 @@ impl AppliedCommandsChecker {
                 let log = &mut self.services[server.slot()].log;
                 log.truncate_after(Index(index - 1));
                 log.extend(&[Entry {
-                    term: ReportedEntryTerm::Unknown.to_term(),
+                    term: GuestEntryTerm::Unknown.to_term(),
                     payload: command_payload(command),
                 }]);
                 let earlier = if by == server { "it had".into() } else { concat_text!(by, " has") };
@@ -156,7 +156,7 @@ impl AppliedCommandsChecker {
         (service.last, service.highest) = (index, service.highest.max(index));
         let new = self.first.get(service.log.last_index().0 as usize..index as usize).unwrap_or_default();
         let entry = |(command, _): &(Option<u64>, _)| Entry {
-            term: ReportedEntryTerm::Unknown.to_term(),
+            term: GuestEntryTerm::Unknown.to_term(),
             payload: command_payload(*command),
         };
         service.log.extend(&new.iter().map(entry).collect::<Vec<_>>());

@@ -5,7 +5,7 @@ use crate::explore::FuzzFeatureSet;
 use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
 use crate::raft::{ConfigChange, ReadMode, Rule, ServerId, ServerSet, TimerRange};
-use crate::sim::{LinkPreset, ScheduledFault, Workload};
+use crate::sim::{LinkPreset, ScheduledFaultKind, Workload};
 
 /// The role that the `state` command gives a server, using only legal Raft steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,7 +62,7 @@ pub enum ConsoleCommand {
     /// Restores the link from the first server to the second.
     Mend(ServerId, ServerId),
     /// Schedules a recurring fault, with its period and duration in microseconds. A period of 0 stops it.
-    Schedule(ScheduledFault, u64, Option<u64>),
+    Schedule(ScheduledFaultKind, u64, Option<u64>),
     /// Shows a table of the fault schedules.
     Schedules,
     /// Stops all fault schedules.

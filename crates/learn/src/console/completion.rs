@@ -7,7 +7,7 @@ use super::parse::command_names;
 use super::tokenizer::split;
 use crate::raft::{ReadMode, Rule};
 use crate::sim::options::EnumOption;
-use crate::sim::{LinkPreset, ScheduledFault};
+use crate::sim::{LinkPreset, ScheduledFaultKind};
 use crate::timeline::Run;
 
 /// The most completions offered.
@@ -57,7 +57,7 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
         ("boot", 0) => with_next(Vec::new(), run),
         ("joint", _) => with_next(servers(), run).into_iter().chain(own(&["learners", "manual"])).collect(),
         ("links", 0) => own(&LinkPreset::ALL.map(LinkPreset::name)),
-        ("schedule", 0) => own(&ScheduledFault::PLAIN.map(ScheduledFault::name))
+        ("schedule", 0) => own(&ScheduledFaultKind::PLAIN.map(ScheduledFaultKind::name))
             .into_iter()
             .chain(own(&["links", "stop"]))
             .collect(),

@@ -8,7 +8,7 @@ use crate::i18n::{LocalizedText, all, say};
 use crate::kv::{Op, TEXT_MAX};
 use crate::raft::{ConfigChange, MAX_SERVERS, ReadMode, Rule, ServerId, ServerSet};
 use crate::sim::options::NamedVariants;
-use crate::sim::{LinkPreset, ScheduledFault, Workload, notation};
+use crate::sim::{LinkPreset, ScheduledFaultKind, Workload, notation};
 use crate::spelling::nearest;
 
 /// The longest line, in bytes.
@@ -520,10 +520,10 @@ impl CommandParser<'_> {
             [stop] if is(stop, "stop") => return Ok(ConsoleCommand::Calm),
             // Any preset will do to stop the schedule of link failures.
             [links, stop] if is(links, "links") && is(stop, "stop") => {
-                (ScheduledFault::Links(LinkPreset::Halves), &words[1..])
+                (ScheduledFaultKind::Links(LinkPreset::Halves), &words[1..])
             }
             [links, preset, rest @ ..] if is(links, "links") => {
-                (ScheduledFault::Links(link_preset(preset)?), rest)
+                (ScheduledFaultKind::Links(link_preset(preset)?), rest)
             }
             [fault, rest @ ..] => (fault_of(fault)?, rest),
         };
@@ -612,10 +612,11 @@ impl CommandParser<'_> {
 }
 
 /// Parses the name of a schedulable fault that takes no argument.
-fn fault_of(text: &str) -> Result<ScheduledFault, LocalizedText> {
-    let names = ScheduledFault::PLAIN.map(|fault| (fault.name(), fault));
+fn fault_of(text: &str) -> Result<ScheduledFaultKind, LocalizedText> {
+    let names = ScheduledFaultKind::PLAIN.map(|fault| (fault.name(), fault));
     value_by_name(&names, text).ok_or_else(|| {
-        let faults = all(ScheduledFault::PLAIN.map(ScheduledFault::name).into_iter().chain(["links PRESET"]));
+        let faults =
+            all(ScheduledFaultKind::PLAIN.map(ScheduledFaultKind::name).into_iter().chain(["links PRESET"]));
         say!("console-not-a-fault", word = abbreviate(text), faults)
     })
 }

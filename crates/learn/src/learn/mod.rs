@@ -1,11 +1,11 @@
 //! Lessons with their authoring, progress and grading, and the demonstrations of why each rule is needed.
 
-pub mod authoring;
 pub mod broken_rules;
 pub mod custom_lesson_ids;
 pub mod figure2;
 pub mod grade;
 pub mod lesson;
+pub mod lesson_recorder;
 pub mod progress;
 pub mod rule_pairs_report;
 pub mod stored_progress;

@@ -6,7 +6,7 @@ use super::segmented_vec::SegmentedVec;
 use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::{self, same_payload};
 use crate::i18n::say;
-use crate::raft::{Entry, Index, MAX_SERVERS, ReportedEntryTerm, ServerId};
+use crate::raft::{Entry, GuestEntryTerm, Index, MAX_SERVERS, ServerId};
 use crate::sim::{Digest, EventId};
 
 /// Remembers the first entry applied at each index, and a digest of each snapshot.
@@ -110,7 +110,7 @@ impl FirstAppliedEntry {
         let finding = |sentence| ViolationDraft::new([*by, id], sentence).at(index).caused_by([*event]);
 
         // Term 0 marks an entry of a black-box server, whose terms are unknown.
-        if ReportedEntryTerm::of(one) == ReportedEntryTerm::Unknown {
+        if GuestEntryTerm::of(one) == GuestEntryTerm::Unknown {
             return finding(say!(
                 "property-applied-other-command",
                 index,

@@ -3,7 +3,7 @@
 use super::ids::{ClientId, Endpoint, PacketName};
 use super::link_failure_presets::LinkPreset;
 use super::options::{NetworkLinkOptions, SimOptions};
-use super::scheduled_fault_kinds::ScheduledFault;
+use super::scheduled_fault_kinds::ScheduledFaultKind;
 use super::workload::Workload;
 use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
@@ -235,7 +235,7 @@ pub enum Action {
     /// Injects a fault periodically, starting after one period. Replaces any schedule of the same fault.
     Schedule {
         /// The fault to inject.
-        fault: ScheduledFault,
+        fault: ScheduledFaultKind,
         /// The period in microseconds. 0 ends the schedule; faults already injected still end as planned.
         every_us: u64,
         /// How long each fault lasts, in microseconds. `None` makes it permanent.
@@ -297,7 +297,7 @@ impl Action {
             | Action::Wipe { .. }
             | Action::Mislead { .. }
             | Action::StepDown { .. }
-            | Action::Schedule { fault: ScheduledFault::Transfer, .. } => true,
+            | Action::Schedule { fault: ScheduledFaultKind::Transfer, .. } => true,
             Action::Submit { mode, .. } | Action::Workload(Workload { mode, .. }) => {
                 mode.is_some_and(|mode| mode != ReadMode::Log)
             }

@@ -5,7 +5,7 @@
 
 use super::action::Action;
 use super::event::EventId;
-use super::scheduled_fault_kinds::ScheduledFault;
+use super::scheduled_fault_kinds::ScheduledFaultKind;
 use serde::Serialize;
 
 /// A running schedule that injects one kind of fault periodically.
@@ -13,7 +13,7 @@ use serde::Serialize;
 #[serde(rename_all = "camelCase")]
 pub struct PeriodicFaultSchedule {
     /// The fault to inject.
-    pub fault: ScheduledFault,
+    pub fault: ScheduledFaultKind,
     /// The period, in microseconds.
     pub every_us: u64,
     /// How long each fault lasts, in microseconds. `None` makes it permanent.
@@ -50,7 +50,7 @@ pub struct ScheduledRecovery {
 /// All schedules of a world.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultSchedules {
-    /// Sorted by [`ScheduledFault::number`].
+    /// Sorted by [`ScheduledFaultKind::number`].
     running: Vec<PeriodicFaultSchedule>,
     /// Sorted by time, and then by the order in which the faults began.
     endings: Vec<ScheduledRecovery>,
@@ -93,7 +93,7 @@ impl FaultSchedules {
 
     /// The schedule in force of this kind of fault.
     #[must_use]
-    pub fn of(&self, fault: ScheduledFault) -> Option<&PeriodicFaultSchedule> {
+    pub fn of(&self, fault: ScheduledFaultKind) -> Option<&PeriodicFaultSchedule> {
         self.running.iter().find(|schedule| schedule.fault.number() == fault.number())
     }
 
@@ -107,7 +107,7 @@ impl FaultSchedules {
     }
 
     /// Stops the schedule of this kind. Faults already injected still end as planned.
-    pub(super) fn end(&mut self, fault: ScheduledFault) {
+    pub(super) fn end(&mut self, fault: ScheduledFaultKind) {
         self.running.retain(|schedule| schedule.fault.number() != fault.number());
         self.update_next_us();
     }

@@ -46,7 +46,7 @@ pub use range_checks::SPAN_US_MAX;
 #[doc(hidden)]
 pub use rng::FaultSamplePurpose;
 pub use rng::{DistributionShape, RandomSamplePurpose, Seed, happens, sample, within};
-pub use scheduled_fault_kinds::ScheduledFault;
+pub use scheduled_fault_kinds::ScheduledFaultKind;
 pub use server::{MessageAwaitingWrite, PendingClientRead, ProposedRequest, RunningTimer, Server};
 pub use setup::Setup;
 pub use workload::{BACKGROUND_MAX, Workload};

@@ -8,7 +8,7 @@ use std::fmt;
 /// after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum ScheduledFault {
+pub enum ScheduledFaultKind {
     /// A random running server crashes.
     Crash,
     /// The leader crashes.
@@ -27,30 +27,30 @@ pub enum ScheduledFault {
     StallDisk,
 }
 
-impl ScheduledFault {
-    /// All faults except [`ScheduledFault::Links`], of which there is one for each [`LinkPreset`].
-    pub const PLAIN: [ScheduledFault; 7] = [
-        ScheduledFault::Crash,
-        ScheduledFault::CrashLeader,
-        ScheduledFault::Pause,
-        ScheduledFault::Cut,
-        ScheduledFault::Partition,
-        ScheduledFault::Transfer,
-        ScheduledFault::StallDisk,
+impl ScheduledFaultKind {
+    /// All faults except [`ScheduledFaultKind::Links`], of which there is one for each [`LinkPreset`].
+    pub const PLAIN: [ScheduledFaultKind; 7] = [
+        ScheduledFaultKind::Crash,
+        ScheduledFaultKind::CrashLeader,
+        ScheduledFaultKind::Pause,
+        ScheduledFaultKind::Cut,
+        ScheduledFaultKind::Partition,
+        ScheduledFaultKind::Transfer,
+        ScheduledFaultKind::StallDisk,
     ];
 
     /// The fault's name in files and in the console.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            ScheduledFault::Crash => "crash",
-            ScheduledFault::CrashLeader => "crashLeader",
-            ScheduledFault::Pause => "pause",
-            ScheduledFault::Cut => "cut",
-            ScheduledFault::Partition => "partition",
-            ScheduledFault::Links(_) => "links",
-            ScheduledFault::Transfer => "transfer",
-            ScheduledFault::StallDisk => "stallDisk",
+            ScheduledFaultKind::Crash => "crash",
+            ScheduledFaultKind::CrashLeader => "crashLeader",
+            ScheduledFaultKind::Pause => "pause",
+            ScheduledFaultKind::Cut => "cut",
+            ScheduledFaultKind::Partition => "partition",
+            ScheduledFaultKind::Links(_) => "links",
+            ScheduledFaultKind::Transfer => "transfer",
+            ScheduledFaultKind::StallDisk => "stallDisk",
         }
     }
 
@@ -59,28 +59,28 @@ impl ScheduledFault {
     #[must_use]
     pub fn number(self) -> u64 {
         match self {
-            ScheduledFault::Crash => 1,
-            ScheduledFault::CrashLeader => 2,
-            ScheduledFault::Pause => 3,
-            ScheduledFault::Cut => 4,
-            ScheduledFault::Partition => 5,
-            ScheduledFault::Links(_) => 6,
-            ScheduledFault::Transfer => 7,
-            ScheduledFault::StallDisk => 8,
+            ScheduledFaultKind::Crash => 1,
+            ScheduledFaultKind::CrashLeader => 2,
+            ScheduledFaultKind::Pause => 3,
+            ScheduledFaultKind::Cut => 4,
+            ScheduledFaultKind::Partition => 5,
+            ScheduledFaultKind::Links(_) => 6,
+            ScheduledFaultKind::Transfer => 7,
+            ScheduledFaultKind::StallDisk => 8,
         }
     }
 
     /// Whether the fault can be given a duration.
     #[must_use]
     pub fn ends(self) -> bool {
-        self != ScheduledFault::Transfer
+        self != ScheduledFaultKind::Transfer
     }
 }
 
-impl fmt::Display for ScheduledFault {
+impl fmt::Display for ScheduledFaultKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            ScheduledFault::Links(preset) => write!(f, "links {preset}"),
+            ScheduledFaultKind::Links(preset) => write!(f, "links {preset}"),
             fault => f.write_str(fault.name()),
         }
     }

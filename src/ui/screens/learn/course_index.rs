@@ -49,22 +49,22 @@ impl CourseIndexEntry {
 
 /// The index, once it has been fetched, and its language.
 #[derive(Default)]
-struct CourseIndex(&'static str, Rc<Vec<CourseIndexEntry>>);
+struct LessonListCache(&'static str, Rc<Vec<CourseIndexEntry>>);
 
-impl PerScreenStore for CourseIndex {
-    fn load(_: NamespacedStorage) -> CourseIndex {
-        CourseIndex::default()
+impl PerScreenStore for LessonListCache {
+    fn load(_: NamespacedStorage) -> LessonListCache {
+        LessonListCache::default()
     }
 }
 
 /// The index in the language of the page.
 pub async fn rows(page: &PageHandle) -> Result<Rc<Vec<CourseIndexEntry>>, String> {
     let language = PageLanguage::current().code;
-    let index = page.store::<CourseIndex>();
+    let index = page.store::<LessonListCache>();
     if index.read().0 != language {
         let rows = serde_json::from_str(&fetch_lesson_file("index.json").await?);
         let rows = rows.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).to_string())?;
-        index.update(|index| *index = CourseIndex(language, Rc::new(rows)));
+        index.update(|index| *index = LessonListCache(language, Rc::new(rows)));
     }
     Ok(Rc::clone(&index.read().1))
 }

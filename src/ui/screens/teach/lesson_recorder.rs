@@ -1,9 +1,9 @@
 //! The lesson recorder: a checklist that guides an author through making a lesson by playing it. The logic is
-//! in `crate::learn::authoring`.
+//! in `crate::learn::lesson_recorder`.
 
 use crate::i18n::say;
-use crate::learn::authoring::{DraftLessonGoal, LessonAuthoringStage, LessonDraft};
 use crate::learn::lesson::unversioned;
+use crate::learn::lesson_recorder::{DraftLessonGoal, LessonAuthoringStage, LessonDraft};
 use crate::timeline::Recording;
 use crate::ui::browser::hooks::clone;
 use crate::ui::jobs::job_manager as work;

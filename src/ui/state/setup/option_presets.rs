@@ -164,7 +164,7 @@ fn common_system_options(now: &SimOptions) -> SimOptions {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::{Action, ScheduledFault, Setup};
+    use crate::sim::{Action, ScheduledFaultKind, Setup};
     use crate::timeline::Run;
 
     #[test]
@@ -193,7 +193,7 @@ mod tests {
                 SimOptions { workload_every_us: 200_000, ..preset(name, &SimOptions::default()).unwrap() };
             let mut run = Run::new(&Setup { options, ..Setup::new(3, 5) }).unwrap();
             for (fault, every_us) in
-                [(ScheduledFault::CrashLeader, 40_000_000), (ScheduledFault::Partition, 70_000_000)]
+                [(ScheduledFaultKind::CrashLeader, 40_000_000), (ScheduledFaultKind::Partition, 70_000_000)]
             {
                 run.act(Action::Schedule { fault, every_us, for_us: Some(15_000_000) }).unwrap();
             }

@@ -11,8 +11,8 @@ use wavetank::explore::{
 use wavetank::export::{ExportFormat, replay_into};
 use wavetank::js::reach::reach;
 use wavetank::layout::diagram::SpaceTimeDiagram;
-use wavetank::learn::authoring::proposals;
 use wavetank::learn::lesson::LessonScript;
+use wavetank::learn::lesson_recorder::proposals;
 use wavetank::raft::Index;
 use wavetank::sim::{Action, ClientId, Event, EventId, Setup, World, notation};
 use wavetank::timeline::compare::RunComparer;

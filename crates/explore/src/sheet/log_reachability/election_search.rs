@@ -1,7 +1,7 @@
 //! Searches for a series of elections that leads to given logs. It tries runs with the fewest empty terms
 //! first.
 
-use super::constraints::{FinalStateConstraints, RequiredLeadership, TermRequiringLeader};
+use super::final_state_constraints::{FinalStateConstraints, RequiredLeadership, TermRequiringLeader};
 use super::log_tree::{LogBitSet, at_most, members, only};
 use crate::raft::Term;
 

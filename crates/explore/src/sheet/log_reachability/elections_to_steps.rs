@@ -1,7 +1,7 @@
 //! Turns a series of elections into steps of the model.
 
-use super::constraints::FinalStateConstraints;
 use super::election_search::PlannedElection;
+use super::final_state_constraints::FinalStateConstraints;
 use super::log_tree::{LogBitSet, at_most, members, only};
 use crate::raft::{RoleName, ServerId, Term};
 use crate::search::step::SearchStep;

@@ -12,16 +12,16 @@
 //! number of them. So there are two searches ([`OverwrittenEntriesMode`]). The strict one assumes no such entries, and its
 //! "yes" is a run. The lenient one allows every effect that they could have, and its "no" is a proof.
 
-mod constraints;
 mod election_search;
 mod elections_to_steps;
+mod final_state_constraints;
 mod log_tree;
 mod unreachable_reasons;
 
 use crate::search::step::SearchStep;
 use crate::sim::notation::{ClusterStatePattern, ServerShorthand, UnreachableReason};
-use constraints::FinalStateConstraints;
 use election_search::{ElectionSearchResult, OverwrittenEntriesMode, search_elections};
+use final_state_constraints::FinalStateConstraints;
 
 /// Whether a state can occur.
 pub(super) enum ReachabilityVerdict {

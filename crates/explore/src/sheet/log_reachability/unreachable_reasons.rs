@@ -1,7 +1,7 @@
 //! Explains why no series of elections leads to the logs that the user typed.
 
-use super::constraints::{FinalStateConstraints, TermRequiringLeader};
 use super::election_search::StateAfterTerm;
+use super::final_state_constraints::{FinalStateConstraints, TermRequiringLeader};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::raft::{ServerSet, Term};
 use crate::sim::notation::{ClusterStatePattern, UnreachableReason};

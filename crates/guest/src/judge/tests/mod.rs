@@ -15,7 +15,7 @@ mod notation;
 
 use super::{GuestTestFinding, judge};
 use crate::stages_and_checks::FindingSeverity;
-use notation::ScriptedServer;
+use notation::FakeServerUnderTest;
 
 /// Defines a test for each source file, from the table of the same name.
 macro_rules! tables {
@@ -71,7 +71,7 @@ fn assert_covers(table: &str, source: &str) {
 }
 
 fn last_verdict(given: &str, steps: &[(&str, &str)]) -> String {
-    let mut scenario = ScriptedServer::parse(given);
+    let mut scenario = FakeServerUnderTest::parse(given);
     let mut findings = Vec::new();
     for (input, reaction) in steps {
         let step = scenario.step(input, reaction);

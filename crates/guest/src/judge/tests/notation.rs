@@ -27,7 +27,7 @@ use std::collections::BTreeMap;
 const TIMER_US: u64 = 40_000;
 
 /// The state of S1 between two steps, and the observations of it so far.
-pub struct ScriptedServer {
+pub struct FakeServerUnderTest {
     pub context: StepCheckContext,
     pub observed: ServerObservations,
     state: ReportedState,
@@ -36,9 +36,9 @@ pub struct ScriptedServer {
     at_us: u64,
 }
 
-impl ScriptedServer {
+impl FakeServerUnderTest {
     /// Parses a `given` line into a server whose state is saved, and whose election or heartbeat timer runs.
-    pub fn parse(given: &str) -> ScriptedServer {
+    pub fn parse(given: &str) -> FakeServerUnderTest {
         let mut fields = parse_fields(given);
         let mut has = |name| fields.remove(name).is_some();
         let uses = DeclaredExtensions {
@@ -53,7 +53,7 @@ impl ScriptedServer {
         let mut state = ReportedState::from_disk(&DurableState::new(Configuration::of_first(servers)));
         update(&mut state, fields);
         let timer = if state.leads() { "heartbeat" } else { ELECTION };
-        ScriptedServer {
+        FakeServerUnderTest {
             context: StepCheckContext {
                 servers,
                 uses,

@@ -8,7 +8,7 @@ use crate::sim::action::Action;
 use crate::sim::link_failure_presets::LinkPreset;
 use crate::sim::options::SimOptions;
 use crate::sim::rng::Seed;
-use crate::sim::scheduled_fault_kinds::ScheduledFault;
+use crate::sim::scheduled_fault_kinds::ScheduledFaultKind;
 use crate::sim::setup::Setup;
 use crate::sim::workload::{BACKGROUND_MAX, Workload};
 use rand::SeedableRng;
@@ -196,9 +196,9 @@ fn sample_extra_faults(setup: &Setup, until_us: u64, dice: &mut FaultRng) -> Vec
 }
 
 fn schedule(dice: &mut FaultRng) -> Action {
-    let fault = match dice.between(0, ScheduledFault::PLAIN.len() as u64) {
-        0 => ScheduledFault::Links(dice.pick(&LinkPreset::ALL)),
-        _ => dice.pick(&ScheduledFault::PLAIN),
+    let fault = match dice.between(0, ScheduledFaultKind::PLAIN.len() as u64) {
+        0 => ScheduledFaultKind::Links(dice.pick(&LinkPreset::ALL)),
+        _ => dice.pick(&ScheduledFaultKind::PLAIN),
     };
     let every_us = dice.pick(&[200_000, 1_000_000, 5_000_000]);
     let for_us = dice.pick(&[50_000, 500_000, 3_000_000]);

@@ -9,7 +9,7 @@ use crate::sim::fault_schedule::{DueFaultOrRecovery, PeriodicFaultSchedule, Sche
 use crate::sim::ids::Endpoint;
 use crate::sim::range_checks::SPAN_US_MAX;
 use crate::sim::rng::{RandomSamplePurpose, sample, within};
-use crate::sim::scheduled_fault_kinds::ScheduledFault;
+use crate::sim::scheduled_fault_kinds::ScheduledFaultKind;
 use crate::sim::server::Server;
 
 /// The shortest period of a schedule, in microseconds.
@@ -19,7 +19,7 @@ impl World {
     /// Validates an action that sets or ends a schedule.
     pub(super) fn check_schedule(
         &self,
-        fault: ScheduledFault,
+        fault: ScheduledFaultKind,
         every_us: u64,
         for_us: Option<u64>,
     ) -> Result<(), ActionRefusal> {
@@ -35,7 +35,7 @@ impl World {
                 nonsense(say!("cannot-schedule-so-long"))
             }
             (_, Some(_)) if !fault.ends() => nonsense(say!("cannot-schedule-end-of-transfer")),
-            (_, None) if fault == ScheduledFault::StallDisk => {
+            (_, None) if fault == ScheduledFaultKind::StallDisk => {
                 nonsense(say!("cannot-schedule-endless-stall"))
             }
             _ if known.is_some_and(|known| {
@@ -50,7 +50,7 @@ impl World {
 
     pub(super) fn set_schedule(
         &mut self,
-        fault: ScheduledFault,
+        fault: ScheduledFaultKind,
         every_us: u64,
         for_us: Option<u64>,
         cause: EventId,
@@ -114,16 +114,16 @@ impl World {
         };
 
         match schedule.fault {
-            ScheduledFault::Crash => {
+            ScheduledFaultKind::Crash => {
                 let server = one_of(those(|server| server.up)).ok_or_else(nobody)?;
                 Ok(Action::Crash { server })
             }
-            ScheduledFault::CrashLeader => self.admin_target(None).map(|server| Action::Crash { server }),
-            ScheduledFault::Pause => {
+            ScheduledFaultKind::CrashLeader => self.admin_target(None).map(|server| Action::Crash { server }),
+            ScheduledFaultKind::Pause => {
                 let server = one_of(those(|server| server.is_active())).ok_or_else(nobody)?;
                 Ok(Action::Pause { server })
             }
-            ScheduledFault::Cut => {
+            ScheduledFaultKind::Cut => {
                 let here = those(|server| !server.retired);
                 let pairs = here.iter().flat_map(|from| here.iter().map(move |to| (*from, *to)));
                 let whole = pairs.filter(|&(from, to)| {
@@ -134,7 +134,7 @@ impl World {
                 let (from, to) = whole[within(word(0), 0, last as u64) as usize];
                 Ok(Action::Cut { from, to })
             }
-            ScheduledFault::Partition => {
+            ScheduledFaultKind::Partition => {
                 let here = those(|server| !server.retired);
                 if here.len() < 2 {
                     return Err(nothing(say!("cannot-partition-one")));
@@ -144,12 +144,12 @@ impl World {
                 let one: ServerSet = order.drain(..here.len() / 2).collect();
                 Ok(Action::Partition { groups: vec![one, order.into_iter().collect()] })
             }
-            ScheduledFault::Links(preset) => Ok(Action::LinkPreset { preset }),
-            ScheduledFault::StallDisk => {
+            ScheduledFaultKind::Links(preset) => Ok(Action::LinkPreset { preset }),
+            ScheduledFaultKind::StallDisk => {
                 let server = one_of(those(|server| server.up)).ok_or_else(nobody)?;
                 Ok(Action::StallDisk { server, for_us: schedule.for_us.unwrap_or_default() })
             }
-            ScheduledFault::Transfer => {
+            ScheduledFaultKind::Transfer => {
                 let leader = self.admin_target(None)?;
                 let voters = self.servers[leader.slot()].node.configuration().all_voters();
                 let others = those(|server| server.up).into_iter();

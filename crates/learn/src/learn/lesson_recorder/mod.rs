@@ -10,7 +10,7 @@ use crate::timeline::{Recording, RecordingError, ReplayCursor, Run};
 use serde::{Deserialize, Serialize};
 
 #[doc(hidden)]
-pub use crate::compat::learn_authoring::*;
+pub use crate::compat::learn_lesson_recorder::*;
 
 /// A lesson that is being recorded.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
