@@ -3,8 +3,7 @@
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::kv::{KvCommand, Op};
 use crate::raft::{
-    AppendOutcome, Message, MessageBody, Payload, ReadMode, ReportedEntryTerm, RoleName, SnapshotOutcome,
-    Term,
+    AppendOutcome, GuestEntryTerm, Message, MessageBody, Payload, ReadMode, RoleName, SnapshotOutcome, Term,
 };
 use crate::sim::options::EnumOption;
 use crate::sim::{
@@ -65,9 +64,9 @@ pub fn state_label(world: &World, server: &Server) -> LocalizedText {
 /// Formats an entry's term, or `?` if a guest does not reveal it.
 #[must_use]
 pub fn entry_term_text(term: Term) -> String {
-    match ReportedEntryTerm::of(term) {
-        ReportedEntryTerm::Known(term) => term.to_string(),
-        ReportedEntryTerm::Unknown => "?".into(),
+    match GuestEntryTerm::of(term) {
+        GuestEntryTerm::Known(term) => term.to_string(),
+        GuestEntryTerm::Unknown => "?".into(),
     }
 }
 
