@@ -169,10 +169,13 @@ globalThis.wavetankKept = (() => {
     held.delete(id);
   };
 
-  /** Tells the other tabs that the list has changed. */
-  const tell = () => channel?.postMessage({ changed: true });
+  /** Tells this tab and the others that the list has changed. */
+  const tell = () => {
+    channel?.postMessage({ changed: true });
+    listener();
+  };
 
-  /** Calls back when another tab says so. */
+  /** Calls back when a tab says so. */
   const listen = (callback) => (listener = callback);
 
   return { store, records, text, remove, elsewhere, hold, release, tell, listen };

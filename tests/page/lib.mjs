@@ -64,7 +64,7 @@ export async function launch(flags = []) {
  * Options: `query` ("?seed=7" unless given; "" draws a seed), `size` (of SIZES), `theme`, `reducedMotion`, `touch`, `base` (a
  * sub-path to serve from), `prepare(page, context)` before the page loads, `expected` (patterns of
  * console errors and failed requests that this test provokes), `kept` (the page may be kept for a visit without a
- * network; otherwise each request can be seen), `javaScript: false`, `tools: false` for the first screen without the tools, and `ready: false` not to wait until the page has
+ * network; otherwise each request can be seen), `javaScript: false`, `tools: false` for the first screen without the drawer, the timeline and the marks in the picture, and `ready: false` not to wait until the page has
  * started.
  *
  * The page has the clock of clock.mjs, on which a frame counts as `frameMs`; with 0, time passes only in `playUntil` and
@@ -165,7 +165,7 @@ async function loadStepped(page, url, { tools = true, playing = false, frameMs =
     if (pauses) window.testClock.beforeFrame = () => window.wavetank?.pause();
     try {
       // The page is then laid out only once.
-      if (tools) localStorage.setItem("wavetank.tools", "on");
+      if (tools) for (const [name, value] of Object.entries({ tools: "on", tape: "shown", marks: "on" })) localStorage.setItem(`wavetank.${name}`, value);
     } catch {
       // Without a storage, `openTools` opens them.
     }
@@ -182,11 +182,15 @@ async function loadStepped(page, url, { tools = true, playing = false, frameMs =
   if (tools) await openTools(page);
 }
 
-/** Opens the tools without moving the focus or the pointer. Only Explore has them. */
+/** Opens the drawer and the timeline without moving the focus or the pointer. Only Explore has them. */
 async function openTools(page) {
-  const opens = () => document.querySelector("nav:has([data-do=explore][aria-current]) [data-do=tools][aria-pressed=false]") && !window.wavetank.do("tools");
+  const opens = () => {
+    const closed = ["tools", "timeline"].filter((name) => document.querySelector(`#app:has([data-do=explore][aria-current]) [data-do=${name}][aria-pressed=false]`));
+    for (const name of closed) window.wavetank.do(name);
+    return closed.length > 0;
+  };
   if (!(await page.evaluate(opens))) return;
-  await page.locator(".strip").waitFor({ state: "attached" });
+  await page.locator(".tab-list").waitFor({ state: "attached" });
   await started(page);
 }
 
@@ -378,15 +382,14 @@ export async function tools(page) {
   const button = page.locator("[data-do=tools]");
   if ((await button.getAttribute("aria-pressed")) === "true") return;
   await button.click();
-  await page.locator(".strip").waitFor({ state: "attached" });
+  await page.locator(".tab-list").waitFor({ state: "attached" });
   await started(page);
 }
 
-/** Chooses something in the menu of files. */
+/** Presses one of the buttons at the top of the tab Runs. */
 export async function file(page, name) {
-  await tools(page);
-  await page.locator("[data-do=files]").click();
-  await page.locator("#file-menu").getByRole("button", { name, exact: true }).click();
+  await showPanel(page, "Runs");
+  await page.locator(".run-actions").getByRole("button", { name, exact: true }).click();
 }
 
 /** Unfolds the pill behind which the lamps of all properties are. */
@@ -405,21 +408,46 @@ export async function call(page, name, ...values) {
 /** Functions of `window.wavetank` that change nothing. */
 const LOOKS = ["acts", "bench", "digest", "document", "events", "recording", "state"];
 
-/** The places of the page, and the panels of each. */
-const PLACES = {
-  Learn: ["Lessons", "Examples", "Legend"],
-  "What if": ["Rules", "Search", "Branches"],
-  Cluster: ["State", "Clients", "Console", "Options"],
+/** The folded groups of the drawer by their titles, each with its tab and its name. */
+const GROUPS = {
+  Members: ["cluster", "membership"],
+  Elections: ["cluster", "elections"],
+  Replication: ["cluster", "replication"],
+  Clients: ["cluster", "clients"],
+  Disks: ["cluster", "snapshots"],
+  State: ["cluster", "state"],
+  Picture: ["cluster", "picture"],
+  "Recurring faults": ["faults", "schedules"],
+  Patterns: ["faults", "patterns"],
+  "Figure 2": ["rules", "figure-2"],
+  Branches: ["runs", "branches"],
 };
 
-/** Brings a panel into sight as a person does: the place first, then its tab. */
+/** Brings a tab, a folded group, the examples or the legend into sight, as a person does. */
 export async function showPanel(page, name) {
+  if (name === "Examples") return page.locator("[data-do=show-examples]").click();
   await tools(page);
-  // Searching the whole page by role takes longer than the click.
-  const tab = (name) => page.locator("[role=tablist]").getByRole("tab", { name, exact: true });
-  const [place] = Object.entries(PLACES).find(([, panels]) => panels.includes(name)) ?? [];
-  if (place) await tab(place).click();
-  await tab(name).click();
+  if (name === "Legend") return page.locator("[data-do=keys]").click().then(() => page.locator("[data-do=help-legend]").click());
+
+  const [tab, group] = GROUPS[name] ?? [name.toLowerCase()];
+  await page.locator(`#tab-${tab}`).click();
+  const folded = page.locator(`[data-group=${group}] > h3 [aria-expanded=false]`);
+  if (group && (await folded.count())) await folded.click();
+}
+
+/** Finds a rule under Rules, and has it explain itself. Returns its row. */
+export async function showRule(page, name) {
+  await showPanel(page, "Rules");
+  await page.locator("input[name=rule]").fill(name);
+  const row = page.locator(`[data-row=${name}]`);
+  await row.locator(".setting-name").click();
+  return row;
+}
+
+/** Chooses a speed from the time bar's label. */
+export async function chooseSpeed(page, name) {
+  await page.locator("[data-do=speed]").click();
+  await page.locator("#speed-menu").getByRole("button", { name, exact: true }).click();
 }
 
 /** The names of the controls in view, without servers, messages and entries. */

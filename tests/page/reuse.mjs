@@ -52,7 +52,7 @@ async function resetPage(recording) {
   document.querySelector(".menu:popover-open")?.hidePopover();
   wavetank.do("close");
   await click("[data-do=diagram][aria-pressed=true]");
-  await click(".places .tab:first-child[aria-selected=false]");
+  await click(".tab:first-child[aria-selected=false]");
 
   wavetank.load(recording);
   await testClock.step(0);

@@ -63,3 +63,8 @@ pub fn computed_style(element: &Element) -> impl Fn(&str) -> String + use<> {
 pub fn read_meta(name: &str) -> Option<String> {
     query(&format!("meta[name=\"{name}\"]"))?.get_attribute("content")
 }
+
+/// Returns the factor by which the style sheet's `scale` enlarges an element.
+pub fn scale_of(element: &Element) -> f64 {
+    computed_style(element)("scale").parse().unwrap_or(1.0)
+}

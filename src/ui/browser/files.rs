@@ -7,9 +7,6 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, DataTransfer, File, FileList, HtmlAnchorElement, HtmlElement, Url};
 
-/// The `accept` attribute of file inputs: the types of runs, logs and client histories.
-pub const ACCEPTED_TYPES: &str = ".json,.ndjson,.edn,.log,.html,.txt,.jsonl,.gz,.zip,application/json";
-
 #[must_use]
 pub fn list(files: &FileList) -> Vec<File> {
     (0..files.length()).filter_map(|n| files.item(n)).collect()

@@ -99,9 +99,6 @@ pub struct ActionButtonProps {
     /// The `data-do` attribute, by which scripts find the button.
     #[prop_or_default]
     pub name: Option<AttrValue>,
-    /// Called after the action was dispatched.
-    #[prop_or_default]
-    pub done: Callback<()>,
 }
 
 /// A button for an action whose values come from a form.
@@ -111,13 +108,11 @@ pub fn ActionButton(props: &ActionButtonProps) -> Html {
     let why = use_view_of(run_store.clone(), props.action.clone(), |run_store, action| {
         super::refusal_reason(run_store, action).map(|why| why.to_string())
     });
-    let onclick =
-        clone!([action = props.action.clone(), why, done = props.done.clone()], move |_: MouseEvent| {
-            if why.is_none() {
-                super::dispatch_action(&run_store, action.clone());
-                done.emit(());
-            }
-        });
+    let onclick = clone!([action = props.action.clone(), why], move |_: MouseEvent| {
+        if why.is_none() {
+            super::dispatch_action(&run_store, action.clone());
+        }
+    });
 
     let sentence = why.as_deref().map_or(props.hint.to_string(), clause_to_sentence);
     html! {

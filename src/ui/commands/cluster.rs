@@ -9,7 +9,7 @@ use crate::sim::{Action, World};
 use crate::ui::labels::schedule_text;
 use crate::ui::state::page_state::PageStateChange;
 
-const CLUSTER: PageCommand = PageCommand { location: CommandButtonLocation::Cluster, ..DEFAULTS };
+const CLUSTER: PageCommand = PageCommand { location: CommandButtonLocation::Explore, ..DEFAULTS };
 
 /// Returns the two sides of the partition being built, or `None` if one is empty.
 fn partition_sides(context: &CommandContext) -> Option<Vec<ServerSet>> {

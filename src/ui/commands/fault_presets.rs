@@ -1,5 +1,5 @@
-//! Four fault presets, which the page calls "seas". Each sets the network, the disks and recurring faults
-//! during a run.
+//! Four fault presets, which the page calls levels of random faults. Each sets the network, the disks and
+//! recurring faults during a run.
 //!
 //! The chosen preset is not stored. Choosing one applies ordinary actions, and it counts as active while
 //! choosing it again would change nothing.
@@ -74,6 +74,8 @@ pub const FAULT_PRESETS: [FaultPreset; 4] = [
 ];
 
 impl FaultPreset {
+    pub const NONE: FaultPreset = CALM;
+
     /// Returns the preset that matches a world's settings, if any.
     #[must_use]
     pub fn matching(world: &World) -> Option<&'static FaultPreset> {
@@ -132,8 +134,11 @@ const fn preset_command<const AT: usize>(name: &'static str) -> PageCommand {
     PageCommand {
         name,
         location: CommandButtonLocation::FaultPresets,
-        label: CommandLabelSource::Fixed(|| say!("act-sea", sea = FAULT_PRESETS[AT].name)),
-        hint: CommandLabelSource::Fixed(|| say!("act-sea-hint", sea = FAULT_PRESETS[AT].name)),
+        label: CommandLabelSource::Fixed(|| say!("act-faults", level = FAULT_PRESETS[AT].name)),
+        aria_label: Some(|_| {
+            say!("act-faults-spoken", level = say!("act-faults", level = FAULT_PRESETS[AT].name))
+        }),
+        hint: CommandLabelSource::Fixed(|| say!("act-faults-hint", level = FAULT_PRESETS[AT].name)),
         pressed: Some(|context| {
             context.with_world(|world| FAULT_PRESETS[AT].switch_actions(world).is_empty())
         }),

@@ -2,12 +2,14 @@
 
 use super::{
     CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, CommandTarget,
-    CommandTargetKind, DEFAULTS, PageCommand,
+    CommandTargetKind, DEFAULTS, PageCommand, shortcut_command,
 };
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{ConfigChange, ServerId};
 use crate::sim::{Action, ActionRefusal, World};
 use crate::ui::labels::clause_to_sentence;
+use crate::ui::state::drawer::DrawerTab;
+use crate::ui::state::page_state::PageStateChange;
 use crate::ui::state::run_store::membership::displayed_configuration;
 use crate::ui::state::run_store::{NoticeKind, SelectedItem};
 
@@ -91,25 +93,22 @@ fn may_lead(context: &CommandContext, on: CommandTarget) -> bool {
 pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "add",
-        location: CommandButtonLocation::ClusterTools,
+        location: CommandButtonLocation::Nowhere,
         key: "+",
-        label: CommandLabelSource::Computed(|context, _| say!("act-add", server = next_name(context))),
-        hint: CommandLabelSource::Computed(|context, _| say!("act-add-hint", server = next_name(context))),
         key_help: Some(|| say!("act-add-key")),
-        class: "small",
         effect: CommandEffect::Callback(|context, _| add_new_server(context, false)),
         ..ADD
     },
     PageCommand {
-        name: "members",
-        location: CommandButtonLocation::ClusterTools,
-        key: "E",
         console_command: "config",
-        label: CommandLabelSource::Fixed(|| say!("act-members")),
-        hint: CommandLabelSource::Fixed(|| say!("act-members-hint")),
-        class: "small",
-        effect: CommandEffect::Callback(|context, _| context.run_store.select(Some(SelectedItem::Members))),
-        ..DEFAULTS
+        ..shortcut_command(
+            "members",
+            "E",
+            || say!("act-members-key"),
+            |context, _| {
+                context.page.dispatch(PageStateChange::Drawer(DrawerTab::Cluster.group("membership")))
+            },
+        )
     },
     PageCommand {
         name: "add-voter",

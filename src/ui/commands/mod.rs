@@ -17,6 +17,7 @@ mod membership;
 mod messages_and_network_links;
 mod page;
 mod playback;
+mod repairs;
 mod servers;
 
 pub use button::{ActionButton, CommandButton, button_group, draw_at, draw_named};
@@ -79,23 +80,21 @@ impl CommandTargetKind {
 pub enum CommandButtonLocation {
     /// In no group of buttons. The command has a shortcut.
     Nowhere,
-    /// The playback controls.
-    Play,
-    /// The controls for the whole cluster.
-    Cluster,
+    /// Explore's own controls, which name their buttons one by one.
+    Explore,
     /// The controls shown while a partition is being built.
     Partition,
-    /// The buttons that begin a run.
-    Begin,
     /// The top of the page.
     Header,
-    /// The bar below the header, while the tools are open.
-    Toolbar,
-    /// The toolbar's file menu.
-    File,
-    /// The toolbar's row for fault presets and membership.
-    ClusterTools,
-    /// The menu of fault presets.
+    /// The drawer's footer.
+    Drawer,
+    /// The command opens a tab of the drawer, which is its button.
+    Tab,
+    /// The tab *Runs*.
+    Runs,
+    /// The group *Picture* in the tab *Cluster*.
+    Picture,
+    /// The levels of random faults.
     FaultPresets,
     /// The panel of members.
     Members,
@@ -231,6 +230,7 @@ pub fn all() -> impl Iterator<Item = &'static PageCommand> {
     [
         playback::COMMANDS,
         cluster::COMMANDS,
+        repairs::COMMANDS,
         fault_presets::COMMANDS,
         membership::COMMANDS,
         servers::COMMANDS,

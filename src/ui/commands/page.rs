@@ -10,15 +10,33 @@ use crate::sim::{EventId, Setup};
 use crate::timeline::StartState;
 use crate::ui::browser::{files, language};
 use crate::ui::runs::new_run;
-use crate::ui::state::page_state::{DialogKind, PageDisplayMode, PageStateChange, ServerArrangement};
+use crate::ui::state::drawer::{DrawerTab, SidebarList};
+use crate::ui::state::page_state::{
+    DialogKind, PageDisplayMode, PageStateChange, ServerArrangement, TimeView,
+};
 use crate::ui::state::run_store::SelectedItem;
-use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::why_questions::latest;
 use wasm_bindgen_futures::spawn_local;
 
 const HEADER: PageCommand = PageCommand { location: CommandButtonLocation::Header, ..DEFAULTS };
-const TOOLBAR: PageCommand = PageCommand { location: CommandButtonLocation::Toolbar, ..DEFAULTS };
-const FILE: PageCommand = PageCommand { location: CommandButtonLocation::File, ..DEFAULTS };
+const DRAWER: PageCommand = PageCommand { location: CommandButtonLocation::Drawer, ..DEFAULTS };
+const PICTURE: PageCommand = PageCommand { location: CommandButtonLocation::Picture, ..DEFAULTS };
+const RUNS: PageCommand = PageCommand { location: CommandButtonLocation::Runs, ..DEFAULTS };
+
+/// Defines the command that opens the tab at index `AT` of [`DrawerTab::ALL`].
+const fn tab_command<const AT: usize>(name: &'static str, key: &'static str) -> PageCommand {
+    PageCommand {
+        name,
+        key,
+        location: CommandButtonLocation::Tab,
+        label: CommandLabelSource::Fixed(|| say!("page-tab", name = DrawerTab::ALL[AT].name())),
+        key_help: Some(|| say!("act-tab-key", tab = say!("page-tab", name = DrawerTab::ALL[AT].name()))),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Drawer(DrawerTab::ALL[AT].into()))
+        }),
+        ..DEFAULTS
+    }
+}
 
 /// RaftScope's log replication scenario: only the leader has three entries, and three servers are down.
 const REPLICATION: &str = "S1:L2 222 / S2:F2 / S3:x2 / S4:x2 / S5:x2";
@@ -28,8 +46,23 @@ pub const FILES_ID: &str = "open-files";
 
 pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
+        name: "timeline",
+        location: CommandButtonLocation::Explore,
+        // Three lanes, one above the other.
+        icon: Some(|_| "M2 3h9v3H2zM6 8.5h12v3H6zM2 14h13v3H2z"),
+        label: CommandLabelSource::Fixed(|| say!("tape-title")),
+        hint: CommandLabelSource::Fixed(|| say!("act-timeline-hint")),
+        pressed: Some(|context| context.page.time_view() == Some(TimeView::Timeline)),
+        effect: CommandEffect::Callback(|context, _| {
+            context
+                .page
+                .dispatch(PageStateChange::Timeline(context.page.time_view() != Some(TimeView::Timeline)))
+        }),
+        ..DEFAULTS
+    },
+    PageCommand {
         name: "diagram",
-        location: CommandButtonLocation::Play,
+        location: CommandButtonLocation::Explore,
         // Three servers' lines, and a message between them.
         icon: Some(|_| "M2 2h2v16H2zM9 2h2v16H9zM16 2h2v16h-2zM4 4l5 4v2L4 6zM11 10l5 4v2l-5-4z"),
         key: "W",
@@ -44,7 +77,7 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "reset",
-        location: CommandButtonLocation::Begin,
+        location: CommandButtonLocation::Runs,
         key: "0",
         label: CommandLabelSource::Fixed(|| say!("act-reset")),
         hint: CommandLabelSource::Computed(|context, _| {
@@ -56,7 +89,7 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "new-seed",
-        location: CommandButtonLocation::Begin,
+        location: CommandButtonLocation::Runs,
         label: CommandLabelSource::Fixed(|| say!("act-new-seed")),
         hint: CommandLabelSource::Fixed(|| say!("act-new-seed-hint")),
         effect: CommandEffect::Callback(|context, _| new_run::restart_with_new_seed(context.run_store)),
@@ -84,28 +117,14 @@ pub const COMMANDS: &[PageCommand] = &[
         label: CommandLabelSource::Fixed(|| say!("page-tab", name = "examples")),
         hint: CommandLabelSource::Fixed(|| say!("act-show-examples-hint")),
         effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Tab(SidebarTab::Examples))
+            context.page.dispatch(PageStateChange::List(Some(SidebarList::Examples)))
         }),
         ..HEADER
     },
-    PageCommand {
-        name: "show-rules",
-        label: CommandLabelSource::Fixed(|| say!("page-tab", name = "rules")),
-        hint: CommandLabelSource::Fixed(|| say!("act-show-rules-hint")),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Tab(SidebarTab::Rules))
-        }),
-        ..TOOLBAR
-    },
-    PageCommand {
-        name: "show-search",
-        label: CommandLabelSource::Fixed(|| say!("page-tab", name = "search")),
-        hint: CommandLabelSource::Fixed(|| say!("act-show-search-hint")),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Tab(SidebarTab::Search))
-        }),
-        ..TOOLBAR
-    },
+    tab_command::<{ DrawerTab::Cluster as usize }>("setup", "S"),
+    tab_command::<{ DrawerTab::Rules as usize }>("show-rules", ""),
+    tab_command::<{ DrawerTab::Search as usize }>("show-search", ""),
+    tab_command::<{ DrawerTab::Runs as usize }>("runs", ""),
     PageCommand {
         name: "palette",
         key: "Ctrl K",
@@ -114,7 +133,7 @@ pub const COMMANDS: &[PageCommand] = &[
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Open(DialogKind::Palette))
         }),
-        ..TOOLBAR
+        ..DRAWER
     },
     PageCommand {
         name: "why",
@@ -132,38 +151,18 @@ pub const COMMANDS: &[PageCommand] = &[
         ..DEFAULTS
     },
     PageCommand {
-        name: "setup",
-        key: "S",
-        label: CommandLabelSource::Fixed(|| say!("act-setup")),
-        hint: CommandLabelSource::Fixed(|| say!("act-setup-hint")),
-        key_help: Some(|| say!("act-setup-key")),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Open(DialogKind::Setup))
-        }),
-        ..TOOLBAR
-    },
-    PageCommand {
-        name: "runs",
-        label: CommandLabelSource::Fixed(|| say!("act-runs")),
-        hint: CommandLabelSource::Fixed(|| say!("act-runs-hint")),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Open(DialogKind::Runs))
-        }),
-        ..FILE
-    },
-    PageCommand {
         name: "open",
         label: CommandLabelSource::Fixed(|| say!("act-open")),
         hint: CommandLabelSource::Fixed(|| say!("act-open-hint")),
         effect: CommandEffect::Callback(|_, _| files::open_picker(FILES_ID)),
-        ..FILE
+        ..RUNS
     },
     PageCommand {
         name: "save",
         label: CommandLabelSource::Fixed(|| say!("act-save")),
         hint: CommandLabelSource::Fixed(|| say!("act-save-hint")),
         effect: CommandEffect::Callback(|context, _| new_run::download(context.run_store)),
-        ..FILE
+        ..RUNS
     },
     PageCommand {
         name: "share",
@@ -193,7 +192,7 @@ pub const COMMANDS: &[PageCommand] = &[
         hint: CommandLabelSource::Fixed(|| say!("act-ring-hint")),
         pressed: Some(|context| context.page.arrangement == Some(ServerArrangement::Ring)),
         effect: CommandEffect::Callback(|context, _| toggle_arrangement(context, ServerArrangement::Ring)),
-        ..TOOLBAR
+        ..PICTURE
     },
     PageCommand {
         name: "rows",
@@ -201,7 +200,17 @@ pub const COMMANDS: &[PageCommand] = &[
         hint: CommandLabelSource::Fixed(|| say!("act-rows-hint")),
         pressed: Some(|context| context.page.arrangement == Some(ServerArrangement::Rows)),
         effect: CommandEffect::Callback(|context, _| toggle_arrangement(context, ServerArrangement::Rows)),
-        ..TOOLBAR
+        ..PICTURE
+    },
+    PageCommand {
+        name: "marks",
+        label: CommandLabelSource::Fixed(|| say!("act-marks")),
+        hint: CommandLabelSource::Fixed(|| say!("act-marks-hint")),
+        pressed: Some(|context| context.page.shows_marks),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Marks(!context.page.shows_marks))
+        }),
+        ..PICTURE
     },
     PageCommand {
         name: "export",
@@ -212,7 +221,7 @@ pub const COMMANDS: &[PageCommand] = &[
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Open(DialogKind::Export))
         }),
-        ..FILE
+        ..RUNS
     },
     PageCommand {
         name: "theme",
@@ -222,11 +231,10 @@ pub const COMMANDS: &[PageCommand] = &[
         hint: CommandLabelSource::Computed(|context, _| {
             say!("act-theme-hint", next = context.page.theme.next().name())
         }),
-        aria_label: Some(|context| say!("act-theme-spoken", theme = context.page.theme.name())),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Theme(context.page.theme.next()))
         }),
-        ..TOOLBAR
+        ..DRAWER
     },
     PageCommand {
         name: "language",
@@ -243,14 +251,13 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "keys",
         key: "?",
-        label: CommandLabelSource::Fixed(|| say!("act-keys")),
+        label: CommandLabelSource::Fixed(|| say!("page-keys")),
         hint: CommandLabelSource::Fixed(|| say!("act-keys-hint")),
         key_help: Some(|| say!("act-keys-key")),
-        aria_label: Some(|_| say!("act-keys-spoken")),
         effect: CommandEffect::Callback(|context, _| {
             context.page.dispatch(PageStateChange::Open(DialogKind::Keys))
         }),
-        ..TOOLBAR
+        ..DRAWER
     },
     PageCommand {
         name: "present",
@@ -268,7 +275,7 @@ pub const COMMANDS: &[PageCommand] = &[
                 .page
                 .dispatch(PageStateChange::Present(context.page.layout == PageDisplayMode::Workbench));
         }),
-        ..FILE
+        ..DRAWER
     },
     PageCommand {
         name: "glossary",
@@ -285,10 +292,10 @@ pub const COMMANDS: &[PageCommand] = &[
         "Esc",
         || say!("act-close-key"),
         |context, _| {
-            if context.page.layout == PageDisplayMode::Present {
-                context.page.dispatch(PageStateChange::Present(false));
-            } else if context.page.partition.is_some() {
+            if context.page.partition.is_some() {
                 context.page.dispatch(PageStateChange::Partition(false));
+            } else if context.page.layout == PageDisplayMode::Present {
+                context.page.dispatch(PageStateChange::Present(false));
             } else {
                 context.run_store.select(None);
             }

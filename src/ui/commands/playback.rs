@@ -13,7 +13,7 @@ const SPEED_FACTOR: f64 = 1.3;
 pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "play",
-        location: CommandButtonLocation::Play,
+        location: CommandButtonLocation::Explore,
         key: "Space",
         label: CommandLabelSource::Computed(|context, _| {
             say!("act-play", playing = context.run_store.is_playing())
@@ -37,18 +37,18 @@ pub const COMMANDS: &[PageCommand] = &[
         ..DEFAULTS
     },
     PageCommand {
-        name: "step",
-        location: CommandButtonLocation::Play,
-        key: ".",
+        name: "next-caption",
+        location: CommandButtonLocation::Explore,
         label: CommandLabelSource::Fixed(|| say!("act-step")),
         hint: CommandLabelSource::Fixed(|| say!("act-step-hint")),
         icon: Some(|_| "M4 3l9 7-9 7zM14 3h3v14h-3z"),
-        effect: CommandEffect::Callback(|context, _| context.run_store.step_event()),
+        effect: CommandEffect::Callback(|context, _| context.run_store.step_to_next_caption()),
         ..DEFAULTS
     },
+    shortcut_command("step", ".", || say!("act-step-key"), |context, _| context.run_store.step_event()),
     PageCommand {
         name: "undo-move",
-        location: CommandButtonLocation::Play,
+        location: CommandButtonLocation::Explore,
         label: CommandLabelSource::Fixed(|| say!("learn-undo")),
         hint: CommandLabelSource::Fixed(|| say!("act-undo-key")),
         icon: Some(|_| "M8 2 1 7.5 8 13V9h4a3.5 3.5 0 0 1 0 7H9v3h3a6.5 6.5 0 0 0 0-13H8z"),

@@ -49,6 +49,7 @@ pub fn from_elements(sources: &[Element], look: &PictureExportOptions) -> Result
     for source in sources {
         let copy: Element = source.clone_node_with_deep(true)?.dyn_into()?;
         // Don't export the highlight of the current selection.
+        dom::find_all(&copy, ".repairs").iter().for_each(Element::remove);
         for element in dom::find_all(&copy, ".selected") {
             element.class_list().remove_1("selected")?;
         }

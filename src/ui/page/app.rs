@@ -17,8 +17,6 @@ use crate::ui::panels::examples;
 use crate::ui::panels::figure2::RuleDialog;
 use crate::ui::panels::glossary::GlossaryDialog;
 use crate::ui::panels::property_status::PropertyDialog;
-use crate::ui::panels::saved_runs::RunsDialog;
-use crate::ui::panels::setup_form::SetupDialog;
 use crate::ui::panels::share::{PrintedLink, ShareDialog};
 use crate::ui::panels::state_shorthand_editor::use_paste;
 use crate::ui::runs::address_bar;
@@ -87,10 +85,8 @@ fn use_language(page: &PageHandle) -> &'static str {
 
 fn dialog(open: DialogKind) -> Html {
     match open {
-        DialogKind::Setup => html! { <SetupDialog /> },
         DialogKind::Keys => html! { <ShortcutsDialog /> },
         DialogKind::Export => html! { <ExportDialog /> },
-        DialogKind::Runs => html! { <RunsDialog /> },
         DialogKind::Share => html! { <ShareDialog /> },
         DialogKind::Glossary => html! { <GlossaryDialog /> },
 

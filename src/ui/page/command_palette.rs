@@ -1,6 +1,7 @@
 //! The command palette (Ctrl K), which searches questions, commands, lessons, examples, panels and glossary
 //! terms.
 
+mod drawer_index;
 mod lesson_and_example_index;
 mod ranking;
 mod source;
@@ -13,12 +14,12 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::browser::scrolling::scroll_into_view;
 use crate::ui::commands::{CommandButtonLocation, CommandContext};
 use crate::ui::panels::{examples, search_panel};
+use crate::ui::state::drawer::{DrawerTab, SidebarList};
 use crate::ui::state::hooks::{use_page, use_run_store, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::{DialogKind, PageStateChange};
 use crate::ui::state::run_store::{RunAuthor, RunStore, SelectedItem};
 use crate::ui::state::setup::screen_route::ScreenRoute;
-use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::widgets::dialog::{page_dialog, use_paused};
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -41,7 +42,7 @@ fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarg
         CommandPaletteTarget::Command(act, on) => {
             // The map of the course would hide what happens to the run.
             if matches!(page.screen, ScreenRoute::Course | ScreenRoute::Measure(_))
-                && !matches!(act.location, CommandButtonLocation::Header | CommandButtonLocation::Toolbar)
+                && !matches!(act.location, CommandButtonLocation::Header | CommandButtonLocation::Drawer)
             {
                 page.show(ScreenRoute::Explore);
             }
@@ -49,9 +50,10 @@ fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarg
         }
         CommandPaletteTarget::Example(name) => examples::show(&page.enter_explore(), name, 0),
         CommandPaletteTarget::Lesson(link) => page.open_link(link),
-        CommandPaletteTarget::Panel(tab) => page.dispatch(PageStateChange::Tab(tab)),
+        CommandPaletteTarget::Drawer(place) => page.dispatch(PageStateChange::Drawer(place)),
+        CommandPaletteTarget::Legend => page.dispatch(PageStateChange::List(Some(SidebarList::Legend))),
         CommandPaletteTarget::Search(at) => {
-            page.dispatch(PageStateChange::Tab(SidebarTab::Search));
+            page.dispatch(PageStateChange::Drawer(DrawerTab::Search.into()));
             search_panel::search_preset_goal(&page.run_store(), at);
         }
     }

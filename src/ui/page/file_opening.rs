@@ -9,7 +9,6 @@ use crate::import;
 use crate::learn::lesson;
 use crate::ui::browser::files;
 use crate::ui::jobs::job_runner::WorkerJob;
-use crate::ui::panels::saved_runs;
 use crate::ui::runs::saved_runs::run_list_operations;
 use crate::ui::screens::import::ImportTask;
 use crate::ui::screens::learn::custom_lesson_library;
@@ -67,8 +66,6 @@ pub async fn open_and_report(page: &PageHandle, files: Vec<File>, mut report: Op
         teach::open_class(page, graded, lines.map(String::from).collect()).await;
     } else if !imports.is_empty() {
         screens::import::open(page, imports, messages);
-    } else if context == FileDropContext::RunList && page.latest().open.is_some() {
-        saved_runs::report(&page.run_store(), messages);
     } else {
         notify(page, messages);
     }

@@ -7,7 +7,7 @@ use crate::grading::{OUTLINE_FILE, is_progress, is_zip};
 use crate::i18n::say;
 use crate::import;
 use crate::learn::custom_lesson_ids::is_lesson;
-use crate::ui::state::page_state::{DialogKind, PageDisplayMode, PageState};
+use crate::ui::state::page_state::{PageDisplayMode, PageState};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use wavetank_guest::ProgrammingLanguage;
 
@@ -69,7 +69,6 @@ pub enum FileDropContext {
     Embedded,
     Grading,
     Editor,
-    RunList,
     Elsewhere,
 }
 
@@ -79,7 +78,6 @@ impl FileDropContext {
             _ if page.layout == PageDisplayMode::Embed => FileDropContext::Embedded,
             ScreenRoute::Teach => FileDropContext::Grading,
             ScreenRoute::Write(_) => FileDropContext::Editor,
-            _ if page.open == Some(DialogKind::Runs) => FileDropContext::RunList,
             _ => FileDropContext::Elsewhere,
         }
     }
@@ -112,7 +110,7 @@ pub fn route(context: FileDropContext, files: &[(String, OpenedFileKind)]) -> Ve
     let mut destinations = Vec::new();
     for (at, (_, kind)) in files.iter().enumerate() {
         destinations.push(match (kind, context) {
-            (OpenedFileKind::Run, _) => route_run(context, is_alone),
+            (OpenedFileKind::Run, _) => route_run(is_alone),
 
             (_, FileDropContext::Editor) if edited == Some(at) => FileDestination::Editor,
             (OpenedFileKind::Code, FileDropContext::Editor) => refuse(say!("file-one-in-editor")),
@@ -121,7 +119,7 @@ pub fn route(context: FileDropContext, files: &[(String, OpenedFileKind)]) -> Ve
             (OpenedFileKind::Unreadable(why), _) => refuse(why),
             (OpenedFileKind::Lesson, _) if is_alone => FileDestination::LessonScreen,
             (OpenedFileKind::Lesson, _) => FileDestination::LessonList,
-            (OpenedFileKind::Other, _) => route_run(context, is_alone),
+            (OpenedFileKind::Other, _) => route_run(is_alone),
             (OpenedFileKind::Submission, _) | (_, FileDropContext::Embedded) => {
                 refuse(say!("file-not-in-embed"))
             }
@@ -140,7 +138,7 @@ fn is_for_grading(context: FileDropContext, files: &[(String, OpenedFileKind)]) 
         FileDropContext::Embedded => false,
         FileDropContext::Grading => true,
         FileDropContext::Editor => has_course,
-        FileDropContext::RunList | FileDropContext::Elsewhere => has_course || has_submission,
+        FileDropContext::Elsewhere => has_course || has_submission,
     }
 }
 
@@ -150,12 +148,8 @@ fn choose_code(files: &[(String, OpenedFileKind)]) -> Option<usize> {
     code.min_by_key(|(_, (path, _))| (file_name(path).starts_with(KIT_PREFIX), path)).map(|(at, _)| at)
 }
 
-fn route_run(context: FileDropContext, is_alone: bool) -> FileDestination {
-    if is_alone && context != FileDropContext::RunList {
-        FileDestination::Explore
-    } else {
-        FileDestination::RunList
-    }
+fn route_run(is_alone: bool) -> FileDestination {
+    if is_alone { FileDestination::Explore } else { FileDestination::RunList }
 }
 
 fn refuse(why: impl Into<String>) -> FileDestination {

@@ -1,14 +1,12 @@
-//! The page's header: the navigation and the course button, and a toolbar while the tools are open.
+//! The page's header: the navigation and the course button.
 
 use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandButtonLocation, FILES_ID};
-use crate::ui::page::status_bar::{LiveRegion, StatusBar};
-use crate::ui::panels::membership::ClusterTools;
+use crate::ui::page::live_region::LiveRegion;
 use crate::ui::panels::rules_panel::RulesOffButton;
-use crate::ui::panels::violation::EarlierRunButton;
 use crate::ui::screens::learn;
 use crate::ui::screens::write_server::GuestServersBadge;
 use crate::ui::state::hooks::{use_page, use_view};
@@ -19,21 +17,7 @@ use crate::ui::state::setup::screen_route::{EditorContent, ScreenRoute};
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::html_builders::{join, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
-use crate::ui::widgets::menu::Menu;
 use yew::prelude::*;
-
-/// The element id of the file menu.
-const FILE_MENU: &str = "file-menu";
-
-/// Renders the file menu and its button.
-fn file_menu() -> Html {
-    html! {
-        <>
-        <button type="button" class="button" popovertarget={FILE_MENU} data-do="files" title={say!("page-files-hint").to_string()}>{ say!("page-files").into_html() }</button>
-        <Menu id={FILE_MENU} label={say!("page-files").to_string()}>{ commands::draw_at(CommandButtonLocation::File) }<EarlierRunButton /></Menu>
-        </>
-    }
-}
 
 /// The skip links for keyboard users: each one's name in the catalogue, and the selector of its target.
 const SKIPS: [(&str, &str); 2] = [
@@ -61,8 +45,8 @@ fn Navigation() -> Html {
     html! {
         <>
             <nav aria-label={say!("page-places-main").to_string()}>
-                { place("show-lessons", say!("page-place", name = "learn").into_html(), !explores && !writes, |page| page.show(ScreenRoute::Course)) }
-                { place("explore", say!("page-explore").into_html(), explores, |page| { page.show(ScreenRoute::Explore); page.dispatch(PageStateChange::Explore) }) }
+                { place("show-lessons", say!("page-learn").into_html(), !explores && !writes, |page| page.show(ScreenRoute::Course)) }
+                { place("explore", say!("page-explore").into_html(), explores, |page| page.dispatch(PageStateChange::List(None))) }
                 { place("write", join(vec![write("long", false), write("short", true)]), writes, |page| page.show(ScreenRoute::Write(EditorContent::Own))) }
                 if !writes { <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ commands::draw_at(CommandButtonLocation::Header) }</div> }
             </nav>
@@ -73,16 +57,6 @@ fn Navigation() -> Html {
                 { page_button(&page, "start-course", say!("page-course", begun), "primary course", learn::course_index::continue_course) }
             }
         </>
-    }
-}
-
-fn toolbar() -> Html {
-    html! {
-        <div class="toolbar">
-            <StatusBar />
-            <ClusterTools />
-            <div class="row" role="toolbar" aria-label={say!("page-header").to_string()}>{ file_menu() }{ commands::draw_at(CommandButtonLocation::Toolbar) }</div>
-        </div>
     }
 }
 
@@ -100,7 +74,6 @@ pub fn Header() -> Html {
                 <button key={to} type="button" class="button skip" onclick={move |_: MouseEvent| dom::focus(dom::query(selector))}>{ say!("page-skip", to).into_html() }</button>
             }) }
             <div class="top-row"><h1 class="brand">{ "Wavetank" }</h1><Navigation /></div>
-            if page.tools { { toolbar() } }
             <input id={FILES_ID} type="file" class="unseen" multiple=true tabindex="-1" aria-hidden="true" {onchange} />
             <LiveRegion key={u8::from(page.screen.is_lesson())} />
         </header>

@@ -7,12 +7,13 @@ use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandContext};
 use crate::ui::screens::learn;
+use crate::ui::state::drawer::SidebarList;
 use crate::ui::state::hooks::{use_page, use_run_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::{BASIC_KEYS, DialogKind, PageDisplayMode, PageStateChange};
 use crate::ui::state::run_store::{NoticeKind, SelectedItem};
 use crate::ui::state::setup::screen_route::ScreenRoute;
-use crate::ui::state::sidebar_tab::SidebarTab;
+use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::dialog::page_dialog;
 use crate::ui::widgets::localized_html::IntoHtml;
 use gloo_utils::document;
@@ -25,10 +26,18 @@ use yew::prelude::*;
 /// Keys that the focused widget handles itself. They also appear in the list of shortcuts.
 const WIDGET_KEYS: [(&str, &str); 3] = [("← →", "row"), ("←  →", "moves"), ("+  −", "zooms")];
 
+/// The keys for which the write field has no use while it is empty. They control the run even though a write has left the focus there.
+const EMPTY_FIELD_KEYS: [&str; 6] = [" ", "Escape", "PageUp", "PageDown", "ArrowLeft", "ArrowRight"];
+
 /// Whether the focused element or an open dialog handles this key. Only a dialog or menu blocks the palette's
 /// shortcut.
 fn is_taken(event: &KeyboardEvent, opens_palette: bool, has_tabbed: bool) -> bool {
-    let typing = dom::closest(event, "input:not([type=range]), textarea, select, [contenteditable]");
+    let field = if EMPTY_FIELD_KEYS.contains(&event.key().as_str()) {
+        "input:not([type=range], .ask :placeholder-shown), textarea, select, [contenteditable]"
+    } else {
+        "input:not([type=range]), textarea, select, [contenteditable]"
+    };
+    let typing = dom::closest(event, field);
     // Enter and Space press a button. In the cluster view only Enter does, and Space toggles playback.
     let pressed = match event.key().as_str() {
         "Enter" => "button, a, summary, [role=button], [role=tab]",
@@ -107,7 +116,9 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
         // The arrow keys stay with the plot and its slider.
         return page.layout == PageDisplayMode::Embed && forward_to_parent_page(page, &event.key());
     }
-    if !chord && !page.tools && type_into_field(&event.key()).is_some() {
+    let has_letter_shortcuts =
+        page.tools || page.layout != PageDisplayMode::Workbench && !page.screen.is_lesson();
+    if !chord && !has_letter_shortcuts && type_into_field(&event.key()).is_some() {
         return true;
     }
     if !opens_palette && !page.takes_shortcut(&name) {
@@ -192,6 +203,11 @@ pub fn use_keys(page: &PageHandle) {
     });
 }
 
+fn leave_help(page: &PageHandle) -> &PageHandle {
+    page.dispatch(PageStateChange::Close(DialogKind::Keys));
+    page
+}
+
 /// The help dialog, with the list of shortcuts.
 #[component]
 pub fn ShortcutsDialog() -> Html {
@@ -204,14 +220,8 @@ pub fn ShortcutsDialog() -> Html {
             <p>{ say!("page-help").into_html() }</p>
             <p class="faint">{ say!("page-help-sources").into_html() }</p>
             <div class="actions">
-                { for [(SidebarTab::Lessons, say!("page-help-learn")), (SidebarTab::Legend, say!("page-help-legend"))].into_iter().map(|(tab, label)| {
-                    let page = page.clone();
-                    let onclick = move |_: MouseEvent| {
-                        page.dispatch(PageStateChange::Close(DialogKind::Keys));
-                        if tab == SidebarTab::Lessons { page.show(ScreenRoute::Course) } else { page.dispatch(PageStateChange::Tab(tab)) }
-                    };
-                    html! { <button key={tab.name()} type="button" class="button" {onclick}>{ label.into_html() }</button> }
-                }) }
+                { page_button(&page, "help-learn", say!("page-help-learn"), "", |page| leave_help(page).show(ScreenRoute::Course)) }
+                { page_button(&page, "help-legend", say!("page-help-legend"), "", |page| leave_help(page).dispatch(PageStateChange::List(Some(SidebarList::Legend)))) }
                 { commands::draw_named("glossary") }
             </div>
             <h3>{ say!("page-keys-list").into_html() }</h3>

@@ -10,12 +10,12 @@ mod file_routing;
 pub mod header;
 pub mod hover_highlight;
 pub mod keyboard;
+pub mod live_region;
 pub mod presentation_screen;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod random_navigation_tests;
 mod router;
 pub mod startup;
-pub mod status_bar;
 mod storage_and_history;
 pub mod toolbar_focus;
 pub mod window_api;

@@ -1,10 +1,11 @@
-//! The reduced screen for presenting and embedding: the cluster, the logs, a caption and step buttons.
+//! The reduced screen for presenting and embedding: the cluster, the logs, a caption and a row of controls.
 
 use crate::i18n::say;
 use crate::ui::commands::{self};
 use crate::ui::panels::caption::CaptionPanel;
 use crate::ui::picture::cluster_and_logs::ClusterAndLogs;
 use crate::ui::runs::address_bar;
+use crate::ui::screens::explore::ClusterControls;
 use crate::ui::screens::measure;
 use crate::ui::state::hooks::{use_page, use_view};
 use crate::ui::state::page_state::PageDisplayMode;
@@ -30,10 +31,11 @@ pub fn exit_button(layout: PageDisplayMode) -> Html {
 pub fn PresentationScreen() -> Html {
     let page = use_page();
     let walkthrough = use_view(|run_store| run_store.walkthrough());
+    let is_presented = page.layout == PageDisplayMode::Present;
     html! {
         <>
             <main class={classes!("show", page.layout.class())} id="main">
-                <ClusterAndLogs detailed={walkthrough.is_some()} />
+                <div class="scene"><ClusterAndLogs detailed={walkthrough.is_some()} has_details=false /></div>
                 if let Some(view) = &*walkthrough {
                     <section class="caption" aria-label={say!("panel-recording").to_string()}>
                         <b class="show-title">{ &*view.title }</b>
@@ -43,12 +45,15 @@ pub fn PresentationScreen() -> Html {
                 } else {
                     <CaptionPanel />
                 }
-                <nav class="show-steps" aria-label={say!("page-show").to_string()}>
-                    { commands::draw_named("previous-step") }
-                    { commands::draw_named("play") }
-                    { commands::draw_named("next-step") }
-                    { measure::draw_back_button(&page).unwrap_or_else(|| exit_button(page.layout)) }
-                </nav>
+                <div class="show-controls">
+                    if is_presented { <ClusterControls>{ Html::default() }</ClusterControls> }
+                    <nav class="show-steps" aria-label={say!("page-show").to_string()}>
+                        { commands::draw_named("previous-step") }
+                        { commands::draw_named("play") }
+                        { commands::draw_named(if is_presented && walkthrough.is_none() { "next-caption" } else { "next-step" }) }
+                        { measure::draw_back_button(&page).unwrap_or_else(|| exit_button(page.layout)) }
+                    </nav>
+                </div>
             </main>
             <Notices />
         </>

@@ -103,6 +103,9 @@ async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
     saved_runs::install(&run_store);
     let is_embedded = wanted.as_ref().is_some_and(|wanted| wanted.embed);
     let layout = if is_embedded { PageDisplayMode::Embed } else { PageDisplayMode::Workbench };
+    if is_embedded {
+        run_store.mute_notes();
+    }
     let page = PageHandle::new(storage_and_history::create(), run_store.clone(), layout);
 
     if wanted.is_none() && page.addressed_screen() != ScreenRoute::Explore {

@@ -3,13 +3,11 @@
 
 mod source;
 
-pub use source::CaptionCache;
-
 use crate::explain::split_headline;
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
 use crate::ui::state::hooks::{use_run_store, use_view};
-use crate::ui::state::run_store::SelectedItem;
+use crate::ui::state::run_store::{CaptionCache, SelectedItem};
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::nowrap_durations::with_nowrap_durations;
 use std::rc::Rc;
@@ -17,9 +15,6 @@ use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct CaptionPanelProps {
-    /// Extra content after the *Why?* button.
-    #[prop_or_default]
-    pub children: Html,
     /// In a lesson, the first event to describe. Actions are then not described, since the lesson may have
     /// made them.
     #[prop_or_default]
@@ -88,7 +83,6 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
                 if let Some(onclick) = why {
                     <button type="button" class="text-button" data-do="why" {onclick} title={say!("panel-caption-why-hint").to_string()}>{ say!("panel-caption-why").into_html() }</button>
                 }
-                { props.children.clone() }
             </p>
         </section>
     }

@@ -16,7 +16,6 @@ use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands;
 use crate::ui::labels::{LabelledValue, line};
-use crate::ui::panels::membership::MembershipPanel;
 use crate::ui::panels::why_questions::{WhyAnswerDetails, WhyQuestionList};
 use crate::ui::state::hooks::{use_run_store, use_view, use_view_of};
 use crate::ui::state::run_store::{NoticeKind, RunStore, SelectedItem};
@@ -78,7 +77,6 @@ pub fn DetailsPanel() -> Html {
         Some(SelectedItem::Question(asked)) => {
             (run_store.question_text(asked), html! { <WhyAnswerDetails {asked} /> })
         }
-        Some(SelectedItem::Members) => (say!("panel-members"), html! { <MembershipPanel /> }),
         Some(SelectedItem::Event(id)) => {
             (say!("panel-details-event", number = id.0), html! { <EventDetails {id} /> })
         }

@@ -10,7 +10,7 @@ use crate::sim::{Action, Setup};
 use crate::timeline::StartState;
 use crate::ui::commands;
 use crate::ui::labels::truncate_with_ellipsis;
-use crate::ui::panels::{rules_panel, state_shorthand_editor};
+use crate::ui::panels::{rule_recordings, state_shorthand_editor};
 use crate::ui::runs::new_run;
 use crate::ui::state::hooks::{use_page, use_run_store};
 use crate::ui::state::page_handle::PageHandle;
@@ -38,7 +38,7 @@ pub fn show(run_store: &RunStore, name: &str, steps: usize) {
     let (rule, other) = name.split_once('.').unwrap_or((name, ""));
     match rule.parse::<Rule>() {
         Ok(rule) if other.chars().all(char::is_alphanumeric) => {
-            rules_panel::show_recording(run_store, name, rules_panel::recording_title(rule), steps);
+            rule_recordings::show_recording(run_store, name, rule_recordings::recording_title(rule), steps);
         }
         _ => {
             let names = all_of(names());
@@ -65,7 +65,7 @@ fn open(run_store: &RunStore, name: &'static str, opens: &ExampleSource, steps: 
             });
         }
         ExampleSource::RuleOff(rule) => {
-            rules_panel::show_recording(
+            rule_recordings::show_recording(
                 run_store,
                 rule.name(),
                 say!("panel-example", name).to_string(),
@@ -73,7 +73,12 @@ fn open(run_store: &RunStore, name: &'static str, opens: &ExampleSource, steps: 
             );
         }
         ExampleSource::BugReport(_, _, recording) => {
-            rules_panel::show_recording(run_store, recording, say!("panel-example", name).to_string(), steps);
+            rule_recordings::show_recording(
+                run_store,
+                recording,
+                say!("panel-example", name).to_string(),
+                steps,
+            );
         }
         ExampleSource::State(text) => {
             report_error(run_store, state_shorthand_editor::open(run_store, text).map(drop));

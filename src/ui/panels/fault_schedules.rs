@@ -49,8 +49,7 @@ pub fn FaultSchedulesForm() -> Html {
 
     let sentence = fault_text(*fault).1.to_string();
     html! {
-        <fieldset class="options">
-            <legend>{ say!("panel-schedules").into_html() }</legend>
+        <div>
             <form {onsubmit}>
                 <div class="option">
                     <label><span>{ say!("panel-schedule-fault").into_html() }</span>
@@ -86,7 +85,8 @@ pub fn FaultSchedulesForm() -> Html {
                     }
                 }) }
             </ul>
-        </fieldset>
+            { commands::draw_named("calm") }
+        </div>
     }
 }
 

@@ -96,8 +96,7 @@ pub fn Figure2Panel(props: &Figure2PanelProps) -> Html {
     };
 
     html! {
-        <@{if in_dialog { "div" } else { "details" }} class="figure2">
-            if !in_dialog { <summary>{ say!("figure2-title").into_html() }</summary> }
+        <div class="figure2">
             <p>{ say!("figure2-note") }{ " " }<button type="button" class="button small" data-do="which-rule" aria-pressed={clicked.is_quiz_active.to_string()} aria-disabled={about.is_none().to_string()} onclick={ask}>{ say!("figure2-ask").into_html() }</button></p>
             if let Some(event) = about.filter(|_| clicked.is_quiz_active) { { draw_quiz(&run_store, &event, clicked.rule) } }
             { for PARTS.iter().map(|(part, rules)| html! {
@@ -106,7 +105,7 @@ pub fn Figure2Panel(props: &Figure2PanelProps) -> Html {
                     <ul class="plain">{ for rules.iter().copied().map(row) }</ul>
                 </section>
             }) }
-        </@>
+        </div>
     }
 }
 

@@ -101,7 +101,7 @@ pub fn FuzzPanel() -> Html {
     let busy = task.as_ref().as_ref().is_some_and(|task| task.result.is_none());
 
     html! {
-        <section class="options-panel search" aria-label={say!("panel-hunt").to_string()}>
+        <section class="search" aria-label={say!("panel-hunt").to_string()}>
             <h3>{ say!("panel-hunt").into_html() }</h3>
             <p class="faint">{ say!("panel-hunt-about").into_html() }</p>
             <form {onsubmit} novalidate=true>

@@ -8,15 +8,9 @@ use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
-#[derive(Clone, PartialEq, Properties)]
-pub struct LinkFailurePickerProps {
-    /// Called after the pattern has been applied.
-    pub done: Callback<()>,
-}
-
 /// Lists the patterns, describes the chosen one, and applies it.
 #[component]
-pub fn LinkFailurePicker(props: &LinkFailurePickerProps) -> Html {
+pub fn LinkFailurePicker() -> Html {
     let preset = use_state(|| LinkPreset::ALL[0]);
     let action = Action::LinkPreset { preset: *preset };
     let onchange = clone!([preset], move |event: Event| {
@@ -27,15 +21,14 @@ pub fn LinkFailurePicker(props: &LinkFailurePickerProps) -> Html {
     });
 
     html! {
-        <div class="group link-presets" role="group" aria-label={say!("panel-links").to_string()}>
-            <span class="links-instead">{ say!("panel-links-instead").into_html() }</span>
+        <div class="group link-presets">
             <select class="field" aria-label={say!("panel-links-pattern").to_string()} aria-description={preset.sentence().to_string()} {onchange}>
                 { for LinkPreset::ALL.into_iter().map(|one| html! {
                     <option key={one.name()} value={one.name()} selected={one == *preset}>{ one.title().to_string() }</option>
                 }) }
             </select>
-            <ActionButton {action} name="link-preset" label={say!("panel-links-apply").to_string()} hint={preset.sentence().to_string()} done={props.done.clone()} />
-            <p class="links-about" aria-live="polite">{ preset.sentence().into_html() }</p>
+            <ActionButton {action} name="link-preset" label={say!("panel-links-apply").to_string()} hint={preset.sentence().to_string()} />
+            <p class="faint" aria-live="polite">{ preset.sentence().into_html() }</p>
         </div>
     }
 }

@@ -7,10 +7,10 @@ use crate::raft::quorum::majority_of;
 use crate::raft::{ConfigChange, Configuration, MAX_SERVERS, ServerId, ServerSet};
 use crate::sim::Action;
 use crate::ui::browser::hooks::clone;
-use crate::ui::commands::{self, ActionButton, CommandButton, CommandButtonLocation, CommandTarget};
+use crate::ui::commands::{self, ActionButton, CommandButtonLocation, CommandTarget};
 use crate::ui::labels::{LabelledValue, line};
-use crate::ui::panels::fault_preset_menu::FaultPresetMenu;
 use crate::ui::state::hooks::use_view;
+use crate::ui::state::run_store::RunStore;
 use crate::ui::state::run_store::membership::joint_sentence;
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -49,15 +49,16 @@ pub fn majority_count_lines(
     voter_sets(configuration).into_iter().map(majority).collect()
 }
 
-/// The cluster view's toolbar: fault presets, adding a server, and membership.
-#[component]
-pub fn ClusterTools() -> Html {
-    html! {
-        <div class="cluster-tools group" role="toolbar" aria-label={say!("panel-stage-tools").to_string()}>
-            <FaultPresetMenu />
-            { for commands::at_location(CommandButtonLocation::ClusterTools).map(|act| html! { <CommandButton key={act.name} {act} on={CommandTarget::All} /> }) }
-        </div>
-    }
+/// Counts the voters and the non-voting members.
+pub fn summary(run_store: &RunStore) -> String {
+    let now = source::members(run_store).configuration;
+    say!(
+        "panel-members-summary",
+        joint = now.is_joint(),
+        voters = now.voters.len(),
+        learners = now.learners.len()
+    )
+    .into()
 }
 
 /// The kinds of membership, by their names in the catalogue and the form.
@@ -117,7 +118,7 @@ pub fn MembershipPanel() -> Html {
                 { for learners_sentences(now).into_iter().map(|sentence| format!(" {sentence}")) }
             </p>
             { commands::button_group(say!("panel-members-add"), CommandButtonLocation::Members, CommandTarget::All) }
-            <h3>{ say!("panel-members-change", joint = now.is_joint()).into_html() }</h3>
+            <h4>{ say!("panel-members-change", joint = now.is_joint()).into_html() }</h4>
             <table class="peers members">
                 <thead><tr><th scope="col">{ say!("panel-server").into_html() }</th><th scope="col">{ say!("panel-members-now").into_html() }</th>if !now.is_joint() { <th scope="col">{ say!("panel-members-next").into_html() }</th> }</tr></thead>
                 <tbody>{ for ids.iter().map(|id| html! {

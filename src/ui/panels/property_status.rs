@@ -14,11 +14,8 @@ use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
-/// The number of property indicators.
-pub const COUNT: usize = 8;
-
 /// Each indicator's name in the catalogue, and its properties. The auxiliary invariants share one indicator.
-const INDICATORS: [(&str, &[Property]); COUNT] = [
+const INDICATORS: [(&str, &[Property]); 8] = [
     ("election", &[Property::ElectionSafety]),
     ("append-only", &[Property::LeaderAppendOnly]),
     ("matching", &[Property::LogMatching]),
@@ -63,7 +60,7 @@ fn indicator_name(name: &str) -> String {
 }
 
 /// Returns the number of indicators that show a violation.
-pub fn count_violated(run_store: &RunStore) -> usize {
+fn count_violated(run_store: &RunStore) -> usize {
     let broken = source::violated_properties(run_store);
     INDICATORS
         .iter()
@@ -83,9 +80,29 @@ fn hint(properties: &[Property], fallen: Option<&Property>, unsure: bool) -> Loc
     }
 }
 
-/// The row of property indicators.
+/// The element id of the menu that lists the properties.
+const GUARANTEES: &str = "guarantees";
+
+/// A button that summarises all properties, and opens the status of each.
 #[component]
-pub fn PropertyIndicators() -> Html {
+pub fn PropertySummaryButton() -> Html {
+    let violated = use_view(count_violated);
+    let label = say!("page-guarantees", violated = *violated).to_string();
+    let class = if *violated > 0 { "broken" } else { "holds" };
+    html! {
+        <div class={classes!("guarantees", class)}>
+            <button type="button" class="lamp" popovertarget={GUARANTEES} aria-label={label.clone()}>
+                <span class="lamp-mark" aria-hidden="true">{ if *violated > 0 { "✕" } else { "✓" } }</span>
+                <span class="lamp-summary">{ label }</span>
+            </button>
+            <div id={GUARANTEES} class="menu" popover="auto"><PropertyIndicators /></div>
+        </div>
+    }
+}
+
+/// The list of property indicators.
+#[component]
+fn PropertyIndicators() -> Html {
     let page = use_page();
     let undecided = use_view(source::undecided_reply_count);
     let (broken, unchecked) =

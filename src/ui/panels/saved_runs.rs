@@ -1,17 +1,14 @@
-//! The dialog that lists the runs saved in the browser, and opens, renames, exports and deletes them.
+//! The panel that lists the runs saved in the browser, and opens, renames, exports and deletes them.
 
 use crate::i18n::{self, LocalizedTextArgument, say};
 use crate::timeline::saved_run_list::{BYTES_MAX, UNNAMED_MAX, UNTOUCHED_MAX};
 use crate::timeline::{NAME_MAX, saved_run_list::SavedRunMetadata};
+use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::browser::{dom, files};
 use crate::ui::labels::clause_to_sentence;
 use crate::ui::runs::saved_runs::indexed_db::{self, RunStorageError};
 use crate::ui::runs::saved_runs::run_list_operations::{self, RunOwnerTab, SavedRunListEntry};
-use crate::ui::state::hooks::{use_page, use_run_store, use_store};
-use crate::ui::state::page_state::{DialogKind, PageStateChange};
-use crate::ui::state::run_store::{NoticeKind, RunStore};
-use crate::ui::widgets::dialog::page_dialog;
+use crate::ui::state::hooks::use_run_store;
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
 use js_sys::{Date, Object, Reflect};
@@ -20,33 +17,13 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-#[component]
-pub fn RunsDialog() -> Html {
-    let page = use_page();
-    page_dialog(&page, DialogKind::Runs, say!("panel-runs"), html! { <SavedRunsPanel /> })
-}
-
 type LoadedRunList = Option<Result<Rc<Vec<SavedRunListEntry>>, RunStorageError>>;
-
-/// The outcome of the last change to the list.
-#[derive(Default)]
-struct RunListFeedbackStore {
-    messages: Vec<(NoticeKind, String)>,
-    revision: u32,
-}
-
-/// Shows messages above the list of saved runs, and reloads the list.
-pub fn report(run_store: &RunStore, messages: Vec<(NoticeKind, String)>) {
-    run_store
-        .panel_store::<RunListFeedbackStore>()
-        .update(|store| *store = RunListFeedbackStore { messages, revision: store.revision + 1 });
-}
 
 /// The state that the rows of the run list share.
 #[derive(Clone, PartialEq, Properties)]
 struct SavedRunListContext {
-    run_store: RunStore,
-    revision: u32,
+    /// Counts the changes to the list, and holds the error of the last one.
+    outcome: UseStateHandle<(u32, Option<String>)>,
 }
 
 impl SavedRunListContext {
@@ -56,49 +33,35 @@ impl SavedRunListContext {
         change: impl AsyncFn(E) -> Result<(), String> + 'static,
     ) -> Callback<E> {
         let change = Rc::new(change);
-        let run_store = self.run_store.clone();
+        let outcome = self.outcome.clone();
         Callback::from(move |event| {
-            spawn_local(clone!([run_store, change], async move {
-                report(
-                    &run_store,
-                    change(event).await.err().map(|why| (NoticeKind::Error, why)).into_iter().collect(),
-                );
+            spawn_local(clone!([outcome, change], async move {
+                outcome.set((outcome.0 + 1, change(event).await.err()));
             }));
         })
     }
 }
 
 #[component]
-fn SavedRunsPanel() -> Html {
-    let run_store = use_run_store();
-    let outcome = use_store(run_store.panel_store::<RunListFeedbackStore>());
-    let outcome = outcome.read();
-    let list = SavedRunListContext { run_store: run_store.clone(), revision: outcome.revision };
-    let entries = use_entries(outcome.revision);
-    use_effect_with((), |()| move || report(&run_store, Vec::new()));
-    let pick = |_: MouseEvent| files::open_picker("add-runs");
-
+pub fn SavedRunsPanel() -> Html {
+    let list = SavedRunListContext { outcome: use_state(|| (0, None)) };
+    let entries = use_entries(list.outcome.0);
     html! {
         <div class="runs">
-            <p class="faint">{ say!("panel-runs-note", unnamed = UNNAMED_MAX, untouched = UNTOUCHED_MAX, megabytes = BYTES_MAX >> 20).into_html() }</p>
-            <div class="group">
-                <button type="button" class="button" data-do="add-runs" onclick={pick} title={say!("panel-runs-add-hint").to_string()}>{ say!("panel-runs-add").into_html() }</button>
-                <UndoDeleteButton ..list.clone() />
-                <input id="add-runs" type="file" multiple=true class="unseen" accept={files::ACCEPTED_TYPES} tabindex="-1" aria-hidden="true" data-opens="" />
-            </div>
-            <div role="status">
-                { for outcome.messages.iter().enumerate().map(|(n, (tone, text))| html! { <p key={n} class={classes!((*tone == NoticeKind::Error).then_some("trouble"))}>{ text }</p> }) }
-            </div>
+            <h3>{ say!("panel-runs").into_html() }</h3>
+            <UndoDeleteButton ..list.clone() />
+            <p class="trouble" role="status">{ list.outcome.1.clone() }</p>
             { match &*entries {
                 None => html! { <p>{ say!("panel-runs-loading").into_html() }</p> },
                 Some(Err(trouble)) => html! { <p class="trouble">{ trouble.user_message() }</p> },
                 Some(Ok(all)) => rows(all, &list),
             } }
+            <p class="faint">{ say!("panel-runs-note", unnamed = UNNAMED_MAX, untouched = UNTOUCHED_MAX, megabytes = BYTES_MAX >> 20).into_html() }</p>
         </div>
     }
 }
 
-/// Reads the list for each revision, and whenever another tab has changed it.
+/// Reads the list for each revision, and whenever a tab has changed it.
 #[hook]
 fn use_entries(revision: u32) -> UseStateHandle<LoadedRunList> {
     let entries = use_state(|| None);
@@ -195,7 +158,7 @@ struct SavedRunRowProps {
 #[component]
 fn SavedRunRow(props: &SavedRunRowProps) -> Html {
     let SavedRunRowProps { entry, titles, list } = props;
-    let (run_store, page) = (use_run_store(), use_page());
+    let run_store = use_run_store();
     let SavedRunListEntry { id, record, owner_tab: place, read_error: broken } = entry.clone();
     let title = match &broken {
         Some(_) if record.name.is_empty() && record.seed.is_empty() => say!("panel-run-unreadable").into(),
@@ -211,11 +174,13 @@ fn SavedRunRow(props: &SavedRunRowProps) -> Html {
             &run_store, &id, &name
         )
         .await));
-    let open = list.change_handler(clone!([id], async move |_| {
-        run_list_operations::open(&run_store, &id)
-            .await
-            .map(|()| page.dispatch(PageStateChange::Close(DialogKind::Runs)))
-    }));
+    // Saving the open run renders its row again, which must not undo a name that is being typed.
+    let typed = use_state_eq(|| None::<String>);
+    use_effect_with((record.name.clone(), list.outcome.0), clone!([typed], move |_| typed.set(None)));
+    let oninput = clone!([typed], move |event: InputEvent| typed.set(Some(value_of(&event))));
+
+    let open =
+        list.change_handler(clone!([id], async move |_| run_list_operations::open(&run_store, &id).await));
     let duplicate = list
         .change_handler(
             clone!([id, titles], async move |_| run_list_operations::duplicate(&id, &titles).await)
@@ -229,7 +194,7 @@ fn SavedRunRow(props: &SavedRunRowProps) -> Html {
     html! {
         <li class={classes!("run-row", is_here.then_some("is-here"))}>
             <div class="group">
-                <input class="field run-name" type="text" value={record.name.clone()} placeholder={title.clone()} maxlength={NAME_MAX.to_string()}
+                <input class="field run-name" type="text" value={(*typed).clone().unwrap_or_else(|| record.name.clone())} {oninput} placeholder={title.clone()} maxlength={NAME_MAX.to_string()}
                     aria-label={say!("panel-run-name", title = title.clone()).to_string()} readonly={is_elsewhere || unreadable.is_some()} onchange={rename.reform(|event: Event| value_of(&event))} autocomplete="off" />
                 if is_here { <span class="run-place">{ say!("panel-run-is-here").into_html() }</span> }
                 if is_elsewhere { <span class="run-place">{ say!("panel-run-is-elsewhere").into_html() }</span> }

@@ -186,7 +186,7 @@ pub fn SearchPanel() -> Html {
 
     html! {
         <>
-        <div class="options-panel search">
+        <div class="search">
             <form {onsubmit} novalidate=true>
                 <label>{ say!("panel-search-question") }
                     <select class="field" name="pick" onchange={pick}>

@@ -73,9 +73,9 @@ pub fn WorkloadForm() -> Html {
     let stop = move || commands::dispatch_action(&run_store, Action::Workload(Workload::none()));
 
     html! {
-        <fieldset class="options">
-            <legend>{ say!("panel-load").into_html() }</legend>
-            <p>{ say!("panel-load-note", most = u32::from(BACKGROUND_MAX)).into_html() }</p>
+        <div>
+            <h4>{ say!("panel-load").into_html() }</h4>
+            <p class="faint">{ say!("panel-load-note", most = u32::from(BACKGROUND_MAX)).into_html() }</p>
             <form {onsubmit}>
                 { for FIELDS.into_iter().map(|name| {
                     let onchange = change.reform(move |event: Event| (name, value_of(&event)));
@@ -101,6 +101,6 @@ pub fn WorkloadForm() -> Html {
                         { button("workload-stop", say!("panel-stop-it"), "small", stop) }</li>
                 }
             </ul>
-        </fieldset>
+        </div>
     }
 }

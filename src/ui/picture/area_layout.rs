@@ -10,8 +10,12 @@ use crate::ui::state::page_state::ServerArrangement;
 
 /// Below this width the logs don't fit beside a ring of servers, and below this height the ring doesn't fit.
 const RING_AND_LOGS_MIN: PixelSize = PixelSize { width: 640.0, height: 250.0 };
+/// The same width where the picture needs no room for inboxes and decisions.
+const PLAIN_RING_AND_LOGS_WIDTH: f64 = 580.0;
 /// The ring's share of the width. The style sheet uses the same value for the placeholder in `index.html`.
 const RING_SHARE: f64 = 0.47;
+/// In a narrower ring, the labels would cover each other.
+const RING_WIDTH_MIN: f64 = 325.0;
 /// The minimum size of a ring with inboxes, and its share of the width beside the logs.
 pub const INBOX_RING: PixelSize = PixelSize { width: 700.0, height: 480.0 };
 const INBOX_RING_SHARE: f64 = 0.56;
@@ -97,7 +101,7 @@ fn lay_out_plain(
     chosen: Option<ServerArrangement>,
     contents: VisualizationLayoutInputs,
 ) -> ClusterAndLogsLayout {
-    let narrow = room.width < RING_AND_LOGS_MIN.width;
+    let narrow = room.width < PLAIN_RING_AND_LOGS_WIDTH;
     let entries = contents.entries;
     let prefers_rows = entries == LogEntriesOrigin::Given
         || room.height < RING_AND_LOGS_MIN.height
@@ -111,7 +115,9 @@ fn lay_out_plain(
         (ServerArrangement::Rows, false) => {
             split_at_width(room, (room.width * ROWS_SHARE).max(ROWS_WIDTH).round())
         }
-        (ServerArrangement::Ring, false) => split_at_width(room, (room.width * RING_SHARE).round()),
+        (ServerArrangement::Ring, false) => {
+            split_at_width(room, (room.width * RING_SHARE).max(RING_WIDTH_MIN).round())
+        }
         (ServerArrangement::Ring, true) if entries == LogEntriesOrigin::None => (room, None),
         (ServerArrangement::Ring, true) => (half, Some(half)),
     };

@@ -7,11 +7,12 @@ use super::lesson_display_settings::LessonDisplaySettings;
 use super::logs::decision_overlay::LastDecisionRow;
 use super::logs::{self, LogGrid};
 use super::selection_toolbar::SelectionToolbar;
+use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view, use_view_of};
 use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
-use crate::ui::state::page_state::ServerArrangement;
+use crate::ui::state::page_state::{PageDisplayMode, ServerArrangement};
 use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use std::rc::Rc;
 use web_sys::Element;
@@ -29,7 +30,8 @@ impl PerScreenStore for LastVisualizationSize {
 /// Stores the size of a picture element, such as the placeholder in `index.html`.
 pub fn store_measured_size(page: &PageHandle, picture: &Element) {
     let rect = picture.get_bounding_client_rect();
-    let room = PixelSize { width: rect.width().floor(), height: rect.height().floor() };
+    let scale = dom::scale_of(picture);
+    let room = PixelSize { width: (rect.width() / scale).floor(), height: (rect.height() / scale).floor() };
     let store = page.store::<LastVisualizationSize>();
     // A hidden picture has no size.
     if room.width >= 1.0 && room.height >= 1.0 && store.read().0 != room {
@@ -83,7 +85,7 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
             <ClusterPanel layout={stage} {detailed} layers={layers.clone()} />
             if let Some(room) = logs { <LogGrid {room} size={stage.rows} {arrangement} {detailed} layers={layers.clone()} /> }
             if let Some(layers) = layers.clone().filter(|_| has_band) { <LastDecisionRow {layers} /> }
-            <SelectionToolbar {has_details} offers_details={layers.is_none()} layout={*division} />
+            <SelectionToolbar {has_details} offers_details={layers.is_none() && page.layout == PageDisplayMode::Workbench} layout={*division} />
         </div>
     }
 }

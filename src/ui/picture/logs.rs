@@ -15,8 +15,8 @@ use crate::i18n::{LocalizedText, say};
 use crate::raft::Index;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::use_element;
-use crate::ui::state::hooks::{use_run_store, use_view, use_view_of};
-use crate::ui::state::page_state::ServerArrangement;
+use crate::ui::state::hooks::{use_page, use_run_store, use_view, use_view_of};
+use crate::ui::state::page_state::{PageDisplayMode, ServerArrangement};
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::widgets::localized_html::IntoHtml;
 use column_widths::LogColumnLayout;
@@ -57,6 +57,7 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     let extent = use_view(source::index_range);
 
     // The run's generation and the last visible index, if the user has paged back to older entries.
+    let invites = use_page().layout == PageDisplayMode::Workbench;
     let paged = use_state_eq(|| None::<(u64, u64)>);
     let own = paged.filter(|(generation, _)| *generation == run_store.generation()).map(|(_, end)| end);
     let end = own.or(extent.violation_index.map(|index| index + 2)).unwrap_or(u64::MAX).min(extent.last);
@@ -140,7 +141,7 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
                     </g>
                 }) }
                 if extent.last == 0 && !extent.is_black_box {
-                    <text key="empty" class="log-empty" x={(left + 10.0).to_string()} y={(size.top(0) + size.cell / 2.0 + 5.0).to_string()}>{ say!("log-all-empty").into_html() }</text>
+                    <text key="empty" class="log-empty" x={(left + 10.0).to_string()} y={(size.top(0) + size.cell / 2.0 + 5.0).to_string()}>{ say!("log-all-empty", invites).into_html() }</text>
                 }
             </svg>
             if !decisions.is_empty() {

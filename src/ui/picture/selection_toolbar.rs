@@ -84,9 +84,10 @@ fn move_to_selection(row: &HtmlElement) -> Option<()> {
     let selected =
         rects(":is(.server, .packet, .mail, .mail-more, .cell).selected").first().copied().unwrap_or(corner);
 
-    let taken = rects(".server, .packet, .mail, .cell, .client > g, .log-note");
+    let taken = rects(".server, .repair, .packet, .mail, .cell, .client > g, .log-note");
     let at = choose_position((own.right - own.left, own.bottom - own.top), selected, stage, &taken)?;
-    let (x, y) = (at.left - stage.left, at.top - stage.top);
+    let scale = dom::scale_of(&picture);
+    let (x, y) = ((at.left - stage.left) / scale, (at.top - stage.top) / scale);
     row.style().set_property("translate", &format!("{x:.0}px {y:.0}px")).ok()
 }
 

@@ -21,7 +21,6 @@ use crate::timeline::{JumpEventKind, SeekTarget};
 use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::resize_observer::ResizeListener;
-use crate::ui::browser::user_preferences;
 use crate::ui::browser::user_preferences::use_media;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view};
 use crate::ui::state::run_store::{AnimatedPageLayer, RunStore};
@@ -38,9 +37,6 @@ use yew::prelude::*;
 const ZOOM: f64 = 2.0;
 /// How far a key scrolls the chart, in pixels.
 const PAN: f64 = 120.0;
-/// The media query for windows in which the chart is folded to one lane by default. It must match the style
-/// sheets.
-const LAPTOP: &str = "(max-height: 51.25em) and (width > 56.25em)";
 
 /// The state that the event handlers share. `scope` must not be borrowed while the run is changed.
 #[derive(Clone)]
@@ -48,25 +44,6 @@ struct TermHistoryHandle {
     run_store: RunStore,
     viewport: Rc<RefCell<TermHistoryCanvasState>>,
     follows: UseStateSetter<bool>,
-}
-
-/// The term history, with the button that hides it.
-#[component]
-pub fn TermHistoryPanel() -> Html {
-    let open = use_state(|| user_preferences::read("tape").as_deref() != Some("hidden"));
-    let toggle = clone!([open], move |_: MouseEvent| {
-        user_preferences::write("tape", if *open { "hidden" } else { "shown" });
-        open.set(!*open);
-    });
-    html! {
-        <section class={classes!("panel", "tape", (!*open).then_some("closed"))} aria-label={say!("tape-title").to_string()}>
-            if *open { <OpenTermHistory /> }
-            <button type="button" class="button small tape-toggle" data-do="tape" aria-expanded={open.to_string()} onclick={toggle}
-                title={say!("tape-toggle-about", open = *open).to_string()}>
-                { say!("tape-toggle", open = *open).into_html() }
-            </button>
-        </section>
-    }
 }
 
 /// Applies a change to the viewport, and repaints.
@@ -82,8 +59,9 @@ fn refresh(TermHistoryHandle { run_store, viewport: scope, follows }: &TermHisto
     follows.set(is_following);
 }
 
+/// The term history, which the page calls the timeline.
 #[component]
-fn OpenTermHistory() -> Html {
+pub fn TermHistoryPanel() -> Html {
     let run_store = use_run_store();
     let theme = use_page().theme;
     let scope = use_mut_ref(TermHistoryCanvasState::default);
@@ -97,22 +75,16 @@ fn OpenTermHistory() -> Html {
 
     let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
     let dark = use_media("(prefers-color-scheme: dark)");
-    let laptop = use_media(LAPTOP);
-    let unfolded = use_state(|| user_preferences::read("lanes").as_deref() == Some("all"));
-    let folded = laptop && !*unfolded;
 
     let handle =
         TermHistoryHandle { run_store: run_store.clone(), viewport: scope, follows: follows.setter() };
     // Attaching again after a change of theme triggers a frame in the new colours.
     let root = use_element((run_store, theme), clone!([handle], move |root| attach_listeners(handle, root)));
     let configure = move |scope: &mut TermHistoryCanvasState, run_store: &RunStore| {
-        (scope.has_thin_lanes, scope.folded, scope.dark) = (low, folded, dark);
+        (scope.has_thin_lanes, scope.dark) = (low, dark);
         scope.set_measure(measure, run_store);
     };
-    use_effect_with(
-        (measure, low, folded, dark),
-        clone!([handle], move |_| update_viewport(&handle, configure)),
-    );
+    use_effect_with((measure, low, dark), clone!([handle], move |_| update_viewport(&handle, configure)));
 
     let act = |act: fn(&mut TermHistoryCanvasState, &RunStore)| {
         clone!([handle], move |_: MouseEvent| update_viewport(&handle, act))
@@ -123,20 +95,13 @@ fn OpenTermHistory() -> Html {
         TermHistoryAxisUnit::Time
     };
     let set_measure = move |_: MouseEvent| chosen_unit.set(Some(other));
-    let fold = move |_: MouseEvent| {
-        user_preferences::write("lanes", if folded { "all" } else { "one" });
-        unfolded.set(folded);
-    };
 
     html! {
-        <>
+        <section class="panel tape" aria-label={say!("tape-title").to_string()}>
             <div class="tape-bar">
                 <h2 class="unseen">{ say!("tape-title").into_html() }</h2>
                 <JumpButtons />
                 <div class="group" role="toolbar" aria-label={say!("tape-view").to_string()}>
-                    if laptop {
-                        <button type="button" class="button small" data-do="lanes" onclick={fold} title={say!("tape-fold-about", folded).to_string()}>{ say!("tape-fold", folded).into_html() }</button>
-                    }
                     <button type="button" class="button small" data-do="zoom-in" onclick={act(|scope, run_store| scope.zoom(1.0 / ZOOM, None, run_store))} title={say!("tape-zoom-in-key").to_string()} aria-label={say!("tape-zoom-in").to_string()}>{ "+" }</button>
                     <button type="button" class="button small" data-do="zoom-out" onclick={act(|scope, run_store| scope.zoom(ZOOM, None, run_store))} title={say!("tape-zoom-out-key").to_string()} aria-label={say!("tape-zoom-out").to_string()}>{ "−" }</button>
                     <button type="button" class="button small" data-do="zoom-whole" onclick={act(|scope, run_store| scope.show_whole_run(run_store))} title={say!("tape-whole-about").to_string()}>{ say!("tape-whole").into_html() }</button>
@@ -149,7 +114,7 @@ fn OpenTermHistory() -> Html {
                 </div>
             </div>
             { slider(&handle, &root) }
-        </>
+        </section>
     }
 }
 

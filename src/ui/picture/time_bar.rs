@@ -26,10 +26,10 @@ pub fn TimeBar() -> Html {
         html! { <rect class={term_class(term)} x={from.to_string()} width="100%" height="1" /> }
     };
     html! {
-        <div class="time-track">
+        <>
             <svg viewBox={format!("0 0 {known} 1")} preserveAspectRatio="none" aria-hidden="true">{ for bar.leaders.iter().map(term) }</svg>
             <input class="time-bar" type="range" max={known} value={bar.events.to_string()} aria-label={say!("page-time-bar").to_string()}
                 aria-valuetext={bar.paused_us.map(|us| LocalizedTextArgument::Time(us).to_string())} {oninput} />
-        </div>
+        </>
     }
 }

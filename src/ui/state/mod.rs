@@ -4,11 +4,11 @@
 //! for lessons, and an observable `store` for each screen, such as `learner_code`. `setup` converts between the
 //! state and URLs.
 
+pub mod drawer;
 pub mod hooks;
 pub mod learner_code;
 pub mod page_handle;
 pub mod page_state;
 pub mod run_store;
 pub mod setup;
-pub mod sidebar_tab;
 pub mod store;

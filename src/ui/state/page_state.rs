@@ -3,23 +3,22 @@
 use crate::raft::{Rule, ServerId, ServerSet};
 use crate::ui::browser::language::PageLanguage;
 use crate::ui::browser::user_preferences::ColourTheme;
+use crate::ui::state::drawer::{DrawerPlace, DrawerTab, SidebarList};
 use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
-use crate::ui::state::sidebar_tab::{SidebarTab, TabGroup};
 use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 
 /// The characters that are shortcuts even while the tools are closed. No console command begins with one.
 pub const BASIC_KEYS: [&str; 5] = [" ", ".", "0", "?", "/"];
 
+/// The group of rules that is unfolded at first.
+pub const FIRST_OPEN_GROUP: &str = "election-rules";
+
 /// A dialog that the page can open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DialogKind {
-    /// The setup form.
-    Setup,
     /// The list of keyboard shortcuts.
     Keys,
     Export,
-    /// The list of saved runs.
-    Runs,
     /// The command palette.
     Palette,
     Share,
@@ -62,6 +61,14 @@ pub enum ServerArrangement {
     Rows,
 }
 
+/// What the time bar can unfold into.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimeView {
+    Timeline,
+    /// The space-time diagram.
+    Diagram,
+}
+
 /// The open screen, dialog and tab, and the user's preferences.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PageState {
@@ -75,14 +82,20 @@ pub struct PageState {
     pub details: bool,
     /// The arrangement that the user has chosen. `None` lets the page choose.
     pub arrangement: Option<ServerArrangement>,
-    /// The selected sidebar tab. A tool's tab is hidden while the tools are closed.
-    pub tab: SidebarTab,
-    /// The tab last selected in each group.
-    last_tabs: [Option<SidebarTab>; TabGroup::ALL.len()],
-    /// Counts requests for a tab, including those for the one already selected.
+    /// Whether the picture marks nextIndex, matchIndex and every disk write.
+    pub shows_marks: bool,
+    /// The drawer's selected tab, and the row that is chosen in it.
+    pub place: DrawerPlace,
+    /// The names of the drawer's groups that are unfolded.
+    pub open_groups: Vec<&'static str>,
+    /// The list that the sidebar shows in place of the tab.
+    pub list: Option<SidebarList>,
+    /// Counts requests for a tab or list, including those for the one already shown.
     pub tab_requests: u32,
     /// Counts requests for the console. Each one focuses its input.
     pub console_requests: u32,
+    /// Whether the timeline is open. The diagram covers it.
+    timeline_open: bool,
     /// Whether the space-time diagram is open.
     pub diagram_open: bool,
     /// Whether single-key shortcuts are on.
@@ -114,10 +127,13 @@ impl PageState {
             tools,
             details: false,
             arrangement: None,
-            tab: SidebarTab::Events,
-            last_tabs: Default::default(),
+            shows_marks: storage.get("marks").as_deref() == Some("on"),
+            place: DrawerTab::Events.into(),
+            open_groups: vec![FIRST_OPEN_GROUP],
+            list: None,
             tab_requests: 0,
             console_requests: 0,
+            timeline_open: storage.get("tape").as_deref() == Some("shown"),
             diagram_open: false,
             shortcuts: storage.get("shortcuts").as_deref() != Some("off"),
             theme: ColourTheme::from_name(storage.get("theme").as_deref()),
@@ -151,12 +167,21 @@ pub enum PageStateChange {
     /// Chooses an arrangement, or leaves the choice to the page.
     Arrange(Option<ServerArrangement>),
 
-    /// Opens Explore without the examples or the legend.
-    Explore,
-    /// Selects a sidebar tab.
-    Tab(SidebarTab),
+    /// Shows or hides the marks in the picture, also for the next visit.
+    Marks(bool),
+
+    /// Opens Explore, with the examples or the legend, or with neither.
+    List(Option<SidebarList>),
+    /// Opens the drawer at a tab, group or row.
+    Drawer(DrawerPlace),
+    /// Folds or unfolds a group in the drawer.
+    ToggleGroup(&'static str),
+    /// Chooses the row of the drawer that explains itself.
+    ChooseRow(Option<&'static str>),
     /// Shows the console, and focuses its input.
     Console,
+    /// Unfolds or folds the timeline, also for the next visit.
+    Timeline(bool),
     /// Opens or closes the space-time diagram.
     Diagram(bool),
     /// Switches single-key shortcuts.
@@ -173,10 +198,14 @@ pub enum PageStateChange {
 impl PageStateChange {
     /// Whether this change opens a tool that examines the displayed run.
     pub(super) fn is_about_the_run(self) -> bool {
-        matches!(
-            self,
-            PageStateChange::Tools(true) | PageStateChange::Console | PageStateChange::Diagram(true)
-        ) || matches!(self, PageStateChange::Tab(tab) if tab.is_tool())
+        match self {
+            PageStateChange::Drawer(place) => place.tab != DrawerTab::Runs,
+            PageStateChange::Console => true,
+            PageStateChange::Tools(opens)
+            | PageStateChange::Timeline(opens)
+            | PageStateChange::Diagram(opens) => opens,
+            _ => false,
+        }
     }
 
     /// Whether this change opens something that only Explore has.
@@ -184,18 +213,16 @@ impl PageStateChange {
         self.is_about_the_run()
             || matches!(
                 self,
-                PageStateChange::Explore
-                    | PageStateChange::Record(true)
-                    | PageStateChange::Tab(_)
-                    | PageStateChange::Open(DialogKind::Setup | DialogKind::Runs)
+                PageStateChange::List(_) | PageStateChange::Record(true) | PageStateChange::Drawer(_)
             )
     }
 }
 
 impl PageState {
-    /// Returns the tab that was last selected in a group, or else its first.
-    pub fn last_tab(&self, group: TabGroup) -> SidebarTab {
-        self.last_tabs[group as usize].unwrap_or(group.tabs()[0])
+    /// Returns what the time bar is unfolded into.
+    pub fn time_view(&self) -> Option<TimeView> {
+        let timeline = self.timeline_open && self.screen.shows_explore();
+        if self.diagram_open { Some(TimeView::Diagram) } else { timeline.then_some(TimeView::Timeline) }
     }
 
     /// Whether a shortcut is active on the open screen. `key` is spelled as in the list of shortcuts.
@@ -230,9 +257,7 @@ impl PageState {
         self.details = false;
         self.diagram_open = false;
         self.arrangement = None;
-        if !self.tab.is_tool() {
-            self.tab = SidebarTab::Events;
-        }
+        self.list = None;
         if self.layout == PageDisplayMode::Present && !screen.is_lesson() && screen != ScreenRoute::Explore {
             self.layout = PageDisplayMode::Workbench;
         }
@@ -240,7 +265,6 @@ impl PageState {
     }
 
     pub(super) fn apply(&mut self, change: PageStateChange, storage: &NamespacedStorage) {
-        self.tab_requests += u32::from(matches!(change, PageStateChange::Tab(_) | PageStateChange::Console));
         match change {
             PageStateChange::Partition(on) => self.partition = on.then_some(ServerSet::EMPTY),
             PageStateChange::Toggle(id) => {
@@ -254,10 +278,7 @@ impl PageState {
                 storage.set("tools", if open { "on" } else { "off" });
                 self.tools = open;
                 self.explore_tools = open;
-                self.diagram_open &= open;
-                if !open && self.tab == SidebarTab::Lessons {
-                    self.tab = SidebarTab::Events;
-                }
+                self.list = None;
             }
             PageStateChange::Record(on) => {
                 storage.set("recording", if on { "on" } else { "off" });
@@ -266,20 +287,30 @@ impl PageState {
             PageStateChange::Details(shown) => self.details = shown,
             PageStateChange::Arrange(arrangement) => self.arrangement = arrangement,
 
-            PageStateChange::Explore => self.tab = SidebarTab::Events,
-            PageStateChange::Tab(tab) => {
-                self.tab = tab;
-                self.tools |= tab.is_tool() || tab == SidebarTab::Lessons;
+            PageStateChange::Marks(on) => {
+                storage.set("marks", if on { "on" } else { "off" });
+                self.shows_marks = on;
             }
+            PageStateChange::List(list) => {
+                self.list = list;
+                self.tab_requests += u32::from(list.is_some());
+            }
+            PageStateChange::Drawer(place) => self.open_drawer(place),
+            PageStateChange::ToggleGroup(name) if self.open_groups.contains(&name) => {
+                self.open_groups.retain(|open| *open != name)
+            }
+            PageStateChange::ToggleGroup(name) => self.open_groups.push(name),
+            PageStateChange::ChooseRow(row) => self.place = DrawerPlace { row, ..self.place.tab.into() },
             PageStateChange::Console => {
-                self.tab = SidebarTab::Console;
-                self.tools = true;
+                self.open_drawer(DrawerTab::Console.into());
                 self.console_requests += 1;
             }
-            PageStateChange::Diagram(open) => {
-                self.diagram_open = open;
-                self.tools |= open;
+            PageStateChange::Timeline(open) => {
+                storage.set("tape", if open { "shown" } else { "hidden" });
+                self.timeline_open = open;
+                self.diagram_open = false;
             }
+            PageStateChange::Diagram(open) => self.diagram_open = open,
             PageStateChange::Shortcuts(on) => {
                 storage.set("shortcuts", if on { "on" } else { "off" });
                 self.shortcuts = on;
@@ -296,6 +327,13 @@ impl PageState {
                 self.layout = if on { PageDisplayMode::Present } else { PageDisplayMode::Workbench }
             }
         }
-        self.last_tabs[self.tab.group() as usize] = Some(self.tab);
+    }
+
+    fn open_drawer(&mut self, place: DrawerPlace) {
+        self.tools = true;
+        self.list = None;
+        self.place = place;
+        self.open_groups.extend(place.group.filter(|group| !self.open_groups.contains(group)));
+        self.tab_requests += 1;
     }
 }

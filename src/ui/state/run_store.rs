@@ -6,6 +6,7 @@
 
 mod animation_frames;
 mod autosave;
+mod caption;
 mod event_lookup;
 mod generated_branch_eviction;
 mod live_guest_runs;
@@ -16,10 +17,12 @@ mod playback_speed;
 mod selection;
 mod setting_getters;
 mod step_animation;
+mod stepping;
 mod walkthrough;
 
 pub use animation_frames::{AnimatedPageLayer, AnimationFrameTiming};
 pub use autosave::{Autosave, NoAutosave, RunAuthor};
+pub use caption::CaptionCache;
 use navigation::PreviousBranchOrRun;
 pub use notices::NoticeKind;
 pub use selection::SelectedItem;
@@ -79,6 +82,7 @@ struct RunStoreState {
     stores: StoresByType,
     selected: Cell<Option<SelectedItem>>,
     notices: RefCell<NoticeQueue>,
+    are_notes_muted: Cell<bool>,
     /// What guests have printed in this branch, by event.
     printed: RefCell<Vec<(u64, String)>>,
     /// Incremented on each change that may need rendering.
@@ -154,6 +158,7 @@ impl RunStore {
             stores: StoresByType::default(),
             selected: Cell::new(None),
             notices: RefCell::default(),
+            are_notes_muted: Cell::new(false),
             printed: RefCell::default(),
             revision: Cell::new(1),
             generation: Cell::new(0),
@@ -359,24 +364,6 @@ impl RunStore {
     fn set_playing(&self, playing: bool) {
         if self.0.playing.replace(playing) != playing {
             self.request_urgent_update();
-        }
-    }
-
-    /// Pauses, and runs the next event.
-    pub fn step_event(&self) {
-        self.0.playing.set(false);
-        self.0.pending_seek.set(None);
-        if self.is_walkthrough_over() {
-            self.end_walkthrough();
-        }
-
-        let stepped = self.animate(|| self.0.timeline.borrow_mut().step());
-        self.0.view_us.set(self.now_us() as f64);
-        self.save_position();
-        self.request_urgent_update();
-
-        if !stepped {
-            self.notify(NoticeKind::Note, say!("run-nothing-happens"));
         }
     }
 

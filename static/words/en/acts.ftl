@@ -12,14 +12,15 @@ act-play = { $playing ->
 act-play-key = Play or pause
 act-play-manual = time stands still in manual mode; deliver messages and fire timers yourself
 act-step = Step
-act-step-hint = Pause, then run exactly one event
+act-step-hint = Go to the next event that changes the sentence
+act-step-key = Pause, then run exactly one event
 act-previous-step = ◂ Back
 act-previous-step-hint = Go back one step
 act-next-step = Next ▸
 act-no-next-step = this is the last step
 act-next-step-hint = Go forward one step
 act-present = { $on ->
-    [yes] End presentation
+    [yes] End
    *[no] Present
 }
 act-present-hint = { $on ->
@@ -43,7 +44,7 @@ act-restart-leader-key = Crash the leader and restart it
 act-bring-all-back = Restart servers
 act-bring-all-back-key = Restart or resume all stopped servers
 act-partition = Partition
-act-partition-hint = Cut some servers off from the rest, or cut links in a pattern, such as a bridge or a ring
+act-partition-hint = Cut some servers off from the rest
 act-partition-key = Choose the sides of a partition; Enter cuts the links between them
 act-heal = Heal
 act-heal-hint = Restore all links
@@ -53,18 +54,20 @@ act-cancel-partition = Cancel
 act-cancel-partition-hint = Leave all links as they are
 act-calm = Stop schedules ({ $count })
 act-calm-hint = Stop scheduled faults ({ $running }); faults that have already begun last as long as planned
-act-sea = { $sea ->
-    [calm] Sea: calm
-    [swell] Sea: swell
-    [storm] Sea: storm
-    [nightmare] Sea: nightmare
-   *[custom] Sea: custom
+act-stop-faults = Stop faults
+act-stop-faults-hint = Stop recurring faults and the loss of messages, release held messages, and make disks and clocks normal
+act-faults = { $level ->
+    [swell] Light
+    [storm] Heavy
+    [nightmare] Extreme
+   *[calm] Off
 }
-act-sea-hint = { $sea ->
+act-faults-spoken = Random faults: { $level }
+act-faults-hint = { $level ->
     [swell] Delay messages, lose a few, and cut a link now and then
     [storm] Delay, lose and duplicate messages, crash and pause servers, and partition the network
     [nightmare] Lose about one message in seven, crash leaders, pause servers, stall disks, and partition the network
-   *[calm] Return to the default network and disks, and stop the faults of the other seas
+   *[calm] Return to the default network and disks, and stop the faults of the other levels
 }
 act-manual = Manual mode
 act-manual-hint = Freeze time: nothing happens until you fire a timer or deliver a message
@@ -72,11 +75,8 @@ act-manual-key = Turn manual mode on or off
 
 ## Members
 
-act-add = Add { $server }
-act-add-hint = Start { $server } and ask the leader to add it as a voter
 act-add-key = Add a server as a voter
-act-members = Members
-act-members-hint = See and change which servers belong to the cluster, and which of them vote
+act-members-key = See and change which servers belong to the cluster, and which of them vote
 act-add-voter = Add { $server } as voter
 act-add-voter-hint = Start { $server } and ask the leader to add it as a voter (§6, D4.1)
 act-add-learner = Add { $server } as non-voting member
@@ -202,6 +202,7 @@ act-no-message = There are no messages in flight.
 act-diagram = Diagram
 act-diagram-hint = Open a space-time diagram to see how events could have influenced one another
 act-diagram-key = Show or hide the space-time diagram
+act-timeline-hint = Unfold the time bar into each server's role and term over the whole run
 act-replication-scenario-key = Open RaftScope's log replication scenario
 act-reset = Restart run
 act-reset-hint = Start this run again from the beginning, with the same seed ({ $seed })
@@ -211,18 +212,14 @@ act-new-seed-hint = Start a new run with a new seed, which changes timeouts and 
 act-console-key = Open the console
 act-show-examples-hint = Step through figures of the paper and bugs from real systems
 act-tools = Tools
-act-tools-hint = Show or hide the story, the term tape, rules, search, console, options and files
+act-tools-hint = Show or hide events, settings, faults, rules, search, the console and runs
 act-ring = Ring
 act-ring-hint = Put the servers in a ring, beside their logs
 act-rows = Rows
 act-rows-hint = Put each server at the head of its log, as in the paper's figures
-act-show-rules-hint = Turn off a rule and see what breaks
-act-show-search-hint = Find out whether something can ever happen
-act-setup = Setup
-act-setup-hint = Choose servers, timing and network for a new run
-act-setup-key = Set up a new run
-act-runs = Runs
-act-runs-hint = See the runs stored in this browser
+act-marks = nextIndex, matchIndex and disk writes
+act-marks-hint = Mark the leader's nextIndex and matchIndex below each log, and show every write to a disk
+act-tab-key = Open the tools at ‘{ $tab }’
 act-open = Open
 act-open-hint = Open a run, or the logs of a real cluster; you can also drop files onto the page
 act-save = Save
@@ -233,10 +230,10 @@ act-export = Export
 act-export-hint = Export pictures, events as text, or files for other programs
 act-export-key = Export pictures, text, or files for other programs
 act-theme = { $theme ->
-    [dark] ☾
-    [light] ☀
-    [contrast] ◑
-   *[system] ◐
+    [dark] Theme: dark
+    [light] Theme: light
+    [contrast] Theme: high contrast
+   *[system] Theme: system
 }
 act-theme-hint = { $next ->
     [dark] Switch to the dark theme
@@ -244,16 +241,8 @@ act-theme-hint = { $next ->
     [contrast] Switch to high contrast
    *[system] Use your system's theme
 }
-act-theme-spoken = { $theme ->
-    [dark] Theme: dark
-    [light] Theme: light
-    [contrast] Theme: high contrast
-   *[system] Theme: system
-}
-act-keys = ?
 act-keys-hint = Show all keyboard shortcuts
 act-keys-key = Show this list
-act-keys-spoken = Keyboard shortcuts
 act-close-key = Cancel, or clear the selection
 
 ## Why something cannot be done now

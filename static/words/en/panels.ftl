@@ -48,11 +48,11 @@ panel-unchanged = ‘{ $field }’ was not changed: { $why }.
 
 ## Options
 
-panel-options-key = § refers to the extended Raft paper, and D to Diego Ongaro's dissertation, ‘Consensus: Bridging Theory and Practice’.
-panel-options-note = Changes apply to this run from now on; running timers are not changed. ‘{ act-reset }’ and ‘{ act-new-seed }’ return to the options that this run began with.
-panel-presets = Presets
+panel-presets = Behave like
+panel-preset-custom = Your own settings
+panel-preset-custom-about = These settings match no preset. Choose one to take the timings and extensions of the paper or of a real system
 panel-preset = { $name ->
-    [paper] Paper
+    [paper] The paper
     [raftscope] RaftScope
     [figure2] Figure 2 only
     [etcd] etcd 3.5
@@ -83,14 +83,48 @@ panel-preset-hint = { $name ->
     [little_raft] Timings of little_raft's own tests. Not reproduced: little_raft 0.2 forgets terms and votes in a crash
    *[everything] Most extensions from the dissertation
 }
-panel-options-group = { $group ->
+panel-group = { $name ->
+    [membership] Members
     [elections] Elections
     [replication] Replication
-    [membership] Membership
-    [snapshots] Snapshots
     [clients] Clients and reads
-   *[world] Network and disks
+    [snapshots] Disks and snapshots
+    [state] State
+    [picture] Picture
+    [schedules] Recurring faults
+    [patterns] Cut links in a pattern
+    [network] Duplicates and delays
+    [election-rules] Elections
+    [timer-rules] Timers and stable leaders
+    [replication-rules] Replication
+    [commit-rules] Commitment
+    [persistence-rules] Persistence
+    [membership-rules] Membership
+    [snapshot-rules] Snapshots
+    [client-rules] Clients and reads
+   *[branches] Branches of this run
 }
+panel-options-default = defaults
+panel-option-differs = { $option }: { $value }
+panel-option-switched = { $on ->
+    [yes] on
+   *[no] off
+}
+panel-state-summary = view or paste logs
+panel-manual = Deliver messages manually
+panel-random-faults = Random faults
+panel-random-faults-now = { $level ->
+    [calm] A level sets the loss and delay above, and adds faults that recur.
+    [swell] Messages are late, a few are lost, and a link fails now and then.
+    [storm] Messages are late, lost and duplicated. Servers crash and pause, and the network splits.
+    [nightmare] One message in seven is lost. Leaders crash, servers pause, disks stall, and the network splits.
+   *[custom] You have your own settings for the network or the disks. A level replaces them.
+}
+panel-schedules-running = { $count ->
+    [0] none
+   *[other] { $count } running
+}
+panel-links-summary = bridge, ring, one way …
 # The label of each option, with its unit. The names are those that the console takes.
 option-label = { $name ->
     [election] Election timeout, ms
@@ -118,7 +152,7 @@ option-label = { $name ->
     [clientTimeout] Client timeout, ms
     [clientAttempts] Client attempts
     [workloadEvery] Background writes every … ms
-    [latency] One-way latency, ms
+    [latency] Message delay, ms
     [shape] Latency distribution
     [loss] Lost messages, %
     [duplicate] Duplicated messages, %
@@ -154,7 +188,7 @@ option-about = { $name ->
     [clientTimeout] A client that gets no reply for this long tries another server.
     [clientAttempts] After about this many timeouts a client gives up. If any attempt got no reply, the outcome of the request is unknown.
     [workloadEvery] How often client C2 writes while no workload is set. 0: never.
-    [latency] How long a message takes to arrive. If latencies differ, messages can overtake each other.
+    [latency] How long a message takes to arrive, one way. If delays differ, messages can overtake each other.
     [shape] How latencies are distributed over their range. With a long tail, most are short and a few are long, as in real networks.
     [loss] Raft must stay safe no matter how many messages are lost.
     [duplicate] Raft must stay safe when a message arrives twice.
@@ -189,7 +223,6 @@ panel-read-mode = { $mode ->
 
 ## Scheduled faults
 
-panel-schedules = Scheduled faults
 panel-schedule-fault = Fault
 panel-schedule-every = Every … ms
 panel-schedule-length = { $optional ->
@@ -221,9 +254,7 @@ panel-fault-sentence = { $fault ->
     [transfer] Asks the leader to transfer leadership to a random voter (D3.10).
    *[stallDisk] Stalls a random server's disk for the given time.
 }
-panel-links = Cut links in a pattern
 panel-links-pattern = Pattern of cut links
-panel-links-instead = Or choose a pattern:
 panel-links-apply = Apply
 
 ## Workload
@@ -242,18 +273,13 @@ panel-load-reads = Read mode
 
 ## Setup of a new run
 
-panel-setup = Setup
-panel-setup-dice = New random seed
 panel-setup-servers = Servers
+panel-setup-servers-about = The size of the cluster. To add or remove a server while it runs, open ‘Members’.
 panel-setup-seed = Random seed
-panel-setup-state = Initial state (empty: a fresh cluster)
-panel-setup-off = Rules that are off, by name (empty: all rules are on)
-panel-setup-trouble = ‘{ $name }={ $value }’ cannot be used ({ $why }).
-panel-setup-start = Start run
-panel-setup-start-hint = { $bad ->
-    [yes] Correct the fields first.
-   *[no] End the current run and start this one
-}
+panel-setup-seed-about = The seed decides every timeout and delay. The same seed and the same actions give the same run.
+panel-setup-applied = Your changes apply from now on.
+panel-setup-waiting = This takes a new run: { $settings }.
+panel-setup-start = Start a new run with these settings
 
 ## Properties
 
@@ -348,28 +374,87 @@ panel-earlier = { $branch ->
    *[no] Back to previous run
 }
 panel-earlier-hint = { $branch ->
-    [yes] Go back to the branch ‘{ $name }’ of this run; the current branch stays under What if, Branches
-   *[no] Go back to the previous run ({ $name }); this one stays under File, Runs
+    [yes] Go back to the branch ‘{ $name }’ of this run; the current branch stays under Branches
+   *[no] Go back to the previous run ({ $name }); this one stays in the Runs list
 }
 
 ## Rules
 
-panel-rules-note = These are the rules of Raft and its extensions. Almost every rule has a run that shows why it is needed: press ‘Show me’.
+panel-rules-find = Find a rule
+panel-rules-summary = { $off ->
+    [0] all on
+   *[other] { $off } off
+}
+panel-rule-label = { $rule ->
+    [stepDownOnHigherTerm] Step down on a higher term
+    [dropStaleReplies] Ignore replies of old terms
+    [randomisedTimeouts] Randomise timeouts
+    [voteTimerOnlyOnGrant] Only granted votes reset the timer
+    [appendTimerOnlyCurrent] Old leaders reset no timer
+    [refuseStaleVoteRequest] Refuse candidates of old terms
+    [oneVotePerTerm] One vote per term
+    [voteKeptWithinTerm] Keep the vote until the term ends
+    [logUpToDate] Vote only for an up-to-date log
+    [lastTermFirst] Compare last terms first
+    [lengthBreaksTies] Then compare lengths
+    [quorumOfAll] Count crashed voters too
+    [candidateStepsBack] A candidate yields to the leader
+    [refuseStaleAppend] Reject leaders of old terms
+    [prevLogIndex] Check prevLogIndex
+    [prevLogTerm] Check prevLogTerm
+    [heartbeatChecked] Check heartbeats too
+    [deleteConflicts] Delete conflicting entries
+    [truncateOnlyOnConflict] Truncate only at a conflict
+    [newTailReplacesSuffix] Delete all that follows a conflict
+    [commitUpToLastNew] Commit only up to the last new entry
+    [matchFromRequest] Take matchIndex from the request
+    [leaderCountsSelfWhenDurable] Count own copy once on disk
+    [commitAfterQuorum] Commit only on a majority
+    [commitOnlyCurrentTerm] Count copies only in own term
+    [replyAfterFsync] Write to disk before replying
+    [termSurvivesCrash] Persist currentTerm
+    [voteSurvivesCrash] Persist votedFor
+    [logSurvivesCrash] Persist the log
+    [termAndVoteTogether] Write term and vote together
+    [checksumEndsLog] Detect half-written entries
+    [freshIdentity] A wiped server gets a new name
+    [preVote] Ask for PreVotes first
+    [checkQuorum] Step down without a majority
+    [stickiness] Stay with a live leader
+    [transferWaitsForCatchUp] Transfer only to a full log
+    [configurationOnAppend] Use the latest configuration
+    [oneChangeAtATime] One change at a time
+    [changeAfterOwnTermCommit] Commit in own term before a change
+    [jointPhase] Use joint consensus
+    [learnersNotCounted] Do not count non-voting members
+    [learnersCatchUpFirst] Catch up before voting
+    [leaderOutsideNotCounted] A removed leader does not count
+    [removedLeaderStepsDownAfterCommit] Lead until own removal commits
+    [snapshotOnlyIfNewer] Ignore old snapshots
+    [snapshotKeepsSuffix] Keep entries after a snapshot
+    [snapshotCarriesConfiguration] Snapshots hold the configuration
+    [snapshotCarriesSessions] Snapshots hold the sessions
+    [sessions] Apply each command once
+    [readConfirmed] Confirm leadership before a read
+    [readAfterOwnTermCommit] Commit in own term before a read
+    [leaseBoundedByDrift] Shorten leases by clock drift
+    [leaseGivenUpOnTransfer] End the lease on a transfer
+    [leaseNeedsStickiness] Leases need stickiness
+    [restartedVoterWaits] Wait after a restart before voting
+    [countVotesOnce] Count each vote once
+   *[preVoteLogUpToDate] PreVotes need an up-to-date log
+}
 panel-rules-off = { $count ->
     [one] ⚠ 1 rule is off · Turn on
    *[other] ⚠ { $count } rules are off · Turn on
 }
 panel-rules-off-hint = Turn on all rules again; currently off: { $rules }
 panel-rule-needs-faults = Your run may never need this rule. ‘{ panel-show-me }’ opens a run that does, and ‘{ panel-hunt-start }’ under ‘Search’ tries random faults on yours.
-panel-rules-example = vote, §5.4.2, snapshot …
 panel-rules-count = { $count ->
     [one] 1 rule
    *[other] { $count } rules
 }
 panel-rules-none = No rule matches your search.
-# Headings of groups of rules; the others are the names of the properties that are violated without them.
-panel-rules-all = All rules
-panel-rules-harmless = No known violation
 panel-rules-unreadable = The list of demonstrations cannot be read ({ $why }). Reload the page.
 panel-rule-off = When off: { $what }
 panel-show-me = Show me
@@ -483,7 +568,7 @@ panel-hunt-title = { $property } violated under random faults
 panel-hunt-begun = Trying { $runs } { $runs ->
     [one] run
    *[other] runs
-} with random faults from here. The result will appear here and in ‘Search’ under ‘What if’.
+} with random faults from here. The result will appear here and under ‘Search’.
 
 ## A state as text
 
@@ -580,7 +665,7 @@ panel-by-rule = Rule: { $rule } ({ $section }).
 ## Branches
 
 panel-branches = Branches of this run
-panel-branches-note = Each branch is one continuation of this run. To create one, go back in time and change something. Other runs are under File, Runs.
+panel-branches-note = Each branch is one continuation of this run. To create one, go back in time and change something.
 panel-branches-undo = Undo the last change here
 panel-branches-undo-hint = Undo the last rename or deletion in this list
 panel-branch-length = { $actions ->
@@ -636,10 +721,8 @@ panel-compare-key = Full height: leader. Half height: candidate or pre-candidate
 
 ## Stored runs
 
-panel-runs = Runs
-panel-runs-note = This browser stores every run automatically. Named runs are kept until you delete them, or the browser does after a long absence. Of the others, the browser keeps the { $unnamed } most recent in which you acted, and { $untouched } more. There is room for { $megabytes } MB in total. To open a link in this tab, close this dialog and paste the link anywhere on the page.
-panel-runs-add = Add from files
-panel-runs-add-hint = Add runs from files; you can also drop the files here
+panel-runs = Saved runs
+panel-runs-note = This browser stores every run automatically. Named runs are kept until you delete them, or the browser does after a long absence. Of the others, the browser keeps the { $unnamed } most recent in which you acted, and { $untouched } more. There is room for { $megabytes } MB in total. To open a link in this tab, paste it anywhere on the page.
 panel-runs-loading = Loading …
 panel-runs-save-all = Save all
 panel-runs-save-all-hint = Save all runs as one file, which you can add here or in another browser
@@ -733,11 +816,17 @@ panel-console-table = Table
 
 ## Members
 
-panel-stage-tools = Tools
-panel-seas = Seas
-panel-seas-hint = Choose how rough this run is, from a calm network to constant faults
-panel-members = Members
 panel-members-add = Add a server
+panel-members-summary = { $joint ->
+    [yes] joint consensus
+   *[no] { $voters } { $voters ->
+        [one] voter
+       *[other] voters
+    }{ $learners ->
+        [0] { "" }
+       *[other] , { $learners } non-voting
+    }
+}
 panel-quorum = Every decision needs { $need } of { $voters }.
 panel-learners = Non-voting: { $servers }. A non-voting member receives the log but does not count towards a majority.
 panel-learner-votes = { $server } still votes in the old configuration, but not in the new one.
@@ -836,7 +925,7 @@ panel-store = State machine
 # The one value that has no key.
 panel-store-register = (register)
 panel-disk-speed = Write time for this disk, ms
-panel-disk-speed-note = How long a write takes on this disk. Leave empty to use the time set under Options.
+panel-disk-speed-note = How long a write takes on this disk. Leave empty to use the time set under Cluster.
 panel-disk-unchanged = { $server }'s disk was not changed: { $why }, or leave the field empty.
 
 ## Names and values in lists
@@ -1035,7 +1124,7 @@ panel-example-group = { $group ->
     [paper] From the paper
     [surprises] Surprises
     [reports] Reports from real systems
-    [seas] Seas: from a calm network to constant faults
+    [seas] Random faults: from none to constant
     [systems] How real systems do it
    *[field] Known bugs and partial partitions
 }
@@ -1058,10 +1147,10 @@ panel-example = { $name ->
     [one-way] A leader that hears nobody
     [quorum-loss] One server connects all the others
     [constrained-election] One server connects all but the leader
-    [calm] Calm sea
-    [swell] Swell
-    [storm] Storm
-    [nightmare] Nightmare
+    [calm] No faults
+    [swell] Light faults
+    [storm] Heavy faults
+    [nightmare] Extreme faults
     [camunda-5356] Camunda, 2020: two leaders in one term
     [hazelcast-16643] Hazelcast, 2020: a leader forgets its own vote
     [raft-47] willemt/raft, 2017: a term without its vote
@@ -1191,7 +1280,7 @@ panel-example-about = { $name ->
     [applied-twice] The client retries because the reply was lost. Without sessions, its command takes effect again.
     [removed-server] A removed server no longer receives heartbeats, so it keeps starting elections.
     [bug-2015] Two leaders each add or remove one server without knowing about each other. This creates two majorities that do not overlap.
-    [one-way] The leader reaches the others but hears none of them, so it leads forever and commits nothing. Turn on PreVote and CheckQuorum under Options, and compare.
+    [one-way] The leader reaches the others but hears none of them, so it leads forever and commits nothing. Turn on PreVote and CheckQuorum under Tools, Cluster, and compare.
     [quorum-loss] The leader has lost its quorum, and only one server can reach a majority. In 2020, a partial network failure disrupted Cloudflare's API for six hours.
     [constrained-election] The leader is cut off, and only one server reaches a majority. That server can win only if a majority's logs are no more up to date than its own.
     [calm] Short delays and a steady stream of writes. Crash servers yourself and see how little happens.

@@ -492,8 +492,8 @@ act-nothing-happened = there is no recent event to explain
 
 ## The palette
 
-act-palette = Ask
-act-palette-hint = Find questions, lessons, commands, examples, panels and explanations
+act-palette = Ask or find
+act-palette-hint = Find questions, lessons, commands, examples, settings and explanations
 palette = Search or ask a question
 palette-example = why is entry 2 not committed
 palette-found = Results

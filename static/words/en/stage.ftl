@@ -22,6 +22,7 @@ stage-handing = leader → { $to }
 # Above a leader that has no majority.
 stage-reaches = reaches { $have } of { $of }, needs { $needs }
 stage-partition = partition
+stage-heal = Heal the partition
 
 # Parts of a server's description: "S5, leader, disk stalled, term 1, 0 of 0 entries known to be committed".
 stage-place = { $place ->
@@ -230,7 +231,10 @@ stage-request-over = Request { $number }, { $text }, after { $time }
 log-title = Logs
 log-index = index
 log-all = Logs of all servers
-log-all-empty = No entries yet. Write a value below.
+log-all-empty = { $invites ->
+    [yes] No entries yet. Write a value below.
+   *[no] No entries yet.
+}
 log-applied = Applied commands (the logs are unknown)
 log-key = filled = committed
 log-values = Values
@@ -274,23 +278,7 @@ log-match = matchIndex { $index }: as far as the leader knows, the logs match up
 
 ## The term tape
 
-tape-title = Term tape
-tape-fold = { $folded ->
-    [yes] Unfold
-   *[no] Fold
-}
-tape-fold-about = { $folded ->
-    [yes] Show a lane for each server
-   *[no] Show only candidates and leaders, in one lane
-}
-tape-toggle = { $open ->
-    [yes] Hide
-   *[no] Term tape
-}
-tape-toggle-about = { $open ->
-    [yes] Hide the term tape
-   *[no] Show the term tape: every server's role and term over the whole run
-}
+tape-title = Timeline
 tape-view = Tape view
 tape-zoom-in = Zoom in
 tape-zoom-in-key = Zoom in (+)
@@ -386,8 +374,6 @@ tape-mark-more = { $text } (and { $count } more here)
 ## The space-time diagram
 
 diagram-name = Space-time diagram
-diagram-close = Close the diagram
-diagram-close-key = Close (W)
 diagram-keys = Servers and clients from top to bottom, time from left to right. Left and Right move between events, Up and Down between rows. Enter highlights the past and future of an event. Plus and minus zoom.
 diagram-view = Diagram view
 diagram-fit = Fit
@@ -499,41 +485,23 @@ diagram-title-replies = hollow letter: reply, −: refused   L, F, C: role with 
 
 ## The page
 
-page-header = Run and page
+page-header = Page
 page-notices = Notices
 page-dismiss = Dismiss
 page-close = Close
 page-drop = Drop the files to open them
-page-more = More
-page-panels = Panels
-# The places of the panels: what happened, what can be learnt, what would happen otherwise, and the cluster itself.
-page-place = { $name ->
-    [story] Story
-    [learn] Learn
-    [whatIf] What if
-   *[cluster] Cluster
-}
-page-places = Panel groups
 page-tab = { $name ->
-    [feed] Story
-    [lessons] Lessons
+    [events] Events
+    [cluster] Cluster
+    [faults] Faults
+    [rules] Rules
+    [console] Console
+    [runs] Runs
     [examples] Examples
     [legend] Legend
-    [branches] Branches
-    [console] Console
-    [state] State
-    [clients] Clients
-    [options] Options
-    [rules] Rules
    *[search] Search
 }
 
-page-status = Status
-page-leader = leader
-page-no-leader = none
-page-leader-term = { $server } · term { $term }
-page-more-leaders = and { $count } more
-page-committed = committed
 # For screen readers.
 page-leads = { $server } leads in term { $term }
 page-live = { $index ->
@@ -547,16 +515,17 @@ page-live-no-leader = { $index ->
 }
 
 page-controls = Controls
-page-time = time
-page-time-about = Virtual time since the start
-page-speed = speed
-page-speed-value = { $speed } × real time
+page-speed = Speed
+page-speed-hint = Simulated time since the start. Choose the speed
+page-speed-value = { $real ->
+    [yes] real time
+   *[no] { $speed } ×
+}
 page-request = Client request: x=1 writes, x? reads
 page-send = Send
 page-send-about = Client C1 sends this to { $leader }, its best guess for the leader
 
-page-divider = Width of the panels
-page-divider-hint = Drag to resize the panels, double-click to hide or show them
+page-divider = Width of the tools
 page-keys = Help
 page-keys-list = Keys
 page-help = Several servers keep copies of the same data. They elect a leader, which puts all writes in a single order, and they keep working as long as a majority of them are up and connected. This is the Raft consensus algorithm, and you are watching a real run of it.
@@ -564,12 +533,12 @@ page-help-sources = §5.2 is a section of the Raft paper by Diego Ongaro and Joh
 page-help-learn = Lessons
 page-help-legend = What the symbols mean
 page-keys-single = Single-key shortcuts
-page-keys-about = Letters and digits are shortcuts while Tools is open; otherwise they go to the write field. Tab and Enter also work on servers and buttons. Messages are listed under State.
+page-keys-about = Letters and digits are shortcuts while Tools is open; otherwise they go to the write field. Tab and Enter also work on servers and buttons. Messages are listed under Cluster, State.
 page-keys-raftscope = RaftScope's keys work here too, but timers cannot be spread or aligned: T fires the next election timer instead, and A fires the next two.
 page-keys-tape = { $does ->
     [row] in a row of buttons: previous or next button; Tab: next row
-    [moves] on the term tape: previous or next event; Page Up and Page Down: next or previous commit
-   *[zooms] on the term tape: zoom; Shift with an arrow scrolls
+    [moves] on the timeline: previous or next event; Page Up and Page Down: next or previous commit
+   *[zooms] on the timeline: zoom; Shift with an arrow scrolls
 }
 
 # $why is a clause without a full stop.
@@ -582,6 +551,7 @@ page-status-code = the server returned { $code }
 ## Runs
 
 run-nothing-happens = Nothing more will happen on its own. Fire a timer, deliver a message, or bring a stopped server back.
+run-nothing-new = Nothing new happened in { $time }.
 run-full = This run has reached its maximum length. Restart it, or go back and branch.
 run-too-many-actions = This run has reached the maximum of { $most } actions. Save it and start a new one.
 run-moment-too-far = That moment lies beyond { $most } events, the maximum length of a run.
@@ -608,8 +578,8 @@ run-none-before = { $what ->
 run-before-action = You are just before your last action. Play repeats it; any other action starts a new branch.
 run-nothing-to-undo = Nothing to undo.
 
-run-branched = You are now on a new branch. The original is ‘{ $from }’ under Branches.
-run-branches-full = This run has reached the limit of { $most } branches, so each new branch replaces an old one, unnamed ones first. ‘Undo the last change here’ under Branches restores the replaced branch.
+run-branched = You are now on a new branch. The original is ‘{ $from }’ under Runs, Branches.
+run-branches-full = This run has reached the limit of { $most } branches, so each new branch replaces an old one, unnamed ones first. ‘Undo the last change here’ under Runs, Branches restores the replaced branch.
 # In a branch's name: when it began.
 run-at-start = at the start
 run-earlier = seed { $seed }, { $actions ->
@@ -814,7 +784,7 @@ export-too-long-to-copy = The export is { $size } MB, but the limit for copying 
 export-no-clipboard = The browser did not allow access to the clipboard. Save the file instead.
 export-no-picture = The browser could not create the picture. Try again, or choose SVG.
 export-no-room = The browser has no room left for the file. Free some space and try again.
-export-no-diagram = The space-time diagram is not open. Close this dialog, press W, move to the part you want, and export again.
+export-no-diagram = The space-time diagram is not open. Close this dialog, choose Timeline and then Diagram, move to the part you want, and export again.
 export-too-long = The file would exceed { $megabytes } MB, the limit for exports in the browser. The export stopped at { $reached }; the run ends at { $end }. Save the run and export it on the command line, which has no such limit: wavetank export.
 
 page-hands = Cluster
@@ -824,7 +794,7 @@ page-skip = { $to ->
     [controls] Skip to the controls
    *[explanations] Skip to the explanations
 }
-page-rail = Story, details and tools
+page-rail = Details and tools
 page-rail-handle = Raise or lower the panels
 page-rail-lower = Collapse
 page-topic = { $name ->
@@ -837,15 +807,17 @@ page-topic = { $name ->
 page-topic-back = Return to: { $topic }
 page-places-main = Main
 page-explore = Explore
+page-learn = Learn
 page-course = { $begun ->
     [yes] Continue the course
    *[no] New to Raft? Start here
 }
-page-story = What happened so far
 page-time-bar = Go back in time
-page-slow-motion = slow motion
-page-speed-automatic = Auto
-page-speed-automatic-hint = Play slowly when something happens, and skip the waiting
+page-slow-motion = { $slow ->
+    [yes] slow motion
+   *[no] fast forward
+}
+page-speed-automatic = Slow motion, without the waiting
 page-tip = { $tip ->
     [write] Type x = 1 and press Enter. Who gets it first?
     [crash] Now crash the leader. Can the others elect a new one?
@@ -854,12 +826,9 @@ page-tip = { $tip ->
     [back] Drag the bar below to go back in time.
    *[why] Press Why? Every decision has a reason.
 }
-page-files = File
-page-files-hint = Open, save and export runs
 page-guarantees = { $violated ->
-    [0] { $count } guarantees hold
-    [one] { $violated } guarantee violated
-   *[other] { $violated } guarantees violated
+    [0] All properties hold
+   *[other] { $violated } violated
 }
 
 stage-term = term { $term }

@@ -9,14 +9,15 @@ act-play = { $playing ->
 act-play-key = 播放或暂停
 act-play-manual = 手动模式下时间静止；请自行送达消息、触发定时器
 act-step = 单步
-act-step-hint = 暂停，然后只执行一个事件
+act-step-hint = 前进到下一个改变这句说明的事件
+act-step-key = 暂停，然后只运行一个事件
 act-previous-step = ◂ 上一步
 act-previous-step-hint = 后退一步
 act-next-step = 下一步 ▸
 act-no-next-step = 这已是最后一步
 act-next-step-hint = 前进一步
 act-present = { $on ->
-    [yes] 结束演示
+    [yes] 结束
    *[no] 演示
 }
 act-present-hint = { $on ->
@@ -40,7 +41,7 @@ act-restart-leader-key = 使领导者崩溃并重启
 act-bring-all-back = 重启服务器
 act-bring-all-back-key = 重启或恢复所有停止的服务器
 act-partition = 分区
-act-partition-hint = 把一部分服务器与其余服务器隔开，或按某种模式切断链路，例如桥形或环形
+act-partition-hint = 把一些服务器与其余的隔开
 act-partition-key = 选择分区的两侧；按 Enter 切断两侧之间的链路
 act-heal = 恢复网络
 act-heal-hint = 恢复所有链路
@@ -50,18 +51,20 @@ act-cancel-partition = 取消
 act-cancel-partition-hint = 保持所有链路不变
 act-calm = 停止定时故障（{ $count }）
 act-calm-hint = 停止定时故障（{ $running }）；已经开始的故障会持续到原定的时间；永久的故障不会结束
-act-sea = { $sea ->
-    [calm] 海况：平静
-    [swell] 海况：涌浪
-    [storm] 海况：风暴
-    [nightmare] 海况：噩梦
-   *[custom] 海况：自定义
+act-stop-faults = 停止故障
+act-stop-faults-hint = 停止定时故障和消息丢失，放行被扣留的消息，并让磁盘和时钟恢复正常
+act-faults = { $level ->
+    [swell] 轻度
+    [storm] 重度
+    [nightmare] 极端
+   *[calm] 关
 }
-act-sea-hint = { $sea ->
+act-faults-spoken = 随机故障：{ $level }
+act-faults-hint = { $level ->
     [swell] 延迟消息，丢失少量消息，并不时切断一条链路
     [storm] 延迟、丢失和重复消息，使服务器崩溃或暂停，并使网络分区
     [nightmare] 大约每七条消息丢失一条，使领导者崩溃、服务器暂停、磁盘停顿，并使网络分区
-   *[calm] 恢复默认的网络和磁盘，并停止其他海况的故障
+   *[calm] 恢复默认的网络和磁盘，并停止其他级别的故障
 }
 act-manual = 手动模式
 act-manual-hint = 停住时间：在你触发定时器或送达消息之前，什么都不会发生
@@ -69,11 +72,8 @@ act-manual-key = 打开或关闭手动模式
 
 ## 成员
 
-act-add = 添加 { $server }
-act-add-hint = 启动 { $server }，并请求领导者把它添加为投票成员
 act-add-key = 添加一台服务器作为投票成员
-act-members = 成员
-act-members-hint = 查看和更改哪些服务器属于集群、其中哪些有投票权
+act-members-key = 查看和更改哪些服务器属于集群、其中哪些有投票权
 act-add-voter = 添加 { $server } 为投票成员
 act-add-voter-hint = 启动 { $server }，并请求领导者把它添加为投票成员（§6、D4.1）
 act-add-learner = 添加 { $server } 为学习者
@@ -198,6 +198,7 @@ act-no-message = 目前没有在途消息。
 act-diagram = 时空图
 act-diagram-hint = 用时空图显示哪些事件可能影响了哪些其他事件
 act-diagram-key = 显示或隐藏时空图
+act-timeline-hint = 把时间条展开为每台服务器在整个运行中的角色和任期
 act-replication-scenario-key = 打开 RaftScope 的日志复制场景
 act-reset = 重新开始
 act-reset-hint = 用相同的种子（{ $seed }）从头开始本次运行
@@ -207,18 +208,14 @@ act-new-seed-hint = 用另一个种子开始新的运行，超时和延迟也随
 act-console-key = 打开控制台
 act-show-examples-hint = 逐步查看论文中的图和真实系统的缺陷
 act-tools = 工具
-act-tools-hint = 显示或隐藏经过、任期时间轴、规则、搜索、控制台、选项和文件
+act-tools-hint = 显示或隐藏事件、设置、故障、规则、搜索、控制台和运行记录
 act-ring = 环形排列
 act-ring-hint = 把服务器排成环形，放在日志旁边
 act-rows = 按行排列
 act-rows-hint = 像论文插图那样，把每台服务器放在其日志的开头
-act-show-rules-hint = 关闭一条规则，看看会出什么问题
-act-show-search-hint = 查明某种情况是否可能发生
-act-setup = 设置
-act-setup-hint = 为新的运行选择服务器、时间参数和网络
-act-setup-key = 设置新的运行
-act-runs = 运行记录
-act-runs-hint = 查看此浏览器保存的运行
+act-marks = nextIndex、matchIndex 与磁盘写入
+act-marks-hint = 在每份日志下标出领导者的 nextIndex 和 matchIndex，并显示每一次磁盘写入
+act-tab-key = 在工具中打开“{ $tab }”
 act-open = 打开
 act-open-hint = 打开一次运行或真实集群的日志；也可以把文件拖到页面上
 act-save = 保存
@@ -229,10 +226,10 @@ act-export = 导出
 act-export-hint = 导出图片、文本形式的事件列表，或供其他程序使用的文件
 act-export-key = 导出图片、文本或供其他程序使用的文件
 act-theme = { $theme ->
-    [dark] ☾
-    [light] ☀
-    [contrast] ◑
-   *[system] ◐
+    [dark] 主题：深色
+    [light] 主题：浅色
+    [contrast] 主题：高对比度
+   *[system] 主题：跟随系统
 }
 act-theme-hint = { $next ->
     [dark] 切换到深色主题
@@ -240,16 +237,8 @@ act-theme-hint = { $next ->
     [contrast] 切换到高对比度主题
    *[system] 使用系统的主题
 }
-act-theme-spoken = { $theme ->
-    [dark] 主题：深色
-    [light] 主题：浅色
-    [contrast] 主题：高对比度
-   *[system] 主题：跟随系统
-}
-act-keys = ?
 act-keys-hint = 显示所有键盘快捷键
 act-keys-key = 显示此列表
-act-keys-spoken = 键盘快捷键
 act-close-key = 取消，或清除选择
 
 ## 操作为何不可用：不带句号的分句

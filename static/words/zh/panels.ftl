@@ -42,9 +42,9 @@ panel-unchanged = “{ $field }”没有更改：{ $why }。
 
 ## 选项
 
-panel-options-key = § 指 Raft 论文的扩展版，D 指 Diego Ongaro 的博士论文《Consensus: Bridging Theory and Practice》。
-panel-options-note = 更改从现在起对本次运行生效；已在计时的定时器不变。“{ act-reset }”和“{ act-new-seed }”会恢复本次运行开始时的选项。
-panel-presets = 预设
+panel-presets = 行为仿照
+panel-preset-custom = 自定义设置
+panel-preset-custom-about = 这些设置不符合任何预设。选择一个预设，即可采用论文或真实系统的时间参数和扩展
 panel-preset = { $name ->
     [paper] 论文
     [raftscope] RaftScope
@@ -77,14 +77,48 @@ panel-preset-hint = { $name ->
     [little_raft] 计时取自 little_raft 自己的测试。未模拟的是：little_raft 0.2 会在崩溃时忘记任期和投票
    *[everything] 博士论文中的大多数扩展
 }
-panel-options-group = { $group ->
+panel-group = { $name ->
+    [membership] 成员
     [elections] 选举
     [replication] 日志复制
-    [membership] 成员变更
-    [snapshots] 快照
     [clients] 客户端与读取
-   *[world] 网络与磁盘
+    [snapshots] 磁盘与快照
+    [state] 状态
+    [picture] 画面
+    [schedules] 定时故障
+    [patterns] 按模式切断链路
+    [network] 重复与延迟分布
+    [election-rules] 选举
+    [timer-rules] 定时器与领导者的稳定
+    [replication-rules] 日志复制
+    [commit-rules] 提交
+    [persistence-rules] 持久化
+    [membership-rules] 成员变更
+    [snapshot-rules] 快照
+    [client-rules] 客户端与读取
+   *[branches] 本次运行的分支
 }
+panel-options-default = 默认值
+panel-option-differs = { $option }：{ $value }
+panel-option-switched = { $on ->
+    [yes] 开
+   *[no] 关
+}
+panel-state-summary = 查看或粘贴日志
+panel-manual = 手动投递消息
+panel-random-faults = 随机故障
+panel-random-faults-now = { $level ->
+    [calm] 每个级别都会设置上面的丢失率和延迟，并加入反复发生的故障。
+    [swell] 消息会延迟，少量会丢失，链路偶尔中断。
+    [storm] 消息会延迟、丢失和重复。服务器会崩溃和暂停，网络会分区。
+    [nightmare] 每七条消息丢失一条。领导者崩溃，服务器暂停，磁盘停顿，网络分区。
+   *[custom] 你为网络或磁盘做了自己的设置。选择一个级别会替换它们。
+}
+panel-schedules-running = { $count ->
+    [0] 无
+   *[other] { $count } 项进行中
+}
+panel-links-summary = 桥接、环形、单向……
 option-label = { $name ->
     [election] 选举超时，ms
     [heartbeat] 心跳间隔，ms
@@ -111,7 +145,7 @@ option-label = { $name ->
     [clientTimeout] 客户端超时，ms
     [clientAttempts] 客户端尝试次数
     [workloadEvery] 后台写入间隔，ms
-    [latency] 单向延迟，ms
+    [latency] 消息延迟，ms
     [shape] 延迟分布
     [loss] 消息丢失率，%
     [duplicate] 消息重复率，%
@@ -179,7 +213,6 @@ panel-read-mode = { $mode ->
 
 ## 定时故障
 
-panel-schedules = 定时故障
 panel-schedule-fault = 故障
 panel-schedule-every = 间隔，ms
 panel-schedule-length = { $optional ->
@@ -210,9 +243,7 @@ panel-fault-sentence = { $fault ->
     [transfer] 请求领导者把领导权转移给一个随机的投票成员（D3.10）。
    *[stallDisk] 使一台随机服务器的磁盘在给定的时间内无法完成任何写入。
 }
-panel-links = 按模式切断链路
 panel-links-pattern = 切断链路的模式
-panel-links-instead = 或选择一种模式：
 panel-links-apply = 应用
 
 ## 负载
@@ -231,18 +262,13 @@ panel-load-reads = 读取方式
 
 ## 新运行的设置
 
-panel-setup = 设置
-panel-setup-dice = 新的随机种子
 panel-setup-servers = 服务器
+panel-setup-servers-about = 集群的大小。要在运行中添加或移除服务器，请打开“成员”。
 panel-setup-seed = 随机种子
-panel-setup-state = 初始状态（留空：全新的集群）
-panel-setup-off = 停用的规则，按名称（留空：启用所有规则）
-panel-setup-trouble = 不能使用“{ $name }={ $value }”（{ $why }）。
-panel-setup-start = 开始运行
-panel-setup-start-hint = { $bad ->
-    [yes] 请先更正各个字段。
-   *[no] 结束当前运行，并开始这次运行
-}
+panel-setup-seed-about = 种子决定每一次超时和延迟。相同的种子和相同的操作会得到相同的运行。
+panel-setup-applied = 你的更改从现在起生效。
+panel-setup-waiting = 以下设置需要新的运行：{ $settings }。
+panel-setup-start = 用这些设置开始新的运行
 
 ## 性质
 
@@ -314,21 +340,81 @@ panel-earlier = { $branch ->
    *[no] 返回上一次运行
 }
 panel-earlier-hint = { $branch ->
-    [yes] 返回本次运行的分支“{ $name }”；当前分支保留在“假如”的“分支”中
-   *[no] 返回上一次运行（{ $name }）；当前运行保留在“文件”的“运行记录”中
+    [yes] 返回本次运行的分支“{ $name }”；当前分支保留在“分支”中
+   *[no] 返回上一次运行（{ $name }）；当前运行保留在“运行记录”中
 }
 
 ## 规则
 
-panel-rules-note = 这些是 Raft 及其扩展的规则。几乎每条规则都有一次运行说明为什么需要它：演示。
+panel-rules-find = 查找规则
+panel-rules-summary = { $off ->
+    [0] 全部启用
+   *[other] { $off } 条已关闭
+}
+panel-rule-label = { $rule ->
+    [stepDownOnHigherTerm] 见到更高任期就退位
+    [dropStaleReplies] 忽略旧任期的回复
+    [randomisedTimeouts] 随机化超时
+    [voteTimerOnlyOnGrant] 投出选票才重置定时器
+    [appendTimerOnlyCurrent] 旧领导者不重置定时器
+    [refuseStaleVoteRequest] 拒绝旧任期的候选人
+    [oneVotePerTerm] 每个任期只投一票
+    [voteKeptWithinTerm] 任期结束前保持投票
+    [logUpToDate] 只投给日志足够新的候选人
+    [lastTermFirst] 先比较最后的任期
+    [lengthBreaksTies] 再比较日志长度
+    [quorumOfAll] 崩溃的投票成员也算在内
+    [candidateStepsBack] 候选人服从本任期的领导者
+    [refuseStaleAppend] 拒绝旧任期的领导者
+    [prevLogIndex] 检查 prevLogIndex
+    [prevLogTerm] 检查 prevLogTerm
+    [heartbeatChecked] 心跳也要检查
+    [deleteConflicts] 删除冲突的条目
+    [truncateOnlyOnConflict] 只在冲突处截断
+    [newTailReplacesSuffix] 删除冲突之后的所有条目
+    [commitUpToLastNew] 最多提交到最后一个新条目
+    [matchFromRequest] 按请求设置 matchIndex
+    [leaderCountsSelfWhenDurable] 自己的副本落盘后才计入
+    [commitAfterQuorum] 多数派存储后才提交
+    [commitOnlyCurrentTerm] 只统计本任期条目的副本
+    [replyAfterFsync] 先落盘再回复
+    [termSurvivesCrash] 持久化 currentTerm
+    [voteSurvivesCrash] 持久化 votedFor
+    [logSurvivesCrash] 持久化日志
+    [termAndVoteTogether] 任期和投票一起写入
+    [checksumEndsLog] 发现残缺的条目
+    [freshIdentity] 清空磁盘的服务器换用新身份
+    [preVote] 先进行预投票
+    [checkQuorum] 失去多数派就退位
+    [stickiness] 有领导者时不投票
+    [transferWaitsForCatchUp] 只转移给日志完整的服务器
+    [configurationOnAppend] 使用最新的配置
+    [oneChangeAtATime] 一次只做一个变更
+    [changeAfterOwnTermCommit] 本任期有提交后才变更
+    [jointPhase] 使用联合共识
+    [learnersNotCounted] 不计入学习者
+    [learnersCatchUpFirst] 先追上日志再投票
+    [leaderOutsideNotCounted] 被移除的领导者不计入
+    [removedLeaderStepsDownAfterCommit] 自己的移除提交后才退位
+    [snapshotOnlyIfNewer] 忽略旧的快照
+    [snapshotKeepsSuffix] 保留快照之后的条目
+    [snapshotCarriesConfiguration] 快照包含配置
+    [snapshotCarriesSessions] 快照包含会话
+    [sessions] 每条命令只应用一次
+    [readConfirmed] 读之前确认领导权
+    [readAfterOwnTermCommit] 本任期有提交后才读
+    [leaseBoundedByDrift] 按时钟漂移缩短租约
+    [leaseGivenUpOnTransfer] 转移时放弃租约
+    [leaseNeedsStickiness] 租约需要领导者粘性
+    [restartedVoterWaits] 重启后先等待再投票
+    [countVotesOnce] 每张选票只计一次
+   *[preVoteLogUpToDate] 预投票也要求日志足够新
+}
 panel-rules-off = ⚠ { $count } 条规则已停用 · 启用
 panel-rules-off-hint = 重新启用所有规则；已停用的有：{ $rules }
 panel-rule-needs-faults = 你的运行可能一直用不到这条规则。“{ panel-show-me }”会打开一次需要它的运行；“搜索”下的“{ panel-hunt-start }”会对你的运行加入随机故障。
-panel-rules-example = 投票、§5.4.2、快照…
 panel-rules-count = { $count } 条规则
 panel-rules-none = 没有匹配的规则。
-panel-rules-all = 所有规则
-panel-rules-harmless = 没有已知的违反
 panel-rules-unreadable = 无法读取演示列表（{ $why }）。请重新加载页面。
 panel-rule-off = 停用时：{ $what }
 panel-show-me = 演示
@@ -405,7 +491,7 @@ panel-hunt-none = { $runs } 次运行（模拟 { $minutes } 分钟）中没有�
 panel-hunt-found = 第 { $run } 次运行违反了{ $property }。{ $what }
 panel-hunt-show = 打开这次运行
 panel-hunt-title = 随机故障下违反了{ $property }
-panel-hunt-begun = 正在从这里尝试 { $runs } 次带有随机故障的运行。结果将显示在这里和“假如”下的“搜索”中。
+panel-hunt-begun = 正在从这里尝试 { $runs } 次带有随机故障的运行。结果将显示在这里和“搜索”中。
 
 ## 文本形式的状态
 
@@ -493,7 +579,7 @@ panel-by-rule = 规则：{ $rule }（{ $section }）。
 ## 分支
 
 panel-branches = 本次运行的分支
-panel-branches-note = 分支是本次运行的不同走向。要创建分支，请回到过去并改变一些东西。其他运行在“文件”的“运行记录”中。
+panel-branches-note = 分支是本次运行的不同走向。要创建分支，请回到过去并改变一些东西。
 panel-branches-undo = 撤销此处的上一次更改
 panel-branches-undo-hint = 撤销此列表中上一次重命名或删除
 panel-branch-length = { $actions } 次操作，{ $end }
@@ -546,9 +632,7 @@ panel-compare-key = 满高：领导者。半高：候选人或预候选人。低
 ## 保存的运行
 
 panel-runs = 运行记录
-panel-runs-note = 此浏览器会自动保存每次运行。已命名的运行会一直保留，直到你删除。其余的运行中，你操作过的保留最近 { $unnamed } 次，其他的保留最近 { $untouched } 次。总共可存放 { $megabytes } MB。要在此标签页中打开链接，请关闭此对话框，再把链接粘贴到页面任意位置。
-panel-runs-add = 从文件添加
-panel-runs-add-hint = 从文件添加运行；也可以把文件拖到这里
+panel-runs-note = 此浏览器会自动保存每次运行。已命名的运行会一直保留，直到你删除。其余的运行中，你操作过的保留最近 { $unnamed } 次，其他的保留最近 { $untouched } 次。总共可存放 { $megabytes } MB。要在此标签页中打开链接，请把链接粘贴到页面任意位置。
 panel-runs-loading = 正在加载…
 panel-runs-save-all = 全部保存
 panel-runs-save-all-hint = 把所有运行保存为一个文件，可在此处或其他浏览器中添加
@@ -630,11 +714,14 @@ panel-console-table = 表格
 
 ## 成员
 
-panel-stage-tools = 工具
-panel-seas = 海况
-panel-seas-hint = 选择本次运行的海况：从平静的网络到不断的故障
-panel-members = 成员
 panel-members-add = 添加服务器
+panel-members-summary = { $joint ->
+    [yes] 联合共识
+   *[no] { $voters } 个投票成员{ $learners ->
+        [0] { "" }
+       *[other] ，{ $learners } 个学习者
+    }
+}
 panel-quorum = 每个决定都需要 { $voters } 中的 { $need } 台。
 panel-learners = 学习者：{ $servers }。学习者接收日志，但不计入多数派。
 panel-learner-votes = { $server } 仍在旧配置中投票，但在新配置中不投票。
@@ -730,7 +817,7 @@ panel-mode-sending = 快照，第 { $offset } 字节，共 { $bytes } 字节
 panel-store = 状态机
 panel-store-register = （寄存器）
 panel-disk-speed = 此磁盘的写入时间，ms
-panel-disk-speed-note = 一次写入在此磁盘上需要多久。留空：使用“选项”中设置的时间。
+panel-disk-speed-note = 一次写入在此磁盘上需要多久。留空：使用“集群”中设置的时间。
 panel-disk-unchanged = { $server } 的磁盘没有更改：{ $why }，或将字段留空。
 
 ## 列表中的名称和值
@@ -917,7 +1004,7 @@ panel-example-group = { $group ->
     [paper] 来自论文
     [surprises] 出人意料之处
     [reports] 来自真实系统的报告
-    [seas] 海况：从平静的网络到不断的故障
+    [seas] 随机故障：从没有到接连不断
     [systems] 真实系统的做法
    *[field] 已知缺陷与部分分区
 }
@@ -941,9 +1028,9 @@ panel-example = { $name ->
     [quorum-loss] 只剩一台服务器连通所有服务器
     [constrained-election] 一台服务器连通领导者以外的所有服务器
     [calm] 平静
-    [swell] 涌浪
-    [storm] 风暴
-    [nightmare] 噩梦
+    [swell] 轻度故障
+    [storm] 重度故障
+    [nightmare] 极端故障
     [camunda-5356] Camunda，2020：同一任期有两个领导者
     [hazelcast-16643] Hazelcast，2020：领导者忘记投给自己的票
     [raft-47] willemt/raft，2017：只有任期，没有投票
@@ -1073,7 +1160,7 @@ panel-example-about = { $name ->
     [applied-twice] 答复丢失，客户端于是重试。没有会话时，它的命令会再次生效。
     [removed-server] 它不再收到心跳，因此不断发起选举。
     [bug-2015] 两个互不知情的领导者各自变更一台服务器，产生两个没有交集的多数派。
-    [one-way] 领导者的消息能到达其他服务器，但它收不到它们的消息，因此一直领导，却什么也提交不了。在“选项”中启用预投票和 CheckQuorum，然后比较。
+    [one-way] 领导者的消息能到达其他服务器，但它收不到它们的消息，因此一直领导，却什么也提交不了。在“工具”的“集群”中启用预投票和 CheckQuorum，然后比较。
     [quorum-loss] 领导者失去了多数派，只有一台服务器能联系到多数派。2020 年，一次局部的网络故障使 Cloudflare 的 API 受影响达六小时。
     [constrained-election] 领导者被隔离，只有一台服务器能联系到多数派。只有当多数派的日志都不比它的更新时，它才能当选。
     [calm] 延迟很短，写入持续不断。亲手让服务器崩溃，看看影响有多小。

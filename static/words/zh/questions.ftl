@@ -456,8 +456,8 @@ act-nothing-happened = 最近没有可解释的事件
 
 ## 查找
 
-act-palette = 提问
-act-palette-hint = 查找问题、课程、命令、示例、面板和解释
+act-palette = 提问或查找
+act-palette-hint = 查找问题、课程、命令、示例、设置和解释
 palette = 查找或提问
 palette-example = 为什么条目 2 没有提交
 palette-found = 结果

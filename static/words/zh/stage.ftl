@@ -20,6 +20,7 @@ stage-role = { $role ->
 stage-handing = 领导者 → { $to }
 stage-reaches = 仅连通 { $have }/{ $of }，需要 { $needs }
 stage-partition = 分区
+stage-heal = 恢复被分区的网络
 
 stage-place = { $place ->
     [old] 在旧配置中投票
@@ -200,7 +201,10 @@ stage-request-over = 请求 { $number }，{ $text }，耗时 { $time }
 log-title = 日志
 log-index = 索引
 log-all = 所有服务器的日志
-log-all-empty = 还没有条目。请在下方写入一个值。
+log-all-empty = { $invites ->
+    [yes] 还没有条目。请在下方写入一个值。
+   *[no] 还没有条目。
+}
 log-applied = 已应用的命令（日志未知）
 log-key = 实心 = 已提交
 log-values = 值
@@ -239,23 +243,7 @@ log-match = matchIndex { $index }：据领导者所知，两份日志到这里�
 
 ## 任期时间轴
 
-tape-title = 任期时间轴
-tape-fold = { $folded ->
-    [yes] 展开
-   *[no] 折叠
-}
-tape-fold-about = { $folded ->
-    [yes] 每台服务器各显示一行
-   *[no] 只用一行显示候选人和领导者
-}
-tape-toggle = { $open ->
-    [yes] 隐藏
-   *[no] 任期时间轴
-}
-tape-toggle-about = { $open ->
-    [yes] 隐藏任期时间轴
-   *[no] 显示任期时间轴：每台服务器在整个运行中的角色和任期
-}
+tape-title = 时间轴
 tape-view = 时间轴视图
 tape-zoom-in = 放大
 tape-zoom-in-key = 放大（+）
@@ -346,8 +334,6 @@ tape-mark-more = { $text }（此处另有 { $count } 个）
 ## 时空图
 
 diagram-name = 时空图
-diagram-close = 关闭时空图
-diagram-close-key = 关闭（W）
 diagram-keys = 服务器和客户端从上到下排列，时间从左到右。左右方向键在事件之间移动，上下方向键在行之间移动。Enter 突出显示一个事件的过去和未来。加号和减号缩放。
 diagram-view = 时空图视图
 diagram-fit = 适合窗口
@@ -443,56 +429,40 @@ diagram-title-replies = 空心字母：回复，−：拒绝   L、F、C：角�
 
 ## 页面
 
-page-header = 运行与页面
+page-header = 页面
 page-notices = 通知
 page-dismiss = 关闭通知
 page-close = 关闭
 page-drop = 松开文件即可打开
-page-more = 更多
-page-panels = 面板
-page-place = { $name ->
-    [story] 经过
-    [learn] 学习
-    [whatIf] 假如
-   *[cluster] 集群
-}
-page-places = 区域
 page-tab = { $name ->
-    [feed] 经过
-    [lessons] 课程
+    [events] 事件
+    [cluster] 集群
+    [faults] 故障
+    [rules] 规则
+    [console] 控制台
+    [runs] 运行
     [examples] 示例
     [legend] 图例
-    [branches] 分支
-    [console] 控制台
-    [state] 状态
-    [clients] 客户端
-    [options] 选项
-    [rules] 规则
    *[search] 搜索
 }
 
-page-status = 状态
-page-leader = 领导者
-page-no-leader = 无
-page-leader-term = { $server } · 任期 { $term }
-page-more-leaders = 另有 { $count } 个
-page-committed = 已提交
 page-leads = { $server } 领导任期 { $term }
 page-live = { $leaders }。已提交到索引 { $index }。
 page-live-news = { $news }。{ $text }
 page-live-no-leader = 没有领导者。已提交到索引 { $index }。
 
 page-controls = 控制
-page-time = 时间
-page-time-about = 从开始算起的虚拟时间
 page-speed = 速度
-page-speed-value = { $speed } × 实时
+page-speed-hint = 从开始算起的模拟时间。选择速度
+page-speed-value = { $real ->
+    [yes] 实时
+   *[no] { $speed } ×
+}
 page-request = 客户端请求：x=1 写，x? 读
 page-send = 发送
 page-send-about = 客户端 C1 把请求发送给 { $leader }，它猜测对方是领导者
 
-page-divider = 面板宽度
-page-divider-hint = 拖动以调整面板宽度，双击以隐藏或显示
+page-divider = 工具的宽度
 page-keys = 帮助
 page-keys-list = 按键
 page-help = 多台服务器保存同一份数据的副本。它们选出一位领导者，由它把所有写入排成同一个顺序；只要多数服务器正常运行并能互相通信，集群就能继续工作。这就是共识算法 Raft，你看到的是它的一次真实运行。
@@ -500,12 +470,12 @@ page-help-sources = §5.2 指 Diego Ongaro 和 John Ousterhout 的 Raft 论文�
 page-help-learn = 课程
 page-help-legend = 图例
 page-keys-single = 单键快捷键
-page-keys-about = 打开“工具”时，字母和数字是快捷键；否则它们会输入到写入框中。用 Tab 和 Enter 也能到达服务器和按钮。消息列在“状态”面板中。
+page-keys-about = 打开“工具”时，字母和数字是快捷键；否则它们会输入到写入框中。用 Tab 和 Enter 也能到达服务器和按钮。消息列在“集群”的“状态”中。
 page-keys-raftscope = RaftScope 的按键在这里同样可用，但定时器无法错开或对齐：T 改为触发下一个选举定时器，A 触发接下来的两个。
 page-keys-tape = { $does ->
     [row] 在一排按钮中：上一个或下一个按钮；Tab：下一排
-    [moves] 在任期时间轴上：上一个或下一个事件；Page Up 和 Page Down：下一次或上一次提交
-   *[zooms] 在任期时间轴上：缩放；Shift 加方向键滚动
+    [moves] 在时间轴上：上一个或下一个事件；Page Up 和 Page Down：下一次或上一次提交
+   *[zooms] 在时间轴上：缩放；Shift 加方向键滚动
 }
 
 page-refused = 没有执行任何操作：{ $why }。
@@ -517,6 +487,7 @@ page-status-code = 服务器返回 { $code }
 ## 运行
 
 run-nothing-happens = 现在什么都不会自动发生。请触发定时器、送达消息，或恢复已停止的服务器。
+run-nothing-new = { $time } 内没有发生新的事情。
 run-full = 本次运行已达到最大长度。请重新开始，或回到过去并创建分支。
 run-too-many-actions = 本次运行已达到 { $most } 次操作的上限。请保存它，并开始新的运行。
 run-moment-too-far = 该时刻超出了 { $most } 个事件，即一次运行的最大长度。
@@ -543,7 +514,7 @@ run-none-before = { $what ->
 run-before-action = 现在正好在你上一次操作之前。播放会重复该操作；执行其他操作则会创建新分支。
 run-nothing-to-undo = 没有可撤销的操作。
 
-run-branched = 你现在位于一条新分支上。原来的运行在“分支”面板中，名为“{ $from }”。
+run-branched = 你现在位于一条新分支上。原来的运行在“运行”的“分支”中，名为“{ $from }”。
 run-branches-full = 这次运行已有 { $most } 条分支，达到上限，因此每条新分支都会取代一条旧分支，未命名的优先。可用“分支”面板中的“撤销此处的上一次更改”恢复。
 run-at-start = 开始时
 run-earlier = 种子 { $seed }，{ $actions } 次操作，{ $time }
@@ -710,7 +681,7 @@ export-too-long-to-copy = 导出内容有 { $size } MB，而复制的上限是 {
 export-no-clipboard = 浏览器不允许访问剪贴板。请改为保存文件。
 export-no-picture = 浏览器无法生成图片。请重试，或选择 SVG。
 export-no-room = 浏览器没有足够的空间存放文件。请腾出空间后重试。
-export-no-diagram = 时空图没有打开。请关闭此对话框，按 W，移到需要的部分，然后再次导出。
+export-no-diagram = 时空图没有打开。请关闭此对话框，依次选择“时间轴”和“时空图”，移到需要的部分，然后再次导出。
 export-too-long = 文件会超过 { $megabytes } MB，即页面写出的上限。已写到 { $reached }，全长 { $end }。请保存运行，并在没有此限制的命令行中导出：wavetank export。
 
 page-hands = 集群操作
@@ -720,7 +691,7 @@ page-skip = { $to ->
     [controls] 跳到控制按钮
    *[explanations] 跳到说明
 }
-page-rail = 经过、详情和工具
+page-rail = 详情和工具
 page-rail-handle = 面板：升高或降低
 page-rail-lower = 收起
 page-topic = { $name ->
@@ -733,15 +704,17 @@ page-topic = { $name ->
 page-topic-back = 返回：{ $topic }
 page-places-main = 主导航
 page-explore = 探索
+page-learn = 学习
 page-course = { $begun ->
     [yes] 继续课程
    *[no] 初学 Raft？从这里开始
 }
-page-story = 到目前为止的经过
 page-time-bar = 回到过去
-page-slow-motion = 慢放
-page-speed-automatic = 自动
-page-speed-automatic-hint = 有事发生时慢放，并跳过等待
+page-slow-motion = { $slow ->
+    [yes] 慢动作
+   *[no] 快进
+}
+page-speed-automatic = 慢动作，并跳过等待
 page-tip = { $tip ->
     [write] 输入 x = 1 并按回车键。谁最先收到它？
     [crash] 现在让领导者崩溃。其余服务器能选出新的领导者吗？
@@ -750,11 +723,9 @@ page-tip = { $tip ->
     [back] 拖动下方的进度条，回到过去。
    *[why] 点击“为什么？”。每个决定都有理由。
 }
-page-files = 文件
-page-files-hint = 打开、保存和导出运行
 page-guarantees = { $violated ->
-    [0] { $count } 项保证均成立
-   *[other] { $violated } 项保证被违反
+    [0] 所有性质均成立
+   *[other] { $violated } 项被违反
 }
 
 stage-term = 任期 { $term }

@@ -1,15 +1,16 @@
 //! Collects and orders the palette's results: questions about the run, commands, lessons, examples and
 //! panels.
 
+use super::drawer_index::list_places;
 use super::lesson_and_example_index::{PalettePassageSource, PaletteSearchCorpus};
 use crate::i18n::{LocalizedText, say};
 use crate::ui::commands::{
     self, CommandContext, CommandLabelSource, CommandTarget, CommandTargetKind, PageCommand,
 };
 use crate::ui::panels::{examples, search_panel};
+use crate::ui::state::drawer::DrawerPlace;
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::setup::screen_route::LessonLink;
-use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::why_questions::{self, QuestionAtEvent, QuestionSearchMatch};
 
 /// The most results shown.
@@ -21,7 +22,7 @@ const SENTENCE_MIN: usize = 4;
 /// The commands suggested before anything is typed.
 const OFFERED: [&str; 3] = ["crash-leader", "partition", "keys"];
 /// Commands that the palette omits: they make no sense from a dialog, or duplicate a panel's result.
-const LEFT_OUT: [&str; 11] = [
+const LEFT_OUT: [&str; 15] = [
     "palette",
     "close",
     "cut",
@@ -29,10 +30,14 @@ const LEFT_OUT: [&str; 11] = [
     "previous-message",
     "play",
     "step",
+    "next-caption",
     "back",
-    "show-examples",
+    "add",
+    "members",
+    "setup",
     "show-rules",
     "show-search",
+    "runs",
 ];
 
 /// What choosing a result opens or runs.
@@ -42,7 +47,8 @@ pub enum CommandPaletteTarget {
     Command(&'static PageCommand, CommandTarget),
     Example(&'static str),
     Lesson(LessonLink),
-    Panel(SidebarTab),
+    Drawer(DrawerPlace),
+    Legend,
     /// A question that is answered by searching all runs.
     Search(usize),
 }
@@ -146,7 +152,8 @@ impl CommandPaletteResult {
             CommandPaletteTarget::Command(..) => "act",
             CommandPaletteTarget::Example(_) => "example",
             CommandPaletteTarget::Lesson(_) => "lesson",
-            CommandPaletteTarget::Panel(_) => "panel",
+            CommandPaletteTarget::Drawer(place) => return say!("page-tab", name = place.tab.name()),
+            CommandPaletteTarget::Legend => "panel",
         };
         say!("palette-kind", kind)
     }
@@ -191,13 +198,14 @@ pub fn find_results(
     all.extend(
         examples::names().map(|name| CommandPaletteResult::from_entry(&PalettePassageSource::Example(name))),
     );
-    all.extend(SidebarTab::all().map(|tab| {
-        CommandPaletteResult::new(
-            CommandPaletteTarget::Panel(tab),
-            say!("page-tab", name = tab.name()),
-            say!("palette-kind", kind = "panel"),
-        )
+    all.extend(list_places().into_iter().map(|(place, label, keywords)| {
+        CommandPaletteResult::new(CommandPaletteTarget::Drawer(place), label, keywords)
     }));
+    all.push(CommandPaletteResult::new(
+        CommandPaletteTarget::Legend,
+        say!("page-tab", name = "legend"),
+        say!("page-help-legend"),
+    ));
     all.extend(search_panel::goal_titles().enumerate().map(|(at, label)| {
         CommandPaletteResult::new(CommandPaletteTarget::Search(at), label, say!("palette-ever"))
     }));

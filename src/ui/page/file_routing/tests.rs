@@ -6,11 +6,10 @@ use crate::timeline::{StartState, Timeline};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 
-const CONTEXTS: [FileDropContext; 5] = [
+const CONTEXTS: [FileDropContext; 4] = [
     FileDropContext::Embedded,
     FileDropContext::Grading,
     FileDropContext::Editor,
-    FileDropContext::RunList,
     FileDropContext::Elsewhere,
 ];
 
@@ -91,7 +90,7 @@ fn check_destinations(context: FileDropContext, files: &[(String, OpenedFileKind
     assert!(count(To::Grading) == files.len() || count(To::Grading) == 0 && !must_grade, "{case}");
 
     // A destination can read its file, and a file that could be used is not refused.
-    let takes_all_kinds = matches!(context, FileDropContext::RunList | FileDropContext::Elsewhere);
+    let takes_all_kinds = context == FileDropContext::Elsewhere;
     for ((_, kind), destination) in files.iter().zip(&destinations) {
         let fits = match destination {
             To::Grading => must_grade || files.iter().any(|(_, kind)| *kind == Submission),

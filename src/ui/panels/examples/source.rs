@@ -5,7 +5,7 @@ use crate::layout::term_history::{TermHistoryAxisUnit, TermHistoryLayout, Visibl
 use crate::raft::Rule;
 use crate::sim::{Action, Seed, Setup, notation};
 use crate::timeline::{EVENTS_MAX, RunDocument, RunDriver, SeekTarget, StartState, Timeline};
-use crate::ui::panels::rules_panel;
+use crate::ui::panels::rule_recordings;
 
 /// The simulated time that the thumbnail of an open-ended example covers.
 const SHOWN_US: u64 = 3_000_000;
@@ -27,7 +27,7 @@ pub async fn term_history_layout(
 /// Runs an example to its end.
 async fn run(name: &'static str, opens: &ExampleSource) -> Option<Timeline> {
     let without =
-        async |recording: &str| rules_panel::fetch_recording(&format!("{recording}.json")).await.ok();
+        async |recording: &str| rule_recordings::fetch_recording(&format!("{recording}.json")).await.ok();
     let document = match opens {
         ExampleSource::Figure | ExampleSource::ReportScenario(_) => fetch_figure(name).await.ok()?,
         ExampleSource::RuleOff(rule) => RunDocument::of(without(Rule::name(*rule)).await?),

@@ -53,7 +53,7 @@ impl MessageCanvas {
         let height = rect.height() * ratio;
         if canvas::resize(&self.canvas, width, height) {
             // The SVG is as wide as its panel, but its height varies, so copy that.
-            dom::set_style(&self.canvas, "height", &format!("{}px", rect.height()));
+            dom::set_style(&self.canvas, "height", &format!("{}px", self.svg.client_height()));
         }
 
         self.scale = (width / geometry.width).min(height / geometry.height);

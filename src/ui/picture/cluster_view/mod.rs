@@ -12,6 +12,7 @@ mod message;
 mod message_canvas;
 mod message_position;
 mod message_sprite_cache;
+mod repair_buttons;
 pub mod server;
 pub mod server_shapes;
 pub mod source;
@@ -28,7 +29,7 @@ use crate::ui::commands;
 use crate::ui::picture::geometry::{BezierPath, ClusterLayout, ServerLabelPlacement, SvgPoint};
 use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
-use crate::ui::state::page_state::PageStateChange;
+use crate::ui::state::page_state::{PageDisplayMode, PageStateChange};
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use crate::ui::widgets::localized_html::IntoHtml;
 use animation::ClusterAnimator;
@@ -173,6 +174,11 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
 
     let moving = (*drag).filter(ServerDrag::is_drag);
     let hint = hint(&view, moving.as_ref(), page.partition);
+    // A lesson has its own tools, and inboxes take the buttons' room.
+    let offers_repairs = props.layers.is_none()
+        && !geometry.has_inboxes
+        && page.layout != PageDisplayMode::Embed
+        && page.partition.is_none();
     let classes = classes!("stage", view.shows_traffic_lines.then_some("flowing"));
 
     html! {
@@ -195,6 +201,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
                     <PacketGlyph key={packet_key(packet.name)} packet={packet.clone()} scale={geometry.message_scale()} run_store={run_store.clone()} on_packet={on_packet.clone()}
                         way={geometry.message_path(&view.positions, packet.name.from, packet.name.to)} />
                 }) }</g>
+                if offers_repairs { { repair_buttons::draw_repairs(&view, &run_store) } }
                 <g class="samples" display="none"></g>
             </svg>
             <canvas class="flying" aria-hidden="true"></canvas>

@@ -18,8 +18,7 @@ use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::hooks::clone;
 use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::browser::wall_clock::now_ms;
-use crate::ui::state::hooks::{use_page, use_run_store, use_view};
-use crate::ui::state::page_state::PageStateChange;
+use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::widgets::button::button;
@@ -56,7 +55,6 @@ pub fn export_svg(run_store: &RunStore) -> Option<(String, f64, f64)> {
 #[component]
 pub fn DiagramPanel() -> Html {
     let run_store = use_run_store();
-    let page = use_page();
     let canvas = use_node_ref();
     let update = use_force_update();
     let diagram_canvas = (*use_memo((), |()| DiagramCanvas::new(canvas.clone(), update))).clone();
@@ -69,7 +67,6 @@ pub fn DiagramPanel() -> Html {
     let ontransitionend = clone!([diagram_canvas], move |_: TransitionEvent| diagram_canvas.repaint());
     let ondblclick =
         clone!([diagram_canvas, run_store], move |_: MouseEvent| seek_to_cursor(&diagram_canvas, &run_store));
-    let close = move |_: MouseEvent| page.dispatch(PageStateChange::Diagram(false));
 
     let (events, first, lines, folded) = diagram_canvas.read(|board| {
         let diagram = &board.viewport.diagram;
@@ -85,11 +82,7 @@ pub fn DiagramPanel() -> Html {
     html! {
         <section class="panel diagram" aria-label={say!("diagram-name").to_string()} data-events={events.to_string()}
             data-first={first.to_string()} data-lines={lines.to_string()} data-folded={folded.to_string()}>
-            <header class="panel-head">
-                <h2>{ say!("diagram-name").into_html() }</h2>
-                { toolbar::draw_range_controls(&diagram_canvas, &run_store) }
-                <button type="button" class="button icon" onclick={close} aria-label={say!("diagram-close").to_string()} title={say!("diagram-close-key").to_string()}>{ "✕" }</button>
-            </header>
+            <h2 class="unseen">{ say!("diagram-name").into_html() }</h2>
             { toolbar::draw_toolbar(&diagram_canvas, &run_store) }
             <div class="diagram-sheet">
                 <canvas ref={canvas} class="diagram-canvas" tabindex="0" role="application" {onkeydown} {ontransitionend}

@@ -45,6 +45,7 @@ pub fn draw_toolbar(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
             if !canvas.read(|board| board.is_by_steps) { { draw_fold_button(canvas) } }
             { draw_relation_list(canvas) }
             { draw_follow_form(canvas, run_store) }
+            { draw_range_controls(canvas, run_store) }
             { draw_legend() }
         </div>
     }
@@ -109,7 +110,7 @@ fn read_number_field(form: &HtmlFormElement, name: &str) -> Option<u64> {
 }
 
 /// Shows which range of events is loaded, with buttons to load another.
-pub fn draw_range_controls(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
+fn draw_range_controls(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
     let (first, last, known, around) = canvas.read(|board| {
         let events = board.viewport.diagram.events();
         let number = |event: Option<&std::sync::Arc<crate::sim::Event>>| event.map(|event| event.id.0);

@@ -90,17 +90,6 @@ fn mark_text<T: Display>(mark: &TimedNotableEvent, action: impl FnOnce() -> Opti
     Some(text.into())
 }
 
-/// Returns the lane of the leader with the highest term at a position on the axis.
-#[must_use]
-pub fn leading_lane(history: &TermHistory, measure: TermHistoryAxisUnit, place: f64) -> Option<usize> {
-    let leaders = history.lanes().iter().enumerate().filter_map(|(n, lane)| {
-        let ServerStatusRoleTerm { life, role, term } = at(lane, measure, place)?.what;
-        matches!((life, role), (ServerProcessStatus::Up | ServerProcessStatus::Paused, RoleName::Leader))
-            .then_some((term, n))
-    });
-    leaders.max().map(|(_, n)| n)
-}
-
 /// Returns the lines of the tooltip at `x`. `nth_action` describes the recording's n-th action.
 #[must_use]
 pub fn tooltip_lines<T: Display>(

@@ -35,8 +35,6 @@ pub struct TermHistoryDimensions {
     pub lanes: usize,
     /// The height of one lane.
     pub lane: f64,
-    /// Whether all servers share one lane, which shows only candidates and leaders.
-    pub folded: bool,
 }
 
 impl TermHistoryDimensions {
@@ -48,13 +46,7 @@ impl TermHistoryDimensions {
             (..=7, false) => 12.0,
             (_, _) => 10.0,
         };
-        TermHistoryDimensions { width, lanes, lane, folded: false }
-    }
-
-    /// Returns the dimensions with one shared lane. The style sheets reserve the same height.
-    #[must_use]
-    pub fn folded(width: f64) -> TermHistoryDimensions {
-        TermHistoryDimensions { width, lanes: 1, lane: 14.0, folded: true }
+        TermHistoryDimensions { width, lanes, lane }
     }
 
     /// Returns the width of the lanes, without names and margin.
@@ -87,10 +79,10 @@ impl TermHistoryDimensions {
         self.commit_strip_y() + COMMITS
     }
 
-    /// Returns the index of the server whose lane is at `y`. Always `None` if the servers share one lane.
+    /// Returns the index of the server whose lane is at `y`.
     #[must_use]
     pub fn lane_at(&self, y: f64) -> Option<usize> {
         let lane = (y - STRIP + GAP / 2.0) / (self.lane + GAP);
-        (!self.folded && lane >= 0.0 && lane < self.lanes as f64).then_some(lane as usize)
+        (lane >= 0.0 && lane < self.lanes as f64).then_some(lane as usize)
     }
 }

@@ -95,8 +95,6 @@ pub struct TermHistoryCanvasState {
     grows: bool,
     /// Whether the browser's window is small, so that lanes must be thin.
     pub has_thin_lanes: bool,
-    /// Whether all servers share one lane.
-    pub folded: bool,
     /// Whether the system asks for dark colours.
     pub dark: bool,
     painted: Option<PaintCacheKey>,
@@ -124,7 +122,6 @@ impl Default for TermHistoryCanvasState {
             follows: true,
             grows: true,
             has_thin_lanes: false,
-            folded: false,
             dark: true,
             painted: None,
             nearby_events: NearbyEventCache::default(),
@@ -150,11 +147,7 @@ impl TermHistoryCanvasState {
     }
 
     fn frame(&self, lanes: usize) -> TermHistoryDimensions {
-        if self.folded {
-            TermHistoryDimensions::folded(self.width)
-        } else {
-            TermHistoryDimensions::new(self.width, lanes, self.has_thin_lanes)
-        }
+        TermHistoryDimensions::new(self.width, lanes, self.has_thin_lanes)
     }
 
     /// Returns the playhead's position in the unit of the current axis.
@@ -488,10 +481,7 @@ impl TermHistoryCanvasState {
                 return vec![descriptions::place_text(self.window.measure, place), why.into()];
             }
 
-            let lane = match frame.folded {
-                true => descriptions::leading_lane(view.history, self.window.measure, place),
-                false => frame.lane_at(pointer.y),
-            };
+            let lane = frame.lane_at(pointer.y);
             let mut lines = descriptions::tooltip_lines(view.history, &self.window, lane, x, nth_action);
             if let Some(event) = self.nearby_events.event_at(&self.window, frame, x, pointer.y) {
                 lines.push(source::event_text(run_store, event));

@@ -72,9 +72,7 @@ impl<'a> TermHistoryPainter<'a> {
         let frame = self.dimensions;
         c.clear_rect(0.0, 0.0, frame.width, frame.height());
         c.set_text_baseline("middle");
-        if !frame.folded {
-            self.names(places.selected);
-        }
+        self.names(places.selected);
 
         c.save();
         c.begin_path();
@@ -84,18 +82,13 @@ impl<'a> TermHistoryPainter<'a> {
         if c.translate(GUTTER, 0.0).is_ok() {
             self.unreplayed_part(window, places);
             self.scale(window);
-            if frame.folded {
-                self.shared_lane(picture);
-                self.paint_truncations(picture);
-            } else {
-                for (lane, stretches) in picture.lanes.iter().enumerate() {
-                    self.lane(lane, stretches);
-                }
-                self.fade_non_voters(&picture.configurations);
-                self.paint_network_faults(&picture.cuts);
-                self.paint_truncations(picture);
-                dots.for_each(|dot| self.paint_event_dot(dot));
+            for (lane, stretches) in picture.lanes.iter().enumerate() {
+                self.lane(lane, stretches);
             }
+            self.fade_non_voters(&picture.configurations);
+            self.paint_network_faults(&picture.cuts);
+            self.paint_truncations(picture);
+            dots.for_each(|dot| self.paint_event_dot(dot));
             self.commits(picture);
             self.top_strip(picture);
             self.fork(window, places.fork);
@@ -185,24 +178,6 @@ impl<'a> TermHistoryPainter<'a> {
         }
     }
 
-    /// Paints all servers into one lane. Leaders cover candidates, and later terms cover earlier ones.
-    fn shared_lane(&self, picture: &TermHistoryLayout) {
-        let shown = picture.lanes.iter().flatten().filter(|stretch| {
-            let ServerStatusRoleTerm { life, role, .. } = stretch.point.what;
-            matches!(
-                (life, role),
-                (
-                    ServerProcessStatus::Up | ServerProcessStatus::Paused,
-                    RoleName::Candidate | RoleName::Leader
-                )
-            )
-        });
-        let rank = |ServerStatusRoleTerm { role, term, .. }| (role == RoleName::Leader, term);
-        for stretch in crate::collections::by_key(shown, |stretch| rank(stretch.point.what)) {
-            self.lane(0, std::slice::from_ref(stretch));
-        }
-    }
-
     /// Paints a running server: a leader's bar fills the lane, a candidate's is hatched, and a follower's is
     /// low.
     fn paint_running(&self, lane: usize, stretch: &TermHistorySegment<ServerStatusRoleTerm>, alpha: f64) {
@@ -248,8 +223,7 @@ impl<'a> TermHistoryPainter<'a> {
     fn label(&self, lane: usize, stretch: &TermHistorySegment<ServerStatusRoleTerm>, role: RoleName) {
         // A bar that starts before the left edge is labelled at that edge.
         let room = stretch.end - stretch.x;
-        // In a shared lane, the labels of rival candidates would overlap.
-        if room < LABEL_MIN || (self.dimensions.folded && role != RoleName::Leader) {
+        if room < LABEL_MIN {
             return;
         }
 
@@ -401,7 +375,7 @@ impl<'a> TermHistoryPainter<'a> {
         let c = self.context;
         for spot in marks_of(picture, NotableEventKind::Deleted) {
             let Some(id) = spot.mark.what.server() else { continue };
-            let top = self.dimensions.lane_top(if self.dimensions.folded { 0 } else { id.slot() });
+            let top = self.dimensions.lane_top(id.slot());
             let foot = top + self.dimensions.lane;
             c.begin_path();
             canvas::polygon(c, &[(spot.x - 4.0, foot), (spot.x, top + 1.0), (spot.x + 4.0, foot)]);

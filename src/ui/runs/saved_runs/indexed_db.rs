@@ -100,13 +100,13 @@ pub fn release(id: &str) {
     let _ = js_release(id);
 }
 
-/// Tells other tabs that the list has changed. If that fails, they see the change when they next open the
+/// Tells all tabs that the list has changed. If that fails, they see the change when they next open the
 /// list.
-pub fn notify_other_tabs() {
+pub fn notify_lists() {
     let _ = js_tell();
 }
 
-/// Sets the function to call when another tab changes the list, replacing the previous one.
+/// Sets the function to call when a tab changes the list, replacing the previous one.
 pub fn listen(callback: &JsValue) {
     let _ = js_listen(callback);
 }

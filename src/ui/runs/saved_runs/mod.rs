@@ -391,6 +391,7 @@ async fn store_now() {
         replace(&mut database.last_error, trouble)
     });
 
+    indexed_db::notify_lists();
     match (trouble, run_store()) {
         (None, _) if action_journal::last_line_number() != run.record.line => store_soon(),
         (Some(RunStorageError::Taken), Some(run_store)) if is_shown => {
@@ -453,7 +454,7 @@ async fn make_room(author: RunAuthor) {
     let runs = list_runs().await.unwrap_or_default();
     let surplus = eviction::select_surplus(&runs, &spared, author);
     evict(&surplus).await;
-    indexed_db::notify_other_tabs();
+    indexed_db::notify_lists();
 
     if surplus.iter().any(|run| run.author == RunAuthor::User)
         && !with_database(|database| replace(&mut database.has_reported_eviction, true))

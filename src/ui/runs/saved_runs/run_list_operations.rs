@@ -118,7 +118,7 @@ pub async fn rename(run_store: &RunStore, id: &str, name: &str) -> Result<(), St
 /// Stores a run that no tab shows.
 async fn store_unopened(mut run: StoredRunHeader, document: &RunDocument) -> Result<(), String> {
     save(&mut run, document, true).await.map_err(RunStorageError::user_message)?;
-    indexed_db::notify_other_tabs();
+    indexed_db::notify_lists();
     Ok(())
 }
 
@@ -155,7 +155,7 @@ pub async fn delete(runs: Vec<(String, String)>) -> Result<(), String> {
     }
     if !deleted.is_empty() {
         with_database(|database| database.deleted.push(deleted));
-        indexed_db::notify_other_tabs();
+        indexed_db::notify_lists();
     }
     result
 }
@@ -177,7 +177,7 @@ pub async fn restore(deleted: &[DeletedRun]) -> Result<(), String> {
         let result = indexed_db::store(&run.id, &run.record.to_string(), Some(&run.text), true).await;
         result.map_err(RunStorageError::user_message)?;
     }
-    indexed_db::notify_other_tabs();
+    indexed_db::notify_lists();
     with_database(|database| database.deleted.retain(|others| others != deleted));
     Ok(())
 }

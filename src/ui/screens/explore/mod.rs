@@ -1,93 +1,64 @@
-//! The Explore screen: the cluster, a caption and a few controls. The tools open around them.
+//! The Explore screen: the cluster, a caption and a few controls. The tools are a drawer beside them.
 
-mod playback_and_cluster_controls;
+mod cluster_controls;
+mod drawer;
+mod playback_controls;
 mod sidebar;
 mod sidebar_divider;
 mod sidebar_topic_selection;
 mod source;
 
+pub use cluster_controls::ClusterControls;
+
 use crate::i18n::say;
-use crate::ui::panels::branches::BranchesPanel;
 use crate::ui::panels::caption::CaptionPanel;
-use crate::ui::panels::compare_branches::BranchComparisonPanel;
-use crate::ui::panels::console::ConsolePanel;
-use crate::ui::panels::details::LegendPanel;
-use crate::ui::panels::event_feed::EventFeed;
-use crate::ui::panels::examples::ExamplesPanel;
-use crate::ui::panels::options_panel::OptionsPanel;
-use crate::ui::panels::rules_panel::RulesPanel;
-use crate::ui::panels::search_panel::SearchPanel;
-use crate::ui::panels::state_table::StateTable;
-use crate::ui::picture::client_lanes::ClientLanes;
+use crate::ui::panels::onboarding_tip::OnboardingTip;
+use crate::ui::panels::property_status::PropertySummaryButton;
 use crate::ui::picture::cluster_and_logs::ClusterAndLogs;
 use crate::ui::picture::space_time_diagram::DiagramPanel;
 use crate::ui::picture::term_history::TermHistoryPanel;
-use crate::ui::screens::teach::draw_course_map;
 use crate::ui::state::hooks::{use_page, use_page_view};
-use crate::ui::state::page_state::PageStateChange;
-use crate::ui::state::sidebar_tab::SidebarTab;
-use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::state::page_state::TimeView;
 use crate::ui::widgets::notices::Notices;
-use crate::ui::widgets::tabs::Tabs;
-use playback_and_cluster_controls::{ClusterControls, FullPlaybackControls, SimplePlaybackControls};
-use sidebar::{StandalonePanel, TopicPanels};
+use crate::ui::widgets::tabs::TabRow;
+use drawer::DrawerPanel;
+use playback_controls::PlaybackControls;
+use sidebar::{ListPanel, TopicPanels};
 use sidebar_divider::SidebarDivider;
 use yew::prelude::*;
 
-fn draw_tabs(selected: SidebarTab) -> Html {
-    let panel = match selected {
-        SidebarTab::Events => html! { <EventFeed /> },
-        SidebarTab::Lessons => draw_course_map(),
-        SidebarTab::Examples => html! { <ExamplesPanel /> },
-        SidebarTab::Legend => html! { <LegendPanel /> },
-        SidebarTab::Rules => html! { <RulesPanel /> },
-        SidebarTab::Search => html! { <SearchPanel /> },
-        SidebarTab::Branches => html! { <><BranchesPanel /><BranchComparisonPanel /></> },
-        SidebarTab::State => html! { <StateTable /> },
-        SidebarTab::Clients => html! { <ClientLanes /> },
-        SidebarTab::Console => html! { <ConsolePanel /> },
-        SidebarTab::Options => html! { <OptionsPanel /> },
-    };
-    html! { <><Tabs>{ panel }</Tabs><Notices /></> }
-}
-
-/// The Explore screen. While the tools are open, the playback controls and notices move into them.
 #[component]
 pub fn ExploreScreen() -> Html {
     let page = use_page();
     let (has_details, in_walkthrough) = *use_page_view(|run_store, page| {
         (sidebar_topic_selection::shows_details(run_store, page), run_store.walkthrough().is_some())
     });
-    let tools = page.tools;
-    let tab = page.tab;
-    let diagram = page.diagram_open;
-    let show_events = move |_: MouseEvent| page.dispatch(PageStateChange::Tab(SidebarTab::Events));
     html! {
         // The picture always stays visible. Explanations go beside it, or in the caption below.
-        <main class={classes!("layout", tools.then_some("workbench"))} id="main">
+        <main class="layout" id="main">
             <div class="explore">
-                <div class={classes!("scene", diagram.then_some("shared"))}>
-                    <ClusterAndLogs detailed={tools || in_walkthrough} {has_details} />
-                    if diagram { <DiagramPanel /> }
+                <div class="scene"><ClusterAndLogs detailed={page.shows_marks || in_walkthrough} {has_details} /></div>
+                <CaptionPanel />
+                <ClusterControls>if page.tools { <PropertySummaryButton /> } else { <OnboardingTip /> }</ClusterControls>
+                <div class="time-view">
+                    { match page.time_view() {
+                        Some(TimeView::Timeline) => html! { <TermHistoryPanel /> },
+                        Some(TimeView::Diagram) => html! { <DiagramPanel /> },
+                        None => Html::default(),
+                    } }
                 </div>
-                <CaptionPanel>
-                    if !tools { <button type="button" class="text-button" data-do="show-story" onclick={show_events}>{ say!("page-story").into_html() }</button> }
-                </CaptionPanel>
-                <ClusterControls />
-                if !tools {
-                    <SimplePlaybackControls />
-                    <Notices />
-                }
+                <PlaybackControls />
+                if !page.tools { <Notices /> }
             </div>
             <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
+                <div class="drawer">if page.tools { <TabRow /> }</div>
                 <TopicPanels />
-                if tools {
-                    { draw_tabs(tab) }
-                } else if !tab.is_tool() {
-                    <StandalonePanel>if tab == SidebarTab::Examples { <ExamplesPanel /> } else { <LegendPanel /> }</StandalonePanel>
-                }
+                <div class="drawer">
+                    if let Some(list) = page.list { <ListPanel {list} /> } else if page.tools { <DrawerPanel /> }
+                </div>
+                if page.tools { <Notices />{ drawer::draw_footer() } }
             </aside>
-            if tools { <SidebarDivider /><div class="strip"><FullPlaybackControls /><TermHistoryPanel /></div> }
+            if page.tools { <SidebarDivider /> }
         </main>
     }
 }

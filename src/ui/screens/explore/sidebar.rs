@@ -6,17 +6,18 @@ use super::sidebar_topic_selection::{self, TopicBackButton};
 use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
-use crate::ui::panels::details::DetailsPanel;
+use crate::ui::panels::details::{DetailsPanel, LegendPanel};
+use crate::ui::panels::examples::ExamplesPanel;
 use crate::ui::panels::state_shorthand_editor::ReachabilityNote;
 use crate::ui::panels::violation::{PlaybackPanel, ShrinkPanel, ViolationPanel};
 use crate::ui::screens::teach::LessonRecorder;
+use crate::ui::state::drawer::SidebarList;
 use crate::ui::state::hooks::{use_page, use_page_view, use_run_store};
 use crate::ui::state::page_state::PageStateChange;
-use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::tabs::TAB_PANEL;
 use std::rc::Rc;
 use web_sys::{Element, PointerEvent};
-use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 /// The resting heights of the bottom sheet.
@@ -95,29 +96,44 @@ pub fn TopicPanels() -> Html {
     }
 }
 
-/// The examples or the legend by themselves, while the tools and their tabs are closed.
+#[derive(PartialEq, Properties)]
+pub struct ListPanelProps {
+    pub list: SidebarList,
+}
+
+/// The examples or the legend, in the place of the drawer's tab.
 #[component]
-pub fn StandalonePanel(props: &ChildrenProps) -> Html {
+pub fn ListPanel(props: &ListPanelProps) -> Html {
     let page = use_page();
-    let name = page.tab.name();
+    let name = props.list.name();
     let title = say!("page-tab", name).to_string();
 
-    let close = move |_: MouseEvent| page.dispatch(PageStateChange::Explore);
+    let close = move |_: MouseEvent| page.dispatch(PageStateChange::List(None));
     html! {
-        <section key={name} class="tab-panel list" aria-label={title.clone()} tabindex="0">
+        <section key={name} id={TAB_PANEL} class="tab-panel list" aria-label={title.clone()} tabindex="0">
             <header class="panel-head">
                 <h2>{ title }</h2>
                 <button type="button" class="button icon" onclick={close} aria-label={say!("page-close").to_string()}>{ "✕" }</button>
             </header>
-            { props.children.clone() }
+            if props.list == SidebarList::Examples { <ExamplesPanel /> } else { <LegendPanel /> }
         </section>
     }
 }
 
-/// Raises the sheet when a new topic opens or a tab is requested.
+/// Raises the sheet when a topic or the drawer opens or a tab is requested, and lowers it for the timeline.
 #[hook]
 fn use_raised(stop: &UseStateHandle<BottomSheetHeight>, place: &NodeRef) {
     let page = use_page();
+    // The timeline and the diagram need the sheet's place.
+    use_effect_with(
+        page.time_view(),
+        clone!([stop], move |view| {
+            if view.is_some() {
+                stop.set(BottomSheetHeight::Low);
+            }
+        }),
+    );
+
     let open_topics = use_page_view(sidebar_topic_selection::list_open_topics);
     let raised = stop.clone();
     let place = place.clone();
@@ -135,9 +151,11 @@ fn use_raised(stop: &UseStateHandle<BottomSheetHeight>, place: &NodeRef) {
     });
 
     let raised = stop.clone();
-    let before = use_mut_ref(|| if page.tab == SidebarTab::Events { page.tab_requests } else { 0 });
-    use_effect_with(page.tab_requests, move |asked| {
-        if before.replace(*asked) != *asked {
+    // Tools that were open at the last visit stay low.
+    let before = use_mut_ref(|| (0, page.tools));
+    use_effect_with((page.tab_requests, page.tools), move |asked| {
+        let (requests, had_tools) = before.replace(*asked);
+        if requests != asked.0 || asked.1 && !had_tools {
             raise_bottom_sheet(&raised);
         }
     });

@@ -7,11 +7,11 @@
 use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::panels::{state_shorthand_editor, violation};
+use crate::ui::state::drawer::SidebarList;
 use crate::ui::state::hooks::{use_page, use_page_view, use_run_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageStateChange;
 use crate::ui::state::run_store::{RunStore, SelectedItem};
-use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -21,7 +21,7 @@ use yew::prelude::*;
 /// Something that the sidebar can show. A topic comes to the front again when its value changes.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SidebarContent {
-    /// The chosen tab, and how often one was asked for.
+    /// The drawer's tab or a list, and how often one was asked for.
     Tab(u32),
     /// The note about the state in which the run starts.
     State(String),
@@ -138,7 +138,7 @@ pub fn TopicBackButton() -> Html {
 
     let mut topics = order.borrow().clone();
     // Drop a hidden tab. The sidebar disappears if no topic is left.
-    topics.retain(|topic| page.tools || !page.tab.is_tool() || !matches!(topic, SidebarContent::Tab(_)));
+    topics.retain(|topic| page.tools || page.list.is_some() || !matches!(topic, SidebarContent::Tab(_)));
     use_effect_with((topics.first().cloned(), button.clone()), |(topic, back)| show(topic.as_ref(), back));
 
     // Keep the details open across selections, and close them once nothing is selected.
@@ -158,8 +158,9 @@ pub fn TopicBackButton() -> Html {
 
     let name = match topics.iter().skip(1).find(|topic| !topic.is_details()) {
         None => return Html::default(),
-        Some(SidebarContent::Tab(_)) if page.tab == SidebarTab::Events => say!("page-place", name = "story"),
-        Some(SidebarContent::Tab(_)) => say!("page-tab", name = page.tab.name()),
+        Some(SidebarContent::Tab(_)) => {
+            say!("page-tab", name = page.list.map_or(page.place.tab.name(), SidebarList::name))
+        }
         Some(topic) => say!("page-topic", name = topic.name()),
     };
     let onclick = move |_: MouseEvent| {

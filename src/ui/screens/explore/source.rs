@@ -1,4 +1,4 @@
-//! Chooses which cluster commands Explore shows while the tools are closed.
+//! Chooses which cluster commands Explore shows.
 
 use crate::ui::state::run_store::RunStore;
 
@@ -11,10 +11,11 @@ pub fn relevant_commands(run_store: &RunStore) -> Vec<&'static str> {
     });
     let acts = [
         ("crash-leader", true),
-        ("bring-all-back", stopped),
+        // Otherwise each stopped server has its own button, in the picture.
+        ("bring-all-back", stopped && manual),
         ("partition", !cut),
         ("heal", cut),
-        ("calm", true),
+        ("stop-faults", true),
         ("manual", manual),
     ];
     acts.into_iter().filter_map(|(name, shown)| shown.then_some(name)).collect()

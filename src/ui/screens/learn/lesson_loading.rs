@@ -10,7 +10,7 @@ use crate::learn::lesson::{
 use crate::learn::progress::CourseProgress;
 use crate::timeline::link;
 use crate::ui::browser::fetch;
-use crate::ui::panels::rules_panel;
+use crate::ui::panels::rule_recordings;
 use crate::ui::runs::new_run::fresh_seed;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::{LessonLink, SHARED};
@@ -71,12 +71,12 @@ async fn generate(page: &PageHandle, name: &str) -> Result<LoadedLesson, String>
     }
 
     let recorded = name.strip_prefix(LAB).unwrap_or(name);
-    let rows = rules_panel::fetch_index().await?;
+    let rows = rule_recordings::fetch_index().await?;
     let row = rows.iter().find(|row| row.recording.as_deref() == Some(recorded));
     let Some((row, property)) = row.and_then(|row| Some((row, row.property?))) else {
         return Err(say!("learn-no-experiment").into());
     };
-    let recording = rules_panel::fetch_recording(recorded).await?;
+    let recording = rule_recordings::fetch_recording(recorded).await?;
     let lesson = experiment(
         &recording,
         &[row.rule],

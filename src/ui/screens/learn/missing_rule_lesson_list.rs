@@ -4,7 +4,7 @@
 use super::{lesson_loading, lesson_progress_store, rule_pair_demo_list};
 use crate::i18n::say;
 use crate::ui::browser::hooks::{clone, use_async};
-use crate::ui::panels::rules_panel::{self, DisabledRuleRisk};
+use crate::ui::panels::rule_recordings::{self, DisabledRuleRisk};
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// Returns each experiment's name and title. The title names only the risk, since the rule would give the
 /// solution away.
 async fn experiments() -> Result<Vec<(String, String)>, String> {
-    let (singles, pairs) = (rules_panel::fetch_index().await?, rule_pair_demo_list::all().await?);
+    let (singles, pairs) = (rule_recordings::fetch_index().await?, rule_pair_demo_list::all().await?);
     let singles =
         singles.iter().filter_map(|row| Some((row.risk()?, lesson_loading::LAB, row.recording.as_ref()?)));
     let pairs = pairs

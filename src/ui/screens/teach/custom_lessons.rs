@@ -7,11 +7,11 @@ use crate::ui::browser::link_compression;
 use crate::ui::runs::address_bar;
 use crate::ui::screens::learn::custom_lesson_library::{self, CustomLesson, CustomLessonLibrary};
 use crate::ui::screens::learn::{course_index, lesson_progress_store};
+use crate::ui::state::drawer::DrawerTab;
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageStateChange;
 use crate::ui::state::setup::screen_route::{SHARED, ScreenRoute};
-use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};
@@ -64,7 +64,7 @@ pub fn CustomLessonList() -> Html {
                 <label class="button small">{ say!("own-open") }<input type="file" class="unseen" multiple=true accept=".md,.markdown,.txt,text/markdown,text/plain" data-opens="" /></label>
                 { page_button(&page, "studio", say!("own-record"), "small", |page| page.dispatch(PageStateChange::Record(true))) }
                 { page_button(&page, "grades", say!("grade-title"), "small", |page| page.show(ScreenRoute::Teach)) }
-                { page_button(&page, "paste-logs", say!("sheet-begin"), "small", |page| page.dispatch(PageStateChange::Tab(SidebarTab::State))) }
+                { page_button(&page, "paste-logs", say!("sheet-begin"), "small", |page| page.dispatch(PageStateChange::Drawer(DrawerTab::Cluster.group("state")))) }
             </p>
             { for undo }
             <ul class="plain">{ for lessons.iter().map(row) }</ul>

@@ -62,9 +62,16 @@ impl RunStore {
     /// As [`RunStore::notify`], and returns the id by which the notice can be dismissed.
     pub fn add_notice(&self, tone: NoticeKind, text: LocalizedTextArgument) -> u64 {
         let id = self.0.next_notice_id.replace(self.0.next_notice_id.get() + 1);
-        self.0.notices.borrow_mut().add(UserNotice { id, kind: tone, text });
+        if tone != NoticeKind::Note || !self.0.are_notes_muted.get() {
+            self.0.notices.borrow_mut().add(UserNotice { id, kind: tone, text });
+        }
         self.request_urgent_update();
         id
+    }
+
+    /// Drops all passing notes from now on. They are about storage and panels, which an embedded run does not have.
+    pub fn mute_notes(&self) {
+        self.0.are_notes_muted.set(true);
     }
 
     /// Records that a notice is on the screen. Only then can another one replace it.

@@ -20,8 +20,6 @@ pub enum SelectedItem {
     Event(EventId),
     /// A question, with its answer.
     Question(QuestionAtEvent),
-    /// The cluster's membership.
-    Members,
 }
 
 impl RunStore {

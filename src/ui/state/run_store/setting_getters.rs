@@ -2,9 +2,20 @@
 
 use super::RunStore;
 use crate::raft::Rules;
-use crate::sim::{PeriodicFaultSchedule, SimOptions, Workload};
+use crate::sim::{PeriodicFaultSchedule, Setup, SimOptions, Workload};
 
 impl RunStore {
+    /// The setup with which the run began.
+    #[must_use]
+    pub fn setup(&self) -> Setup {
+        self.with_run(|run| run.world().setup().clone())
+    }
+
+    #[must_use]
+    pub fn branch_count(&self) -> usize {
+        self.with_timeline(|timeline| timeline.branches().count())
+    }
+
     /// The options in force.
     #[must_use]
     pub fn options(&self) -> SimOptions {

@@ -1,15 +1,10 @@
-//! Presets of the simulator's options, including those that imitate real systems. The URL, the setup form and
-//! the options panel are all built from the option list [`rows`].
+//! Presets of the simulator's options, including those that imitate real systems. The URL and the drawer's
+//! settings are both built from the option list [`rows`].
 
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Backtracking, ReadMode, TimerRange};
 pub use crate::sim::options::{GROUPS, OptionFieldAccessor, OptionSpec, rows, short};
 use crate::sim::{Bootstrap, SimOptions};
-
-/// Returns the label of a group of options.
-pub fn group_label(name: &str) -> LocalizedText {
-    say!("panel-options-group", group = name)
-}
 
 /// The names of the presets, as in `?preset=`.
 pub const PRESETS: [&str; 14] = [

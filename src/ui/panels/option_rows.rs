@@ -1,0 +1,100 @@
+//! The rows that edit the simulator's options, and where in the drawer each of them is.
+
+use crate::i18n::{all, say};
+use crate::sim::SimOptions;
+use crate::ui::state::drawer::{DrawerPlace, DrawerTab};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::setup::option_presets::{GROUPS, OptionFieldAccessor, OptionSpec, choice_label, short};
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::glossary_tooltip::with_tooltips;
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::setting_rows::{setting_row, switch};
+use yew::prelude::*;
+
+/// Lists every option with its place in the drawer.
+pub fn option_places() -> impl Iterator<Item = (&'static OptionSpec, DrawerPlace)> {
+    GROUPS.into_iter().flat_map(|(group, options)| {
+        options.iter().map(move |option| {
+            let place = match (group, option.name) {
+                (_, "election" | "heartbeat" | "preVote") => DrawerTab::Cluster.into(),
+                (_, "loss" | "latency") => DrawerTab::Faults.into(),
+                (_, "fsync") => DrawerTab::Cluster.group("snapshots"),
+                ("world", _) => DrawerTab::Faults.group("network"),
+                _ => DrawerTab::Cluster.group(group),
+            };
+            (option, DrawerPlace { row: Some(option.name), ..place })
+        })
+    })
+}
+
+fn options_at(place: DrawerPlace) -> impl Iterator<Item = &'static OptionSpec> {
+    let is_here = move |at: DrawerPlace| DrawerPlace { row: None, ..at } == place;
+    option_places().filter(move |(_, at)| is_here(*at)).map(|(option, _)| option)
+}
+
+/// Lists how the options at a place differ from the defaults.
+pub fn list_differences(options: &SimOptions, place: DrawerPlace) -> Vec<String> {
+    let defaults = SimOptions::default();
+    let describe = |option: &OptionSpec| {
+        let value = option.get(options);
+        let value = match option.choices().iter().find(|name| short(name) == value) {
+            Some(name) => choice_label(name).into(),
+            None if is_flag(option) => say!("panel-option-switched", on = value == "yes").into(),
+            None => value,
+        };
+        say!("panel-option-differs", option = option.label(), value).into()
+    };
+    options_at(place).filter(|option| option.get(options) != option.get(&defaults)).map(describe).collect()
+}
+
+/// Returns a folded group's summary.
+pub fn summarise(differences: Vec<String>) -> String {
+    if differences.is_empty() { say!("panel-options-default").into() } else { all(differences).to_string() }
+}
+
+fn is_flag(option: &OptionSpec) -> bool {
+    matches!(option.field, OptionFieldAccessor::Flag(_))
+}
+
+/// Draws and edits one set of options.
+pub struct OptionRows<'a> {
+    pub page: &'a PageHandle,
+    pub options: &'a SimOptions,
+    /// Receives the edited options, or a sentence that says why the input was not taken.
+    pub on_edit: Callback<Result<SimOptions, String>>,
+}
+
+impl OptionRows<'_> {
+    /// Draws the rows of the options at a place.
+    pub fn draw(&self, place: DrawerPlace) -> Html {
+        options_at(place).map(|option| self.draw_row(option)).collect()
+    }
+
+    fn draw_row(&self, option: &'static OptionSpec) -> Html {
+        let options = self.options.clone();
+        let onchange = self.on_edit.reform(move |event: Event| {
+            let mut edited = options.clone();
+            let result = option
+                .set(&mut edited, &value_of(&event))
+                .and_then(|()| Ok(edited.check().map_err(String::from)?));
+            result.map(|()| edited).map_err(|why| say!("panel-unchanged", field = option.label(), why).into())
+        });
+
+        let (name, label, value) = (option.name, option.label().to_string(), option.get(self.options));
+        let control = if is_flag(option) {
+            switch(name, label.clone(), value == "yes", onchange)
+        } else if option.choices().is_empty() {
+            html! { <input class="field" type="text" {name} aria-label={label.clone()} {value} {onchange} autocomplete="off" /> }
+        } else {
+            html! {
+                <select class="field" {name} aria-label={label.clone()} {onchange}>
+                    { for option.choices().iter().map(|choice| html! {
+                        <option key={*choice} value={short(choice)} selected={value == short(choice)}>{ choice_label(choice).into_html() }</option>
+                    }) }
+                </select>
+            }
+        };
+        let about = html! { <p>{ with_tooltips(option.about(), true) }{ " " }<span class="option-section">{ option.section }</span></p> };
+        setting_row(self.page, name, label, control, about)
+    }
+}

@@ -1,0 +1,122 @@
+//! Fetches and opens the recordings that show what breaks without each rule.
+
+use crate::check::Property;
+use crate::i18n::{LocalizedText, say};
+use crate::learn::broken_rules::costs_only_availability;
+use crate::raft::Rule;
+use crate::timeline::Recording;
+use crate::ui::browser::fetch;
+use crate::ui::state::run_store::RunStore;
+use crate::ui::widgets::notices::report_error;
+use serde::Deserialize;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+
+/// How long a recording plays at most, in real seconds, unless it is in manual mode and goes step by step.
+const PLAY_SECONDS: f64 = 12.0;
+
+/// The folder of the recordings, beside the page.
+const FOLDER: &str = "broken";
+
+/// A row of the index of recordings that show what breaks without each rule.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+pub struct BrokenRuleRecordingEntry {
+    /// The file of the recording; a harmless rule has none.
+    pub recording: Option<String>,
+    pub rule: Rule,
+    /// The property that the rule protects.
+    pub property: Option<Property>,
+}
+
+/// What a missing rule breaks.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum DisabledRuleRisk {
+    /// The checker reports this property.
+    Violation(Property),
+    /// The cluster is unavailable, and the checker reports nothing.
+    Availability,
+}
+
+impl DisabledRuleRisk {
+    /// All risks, in the order of the page's lists.
+    pub fn all() -> impl Iterator<Item = DisabledRuleRisk> {
+        Property::ALL.into_iter().map(DisabledRuleRisk::Violation).chain([DisabledRuleRisk::Availability])
+    }
+
+    /// Returns the risk's name for headings and titles.
+    pub fn name(self) -> LocalizedText {
+        match self {
+            DisabledRuleRisk::Violation(property) => property.name(),
+            DisabledRuleRisk::Availability => say!("lab-availability"),
+        }
+    }
+}
+
+impl BrokenRuleRecordingEntry {
+    /// Returns `None` for a harmless rule.
+    pub fn risk(&self) -> Option<DisabledRuleRisk> {
+        if costs_only_availability(self.rule) {
+            Some(DisabledRuleRisk::Availability)
+        } else {
+            self.property.map(DisabledRuleRisk::Violation)
+        }
+    }
+
+    /// Describes the recording or, for a harmless rule, why nothing breaks.
+    pub fn description(&self) -> LocalizedText {
+        let file = self.recording.as_deref().and_then(|file| file.strip_suffix(".json"));
+        say!("recording-without-rule", recording = file.unwrap_or(self.rule.name()).replace('.', "-"))
+    }
+}
+
+/// Fetches the index of recordings for disabled rules.
+///
+/// # Errors
+/// A message, if the index can't be fetched or parsed.
+pub async fn fetch_index() -> Result<Rc<Vec<BrokenRuleRecordingEntry>>, String> {
+    let text = fetch::text(&format!("{FOLDER}/index.json")).await?;
+    let rows = serde_json::from_str::<Vec<BrokenRuleRecordingEntry>>(&text);
+    rows.map(Rc::new).map_err(|why| say!("panel-rules-unreadable", why = why.to_string()).into())
+}
+
+/// Fetches a disabled rule's recording by its file name.
+///
+/// # Errors
+/// A message, if the file can't be fetched or parsed.
+pub async fn fetch_recording(file: &str) -> Result<Recording, String> {
+    let text = fetch::text(&format!("{FOLDER}/{file}")).await?;
+    Recording::from_json(&text).map_err(|error| error.to_string())
+}
+
+/// Fetches the recording of that name and shows it at the given step.
+pub fn show_recording(run_store: &RunStore, name: &str, title: String, steps: usize) {
+    open_recording(run_store, name, title, move |run_store| run_store.show_step(steps));
+}
+
+/// Fetches the recording of that name, and plays it to its violation.
+pub fn play_recording(run_store: &RunStore, name: &str, title: String) {
+    open_recording(run_store, name, title, |run_store| {
+        let seconds = run_store.whole_recording().end.at_us as f64 / 1e6;
+        run_store.set_walkthrough_speed_min(seconds / PLAY_SECONDS);
+        run_store.play();
+    });
+}
+
+fn open_recording(run_store: &RunStore, name: &str, title: String, then: impl FnOnce(&RunStore) + 'static) {
+    let (run_store, name) = (run_store.clone(), name.to_owned());
+    spawn_local(async move {
+        let opened = fetch_recording(&format!("{name}.json")).await.and_then(|recording| {
+            run_store.present_from(recording, title, 0).map_err(|error| error.to_string())
+        });
+        if opened.is_ok() {
+            run_store.name_example(&name, 0);
+            then(&run_store);
+        }
+        report_error(&run_store, opened);
+    });
+}
+
+/// Returns the title of the recording in which `rule` is off.
+pub fn recording_title(rule: Rule) -> String {
+    say!("panel-without-rule", rule = rule.title()).into()
+}

@@ -1,0 +1,36 @@
+//! The write field, and the buttons that act on the whole cluster.
+
+use crate::i18n::say;
+use crate::ui::commands::{self, CommandButtonLocation};
+use crate::ui::panels::request_field::RequestField;
+use crate::ui::state::hooks::{use_page, use_run_store, use_view};
+use crate::ui::widgets::dialog::use_paused;
+use yew::html::ChildrenProps;
+use yew::prelude::*;
+
+/// The row of things to do. `children` go at its end.
+#[component]
+pub fn ClusterControls(props: &ChildrenProps) -> Html {
+    let is_partitioning = use_page().partition.is_some();
+    let relevant = use_view(super::source::relevant_commands);
+    html! {
+        <section class="hands" aria-label={say!("page-hands").to_string()}>
+            // Hide the other controls while the user builds a partition.
+            if is_partitioning {
+                <PartitionControls key="partition" />
+            } else {
+                <RequestField key="ask" />
+                <div class="group" role="toolbar">{ for relevant.iter().map(|name| commands::draw_named(name)) }</div>
+                { props.children.clone() }
+            }
+        </section>
+    }
+}
+
+/// The controls for building a partition. They pause the run.
+#[component]
+fn PartitionControls() -> Html {
+    let run_store = use_run_store();
+    use_paused(&run_store);
+    html! { <div class="group">{ commands::draw_at(CommandButtonLocation::Partition) }</div> }
+}

@@ -1,0 +1,67 @@
+//! The drawer that *Tools* opens: one row of tabs, the selected tab, and the commands for the page itself.
+
+use crate::i18n::say;
+use crate::ui::browser::dom;
+use crate::ui::browser::scrolling::scroll_into_view;
+use crate::ui::commands::{self, CommandButtonLocation};
+use crate::ui::panels::cluster_panel::ClusterSettingsPanel;
+use crate::ui::panels::console::ConsolePanel;
+use crate::ui::panels::event_feed::EventFeed;
+use crate::ui::panels::faults_panel::FaultsPanel;
+use crate::ui::panels::rules_panel::RulesPanel;
+use crate::ui::panels::runs_panel::RunsPanel;
+use crate::ui::panels::search_panel::SearchPanel;
+use crate::ui::state::drawer::{DrawerPlace, DrawerTab};
+use crate::ui::state::hooks::use_page;
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::tabs::TAB_PANEL;
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+/// Brings a row or group into view, and focuses it.
+fn reveal(place: DrawerPlace) -> Option<()> {
+    let selector = match (place.row, place.group) {
+        (Some(row), _) => format!("[data-row={row}]"),
+        (None, group) => format!("[data-group={}]", group?),
+    };
+    let element = dom::query(&selector)?;
+    dom::focus(dom::find(&element, if place.row.is_some() { "input, select, .button" } else { "button" }));
+    scroll_into_view(&element);
+    Some(())
+}
+
+/// The selected tab's panel.
+#[component]
+pub fn DrawerPanel() -> Html {
+    let page = use_page();
+    let place = page.place;
+    // Wait for the palette to close, since a dialog returns the focus to where it was.
+    use_effect_with(page.tab_requests, move |_| {
+        let timer = Timeout::new(0, move || _ = reveal(place));
+        move || drop(timer)
+    });
+
+    let panel = match place.tab {
+        DrawerTab::Events => html! { <EventFeed /> },
+        DrawerTab::Cluster => html! { <ClusterSettingsPanel /> },
+        DrawerTab::Faults => html! { <FaultsPanel /> },
+        DrawerTab::Rules => html! { <RulesPanel /> },
+        DrawerTab::Search => html! { <SearchPanel /> },
+        DrawerTab::Console => html! { <ConsolePanel /> },
+        DrawerTab::Runs => html! { <RunsPanel /> },
+    };
+    let name = place.tab.name();
+    html! {
+        // The key gives each tab its own element, so that each starts scrolled to the top.
+        <>
+        <div key={name} class="tab-panel" role="tabpanel" id={TAB_PANEL} aria-labelledby={format!("tab-{name}")} tabindex="0">
+            <h2 class="unseen">{ say!("page-tab", name).into_html() }</h2>
+            <div class="tab-inner">{ panel }</div>
+        </div>
+        </>
+    }
+}
+
+pub fn draw_footer() -> Html {
+    html! { <div class="drawer-footer" role="toolbar" aria-label={say!("page-header").to_string()}>{ commands::draw_at(CommandButtonLocation::Drawer) }</div> }
+}

@@ -1,0 +1,183 @@
+//! Chooses the caption's text from the state and the recent events of the run.
+
+use super::RunStore;
+use crate::explain::{
+    EventDescriptionContext, HeadlineLookupResult, LogEntriesChange, SentenceClaim, headline, sentence,
+    situation,
+};
+use crate::i18n::say;
+use crate::raft::{RoleName, ServerId};
+use crate::sim::{EventId, Server, World};
+use crate::timeline::Run;
+use crate::why_questions::RunHeadline;
+use std::cmp::Reverse;
+use std::rc::Rc;
+
+/// The maximum number of events to rank by importance after a learner's move.
+const RANKED_MAX: usize = 200;
+
+/// Caches the caption, so that each event is described only once.
+#[derive(Default)]
+pub struct CaptionCache {
+    generation: u64,
+    /// In a lesson, the first event after its set-up.
+    since: Option<u64>,
+    /// The first event that has not been examined yet.
+    next: u64,
+    /// The caption for the latest significant event.
+    key_event: Option<Rc<RunHeadline>>,
+    /// The caption that was returned last.
+    shown: Option<Rc<RunHeadline>>,
+}
+
+impl CaptionCache {
+    /// If `since` is given, ignores all earlier events and all actions.
+    pub fn begin_at(&mut self, since: Option<u64>) {
+        if self.since != since {
+            *self = CaptionCache { since, generation: u64::MAX, ..CaptionCache::default() };
+        }
+    }
+
+    /// Returns the current caption: a violation, else a notable state of the cluster, else the latest
+    /// significant event. After a learner's move in a lesson, that is the move's most important event.
+    pub fn update(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
+        let key_event = self.latest_key_event(run_store);
+        let violated = run_store.new_violations().into_iter().next();
+        let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
+        let move_start = if run_store.walkthrough().is_some() { self.since } else { run_store.move_start() };
+        let start = self.since.zip(move_start).map(|(since, moved)| since.max(moved)).filter(|_| is_at_rest);
+
+        self.shown = run_store.with_shown(|run| {
+            let violated = violated
+                .filter(|it| it.event.0 < run.world().events())
+                .map(|it| RunHeadline::of_violation(&it));
+            let key_event = start.and_then(|start| find_most_important(run, start)).or(key_event);
+            if self.since.is_some_and(|since| run.world().events() <= since) {
+                return None;
+            }
+
+            let problem = violated.or_else(|| Some(RunHeadline::of_situation(run, situation(run.world())?)));
+            let mut status = problem.map(Rc::new).or(key_event)?;
+            if let Some(server) = slow_disk(run.world()).filter(|_| run.violations().is_empty()) {
+                Rc::make_mut(&mut status).detail = say!("panel-caption-disk", server).into();
+            }
+            Some(status)
+        });
+        self.shown.clone()
+    }
+
+    /// Returns the caption for the latest significant event.
+    fn latest_key_event(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
+        run_store.with_shown(|run| {
+            let happened = run.events().back().map_or(0, |event| event.id.0 + 1);
+            if self.generation != run_store.generation() || happened < self.next {
+                *self = CaptionCache {
+                    generation: run_store.generation(),
+                    since: self.since,
+                    ..CaptionCache::default()
+                };
+            }
+
+            let from = self.next.max(self.since.unwrap_or(0));
+            match headline(run, EventId(from)) {
+                // In manual mode the learner delivers each message, so describe even routine ones.
+                HeadlineLookupResult::NoNews
+                    if self.since.is_some() && run.world().is_manual() && happened > from =>
+                {
+                    self.key_event = last_decision(run, from).or(self.key_event.take());
+                }
+                HeadlineLookupResult::Found(sentence) if sentence.acted && self.since.is_some() => {
+                    self.key_event = last_decision(run, from).filter(|_| run.world().is_manual())
+                }
+                HeadlineLookupResult::Found(sentence) if sentence.acted && run.world().is_manual() => {
+                    let decision = last_decision(run, sentence.about.event.0);
+                    self.key_event =
+                        decision.or_else(|| Some(Rc::new(RunHeadline::of_event(run, &sentence))));
+                }
+                HeadlineLookupResult::Found(sentence) => {
+                    self.key_event = Some(Rc::new(RunHeadline::of_event(run, &sentence)))
+                }
+                HeadlineLookupResult::NoNews => {}
+                // The old sentence may no longer be true.
+                HeadlineLookupResult::Unknown => self.key_event = None,
+            }
+
+            self.next = happened;
+            self.key_event.clone()
+        })
+    }
+
+    /// Returns the previous caption without updating it, unless the run has been replaced.
+    pub fn previous_caption(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
+        if self.generation == run_store.generation() { self.shown.clone() } else { self.update(run_store) }
+    }
+}
+
+/// Describes the last event, from number `from` on, in which a server applied a rule.
+fn last_decision(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
+    let event = run
+        .events()
+        .iter()
+        .rev()
+        .take_while(|event| event.id.0 >= from)
+        .find(|event| !event.guards.is_empty())?;
+    Some(Rc::new(RunHeadline::of_event(run, &sentence(event, EventDescriptionContext::of(run)))))
+}
+
+/// Describes the most important event from number `from` on. The later event wins a tie.
+fn find_most_important(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
+    let rank_claim = |claim: &SentenceClaim| match *claim {
+        SentenceClaim::Entries { fate: LogEntriesChange::Deleted, .. } => Some(4),
+        SentenceClaim::Copies { majority: true, .. } | SentenceClaim::Snapshot { installed: true, .. } => {
+            Some(3)
+        }
+        SentenceClaim::Role { role: RoleName::Leader, .. } => Some(3),
+        SentenceClaim::Vote { granted: false, .. } | SentenceClaim::Append { accepted: false, .. } => Some(1),
+        _ => None,
+    };
+
+    let events = run.events().iter().rev().take_while(|event| event.id.0 >= from).take(RANKED_MAX);
+    let sentences = events
+        .filter(|event| !event.guards.is_empty())
+        .map(|event| sentence(event, EventDescriptionContext::of(run)));
+    let ranked = sentences
+        .map(|event_sentence| (event_sentence.claims.iter().filter_map(rank_claim).max(), event_sentence));
+
+    // A refusal counts only if at most its reply has followed.
+    let is_recent = |n: usize, rank: Option<u8>| rank > Some(1) || rank.is_some() && n <= 1;
+    let key_event =
+        ranked.enumerate().filter(|(n, (rank, _))| is_recent(*n, *rank)).map(|(_, ranked)| ranked);
+    let (_, event_sentence) = key_event.min_by_key(|(rank, _)| Reverse(*rank))?;
+    Some(Rc::new(RunHeadline::of_event(run, &event_sentence)))
+}
+
+/// While there is no leader, a server whose write is slow enough to make elections time out. An election needs two writes in a row (D3.8).
+fn slow_disk(world: &World) -> Option<ServerId> {
+    let mut running = world.servers().iter().filter(|server| server.up);
+    if world.is_manual() || running.clone().any(|server| server.node.is_leader()) {
+        return None;
+    }
+
+    let write_us = |server: &Server| {
+        server.disk.queue.front().map_or(0, |write| write.done_us.saturating_sub(write.from_us))
+    };
+    let slow = |server: &&Server| {
+        !server.waiting.is_empty() && write_us(server) >= world.options().election.min_us / 2
+    };
+    running.find(slow).map(|server| server.node.id())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::learn::lesson::parse;
+
+    #[test]
+    fn an_overwrite_is_described_rather_than_the_replies_after_it() {
+        let start =
+            "S1:L3 13 c1 / S2:F3 13 c1 / S3:F3 12 c1\nmanual\nexchange S1 S3\nexchange S1 S3\nexchange S1 S2";
+        let lesson = parse(&format!("# A\nminutes: 1\n\nA.\n\n```start\n{start}\n```\n")).unwrap();
+        let status = find_most_important(&lesson.opening(0).unwrap(), 0).unwrap();
+        assert!(status.text.starts_with("S3 ") && status.detail.contains("never committed"), "{status:?}");
+    }
+}
