@@ -242,8 +242,7 @@ test("recording a lesson leaves the stage in sight, and everyone can do it", asy
 test("a handout has the diagram, blank logs, and the key on a page of its own", async (t) => {
   const page = await open(t, { query: "?seed=7&workload=300" });
   await pauseAt(page, 800);
-  await page.locator("[data-do=files]").click();
-  await page.locator("#file-menu [data-do=export]").click();
+  await file(page, "Export");
   await page.locator("[data-do=handout]").click();
   const preview = page.locator(".handout-preview");
   await preview.locator("img").first().waitFor();

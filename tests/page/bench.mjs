@@ -6,7 +6,7 @@ import { measureLoading } from "./bench_loading.mjs";
 import { measuring } from "./bench_measure.mjs";
 import { noteMemory, runs } from "./bench_runs.mjs";
 import { writing } from "./bench_write.mjs";
-import { launch, showPanel, started, tools } from "./lib.mjs";
+import { launch, started, tools } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 import { searched, wanted } from "./work.mjs";
 
@@ -43,7 +43,7 @@ await server.close();
 async function lessons() {
   return fresh(async (page) => {
     await started(page);
-    await showPanel(page, "Lessons");
+    await page.locator("[data-do=show-lessons]").click();
     const cards = page.locator(".chapter > ul [data-lesson]");
     await cards.first().waitFor();
     const times = [];
@@ -202,9 +202,9 @@ async function tape() {
       window.wavetank.play();
     });
     const frames = [await figures("the whole hour in sight, playing at 1×")];
-    await page.locator('[data-do="tape"]').click();
+    await page.locator('[data-do="timeline"]').click();
     frames.push(await figures("the same without the tape"));
-    await page.locator('[data-do="tape"]').click();
+    await page.locator('[data-do="timeline"]').click();
     await page.evaluate(() => window.wavetank.pause());
     await page.locator('[data-do="zoom-whole"]').click();
     for (const zoom of [1, 16, 256]) {

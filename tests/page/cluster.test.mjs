@@ -104,7 +104,7 @@ test("a change by joint consensus shows both majorities until it is left", async
     await runFor(page, 500);
   }
   assert.equal(await voters(page), "S1 S2 S3 S4 S5");
-  await button(page, "Members").click();
+  await showPanel(page, "Members");
   await page.getByLabel("Change S1 to").selectOption("outside");
   await page.getByLabel("Change S2 to").selectOption("learner");
   await page.getByLabel("Stay in the joint configuration").check();
@@ -154,10 +154,11 @@ test("a snapshot takes the place of the log's beginning, and a server that misse
 
 test("an option is switched while the run goes on, and a preset switches many", async (t) => {
   const { page } = await elected(t);
-  await showPanel(page, "Options");
-  const preVote = page.getByRole("checkbox", { name: "PreVote" });
+  await showPanel(page, "Cluster");
+  const preVote = page.getByRole("switch", { name: "PreVote" });
   assert.equal(await preVote.isChecked(), false);
   await preVote.check();
+  await showPanel(page, "Disks");
   await page.getByLabel("snapshot every … entries").fill("2");
   await page.keyboard.press("Enter");
   const { actions } = await call(page, "recording");
@@ -170,20 +171,22 @@ test("an option is switched while the run goes on, and a preset switches many", 
   await page.getByLabel("heartbeat, ms").fill("soon");
   await page.keyboard.press("Enter");
   await page.getByText("‘Heartbeat, ms’ was not changed: enter a time in milliseconds").waitFor();
-  await button(page, "Everything on").click();
-  await page.waitForFunction(() => document.querySelector("[name=sessions]").checked);
-  await page.locator(".options-panel [name=stickiness]").uncheck();
+  assert.equal(await page.getByLabel("heartbeat, ms").inputValue(), "50", "the field shows what is in force");
+  await page.getByLabel("Behave like").selectOption("Everything on");
+  await showPanel(page, "Elections");
+  await page.getByRole("switch", { name: "Stickiness" }).uncheck();
   await page.getByText("Leases need stickiness").waitFor();
 });
 
 test("the address and the setup take every option", async (t) => {
   const page = await open(t, { query: "?seed=3&preset=everything&window=9&reads=local" });
   await page.keyboard.press("s");
-  const form = page.getByRole("dialog", { name: "Setup" });
-  assert.equal(await form.getByLabel("pipelining window").inputValue(), "9");
-  assert.equal(await form.getByRole("combobox", { name: "Default read mode" }).inputValue(), "local");
-  await form.getByRole("checkbox", { name: "leases" }).uncheck();
-  await form.getByRole("button", { name: "Start run" }).click();
+  await showPanel(page, "Replication");
+  assert.equal(await page.getByLabel("pipelining window").inputValue(), "9");
+  await showPanel(page, "Clients");
+  assert.equal(await page.getByRole("combobox", { name: "Default read mode" }).inputValue(), "local");
+  await page.getByRole("switch", { name: "leases" }).uncheck();
+  await button(page, "Start a new run with these settings").click();
   await page.waitForFunction(() => location.search.includes("sessions=yes"));
   const query = await page.evaluate(() => location.search);
   assert.match(query, /preVote=yes.*window=9.*reads=local/);
@@ -226,7 +229,7 @@ test("what Raft does not claim to survive says so, and what it does not", async 
   await page.locator("[data-log=S4]", { hasText: "disk lost" }).waitFor();
   assert.equal(await button(page, /^Correct clock/).getAttribute("aria-disabled"), "true");
   assert.equal(await page.getByText("currentTerm").count(), 0);
-  await button(page, "Members").click();
+  await showPanel(page, "Members");
   await page.getByText("voter, disk lost").waitFor();
 });
 
@@ -263,13 +266,13 @@ for (const size of withLong(["phone"], ["wide"])) {
     };
     await page.getByText("Snapshot, disk and clock").click();
     await look("a server");
-    await button(page, "Members").click();
+    await showPanel(page, "Members");
     await look("members");
     await write(page, "x=1");
     await runFor(page, 300);
     await showPanel(page, "Clients");
     await look("clients");
-    await showPanel(page, "Options");
+    await showPanel(page, "Cluster");
     await look("options");
   });
 }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible, accessibleAlsoIn, accessibleInBothThemes } from "./axe.mjs";
-import { call, harness, pauseAt, running, withLong } from "./lib.mjs";
+import { call, drawn, harness, pauseAt, running } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -17,18 +17,20 @@ test("even a minor finding of axe fails a test, and so does poor contrast in the
   await assert.rejects(accessibleInBothThemes(page, "[data-do=share]"), /light theme, color-contrast/);
 });
 
-for (const language of withLong(["en"], ["zh"])) {
+for (const language of ["en", "zh"]) {
   test(`axe finds nothing at all in any panel, in any theme, ${language}`, async (t) => {
     const page = await open(t, { query: `?seed=7&lang=${language}` });
     await pauseAt(page, 400);
-    for (const place of await page.locator(".places .tab").all()) {
-      await place.click();
-      const tabs = await page.locator(".panels .tab").all();
-      for (const tab of tabs.length ? tabs : [place]) {
-        await tab.click();
-        // The first place has no tabs, and stands for the rest of the page as well.
-        await accessibleAlsoIn(["light", "contrast"], page, tabs.length ? ".rail" : "html");
-      }
+    await call(page, "do", "crash S1");
+    // A language changes no colours.
+    const themes = language === "en" ? ["light", "contrast"] : [];
+    await accessibleAlsoIn(themes, page);
+    for (const tab of (await page.getByRole("tab").all()).slice(1)) {
+      await tab.click();
+      await page.locator(".fold > h3 [aria-expanded=false]").evaluateAll((all) => all.forEach((it) => it.click()));
+      await page.locator("button.setting-name").evaluateAll((all) => all[1]?.click());
+      await drawn(page);
+      await accessibleAlsoIn(themes, page, ".rail");
     }
   });
 }

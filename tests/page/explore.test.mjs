@@ -32,13 +32,13 @@ for (const size of SCREENS) {
     const page = await explore(t, { size });
     await pauseAt(page, 400);
     const first = await controls(page);
-    assert.deepEqual(["start-course", "tools", "why", "ask", "crash-leader", "partition", "play", "step", "time-bar"].filter((name) => !first.includes(name)), []);
+    assert.deepEqual(["start-course", "tools", "why", "ask", "crash-leader", "partition", "play", "next-caption", "time-bar"].filter((name) => !first.includes(name)), []);
     await put(page, "S2", "x", "1");
     await call(page, "act", { crash: { server: "S1" } });
     await call(page, "act", { partition: { groups: [["S1", "S2"], ["S3", "S4", "S5"]] } });
     const later = await controls(page);
     t.diagnostic(`${first.length} controls at first, ${later.length} later`);
-    assert.ok(later.includes("heal") && later.includes("bring-all-back"), `${later}`);
+    assert.ok(later.includes("heal") && (await page.getByRole("button", { name: "Restart S1" }).isVisible()), `${later}`);
     assert.ok(Math.max(first.length, later.length) <= CONTROLS_MAX, `${first}; ${later}`);
   });
 
@@ -136,28 +136,27 @@ test("the bar goes back in time", async (t) => {
 
 test("the tools are remembered, open or closed", async (t) => {
   const page = await openExplore(t);
-  for (const strips of [1, 0]) {
+  for (const rows of [1, 0]) {
     await control(page, "tools").click();
     await page.reload();
     await started(page);
-    assert.equal(await page.locator(".strip").count(), strips);
+    assert.equal(await page.locator(".tab-list").count(), rows);
   }
 });
 
 test("an address, a key or a call that needs a tool opens the tools", async (t) => {
   const page = await openExplore(t, { query: "?seed=7&do=show-rules", reducedMotion: true });
   const ways = [
-    [() => {}, "[data-rule=oneVotePerTerm]"],
+    [() => {}, "[data-row=oneVotePerTerm]"],
     [() => page.keyboard.press("/"), "#console-input"],
-    [() => call(page, "do", "diagram"), ".diagram"],
-    [() => control(page, "show-story").click(), ".feed"],
+    [() => call(page, "do", "runs"), ".run-actions"],
   ];
   for (const [act, tool] of ways) {
     await act();
     await page.locator(tool).waitFor();
     assert.equal(await control(page, "tools").getAttribute("aria-pressed"), "true", tool);
     await control(page, "tools").click();
-    await page.locator(".strip").waitFor({ state: "detached" });
+    await page.locator(".tab-list").waitFor({ state: "detached" });
   }
 });
 

@@ -214,7 +214,7 @@ test("stage and logs are one picture, as high as both together", async (t) => {
 test("stage and diagram can be exported side by side; where the diagram is closed, it says how to open it", async (t) => {
   const page = await busy(t);
   await choose(page, "Space-time diagram");
-  await dialog(page).getByText(/The space-time diagram is not open\. Close this dialog, press W/).waitFor();
+  await dialog(page).getByText(/The space-time diagram is not open\. Close this dialog, choose Timeline/).waitFor();
   await page.keyboard.press("Escape");
   await page.keyboard.press("w");
   const diagram = await saved(page, "Space-time diagram", { form: "svg" });

@@ -26,7 +26,7 @@ test("a guest's run has its verdict, story and rewind, and can't be changed", as
   await page.waitForFunction(() => window.wavetank.state().servers[0].log.length === 6);
   await page.getByRole("button", { name: "Next step" }).click();
   await page.waitForFunction(() => window.wavetank.state().servers[0].log.length === 4);
-  await showPanel(page, "Story");
+  await showPanel(page, "Events");
   await caption(/It deletes entries 5–6/);
 });
 
@@ -39,7 +39,7 @@ test("of a lab's black boxes, only terms, leaders and applied commands are shown
   assert.match(await page.locator(".cell title").first().textContent(), /103, term \?/);
   assert.equal(await page.locator(".cell.accused .cell-text:visible").count(), 2);
   assert.deepEqual(await page.locator(".lamps .lamp-mark").allTextContents(), ["✓", "?", "?", "?", "✕", "?", "?", "?"]);
-  await showPanel(page, "Story");
+  await showPanel(page, "Events");
   await shown(/It applies entry 1/);
   await page.locator(".server[data-server=S3]").click();
   await shown(/unknown: this run shows only terms/);

@@ -114,7 +114,7 @@ test("after Step, a message travels the rest of its way before its receiver chan
   const terms = () => page.locator(".stage .term-badge").allTextContents();
   const places = () => page.locator(".packet").evaluateAll((all) => all.map((it) => it.getAttribute("transform")));
   const before = { terms: await terms(), places: await places() };
-  await page.locator("[data-do=step]").click();
+  await page.locator("[data-do=next-caption]").click();
   await skipTime(page, 200);
   assert.deepEqual(await terms(), before.terms);
   assert.notDeepEqual(await places(), before.places);

@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, eventually, file, harness, poll, resize, skipTime, started, watch } from "./lib.mjs";
+import { SIZES, call, eventually, harness, poll, resize, showPanel, skipTime, started, watch } from "./lib.mjs";
 
 const { open: openPage, server } = harness();
 
@@ -280,7 +280,7 @@ test("all runs go into one file, are deleted and brought back at once, and come 
     await newRun(page);
     await act(page, id);
   }
-  await file(page, "Runs");
+  await showPanel(page, "Runs");
   await until(page, (all) => all.length === 3, "three runs");
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save all").click()]);
   const lines = (await readFile(await download.path(), "utf8")).trim().split("\n");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, file, harness, lamps, playUntil, showPanel, skipTime, started, withLong, workersGone } from "./lib.mjs";
+import { SIZES, call, file, harness, lamps, playUntil, showPanel, showRule, skipTime, started, withLong, workersGone } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
 const { open, reuse } = withReuse(harness());
@@ -201,28 +201,29 @@ for (const name of withLong(["phone"], ["wide", "tablet"])) {
   });
 }
 
-/** Opens the panel of the rules. */
+/** Opens the rules, and unfolds all their groups. */
 async function rules(page) {
   await showPanel(page, "Rules");
-  await page.getByRole("group", { name: "Election Safety" }).waitFor();
+  await page.locator("[data-group$=-rules] > h3 [aria-expanded=false]").evaluateAll((all) => all.forEach((it) => it.click()));
+  await page.locator("[data-row=sessions]").waitFor();
 }
 
-test("all rules stand in the panel, by what falls, and a search of them keeps the focus", async (t) => {
+test("all rules stand in the panel, and a search of them keeps the focus", async (t) => {
   const page = await reuse(t);
   await rules(page);
-  const boxes = page.locator(".rules [data-rule]");
-  const names = await boxes.evaluateAll((all) => all.map(({ dataset }) => dataset.rule));
+  const boxes = page.locator(".rules [data-row]");
+  const names = await boxes.evaluateAll((all) => all.map(({ dataset }) => dataset.row));
   assert.equal(new Set(names).size, 57);
   assert.equal(names.length, 57);
-  await page.getByLabel("Search").fill("§5.4.2");
-  assert.deepEqual(await boxes.evaluateAll((all) => all.map(({ dataset }) => dataset.rule)), ["commitOnlyCurrentTerm"]);
-  await page.getByLabel("Search").fill("no rule has this");
+  await page.getByLabel("Find a rule").fill("§5.4.2");
+  assert.deepEqual(await boxes.evaluateAll((all) => all.map(({ dataset }) => dataset.row)), ["commitOnlyCurrentTerm"]);
+  await page.getByLabel("Find a rule").fill("no rule has this");
   await page.getByText("No rule matches your search.").waitFor();
-  await page.getByLabel("Search").clear();
+  await page.getByLabel("Find a rule").clear();
   for (const letter of "snap") await page.keyboard.press(letter);
-  assert.equal(await page.getByLabel("Search").inputValue(), "snap");
-  await page.waitForFunction(() => document.querySelectorAll(".rules [data-rule]").length < 10);
-  await page.getByLabel("Search").clear();
+  assert.equal(await page.getByLabel("Find a rule").inputValue(), "snap");
+  await page.waitForFunction(() => document.querySelectorAll(".rules [data-row]").length < 10);
+  await page.getByLabel("Find a rule").clear();
 });
 
 test("a rule switched off stands in the recording and in the header, where one click puts it back", async (t) => {
@@ -247,12 +248,13 @@ test("a recording or a list that can't be fetched is told of in a sentence, and 
     prepare: (page) => page.route("**/broken/**", (route) => (gone ? route.abort() : route.continue())),
     expected: [/broken\//, /Failed to load resource/],
   });
-  await showPanel(page, "Rules");
+  await rules(page);
   await page.getByText(/Could not fetch broken\/index.json \(.+\)\. Check the connection/).waitFor();
-  assert.equal(await page.locator(".rules [data-rule]").count(), 57, "rules can be broken all the same");
+  assert.equal(await page.locator(".rules [data-row]").count(), 57, "rules can be broken all the same");
   gone = false;
   await button(page, "Try again").click();
-  await page.getByRole("group", { name: "Election Safety" }).waitFor();
+  await showRule(page, "logUpToDate");
+  await button(page, "Show me logUpToDate").waitFor();
   gone = true;
   const digest = await call(page, "digest");
   await button(page, "Show me logUpToDate").click();
@@ -269,17 +271,16 @@ test("the list of examples is fetched once, on demand; an example plays from its
   });
   const lists = () => asked.filter((path) => path.includes("broken/")).length;
   assert.equal(lists(), 0);
-  await rules(page);
-  await showPanel(page, "Story");
-  await rules(page);
+  for (const other of ["Events", "Faults"]) {
+    await showPanel(page, other);
+    await showRule(page, "oneVotePerTerm");
+    await button(page, "Show me oneVotePerTerm").waitFor();
+  }
   assert.equal(lists(), 1);
 
   await button(page, "Show me oneVotePerTerm").click();
   await page.getByRole("heading", { name: /^Without the rule ‘/ }).waitFor();
-  assert.equal(await events(page), 0);
-  await button(page, "Next step").click();
-  await page.getByText(/^step 1 of/).waitFor();
-  await button(page, "Play").first().click();
+  await playUntil(page, () => /^step 1 of/.test(document.querySelector(".playback [role=status]").textContent));
   await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Violated: One Vote"));
   await alarm(page, "One Vote").waitFor();
   await button(page, "Continue").click();
@@ -296,5 +297,5 @@ test("axe finds nothing in a violation, a rule that is off, and a replay", async
   await button(page, "Next step").click();
   await accessibleInBothThemes(page, ".playback", ".caption");
   await rules(page);
-  await accessibleInBothThemes(page, "[data-rule=oneVotePerTerm]");
+  await accessibleInBothThemes(page, "[data-row=oneVotePerTerm]");
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, drawn, harness, pauseAt, resize, showPanel, skipTime, withLong } from "./lib.mjs";
+import { call, drawn, file, harness, pauseAt, resize, showPanel, skipTime, withLong } from "./lib.mjs";
 
 const { open, close } = harness();
 
@@ -63,7 +63,8 @@ function misfits(leastShare) {
     const { x, y, width, height } = body.getBoundingClientRect();
     return document.elementFromPoint(x + width / 2, y + height / 2)?.closest("button");
   };
-  const share = document.querySelector(".scene").getBoundingClientRect().height / innerHeight;
+  const pictures = [...document.querySelectorAll(innerWidth > 900 ? ".scene, .diagram" : ".scene")];
+  const share = pictures.reduce((sum, it) => sum + it.getBoundingClientRect().height, 0) / innerHeight;
   return [
     overflows(document.documentElement) && "the page scrolls",
     overflows(document.querySelector(".caption-text")) && "the caption is cut",
@@ -118,7 +119,7 @@ for (const [name, [query, bring]] of Object.entries(STATES)) {
       await drawn(page);
       // A narrow picture has no room for logs that are all empty.
       const logs = (phone || name === "the diagram") && (await call(page, "state")).servers.every(({ lastIndex }) => lastIndex === 0) ? [] : [".logs"];
-      const found = [...(await hidden(page, [".stage-panel", ".caption", ...logs, phone ? ".transport" : ".strip"])), ...(await small(page))];
+      const found = [...(await hidden(page, [".stage-panel", ".caption", ...logs, ".transport", ...(phone ? [] : [".time-view > *"])])), ...(await small(page))];
       found.push(...(await page.evaluate(misfits, phone ? 0.22 : 0.45)));
       faults.push(...found.map((fault) => `${width} × ${height}: ${fault}`));
     }
@@ -187,7 +188,7 @@ for (const [width, height] of withLong([[390, 844]], [[1280, 720]])) {
     assert.deepEqual(await shown(page), [".details"]);
     await back("Violation");
     assert.deepEqual(await shown(page), [".broken-panel"]);
-    await back("Story");
+    await back("Events");
     assert.deepEqual(await shown(page), [".tab-panel"]);
     await back("Violation");
     assert.deepEqual(await shown(page), [".broken-panel"]);
@@ -242,7 +243,7 @@ test("no server flashes more than three times a second, at any speed", async (t)
 test("nothing moves when a leader is elected, a value is committed, time stops or another run can be gone back to", async (t) => {
   const page = await open(t, { query: "?seed=7", size: { width: 1280, height: 720 }, playing: true });
   const places = () =>
-    page.evaluate(() => [".stage-panel", ".caption", ".logs", ".hands", ".strip", "[data-do=diagram]", ".rail"].map((selector) => {
+    page.evaluate(() => [".stage-panel", ".caption", ".logs", ".hands", ".time-view", "[data-do=diagram]", ".rail"].map((selector) => {
       const { left, top, width, height } = document.querySelector(selector).getBoundingClientRect();
       return [selector, ...[left, top, width, height].map(Math.round)].join(" ");
     }));
@@ -255,14 +256,14 @@ test("nothing moves when a leader is elected, a value is committed, time stops o
   await page.keyboard.press("Enter");
   await call(page, "runFor", 300);
   assert.deepEqual(await places(), before, "a write");
-  await page.locator("[data-do=new-seed]").click();
+  await file(page, "New run");
   await page.locator("[data-do=earlier]").waitFor({ state: "attached" });
   assert.deepEqual(await places(), before, "a run to go back to");
 });
 
-test("the line between stage and rail is moved by pointer and keys, folds the rail away, and stays where it was put", async (t) => {
+test("the line between stage and rail is moved by pointer and keys, and stays where it was put", async (t) => {
   const page = await open(t, { query: "?seed=7", size: { width: 1440, height: 900 } });
-  const line = page.getByRole("separator", { name: "Width of the panels" });
+  const line = page.getByRole("separator", { name: "Width of the tools" });
   const width = () => page.locator(".rail").evaluate((rail) => rail.offsetWidth);
   const { x, y, height } = await line.boundingBox();
   await page.mouse.move(x + 5, y + height / 2);
@@ -270,53 +271,32 @@ test("the line between stage and rail is moved by pointer and keys, folds the ra
   await page.mouse.move(x - 100, y + height / 2, { steps: 3 });
   await page.mouse.up();
   const wide = await width();
-  assert.ok(Math.abs(wide - 473) < 12, `${wide}`);
+  assert.ok(Math.abs(wide - 521) < 12, `${wide}`);
   await line.press("ArrowRight");
   assert.equal(await width(), wide - 32);
-  await line.press("Enter");
-  assert.equal(await width(), 48);
   await page.reload();
   await line.waitFor();
-  assert.equal(await width(), 48, "it is remembered");
-  await page.locator(".rail-icons").getByRole("button", { name: "Learn" }).click();
-  await page.locator("[data-lesson=votes]").waitFor();
-  assert.equal(await width(), 368);
-  await line.press("Enter");
-  await page.locator(".stage .server").first().click();
-  await page.locator(".details").waitFor();
-  assert.equal(await width(), 368, "the details of a server unfold it");
+  assert.equal(await width(), wide - 32, "it is remembered");
+
+  await page.evaluate(() => localStorage.setItem("wavetank.rail", "0"));
+  await page.reload();
+  await line.waitFor();
+  assert.equal(await width(), 336, "a sidebar that an earlier release had folded away has room for the tabs");
 });
 
 for (const [width, height] of withLong(PHONES, [[1024, 768]])) {
-  test(`a sea is chosen in a menu that is in sight, at ${width} × ${height}`, async (t) => {
+  test(`a speed is chosen in a menu that is in sight, at ${width} × ${height}`, async (t) => {
     const page = await open(t, { query: "?seed=7", size: { width, height }, scale: 2, touch: true, reducedMotion: true });
     await elect(page);
-    await page.locator(".sea").tap();
-    assert.deepEqual(await hidden(page, ["#sea-menu"]), []);
-    await page.locator("[data-do=sea-nightmare]").tap();
-    await page.locator(".sea", { hasText: "Sea: nightmare" }).waitFor();
+    await page.locator("[data-do=speed]").tap();
+    assert.deepEqual(await hidden(page, ["#speed-menu"]), []);
+    await page.getByRole("button", { name: "real time" }).tap();
+    assert.equal(await page.locator(".speed-text").textContent(), "real time");
   });
 }
 
-test("a second leader leaves the words of the status and the buttons of the header in place", async (t) => {
-  const page = await open(t, { query: "?seed=7", size: { width: 1280, height: 720 } });
-  await elect(page);
-  const places = () => Promise.all([".top", ".fact-name", ".top nav"].map((it) => page.locator(it).first().boundingBox()));
-  const before = await places();
-  await STATES["two leaders"][1](page);
-  await page.locator(".leader + .leader").waitFor();
-  assert.deepEqual(await places(), before);
-  assert.deepEqual(await page.locator(".fact-name:visible").allInnerTexts(), ["leader", "committed"]);
-});
-
-test("the header opens Examples, Rules and Search, even in a folded rail, and stays one line", async (t) => {
+test("the header stays one line while a rule is off", async (t) => {
   const page = await open(t, { query: "?seed=7&off=oneVotePerTerm", size: { width: 1280, height: 720 } });
-  const button = (name) => page.getByRole("banner").getByRole("button", { name, exact: true });
-  await elect(page);
-  await page.getByRole("separator", { name: "Width of the panels" }).press("Enter");
-  for (const name of ["Examples", "Rules", "Search"]) {
-    await button(name).click();
-    await page.getByRole("tab", { name, selected: true }).waitFor();
-  }
+  await page.locator(".top .rules-off").waitFor();
   assert.ok(await page.locator(".top-row").evaluate((top) => top.scrollWidth <= top.clientWidth && top.offsetHeight < 60));
 });

@@ -279,7 +279,7 @@ test("an experiment about disks is solved between two events, in as many gesture
   await press(page, "more-tools");
   await press(page, "console");
   await sheet(page).locator("#console-input").waitFor();
-  await sheet(page).locator("[data-do=step]").waitFor();
+  await sheet(page).locator("[data-do=next-caption]").waitFor();
   await solve(page, readFileSync(new URL("../experiments/replyAfterFsync.txt", import.meta.url), "utf8").trim().split("\n"));
   await sheet(page).getByText("You matched the par.").waitFor();
 });

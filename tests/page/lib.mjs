@@ -450,13 +450,13 @@ export async function chooseSpeed(page, name) {
   await page.locator("#speed-menu").getByRole("button", { name, exact: true }).click();
 }
 
-/** The names of the controls in view, without servers, messages and entries. */
-export const controls = (page) =>
-  page.evaluate(() => {
+/** The names of the controls in view, without servers, messages and entries, and without those inside `except`. */
+export const controls = (page, except = "svg") =>
+  page.evaluate((except) => {
     const all = [...document.querySelectorAll("button, a[href], input, select, textarea, summary, [role=button], [role=tab], [role=slider]")];
     const inView = (it) => {
       const { left, right, top, bottom, width } = it.getBoundingClientRect();
       return it.checkVisibility() && width > 2 && right > 0 && bottom > 0 && left < innerWidth && top < innerHeight;
     };
-    return all.filter((it) => !it.closest("svg, [data-inbox]") && inView(it)).map((it) => it.dataset.do ?? it.className);
-  });
+    return all.filter((it) => !it.closest(`svg, [data-inbox], ${except}`) && inView(it)).map((it) => it.dataset.do ?? it.className);
+  }, except);

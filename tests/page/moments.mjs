@@ -1,7 +1,7 @@
 // The moments that `cargo xtask shots` takes pictures of. `prepare` gets a page that has just
 // started and brings it to the moment, by mouse, keyboard or `window.wavetank`.
 
-import { drawn, lamps, showPanel, tools } from "./lib.mjs";
+import { drawn, lamps, showPanel, showRule, tools } from "./lib.mjs";
 
 /** Back to the start, paused. */
 const rewind = (page) =>
@@ -298,8 +298,8 @@ export const moments = [
   }),
   moment("options", "?seed=7&preset=everything", async (page) => {
     await elected(page);
-    await showPanel(page, "Options");
+    await showPanel(page, "Cluster");
   }),
-  moment("setup", "?heartbeat=400", async (page) => page.keyboard.press("s")),
+  moment("rules", "?seed=7", (page) => showRule(page, "oneVotePerTerm")),
   moment("keys", "", async (page) => page.keyboard.press("?")),
 ];

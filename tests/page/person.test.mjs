@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, harness, pauseAt, playUntil, skipTime } from "./lib.mjs";
+import { SIZES, call, chooseSpeed, file, harness, pauseAt, playUntil, showPanel, skipTime } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
 const { open, reuse, close } = withReuse(harness());
@@ -39,7 +39,7 @@ test("the minority's leader stays visible, can't commit, and is deposed on heali
     const label = [...document.querySelectorAll("[aria-label]")].map((e) => e.getAttribute("aria-label"));
     return label.some((text) => text.startsWith(`${leader}, leader`));
   }, leader);
-  await button(page, "Heal").click();
+  await page.locator("[data-do=heal]").click();
   await runFor(page, 1000);
   const healed = await state(page);
   assert.equal(healed.leaders.length, 1);
@@ -130,7 +130,7 @@ test("everything that acts is reached by at most forty Tab stops and arrow keys,
   }
   assert.ok(stops > 20 && stops <= 40, `${stops}`);
   const names = [...reached];
-  for (const expected of [/^S1, /, /^S5, /, /^Play/, /^Step/, /^Partition/, /^Restart run/, /^Setup/, /^Story|^Console/]) {
+  for (const expected of [/^S1, /, /^S5, /, /^Play/, /^Step/, /^Partition/, /^Timeline/, /^Present/, /^Events/]) {
     assert.ok(names.some((name) => expected.test(name)), `${expected} is reached: ${names.join(" | ")}`);
   }
   await server(page, "S4").focus();
@@ -142,22 +142,21 @@ test("everything that acts is reached by at most forty Tab stops and arrow keys,
 
 test("controls that would do nothing are disabled and say why", async (t) => {
   const { page } = await elected(t);
-  const heal = button(page, "Heal");
-  assert.ok(await heal.evaluate((element) => element.disabled || element.getAttribute("aria-disabled") === "true"));
-  const why = await heal.evaluate((element) => `${element.title} ${element.getAttribute("aria-description") ?? ""}`);
+  await call(page, "do", "crash-leader");
+  const crash = button(page, "Crash leader");
+  assert.ok(await crash.evaluate((element) => element.disabled || element.getAttribute("aria-disabled") === "true"));
+  const why = await crash.evaluate((element) => `${element.title} ${element.getAttribute("aria-description") ?? ""}`);
   assert.match(why, /\w{3,}/, "it says why");
 });
 
-test("the dial goes from 1/1000 to 10 times, and stays where it was put", async (t) => {
+test("the speed goes from 1/1000 to 10 times, and stays where it was put", async (t) => {
   const page = await open(t, { query: "?seed=7", playing: true, frameMs: 0 });
-  const dial = page.getByRole("slider", { name: "speed" });
-  await dial.focus();
-  await page.keyboard.press("Home");
-  await page.getByText("1/1000 ×").waitFor();
-  await page.keyboard.press("End");
-  await page.getByText("10 ×").waitFor();
+  const label = page.locator(".speed-text");
+  await chooseSpeed(page, "1/1000 ×");
+  assert.equal(await label.innerText(), "1/1000 ×");
+  await chooseSpeed(page, "10 ×");
   await skipTime(page, 1500);
-  await page.getByText("10 ×").waitFor();
+  assert.equal(await label.innerText(), "10 ×");
 });
 
 test("a setup from the address is taken; what makes no sense is said, and what is wrong does no harm", async (t) => {
@@ -165,7 +164,7 @@ test("a setup from the address is taken; what makes no sense is said, and what i
   const { servers, seed } = await state(page);
   assert.equal(servers.length, 3);
   assert.equal(seed, "11");
-  await button(page, "Setup").click();
+  await showPanel(page, "Cluster");
   await page.getByText("depose a working leader again and again").first().waitFor();
   await close(page);
 
@@ -189,7 +188,7 @@ test("a recording file dropped onto the page is done again; a wrong one is refus
       target.dispatchEvent(new DragEvent(type, { bubbles: true, cancelable: true, dataTransfer: transfer }));
     }
   }, text);
-  await button(page, "Restart run").click();
+  await file(page, "Restart run");
   await page.waitForFunction((digest) => window.wavetank.digest() !== digest, digest);
   await drop(recording);
   await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);

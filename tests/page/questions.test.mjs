@@ -327,7 +327,7 @@ test("the box speaks the console's language, and sends no mistyped command", asy
 test("Space plays and pauses whatever was clicked last; T and A bring elections, Q asks why", async (t) => {
   const page = await elected(t);
   const playing = () => button(page, /^Pause$/).first().waitFor();
-  await button(page, "Members").click();
+  await showPanel(page, "Members");
   await page.keyboard.press("Space");
   await playing();
   await page.keyboard.press("Space");
@@ -356,7 +356,7 @@ test("axe finds nothing in questions, answers and what is selected", async (t) =
 
 test("a refused vote is in the story, and can be asked about without naming a server", async (t) => {
   const page = await at(t, "a voter with a newer log, and one that has voted");
-  await showPanel(page, "Story");
+  await showPanel(page, "Events");
   await page.locator(".feed-election .feed-line").first().click();
   assert.match(await page.locator(".feed-rows").innerText(), /refuses/);
   assert.match(await ask(page, "why was a vote refused"), /^Why did S\d not vote for S\d\?$/);

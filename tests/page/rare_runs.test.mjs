@@ -136,7 +136,7 @@ test("a run says when it has nothing to undo, to jump to or to do, and when its 
 
 test("forms refuse wrong input, and schedules and workloads can be stopped", async (t) => {
   const page = await begun(t);
-  await showPanel(page, "Options");
+  await showPanel(page, "Cluster");
   const schedule = async (every) => {
     await page.locator("[name=every]").fill(every);
     await page.locator("[name=for]").fill("");
@@ -293,11 +293,11 @@ test("missing or damaged words, lists, lessons and stored runs are explained", a
   const lessons = /lessons\/en\/index\.json/;
   await page.route(lessons, damaged);
   await showPanel(page, "Legend");
-  await showPanel(page, "Lessons");
+  await page.locator("[data-do=show-lessons]").click();
   await shows(page, /^The list cannot be read \(expected value at line 1 column 1\)$/);
   await page.unroute(lessons);
   await showPanel(page, "Legend");
-  await showPanel(page, "Lessons");
+  await page.locator("[data-do=show-lessons]").click();
   await page.locator('.course-map input[accept^=".json"]').setInputFiles(upload("progress.json", "[]"));
   await notice(page, "This file contains no lesson progress: it is some other JSON.");
 
@@ -454,7 +454,7 @@ test("a long session", async (t) => {
 
   await t.test("the list of runs says that one is gone", async () => {
     // The list still has a run that the storage has lost.
-    await file(page, "Runs");
+    await showPanel(page, "Runs");
     await page.evaluate(() => void (window.wavetankKept.text = async () => undefined));
     await page.locator(".run-row").last().getByRole("button", { name: "Duplicate" }).click();
     await shows(page, "This run no longer exists. Another tab may have deleted it.");

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { plant } from "../released/53864b0/plant.mjs";
-import { call, file, harness } from "./lib.mjs";
+import { call, harness, showPanel } from "./lib.mjs";
 
 const { open, server } = harness();
 
@@ -65,7 +65,7 @@ test("a tab of release 5460f26 resumes its run where it was", async (t) => {
 
 test("every run that release 5460f26 stored has its name, branches and actions", async (t) => {
   const page = await openOldTab(t);
-  await file(page, "Runs");
+  await showPanel(page, "Runs");
   await page.locator(".run-row").nth(Object.keys(storedRuns).length - 1).waitFor();
   const saveAll = page.getByRole("button", { name: "Save all", exact: true });
   const [download] = await Promise.all([page.waitForEvent("download"), saveAll.click()]);

@@ -39,7 +39,7 @@ async function assertAnswered(page, command) {
   const { width, height } = page.viewportSize();
   assert.ok(box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height, JSON.stringify(box));
   assert.ok(box.y + box.height <= field.y + 1 || box.y >= field.y + field.height - 1, "the field is not covered");
-  assert.equal(await page.locator(".workbench").count(), 0);
+  assert.equal(await page.locator(".tab-list").count(), 0);
 }
 
 for (const size of withLong([SIZES.phone], [SIZES.wide])) {

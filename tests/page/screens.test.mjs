@@ -55,7 +55,7 @@ test("lessons leave Explore's run alone, and add one to Runs only when it is con
   await page.goBack();
   await atStep(page, 2);
   await click(page, "tools");
-  await page.locator(".workbench").waitFor();
+  await page.locator(".tab-list").waitFor();
   assert.equal(await call(page, "digest"), attempt);
   assert.equal(await countRuns(page), 2);
 });
@@ -77,7 +77,7 @@ test("Explore runs after a visit that began with practice, and stands still whil
 test("a lesson has neither the workbench nor the sides of a partition", async (t) => {
   const page = await open(t);
   const choosing = page.locator("[data-do=cancel-partition]");
-  const workbench = page.locator(".workbench .ask");
+  const workbench = page.locator(".hands .ask");
   await click(page, "partition");
   await choosing.waitFor();
   await click(page, "start-course");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness, withLong } from "./lib.mjs";
+import { SIZES, call, harness, skipTime, withLong } from "./lib.mjs";
 
 const { open, close } = harness();
 
@@ -23,7 +23,7 @@ for (const size of withLong([{ width: 600, height: 400 }, { width: 390, height: 
     await page.getByText("step 20 of 49").waitFor();
     const parts = [".stage-panel", ".caption", ".show-steps", ...(size.height > 420 ? [".logs"] : [])];
     assert.deepEqual(await whole(page, parts), []);
-    assert.equal(await page.locator(".top, .rail, .strip, .hands").count(), 0);
+    assert.equal(await page.locator(".top, .rail, .transport, .hands").count(), 0);
     await page.getByRole("button", { name: "Next ▸" }).click();
     assert.equal(await step(page), "step 21 of 49");
     await page.keyboard.press("ArrowLeft");
@@ -59,7 +59,7 @@ test("an example is presented in large type, fits 1280 × 720, and Next ends wit
   await page.locator(".playback").getByRole("button", { name: "Present" }).click();
   await page.locator(".present .cell").first().waitFor();
   for (const [selector, least] of [[".caption-text", 28], [".cell-text", 18], [".show-steps .play", 22]]) {
-    const size = await page.locator(selector).first().evaluate((it) => it.currentCSSZoom * parseFloat(getComputedStyle(it).fontSize));
+    const size = await page.locator(selector).first().evaluate((it) => parseFloat(getComputedStyle(it.closest(".picture") ?? it).scale.replace("none", "1")) * parseFloat(getComputedStyle(it).fontSize));
     assert.ok(size >= least, `${selector}: ${size}`);
   }
   assert.deepEqual(await whole(page, [".stage-panel", ".caption", ".logs", ".show-steps", ".show-end"]), []);
@@ -92,8 +92,7 @@ test("Figure 8 is told in the five parts of the paper, of which the last two are
   await page.getByText("step 5 of 5").waitFor();
   await page.getByRole("button", { name: "Previous step" }).click();
   await told("(d) S1 crashes");
-  await page.getByRole("button", { name: "File", exact: true }).click();
-  await page.getByRole("group", { name: "File" }).getByRole("button", { name: "Present" }).click();
+  await page.locator(".drawer-footer").getByRole("button", { name: "Present" }).click();
   await page.locator(".present").waitFor();
   await page.getByText("step 4 of 5").waitFor();
 });
@@ -132,3 +131,76 @@ test("on paper there are stage, logs and the sentence, dark on light, and nothin
   const ground = await page.evaluate(() => getComputedStyle(document.querySelector(".logs")).backgroundColor);
   assert.equal(ground, "rgb(255, 255, 255)");
 });
+
+/** Runs in the page: the texts that are lower than 20 px on the screen. */
+function listSmallTexts() {
+  const found = [];
+  for (const element of document.querySelectorAll("main *")) {
+    const hasText = element.matches("input") || [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent.trim());
+    if (!hasText || !element.checkVisibility() || element.getBoundingClientRect().width < 2) continue;
+    const matrix = element instanceof SVGElement && element.getScreenCTM();
+    const scale = matrix ? Math.hypot(matrix.a, matrix.b) : parseFloat(getComputedStyle(element.closest(".picture") ?? element).scale.replace("none", "1"));
+    const size = scale * parseFloat(getComputedStyle(element).fontSize);
+    if (size < 20) found.push(`${element.getAttribute("class")}: ${size.toFixed(1)} px, ${element.textContent.slice(0, 20)}`);
+  }
+  return found;
+}
+
+test("in a lecture hall no label is under 20 px, and one can write, crash and partition", async (t) => {
+  const page = await open(t, { size: SIZES.tablet, tools: false, reducedMotion: true });
+  await call(page, "runFor", 400);
+  await call(page, "do", "present");
+  const picture = await page.locator(".picture").boundingBox();
+  assert.ok((picture.width * picture.height) / (1024 * 768) > 0.72, JSON.stringify(picture));
+
+  const press = (name) => page.getByRole("button", { name }).first().click();
+  const small = [];
+  const look = async (ms) => {
+    await call(page, "runFor", ms);
+    small.push(...(await page.evaluate(listSmallTexts)), ...(await whole(page, [".logs", ".caption", ".hands", ".show-end"])));
+  };
+  await page.locator(".ask input").fill("x = 1");
+  await page.keyboard.press("Enter");
+  for (const ms of [20, 20, 200]) await look(ms);
+  await press("Crash leader");
+  await look(600);
+  await press("Partition");
+  await press(/^S4, /);
+  await look(0);
+  await press("Cut A | B");
+  await press(/^S3, /);
+  await look(400);
+  assert.deepEqual(small, []);
+  assert.deepEqual((await call(page, "recording")).actions.map(({ action }) => Object.keys(action)[0]), ["submit", "crash", "partition"]);
+
+  const [server, actions] = await Promise.all([".server.selected", ".beside-actions"].map((it) => page.locator(it).boundingBox()));
+  const gap = (start, size) => Math.max(server[start] - actions[start] - actions[size], actions[start] - server[start] - server[size]);
+  assert.ok(Math.max(gap("x", "width"), gap("y", "height")) < 10, "a server's actions are beside it");
+});
+
+for (const query of ["?show=figure-8&step=3", "?lesson=winners&step=2"]) {
+  test(`in a lecture hall the picture of ${query} has no label under 20 px, and no button on it`, async (t) => {
+    const page = await open(t, { query, size: SIZES.tablet, tools: false, reducedMotion: true });
+    await page.locator(".cell").first().waitFor();
+    await call(page, "do", "present");
+    await page.locator(".present .cell").first().waitFor();
+    assert.deepEqual(await page.evaluate(listSmallTexts), []);
+    const [picture, end] = await Promise.all([".picture", ".show-end"].map((it) => page.locator(it).boundingBox()));
+    assert.ok(end.y + end.height <= picture.y + 1 || end.y >= picture.y + picture.height, JSON.stringify({ picture, end }));
+  });
+}
+
+for (const query of ["?embed&seed=7", "?embed&lesson=votes"]) {
+  test(`${query} mentions neither a write field nor the storage that the browser denies it`, async (t) => {
+    const deny = () => {
+      for (const name of ["localStorage", "sessionStorage", "indexedDB"]) {
+        Object.defineProperty(window, name, { get() { throw new DOMException("denied", "SecurityError"); } });
+      }
+    };
+    const page = await open(t, { query, tools: false, prepare: (page) => page.addInitScript(deny) });
+    await call(page, "runFor", 400);
+    await call(page, "act", { crash: "S1" }).catch(() => {});
+    await skipTime(page, 3000);
+    assert.doesNotMatch(await page.locator("#app").textContent(), /value below|store data|as a file|storage/);
+  });
+}

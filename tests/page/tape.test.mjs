@@ -23,7 +23,7 @@ const said = async (page) => (await tape(page).getAttribute("aria-valuetext")) ?
 async function ran(t, ms, options) {
   const page = await (options ? open(t, options) : reuse(t));
   // Hiding and showing the tape resets its zoom.
-  if (!options) for (let n = 0; n < 2; n += 1) await does(page, "tape").dispatchEvent("click");
+  if (!options) for (let n = 0; n < 2; n += 1) await does(page, "timeline").dispatchEvent("click");
   await pauseAt(page, ms);
   await page.waitForFunction(() => /event/.test(document.querySelector(".tape-scope").getAttribute("aria-valuetext")));
   return page;
@@ -278,12 +278,12 @@ test("on a phone the tape stands in its place, a finger moves it, and nothing is
 
 test("a hidden tape stays hidden and comes back, and another theme paints it anew", async (t) => {
   const page = await ran(t, 500, { theme: "dark" });
-  await does(page, "tape").click();
+  await does(page, "timeline").click();
   assert.equal(await tape(page).count(), 0);
   await page.reload();
   await started(page);
   assert.equal(await tape(page).count(), 0);
-  await does(page, "tape").click();
+  await does(page, "timeline").click();
   assert.equal(await tape(page).count(), 1);
   assert.ok(await page.locator(".tape-canvas").evaluate((canvas) => canvas.width > 300));
 

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { SIZES, call, harness, showPanel, workersGone } from "./lib.mjs";
+import { SIZES, call, file, harness, showPanel, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -40,8 +40,7 @@ test("pasted logs open paused with their answers, which have a link and print as
 test("the handout of a step of Figure 8 has that step's actions in words, one column for each", async (t) => {
   const page = await open(t, { query: "?show=figure-8&step=3" });
   await page.getByText("step 3 of 5").waitFor();
-  await page.locator("[data-do=files]").click();
-  await page.locator("#file-menu [data-do=export]").click();
+  await file(page, "Export");
   await page.locator("[data-do=handout]").click();
   const sheet = page.locator(".handout-preview .paper-page").first();
   await sheet.getByText("The cluster before step 1").waitFor();

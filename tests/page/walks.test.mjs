@@ -121,7 +121,7 @@ for (let seed = 1; seed <= SEEDS; seed++) {
       made.push((await MOVES[move](page, `mark${left.length}x`)) ?? "");
       await started(page);
       await eventually(() => page.evaluate(readStorage).then((text) => made.every((mark) => text.includes(mark))), `${made} after ${path}`);
-      const leaks = "#app:not(:has([data-do=explore][aria-current])) :is(.workbench, .hands), #app:has([data-do=explore][aria-current]) .lesson, #failure";
+      const leaks = "#app:not(:has([data-do=explore][aria-current])) :is(.tab-list, .hands), #app:has([data-do=explore][aria-current]) .lesson, #failure";
       assert.equal(await page.locator(leaks).count(), 0, String(path));
     }
   });

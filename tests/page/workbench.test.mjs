@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SIZES, UNLESS_LONG, call, drawn, harness, pauseAt, playUntil, resize, showPanel, skipTime, started, withLong } from "./lib.mjs";
+import { SIZES, UNLESS_LONG, call, chooseSpeed, drawn, harness, pauseAt, playUntil, resize, showPanel, showRule, skipTime, started, withLong } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
 const { open, reuse } = withReuse(harness());
@@ -109,19 +109,19 @@ test("a tip leads from one thing to the next, and the last one is gone for good"
   assert.equal(await page.locator(".tip").count(), 0);
 });
 
-test("a sea changes the run that is open, and a button names the sea in force", async (t) => {
+test("a level of random faults changes the run that is open, and the level in force is pressed", async (t) => {
   const page = await open(t, { query: "?seed=7&do=sea-swell", size: { width: 1280, height: 720 } });
-  const sea = (name) => page.locator(".sea", { hasText: `Sea: ${name}` });
-  await sea("swell").click();
-  await page.locator("[data-do=sea-storm]").click();
-  await sea("storm").waitFor();
-  assert.equal(await page.locator("#sea-menu").isVisible(), false);
+  const level = () => page.locator(".segments [aria-pressed=true]").allInnerTexts();
+  await showPanel(page, "Recurring faults");
+  assert.deepEqual(await level(), ["Light"]);
+  await page.getByRole("button", { name: "Random faults: Heavy" }).click();
+  assert.deepEqual([await level(), await page.locator("[name=loss]").inputValue()], [["Heavy"], "8"]);
   assert.equal(await page.locator("[data-do=calm]").innerText(), "Stop schedules (3)");
-  assert.ok(await page.locator(".hands").evaluate((row) => row.scrollWidth <= row.clientWidth), "its button fits into the row");
+  assert.ok(await page.locator(".hands").evaluate((row) => row.scrollWidth <= row.clientWidth), "Stop faults fits into the row");
   await call(page, "do", "calm");
-  await sea("custom").waitFor();
+  assert.deepEqual(await level(), []);
   await call(page, "do", "sea-calm");
-  await sea("calm").waitFor();
+  assert.deepEqual(await level(), ["Off"]);
   const { actions } = await call(page, "recording");
   assert.equal(actions.filter(({ action }) => action.setOptions).length, 3);
 });
@@ -155,7 +155,7 @@ for (const size of withLong([{ width: 320, height: 568 }, SIZES.phone], [{ width
     if (size.height > 800) assert.ok((await bottom(".logs")) <= (await sheetTop(page)), "stage and logs are in sight");
     const low = await sheetTop(page);
     // A tab and whatever is chosen bring it up; the leader stays in sight above it.
-    await page.getByRole("tab", { name: "What if" }).tap();
+    await page.getByRole("tab", { name: "Rules" }).tap();
     await stands(page, "half");
     const half = await sheetTop(page);
     assert.ok(half < low - 100);
@@ -190,24 +190,10 @@ test("a finger moves the sheet, which comes to rest at the nearest height", asyn
   await stands(page, "half");
 });
 
-test("what concerns files is in one menu, which closes once something is chosen", async (t) => {
-  const page = await open(t, { reducedMotion: true });
-  const menu = page.getByRole("group", { name: "File" });
-  await page.getByRole("button", { name: "File", exact: true }).click();
-  assert.deepEqual(await menu.getByRole("button").allInnerTexts(), ["Runs", "Open", "Save", "Export", "Present"]);
-  await page.keyboard.press("Escape");
-  assert.equal(await menu.isVisible(), false);
-  await page.getByRole("button", { name: "File", exact: true }).click();
-  await menu.getByRole("button", { name: "Runs" }).click();
-  await page.getByRole("dialog", { name: "Runs" }).waitFor();
-  assert.equal(await menu.isVisible(), false);
-});
-
 test("a message can be chosen while it moves", async (t) => {
   const page = await open(t, { query: "?seed=7&latency=100", reducedMotion: false });
   await pauseAt(page, 500);
-  const slowest = await page.getByRole("slider", { name: "speed" }).getAttribute("min");
-  await page.getByRole("slider", { name: "speed" }).fill(slowest);
+  await chooseSpeed(page, "1/1000 ×");
   const message = page.locator(".packet").first();
   const name = await message.getAttribute("aria-label");
   const { x, y, width, height } = await message.boundingBox();
@@ -262,7 +248,7 @@ test("cutting off and reconnecting one server leaves the other sides as they are
 test("a partition has one button that cuts, and needs a server on each side", async (t) => {
   const page = await reuse(t, { setup: { servers: 3 } });
   await page.locator("[data-do=partition]").click();
-  assert.deepEqual(await page.locator(".hands button").allInnerTexts(), ["Cut A | B", "Cancel", "Apply"]);
+  assert.deepEqual(await page.locator(".hands button").allInnerTexts(), ["Cut A | B", "Cancel"]);
 
   const possible = [];
   for (const server of await page.locator(".stage .server").all()) {
@@ -402,24 +388,24 @@ test("a lost entry gets its emphasis once, and none with reduced motion", async 
   }
 });
 
-test("buttons that start a run or adjust the tape have no outline, unlike those that act on the cluster", async (t) => {
+test("buttons that unfold or adjust the timeline have no outline, unlike those that act on the cluster", async (t) => {
   const page = await reuse(t);
   const outlined = (name) => page.locator(`[data-do=${name}]`).evaluate((it) => getComputedStyle(it).borderTopColor !== "rgba(0, 0, 0, 0)");
-  assert.deepEqual(await Promise.all(["partition", "reset", "new-seed", "zoom-whole"].map(outlined)), [true, false, false, false]);
+  assert.deepEqual(await Promise.all(["partition", "timeline", "diagram", "zoom-whole"].map(outlined)), [true, false, false, false]);
 });
 
 test("a row of buttons is one stop of the Tab key, and arrow keys go on in it", async (t) => {
   const page = await reuse(t);
   const focused = () => page.evaluate(() => document.activeElement.closest("[role=toolbar]")?.querySelectorAll("button").length);
   const named = () => page.evaluate(() => document.activeElement.dataset.do);
-  await page.locator("[data-do=play]").focus();
+  await page.locator("[data-do=zoom-in]").focus();
   assert.ok((await focused()) > 2);
   const first = await named();
   await page.keyboard.press("ArrowRight");
   const second = await named();
   assert.notEqual(second, first);
   await page.keyboard.press("Tab");
-  assert.ok(!["play", "back", "step", first, second].includes(await named()), "the next stop is outside the row");
+  assert.ok(!["zoom-whole", "measure", first, second].includes(await named()), "the next stop is outside the row");
   await page.keyboard.press("Shift+Tab");
   assert.ok(await focused());
 });
@@ -438,9 +424,8 @@ test("time stands still while the sides of a partition are chosen, and goes on a
 
 test("the sentence about a pattern of cuts is shown whole on a laptop", async (t) => {
   const page = await open(t, { query: "?seed=7", size: SIZES.tablet });
-  await page.locator("[data-do=partition]").click();
-  await page.locator(".link-presets select").focus();
-  const shown = await page.locator(".links-about").evaluate((about) => {
+  await showPanel(page, "Patterns");
+  const shown = await page.locator(".link-presets p").evaluate((about) => {
     const { left, right } = about.getBoundingClientRect();
     return getComputedStyle(about).opacity === "1" && about.scrollHeight <= about.clientHeight + 1 && left >= 0 && right <= innerWidth;
   });
@@ -489,9 +474,6 @@ test("a request that waits for the one before says so", async (t) => {
   await page.locator(".notice").getByText(/^C1 will send y = 2 after its current request\.$/).waitFor();
   const [story, notice] = await Promise.all([".tab-panel", ".notice"].map((it) => page.locator(it).boundingBox()));
   assert.ok(story.y + story.height <= notice.y, "the notice covers none of the story");
-  await page.getByRole("separator", { name: "Width of the panels" }).press("Enter");
-  assert.ok((await page.locator(".notice:visible").boundingBox()).width > 300, "a folded rail doesn't hide it");
-  await page.getByRole("separator", { name: "Width of the panels" }).press("Enter");
 });
 
 test("a request to another server does not wait: the second client sends it", async (t) => {
@@ -503,15 +485,11 @@ test("a request to another server does not wait: the second client sends it", as
   await caption(page).getByText(/^C2 sends ‘two’ to S5/).waitFor();
 });
 
-test("a rule's example is in sight at once, and a rule that is turned off is named in words", async (t) => {
+test("a rule that is turned off points to its example, and is named in words", async (t) => {
   const page = await reuse(t);
-  await showPanel(page, "Rules");
-  const first = await page.locator(".rule-story button").first().boundingBox();
-  assert.ok(first.y + first.height <= SIZES.wide.height, JSON.stringify(first));
-
-  const row = page.locator("[data-rule=oneVotePerTerm]");
-  await row.locator(".rule-story").first().waitFor();
-  await row.getByRole("checkbox").click();
+  const row = await showRule(page, "oneVotePerTerm");
+  await row.getByRole("button", { name: "Show me" }).waitFor();
+  await row.getByRole("switch").click();
   await row.getByText(/‘Show me’ opens a run .* ‘Hunt from here’/).waitFor();
   await page.locator(".caption").getByText(/off: ‘a server votes for at most one candidate/).waitFor();
 });

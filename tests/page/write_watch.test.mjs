@@ -27,7 +27,7 @@ test("a Python cluster commits, outlives its leader, prints, rewinds and branche
   await page.getByRole("button", { name: "Crash leader" }).click();
   await elected(page, term + 1);
   await control(page, "play").first().click();
-  await showPanel(page, "Story");
+  await showPanel(page, "Events");
   await page.getByText("<i>I won</i>").first().waitFor();
 
   await assert.rejects(call(page, "act", { snapshot: { server: "S1" } }), /needs Wavetank's own code/);

@@ -12,8 +12,8 @@ use serde::Deserialize;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
-/// How long a recording plays at most, in real seconds, unless it is in manual mode and goes step by step.
-const PLAY_SECONDS: f64 = 12.0;
+/// About how long a long recording takes to play, in real seconds.
+const PLAY_SECONDS: f64 = 15.0;
 
 /// The folder of the recordings, beside the page.
 const FOLDER: &str = "broken";
@@ -95,11 +95,7 @@ pub fn show_recording(run_store: &RunStore, name: &str, title: String, steps: us
 
 /// Fetches the recording of that name, and plays it to its violation.
 pub fn play_recording(run_store: &RunStore, name: &str, title: String) {
-    open_recording(run_store, name, title, |run_store| {
-        let seconds = run_store.whole_recording().end.at_us as f64 / 1e6;
-        run_store.set_walkthrough_speed_min(seconds / PLAY_SECONDS);
-        run_store.play();
-    });
+    open_recording(run_store, name, title, |run_store| run_store.play_walkthrough_within(PLAY_SECONDS));
 }
 
 fn open_recording(run_store: &RunStore, name: &str, title: String, then: impl FnOnce(&RunStore) + 'static) {

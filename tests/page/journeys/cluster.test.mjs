@@ -129,7 +129,7 @@ test("members and options: a sixth server gets the log and a vote, and snapshots
   assert.deepEqual(sixth.configuration.voters, ["S1", "S2", "S3", "S4", "S5", "S6"]);
   assert.deepEqual(sixth.store, { x: "1" });
 
-  await showPanel(page, "Options");
+  await showPanel(page, "Cluster");
   await page.getByLabel("snapshot every … entries").fill("2");
   await page.keyboard.press("Enter");
   assert.equal((await call(page, "recording")).actions.at(-1).action.setOptions.options.snapshotEvery, 2);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { harness, showPanel, started } from "../lib.mjs";
+import { harness, started } from "../lib.mjs";
 import { button, control, state } from "./common.mjs";
 
 const { open } = harness();
@@ -33,7 +33,7 @@ test("progress: a second tab keeps the work of the first, and a record of a late
   await started(second);
   for (const page of [second, first]) {
     await page.bringToFront();
-    await showPanel(page, "Lessons");
+    await page.locator("[data-do=show-lessons]").click();
     await page.locator("[data-lesson=votes]").waitFor();
   }
   await beginLesson(first, "votes");

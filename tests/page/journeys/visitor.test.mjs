@@ -30,7 +30,7 @@ test("examples and lessons: Figure 8 is stepped through, and a challenge is solv
   const terms = (await state(page)).servers.map(({ log }) => log.map(({ term }) => term).join(""));
   assert.deepEqual(terms, Array(5).fill("13"));
 
-  await showPanel(page, "Lessons");
+  await page.locator("[data-do=show-lessons]").click();
   await page.locator("[data-lesson=two-kings]").click();
   const lesson = page.locator(".lesson");
   await lesson.waitFor();
@@ -71,9 +71,9 @@ test("export and kept runs: a run is saved as a picture and a trace, survives a 
   await page.reload();
   await started(page);
   assert.equal(await digest(page), kept);
-  await button(page, "New run").click();
+  await file(page, "New run");
   assert.notEqual(await digest(page), kept);
-  await file(page, "Runs");
+  await showPanel(page, "Runs");
   await page.locator(".run-row", { hasText: "1 action" }).getByRole("button", { name: "Open", exact: true }).click();
   await reaches(page, kept);
 });

@@ -38,11 +38,21 @@ pub(super) struct CaptionedWalkthroughState {
     example: Option<Rc<str>>,
     /// The minimum playback speed.
     speed_min: f64,
+    /// How long each step is shown in manual mode, in real milliseconds.
+    step_ms: f64,
 }
 
 impl CaptionedWalkthroughState {
     pub(super) fn new(branches: Vec<BranchId>, title: Rc<str>, from: u64) -> CaptionedWalkthroughState {
-        CaptionedWalkthroughState { branches, title, from, shown_ms: 0.0, example: None, speed_min: 0.0 }
+        CaptionedWalkthroughState {
+            branches,
+            title,
+            from,
+            shown_ms: 0.0,
+            example: None,
+            speed_min: 0.0,
+            step_ms: STEP_MS,
+        }
     }
 
     /// Lists the steps with their branches. A child branch contributes only the steps after its fork.
@@ -163,6 +173,16 @@ impl RunStore {
             walkthrough.speed_min = speed.min(SPEED_MAX);
         }
         self.request_urgent_update();
+    }
+
+    /// Plays the walkthrough fast enough to end in about `seconds` of real time.
+    pub fn play_walkthrough_within(&self, seconds: f64) {
+        let steps = self.walkthrough().map_or(0, |view| view.steps.len());
+        if let Some(walkthrough) = &mut *self.0.walkthrough.borrow_mut() {
+            walkthrough.step_ms = (seconds * 1000.0 / steps as f64).min(STEP_MS);
+        }
+        self.set_walkthrough_speed_min(self.with_timeline(Timeline::end_us) as f64 / 1e6 / seconds);
+        self.play();
     }
 
     pub(super) fn walkthrough_speed_min(&self) -> f64 {
@@ -363,10 +383,15 @@ impl RunStore {
         let mut guard = self.0.walkthrough.borrow_mut();
         let Some(walkthrough) = &mut *guard else { return false };
         walkthrough.shown_ms += passed_ms;
-        if walkthrough.shown_ms >= STEP_MS && !self.is_animating() {
+        let is_hurried = walkthrough.step_ms < STEP_MS;
+        if walkthrough.shown_ms >= walkthrough.step_ms && !self.is_animating() {
             walkthrough.shown_ms = 0.0;
             drop(guard);
             self.next_step();
+            if is_hurried {
+                // Keep the step's decision, but not the travel of its messages.
+                self.reset_animation(self.move_start());
+            }
             self.set_playing(!self.is_walkthrough_over());
             self.pause_on_violation();
         }

@@ -1,0 +1,187 @@
+// The drawer that Tools opens, the time bar, and the ways out of a broken cluster.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { SIZES, call, controls, harness, pauseAt, playUntil, showPanel, showRule, started, withLong } from "./lib.mjs";
+
+const { open } = harness();
+
+/** The most controls that may be in view outside the open drawer. */
+const CONTROLS_MAX = 20;
+
+const control = (page, name) => page.locator(`[data-do=${name}]`);
+const texts = (page, selector) => page.locator(selector).allInnerTexts();
+const focused = (page) => page.evaluate(() => document.activeElement.name || document.activeElement.closest("[data-group]")?.dataset.group);
+
+async function openElected(t, options) {
+  const page = await open(t, { tools: false, reducedMotion: true, ...options });
+  await pauseAt(page, 400);
+  return page;
+}
+
+async function type(page, name, text) {
+  await page.locator(`[name=${name}]`).fill(text);
+  await page.keyboard.press("Enter");
+}
+
+for (const size of withLong(["tablet", "phone"], ["wide"])) {
+  test(`Tools adds one row of tabs, and leaves at most ${CONTROLS_MAX} controls outside the drawer, ${size}`, async (t) => {
+    const page = await openElected(t, { size: SIZES[size] });
+    const before = await controls(page, ".rail");
+    await control(page, "tools").click();
+    assert.deepEqual(await texts(page, "[role=tab]"), ["Events", "Cluster", "Faults", "Rules", "Search", "Console", "Runs"]);
+    assert.ok(await page.locator(".tab-list").evaluate((row) => row.scrollWidth <= row.clientWidth && row.offsetHeight < 60));
+    assert.deepEqual((await controls(page, ".rail")).filter((name) => name !== "lamp"), before);
+
+    for (const command of ["sea-storm", "crash S1", "cut-off S3"]) await call(page, "do", command);
+    const broken = await controls(page, ".rail");
+    t.diagnostic(`${before.length + 1} controls, and ${broken.length} with faults`);
+    assert.ok(broken.length <= CONTROLS_MAX, `${broken}`);
+  });
+}
+
+test("a folded group says what differs, and a change applies at once unless it needs a new run", async (t) => {
+  const page = await openElected(t, { query: "?seed=7&off=sessions" });
+  const note = page.locator(".new-run p");
+  await showPanel(page, "Disks");
+  assert.equal(await page.locator(".settings > .setting, .settings > div > .setting").count(), 6);
+  assert.deepEqual(await texts(page, ".fold > h3 span"), ["5 voters", "defaults", "defaults", "defaults", "defaults", "view or paste logs", "defaults"]);
+  assert.equal(await note.count(), 0);
+
+  await type(page, "fsync", "100");
+  assert.equal(await page.locator("[data-group=snapshots] > h3 span").innerText(), "Disk write time, ms: 100");
+  assert.equal(await note.innerText(), "Your changes apply from now on.");
+
+  await type(page, "seed", "soon");
+  await page.locator(".notice").getByText("‘Random seed’ was not changed").waitFor();
+  await type(page, "seed", "12");
+  await page.locator("[name=servers]").selectOption("3");
+  await page.locator("[name=preset]").selectOption("figure2");
+  await showPanel(page, "Faults");
+  await type(page, "loss", "10");
+  await showPanel(page, "Cluster");
+  assert.equal(await note.innerText(), "This takes a new run: Servers, Random seed and Figure 2 only.");
+  assert.equal((await call(page, "state")).servers.length, 5);
+
+  await control(page, "start-run").click();
+  const { servers, seed, options, rulesOff } = (await call(page, "recording")).setup;
+  assert.deepEqual([servers, seed, options.paper, options.link.lossPpm, options.fsync.minUs, rulesOff], [3, "12", true, 100_000, 100_000, ["sessions"]]);
+  assert.equal(await note.count(), 0);
+});
+
+test("Ctrl K leads to a setting, a group and a rule, and the keys of earlier releases to their new places", async (t) => {
+  const page = await openElected(t);
+  for (const [words, place, tab] of [["lost messages", "loss", "Faults"], ["checkQuorum", "checkQuorum", "Cluster"], ["branches", "branches", "Runs"], ["persist votedFor", "voteSurvivesCrash", "Rules"]]) {
+    await page.keyboard.press("Control+k");
+    await page.keyboard.type(words);
+    await page.locator("[role=option]", { has: page.locator(`.faint:text-is("${tab}")`) }).first().click();
+    await page.waitForFunction(() => document.activeElement.closest(".tab-panel"));
+    assert.deepEqual([await focused(page), await texts(page, "[role=tab][aria-selected=true]")], [place, [tab]]);
+  }
+
+  await page.getByRole("tab", { name: "Events" }).click();
+  for (const [key, shown] of [["s", "[name=servers]"], ["e", ".members"], ["w", ".time-view .diagram"], ["/", "#console-input"]]) {
+    await page.keyboard.press(key);
+    await page.locator(shown).waitFor();
+  }
+});
+
+test("a rule takes one line in either language, and the switches work by keyboard", async (t) => {
+  const page = await openElected(t, { size: SIZES.tablet });
+  await showPanel(page, "Rules");
+  await page.locator("[name=oneVotePerTerm]").focus();
+  await page.keyboard.press("Space");
+  assert.deepEqual((await call(page, "recording")).actions.at(-1).action, { setRules: { off: ["oneVotePerTerm"] } });
+  assert.deepEqual((await texts(page, ".fold > h3 span")).slice(0, 2), ["1 off", "all on"]);
+
+  for (const language of ["en", "zh"]) {
+    await page.locator(`html:lang(${language}) [name=rule]`).fill("e");
+    const heights = await page.locator(".setting").evaluateAll((rows) => rows.map((row) => row.offsetHeight));
+    assert.deepEqual([heights.length > 50, Math.max(...heights)], [true, 40], language);
+    await call(page, "do", "language");
+  }
+});
+
+for (const rule of withLong(["commitOnlyCurrentTerm", "readConfirmed"], ["replyAfterFsync", "sessions"])) {
+  test(`Show me plays the run without ${rule} to its violation`, async (t) => {
+    const page = await openElected(t, { frameMs: 0 });
+    await (await showRule(page, rule)).getByRole("button", { name: "Show me" }).first().click();
+    await page.locator(".playback").waitFor();
+    const frames = await page.evaluate(async () => {
+      let count = 0;
+      for (; window.wavetank.state().violations.length === 0 && count < 1000; count += 1) await window.testClock.step(50);
+      return count;
+    });
+    assert.ok(frames > 20 && frames < 400, `after ${frames} frames of 50 ms`);
+    await page.locator(".broken-panel").waitFor();
+  });
+}
+
+test("the time bar unfolds into the timeline or the diagram without the tools, and stays as it was left", async (t) => {
+  const page = await openElected(t);
+  const shown = () => Promise.all([".time-bar", ".tape", ".diagram", ".tab-list"].map((it) => page.locator(it).isVisible()));
+  assert.deepEqual(await shown(), [true, false, false, false]);
+  await control(page, "timeline").click();
+  assert.deepEqual(await shown(), [false, true, false, false]);
+  await control(page, "diagram").click();
+  assert.deepEqual(await shown(), [true, false, true, false]);
+  await page.reload();
+  await started(page);
+  assert.deepEqual(await shown(), [false, true, false, false]);
+});
+
+for (const size of ["wide", "phone"]) {
+  test(`whatever is broken offers its repair, ${size}`, async (t) => {
+    const touch = size === "phone";
+    const page = await openElected(t, { size: SIZES[size], touch, query: "?seed=7" });
+    await call(page, "act", { propose: { server: "S2", op: { put: { key: "x", value: "1" } } } });
+    for (const command of ["crash S1", "pause-server S4", "cut-off S5", "slow-disk S3", "sea-nightmare"]) await call(page, "do", command);
+
+    for (const name of ["Restart S1", "Resume S4", "Heal the partition", "Stop faults"]) {
+      const repair = page.getByRole("button", { name, exact: true });
+      await (touch ? repair.tap() : repair.press("Enter"));
+      assert.equal(await repair.count(), 0, name);
+    }
+    const { servers, cuts, schedules } = await call(page, "state");
+    assert.deepEqual([servers.every(({ up, paused }) => up && !paused), cuts, schedules], [true, {}, []]);
+    await showPanel(page, "Faults");
+    assert.deepEqual(await texts(page, ".segments [aria-pressed=true]"), ["Off"]);
+  });
+}
+
+test("Step reaches a commit in a few presses, while the full stop and programs step by one event", async (t) => {
+  const page = await openElected(t);
+  await call(page, "act", { submit: { put: { key: "x", value: "1" } } });
+  const events = async () => (await call(page, "state")).events;
+  const first = await events();
+  await page.keyboard.press(".");
+  await call(page, "do", "step");
+  assert.equal(await events(), first + 2);
+
+  const sentences = [];
+  while (!/commits/.test(sentences.at(-1)) && sentences.length < 5) {
+    await page.getByRole("button", { name: "Step" }).click();
+    sentences.push(await page.locator(".caption").innerText());
+  }
+  assert.match(sentences.at(-1), /^S2 commits x = 1/);
+  assert.equal(new Set(sentences).size, sentences.length);
+});
+
+test("Space pauses while the write field is empty, and is text once it is not", async (t) => {
+  const page = await open(t, { tools: false, playing: true, frameMs: 0 });
+  await playUntil(page, () => window.wavetank.state().leaders.length > 0);
+  await page.keyboard.type("x = 1\n");
+  await page.keyboard.press("Space");
+  assert.deepEqual([await control(page, "play").innerText(), await page.locator(".ask input").inputValue()], ["Play", ""]);
+  await page.keyboard.type("y =");
+  assert.deepEqual([await control(page, "play").innerText(), await page.locator(".ask input").inputValue()], ["Play", "y ="]);
+});
+
+test("saving the open run brings the list up to date, and leaves a name that is being typed", async (t) => {
+  const page = await openElected(t);
+  await showPanel(page, "Runs");
+  await page.locator(".run-name").pressSequentially("half a na");
+  await call(page, "do", "crash S1");
+  await page.locator(".run-facts", { hasText: "1 action" }).waitFor();
+  assert.equal(await page.locator(".run-name").inputValue(), "half a na");
+});

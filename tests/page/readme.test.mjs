@@ -1,0 +1,97 @@
+// Follows the README's "What to try" as it is written, and checks what each step promises.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { call, harness, playUntil, skipTime } from "./lib.mjs";
+
+const { open } = harness();
+
+const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
+const written = readme.split("## What to try")[1].split("\n## ")[0].match(/^\d\. .+/gm);
+
+const state = (page) => call(page, "state");
+const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+const sentence = (page) => page.locator(".caption").innerText();
+
+/** Each step: the keys, texts and buttons that the README names, and a function that uses them. */
+const STEPS = [
+  [["Space", "Step", "0"], async (page, [pause, step, again]) => {
+    await playUntil(page, () => window.wavetank.state().servers.some(({ role }) => role === "candidate"));
+    await page.keyboard.press(pause);
+    const [{ events }, before] = [await state(page), await sentence(page)];
+    await skipTime(page, 500);
+    assert.equal((await state(page)).events, events);
+    await press(page, step);
+    assert.notEqual(await sentence(page), before);
+    await page.keyboard.press(again);
+    assert.ok((await state(page)).servers.every(({ term }) => term === 0));
+    await playUntil(page, () => window.wavetank.state().leaders.length > 0);
+  }],
+  [["x = 1"], async (page, [write]) => {
+    await page.keyboard.type(`${write}\n`);
+    await playUntil(page, () => document.querySelector(".cell.open"));
+    await playUntil(page, () => document.querySelectorAll(".cell.committed").length === 5);
+    assert.deepEqual(await page.locator(".cell.committed .cell-text").allTextContents(), Array(5).fill(write));
+  }],
+  [["Crash leader", "x?", "Restart"], async (page, [crash, read, restart]) => {
+    const [old] = (await state(page)).leaders;
+    await press(page, crash);
+    await playUntil(page, (old) => window.wavetank.state().leaders.some((id) => id !== old), old);
+    await page.keyboard.type(`${read}\n`);
+    await playUntil(page, () => /get x ✓ 1/.test(document.querySelector(".clients").textContent));
+    await page.locator(".repair", { hasText: restart }).click();
+    assert.ok((await state(page)).servers.every(({ up }) => up));
+    await playUntil(page, () => window.wavetank.state().servers.every(({ commit }) => commit === 2));
+  }],
+  [["y = 2"], async (page, [write]) => {
+    const [old] = (await state(page)).leaders;
+    const [stage, server] = await Promise.all([".stage", `.server[data-server=${old}] .body`].map((it) => page.locator(it).boundingBox()));
+    await page.mouse.move(server.x + server.width / 2, server.y + server.height / 2);
+    await page.mouse.down();
+    await page.mouse.move(stage.x + stage.width - 20, stage.y + 20, { steps: 3 });
+    await page.mouse.up();
+    await page.keyboard.type(`${write}\n`);
+    await playUntil(page, (old) => window.wavetank.state().leaders.length === 2 && document.querySelector(`[data-log=${old}] .cell.open`), old);
+    assert.equal(await page.locator(`[data-log=${old}] .cell.open .cell-text`).textContent(), write);
+    assert.equal(await page.locator(`[data-log=${old}] .log-note`).textContent(), "on 1 of 5, needs 3");
+  }],
+  [["Why?", "Ctrl K", "⌘ K", "why are there two leaders", "Heal"], async (page, [why, , , question, heal]) => {
+    await press(page, why);
+    assert.match(await page.locator(".details h2").innerText(), /^Why/);
+    await page.keyboard.press("Control+k");
+    await page.keyboard.type(`${question}\n`);
+    assert.match(await page.locator(".details").innerText(), /two leaders[^]*term \d/i);
+    await press(page, heal);
+    await playUntil(page, () => window.wavetank.state().leaders.length === 1);
+  }],
+  [["Tools", "Rules", "One vote per term", "Show me"], async (page, [tools, tab, rule, show]) => {
+    await press(page, tools);
+    await page.getByRole("tab", { name: tab }).click();
+    await press(page, rule);
+    await page.getByText(show, { exact: true }).click();
+    await page.locator(".playback").waitFor();
+    await playUntil(page, () => document.querySelector(".broken-panel"));
+    assert.equal(await page.locator("[data-do=play]").innerText(), "Play");
+  }],
+  [["Examples"], async (page, [examples]) => {
+    await press(page, examples);
+    await page.locator("[data-do=experiments]").click();
+    await page.locator(".plot-panel[data-complete=true]").waitFor();
+    const { width, height } = await page.locator(".plot").boundingBox();
+    await page.locator(".plot").click({ position: { x: width / 2, y: height / 2 } });
+    await page.locator(".notice", { hasText: "Press Play to watch it" }).waitFor();
+  }],
+];
+
+test("the steps of this test name what those of the README name", () => {
+  const named = written.map((step) => [...step.replace(/\*\*.+?\*\*/, "").matchAll(/[*`](.+?)[*`]/g)].map((match) => match[1]));
+  assert.deepEqual(named, STEPS.map(([names]) => names));
+});
+
+for (const seed of [7, 590, 2024]) {
+  test(`the README's steps keep their promises in order, with seed ${seed}`, async (t) => {
+    const page = await open(t, { query: `?seed=${seed}`, size: { width: 1366, height: 650 }, tools: false, playing: true, frameMs: 0, reducedMotion: true });
+    for (const [names, follow] of STEPS) await follow(page, names);
+  });
+}
