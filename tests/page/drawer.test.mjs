@@ -71,7 +71,7 @@ test("a folded group says what differs, and a change applies at once unless it n
 
 test("Ctrl K leads to a setting, a group and a rule, and the keys of earlier releases to their new places", async (t) => {
   const page = await openElected(t);
-  for (const [words, place, tab] of [["lost messages", "loss", "Faults"], ["checkQuorum", "checkQuorum", "Cluster"], ["branches", "branches", "Runs"], ["persist votedFor", "voteSurvivesCrash", "Rules"]]) {
+  for (const [words, place, tab] of [["lost messages", "loss", "Faults"], ["turn CheckQuorum on", "checkQuorum", "Cluster"], ["use three servers", "servers", "Cluster"], ["branches", "branches", "Runs"], ["persist votedFor", "voteSurvivesCrash", "Rules"]]) {
     await page.keyboard.press("Control+k");
     await page.keyboard.type(words);
     await page.locator("[role=option]", { has: page.locator(`.faint:text-is("${tab}")`) }).first().click();
@@ -184,4 +184,17 @@ test("saving the open run brings the list up to date, and leaves a name that is 
   await call(page, "do", "crash S1");
   await page.locator(".run-facts", { hasText: "1 action" }).waitFor();
   assert.equal(await page.locator(".run-name").inputValue(), "half a na");
+});
+
+test("Members says beforehand that a leader without a commit of its own refuses a change", async (t) => {
+  const page = await openElected(t);
+  await showPanel(page, "Members");
+  const warning = page.locator("[data-group=membership] .warning");
+  assert.match(await warning.innerText(), /^Send a write first\. S2 /);
+  await control(page, "ask").click();
+  await call(page, "runFor", 200);
+  assert.equal(await warning.count(), 0);
+  await control(page, "add-voter").click();
+  await call(page, "runFor", 200);
+  assert.equal(await page.locator("[data-group=membership] > h3 span").innerText(), "6 voters");
 });

@@ -56,12 +56,12 @@ const STEPS = [
     assert.equal(await page.locator(`[data-log=${old}] .cell.open .cell-text`).textContent(), write);
     assert.equal(await page.locator(`[data-log=${old}] .log-note`).textContent(), "on 1 of 5, needs 3");
   }],
-  [["Why?", "Ctrl K", "⌘ K", "why are there two leaders", "Heal"], async (page, [why, , , question, heal]) => {
+  [["Why?", "Ctrl K", "⌘ K", "why is entry 1 committed", "Heal"], async (page, [why, , , question, heal]) => {
     await press(page, why);
     assert.match(await page.locator(".details h2").innerText(), /^Why/);
     await page.keyboard.press("Control+k");
     await page.keyboard.type(`${question}\n`);
-    assert.match(await page.locator(".details").innerText(), /two leaders[^]*term \d/i);
+    assert.match(await page.locator(".details").innerText(), /^Why is entry 1\b.* committed\?[^]*majority/);
     await press(page, heal);
     await playUntil(page, () => window.wavetank.state().leaders.length === 1);
   }],

@@ -32,6 +32,8 @@ pub fn PresentationScreen() -> Html {
     let page = use_page();
     let walkthrough = use_view(|run_store| run_store.walkthrough());
     let is_presented = page.layout == PageDisplayMode::Present;
+    // A walkthrough is moved by its steps, and its captions need the room.
+    let has_cluster_controls = is_presented && (walkthrough.is_none() || page.partition.is_some());
     html! {
         <>
             <main class={classes!("show", page.layout.class())} id="main">
@@ -46,7 +48,7 @@ pub fn PresentationScreen() -> Html {
                     <CaptionPanel />
                 }
                 <div class="show-controls">
-                    if is_presented { <ClusterControls>{ Html::default() }</ClusterControls> }
+                    if has_cluster_controls { <ClusterControls>{ Html::default() }</ClusterControls> }
                     <nav class="show-steps" aria-label={say!("page-show").to_string()}>
                         { commands::draw_named("previous-step") }
                         { commands::draw_named("play") }

@@ -89,7 +89,7 @@ fn role_text(configuration: &Configuration, id: ServerId, retired: bool) -> Loca
 #[component]
 pub fn MembershipPanel() -> Html {
     let view = use_view(source::members);
-    let MembersView { configuration: now, ids, retired } = &*view;
+    let MembersView { configuration: now, ids, retired, unready_leader } = &*view;
 
     // The membership chosen for each server, or `None` to leave it unchanged.
     let wanted = use_state(|| [None::<usize>; MAX_SERVERS as usize]);
@@ -117,6 +117,7 @@ pub fn MembershipPanel() -> Html {
                 { joint_sentence(now).unwrap_or_else(|| say!("panel-quorum", need = majority_of(now.voters.len()), voters = now.voters).into()) }
                 { for learners_sentences(now).into_iter().map(|sentence| format!(" {sentence}")) }
             </p>
+            if let Some(leader) = *unready_leader { <p class="warning">{ say!("panel-members-unready", leader).into_html() }</p> }
             { commands::button_group(say!("panel-members-add"), CommandButtonLocation::Members, CommandTarget::All) }
             <h4>{ say!("panel-members-change", joint = now.is_joint()).into_html() }</h4>
             <table class="peers members">

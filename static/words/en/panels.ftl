@@ -817,6 +817,7 @@ panel-console-table = Table
 ## Members
 
 panel-members-add = Add a server
+panel-members-unready = Send a write first. { $leader } changes the members only once it has committed an entry of its own term (D4.1).
 panel-members-summary = { $joint ->
     [yes] joint consensus
    *[no] { $voters } { $voters ->

@@ -518,6 +518,8 @@ palette-act-on = { $act } { $server }
 palette-why-not = Not possible now: { $why }
 # More words by which questions are found that are answered by a search.
 palette-ever = can that ever happen possible
+palette-setting = set change turn on off
+palette-servers = use number size cluster three five seven
 
 ## Requests of clients, in the box and in the console
 

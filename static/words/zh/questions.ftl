@@ -479,6 +479,8 @@ palette-incomplete = 部分课程未能加载，因此没有被查找。重新�
 palette-act-on = { $act } { $server }
 palette-why-not = 现在无法执行：{ $why }
 palette-ever = 会不会 可能 发生
+palette-setting = 设置 更改 打开 关闭
+palette-servers = 数量 大小 集群
 
 ## 客户端的请求，用于输入框和控制台
 

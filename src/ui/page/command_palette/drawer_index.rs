@@ -25,10 +25,12 @@ pub fn list_places() -> Vec<(DrawerPlace, LocalizedText, String)> {
 
     places.extend([
         (DrawerTab::Cluster.row("preset"), say!("panel-presets"), "preset".into()),
-        (DrawerTab::Cluster.row("servers"), say!("panel-setup-servers"), String::new()),
+        (DrawerTab::Cluster.row("servers"), say!("panel-setup-servers"), say!("palette-servers").into()),
         (DrawerTab::Cluster.row("seed"), say!("panel-setup-seed"), String::new()),
     ]);
-    places.extend(option_places().map(|(option, place)| (place, option.label(), option.name.into())));
+    places.extend(option_places().map(|(option, place)| {
+        (place, option.label(), format!("{} {}", option.name, say!("palette-setting")))
+    }));
     places.extend(
         Rule::ALL
             .iter()

@@ -1,6 +1,6 @@
 //! Reads the members of the cluster from the run.
 
-use crate::raft::{Configuration, ServerId, ServerSet};
+use crate::raft::{Configuration, Node, Rule, ServerId, ServerSet};
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::run_store::membership::displayed_configuration;
 
@@ -13,6 +13,8 @@ pub struct MembersView {
     pub ids: Vec<ServerId>,
     /// The servers that have lost their disks and never return.
     pub retired: ServerSet,
+    /// A leader that would refuse any change, because it has committed nothing in its term.
+    pub unready_leader: Option<ServerId>,
 }
 
 /// Returns the cluster's current servers and configuration.
@@ -20,7 +22,12 @@ pub fn members(run_store: &RunStore) -> MembersView {
     run_store.with_run(|run| {
         let world = run.world();
         let retired = world.servers().iter().filter(|server| server.retired).map(|server| server.node.id());
+        let unready_leader = world.leader().map(|server| &server.node).filter(|node| {
+            world.rules().is_on(Rule::ChangeAfterOwnTermCommit)
+                && node.log().term_at(node.commit()) != Some(node.term())
+        });
         MembersView {
+            unready_leader: unready_leader.map(Node::id),
             configuration: displayed_configuration(world),
             ids: world.ids().collect(),
             retired: retired.collect(),

@@ -15,11 +15,10 @@ use crate::ui::state::drawer::{DrawerPlace, DrawerTab};
 use crate::ui::state::hooks::use_page;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::tabs::TAB_PANEL;
-use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 /// Brings a row or group into view, and focuses it.
-fn reveal(place: DrawerPlace) -> Option<()> {
+pub fn reveal(place: DrawerPlace) -> Option<()> {
     let selector = match (place.row, place.group) {
         (Some(row), _) => format!("[data-row={row}]"),
         (None, group) => format!("[data-group={}]", group?),
@@ -33,14 +32,7 @@ fn reveal(place: DrawerPlace) -> Option<()> {
 /// The selected tab's panel.
 #[component]
 pub fn DrawerPanel() -> Html {
-    let page = use_page();
-    let place = page.place;
-    // Wait for the palette to close, since a dialog returns the focus to where it was.
-    use_effect_with(page.tab_requests, move |_| {
-        let timer = Timeout::new(0, move || _ = reveal(place));
-        move || drop(timer)
-    });
-
+    let place = use_page().place;
     let panel = match place.tab {
         DrawerTab::Events => html! { <EventFeed /> },
         DrawerTab::Cluster => html! { <ClusterSettingsPanel /> },

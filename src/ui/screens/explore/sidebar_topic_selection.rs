@@ -139,7 +139,14 @@ pub fn TopicBackButton() -> Html {
     let mut topics = order.borrow().clone();
     // Drop a hidden tab. The sidebar disappears if no topic is left.
     topics.retain(|topic| page.tools || page.list.is_some() || !matches!(topic, SidebarContent::Tab(_)));
-    use_effect_with((topics.first().cloned(), button.clone()), |(topic, back)| show(topic.as_ref(), back));
+    let place = page.place;
+    use_effect_with((topics.first().cloned(), button.clone()), move |(topic, back)| {
+        show(topic.as_ref(), back);
+        // A row can take the focus only now that the tab is visible.
+        if matches!(topic, Some(SidebarContent::Tab(_))) {
+            super::drawer::reveal(place);
+        }
+    });
 
     // Keep the details open across selections, and close them once nothing is selected.
     let dispatcher = page.clone();

@@ -374,8 +374,14 @@ impl RunStore {
 
     /// Plays a manual-mode walkthrough one step at a time. Returns `false` if no such walkthrough is open.
     pub(super) fn advance_by_steps(&self, passed_ms: f64) -> bool {
-        let stands_still =
-            self.with_timeline(|timeline| timeline.run().world().is_manual() && !timeline.is_at_end());
+        let stands_still = self.with_timeline(|timeline| {
+            let (run, actions) = (timeline.run(), &timeline.recording().actions);
+            // Such a recording begins by stopping time, and all of it would otherwise pass in one frame.
+            let stops_now = actions.get(run.actions().len()).is_some_and(|next| {
+                next.action == Action::Manual { on: true } && next.when.at_us <= run.world().now_us()
+            });
+            (run.world().is_manual() || stops_now) && !timeline.is_at_end()
+        });
         if !stands_still {
             return false;
         }
