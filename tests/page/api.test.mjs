@@ -196,7 +196,7 @@ test("a program does what buttons and keys do, by the names of acts", async (t) 
   for (const [what, said] of [
     ["crash", /‘crash’ needs a server, as in ‘crash S1’/],
     ["crash S9", /there is no server ‘S9’ in this run/],
-    ["<b>", /there is no action called ‘<b>’; the actions are play, step/],
+    ["<b>", /there is no action called ‘<b>’; the actions are play, next-caption, step/],
     ["heal", /Nothing was done: /],
     [7, /pass the name of an action/],
   ]) {
@@ -226,9 +226,9 @@ test("everything that can be done has a name, and every button of an act bears i
   await page.keyboard.press("1");
   assert.equal((await call(page, "acts")).find(({ name }) => name === "crash").whyNot, null);
   await page.locator(".details [data-do=crash]").waitFor();
-  const buttons = await page.locator(".transport [data-do], .top [data-do], .details [data-do]").evaluateAll((all) => all.map((button) => button.dataset.do));
+  const buttons = await page.locator(".transport [data-do], .top [data-do], .drawer-footer [data-do], .details [data-do]").evaluateAll((all) => all.map((button) => button.dataset.do));
   assert.ok(buttons.length > 25, `${buttons.length} buttons`);
-  const own = ["ask", "earlier", "files", "show-lessons", "explore", "write", "start-course", "automatic-speed"];
+  const own = ["ask", "show-lessons", "explore", "write", "start-course"];
   assert.deepEqual(buttons.filter((name) => !named[name] && !own.includes(name)), []);
   // The list of keys is the same table.
   await page.keyboard.press("?");

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
 import { solve } from "./course.mjs";
-import { SIZES, call, drawn, harness, pauseAt, withLong, workersGone } from "./lib.mjs";
+import { SIZES, call, drawn, harness, pauseAt, showPanel, withLong, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -242,7 +242,8 @@ test("recording a lesson leaves the stage in sight, and everyone can do it", asy
 test("a handout has the diagram, blank logs, and the key on a page of its own", async (t) => {
   const page = await open(t, { query: "?seed=7&workload=300" });
   await pauseAt(page, 800);
-  await file(page, "Export");
+  await showPanel(page, "Runs");
+  await page.locator("[data-do=export]").click();
   await page.locator("[data-do=handout]").click();
   const preview = page.locator(".handout-preview");
   await preview.locator("img").first().waitFor();

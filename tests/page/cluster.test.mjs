@@ -43,7 +43,8 @@ test("a sixth server is added with the mouse and a seventh by key; they get the 
   const { page } = await elected(t);
   await write(page, "x=1", "y=2");
   await runFor(page, 300);
-  await button(page, "Add S6").click();
+  await showPanel(page, "Members");
+  await button(page, "Add S6 as voter").click();
   await page.getByRole("region", { name: "Details" }).getByRole("heading", { name: "S6" }).waitFor();
   await runFor(page, 500);
   await page.keyboard.press("+");
@@ -62,7 +63,8 @@ test("a sixth server is added with the mouse and a seventh by key; they get the 
 
 test("who is added while nobody leads waits outside, and the notice of it goes with the next success", async (t) => {
   const page = await reuse(t, { query: "?seed=7&noop=yes" });
-  await button(page, "Add S6").click();
+  await showPanel(page, "Members");
+  await button(page, "Add S6 as voter").click();
   const notice = page.locator(".notice", { hasText: "S6 is running but is not a member yet" });
   await notice.getByText("select S6 and choose ‘Add as voter’").waitFor();
   await label(page, "S6", "not in the configuration");

@@ -184,6 +184,18 @@ test("saving the open run brings the list up to date, and leaves a name that is 
   await call(page, "do", "crash S1");
   await page.locator(".run-facts", { hasText: "1 action" }).waitFor();
   assert.equal(await page.locator(".run-name").inputValue(), "half a na");
+
+  const stores = await page.evaluate(async () => {
+    let count = 0;
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = function (...values) {
+      count += 1;
+      return put.apply(this, values);
+    };
+    for (let frame = 0; frame < 20; frame += 1) await window.testClock.step(10);
+    return count;
+  });
+  assert.equal(stores, 0, "reading the list does not save the run again");
 });
 
 test("Members says beforehand that a leader without a commit of its own refuses a change", async (t) => {

@@ -1,4 +1,4 @@
-// The page for people who don't see it, need more contrast, read Chinese, or print it; and the warnings in its story.
+// The page for people who don't see it, need more contrast, read Chinese, or print it.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -74,13 +74,4 @@ test("the caption names a slow disk as the reason for failing elections", async 
   const page = await open(t, { query: "?seed=7&fsync=175-175" });
   await pauseAt(page, 300);
   assert.match(await page.locator(".caption").innerText(), /disk is slow enough/);
-});
-
-test("the story warns of PreVote without CheckQuorum, and offers the example", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  const warning = page.locator(".feed .warning");
-  assert.equal(await warning.count(), 0);
-  await call(page, "act", { setOptions: { preVote: true } });
-  await warning.getByRole("button").click();
-  await page.getByRole("list", { name: "Steps" }).waitFor();
 });

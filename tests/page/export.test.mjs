@@ -124,8 +124,9 @@ test("the stage as SVG stands by itself: well-formed, with its texts, its colour
   assert.match(name, /^wavetank-seed7-532ms-stage\.svg$/);
   const found = await parsed(page, text);
   standsByItself(text, found);
-  const live = await page.locator(".picture svg.stage text").evaluateAll((all) => all.map((text) => text.textContent));
+  const live = await page.locator(".picture svg.stage text:not(.repairs text)").evaluateAll((all) => all.map((text) => text.textContent));
   assert.deepEqual(found.texts.slice(0, live.length), live, "text remains text, all of it");
+  assert.ok(!found.texts.includes("Restart"), "a picture has no buttons");
   assert.equal(found.texts.at(-1), "Wavetank · time 532.00 ms · seed 7 · 5 servers");
   const messages = await page.locator(".picture svg.stage .packet").count();
   assert.ok(messages > 2 && (text.match(/<path|<circle/g) ?? []).length > messages, "messages and marks are there");

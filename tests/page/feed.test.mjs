@@ -78,7 +78,7 @@ test("a single vote belongs to the story once it has violated a property", async
   const page = await open(t, { query: "?seed=2&off=voteKeptWithinTerm,oneVotePerTerm&election=150-152" });
   await call(page, "runFor", 1000);
   const votes = line(page, " votes for S");
-  await page.getByRole("button", { name: "Return to: Story" }).click();
+  await page.getByRole("button", { name: "Return to: Events" }).click();
   await votes.first().waitFor();
   // Its first vote was for itself, when it stood for election. Votes that violate nothing are left out.
   assert.match((await votes.allInnerTexts()).join("\n"), /^.* ms\nS2 votes for S5 in term 1[^\n]*$/);

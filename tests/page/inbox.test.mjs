@@ -105,7 +105,7 @@ test("input never waits for an animation, and reduced motion gets the same run a
   assert.deepEqual(results[0], results[1]);
 });
 
-test("after Step, a message travels the rest of its way before its receiver changes", async (t) => {
+test("after a step by one event, a message travels the rest of its way before its receiver changes", async (t) => {
   const page = await open(t, { tools: false, frameMs: 0 });
   await page.evaluate(() => {
     while (!window.wavetank.state().messages.length) window.wavetank.do("step");
@@ -114,7 +114,7 @@ test("after Step, a message travels the rest of its way before its receiver chan
   const terms = () => page.locator(".stage .term-badge").allTextContents();
   const places = () => page.locator(".packet").evaluateAll((all) => all.map((it) => it.getAttribute("transform")));
   const before = { terms: await terms(), places: await places() };
-  await page.locator("[data-do=next-caption]").click();
+  await page.keyboard.press(".");
   await skipTime(page, 200);
   assert.deepEqual(await terms(), before.terms);
   assert.notDeepEqual(await places(), before.places);

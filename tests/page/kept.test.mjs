@@ -241,7 +241,7 @@ test("runs are named, copied, deleted and brought back, by keyboard as well", as
   await until(page, (all) => all.length === 2, "both runs");
   for (const size of [SIZES.phone, SIZES.tablet, SIZES.wide]) {
     await resize(page, size);
-    if (size !== SIZES.tablet) await accessibleInBothThemes(page, "dialog[open]");
+    if (size !== SIZES.tablet) await accessibleInBothThemes(page, ".tab-panel");
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `it fits ${size.width} px`);
   }
 
@@ -293,7 +293,7 @@ test("all runs go into one file, are deleted and brought back at once, and come 
   await until(page, (all) => all.length === 3, "both are back");
   await button(page, "Delete all").click();
   await until(page, (all) => all.length === 1, "deleted again");
-  await page.locator(".runs input[type=file]").setInputFiles({ name: "runs.ndjson", mimeType: "", buffer: Buffer.from(lines.join("\n")) });
+  await page.locator("#open-files").setInputFiles({ name: "runs.ndjson", mimeType: "", buffer: Buffer.from(lines.join("\n")) });
   await until(page, (all) => all.length === 4, "the three of the file beside the one of this tab");
 });
 
@@ -320,8 +320,8 @@ test("the run on the page is named, but neither opened nor deleted, and a file o
   assert.equal(JSON.parse(text).name, "Split / vote");
   await newRun(page);
   const buffer = Buffer.from(text.replace("Split / vote", "From a file"));
-  await page.locator(".runs input[type=file]").setInputFiles({ name: "x.wavetank.json", mimeType: "application/json", buffer });
-  await row(page, "From a file").getByRole("button", { name: "Open" }).click();
+  await page.locator("#open-files").setInputFiles({ name: "x.wavetank.json", mimeType: "application/json", buffer });
+  await until(page, (all) => all.some((text) => /^From a file .* open now$/.test(text)), "it is in the list, and open");
   await page.waitForFunction((digest) => window.wavetank.digest() === digest, before);
 });
 
@@ -350,12 +350,9 @@ test("dropped files are added as runs; a wrong one is named in a sentence, and h
   assert.equal(await digest(page), before, "what ran is untouched");
   await list(page);
   await until(page, (all) => ["one", "b"].every((name) => all.some((text) => text.startsWith(`${name} | `))), "both are there");
-  await drop(page, [["three.json", mine], ["<b>.json", "{}"]], "dialog[open]");
-  await until(page, (all) => all.some((text) => text.startsWith("three | ")), "dropped onto the list");
-  await page.getByRole("dialog").getByText("‘<b>.json’ was not added.").waitFor();
-  await page.keyboard.press("Escape");
-  // What is dropped onto the open list is added, and not shown.
-  await page.locator("dialog[open]").waitFor({ state: "detached" });
+  await drop(page, [["three.json", mine], ["<b>.json", "{}"]], ".runs");
+  await until(page, (all) => all.some((text) => text.startsWith("three | ")), "the open list follows");
+  await note(page, "‘<b>.json’ was not added.");
   // From another screen, and without a network.
   await page.evaluate(() => {
     history.pushState(null, "", "?measure=commit&trials=1");
@@ -458,8 +455,7 @@ for (const [name, prepare] of Object.entries(forbidden)) {
     const before = await digest(page);
     const text = JSON.stringify(await call(page, "recording"));
     await call(page, "do", "runs");
-    await page.getByRole("dialog").getByText("This browser does not allow the page to store data").waitFor();
-    await page.keyboard.press("Escape");
+    await page.locator(".runs").getByText("This browser does not allow the page to store data").waitFor();
     await restartRun(page);
     await page.waitForFunction((digest) => window.wavetank.digest() !== digest, before);
     await drop(page, [["run.json", text]]);

@@ -75,7 +75,7 @@ test("a violation stops the run once, is named in one sentence, and marks its se
 
 test("with the preference off a broken promise does not stop the run; it stays off", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await page.getByText("8 guarantees hold").click();
+  await page.getByText("All properties hold").click();
   await button(page, /^Election Safety holds/).click();
   await page.getByLabel("Pause when a property is violated").click();
   await page.reload();

@@ -288,7 +288,7 @@ for (const [width, height] of withLong(PHONES, [[1024, 768]])) {
   test(`a speed is chosen in a menu that is in sight, at ${width} × ${height}`, async (t) => {
     const page = await open(t, { query: "?seed=7", size: { width, height }, scale: 2, touch: true, reducedMotion: true });
     await elect(page);
-    await page.locator("[data-do=speed]").tap();
+    await page.locator(".clock").tap();
     assert.deepEqual(await hidden(page, ["#speed-menu"]), []);
     await page.getByRole("button", { name: "real time" }).tap();
     assert.equal(await page.locator(".speed-text").textContent(), "real time");

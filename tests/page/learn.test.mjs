@@ -148,8 +148,7 @@ test("answers about the study's topics stand beside the students' results", asyn
 
 test("Figure 2 lights the rules that decided last, and tells their last decisions", async (t) => {
   const page = await open(t, { query: "?seed=7", playing: true });
-  await showPanel(page, "Rules");
-  await page.locator(".figure2 summary").click();
+  await showPanel(page, "Figure 2");
   const line = page.locator("[data-line=oneVotePerTerm]");
   await playUntil(page, () => /^[1-9]/.test(document.querySelector("[data-line=oneVotePerTerm] .count")?.textContent ?? ""));
   await page.locator(".figure2 .lit").first().waitFor();
@@ -279,7 +278,7 @@ test("an experiment about disks is solved between two events, in as many gesture
   await press(page, "more-tools");
   await press(page, "console");
   await sheet(page).locator("#console-input").waitFor();
-  await sheet(page).locator("[data-do=next-caption]").waitFor();
+  await sheet(page).locator("[data-do=step]").waitFor();
   await solve(page, readFileSync(new URL("../experiments/replyAfterFsync.txt", import.meta.url), "utf8").trim().split("\n"));
   await sheet(page).getByText("You matched the par.").waitFor();
 });

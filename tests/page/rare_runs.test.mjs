@@ -136,7 +136,7 @@ test("a run says when it has nothing to undo, to jump to or to do, and when its 
 
 test("forms refuse wrong input, and schedules and workloads can be stopped", async (t) => {
   const page = await begun(t);
-  await showPanel(page, "Cluster");
+  await showPanel(page, "Recurring faults");
   const schedule = async (every) => {
     await page.locator("[name=every]").fill(every);
     await page.locator("[name=for]").fill("");
@@ -151,12 +151,6 @@ test("forms refuse wrong input, and schedules and workloads can be stopped", asy
   assert.equal(await stop.innerText(), "Stop");
   await stop.click();
   await stop.waitFor({ state: "detached" });
-
-  await call(page, "do", "setup");
-  await page.locator(".setup [name=seed]").fill("many");
-  await page.keyboard.press("Tab");
-  await shows(page, /^‘seed=many’ cannot be used \(.+\)\.$/);
-  await page.keyboard.press("Escape");
 
   // The field limits characters, and the notation bytes.
   await loadState(page, "é".repeat(2001));

@@ -60,7 +60,8 @@ const STEPS = [
     await press(page, why);
     assert.match(await page.locator(".details h2").innerText(), /^Why/);
     await page.keyboard.press("Control+k");
-    await page.keyboard.type(`${question}\n`);
+    await page.keyboard.type(question);
+    await page.keyboard.press("Enter");
     assert.match(await page.locator(".details").innerText(), /^Why is entry 1\b.* committed\?[^]*majority/);
     await press(page, heal);
     await playUntil(page, () => window.wavetank.state().leaders.length === 1);

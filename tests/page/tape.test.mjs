@@ -246,19 +246,6 @@ test("the tape is seen without scrolling on a laptop, and covers nothing", async
   }
 });
 
-test("in a low window the tape has one lane, which names the leader, until it is unfolded", async (t) => {
-  const page = await ran(t, 1000, { size: { width: 1280, height: 720 } });
-  const box = await tape(page).boundingBox();
-  assert.equal(box.height, 56);
-  await page.mouse.move(box.x + (await head(page)) - 20, box.y + 20);
-  assert.match(await tip(page), new RegExp(`${(await state(page)).leaders[0]}: leader in term \\d`));
-  const unfolded = () => page.waitForFunction(() => document.querySelector(".tape-scope")?.offsetHeight === 100);
-  await page.getByRole("button", { name: "Unfold", exact: true }).click();
-  await unfolded();
-  await page.reload();
-  await unfolded();
-});
-
 test("on a phone the tape stands in its place, a finger moves it, and nothing is too small for one", async (t) => {
   const page = await ran(t, 1500, { size: SIZES.phone, touch: true });
   const position = await page.locator(".tape").evaluate((tape) => getComputedStyle(tape).position);

@@ -258,35 +258,6 @@ test("a partition has one button that cuts, and needs a server on each side", as
   assert.deepEqual(possible, [true, true, false]);
 });
 
-test("a right click offers what can be done to a server, a link or a message, beside the pointer", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await pauseAt(page, 400);
-  const menu = page.locator(".at-pointer");
-  const { x, y, width, height } = await page.locator(".server[data-server=S3]").boundingBox();
-  const at = { x: x + width / 2, y: y + height / 3 };
-  await page.mouse.click(at.x, at.y, { button: "right" });
-  await menu.getByRole("button", { name: "Crash" }).waitFor();
-  const place = await menu.boundingBox();
-  assert.ok(place.x <= at.x + 1 && place.x + place.width >= at.x - 1, JSON.stringify(place));
-  await page.keyboard.press("Escape");
-  assert.equal(await menu.isVisible(), false);
-  await page.mouse.click(at.x, at.y, { button: "right" });
-  await menu.getByRole("button", { name: "Crash" }).click();
-  assert.equal(await menu.isVisible(), false);
-  const servers = async () => (await call(page, "state")).servers;
-  assert.equal((await servers())[2].up, false);
-  // A link has two directions.
-  await page.locator("[data-link=S4-S5] .link-hit").click({ button: "right", force: true });
-  await menu.getByText("S4 → S5").waitFor();
-  await menu.getByText("S5 → S4").waitFor();
-  await page.mouse.click(5, 300);
-  assert.equal(await menu.isVisible(), false);
-
-  await page.evaluate(() => document.addEventListener("keydown", ({ key }) => (window.lastKey = key), true));
-  await page.keyboard.press("Escape");
-  assert.equal(await page.evaluate(() => window.lastKey), "Escape", "a closed menu takes no key");
-});
-
 test("a term in the details explains itself in full, over everything", async (t) => {
   const page = await reuse(t);
   // An election would move the term from under the pointer.

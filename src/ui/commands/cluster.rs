@@ -1,8 +1,8 @@
 //! Commands for the whole cluster: crashing the leader, partitions, manual mode and client requests.
 
-use super::{
-    CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, DEFAULTS, PageCommand,
-};
+use super::CommandEffect::{Actions, Callback, Change};
+use super::CommandLabelSource::{Computed, Fixed};
+use super::{CommandButtonLocation, CommandContext, DEFAULTS, PageCommand};
 use crate::i18n::{all, say};
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::{Action, World};
@@ -36,18 +36,16 @@ pub const COMMANDS: &[PageCommand] = &[
         key: "C",
         console_command: "put",
         key_help: Some(|| say!("act-ask-key")),
-        effect: CommandEffect::Callback(|context, _| {
-            _ = super::submit_request(context.run_store, "", None, None)
-        }),
+        effect: Callback(|context, _| _ = super::submit_request(context.run_store, "", None, None)),
         ..DEFAULTS
     },
     PageCommand {
         name: "crash-leader",
         console_command: "kill",
-        label: CommandLabelSource::Fixed(|| say!("act-crash-leader")),
-        hint: CommandLabelSource::Fixed(|| say!("act-crash-leader-hint")),
+        label: Fixed(|| say!("act-crash-leader")),
+        hint: Fixed(|| say!("act-crash-leader-hint")),
         disabled_if: |context, _| context.with_world(leader).is_none().then(|| say!("act-no-leader")),
-        effect: CommandEffect::Actions(|world, _| {
+        effect: Actions(|world, _| {
             leader(world).map(|server| vec![Action::Crash { server }]).unwrap_or_default()
         }),
         ..CLUSTER
@@ -57,7 +55,7 @@ pub const COMMANDS: &[PageCommand] = &[
         key: "R",
         key_help: Some(|| say!("act-restart-leader-key")),
         disabled_if: |context, _| context.with_world(leader).is_none().then(|| say!("act-no-leader")),
-        effect: CommandEffect::Actions(|world, _| {
+        effect: Actions(|world, _| {
             leader(world)
                 .map(|server| vec![Action::Crash { server }, Action::Restart { server }])
                 .unwrap_or_default()
@@ -67,31 +65,31 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "bring-all-back",
         key: "B",
-        label: CommandLabelSource::Fixed(|| say!("act-bring-all-back")),
-        hint: CommandLabelSource::Fixed(|| say!("act-bring-all-back-key")),
+        label: Fixed(|| say!("act-bring-all-back")),
+        hint: Fixed(|| say!("act-bring-all-back-key")),
         disabled_if: |context, _| context.with_world(bring_all_back).is_empty().then(|| say!("act-all-run")),
-        effect: CommandEffect::Actions(|world, _| bring_all_back(world)),
+        effect: Actions(|world, _| bring_all_back(world)),
         ..DEFAULTS
     },
     PageCommand {
         name: "partition",
         key: "P",
         console_command: "partition",
-        label: CommandLabelSource::Fixed(|| say!("act-partition")),
-        hint: CommandLabelSource::Fixed(|| say!("act-partition-hint")),
+        label: Fixed(|| say!("act-partition")),
+        hint: Fixed(|| say!("act-partition-hint")),
         key_help: Some(|| say!("act-partition-key")),
         is_visible: |context, _| context.page.partition.is_none(),
-        effect: CommandEffect::Callback(|context, _| context.page.dispatch(PageStateChange::Partition(true))),
+        effect: Change(|_| PageStateChange::Partition(true)),
         ..CLUSTER
     },
     PageCommand {
         name: "heal",
         key: "H",
         console_command: "heal",
-        label: CommandLabelSource::Fixed(|| say!("act-heal")),
-        hint: CommandLabelSource::Fixed(|| say!("act-heal-hint")),
+        label: Fixed(|| say!("act-heal")),
+        hint: Fixed(|| say!("act-heal-hint")),
         is_visible: |context, _| context.page.partition.is_none(),
-        effect: CommandEffect::Actions(|_, _| vec![Action::Heal]),
+        effect: Actions(|_, _| vec![Action::Heal]),
         ..CLUSTER
     },
     PageCommand {
@@ -99,12 +97,12 @@ pub const COMMANDS: &[PageCommand] = &[
         location: CommandButtonLocation::Partition,
         key: "Enter",
         console_command: "partition",
-        label: CommandLabelSource::Fixed(|| say!("act-cut")),
-        hint: CommandLabelSource::Fixed(|| say!("act-cut-hint")),
+        label: Fixed(|| say!("act-cut")),
+        hint: Fixed(|| say!("act-cut-hint")),
         class: "primary",
         is_visible: |context, _| context.page.partition.is_some(),
         disabled_if: |context, _| partition_sides(context).is_none().then(|| say!("act-no-side")),
-        effect: CommandEffect::Callback(|context, _| {
+        effect: Callback(|context, _| {
             if let Some(groups) = partition_sides(context) {
                 super::dispatch_action(context.run_store, Action::Partition { groups });
                 context.page.dispatch(PageStateChange::Partition(false));
@@ -115,37 +113,35 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "cancel-partition",
         location: CommandButtonLocation::Partition,
-        label: CommandLabelSource::Fixed(|| say!("act-cancel-partition")),
-        hint: CommandLabelSource::Fixed(|| say!("act-cancel-partition-hint")),
+        label: Fixed(|| say!("act-cancel-partition")),
+        hint: Fixed(|| say!("act-cancel-partition-hint")),
         is_visible: |context, _| context.page.partition.is_some(),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Partition(false))
-        }),
+        effect: Change(|_| PageStateChange::Partition(false)),
         ..DEFAULTS
     },
     PageCommand {
         name: "calm",
         console_command: "schedule",
-        label: CommandLabelSource::Computed(|context, _| {
+        label: Computed(|context, _| {
             say!("act-calm", count = context.with_world(|world| world.schedules().running().len()))
         }),
-        hint: CommandLabelSource::Computed(|context, _| {
+        hint: Computed(|context, _| {
             let running =
                 context.with_world(|world| all(world.schedules().running().iter().map(schedule_text)));
             say!("act-calm-hint", running)
         }),
         is_visible: |context, _| context.with_world(|world| !world.schedules().running().is_empty()),
-        effect: CommandEffect::Actions(|_, _| vec![Action::Calm]),
+        effect: Actions(|_, _| vec![Action::Calm]),
         ..CLUSTER
     },
     PageCommand {
         name: "manual",
         key: "G",
-        label: CommandLabelSource::Fixed(|| say!("act-manual")),
-        hint: CommandLabelSource::Fixed(|| say!("act-manual-hint")),
+        label: Fixed(|| say!("act-manual")),
+        hint: Fixed(|| say!("act-manual-hint")),
         key_help: Some(|| say!("act-manual-key")),
         pressed: Some(|context| context.with_world(World::is_manual)),
-        effect: CommandEffect::Actions(|world, _| vec![Action::Manual { on: !world.is_manual() }]),
+        effect: Actions(|world, _| vec![Action::Manual { on: !world.is_manual() }]),
         ..CLUSTER
     },
 ];

@@ -4,7 +4,9 @@
 //! The chosen preset is not stored. Choosing one applies ordinary actions, and it counts as active while
 //! choosing it again would change nothing.
 
-use super::{CommandButtonLocation, CommandEffect, CommandLabelSource, DEFAULTS, PageCommand};
+use super::CommandEffect::Actions;
+use super::CommandLabelSource::Fixed;
+use super::{CommandButtonLocation, DEFAULTS, PageCommand};
 use crate::i18n::say;
 use crate::raft::TimerRange;
 use crate::sim::{Action, NetworkLinkOptions, ScheduledFaultKind, SimOptions, World};
@@ -134,15 +136,15 @@ const fn preset_command<const AT: usize>(name: &'static str) -> PageCommand {
     PageCommand {
         name,
         location: CommandButtonLocation::FaultPresets,
-        label: CommandLabelSource::Fixed(|| say!("act-faults", level = FAULT_PRESETS[AT].name)),
+        label: Fixed(|| say!("act-faults", level = FAULT_PRESETS[AT].name)),
         aria_label: Some(|_| {
             say!("act-faults-spoken", level = say!("act-faults", level = FAULT_PRESETS[AT].name))
         }),
-        hint: CommandLabelSource::Fixed(|| say!("act-faults-hint", level = FAULT_PRESETS[AT].name)),
+        hint: Fixed(|| say!("act-faults-hint", level = FAULT_PRESETS[AT].name)),
         pressed: Some(|context| {
             context.with_world(|world| FAULT_PRESETS[AT].switch_actions(world).is_empty())
         }),
-        effect: CommandEffect::Actions(|world, _| FAULT_PRESETS[AT].switch_actions(world)),
+        effect: Actions(|world, _| FAULT_PRESETS[AT].switch_actions(world)),
         ..DEFAULTS
     }
 }

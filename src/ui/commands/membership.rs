@@ -1,8 +1,10 @@
 //! Commands that add and remove servers, and transfer leadership.
 
+use super::CommandEffect::{Actions, Callback};
+use super::CommandLabelSource::{Computed, Fixed};
 use super::{
-    CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, CommandTarget,
-    CommandTargetKind, DEFAULTS, PageCommand, shortcut_command,
+    CommandButtonLocation, CommandContext, CommandTarget, CommandTargetKind, DEFAULTS, PageCommand,
+    shortcut_command,
 };
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{ConfigChange, ServerId};
@@ -95,8 +97,10 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "add",
         location: CommandButtonLocation::Nowhere,
         key: "+",
+        label: Computed(|context, _| say!("act-add", server = next_name(context))),
+        hint: Computed(|context, _| say!("act-add-voter-hint", server = next_name(context))),
         key_help: Some(|| say!("act-add-key")),
-        effect: CommandEffect::Callback(|context, _| add_new_server(context, false)),
+        effect: Callback(|context, _| add_new_server(context, false)),
         ..ADD
     },
     PageCommand {
@@ -112,43 +116,37 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "add-voter",
-        label: CommandLabelSource::Computed(|context, _| say!("act-add-voter", server = next_name(context))),
-        hint: CommandLabelSource::Computed(|context, _| {
-            say!("act-add-voter-hint", server = next_name(context))
-        }),
-        effect: CommandEffect::Callback(|context, _| add_new_server(context, false)),
+        label: Computed(|context, _| say!("act-add-voter", server = next_name(context))),
+        hint: Computed(|context, _| say!("act-add-voter-hint", server = next_name(context))),
+        effect: Callback(|context, _| add_new_server(context, false)),
         ..ADD
     },
     PageCommand {
         name: "add-learner",
         console_command: "learner",
-        label: CommandLabelSource::Computed(|context, _| {
-            say!("act-add-learner", server = next_name(context))
-        }),
-        hint: CommandLabelSource::Computed(|context, _| {
-            say!("act-add-learner-hint", server = next_name(context))
-        }),
-        effect: CommandEffect::Callback(|context, _| add_new_server(context, true)),
+        label: Computed(|context, _| say!("act-add-learner", server = next_name(context))),
+        hint: Computed(|context, _| say!("act-add-learner-hint", server = next_name(context))),
+        effect: Callback(|context, _| add_new_server(context, true)),
         ..ADD
     },
     PageCommand {
         name: "leave-joint",
         location: CommandButtonLocation::Members,
         console_command: "leave",
-        label: CommandLabelSource::Fixed(|| say!("act-leave")),
-        hint: CommandLabelSource::Fixed(|| say!("act-leave-hint")),
+        label: Fixed(|| say!("act-leave")),
+        hint: Fixed(|| say!("act-leave-hint")),
         is_visible: |context, _| context.with_world(|world| displayed_configuration(world).is_joint()),
-        effect: CommandEffect::Actions(|_, _| vec![Action::Change { change: ConfigChange::Leave, at: None }]),
+        effect: Actions(|_, _| vec![Action::Change { change: ConfigChange::Leave, at: None }]),
         ..DEFAULTS
     },
     PageCommand {
         name: "make-leader",
         key: ">",
         console_command: "transfer",
-        label: CommandLabelSource::Fixed(|| say!("act-make-leader")),
-        hint: CommandLabelSource::Fixed(|| say!("act-make-leader-hint")),
+        label: Fixed(|| say!("act-make-leader")),
+        hint: Fixed(|| say!("act-make-leader-hint")),
         key_help: Some(|| say!("act-make-leader-key")),
-        effect: CommandEffect::Actions(|_, on| {
+        effect: Actions(|_, on| {
             if let CommandTarget::Server(to) = on {
                 vec![Action::Transfer { to, at: None }]
             } else {
@@ -161,41 +159,37 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "make-learner",
         console_command: "learner",
-        label: CommandLabelSource::Computed(|context, on| {
-            say!("act-make-learner", member = is_member(context, on))
-        }),
-        hint: CommandLabelSource::Fixed(|| say!("act-make-learner-hint")),
+        label: Computed(|context, on| say!("act-make-learner", member = is_member(context, on))),
+        hint: Fixed(|| say!("act-make-learner-hint")),
         is_visible: |context, on| can_change(context, on, ConfigChange::Learner),
-        effect: CommandEffect::Actions(|_, on| membership_change(on, ConfigChange::Learner)),
+        effect: Actions(|_, on| membership_change(on, ConfigChange::Learner)),
         ..MEMBERSHIP
     },
     PageCommand {
         name: "promote",
         console_command: "add",
-        label: CommandLabelSource::Computed(|context, on| {
-            say!("act-promote", member = is_member(context, on))
-        }),
-        hint: CommandLabelSource::Fixed(|| say!("act-promote-hint")),
+        label: Computed(|context, on| say!("act-promote", member = is_member(context, on))),
+        hint: Fixed(|| say!("act-promote-hint")),
         is_visible: |context, on| can_change(context, on, ConfigChange::Add),
-        effect: CommandEffect::Actions(|_, on| membership_change(on, ConfigChange::Add)),
+        effect: Actions(|_, on| membership_change(on, ConfigChange::Add)),
         ..MEMBERSHIP
     },
     PageCommand {
         name: "remove",
         console_command: "remove",
-        label: CommandLabelSource::Fixed(|| say!("act-remove")),
-        hint: CommandLabelSource::Fixed(|| say!("act-remove-hint")),
+        label: Fixed(|| say!("act-remove")),
+        hint: Fixed(|| say!("act-remove-hint")),
         is_visible: |context, on| can_change(context, on, ConfigChange::Remove),
-        effect: CommandEffect::Actions(|_, on| membership_change(on, ConfigChange::Remove)),
+        effect: Actions(|_, on| membership_change(on, ConfigChange::Remove)),
         ..MEMBERSHIP
     },
     PageCommand {
         name: "leave",
         console_command: "leave",
-        label: CommandLabelSource::Fixed(|| say!("act-leave")),
-        hint: CommandLabelSource::Fixed(|| say!("act-leave-hint")),
+        label: Fixed(|| say!("act-leave")),
+        hint: Fixed(|| say!("act-leave-hint")),
         is_visible: |context, on| can_change(context, on, |_| ConfigChange::Leave),
-        effect: CommandEffect::Actions(|_, on| membership_change(on, |_| ConfigChange::Leave)),
+        effect: Actions(|_, on| membership_change(on, |_| ConfigChange::Leave)),
         ..MEMBERSHIP
     },
 ];

@@ -1,8 +1,10 @@
 //! Commands for messages in flight and for network links.
 
+use super::CommandEffect::Actions;
+use super::CommandLabelSource::{Computed, Fixed};
 use super::{
-    CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, CommandTarget,
-    CommandTargetKind, DEFAULTS, PageCommand, shortcut_command,
+    CommandButtonLocation, CommandContext, CommandTarget, CommandTargetKind, DEFAULTS, PageCommand,
+    shortcut_command,
 };
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::ServerId;
@@ -68,95 +70,87 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "deliver",
         is_quick_action: true,
         key: "V",
-        label: CommandLabelSource::Fixed(|| say!("act-deliver")),
-        hint: CommandLabelSource::Fixed(|| say!("act-deliver-hint")),
+        label: Fixed(|| say!("act-deliver")),
+        hint: Fixed(|| say!("act-deliver-hint")),
         key_help: Some(|| say!("act-deliver-key")),
-        effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Deliver { message })),
+        effect: Actions(|_, on| on_message(on, |message| Action::Deliver { message })),
         ..MESSAGE
     },
     PageCommand {
         name: "drop",
         is_quick_action: true,
         key: "D",
-        label: CommandLabelSource::Fixed(|| say!("act-drop")),
-        hint: CommandLabelSource::Fixed(|| say!("act-drop-hint")),
+        label: Fixed(|| say!("act-drop")),
+        hint: Fixed(|| say!("act-drop-hint")),
         key_help: Some(|| say!("act-drop-key")),
         class: "danger",
-        effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Drop { message })),
+        effect: Actions(|_, on| on_message(on, |message| Action::Drop { message })),
         ..MESSAGE
     },
     PageCommand {
         name: "duplicate",
         key: "U",
-        label: CommandLabelSource::Fixed(|| say!("act-duplicate")),
-        hint: CommandLabelSource::Fixed(|| say!("act-duplicate-hint")),
+        label: Fixed(|| say!("act-duplicate")),
+        hint: Fixed(|| say!("act-duplicate-hint")),
         key_help: Some(|| say!("act-duplicate-key")),
-        effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Duplicate { message })),
+        effect: Actions(|_, on| on_message(on, |message| Action::Duplicate { message })),
         ..MESSAGE
     },
     PageCommand {
         name: "hold",
         key: ";",
-        label: CommandLabelSource::Fixed(|| say!("act-hold")),
-        hint: CommandLabelSource::Fixed(|| say!("act-hold-hint")),
+        label: Fixed(|| say!("act-hold")),
+        hint: Fixed(|| say!("act-hold-hint")),
         key_help: Some(|| say!("act-hold-key")),
         is_visible: |context, on| !is_held(context, on),
-        effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Hold { message })),
+        effect: Actions(|_, on| on_message(on, |message| Action::Hold { message })),
         ..MESSAGE
     },
     PageCommand {
         name: "release",
         is_quick_action: true,
         key: ";",
-        label: CommandLabelSource::Fixed(|| say!("act-release")),
-        hint: CommandLabelSource::Fixed(|| say!("act-release-hint")),
+        label: Fixed(|| say!("act-release")),
+        hint: Fixed(|| say!("act-release-hint")),
         is_visible: is_held,
-        effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Release { message })),
+        effect: Actions(|_, on| on_message(on, |message| Action::Release { message })),
         ..MESSAGE
     },
     PageCommand {
         name: "cut-way",
         console_command: "cut",
-        label: CommandLabelSource::Fixed(|| say!("act-cut-way")),
-        hint: CommandLabelSource::Computed(|_, on| {
-            say!("act-cut-way-hint", from = sender_name(on), to = receiver_name(on))
-        }),
+        label: Fixed(|| say!("act-cut-way")),
+        hint: Computed(|_, on| say!("act-cut-way-hint", from = sender_name(on), to = receiver_name(on))),
         is_visible: |context, on| !is_cut(context, on),
-        effect: CommandEffect::Actions(|_, on| on_link(on, |from, to| Action::Cut { from, to })),
+        effect: Actions(|_, on| on_link(on, |from, to| Action::Cut { from, to })),
         ..LINK
     },
     PageCommand {
         name: "mend-way",
         console_command: "mend",
-        label: CommandLabelSource::Fixed(|| say!("act-mend-way")),
-        hint: CommandLabelSource::Computed(|_, on| {
-            say!("act-mend-way-hint", from = sender_name(on), to = receiver_name(on))
-        }),
+        label: Fixed(|| say!("act-mend-way")),
+        hint: Computed(|_, on| say!("act-mend-way-hint", from = sender_name(on), to = receiver_name(on))),
         class: "small is-cut",
         is_visible: is_cut,
-        effect: CommandEffect::Actions(|_, on| on_link(on, |from, to| Action::Mend { from, to })),
+        effect: Actions(|_, on| on_link(on, |from, to| Action::Mend { from, to })),
         ..LINK
     },
     PageCommand {
         name: "send",
         location: CommandButtonLocation::Sends,
         console_command: "send",
-        label: CommandLabelSource::Computed(|_, on| say!("act-send", to = receiver_name(on))),
-        hint: CommandLabelSource::Fixed(|| say!("act-send-hint")),
-        effect: CommandEffect::Actions(|_, on| {
-            on_link(on, |from, to| Action::Send { from, to, empty: false })
-        }),
+        label: Computed(|_, on| say!("act-send", to = receiver_name(on))),
+        hint: Fixed(|| say!("act-send-hint")),
+        effect: Actions(|_, on| on_link(on, |from, to| Action::Send { from, to, empty: false })),
         ..LINK
     },
     PageCommand {
         name: "send-heartbeat",
         location: CommandButtonLocation::Sends,
         console_command: "send",
-        label: CommandLabelSource::Computed(|_, on| say!("act-send-heartbeat", to = receiver_name(on))),
-        hint: CommandLabelSource::Fixed(|| say!("act-send-heartbeat-hint")),
-        effect: CommandEffect::Actions(|_, on| {
-            on_link(on, |from, to| Action::Send { from, to, empty: true })
-        }),
+        label: Computed(|_, on| say!("act-send-heartbeat", to = receiver_name(on))),
+        hint: Fixed(|| say!("act-send-heartbeat-hint")),
+        effect: Actions(|_, on| on_link(on, |from, to| Action::Send { from, to, empty: true })),
         ..LINK
     },
 ];

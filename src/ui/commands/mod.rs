@@ -33,6 +33,7 @@ use crate::raft::ServerId;
 use crate::sim::{Action, PacketName, World};
 use crate::ui::labels::{clause_to_sentence, truncate_with_ellipsis};
 use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::page_state::PageStateChange;
 use crate::ui::state::run_store::{NoticeKind, RunStore, SelectedItem};
 use lesson_restrictions::is_offered;
 
@@ -150,7 +151,9 @@ impl CommandLabelSource {
 pub enum CommandEffect {
     /// Applies these actions in order. The command is disabled if the world would refuse the first.
     Actions(fn(&World, CommandTarget) -> Vec<Action>),
-    /// Calls a function, for example to control playback or open a dialog.
+    /// Changes the state of the page, for example to open a dialog.
+    Change(fn(&PageHandle) -> PageStateChange),
+    /// Calls a function, for example to control playback.
     Callback(fn(&CommandContext, CommandTarget)),
 }
 
@@ -328,6 +331,7 @@ impl PageCommand {
         }
 
         match self.effect {
+            CommandEffect::Change(change) => context.page.dispatch(change(context.page)),
             CommandEffect::Callback(callback) => callback(context, target),
             CommandEffect::Actions(actions) => {
                 for action in context.with_world(|world| actions(world, target)) {
@@ -438,9 +442,9 @@ mod tests {
     }
 
     #[test]
-    fn every_command_that_a_lesson_can_offer_is_there() {
+    fn every_command_that_a_lesson_can_offer_has_a_label() {
         for (name, _) in TOOLS {
-            assert!(find_by_name(name).is_some(), "{name}");
+            assert!(!matches!(find_by_name(name).expect(name).label, CommandLabelSource::None), "{name}");
         }
     }
 

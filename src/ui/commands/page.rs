@@ -1,9 +1,8 @@
 //! Commands for the page itself: dialogs, tabs, themes, and starting, opening and saving runs.
 
-use super::{
-    CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, CommandTarget, DEFAULTS,
-    PageCommand, shortcut_command,
-};
+use super::CommandEffect::{Callback, Change};
+use super::CommandLabelSource::{Computed, Fixed};
+use super::{CommandButtonLocation, CommandContext, CommandTarget, DEFAULTS, PageCommand, shortcut_command};
 use crate::explain::{HeadlineLookupResult, headline};
 use crate::i18n::say;
 use crate::sim::{EventId, Setup};
@@ -29,11 +28,9 @@ const fn tab_command<const AT: usize>(name: &'static str, key: &'static str) -> 
         name,
         key,
         location: CommandButtonLocation::Tab,
-        label: CommandLabelSource::Fixed(|| say!("page-tab", name = DrawerTab::ALL[AT].name())),
+        label: Fixed(|| say!("page-tab", name = DrawerTab::ALL[AT].name())),
         key_help: Some(|| say!("act-tab-key", tab = say!("page-tab", name = DrawerTab::ALL[AT].name()))),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Drawer(DrawerTab::ALL[AT].into()))
-        }),
+        effect: Change(|_| PageStateChange::Drawer(DrawerTab::ALL[AT].into())),
         ..DEFAULTS
     }
 }
@@ -50,14 +47,10 @@ pub const COMMANDS: &[PageCommand] = &[
         location: CommandButtonLocation::Explore,
         // Three lanes, one above the other.
         icon: Some(|_| "M2 3h9v3H2zM6 8.5h12v3H6zM2 14h13v3H2z"),
-        label: CommandLabelSource::Fixed(|| say!("tape-title")),
-        hint: CommandLabelSource::Fixed(|| say!("act-timeline-hint")),
+        label: Fixed(|| say!("tape-title")),
+        hint: Fixed(|| say!("act-timeline-hint")),
         pressed: Some(|context| context.page.time_view() == Some(TimeView::Timeline)),
-        effect: CommandEffect::Callback(|context, _| {
-            context
-                .page
-                .dispatch(PageStateChange::Timeline(context.page.time_view() != Some(TimeView::Timeline)))
-        }),
+        effect: Change(|page| PageStateChange::Timeline(page.time_view() != Some(TimeView::Timeline))),
         ..DEFAULTS
     },
     PageCommand {
@@ -66,33 +59,31 @@ pub const COMMANDS: &[PageCommand] = &[
         // Three servers' lines, and a message between them.
         icon: Some(|_| "M2 2h2v16H2zM9 2h2v16H9zM16 2h2v16h-2zM4 4l5 4v2L4 6zM11 10l5 4v2l-5-4z"),
         key: "W",
-        label: CommandLabelSource::Fixed(|| say!("act-diagram")),
-        hint: CommandLabelSource::Fixed(|| say!("act-diagram-hint")),
+        label: Fixed(|| say!("act-diagram")),
+        hint: Fixed(|| say!("act-diagram-hint")),
         key_help: Some(|| say!("act-diagram-key")),
         pressed: Some(|context| context.page.diagram_open),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Diagram(!context.page.diagram_open))
-        }),
+        effect: Change(|page| PageStateChange::Diagram(!page.diagram_open)),
         ..DEFAULTS
     },
     PageCommand {
         name: "reset",
         location: CommandButtonLocation::Runs,
         key: "0",
-        label: CommandLabelSource::Fixed(|| say!("act-reset")),
-        hint: CommandLabelSource::Computed(|context, _| {
+        label: Fixed(|| say!("act-reset")),
+        hint: Computed(|context, _| {
             say!("act-reset-hint", seed = context.with_world(|world| world.setup().seed.to_string()))
         }),
         key_help: Some(|| say!("act-reset-key")),
-        effect: CommandEffect::Callback(|context, _| new_run::restart(context.run_store)),
+        effect: Callback(|context, _| new_run::restart(context.run_store)),
         ..DEFAULTS
     },
     PageCommand {
         name: "new-seed",
         location: CommandButtonLocation::Runs,
-        label: CommandLabelSource::Fixed(|| say!("act-new-seed")),
-        hint: CommandLabelSource::Fixed(|| say!("act-new-seed-hint")),
-        effect: CommandEffect::Callback(|context, _| new_run::restart_with_new_seed(context.run_store)),
+        label: Fixed(|| say!("act-new-seed")),
+        hint: Fixed(|| say!("act-new-seed-hint")),
+        effect: Callback(|context, _| new_run::restart_with_new_seed(context.run_store)),
         ..DEFAULTS
     },
     shortcut_command(
@@ -114,11 +105,9 @@ pub const COMMANDS: &[PageCommand] = &[
     ),
     PageCommand {
         name: "show-examples",
-        label: CommandLabelSource::Fixed(|| say!("page-tab", name = "examples")),
-        hint: CommandLabelSource::Fixed(|| say!("act-show-examples-hint")),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::List(Some(SidebarList::Examples)))
-        }),
+        label: Fixed(|| say!("page-tab", name = "examples")),
+        hint: Fixed(|| say!("act-show-examples-hint")),
+        effect: Change(|_| PageStateChange::List(Some(SidebarList::Examples))),
         ..HEADER
     },
     tab_command::<{ DrawerTab::Cluster as usize }>("setup", "S"),
@@ -128,11 +117,9 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "palette",
         key: "Ctrl K",
-        label: CommandLabelSource::Fixed(|| say!("act-palette")),
-        hint: CommandLabelSource::Fixed(|| say!("act-palette-hint")),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Open(DialogKind::Palette))
-        }),
+        label: Fixed(|| say!("act-palette")),
+        hint: Fixed(|| say!("act-palette-hint")),
+        effect: Change(|_| PageStateChange::Open(DialogKind::Palette)),
         ..DRAWER
     },
     PageCommand {
@@ -145,146 +132,120 @@ pub const COMMANDS: &[PageCommand] = &[
                 .with_run(|run| matches!(headline(run, EventId(0)), HeadlineLookupResult::Found(_)));
             (!has_news).then(|| say!("act-nothing-happened"))
         },
-        effect: CommandEffect::Callback(|context, _| {
+        effect: Callback(|context, _| {
             context.run_store.select(context.run_store.with_run(latest).map(SelectedItem::Question));
         }),
         ..DEFAULTS
     },
     PageCommand {
         name: "open",
-        label: CommandLabelSource::Fixed(|| say!("act-open")),
-        hint: CommandLabelSource::Fixed(|| say!("act-open-hint")),
-        effect: CommandEffect::Callback(|_, _| files::open_picker(FILES_ID)),
+        label: Fixed(|| say!("act-open")),
+        hint: Fixed(|| say!("act-open-hint")),
+        effect: Callback(|_, _| files::open_picker(FILES_ID)),
         ..RUNS
     },
     PageCommand {
         name: "save",
-        label: CommandLabelSource::Fixed(|| say!("act-save")),
-        hint: CommandLabelSource::Fixed(|| say!("act-save-hint")),
-        effect: CommandEffect::Callback(|context, _| new_run::download(context.run_store)),
+        label: Fixed(|| say!("act-save")),
+        hint: Fixed(|| say!("act-save-hint")),
+        effect: Callback(|context, _| new_run::download(context.run_store)),
         ..RUNS
     },
     PageCommand {
         name: "share",
         key: "Y",
-        label: CommandLabelSource::Fixed(|| say!("act-share")),
-        hint: CommandLabelSource::Fixed(|| say!("act-share-hint")),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Open(DialogKind::Share))
-        }),
+        label: Fixed(|| say!("act-share")),
+        hint: Fixed(|| say!("act-share-hint")),
+        effect: Change(|_| PageStateChange::Open(DialogKind::Share)),
         ..HEADER
     },
     PageCommand {
         name: "tools",
-        label: CommandLabelSource::Fixed(|| say!("act-tools")),
-        hint: CommandLabelSource::Computed(|context, _| {
+        label: Fixed(|| say!("act-tools")),
+        hint: Computed(|context, _| {
             if context.page.screen.is_lesson() { say!("learn-tools-hint") } else { say!("act-tools-hint") }
         }),
         pressed: Some(|context| context.page.tools),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Tools(!context.page.tools))
-        }),
+        effect: Change(|page| PageStateChange::Tools(!page.tools)),
         ..HEADER
     },
     PageCommand {
         name: "ring",
-        label: CommandLabelSource::Fixed(|| say!("act-ring")),
-        hint: CommandLabelSource::Fixed(|| say!("act-ring-hint")),
+        label: Fixed(|| say!("act-ring")),
+        hint: Fixed(|| say!("act-ring-hint")),
         pressed: Some(|context| context.page.arrangement == Some(ServerArrangement::Ring)),
-        effect: CommandEffect::Callback(|context, _| toggle_arrangement(context, ServerArrangement::Ring)),
+        effect: Callback(|context, _| toggle_arrangement(context, ServerArrangement::Ring)),
         ..PICTURE
     },
     PageCommand {
         name: "rows",
-        label: CommandLabelSource::Fixed(|| say!("act-rows")),
-        hint: CommandLabelSource::Fixed(|| say!("act-rows-hint")),
+        label: Fixed(|| say!("act-rows")),
+        hint: Fixed(|| say!("act-rows-hint")),
         pressed: Some(|context| context.page.arrangement == Some(ServerArrangement::Rows)),
-        effect: CommandEffect::Callback(|context, _| toggle_arrangement(context, ServerArrangement::Rows)),
+        effect: Callback(|context, _| toggle_arrangement(context, ServerArrangement::Rows)),
         ..PICTURE
     },
     PageCommand {
         name: "marks",
-        label: CommandLabelSource::Fixed(|| say!("act-marks")),
-        hint: CommandLabelSource::Fixed(|| say!("act-marks-hint")),
+        label: Fixed(|| say!("act-marks")),
+        hint: Fixed(|| say!("act-marks-hint")),
         pressed: Some(|context| context.page.shows_marks),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Marks(!context.page.shows_marks))
-        }),
+        effect: Change(|page| PageStateChange::Marks(!page.shows_marks)),
         ..PICTURE
     },
     PageCommand {
         name: "export",
         key: "O",
-        label: CommandLabelSource::Fixed(|| say!("act-export")),
-        hint: CommandLabelSource::Fixed(|| say!("act-export-hint")),
+        label: Fixed(|| say!("act-export")),
+        hint: Fixed(|| say!("act-export-hint")),
         key_help: Some(|| say!("act-export-key")),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Open(DialogKind::Export))
-        }),
+        effect: Change(|_| PageStateChange::Open(DialogKind::Export)),
         ..RUNS
     },
     PageCommand {
         name: "theme",
-        label: CommandLabelSource::Computed(|context, _| {
-            say!("act-theme", theme = context.page.theme.name())
-        }),
-        hint: CommandLabelSource::Computed(|context, _| {
-            say!("act-theme-hint", next = context.page.theme.next().name())
-        }),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Theme(context.page.theme.next()))
-        }),
+        label: Computed(|context, _| say!("act-theme", theme = context.page.theme.name())),
+        hint: Computed(|context, _| say!("act-theme-hint", next = context.page.theme.next().name())),
+        effect: Change(|page| PageStateChange::Theme(page.theme.next())),
         ..DRAWER
     },
     PageCommand {
         name: "language",
         // Label the button in the target language, since its user may not read the current one.
-        label: CommandLabelSource::Computed(|context, _| {
-            say!("act-language", name = context.page.language.next().name)
-        }),
-        hint: CommandLabelSource::Computed(|context, _| {
-            say!("act-language-hint", next = context.page.language.next().code)
-        }),
-        effect: CommandEffect::Callback(switch_language),
+        label: Computed(|context, _| say!("act-language", name = context.page.language.next().name)),
+        hint: Computed(|context, _| say!("act-language-hint", next = context.page.language.next().code)),
+        effect: Callback(switch_language),
         ..HEADER
     },
     PageCommand {
         name: "keys",
         key: "?",
-        label: CommandLabelSource::Fixed(|| say!("page-keys")),
-        hint: CommandLabelSource::Fixed(|| say!("act-keys-hint")),
+        label: Fixed(|| say!("page-keys")),
+        hint: Fixed(|| say!("act-keys-hint")),
         key_help: Some(|| say!("act-keys-key")),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Open(DialogKind::Keys))
-        }),
+        effect: Change(|_| PageStateChange::Open(DialogKind::Keys)),
         ..DRAWER
     },
     PageCommand {
         name: "present",
         key: "I",
-        label: CommandLabelSource::Computed(|context, _| {
+        label: Computed(|context, _| {
             say!("act-present", on = context.page.layout == PageDisplayMode::Present)
         }),
-        hint: CommandLabelSource::Computed(|context, _| {
+        hint: Computed(|context, _| {
             say!("act-present-hint", on = context.page.layout == PageDisplayMode::Present)
         }),
         key_help: Some(|| say!("act-present-key")),
         is_visible: |context, _| context.page.layout != PageDisplayMode::Embed,
-        effect: CommandEffect::Callback(|context, _| {
-            context
-                .page
-                .dispatch(PageStateChange::Present(context.page.layout == PageDisplayMode::Workbench));
-        }),
+        effect: Change(|page| PageStateChange::Present(page.layout == PageDisplayMode::Workbench)),
         ..DRAWER
     },
     PageCommand {
         name: "glossary",
         key: "J",
-        label: CommandLabelSource::Fixed(|| say!("term-glossary")),
-        hint: CommandLabelSource::Fixed(|| say!("term-glossary-hint")),
-        effect: CommandEffect::Callback(|context, _| {
-            context.page.dispatch(PageStateChange::Open(DialogKind::Glossary))
-        }),
+        label: Fixed(|| say!("term-glossary")),
+        hint: Fixed(|| say!("term-glossary-hint")),
+        effect: Change(|_| PageStateChange::Open(DialogKind::Glossary)),
         ..DEFAULTS
     },
     shortcut_command(

@@ -1,8 +1,8 @@
 //! Commands that control playback: play, pause, step, undo and speed.
 
-use super::{
-    CommandButtonLocation, CommandEffect, CommandLabelSource, DEFAULTS, PageCommand, shortcut_command,
-};
+use super::CommandEffect::Callback;
+use super::CommandLabelSource::{Computed, Fixed};
+use super::{CommandButtonLocation, DEFAULTS, PageCommand, shortcut_command};
 use crate::i18n::say;
 use crate::timeline::{JumpEventKind, Timeline};
 use crate::ui::state::page_state::PageDisplayMode;
@@ -15,12 +15,8 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "play",
         location: CommandButtonLocation::Explore,
         key: "Space",
-        label: CommandLabelSource::Computed(|context, _| {
-            say!("act-play", playing = context.run_store.is_playing())
-        }),
-        hint: CommandLabelSource::Computed(|context, _| {
-            say!("act-play", playing = context.run_store.is_playing())
-        }),
+        label: Computed(|context, _| say!("act-play", playing = context.run_store.is_playing())),
+        hint: Computed(|context, _| say!("act-play", playing = context.run_store.is_playing())),
         key_help: Some(|| say!("act-play-key")),
         class: "primary play",
         disabled_if: |context, _| {
@@ -31,7 +27,7 @@ pub const COMMANDS: &[PageCommand] = &[
         icon: Some(|context| {
             if context.run_store.is_playing() { "M5 3h4v14H5zM11 3h4v14h-4z" } else { "M5 2.5 17 10 5 17.5z" }
         }),
-        effect: CommandEffect::Callback(|context, _| {
+        effect: Callback(|context, _| {
             if context.run_store.is_playing() { context.run_store.pause() } else { context.run_store.play() }
         }),
         ..DEFAULTS
@@ -39,21 +35,26 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "next-caption",
         location: CommandButtonLocation::Explore,
-        label: CommandLabelSource::Fixed(|| say!("act-step")),
-        hint: CommandLabelSource::Fixed(|| say!("act-step-hint")),
+        label: Fixed(|| say!("act-step")),
+        hint: Fixed(|| say!("act-step-hint")),
         icon: Some(|_| "M4 3l9 7-9 7zM14 3h3v14h-3z"),
-        effect: CommandEffect::Callback(|context, _| context.run_store.step_to_next_caption()),
+        effect: Callback(|context, _| context.run_store.step_to_next_caption()),
         ..DEFAULTS
     },
-    shortcut_command("step", ".", || say!("act-step-key"), |context, _| context.run_store.step_event()),
+    PageCommand {
+        // Only lessons show its button.
+        label: Fixed(|| say!("act-next-event")),
+        hint: Fixed(|| say!("act-step-key")),
+        ..shortcut_command("step", ".", || say!("act-step-key"), |context, _| context.run_store.step_event())
+    },
     PageCommand {
         name: "undo-move",
         location: CommandButtonLocation::Explore,
-        label: CommandLabelSource::Fixed(|| say!("learn-undo")),
-        hint: CommandLabelSource::Fixed(|| say!("act-undo-key")),
+        label: Fixed(|| say!("learn-undo")),
+        hint: Fixed(|| say!("act-undo-key")),
         icon: Some(|_| "M8 2 1 7.5 8 13V9h4a3.5 3.5 0 0 1 0 7H9v3h3a6.5 6.5 0 0 0 0-13H8z"),
         is_visible: |context, _| context.run_store.is_manual() && !context.run_store.has_guests(),
-        effect: CommandEffect::Callback(|context, _| context.run_store.undo_action()),
+        effect: Callback(|context, _| context.run_store.undo_action()),
         ..DEFAULTS
     },
     shortcut_command(
@@ -66,10 +67,10 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "previous-step",
         // Presentation remotes send PageUp and PageDown.
         key: "PageUp",
-        label: CommandLabelSource::Fixed(|| say!("act-previous-step")),
-        hint: CommandLabelSource::Fixed(|| say!("act-previous-step-hint")),
+        label: Fixed(|| say!("act-previous-step")),
+        hint: Fixed(|| say!("act-previous-step-hint")),
         is_visible: |context, _| context.page.layout != PageDisplayMode::Workbench,
-        effect: CommandEffect::Callback(|context, _| match context.run_store.walkthrough() {
+        effect: Callback(|context, _| match context.run_store.walkthrough() {
             Some(_) => context.run_store.previous_step(),
             None => context.run_store.go_to(JumpEventKind::Event, false),
         }),
@@ -78,8 +79,8 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "next-step",
         key: "PageDown",
-        label: CommandLabelSource::Fixed(|| say!("act-next-step")),
-        hint: CommandLabelSource::Fixed(|| say!("act-next-step-hint")),
+        label: Fixed(|| say!("act-next-step")),
+        hint: Fixed(|| say!("act-next-step-hint")),
         is_visible: |context, _| context.page.layout != PageDisplayMode::Workbench,
         disabled_if: |context, _| {
             let is_last = context
@@ -88,7 +89,7 @@ pub const COMMANDS: &[PageCommand] = &[
                 .is_some_and(|view| view.done > 0 && view.done == view.steps.len());
             is_last.then(|| say!("act-no-next-step"))
         },
-        effect: CommandEffect::Callback(|context, _| match context.run_store.walkthrough() {
+        effect: Callback(|context, _| match context.run_store.walkthrough() {
             Some(_) => context.run_store.next_step(),
             None => context.run_store.step_event(),
         }),
@@ -102,7 +103,7 @@ pub const COMMANDS: &[PageCommand] = &[
         disabled_if: |context, _| {
             context.run_store.with_timeline(Timeline::is_at_end).then(|| say!("act-fork-at-end"))
         },
-        effect: CommandEffect::Callback(|context, _| context.run_store.fork()),
+        effect: Callback(|context, _| context.run_store.fork()),
         ..DEFAULTS
     },
     shortcut_command(

@@ -1,7 +1,9 @@
 //! The command that ends every lasting fault other than a crash or a cut.
 
+use super::CommandEffect::Actions;
+use super::CommandLabelSource::Fixed;
 use super::fault_presets::FaultPreset;
-use super::{CommandButtonLocation, CommandEffect, CommandLabelSource, DEFAULTS, PageCommand};
+use super::{CommandButtonLocation, DEFAULTS, PageCommand};
 use crate::i18n::say;
 use crate::sim::{Action, NetworkLinkOptions, SimOptions, World};
 
@@ -51,10 +53,10 @@ fn stop_faults(world: &World) -> Vec<Action> {
 pub const COMMANDS: &[PageCommand] = &[PageCommand {
     name: "stop-faults",
     location: CommandButtonLocation::Explore,
-    label: CommandLabelSource::Fixed(|| say!("act-stop-faults")),
-    hint: CommandLabelSource::Fixed(|| say!("act-stop-faults-hint")),
+    label: Fixed(|| say!("act-stop-faults")),
+    hint: Fixed(|| say!("act-stop-faults-hint")),
     is_visible: |context, _| !context.with_world(stop_faults).is_empty(),
-    effect: CommandEffect::Actions(|world, _| stop_faults(world)),
+    effect: Actions(|world, _| stop_faults(world)),
     ..DEFAULTS
 }];
 

@@ -1,9 +1,8 @@
 //! Commands for one server: crashes, timeouts, isolation, and faults of its disk and clock.
 
-use super::{
-    CommandButtonLocation, CommandContext, CommandEffect, CommandLabelSource, CommandTarget,
-    CommandTargetKind, DEFAULTS, PageCommand,
-};
+use super::CommandEffect::{Actions, Callback};
+use super::CommandLabelSource::{Computed, Fixed};
+use super::{CommandButtonLocation, CommandContext, CommandTarget, CommandTargetKind, DEFAULTS, PageCommand};
 use crate::collections;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvCommand, Op};
@@ -127,9 +126,7 @@ pub const COMMANDS: &[PageCommand] = &[
         target_kind: CommandTargetKind::Server,
         key: "1 … 9",
         key_help: Some(|| say!("act-select-key")),
-        effect: CommandEffect::Callback(|context, on| {
-            context.run_store.select(target_id(on).map(SelectedItem::Server))
-        }),
+        effect: Callback(|context, on| context.run_store.select(target_id(on).map(SelectedItem::Server))),
         ..DEFAULTS
     },
     PageCommand {
@@ -137,12 +134,12 @@ pub const COMMANDS: &[PageCommand] = &[
         is_quick_action: true,
         key: "X",
         console_command: "kill",
-        label: CommandLabelSource::Fixed(|| say!("act-crash")),
-        hint: CommandLabelSource::Fixed(|| say!("act-crash-hint")),
+        label: Fixed(|| say!("act-crash")),
+        hint: Fixed(|| say!("act-crash-hint")),
         key_help: Some(|| say!("act-crash-key")),
         class: "danger",
         is_visible: |context, on| server_is(context, on, |server| server.up),
-        effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Crash { server })),
+        effect: Actions(|_, on| on_server(on, |server| Action::Crash { server })),
         ..SERVER
     },
     PageCommand {
@@ -150,21 +147,21 @@ pub const COMMANDS: &[PageCommand] = &[
         is_quick_action: true,
         key: "X",
         console_command: "restart",
-        label: CommandLabelSource::Fixed(|| say!("act-restart")),
-        hint: CommandLabelSource::Fixed(|| say!("act-restart-hint")),
+        label: Fixed(|| say!("act-restart")),
+        hint: Fixed(|| say!("act-restart-hint")),
         is_visible: |context, on| server_is(context, on, |server| !server.up),
-        effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Restart { server })),
+        effect: Actions(|_, on| on_server(on, |server| Action::Restart { server })),
         ..SERVER
     },
     PageCommand {
         name: "pause-server",
         key: "Z",
         console_command: "pause",
-        label: CommandLabelSource::Fixed(|| say!("act-pause-server")),
-        hint: CommandLabelSource::Fixed(|| say!("act-pause-server-hint")),
+        label: Fixed(|| say!("act-pause-server")),
+        hint: Fixed(|| say!("act-pause-server-hint")),
         key_help: Some(|| say!("act-pause-server-key")),
         is_visible: |context, on| server_is(context, on, |server| !server.paused),
-        effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Pause { server })),
+        effect: Actions(|_, on| on_server(on, |server| Action::Pause { server })),
         ..SERVER
     },
     PageCommand {
@@ -172,10 +169,10 @@ pub const COMMANDS: &[PageCommand] = &[
         is_quick_action: true,
         key: "Z",
         console_command: "resume",
-        label: CommandLabelSource::Fixed(|| say!("act-resume-server")),
-        hint: CommandLabelSource::Fixed(|| say!("act-resume-server-hint")),
+        label: Fixed(|| say!("act-resume-server")),
+        hint: Fixed(|| say!("act-resume-server-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.paused),
-        effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Resume { server })),
+        effect: Actions(|_, on| on_server(on, |server| Action::Resume { server })),
         ..SERVER
     },
     PageCommand {
@@ -183,14 +180,10 @@ pub const COMMANDS: &[PageCommand] = &[
         is_quick_action: true,
         key: "T",
         console_command: "timeout",
-        label: CommandLabelSource::Computed(|context, on| {
-            say!("act-fire", leads = server_is(context, on, leads))
-        }),
-        hint: CommandLabelSource::Computed(|context, on| {
-            say!("act-fire-hint", leads = server_is(context, on, leads))
-        }),
+        label: Computed(|context, on| say!("act-fire", leads = server_is(context, on, leads))),
+        hint: Computed(|context, on| say!("act-fire-hint", leads = server_is(context, on, leads))),
         key_help: Some(|| say!("act-fire-key")),
-        effect: CommandEffect::Actions(|world, on| {
+        effect: Actions(|world, on| {
             let leads = target_id(on).and_then(|id| world.server(id)).is_some_and(leads);
             let timer = if leads { Timer::Heartbeat } else { Timer::Election };
             on_server(on, |server| Action::Fire { server, timer })
@@ -202,7 +195,7 @@ pub const COMMANDS: &[PageCommand] = &[
         key: "T",
         key_help: Some(|| say!("act-next-timeout-key")),
         disabled_if: |context, _| no_timer(context),
-        effect: CommandEffect::Actions(|world, _| next_timeouts(world, 1)),
+        effect: Actions(|world, _| next_timeouts(world, 1)),
         ..DEFAULTS
     },
     PageCommand {
@@ -210,34 +203,32 @@ pub const COMMANDS: &[PageCommand] = &[
         key: "A",
         key_help: Some(|| say!("act-two-timeouts-key")),
         disabled_if: |context, _| no_timer(context),
-        effect: CommandEffect::Actions(|world, _| next_timeouts(world, 2)),
+        effect: Actions(|world, _| next_timeouts(world, 2)),
         ..DEFAULTS
     },
     PageCommand {
         name: "step-down",
         console_command: "state",
-        label: CommandLabelSource::Fixed(|| say!("act-step-down")),
-        hint: CommandLabelSource::Fixed(|| say!("act-step-down-hint")),
-        effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::StepDown { server })),
+        label: Fixed(|| say!("act-step-down")),
+        hint: Fixed(|| say!("act-step-down-hint")),
+        effect: Actions(|_, on| on_server(on, |server| Action::StepDown { server })),
         ..SERVER
     },
     PageCommand {
         name: "ask-server",
         console_command: "submit",
-        label: CommandLabelSource::Computed(|_, on| say!("act-ask-server", server = target_name(on))),
-        hint: CommandLabelSource::Computed(|_, on| say!("act-ask-server-hint", server = target_name(on))),
-        effect: CommandEffect::Callback(|context, on| {
-            _ = super::submit_request(context.run_store, "", target_id(on), None)
-        }),
+        label: Computed(|_, on| say!("act-ask-server", server = target_name(on))),
+        hint: Computed(|_, on| say!("act-ask-server-hint", server = target_name(on))),
+        effect: Callback(|context, on| _ = super::submit_request(context.run_store, "", target_id(on), None)),
         ..SERVER
     },
     PageCommand {
         name: "propose",
-        label: CommandLabelSource::Fixed(|| say!("act-propose")),
-        hint: CommandLabelSource::Fixed(|| say!("act-propose-hint")),
+        label: Fixed(|| say!("act-propose")),
+        hint: Fixed(|| say!("act-propose-hint")),
         // The client sends one request at a time, so a write that can't commit would block it.
         is_visible: |context, on| server_is(context, on, leads),
-        effect: CommandEffect::Actions(|world, on| {
+        effect: Actions(|world, on| {
             on_server(on, |server| Action::Propose {
                 server,
                 op: Op::put("x", fresh_value(world).to_string()),
@@ -249,12 +240,12 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "cut-off",
         is_quick_action: true,
         console_command: "partition",
-        label: CommandLabelSource::Fixed(|| say!("act-cut-off")),
-        hint: CommandLabelSource::Fixed(|| say!("act-cut-off-hint")),
+        label: Fixed(|| say!("act-cut-off")),
+        hint: Fixed(|| say!("act-cut-off-hint")),
         is_visible: |context, on| {
             context.with_world(|world| world.servers().len() > 1 && !is_alone(world, on))
         },
-        effect: CommandEffect::Actions(|world, on| {
+        effect: Actions(|world, on| {
             let mut groups = sides_without(world, on);
             groups.push(target_id(on).into_iter().collect());
             vec![Action::Partition { groups }]
@@ -265,12 +256,12 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "reconnect",
         is_quick_action: true,
         console_command: "partition",
-        label: CommandLabelSource::Fixed(|| say!("act-reconnect")),
-        hint: CommandLabelSource::Fixed(|| say!("act-reconnect-hint")),
+        label: Fixed(|| say!("act-reconnect")),
+        hint: Fixed(|| say!("act-reconnect-hint")),
         is_visible: |context, on| {
             context.with_world(|world| world.servers().len() > 1 && is_alone(world, on))
         },
-        effect: CommandEffect::Actions(|world, on| {
+        effect: Actions(|world, on| {
             let mut groups = sides_without(world, on);
             if let (Some(largest), Some(server)) = (groups.first_mut(), target_id(on)) {
                 largest.insert(server);
@@ -283,104 +274,92 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "snapshot",
         key: "K",
         console_command: "snapshot",
-        label: CommandLabelSource::Fixed(|| say!("act-snapshot")),
-        hint: CommandLabelSource::Fixed(|| say!("act-snapshot-hint")),
+        label: Fixed(|| say!("act-snapshot")),
+        hint: Fixed(|| say!("act-snapshot-hint")),
         key_help: Some(|| say!("act-snapshot-key")),
-        effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Snapshot { server })),
+        effect: Actions(|_, on| on_server(on, |server| Action::Snapshot { server })),
         ..FAULT
     },
     PageCommand {
         name: "tear",
         console_command: "tear",
-        label: CommandLabelSource::Fixed(|| say!("act-tear")),
-        hint: CommandLabelSource::Fixed(|| say!("act-tear-hint")),
-        effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Tear { server })),
+        label: Fixed(|| say!("act-tear")),
+        hint: Fixed(|| say!("act-tear-hint")),
+        effect: Actions(|_, on| on_server(on, |server| Action::Tear { server })),
         ..FAULT
     },
     PageCommand {
         name: "slow-clock",
-        label: CommandLabelSource::Fixed(|| say!("act-slow-clock")),
-        hint: CommandLabelSource::Fixed(|| say!("act-slow-clock-hint")),
+        label: Fixed(|| say!("act-slow-clock")),
+        hint: Fixed(|| say!("act-slow-clock-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.clock_ppm != CLOCKS_PPM.0),
-        effect: CommandEffect::Actions(|_, on| {
-            on_server(on, |server| Action::SetClock { server, ppm: CLOCKS_PPM.0 })
-        }),
+        effect: Actions(|_, on| on_server(on, |server| Action::SetClock { server, ppm: CLOCKS_PPM.0 })),
         ..CLOCK
     },
     PageCommand {
         name: "exact-clock",
-        label: CommandLabelSource::Fixed(|| say!("act-exact-clock")),
-        hint: CommandLabelSource::Fixed(|| say!("act-exact-clock-hint")),
+        label: Fixed(|| say!("act-exact-clock")),
+        hint: Fixed(|| say!("act-exact-clock-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.clock_ppm != 0),
-        effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::SetClock { server, ppm: 0 })),
+        effect: Actions(|_, on| on_server(on, |server| Action::SetClock { server, ppm: 0 })),
         ..CLOCK
     },
     PageCommand {
         name: "fast-clock",
-        label: CommandLabelSource::Fixed(|| say!("act-fast-clock")),
-        hint: CommandLabelSource::Fixed(|| say!("act-fast-clock-hint")),
+        label: Fixed(|| say!("act-fast-clock")),
+        hint: Fixed(|| say!("act-fast-clock-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.clock_ppm != CLOCKS_PPM.1),
-        effect: CommandEffect::Actions(|_, on| {
-            on_server(on, |server| Action::SetClock { server, ppm: CLOCKS_PPM.1 })
-        }),
+        effect: Actions(|_, on| on_server(on, |server| Action::SetClock { server, ppm: CLOCKS_PPM.1 })),
         ..CLOCK
     },
     PageCommand {
         name: "common-disk",
-        label: CommandLabelSource::Fixed(|| say!("act-common-disk")),
-        hint: CommandLabelSource::Fixed(|| say!("act-common-disk-hint")),
+        label: Fixed(|| say!("act-common-disk")),
+        hint: Fixed(|| say!("act-common-disk-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.disk.fsync.is_some()),
-        effect: CommandEffect::Actions(|world, on| disk_change_action(world, on, |_, fsync| *fsync = None)),
+        effect: Actions(|world, on| disk_change_action(world, on, |_, fsync| *fsync = None)),
         ..DISK
     },
     PageCommand {
         name: "slow-disk",
-        label: CommandLabelSource::Fixed(|| say!("act-slow-disk")),
-        hint: CommandLabelSource::Fixed(|| say!("act-slow-disk-hint")),
+        label: Fixed(|| say!("act-slow-disk")),
+        hint: Fixed(|| say!("act-slow-disk-hint")),
         is_visible: |context, on| server_is(context, on, |server| server.disk.fsync.is_none()),
-        effect: CommandEffect::Actions(|world, on| {
-            disk_change_action(world, on, |_, fsync| *fsync = Some(SLOW))
-        }),
+        effect: Actions(|world, on| disk_change_action(world, on, |_, fsync| *fsync = Some(SLOW))),
         ..DISK
     },
     PageCommand {
         name: "stall-disk",
-        label: CommandLabelSource::Fixed(|| say!("act-stall-disk")),
-        hint: CommandLabelSource::Fixed(|| say!("act-stall-disk-hint")),
-        effect: CommandEffect::Actions(|_, on| {
-            on_server(on, |server| Action::StallDisk { server, for_us: STALL_US })
-        }),
+        label: Fixed(|| say!("act-stall-disk")),
+        hint: Fixed(|| say!("act-stall-disk-hint")),
+        effect: Actions(|_, on| on_server(on, |server| Action::StallDisk { server, for_us: STALL_US })),
         ..DISK
     },
     PageCommand {
         name: "wipe",
         console_command: "wipe",
-        label: CommandLabelSource::Computed(|context, on| {
-            say!("act-wipe", outside = wipes_outside_the_model(context, on))
-        }),
-        hint: CommandLabelSource::Computed(|context, on| {
-            say!("act-wipe-hint", outside = wipes_outside_the_model(context, on))
-        }),
+        label: Computed(|context, on| say!("act-wipe", outside = wipes_outside_the_model(context, on))),
+        hint: Computed(|context, on| say!("act-wipe-hint", outside = wipes_outside_the_model(context, on))),
         class: "small danger",
-        effect: CommandEffect::Actions(|_, on| on_server(on, |server| Action::Wipe { server })),
+        effect: Actions(|_, on| on_server(on, |server| Action::Wipe { server })),
         ..FAULT
     },
     PageCommand {
         name: "honest-disk",
-        label: CommandLabelSource::Fixed(|| say!("act-honest-disk")),
-        hint: CommandLabelSource::Fixed(|| say!("act-honest-disk-hint")),
+        label: Fixed(|| say!("act-honest-disk")),
+        hint: Fixed(|| say!("act-honest-disk-hint")),
         class: "small danger",
         is_visible: |context, on| server_is(context, on, |server| server.disk.lies),
-        effect: CommandEffect::Actions(|world, on| disk_change_action(world, on, |lies, _| *lies = false)),
+        effect: Actions(|world, on| disk_change_action(world, on, |lies, _| *lies = false)),
         ..DISK
     },
     PageCommand {
         name: "lying-disk",
-        label: CommandLabelSource::Fixed(|| say!("act-lying-disk")),
-        hint: CommandLabelSource::Fixed(|| say!("act-lying-disk-hint")),
+        label: Fixed(|| say!("act-lying-disk")),
+        hint: Fixed(|| say!("act-lying-disk-hint")),
         class: "small danger",
         is_visible: |context, on| server_is(context, on, |server| !server.disk.lies),
-        effect: CommandEffect::Actions(|world, on| disk_change_action(world, on, |lies, _| *lies = true)),
+        effect: Actions(|world, on| disk_change_action(world, on, |lies, _| *lies = true)),
         ..DISK
     },
 ];

@@ -32,19 +32,17 @@ const EMPTY_FIELD_KEYS: [&str; 6] = [" ", "Escape", "PageUp", "PageDown", "Arrow
 /// Whether the focused element or an open dialog handles this key. Only a dialog or menu blocks the palette's
 /// shortcut.
 fn is_taken(event: &KeyboardEvent, opens_palette: bool, has_tabbed: bool) -> bool {
-    let field = if EMPTY_FIELD_KEYS.contains(&event.key().as_str()) {
-        "input:not([type=range], .ask :placeholder-shown), textarea, select, [contenteditable]"
-    } else {
-        "input:not([type=range]), textarea, select, [contenteditable]"
-    };
-    let typing = dom::closest(event, field);
+    let is_free = EMPTY_FIELD_KEYS.contains(&event.key().as_str())
+        && dom::closest(event, ".ask :placeholder-shown").is_some();
+    let typing = !is_free
+        && dom::closest(event, "input:not([type=range]), textarea, select, [contenteditable]").is_some();
     // Enter and Space press a button. In the cluster view only Enter does, and Space toggles playback.
     let pressed = match event.key().as_str() {
         "Enter" => "button, a, summary, [role=button], [role=tab]",
         " " if has_tabbed => "button, a, summary, [role=tab]",
         _ => ":not(*)",
     };
-    is_covered() || !opens_palette && (typing.is_some() || dom::closest(event, pressed).is_some())
+    is_covered() || !opens_palette && (typing || dom::closest(event, pressed).is_some())
 }
 
 /// Returns a key's name, as spelled in the list of shortcuts.

@@ -4,6 +4,7 @@ mod new_run_settings;
 
 use crate::i18n::say;
 use crate::sim::SimOptions;
+use crate::sim::options::presets::{PRESETS, preset};
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandButtonLocation};
 use crate::ui::panels::membership::{self, MembershipPanel};
@@ -16,7 +17,6 @@ use crate::ui::state::hooks::{use_page, use_run_store, use_view};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::{PageStateChange, ServerArrangement};
 use crate::ui::state::run_store::RunStore;
-use crate::ui::state::setup::option_presets::{PRESETS, preset};
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::html_builders::element;
 use crate::ui::widgets::localized_html::IntoHtml;

@@ -93,12 +93,6 @@ pub fn DetailsPanel() -> Html {
     }
 }
 
-/// The legend of the cluster view.
-#[component]
-pub fn LegendPanel() -> Html {
-    html! { <div class="legend-panel">{ crate::ui::picture::cluster_view::legend::legend() }</div> }
-}
-
 #[derive(Clone, PartialEq, Properties)]
 struct EventDetailsProps {
     id: EventId,

@@ -4,7 +4,6 @@
 //! the user has scrolled up. Clicking a line shows the rules that were applied in its event.
 
 mod source;
-mod stall_warning;
 
 use crate::explain::{EventCategory, EventFilter, decides, describe_guard};
 use crate::i18n::{LocalizedTextArgument, say};
@@ -129,7 +128,6 @@ pub fn EventFeed() -> Html {
     html! {
         <div class="feed">
             <EventFeedFilter {filter} servers={shown.servers} on_change={set_filter.clone()} />
-            <stall_warning::StallWarning />
             <div class="feed-scroll" ref={list.clone()} {onscroll} {onkeydown}
                 {onwheel} ontouchmove={note_reading.reform(|_| true)} onpointerdown={note_reading.reform(|_| true)} tabindex="0"
                 role="region" aria-label={say!("panel-feed").to_string()}>

@@ -1,10 +1,10 @@
 //! The rows that edit the simulator's options, and where in the drawer each of them is.
 
-use crate::i18n::{all, say};
+use crate::i18n::{LocalizedText, all, say};
 use crate::sim::SimOptions;
+use crate::sim::options::{GROUPS, OptionFieldAccessor, OptionSpec, short};
 use crate::ui::state::drawer::{DrawerPlace, DrawerTab};
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::setup::option_presets::{GROUPS, OptionFieldAccessor, OptionSpec, choice_label, short};
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::glossary_tooltip::with_tooltips;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -50,6 +50,11 @@ pub fn list_differences(options: &SimOptions, place: DrawerPlace) -> Vec<String>
 /// Returns a folded group's summary.
 pub fn summarise(differences: Vec<String>) -> String {
     if differences.is_empty() { say!("panel-options-default").into() } else { all(differences).to_string() }
+}
+
+/// Returns the label of one value of a multiple-choice option.
+pub fn choice_label(name: &str) -> LocalizedText {
+    say!("option-choice", name)
 }
 
 fn is_flag(option: &OptionSpec) -> bool {

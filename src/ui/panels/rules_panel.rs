@@ -24,101 +24,41 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The folded groups in display order, each with its rules. The most basic rules come first.
+#[rustfmt::skip]
 const GROUPS: [(&str, &[Rule]); 8] = {
     use Rule::*;
     [
-        (
-            FIRST_OPEN_GROUP,
-            &[
-                StepDownOnHigherTerm,
-                OneVotePerTerm,
-                VoteKeptWithinTerm,
-                LogUpToDate,
-                LastTermFirst,
-                LengthBreaksTies,
-                QuorumOfAll,
-                CountVotesOnce,
-                CandidateStepsBack,
-                RefuseStaleVoteRequest,
-                DropStaleReplies,
-            ],
-        ),
-        (
-            "timer-rules",
-            &[
-                RandomisedTimeouts,
-                VoteTimerOnlyOnGrant,
-                AppendTimerOnlyCurrent,
-                PreVote,
-                PreVoteLogUpToDate,
-                CheckQuorum,
-                Stickiness,
-                TransferWaitsForCatchUp,
-            ],
-        ),
-        (
-            "replication-rules",
-            &[
-                RefuseStaleAppend,
-                PrevLogIndex,
-                PrevLogTerm,
-                HeartbeatChecked,
-                DeleteConflicts,
-                TruncateOnlyOnConflict,
-                NewTailReplacesSuffix,
-                MatchFromRequest,
-            ],
-        ),
-        (
-            "commit-rules",
-            &[CommitAfterQuorum, CommitOnlyCurrentTerm, CommitUpToLastNew, LeaderCountsSelfWhenDurable],
-        ),
-        (
-            "persistence-rules",
-            &[
-                TermSurvivesCrash,
-                VoteSurvivesCrash,
-                LogSurvivesCrash,
-                ReplyAfterFsync,
-                TermAndVoteTogether,
-                ChecksumEndsLog,
-                FreshIdentity,
-            ],
-        ),
-        (
-            "membership-rules",
-            &[
-                ConfigurationOnAppend,
-                OneChangeAtATime,
-                ChangeAfterOwnTermCommit,
-                JointPhase,
-                LearnersNotCounted,
-                LearnersCatchUpFirst,
-                LeaderOutsideNotCounted,
-                RemovedLeaderStepsDownAfterCommit,
-            ],
-        ),
-        (
-            "snapshot-rules",
-            &[
-                SnapshotOnlyIfNewer,
-                SnapshotKeepsSuffix,
-                SnapshotCarriesConfiguration,
-                SnapshotCarriesSessions,
-            ],
-        ),
-        (
-            "client-rules",
-            &[
-                Sessions,
-                ReadConfirmed,
-                ReadAfterOwnTermCommit,
-                LeaseBoundedByDrift,
-                LeaseGivenUpOnTransfer,
-                LeaseNeedsStickiness,
-                RestartedVoterWaits,
-            ],
-        ),
+        (FIRST_OPEN_GROUP, &[
+            StepDownOnHigherTerm, OneVotePerTerm, VoteKeptWithinTerm, LogUpToDate, LastTermFirst,
+            LengthBreaksTies, QuorumOfAll, CountVotesOnce, CandidateStepsBack, RefuseStaleVoteRequest,
+            DropStaleReplies,
+        ]),
+        ("timer-rules", &[
+            RandomisedTimeouts, VoteTimerOnlyOnGrant, AppendTimerOnlyCurrent, PreVote, PreVoteLogUpToDate,
+            CheckQuorum, Stickiness, TransferWaitsForCatchUp,
+        ]),
+        ("replication-rules", &[
+            RefuseStaleAppend, PrevLogIndex, PrevLogTerm, HeartbeatChecked, DeleteConflicts,
+            TruncateOnlyOnConflict, NewTailReplacesSuffix, MatchFromRequest,
+        ]),
+        ("commit-rules", &[
+            CommitAfterQuorum, CommitOnlyCurrentTerm, CommitUpToLastNew, LeaderCountsSelfWhenDurable,
+        ]),
+        ("persistence-rules", &[
+            TermSurvivesCrash, VoteSurvivesCrash, LogSurvivesCrash, ReplyAfterFsync, TermAndVoteTogether,
+            ChecksumEndsLog, FreshIdentity,
+        ]),
+        ("membership-rules", &[
+            ConfigurationOnAppend, OneChangeAtATime, ChangeAfterOwnTermCommit, JointPhase, LearnersNotCounted,
+            LearnersCatchUpFirst, LeaderOutsideNotCounted, RemovedLeaderStepsDownAfterCommit,
+        ]),
+        ("snapshot-rules", &[
+            SnapshotOnlyIfNewer, SnapshotKeepsSuffix, SnapshotCarriesConfiguration, SnapshotCarriesSessions,
+        ]),
+        ("client-rules", &[
+            Sessions, ReadConfirmed, ReadAfterOwnTermCommit, LeaseBoundedByDrift, LeaseGivenUpOnTransfer,
+            LeaseNeedsStickiness, RestartedVoterWaits,
+        ]),
     ]
 };
 

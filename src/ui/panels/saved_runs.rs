@@ -67,12 +67,15 @@ fn use_entries(revision: u32) -> UseStateHandle<LoadedRunList> {
     let entries = use_state(|| None);
     let setter = entries.setter();
     use_effect_with(revision, move |_| {
-        let read = move || {
+        let read = move |saves_first| {
             let setter = setter.clone();
-            spawn_local(async move { setter.set(Some(run_list_operations::entries().await.map(Rc::new))) });
+            spawn_local(async move {
+                setter.set(Some(run_list_operations::entries(saves_first).await.map(Rc::new)))
+            });
         };
-        read();
-        indexed_db::listen(&Closure::<dyn Fn()>::new(read).into_js_value());
+        read(true);
+        // Saving announces a change, so saving in turn would never end.
+        indexed_db::listen(&Closure::<dyn Fn()>::new(move || read(false)).into_js_value());
         || indexed_db::listen(&Closure::<dyn Fn()>::new(|| {}).into_js_value())
     });
     entries

@@ -8,9 +8,9 @@ use crate::sim::options::number_parsing_and_formatting::{ms, ms_text, percent, p
 use crate::sim::{Action, BACKGROUND_MAX, Workload};
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands;
+use crate::ui::panels::option_rows::choice_label;
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
-use crate::ui::state::setup::option_presets::choice_label;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::fields::{on_submit, value_of};
 use crate::ui::widgets::localized_html::IntoHtml;

@@ -26,7 +26,7 @@ pub fn on_dismiss(place: Element, close: impl Fn() + Clone + 'static) -> [EventL
 }
 
 /// Opens a popover as near to a point as the window allows. One that is open already moves.
-pub fn show_at(popover: &HtmlElement, left: f64, top: f64) {
+fn show_at(popover: &HtmlElement, left: f64, top: f64) {
     let _ = popover.show_popover();
     let root = gloo_utils::document_element();
     let left = left.min(f64::from(root.client_width() - popover.offset_width()) - EDGE);

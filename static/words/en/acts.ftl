@@ -13,6 +13,7 @@ act-play-key = Play or pause
 act-play-manual = time stands still in manual mode; deliver messages and fire timers yourself
 act-step = Step
 act-step-hint = Go to the next event that changes the sentence
+act-next-event = Next event
 act-step-key = Pause, then run exactly one event
 act-previous-step = ◂ Back
 act-previous-step-hint = Go back one step
@@ -76,6 +77,7 @@ act-manual-key = Turn manual mode on or off
 ## Members
 
 act-add-key = Add a server as a voter
+act-add = Add { $server }
 act-members-key = See and change which servers belong to the cluster, and which of them vote
 act-add-voter = Add { $server } as voter
 act-add-voter-hint = Start { $server } and ask the leader to add it as a voter (§6, D4.1)

@@ -1112,8 +1112,6 @@ panel-caption-begin = { $first ->
 }
 panel-caption-steps = This run is told in steps. Go to the next step to begin.
 panel-caption-disk = { $server }'s disk is slow enough to make elections time out
-panel-feed-warning = If CheckQuorum is off, PreVote or stickiness lets a leader that receives nothing block all elections.
-panel-feed-warning-example = Show me
 panel-caption-why = Why?
 panel-caption-why-hint = Show the reasons for this
 

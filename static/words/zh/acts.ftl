@@ -10,6 +10,7 @@ act-play-key = 播放或暂停
 act-play-manual = 手动模式下时间静止；请自行送达消息、触发定时器
 act-step = 单步
 act-step-hint = 前进到下一个改变这句说明的事件
+act-next-event = 下一个事件
 act-step-key = 暂停，然后只运行一个事件
 act-previous-step = ◂ 上一步
 act-previous-step-hint = 后退一步
@@ -73,6 +74,7 @@ act-manual-key = 打开或关闭手动模式
 ## 成员
 
 act-add-key = 添加一台服务器作为投票成员
+act-add = 添加 { $server }
 act-members-key = 查看和更改哪些服务器属于集群、其中哪些有投票权
 act-add-voter = 添加 { $server } 为投票成员
 act-add-voter-hint = 启动 { $server }，并请求领导者把它添加为投票成员（§6、D4.1）

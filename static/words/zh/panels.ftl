@@ -992,8 +992,6 @@ panel-caption-begin = { $first ->
 }
 panel-caption-steps = 这次运行分步讲解。请进入下一步开始。
 panel-caption-disk = { $server } 的磁盘很慢，足以使选举超时
-panel-feed-warning = 没有 CheckQuorum 时，预投票或领导者粘性会让一个收不到消息的领导者阻止所有选举。
-panel-feed-warning-example = 演示
 panel-caption-why = 为什么？
 panel-caption-why-hint = 显示其中的原因
 

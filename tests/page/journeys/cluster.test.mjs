@@ -87,7 +87,6 @@ test("diagram: an entry is followed from the request to every server", async (t)
 test("rules and console: without a rule a property is violated, and with it the same steps are refused", async (t) => {
   const page = await elected(t);
   await showPanel(page, "Rules");
-  await page.getByRole("group", { name: "Election Safety" }).waitFor();
   await page.locator("input[name=oneVotePerTerm]").uncheck();
   await showPanel(page, "Console");
   const input = page.locator("#console-input");
@@ -129,7 +128,7 @@ test("members and options: a sixth server gets the log and a vote, and snapshots
   assert.deepEqual(sixth.configuration.voters, ["S1", "S2", "S3", "S4", "S5", "S6"]);
   assert.deepEqual(sixth.store, { x: "1" });
 
-  await showPanel(page, "Cluster");
+  await showPanel(page, "Disks");
   await page.getByLabel("snapshot every … entries").fill("2");
   await page.keyboard.press("Enter");
   assert.equal((await call(page, "recording")).actions.at(-1).action.setOptions.options.snapshotEvery, 2);

@@ -106,7 +106,7 @@ test("accessibility and Chinese: axe finds nothing, and a question is asked and 
   const page = await written(t);
   await accessible(page);
   await control(page, "language").click();
-  await button(page, "提问").click();
+  await button(page, "提问或查找").click();
   await page.getByRole("combobox", { name: "查找或提问" }).fill("为什么s2是领导者");
   await page.keyboard.press("Enter");
   assert.match(await page.locator("#details .answer-text").first().innerText(), /^S2 于 .*当选任期 1 的领导者。/);

@@ -16,6 +16,8 @@ mod fault_model_compliance;
 mod fuzzy_search;
 mod glossary;
 mod last_occurrence;
+#[doc(hidden)]
+pub mod move_headline;
 mod replication;
 mod rule_to_figure2_line;
 mod run_headline;

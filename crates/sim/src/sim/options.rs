@@ -2,6 +2,8 @@
 
 #[doc(hidden)]
 pub mod number_parsing_and_formatting;
+#[doc(hidden)]
+pub mod presets;
 mod text_conversion;
 
 #[doc(hidden)]

@@ -5,7 +5,8 @@ use super::drawer_index::list_places;
 use super::lesson_and_example_index::{PalettePassageSource, PaletteSearchCorpus};
 use crate::i18n::{LocalizedText, say};
 use crate::ui::commands::{
-    self, CommandContext, CommandLabelSource, CommandTarget, CommandTargetKind, PageCommand,
+    self, CommandButtonLocation, CommandContext, CommandLabelSource, CommandTarget, CommandTargetKind,
+    PageCommand,
 };
 use crate::ui::panels::{examples, search_panel};
 use crate::ui::state::drawer::DrawerPlace;
@@ -22,23 +23,8 @@ const SENTENCE_MIN: usize = 4;
 /// The commands suggested before anything is typed.
 const OFFERED: [&str; 3] = ["crash-leader", "partition", "keys"];
 /// Commands that the palette omits: they make no sense from a dialog, or duplicate a panel's result.
-const LEFT_OUT: [&str; 15] = [
-    "palette",
-    "close",
-    "cut",
-    "next-message",
-    "previous-message",
-    "play",
-    "step",
-    "next-caption",
-    "back",
-    "add",
-    "members",
-    "setup",
-    "show-rules",
-    "show-search",
-    "runs",
-];
+const LEFT_OUT: [&str; 10] =
+    ["palette", "close", "cut", "next-message", "previous-message", "play", "step", "back", "add", "members"];
 
 /// What choosing a result opens or runs.
 #[derive(Clone, PartialEq)]
@@ -181,7 +167,9 @@ pub fn find_results(
 
     let mut all: Vec<CommandPaletteResult> = Vec::new();
     let ids: Vec<_> = run_store.with_run(|run| run.world().ids().collect());
-    for act in commands::all().filter(|act| !LEFT_OUT.contains(&act.name)) {
+    for act in commands::all()
+        .filter(|act| !LEFT_OUT.contains(&act.name) && act.location != CommandButtonLocation::Tab)
+    {
         match act.target_kind {
             CommandTargetKind::All => {
                 all.extend(CommandPaletteResult::from_command(context, act, CommandTarget::All))

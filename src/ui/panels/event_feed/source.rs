@@ -226,11 +226,3 @@ impl EventFeedCache {
         rows
     }
 }
-
-/// Whether PreVote or stickiness is on without CheckQuorum, which can stall a cluster (D6.2).
-pub fn can_stall(run_store: &RunStore) -> bool {
-    run_store.with_run(|run| {
-        let options = run.world().options();
-        (options.pre_vote || options.stickiness) && !options.check_quorum
-    })
-}

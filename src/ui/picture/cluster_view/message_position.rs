@@ -39,11 +39,11 @@ pub fn pose(packet: &PacketView, way: BezierPath, part: f64, steps: bool) -> Mes
 pub struct MessagesAtPointer(pub Vec<(PacketView, f64)>);
 
 impl MessagesAtPointer {
-    /// Returns the message `steps` after the selected one, so that repeated clicks cycle through all. If none
+    /// Returns the message after the selected one, so that repeated clicks cycle through all. If none
     /// is selected, returns the nearest.
-    pub fn pick(&self, steps: usize) -> Option<PacketName> {
+    pub fn pick(&self) -> Option<PacketName> {
         let picked = match self.0.iter().position(|(packet, _)| packet.selected) {
-            Some(selected) => self.0.get((selected + steps) % self.0.len()),
+            Some(selected) => self.0.get((selected + 1) % self.0.len()),
             // On a tie prefer the last message, which is drawn on top.
             None => self.0.iter().rev().min_by(|a, b| a.1.total_cmp(&b.1)),
         };
@@ -93,22 +93,16 @@ mod tests {
 
     #[test]
     fn a_click_picks_the_nearest_message_and_further_clicks_go_round_the_pile() {
-        let pick = |selected: Option<u8>, steps| {
+        let pick = |selected: Option<u8>| {
             let one = |(copy, distance)| {
                 let plain = packet(false);
                 let name = PacketName { copy, ..plain.name };
                 (PacketView { name, selected: selected == Some(copy), ..plain }, distance)
             };
-            MessagesAtPointer([(0, 9.0), (1, 2.0), (2, 5.0)].map(one).into())
-                .pick(steps)
-                .map(|name| name.copy)
+            MessagesAtPointer([(0, 9.0), (1, 2.0), (2, 5.0)].map(one).into()).pick().map(|name| name.copy)
         };
-        assert_eq!(
-            [None, Some(1), Some(2), Some(0)].map(|selected| pick(selected, 1)),
-            [1, 2, 0, 1].map(Some)
-        );
-        assert_eq!(pick(Some(2), 0), Some(2));
-        assert_eq!(MessagesAtPointer::default().pick(1), None);
+        assert_eq!([None, Some(1), Some(2), Some(0)].map(pick), [1, 2, 0, 1].map(Some));
+        assert_eq!(MessagesAtPointer::default().pick(), None);
     }
 
     #[test]

@@ -3,7 +3,6 @@
 mod animation;
 mod avoid_overlap;
 mod client;
-mod context_menu;
 mod drag_to_partition;
 mod inbox;
 pub mod legend;
@@ -33,7 +32,6 @@ use crate::ui::state::page_state::{PageDisplayMode, PageStateChange};
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use crate::ui::widgets::localized_html::IntoHtml;
 use animation::ClusterAnimator;
-use context_menu::{ContextMenu, ContextMenuTarget};
 use drag_to_partition::ServerDrag;
 use inbox::Inboxes;
 use links::NetworkLinks;
@@ -150,26 +148,12 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
         }
         let Some(at) = drag_to_partition::pointer_position(&event, &root, geometry) else { return };
 
-        let picked = painter.borrow().messages_at(at, run_store.view_us()).pick(1);
+        let picked = painter.borrow().messages_at(at, run_store.view_us()).pick();
         if let Some(name) = picked {
             on_packet.emit(name);
         } else if event.target() == root.get().map(Into::into) && !is_near_server(&view, at) {
             run_store.select(None);
         }
-    });
-
-    let menu = use_state(|| None::<(ContextMenuTarget, (i32, i32), u32)>);
-    let oncontextmenu = clone!([painter, run_store, root, menu], move |event: MouseEvent| {
-        let at = drag_to_partition::pointer_position(&event, &root, geometry);
-        let message = at.and_then(|at| painter.borrow().messages_at(at, run_store.view_us()).pick(0));
-        let Some(target) =
-            message.map(ContextMenuTarget::Message).or_else(|| ContextMenuTarget::under_pointer(&event))
-        else {
-            return;
-        };
-        event.prevent_default();
-        let count = menu.map_or(0, |(_, _, count)| count + 1);
-        menu.set(Some((target, (event.client_x(), event.client_y()), count)));
     });
 
     let moving = (*drag).filter(ServerDrag::is_drag);
@@ -185,7 +169,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
         <section class="stage-panel" aria-label={say!("stage-title").to_string()}>
             <svg ref={root} class={classes} width={room.width.to_string()} height={room.height.to_string()} role="group" aria-label={say!("stage-cluster").to_string()}
                 viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.font_size.to_string()}
-                {onpointermove} {onpointerup} {onpointercancel} {onclick} {oncontextmenu}>
+                {onpointermove} {onpointerup} {onpointercancel} {onclick}>
                 <NetworkLinks links={view.links.clone()} places={view.positions.clone()} {geometry} {on_link} />
                 { client::draw_clients(&view, &on_client) }
                 { links::draw_transfers(&view) }
@@ -206,7 +190,6 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
             </svg>
             <canvas class="flying" aria-hidden="true"></canvas>
             if geometry.has_inboxes { <Inboxes {geometry} {room} places={view.positions.clone()} layers={props.layers.clone()} /> }
-            if let Some(wanted) = *menu { <ContextMenu {wanted} /> }
             if let Some(hint) = hint { <p class="stage-hint">{ hint.into_html() }</p> }
             if view.omitted_packets > 0 {
                 <p class="stage-more">{ say!("stage-more-messages", count = view.omitted_packets).into_html() }</p>

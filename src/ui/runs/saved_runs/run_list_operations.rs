@@ -36,9 +36,11 @@ pub struct SavedRunListEntry {
     pub read_error: Option<String>,
 }
 
-/// Lists all saved runs, latest first.
-pub async fn entries() -> Result<Vec<SavedRunListEntry>, RunStorageError> {
-    store_now().await;
+/// Lists all saved runs, latest first. With `saves_first`, the list has the open run as it is now.
+pub async fn entries(saves_first: bool) -> Result<Vec<SavedRunListEntry>, RunStorageError> {
+    if saves_first {
+        store_now().await;
+    }
     let elsewhere = indexed_db::open_in_other_tabs().await;
     let mut entries = Vec::new();
     for StoredRunHeader { id, record, .. } in list_runs().await? {

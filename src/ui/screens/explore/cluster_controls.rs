@@ -3,7 +3,7 @@
 use crate::i18n::say;
 use crate::ui::commands::{self, CommandButtonLocation};
 use crate::ui::panels::request_field::RequestField;
-use crate::ui::state::hooks::{use_page, use_run_store, use_view};
+use crate::ui::state::hooks::{use_page, use_page_view, use_run_store};
 use crate::ui::widgets::dialog::use_paused;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 #[component]
 pub fn ClusterControls(props: &ChildrenProps) -> Html {
     let is_partitioning = use_page().partition.is_some();
-    let relevant = use_view(super::source::relevant_commands);
+    let relevant = use_page_view(super::source::relevant_commands);
     html! {
         <section class="hands" aria-label={say!("page-hands").to_string()}>
             // Hide the other controls while the user builds a partition.
@@ -20,7 +20,8 @@ pub fn ClusterControls(props: &ChildrenProps) -> Html {
                 <PartitionControls key="partition" />
             } else {
                 <RequestField key="ask" />
-                <div class="group" role="toolbar">{ for relevant.iter().map(|name| commands::draw_named(name)) }</div>
+                // Yew loses the place of a hidden button whose neighbour goes, so each has an element of its own.
+                <div class="group" role="toolbar">{ for relevant.iter().map(|name| html! { <span key={*name}>{ commands::draw_named(name) }</span> }) }</div>
                 { props.children.clone() }
             }
         </section>

@@ -34,7 +34,7 @@ pub fn PlaybackControls() -> Html {
             { commands::draw_named("play") }{ commands::draw_named("next-caption") }{ commands::draw_named("undo-move") }
             // The timeline is the time bar, unfolded.
             <div class="time-track">if view != Some(TimeView::Timeline) { <TimeBar /> }</div>
-            <button type="button" class="button clock" data-do="speed" popovertarget={SPEED_MENU} title={say!("page-speed-hint").to_string()}>
+            <button type="button" class="button clock" popovertarget={SPEED_MENU} title={say!("page-speed-hint").to_string()}>
                 <VirtualTimeDisplay exact={view.is_some()} />{ " " }<span class="speed-text">{ label }</span>
             </button>
             <Menu id={SPEED_MENU} label={say!("page-speed").to_string()}>{ for choices.map(|choice| draw_speed_choice(&run_store, choice, speed)) }</Menu>

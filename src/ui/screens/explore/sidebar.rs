@@ -6,10 +6,11 @@ use super::sidebar_topic_selection::{self, TopicBackButton};
 use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
-use crate::ui::panels::details::{DetailsPanel, LegendPanel};
+use crate::ui::panels::details::DetailsPanel;
 use crate::ui::panels::examples::ExamplesPanel;
 use crate::ui::panels::state_shorthand_editor::ReachabilityNote;
 use crate::ui::panels::violation::{PlaybackPanel, ShrinkPanel, ViolationPanel};
+use crate::ui::picture::cluster_view::legend::legend;
 use crate::ui::screens::teach::LessonRecorder;
 use crate::ui::state::drawer::SidebarList;
 use crate::ui::state::hooks::{use_page, use_page_view, use_run_store};
@@ -115,7 +116,7 @@ pub fn ListPanel(props: &ListPanelProps) -> Html {
                 <h2>{ title }</h2>
                 <button type="button" class="button icon" onclick={close} aria-label={say!("page-close").to_string()}>{ "✕" }</button>
             </header>
-            if props.list == SidebarList::Examples { <ExamplesPanel /> } else { <LegendPanel /> }
+            if props.list == SidebarList::Examples { <ExamplesPanel /> } else { <div class="legend-panel">{ legend() }</div> }
         </section>
     }
 }

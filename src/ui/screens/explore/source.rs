@@ -1,9 +1,10 @@
 //! Chooses which cluster commands Explore shows.
 
+use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::RunStore;
 
 /// Returns the names of the cluster commands that are relevant to the run's current state.
-pub fn relevant_commands(run_store: &RunStore) -> Vec<&'static str> {
+pub fn relevant_commands(run_store: &RunStore, page: &PageHandle) -> Vec<&'static str> {
     let (stopped, cut, manual) = run_store.with_run(|run| {
         let world = run.world();
         let stopped = world.servers().iter().any(|server| !server.is_active() && !server.retired);
@@ -16,7 +17,7 @@ pub fn relevant_commands(run_store: &RunStore) -> Vec<&'static str> {
         ("partition", !cut),
         ("heal", cut),
         ("stop-faults", true),
-        ("manual", manual),
+        ("manual", manual || page.is_recording),
     ];
     acts.into_iter().filter_map(|(name, shown)| shown.then_some(name)).collect()
 }

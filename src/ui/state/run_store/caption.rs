@@ -1,20 +1,13 @@
 //! Chooses the caption's text from the state and the recent events of the run.
 
 use super::RunStore;
-use crate::explain::{
-    EventDescriptionContext, HeadlineLookupResult, LogEntriesChange, SentenceClaim, headline, sentence,
-    situation,
-};
+use crate::explain::{HeadlineLookupResult, headline, situation};
 use crate::i18n::say;
-use crate::raft::{RoleName, ServerId};
+use crate::raft::ServerId;
 use crate::sim::{EventId, Server, World};
-use crate::timeline::Run;
 use crate::why_questions::RunHeadline;
-use std::cmp::Reverse;
+use crate::why_questions::move_headline::{find_most_important, last_decision};
 use std::rc::Rc;
-
-/// The maximum number of events to rank by importance after a learner's move.
-const RANKED_MAX: usize = 200;
 
 /// Caches the caption, so that each event is described only once.
 #[derive(Default)]
@@ -51,7 +44,8 @@ impl CaptionCache {
             let violated = violated
                 .filter(|it| it.event.0 < run.world().events())
                 .map(|it| RunHeadline::of_violation(&it));
-            let key_event = start.and_then(|start| find_most_important(run, start)).or(key_event);
+            let key_event =
+                start.and_then(|start| find_most_important(run, start)).map(Rc::new).or(key_event);
             if self.since.is_some_and(|since| run.world().events() <= since) {
                 return None;
             }
@@ -84,13 +78,13 @@ impl CaptionCache {
                 HeadlineLookupResult::NoNews
                     if self.since.is_some() && run.world().is_manual() && happened > from =>
                 {
-                    self.key_event = last_decision(run, from).or(self.key_event.take());
+                    self.key_event = last_decision(run, from).map(Rc::new).or(self.key_event.take());
                 }
                 HeadlineLookupResult::Found(sentence) if sentence.acted && self.since.is_some() => {
-                    self.key_event = last_decision(run, from).filter(|_| run.world().is_manual())
+                    self.key_event = last_decision(run, from).map(Rc::new).filter(|_| run.world().is_manual())
                 }
                 HeadlineLookupResult::Found(sentence) if sentence.acted && run.world().is_manual() => {
-                    let decision = last_decision(run, sentence.about.event.0);
+                    let decision = last_decision(run, sentence.about.event.0).map(Rc::new);
                     self.key_event =
                         decision.or_else(|| Some(Rc::new(RunHeadline::of_event(run, &sentence))));
                 }
@@ -111,44 +105,6 @@ impl CaptionCache {
     pub fn previous_caption(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
         if self.generation == run_store.generation() { self.shown.clone() } else { self.update(run_store) }
     }
-}
-
-/// Describes the last event, from number `from` on, in which a server applied a rule.
-fn last_decision(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
-    let event = run
-        .events()
-        .iter()
-        .rev()
-        .take_while(|event| event.id.0 >= from)
-        .find(|event| !event.guards.is_empty())?;
-    Some(Rc::new(RunHeadline::of_event(run, &sentence(event, EventDescriptionContext::of(run)))))
-}
-
-/// Describes the most important event from number `from` on. The later event wins a tie.
-fn find_most_important(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
-    let rank_claim = |claim: &SentenceClaim| match *claim {
-        SentenceClaim::Entries { fate: LogEntriesChange::Deleted, .. } => Some(4),
-        SentenceClaim::Copies { majority: true, .. } | SentenceClaim::Snapshot { installed: true, .. } => {
-            Some(3)
-        }
-        SentenceClaim::Role { role: RoleName::Leader, .. } => Some(3),
-        SentenceClaim::Vote { granted: false, .. } | SentenceClaim::Append { accepted: false, .. } => Some(1),
-        _ => None,
-    };
-
-    let events = run.events().iter().rev().take_while(|event| event.id.0 >= from).take(RANKED_MAX);
-    let sentences = events
-        .filter(|event| !event.guards.is_empty())
-        .map(|event| sentence(event, EventDescriptionContext::of(run)));
-    let ranked = sentences
-        .map(|event_sentence| (event_sentence.claims.iter().filter_map(rank_claim).max(), event_sentence));
-
-    // A refusal counts only if at most its reply has followed.
-    let is_recent = |n: usize, rank: Option<u8>| rank > Some(1) || rank.is_some() && n <= 1;
-    let key_event =
-        ranked.enumerate().filter(|(n, (rank, _))| is_recent(*n, *rank)).map(|(_, ranked)| ranked);
-    let (_, event_sentence) = key_event.min_by_key(|(rank, _)| Reverse(*rank))?;
-    Some(Rc::new(RunHeadline::of_event(run, &event_sentence)))
 }
 
 /// While there is no leader, a server whose write is slow enough to make elections time out. An election needs two writes in a row (D3.8).

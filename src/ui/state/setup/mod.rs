@@ -1,7 +1,6 @@
-//! The state that URLs and setup forms describe: the open screen, and a run's setup and options. Needs no
+//! The state that a URL describes: the open screen, and a run's setup and options. Needs no
 //! browser.
 
-pub mod option_presets;
 pub mod screen_route;
 #[cfg(test)]
 mod tests;

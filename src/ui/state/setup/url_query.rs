@@ -5,9 +5,10 @@ use crate::grading::StageRange;
 use crate::i18n::{self, say};
 use crate::learn::page_address::PageAddress;
 use crate::raft::{Rule, Rules};
+use crate::sim::options::presets::{PRESETS, preset};
+use crate::sim::options::{rows, short};
 use crate::sim::{Setup, SimOptions, notation};
 use crate::timeline::StartState;
-use crate::ui::state::setup::option_presets::{self, short};
 use std::fmt::Write as _;
 
 pub use crate::learn::page_address::{QueryParameterError, decode, encode};
@@ -76,9 +77,8 @@ fn apply_parameter(wanted: &mut UrlQuery, name: &str, value: &str) -> Result<(),
             wanted.has_seed = true;
         }
         "preset" => {
-            *options = option_presets::preset(&value.to_ascii_lowercase(), options).ok_or_else(|| {
-                say!("panel-enter-preset", all = i18n::all(option_presets::PRESETS)).to_string()
-            })?;
+            *options = preset(&value.to_ascii_lowercase(), options)
+                .ok_or_else(|| say!("panel-enter-preset", all = i18n::all(PRESETS)).to_string())?;
         }
         "servers" => *servers = value.parse().map_err(|_| say!("panel-servers-range").to_string())?,
         "off" => {
@@ -97,8 +97,8 @@ fn apply_parameter(wanted: &mut UrlQuery, name: &str, value: &str) -> Result<(),
         }
         // The rest are options, or choose the screen.
         _ => {
-            let option = option_presets::rows()
-                .find(|row| [row.name, short(row.name)].iter().any(|it| it.eq_ignore_ascii_case(name)));
+            let option =
+                rows().find(|row| [row.name, short(row.name)].iter().any(|it| it.eq_ignore_ascii_case(name)));
             if let Some(option) = option {
                 option.set(options, value)?;
             }
@@ -119,7 +119,7 @@ pub fn print(setup: &Setup, start: &StartState) -> String {
         }
     };
 
-    for row in option_presets::rows() {
+    for row in rows() {
         let value = row.get(options);
         add(short(row.name), value != row.get(&default), value);
     }

@@ -1,0 +1,50 @@
+//! Chooses the headline for a move in manual mode, which is several events at one moment.
+
+use super::RunHeadline;
+use crate::explain::{EventDescriptionContext, LogEntriesChange, SentenceClaim, sentence};
+use crate::raft::RoleName;
+use crate::timeline::Run;
+use std::cmp::Reverse;
+
+/// The maximum number of events to rank by importance after a learner's move.
+const RANKED_MAX: usize = 200;
+
+/// Describes the last event, from number `from` on, in which a server applied a rule.
+#[must_use]
+pub fn last_decision(run: &Run, from: u64) -> Option<RunHeadline> {
+    let event = run
+        .events()
+        .iter()
+        .rev()
+        .take_while(|event| event.id.0 >= from)
+        .find(|event| !event.guards.is_empty())?;
+    Some(RunHeadline::of_event(run, &sentence(event, EventDescriptionContext::of(run))))
+}
+
+/// Describes the most important event from number `from` on. The later event wins a tie.
+#[must_use]
+pub fn find_most_important(run: &Run, from: u64) -> Option<RunHeadline> {
+    let rank_claim = |claim: &SentenceClaim| match *claim {
+        SentenceClaim::Entries { fate: LogEntriesChange::Deleted, .. } => Some(4),
+        SentenceClaim::Copies { majority: true, .. } | SentenceClaim::Snapshot { installed: true, .. } => {
+            Some(3)
+        }
+        SentenceClaim::Role { role: RoleName::Leader, .. } => Some(3),
+        SentenceClaim::Vote { granted: false, .. } | SentenceClaim::Append { accepted: false, .. } => Some(1),
+        _ => None,
+    };
+
+    let events = run.events().iter().rev().take_while(|event| event.id.0 >= from).take(RANKED_MAX);
+    let sentences = events
+        .filter(|event| !event.guards.is_empty())
+        .map(|event| sentence(event, EventDescriptionContext::of(run)));
+    let ranked = sentences
+        .map(|event_sentence| (event_sentence.claims.iter().filter_map(rank_claim).max(), event_sentence));
+
+    // A refusal counts only if at most its reply has followed.
+    let is_recent = |n: usize, rank: Option<u8>| rank > Some(1) || rank.is_some() && n <= 1;
+    let key_event =
+        ranked.enumerate().filter(|(n, (rank, _))| is_recent(*n, *rank)).map(|(_, ranked)| ranked);
+    let (_, event_sentence) = key_event.min_by_key(|(rank, _)| Reverse(*rank))?;
+    Some(RunHeadline::of_event(run, &event_sentence))
+}
