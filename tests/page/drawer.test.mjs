@@ -60,7 +60,7 @@ test("a folded group says what differs, and a change applies at once unless it n
   await showPanel(page, "Faults");
   await type(page, "loss", "10");
   await showPanel(page, "Cluster");
-  assert.equal(await note.innerText(), "This takes a new run: Servers, Random seed and Figure 2 only.");
+  assert.equal(await note.innerText(), "Only a new run can change: Servers, Random seed and Figure 2 only.");
   assert.equal((await call(page, "state")).servers.length, 5);
 
   await control(page, "start-run").click();
@@ -86,13 +86,15 @@ test("Ctrl K leads to a setting, a group and a rule, and the keys of earlier rel
   }
 });
 
-test("a rule takes one line in either language, and the switches work by keyboard", async (t) => {
+test("a rule takes one line in either language, and explains itself when a key turns it off", async (t) => {
   const page = await openElected(t, { size: SIZES.tablet });
   await showPanel(page, "Rules");
   await page.locator("[name=oneVotePerTerm]").focus();
   await page.keyboard.press("Space");
   assert.deepEqual((await call(page, "recording")).actions.at(-1).action, { setRules: { off: ["oneVotePerTerm"] } });
   assert.deepEqual((await texts(page, ".fold > h3 span")).slice(0, 2), ["1 off", "all on"]);
+  await page.locator("[data-row=oneVotePerTerm]").getByRole("button", { name: "Show me" }).waitFor();
+  await page.locator(".is-chosen > .setting-name").click();
 
   for (const language of ["en", "zh"]) {
     await page.locator(`html:lang(${language}) [name=rule]`).fill("e");
@@ -209,4 +211,5 @@ test("Members says beforehand that a leader without a commit of its own refuses 
   await control(page, "add-voter").click();
   await call(page, "runFor", 200);
   assert.equal(await page.locator("[data-group=membership] > h3 span").innerText(), "6 voters");
+  assert.ok(await page.locator(".members").isVisible(), "the new server's details do not cover the list");
 });

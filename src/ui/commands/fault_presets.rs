@@ -28,7 +28,7 @@ const fn ms(min: u64, max: u64) -> TimerRange {
 }
 
 /// The default network and disks, without faults.
-const CALM: FaultPreset = FaultPreset {
+pub const CALM: FaultPreset = FaultPreset {
     name: "calm",
     latency: ms(10, 15),
     loss_percent: 0,
@@ -76,8 +76,6 @@ pub const FAULT_PRESETS: [FaultPreset; 4] = [
 ];
 
 impl FaultPreset {
-    pub const NONE: FaultPreset = CALM;
-
     /// Returns the preset that matches a world's settings, if any.
     #[must_use]
     pub fn matching(world: &World) -> Option<&'static FaultPreset> {

@@ -49,8 +49,8 @@ pub const COMMANDS: &[PageCommand] = &[
         icon: Some(|_| "M2 3h9v3H2zM6 8.5h12v3H6zM2 14h13v3H2z"),
         label: Fixed(|| say!("tape-title")),
         hint: Fixed(|| say!("act-timeline-hint")),
-        pressed: Some(|context| context.page.time_view() == Some(TimeView::Timeline)),
-        effect: Change(|page| PageStateChange::Timeline(page.time_view() != Some(TimeView::Timeline))),
+        pressed: Some(|context| context.page.time_view() == Some(TimeView::TermHistory)),
+        effect: Change(|page| PageStateChange::Timeline(page.time_view() != Some(TimeView::TermHistory))),
         ..DEFAULTS
     },
     PageCommand {

@@ -2,7 +2,7 @@
 
 use super::CommandEffect::Actions;
 use super::CommandLabelSource::Fixed;
-use super::fault_presets::FaultPreset;
+use super::fault_presets::{CALM, FaultPreset};
 use super::{CommandButtonLocation, DEFAULTS, PageCommand};
 use crate::i18n::say;
 use crate::sim::{Action, NetworkLinkOptions, SimOptions, World};
@@ -15,7 +15,7 @@ fn without_loss(link: NetworkLinkOptions) -> NetworkLinkOptions {
 fn repair_network(world: &World) -> Vec<Action> {
     let now = world.options();
     let options = match FaultPreset::matching(world) {
-        Some(_) => FaultPreset::NONE.apply_to_options(now),
+        Some(_) => CALM.apply_to_options(now),
         None => SimOptions { link: without_loss(now.link), ..now.clone() },
     };
     let mut actions: Vec<Action> =

@@ -15,7 +15,7 @@ use crate::ui::picture::client_lanes::ClientLanes;
 use crate::ui::state::drawer::DrawerTab;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view};
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::page_state::{PageStateChange, ServerArrangement};
+use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::state::run_store::RunStore;
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::html_builders::element;
@@ -115,11 +115,9 @@ fn apply_preset(name: &str, now: &SimOptions) -> Option<SimOptions> {
 fn draw_preset_row(rows: &OptionRows) -> Html {
     let now = rows.options.clone();
     let active = PRESETS.into_iter().find(|name| apply_preset(name, &now).as_ref() == Some(&now));
-    let onchange = clone!([page = rows.page.clone(), on_edit = rows.on_edit.clone()], move |event: Event| {
+    let onchange = clone!([on_edit = rows.on_edit.clone()], move |event: Event| {
         if let Some(options) = apply_preset(&value_of(&event), &now) {
             on_edit.emit(Ok(options));
-            // The explanation says what the preset does not reproduce.
-            page.dispatch(PageStateChange::ChooseRow(Some("preset")));
         }
     });
 

@@ -13,7 +13,7 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::labels::term_class;
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::RunStore;
-use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::fields::select_field;
 use crate::ui::widgets::localized_html::IntoHtml;
 use gloo_timers::callback::Timeout;
 use source::{BranchComparisonTask, BranchComparisonView, BranchDivergenceView};
@@ -66,15 +66,6 @@ pub fn BranchComparisonPanel() -> Html {
     let other = source::parent(&run_store, first).or_else(another).unwrap_or(first);
     let ids = [first, chosen[1].filter(is_there).unwrap_or(other)];
 
-    let choose = |at: usize| {
-        clone!([chosen, all], move |event: Event| {
-            let picked = value_of(&event).parse().ok().and_then(|at: usize| all.get(at)).map(|(id, _)| *id);
-            let mut new = *chosen;
-            new[at] = picked;
-            chosen.set(new);
-        })
-    };
-
     let compare = clone!([run_store, work, update, all], move |_: MouseEvent| {
         let names = ids.map(|id| {
             let name = all.iter().find(|(other, _)| *other == id).map(|(_, name)| name.clone());
@@ -86,13 +77,13 @@ pub fn BranchComparisonPanel() -> Html {
     });
 
     let select = |at: usize, label: LocalizedText| {
-        html! {
-            <label>{ label }
-                <select class="field" name={format!("compare-{at}")} onchange={choose(at)}>
-                    { for all.iter().enumerate().map(|(n, (id, name))| html! { <option key={id.0} value={n.to_string()} selected={ids[at] == *id}>{ name }</option> }) }
-                </select>
-            </label>
-        }
+        let choices = all.iter().enumerate().map(|(n, (id, name))| (*id, n, name));
+        let choose = clone!([chosen], move |id| {
+            let mut new = *chosen;
+            new[at] = Some(id);
+            chosen.set(new);
+        });
+        html! { <label>{ label.clone() }{ select_field(["compare-0", "compare-1"][at], label, choices, ids[at], choose) }</label> }
     };
 
     let same = ids[0] == ids[1];

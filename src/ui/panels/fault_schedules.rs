@@ -8,7 +8,7 @@ use crate::ui::commands;
 use crate::ui::labels::{fault_text, schedule_text};
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
-use crate::ui::widgets::fields::{on_submit, value_of};
+use crate::ui::widgets::fields::{on_submit, select_field, value_of};
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
@@ -28,12 +28,8 @@ pub fn FaultSchedulesForm() -> Html {
 
     let typed =
         |field: &UseStateHandle<String>| clone!([field], move |event: Event| field.set(value_of(&event)));
-    let choose = clone!([fault], move |event: Event| {
-        let value = value_of(&event);
-        if let Some(chosen) = faults().find(|fault| fault.to_string() == value) {
-            fault.set(chosen);
-        }
-    });
+    let choices = faults().map(|fault| (fault, fault, fault_text(fault).0));
+    let choose = clone!([fault], move |chosen| fault.set(chosen));
 
     let onsubmit = on_submit(clone!([run_store, fault = *fault, every, length], move || {
         let for_good = length.trim().is_empty() || !fault.ends();
@@ -47,19 +43,14 @@ pub fn FaultSchedulesForm() -> Html {
         }
     }));
 
-    let sentence = fault_text(*fault).1.to_string();
     html! {
         <div>
             <form {onsubmit}>
                 <div class="option">
                     <label><span>{ say!("panel-schedule-fault").into_html() }</span>
-                        <select class="field" name="fault" onchange={choose} aria-description={sentence.clone()}>
-                            { for faults().map(|one| html! {
-                                <option key={one.to_string()} value={one.to_string()} selected={one == *fault}>{ fault_text(one).0.into_html() }</option>
-                            }) }
-                        </select>
+                        { select_field("fault", say!("panel-schedule-fault"), choices, *fault, choose) }
                     </label>
-                    <p>{ sentence }</p>
+                    <p aria-live="polite">{ fault_text(*fault).1.into_html() }</p>
                 </div>
                 <div class="option">
                     <label><span>{ say!("panel-schedule-every").into_html() }</span>

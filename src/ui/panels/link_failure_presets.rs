@@ -4,7 +4,7 @@ use crate::i18n::say;
 use crate::sim::{Action, LinkPreset};
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::ActionButton;
-use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::fields::select_field;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
@@ -13,20 +13,12 @@ use yew::prelude::*;
 pub fn LinkFailurePicker() -> Html {
     let preset = use_state(|| LinkPreset::ALL[0]);
     let action = Action::LinkPreset { preset: *preset };
-    let onchange = clone!([preset], move |event: Event| {
-        let value = value_of(&event);
-        if let Some(chosen) = LinkPreset::ALL.into_iter().find(|preset| preset.name() == value) {
-            preset.set(chosen);
-        }
-    });
+    let choices = LinkPreset::ALL.map(|preset| (preset, preset.name(), preset.title()));
+    let choose = clone!([preset], move |chosen| preset.set(chosen));
 
     html! {
         <div class="group link-presets">
-            <select class="field" aria-label={say!("panel-links-pattern").to_string()} aria-description={preset.sentence().to_string()} {onchange}>
-                { for LinkPreset::ALL.into_iter().map(|one| html! {
-                    <option key={one.name()} value={one.name()} selected={one == *preset}>{ one.title().to_string() }</option>
-                }) }
-            </select>
+            { select_field("pattern", say!("panel-links-pattern"), choices, *preset, choose) }
             <ActionButton {action} name="link-preset" label={say!("panel-links-apply").to_string()} hint={preset.sentence().to_string()} />
             <p class="faint" aria-live="polite">{ preset.sentence().into_html() }</p>
         </div>

@@ -12,7 +12,7 @@ use crate::ui::labels::{LabelledValue, line};
 use crate::ui::state::hooks::use_view;
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::run_store::membership::joint_sentence;
-use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::fields::{select_field, value_of};
 use crate::ui::widgets::localized_html::IntoHtml;
 use source::MembersView;
 use yew::prelude::*;
@@ -101,13 +101,14 @@ pub fn MembershipPanel() -> Html {
     let joint = ConfigChange::Joint { voters: of(0), learners: of(1), manual: *manual };
     let differs = ids.iter().any(|id| to_be(*id) != role(now, *id));
 
-    let choose = |id: ServerId| {
-        clone!([wanted], move |event: Event| {
-            let value = value_of(&event);
+    let draw_choice = |id: ServerId| {
+        let choices = (0..).zip(ROLES).map(|(n, is)| (n, is, say!("panel-member", is, retired = false)));
+        let choose = clone!([wanted], move |role| {
             let mut all = *wanted;
-            all[id.slot()] = ROLES.iter().position(|name| *name == value);
+            all[id.slot()] = Some(role);
             wanted.set(all);
-        })
+        });
+        select_field("role", say!("panel-member-next", server = id), choices, to_be(id), choose)
     };
     let stay = clone!([manual], move |event: Event| manual.set(value_of(&event) == "yes"));
 
@@ -126,11 +127,7 @@ pub fn MembershipPanel() -> Html {
                     <tr key={id.number()}>
                         <th scope="row">{ id.to_string() }</th>
                         <td>{ role_text(now, *id, retired.contains(*id)).into_html() }</td>
-                        if !now.is_joint() {
-                            <td><select class="field" aria-label={say!("panel-member-next", server = *id).to_string()} onchange={choose(*id)}>
-                                { for ROLES.iter().enumerate().map(|(n, name)| html! { <option key={*name} value={*name} selected={n == to_be(*id)}>{ say!("panel-member", is = *name, retired = false).into_html() }</option> }) }
-                            </select></td>
-                        }
+                        if !now.is_joint() { <td>{ draw_choice(*id) }</td> }
                     </tr>
                 }) }</tbody>
             </table>

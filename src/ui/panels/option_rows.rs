@@ -81,7 +81,7 @@ impl OptionRows<'_> {
             let mut edited = options.clone();
             let result = option
                 .set(&mut edited, &value_of(&event))
-                .and_then(|()| Ok(edited.check().map_err(String::from)?));
+                .and_then(|()| edited.check().map_err(String::from));
             result.map(|()| edited).map_err(|why| say!("panel-unchanged", field = option.label(), why).into())
         });
 

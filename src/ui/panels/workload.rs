@@ -12,7 +12,7 @@ use crate::ui::panels::option_rows::choice_label;
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::fields::{on_submit, value_of};
+use crate::ui::widgets::fields::{on_submit, select_field, value_of};
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
@@ -61,11 +61,9 @@ pub fn WorkloadForm() -> Html {
             }
         }
     }));
-    let choose = clone!([wanted], move |event: Event| {
-        let value = value_of(&event);
-        let mode = ReadMode::ALL.iter().find(|(name, _)| *name == value).map(|(_, mode)| *mode);
-        wanted.set(Workload { mode, ..*wanted });
-    });
+    let modes = ReadMode::ALL.iter().map(|(name, mode)| (Some(*mode), *name, choice_label(name)));
+    let modes = std::iter::once((None, "", say!("panel-default"))).chain(modes);
+    let choose = clone!([wanted], move |mode| wanted.set(Workload { mode, ..*wanted }));
 
     let onsubmit = on_submit(clone!([run_store, wanted = *wanted], move || {
         commands::dispatch_action(&run_store, Action::Workload(wanted));
@@ -86,12 +84,7 @@ pub fn WorkloadForm() -> Html {
                     }
                 }) }
                 <div class="option"><label><span>{ say!("panel-load-reads").into_html() }</span>
-                    <select class="field" name="load-mode" onchange={choose}>
-                        <option value="" selected={wanted.mode.is_none()}>{ say!("panel-default").into_html() }</option>
-                        { for ReadMode::ALL.iter().map(|(name, mode)| html! {
-                            <option key={*name} value={*name} selected={wanted.mode == Some(*mode)}>{ choice_label(name).into_html() }</option>
-                        }) }
-                    </select>
+                    { select_field("load-mode", say!("panel-load-reads"), modes, wanted.mode, choose) }
                 </label></div>
                 <button type="submit" class="button" data-do="workload">{ say!("panel-start").into_html() }</button>
             </form>

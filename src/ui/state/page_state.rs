@@ -64,7 +64,8 @@ pub enum ServerArrangement {
 /// What the time bar can unfold into.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimeView {
-    Timeline,
+    /// The timeline.
+    TermHistory,
     /// The space-time diagram.
     Diagram,
 }
@@ -222,7 +223,7 @@ impl PageState {
     /// Returns what the time bar is unfolded into.
     pub fn time_view(&self) -> Option<TimeView> {
         let timeline = self.timeline_open && self.screen.shows_explore();
-        if self.diagram_open { Some(TimeView::Diagram) } else { timeline.then_some(TimeView::Timeline) }
+        if self.diagram_open { Some(TimeView::Diagram) } else { timeline.then_some(TimeView::TermHistory) }
     }
 
     /// Whether a shortcut is active on the open screen. `key` is spelled as in the list of shortcuts.

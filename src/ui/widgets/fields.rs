@@ -44,6 +44,28 @@ impl NumberField<'_> {
     }
 }
 
+/// A drop-down list. Each choice comes with its `value` attribute and its text.
+pub fn select_field<T: Copy + PartialEq + 'static>(
+    name: &'static str,
+    label: LocalizedText,
+    choices: impl IntoIterator<Item = (T, impl ToString, impl ToString)>,
+    chosen: T,
+    choose: impl Fn(T) + 'static,
+) -> Html {
+    let (mut values, mut options) = (Vec::new(), Vec::new());
+    for (choice, value, text) in choices {
+        let value = value.to_string();
+        values.push((choice, value.clone()));
+        options.push(html! { <option key={value.clone()} {value} selected={choice == chosen}>{ text.to_string() }</option> });
+    }
+    let onchange = move |event: Event| {
+        if let Some((choice, _)) = values.iter().find(|(_, value)| *value == value_of(&event)) {
+            choose(*choice);
+        }
+    };
+    html! { <select class="field" {name} aria-label={label.to_string()} {onchange}>{ for options }</select> }
+}
+
 /// Handles a form without leaving the page.
 pub fn on_submit(submit: impl Fn() + 'static) -> Callback<SubmitEvent> {
     Callback::from(move |event: SubmitEvent| {

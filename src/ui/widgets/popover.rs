@@ -25,24 +25,19 @@ pub fn on_dismiss(place: Element, close: impl Fn() + Clone + 'static) -> [EventL
         .map(|kind| EventListener::new_with_options(&gloo_utils::window(), kind, options, handle.clone()))
 }
 
-/// Opens a popover as near to a point as the window allows. One that is open already moves.
-fn show_at(popover: &HtmlElement, left: f64, top: f64) {
-    let _ = popover.show_popover();
-    let root = gloo_utils::document_element();
-    let left = left.min(f64::from(root.client_width() - popover.offset_width()) - EDGE);
-    let top = top.min(f64::from(root.client_height() - popover.offset_height()) - EDGE);
-    dom::set_style(popover, "left", &format!("{:.0}px", left.max(EDGE)));
-    dom::set_style(popover, "top", &format!("{:.0}px", top.max(EDGE)));
-}
-
 /// Opens a popover below an element if it fits there, and otherwise on the side with more room.
 pub fn show_beside(popover: &HtmlElement, anchor: &Element) {
-    let anchor = anchor.get_bounding_client_rect();
-    let below = f64::from(gloo_utils::document_element().client_height()) - anchor.bottom() - EDGE;
+    let (root, anchor) = (gloo_utils::document_element(), anchor.get_bounding_client_rect());
+    let below = f64::from(root.client_height()) - anchor.bottom() - EDGE;
     dom::set_style(popover, "max-height", &format!("{}px", below.max(anchor.top() - EDGE).floor()));
     let _ = popover.show_popover();
+
     let height = f64::from(popover.offset_height());
-    show_at(popover, anchor.left(), if height <= below { anchor.bottom() } else { anchor.top() - height });
+    let top = if height <= below { anchor.bottom() } else { anchor.top() - height };
+    let top = top.min(f64::from(root.client_height()) - height - EDGE);
+    let left = anchor.left().min(f64::from(root.client_width() - popover.offset_width()) - EDGE);
+    dom::set_style(popover, "left", &format!("{:.0}px", left.max(EDGE)));
+    dom::set_style(popover, "top", &format!("{:.0}px", top.max(EDGE)));
 }
 
 /// Closes the popover in which something was chosen. A dialog that the choice has opened may have closed it already.

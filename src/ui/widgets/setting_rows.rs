@@ -3,15 +3,22 @@
 use crate::ui::browser::hooks::clone;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageStateChange;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Draws one line with a label and a control. Choosing the label shows the explanation.
+/// Draws one line with a label and a control. Choosing the label, a switch or a list shows the explanation.
 pub fn setting_row(page: &PageHandle, name: &'static str, label: String, control: Html, about: Html) -> Html {
     let is_chosen = page.place.row == Some(name);
     let choice = PageStateChange::ChooseRow((!is_chosen).then_some(name));
     let onclick = clone!([page], move |_: MouseEvent| page.dispatch(choice));
+    // A text field changes when the user presses something else, which must not move away under the pointer.
+    let onchange = clone!([page], move |event: Event| {
+        if event.target_dyn_into::<HtmlInputElement>().is_none_or(|input| input.type_() != "text") {
+            page.dispatch(PageStateChange::ChooseRow(Some(name)));
+        }
+    });
     html! {
-        <div key={name} class={classes!("setting", is_chosen.then_some("is-chosen"))} data-row={name}>
+        <div key={name} class={classes!("setting", is_chosen.then_some("is-chosen"))} data-row={name} {onchange}>
             <button type="button" class="setting-name" aria-expanded={is_chosen.to_string()} {onclick}>{ label }</button>
             { control }
             if is_chosen { <div class="setting-about">{ about }</div> }

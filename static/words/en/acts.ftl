@@ -71,7 +71,7 @@ act-faults-hint = { $level ->
    *[calm] Return to the default network and disks, and stop the faults of the other levels
 }
 act-manual = Manual mode
-act-manual-hint = Freeze time: nothing happens until you fire a timer or deliver a message
+act-manual-hint = Freeze time: nothing happens until you click a message to deliver it, or fire a timer
 act-manual-key = Turn manual mode on or off
 
 ## Members

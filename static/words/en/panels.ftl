@@ -278,7 +278,7 @@ panel-setup-servers-about = The size of the cluster. To add or remove a server w
 panel-setup-seed = Random seed
 panel-setup-seed-about = The seed decides every timeout and delay. The same seed and the same actions give the same run.
 panel-setup-applied = Your changes apply from now on.
-panel-setup-waiting = This takes a new run: { $settings }.
+panel-setup-waiting = Only a new run can change: { $settings }.
 panel-setup-start = Start a new run with these settings
 
 ## Properties

@@ -68,7 +68,7 @@ act-faults-hint = { $level ->
    *[calm] 恢复默认的网络和磁盘，并停止其他级别的故障
 }
 act-manual = 手动模式
-act-manual-hint = 停住时间：在你触发定时器或送达消息之前，什么都不会发生
+act-manual-hint = 停住时间：在你点击消息将其送达或触发定时器之前，什么都不会发生
 act-manual-key = 打开或关闭手动模式
 
 ## 成员

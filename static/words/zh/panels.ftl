@@ -267,7 +267,7 @@ panel-setup-servers-about = 集群的大小。要在运行中添加或移除服�
 panel-setup-seed = 随机种子
 panel-setup-seed-about = 种子决定每一次超时和延迟。相同的种子和相同的操作会得到相同的运行。
 panel-setup-applied = 你的更改从现在起生效。
-panel-setup-waiting = 以下设置需要新的运行：{ $settings }。
+panel-setup-waiting = 只有新的运行才能更改：{ $settings }。
 panel-setup-start = 用这些设置开始新的运行
 
 ## 性质

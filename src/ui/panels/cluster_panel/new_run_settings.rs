@@ -11,7 +11,7 @@ use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::setup::url_query;
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::fields::{select_field, value_of};
 use crate::ui::widgets::html_builders::element;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::setting_rows::setting_row;
@@ -90,19 +90,13 @@ pub fn set_options(run_store: &RunStore, mut options: SimOptions) {
 
 pub fn draw_servers_row(page: &PageHandle, shown: &ShownSetup) -> Html {
     let run_store = page.run_store();
-    let onchange = move |event: Event| {
-        store_pending(
-            &run_store,
-            PendingSettings { servers: value_of(&event).parse().ok(), ..read_pending(&run_store) },
-        );
+    let choose = move |count| {
+        store_pending(&run_store, PendingSettings { servers: Some(count), ..read_pending(&run_store) });
     };
-    let label = say!("panel-setup-servers").to_string();
-    let control = html! {
-        <select class="field" name="servers" aria-label={label.clone()} {onchange}>
-            { for (1..=MAX_SERVERS).map(|count| html! { <option key={count} value={count.to_string()} selected={count == shown.setup.servers}>{ count }</option> }) }
-        </select>
-    };
-    setting_row(page, "servers", label, control, element("p", &say!("panel-setup-servers-about").to_string()))
+    let (label, counts) = (say!("panel-setup-servers"), (1..=MAX_SERVERS).map(|count| (count, count, count)));
+    let control = select_field("servers", label.clone(), counts, shown.setup.servers, choose);
+    let about = element("p", &say!("panel-setup-servers-about").to_string());
+    setting_row(page, "servers", label.into(), control, about)
 }
 
 pub fn draw_seed_row(page: &PageHandle, shown: &ShownSetup, on_error: Callback<String>) -> Html {

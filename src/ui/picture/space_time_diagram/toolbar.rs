@@ -10,7 +10,7 @@ use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::fields::select_field;
 use crate::ui::widgets::localized_html::IntoHtml;
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
@@ -62,19 +62,10 @@ fn draw_fold_button(canvas: &DiagramCanvas) -> Html {
 
 fn draw_relation_list(canvas: &DiagramCanvas) -> Html {
     let now = canvas.read(|board| board.relation);
-    let onchange = clone!([canvas], move |event: Event| {
-        let value = value_of(&event);
-        if let Some(relation) = RELATIONS.into_iter().find(|it| relation_key(*it) == value) {
-            canvas.change(|board| board.set_relation(relation));
-        }
-    });
-    html! {
-        <select class="field" aria-label={say!("diagram-relations").to_string()} {onchange}>
-            { for RELATIONS.into_iter().map(|relation| (relation_key(relation), relation == now)).map(|(name, selected)| html! {
-                <option key={name} value={name} {selected}>{ say!("diagram-relation", relation = name).into_html() }</option>
-            }) }
-        </select>
-    }
+    let choices =
+        RELATIONS.map(|it| (it, relation_key(it), say!("diagram-relation", relation = relation_key(it))));
+    let choose = clone!([canvas], move |relation| canvas.change(|board| board.set_relation(relation)));
+    select_field("relation", say!("diagram-relations"), choices, now, choose)
 }
 
 fn draw_follow_form(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {

@@ -42,7 +42,7 @@ pub fn ExploreScreen() -> Html {
                 <ClusterControls>if page.tools { <PropertySummaryButton /> } else { <OnboardingTip /> }</ClusterControls>
                 <div class="time-view">
                     { match page.time_view() {
-                        Some(TimeView::Timeline) => html! { <TermHistoryPanel /> },
+                        Some(TimeView::TermHistory) => html! { <TermHistoryPanel /> },
                         Some(TimeView::Diagram) => html! { <DiagramPanel /> },
                         None => Html::default(),
                     } }

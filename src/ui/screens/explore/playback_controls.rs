@@ -33,7 +33,7 @@ pub fn PlaybackControls() -> Html {
         <section class={classes!("transport", view.is_some().then_some("is-unfolded"))} aria-label={say!("page-controls").to_string()}>
             { commands::draw_named("play") }{ commands::draw_named("next-caption") }{ commands::draw_named("undo-move") }
             // The timeline is the time bar, unfolded.
-            <div class="time-track">if view != Some(TimeView::Timeline) { <TimeBar /> }</div>
+            <div class="time-track">if view != Some(TimeView::TermHistory) { <TimeBar /> }</div>
             <button type="button" class="button clock" popovertarget={SPEED_MENU} title={say!("page-speed-hint").to_string()}>
                 <VirtualTimeDisplay exact={view.is_some()} />{ " " }<span class="speed-text">{ label }</span>
             </button>
