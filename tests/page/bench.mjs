@@ -56,7 +56,7 @@ async function lessons() {
         return performance.now() - began;
       };
       times.push(await card.evaluate(opening));
-      await page.locator("[data-do=lesson-close]").click();
+      await page.locator("[data-do=show-lessons]").click();
       await page.locator(".lesson").waitFor({ state: "detached" });
     }
     return [`${spread(times, 0)} ms over ${times.length} lessons`];

@@ -19,6 +19,7 @@ const openLesson = (t, name) => open(t, { query: `?lesson=${name}`, tools: false
 /** Opens a lesson from the list. */
 async function begin(page, lesson) {
   await showMap(page);
+  assert.equal(await page.locator(".course-screen > h2").innerText(), "Lessons");
   if (lesson.includes(":")) await page.locator(".laboratory summary").click();
   await page.locator(`[data-lesson="${lesson}"]`).click();
   await sheet(page).waitFor();

@@ -55,7 +55,7 @@ pub fn summary(run_store: &RunStore) -> String {
     say!(
         "panel-members-summary",
         joint = now.is_joint(),
-        voters = now.voters.len(),
+        count = now.voters.len(),
         learners = now.learners.len()
     )
     .into()

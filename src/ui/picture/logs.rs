@@ -55,9 +55,9 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     let &LogGridProps { room, size, arrangement, detailed, ref layers } = props;
     let run_store = use_run_store();
     let extent = use_view(source::index_range);
+    let invites = use_page().layout == PageDisplayMode::Workbench;
 
     // The run's generation and the last visible index, if the user has paged back to older entries.
-    let invites = use_page().layout == PageDisplayMode::Workbench;
     let paged = use_state_eq(|| None::<(u64, u64)>);
     let own = paged.filter(|(generation, _)| *generation == run_store.generation()).map(|(_, end)| end);
     let end = own.or(extent.violation_index.map(|index| index + 2)).unwrap_or(u64::MAX).min(extent.last);

@@ -92,6 +92,7 @@ lesson-no-quest = A search can't begin here: { $why }.
 act-not-in-lesson = this step of the lesson does not need it
 
 learn-lesson = Lesson
+learn-map-title = Lessons
 learn-place = Step { $step } of { $steps }
 learn-close-mark = ✕
 learn-question = Predict

@@ -374,7 +374,7 @@ panel-earlier = { $branch ->
    *[no] Back to previous run
 }
 panel-earlier-hint = { $branch ->
-    [yes] Go back to the branch ‘{ $name }’ of this run; the current branch stays under Branches
+    [yes] Go back to the branch ‘{ $name }’ of this run; the current branch stays under Runs, Branches
    *[no] Go back to the previous run ({ $name }); this one stays in the Runs list
 }
 
@@ -640,7 +640,7 @@ panel-feed-show = Show this moment
 panel-feed-steps = { $count } steps
 panel-feed-sections = Source: { $sections }
 panel-feed-newest = Latest events ↓
-# The story begins with it; index.html shows the same while the page loads.
+# The list of events begins with it; index.html shows the same while the page loads.
 panel-feed-begin = A Raft cluster keeps one log on several servers. It elects a leader, which appends every command to its log, replicates it, and commits it once a majority has stored it.
 panel-feed-filtered = No recent event matches the filter.
 panel-feed-routine = Since then, only routine events such as heartbeats.
@@ -820,7 +820,7 @@ panel-members-add = Add a server
 panel-members-unready = Send a write first. { $leader } changes the members only once it has committed an entry of its own term (D4.1).
 panel-members-summary = { $joint ->
     [yes] joint consensus
-   *[no] { $voters } { $voters ->
+   *[no] { $count } { $count ->
         [one] voter
        *[other] voters
     }{ $learners ->

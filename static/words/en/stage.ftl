@@ -276,10 +276,10 @@ log-mode = { $mode ->
 log-next = nextIndex { $index }: the leader will send entries from here on
 log-match = matchIndex { $index }: as far as the leader knows, the logs match up to here
 
-## The term tape
+## The timeline
 
 tape-title = Timeline
-tape-view = Tape view
+tape-view = Timeline view
 tape-zoom-in = Zoom in
 tape-zoom-in-key = Zoom in (+)
 tape-zoom-out = Zoom out
@@ -290,11 +290,11 @@ tape-scale = { $by ->
     [time] Scale: time
    *[events] Scale: events
 }
-tape-scale-about = Switch the scale between time and events. In manual mode time stands still, so the tape moves only on the event scale.
+tape-scale-about = Switch the scale between time and events. In manual mode time stands still, so the timeline moves only on the event scale.
 tape-follow = Follow
 tape-follow-about = Keep the current moment in view
 tape-moment = Position in the run
-tape-keys = Left and Right move by one event, Page Up and Page Down by one commit, Home and End to the start and the end. Plus and minus zoom; Shift with Left or Right scrolls the tape.
+tape-keys = Left and Right move by one event, Page Up and Page Down by one commit, Home and End to the start and the end. Plus and minus zoom; Shift with Left or Right scrolls the timeline.
 
 tape-jumps = Jump to
 tape-jump = { $what ->
@@ -335,7 +335,7 @@ tape-no-leader = no leader
 tape-down = { $servers } crashed
 tape-sides = split into { $sides }
 
-# What is pointed at on the tape, a line each.
+# What is pointed at on the timeline, a line each.
 tape-after-events = { $count ->
     [one] after 1 event
    *[other] after { $count } events

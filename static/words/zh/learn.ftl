@@ -89,6 +89,7 @@ lesson-no-quest = 无法从此处开始搜索：{ $why }。
 act-not-in-lesson = 课程的这一步不需要它
 
 learn-lesson = 课程
+learn-map-title = 课程
 learn-place = 第 { $step } 步，共 { $steps } 步
 learn-close-mark = ✕
 learn-question = 预测

@@ -718,7 +718,7 @@ panel-members-add = 添加服务器
 panel-members-unready = 请先发送一次写入。{ $leader } 提交了自己任期内的条目之后，才会变更成员（D4.1）。
 panel-members-summary = { $joint ->
     [yes] 联合共识
-   *[no] { $voters } 个投票成员{ $learners ->
+   *[no] { $count } 个投票成员{ $learners ->
         [0] { "" }
        *[other] ，{ $learners } 个学习者
     }

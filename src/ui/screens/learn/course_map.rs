@@ -22,7 +22,7 @@ use yew::prelude::*;
 pub fn CourseScreen(props: &ChildrenProps) -> Html {
     html! {
         <main class="course-screen" id="main">
-            <h2>{ course_index::course_title().unwrap_or_else(|| say!("page-tab", name = "lessons").into()) }</h2>
+            <h2>{ course_index::course_title().unwrap_or_else(|| say!("learn-map-title").into()) }</h2>
             { props.children.clone() }
             <Notices />
         </main>
