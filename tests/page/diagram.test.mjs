@@ -43,7 +43,7 @@ test("the button and the key W open and close the diagram of what is known", asy
   const known = await page.evaluate(() => window.wavetank.state().events);
   assert.equal(await number(page, "events"), known);
   assert.ok((await number(page, "lines")) > 100);
-  assert.match(await panel(page).innerText(), /Events 0 to [\d,]+ of [\d,]+ \(up to 10,000 at a time\)/);
+  assert.equal(await page.locator(".diagram-stretch").count(), 0, "all events are loaded, so there is no range to name");
   await page.keyboard.press("Escape");
   await page.locator("h1").first().click();
   await page.keyboard.press("w");

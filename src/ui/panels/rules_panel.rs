@@ -198,7 +198,7 @@ fn draw_recording(run_store: &RunStore, row: &BrokenRuleRecordingEntry) -> Html 
     let onclick = move |_: MouseEvent| play_recording(&run_store, &name, recording_title(rule));
     html! {
         <p>
-            <button type="button" class="text-button" {onclick} aria-label={say!("panel-show-rule", rule = rule.name()).to_string()}>{ say!("panel-show-me").into_html() }</button>
+            <button type="button" class="button small primary" {onclick} aria-label={say!("panel-show-rule", rule = rule.name()).to_string()}>{ say!("panel-show-me").into_html() }</button>
             { " " }{ row.description() }
         </p>
     }

@@ -100,7 +100,7 @@ fn read_number_field(form: &HtmlFormElement, name: &str) -> Option<u64> {
     text.trim().parse().ok().filter(|number| *number > 0)
 }
 
-/// Shows which range of events is loaded, with buttons to load another.
+/// Shows which range of events is loaded, unless all are, with buttons to load another.
 fn draw_range_controls(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
     let (first, last, known, around) = canvas.read(|board| {
         let events = board.viewport.diagram.events();
@@ -110,6 +110,9 @@ fn draw_range_controls(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
     let (Some(first), Some(last)) = (first, last) else {
         return html! { <p class="diagram-stretch">{ say!("diagram-empty").into_html() }</p> };
     };
+    if first == 0 && last + 1 >= known && around.is_none() {
+        return Html::default();
+    }
 
     let half = EVENTS_MAX as u64 / 2;
     let go = |around: Option<u64>| {
@@ -118,15 +121,9 @@ fn draw_range_controls(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
     html! {
         <div class="group diagram-stretch">
             <span>{ say!("diagram-stretch", first, last, known, most = EVENTS_MAX).into_html() }</span>
-            if first > 0 {
-                { button("diagram-earlier", say!("diagram-earlier"), "small", go(Some(first.saturating_sub(half / 2)))) }
-            }
-            if last + 1 < known {
-                { button("diagram-later", say!("diagram-later"), "small", go(Some(last + half / 2))) }
-            }
-            if around.is_some() {
-                { button("diagram-moment", say!("diagram-now"), "small", go(None)) }
-            }
+            if first > 0 { { button("diagram-earlier", say!("diagram-earlier"), "small", go(Some(first.saturating_sub(half / 2)))) } }
+            if last + 1 < known { { button("diagram-later", say!("diagram-later"), "small", go(Some(last + half / 2))) } }
+            if around.is_some() { { button("diagram-moment", say!("diagram-now"), "small", go(None)) } }
         </div>
     }
 }
