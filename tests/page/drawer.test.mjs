@@ -211,5 +211,4 @@ test("Members says beforehand that a leader without a commit of its own refuses 
   await control(page, "add-voter").click();
   await call(page, "runFor", 200);
   assert.equal(await page.locator("[data-group=membership] > h3 span").innerText(), "6 voters");
-  assert.ok(await page.locator(".members").isVisible(), "the new server's details do not cover the list");
 });

@@ -12,8 +12,8 @@ use crate::sim::{Action, ActionRefusal, World};
 use crate::ui::labels::clause_to_sentence;
 use crate::ui::state::drawer::DrawerTab;
 use crate::ui::state::page_state::PageStateChange;
-use crate::ui::state::run_store::NoticeKind;
 use crate::ui::state::run_store::membership::displayed_configuration;
+use crate::ui::state::run_store::{NoticeKind, SelectedItem};
 
 const MEMBERSHIP: PageCommand = PageCommand {
     target_kind: CommandTargetKind::Server,
@@ -60,6 +60,7 @@ fn add_new_server(context: &CommandContext, learner: bool) {
         let why = why.to_string();
         run_store.notify(NoticeKind::Error, say!("act-waits-outside", server, why, learner));
     }
+    run_store.select(Some(SelectedItem::Server(server)));
 }
 
 /// Returns the membership change for the target server.
