@@ -113,7 +113,7 @@ test("with the rule repaired, the replay runs to the step that refuses, and says
   const digest = await call(page, "digest");
   await button(page, "Turn the rule on and replay").click();
   const step = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
-  assert.match(await step.innerText(), /^S\d refuses to vote for S[23] in term 1: it has voted for S[23]/);
+  assert.match(await step.innerText(), /^S\d denies its vote to S[23] in term 1: it has already voted for S[23]/);
   assert.deepEqual((await state(page)).rulesOff ?? [], []);
   await button(page, "Play").first().click();
   await playUntil(page, () => document.querySelector(".playback").textContent.includes("at the end"));
@@ -287,7 +287,7 @@ test("the list of examples is fetched once, on demand; an example plays from its
   await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Violated: Election Safety"));
   await alarm(page, "Election Safety").waitFor();
   await button(page, "Turn the rule on and replay").click();
-  await page.getByText(/refuses to vote.*already voted/).first().waitFor();
+  await page.getByText(/denies its vote.*the voter has already voted/).first().waitFor();
 });
 
 test("axe finds nothing in a violation, a rule that is off, and a replay", async (t) => {

@@ -82,7 +82,7 @@ test("an experiment names only the property; with the rule on, the run is refuse
   await press(page, "lesson-next");
   await sheet(page).getByText("a server votes for at most one candidate per term").waitFor();
   await press(page, "lesson-repair");
-  await page.locator(".caption").getByText("refuses").first().waitFor();
+  await page.locator(".caption").getByText("denies").first().waitFor();
 });
 
 test("without two rules, the run is refused as well, and the experiment has a par", async (t) => {

@@ -212,7 +212,7 @@ test("a message says what its receiver will do and why; once it is delivered, it
   assert.equal((await rows(page)).currentTerm, "3");
   await select(page, "from S1 to S2");
   await panel(page)
-    .getByText("S2 refuses to vote for S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S2's is from term 2 (§5.4.1).")
+    .getByText("S2 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S2's is from term 2 (§5.4.1).")
     .waitFor();
   await panel(page).getByText("What the receiver would check").click();
   await panel(page).locator(".feed-guards li").first().waitFor();
@@ -358,7 +358,7 @@ test("a refused vote is in the story, and can be asked about without naming a se
   const page = await at(t, "a voter with a newer log, and one that has voted");
   await showPanel(page, "Events");
   await page.locator(".feed-election .feed-line").first().click();
-  assert.match(await page.locator(".feed-rows").innerText(), /refuses/);
+  assert.match(await page.locator(".feed-rows").innerText(), /denies/);
   assert.match(await ask(page, "why was a vote refused"), /^Why did S\d not vote for S\d\?$/);
 });
 
@@ -387,8 +387,8 @@ test("a follower's timer drains, and each heartbeat fills it again", async (t) =
 
 test("a question about something that has not happened says so, and leads to an example", async (t) => {
   const page = await at(t, "five servers after their first election");
-  assert.equal(await ask(page, "why was the vote refused"), "Why was a vote refused?");
-  assert.equal((await answered(page)).answer, "No vote has been refused so far in this run.");
+  assert.equal(await ask(page, "why was the vote refused"), "Why was a vote denied?");
+  assert.equal((await answered(page)).answer, "No vote has been denied so far in this run.");
   await panel(page).locator("[data-do=show-example]").click();
   await page.locator(".playback").waitFor();
 });

@@ -191,7 +191,7 @@ test("a violation by lying disks is marked on the tape, and can be neither repai
   await call(page, "pause");
   await call(page, "load", { ...recording, setup: (await call(page, "recording")).setup });
   await button(page, "Turn the rule on and replay").click();
-  await notice(page, "No rule that you turned on refused anything, yet a property is violated");
+  await notice(page, "No rule that you turned on blocked anything, yet a property is violated");
 });
 
 test("the diagram of a long run moves earlier, later and back to the current moment", async (t) => {

@@ -248,7 +248,7 @@ deed-state-entries = { $count ->
    *[other] { $count } log entries
 }
 deed-torn-removed = It removes an incomplete entry that the checksum revealed at the end of its log
-deed-vote-waits = Since a leader may still hold a lease, it will refuse votes for one minimum election timeout
+deed-vote-waits = Since a leader may still hold a lease, it will deny vote requests for one minimum election timeout
 deed-torn = { $index ->
     [0] Its disk has at most part of the first entry
    *[other] Its disk has complete entries up to index { $index } and at most part of the next one
@@ -338,12 +338,12 @@ deed-message = { $kind ->
     [response] reply
     [requestVote] vote request for term { $term }
     [vote] vote in term { $term }
-    [refusal] refusal to vote in term { $term }
+    [refusal] reply denying a vote in term { $term }
     [heartbeat] heartbeat
     [appendEntriesReply] reply to AppendEntries
     [preVote] PreVote request for term { $term }
     [preVoteGranted] PreVote for term { $term }
-    [preVoteRefused] refusal of a PreVote for term { $term }
+    [preVoteRefused] reply denying a PreVote for term { $term }
     [installSnapshotReply] reply to InstallSnapshot
     [timeoutNow] TimeoutNow
     [readIndex] ReadIndex request

@@ -104,19 +104,19 @@ event-votes = { $again ->
    *[no] votes for { $candidate } in term { $term }
 }
 event-votes-in-own-term = votes for { $candidate } in term { $term } in response to a request from term { $asked }
-event-refuses-vote = refuses to vote for { $candidate } in term { $term }: { $why }
+event-refuses-vote = denies its vote to { $candidate } in term { $term }: { $why }
 
-event-ignores-vote-request = { $voter } refuses { $candidate }'s vote request for term { $term } and stays in term { $own }: { $why }
+event-ignores-vote-request = { $voter } denies { $candidate }'s vote request for term { $term } and stays in term { $own }: { $why }
 event-leader-wants-election = A leader asked for this election, so { $voter } does not withhold its vote
 
-# Why a vote is refused; "it" is the voter.
+# Why a vote is denied; "it" is the voter.
 event-is-leader = it is the leader itself
 event-heard-leader = it has recently heard from a leader
 event-just-started = it has only just started, and a leader may still hold a lease
 event-is-in-term = it is already in term { $term }
 event-voted-already = { $itself ->
-    [yes] it has voted for itself
-   *[no] it has voted for { $other }
+    [yes] it has already voted for itself
+   *[no] it has already voted for { $other }
 }
 event-log-taken-for-old = it wrongly considers { $candidate }'s log out of date
 event-log-behind = { $candidate }'s log is out of date
@@ -143,13 +143,13 @@ event-votes-counted-twice = With duplicates, that counts as { $counted } votes
 
 event-vote-without-effect = { $granted ->
     [yes] { $voter }'s vote has no effect
-   *[no] { $voter }'s refusal has no effect
+   *[no] { $voter }'s denial has no effect
 }: { $why ->
     [counted] { $candidate } has already counted it
     [leader] { $candidate } is already leader
    *[over] { $candidate } is no longer a candidate
 }
-event-vote-refused = { $candidate } learns that { $voter } refused to vote for it in term { $term }
+event-vote-refused = { $candidate } learns that { $voter } denied its vote request for term { $term }
 event-vote-counted = { $candidate } receives { $voter }'s vote. In term { $term } it has the { $votes ->
     [one] vote
    *[other] votes
@@ -158,11 +158,11 @@ event-vote-not-all = { $candidate } receives { $voter }'s vote. In term { $term 
 event-vote-received = { $candidate } receives { $voter }'s vote, but does not have enough votes in term { $term } yet
 
 event-grants-pre-vote = { $voter } grants { $candidate } a PreVote for term { $term }, which does not change { $voter }'s own state
-event-refuses-pre-vote = { $voter } refuses { $candidate } a PreVote for term { $term }: { $why }
+event-refuses-pre-vote = { $voter } denies { $candidate } a PreVote for term { $term }: { $why }
 event-pre-vote-too-late = { $voter }'s PreVote reply for term { $term } has no effect: { $candidate } is no longer waiting for it
 event-pre-vote-answered = { $granted ->
     [yes] { $candidate } receives { $voter }'s PreVote for term { $term }
-   *[no] { $candidate } learns that { $voter } refused its PreVote request for term { $term }
+   *[no] { $candidate } learns that { $voter } denied its PreVote request for term { $term }
 }
 
 ## Heartbeats, AppendEntries
@@ -347,8 +347,8 @@ event-quorum-check = { $leads_on ->
 }
 event-quorum-check-needless = { $server } no longer needs to check whether it can reach a majority
 event-considers-votes-again = { $manual ->
-    [yes] { $server } is free to support a candidate again, because its stickiness timer was triggered manually
-   *[no] { $server } is free to support a candidate again, because it has not heard from a leader for the minimum election timeout
+    [yes] { $server } can grant votes again, because its stickiness timer was triggered manually
+   *[no] { $server } can grant votes again, because it has not heard from a leader for the minimum election timeout
 }
 
 event-lease-expires = { $server }'s lease, or its attempt to get one, has expired. Without a lease, { $server } answers reads with ReadIndex

@@ -71,7 +71,7 @@ term-sentence = { $term ->
     [leaderCommit] The leader's commitIndex, which tells followers what they may apply.
     [lastLogIndex] The index of the candidate's last entry.
     [lastLogTerm] The term of the candidate's last entry.
-    [voteGranted] Whether the candidate gets the vote.
+    [voteGranted] True if the vote is granted, false if it is denied.
     [AppendEntries] The leader's request to append entries to the log. Without entries it is a heartbeat.
     [RequestVote] A candidate's request for a vote.
     [InstallSnapshot] The leader's request to install a snapshot, for a follower that needs entries that the leader no longer has.

@@ -75,7 +75,7 @@ panel-preset-hint = { $name ->
     [etcd-3-4] Timings and extensions as in etcd 3.4, where PreVote is off. Not reproduced: a paused server does not time out
     [hashicorp] Timings and extensions as in hashicorp/raft 1.7. Not reproduced: leaders step down after only 0.5 s without a majority
     [raft-rs] Defaults of raft-rs 0.7 with ticks of 100 ms. Programs choose their own ticks, and TiKV also turns on PreVote and CheckQuorum
-    [ovsdb] Timings and extensions as in OVSDB 3.1, where servers usually refuse votes silently. Not reproduced: a server that has voted for another candidate sends a refusal
+    [ovsdb] Timings and extensions as in OVSDB 3.1, where servers usually deny votes silently. Not reproduced: a server that has voted for another candidate does reply
     [nats] Timings and extensions as in NATS 2.15. Not reproduced: the vote of a server with an empty log counts only if all servers vote, even in later elections
     [libraft] Timings and extensions as in Canonical's libraft 0.15. Not reproduced: a single voter leads without an election
     [pysyncobj] Timings and extensions as in PySyncObj 0.3.17. Not reproduced: leaders step down after 30 s without a majority
@@ -134,7 +134,7 @@ option-label = { $name ->
     [checkQuorum] CheckQuorum
     [stickiness] Stickiness
     [standAfterLoss] Start election after losing majority
-    [silentRefusal] Silent refusals
+    [silentRefusal] Deny votes silently
     [backtracking] Log repair
     [maxEntries] Max. entries per message
     [window] Pipelining window, entries
@@ -170,7 +170,7 @@ option-about = { $name ->
     [checkQuorum] A leader that does not hear from a majority for an election timeout steps down.
     [stickiness] A server that hears from a leader ignores vote requests, so a removed server cannot depose the leader.
     [standAfterLoss] A leader that steps down because of CheckQuorum starts an election at once, as in OVSDB.
-    [silentRefusal] A server that refuses to vote does not reply, as in PySyncObj and usually in OVSDB.
+    [silentRefusal] A server that denies its vote does not reply, as in PySyncObj and usually in OVSDB.
     [backtracking] How a leader finds where a follower's log matches its own: going back one entry at a time, or with hints from the follower.
     [maxEntries] The maximum number of entries in one AppendEntries.
     [window] How many entries (not messages) may be in flight to a follower. 0: no pipelining, as in Figure 2.
@@ -391,7 +391,7 @@ panel-rule-label = { $rule ->
     [randomisedTimeouts] Randomise timeouts
     [voteTimerOnlyOnGrant] Only granted votes reset the timer
     [appendTimerOnlyCurrent] Old leaders reset no timer
-    [refuseStaleVoteRequest] Refuse candidates of old terms
+    [refuseStaleVoteRequest] Deny vote requests from old terms
     [oneVotePerTerm] One vote per term
     [voteKeptWithinTerm] Keep the vote until the term ends
     [logUpToDate] Vote only for an up-to-date log
@@ -949,7 +949,7 @@ panel-line-catch-up-timer = Catch-up round timeout
 panel-expires = expires at { $at }, reset at { $reset } { $why ->
     [heard] by { $from }'s request
     [voted] by the vote for { $from }
-    [refused] by { $from }'s vote request, although the vote was refused
+    [refused] by { $from }'s vote request, although the vote was denied
     [unknown] by an event that is no longer in memory
     [stood] after the previous timeout
     [candidate] when the server started an election
@@ -1030,14 +1030,14 @@ panel-line-copies = Stored on
 panel-message = { $kind ->
     [RequestVote] RequestVote
     [vote] Vote granted
-    [vote-refused] Vote refused
+    [vote-refused] Vote denied
     [heartbeat] AppendEntries (heartbeat)
     [AppendEntries] AppendEntries
     [accepted] AppendEntries accepted
     [refused] AppendEntries rejected
     [PreVote] PreVote
     [pre-vote] PreVote granted
-    [pre-vote-refused] PreVote refused
+    [pre-vote-refused] PreVote denied
     [InstallSnapshot] InstallSnapshot
     [installed] InstallSnapshot accepted
     [snapshot-refused] InstallSnapshot rejected
@@ -1045,7 +1045,7 @@ panel-message = { $kind ->
     [TimeoutNow] TimeoutNow
     [ReadIndex] ReadIndex request
     [read-index] ReadIndex reply
-    [read-index-refused] ReadIndex refused
+    [read-index-refused] ReadIndex rejected
     [request] Client request
    *[response] Reply to client
 }
@@ -1256,7 +1256,7 @@ panel-figure-part = { $part ->
     [unanimous-start-a] (a) S3 is down. S1 has two of three votes, but its log is empty, so it remains a candidate.
     [unanimous-start-b] (b) S3 starts, and S1 wins the next election with every vote.
     [silent-refusal-a] (a) S1 asks for votes in term 2. S2 and S3 are in term 5 and do not reply.
-    [silent-refusal-b] (b) S1 tries term 3, again without a reply. In standard Raft, the first refusal would have told it about term 5.
+    [silent-refusal-b] (b) S1 tries term 3, again without a reply. In standard Raft, the first denial would have told it about term 5.
     [stand-after-loss-a] (a) S1 is cut off. When it notices, it goes straight from leader to candidate.
     [stand-after-loss-b] (b) S1 keeps raising its term. When the network heals, that term deposes the new leader.
     [no-noop-a] (a) S1 leads term 2. Every server has entry 1, but it is from term 1, so S1 cannot commit it.
@@ -1304,10 +1304,10 @@ panel-example-about = { $name ->
     [cloudflare-2020] A faulty switch cut one etcd server off from the leader only, and that server's repeated elections blocked writes. In this simplified run, PreVote ends the disruption (D9.6).
     [etcd-15247] A leader that was stuck in a disk write revoked its clients' leases. Terms stop a replaced leader from committing (§5.1), but don't cover what it decides outside the log.
     [ratis-130] A voter reset its timer before a slow disk write, and timed out just after the election. Votes must be stored first, so the timeout must be far longer than a write (§5.6).
-    [willemt-116] A candidate that asked twice in one term was refused the second time. A server grants its vote again to the candidate it voted for (Figure 2, §5.2).
+    [willemt-116] A candidate that asked twice in one term was denied the vote the second time. A server grants its vote again to the candidate it voted for (Figure 2, §5.2).
     [cubefs-2428] A follower always put its own last index in its rejections, so the leader kept sending the same request. After a rejection, nextIndex must go down (§5.3).
     [d-engine-340] A candidate heard from the leader of its term, but stayed a candidate because their logs conflicted. It must become a follower whatever its log holds (§5.2).
-    [hashicorp-512] A restarted server kept starting elections, and the others refused because they had a leader. That refusal is intended (D4.2.3); PreVote also keeps the term from rising (D9.6).
+    [hashicorp-512] A restarted server kept starting elections, and the others denied their votes because they had a leader. That is intended (D4.2.3); PreVote also keeps the term from rising (D9.6).
     [dragonboat-223] The chosen successor asked for PreVotes first, and the transfer did nothing. TimeoutNow must start an election at once, even though there is a leader (D3.10, D4.2.3).
     [swarmkit-963] Elections never ended after restarts from snapshots; the reporter later suspected a mixed-up state directory. Each server needs its own term, vote, log and snapshot back (Figure 2, §7).
     [redpanda-19966] A removed leader simply stepped down, so clients had to wait for an election timeout. Raft allows that; a leadership transfer shortens the gap (D3.10, D4.2.2).
@@ -1316,7 +1316,7 @@ panel-example-about = { $name ->
     [openraft-1795] After a read error, a leader sent later entries as if they began the log. Entries must directly follow prevLogIndex, so that the consistency check catches any gap (§5.3).
     [bootstrap] Every log begins with entries of term 1, so the first leader has term 2.
     [unanimous-start] A new cluster elects no leader until all of its servers vote.
-    [silent-refusal] A candidate that is refused hears nothing, not even that its term is out of date.
+    [silent-refusal] A candidate that is denied a vote hears nothing, not even that its term is out of date.
     [stand-after-loss] A leader that loses its majority starts an election at once, and later deposes its successor.
     [no-noop] An entry of an earlier term stays uncommitted until a client writes.
    *[chained] Each server hears only its neighbours, and leadership may keep moving from one server to another.

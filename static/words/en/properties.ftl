@@ -339,7 +339,7 @@ goal-step-drop = { $message } is lost
 goal-message = { $kind ->
     [requestVote] { $from }'s vote request to { $to } (term { $term })
     [granted] { $from }'s vote for { $to } (term { $term })
-    [refused] { $from }'s refusal to vote for { $to } (term { $term })
+    [refused] { $from }'s reply denying its vote to { $to } (term { $term })
     [preVote] { $from }'s PreVote request to { $to } (term { $term })
     [preVoteReply] { $from }'s PreVote reply to { $to } (term { $term })
     [heartbeat] { $from }'s heartbeat to { $to } (term { $term })

@@ -56,7 +56,7 @@ ask-event = Why did this happen?
 # About the last time that something happened.
 ask-last = { $question ->
     [timedOut] Why did an election start?
-    [vote] Why was a vote refused?
+    [vote] Why was a vote denied?
     [elected] Why was a leader elected?
     [steppedDown] Why did a leader step down?
     [rejected] Why was AppendEntries rejected?
@@ -98,7 +98,7 @@ answer-told = { $event }.
 answer-rule-off = A rule is off here: { $rule }.
 answer-not-yet = { $question ->
     [timedOut] No server has started an election
-    [vote] No vote has been refused
+    [vote] No vote has been denied
     [elected] No leader has been elected
     [steppedDown] No leader has stepped down
     [rejected] No server has rejected AppendEntries
@@ -201,7 +201,7 @@ answer-empty-term = { $later ->
 answer-timed-out = { $server } timed out at { $at }{ $why ->
     [heard] , { $after } after it last heard from the leader { $from }
     [voted] , { $after } after it voted for { $from }
-    [refused] , { $after } after it refused to vote for { $from }
+    [refused] , { $after } after it denied its vote to { $from }
     [stood] , { $after } after it last timed out
     [candidate] , { $after } after it started its previous election
     [started] , { $after } after it was started
@@ -445,7 +445,7 @@ figure2-line = Figure 2, { $line ->
     [appendCheck] AppendEntries, step 2: the log must have an entry at prevLogIndex whose term is prevLogTerm
     [appendConflict] AppendEntries, step 3: an entry that conflicts with a new one is deleted, with all that follow it
     [appendCommit] AppendEntries, step 5: commitIndex follows leaderCommit, but not past the last new entry
-    [voteTerm] RequestVote, step 1: requests from older terms are refused
+    [voteTerm] RequestVote, step 1: requests from older terms are denied
     [voteGrant] RequestVote, step 2: one vote per term, and only for a candidate whose log is at least as up to date
     [higherTerm] All Servers: a server that sees a higher term adopts it and becomes a follower
     [followerTimeout] Followers: after an election timeout without hearing from a leader or granting a vote, a server becomes a candidate

@@ -7,7 +7,7 @@ rule-title = { $rule ->
     [randomisedTimeouts] election timeouts are chosen at random from a range
     [voteTimerOnlyOnGrant] a vote request resets the election timer only if the vote is granted
     [appendTimerOnlyCurrent] AppendEntries resets the election timer only if its term is current
-    [refuseStaleVoteRequest] vote requests from older terms are refused
+    [refuseStaleVoteRequest] vote requests from older terms are denied
     [oneVotePerTerm] a server votes for at most one candidate per term, first come, first served
     [voteKeptWithinTerm] a server keeps its vote until the term ends
     [logUpToDate] a candidate gets a vote only if its log is at least as up to date as the voter's
@@ -55,7 +55,7 @@ rule-title = { $rule ->
     [readAfterOwnTermCommit] a leader answers reads only after committing an entry from its own term
     [leaseBoundedByDrift] a lease is shorter than the election timeout by the allowed clock drift
     [leaseGivenUpOnTransfer] a leader gives up its lease when it asks another server to take over
-    [leaseNeedsStickiness] a lease is valid only if servers that hear from a leader refuse to vote
+    [leaseNeedsStickiness] a lease is valid only if servers that hear from a leader deny their votes
     [restartedVoterWaits] with leases, a restarted server waits one election timeout before it votes
     [countVotesOnce] a vote that arrives twice counts once
    *[preVoteLogUpToDate] a PreVote is granted only to a server whose log is at least as up to date as the voter's
@@ -66,7 +66,7 @@ rule-turned-off = { $rule ->
     [stepDownOnHigherTerm] a candidate or leader that sees a higher term adopts it but keeps its role.
     [dropStaleReplies] replies to requests from older terms are processed like current ones.
     [randomisedTimeouts] every election timeout is the shortest value in the range.
-    [voteTimerOnlyOnGrant] every vote request resets the election timer, even if the vote is refused.
+    [voteTimerOnlyOnGrant] every vote request resets the election timer, even if the vote is denied.
     [appendTimerOnlyCurrent] AppendEntries from older terms reset the election timer too.
     [refuseStaleVoteRequest] vote requests from older terms are processed as if they were current.
     [oneVotePerTerm] a server may vote for several candidates in the same term.
@@ -268,7 +268,7 @@ why-reason = { $rule ->
     }
     [voteTimerOnlyOnGrant] { $held ->
         [yes] the vote was granted, which resets the election timer
-       *[no] the vote was refused, and only a granted vote resets the election timer
+       *[no] the vote was denied, and only a granted vote resets the election timer
     }
     [appendTimerOnlyCurrent] the AppendEntries has term { $left }, but the server is already in term { $right }
     [dropStaleReplies] { $held ->
@@ -400,17 +400,17 @@ why-reason = { $rule ->
        *[no] the leader has asked another server to take over in this term
     }
     [leaseNeedsStickiness] { $held ->
-        [yes] servers refuse to vote while they hear from a leader
+        [yes] servers deny their votes while they hear from a leader
        *[no] servers may vote even while they hear from a leader
     }
    *[restartedVoterWaits] the server has just started and may have heard from a leader before that
 }
 
 why-refusal = { $rule ->
-    [refuseStaleVoteRequest] so the request is refused
+    [refuseStaleVoteRequest] so the request is denied
     [oneVotePerTerm] so it does not vote for { $right } as well
-    [logUpToDate] and the vote is refused
-    [preVoteLogUpToDate] and the PreVote is refused
+    [logUpToDate] and the vote is denied
+    [preVoteLogUpToDate] and the PreVote is denied
     [countVotesOnce] so the copy is ignored
     [lastTermFirst] so the last term decides
     [lengthBreaksTies] so the length decides
@@ -582,7 +582,7 @@ why-own-vote = { $voter } would vote for itself
 
 # Why a server could not win an election, in sentences behind a colon.
 why-no-majority = only { $voters } would vote for it
-why-would-refuse = { $voter } would refuse because { $reason }
+why-would-refuse = { $voter } would deny its vote because { $reason }
 why-every-vote = With the option unanimousStart, a candidate whose log is empty needs every vote
 why-no-contact = { $servers } cannot be reached
 

@@ -98,7 +98,7 @@ stage-drop-joins = Drop here to put { $servers } on one side, cut off from all o
 
 stage-legend-of-signs = { $sign ->
     [follower] Follower. Its badge has the number and the colour of its term
-    [candidate] Candidate. ● vote received, ○ pending, ✕ refused
+    [candidate] Candidate. ● vote received, ○ pending, ✕ denied
     [preCandidate] Pre-candidate: checks whether it could win an election
     [leader] Leader
     [learner] Learner (non-voting member): receives the log, has no vote
@@ -302,7 +302,7 @@ tape-jump = { $what ->
     [message] message
     [commit] commit
     [leader] elected leader
-    [refusal] refused vote
+    [refusal] denied vote
     [deletion] deleted entry
     [action] action
    *[violation] violation
@@ -312,7 +312,7 @@ tape-jump-back = { $what ->
     [message] Previous message received
     [commit] Previous commit
     [leader] Previous elected leader
-    [refusal] Previous refused vote
+    [refusal] Previous denied vote
     [deletion] Previous deletion of a log entry
     [action] Previous action
    *[violation] Previous violation
@@ -322,7 +322,7 @@ tape-jump-on = { $what ->
     [message] Next message received
     [commit] Next commit
     [leader] Next elected leader
-    [refusal] Next refused vote
+    [refusal] Next denied vote
     [deletion] Next deletion of a log entry
     [action] Next action
    *[violation] Next violation
@@ -470,7 +470,7 @@ diagram-message = { $letter ->
     [C] client request or reply
    *[other] still in flight
 }
-diagram-key-about = Colours show terms. Each kind of message has its own line style and, when you zoom in, a letter: filled for a request, hollow for a reply, − for a refusal.
+diagram-key-about = Colours show terms. Each kind of message has its own line style and, when you zoom in, a letter: filled for a request, hollow for a reply, − for a denial or rejection.
 
 # Above and below an exported diagram.
 diagram-title = Events { $first } to { $last }, { $from } to { $to }, { $servers ->
@@ -481,7 +481,7 @@ diagram-title-empty = No events
 diagram-title-steps = Steps 1 to { $last }
 diagram-title-signs = △ timer   ● message received   ■ written to disk   ◆ action   ○ client   ✓ commitIndex advances   ✕ lost   ‖ held or waiting
 diagram-title-letters = A AppendEntries (solid)   h heartbeat (dotted)   V RequestVote (dashed)   P PreVote   I InstallSnapshot   T TimeoutNow   R ReadIndex   C client
-diagram-title-replies = hollow letter: reply, −: refused   L, F, C: role with term
+diagram-title-replies = hollow letter: reply, −: denied or rejected   L, F, C: role with term
 
 ## The page
 
@@ -561,7 +561,7 @@ run-none-after = { $what ->
     [action] No later action found.
     [commit] No later commit found.
     [leader] No later leader found.
-    [refusal] No later refused vote found.
+    [refusal] No later denied vote found.
     [deletion] No later deletion of a log entry found.
    *[violation] No later violation found.
 }
@@ -571,7 +571,7 @@ run-none-before = { $what ->
     [action] No earlier action.
     [commit] No earlier commit.
     [leader] No earlier leader.
-    [refusal] No earlier refused vote found.
+    [refusal] No earlier denied vote found.
     [deletion] No earlier deletion of a log entry.
    *[violation] No earlier violation.
 }
@@ -591,8 +591,8 @@ run-last-steps = The last steps before the violation of { $property }
 run-repaired = The same run with { $rules } turned on
 run-rule-decides = { $what } Here the rule ‘{ $rule }’ decides: { $why }.
 run-repair-refused-nothing = { $held ->
-    [yes] The whole run was replayed. No rule that you turned on refused anything, and all properties hold: the run takes a different course.
-   *[no] The whole run was replayed. No rule that you turned on refused anything, yet a property is violated: the cause is something else.
+    [yes] The whole run was replayed. No rule that you turned on blocked anything, and all properties hold: the run takes a different course.
+   *[no] The whole run was replayed. No rule that you turned on blocked anything, yet a property is violated: the cause is something else.
 }
 
 run-from-link = Shared run. Your changes stay on this computer.

@@ -314,8 +314,8 @@ event-quorum-check = { $leads_on ->
 }
 event-quorum-check-needless = { $server } 不再需要检查自己能否联系到多数派
 event-considers-votes-again = { $manual ->
-    [yes] { $server } 又可以支持新的选举，因为它的粘性定时器由手动触发
-   *[no] { $server } 又可以支持新的选举，因为在最短选举超时时间内没有收到任何领导者的消息
+    [yes] { $server } 又可以投票了，因为它的粘性定时器由手动触发
+   *[no] { $server } 又可以投票了，因为在最短选举超时时间内没有收到任何领导者的消息
 }
 
 event-lease-expires = { $server } 的租约，或它获取租约的尝试，已经到期。没有租约时，{ $server } 通过 ReadIndex 回答读请求

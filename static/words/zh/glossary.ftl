@@ -70,7 +70,7 @@ term-sentence = { $term ->
     [leaderCommit] 领导者的 commitIndex，告诉跟随者可以应用到哪里。
     [lastLogIndex] 候选人最后一个条目的索引。
     [lastLogTerm] 候选人最后一个条目的任期。
-    [voteGranted] 候选人是否得到这张选票。
+    [voteGranted] 同意投票时为 true，拒绝时为 false。
     [AppendEntries] 领导者要求把条目追加到日志的请求。不带条目时就是心跳。
     [RequestVote] 候选人请求投票的消息。
     [InstallSnapshot] 领导者要求安装快照的请求，用于跟随者所需的条目领导者已不再拥有的情况。

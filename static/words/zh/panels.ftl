@@ -357,7 +357,7 @@ panel-rule-label = { $rule ->
     [randomisedTimeouts] 随机化超时
     [voteTimerOnlyOnGrant] 投出选票才重置定时器
     [appendTimerOnlyCurrent] 旧领导者不重置定时器
-    [refuseStaleVoteRequest] 拒绝旧任期的候选人
+    [refuseStaleVoteRequest] 拒绝旧任期的投票请求
     [oneVotePerTerm] 每个任期只投一票
     [voteKeptWithinTerm] 任期结束前保持投票
     [logUpToDate] 只投给日志足够新的候选人

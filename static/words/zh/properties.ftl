@@ -287,7 +287,7 @@ goal-step-drop = 消息丢失：{ $message }
 goal-message = { $kind ->
     [requestVote] { $from } 发给 { $to } 的投票请求（任期 { $term }）
     [granted] { $from } 投给 { $to } 的选票（任期 { $term }）
-    [refused] { $from } 对 { $to } 的拒绝投票（任期 { $term }）
+    [refused] { $from } 拒绝投票给 { $to } 的回复（任期 { $term }）
     [preVote] { $from } 发给 { $to } 的预投票请求（任期 { $term }）
     [preVoteReply] { $from } 发给 { $to } 的预投票回复（任期 { $term }）
     [heartbeat] { $from } 发给 { $to } 的心跳（任期 { $term }）

@@ -566,7 +566,7 @@ why-unknown-of-guests = 这里有些服务器运行的不是 Wavetank 的代码�
 why-own-vote = { $voter } 会投票给自己
 
 why-no-majority = 只有 { $voters } 会投票给它
-why-would-refuse = { $voter } 会拒绝，因为{ $reason }
+why-would-refuse = { $voter } 会拒绝投票，因为{ $reason }
 why-every-vote = 启用选项 unanimousStart 时，日志为空的候选人需要全部选票
 why-no-contact = 无法联系到 { $servers }
 

@@ -110,7 +110,7 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 1, 3);
         },
         guard_description: "the request is for term 2, but the voter is already in term 4",
-        text_with_rule_on: "S3 refuses to vote for S1 in term 2: it is already in term 4 (§5.1).",
+        text_with_rule_on: "S3 denies its vote to S1 in term 2: it is already in term 4 (§5.1).",
         violated_property: None,
     },
     RuleExplanationCase {
@@ -125,7 +125,7 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 3, 2);
         },
         guard_description: "the voter has already voted for S1 in this term, so it does not vote for S2 as well",
-        text_with_rule_on: "S3 refuses to vote for S2 in term 2: it has voted for S1 (§5.2).",
+        text_with_rule_on: "S3 denies its vote to S2 in term 2: it has already voted for S1 (§5.2).",
         violated_property: Some(Property::ElectionSafety),
     },
     RuleExplanationCase {
@@ -137,7 +137,7 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 3, 1);
         },
         guard_description: "the candidate's last entry has term 1 and the voter's has term 2, which makes the candidate's log less up to date",
-        text_with_rule_on: "S3 refuses to vote for S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S3's is from term 2 (§5.4.1).",
+        text_with_rule_on: "S3 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S3's is from term 2 (§5.4.1).",
         violated_property: Some(Property::LeaderCompleteness),
     },
     RuleExplanationCase {
@@ -458,7 +458,7 @@ fn who_can_win_is_answered_with_names_and_reasons() {
     );
     let why = forecast_election(run.world(), s(3)).unwrap().why_not().unwrap().to_string();
     assert!(
-        why.starts_with("only S3 and S4 would vote for it. S2 would refuse because the candidate's "),
+        why.starts_with("only S3 and S4 would vote for it. S2 would deny its vote because the candidate's "),
         "{why}"
     );
     assert!(why.contains("S1 cannot be reached"), "{why}");
@@ -500,7 +500,7 @@ fn whoever_gives_up_what_it_was_is_named_with_the_reason() {
         (
             "S1:L1 1 / S2:F1 / S3:F1",
             &election,
-            "S1 steps down: term 2 has begun. It refuses to vote for S2 in term 2: S2's log is out of date. S2's log is empty, but S1's is not",
+            "S1 steps down: term 2 has begun. It denies its vote to S2 in term 2: S2's log is out of date. S2's log is empty, but S1's is not",
         ),
     ] {
         let mut run = by_hand(state, &[]);

@@ -598,8 +598,8 @@ fn answer_to(run: &Run, text: &str) -> String {
 fn a_question_about_something_that_has_not_happened_says_so() {
     let run = by_hand("S1 / S2 / S3", &[]);
     let cases = [
-        ("why was the vote refused", "No vote has been refused"),
-        ("refused vote", "No vote has been refused"),
+        ("why was the vote refused", "No vote has been denied"),
+        ("refused vote", "No vote has been denied"),
         ("why did the election start", "No server has started an election"),
         ("why was the leader elected", "No leader has been elected"),
         ("why did the leader step down", "No leader has stepped down"),
@@ -809,7 +809,7 @@ fn a_message_is_tried_before_it_arrives() {
     let (event, text) = arrival(&run, request).unwrap();
     assert_eq!(
         text,
-        "S2 refuses to vote for S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S2's is from term 2 (§5.4.1)."
+        "S2 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S2's is from term 2 (§5.4.1)."
     );
     assert!(!event.guards.is_empty() && run.digest() == digest);
     act(&mut run, Action::Crash { server: s(2) });

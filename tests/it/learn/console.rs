@@ -325,12 +325,12 @@ fn who_cannot_lead_gets_the_reason_with_names() {
     let events = run.world().events();
     let why = answer(&mut run, "state S3 leader").unwrap_err();
     assert!(
-        why.starts_with("S3 can't win now: only S3 would vote for it. S1 would refuse because "),
+        why.starts_with("S3 can't win now: only S3 would vote for it. S1 would deny its vote because "),
         "{why}"
     );
     assert!(
         why.contains("the candidate's last entry has term 1 and the voter's has term 2")
-            && why.contains("S2 would refuse"),
+            && why.contains("S2 would deny its vote"),
         "{why}"
     );
     assert_eq!(run.world().events(), events, "and nothing was done");

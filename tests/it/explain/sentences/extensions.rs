@@ -75,9 +75,9 @@ const STORIES: &[ExpectedSentencesCase] = &[
         },
         expected: &[
             "S2 times out early. It asks for PreVotes before it starts an election for term 3 (§5.2, D9.6).",
-            "S3 refuses S2 a PreVote for term 3: it has recently heard from a leader (D9.6).",
-            "S1 refuses S2 a PreVote for term 3: it is the leader itself (D9.6).",
-            "S2 learns that S3 refused its PreVote request for term 3 (D9.6).",
+            "S3 denies S2 a PreVote for term 3: it has recently heard from a leader (D9.6).",
+            "S1 denies S2 a PreVote for term 3: it is the leader itself (D9.6).",
+            "S2 learns that S3 denied its PreVote request for term 3 (D9.6).",
         ],
     },
     ExpectedSentencesCase {
@@ -118,9 +118,9 @@ const STORIES: &[ExpectedSentencesCase] = &[
             later(run, 600);
         },
         expected: &[
-            "S3 refuses S2's vote request for term 3 and stays in term 2: it has recently heard from a leader (D4.2.3).",
-            "S1 refuses S2's vote request for term 3 and stays in term 2: it is the leader itself (D4.2.3).",
-            "S3 is free to support a candidate again, because it has not heard from a leader for the minimum election timeout (D4.2.3, D9.6).",
+            "S3 denies S2's vote request for term 3 and stays in term 2: it has recently heard from a leader (D4.2.3).",
+            "S1 denies S2's vote request for term 3 and stays in term 2: it is the leader itself (D4.2.3).",
+            "S3 can grant votes again, because it has not heard from a leader for the minimum election timeout (D4.2.3, D9.6).",
         ],
     },
     ExpectedSentencesCase {
@@ -348,7 +348,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             "S1 answers C1's read at once. It holds a lease, so it need not check that it still leads (D6.4.1).",
             "S1 answers C1's request ‘get x’ (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
             "S1's lease, or its attempt to get one, has expired. Without a lease, S1 answers reads with ReadIndex (D6.4.1).",
-            "S2 restarts. From its disk it recovers term 2 and 3 log entries. Since a leader may still hold a lease, it will refuse votes for one minimum election timeout (D3.8, D6.4.1).",
+            "S2 restarts. From its disk it recovers term 2 and 3 log entries. Since a leader may still hold a lease, it will deny vote requests for one minimum election timeout (D3.8, D6.4.1).",
         ],
     },
     ExpectedSentencesCase {

@@ -313,7 +313,7 @@ fn a_refusal_is_repeated_only_by_the_same_voter_for_the_same_candidate_and_term(
         deliver(run, from, to);
         let event =
             run.events().iter().rfind(|event| matches!(event.what, EventKind::Delivered { .. })).unwrap();
-        assert!(sentence(event, EventDescriptionContext::of(run)).to_string().contains("refuses to vote"));
+        assert!(sentence(event, EventDescriptionContext::of(run)).to_string().contains("denies its vote"));
         is_repeated_refusal(event, EventDescriptionContext::of(run))
     };
     super::start_election(&mut run, 1);

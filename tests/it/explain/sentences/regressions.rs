@@ -126,7 +126,7 @@ fn the_election_timer_that_runs_on_is_explained_in_a_sentence() {
     let guard = guard_of(deciding(&run, Rule::VoteTimerOnlyOnGrant), Rule::VoteTimerOnlyOnGrant);
     assert_eq!(
         describe_guard(guard),
-        "the vote was refused, and only a granted vote resets the election timer, so the timer keeps running"
+        "the vote was denied, and only a granted vote resets the election timer, so the timer keeps running"
     );
 }
 
