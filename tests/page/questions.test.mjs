@@ -212,7 +212,7 @@ test("a message says what its receiver will do and why; once it is delivered, it
   assert.equal((await rows(page)).currentTerm, "3");
   await select(page, "from S1 to S2");
   await panel(page)
-    .getByText("S2 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S2's is from term 2 (§5.4.1).")
+    .getByText("S2 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1 (lastLogTerm), but S2's is from term 2 (§5.4.1).")
     .waitFor();
   await panel(page).getByText("What the receiver would check").click();
   await panel(page).locator(".feed-guards li").first().waitFor();
@@ -225,7 +225,7 @@ test("an entry tells who wrote it, where it is, and by which rule it is committe
   const page = await at(t, "the write is committed");
   await page.locator(".cell").first().click();
   const { answer, line } = await answered(page);
-  assert.match(answer, /^S2 commits x = 1 \(entry 1\)\. It has confirmations from 3 of 5 servers/);
+  assert.match(answer, /^S2 commits x = 1 \(entry 1\)\. It has acknowledgements from 3 of 5 servers/);
   assert.equal(line, "leaderCommits");
   const facts = await rows(page);
   assert.equal(facts.Command, "x = 1");

@@ -122,8 +122,8 @@ event-log-taken-for-old = it wrongly considers { $candidate }'s log out of date
 event-log-behind = { $candidate }'s log is out of date
 # How it is out of date, in a sentence of its own.
 event-log-empty = { $candidate }'s log is empty, but { $voter }'s is not
-event-log-of-older-term = { $candidate }'s last entry is from term { $term }, and { $voter }'s is from term { $own_term }
-event-log-shorter = Both logs end in term { $term }, { $candidate }'s at entry { $last } and { $voter }'s at entry { $own_last }
+event-log-of-older-term = { $candidate }'s last entry is from term { $term } (lastLogTerm), but { $voter }'s is from term { $own_term }
+event-log-shorter = Both logs end in term { $term }, but { $candidate }'s ends at entry { $last } (lastLogIndex) and { $voter }'s at entry { $own_last }
 
 event-wins = { $majority ->
     [yes] { $candidate } becomes leader in term { $term }. It was elected by { $share }: { $voters }
@@ -200,20 +200,20 @@ event-entries = { $fate ->
 
 # Why an AppendEntries is rejected; "it" is the follower.
 event-log-too-short = { $last ->
-    [0] its log is empty, so it lacks entry { $prev }
-   *[other] it lacks entry { $prev }. Its log ends at entry { $last }
+    [0] its log is empty. It has no entry at prevLogIndex { $prev }
+   *[other] it lacks entry { $prev }. The request has prevLogIndex { $prev }, but the log ends at entry { $last }
 }
-event-other-term = their logs differ at entry { $prev }. Its own is from term { $own }, and the leader's from term { $leaders }
+event-other-term = its entry { $prev } is from term { $own }, not { $leaders }. The request has prevLogIndex { $prev } and prevLogTerm { $leaders }
 
 event-heartbeat-answered = { $leader } receives { $follower }'s reply to its heartbeat
-event-log-matches = { $follower } confirms to { $leader } that their logs match up to entry { $upto }
+event-log-matches = { $follower } acknowledges that its log matches { $leader }'s up to entry { $upto }
 event-acknowledged = { $leader } receives { $follower }'s acknowledgement of { $entries }
 event-log-differs = { $lowered ->
     [yes] { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again
    *[no] { $leader } ignores { $follower }'s rejection, which refers to an earlier AppendEntries or to an entry that { $follower } has already acknowledged
 }
-event-hint-short = { $follower } rejected { $leader }'s AppendEntries with the hint that it has no entry from { $index } on, so { $leader } lowers nextIndex for { $follower } (the hint points to { $index }) and tries again
-event-hint-term = { $follower } rejected { $leader }'s AppendEntries with the hint that its entries of term { $term } begin at { $index }, so { $leader } lowers nextIndex for { $follower } (the hint points to { $index }, or past { $leader }'s own entries of that term) and tries again
+event-hint-short = { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again. { $follower }'s hint was that it has no entries from index { $index } on
+event-hint-term = { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again. { $follower }'s hint was that its entries from term { $term } begin at index { $index }, so { $leader } can go back to that index, or to just after its own entries from that term
 event-append-rejected = { $leader } learns that { $follower } rejected its AppendEntries
 event-leads-no-more = { $follower }'s { $request } reply has no effect: { $leader } is no longer leader
 event-stale-refusal = { $follower } rejected a request from { $leader } because the request had an older term. That says nothing about { $follower }'s log
@@ -223,7 +223,7 @@ event-stale-refusal = { $follower } rejected a request from { $leader } because 
 event-commits = { $majority ->
     [yes] { $assumed ->
         [yes] { $leader } commits { $entries }. It counts { $share }: { $on }
-       *[no] { $leader } commits { $entries }. It has confirmations from { $share }: { $on }
+       *[no] { $leader } commits { $entries }. It has acknowledgements from { $share }: { $on }
     }
    *[no] { $leader } commits { $entries } without a majority. It counts only { $share }: { $on }
 }
@@ -231,7 +231,7 @@ event-commits-somehow = { $leader } commits { $entries }
 # Stands for $entries where the command is known.
 event-command-at = { $command } (entry { $index })
 event-commits-early = { $leader } commits { $entries } before it knows that a majority has a copy
-event-commits-no-old-term = { $leader } commits nothing yet, although { $follower } confirms its log up to entry { $upto }. The last entry with enough copies is from term { $old }, not from the current term { $term }
+event-commits-no-old-term = { $leader } commits nothing yet, although { $follower } acknowledges the log up to entry { $upto }. The last entry with enough copies is from term { $old }, not from the current term { $term }
 
 ## Snapshots
 
@@ -249,8 +249,8 @@ event-log-under-snapshot = { $log ->
 }
 
 event-snapshot-installed = { $sends ->
-    [yes] { $follower } confirms that it has everything in { $leader }'s snapshot, up to entry { $upto }. { $leader } then sends what follows
-   *[other] { $follower } confirms that it has everything in { $leader }'s snapshot, up to entry { $upto }
+    [yes] { $follower } acknowledges that it has everything in { $leader }'s snapshot, up to entry { $upto }. { $leader } then sends what follows
+   *[other] { $follower } acknowledges that it has everything in { $leader }'s snapshot, up to entry { $upto }
 }
 event-snapshot-wanted = { $sends ->
     [yes] { $follower } needs the snapshot from byte { $byte } on, so { $leader } sends the chunk that starts there

@@ -64,15 +64,15 @@ term-sentence = { $term ->
     [votedFor] The candidate that a server voted for in its current term, if any.
     [commitIndex] The index of the last entry that a server knows to be committed.
     [lastApplied] The index of the last entry that a server has applied.
-    [nextIndex] The index of the entry that the leader sends to a follower next: a guess, which it lowers if their logs turn out to differ.
-    [matchIndex] The index up to which the leader knows that a follower's log agrees with its own.
+    [nextIndex] The index of the next entry that the leader will send to a follower. It starts as a guess, and the leader lowers it if their logs do not match.
+    [matchIndex] The index up to which the leader knows that a follower's log matches its own.
     [prevLogIndex] The index of the entry just before the new ones in an AppendEntries.
-    [prevLogTerm] The term of the entry at prevLogIndex. If the follower's entry there has a different term, the logs differ.
+    [prevLogTerm] The term of the leader's entry at prevLogIndex. If the follower's entry there has a different term, the consistency check fails.
     [leaderCommit] The leader's commitIndex, which tells followers what they may apply.
     [lastLogIndex] The index of the candidate's last entry.
     [lastLogTerm] The term of the candidate's last entry.
     [voteGranted] True if the vote is granted, false if it is denied.
-    [AppendEntries] The leader's request to append entries to the log. Without entries it is a heartbeat.
+    [AppendEntries] The request that a leader sends to replicate log entries. Without entries it is a heartbeat.
     [RequestVote] A candidate's request for a vote.
     [InstallSnapshot] The leader's request to install a snapshot, for a follower that needs entries that the leader no longer has.
     [PreVote] Before a server starts an election, it asks whether a majority would vote for it. Asking does not increment any server's term.

@@ -365,7 +365,7 @@ quiz-election = { $wins ->
     [yes] { $server } wins an election
    *[no] { $server } reaches every running server and still loses
 }
-quiz-next = { $leader } leads, and its nextIndex for { $follower } is { $next }. It lowers that by one for each rejection. What does it send to { $follower } after { $trips ->
+quiz-next = { $leader } is the leader, and its nextIndex for { $follower } is { $next }. It lowers nextIndex by one after each rejection. What does it send to { $follower } after { $trips ->
     [one] one round trip?
    *[other] { $trips } round trips?
 }
@@ -374,7 +374,7 @@ quiz-next-entries = { $count ->
     [one] Entry { $last }
    *[other] Entries { $first }–{ $last }
 }
-quiz-next-why = A leader steps back until the logs match, and sends every entry from nextIndex on (§5.3).
+quiz-next-why = A leader lowers nextIndex until the consistency check passes, and sends every entry from nextIndex on (§5.3).
 quiz-exists = Suppose that { $follower }'s log were `{ $log }`, written as the term of each entry, and everything else were as you see it. Could Raft reach that state?
 quiz-exists-why = A follower may lack some of the leader's entries, and it may have uncommitted entries from other leaders (§5.3, Figure 7).
 quiz-exists-run = From an empty cluster to that state
@@ -391,7 +391,7 @@ quiz-vote-term = No, it is in a later term
 quiz-vote-taken = No, it has already voted in the candidate's term
 quiz-vote-log = No, its log is more up to date
 quiz-vote-why = A server grants its vote unless its own term is later, it has voted for another server in this term, or its own log is more up to date (Figure 2, RequestVote).
-quiz-append = { $leader } leads, and sends AppendEntries to { $follower } with nextIndex { $next }. What does { $follower } do?
+quiz-append = { $leader } is the leader and sends AppendEntries to { $follower }, whose nextIndex is { $next }. What does { $follower } do?
 quiz-append-yes = It accepts
 quiz-append-no = It rejects the request, because its log doesn't match
 quiz-append-term = It rejects the request, because its own term is later

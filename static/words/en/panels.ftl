@@ -606,8 +606,8 @@ panel-table-servers = Servers
 panel-table-disk = Persistent state
 panel-table-memory = Volatile state
 panel-table-leader = { $leader ->
-    [none] Kept by the leader (there is none)
-   *[other] Kept by the leader, { $leader }
+    [none] Volatile state on the leader (there is none)
+   *[other] Volatile state on the leader, { $leader }
 }
 panel-table-next = nextIndex
 panel-table-match = matchIndex
@@ -935,7 +935,7 @@ panel-disk-unchanged = { $server }'s disk was not changed: { $why }, or leave th
 
 panel-line-state = State
 panel-line-term = Term
-panel-line-voted-for = Voted for
+panel-line-voted-for = votedFor
 panel-line-leader = Presumed leader
 panel-line-believed = Presumed leader
 panel-line-last = Last log entry
@@ -1196,7 +1196,7 @@ panel-figure-part = { $part ->
     [figure-7-repaired] (a) to (f) are repaired: S1 has appended a command and replicated its log to all servers. Conflicting entries are gone, but S1 itself never deleted any.
     [figure-8-a] (a) S1 leads term 2 and has replicated its entry to S2 only.
     [figure-8-b] (b) S1 has crashed. S3 and S4 elect S5 for term 3, and S5 appends a different entry at index 2.
-    [figure-8-c] (c) S5 has crashed. S1 is elected for term 4 and copies its old entry to S3. Now the entry from term 2 is on a majority, but it is not committed.
+    [figure-8-c] (c) S5 has crashed. S1 is elected for term 4 and replicates its old entry to S3. Now the entry from term 2 is on a majority, but it is not committed.
     [figure-8-d] (d) S1 crashes. S2, S3 and S4 elect S5, and S1 returns. S5 overwrites the entry everywhere with its own from term 3.
     [split-vote-a] (a) S5 is down. S1 and S2 time out at the same moment, and each votes for itself in term 1.
     [split-vote-b] (b) S3 votes for S1, and S4 for S2. Neither has 3 of 5 votes, so term 1 has no leader.
@@ -1261,7 +1261,7 @@ panel-figure-part = { $part ->
     [stand-after-loss-b] (b) S1 keeps raising its term. When the network heals, that term deposes the new leader.
     [no-noop-a] (a) S1 leads term 2. Every server has entry 1, but it is from term 1, so S1 cannot commit it.
     [no-noop-b] (b) The next write is from term 2, and commits both entries.
-   *[figure-8-e] (e) Back to (c): if S1 stores its entry from term 4 on a majority before it crashes, both entries are committed, and S5 can't win any more.
+   *[figure-8-e] (e) Back to (c): if S1 replicates its entry from term 4 to a majority before it crashes, both entries are committed, and S5 can't win any more.
 }
 panel-example-about = { $name ->
     [figure-6] The leader is ahead; three followers lack entries. Press Play and watch the leader bring them up to date.

@@ -88,7 +88,7 @@ property-two-votes = { $itself ->
 property-snapshot-not-applied = { $server }'s snapshot covers the log up to { $base }, but { $server } has applied entries only up to { $applied }.
 property-applied-not-committed = { $server } applied entries up to { $applied }, but its commitIndex is only { $commit }.
 property-committed-not-there = { $server }'s commitIndex is { $commit }, but its log ends at { $last }.
-property-next-not-behind-match = { $leader } knows that { $peer }'s log matches its own up to entry { $matched }, but would send it entry { $next } next.
+property-next-not-behind-match = { $leader } knows that { $peer }'s log matches its own up to entry { $matched } (matchIndex), but its nextIndex for { $peer } is only { $next }.
 property-snapshots-differ = { $same ->
     [yes] { $first } has applied the log up to { $index } twice, and its two snapshots differ.
    *[no] { $first } and { $second } have both applied the log up to { $index }, but their snapshots differ.

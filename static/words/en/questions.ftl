@@ -277,7 +277,7 @@ answer-nothing-rejected = { $whole ->
     [yes] { $server } has never rejected AppendEntries.
    *[no] { $server } has not recently rejected AppendEntries.
 }
-answer-leader-goes-back = The leader then tries earlier entries until the two logs agree.
+answer-leader-goes-back = The leader then lowers nextIndex and retries until the consistency check passes.
 answer-nobody-sends = There is no leader to send anything to { $to }.
 answer-leader-itself = { $leader } is the leader and sends nothing to itself.
 answer-not-a-member = { $leader } sends nothing to { $to }, which is not in its configuration.
@@ -290,7 +290,7 @@ answer-next-entries = { $leader } sends { $to } { $one ->
    *[no] entries { $next }–{ $upto }
 } next, because nextIndex for { $to } is { $next }. { $prev ->
     [0] prevLogIndex is 0, so the consistency check cannot fail.
-   *[other] { $to } may accept the request only if its own entry { $prev } is from term { $term }.
+   *[other] { $to } may accept the request only if its own entry { $prev } (prevLogIndex) is from term { $term } (prevLogTerm).
 }
 answer-next-snapshot = { $leader } sends { $to } its snapshot up to entry { $upto } next. nextIndex for { $to } is { $next }, but the leader's log now begins at entry { $first } (§7).
 answer-sends-at = The message is due to be sent by { $at }.

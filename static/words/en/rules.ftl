@@ -289,8 +289,8 @@ why-reason = { $rule ->
            *[other] the entry at prevLogIndex has term { $left } in both logs
         }
        *[no] { $left ->
-            [none] the log no longer has the entry at prevLogIndex, and the leader's has term { $right }
-           *[other] the entry at prevLogIndex has term { $left }, but the leader's has term { $right }
+            [none] the log no longer has the entry at prevLogIndex, and prevLogTerm is { $right }
+           *[other] the entry at prevLogIndex has term { $left }, but prevLogTerm is { $right }
         }
     }
     [heartbeatChecked] { $held ->
@@ -611,11 +611,11 @@ why-needed = { $joint ->
     } and { $of_old ->
         [one] the only old voter
        *[other] { $enough_old } of the { $of_old } old voters
-    }. No confirmation has come from { $missing } (§5.3, §6).
+    }. No acknowledgement has come from { $missing } (§5.3, §6).
    *[no] Committing it takes { $of ->
         [one] the only voter
        *[other] { $enough } of { $of } voters
-    }. No confirmation has come from { $missing } (§5.3).
+    }. No acknowledgement has come from { $missing } (§5.3).
 }
 why-absent = { $why ->
     [down] { $server } (down)

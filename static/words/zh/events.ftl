@@ -105,8 +105,8 @@ event-voted-already = { $itself ->
 event-log-taken-for-old = 它认为 { $candidate } 的日志陈旧，但事实并非如此
 event-log-behind = { $candidate } 的日志不够新
 event-log-empty = { $candidate } 的日志为空，而 { $voter } 的不为空
-event-log-of-older-term = { $candidate } 的最后一个条目来自任期 { $term }，而 { $voter } 的来自任期 { $own_term }
-event-log-shorter = 两份日志的最后任期都是 { $term }，但 { $candidate } 的日志止于条目 { $last }，而 { $voter } 的止于条目 { $own_last }
+event-log-of-older-term = { $candidate } 的最后一个条目来自任期 { $term }（lastLogTerm），而 { $voter } 的来自任期 { $own_term }
+event-log-shorter = 两份日志的最后任期都是 { $term }，但 { $candidate } 的日志止于条目 { $last }（lastLogIndex），而 { $voter } 的止于条目 { $own_last }
 
 event-wins = { $majority ->
     [yes] { $candidate } 成为任期 { $term } 的领导者。{ $voters } 投票给它（{ $share }）
@@ -173,10 +173,10 @@ event-entries = { $fate ->
 }
 
 event-log-too-short = { $last ->
-    [0] 它的日志为空，缺少条目 { $prev }
-   *[other] 它缺少条目 { $prev }。它的日志止于条目 { $last }
+    [0] 它的日志为空。它在 prevLogIndex { $prev } 处没有条目
+   *[other] 它缺少条目 { $prev }。请求的 prevLogIndex 为 { $prev }，而它的日志止于条目 { $last }
 }
-event-other-term = 两者的日志在条目 { $prev } 处不同。它的条目来自任期 { $own }，而领导者的来自任期 { $leaders }
+event-other-term = 它的条目 { $prev } 来自任期 { $own }，而不是任期 { $leaders }。请求的 prevLogIndex 为 { $prev }，prevLogTerm 为 { $leaders }
 
 event-heartbeat-answered = { $leader } 收到 { $follower } 对心跳的回复
 event-log-matches = { $follower } 向 { $leader } 确认两者的日志到条目 { $upto } 为止一致
@@ -185,8 +185,8 @@ event-log-differs = { $lowered ->
     [yes] { $follower } 拒绝了 { $leader } 的 AppendEntries，所以 { $leader } 调低 { $follower } 的 nextIndex 并重试
    *[no] { $leader } 忽略 { $follower } 的拒绝，因为它针对的是较早的 AppendEntries，或 { $follower } 已确认过的条目
 }
-event-hint-short = { $follower } 拒绝了 { $leader } 的 AppendEntries，并提示自己从 { $index } 起没有条目，于是 { $leader } 降低 { $follower } 的 nextIndex（提示指向 { $index }）并重试
-event-hint-term = { $follower } 拒绝了 { $leader } 的 AppendEntries，并提示自己任期 { $term } 的条目从 { $index } 开始，于是 { $leader } 降低 { $follower } 的 nextIndex（提示指向 { $index }，或 { $leader } 自己该任期的条目之后）并重试
+event-hint-short = { $follower } 拒绝了 { $leader } 的 AppendEntries，所以 { $leader } 调低 { $follower } 的 nextIndex 并重试。{ $follower } 提示自己从索引 { $index } 起没有条目
+event-hint-term = { $follower } 拒绝了 { $leader } 的 AppendEntries，所以 { $leader } 调低 { $follower } 的 nextIndex 并重试。{ $follower } 提示自己任期 { $term } 的条目从索引 { $index } 开始，因此 { $leader } 可以退到该索引，或退到自己该任期的条目之后
 event-append-rejected = { $leader } 得知 { $follower } 拒绝了它的 AppendEntries
 event-leads-no-more = { $follower } 对 { $request } 的回复不起作用：{ $leader } 已不是领导者
 event-stale-refusal = { $follower } 因 { $leader } 的任期较早而拒绝了它的请求。这与 { $follower } 的日志无关

@@ -66,12 +66,12 @@ term-sentence = { $term ->
     [nextIndex] 领导者接下来要向某个跟随者发送的条目的索引。这是一个推测值；如果发现日志不同，就会调低。
     [matchIndex] 领导者已知某个跟随者的日志与自己一致到哪个索引。
     [prevLogIndex] AppendEntries 中新条目之前那个条目的索引。
-    [prevLogTerm] prevLogIndex 处的条目的任期。如果跟随者在该处的条目任期不同，两份日志就不一致。
+    [prevLogTerm] 领导者在 prevLogIndex 处的条目的任期。如果跟随者在该处的条目任期不同，一致性检查就会失败。
     [leaderCommit] 领导者的 commitIndex，告诉跟随者可以应用到哪里。
     [lastLogIndex] 候选人最后一个条目的索引。
     [lastLogTerm] 候选人最后一个条目的任期。
     [voteGranted] 同意投票时为 true，拒绝时为 false。
-    [AppendEntries] 领导者要求把条目追加到日志的请求。不带条目时就是心跳。
+    [AppendEntries] 领导者用来复制日志条目的请求。不带条目时就是心跳。
     [RequestVote] 候选人请求投票的消息。
     [InstallSnapshot] 领导者要求安装快照的请求，用于跟随者所需的条目领导者已不再拥有的情况。
     [PreVote] 服务器在发起选举之前，先询问多数派是否会投票给它。任何服务器都不会因此改变任期。

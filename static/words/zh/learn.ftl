@@ -352,7 +352,7 @@ quiz-next-entries = { $count ->
     [1] 条目 { $last }
    *[other] 条目 { $first }–{ $last }
 }
-quiz-next-why = 领导者不断回退，直到日志匹配，然后发送从 nextIndex 开始的所有条目（§5.3）。
+quiz-next-why = 领导者不断调低 nextIndex，直到通过一致性检查，然后发送从 nextIndex 开始的所有条目（§5.3）。
 quiz-exists = 假设 { $follower } 的日志中各条目的任期为 `{ $log }`，其余一切如你所见。Raft 能到达这个状态吗？
 quiz-exists-why = 跟随者可能缺少领导者的条目，也可能持有来自其他领导者的未提交条目。（§5.3，Figure 7。）
 quiz-exists-run = 从空集群到该状态
@@ -369,7 +369,7 @@ quiz-vote-term = 不会，它处于更晚的任期
 quiz-vote-taken = 不会，它在候选人的任期已经投过票
 quiz-vote-log = 不会，它的日志更新
 quiz-vote-why = 服务器会投票，除非它自己的任期更新、它在本任期已投给别的服务器，或者它自己的日志更新（图 2，RequestVote）。
-quiz-append = { $leader } 是领导者，它以 nextIndex { $next } 向 { $follower } 发送 AppendEntries。{ $follower } 会怎么做？
+quiz-append = { $leader } 是领导者，它为 { $follower } 记录的 nextIndex 是 { $next }，并据此发送 AppendEntries。{ $follower } 会怎么做？
 quiz-append-yes = 接受
 quiz-append-no = 拒绝，因为它的日志不匹配
 quiz-append-term = 拒绝，因为它知道更大的任期

@@ -825,7 +825,7 @@ panel-disk-unchanged = { $server } 的磁盘没有更改：{ $why }，或将字�
 
 panel-line-state = 状态
 panel-line-term = 任期
-panel-line-voted-for = 投票给
+panel-line-voted-for = votedFor
 panel-line-leader = 所认为的领导者
 panel-line-believed = 所认为的领导者
 panel-line-last = 最后的日志条目
@@ -1141,7 +1141,7 @@ panel-figure-part = { $part ->
     [stand-after-loss-b] (b) S1 不断提高任期。网络恢复后，这个任期迫使新领导者退位。
     [no-noop-a] (a) S1 领导任期 2。每台服务器都有条目 1，但它属于任期 1，所以 S1 不能提交它。
     [no-noop-b] (b) 下一次写入属于任期 2，两个条目一并提交。
-   *[figure-8-e] (e) 回到 (c)：如果 S1 在崩溃前把来自任期 4 的条目存到多数派上，两个条目都会提交，S5 再也无法获胜。
+   *[figure-8-e] (e) 回到 (c)：如果 S1 在崩溃前把来自任期 4 的条目复制到多数派，两个条目都会提交，S5 再也无法获胜。
 }
 panel-example-about = { $name ->
     [figure-6] 领导者领先，三个跟随者缺少条目。按“播放”，看领导者如何使它们跟上。

@@ -84,7 +84,7 @@ property-two-votes = { $itself ->
 property-snapshot-not-applied = { $server } 的快照包含到 { $base } 为止的日志，但它只应用了到 { $applied } 为止的条目。
 property-applied-not-committed = { $server } 应用了到 { $applied } 为止的条目，但它的 commitIndex 只有 { $commit }。
 property-committed-not-there = { $server } 的 commitIndex 为 { $commit }，但它的日志止于 { $last }。
-property-next-not-behind-match = { $leader } 已知 { $peer } 的日志与自己的日志到条目 { $matched } 为止一致，接下来却要向它发送条目 { $next }。
+property-next-not-behind-match = { $leader } 已知 { $peer } 的日志与自己的日志到条目 { $matched }（matchIndex）为止一致，但为 { $peer } 记录的 nextIndex 只有 { $next }。
 property-snapshots-differ = { $same ->
     [yes] { $first } 两次应用了到 { $index } 为止的日志，但两次的快照不同。
    *[no] { $first } 和 { $second } 都应用了到 { $index } 为止的日志，但它们的快照不同。

@@ -256,7 +256,7 @@ answer-nothing-rejected = { $whole ->
     [yes] { $server } 从未拒绝 AppendEntries。
    *[no] { $server } 最近没有拒绝 AppendEntries。
 }
-answer-leader-goes-back = 随后领导者会尝试更早的条目，直到两份日志一致。
+answer-leader-goes-back = 随后领导者会调低 nextIndex 并重试，直到通过一致性检查。
 answer-nobody-sends = 目前没有领导者，因此没有服务器会向 { $to } 发送任何内容。
 answer-leader-itself = { $leader } 就是领导者，不会向自己发送任何内容。
 answer-not-a-member = { $leader } 不会向 { $to } 发送任何内容，因为它不在 { $leader } 的配置中。
@@ -269,7 +269,7 @@ answer-next-entries = { $leader } 接下来向 { $to } 发送{ $one ->
    *[no] 条目 { $next }–{ $upto }
 }，因为 { $to } 的 nextIndex 为 { $next }。{ $prev ->
     [0] 在日志中，这之前没有任何条目，所以不会因日志不一致而遭拒绝。
-   *[other] 只有当 { $to } 自己的条目 { $prev } 来自任期 { $term } 时，它才可以接受。
+   *[other] 只有当 { $to } 自己的条目 { $prev }（prevLogIndex）来自任期 { $term }（prevLogTerm）时，它才可以接受。
 }
 answer-next-snapshot = { $leader } 接下来向 { $to } 发送到条目 { $upto } 为止的快照。{ $to } 的 nextIndex 为 { $next }，而领导者的日志从条目 { $first } 才开始（§7）。
 answer-sends-at = 最迟于 { $at } 发送。

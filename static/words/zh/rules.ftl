@@ -284,8 +284,8 @@ why-reason = { $rule ->
            *[other] 在两份日志中，prevLogIndex 处的条目任期均为 { $left }
         }
        *[no] { $left ->
-            [none] 日志中已没有 prevLogIndex 处的条目，而领导者的该条目任期为 { $right }
-           *[other] prevLogIndex 处的条目任期为 { $left }，而领导者的为 { $right }
+            [none] 日志中已没有 prevLogIndex 处的条目，而 prevLogTerm 为 { $right }
+           *[other] prevLogIndex 处的条目任期为 { $left }，而 prevLogTerm 为 { $right }
         }
     }
     [heartbeatChecked] { $held ->

@@ -137,7 +137,7 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 3, 1);
         },
         guard_description: "the candidate's last entry has term 1 and the voter's has term 2, which makes the candidate's log less up to date",
-        text_with_rule_on: "S3 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S3's is from term 2 (§5.4.1).",
+        text_with_rule_on: "S3 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1 (lastLogTerm), but S3's is from term 2 (§5.4.1).",
         violated_property: Some(Property::LeaderCompleteness),
     },
     RuleExplanationCase {
@@ -158,7 +158,7 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 3, 2);
         },
         guard_description: "the acknowledged request covered the log up to index 2, and the leader's log ends at index 3",
-        text_with_rule_on: "S2 confirms to S1 that their logs match up to entry 2 (§5.3).",
+        text_with_rule_on: "S2 acknowledges that its log matches S1's up to entry 2 (§5.3).",
         violated_property: Some(Property::LeaderCompleteness),
     },
     RuleExplanationCase {
@@ -313,7 +313,7 @@ fn an_election_and_a_write_are_described() {
         format!("{leader} appends x = 1 to its log as entry 1. It sends the entry to S"),
         format!(" appends entry 1 from {leader} (§5.3)."),
         format!(
-            "{leader} commits x = 1 (entry 1). It has confirmations from 2 of 3 servers: S1 and S2 (§5.3, §5.4.2)."
+            "{leader} commits x = 1 (entry 1). It has acknowledgements from 2 of 3 servers: S1 and S2 (§5.3, §5.4.2)."
         ),
         format!("{leader} tells C1 that x = 1 succeeded (§8)."),
         format!(" learns from {leader} that entry 1 is committed (§5.3)."),
@@ -335,7 +335,7 @@ fn a_commit_names_those_whose_copies_counted_then_and_not_those_of_today() {
     let text = sentences(&run).iter().find(|s| s.kind == EventCategory::Commit).unwrap().to_string();
     assert_eq!(
         text,
-        "S1 commits entries 1–2. It has confirmations from 3 of 5 servers: S1, S2 and S4 (§5.3, §5.4.2)."
+        "S1 commits entries 1–2. It has acknowledgements from 3 of 5 servers: S1, S2 and S4 (§5.3, §5.4.2)."
     );
 }
 
@@ -374,7 +374,7 @@ fn a_refusal_of_appendentries_names_the_index_and_the_end_of_the_log() {
     let event = deciding(&run, Rule::PrevLogIndex);
     assert_eq!(
         event_text(&run, event),
-        "S2 rejects S1's AppendEntries: it lacks entry 4. Its log ends at entry 2 (§5.3)."
+        "S2 rejects S1's AppendEntries: it lacks entry 4. The request has prevLogIndex 4, but the log ends at entry 2 (§5.3)."
     );
     assert_eq!(decided_by(event), Some(Rule::PrevLogIndex));
 }
@@ -386,7 +386,7 @@ fn why_an_entry_is_not_committed_names_who_is_missing_or_the_old_term() {
     assert_eq!(why(1), "Entry 1 is committed. S1's commitIndex is 1.");
     assert_eq!(
         why(2),
-        "As far as S1 knows, entry 2 is stored only on S1. Committing it takes 3 of 5 voters. No confirmation has come \
+        "As far as S1 knows, entry 2 is stored only on S1. Committing it takes 3 of 5 voters. No acknowledgement has come \
          from S2, S3, S4 (down) and S5 (§5.3)."
     );
     assert_eq!(why(3), "S1 is the leader but has no entry 3. Its log ends at index 2.");
@@ -490,7 +490,7 @@ fn whoever_gives_up_what_it_was_is_named_with_the_reason() {
         (
             "S1:C1 / S2:L2 1 / S3:F2 1",
             &heartbeat,
-            "S1 gives up its candidacy: term 2 has begun. It rejects S2's AppendEntries: its log is empty, so it lacks entry 1 (§5.1, §5.3).",
+            "S1 gives up its candidacy: term 2 has begun. It rejects S2's AppendEntries: its log is empty. It has no entry at prevLogIndex 1 (§5.1, §5.3).",
         ),
         (
             "S1:L1 / S2:F1 / S3:F1",

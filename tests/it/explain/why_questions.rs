@@ -809,7 +809,7 @@ fn a_message_is_tried_before_it_arrives() {
     let (event, text) = arrival(&run, request).unwrap();
     assert_eq!(
         text,
-        "S2 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S2's is from term 2 (§5.4.1)."
+        "S2 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1 (lastLogTerm), but S2's is from term 2 (§5.4.1)."
     );
     assert!(!event.guards.is_empty() && run.digest() == digest);
     act(&mut run, Action::Crash { server: s(2) });

@@ -87,7 +87,7 @@ mod tests {
         let violation = progress_finding(s1, found).into_violation(Property::Order, EventId(4), 10);
         assert_eq!(
             violation.sentence.to_string(),
-            "S1 knows that S3's log matches its own up to entry 5, but would send it entry 2 next."
+            "S1 knows that S3's log matches its own up to entry 5 (matchIndex), but its nextIndex for S3 is only 2."
         );
         assert_eq!((violation.index, violation.events), (Some(Index(5)), vec![EventId(4)]));
         let labels: Vec<String> = violation.values.iter().map(|fact| fact.label.to_string()).collect();
