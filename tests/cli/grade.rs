@@ -34,7 +34,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
         "bob        not graded: the lesson ‘votes’ was not begun",
         "dan        not graded: another version of the lesson ‘votes’ was done; grade against that version's file",
         "eve            0 of 3    0 of 2",
-        "cut        not graded: This file of lesson progress is damaged (EOF while parsing a string at line 1 column 40). Save it again.",
+        "cut        not graded: This lesson progress file is damaged (EOF while parsing a string at line 1 column 40). Save it again.",
     ] {
         assert!(output.out.lines().any(|description| description == line), "{line}\n{}", output.out);
     }

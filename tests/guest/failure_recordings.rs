@@ -53,7 +53,7 @@ fn a_fault_run_replays_to_its_last_step_and_stops_there() {
         "{}",
         failure.to_terminal_text()
     );
-    assert!(event_sentences(&run).iter().all(|line| !line.contains("gives no answer")));
+    assert!(event_sentences(&run).iter().all(|line| !line.contains("does not respond")));
     assert_eq!(run.step(), None);
 }
 

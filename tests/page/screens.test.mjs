@@ -163,7 +163,7 @@ test("a second student is asked before handing in the first one's answers, and s
   assert.deepEqual(gist(await download(page, "lessons-save")), ["s001", 1]);
   await page.evaluate(() => (Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }));
   await click(page, "new-student");
-  await page.getByText("no room to store a change of student").waitFor();
+  await page.getByText("not have enough storage to switch students").waitFor();
   await page.getByText("This is the work of s001.").waitFor();
 });
 

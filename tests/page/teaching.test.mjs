@@ -123,5 +123,5 @@ test("a lesson is shared without its solutions, and one on another site is refus
   await student.locator("[data-do=lesson-answer]").click();
   await student.getByText("Your answer is saved.").waitFor();
   const elsewhere = await open(t, { query: "?lesson=//127.0.0.1/week5.md", tools: false });
-  await elsewhere.getByText("A lesson has to lie on the same site").waitFor();
+  await elsewhere.getByText("A lesson has to be on the same site").waitFor();
 });

@@ -104,9 +104,9 @@ deed-duplicate = { $by ->
 }
 deed-set-link = { $by ->
     [done] Messages from { $from } to { $to } now take { $latency }
-   *[ask] let messages from { $from } to { $to } take { $latency }
+   *[ask] make messages from { $from } to { $to } take { $latency }
 }{ $loses ->
-    [yes] , with a loss of { $loss } %
+    [yes] , with { $loss }% loss
    *[no] {""}
 }
 deed-set-links = { $by ->
@@ -286,7 +286,7 @@ deed-in-force = { $how ->
     [committed] It takes effect once it is committed
     [catchUp] It takes effect immediately. { $server } receives the log and becomes a voter once it has caught up
     [joint] It takes effect immediately. Until it is committed, majorities of both the old and the new voters are required
-    [manual] It takes effect immediately. Until it is left, majorities of both the old and the new voters are required
+    [manual] It takes effect immediately. Until the cluster leaves it, majorities of both the old and the new voters are required
     [stepsDown] It takes effect immediately, and { $server } steps down
     [counted] It takes effect immediately. { $server } leads until the configuration is committed, and still counts itself towards a majority
     [notCounted] It takes effect immediately. { $server } leads until the configuration is committed, but no longer counts itself towards a majority

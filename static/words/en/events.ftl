@@ -424,9 +424,9 @@ situation-violated = { $property } is violated. { $what }
 
 event-guest-input = { $input ->
     [election] { $server } times out
-    [timer] A timer of { $server } runs out
+    [timer] One of { $server }'s timers expires
     [command] { $server } receives a command
-   *[start] { $server } starts, with your code
+   *[start] { $server } starts running your code
 }
 event-guest-receives = { $server } receives { $from }'s { $what }
 event-guest-role = is now { $role ->
@@ -442,4 +442,4 @@ event-guest-entries = { $deed ->
     [appends] appends
    *[commits] commits
 } { $entries }
-event-guest-silent = gives no answer
+event-guest-silent = does not respond

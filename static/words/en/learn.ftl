@@ -27,7 +27,7 @@ lesson-kind = { $kind ->
 }
 lesson-empty-step = This step has no text. Write a paragraph, or remove one of the “---” lines.
 lesson-open-mark = A “{ $mark }” opens here and is not closed in the same paragraph.
-lesson-like-a-directive = The line “{ $found } …” is shown as text, but looks like a directive. Write it in small letters, as in “goal: S1 leads :: role(S1) = leader” (docs/lessons.md), or put a backslash before its colon to keep it as text.
+lesson-like-a-directive = The line “{ $found } …” is shown as text, but looks like a directive. Write it in lower case, as in “goal: S1 leads :: role(S1) = leader” (docs/lessons.md), or put a backslash before its colon to keep it as text.
 lesson-rule-idle = “because” names the rule { $rule }, but no server applies it in the “then” block. Name the rule that decides the outcome.
 lesson-no-thing = There is no “{ $found }” on the stage. Write [S1] for a server, [S1>S2] for a link, [S1:3] for an entry, or [oneVotePerTerm] for a rule of Figure 2. To use your own words, write [the leader](S1).
 lesson-too-few-choices = A question needs at least two answers: lines that begin with “- ”.
@@ -39,7 +39,7 @@ lesson-too-many-choices = With “select: all”, a question has at most { $most
 lesson-wrong-order = “order:” has to name each of the { $choices } answers of this question once, by its number, as in “order: 2, 1”.
 lesson-no-points = “points” takes a whole number from 0 to { $most }, not “{ $found }”.
 lesson-points-for-nothing = Put “points:” below the question or the goals that earn them.
-lesson-reachability-unknown = “reachable” and “impossible” need a state in a “start” block, and one of which that is known without a search.
+lesson-reachability-unknown = “reachable” and “impossible” need a “start” block with a state whose reachability is known without a search.
 lesson-text-after-reason = Students don't get text that follows “because:”. If this is meant for them, move it above “ask:”; if it explains the answer, join it to the reason.
 lesson-needs-solution = This step continues from an earlier step's solution, which students don't get. Give it a “start” block.
 lesson-needs-tools = Without this solution, the step would not allow its commands. Add their tools to “tools:”; rules can't be switched in an assignment.
@@ -118,10 +118,10 @@ learn-keep = Keep exploring
 learn-undo = Undo
 learn-tap = Tap a message to deliver it.
 learn-replay = Replay
-learn-no-move = No move is left, so the goal can no longer be reached.
+learn-no-move = There are no moves left, so the goal can no longer be reached.
 learn-tools = What you can do
 learn-more-tools = More
-learn-no-target = There is nothing to do this to right now.
+learn-no-target = There is nothing to use this on right now.
 learn-tool = { $tool ->
     [fire] Time out
     [crash] Crash
@@ -138,7 +138,7 @@ learn-tool = { $tool ->
     [step-down] Step down
     [snapshot] Take a snapshot
     [wipe] Wipe a disk
-    [tear] Tear a write
+    [tear] Interrupt write
     [make-leader] Make leader
    *[remove] Remove
 }
@@ -157,7 +157,7 @@ learn-rating = { $rating ->
 learn-unsolved = You have not solved this challenge yet.
 learn-what-counts = What counts as a move?
 learn-move = A move is a timeout, a request and its reply, a write, a membership change, or a fault and its repair. A message that you keep for later counts twice.
-learn-course = Learn Raft
+learn-course = Back to lessons
 learn-course-about = Short lessons on a running cluster. Take them in order; challenges and practice are optional.
 learn-practice = Practice
 learn-run = A run to watch
@@ -213,7 +213,7 @@ learn-best = Your best result is { $best }.
 learn-otherwise = This is taking longer than it needs to. You can go back, or ask for a hint.
 learn-no-experiment = There is no such experiment.
 learn-no-lesson = There is no such lesson. The “Learn” tab lists them all.
-learn-other-site = A lesson has to lie on the same site as this page. Download it, and drop the file here.
+learn-other-site = A lesson has to be on the same site as this page. Download it, and drop the file here.
 learn-group = { $group ->
     [basics] Leaders and majorities
     [log] The log
@@ -231,7 +231,7 @@ student-unnamed = Student { $number }
 student-new = Start afresh as another student
 student-switch = Switch to { $name }
 student-started = You are starting afresh. The work of { $name } is kept under Learn.
-student-not-switched = This browser has no room to store a change of student. Nothing was changed.
+student-not-switched = This browser does not have enough storage to switch students. Nothing was changed.
 student-other-file = This file is the work of { $other }, but you are working as { $name }.
 student-open-apart = Open it as { $other }
 student-merge = Add it to my work
@@ -242,12 +242,12 @@ student-remove-question = Remove the name, answers and code of { $name } from th
 student-save-course = Save the course at { $folder }
 student-remove-confirm = Remove
 student-removed = Your work was removed from this browser.
-student-not-removed = This browser refused to store the removal, so some work may remain. Close all tabs of this site.
+student-not-removed = This browser could not complete the removal, so some work may remain. Close all tabs of this site.
 student-cancel = Cancel
-learn-loaded = The work in this file was added. Answers and code that were already here stay, and other code became an earlier version.
+learn-loaded = The work in this file was added. Your existing answers and code were kept; where the file's code differs, it was saved as an earlier version.
 learn-tools-hint = Continue this run in Explore, with the tools open
-learn-no-record = This file contains no lesson progress: it is { $kind }. Choose a file that was saved in the tab Learn.
-learn-record-damaged = This file of lesson progress is damaged ({ $why }). Save it again.
+learn-no-record = This file contains no lesson progress: it is { $kind }. Choose a file that was saved from the “Learn” tab.
+learn-record-damaged = This lesson progress file is damaged ({ $why }). Save it again.
 learn-record-unread = Some of your saved work cannot be read by this version of the page. It is kept as it is; reload the page to get the latest version.
 learn-record-not-kept = This browser did not store your progress. Use “Save as file” before you close the tab.
 
@@ -283,8 +283,8 @@ lab-about = Each experiment turns off one or two rules of Raft and tells you onl
 lab-next = Next experiment
 lab-all = All experiments ({ $done } of { $count } done)
 lab-experiment = { $rules ->
-    [single] Break { $property }, way { $number }
-   *[pair] Break { $property } with two rules off, way { $number }
+    [single] Break { $property }, method { $number }
+   *[pair] Break { $property } with two rules off, method { $number }
 }
 lab-title = Break it: { $property }
 lab-task = { $count ->

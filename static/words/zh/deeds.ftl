@@ -278,7 +278,7 @@ deed-in-force = { $how ->
     [committed] 它在提交之后生效
     [catchUp] 它立即生效。{ $server } 接收日志，追上之后成为投票成员
     [joint] 它立即生效。在它提交之前，需要新旧投票成员各自的多数派
-    [manual] 它立即生效。在离开它之前，需要新旧投票成员各自的多数派
+    [manual] 它立即生效。在集群离开它之前，需要新旧投票成员各自的多数派
     [stepsDown] 它立即生效，{ $server } 退位
     [counted] 它立即生效。{ $server } 继续领导到它提交为止，并仍计入自己
     [notCounted] 它立即生效。{ $server } 继续领导到它提交为止，但不再计入自己

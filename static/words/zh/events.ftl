@@ -379,7 +379,7 @@ situation-violated = { $property }被违反。{ $what }
 
 event-guest-input = { $input ->
     [election] { $server } 超时
-    [timer] { $server } 的一个计时器到期
+    [timer] { $server } 的一个定时器到期
     [command] { $server } 收到一条命令
    *[start] { $server } 以你的代码启动
 }

@@ -135,7 +135,7 @@ learn-tool = { $tool ->
     [step-down] 退位
     [snapshot] 生成快照
     [wipe] 清空磁盘
-    [tear] 撕裂写入
+    [tear] 中断写入
     [make-leader] 设为领导者
    *[remove] 移除
 }
@@ -154,7 +154,7 @@ learn-rating = { $rating ->
 learn-unsolved = 你还没有完成这个挑战。
 learn-what-counts = 怎样算一步？
 learn-move = 一步是指：一次超时、一个请求及其回复、一次写入、一次成员变更，或一次故障及其修复。留到以后再投递的消息算两步。
-learn-course = 学习 Raft
+learn-course = 返回课程列表
 learn-course-about = 在运行中的集群上学习的短课程。请按顺序学习；挑战和练习可以选做。
 learn-practice = 练习
 learn-run = 可观看的运行
@@ -236,7 +236,7 @@ student-remove-question = 要从此浏览器中删除 { $name } 在本站所有�
 student-save-course = 保存 { $folder } 的课程
 student-remove-confirm = 删除
 student-removed = 你的作业已从此浏览器中删除。
-student-not-removed = 此浏览器拒绝保存这次删除，部分作业可能仍然存在。请关闭本站的所有标签页。
+student-not-removed = 此浏览器未能完成这次删除，部分作业可能仍然存在。请关闭本站的所有标签页。
 student-cancel = 取消
 learn-loaded = 已并入此文件中的作业。原有的答案和代码保持不变，文件中不同的代码存为较早的版本。
 learn-tools-hint = 在“探索”中继续这次运行，并打开工具
@@ -285,7 +285,7 @@ lab-task = { $count ->
 lab-availability = 可用性
 lab-task-availability = 此集群中关闭了 Raft 的一条规则。没有这条规则，集群可能变得不可用，但不会报告任何性质被违反。
 lab-how = { $manual ->
-    [yes] 时间是静止的：请自己触发计时器、投递消息，或者让时间流逝。
+    [yes] 时间是静止的：请自己触发定时器、投递消息，或者让时间流逝。
    *[no] 按“播放”让时间开始流逝。
 }
 lab-how-disks = 时间停止时，每次磁盘写入都会立即完成。若要在写入期间操作，请在“更多”中按“让时间流逝”，然后逐个事件前进。

@@ -43,7 +43,7 @@ fn a_question_that_cannot_work_is_refused_with_the_cause() {
         ("number: count(i in 1..7: safe(S1, i))", "number: count(s: once(up(s)))", "cannot use ‘once’"),
         ("number: count(i in 1..7: safe(S1, i))", "number: 2\n- [x] Two", "no answers to choose from"),
         ("S5:F2 112222\n", "S5:F2 112222\nrule logUpToDate off\n", "not known here whether entries are safe"),
-        ("S1 3 / S2 334 / S3 335", "servers 3", "need a state in a “start” block"),
+        ("S1 3 / S2 334 / S3 335", "servers 3", "need a “start” block with a state"),
     ] {
         assert!(EXAM.contains(from), "{from}");
         let errors = lesson_errors(&EXAM.replace(from, to));

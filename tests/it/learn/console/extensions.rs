@@ -90,7 +90,7 @@ fn a_joint_change_is_begun_and_left() {
     let (mut run, leader, _) = settled();
     let output = texts(&mut run, &format!("joint {leader}, S6 s7 learners S8 manual"));
     assert_eq!(output.len(), 4, "three servers start, then they join: {output:?}");
-    assert!(output[3].contains("Until it is left"), "{output:?}");
+    assert!(output[3].contains("Until the cluster leaves it"), "{output:?}");
     later(&mut run, 500);
     let (_, rows) = table(&mut run, "members");
     let row = &rows[leader.slot()];
