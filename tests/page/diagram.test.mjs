@@ -93,7 +93,7 @@ test("an entry is followed from the request to every server, in words", async (t
   assert.match(await now(page).innerText(), /ms: /);
   await page.locator('.diagram-tools [name="index"]').fill("99999");
   await page.locator('[data-do="diagram-follow"]').click();
-  assert.match(await panel(page).innerText(), /No event in this stretch involves this entry/);
+  assert.match(await panel(page).innerText(), /None of the loaded events involves this entry/);
   await page.locator('.diagram-tools [name="index"]').fill("<b>");
   await page.locator('[data-do="diagram-follow"]').click();
   await page.locator(".notices").getByText(/Both must be 1 or higher/).waitFor();

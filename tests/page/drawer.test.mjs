@@ -60,7 +60,7 @@ test("a folded group says what differs, and a change applies at once unless it n
   await showPanel(page, "Faults");
   await type(page, "loss", "10");
   await showPanel(page, "Cluster");
-  assert.equal(await note.innerText(), "Only a new run can change: Servers, Random seed and Figure 2 only.");
+  assert.equal(await note.innerText(), "These changes need a new run: Servers, Random seed and Figure 2 only.");
   assert.equal((await call(page, "state")).servers.length, 5);
 
   await control(page, "start-run").click();

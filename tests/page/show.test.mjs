@@ -76,7 +76,7 @@ test("an example is presented in large type, fits 1280 × 720, and Next ends wit
 
 test("Figure 8 is told in the five parts of the paper, of which the last two are two futures of one state", async (t) => {
   const page = await open(t, { query: "?show=figure-8", reducedMotion: true });
-  await page.locator(".caption", { hasText: "Go to the next step to begin." }).waitFor();
+  await page.locator(".caption", { hasText: "Press Next step." }).waitFor();
   await page.locator(".playback li").nth(2).click();
   const logs = async () => (await call(page, "state")).servers.map(({ log }) => log.map(({ term }) => term).join(""));
   const told = (text) => page.locator(".caption-text", { hasText: text }).waitFor();

@@ -221,7 +221,10 @@ mod tests {
         assert_eq!(why.unwrap().to_string(), "One picture holds up to 200 columns. Showing 801 to 1,000.");
         let (drawn, why) = clamp_index_range((Some(0), Some(99)), 9);
         assert_eq!(drawn, (1, 9));
-        assert_eq!(why.unwrap().to_string(), "The range must ascend and lie within 1 to 9. Showing 1 to 9.");
+        assert_eq!(
+            why.unwrap().to_string(),
+            "The range must go from low to high, within 1 to 9. Showing 1 to 9."
+        );
         assert_eq!(clamp_index_range((Some(8), Some(3)), 9).0, (3, 3));
     }
 

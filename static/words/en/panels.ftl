@@ -114,11 +114,11 @@ panel-state-summary = view or paste logs
 panel-manual = Deliver messages manually
 panel-random-faults = Random faults
 panel-random-faults-now = { $level ->
-    [calm] A level sets the loss and delay above, and adds faults that recur.
+    [calm] Choosing a level sets the loss and delay above and adds recurring faults.
     [swell] Messages are late, a few are lost, and a link fails now and then.
     [storm] Messages are late, lost and duplicated. Servers crash and pause, and the network splits.
     [nightmare] One message in seven is lost. Leaders crash, servers pause, disks stall, and the network splits.
-   *[custom] You have your own settings for the network or the disks. A level replaces them.
+   *[custom] You have your own settings for the network or the disks. Choosing a level replaces them.
 }
 panel-schedules-running = { $count ->
     [0] none
@@ -158,7 +158,7 @@ option-label = { $name ->
     [duplicate] Duplicated messages, %
     [fsync] Disk write time, ms
     [unanimousStart] Unanimous first election
-    [bootstrap] First entries
+    [bootstrap] Initial log entries
    *[other] ?
 }
 # What each option does, in a sentence or two.
@@ -278,7 +278,7 @@ panel-setup-servers-about = The size of the cluster. To add or remove a server w
 panel-setup-seed = Random seed
 panel-setup-seed-about = The seed decides every timeout and delay. The same seed and the same actions give the same run.
 panel-setup-applied = Your changes apply from now on.
-panel-setup-waiting = Only a new run can change: { $settings }.
+panel-setup-waiting = These changes need a new run: { $settings }.
 panel-setup-start = Start a new run with these settings
 
 ## Properties
@@ -387,10 +387,10 @@ panel-rules-summary = { $off ->
 }
 panel-rule-label = { $rule ->
     [stepDownOnHigherTerm] Step down on a higher term
-    [dropStaleReplies] Ignore replies of old terms
+    [dropStaleReplies] Ignore replies from old terms
     [randomisedTimeouts] Randomise timeouts
     [voteTimerOnlyOnGrant] Only granted votes reset the timer
-    [appendTimerOnlyCurrent] Old leaders reset no timer
+    [appendTimerOnlyCurrent] Old leaders do not reset the timer
     [refuseStaleVoteRequest] Deny vote requests from old terms
     [oneVotePerTerm] One vote per term
     [voteKeptWithinTerm] Keep the vote until the term ends
@@ -399,18 +399,18 @@ panel-rule-label = { $rule ->
     [lengthBreaksTies] Then compare lengths
     [quorumOfAll] Count crashed voters too
     [candidateStepsBack] A candidate yields to the leader
-    [refuseStaleAppend] Reject leaders of old terms
+    [refuseStaleAppend] Reject leaders from old terms
     [prevLogIndex] Check prevLogIndex
     [prevLogTerm] Check prevLogTerm
     [heartbeatChecked] Check heartbeats too
     [deleteConflicts] Delete conflicting entries
     [truncateOnlyOnConflict] Truncate only at a conflict
-    [newTailReplacesSuffix] Delete all that follows a conflict
+    [newTailReplacesSuffix] Delete everything after a conflict
     [commitUpToLastNew] Commit only up to the last new entry
     [matchFromRequest] Take matchIndex from the request
     [leaderCountsSelfWhenDurable] Count own copy once on disk
     [commitAfterQuorum] Commit only on a majority
-    [commitOnlyCurrentTerm] Count copies only in own term
+    [commitOnlyCurrentTerm] Count only current-term copies
     [replyAfterFsync] Write to disk before replying
     [termSurvivesCrash] Persist currentTerm
     [voteSurvivesCrash] Persist votedFor
@@ -421,7 +421,7 @@ panel-rule-label = { $rule ->
     [preVote] Ask for PreVotes first
     [checkQuorum] Step down without a majority
     [stickiness] Stay with a live leader
-    [transferWaitsForCatchUp] Transfer only to a full log
+    [transferWaitsForCatchUp] Catch up before a transfer
     [configurationOnAppend] Use the latest configuration
     [oneChangeAtATime] One change at a time
     [changeAfterOwnTermCommit] Commit in own term before a change
@@ -817,7 +817,7 @@ panel-console-table = Table
 ## Members
 
 panel-members-add = Add a server
-panel-members-unready = Send a write first. { $leader } changes the members only once it has committed an entry of its own term (D4.1).
+panel-members-unready = Send a write first. { $leader } can change the membership only after it has committed an entry of its own term (D4.1).
 panel-members-summary = { $joint ->
     [yes] joint consensus
    *[no] { $count } { $count ->
@@ -882,8 +882,8 @@ panel-details-entry = { $server }, index { $index }
 panel-details-event = Event { $number }
 panel-event-unknown = This event belongs to another run or another branch.
 panel-black-box = unknown: this run shows only terms, leaders and applied commands
-panel-entry-applied = { $server } has applied this command at index { $index }. Its term, and who else has it in its log, are unknown.
-panel-not-checked = { $property } is not checked, since too little is known of these servers.
+panel-entry-applied = { $server } has applied this command at index { $index }. It is not known which term the entry is from, or which other servers have it.
+panel-not-checked = { $property } is not checked, since too little is known about these servers.
 panel-entry-gone = This entry is not in the log at this moment.
 panel-no-server = This server does not exist at this moment.
 
@@ -1020,7 +1020,7 @@ panel-line-payload = { $configuration ->
     [yes] Configuration
    *[no] Command
 }
-panel-line-committed = Commit known to
+panel-line-committed = Marked committed by
 panel-line-applied = Applied by
 panel-line-on-disk = On the disks of
 panel-line-copies = Stored on
@@ -1110,7 +1110,7 @@ panel-caption-begin = { $first ->
     [yes] Raft keeps the same log on every server. First, the servers elect a leader.
    *[no] This Raft run starts from a given state. Press Play, or do something to the cluster.
 }
-panel-caption-steps = This run is told in steps. Go to the next step to begin.
+panel-caption-steps = Press Next step.
 panel-caption-disk = { $server }'s disk is slow enough to make elections time out
 panel-caption-why = Why?
 panel-caption-why-hint = Show the reasons for this
@@ -1155,8 +1155,8 @@ panel-example = { $name ->
     [raft-47] willemt/raft, 2017: a term without its vote
     [coyote-8] Coyote samples, 2020: one vote counts twice
     [copycat-265] Copycat, 2017: a heartbeat commits the wrong entry
-    [ratis-1519] Apache Ratis, 2026: a reply that proves too much
-    [c5-263] C5, 2014: a heartbeat vouches for unwritten entries
+    [ratis-1519] Apache Ratis, 2026: a reply is mistaken for a log match
+    [c5-263] C5, 2014: unwritten entries are acknowledged
     [openraft-1125] openraft, 2024: the leader counts an unwritten entry
     [etcd-7331] etcd, 2017: a new leader reads too early
     [openraft-1749] openraft, 2026: a lease outlives a transfer
@@ -1167,7 +1167,7 @@ panel-example = { $name ->
     [slow-disk] One slow disk
     [cloudflare-2020] Cloudflare, 2020: a partial partition
     [etcd-15247] etcd, 2023: a leader stuck on its disk
-    [ratis-130] Apache Ratis, 2020: elections outrun the disk
+    [ratis-130] Apache Ratis, 2020: timeouts too short for the disk
     [willemt-116] willemt/raft, 2021: a candidate asks twice
     [cubefs-2428] CubeFS, 2023: a log that is never repaired
     [d-engine-340] d-engine, 2026: a candidate that won't give up
@@ -1177,7 +1177,7 @@ panel-example = { $name ->
     [redpanda-19966] Redpanda, 2024: a removed leader leaves a gap
     [arcadedb-4081] ArcadeDB, 2026: back with an empty disk
     [scylladb-30936] ScyllaDB, 2026: a configuration is overwritten
-    [openraft-1795] openraft, 2026: a request with a hole
+    [openraft-1795] openraft, 2026: a request that skips entries
     [bootstrap] etcd: a term without a leader
     [unanimous-start] NATS: a majority is not enough
     [silent-refusal] PySyncObj: no reply means no
@@ -1266,7 +1266,7 @@ panel-figure-part = { $part ->
 panel-example-about = { $name ->
     [figure-6] The leader is ahead; three followers lack entries. Press Play and watch the leader bring them up to date.
     [figure-7] How followers (a) to (f) in the figure get their logs, all in one run, and how the leader of term 8 repairs them.
-    [figure-8] The five parts of the figure, (a) to (e). An entry from term 2 is on a majority, and is lost in one of two futures.
+    [figure-8] The five parts of the figure, (a) to (e). An entry from term 2 is stored on a majority, yet it is lost in one of the two possible endings.
     [figure-8-broken] If a leader could commit an entry of an older term by counting copies, a committed entry could be lost.
     [figure-10] Switching straight to a new configuration lets the old and the new majority each elect a leader.
     [who-can-win] The longest log does not always win. Let servers time out and see who gets the votes.
@@ -1282,7 +1282,7 @@ panel-example-about = { $name ->
     [one-way] The leader reaches the others but hears none of them, so it leads forever and commits nothing. Turn on PreVote and CheckQuorum under Tools, Cluster, and compare.
     [quorum-loss] The leader has lost its quorum, and only one server can reach a majority. In 2020, a partial network failure disrupted Cloudflare's API for six hours.
     [constrained-election] The leader is cut off, and only one server reaches a majority. That server can win only if a majority's logs are no more up to date than its own.
-    [calm] Short delays and a steady stream of writes. Crash servers yourself and see how little happens.
+    [calm] Short delays and a steady stream of writes. Crash servers yourself and see how little effect that has.
     [swell] Messages take longer, some are lost, and now and then a link fails in one direction.
     [storm] Servers crash, pause and come back, and the network is partitioned and heals.
     [nightmare] Every leader soon crashes, one message in seven is lost, and disks stall. The logs still agree.
@@ -1309,7 +1309,7 @@ panel-example-about = { $name ->
     [d-engine-340] A candidate heard from the leader of its term, but stayed a candidate because their logs conflicted. It must become a follower whatever its log holds (§5.2).
     [hashicorp-512] A restarted server kept starting elections, and the others denied their votes because they had a leader. That is intended (D4.2.3); PreVote also keeps the term from rising (D9.6).
     [dragonboat-223] The chosen successor asked for PreVotes first, and the transfer did nothing. TimeoutNow must start an election at once, even though there is a leader (D3.10, D4.2.3).
-    [swarmkit-963] Elections never ended after restarts from snapshots; the reporter later suspected a mixed-up state directory. Each server needs its own term, vote, log and snapshot back (Figure 2, §7).
+    [swarmkit-963] Elections never ended after restarts from snapshots; the reporter later suspected a mixed-up state directory. Each server must recover its own term, vote, log and snapshot (Figure 2, §7).
     [redpanda-19966] A removed leader simply stepped down, so clients had to wait for an election timeout. Raft allows that; a leadership transfer shortens the gap (D3.10, D4.2.2).
     [arcadedb-4081] A follower returned with an empty disk, and the idle leader kept trusting its old matchIndex. A server that loses its disk must rejoin under a new identity (D3.8).
     [scylladb-30936] When truncation removed a configuration, the log lost track of an older one. A server always uses the latest configuration that is still in its log (§6, D4.1).
@@ -1322,5 +1322,5 @@ panel-example-about = { $name ->
    *[chained] Each server hears only its neighbours, and leadership may keep moving from one server to another.
 }
 
-panel-feed-story = Only what matters
+panel-feed-story = Key events only
 panel-feed-story-hint = Hide heartbeats, granted votes, acknowledgements and disk writes

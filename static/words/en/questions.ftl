@@ -435,7 +435,7 @@ answer-what-if = { $count ->
 ## Events
 
 answer-event-forgotten = That event is no longer in memory.
-answer-because = What decided it: { $reason }.
+answer-because = The reason: { $reason }.
 
 ## Figure 2 of the paper, in our words
 

@@ -577,7 +577,7 @@ why-would-vote = { $how ->
     [anyway] { $voter } would vote for { $candidate } in term { $term } because a rule is off, even though { $reason }
    *[unexplained] { $voter } would vote for { $candidate } in term { $term }
 }
-why-unknown-of-guests = Some servers here run other code than Wavetank's. The events show what they do, but not why
+why-unknown-of-guests = Some servers here do not run Wavetank's own code. The events show what they do, but not why
 why-own-vote = { $voter } would vote for itself
 
 # Why a server could not win an election, in sentences behind a colon.

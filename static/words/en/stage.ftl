@@ -47,7 +47,7 @@ stage-oddity = { $oddity ->
     [slowDisk] slow disk
    *[fastDisk] fast disk
 }
-stage-accused = Part of the violation
+stage-accused = Involved in the violation
 stage-writes = Writing to disk
 stage-waits = Message to { $to }, sent once the disk write completes
 
@@ -81,7 +81,7 @@ stage-client-name = client { $client }
 # One line under the stage, about what is being done.
 stage-hint-sides = Click the servers that belong on side B, then cut the links.
 stage-hint-side-b = Side B: { $servers }. Cut the links, or click more servers.
-stage-hint-flow = Too fast to show single messages. Thicker links carry more.
+stage-hint-flow = Too fast to show individual messages. Thicker links are busier.
 stage-joint = Joint consensus: every decision needs a majority of the old voters { $old } and a majority of the new voters { $new }.
 stage-hint-joint = Joint consensus needs a majority of both the old and the new voters.
 # Under a server during joint consensus: in which configurations it votes.
@@ -97,7 +97,7 @@ stage-drop-cuts = Drop here to cut { $server } off from { $others }.
 stage-drop-joins = Drop here to put { $servers } on one side, cut off from all other servers.
 
 stage-legend-of-signs = { $sign ->
-    [follower] Follower. Its badge has the number and the colour of its term
+    [follower] Follower. Its badge shows the number and colour of its term
     [candidate] Candidate. ● vote received, ○ pending, ✕ denied
     [preCandidate] Pre-candidate: checks whether it could win an election
     [leader] Leader
@@ -377,7 +377,7 @@ diagram-name = Space-time diagram
 diagram-keys = Servers and clients from top to bottom, time from left to right. Left and Right move between events, Up and Down between rows. Enter highlights the past and future of an event. Plus and minus zoom.
 diagram-view = Diagram view
 diagram-fit = Fit
-diagram-fit-about = Show the whole stretch
+diagram-fit-about = Show all loaded events
 diagram-back = Scroll left (Page Up)
 diagram-on = Scroll right (Page Down)
 diagram-fold = Hide heartbeats
@@ -425,7 +425,7 @@ diagram-all-long = Whole cluster
 
 # The way of an entry.
 diagram-way = Entry { $index } (term { $term }), step by step
-diagram-way-empty = No event in this stretch involves this entry. Load another stretch, or follow another entry.
+diagram-way-empty = None of the loaded events involves this entry. Load earlier or later events, or follow another entry.
 diagram-way-more = { $count ->
     [one] And 1 more step.
    *[other] And { $count } more steps.
@@ -720,7 +720,7 @@ export-about = { $what ->
     [stage] The servers and the messages in flight.
     [logs] The log of each server.
     [stage-and-logs] The stage, with the log of each server below it.
-    [space-time-diagram] The visible stretch of the space-time diagram, dark on white.
+    [space-time-diagram] The visible part of the space-time diagram, dark on white.
     [words] Every event as a sentence, in plain text, from the start of the run.
     [trace] One line of JSON per event, with its decisions, messages and writes.
     [history] Client requests and their results as JSON, for a linearizability checker.
@@ -760,7 +760,7 @@ export-from = From index
 export-to = To index
 export-index-free = automatic
 export-columns-most = One picture holds up to { $most } columns. Showing { $first } to { $last }.
-export-columns-there = The range must ascend and lie within 1 to { $known }. Showing { $first } to { $last }.
+export-columns-there = The range must go from low to high, within 1 to { $known }. Showing { $first } to { $last }.
 export-no-entries = no entries
 # Beside a log: "term 3, leader".
 export-note = term { $term }, { $state }
@@ -817,14 +817,14 @@ page-slow-motion = { $slow ->
     [yes] slow motion
    *[no] fast forward
 }
-page-speed-automatic = Slow motion, without the waiting
+page-speed-automatic = Slow motion, skipping idle time
 page-tip = { $tip ->
-    [write] Type x = 1 and press Enter. Who gets it first?
+    [write] Type x = 1 and press Enter. Which server gets it first?
     [crash] Now crash the leader. Can the others elect a new one?
     [partition] Drag the leader away from the others. Which side can still commit?
     [leaders] Keep the leader cut off, and wait. Can there be two leaders?
     [back] Drag the bar below to go back in time.
-   *[why] Press Why? Every decision has a reason.
+   *[why] Press ‘Why?’ to see the reason for a decision.
 }
 page-guarantees = { $violated ->
     [0] All properties hold

@@ -151,7 +151,7 @@ option-label = { $name ->
     [duplicate] 消息重复率，%
     [fsync] 写盘时间，ms
     [unanimousStart] 首次选举须全票通过
-    [bootstrap] 初始条目
+    [bootstrap] 初始日志条目
    *[other] ?
 }
 option-about = { $name ->
@@ -185,7 +185,7 @@ option-about = { $name ->
     [loss] 无论丢失多少消息，Raft 都必须保持安全。
     [duplicate] 消息重复到达时，Raft 也必须保持安全。
     [fsync] 一次写入需要多久才能落盘。回复会等待写入完成。
-    [unanimousStart] 日志为空的候选者需要全部选票，与 NATS 相同。
+    [unanimousStart] 日志为空的候选人需要全部选票，与 NATS 相同。
     [bootstrap] 每份日志开头的任期 1 的条目，与 etcd 和 hashicorp/raft 相同。只适用于新的运行。
    *[other] ?
 }
@@ -267,7 +267,7 @@ panel-setup-servers-about = 集群的大小。要在运行中添加或移除服�
 panel-setup-seed = 随机种子
 panel-setup-seed-about = 种子决定每一次超时和延迟。相同的种子和相同的操作会得到相同的运行。
 panel-setup-applied = 你的更改从现在起生效。
-panel-setup-waiting = 只有新的运行才能更改：{ $settings }。
+panel-setup-waiting = 以下更改需要开始新的运行：{ $settings }。
 panel-setup-start = 用这些设置开始新的运行
 
 ## 性质
@@ -387,7 +387,7 @@ panel-rule-label = { $rule ->
     [preVote] 先进行预投票
     [checkQuorum] 失去多数派就退位
     [stickiness] 有领导者时不投票
-    [transferWaitsForCatchUp] 只转移给日志完整的服务器
+    [transferWaitsForCatchUp] 先追上日志再转移
     [configurationOnAppend] 使用最新的配置
     [oneChangeAtATime] 一次只做一个变更
     [changeAfterOwnTermCommit] 本任期有提交后才变更
@@ -480,7 +480,7 @@ panel-hunt = 随机故障
 panel-hunt-about = 从当前状态继续本次运行，多次加入随机的崩溃、网络分区和消息丢失；如果某项性质被违反就停止。
 panel-hunt-plan = 故障
 panel-hunt-plan-figure2 = Figure 2 必须承受的故障
-panel-hunt-plan-all = 另加写入撕裂、时钟漂移、成员变更等
+panel-hunt-plan-all = 另加写入中断、时钟漂移、成员变更等
 panel-hunt-number = { $name ->
     [runs] 运行次数
    *[seconds] 每次运行中故障持续的秒数
@@ -901,7 +901,7 @@ panel-line-payload = { $configuration ->
     [yes] 配置
    *[no] 命令
 }
-panel-line-committed = 已知其提交的
+panel-line-committed = 已标记为提交的服务器
 panel-line-applied = 已应用于
 panel-line-on-disk = 已落盘于
 panel-line-copies = 拥有它的日志
@@ -990,7 +990,7 @@ panel-caption-begin = { $first ->
     [yes] Raft 让每台服务器保存同一份日志。它们先要选出一个领导者。
    *[no] 这次 Raft 运行从给定的状态开始。按“播放”，或对集群做点什么。
 }
-panel-caption-steps = 这次运行分步讲解。请进入下一步开始。
+panel-caption-steps = 请按“下一步”。
 panel-caption-disk = { $server } 的磁盘很慢，足以使选举超时
 panel-caption-why = 为什么？
 panel-caption-why-hint = 显示其中的原因
@@ -1035,8 +1035,8 @@ panel-example = { $name ->
     [raft-47] willemt/raft，2017：只有任期，没有投票
     [coyote-8] Coyote 示例，2020：一票计为两票
     [copycat-265] Copycat，2017：心跳提交了错误的条目
-    [ratis-1519] Apache Ratis，2026：回复被当成过强的证据
-    [c5-263] C5，2014：心跳为尚未写入的条目作保
+    [ratis-1519] Apache Ratis，2026：回复被误当作日志一致的证明
+    [c5-263] C5，2014：尚未落盘的条目得到确认
     [openraft-1125] openraft，2024：领导者计入了磁盘上还没有的条目
     [etcd-7331] etcd，2017：新领导者过早应答读请求
     [openraft-1749] openraft，2026：租约在领导权转移后仍被使用
@@ -1047,7 +1047,7 @@ panel-example = { $name ->
     [slow-disk] 一块慢磁盘
     [cloudflare-2020] Cloudflare，2020：局部分区
     [etcd-15247] etcd，2023：卡在磁盘上的领导者
-    [ratis-130] Apache Ratis，2020：选举快过磁盘
+    [ratis-130] Apache Ratis，2020：超时太短，磁盘跟不上
     [willemt-116] willemt/raft，2021：候选人请求两次
     [cubefs-2428] CubeFS，2023：永远修不好的日志
     [d-engine-340] d-engine，2026：不肯放弃的候选人
@@ -1057,7 +1057,7 @@ panel-example = { $name ->
     [redpanda-19966] Redpanda，2024：被移除的领导者留下空档
     [arcadedb-4081] ArcadeDB，2026：带着空磁盘归来
     [scylladb-30936] ScyllaDB，2026：配置被覆盖
-    [openraft-1795] openraft，2026：带空洞的请求
+    [openraft-1795] openraft，2026：跳过了条目的请求
     [bootstrap] etcd：没有领导者的任期
     [unanimous-start] NATS：多数派还不够
     [silent-refusal] PySyncObj：不回复就是拒绝
@@ -1133,11 +1133,11 @@ panel-figure-part = { $part ->
     [openraft-1795-b] (b) S1 退回到条目 1，S3 收到完整的日志，没有空洞。
     [bootstrap-a] (a) 每台服务器都在任期 1 为每个成员写了一个条目。S1 发起第一次选举，任期为 2。
     [bootstrap-b] (b) S1 获胜，并提交索引 4 处的空操作条目。任期 1 从未有过领导者。
-    [unanimous-start-a] (a) S3 已宕机。S1 得到三票中的两票，但它的日志为空，所以仍是候选者。
+    [unanimous-start-a] (a) S3 已宕机。S1 得到三票中的两票，但它的日志为空，所以仍是候选人。
     [unanimous-start-b] (b) S3 启动，S1 以全票赢得下一次选举。
     [silent-refusal-a] (a) S1 请求任期 2 的选票。S2 和 S3 处于任期 5，不作回复。
     [silent-refusal-b] (b) S1 尝试任期 3，仍然没有回复。在标准的 Raft 中，第一次拒绝就会让它得知任期 5。
-    [stand-after-loss-a] (a) S1 被隔离。它一察觉，就直接从领导者变为候选者。
+    [stand-after-loss-a] (a) S1 被隔离。它一察觉，就直接从领导者变为候选人。
     [stand-after-loss-b] (b) S1 不断提高任期。网络恢复后，这个任期迫使新领导者退位。
     [no-noop-a] (a) S1 领导任期 2。每台服务器都有条目 1，但它属于任期 1，所以 S1 不能提交它。
     [no-noop-b] (b) 下一次写入属于任期 2，两个条目一并提交。
@@ -1146,7 +1146,7 @@ panel-figure-part = { $part ->
 panel-example-about = { $name ->
     [figure-6] 领导者领先，三个跟随者缺少条目。按“播放”，看领导者如何使它们跟上。
     [figure-7] 图中的跟随者 (a) 到 (f) 如何在同一次运行中得到各自的日志，以及任期 8 的领导者如何修复它们。
-    [figure-8] 图中的五个部分，(a) 到 (e)。来自任期 2 的条目已在多数派上，却在两种未来之一中丢失。
+    [figure-8] 图中的五个部分，(a) 到 (e)。来自任期 2 的条目已在多数派上，却在两种可能的结局之一中丢失。
     [figure-8-broken] 如果领导者可以通过统计副本来提交较早任期的条目，已提交的条目就可能丢失。
     [figure-10] 直接切换到新配置，会让新旧两个多数派各自选出领导者。
     [who-can-win] 最长的日志并不总是获胜。让服务器超时，看看谁得到选票。
@@ -1196,11 +1196,11 @@ panel-example-about = { $name ->
     [openraft-1795] 读取出错后，领导者把靠后的条目当作日志开头发送。条目必须紧接在 prevLogIndex 之后，一致性检查才能发现空洞（§5.3）。
     [bootstrap] 每份日志都以任期 1 的条目开头，所以第一个领导者属于任期 2。
     [unanimous-start] 在所有服务器都投票之前，新集群选不出领导者。
-    [silent-refusal] 被拒绝的候选者收不到任何回复，连自己的任期已过时也不知道。
+    [silent-refusal] 被拒绝的候选人收不到任何回复，连自己的任期已过时也不知道。
     [stand-after-loss] 失去多数派的领导者立即发起选举，之后迫使继任者退位。
     [no-noop] 在客户端写入之前，较早任期的条目一直未提交。
    *[chained] 每台服务器只能收到邻居的消息，领导权可能不断从一台服务器转移到另一台。
 }
 
-panel-feed-story = 只看要点
+panel-feed-story = 只看关键事件
 panel-feed-story-hint = 隐藏心跳、赞成票、确认和写盘

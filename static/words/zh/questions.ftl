@@ -166,7 +166,7 @@ answer-no-leader-in-term = { $over ->
     [yes] 没有服务器赢得任期 { $term } 的选举。获胜需要 { $needed }。
    *[no] 任期 { $term } 的选举尚无结果。获胜需要 { $needed }。
 }
-answer-every-vote = 启用选项 unanimousStart 后，日志为空的候选者需要全部选票。
+answer-every-vote = 启用选项 unanimousStart 后，日志为空的候选人需要全部选票。
 answer-timer-first = { $server } 最先发起了该任期的选举。在正确的 Raft 中，每台服务器在一个任期内最多投一票，投给第一个提出请求且日志足够新的候选人。
 answer-rival = { $server } 也在 { $at } 发起了任期 { $term } 的选举，获得了 { $voters } 的选票。
 answer-votes-of = { $candidate } 获得了 { $voters } 的选票。

@@ -337,7 +337,7 @@ diagram-name = 时空图
 diagram-keys = 服务器和客户端从上到下排列，时间从左到右。左右方向键在事件之间移动，上下方向键在行之间移动。Enter 突出显示一个事件的过去和未来。加号和减号缩放。
 diagram-view = 时空图视图
 diagram-fit = 适合窗口
-diagram-fit-about = 显示整个区段
+diagram-fit-about = 显示已加载的全部事件
 diagram-back = 向左滚动（Page Up）
 diagram-on = 向右滚动（Page Down）
 diagram-fold = 隐藏心跳
@@ -377,7 +377,7 @@ diagram-all = 全部
 diagram-all-long = 整个集群
 
 diagram-way = 任期 { $term } 的条目 { $index } 的经过
-diagram-way-empty = 本区段中没有与此条目有关的事件。请加载另一区段，或跟踪另一个条目。
+diagram-way-empty = 已加载的事件都与此条目无关。请加载更早或更晚的事件，或跟踪另一个条目。
 diagram-way-more = 另有 { $count } 步。
 diagram-step = { $step ->
     [asked] { $who } 把请求发送给 { $to }
@@ -716,12 +716,12 @@ page-slow-motion = { $slow ->
 }
 page-speed-automatic = 慢动作，并跳过等待
 page-tip = { $tip ->
-    [write] 输入 x = 1 并按回车键。谁最先收到它？
+    [write] 输入 x = 1 并按回车键。哪台服务器最先收到它？
     [crash] 现在让领导者崩溃。其余服务器能选出新的领导者吗？
     [partition] 把领导者拖离其他服务器。哪一侧仍能提交？
     [leaders] 保持领导者被隔离，然后等一等。会同时有两位领导者吗？
     [back] 拖动下方的进度条，回到过去。
-   *[why] 点击“为什么？”。每个决定都有理由。
+   *[why] 点击“为什么？”，查看一个决定的理由。
 }
 page-guarantees = { $violated ->
     [0] 所有性质均成立

@@ -223,8 +223,14 @@ fn a_rejection_names_its_conflict_hint() {
     let mut run = state("S1:L3 1133 / S2:F3 1222 / S3:F3 1");
     let text = play(&mut run, "set backtracking conflictHints; wait 100ms");
     check([
-        (text.clone(), "entries of term 2 begin at 2, so S1 lowers nextIndex for S2 (the hint points to 2"),
-        (text, "no entry from 2 on, so S1 lowers nextIndex for S3 (the hint points to 2)"),
+        (
+            text.clone(),
+            "so S1 lowers nextIndex for S2 and tries again. S2's hint was that its entries from term 2 begin at index 2",
+        ),
+        (
+            text,
+            "so S1 lowers nextIndex for S3 and tries again. S3's hint was that it has no entries from index 2 on",
+        ),
     ]);
 }
 
