@@ -33,6 +33,7 @@ author-term = { $server } has reached term { $term }
 ## Lessons from files and links
 
 own-title = For teachers
+own-opened = Your own lessons
 own-about = Open a lesson file, or record your own lesson. Lessons stay in this browser.
 own-no-solutions = For students: without answers and solutions
 own-open = Open a lesson file

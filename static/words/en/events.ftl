@@ -409,7 +409,7 @@ situation-leaders = { $count ->
    *[other] There are { $count } leaders: { $leaders }
 }
 situation-leader = { $server } in term { $term }
-situation-leaders-allowed = Raft allows this: { $old } has not heard of term { $term } yet, but it cannot commit new writes
+situation-leaders-allowed = Raft allows this: { $old } has not heard of term { $term } yet, but it cannot commit any later write
 situation-client-waits = { $client } is waiting for { $server }, which has crashed
 situation-client-timeout = It has to time out before it can try another server
 situation-client-misses = { $leader } is the leader now, but { $client } has to time out before it can try again

@@ -11,6 +11,14 @@ lesson-other-format = This version reads “format: 2”, or a lesson without th
 lesson-needs-format = “{ $word }:” needs the line “format: 2” below the title.
 lesson-control-waits = The commands of a button or slider take no time. End them with “; play” to let time run.
 lesson-play-not-alone = A step with a “play” block has no question, goal or solution. Put “---” between them.
+overlap-given-usage = A “majorities” block needs one line such as “given: copies of 2 of term 3” or “given: votes for S1 in term 2”.
+overlap-pick-usage = A “majorities” block needs one line such as “pick: voters for S5” or “pick: survivors”.
+overlap-empty-group = No server belongs to this group. “wavetank lesson check --states” shows the state.
+overlap-no-candidate = This server can't be a candidate: { $why }.
+overlap-with-run = A step with a “majorities” block does not show the run, so it has no goal and no “then”, “play” or “measure” block. Put “---” between them.
+lesson-inserted-alone = An inserted step stands between two others. It has a “majorities” block, and no question or “start” block.
+lesson-inserted-number = Inserted steps are numbered after all others, without gaps. Write “inserted: { $number }”.
+lesson-focus-unknown = “focus:” names { $server }, but this step has no such server.
 lesson-no-number = { $name ->
     [seed] “seed” takes a whole number from 0 up, not “{ $found }”.
    *[other] “{ $name }” takes a whole number above 0, not “{ $found }”.
@@ -159,6 +167,11 @@ learn-what-counts = What counts as a move?
 learn-move = A move is a timeout, a request and its reply, a write, a membership change, or a fault and its repair. A message that you keep for later counts twice.
 learn-course = Back to lessons
 learn-course-about = Short lessons on a running cluster. Take them in order; challenges and practice are optional.
+learn-map-quiz = Optional quiz
+learn-map-continue = { $begun ->
+    [yes] Continue
+   *[no] Start
+}
 learn-practice = Practice
 learn-run = A run to watch
 learn-answers = Answers
@@ -245,7 +258,6 @@ student-removed = Your work was removed from this browser.
 student-not-removed = This browser could not complete the removal, so some work may remain. Close all tabs of this site.
 student-cancel = Cancel
 learn-loaded = The work in this file was added. Your existing answers and code were kept; where the file's code differs, it was saved as an earlier version.
-learn-tools-hint = Continue this run in Explore, with the tools open
 learn-no-record = This file contains no lesson progress: it is { $kind }. Choose a file that was saved from the “Learn” tab.
 learn-record-damaged = This lesson progress file is damaged ({ $why }). Save it again.
 learn-record-unread = Some of your saved work cannot be read by this version of the page. It is kept as it is; reload the page to get the latest version.

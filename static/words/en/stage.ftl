@@ -26,9 +26,6 @@ stage-heal = Heal the partition
 
 # Parts of a server's description: "S5, leader, disk stalled, term 1, 0 of 0 entries known to be committed".
 stage-place = { $place ->
-    [old] votes in the old configuration
-    [new] votes in the new configuration
-    [both] votes in the old and the new configuration
     [learner] non-voting member (learner)
    *[outside] not in the configuration
 }
@@ -84,13 +81,10 @@ stage-hint-side-b = Side B: { $servers }. Cut the links, or click more servers.
 stage-hint-flow = Too fast to show individual messages. Thicker links are busier.
 stage-joint = Joint consensus: every decision needs a majority of the old voters { $old } and a majority of the new voters { $new }.
 stage-hint-joint = Joint consensus needs a majority of both the old and the new voters.
-# Under a server during joint consensus: in which configurations it votes.
-stage-votes-in = { $place ->
-    [outside] not a member
-    [old] old
-    [new] new
-   *[both] old + new
-}
+stage-not-shown = Not shown: { $servers }
+stage-configuration = config { $voters }
+stage-configuration-none = no config yet
+stage-configuration-spoken = uses { $text }
 stage-drag-further = Drag { $server } further away to cut it off.
 stage-drop-heals = Drop here to reconnect all servers.
 stage-drop-cuts = Drop here to cut { $server } off from { $others }.
@@ -152,11 +146,11 @@ inbox-held = { $from } · held
 inbox-cut-off = { $from } · cut off
 # What a card says: at most 14 letters.
 inbox-heartbeat = heartbeat
-inbox-leads = I lead
-inbox-probe = { $short ->
-    [yes] entry { $index }?
-   *[no] have entry { $index }?
+inbox-named-entry = { $short ->
+    [yes] #{ $index } term { $term }
+   *[no] { $field } { $index }, term { $term }
 }
+inbox-named-fields = { $field }Index { $index }, { $field }Term { $term }
 inbox-entry = entry { $index }
 inbox-entries = { $short ->
     [yes] { $count } entries
@@ -166,45 +160,79 @@ inbox-heartbeats = { $count ->
     [one] +1 heartbeat
    *[other] +{ $count } heartbeats
 }
+inbox-replies = { $count ->
+    [one] +1 reply
+   *[other] +{ $count } replies
+}
 
 ## Decisions
 
-decision-value = { $kind ->
-    [term] { $server } is in
+decision-value = { $value ->
+    [term] term
+    [currentTerm] { $server }'s currentTerm
+    [lastLog] lastLogTerm, lastLogIndex
     [last] { $server }'s last entry
-    [asks] { $server } asks
-   *[vote] { $server } has
+    [candidateId] candidateId
+   *[votedFor] { $server }'s votedFor
 }
-decision-entry = term { $term }, entry { $index }
-decision-entry-short = term { $term } #{ $index }
-decision-empty = none
-decision-wants = vote for { $vote }?
-decision-verdict = { $vote ->
-    [yes] { $accepted ->
-        [yes] vote
-       *[no] no vote
+decision-entry = term { $term }, index { $index }
+decision-empty = empty log
+decision-verdict = { $is_vote ->
+    [yes] { $is_accepted ->
+        [yes] granted
+       *[no] denied
     }
-   *[no] refused
+   *[no] { $is_accepted ->
+        [yes] accepted
+       *[no] rejected
+    }
 }
-decision-votes = votes for { $server }
-decision-copies = copies of entry { $index }
+decision-request = { $kind } { $from } → { $to }
+decision-waiting = on its way
 decision-count = { $have } of { $of }
-decision-group = { $group ->
+decision-half = { $half ->
     [old] old
    *[new] new
 }
-decision-next = next for { $follower }: { $index }
-decision-piece-title = { $kind ->
-    [deleted] overwritten by { $from }
-    [append] { $from }: append this
-    [probe] { $from }: do you have this?
-   *[both] { $from }: if you have this, append the rest
+overlap-title = Two groups of servers
+overlap-stores = Have entry { $index } of term { $term }
+overlap-stores-index = Have entry { $index }
+overlap-acknowledged = Known to have entry { $index } of term { $term }
+overlap-voted = Voted for { $candidate } in term { $term }
+overlap-voters = Asked to vote for { $candidate }
+overlap-survivors = Survivors
+overlap-other = Another majority
+overlap-in-given = in the first group
+overlap-in-both = in both
+overlap-vote = { $grants ->
+    [yes] grants
+   *[no] denies
 }
-# For a screen reader.
-decision-piece = { $accepted ->
-    [yes] Accepted AppendEntries that follows entry { $index } of term { $term }
-   *[no] Refused AppendEntries that follows entry { $index } of term { $term }
+overlap-pick = { $is_joint ->
+    [yes] Tap servers to pick an old and a new majority.
+   *[no] Tap servers to pick a majority.
 }
+overlap-disjoint = The two groups share no server.
+overlap-shared = { $count ->
+    [one] { $servers } is in both groups.
+   *[other] { $servers } are in both groups.
+}
+overlap-survives = { $count ->
+    [one] { $servers } is in both groups, so the entry survives.
+   *[other] { $servers } are in both groups, so the entry survives.
+}
+overlap-always = Any two majorities of a cluster share a server
+overlap-shared-votes = { $wins ->
+    [yes] { $server } is in both groups, but grants its vote: { $candidate } gets a majority.
+   *[no] { $server } is in both groups, and denies its vote: { $candidate } loses.
+}
+overlap-loses = { $candidate } gets no majority from these servers.
+overlap-avoids = { $candidate } gets a majority without any vote from the first group.
+overlap-compares = { $grants ->
+    [yes] { $candidate }'s log (term { $term }, index { $index }) is at least as up to date as { $voter }'s (term { $own_term }, index { $own_index })
+   *[no] { $candidate }'s log (term { $term }, index { $index }) is less up to date than { $voter }'s (term { $own_term }, index { $own_index })
+}
+overlap-has-voted = { $voter } has already voted for { $vote } in this term
 
 ## What clients asked, over time
 
@@ -236,7 +264,8 @@ log-all-empty = { $invites ->
    *[no] No entries yet.
 }
 log-applied = Applied commands (the logs are unknown)
-log-key = filled = committed
+log-key = filled = known committed
+log-key-grey = grey = committed; this server crashed
 log-values = Values
 log-term = term
 log-no-command = no command
@@ -247,21 +276,23 @@ log-older = Show older entries
 log-newer = Show newer entries
 # Beside the leader's last entry, while it is not committed.
 log-needs = on { $have } of { $of }, needs { $needs }
-log-needs-replies = on { $have } of { $of }, awaits replies
+log-needs-entry = entry { $index } { $words }
+log-needs-replies = on { $have } of { $of }, awaiting replies
 log-needs-joint = on { $old } of { $olds } old, { $new } of { $news } new
-log-needs-term = waits for an entry of term { $term }
+log-needs-term = entry { $index } waits for one of term { $term }
 log-disk-lost = disk lost
 log-snapshot = snapshot
 log-snapshot-about = { $server }: a snapshot replaces the log up to entry { $index }
 log-entry = { $server }, index { $index }: { $entry }, term { $term }; { $state ->
     [committed] committed
-    [forgotten] committed, although this server forgot that when it crashed
+    [forgotten] committed, but this server has not known that since it crashed
     [committedNotDurable] committed, but not yet on this server's disk
     [durable] not known to be committed
    *[notDurable] not on disk yet, so a crash would lose it
 }
 # A ghost in the log: the entry that a server deleted a moment ago.
 log-ghost = { $server } lost the entry { $entry } (term { $term }) at index { $index }. Click to ask why
+log-deleted = deleted
 # In a cell of the log, at most 7 letters: the joint configuration, and the one after it (C-new in the paper).
 log-configuration = { $change ->
     [joint] joint

@@ -29,6 +29,7 @@ author-term = { $server } 已到达任期 { $term }
 ## 来自文件和链接的课程
 
 own-title = 教师专区
+own-opened = 你自己的课程
 own-about = 打开别人编写的课程，或自己录制一课。课程保存在此浏览器中。
 own-no-solutions = 学生版：不含答案和解法
 own-open = 打开课程文件

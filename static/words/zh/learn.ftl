@@ -11,6 +11,14 @@ lesson-other-format = 此版本只能读取“format: 2”或没有这一行的�
 lesson-needs-format = “{ $word }:”需要在标题下方写上“format: 2”。
 lesson-control-waits = 按钮或滑块的命令不能耗时。要让时间流逝，请以“; play”结尾。
 lesson-play-not-alone = 带有“play”块的步骤不能有问题、目标或解法。请用“---”把它们分开。
+overlap-given-usage = “majorities” 块需要一行 “given: copies of 2 of term 3” 或 “given: votes for S1 in term 2” 这样的内容。
+overlap-pick-usage = “majorities” 块需要一行 “pick: voters for S5” 或 “pick: survivors” 这样的内容。
+overlap-empty-group = 没有服务器属于这一组。“wavetank lesson check --states” 可以显示状态。
+overlap-no-candidate = 这台服务器不能成为候选人：{ $why }。
+overlap-with-run = 带 “majorities” 块的步骤不显示运行，因此不能有目标，也不能有 “then”、“play” 或 “measure” 块。请用 “---” 把它们分开。
+lesson-inserted-alone = 插入的步骤位于另外两个步骤之间。它有一个 “majorities” 块，没有问题，也没有 “start” 块。
+lesson-inserted-number = 插入的步骤接着其他所有步骤连续编号。请写 “inserted: { $number }”。
+lesson-focus-unknown = “focus:” 提到了 { $server }，但这一步没有这台服务器。
 lesson-no-number = { $name ->
     [seed] “seed”须为非负整数，而不是“{ $found }”。
    *[other] “{ $name }”须为大于 0 的整数，而不是“{ $found }”。
@@ -156,6 +164,11 @@ learn-what-counts = 怎样算一步？
 learn-move = 一步是指：一次超时、一个请求及其回复、一次写入、一次成员变更，或一次故障及其修复。留到以后再投递的消息算两步。
 learn-course = 返回课程列表
 learn-course-about = 在运行中的集群上学习的短课程。请按顺序学习；挑战和练习可以选做。
+learn-map-quiz = 可选测验
+learn-map-continue = { $begun ->
+    [yes] 继续
+   *[no] 开始
+}
 learn-practice = 练习
 learn-run = 可观看的运行
 learn-answers = 答案
@@ -239,7 +252,6 @@ student-removed = 你的作业已从此浏览器中删除。
 student-not-removed = 此浏览器未能完成这次删除，部分作业可能仍然存在。请关闭本站的所有标签页。
 student-cancel = 取消
 learn-loaded = 已并入此文件中的作业。原有的答案和代码保持不变，文件中不同的代码存为较早的版本。
-learn-tools-hint = 在“探索”中继续这次运行，并打开工具
 learn-no-record = 此文件中没有课程进度：它是{ $kind }。请选择在“学习”中保存的文件。
 learn-record-damaged = 此课程进度文件已损坏（{ $why }）。请重新保存。
 learn-record-unread = 此版本的页面无法读取你保存的部分内容。这些内容将原样保留；请重新加载页面以获取最新版本。

@@ -23,10 +23,7 @@ stage-partition = 分区
 stage-heal = 恢复被分区的网络
 
 stage-place = { $place ->
-    [old] 在旧配置中投票
-    [new] 在新配置中投票
-    [both] 在新旧配置中都投票
-    [learner] 学习者（无投票权的成员）
+    [learner] 无投票权的成员（学习者）
    *[outside] 不在配置中
 }
 stage-receives-snapshot = 正在接收快照
@@ -72,12 +69,10 @@ stage-hint-side-b = B 侧：{ $servers }。现在可以切断链路，或继续�
 stage-hint-flow = 速度太快，无法显示单条消息。链路越粗，流量越大。
 stage-joint = 联合共识：每个决定都需要旧投票成员 { $old } 的多数派和新投票成员 { $new } 的多数派。
 stage-hint-joint = 联合共识需要新旧投票成员各自的多数派。
-stage-votes-in = { $place ->
-    [outside] 非成员
-    [old] 旧
-    [new] 新
-   *[both] 旧 + 新
-}
+stage-not-shown = 未显示：{ $servers }
+stage-configuration = 配置 { $voters }
+stage-configuration-none = 尚无配置
+stage-configuration-spoken = 使用 { $text }
 stage-drag-further = 把 { $server } 拖得更远一些，即可将其隔离。
 stage-drop-heals = 在此松开，重新连通所有服务器。
 stage-drop-cuts = 在此松开，把 { $server } 与 { $others } 隔开。
@@ -134,53 +129,79 @@ inbox-origin-term = { $short ->
 inbox-held = { $from } · 已扣留
 inbox-cut-off = { $from } · 已断开
 inbox-heartbeat = 心跳
-inbox-leads = 我是领导者
-inbox-probe = { $short ->
-    [yes] 条目 { $index }？
-   *[no] 有条目 { $index }？
+inbox-named-entry = { $short ->
+    [yes] #{ $index } 任期 { $term }
+   *[no] { $field } { $index }，任期 { $term }
 }
+inbox-named-fields = { $field }Index { $index }，{ $field }Term { $term }
 inbox-entry = 条目 { $index }
 inbox-entries = { $short ->
     [yes] { $count } 个条目
    *[no] 条目 { $first }–{ $last }
 }
 inbox-heartbeats = +{ $count } 条心跳
+inbox-replies = +{ $count } 条答复
 
-decision-value = { $kind ->
-    [term] { $server } 处于
-    [last] { $server } 的最后条目
-    [asks] { $server } 请求
-   *[vote] { $server } 的选票
+decision-value = { $value ->
+    [term] term
+    [currentTerm] { $server } 的 currentTerm
+    [lastLog] lastLogTerm、lastLogIndex
+    [last] { $server } 的最后一个条目
+    [candidateId] candidateId
+   *[votedFor] { $server } 的 votedFor
 }
-decision-entry = 任期 { $term }，条目 { $index }
-decision-entry-short = 任期{ $term } #{ $index }
-decision-empty = 没有
-decision-wants = 投给 { $vote }？
-decision-verdict = { $vote ->
-    [yes] { $accepted ->
-        [yes] 投票
-       *[no] 不投
+decision-entry = 任期 { $term }，索引 { $index }
+decision-empty = 空日志
+decision-verdict = { $is_vote ->
+    [yes] { $is_accepted ->
+        [yes] 同意投票
+       *[no] 拒绝投票
     }
-   *[no] 拒绝
+   *[no] { $is_accepted ->
+        [yes] 已接受
+       *[no] 已拒绝
+    }
 }
-decision-votes = { $server } 的得票
-decision-copies = 条目 { $index } 的副本
+decision-request = { $kind } { $from } → { $to }
+decision-waiting = 在途中
 decision-count = { $have } / { $of }
-decision-group = { $group ->
+decision-half = { $half ->
     [old] 旧
    *[new] 新
 }
-decision-next = { $follower } 的下一条：{ $index }
-decision-piece-title = { $kind ->
-    [deleted] 已被 { $from } 覆盖
-    [append] { $from }：追加这些
-    [probe] { $from }：你有这一条吗？
-   *[both] { $from }：如果有这一条，就追加其余的
+overlap-title = 两组服务器
+overlap-stores = 存有任期 { $term } 的条目 { $index }
+overlap-stores-index = 存有条目 { $index }
+overlap-acknowledged = 已确认存有任期 { $term } 的条目 { $index }
+overlap-voted = 在任期 { $term } 投票给 { $candidate }
+overlap-voters = 被请求为 { $candidate } 投票
+overlap-survivors = 存活的服务器
+overlap-other = 另一个多数派
+overlap-in-given = 在第一组中
+overlap-in-both = 两组都有
+overlap-vote = { $grants ->
+    [yes] 同意
+   *[no] 拒绝
 }
-decision-piece = { $accepted ->
-    [yes] 已接受：接在条目 { $index }（任期 { $term }）之后的 AppendEntries
-   *[no] 已拒绝：接在条目 { $index }（任期 { $term }）之后的 AppendEntries
+overlap-pick = { $is_joint ->
+    [yes] 点击服务器，直到同时选出新旧配置的多数派。
+   *[no] 点击服务器，直到选出一个多数派。
 }
+overlap-disjoint = 两组没有共同的服务器。
+overlap-shared = 有 { $count } 台服务器同在两组中：{ $servers }。
+overlap-survives = 有 { $count } 台服务器同在两组中（{ $servers }），因此条目得以保留。
+overlap-always = 一个集群的任意两个多数派都有共同的服务器
+overlap-shared-votes = { $wins ->
+    [yes] { $server } 同在两组中，却同意投票：{ $candidate } 获得多数票。
+   *[no] { $server } 同在两组中，并拒绝投票：{ $candidate } 落选。
+}
+overlap-loses = { $candidate } 从这些服务器得不到多数票。
+overlap-avoids = { $candidate } 不需要第一组的任何一票就能获得多数票。
+overlap-compares = { $grants ->
+    [yes] { $candidate } 的日志（任期 { $term }，索引 { $index }）至少与 { $voter } 的（任期 { $own_term }，索引 { $own_index }）一样新
+   *[no] { $candidate } 的日志（任期 { $term }，索引 { $index }）不如 { $voter } 的（任期 { $own_term }，索引 { $own_index }）新
+}
+overlap-has-voted = { $voter } 在这个任期已经投票给了 { $vote }
 
 stage-lanes-about = 时间从左到右。✓ 完成，✕ 失败（从未应用），? 未知（没有答复），… 等待中。
 stage-lane = 客户端 { $client }
@@ -206,7 +227,8 @@ log-all-empty = { $invites ->
    *[no] 还没有条目。
 }
 log-applied = 已应用的命令（日志未知）
-log-key = 实心 = 已提交
+log-key = 实心 = 已知已提交
+log-key-grey = 灰色 = 已提交；这台服务器崩溃过
 log-values = 值
 log-term = 任期
 log-no-command = 无命令
@@ -215,20 +237,22 @@ log-spoken-empty = { $server }：没有条目
 log-older = 显示更早的条目
 log-newer = 显示更新的条目
 log-needs = 已有 { $have }/{ $of }，需要 { $needs }
-log-needs-replies = 已有 { $have }/{ $of }，等待回复
+log-needs-entry = 条目 { $index }：{ $words }
+log-needs-replies = 已复制到 { $have }/{ $of }，等待确认
 log-needs-joint = 旧 { $old }/{ $olds }，新 { $new }/{ $news }
-log-needs-term = 等待任期 { $term } 的条目
+log-needs-term = 条目 { $index } 等待任期 { $term } 的条目
 log-disk-lost = 磁盘已丢失
 log-snapshot = 快照
 log-snapshot-about = { $server }：快照替换了条目 1 到 { $index }
 log-entry = { $server }，索引 { $index }：{ $entry }，任期 { $term }；{ $state ->
     [committed] 已提交
-    [forgotten] 已提交，只是这台服务器崩溃后不记得了
+    [forgotten] 已提交，只是这台服务器崩溃后还不知道
     [committedNotDurable] 已提交，但尚未写入这台服务器的磁盘
     [durable] 尚不知是否已提交
    *[notDurable] 尚未落盘，崩溃会使它丢失
 }
 log-ghost = { $server } 曾在索引 { $index } 处有任期 { $term } 的 { $entry }，后来失去了它。点击可询问原因
+log-deleted = 已删除
 log-configuration = { $change ->
     [joint] 联合
    *[left] C new

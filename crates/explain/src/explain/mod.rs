@@ -22,6 +22,8 @@ mod formatting;
 mod guards;
 mod guest_steps;
 mod key_events;
+#[doc(hidden)]
+pub mod majority_overlap;
 mod past_log_entries;
 mod replay_warning;
 mod role_changes;
