@@ -14,5 +14,6 @@ mod kill_matrix;
 mod lesson_format_2;
 mod lesson_recorder;
 mod lessons;
+mod majorities;
 mod misconceptions;
 mod random_goal_attempts;

@@ -22,9 +22,16 @@ pub fn name_of(text: &str) -> String {
 /// is ambiguous, since two quizzes may have their right answers in the same positions.
 #[must_use]
 pub fn version_of(lesson: &Lesson, presentation: &LessonPresentation) -> String {
-    let mut title = Digest::default();
-    title.bytes(lesson.title.as_bytes());
-    format!("{}-{:.8}", presentation.version, title.to_string())
+    format!("{}{}", presentation.version, title_suffix(&lesson.title))
+}
+
+/// Returns the end of [`version_of`] a lesson with this title.
+#[doc(hidden)]
+#[must_use]
+pub fn title_suffix(title: &str) -> String {
+    let mut digest = Digest::default();
+    digest.bytes(title.as_bytes());
+    format!("-{:.8}", digest.to_string())
 }
 
 /// Whether a file is a lesson, by its name and its beginning.

@@ -10,7 +10,8 @@ use crate::terminal::{StyledTerminalText, print_report};
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
 use wavetank::learn::lesson::{
-    Lesson, LessonError, LessonScript, judge_presented, parse, parse_presented, shorten, without_solutions,
+    Lesson, LessonError, LessonPresentation, LessonScript, judge_presented, parse, parse_presented, shorten,
+    without_solutions,
 };
 use wavetank::timeline::Run;
 
@@ -128,8 +129,8 @@ fn check(files: &[InputFile], states: bool) -> CliResult {
         for LessonError { line, what } in &errors {
             output.push_verdict(CliOutcome::Negative, &format!("{name}:{line}: {what}\n"));
         }
-        if states && let Ok(lesson) = parse(&text) {
-            output.push_str(&describe_states(&lesson));
+        if states && let Ok((lesson, presentation)) = parse_presented(&text) {
+            output.push_str(&describe_states(&lesson, &presentation));
         }
         if errors.is_empty() {
             output.push_verdict(CliOutcome::Success, &format!("{name}: good\n"));
@@ -149,11 +150,13 @@ fn find_errors(text: &str) -> Vec<LessonError> {
 }
 
 /// Lists the cluster's state at each step of a lesson, for `--states`.
-fn describe_states(lesson: &Lesson) -> String {
+fn describe_states(lesson: &Lesson, presentation: &LessonPresentation) -> String {
     let mut words = String::new();
-    for (number, step) in lesson.steps.iter().enumerate() {
+    for number in lesson.reading_order() {
+        let step = &lesson.steps[number];
+        let drawn = presentation.steps[number].majorities.as_ref().map(|block| block.create_run());
         // A step that can't be opened is reported among the lesson's errors.
-        let Ok(mut run) = lesson.opening(number) else { continue };
+        let Ok(mut run) = drawn.unwrap_or_else(|| lesson.opening(number)) else { continue };
         let mut tell = |what: &str, run: &Run| {
             let at_ms = run.world().now_us() / 1000;
             let _ = writeln!(words, "  step {}, {what}: {} ({at_ms} ms)", number + 1, run.shorthand());

@@ -1,9 +1,9 @@
 //! How a lesson is shown: what format 2 of a lesson file adds to a [`Lesson`].
 
 use super::tools_for_actions::tools_for_command;
-use super::{AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, NUMBER_MAX, ScriptCommand};
+use super::{AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, MajoritiesBlock, NUMBER_MAX, ScriptCommand};
 use crate::i18n::{LocalizedText, say};
-use crate::raft::{Index, ServerId, Term};
+use crate::raft::{Index, ServerId, ServerSet, Term};
 use crate::sim::{Action, Digest};
 use crate::timeline::Run;
 use std::ops::RangeInclusive;
@@ -61,6 +61,13 @@ pub struct StepPresentation {
     pub pictures: Vec<LessonImage>,
     /// The experiment that the step shows instead of a cluster.
     pub measure: Option<ExperimentLessonStep>,
+    /// The drawing of two majorities that the step shows instead of a cluster.
+    #[doc(hidden)]
+    pub majorities: Option<MajoritiesBlock>,
+    /// The servers that the picture is limited to. `None` shows all.
+    pub focus: Option<ServerSet>,
+    /// For a step that was added after the lesson was handed out, its number from 1.
+    pub inserted_as: Option<usize>,
 }
 
 /// A picture among a step's paragraphs.
@@ -142,7 +149,8 @@ pub(super) fn version(
     let mut digest = Digest::default();
     let mut add = |part: &str| digest.bytes(format!("{part}\n").as_bytes());
 
-    for (step, shown) in lesson.steps.iter().zip(&presentation.steps) {
+    let steps = lesson.steps.iter().zip(&presentation.steps);
+    for (step, shown) in steps.filter(|(_, shown)| shown.inserted_as.is_none()) {
         add("---");
         match &shown.answer_kind {
             AnswerKind::Several => add("all"),
@@ -177,6 +185,19 @@ pub(super) fn version(
         }
     }
     digest.to_string().chars().take(8).collect()
+}
+
+/// Built-in lessons whose commands were corrected after release 702f7203, in steps without goals and with the same
+/// questions and answers: each one's digest now, its released version, and that of its students' copy.
+const CORRECTED: [[&str; 3]; 2] =
+    [["fbcc5977", "af7afa74", "65fd4326"], ["c1e5e682", "6f48bfbc", "e0c3a490"]];
+
+/// Returns the versions under which progress is stored, given the digests of a lesson and of its students' copy.
+pub(super) fn map_to_released(version: String, students_version: String) -> (String, String) {
+    match CORRECTED.iter().find(|[corrected, ..]| *corrected == version) {
+        Some([_, released, students]) => ((*released).into(), (*students).into()),
+        None => (version, students_version),
+    }
 }
 
 impl LessonButtonOrSlider {

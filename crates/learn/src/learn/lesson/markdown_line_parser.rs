@@ -15,8 +15,10 @@ pub(super) const HEAD_2: [&str; 6] = ["minutes", "source", "par", "format", "lay
 /// The keywords that can begin a line of a step, before a colon.
 pub(super) const DIRECTIVES: [&str; 7] = ["tools", "ask", "because", "goal", "hint", "wrong", "otherwise"];
 /// The directives that format 2 adds. They must be lowercase, since a sentence may begin with “Show:”.
-pub(super) const DIRECTIVES_2: [&str; 10] =
-    ["show", "point", "values", "do", "slider", "kept", "select", "number", "points", "order"];
+pub(super) const DIRECTIVES_2: [&str; 12] = [
+    "show", "point", "values", "do", "slider", "kept", "select", "number", "points", "order", "focus",
+    "inserted",
+];
 
 /// The text with `\n` for line ends and plain spaces, and without comments. Every line keeps its number.
 pub(super) fn normalised(text: &str) -> String {

@@ -11,6 +11,7 @@ mod fewest_moves;
 mod goal_tracker;
 mod grading_conditions;
 mod inline_markup;
+mod majorities_block;
 mod markdown_line_parser;
 mod missing_rule_lesson_generator;
 mod move_count;
@@ -35,6 +36,8 @@ pub use fewest_moves::{FewestMoves, shorten};
 pub use goal_tracker::GoalTracker;
 pub use grading_conditions::{LessonTask, RunDisqualificationReason};
 pub use inline_markup::{InlineReferenceTarget, InlineSpan, Paragraph};
+#[doc(hidden)]
+pub use majorities_block::MajoritiesBlock;
 pub use missing_rule_lesson_generator::experiment;
 pub use ordering_puzzle::{
     EVENTS, OrderingPuzzle, OrderingPuzzleEvent, OrderingPuzzleVerdict, PuzzleEventTrigger, sorting,
@@ -93,7 +96,7 @@ pub struct Lesson {
     pub source: String,
     /// For a challenge, the fewest moves that reach the goals.
     pub par: Option<FewestMoves>,
-    /// The steps. There is at least one.
+    /// The steps, by their numbers. There is at least one. Steps with a line `inserted:` come last.
     pub steps: Vec<LessonStep>,
 }
 
@@ -209,6 +212,12 @@ impl PredictionQuestion {
 }
 
 impl Lesson {
+    /// Returns the steps' indexes in the order of the file, in which a learner takes them.
+    #[must_use]
+    pub fn reading_order(&self) -> Vec<usize> {
+        crate::collections::by_key(0..self.steps.len(), |step| self.steps[*step].line)
+    }
+
     /// Returns the run at the start of a step, with each earlier step solved by its first solution.
     ///
     /// # Errors

@@ -1,6 +1,7 @@
 //! Parses a lesson file, collecting all errors.
 
 pub(super) mod experiments;
+mod majorities;
 mod presentation_directives;
 mod questions;
 
@@ -89,7 +90,7 @@ fn read(text: &str, lenient: bool) -> Result<(Lesson, LessonPresentation), Vec<L
     let version = |with_key| display_settings::version(&lesson, &presentation, text, with_key);
     (presentation.version, presentation.students_version) = match parser.assignment {
         Some(named) => (named.clone(), named),
-        None => (version(true), version(false)),
+        None => display_settings::map_to_released(version(true), version(false)),
     };
     Ok((lesson, presentation))
 }
@@ -152,6 +153,7 @@ impl<'a> LessonParser<'a> {
             }
         }
         self.end_step(step, &mut lesson);
+        self.number_steps(&mut lesson);
         lesson
     }
 
@@ -219,6 +221,7 @@ impl<'a> LessonParser<'a> {
     /// Checks the finished step, and adds it to the lesson.
     fn end_step(&mut self, mut step: LessonStep, lesson: &mut Lesson) {
         self.end_question(&mut step);
+        self.end_majorities(&step);
         self.end_measured(&step);
         self.end_in_format_2(&mut step);
         if step.prose.is_empty() {
@@ -343,7 +346,9 @@ impl<'a> LessonParser<'a> {
                 step.goals.extend(part);
                 self.shown.kept.push(word == "kept");
             }
-            "show" | "point" | "values" | "do" | "slider" => self.directive_of_format_2(word, rest),
+            "show" | "focus" | "point" | "values" | "do" | "slider" | "inserted" => {
+                self.directive_of_format_2(word, rest)
+            }
             "select" | "number" | "points" | "order" => self.about_answer(word, rest, step),
             "wrong" => step.wrong.extend(self.labelled_goal(rest)),
             "hint" if rest.eq_ignore_ascii_case("search") => step.searchable = true,
@@ -428,7 +433,8 @@ impl<'a> LessonParser<'a> {
             return;
         }
         let plays = name == "play" && self.presentation.is_some();
-        if !plays && is_code_sample(&name, &lines) {
+        let is_drawing = majorities::is_block(&name, &lines);
+        if !plays && !is_drawing && is_code_sample(&name, &lines) {
             let code: Vec<&str> = lines.iter().map(|(_, line)| *line).collect();
             return step.prose.push(vec![InlineSpan::Code(code.join("\n") + "\n")]);
         }
@@ -438,6 +444,9 @@ impl<'a> LessonParser<'a> {
         let lines = commands.iter().map(|(number, line)| (*number, line.as_str()));
         let (name, lines): (&str, Vec<_>) =
             (&name, lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')).collect());
+        if is_drawing {
+            return self.parse_majorities(begin, lines);
+        }
         if name == "start" {
             step.opening = Some(self.parse_start_block(begin, lines));
             return;

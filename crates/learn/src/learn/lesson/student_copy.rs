@@ -7,7 +7,7 @@ use super::markdown_line_parser::{
 use super::parser::experiments::split_condition;
 use super::parser::{continues_paragraph, is_directive};
 use super::validate::validate_runs;
-use super::{Lesson, LessonError, LessonPresentation, LessonStep, parse_presented};
+use super::{Lesson, LessonError, LessonPresentation, LessonStep, StepPresentation, parse_presented};
 use crate::i18n::say;
 
 /// The students' copy. It names the lesson's [`LessonPresentation::students_version`], so that their work is graded against the lesson itself.
@@ -23,13 +23,15 @@ pub fn without_solutions(text: &str) -> Result<String, Vec<LessonError>> {
 
     let text = normalised(text);
     let mut lines: Vec<Option<String>> = text.lines().map(|line| Some(line.into())).collect();
-    let ends = lesson.steps.iter().skip(1).map(|next| next.line).chain([lines.len() + 1]);
-    for ((step, shown), end) in lesson.steps.iter().zip(&presentation.steps).zip(ends.collect::<Vec<_>>()) {
-        remove_explanation(step, end, &mut lines).map_err(|error| vec![error])?;
+    for (step, shown) in lesson.steps.iter().zip(&presentation.steps) {
+        let later = lesson.steps.iter().map(|other| other.line).filter(|line| *line > step.line);
+        let end = later.min().unwrap_or(lines.len() + 1);
+        remove_explanation(step, shown, end, &mut lines).map_err(|error| vec![error])?;
         remove_answers(step, end, &mut lines);
         let scripts = step.question.iter().flat_map(|it| &it.then).chain(&step.solutions).map(|it| it.line);
         let own_block = shown.measure.as_ref().map(|it| it.block.0).filter(|line| *line >= step.line);
-        for first in scripts.chain(step.opening.as_ref().map(|it| it.line)).chain(own_block) {
+        let clusters = step.opening.iter().chain(shown.majorities.as_ref().map(|it| &it.cluster));
+        for first in scripts.chain(clusters.map(|it| it.line)).chain(own_block) {
             let is_comment = |line: &&mut Option<String>| {
                 line.as_deref().is_some_and(|it| it.trim_start().starts_with('#'))
             };
@@ -76,6 +78,7 @@ fn leading_fenced_block(lines: &mut [Option<String>]) -> &mut [Option<String>] {
 /// If a paragraph there may be the step's task or its only text, so that neither keeping nor removing it is safe.
 fn remove_explanation(
     step: &LessonStep,
+    shown: &StepPresentation,
     end: usize,
     lines: &mut [Option<String>],
 ) -> Result<(), LessonError> {
@@ -91,7 +94,8 @@ fn remove_explanation(
     let goal = step.goals.iter().map(|goal| goal.line).find(|line| *line > reason);
     let scripts =
         question.then.iter().chain(&step.solutions).chain(&step.wrong_ways).map(|script| script.line);
-    let scripts: Vec<usize> = scripts.chain(step.opening.as_ref().map(|opening| opening.line)).collect();
+    let clusters = step.opening.iter().chain(shown.majorities.as_ref().map(|it| &it.cluster));
+    let scripts: Vec<usize> = scripts.chain(clusters.map(|cluster| cluster.line)).collect();
     let is_text = |line: &str| !line.trim().is_empty() && !is_directive(line) && !is_horizontal_rule(line);
     let has_text = lines[step.line - 1..question.line - 1].iter().flatten().any(|line| is_text(line));
 

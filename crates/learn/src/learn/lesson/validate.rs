@@ -73,6 +73,11 @@ fn validate_step(
     let mut errors = Vec::new();
     let from = run.world().events();
     step.play_predicted_event(&mut run)?;
+    errors.extend(shown.majorities.as_ref().and_then(|block| block.compare().err()));
+    let mut focus = shown.focus.unwrap_or_default().iter();
+    if let Some(server) = focus.find(|id| run.world().server(*id).is_none()) {
+        errors.push(LessonError { line: step.line, what: say!("lesson-focus-unknown", server) });
+    }
     if presentation.is_assignment {
         return Ok(errors);
     }

@@ -62,6 +62,7 @@ impl LessonParser<'_> {
             || step.solutions.len() > own.solutions.len()
             || step.wrong_ways.len() > own.wrong.len()
             || !step.wrong.is_empty()
+            || self.shown.majorities.is_some()
             || !self.shown.controls.is_empty()
             || self.shown.tools.as_ref().is_none_or(|tools| !tools.is_empty());
 

@@ -6,7 +6,7 @@ use super::super::markdown_line_parser::{HEAD_2, split_keyword};
 use super::super::{InlineReferenceTarget, LessonStep};
 use super::LessonParser;
 use crate::i18n::say;
-use crate::raft::{Index, Term};
+use crate::raft::{Index, ServerSet, Term};
 
 /// Whether the head has a line `format:`. It may come after lines that depend on it.
 pub(super) fn is_declared(text: &str) -> bool {
@@ -46,6 +46,19 @@ impl LessonParser<'_> {
         let items = rest.split(',').map(str::trim).filter(|item| !item.is_empty());
         match word {
             "show" => self.shown.layers = Some(items.filter_map(|item| self.layer(item)).collect()),
+            "focus" => {
+                let server = |item| match InlineReferenceTarget::read(item) {
+                    Some(InlineReferenceTarget::Server(server)) => Some(server),
+                    _ => None,
+                };
+                let servers = items.map(server).collect::<Option<ServerSet>>().filter(|it| !it.is_empty());
+                let usage = || say!("lesson-move-usage", usage = "focus: S1, S3");
+                self.shown.focus = self.ok_or_report(servers.ok_or_else(usage));
+            }
+            "inserted" => {
+                let usage = |_| say!("lesson-move-usage", usage = "inserted: 7");
+                self.shown.inserted_as = self.ok_or_report(rest.parse().map_err(usage));
+            }
             "point" => items.for_each(|item| match InlineReferenceTarget::read(item) {
                 Some(InlineReferenceTarget::Entry(server, index)) => self.shown.cells.push((server, index)),
                 _ => self.report(self.line, say!("lesson-move-usage", usage = "point: S1:2, S3:2")),

@@ -1,0 +1,83 @@
+//! Parses `majorities` blocks, and numbers the steps that were inserted for them.
+
+use super::super::majorities_block::{MajoritiesBlock, parse_given, parse_pick};
+use super::super::markdown_line_parser::split_keyword;
+use super::super::{Lesson, LessonStep};
+use super::LessonParser;
+use crate::collections::by_key;
+use crate::i18n::{LocalizedText, say};
+
+const KEYWORDS: [&str; 2] = ["given", "pick"];
+
+/// Whether a fenced block is a drawing. Without either keyword it is code for the reader, as in earlier releases.
+pub(super) fn is_block(name: &str, lines: &[(usize, &str)]) -> bool {
+    name == "majorities" && lines.iter().any(|(_, line)| split_keyword(line, &KEYWORDS).is_some())
+}
+
+impl LessonParser<'_> {
+    pub(super) fn parse_majorities(&mut self, begin: usize, lines: Vec<(usize, &str)>) {
+        if self.presentation.is_none() {
+            return self.report(begin, say!("lesson-needs-format", word = "majorities"));
+        }
+
+        let given = self.parse_keyword(begin, &lines, "given", parse_given);
+        let pick = self.parse_keyword(begin, &lines, "pick", parse_pick);
+        let commands = lines.into_iter().filter(|(_, line)| split_keyword(line, &KEYWORDS).is_none());
+        let cluster = self.parse_start_block(begin, commands.collect());
+        self.shown.majorities = given.zip(pick).map(|(given, pick)| MajoritiesBlock { cluster, given, pick });
+    }
+
+    /// Parses the block's one line with this keyword. A missing or repeated line gets the error of an empty one.
+    fn parse_keyword<T>(
+        &mut self,
+        begin: usize,
+        lines: &[(usize, &str)],
+        keyword: &'static str,
+        parse: fn(&str) -> Result<T, LocalizedText>,
+    ) -> Option<(usize, T)> {
+        let found =
+            lines.iter().filter_map(|(number, line)| Some((*number, split_keyword(line, &[keyword])?.1)));
+        let (number, text) = match found.collect::<Vec<_>>()[..] {
+            [] => (begin, ""),
+            [only] => only,
+            [_, (second, _), ..] => (second, ""),
+        };
+        parse(text).map(|value| (number, value)).map_err(|what| self.report(number, what)).ok()
+    }
+
+    /// Checks that a step with a drawing has nothing that needs the picture of the run.
+    pub(super) fn end_majorities(&mut self, step: &LessonStep) {
+        let has_run = !step.goals.is_empty()
+            || !step.solutions.is_empty()
+            || step.question.as_ref().is_some_and(|question| question.then.is_some())
+            || self.measured.block.0 > 0;
+        if self.shown.majorities.is_some() && has_run {
+            self.report(step.line, say!("overlap-with-run"));
+        }
+
+        let is_only_drawing =
+            self.shown.majorities.is_some() && step.question.is_none() && step.opening.is_none();
+        if self.shown.inserted_as.is_some() && !is_only_drawing && self.errors.is_empty() {
+            self.report(step.line, say!("lesson-inserted-alone"));
+        }
+    }
+
+    /// Moves inserted steps behind the others, so that every step keeps the number that links and progress use.
+    pub(super) fn number_steps(&mut self, lesson: &mut Lesson) {
+        let Some(presentation) = &mut self.presentation else { return };
+        let ends = [lesson.steps.first(), lesson.steps.last()].map(|step| step.map(|step| step.line));
+        let steps = lesson.steps.drain(..).zip(presentation.steps.drain(..));
+        (lesson.steps, presentation.steps) =
+            by_key(steps, |(_, shown)| shown.inserted_as).into_iter().unzip();
+
+        let mut errors = Vec::new();
+        for (number, (step, shown)) in (1..).zip(lesson.steps.iter().zip(&presentation.steps)) {
+            if shown.inserted_as.is_some() && ends.contains(&Some(step.line)) {
+                errors.push((step.line, say!("lesson-inserted-alone")));
+            } else if shown.inserted_as.is_some_and(|own| own != number) {
+                errors.push((step.line, say!("lesson-inserted-number", number)));
+            }
+        }
+        errors.into_iter().for_each(|(line, what)| self.report(line, what));
+    }
+}

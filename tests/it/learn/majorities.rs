@@ -1,0 +1,87 @@
+//! The lines and the block with which a lesson draws two majorities, or only some of its servers.
+
+use wavetank::learn::lesson::{judge_presented, parse_presented, without_solutions};
+
+const BLOCK: &str = "```majorities\nS1:L2 12 c2 / S2:F2 12 / S3:F2 1\ngiven: copies of 2 of term 2\npick: voters for S3\n```\n";
+const QUESTION: &str = "Text.\n\nask: Well?\n- [x] Yes\n- [ ] No\nbecause: So.\n";
+
+fn file(steps: &[&str]) -> String {
+    format!("# A\nformat: 2\nminutes: 1\n\n{}", steps.join("\n---\n\n"))
+}
+
+fn list_errors(text: &str) -> String {
+    let errors = parse_presented(text)
+        .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
+    errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn an_inserted_step_changes_neither_the_version_nor_the_numbers_of_the_others() {
+    let (old, old_shown) = parse_presented(&file(&["First.\n", QUESTION, "Last.\n"])).unwrap();
+    let text = file(&["First.\n", &format!("New.\n\ninserted: 4\n{BLOCK}"), QUESTION, "Last.\n"]);
+    assert_eq!(list_errors(&text), "");
+
+    let (new, new_shown) = parse_presented(&text).unwrap();
+    assert_eq!(
+        (&new_shown.version, &new_shown.students_version),
+        (&old_shown.version, &old_shown.students_version)
+    );
+    assert!(old.steps.iter().zip(&new.steps).all(|(old, new)| old.prose == new.prose));
+    assert_eq!(new.reading_order(), [0, 3, 1, 2]);
+}
+
+#[test]
+fn the_students_copy_keeps_the_drawings_and_loses_the_answers() {
+    let text = file(&[
+        "First.\n",
+        &format!("New.\n\ninserted: 4\n{BLOCK}"),
+        &format!("{QUESTION}{BLOCK}"),
+        "Last.\n",
+    ]);
+    let copy = without_solutions(&text).unwrap();
+    assert_eq!(copy.matches(BLOCK).count(), 2, "{copy}");
+    assert!(!copy.contains("because") && !copy.contains("[x]"), "{copy}");
+    assert_eq!(parse_presented(&copy).unwrap().0.reading_order(), [0, 3, 1, 2]);
+}
+
+#[test]
+fn a_block_without_the_keywords_stays_code_for_the_reader() {
+    let text = file(&["Text.\n\n```majorities\n3 of 5\n```\n"]);
+    assert_eq!(
+        (list_errors(&text).as_str(), parse_presented(&text).unwrap().0.steps[0].prose.len()),
+        ("", 2)
+    );
+}
+
+#[test]
+fn a_mistake_is_named_with_its_line() {
+    let table = [
+        (
+            BLOCK.replace("copies of 2 of term 2", "entry 2"),
+            "13: A “majorities” block needs one line such as “given:",
+        ),
+        (
+            BLOCK.replace("pick: voters for S3\n", ""),
+            "11: A “majorities” block needs one line such as “pick:",
+        ),
+        (
+            BLOCK.replace("pick:", "pick: survivors\npick:"),
+            "15: A “majorities” block needs one line such as “pick:",
+        ),
+        (BLOCK.replace("2 of term 2", "3 of term 2"), "13: No server belongs to this group"),
+        (BLOCK.replace("for S3", "for S7"), "14: This server can't be a candidate"),
+        (BLOCK.replace("given:", "kill S3\ngiven:"), "S3 is down"),
+        (format!("{BLOCK}```play\nwait 1ms\n```\n"), "does not show the run"),
+        (format!("inserted: 2\n{BLOCK}"), "Write “inserted: 3”"),
+        ("inserted: 3\n".into(), "It has a “majorities” block"),
+        ("inserted: last\n".into(), "“inserted: 7”"),
+        ("focus: S1, two\n".into(), "“focus: S1, S3”"),
+        ("focus: S1, S8\n".into(), "names S8"),
+    ];
+    for (lines, expected) in table {
+        let errors = list_errors(&file(&["First.\n", &format!("Text.\n\n{lines}"), "Last.\n"]));
+        assert!(errors.contains(expected), "{lines}\n{errors}");
+    }
+    let at_end = list_errors(&file(&["First.\n", &format!("Text.\n\ninserted: 2\n{BLOCK}")]));
+    assert!(at_end.contains("between two others"), "{at_end}");
+}
