@@ -2,7 +2,7 @@
 
 use super::{file, folder, wavetank};
 use std::fs;
-use wavetank::learn::custom_lesson_ids::name_of;
+use wavetank::learn::custom_lesson_ids::{name_of, version_of};
 use wavetank::learn::lesson::parse_presented;
 use wavetank::learn::progress::{CourseProgress, LessonProgress};
 
@@ -49,6 +49,25 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
         (json["format"].as_str(), json["files"].as_array().unwrap().len()),
         (Some("wavetank-grades"), 6)
     );
+}
+
+#[test]
+fn work_on_a_copy_of_a_challenge_counts_under_its_new_title() {
+    let folder = folder("grade-retitled");
+    let text = fs::read_to_string(file("static/lessons/en/two-kings.md")).unwrap();
+    for (student, title) in [("ada", "Two kings"), ("bao", "两个国王"), ("cyd", "Two queens")] {
+        let copy = format!("# {title}\n{}", text.split_once('\n').unwrap().1);
+        let (lesson, presentation) = parse_presented(&copy).unwrap();
+        let lesson = format!("{}@{}", name_of(&copy), version_of(&lesson, &presentation));
+        let lessons = vec![LessonProgress { lesson, ..LessonProgress::default() }];
+        let saved = CourseProgress { lessons, ..CourseProgress::default() }.to_file();
+        fs::write(folder.join(format!("{student}.json")), saved).unwrap();
+    }
+
+    let assignment = file("static/lessons/en/two-kings.md");
+    let output = wavetank(&["grade", folder.to_str().unwrap(), "--assignment", &assignment]).out;
+    let is_graded = |student| output.lines().any(|line| line.starts_with(student) && line.contains("0 of 1"));
+    assert_eq!(["ada", "bao", "cyd"].map(is_graded), [true, true, false], "{output}");
 }
 
 #[test]

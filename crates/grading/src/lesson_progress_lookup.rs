@@ -5,7 +5,7 @@
 
 use super::lesson_path_normalisation::NormalisedLessonPath;
 use crate::i18n::{LocalizedText, all, say};
-use crate::learn::custom_lesson_ids::{OWN, name_of, version_of};
+use crate::learn::custom_lesson_ids::{OWN, name_of, title_suffix};
 use crate::learn::grade::AssignmentGrader;
 use crate::learn::lesson::{Lesson, LessonPresentation, unversioned, without_solutions};
 use crate::learn::progress::LessonProgress;
@@ -21,6 +21,27 @@ const RELEASED: &str = "\
     stale-read@a75bc718 study-after@6f48bfbc study-before@e0dab6f0 three-kings@4d44563b transfer@50e261cd \
     twice@4dd0aca4 two-kings@8df80f4c votes@cf80365c winners@2fd2e1c1";
 
+/// The titles of built-in lessons up to release 702f7203, in both languages, by version. Work on a copy of a
+/// lesson is stored under its title.
+const FORMER_TITLES: [(&str, [&str; 2]); 16] = [
+    ("dafd9509", ["Nobody wins, three times", "三次都没有胜者"]),
+    ("ad8f4f02", ["The dead king's decree", "已故国王的法令"]),
+    ("c125f478", ["Seven logs, eight terms", "七份日志，八个任期"]),
+    ("f2f14296", ["An honest loss", "正当的丢失"]),
+    ("b0beee15", ["Late justice", "迟来的提交"]),
+    ("df668a15", ["The lost write", "丢失的写入"]),
+    ("430ae27b", ["Missing and extra", "既缺少又多余"]),
+    ("debb94ac", ["The bug of 2015", "2015 年的错误"]),
+    ("67253634", ["The only candidate", "唯一的人选"]),
+    ("331a551d", ["A majority isn't enough", "仅有多数派还不够"]),
+    ("4dc40919", ["Sabotage", "破坏"]),
+    ("770a2b99", ["One place, two promises", "一个位置，两个承诺"]),
+    ("a75bc718", ["Yesterday's news", "昨天的新闻"]),
+    ("4d44563b", ["Three kings", "三个国王"]),
+    ("4dd0aca4", ["Twice", "两次"]),
+    ("8df80f4c", ["Two kings", "两个国王"]),
+];
+
 /// The names under which progress in a lesson is stored.
 #[derive(Debug)]
 pub(super) struct LessonProgressMatcher {
@@ -32,8 +53,8 @@ pub(super) struct LessonProgressMatcher {
     versions: [String; 2],
     /// The names that the lesson and the students' copy get when opened from a file or a link.
     own_names: Vec<String>,
-    /// The suffix of a stored version that is derived from the title.
-    title: String,
+    /// The suffixes of a stored version that are derived from the title, and from former ones.
+    titles: Vec<String>,
 }
 
 /// How closely stored progress matches the graded lesson, from weakest to strongest.
@@ -77,7 +98,9 @@ impl LessonProgressMatcher {
         presentation: &LessonPresentation,
     ) -> LessonProgressMatcher {
         let versions = [presentation.version.clone(), presentation.students_version.clone()];
-        let title = version_of(lesson, presentation)[presentation.version.len()..].into();
+        let former = FORMER_TITLES.iter().filter(|(version, _)| *version == presentation.version);
+        let titles =
+            former.flat_map(|(_, titles)| *titles).chain([lesson.title.as_str()]).map(title_suffix).collect();
         let own_names =
             [Ok(text.into()), without_solutions(text)].iter().flatten().map(|it| name_of(it)).collect();
         LessonProgressMatcher {
@@ -85,7 +108,7 @@ impl LessonProgressMatcher {
             is_published: false,
             versions,
             own_names,
-            title,
+            titles,
         }
     }
 
@@ -99,7 +122,7 @@ impl LessonProgressMatcher {
     }
 
     fn has_title(&self, stored: Option<&str>) -> bool {
-        stored.is_some_and(|stored| stored.ends_with(&self.title))
+        stored.is_some_and(|stored| self.titles.iter().any(|title| stored.ends_with(title)))
     }
 
     /// Whether a student has work at this lesson's address or under its title, in whatever version or state.
