@@ -3,7 +3,8 @@
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::kv::{KvCommand, Op};
 use crate::raft::{
-    AppendOutcome, GuestEntryTerm, Message, MessageBody, Payload, ReadMode, RoleName, SnapshotOutcome, Term,
+    AppendOutcome, Configuration, GuestEntryTerm, Message, MessageBody, Payload, ReadMode, RoleName,
+    ServerSet, SnapshotOutcome, Term,
 };
 use crate::sim::options::EnumOption;
 use crate::sim::{
@@ -127,14 +128,37 @@ pub fn payload_text(payload: &Payload) -> String {
     }
 }
 
-/// Like [`payload_text`], but empty for a no-op and for the placeholder entries of typed states and lessons.
+/// Like [`payload_text`], but empty for the placeholder entries of typed states and lessons.
 #[must_use]
 pub fn command_text(payload: &Payload) -> String {
     let is_placeholder = |command: KvCommand| command.client == 0 && command.op.is_placeholder();
     match payload {
-        Payload::Noop => String::new(),
         Payload::Command(bytes) if KvCommand::decode(bytes).is_some_and(is_placeholder) => String::new(),
         _ => payload_text(payload),
+    }
+}
+
+/// Describes a configuration briefly enough to stand beside a server, such as `{1,2,3}+{1–5}`.
+#[must_use]
+pub fn configuration_text(configuration: &Configuration) -> String {
+    let list = |voters: ServerSet| {
+        let numbers: Vec<u8> = voters.iter().map(|id| id.number()).collect();
+        let run = |run: &[u8]| match run {
+            [first, _, _, .., last] => format!("{first}–{last}"),
+            _ => run.iter().map(u8::to_string).collect::<Vec<_>>().join(","),
+        };
+        format!(
+            "{{{}}}",
+            numbers.chunk_by(|one, next| one + 1 == *next).map(run).collect::<Vec<_>>().join(",")
+        )
+    };
+
+    if configuration.is_joint() {
+        format!("{}+{}", list(configuration.outgoing), list(configuration.voters))
+    } else if configuration.voters.is_empty() {
+        say!("stage-configuration-none").into()
+    } else {
+        say!("stage-configuration", voters = list(configuration.voters)).into()
     }
 }
 
@@ -365,12 +389,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_ops_and_placeholders_have_no_text() {
+    fn a_no_op_is_named_and_a_placeholder_is_not() {
         let of = |client, op| Payload::Command(KvCommand { client, serial: 0, session: false, op }.encode());
         let placeholder = crate::sim::notation::entry(Term(2), crate::raft::Index(3)).payload;
         let typed = of(1, Op::Submit { text: "2.3".into() });
         let payloads = [Payload::Noop, placeholder, typed, of(0, Op::put("x", "1"))];
-        assert_eq!(payloads.each_ref().map(command_text), ["", "", "2.3", "x = 1"]);
+        assert_eq!(payloads.each_ref().map(command_text), ["no-op", "", "2.3", "x = 1"]);
     }
 
     #[test]

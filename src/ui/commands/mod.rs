@@ -444,7 +444,7 @@ mod tests {
     #[test]
     fn every_command_that_a_lesson_can_offer_has_a_label() {
         // A lesson draws `ask` as the write field.
-        for (name, _) in TOOLS.into_iter().filter(|(name, _)| *name != "ask") {
+        for (name, _) in TOOLS.iter().filter(|(name, _)| *name != "ask") {
             assert!(!matches!(find_by_name(name).expect(name).label, CommandLabelSource::None), "{name}");
         }
     }

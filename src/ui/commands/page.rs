@@ -162,9 +162,7 @@ pub const COMMANDS: &[PageCommand] = &[
     PageCommand {
         name: "tools",
         label: Fixed(|| say!("act-tools")),
-        hint: Computed(|context, _| {
-            if context.page.screen.is_lesson() { say!("learn-tools-hint") } else { say!("act-tools-hint") }
-        }),
+        hint: Fixed(|| say!("act-tools-hint")),
         pressed: Some(|context| context.page.tools),
         effect: Change(|page| PageStateChange::Tools(!page.tools)),
         ..HEADER

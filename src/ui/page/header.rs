@@ -33,6 +33,7 @@ fn Navigation() -> Html {
     let writes = matches!(page.screen, ScreenRoute::Write(_));
     let begun = learn::lesson_progress_store::has_begun(&page, page.student);
     let has_guests = *use_view(RunStore::has_guests);
+    let shows_map = matches!(page.screen, ScreenRoute::Course | ScreenRoute::Teach);
     let explores = page.screen.shows_explore();
 
     let place = |name: &'static str, label: Html, current: bool, open: fn(&PageHandle)| {
@@ -48,11 +49,15 @@ fn Navigation() -> Html {
                 { place("show-lessons", say!("page-learn").into_html(), !explores && !writes, |page| page.show(ScreenRoute::Course)) }
                 { place("explore", say!("page-explore").into_html(), explores, |page| page.dispatch(PageStateChange::List(None))) }
                 { place("write", join(vec![write("long", false), write("short", true)]), writes, |page| page.show(ScreenRoute::Write(EditorContent::Own))) }
-                if !writes { <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ commands::draw_at(CommandButtonLocation::Header) }</div> }
+                if in_lesson {
+                    <div class="top-acts in-lesson">{ commands::draw_named("share") }</div>
+                } else if !writes {
+                    <div class="top-acts">{ commands::draw_at(CommandButtonLocation::Header) }</div>
+                }
             </nav>
             if explores && has_guests {
                 <GuestServersBadge />
-            } else if !in_lesson && !writes {
+            } else if !in_lesson && !writes && !shows_map {
                 if explores { <RulesOffButton /> }
                 { page_button(&page, "start-course", say!("page-course", begun), "primary course", learn::course_index::continue_course) }
             }

@@ -1,62 +1,48 @@
-//! Divides the picture's area between the cluster view, the logs, and the band of decisions below them. Sizes
-//! are in CSS pixels.
+//! Divides the picture's area between the cluster view, the logs and the drawn decision. Each part says what
+//! it needs, and the room goes to the most important first. Sizes are in CSS pixels.
 
 use super::geometry::{
-    COMMAND_ASPECT, ClusterLayout, LogRowSize, NARROW_COLUMN, PixelSize, ROWS_HEAD, TERM_PADDING,
-    TITLED_HEIGHT_MIN,
+    CARD, COMMAND_ASPECT, ClusterLayout, DecisionArea, LABELLED_PITCH_MIN, LABELS, LogRowSize, NARROW_CARD,
+    NARROW_COLUMN, PixelSize, ROWS_HEAD, TERM_PADDING, TITLED_HEIGHT_MIN, TOUCH_TARGET,
 };
 use super::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
+use crate::raft::ServerSet;
 use crate::ui::state::page_state::ServerArrangement;
 
-/// Below this width the logs don't fit beside a ring of servers, and below this height the ring doesn't fit.
-const RING_AND_LOGS_MIN: PixelSize = PixelSize { width: 640.0, height: 250.0 };
-/// The same width where the picture needs no room for inboxes and decisions.
-const PLAIN_RING_AND_LOGS_WIDTH: f64 = 580.0;
+/// The smallest ring in which the labels don't cover each other.
+const RING_MIN: PixelSize = PixelSize { width: 325.0, height: 250.0 };
+/// The smallest ring with inboxes, and the most servers that it holds.
+pub const INBOX_RING: PixelSize = PixelSize { width: 700.0, height: 480.0 };
+const INBOX_RING_SERVERS_MAX: usize = 5;
+/// The width of logs with a few commands.
+const LOGS_WIDTH_MIN: f64 = 255.0;
 /// The ring's share of the width. The style sheet uses the same value for the placeholder in `index.html`.
 const RING_SHARE: f64 = 0.47;
-/// In a narrower ring, the labels would cover each other.
-const RING_WIDTH_MIN: f64 = 325.0;
-/// The minimum size of a ring with inboxes, and its share of the width beside the logs.
-pub const INBOX_RING: PixelSize = PixelSize { width: 700.0, height: 480.0 };
 const INBOX_RING_SHARE: f64 = 0.56;
-/// The height of the band for comparisons and vote counts that are not drawn in a log's row.
-pub const BAND_HEIGHT: f64 = 56.0;
-/// The largest cluster whose inboxes fit around a ring.
-const INBOX_RING_SERVERS_MAX: usize = 5;
-
-/// The cluster view's share of the width when servers are drawn in rows: normally, and in a narrow picture.
-const ROWS_SHARE: f64 = 0.3;
-const NARROW_ROWS_SHARE: f64 = 0.28;
-/// The width of rows of servers without inboxes.
-const ROWS_WIDTH: f64 = 280.0;
-/// The minimum and preferred width of rows with inboxes: if the user acts on the messages, and if they only watch.
-const ACTIVE_INBOX_WIDTHS: (f64, f64) = (400.0, 640.0);
-const PASSIVE_INBOX_WIDTHS: (f64, f64) = (370.0, 480.0);
-/// In a narrow picture, the width of a server with one message card: without and with a count of further messages.
-const ONE_CARD_WIDTH: f64 = 130.0;
-const CARD_AND_COUNT_WIDTH: f64 = 186.0;
-/// The width of rows that are centred because the logs are hidden: if the user acts on messages, and otherwise.
-const CENTRED_ACTIVE_WIDTH: f64 = 600.0;
-const CENTRED_PASSIVE_WIDTH: f64 = 400.0;
+/// The share of rows of servers, outside lessons and manual mode.
+const ROWS_SHARE: f64 = 0.29;
+/// The room left of rows of servers for links and moving messages: at least, and preferably.
+const LINKS_WIDTHS: (f64, f64) = (56.0, 110.0);
 
 /// The space above the rows if it holds the clients, and if it holds only the logs' indexes.
 const CLIENTS_HEAD: f64 = ROWS_HEAD + 8.0;
 const INDEXES_HEAD: f64 = 26.0;
-/// The cells' share of a row's height in a lesson, and in manual mode. The rest is for decisions.
-const LESSON_CELL_SHARE: f64 = 0.5;
-const MANUAL_CELL_SHARE: f64 = 0.64;
+/// The height of a decision's frame, with its text at the smallest and at the largest size.
+const DECISION_HEIGHTS: (f64, f64) = (60.0, 116.0);
 
 /// The number of log columns to leave room for outside lessons, and at least.
 const DEFAULT_COLUMNS: u64 = 6;
 const COLUMNS_MIN: u64 = 2;
 /// Up to this many columns get the width of a command.
 const WIDE_COLUMNS_MAX: f64 = 4.0;
-/// The width reserved for the state machine's values.
+/// The width at which a column has the word “term” above its number, and at which it shows a short command.
+const TERM_COLUMN: f64 = 52.0;
+const COMMAND_COLUMN: f64 = 62.0;
+/// The width of the state machine's values, and of the note beside a leader's log.
 const VALUES_WIDTH: f64 = 100.0;
-/// The total horizontal padding of the logs: normally, and in a narrow picture.
-const LOGS_PADDING: f64 = 24.0;
-const NARROW_LOGS_PADDING: f64 = 10.0;
-const LOGS_WIDTH_MIN: f64 = 340.0;
+const NOTE_WIDTH: f64 = 170.0;
+/// The space beside a server, a card or the logs.
+const PADDING: f64 = 10.0;
 
 /// Whether the logs have entries, and where those came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,56 +64,16 @@ pub struct VisualizationLayoutInputs {
     pub has_cuts: bool,
     /// Whether a client has sent a request.
     pub has_requests: bool,
-    /// Whether a server is in joint consensus.
-    pub is_joint: bool,
+    /// Whether the servers show their configurations.
+    pub is_changing_members: bool,
 }
 
-/// The areas of the cluster view and the logs, and whether there is a band of decisions.
+/// The areas of the cluster view, the logs and the decision.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ClusterAndLogsLayout {
     pub cluster: ClusterLayout,
     pub logs: Option<PixelSize>,
-    pub has_decision_row: bool,
-}
-
-/// Splits `room` into a cluster view of the given width, and the logs beside it.
-fn split_at_width(room: PixelSize, width: f64) -> (PixelSize, Option<PixelSize>) {
-    (PixelSize { width, ..room }, Some(PixelSize { width: room.width - width, ..room }))
-}
-
-/// Computes the layout outside lessons and manual mode.
-fn lay_out_plain(
-    room: PixelSize,
-    chosen: Option<ServerArrangement>,
-    contents: VisualizationLayoutInputs,
-) -> ClusterAndLogsLayout {
-    let narrow = room.width < PLAIN_RING_AND_LOGS_WIDTH;
-    let entries = contents.entries;
-    let prefers_rows = entries == LogEntriesOrigin::Given
-        || room.height < RING_AND_LOGS_MIN.height
-        || narrow && entries == LogEntriesOrigin::Written;
-    let arrangement =
-        chosen.unwrap_or(if prefers_rows { ServerArrangement::Rows } else { ServerArrangement::Ring });
-
-    let half = PixelSize { height: (room.height / 2.0).floor(), ..room };
-    let (stage, logs) = match (arrangement, narrow) {
-        (ServerArrangement::Rows, true) => split_at_width(room, (room.width * NARROW_ROWS_SHARE).round()),
-        (ServerArrangement::Rows, false) => {
-            split_at_width(room, (room.width * ROWS_SHARE).max(ROWS_WIDTH).round())
-        }
-        (ServerArrangement::Ring, false) => {
-            split_at_width(room, (room.width * RING_SHARE).max(RING_WIDTH_MIN).round())
-        }
-        (ServerArrangement::Ring, true) if entries == LogEntriesOrigin::None => (room, None),
-        (ServerArrangement::Ring, true) => (half, Some(half)),
-    };
-
-    let rows = LogRowSize::new(contents.servers, stage.height);
-    ClusterAndLogsLayout {
-        cluster: ClusterLayout { arrangement, rows, ..ClusterLayout::ring(stage) },
-        logs,
-        has_decision_row: false,
-    }
+    pub decision: Option<DecisionArea>,
 }
 
 /// Computes the layout of a picture of size `room`. `chosen` is the user's arrangement, if any.
@@ -137,114 +83,237 @@ pub fn lay_out_picture(
     contents: VisualizationLayoutInputs,
     layers: Option<&LessonDisplaySettings>,
 ) -> ClusterAndLogsLayout {
-    if layers.is_none() && !contents.is_manual {
-        lay_out_plain(room, chosen, contents)
-    } else {
-        lay_out_with_decisions(room, chosen, contents, layers)
+    match layers {
+        Some(layers) => lay_out_with_decision(room, layers.arrangement, contents, layers),
+        None if contents.is_manual => {
+            let all = LessonDisplaySettings {
+                offers_messages: true,
+                columns: DEFAULT_COLUMNS,
+                ..Default::default()
+            };
+            lay_out_with_decision(room, chosen, contents, &all)
+        }
+        None => lay_out_plain(room, chosen, contents),
     }
 }
 
-/// Computes the layout for lessons and manual mode, which need room for inboxes and decisions.
-fn lay_out_with_decisions(
+fn fits_ring_and_logs(room: PixelSize) -> bool {
+    room.width >= RING_MIN.width + LOGS_WIDTH_MIN
+}
+
+/// Whether the ring would leave no room for logs that matter, or has none itself.
+fn needs_rows(room: PixelSize, entries: LogEntriesOrigin) -> bool {
+    room.height < RING_MIN.height || entries != LogEntriesOrigin::None && !fits_ring_and_logs(room)
+}
+
+fn choose_arrangement(room: PixelSize, entries: LogEntriesOrigin) -> ServerArrangement {
+    if entries == LogEntriesOrigin::Given || needs_rows(room, entries) {
+        ServerArrangement::Rows
+    } else {
+        ServerArrangement::Ring
+    }
+}
+
+fn ring_width_beside_logs(room: PixelSize) -> f64 {
+    (room.width * RING_SHARE).max(RING_MIN.width).round()
+}
+
+/// Computes the layout outside lessons and manual mode.
+fn lay_out_plain(
     room: PixelSize,
     chosen: Option<ServerArrangement>,
     contents: VisualizationLayoutInputs,
-    layers: Option<&LessonDisplaySettings>,
 ) -> ClusterAndLogsLayout {
-    let shows = |layer| layers.is_none_or(|layers| layers.shows(layer));
-    let offers_messages = layers.is_some_and(|layers| layers.offers_messages);
-    let has_inboxes = contents.is_manual || offers_messages;
-    let has_band = layers.is_some()
-        && (contents.is_joint || !shows(HideablePictureLayer::Logs) && shows(HideablePictureLayer::Terms));
-    let room = PixelSize { height: room.height - if has_band { BAND_HEIGHT } else { 0.0 }, ..room };
+    let arrangement = chosen.unwrap_or(choose_arrangement(room, contents.entries));
+    let is_wide = fits_ring_and_logs(room);
+    let beside =
+        |width: f64| (PixelSize { width, ..room }, Some(PixelSize { width: room.width - width, ..room }));
+    let half = PixelSize { height: (room.height / 2.0).floor(), ..room };
 
-    // A small picture has no room for a ring and its logs.
-    let is_small = room.width < RING_AND_LOGS_MIN.width && contents.entries != LogEntriesOrigin::None
-        || room.height < RING_AND_LOGS_MIN.height;
-    let chosen =
-        if is_small { Some(ServerArrangement::Rows) } else { layers.map_or(chosen, |it| it.arrangement) };
-    let mut plain = lay_out_plain(room, chosen, contents);
-    if !shows(HideablePictureLayer::Logs) {
-        plain.cluster = ClusterLayout::ring(room);
-    } else if has_inboxes {
-        plain.cluster.size = PixelSize { width: (room.width * INBOX_RING_SHARE).round(), ..room };
-    }
-
-    // Fall back to rows if the inboxes do not fit around the ring.
-    let fits_inboxes = contents.servers <= INBOX_RING_SERVERS_MAX
-        && !contents.has_cuts
-        && plain.cluster.size.width >= INBOX_RING.width
-        && room.height >= INBOX_RING.height;
-    let is_ring = plain.cluster.arrangement == ServerArrangement::Ring && (fits_inboxes || !has_inboxes);
-
-    let has_client_row =
-        !is_ring && (shows(HideablePictureLayer::Client) || has_inboxes && contents.has_requests);
-    let head = if has_client_row {
-        CLIENTS_HEAD
-    } else if room.width < RING_AND_LOGS_MIN.width || room.height < TITLED_HEIGHT_MIN {
-        INDEXES_HEAD
-    } else {
-        ROWS_HEAD
-    };
-    let cell_share = if layers.is_some() { LESSON_CELL_SHARE } else { MANUAL_CELL_SHARE };
-    let rows = LogRowSize::with_gaps(contents.servers, room.height, head, cell_share);
-
-    let width = if is_ring {
-        plain.cluster.size.width
-    } else if shows(HideablePictureLayer::Logs) {
-        cluster_width_in_rows(room.width, rows, contents, layers)
-    } else {
-        let centred = if offers_messages { CENTRED_ACTIVE_WIDTH } else { CENTRED_PASSIVE_WIDTH };
-        (room.width / 2.0 + centred / 2.0).min(room.width)
+    let (size, logs) = match arrangement {
+        ServerArrangement::Rows => {
+            let labelled = if is_wide { LINKS_WIDTHS.1 + COMMAND_COLUMN + LABELS } else { 0.0 };
+            beside((room.width * ROWS_SHARE).max(labelled).round())
+        }
+        ServerArrangement::Ring if is_wide => beside(ring_width_beside_logs(room)),
+        ServerArrangement::Ring if contents.entries == LogEntriesOrigin::None => (room, None),
+        ServerArrangement::Ring => (half, Some(half)),
     };
 
-    let logs = (shows(HideablePictureLayer::Logs) && width < room.width)
-        .then_some(PixelSize { width: room.width - width, ..room });
-    let arrangement = if is_ring { ServerArrangement::Ring } else { ServerArrangement::Rows };
-    let stage =
-        ClusterLayout { size: PixelSize { width, ..room }, arrangement, rows, has_inboxes, has_client_row };
-    ClusterAndLogsLayout { cluster: stage, logs, has_decision_row: has_band }
+    let rows = LogRowSize::new(contents.servers, size.height);
+    let has_labels = is_wide && rows.pitch >= LABELLED_PITCH_MIN;
+    let cluster = ClusterLayout { arrangement, rows, has_labels, ..ClusterLayout::ring(size) };
+    ClusterAndLogsLayout { cluster, logs, decision: None }
 }
 
-/// Returns the cluster view's width when servers are drawn in rows. Half of any spare width is added, which
-/// centres the picture.
-fn cluster_width_in_rows(
+/// Computes the layout for lessons and manual mode, which need room for inboxes and a decision.
+fn lay_out_with_decision(
+    room: PixelSize,
+    chosen: Option<ServerArrangement>,
+    contents: VisualizationLayoutInputs,
+    layers: &LessonDisplaySettings,
+) -> ClusterAndLogsLayout {
+    let has_inboxes = contents.is_manual || layers.offers_messages;
+    let has_logs = layers.shows(HideablePictureLayer::Logs);
+    let servers = layers.focus.map_or(contents.servers, |focus| focus.len() as usize);
+    let has_clients = layers.shows(HideablePictureLayer::Client) || has_inboxes && contents.has_requests;
+    let head = |has_client_row| match has_client_row {
+        true => CLIENTS_HEAD,
+        false if fits_ring_and_logs(room) && room.height >= TITLED_HEIGHT_MIN => ROWS_HEAD,
+        false => INDEXES_HEAD,
+    };
+
+    let spare = room.height - head(has_clients) - servers as f64 * TOUCH_TARGET - 2.0;
+    let has_decisions =
+        layers.shows(HideablePictureLayer::Terms) && (!layers.is_still || layers.focus.is_some());
+    let frame = fit_decision(spare).filter(|_| has_decisions);
+    let above = PixelSize { height: room.height - frame.unwrap_or(0.0), ..room };
+
+    let ring_width = find_ring_width(above, chosen, contents, layers);
+    let has_client_row = ring_width.is_none() && has_clients;
+    let (rows, decision, size) = match frame {
+        // An AppendEntries is drawn between its leader and its follower.
+        Some(frame) if layers.focus.map(ServerSet::len) == Some(2) => {
+            let (rows, area) = LogRowSize::around_frame(room.height, head(has_client_row), frame);
+            (rows, Some(area), room)
+        }
+        _ => {
+            let rows = LogRowSize::centred(servers, above.height, head(has_client_row));
+            (rows, frame.map(|height| DecisionArea { top: above.height, height: height - 1.0 }), above)
+        }
+    };
+
+    let (width, has_labels, arrangement) = match ring_width {
+        Some(width) => (width, true, ServerArrangement::Ring),
+        None => {
+            let (width, has_labels) = divide_width(room.width, rows, contents, layers);
+            (width, has_labels, ServerArrangement::Rows)
+        }
+    };
+    let logs = (has_logs && width < room.width).then_some(PixelSize { width: room.width - width, ..size });
+    let size = PixelSize { width, ..size };
+    let focus = layers.focus;
+    let cluster = ClusterLayout { size, arrangement, rows, has_inboxes, has_client_row, has_labels, focus };
+    ClusterAndLogsLayout { cluster, logs, decision }
+}
+
+/// Returns the height of the decision's frame: a share of what the rows can spare, within its limits.
+fn fit_decision(spare: f64) -> Option<f64> {
+    let (least, most) = DECISION_HEIGHTS;
+    (spare >= least).then(|| (spare * 0.4).clamp(least, most).floor())
+}
+
+/// Returns the ring's width, or `None` if the servers have to be drawn in rows.
+fn find_ring_width(
+    room: PixelSize,
+    chosen: Option<ServerArrangement>,
+    contents: VisualizationLayoutInputs,
+    layers: &LessonDisplaySettings,
+) -> Option<f64> {
+    let wanted = chosen.unwrap_or(choose_arrangement(room, contents.entries));
+    let has_logs = layers.shows(HideablePictureLayer::Logs);
+    let entries = if has_logs { contents.entries } else { LogEntriesOrigin::None };
+    if wanted == ServerArrangement::Rows || layers.focus.is_some() || needs_rows(room, entries) {
+        return None;
+    }
+
+    if !contents.is_manual && !layers.offers_messages {
+        return Some(if has_logs && fits_ring_and_logs(room) {
+            ring_width_beside_logs(room)
+        } else {
+            room.width
+        });
+    }
+    let width = if has_logs { (room.width * INBOX_RING_SHARE).round() } else { room.width };
+    let fits_inboxes = contents.servers <= INBOX_RING_SERVERS_MAX
+        && !contents.has_cuts
+        && width >= INBOX_RING.width
+        && room.height >= INBOX_RING.height;
+    fits_inboxes.then_some(width)
+}
+
+/// The width that is still free, while it is given out in the order of importance.
+struct SpareWidth(f64);
+
+impl SpareWidth {
+    /// Takes as much of `wanted` as there is.
+    fn take_up_to(&mut self, wanted: f64) -> f64 {
+        let taken = wanted.min(self.0).max(0.0);
+        self.0 -= taken;
+        taken
+    }
+
+    /// Takes all of `wanted`, or nothing.
+    fn take_whole(&mut self, wanted: f64) -> f64 {
+        if wanted <= self.0 { self.take_up_to(wanted) } else { 0.0 }
+    }
+}
+
+/// Returns the widths of the logs: with terms only, with short commands, and with all that they can use.
+fn measure_logs(rows: LogRowSize, layers: &LessonDisplaySettings) -> [f64; 3] {
+    if !layers.shows(HideablePictureLayer::Logs) {
+        return [0.0; 3];
+    }
+    let columns = layers.columns.max(COLUMNS_MIN) as f64;
+    let values = if layers.shows(HideablePictureLayer::Values) { VALUES_WIDTH } else { 0.0 };
+    let (legible, best) = if columns <= WIDE_COLUMNS_MAX {
+        (
+            columns * COMMAND_COLUMN,
+            (columns * rows.cell * COMMAND_ASPECT).max(columns * COMMAND_COLUMN) + NOTE_WIDTH,
+        )
+    } else {
+        (columns * TERM_COLUMN, columns * (rows.cell + TERM_PADDING))
+    };
+    let least = columns * NARROW_COLUMN;
+    [least, legible.max(least) + values / 2.0, best.max(legible) + values].map(|width| width + 2.0 * PADDING)
+}
+
+/// Returns the width of rows of servers, and whether it includes labels beside them. Half of what nothing needs
+/// is added, which centres the picture.
+fn divide_width(
     width: f64,
     rows: LogRowSize,
     contents: VisualizationLayoutInputs,
-    layers: Option<&LessonDisplaySettings>,
-) -> f64 {
-    let acts_on_messages = layers.is_none_or(|layers| layers.offers_messages);
-    let columns = layers.map_or(DEFAULT_COLUMNS, |layers| layers.columns.max(COLUMNS_MIN)) as f64;
+    layers: &LessonDisplaySettings,
+) -> (f64, bool) {
+    let [terms, legible, best] = measure_logs(rows, layers);
+    let card = CARD.width + PADDING / 2.0;
+    let (messages, counter, wider) = match contents.is_manual || layers.offers_messages {
+        true => (NARROW_CARD, TOUCH_TARGET + PADDING / 2.0, card - NARROW_CARD),
+        false => (LINKS_WIDTHS.0, 0.0, LINKS_WIDTHS.1 - LINKS_WIDTHS.0),
+    };
+    // A server with labels grows with the cells.
+    let labels = match rows.pitch >= LABELLED_PITCH_MIN {
+        true => LABELS - PADDING + (2.0 * rows.server_radius() - TOUCH_TARGET).max(0.0),
+        false => f64::INFINITY,
+    };
 
-    if width < RING_AND_LOGS_MIN.width {
-        if !contents.is_manual && !acts_on_messages {
-            return (width * NARROW_ROWS_SHARE).round();
-        }
-        // Omit the count of further messages if long logs need its room.
-        let logs = columns * NARROW_COLUMN + NARROW_LOGS_PADDING;
-        return if logs > width - CARD_AND_COUNT_WIDTH { ONE_CARD_WIDTH } else { CARD_AND_COUNT_WIDTH };
+    let mut cluster = messages + TOUCH_TARGET + PADDING;
+    let mut spare = SpareWidth(width - cluster - terms);
+    // Configurations stand among the labels, which then matter most.
+    let mut has_labels = contents.is_changing_members && spare.take_whole(labels) > 0.0;
+    if !has_labels {
+        cluster += spare.take_whole(counter);
+    }
+    spare.take_up_to(legible - terms);
+    if has_labels {
+        cluster += spare.take_whole(counter);
+    }
+    cluster += spare.take_whole(wider);
+    has_labels = has_labels || spare.take_whole(labels) > 0.0;
+    if has_labels {
+        cluster += labels;
     }
 
-    let column =
-        if columns <= WIDE_COLUMNS_MAX { rows.cell * COMMAND_ASPECT } else { rows.cell + TERM_PADDING };
-    let values = if layers.is_none_or(|layers| layers.shows(HideablePictureLayer::Values)) {
-        VALUES_WIDTH
-    } else {
-        0.0
-    };
-    let logs = (columns * column + values + LOGS_PADDING).max(LOGS_WIDTH_MIN);
-
-    let (minimum, preferred) = if acts_on_messages {
-        ACTIVE_INBOX_WIDTHS
-    } else if contents.is_manual {
-        PASSIVE_INBOX_WIDTHS
-    } else {
-        (ROWS_WIDTH, ROWS_WIDTH)
-    };
-    let cluster = (width - logs).clamp(minimum, preferred);
-    let spare = (width - logs - cluster).max(0.0);
-    (cluster + spare / 2.0).round()
+    // A lesson that shows values is about its commands, which then come before a second card.
+    let next_card = if counter > 0.0 { card } else { 0.0 };
+    let is_about_commands =
+        layers.shows(HideablePictureLayer::Values) && layers.columns <= WIDE_COLUMNS_MAX as u64;
+    let taken = spare.take_up_to(if is_about_commands { best - legible } else { 0.0 });
+    cluster += spare.take_whole(next_card);
+    spare.take_up_to(best - legible - taken);
+    cluster += spare.take_whole(next_card);
+    ((cluster + spare.0.max(0.0) / 2.0).round().min(width), has_labels)
 }
 
 #[cfg(test)]
@@ -262,7 +331,7 @@ mod tests {
             ((390.0, 480.0), None, LogEntriesOrigin::Written, false, Rows, true),
             ((390.0, 480.0), Some(Ring), LogEntriesOrigin::Written, false, Ring, true),
             ((800.0, 200.0), None, LogEntriesOrigin::None, false, Rows, true),
-            ((1400.0, 560.0), None, LogEntriesOrigin::Written, true, Ring, true),
+            ((1400.0, 620.0), None, LogEntriesOrigin::Written, true, Ring, true),
             ((1000.0, 560.0), None, LogEntriesOrigin::Written, true, Rows, true),
             ((390.0, 480.0), None, LogEntriesOrigin::None, true, Rows, true),
         ];
@@ -273,11 +342,52 @@ mod tests {
                 is_manual,
                 has_cuts: false,
                 has_requests: false,
-                is_joint: false,
+                is_changing_members: false,
             };
             let division = lay_out_picture(PixelSize { width, height }, chosen, contents, None);
             let found = (division.cluster.arrangement, division.logs.is_some());
             assert_eq!(found, (arrangement, has_logs), "{width} {entries:?} {is_manual}");
+        }
+    }
+
+    #[test]
+    fn in_any_room_the_logs_keep_their_columns_and_the_decision_covers_no_row() {
+        let rooms = (360..1500)
+            .step_by(37)
+            .flat_map(|width| (220..800).step_by(29).map(move |height| (width, height)));
+        for ((width, height), (servers, focus)) in
+            rooms.flat_map(|room| [(3, None), (5, None), (5, Some(2))].map(|it| (room, it)))
+        {
+            let room = PixelSize { width: f64::from(width), height: f64::from(height) };
+            let entries = LogEntriesOrigin::Given;
+            let contents = VisualizationLayoutInputs {
+                servers,
+                entries,
+                is_manual: true,
+                has_cuts: false,
+                has_requests: false,
+                is_changing_members: false,
+            };
+            let hidden = vec![HideablePictureLayer::Client, HideablePictureLayer::Values];
+            let focus = focus.map(ServerSet::first);
+            let layers = LessonDisplaySettings {
+                offers_messages: true,
+                columns: 8,
+                focus,
+                hidden,
+                ..Default::default()
+            };
+
+            let layout = lay_out_picture(room, None, contents, Some(&layers));
+            assert!(layout.logs.unwrap().width >= 8.0 * NARROW_COLUMN, "{room:?}");
+            let Some(area) = layout.decision else { continue };
+            let rows = layout.cluster.rows;
+            assert!(area.top + area.height <= room.height, "{room:?}");
+            for row in 0..focus.map_or(servers, |it| it.len() as usize) {
+                let bottom = rows.top(row) + rows.cell;
+                assert!(bottom <= area.top || area.top + area.height <= rows.top(row), "{room:?} {row}");
+                assert!(bottom <= room.height, "{room:?} {row}");
+            }
         }
     }
 }

@@ -2,13 +2,13 @@
 
 use super::area_layout::{ClusterAndLogsLayout, lay_out_picture};
 use super::cluster_view::ClusterPanel;
-use super::geometry::PixelSize;
+use super::geometry::{DecisionArea, PixelSize};
 use super::lesson_display_settings::LessonDisplaySettings;
-use super::logs::decision_overlay::LastDecisionRow;
+use super::logs::decision::{self, view_model::ServerDecisionView};
 use super::logs::{self, LogGrid};
 use super::selection_toolbar::SelectionToolbar;
 use crate::ui::browser::dom;
-use crate::ui::browser::hooks::{clone, use_element};
+use crate::ui::browser::hooks::{clone, use_element, use_styles};
 use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view, use_view_of};
 use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
@@ -66,11 +66,17 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
     let generation = *use_view(|run_store| run_store.generation());
     let given = *use_memo(generation, |_| logs::source::begins_with_entries(&run_store));
     let ClusterAndLogsProps { detailed, has_details, ref layers } = *props;
-    let division =
-        use_view_of(run_store, (page.arrangement, layers.clone()), move |run_store, (chosen, layers)| {
+    let division = use_view_of(
+        run_store.clone(),
+        (page.arrangement, layers.clone()),
+        move |run_store, (chosen, layers)| {
             lay_out_picture(room, *chosen, logs::source::layout_inputs(run_store, given), layers.as_deref())
-        });
-    let ClusterAndLogsLayout { cluster: stage, logs, has_decision_row: has_band } = *division;
+        },
+    );
+    let ClusterAndLogsLayout { cluster: stage, logs, decision: area } = *division;
+    let decision = use_view_of(run_store, (area, layers.clone()), |run_store, (area, layers)| {
+        area.and_then(|area| Some((area, decision::source::read_current(run_store, layers.as_deref())?)))
+    });
 
     let arrangement = stage.arrangement;
     let class = classes!(
@@ -83,9 +89,23 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
     html! {
         <div ref={root} {class} data-without={layers.as_ref().map(|layers| layers.hidden_names())}>
             <ClusterPanel layout={stage} {detailed} layers={layers.clone()} />
-            if let Some(room) = logs { <LogGrid {room} size={stage.rows} {arrangement} {detailed} layers={layers.clone()} /> }
-            if let Some(layers) = layers.clone().filter(|_| has_band) { <LastDecisionRow {layers} /> }
+            if let Some(room) = logs { <LogGrid {room} size={stage.rows} {arrangement} {detailed} layers={layers.clone()} decision={Rc::clone(&decision)} /> }
+            if let Some((area, decision)) = (*decision).clone() { <DecisionBand {area} {decision} /> }
             <SelectionToolbar {has_details} offers_details={layers.is_none() && page.layout == PageDisplayMode::Workbench} layout={*division} />
         </div>
     }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct DecisionBandProps {
+    area: DecisionArea,
+    decision: ServerDecisionView,
+}
+
+/// A decision that is centred in its area. The logs draw those that line up with their columns.
+#[component]
+fn DecisionBand(DecisionBandProps { area, decision }: &DecisionBandProps) -> Html {
+    let root = use_styles();
+    let style = format!("top:{}px;height:{}px", area.top, area.height);
+    html! { <div ref={root}><div class="decision-band" data-style={style}>{ for decision::draw_frame(decision) }</div></div> }
 }

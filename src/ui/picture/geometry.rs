@@ -6,7 +6,7 @@ mod tests;
 
 pub use partition::{groups, row_order};
 
-use crate::raft::ServerId;
+use crate::raft::{ServerId, ServerSet};
 use crate::sim::{ClientId, Endpoint};
 use crate::timeline::tape::RecordedCutLinks;
 use crate::ui::state::page_state::ServerArrangement;
@@ -102,11 +102,18 @@ const SCALE_MAX: f64 = 1.8;
 /// The font size of labels, in CSS pixels.
 const FONT_SIZE: f64 = 14.0;
 /// The space for role and term beside a server that is drawn in a row.
-const LABELS: f64 = 104.0;
-/// The minimum width of a cluster view that has labels beside its servers.
-const LABELS_FROM: f64 = 240.0;
+pub const LABELS: f64 = 104.0;
+/// The height of a row in which a server's role and term fit beside it.
+pub const LABELLED_PITCH_MIN: f64 = 40.0;
+/// The radius of the smallest server on whose rim a term does not cover the name.
+pub const BADGED_RADIUS_MIN: f64 = 17.0;
+/// The minimum size of a touch target.
+pub const TOUCH_TARGET: f64 = 44.0;
+/// The size of a waiting message's card, and the width of a narrow one.
+pub const CARD: PixelSize = PixelSize { width: 124.0, height: 52.0 };
+pub const NARROW_CARD: f64 = 80.0;
 /// The room on each side of a ring for its inboxes, in CSS pixels.
-const INBOX_MARGIN: f64 = 104.0;
+const INBOX_MARGIN: f64 = CARD.width - 14.0;
 /// The horizontal distance between clients that are drawn in a row, in CSS pixels.
 const CLIENT_PITCH: f64 = 184.0;
 
@@ -135,6 +142,16 @@ pub struct LogRowSize {
     pub cell: f64,
 }
 
+/// The tallest cell beside inboxes or a decision.
+const CELL_MAX: f64 = 76.0;
+
+/// The strip of the picture in which a decision is drawn, in CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct DecisionArea {
+    pub top: f64,
+    pub height: f64,
+}
+
 impl LogRowSize {
     /// Fits a row for each server into `height`.
     #[must_use]
@@ -146,14 +163,31 @@ impl LogRowSize {
         LogRowSize { head, pitch, cell }
     }
 
-    /// Centres the rows in `height`, with gaps that are large enough to draw a decision. Cells take `share`
-    /// of a row.
+    /// Centres the rows in `height`.
     #[must_use]
-    pub fn with_gaps(servers: usize, height: f64, head: f64, share: f64) -> LogRowSize {
-        let pitch = ((height - head - 2.0) / servers as f64).floor().clamp(12.0, 184.0);
-        let cell = (pitch * share).max((pitch - 22.0).min(40.0)).min(76.0).floor();
+    pub fn centred(servers: usize, height: f64, head: f64) -> LogRowSize {
+        let pitch = ((height - head - 2.0) / servers as f64).floor().clamp(12.0, 140.0);
+        // The gap below the cells holds deleted entries.
+        let cell = (pitch * 0.58).max((pitch - 22.0).min(40.0)).min(CELL_MAX).floor();
         let spare = (height - head - pitch * servers as f64).max(0.0);
         LogRowSize { head: head + (spare / 2.0).floor(), pitch, cell }
+    }
+
+    /// Centres two rows in `height`, with a frame of this height between them.
+    #[must_use]
+    pub fn around_frame(height: f64, head: f64, frame: f64) -> (LogRowSize, DecisionArea) {
+        // There are two cells, and a gap of half their height below each and above the second.
+        let cell = ((height - head - frame - 2.0) / 3.5).min(CELL_MAX).floor();
+        let gap = (cell / 2.0).floor();
+        let spare = height - head - frame - 2.0 * cell - 3.0 * gap;
+        let rows = LogRowSize { head: head + (spare / 2.0).floor(), pitch: cell + frame + 2.0 * gap, cell };
+        (rows, DecisionArea { top: rows.top(0) + cell + gap, height: frame })
+    }
+
+    /// The radius of a server at the head of a row.
+    #[must_use]
+    pub fn server_radius(self) -> f64 {
+        (self.cell * 0.54).max((self.pitch * 0.4).min(20.0)).min(32.0)
     }
 
     /// The room between the cells of two rows.
@@ -197,6 +231,10 @@ pub struct ClusterGeometry {
     pub has_inboxes: bool,
     /// Whether the clients are drawn side by side above the rows, with room for their requests.
     pub has_client_row: bool,
+    /// Whether servers in rows have their roles and terms beside them.
+    pub has_labels: bool,
+    /// The servers to which the rows are limited, if they are.
+    pub focus: Option<ServerSet>,
 }
 
 /// The size and arrangement of the cluster view.
@@ -207,6 +245,10 @@ pub struct ClusterLayout {
     pub rows: LogRowSize,
     pub has_inboxes: bool,
     pub has_client_row: bool,
+    /// Whether servers in rows have their roles and terms beside them.
+    pub has_labels: bool,
+    /// The servers to which the rows are limited, if they are.
+    pub focus: Option<ServerSet>,
 }
 
 impl ClusterLayout {
@@ -220,6 +262,8 @@ impl ClusterLayout {
             rows,
             has_inboxes: false,
             has_client_row: false,
+            has_labels: true,
+            focus: None,
         }
     }
 }
@@ -254,7 +298,8 @@ impl ClusterGeometry {
     /// pixels.
     #[must_use]
     pub fn new(servers: u8, layout: ClusterLayout) -> ClusterGeometry {
-        let ClusterLayout { size: room, arrangement, rows, has_inboxes, has_client_row } = layout;
+        let ClusterLayout { size: room, arrangement, rows, has_inboxes, has_client_row, has_labels, focus } =
+            layout;
         let (width, height) = if servers <= 5 { (504.0, 500.0) } else { (660.0, 640.0) };
         let ring_width = room.width - if has_inboxes { 2.0 * INBOX_MARGIN } else { 0.0 };
         let scale = match arrangement {
@@ -274,7 +319,15 @@ impl ClusterGeometry {
             rows,
             has_inboxes,
             has_client_row,
+            has_labels,
+            focus,
         }
+    }
+
+    /// Whether a client or a server is drawn.
+    #[must_use]
+    pub fn shows(&self, end: Endpoint) -> bool {
+        self.focus.zip(end.server()).is_none_or(|(focus, id)| focus.contains(id))
     }
 
     /// The radius of a server.
@@ -283,12 +336,10 @@ impl ClusterGeometry {
         match self.arrangement {
             ServerArrangement::Ring => RADIUS,
             // On a phone, shrink the servers to leave room for the message cards.
-            ServerArrangement::Rows if self.has_inboxes && self.width < LABELS_FROM => {
+            ServerArrangement::Rows if self.has_inboxes && !self.has_labels => {
                 (self.rows.pitch * 0.4).min(22.0)
             }
-            ServerArrangement::Rows => {
-                (self.rows.cell * 0.54).max((self.rows.pitch * 0.4).min(20.0)).min(self.width * 0.22)
-            }
+            ServerArrangement::Rows => self.rows.server_radius().min(self.width * 0.22),
         }
     }
 
@@ -296,9 +347,7 @@ impl ClusterGeometry {
     pub fn labels(&self) -> ServerLabelPlacement {
         match self.arrangement {
             ServerArrangement::Ring => ServerLabelPlacement::Below,
-            ServerArrangement::Rows if self.width >= LABELS_FROM && self.rows.cell >= 36.0 => {
-                ServerLabelPlacement::Beside
-            }
+            ServerArrangement::Rows if self.has_labels => ServerLabelPlacement::Beside,
             ServerArrangement::Rows => ServerLabelPlacement::Corner,
         }
     }
@@ -335,9 +384,10 @@ impl ClusterGeometry {
         // With an odd number of servers, none is at the very bottom of the circle.
         let lowest = ClusterGeometry::on_circle(count / 2, count).y.max(0.5);
         let half_width = if self.has_inboxes { 252.0 } else { self.width / 2.0 };
-        let radius =
-            ((self.height - TOP_MARGIN - BOTTOM_MARGIN) / (1.0 + lowest)).min(half_width - SIDE_MARGIN);
-        let top = (self.height + TOP_MARGIN - BOTTOM_MARGIN - radius * (1.0 + lowest)) / 2.0;
+        // A small ring has larger letters.
+        let bottom = BOTTOM_MARGIN.max(RADIUS + 8.0 + 2.7 * self.font_size);
+        let radius = ((self.height - TOP_MARGIN - bottom) / (1.0 + lowest)).min(half_width - SIDE_MARGIN);
+        let top = (self.height + TOP_MARGIN - bottom - radius * (1.0 + lowest)) / 2.0;
         (SvgPoint { x: self.width / 2.0, y: top + radius }, radius)
     }
 
@@ -345,7 +395,8 @@ impl ClusterGeometry {
     #[must_use]
     pub fn unpartitioned_position(&self, id: ServerId) -> SvgPoint {
         if self.arrangement == ServerArrangement::Rows {
-            return self.in_row(id.slot());
+            let above = |focus: ServerSet| focus.iter().filter(|other| *other < id).count();
+            return self.in_row(self.focus.map_or(id.slot(), above));
         }
         if self.servers == 1 {
             return SvgPoint { x: self.width / 2.0 + 70.0, y: self.height / 2.0 };
@@ -357,7 +408,11 @@ impl ClusterGeometry {
     }
 
     fn in_row(&self, row: usize) -> SvgPoint {
-        let labels = if self.labels() == ServerLabelPlacement::Beside { LABELS } else { 8.0 };
+        let labels = match self.labels() {
+            ServerLabelPlacement::Beside => LABELS,
+            _ if self.server_radius() < BADGED_RADIUS_MIN => 20.0,
+            _ => 8.0,
+        };
         SvgPoint {
             x: self.width - labels - self.server_radius(),
             y: self.rows.top(row) + self.rows.cell / 2.0,
@@ -370,7 +425,8 @@ impl ClusterGeometry {
         let homes = || {
             (ServerId::first(self.servers).map(|id| self.unpartitioned_position(id)).collect(), Vec::new())
         };
-        let (servers, walls) = partition::place_partition(self, cuts).unwrap_or_else(homes);
+        let (servers, walls) =
+            partition::place_partition(self, cuts).filter(|_| self.focus.is_none()).unwrap_or_else(homes);
         let clients =
             clients.iter().enumerate().map(|(n, id)| (*id, self.client_position(n, clients.len(), &walls)));
         ClusterPositions { clients: clients.collect(), servers, partition_lines: walls }

@@ -1,6 +1,7 @@
 //! A lesson's settings for the picture: which parts are hidden, and which entries are marked.
 
-use crate::raft::{Index, ServerId, Term};
+use crate::raft::{Index, ServerId, ServerSet, Term};
+use crate::sim::PacketName;
 use crate::ui::state::page_state::ServerArrangement;
 
 /// A part of the picture that a lesson can hide.
@@ -34,12 +35,18 @@ pub struct LessonDisplaySettings {
     pub arrangement: Option<ServerArrangement>,
     /// The parts of the picture that the lesson hides.
     pub hidden: Vec<HideablePictureLayer>,
+    /// The servers to which the picture is limited, if it is.
+    pub focus: Option<ServerSet>,
     /// The log entries that are highlighted.
     pub highlighted_entries: Vec<(ServerId, Index)>,
     /// The commands to show in entries that have none of their own.
     pub values: Vec<(Index, Term, String)>,
     /// Whether the learner acts on messages, which then wait in inboxes whenever time stops.
     pub offers_messages: bool,
+    /// The waiting messages that the step's question is about. They get cards before all others.
+    pub needed_messages: Vec<PacketName>,
+    /// Whether nothing happens in the step, so that it needs no room for a decision.
+    pub is_still: bool,
     /// The first event after the set-up. Earlier decisions are not drawn.
     pub since: u64,
     /// The last index that the logs are expected to reach in this step.

@@ -1,12 +1,14 @@
 //! Standalone figures of a log or a server's decision, for the *Why?* panel and for test verdicts.
 
-use super::geometry::LogRowSize;
+use super::geometry::{DecisionArea, LogRowSize};
 use super::logs::column_widths::LogColumnLayout;
-use super::logs::decision_overlay::view_model::{AppendEntriesView, ServerDecisionView};
-use super::logs::decision_overlay::{append_entries, draw_line, source};
+use super::logs::decision::view_model::{AppendEntriesView, ServerDecisionView};
+use super::logs::decision::{append_entries, draw_frame, source};
 use super::logs::row::{LogRow, below_cells};
 use super::logs::view_model::{DeletedLogEntryView, LogCellView, LogRowView};
 use super::logs::{self, draw_indexes};
+use super::majority_drawing::MajorityDrawing;
+use crate::explain::majority_overlap::MajorityOverlap;
 use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::sim::EventId;
@@ -16,6 +18,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const SIZE: LogRowSize = LogRowSize { head: 18.0, pitch: 128.0, cell: 44.0 };
+/// The place of an AppendEntries above the log, and the room that it takes with the sign below it.
+const REQUEST: DecisionArea = DecisionArea { top: 20.0, height: 72.0 };
+const REQUEST_ROOM: f64 = REQUEST.height + 28.0;
+/// The room at the sides for the request's frame.
+const MARGIN: f64 = 6.0;
 
 /// Returns the view of a log of which only these entries are known.
 pub fn make_row(id: ServerId, cells: Vec<LogCellView>) -> Rc<LogRowView> {
@@ -25,31 +32,28 @@ pub fn make_row(id: ServerId, cells: Vec<LogCellView>) -> Rc<LogRowView> {
 
 /// Columns that several figures share, so that their entries line up.
 pub fn fit_columns(rows: &[Rc<LogRowView>], indexes: RangeInclusive<u64>, width: f64) -> Rc<LogColumnLayout> {
-    Rc::new(LogColumnLayout::fit(rows, indexes, SIZE, 0.0, width))
+    Rc::new(LogColumnLayout::fit(rows, indexes, SIZE, MARGIN, width - MARGIN))
 }
 
-/// Draws one log, and below it an AppendEntries or the entries that were deleted from it.
+/// Draws one log, with an AppendEntries above it, and below it the entries that were deleted from it.
 pub fn draw_log(
     row: &Rc<LogRowView>,
     columns: &Rc<LogColumnLayout>,
-    piece: Option<&AppendEntriesView>,
+    request: Option<&AppendEntriesView>,
     ghosts: Vec<DeletedLogEntryView>,
 ) -> Html {
-    let (top, height) = below_cells(SIZE);
-    let bottom = match piece {
-        Some(piece) if piece.from.is_some() => SIZE.pitch,
-        None if ghosts.is_empty() => SIZE.cell,
-        _ => top + height,
-    };
-    let width = columns.right;
-    let height = SIZE.top(0) + bottom + 4.0;
+    let (ghosts_top, ghosts_height) = below_cells(SIZE);
+    let top = SIZE.top(0) + if request.is_some() { REQUEST_ROOM } else { 0.0 };
+    let height = top + if ghosts.is_empty() { SIZE.cell } else { ghosts_top + ghosts_height } + 4.0;
+    let width = columns.right + MARGIN;
     html! {
         <svg class="log-grid log-figure" width={width.to_string()} viewBox={format!("0 0 {width} {height}")} font-size={SIZE.font_size().to_string()}
             role="group" aria-label={say!("log-title").to_string()}>
             { draw_indexes(columns, SIZE.head - 4.0) }
-            <g transform={format!("translate(0 {})", SIZE.top(0))}>
-                { for piece.map(|piece| append_entries::draw_append_entries(piece, columns, SIZE, &ghosts)) }
+            { for request.map(|request| append_entries::draw_request(request, columns, REQUEST, width - 1.0)) }
+            <g transform={format!("translate(0 {top})")}>
                 <LogRow row={Rc::clone(row)} columns={Rc::clone(columns)} size={SIZE} choose={Callback::noop()} {ghosts} />
+                { for request.and_then(|request| append_entries::draw_check(request, columns, SIZE)) }
             </g>
         </svg>
     }
@@ -59,13 +63,22 @@ pub fn draw_log(
 /// may have changed.
 pub fn draw_decision(run_store: &RunStore, event: EventId) -> Option<Html> {
     let (server, decision) = source::find_decision(run_store, event)?;
-    let ServerDecisionView::Append(piece) = &decision else { return draw_line(&decision) };
+    let piece = match &decision {
+        ServerDecisionView::Append(piece) => piece,
+        ServerDecisionView::Count(group) => {
+            return Some(
+                html! { <MajorityDrawing key={event.0} overlap={Rc::new(MajorityOverlap::of_group(*group))} /> },
+            );
+        }
+        ServerDecisionView::Compare(_) => return draw_frame(&decision),
+    };
 
-    let own = piece
+    let check = piece.check?;
+    let own = check
         .own_term
         .filter(|_| piece.prev_index.0 > 0)
         .map(|term| LogCellView::new(piece.prev_index, term, String::new()));
-    let stored = piece.entries.iter().filter(|_| piece.is_accepted).cloned();
+    let stored = piece.entries.iter().filter(|_| check.is_accepted).cloned();
     let row = make_row(server, own.into_iter().chain(stored).collect());
     let deletion = source::find_deletion(run_store, event).map(|from| (server, from, event));
     let ghosts = logs::source::deleted_entries(run_store, deletion.as_slice(), None);

@@ -2,13 +2,13 @@
 //! at the end of each row.
 
 pub mod column_widths;
-pub mod decision_overlay;
+pub mod decision;
 pub mod row;
 pub mod source;
 pub mod view_model;
 
 use super::cluster_view::server_shapes;
-use super::geometry::{LogRowSize, PixelSize, RADIUS, ROWS_HEAD, SvgPoint};
+use super::geometry::{DecisionArea, LogRowSize, PixelSize, RADIUS, ROWS_HEAD, SvgPoint};
 use super::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use super::text_width;
 use crate::i18n::{LocalizedText, say};
@@ -20,9 +20,8 @@ use crate::ui::state::page_state::{PageDisplayMode, ServerArrangement};
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::widgets::localized_html::IntoHtml;
 use column_widths::LogColumnLayout;
-use decision_overlay::LogDecisionOverlay;
-use decision_overlay::source::list_decisions;
-use decision_overlay::view_model::ServerDecisionView;
+use decision::append_entries::{draw_mark, draw_request};
+use decision::view_model::ServerDecisionView;
 use row::LogRow;
 use std::rc::Rc;
 use view_model::{LogRowView, LogViewOptions};
@@ -33,6 +32,9 @@ use yew::prelude::*;
 const COLUMNS_MAX: u64 = 24;
 /// The space at the sides, in CSS pixels.
 const PADDING: f64 = 16.0;
+/// The font size of the key to the colours, and the room for the title before it.
+const KEY_LETTERS: f64 = 12.0;
+const TITLES_WIDTH: f64 = 70.0;
 /// The font size and the line height of the state machine's values.
 const VALUE_LETTERS: f64 = 16.0;
 const VALUE_LINE: f64 = 18.0;
@@ -47,36 +49,48 @@ pub struct LogGridProps {
     /// Whether to show nextIndex, matchIndex, and which entries are not on disk yet.
     pub detailed: bool,
     pub layers: Option<Rc<LessonDisplaySettings>>,
+    pub decision: Rc<Option<(DecisionArea, ServerDecisionView)>>,
 }
 
 /// The logs of all servers.
 #[component]
 pub fn LogGrid(props: &LogGridProps) -> Html {
-    let &LogGridProps { room, size, arrangement, detailed, ref layers } = props;
+    let &LogGridProps { room, size, arrangement, detailed, ref layers, ref decision } = props;
     let run_store = use_run_store();
     let extent = use_view(source::index_range);
     let invites = use_page().layout == PageDisplayMode::Workbench;
-
-    // The run's generation and the last visible index, if the user has paged back to older entries.
-    let paged = use_state_eq(|| None::<(u64, u64)>);
-    let own = paged.filter(|(generation, _)| *generation == run_store.generation()).map(|(_, end)| end);
-    let end = own.or(extent.violation_index.map(|index| index + 2)).unwrap_or(u64::MAX).min(extent.last);
-    let first = end.saturating_sub(COLUMNS_MAX).max(extent.compacted.min(end)) + 1;
-
-    let in_rows = arrangement == ServerArrangement::Rows;
-    let wanted = LogViewOptions { first, last: end, by_sides: in_rows, detailed };
-    let rows = use_view_of(run_store.clone(), layers.clone(), move |run_store, layers| {
-        let mut rows = source::rows(run_store, &wanted);
-        layers.iter().for_each(|layers| view_model::fill_values(&mut rows, layers));
-        rows
-    });
     let deletions = use_view(source::recent_truncations);
     // Memoised, since looking up deleted entries is costly.
     let ghosts = use_memo((run_store.generation(), deletions, layers.clone()), |(_, deletions, layers)| {
         source::deleted_entries(&run_store, deletions, layers.as_deref())
     });
-    let decisions = use_view_of(run_store.clone(), layers.clone(), |run_store, layers| {
-        list_decisions(run_store, layers.as_deref())
+    // Deleted entries may lie beyond the longest log.
+    let last = ghosts.iter().map(|ghost| ghost.index.0).fold(extent.last, u64::max);
+
+    // The run's generation and the last visible index, if the user has paged back to older entries.
+    let paged = use_state_eq(|| None::<(u64, u64)>);
+    let own = paged.filter(|(generation, _)| *generation == run_store.generation()).map(|(_, end)| end);
+    let end = own.or(extent.violation_index.map(|index| index + 2)).unwrap_or(u64::MAX).min(last);
+    let first = end.saturating_sub(COLUMNS_MAX).max(extent.compacted.min(end)) + 1;
+
+    let in_rows = arrangement == ServerArrangement::Rows;
+    let wanted = LogViewOptions {
+        first,
+        last: end,
+        by_sides: in_rows && layers.as_ref().is_none_or(|it| it.focus.is_none()),
+        detailed,
+    };
+    let rows = use_view_of(run_store.clone(), layers.clone(), move |run_store, layers| {
+        let mut rows = source::rows(run_store, &wanted);
+        if let Some(layers) = layers {
+            rows.retain(|row| layers.focus.is_none_or(|focus| focus.contains(row.id)));
+            view_model::fill_values(&mut rows, layers);
+            if layers.focus.is_some() {
+                // The note counts servers that are not shown.
+                rows.iter_mut().for_each(|row| Rc::make_mut(row).commit_blocker = None);
+            }
+        }
+        rows
     });
 
     let marked = layers.as_ref().map_or(&[][..], |layers| &layers.highlighted_entries);
@@ -86,8 +100,12 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     let values = if has_values { (room.width * 0.18).clamp(62.0, 160.0).round() } else { 0.0 };
     let right = room.width - values - PADDING.min(room.width * 0.02);
     // nextIndex may point beyond the last entry.
-    let beyond = if detailed && layers.is_some() { 12.0 } else { 0.0 };
-    let columns = Rc::new(LogColumnLayout::fit(&rows, first..=end, size, left, right - beyond));
+    let beyond = if detailed && layers.is_some() { (room.width * 0.08).clamp(12.0, 48.0) } else { 0.0 };
+    let columns = {
+        let mut columns = LogColumnLayout::fit(&rows, first..=end, size, left, right - beyond);
+        columns.right = right;
+        Rc::new(columns)
+    };
 
     let page = |name, label: LocalizedText, sign: &str, to: Option<u64>| {
         let paged = paged.setter();
@@ -97,9 +115,9 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     };
     let older = (columns.first > extent.compacted + 1)
         .then(|| page("older-entries", say!("log-older"), "‹", Some(columns.first - 1)));
-    let newer = (end < extent.last).then(|| {
+    let newer = (end < last).then(|| {
         let next = 2 * end + 1 - columns.first;
-        page("newer-entries", say!("log-newer"), "›", Some(if next < extent.last { next } else { u64::MAX }))
+        page("newer-entries", say!("log-newer"), "›", Some(if next < last { next } else { u64::MAX }))
     });
 
     let choose =
@@ -109,21 +127,24 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
         dom::set_style(&head, "top", &format!("{}px", (size.head - 50.0).max(0.0)))
     });
 
-    let find_decision =
-        |row: &LogRowView| decisions.iter().find(|(id, _)| *id == row.id).map(|(_, decision)| decision);
-    // The gap below a row can show deleted entries together with an AppendEntries, but not with any other
-    // decision.
-    let list_ghosts = |row: &LogRowView| match find_decision(row) {
-        None | Some(ServerDecisionView::Append(_)) => row.deleted_entries(&ghosts),
-        Some(_) => Vec::new(),
+    // Grey is the rarer colour, so it is the one to explain while it is drawn.
+    let has_grey = rows.iter().flat_map(|row| &row.cells).any(|cell| cell.is_forgotten);
+    let key = String::from(if has_grey { say!("log-key-grey") } else { say!("log-key") });
+    let fits_key = text_width::width(&key) * KEY_LETTERS + TITLES_WIDTH + values <= room.width;
+    let request = match &**decision {
+        Some((area, ServerDecisionView::Append(request))) => {
+            Some(draw_request(request, &columns, *area, room.width - 2.0))
+        }
+        _ => None,
     };
+    let decided = |row: &LogRowView| draw_mark(&decision.as_ref().as_ref()?.1, row.id, &columns, size);
 
     html! {
         <section class="logs" aria-label={say!("log-title").to_string()}>
             <div ref={head} class="logs-head">
                 if titled {
                     <h2>{ if extent.is_black_box { say!("log-applied") } else { say!("log-title") }.into_html() }</h2>
-                    if extent.last > 0 && !extent.is_black_box { <span class="faint">{ say!("log-key").into_html() }</span> }
+                    if extent.last > 0 && !extent.is_black_box && fits_key { <span class="faint">{ key }</span> }
                 }
                 { for older }{ for newer }
                 if titled && has_values { <h2 class="logs-values">{ say!("log-values").into_html() }</h2> }
@@ -134,9 +155,9 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
                 { for rows.iter().enumerate().map(|(n, row)| html! {
                     <g key={row.id.number()} transform={format!("translate(0 {})", size.top(n))}>
                         if !in_rows { { draw_row_header(row, size, &choose) } }
-                        <LogRow row={Rc::clone(row)} columns={Rc::clone(&columns)} {size} choose={choose.clone()} ghosts={list_ghosts(row)}
-                            is_gap_taken={find_decision(row).is_some()} names_next={layers.is_some()} />
+                        <LogRow row={Rc::clone(row)} columns={Rc::clone(&columns)} {size} choose={choose.clone()} ghosts={row.deleted_entries(&ghosts)} names_progress={layers.is_some()} />
                         { marked.iter().filter(|(id, _)| *id == row.id).filter_map(|(_, index)| draw_cell_mark(&columns, *index, size)).collect::<Html>() }
+                        if let Some(mark) = decided(row) { <g data-decided={row.id.to_string()}>{ mark }</g> }
                         if has_values { { draw_values(row, size, right + values, values) } }
                     </g>
                 }) }
@@ -144,9 +165,7 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
                     <text key="empty" class="log-empty" x={(left + 10.0).to_string()} y={(size.top(0) + size.cell / 2.0 + 5.0).to_string()}>{ say!("log-all-empty", invites).into_html() }</text>
                 }
             </svg>
-            if !decisions.is_empty() {
-                <LogDecisionOverlay decisions={Rc::clone(&decisions)} rows={Rc::clone(&rows)} ghosts={Rc::clone(&ghosts)} columns={Rc::clone(&columns)} {size} {room} />
-            }
+            if let Some(request) = request { <svg class="log-request" width={room.width.to_string()} height={room.height.to_string()}>{ request }</svg> }
         </section>
     }
 }

@@ -25,6 +25,16 @@ impl MajorityCount {
         counts.into_iter().find(|count| count.of > 0 && count.have < count.needs())
     }
 
+    /// Returns the sets of voters that each need a majority, named `old` and `new` if there are two (§6).
+    #[must_use]
+    pub fn list_halves(configuration: &Configuration) -> Vec<(Option<&'static str>, ServerSet)> {
+        if configuration.is_joint() {
+            vec![(Some("old"), configuration.outgoing), (Some("new"), configuration.voters)]
+        } else {
+            vec![(None, configuration.voters)]
+        }
+    }
+
     #[must_use]
     pub fn needs(self) -> u32 {
         majority_of(self.of)

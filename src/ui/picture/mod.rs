@@ -10,9 +10,12 @@ pub mod lesson_display_settings;
 pub mod log_figure;
 pub mod logs;
 mod majority_count;
+pub mod majority_drawing;
 mod selection_toolbar;
 pub mod space_time_diagram;
 pub mod term_history;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
 mod text_width;
 pub mod time_bar;
 

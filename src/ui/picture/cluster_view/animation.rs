@@ -180,7 +180,7 @@ impl ClusterAnimator {
     /// would flicker.
     fn write_arcs(&mut self, run_store: &RunStore, view_us: f64) {
         let full = run_store.is_flow() && run_store.speed() > FLICKER_SPEED;
-        let parts = if self.reduced_motion { ARC_PARTS.1 } else { ARC_PARTS.0 };
+        let parts = if self.reduced_motion && run_store.is_playing() { ARC_PARTS.1 } else { ARC_PARTS.0 };
         for arc in &mut self.arcs {
             let span = source::time_span(run_store, arc.subject).filter(|_| !full);
             let hidden = span.map_or(0, |(from_us, to_us)| {

@@ -4,7 +4,7 @@ mod animation;
 mod avoid_overlap;
 mod client;
 mod drag_to_partition;
-mod inbox;
+pub(super) mod inbox;
 pub mod legend;
 mod links;
 mod message;
@@ -163,6 +163,8 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
         && !geometry.has_inboxes
         && page.layout != PageDisplayMode::Embed
         && page.partition.is_none();
+    let hidden =
+        geometry.focus.map(|focus| ServerSet::first(geometry.servers).minus(focus)).unwrap_or_default();
     let classes = classes!("stage", view.shows_traffic_lines.then_some("flowing"));
 
     html! {
@@ -191,6 +193,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
             <canvas class="flying" aria-hidden="true"></canvas>
             if geometry.has_inboxes { <Inboxes {geometry} {room} places={view.positions.clone()} layers={props.layers.clone()} /> }
             if let Some(hint) = hint { <p class="stage-hint">{ hint.into_html() }</p> }
+            if !hidden.is_empty() { <p class="stage-hidden">{ say!("stage-not-shown", servers = hidden).into_html() }</p> }
             if view.omitted_packets > 0 {
                 <p class="stage-more">{ say!("stage-more-messages", count = view.omitted_packets).into_html() }</p>
             }

@@ -7,11 +7,16 @@ use crate::i18n::{LocalizedText, say};
 use crate::raft::{RoleName, ServerId};
 use crate::ui::browser::hooks::clone;
 use crate::ui::labels;
-use crate::ui::picture::geometry::{BezierPath, ClusterGeometry, RADIUS, ServerLabelPlacement, SvgPoint};
+use crate::ui::picture::geometry::{
+    BADGED_RADIUS_MIN, BezierPath, ClusterGeometry, RADIUS, ServerLabelPlacement, SvgPoint,
+};
 use crate::ui::picture::{join_clauses, role_key, text_width};
 use crate::ui::state::run_store::membership::MembershipStatus;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
+
+/// The height of a row with room for role, term and remark, in CSS pixels.
+const THREE_LINES: f64 = 58.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ServerGlyphProps {
@@ -149,24 +154,36 @@ fn draw_labels(server: &ServerView, geometry: ClusterGeometry) -> Html {
     let role =
         classes!("server-name", (server.up && server.role == Some(RoleName::Leader)).then_some("leads"));
     let remark = status_remark(server);
+    let corner = match radius < BADGED_RADIUS_MIN {
+        true => SvgPoint { x: radius + 0.6 * letters, y: 0.0 },
+        false => SvgPoint { x: radius * 0.8, y: radius * 0.8 },
+    };
     match geometry.labels() {
         ServerLabelPlacement::Corner => html! {
             <>
-                { for term.map(|term| badge(SvgPoint { x: radius * 0.75, y: radius * 0.75 }, term.to_string(), 0.0)) }
+                { for term.map(|term| badge(corner, term.to_string(), 0.0)) }
                 if let Some(vote) = server.voted_for.filter(|_| geometry.rows.pitch >= 2.0 * radius + 16.0) {
                     { draw_short_vote(vote, radius) }
                 }
             </>
         },
-        ServerLabelPlacement::Beside => html! {
-            <>
-                <text class={classes!(role, "beside")} x={format!("{:.0}", radius + 12.0)} y="-6">{ role_text(server).into_html() }</text>
-                { for named(SvgPoint { x: radius + 10.0, y: 11.0 }, 0.5) }
-                if let Some(remark) = remark {
-                    <text class="server-remark beside" x={format!("{:.0}", radius + 12.0)} y="36">{ remark.into_html() }</text>
-                }
-            </>
-        },
+        ServerLabelPlacement::Beside => {
+            // A low row has two lines. The remark replaces a role that the server's shape shows too.
+            let has_three_lines = geometry.rows.pitch >= THREE_LINES;
+            let remark = remark.filter(|_| has_three_lines || server.up && !server.paused);
+            let x = format!("{:.0}", radius + 12.0);
+            html! {
+                <>
+                    if has_three_lines || remark.is_none() {
+                        <text class={classes!(role, "beside")} x={x.clone()} y="-6">{ role_text(server).into_html() }</text>
+                    }
+                    { for named(SvgPoint { x: radius + 10.0, y: 11.0 }, 0.5) }
+                    if let Some(remark) = remark {
+                        <text class="server-remark beside" {x} y={if has_three_lines { "36" } else { "-6" }}>{ remark }</text>
+                    }
+                </>
+            }
+        }
         ServerLabelPlacement::Below => html! {
             <>
                 { for named(SvgPoint { x: 0.0, y: radius + 5.0 + 0.7 * letters }, 0.0) }
@@ -181,26 +198,21 @@ fn draw_labels(server: &ServerView, geometry: ClusterGeometry) -> Html {
 }
 
 /// Returns a remark on a server's faulty disk or clock, or else on its membership, or else on its vote.
-fn status_remark(server: &ServerView) -> Option<LocalizedText> {
-    let place = match server.member {
-        MembershipStatus::Old => Some("old"),
-        MembershipStatus::New => Some("new"),
-        MembershipStatus::Both => Some("both"),
-        MembershipStatus::Outside if server.up && server.role != Some(RoleName::Follower) => Some("outside"),
-        _ => None,
-    };
-    server
-        .machine_fault
-        .map(|oddity| say!("stage-oddity", oddity))
-        .or(place.map(|place| say!("stage-votes-in", place)))
-        .or(server.voted_for.map(|vote| say!("stage-voted", vote)))
+fn status_remark(server: &ServerView) -> Option<String> {
+    let is_outsider =
+        server.member == MembershipStatus::Outside && server.up && server.role != Some(RoleName::Follower);
+    let fault = server.machine_fault.map(|oddity| say!("stage-oddity", oddity).into());
+    fault
+        .or(is_outsider.then(|| say!("stage-role", role = "outside").into()))
+        .or(server.configuration.as_ref().map(labels::configuration_text))
+        .or(server.voted_for.map(|vote| say!("stage-voted", vote).into()))
 }
 
 /// Draws the remark above a server in the ring, shifted sideways if needed to stay inside the view.
 fn draw_remark(server: &ServerView, geometry: ClusterGeometry) -> Html {
     let reaches =
         server.reaches.map(|it| say!("stage-reaches", have = it.have, of = it.of, needs = it.needs()));
-    let Some(line) = reaches.or_else(|| status_remark(server)).map(String::from) else { return html! {} };
+    let Some(line) = reaches.map(String::from).or_else(|| status_remark(server)) else { return html! {} };
 
     let half = text_width::width(&line) * geometry.font_size * 0.47 + 4.0;
     let x = server.place.x.max(half).min(geometry.width - half) - server.place.x;
@@ -236,6 +248,10 @@ fn aria_label(server: &ServerView) -> String {
         Some(say!("stage-role", role)),
         server.paused.then(|| say!("stage-role", role = "paused")),
         server.member.label(),
+        server
+            .configuration
+            .as_ref()
+            .map(|own| say!("stage-configuration-spoken", text = labels::configuration_text(own))),
         server.voted_for.map(|vote| say!("stage-voted", vote)),
         server.reaches.map(|it| say!("stage-reaches", have = it.have, of = it.of, needs = it.needs())),
         server.snapshot.map(|_| say!("stage-receives-snapshot")),

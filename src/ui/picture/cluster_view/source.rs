@@ -23,6 +23,7 @@ use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, LABEL_WIDT
 use crate::ui::picture::lesson_display_settings::HideablePictureLayer;
 use crate::ui::picture::majority_count::MajorityCount;
 use crate::ui::picture::text_width::{self, shortened};
+use crate::ui::state::run_store::membership::MembershipStatus;
 use crate::ui::state::run_store::{AnimatedMovement, RunStore, SelectedItem, membership};
 
 /// The maximum number of messages that are drawn.
@@ -66,8 +67,12 @@ pub fn read_cluster(
 
         let members = membership::displayed_configuration(world);
         let mut servers = Vec::with_capacity(world.servers().len());
-        for state in world.servers() {
+        let is_changing = membership::is_changing(world, &members);
+        for state in world.servers().iter().filter(|it| geometry.shows(Endpoint::Server(it.node.id()))) {
             let mut view = read_server(world, state, &members, &places, selected);
+            if is_changing && state.up && view.member != MembershipStatus::Outside {
+                view.configuration = Some(*state.node.configuration());
+            }
             view.in_violation = accused.contains(view.id);
             if shows_votes && state.up && state.node.leader().is_none() {
                 view.voted_for = state.node.voted_for().filter(|vote| *vote != view.id);
@@ -102,7 +107,7 @@ pub fn read_cluster(
             packets,
             omitted_packets: more,
             shows_traffic_lines: flow,
-            joint: members.is_joint(),
+            joint: members.is_joint() && layers.is_none() && !layout.has_inboxes,
             geometry,
             positions: places,
         }
@@ -131,7 +136,9 @@ fn list_stationary(
             }
         }
     }
-    packets.retain(|packet| packet.stopped_at.is_some());
+    // At rest, a message that will be lost would seem to have got through.
+    packets
+        .retain(|packet| packet.stopped_at.is_some() && !(is_lesson && packet.will_be_lost && !packet.held));
 
     // In manual mode and in a paused lesson, legible labels matter more than exact positions.
     if run.world().is_manual() || is_lesson && !run_store.is_playing() {
@@ -266,7 +273,8 @@ fn read_server(
         role: Some(summary.role).filter(|role| *role == RoleName::Leader || !world.is_black_box()),
         term: Some(summary.term),
         log: (!world.is_black_box()).then_some((summary.commit, summary.last_index)),
-        member: membership::membership_status(members, server),
+        member: membership::membership_status(world, members, server),
+        configuration: None,
         votes,
         voted_for: None,
         reaches: reachable_minority(world, server),
@@ -400,7 +408,8 @@ fn describe_result(done: &FinishedRequest, is_violation: bool) -> String {
 /// Returns the newest messages in flight, sorted by send time and name so that their keys keep their order.
 fn read_packets(run: &Run, selected: Option<SelectedItem>, geometry: ClusterGeometry) -> Vec<PacketView> {
     let world = run.world();
-    let mut packets: Vec<&Packet> = world.network().packets().collect();
+    let is_shown = |packet: &&Packet| geometry.shows(packet.name.from) && geometry.shows(packet.name.to);
+    let mut packets: Vec<&Packet> = world.network().packets().filter(is_shown).collect();
     crate::collections::sort_by_key(&mut packets, |packet| (packet.name.sent_us, packet.name));
     let more = packets.len().saturating_sub(PACKETS_MAX);
     let labelled = packets.len() <= LABELLED_MAX;

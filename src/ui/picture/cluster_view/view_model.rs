@@ -1,7 +1,7 @@
 //! The plain data from which the cluster is drawn; it is compared to skip needless rendering. It comes from a
 //! run (`source.rs`) or, with gaps, from another system's imported files.
 
-use crate::raft::{Index, RoleName, ServerId, Term};
+use crate::raft::{Configuration, Index, RoleName, ServerId, Term};
 use crate::sim::{ClientId, PacketName};
 use crate::ui::labels;
 use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, SvgPoint};
@@ -95,6 +95,8 @@ pub struct ServerView {
     pub log: Option<(Index, Index)>,
     /// The server's membership in the displayed configuration.
     pub member: MembershipStatus,
+    /// During a membership change, the configuration that this server uses (§6).
+    pub configuration: Option<Configuration>,
     /// For a candidate, the status of each voter's vote.
     pub votes: Vec<(ServerId, VoteStatus)>,
     /// The other server that this one has voted for, shown until it knows a leader.
@@ -137,6 +139,7 @@ impl ServerView {
             term: None,
             log: None,
             member: MembershipStatus::Voter,
+            configuration: None,
             votes: Vec::new(),
             voted_for: None,
             reaches: None,
@@ -207,7 +210,7 @@ pub struct ClusterView {
     pub omitted_packets: usize,
     /// Whether playback is so fast that lines of traffic replace single messages.
     pub shows_traffic_lines: bool,
-    /// Whether the configuration is joint.
+    /// Whether to explain joint consensus, because no decision is drawn that counts both majorities.
     pub joint: bool,
 }
 

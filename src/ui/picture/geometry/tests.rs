@@ -25,7 +25,12 @@ fn rows(servers: u8, width: f64, height: f64) -> ClusterGeometry {
     let rows = LogRowSize::new(servers.into(), height);
     ClusterGeometry::new(
         servers,
-        ClusterLayout { arrangement, rows, ..ClusterLayout::ring(PixelSize { width, height }) },
+        ClusterLayout {
+            arrangement,
+            rows,
+            has_labels: width >= 240.0,
+            ..ClusterLayout::ring(PixelSize { width, height })
+        },
     )
 }
 

@@ -4,7 +4,7 @@
 use super::column_widths::{LogColumnLayout, NOTE_GAP, TWO_LINES, term_room};
 use super::view_model::{CommitBlocker, DeletedLogEntryView, LogCellView, LogRowView};
 use crate::i18n::{LocalizedText, say};
-use crate::raft::FollowerProgress;
+use crate::raft::{FollowerProgress, Index};
 use crate::ui::labels::{entry_term_text, term_class};
 use crate::ui::picture::geometry::LogRowSize;
 use crate::ui::picture::text_width;
@@ -28,12 +28,9 @@ pub struct LogRowProps {
     /// The entries that were recently deleted from this log.
     #[prop_or_default]
     pub ghosts: Vec<DeletedLogEntryView>,
-    /// Whether a decision is drawn below the cells.
-    #[prop_or_default]
-    pub is_gap_taken: bool,
     /// Whether the arrow for nextIndex has a label.
     #[prop_or_default]
-    pub names_next: bool,
+    pub names_progress: bool,
 }
 
 /// A server's log, with the top of its cells at 0.
@@ -53,6 +50,7 @@ pub fn LogRow(props: &LogRowProps) -> Html {
             // animation.
             { row.cells.iter().filter_map(|it| draw_cell(props, it)).collect::<Html>() }
             { ghosts.iter().filter_map(|it| draw_deleted_entry(props, it)).collect::<Html>() }
+            { for ghosts.iter().map(|it| it.index).max().and_then(|last| draw_deleted_label(props, last)) }
             { row.progress.map(|it| draw_progress(props, it)).unwrap_or_default() }
             { row.commit_blocker.map(|it| draw_commit_note(props, it)).unwrap_or_default() }
         </g>
@@ -79,14 +77,8 @@ pub fn cell_bounds((left, width): (f64, f64)) -> (f64, f64) {
 /// Returns the top and the height of the boxes below the cells. If rows are close, they overlap the cells'
 /// lower edge.
 pub fn below_cells(size: LogRowSize) -> (f64, f64) {
-    let (distance, clearance) = match size.gap() {
-        76.0.. => (18.0, 28.0),
-        56.0.. => (18.0, 16.0),
-        30.0.. => (4.0, 8.0),
-        _ => (3.0, 4.0),
-    };
-    let height = (size.gap() - distance - clearance).clamp(BELOW_MIN, 44.0);
-    ((size.cell + distance).min(size.pitch - height - 2.0), height)
+    let height = (size.gap() - 10.0).min(size.cell * 0.42).max(BELOW_MIN).floor();
+    ((size.cell + 4.0).min(size.pitch - height - 2.0), height)
 }
 
 /// Returns the font size for a box of this height below the cells.
@@ -223,12 +215,26 @@ fn draw_deleted_entry(
     })
 }
 
+/// Draws the word “deleted” after the last deleted entry, if it fits.
+fn draw_deleted_label(LogRowProps { columns, size, .. }: &LogRowProps, last: Index) -> Option<Html> {
+    let words = String::from(say!("log-deleted"));
+    let left = columns.end_of(last.0) + 2.0;
+    let (top, height) = below_cells(*size);
+    let fits = left + text_width::width(&words) * SMALL_FONT_SIZE <= columns.right;
+    fits.then(|| text_at("progress-label", left, top + height / 2.0 + 4.0, words))
+}
+
 /// nextIndex as an arrow at the start of its column, and matchIndex as a dot at the end of its own.
 fn draw_progress(props: &LogRowProps, progress: FollowerProgress) -> Html {
     let LogRowProps { row, columns, size, .. } = props;
-    let has_label =
-        props.names_next && !props.is_gap_taken && props.ghosts.is_empty() && size.gap() >= NOTE_GAP;
-    let label_x = (columns.right - columns.end_of(progress.next.prev().0) - 74.0).min(-6.0).round();
+    let has_label = props.names_progress && props.ghosts.is_empty() && size.gap() >= NOTE_GAP;
+    let next_label = format!("nextIndex {}", progress.next);
+    let label = format!("matchIndex {} · {next_label}", progress.matched);
+    // Centre the words “nextIndex …” below their arrow, as far as the row allows.
+    let measure = |text: &str| text_width::width(text) * SMALL_FONT_SIZE;
+    let arrow = columns.end_of(progress.next.prev().0) + 12.0;
+    let label_end = (arrow + measure(&next_label) / 2.0).min(columns.right + 6.0);
+    let label_x = ((label_end - measure(&label)).max(columns.left) - arrow).round();
     let FollowerProgress { next, matched, .. } = progress;
     let is_drawn = |index: u64| columns.span(index).is_some();
     let at = |index: u64, shift: f64| format!("translate({} {})", columns.end_of(index) + shift, size.cell);
@@ -239,7 +245,7 @@ fn draw_progress(props: &LogRowProps, progress: FollowerProgress) -> Html {
                 <g transform={at(next.prev().0, 12.0)}>
                     <title>{ say!("log-next", index = next).into_html() }</title>
                     <path class="next-arrow" d="M0-5 6 5h-12z" />
-                    if has_label { { text_at("decision-label", label_x, 17.0, "nextIndex".into()) } }
+                    if has_label { { text_at("progress-label", label_x, 18.0, label) } }
                 </g>
             }
             if !row.leads && is_drawn(matched.0) {
@@ -255,7 +261,7 @@ fn draw_progress(props: &LogRowProps, progress: FollowerProgress) -> Html {
 /// Draws a note on why the leader's last entry is not committed: beside the log if it fits, or else below it,
 /// or else beside it in two lines.
 fn draw_commit_note(
-    LogRowProps { row, columns, size, is_gap_taken, .. }: &LogRowProps,
+    LogRowProps { row, columns, size, ghosts, .. }: &LogRowProps,
     waiting: CommitBlocker,
 ) -> Html {
     let words = String::from(match waiting {
@@ -266,8 +272,15 @@ fn draw_commit_note(
         CommitBlocker::Joint { old, new } => {
             say!("log-needs-joint", old = old.have, olds = old.of, new = new.have, news = new.of)
         }
-        CommitBlocker::OwnEntry => say!("log-needs-term", term = row.term),
+        CommitBlocker::OwnEntry => say!("log-needs-term", index = row.last, term = row.term),
     });
+
+    // Earlier entries that are not committed may have more copies.
+    let is_one_of_many = row.cells.iter().filter(|cell| !cell.committed).count() > 1;
+    let words = match waiting {
+        CommitBlocker::Copies(_) if is_one_of_many => say!("log-needs-entry", index = row.last, words).into(),
+        _ => words,
+    };
 
     let end = columns.end_of(row.last.0);
     let width = text_width::width(&words) * 14.0;
@@ -277,7 +290,7 @@ fn draw_commit_note(
     if beside + width <= columns.right {
         return text_at(class, beside, middle, words);
     }
-    if size.gap() >= NOTE_GAP && !is_gap_taken {
+    if size.gap() >= NOTE_GAP && ghosts.is_empty() && columns.left + width <= columns.right {
         return text_at(
             class,
             (end - width).max(columns.left + 4.0).round(),

@@ -15,7 +15,7 @@ use crate::ui::picture::cluster_view::source::reachable_minority;
 use crate::ui::picture::geometry::row_order;
 use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::picture::majority_count::MajorityCount;
-use crate::ui::state::run_store::{RunStore, SelectedItem};
+use crate::ui::state::run_store::{RunStore, SelectedItem, membership};
 use crate::why_questions::entry_before;
 use std::rc::Rc;
 
@@ -23,6 +23,8 @@ use std::rc::Rc;
 const DELETED_VISIBLE_US: u64 = 2_000_000;
 /// The limit on the entries that are shown for one deletion.
 const DELETED_MAX: u64 = 50;
+/// The number of latest events that are searched for entries written since a restart.
+const EVENTS_MAX: usize = 2000;
 /// The maximum number of key-value pairs that are read from a server.
 const VALUES_MAX: usize = 7;
 
@@ -46,7 +48,7 @@ pub fn layout_inputs(run_store: &RunStore, is_given: bool) -> VisualizationLayou
         let mut nodes = world.servers().iter().map(|server| &server.node);
         let entries = match () {
             () if is_given => LogEntriesOrigin::Given,
-            () if nodes.clone().any(|node| node.log().last_index().0 > 0) => LogEntriesOrigin::Written,
+            () if nodes.any(|node| node.log().last_index().0 > 0) => LogEntriesOrigin::Written,
             () => LogEntriesOrigin::None,
         };
         VisualizationLayoutInputs {
@@ -55,7 +57,7 @@ pub fn layout_inputs(run_store: &RunStore, is_given: bool) -> VisualizationLayou
             is_manual: world.is_manual(),
             has_cuts: world.network().any_cut(),
             has_requests: world.clients().iter().any(|client| client.serial > 0),
-            is_joint: nodes.any(|node| node.configuration().is_joint()),
+            is_changing_members: membership::is_changing(world, &membership::displayed_configuration(world)),
         }
     })
 }
@@ -100,11 +102,23 @@ fn values(server: &Server) -> Vec<String> {
     server.store.iter().take(VALUES_MAX).map(text).collect()
 }
 
-/// Whether a server is down, or has not learnt a commitIndex since it restarted.
-fn has_lost_commit(run: &Run, server: &Server) -> bool {
+/// If a server is down, or has not learnt a commitIndex since it restarted, returns the last index up to which
+/// its log is from before the crash.
+fn find_entries_before_crash(run: &Run, server: &Server) -> Option<Index> {
     let node = &server.node;
+    let last = node.log().last_index();
+    if !server.up {
+        return Some(last);
+    }
     let restarts = |done: &TimedAction| done.action == Action::Restart { server: node.id() };
-    !server.up || node.commit() == node.log().base_index() && run.actions().iter().any(restarts)
+    if node.commit() > node.log().base_index() || last == node.commit() || !run.actions().iter().any(restarts)
+    {
+        return None;
+    }
+
+    let own = run.events().iter().rev().take(EVENTS_MAX).filter(|event| event.server == Some(node.id()));
+    let since_restart = own.filter_map(|event| event.change.as_ref()).take_while(|change| change.before.up);
+    Some(since_restart.filter_map(|change| change.log_from).min().map_or(last, Index::prev))
 }
 
 fn is_committed(run: &Run, index: Index, term: Term) -> bool {
@@ -118,75 +132,80 @@ fn displayed_leader(servers: &[Server], selected: Option<SelectedItem>) -> Optio
 }
 
 /// Returns a row for each server, with the entries from `first` to `last`.
-pub fn rows(
-    run_store: &RunStore,
-    &LogViewOptions { first, last, by_sides, detailed }: &LogViewOptions,
-) -> Vec<Rc<LogRowView>> {
+pub fn rows(run_store: &RunStore, options: &LogViewOptions) -> Vec<Rc<LogRowView>> {
     let selected = run_store.selected();
-    let (accused, accused_index) = run_store.violating_servers().unwrap_or_default();
-    run_store.with_shown(|run| {
-        let world = run.world();
-        let servers = run.world().servers();
-        let detailed = detailed && !world.is_black_box();
-        let leader = displayed_leader(servers, selected).filter(|_| detailed);
+    let accused = run_store.violating_servers().unwrap_or_default();
+    run_store.with_shown(|run| read_rows(run, options, selected, accused))
+}
 
-        // Most logs have the same entries, and decoding a command is the costly part of a row.
-        let mut texts: Vec<Option<(Payload, String)>> = Vec::new();
-        let mut row = |server: &Server| {
-            let node = &server.node;
-            let id = node.id();
-            if server.retired {
-                // The server has lost its disk, and with it its log.
-                let chosen = selected == Some(SelectedItem::Server(id));
-                return Rc::new(LogRowView { retired: true, chosen, ..LogRowView::unknown(id) });
-            }
+/// Like [`rows`], given what is selected, and the servers and the index of a violation.
+pub fn read_rows(
+    run: &Run,
+    &LogViewOptions { first, last, by_sides, detailed }: &LogViewOptions,
+    selected: Option<SelectedItem>,
+    (accused, accused_index): (ServerSet, Option<Index>),
+) -> Vec<Rc<LogRowView>> {
+    let world = run.world();
+    let servers = run.world().servers();
+    let detailed = detailed && !world.is_black_box();
+    let leader = displayed_leader(servers, selected).filter(|_| detailed);
 
-            let has_forgotten = node.log().last_index() > node.commit() && has_lost_commit(run, server);
-            let cells = (first.max(1)..=last.min(node.log().last_index().0)).filter_map(|index| {
-                let index = Index(index);
-                let entry = node.log().get(index)?;
-                let (configuration, text) = match &entry.payload {
-                    Payload::Configuration(new) => {
-                        (true, change_text(&configuration_before(servers, index, entry.term), new))
-                    }
-                    payload => (false, cached_text(&mut texts, (index.0 - first) as usize, payload)),
-                };
-                Some(LogCellView {
-                    index,
-                    term: entry.term,
-                    text,
-                    configuration,
-                    in_violation: accused.contains(id) && accused_index == Some(index),
-                    committed: index <= node.commit(),
-                    is_forgotten: index > node.commit()
-                        && has_forgotten
-                        && is_committed(run, index, entry.term),
-                    durable: !detailed || index <= node.durable_index(),
-                    selected: selected == Some(SelectedItem::Entry(id, index)),
-                })
-            });
+    // Most logs have the same entries, and decoding a command is the costly part of a row.
+    let mut texts: Vec<Option<(Payload, String)>> = Vec::new();
+    let mut row = |server: &Server| {
+        let node = &server.node;
+        let id = node.id();
+        if server.retired {
+            // The server has lost its disk, and with it its log.
+            let chosen = selected == Some(SelectedItem::Server(id));
+            return Rc::new(LogRowView { retired: true, chosen, ..LogRowView::unknown(id) });
+        }
 
-            Rc::new(LogRowView {
-                up: server.up,
-                leads: server.up && node.is_leader(),
-                term: node.term(),
-                last: node.log().last_index(),
-                compacted: node.log().base_index(),
-                commit_blocker: commit_blocker(world, server).filter(|_| node.log().last_index().0 <= last),
-                stuck: reachable_minority(world, server).is_some(),
-                values: values(server),
-                cells: cells.collect(),
-                progress: leader
-                    .filter(|leader| leader.node.configuration().members().contains(id))
-                    .and_then(|leader| leader.node.progress(id)),
-                chosen: selected == Some(SelectedItem::Server(id)),
-                ..LogRowView::unknown(id)
+        let before_crash = find_entries_before_crash(run, server);
+        let cells = (first.max(1)..=last.min(node.log().last_index().0)).filter_map(|index| {
+            let index = Index(index);
+            let entry = node.log().get(index)?;
+            let (configuration, text) = match &entry.payload {
+                Payload::Configuration(new) => {
+                    (true, change_text(&configuration_before(servers, index, entry.term), new))
+                }
+                payload => (false, cached_text(&mut texts, (index.0 - first) as usize, payload)),
+            };
+            Some(LogCellView {
+                index,
+                term: entry.term,
+                text,
+                configuration,
+                in_violation: accused.contains(id) && accused_index == Some(index),
+                committed: index <= node.commit(),
+                is_forgotten: index > node.commit()
+                    && before_crash.is_some_and(|last| index <= last)
+                    && is_committed(run, index, entry.term),
+                durable: !detailed || index <= node.durable_index(),
+                selected: selected == Some(SelectedItem::Entry(id, index)),
             })
-        };
+        });
 
-        let cuts = if by_sides { *world.network().cuts() } else { Default::default() };
-        row_order(servers.len() as u8, &cuts).into_iter().map(|id| row(&servers[id.slot()])).collect()
-    })
+        Rc::new(LogRowView {
+            up: server.up,
+            leads: server.up && node.is_leader(),
+            term: node.term(),
+            last: node.log().last_index(),
+            compacted: node.log().base_index(),
+            commit_blocker: commit_blocker(world, server).filter(|_| node.log().last_index().0 <= last),
+            stuck: reachable_minority(world, server).is_some(),
+            values: values(server),
+            cells: cells.collect(),
+            progress: leader
+                .filter(|leader| leader.node.configuration().members().contains(id))
+                .and_then(|leader| leader.node.progress(id)),
+            chosen: selected == Some(SelectedItem::Server(id)),
+            ..LogRowView::unknown(id)
+        })
+    };
+
+    let cuts = if by_sides { *world.network().cuts() } else { Default::default() };
+    row_order(servers.len() as u8, &cuts).into_iter().map(|id| row(&servers[id.slot()])).collect()
 }
 
 /// The text of an entry, from the row above if that has the same entry in this column.

@@ -18,7 +18,7 @@ const STEPS_MAX: u64 = 4000;
 
 /// The number of events between two saves of the attempt while the run plays.
 const SAVE_EVENTS: u64 = 64;
-/// The key of the tab's attempt. Its value is a line that names the step, and the run.
+/// The key of an attempt. Its value is a line that names the step, and the run.
 const ATTEMPT: &str = "attempt";
 
 /// Begins an attempt.
@@ -36,6 +36,16 @@ fn attempt_storage(page: &PageHandle) -> NamespacedStorage {
     page.platform().tab_storage.for_course()
 }
 
+/// Returns where an attempt is saved. Each challenge has a place of its own, which outlasts the tab.
+fn locate_attempt(page: &PageHandle, open: &OpenLessonState) -> (NamespacedStorage, String) {
+    if open.is_challenge() {
+        let storage = page.platform().storage.for_student(page.latest().student).for_course();
+        (storage, format!("{ATTEMPT}.{}", open.name()))
+    } else {
+        (attempt_storage(page), ATTEMPT.into())
+    }
+}
+
 /// Returns the line that identifies a saved attempt. `None` in an embedded lesson, since all frames of a tab
 /// share its storage.
 fn name_attempt(page: &PageHandle, open: &OpenLessonState) -> Option<String> {
@@ -48,10 +58,12 @@ fn name_attempt(page: &PageHandle, open: &OpenLessonState) -> Option<String> {
         .then(|| format!("{student} {} {}\n", open.progress.step, open.progress.lesson))
 }
 
-/// The run with which this tab last worked on the open step.
+/// The run with which the learner last worked on the open step.
 pub fn load_attempt(page: &PageHandle, open: &OpenLessonState) -> Option<Recording> {
-    // Earlier releases stored the attempt without its course.
-    let stored = attempt_storage(page).get(ATTEMPT).or_else(|| page.platform().tab_storage.get(ATTEMPT))?;
+    let (storage, key) = locate_attempt(page, open);
+    // Earlier releases kept every attempt in the tab, at first without its course.
+    let earlier = || attempt_storage(page).get(ATTEMPT).or_else(|| page.platform().tab_storage.get(ATTEMPT));
+    let stored = storage.get(&key).or_else(earlier)?;
     serde_json::from_str(stored.strip_prefix(&name_attempt(page, open)?)?).ok()
 }
 
@@ -59,7 +71,8 @@ fn save_attempt(page: &PageHandle, open: &OpenLessonState) {
     if let (Some(name), Ok(run)) =
         (name_attempt(page, open), serde_json::to_string(&page.run_store().recording()))
     {
-        attempt_storage(page).set(ATTEMPT, &(name + &run));
+        let (storage, key) = locate_attempt(page, open);
+        storage.set(&key, &(name + &run));
     }
 }
 

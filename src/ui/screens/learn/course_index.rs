@@ -19,8 +19,10 @@ use wasm_bindgen_futures::spawn_local;
 use wavetank_guest::CourseStage;
 use yew::prelude::*;
 
-/// The chapter with the pre-test and the post-test, which are not numbered.
+/// The chapter of the closing quiz, where both quizzes are compared.
 pub const STUDY: &str = "study";
+/// The quizzes that open and close the course. They are optional, and not numbered.
+pub const QUIZZES: [&str; 2] = ["study-before", "study-after"];
 
 /// An entry of the course's `index.json`. A test checks it against the lesson files.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -50,7 +52,11 @@ pub struct CourseIndexEntry {
 
 impl CourseIndexEntry {
     pub fn is_numbered(&self) -> bool {
-        self.par.is_none() && !self.challenge && self.href.is_none() && self.group != STUDY
+        self.par.is_none() && !self.challenge && self.href.is_none() && !self.is_quiz()
+    }
+
+    pub fn is_quiz(&self) -> bool {
+        QUIZZES.contains(&self.lesson.as_str())
     }
 
     /// Whether the course leads through this entry. The others are optional.
@@ -133,7 +139,7 @@ pub fn continue_course(page: &PageHandle) {
         let progress = lesson_progress_store::get(&page);
         let upcoming =
             find_upcoming(&rows, progress.read().record(), &page.store::<LearnerCodeStore>().read());
-        match upcoming.or(rows.iter().find(|row| row.href.is_none())) {
+        match upcoming.or(rows.iter().find(|row| row.href.is_none() && !row.is_quiz())) {
             Some(row) => row.open(&page),
             None => page.show(ScreenRoute::Course),
         }

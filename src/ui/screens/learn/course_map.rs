@@ -12,6 +12,7 @@ use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::learner_code::LearnerCodeStore;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::Notices;
 use yew::html::ChildrenProps;
@@ -57,6 +58,7 @@ pub fn CourseMap(props: &ChildrenProps) -> Html {
     html! {
         <div class="course-map">
             <p class="course-about">{ course_index::introduction() }</p>
+            { for course_index::find_upcoming(&rows, &record, &code.read()).map(|row| draw_continue(&page, &rows, row)) }
             <div class="chapters">{ for rows.chunk_by(|one, other| one.group == other.group).map(chapter) }</div>
             <div class="chapters"><MissingRuleLab />{ props.children.clone() }</div>
             <StudentWorkControls />
@@ -94,10 +96,7 @@ fn draw_row(
         Some(_) => (Some("course-experiment"), say!("course-item-experiment").into()),
         None => (None, describe_lesson(row, record, state)),
     };
-    let title = match screen {
-        Some(screen) if row.title.is_empty() => name_screen(&screen).into(),
-        _ => row.title.clone(),
-    };
+    let title = name_row(row);
 
     let mark = course_index::position_of(rows, &row.lesson).number.map(|(number, _)| number.to_string());
     let is_upcoming = course_index::find_upcoming(rows, record, code) == Some(row);
@@ -120,14 +119,31 @@ fn draw_row(
     }
 }
 
-/// Returns the title of code or an experiment that the teacher has not named.
-fn name_screen(screen: &ScreenRoute) -> LocalizedText {
-    match screen {
-        ScreenRoute::Measure(text) if preset_names().any(|name| name == text) => {
-            say!("measure-preset", name = text.as_str())
+/// Draws the button that opens the first entry that is not done.
+fn draw_continue(page: &PageHandle, rows: &[CourseIndexEntry], row: &CourseIndexEntry) -> Html {
+    let begun = lesson_progress_store::has_begun(page, page.student);
+    let number = course_index::position_of(rows, &row.lesson).number;
+    let open = clone!([row], move |page: &PageHandle| row.open(page));
+    html! {
+        <p class="course-continue">
+            { page_button(page, "start-course", say!("learn-map-continue", begun), "primary", open) }
+            <span>
+                <b>{ name_row(row) }</b>
+                if let Some((number, lessons)) = number { <span class="course-facts">{ say!("learn-number", number, lessons).into_html() }</span> }
+            </span>
+        </p>
+    }
+}
+
+/// Returns an entry's title, or a general one for code or an experiment that the teacher has not named.
+fn name_row(row: &CourseIndexEntry) -> String {
+    match row.screen().filter(|_| row.title.is_empty()) {
+        None => row.title.clone(),
+        Some(ScreenRoute::Measure(text)) if preset_names().any(|name| name == text) => {
+            say!("measure-preset", name = text.as_str()).into()
         }
-        ScreenRoute::Measure(_) => say!("measure-heading"),
-        _ => say!("page-write", is_short = false),
+        Some(ScreenRoute::Measure(_)) => say!("measure-heading").into(),
+        Some(_) => say!("page-write", is_short = false).into(),
     }
 }
 
@@ -155,6 +171,8 @@ fn describe_lesson(row: &CourseIndexEntry, record: &CourseProgress, state: &'sta
         format!("{} · {about} · {}", say!("learn-challenge"), say!("learn-par", par, best))
     } else if row.challenge {
         format!("{} · {about}", say!("learn-challenge"))
+    } else if row.is_quiz() {
+        format!("{} · {about}", say!("learn-map-quiz"))
     } else {
         about.into()
     }

@@ -49,6 +49,7 @@ pub struct LessonToolboxProps {
 pub fn LessonToolbox(LessonToolboxProps { open }: &LessonToolboxProps) -> Html {
     let (run_store, page, shown) = (use_run_store(), use_page(), open.step_presentation());
     let (manual, playing) = *use_view(|run_store| (run_store.is_manual(), run_store.is_playing()));
+    let has_messages = *use_view(source::has_messages);
     let names: Vec<&str> =
         shown.tools.as_ref().map_or(DEFAULT_TOOLS.into(), |tools| tools.iter().map(String::as_str).collect());
     let delivers = manual && shown.tools.as_ref().is_none_or(|_| names.contains(&"deliver"));
@@ -109,7 +110,8 @@ pub fn LessonToolbox(LessonToolboxProps { open }: &LessonToolboxProps) -> Html {
         <div class="toolbox" role="group" aria-label={say!("learn-tools").to_string()}>
             { controls.map(|control| html! { <LessonControlInput key={control.label.clone()} control={control.clone()} {is_over} /> }).collect::<Html>() }
             if !is_over {
-                if delivers { <p class="par">{ say!("learn-tap").into_html() }</p> }
+                // The hint keeps its room while there is no message, so that the buttons stay in place.
+                if delivers { <p class={classes!("par", (!has_messages).then_some("idle"))}>{ say!("learn-tap").into_html() }</p> }
                 { tools.iter().take(count).map(|act| tool(act)).collect::<Html>() }
                 if tools.len() > count { { button("more-tools", say!("learn-more-tools"), "quiet", move || unfold.set(true)) } }
                 if offers_console { { page_button(&page, "console", say!("page-tab", name = "console"), "quiet", |page| page.dispatch(PageStateChange::Console)) } }

@@ -175,6 +175,11 @@ pub struct GoalAttemptStatus {
     pub moves: u32,
 }
 
+/// Returns the step if the lesson has it, and otherwise the last one.
+fn clamp_step(lesson: &Lesson, step: usize) -> usize {
+    if step < lesson.steps.len() { step } else { lesson.reading_order().pop().unwrap_or(0) }
+}
+
 impl Deref for OpenLessonState {
     type Target = LoadedLesson;
 
@@ -197,7 +202,7 @@ impl OpenLessonState {
     /// A lesson that has just been loaded.
     #[must_use]
     pub fn new(found: LoadedLesson, mut progress: LessonProgress, link: LessonLink) -> OpenLessonState {
-        progress.step = progress.step.min(found.lesson.steps.len() - 1);
+        progress.step = clamp_step(&found.lesson, progress.step);
         let found = Rc::new(found);
         OpenLessonState {
             loaded: found,
@@ -219,7 +224,7 @@ impl OpenLessonState {
 
     /// Moves to a step, by its number from 0, or to the last one.
     pub fn enter_step(&mut self, step: usize) {
-        self.progress.step = step.min(self.lesson.steps.len() - 1);
+        self.progress.step = clamp_step(&self.lesson, step);
         self.step_state = LessonStepState::default();
         self.task = Rc::default();
         self.tracker = Rc::default();
@@ -340,9 +345,21 @@ impl OpenLessonState {
         &self.presentation.steps[self.progress.step]
     }
 
+    /// Returns how many steps come before the open one. That is not its index if the lesson has inserted steps.
+    #[must_use]
+    pub fn position(&self) -> usize {
+        self.lesson.reading_order().iter().position(|step| *step == self.progress.step).unwrap_or(0)
+    }
+
+    /// Returns the step that is `distance` steps after the open one, or before it.
+    #[must_use]
+    pub fn find_neighbour(&self, distance: isize) -> Option<usize> {
+        self.lesson.reading_order().get(self.position().checked_add_signed(distance)?).copied()
+    }
+
     #[must_use]
     pub fn is_last(&self) -> bool {
-        self.progress.step + 1 == self.lesson.steps.len()
+        self.find_neighbour(1).is_none()
     }
 
     /// Whether a goal was reached in any attempt.

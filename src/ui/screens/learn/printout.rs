@@ -5,7 +5,7 @@ use super::open_lesson_state::{LoadedLesson, OpenLessonState};
 use super::prose::{paragraphs, to_plain_text};
 use super::source::{self, PrintableLessonStep};
 use crate::i18n::say;
-use crate::learn::lesson::{AnswerKind, LessonStep, Paragraph};
+use crate::learn::lesson::{AnswerKind, Paragraph};
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
@@ -33,7 +33,9 @@ fn find_revealed_question(open: &OpenLessonState, step: usize) -> Option<usize> 
 fn draw_pages(open: &OpenLessonState) -> Html {
     let LoadedLesson { lesson, presentation, .. } = &*open.loaded;
     let steps: Vec<_> = lesson.steps.iter().zip(source::printable_steps(lesson, presentation)).collect();
-    let answer = |(at, (step, printed)): (usize, &(&LessonStep, PrintableLessonStep))| {
+    let order = lesson.reading_order();
+    let answer = |(number, &at): (usize, &usize)| {
+        let (step, printed) = &steps[at];
         let question = step.question.as_ref()?;
         let (right, kind) =
             (printed.right.filter(|_| !presentation.is_assignment)?, &presentation.steps[at].answer_kind);
@@ -41,15 +43,15 @@ fn draw_pages(open: &OpenLessonState) -> Html {
         let chosen: Vec<String> = chosen.map(|(_, choice)| to_plain_text(&choice.text)).collect();
         let right = if chosen.is_empty() { kind.text(right) } else { chosen.join(" · ") };
         Some(
-            html! { <li value={(at + 1).to_string()}><b>{ right }</b>{ " " }{ to_plain_text(&question.because) }</li> },
+            html! { <li value={number.to_string()}><b>{ right }</b>{ " " }{ to_plain_text(&question.because) }</li> },
         )
     };
-    let answers: Vec<Html> = steps.iter().enumerate().filter_map(answer).collect();
+    let answers: Vec<Html> = (1..).zip(&order).filter_map(answer).collect();
 
     html! {
         <article class="printout">
             <h2>{ &lesson.title }</h2>
-            <ol>{ for steps.iter().enumerate().map(|(at, (_, printed))| draw_step(open, at, printed)) }</ol>
+            <ol>{ for order.iter().map(|&at| draw_step(open, at, &steps[at].1)) }</ol>
             if !answers.is_empty() { <section class="printout-answers"><h2>{ say!("learn-answers").into_html() }</h2><ol>{ for answers }</ol></section> }
         </article>
     }

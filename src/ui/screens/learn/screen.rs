@@ -6,11 +6,14 @@ use super::printout::LessonPrintout;
 use super::step_card::StepCard;
 use super::{attempt_tracking, lesson_progress_store, scripted_run_playback, source, step_navigation};
 use crate::i18n::say;
+use crate::raft::ServerSet;
+use crate::sim::PacketName;
 use crate::ui::commands::{self, CommandTargetKind};
 use crate::ui::panels::caption::CaptionPanel;
 use crate::ui::picture::cluster_and_logs::ClusterAndLogs;
-use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
-use crate::ui::state::hooks::{use_page, use_store, use_view};
+use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
+use crate::ui::picture::majority_drawing::MajorityDrawing;
+use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view, use_view_of};
 use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::Notices;
@@ -22,7 +25,12 @@ fn has_layer(open: &OpenLessonState, layer: &str) -> bool {
     open.step_presentation().layers.as_ref().is_none_or(|layers| layers.contains(&layer))
 }
 
-fn choose_layers(open: &OpenLessonState, columns: u64) -> LessonDisplaySettings {
+fn choose_layers(
+    open: &OpenLessonState,
+    columns: u64,
+    focus: Option<ServerSet>,
+    needed: &[PacketName],
+) -> LessonDisplaySettings {
     let is_for_messages = |tool: &String| {
         commands::find_by_name(tool).is_some_and(|act| act.target_kind == CommandTargetKind::Message)
     };
@@ -34,12 +42,21 @@ fn choose_layers(open: &OpenLessonState, columns: u64) -> LessonDisplaySettings 
         arrangement: named.map(|(_, arrangement)| arrangement),
         hidden: LessonDisplaySettings::OPTIONAL
             .into_iter()
-            .filter(|layer| !has_layer(open, layer.name()))
+            // No generated question involves a client.
+            .filter(|layer| {
+                !has_layer(open, layer.name()) || open.is_quiz() && *layer == HideablePictureLayer::Client
+            })
             .collect(),
+        focus,
         highlighted_entries: open.step_presentation().cells.clone(),
         values: open.step_presentation().values.clone(),
         offers_messages: !open.is_quiz()
             && open.step_presentation().tools.as_ref().is_none_or(|tools| tools.iter().any(is_for_messages)),
+        needed_messages: needed.to_vec(),
+        is_still: open.presentation.is_format_2
+            && open.step().goals.is_empty()
+            && open.step().solutions.is_empty()
+            && open.step().question.as_ref().is_none_or(|question| question.then.is_none()),
         since: open.step_state.since,
         columns,
     }
@@ -61,6 +78,19 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
     });
     let step = open.as_ref().map(|open| (Rc::as_ptr(&open.loaded), open.progress.step));
     let columns = *use_memo(step, |_| open.as_ref().and_then(source::predict_last_index).unwrap_or(0));
+    let needed = use_memo(step, |_| open.as_ref().and_then(source::predict_deliveries).unwrap_or_default());
+    let run_store = use_run_store();
+    let wanted_focus = open.as_ref().and_then(|open| open.step_presentation().focus);
+    let focus = *use_view_of(run_store, wanted_focus, |run_store, focus| {
+        focus.filter(|focus| source::can_focus(run_store, *focus))
+    });
+    let overlap = use_memo(step, |_| {
+        let compared = open.as_ref()?.step_presentation().majorities.as_ref()?.compare();
+        compared
+            .map_err(|error| scripted_run_playback::report_lesson_error(&page.run_store(), &error))
+            .ok()
+            .map(Rc::new)
+    });
     let outdated_step =
         open.as_ref().filter(|open| open.step_state.is_outdated).map(|open| open.progress.step);
     let reopened = page.clone();
@@ -74,7 +104,8 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
     // An outdated step has yet to record what it reveals.
     let is_withheld = open.is_waiting() || open.step_state.is_outdated;
     let has_plot = !is_withheld && open.step_presentation().measure.is_some();
-    let has_cluster = !is_withheld && (!has_plot || open.step_state.watched.is_some());
+    let overlap = (*overlap).clone().filter(|_| !is_withheld);
+    let has_cluster = !is_withheld && overlap.is_none() && (!has_plot || open.step_state.watched.is_some());
     // Room for the entries that are still to come would hint at the answer.
     let columns =
         if open.presentation.is_assignment && open.pending_question().is_some() { 0 } else { columns };
@@ -86,11 +117,13 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
                     <div class="plot-slot">
                         if has_plot {
                             <LessonPlot />
+                        } else if let Some(overlap) = overlap {
+                            <MajorityDrawing key={open.progress.step} {overlap} shows_terms={has_layer(&open, "terms")} />
                         } else if let Some(question) = open.awaited_question() {
                             <p class="picture-withheld">{ say!("assignment-picture-waits", step = question + 1).into_html() }</p>
                         }
                     </div>
-                    if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns))} /></div> }
+                    if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns, focus, &needed))} /></div> }
                     if has_cluster && has_layer(&open, "captions") { <CaptionPanel since={(!has_captions).then_some(open.step_state.since)} explains=false /> }
                     <Notices />
                 </div>

@@ -134,6 +134,7 @@ fn show(run_store: &RunStore, clip: Result<PlaybackClip, LessonError>, title: &L
     match clip {
         Ok(PlaybackClip { recording, from, lasts_us }) => {
             play(run_store, run_store.present_from(recording, title.to_string(), from));
+            run_store.pass_violations_in_walkthrough();
             run_store.set_walkthrough_speed_min(lasts_us as f64 / 1e6 / SHOWN_S);
         }
         Err(error) => report_lesson_error(run_store, &error),

@@ -7,8 +7,8 @@ use crate::learn::lesson::{
     InlineReferenceTarget, LearnerStuckReason, Lesson, LessonButtonOrSlider, LessonError, LessonPresentation,
     LessonScript, LessonStep, LessonTask, OrderingPuzzle, TaskAttempt,
 };
-use crate::raft::{Index, Term};
-use crate::sim::{Action, Server, World};
+use crate::raft::{Index, RoleName, ServerSet, Term};
+use crate::sim::{Action, PacketName, Server, World};
 use crate::timeline::{Recording, Run, TimedAction, Timeline};
 use crate::ui::commands::{CommandContext, CommandTarget, CommandTargetKind, PageCommand};
 use crate::ui::picture::role_key;
@@ -107,6 +107,20 @@ pub fn stuck(
     run_store.with_run(|run| attempt.stuck(run, open.step_presentation()))
 }
 
+/// Whether the picture can be limited to these servers: all exist, and no other is a candidate or a leader.
+pub fn can_focus(run_store: &RunStore, focus: ServerSet) -> bool {
+    run_store.with_shown(|run| {
+        let world = run.world();
+        let mut others = world.servers().iter().filter(|server| !focus.contains(server.node.id()));
+        focus.iter().all(|id| world.server(id).is_some())
+            && others.all(|server| !server.up || server.node.role().name() == RoleName::Follower)
+    })
+}
+
+pub fn has_messages(run_store: &RunStore) -> bool {
+    run_store.with_shown(|run| run.world().network().packets().next().is_some())
+}
+
 pub fn events(run_store: &RunStore) -> u64 {
     run_store.with_run(|run| run.world().events())
 }
@@ -173,10 +187,9 @@ pub fn term_of(run_store: &RunStore, thing: InlineReferenceTarget) -> Option<Ter
     })
 }
 
-/// Whether a clip is still playing. It ends at its last event, or at a violation.
+/// Whether a clip is still playing. It ends at its last event, or at a violation that stops it.
 pub fn is_playing_clip(run_store: &RunStore) -> bool {
-    let is_unfinished =
-        !run_store.with_timeline(Timeline::is_at_end) && run_store.new_violations().is_empty();
+    let is_unfinished = !run_store.with_timeline(Timeline::is_at_end) && !run_store.is_stopped_by_violation();
     run_store.walkthrough().is_some() && (is_unfinished || run_store.is_animating())
 }
 
@@ -253,6 +266,23 @@ pub fn play_on(run_store: &RunStore, open: &OpenLessonState) -> Option<PlaybackC
     Some(PlaybackClip::since(&run, before))
 }
 
+/// Returns the first message that the open step's predicted event delivers to each receiver.
+pub fn predict_deliveries(open: &OpenLessonState) -> Option<Vec<PacketName>> {
+    let mut run = open.lesson.opening(open.progress.step).ok()?;
+    let before = run.actions().len();
+    open.step().play_predicted_event(&mut run).ok()?;
+
+    let mut first: Vec<PacketName> = Vec::new();
+    for done in &run.actions()[before..] {
+        if let Action::Deliver { message } = done.action
+            && first.iter().all(|other| other.to != message.to)
+        {
+            first.push(message);
+        }
+    }
+    Some(first)
+}
+
 /// How long the longest log gets if the open step goes as the lesson shows it.
 pub fn predict_last_index(open: &OpenLessonState) -> Option<u64> {
     let mut run = open.lesson.opening(open.progress.step).ok()?;
@@ -272,11 +302,26 @@ pub fn printable_steps(lesson: &Lesson, presentation: &LessonPresentation) -> Ve
         if at == 0 || step.opening.is_some() {
             run = lesson.opening(at).ok();
         }
-        run.as_mut()
-            .map(|run| print_and_play(step, run, &|run| presentation.right(lesson, at, run)))
-            .unwrap_or_default()
+        let right = |run: &Run| presentation.right(lesson, at, run);
+        let mut printed = run.as_mut().map(|run| print_and_play(step, run, &right)).unwrap_or_default();
+        if let Some(block) = &presentation.steps[at].majorities {
+            printed.servers = block.create_run().map(|own| describe_servers(&own)).unwrap_or_default();
+        }
+        printed
     };
     lesson.steps.iter().enumerate().map(step).collect()
+}
+
+fn describe_servers(run: &Run) -> Vec<(String, Vec<String>)> {
+    let server = |server: &Server| {
+        let (summary, log) = (server.summary(), server.node.log());
+        let role = say!("stage-role", role = if server.up { role_key(summary.role) } else { "crashed" });
+        let terms =
+            (1..=log.last_index().0).map(|index| log.term_at(Index(index)).map(|term| term.to_string()));
+        let words = format!("{} · {role} · {}", server.node.id(), say!("stage-term", term = summary.term));
+        (words, terms.map(Option::unwrap_or_default).collect())
+    };
+    run.world().servers().iter().map(server).collect()
 }
 
 fn print_and_play(
@@ -290,15 +335,7 @@ fn print_and_play(
         solve(run);
     }
 
-    let server = |server: &Server| {
-        let (summary, log) = (server.summary(), server.node.log());
-        let role = say!("stage-role", role = if server.up { role_key(summary.role) } else { "crashed" });
-        let terms =
-            (1..=log.last_index().0).map(|index| log.term_at(Index(index)).map(|term| term.to_string()));
-        let words = format!("{} · {role} · {}", server.node.id(), say!("stage-term", term = summary.term));
-        (words, terms.map(Option::unwrap_or_default).collect())
-    };
-    let servers = run.world().servers().iter().map(server).collect();
+    let servers = describe_servers(run);
 
     let right = step.play_predicted_event(run).ok().and_then(|()| right(run));
     if !step.goals.is_empty() {

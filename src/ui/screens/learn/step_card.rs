@@ -11,7 +11,7 @@ use super::{
     assignment_summary, attempt_tracking, distance_hint, goal_status_and_hints, lesson_progress_store,
     scripted_run_playback, step_navigation,
 };
-use crate::i18n::say;
+use crate::i18n::{LocalizedText, say};
 use crate::learn::progress::CourseProgress;
 use crate::ui::browser::dom;
 use crate::ui::state::hooks::{use_page, use_store, use_view};
@@ -110,7 +110,7 @@ fn use_focus(open: Option<&OpenLessonState>) {
 }
 
 fn draw_header(open: &OpenLessonState) -> Html {
-    let (step, steps) = (open.progress.step + 1, open.lesson.steps.len());
+    let (step, steps) = (open.position() + 1, open.lesson.steps.len());
     let kind = match open.course_position.as_ref().and_then(|place| place.number) {
         Some((number, lessons)) => Some(say!("learn-number", number, lessons)),
         None => {
@@ -120,8 +120,8 @@ fn draw_header(open: &OpenLessonState) -> Html {
         }
     };
     let missing = open.assignment().map(|assignment| assignment.missing()).unwrap_or_default();
-    let mark = |n: usize| {
-        let is_missing = missing.iter().any(|(at, _)| at + 1 == n);
+    let mark = |(n, own): (usize, usize)| {
+        let is_missing = missing.iter().any(|(at, _)| *at == own);
         let class = if is_missing && n < step { "missing" } else { "done" };
         html! { <i class={classes!((n <= step).then_some(class))} /> }
     };
@@ -132,7 +132,7 @@ fn draw_header(open: &OpenLessonState) -> Html {
             <h2>{ &open.lesson.title }</h2>
             <span id="lesson-place" class="unseen">{ say!("learn-place", step, steps).into_html() }</span>
             if steps > 1 {
-                <span class="lesson-steps" aria-hidden="true">{ for (1..=steps).map(mark) }</span>
+                <span class="lesson-steps" aria-hidden="true">{ for (1..).zip(open.lesson.reading_order()).map(mark) }</span>
             }
         </header>
     }
@@ -172,7 +172,7 @@ fn draw_navigation(
         () => "skip",
     };
     let can_restart = visit.status.is_begun || visit.shows_solution;
-    let can_undo = needs_help && visit.status.can_undo && !visit.shows_solution;
+    let can_undo = visit.status.can_undo && !visit.shows_solution;
     let has_next = !open.is_last() || open.is_quiz();
     let reveals = open.can_reveal() && page.layout == PageDisplayMode::Present;
     // *Skip* is not where *Next* was, so that an extra click does not skip a task.
@@ -191,9 +191,10 @@ fn draw_navigation(
         <div class="actions" role="group" aria-label={say!("learn-ways").to_string()}>
             if open.progress.step > 0 { { page_button(page, "lesson-back", say!("learn-back"), "quiet", step_navigation::back) } }
             if has_next && is_skip { { next() } }
-            if can_undo { { page_button(page, "lesson-undo", say!("learn-undo"), "quiet", attempt_tracking::undo) } }
+            // These keep their places during a task, so that no other button moves under the pointer.
+            if needs_help { { draw_button_if(can_undo, page, "lesson-undo", say!("learn-undo"), attempt_tracking::undo) } }
             if has_played && !is_task { { page_button(page, "lesson-replay", say!("learn-replay"), "quiet", |page| page.run_store().restart_walkthrough()) } }
-            if can_restart && !is_tour { { page_button(page, "lesson-again", say!("learn-again"), "quiet", step_navigation::restart) } }
+            if needs_help || can_restart && !is_tour { { draw_button_if(can_restart, page, "lesson-again", say!("learn-again"), step_navigation::restart) } }
             if needs_help && open.has_hint() { { page_button(page, "lesson-hint", say!("learn-hint"), "quiet", distance_hint::show_hint) } }
             if needs_help && open.has_solution() && !visit.shows_solution { { page_button(page, "lesson-show", say!("learn-show"), "quiet", scripted_run_playback::play_solution) } }
             <span class="lesson-onward">
@@ -207,6 +208,18 @@ fn draw_navigation(
             </span>
         </div>
     }
+}
+
+/// Draws a button that is disabled unless `is_possible`.
+fn draw_button_if(
+    is_possible: bool,
+    page: &PageHandle,
+    name: &'static str,
+    label: LocalizedText,
+    action: fn(&PageHandle),
+) -> Html {
+    let page = page.clone();
+    html! { <button type="button" class="button quiet" data-do={name} disabled={!is_possible} onclick={move |_: MouseEvent| action(&page.latest())}>{ label.into_html() }</button> }
 }
 
 /// Draws the last step's buttons that leave the lesson, which an embedded one lacks, and an assignment's *Hand in*.

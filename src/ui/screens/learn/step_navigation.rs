@@ -30,18 +30,20 @@ pub fn open_loaded(page: &PageHandle, found: Option<LoadedLesson>) {
     let mut open = OpenLessonState::new(found, progress, link.clone());
     open.seen_steps = store.read().seen_steps(&open.progress.lesson);
     let step = link.step.checked_sub(1).unwrap_or(if open.is_last() { 0 } else { open.progress.step });
-    // Reload, Back and another language return to the step that the address names.
-    let is_return = page.addressed_screen() == ScreenRoute::Lesson(link);
 
     store.update(|store| store.lesson = Some(open));
     enter(page, step);
-    if !is_return || resume_attempt(page).is_none() {
-        restart(page);
-    }
+    resume_or_restart(page);
     store.read().warning().into_iter().for_each(|warning| page.warn(warning));
 }
 
-/// Continues the tab's attempt at the goals of the open step, if it has one.
+fn resume_or_restart(page: &PageHandle) {
+    if resume_attempt(page).is_none() {
+        restart(page);
+    }
+}
+
+/// Continues the saved attempt at the goals of the open step, if there is one.
 fn resume_attempt(page: &PageHandle) -> Option<()> {
     let mut open = lesson(page).filter(|open| !open.is_waiting())?;
     let attempt = attempt_tracking::load_attempt(page, &open)?;
@@ -72,7 +74,8 @@ pub fn next(page: &PageHandle) {
     let Some(before) = lesson(page) else { return };
     let run_store = &page.run_store();
     // While the predicted event plays, *Next* only skips to its end, so that the explanation is always shown.
-    let has_run = before.step_presentation().measure.is_none();
+    let shown = before.step_presentation();
+    let has_run = shown.measure.is_none() && shown.inserted_as.is_none();
     if has_run
         && before.step_state.answer.is_some()
         && source::is_playing_clip(run_store)
@@ -91,7 +94,7 @@ pub fn next(page: &PageHandle) {
         && !before.step_state.shows_solution;
     let is_own =
         is_own && !source::is_playing_clip(run_store) && attempt_tracking::is_watched(run_store, &before);
-    enter(page, before.progress.step + 1);
+    enter(page, before.find_neighbour(1).unwrap_or(before.progress.step));
     let Some(open) = lesson(page) else { return };
     if open.is_waiting() {
         return restart(page);
@@ -130,7 +133,10 @@ fn save_before_leaving(page: &PageHandle) -> bool {
 }
 
 pub fn back(page: &PageHandle) {
-    lesson(page).iter().for_each(|open| go_to(page, open.progress.step.saturating_sub(1)));
+    let Some(open) = lesson(page) else { return };
+    enter(page, open.find_neighbour(-1).unwrap_or(0));
+    // A lesson's step is done anew, but a challenge keeps its moves.
+    if open.lesson.par.is_some() { resume_or_restart(page) } else { restart(page) }
 }
 
 /// Goes one step forward or back for a presenter. Going forward first reveals a pending answer. Returns
@@ -191,7 +197,7 @@ pub fn restart(page: &PageHandle) {
     }
 }
 
-/// Loads the run of the question for which the step waits. The step's own would reach Explore through *Tools*.
+/// Loads the run of the question for which the step waits. The step's own could be continued in Explore.
 fn load_awaited_run(page: &PageHandle, open: &OpenLessonState, question: usize) {
     let run_store = &page.run_store();
     match source::opening_recording(open, question) {

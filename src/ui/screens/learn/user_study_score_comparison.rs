@@ -19,11 +19,16 @@ const TOPICS: [(&str, u32); 8] = [
     ("apply", 32),
     ("removed", 11),
 ];
-const BEFORE: &str = "study-before";
-const AFTER: &str = "study-after";
 
-/// The results, topic by topic.
+/// The results, topic by topic, once the learner has answered a question of either quiz.
 pub fn results(record: &CourseProgress) -> Html {
+    let [before, after] = course_index::QUIZZES;
+    let has_answers =
+        |quiz| course_index::progress_in_all_versions(record, quiz).any(|one| !one.answers.is_empty());
+    if !has_answers(before) && !has_answers(after) {
+        return Html::default();
+    }
+
     let answer = |lesson: &str, step: usize| {
         // Every version asks about the same topic in the same step, and the first answer counts.
         let mut answers = course_index::progress_in_all_versions(record, lesson).flat_map(|one| &one.answers);
@@ -42,7 +47,7 @@ pub fn results(record: &CourseProgress) -> Html {
             <tr key={*topic}>
                 <th scope="row">{ say!("study-topic", topic = *topic).into_html() }</th>
                 <td>{ say!("study-percent", percent = *percent).into_html() }</td>
-                { cell(BEFORE, at + 1) }{ cell(AFTER, at + 1) }
+                { cell(before, at + 1) }{ cell(after, at + 1) }
             </tr>
         }
     };

@@ -17,7 +17,7 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};
 use yew::prelude::*;
 
-/// Lists the custom lessons stored in this browser, with buttons to open, record, share and grade lessons.
+/// Lists the custom lessons stored in this browser, and folds away the buttons to open, record and grade lessons.
 #[component]
 pub fn CustomLessonList() -> Html {
     let page = use_page();
@@ -58,16 +58,19 @@ pub fn CustomLessonList() -> Html {
 
     html! {
         <section class="chapter own-lessons">
-            <h3>{ say!("own-title").into_html() }</h3>
-            <p>{ say!("own-about").into_html() }</p>
-            <p class="group">
-                <label class="button small">{ say!("own-open") }<input type="file" class="unseen" multiple=true accept=".md,.markdown,.txt,text/markdown,text/plain" data-opens="" /></label>
-                { page_button(&page, "studio", say!("own-record"), "small", |page| page.dispatch(PageStateChange::Record(true))) }
-                { page_button(&page, "grades", say!("grade-title"), "small", |page| page.show(ScreenRoute::Teach)) }
-                { page_button(&page, "paste-logs", say!("sheet-begin"), "small", |page| page.dispatch(PageStateChange::Drawer(DrawerTab::Cluster.group("state")))) }
-            </p>
+            if !lessons.is_empty() { <h3>{ say!("own-opened").into_html() }</h3> }
             { for undo }
             <ul class="plain">{ for lessons.iter().map(row) }</ul>
+            <details>
+                <summary data-do="for-teachers">{ say!("own-title").into_html() }</summary>
+                <p>{ say!("own-about").into_html() }</p>
+                <p class="group">
+                    <label class="button small">{ say!("own-open") }<input type="file" class="unseen" multiple=true accept=".md,.markdown,.txt,text/markdown,text/plain" data-opens="" /></label>
+                    { page_button(&page, "studio", say!("own-record"), "small", |page| page.dispatch(PageStateChange::Record(true))) }
+                    { page_button(&page, "grades", say!("grade-title"), "small", |page| page.show(ScreenRoute::Teach)) }
+                    { page_button(&page, "paste-logs", say!("sheet-begin"), "small", |page| page.dispatch(PageStateChange::Drawer(DrawerTab::Cluster.group("state")))) }
+                </p>
+            </details>
         </section>
     }
 }

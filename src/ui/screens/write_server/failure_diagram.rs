@@ -5,7 +5,7 @@ use crate::i18n::say;
 use crate::raft::{Index, RoleName};
 use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::picture::log_figure::{draw_log, fit_columns, make_row};
-use crate::ui::picture::logs::decision_overlay::view_model::AppendEntriesView;
+use crate::ui::picture::logs::decision::view_model::{AppendEntriesView, ConsistencyCheckView};
 use crate::ui::picture::logs::view_model::{DeletedLogEntryView, LogCellView};
 use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
 use std::ops::RangeInclusive;
@@ -64,7 +64,8 @@ fn read_piece(
     let own_term = before.cells.iter().find(|cell| cell.index == prev).map(|cell| cell.term);
     let entries = read_cells(input, indexes);
     let is_accepted = prev == 0 || own_term == Some(prev_term);
-    Some(AppendEntriesView { from: None, prev_index: Index(prev), prev_term, own_term, entries, is_accepted })
+    let check = Some(ConsistencyCheckView { own_term, is_accepted });
+    Some(AppendEntriesView { link: None, prev_index: Index(prev), prev_term, entries, check })
 }
 
 /// Draws the rows of a failure, and highlights the values that the step changed.

@@ -35,7 +35,9 @@ impl CaptionCache {
     /// significant event. After a learner's move in a lesson, that is the move's most important event.
     pub fn update(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
         let key_event = self.latest_key_event(run_store);
-        let violated = run_store.new_violations().into_iter().next();
+        // Explore stops at the first violation, but a lesson goes on to the one that it is about.
+        let mut violations = run_store.new_violations().into_iter();
+        let violated = if self.since.is_some() { violations.next_back() } else { violations.next() };
         let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
         let move_start = if run_store.walkthrough().is_some() { self.since } else { run_store.move_start() };
         let start = self.since.zip(move_start).map(|(since, moved)| since.max(moved)).filter(|_| is_at_rest);

@@ -8,12 +8,6 @@ use crate::sim::{Server, World};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MembershipStatus {
     Voter,
-    /// Votes only in the old configuration of a joint consensus.
-    Old,
-    /// Votes only in the new configuration of a joint consensus.
-    New,
-    /// Votes in both configurations of a joint consensus.
-    Both,
     /// Receives the log, but does not vote.
     Learner,
     /// Not a member.
@@ -34,16 +28,32 @@ pub fn displayed_configuration(world: &World) -> Configuration {
     world.servers().iter().max_by_key(rank).map(|server| *server.node.configuration()).unwrap_or_default()
 }
 
-pub fn membership_status(configuration: &Configuration, server: &Server) -> MembershipStatus {
+/// Returns the configurations of the running members of `displayed`. Each uses the latest in its own log (§6).
+fn list_in_use<'a>(world: &'a World, displayed: &Configuration) -> impl Iterator<Item = &'a Configuration> {
+    let members = displayed.members();
+    let running =
+        world.servers().iter().filter(move |server| server.up && members.contains(server.node.id()));
+    running.map(|server| server.node.configuration())
+}
+
+/// Whether the members disagree about the configuration, or it is joint.
+pub fn is_changing(world: &World, displayed: &Configuration) -> bool {
+    displayed.is_joint() || list_in_use(world, displayed).any(|own| own != displayed)
+}
+
+/// A server is outside only if no member counts its vote.
+pub fn membership_status(world: &World, displayed: &Configuration, server: &Server) -> MembershipStatus {
     let id = server.node.id();
-    match (configuration.outgoing.contains(id), configuration.voters.contains(id)) {
-        _ if server.retired => MembershipStatus::Retired,
-        (true, true) => MembershipStatus::Both,
-        (true, false) => MembershipStatus::Old,
-        (_, true) if configuration.is_joint() => MembershipStatus::New,
-        (_, true) => MembershipStatus::Voter,
-        _ if configuration.learners.contains(id) => MembershipStatus::Learner,
-        _ => MembershipStatus::Outside,
+    if server.retired {
+        MembershipStatus::Retired
+    } else if displayed.all_voters().contains(id) {
+        MembershipStatus::Voter
+    } else if displayed.learners.contains(id) {
+        MembershipStatus::Learner
+    } else if list_in_use(world, displayed).any(|own| own.all_voters().contains(id)) {
+        MembershipStatus::Voter
+    } else {
+        MembershipStatus::Outside
     }
 }
 
@@ -51,9 +61,6 @@ impl MembershipStatus {
     /// Returns the status as a label. `None` for an ordinary voter or a retired server.
     pub fn label(self) -> Option<LocalizedText> {
         let place = match self {
-            MembershipStatus::Old => "old",
-            MembershipStatus::New => "new",
-            MembershipStatus::Both => "both",
             MembershipStatus::Learner => "learner",
             MembershipStatus::Outside => "outside",
             // A retired server's role label already says so.

@@ -38,6 +38,8 @@ pub(super) struct CaptionedWalkthroughState {
     example: Option<Rc<str>>,
     /// The minimum playback speed.
     speed_min: f64,
+    /// Whether it plays on after a violation.
+    passes_violations: bool,
     /// How long each step is shown in manual mode, in real milliseconds.
     step_ms: f64,
 }
@@ -51,6 +53,7 @@ impl CaptionedWalkthroughState {
             shown_ms: 0.0,
             example: None,
             speed_min: 0.0,
+            passes_violations: false,
             step_ms: STEP_MS,
         }
     }
@@ -96,7 +99,21 @@ pub struct WalkthroughView {
 impl RunStore {
     /// Whether the run has an undismissed violation, and is set to pause for one.
     pub(super) fn must_stop_for_violation(&self, run: &Run) -> bool {
-        self.0.stops_at_violations.get() && run.violations().len() > self.0.dismissed_violations.get()
+        let passes = self.0.walkthrough.borrow().as_ref().is_some_and(|it| it.passes_violations);
+        self.0.stops_at_violations.get()
+            && !passes
+            && run.violations().len() > self.0.dismissed_violations.get()
+    }
+
+    pub fn is_stopped_by_violation(&self) -> bool {
+        self.with_run(|run| self.must_stop_for_violation(run))
+    }
+
+    /// Lets the open walkthrough play to its end, because a lesson's text describes all of it.
+    pub fn pass_violations_in_walkthrough(&self) {
+        if let Some(walkthrough) = self.0.walkthrough.borrow_mut().as_mut() {
+            walkthrough.passes_violations = true;
+        }
     }
 
     /// Returns the violations that the user has not dismissed.
@@ -136,7 +153,7 @@ impl RunStore {
     }
 
     pub(super) fn pause_on_violation(&self) {
-        if self.with_run(|run| self.must_stop_for_violation(run)) {
+        if self.is_stopped_by_violation() {
             self.pause();
         }
     }

@@ -1,7 +1,7 @@
 //! The card of a waiting message, and the list of an inbox.
 
-use super::card_slots::{MessageCardSlot, NARROW_CARD};
-use super::source::MessageCard;
+use super::card_slots::MessageCardSlot;
+use super::source::{MessageCard, NamedLogEntry};
 use crate::i18n::say;
 use crate::sim::PacketName;
 use crate::ui::browser::dom;
@@ -10,6 +10,7 @@ use crate::ui::commands::{
     self, CommandButton, CommandContext, CommandTarget, CommandTargetKind, PageCommand,
 };
 use crate::ui::labels::term_class;
+use crate::ui::picture::geometry::{CARD, NARROW_CARD, PixelSize, TOUCH_TARGET};
 use crate::ui::picture::text_width;
 use crate::ui::state::hooks::{use_page, use_run_store};
 use crate::ui::state::page_state::PageStateChange;
@@ -47,7 +48,11 @@ pub fn deliver(scene: &CommandContext, name: PacketName) -> bool {
 
 pub fn describe(card: &MessageCard) -> String {
     let PacketName { from, to, .. } = card.name;
-    say!("inbox-message", text = card.text.as_str(), kind = card.kind.as_str(), from, to).into()
+    let message = say!("inbox-message", text = card.text.as_str(), kind = card.kind.as_str(), from, to);
+    let fields = card
+        .named_entry
+        .map(|NamedLogEntry { field, index, term }| say!("inbox-named-fields", field, index, term));
+    crate::ui::picture::join_clauses(message.into(), fields)
 }
 
 pub fn style_slot(MessageCardSlot { middle, size, .. }: MessageCardSlot) -> String {
@@ -56,8 +61,8 @@ pub fn style_slot(MessageCardSlot { middle, size, .. }: MessageCardSlot) -> Stri
     format!("left:{left:.1}px;top:{top:.1}px;width:{:.0}px;height:{:.0}px", size.width, size.height)
 }
 
-/// Draws a card's sender and text, shortened to fit `width`.
-pub fn draw_face(card: &MessageCard, width: f64) -> Html {
+/// Draws a card's sender and text, shortened to fit.
+pub fn draw_face(card: &MessageCard, PixelSize { width, height }: PixelSize) -> Html {
     let from = card.name.from;
     let short = width <= NARROW_CARD + 20.0;
     let words = if short { &card.short_text } else { &card.text };
@@ -68,12 +73,17 @@ pub fn draw_face(card: &MessageCard, width: f64) -> Html {
         None => say!("inbox-origin", from),
     };
 
+    let named = card.named_entry.filter(|_| height >= TOUCH_TARGET);
+    let named = named
+        .map(|NamedLogEntry { field, index, term }| say!("inbox-named-entry", field, index, term, short));
     let room = width - 20.0;
-    let letters = (room / text_width::width(words)).clamp(12.0, 17.0).floor();
+    let largest = if named.is_some() { (height - 38.0).max(12.0) } else { 17.0 };
+    let letters = (room / text_width::width(words)).clamp(12.0, largest).floor();
     html! {
         <span class={classes!("mail-face", card.colour.map_or("tc", term_class), (card.is_held || card.is_cut_off).then_some("held"))}>
             <small>{ origin.to_string() }</small>
             <b data-style={format!("font-size:{letters}px")}>{ text_width::shortened(words, room / letters + 0.6) }</b>
+            if let Some(named) = named { <small class="mail-condition">{ named.to_string() }</small> }
         </span>
     }
 }
@@ -133,7 +143,7 @@ pub fn InboxList(props: &InboxListProps) -> Html {
             deliver(&CommandContext { run_store: &run_store, page: &page }, name));
         html! {
             <li key={name.to_string()} data-listed={name.to_string()}>
-                <button type="button" class="mail-card" disabled={!is_offered} aria-label={describe(card)} {onclick}>{ draw_face(card, 150.0) }</button>
+                <button type="button" class="mail-card" disabled={!is_offered} aria-label={describe(card)} {onclick}>{ draw_face(card, CARD) }</button>
                 <MessageActions {name} />
             </li>
         }

@@ -1,9 +1,9 @@
 //! Decides which undelivered messages get a card, and where each card is during an animation.
 
-use super::card_slots::{MessageCardSlot, TOUCH_TARGET};
+use super::card_slots::MessageCardSlot;
 use super::source::MessageCard;
 use crate::sim::PacketName;
-use crate::ui::picture::geometry::{BezierPath, SvgPoint};
+use crate::ui::picture::geometry::{BezierPath, SvgPoint, TOUCH_TARGET};
 use crate::ui::state::run_store::AnimatedMovement;
 
 /// The width of a message counter that also shows a word.
@@ -30,11 +30,15 @@ impl<'a> InboxLayout<'a> {
         let capacity = slots.iter().filter(|slot| slot.holds_card()).count();
         let has_opener = !counted.is_empty() || shown.len() > capacity || needs_list && !shown.is_empty();
         let count = shown.len().min(capacity).min(slots.len() - usize::from(has_opener));
-        counted.splice(..0, shown.drain(count..));
+        // The cards go to a message that a question is about, and to the newest, which the last move has caused.
+        while shown.len() > count {
+            let oldest = shown.iter().position(|card| !card.is_needed).unwrap_or(0);
+            counted.insert(0, shown.remove(oldest));
+        }
 
-        // If the list's button takes the only slot, it also shows the first message.
+        // If the list's button takes the only slot, it also shows the newest message.
         let is_stack = count == 0 && counted.first().is_some_and(|card| !card.is_folded);
-        let width = match counted.iter().all(|card| card.is_heartbeat) {
+        let width = match counted.iter().all(|card| card.is_folded) {
             _ if is_stack => f64::MAX,
             true if !counted.is_empty() && slots[count].size.width >= WIDE_COUNT => WIDE_COUNT,
             _ => TOUCH_TARGET,

@@ -1,13 +1,10 @@
 //! Computes the positions of the inboxes' message cards, in CSS pixels.
 
-use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, PixelSize, SvgPoint};
+use crate::ui::picture::geometry::{
+    CARD, ClusterGeometry, ClusterPositions, NARROW_CARD, PixelSize, SvgPoint, TOUCH_TARGET,
+};
 use crate::ui::state::page_state::ServerArrangement;
 
-/// The minimum size of a touch target.
-pub const TOUCH_TARGET: f64 = 44.0;
-const CARD: PixelSize = PixelSize { width: 118.0, height: 50.0 };
-/// The width of a narrow card, which omits the word "from".
-pub const NARROW_CARD: f64 = 80.0;
 const GAP: f64 = 5.0;
 /// The height of the row of buttons below a card.
 const ACTIONS: f64 = 26.0;
@@ -86,7 +83,7 @@ pub fn has_room_for_actions(geometry: ClusterGeometry) -> bool {
 /// Places slots to the left of a server, as many as fit.
 fn place_in_row(geometry: ClusterGeometry, server: SvgPoint) -> Vec<MessageCardSlot> {
     let mut right = server.x - geometry.server_radius() - GAP;
-    let widest = if right >= 1.5 * CARD.width { CARD.width } else { NARROW_CARD };
+    let widest = if right >= CARD.width + TOUCH_TARGET + GAP { CARD.width } else { NARROW_CARD };
     let height = geometry.rows.pitch.min(if widest < CARD.width { TOUCH_TARGET } else { CARD.height });
 
     let mut slots = Vec::new();

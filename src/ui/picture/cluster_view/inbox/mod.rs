@@ -3,7 +3,7 @@
 mod card;
 mod card_layout;
 mod card_slots;
-mod source;
+pub(in crate::ui::picture) mod source;
 
 use crate::i18n::say;
 use crate::sim::{Endpoint, PacketName};
@@ -11,14 +11,14 @@ use crate::ui::browser::hooks::{clone, use_styles};
 use crate::ui::browser::{dom, user_preferences};
 use crate::ui::commands::CommandContext;
 use crate::ui::labels::term_class;
-use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, PixelSize, SvgPoint};
+use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, PixelSize, SvgPoint, TOUCH_TARGET};
 use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
 use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::state::run_store::{AnimatedMovement, SelectedItem};
 use card::{InboxList, MessageActions, describe, draw_face, style_slot};
 use card_layout::{InboxLayout, MessageCardPose, list_moving, path_to_card, pose_card};
-use card_slots::{MessageCardSlot, TOUCH_TARGET, has_room_for_actions, place_slots};
+use card_slots::{MessageCardSlot, has_room_for_actions, place_slots};
 use source::MessageCard;
 use std::rc::Rc;
 use web_sys::Element;
@@ -160,7 +160,7 @@ impl InboxRenderContext<'_> {
         );
         html! {
             <div key={name.to_string()} {class} data-message={name.to_string()} data-style={format!("{};scale:{scale:.2};opacity:{opacity:.2}", style_slot(slot))}>
-                <button type="button" class="mail-card" disabled={!is_active} aria-label={describe(card)} {onclick}>{ draw_face(card, slot.size.width) }</button>
+                <button type="button" class="mail-card" disabled={!is_active} aria-label={describe(card)} {onclick}>{ draw_face(card, slot.size) }</button>
                 if self.view.offers_other_acts && !is_moving { <MessageActions {name} /> }
             </div>
         }
@@ -239,13 +239,15 @@ fn draw_opener(
     Some(html! {
         <button type="button" {class} data-style={style_slot(slot)} aria-haspopup="true" aria-label={label.clone()} title={label} {onclick}>
             if let Some(card) = top {
-                { draw_face(card, slot.size.width) }if count > 1 { <i>{ format!("+{}", count - 1) }</i> }
+                { draw_face(card, slot.size) }if count > 1 { <i>{ format!("+{}", count - 1) }</i> }
             } else if count == 0 {
                 { "⋯" }
             } else if layout.overflow.iter().any(|card| !card.is_folded) {
                 <b>{ format!("+{count}") }</b>
-            } else if slot.size.width > TOUCH_TARGET {
+            } else if slot.size.width > TOUCH_TARGET && layout.overflow.iter().all(|card| card.is_request) {
                 { say!("inbox-heartbeats", count).to_string() }
+            } else if slot.size.width > TOUCH_TARGET && layout.overflow.iter().all(|card| !card.is_request) {
+                { say!("inbox-replies", count).to_string() }
             } else {
                 { format!("+{count}") }
             }

@@ -10,6 +10,15 @@ use crate::ui::picture::cluster_view::view_model::MessageLabel;
 use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use crate::ui::state::run_store::RunStore;
 
+/// The entry that a request names, for its receiver to compare with its own log.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct NamedLogEntry {
+    /// The start of the fields' names in Figure 2: `prevLog` or `lastLog`.
+    pub field: &'static str,
+    pub index: Index,
+    pub term: Term,
+}
+
 /// The contents of an undelivered message's card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageCard {
@@ -21,16 +30,20 @@ pub struct MessageCard {
     pub text: String,
     /// A shorter form of `text`, for a narrow card.
     pub short_text: String,
+    /// `None` if the entry is the empty log's, or the lesson hides logs or terms.
+    pub named_entry: Option<NamedLogEntry>,
     /// The message's kind, for a screen reader.
     pub kind: String,
     pub is_held: bool,
     /// Whether the message's link is cut, so that only a manual delivery gets it through.
     pub is_cut_off: bool,
-    pub is_heartbeat: bool,
+    pub is_request: bool,
     /// Whether the message gets no card, because it would change nothing but a timer.
     pub is_folded: bool,
     /// Whether the message was sent during the user's last move.
     pub is_new: bool,
+    /// Whether a lesson's question is about the message.
+    pub is_needed: bool,
 }
 
 /// Returns the undelivered messages, oldest first. While the clock runs, only held messages count.
@@ -39,13 +52,16 @@ pub fn list_cards(run_store: &RunStore, layers: Option<&LessonDisplaySettings>) 
     run_store.with_shown(|run| {
         let world = run.world();
         let all_wait = world.is_manual() || !run_store.is_playing();
+        let focus = layers.and_then(|layers| layers.focus);
+        let shows = |end: Endpoint| focus.zip(end.server()).is_none_or(|(focus, id)| focus.contains(id));
         let waiting = world.network().packets().filter(|packet| all_wait || packet.held);
+        let waiting = waiting.filter(|packet| shows(packet.name.from) && shows(packet.name.to));
         let card = |packet: &Packet| read_card(world, packet, layers, packet.cause.0 >= move_start);
         by_key(waiting, |packet| (packet.cause, packet.name)).into_iter().map(card).collect()
     })
 }
 
-fn read_card(
+pub fn read_card(
     world: &World,
     packet: &Packet,
     layers: Option<&LessonDisplaySettings>,
@@ -59,13 +75,14 @@ fn read_card(
 
     // Always show requests other than heartbeats, and new replies to them: that they have no effect may be
     // the point.
-    let may_fold = |message: &&Message| !packet.held && (is_heartbeat || !message.is_request() && !is_new);
+    let is_needed = layers.is_some_and(|layers| layers.needed_messages.contains(&packet.name));
+    let may_fold =
+        |message: &&Message| !packet.held && !is_needed && (is_heartbeat || !message.is_request() && !is_new);
     let is_folded =
         world.guest_ids().is_empty() && message.filter(may_fold).is_some_and(|it| is_idle(world, it, 2));
 
     let drawn = glyph(&packet.content, Some(12.0));
     let describe = |is_short| match (message.map(|message| &message.body), &drawn.label) {
-        (Some(MessageBody::AppendEntries { .. }), _) if is_folded => say!("inbox-heartbeat").into(),
         (Some(body @ MessageBody::AppendEntries { .. }), _) => describe_append(body, layers, is_short),
         (_, MessageLabel::Text(text)) => text.to_string(),
         (_, MessageLabel::Word(kind)) => say!("stage-message-word", kind = *kind).into(),
@@ -77,6 +94,9 @@ fn read_card(
         _ => text,
     });
 
+    let shows_entries = layers.is_none_or(|layers| {
+        layers.shows(HideablePictureLayer::Logs) && layers.shows(HideablePictureLayer::Terms)
+    });
     let term = message.map(|message| message.term);
     MessageCard {
         name: packet.name,
@@ -84,17 +104,28 @@ fn read_card(
         colour: term,
         text,
         short_text,
+        named_entry: message.filter(|_| shows_entries).and_then(|message| find_named_entry(&message.body)),
         kind: kind_label(content_name(&packet.content)).into(),
         is_held: packet.held,
         is_cut_off: world.network().is_cut(packet.name.from, packet.name.to),
-        is_heartbeat,
+        is_request: message.is_some_and(Message::is_request),
         is_folded,
         is_new,
+        is_needed,
     }
 }
 
-/// Labels an AppendEntries with its command or its indexes. An empty one is shown as a check of prevLogIndex
-/// (§5.3).
+fn find_named_entry(body: &MessageBody) -> Option<NamedLogEntry> {
+    let (field, index, term) = match *body {
+        MessageBody::AppendEntries { prev_index, prev_term, .. } => ("prevLog", prev_index, prev_term),
+        MessageBody::RequestVote { last_index, last_term, .. }
+        | MessageBody::PreVote { last_index, last_term, .. } => ("lastLog", last_index, last_term),
+        _ => return None,
+    };
+    (index.0 > 0).then_some(NamedLogEntry { field, index, term })
+}
+
+/// Labels an AppendEntries with its command or its indexes.
 fn describe_append(body: &MessageBody, layers: Option<&LessonDisplaySettings>, short: bool) -> String {
     let MessageBody::AppendEntries { prev_index, entries, .. } = body else { return String::new() };
     let command = |(index, entry): (u64, &crate::raft::Entry)| {
@@ -106,12 +137,8 @@ fn describe_append(body: &MessageBody, layers: Option<&LessonDisplaySettings>, s
     let last = Index(prev_index.0 + entries.len() as u64);
     let commands: Vec<String> = (first.0..).zip(entries.iter()).take(2).map(command).collect();
 
-    let shows_logs = layers.is_none_or(|layers| {
-        layers.shows(HideablePictureLayer::Logs) && layers.shows(HideablePictureLayer::Terms)
-    });
     match &commands[..] {
-        [] if prev_index.0 > 0 && shows_logs => say!("inbox-probe", index = *prev_index, short).into(),
-        [] => say!("inbox-leads").into(),
+        [] => say!("inbox-heartbeat").into(),
         [only] if !only.is_empty() => only.clone(),
         [_] => say!("inbox-entry", index = first).into(),
         _ => say!("inbox-entries", first, last, count = entries.len(), short).into(),
@@ -158,7 +185,7 @@ mod tests {
         let settled =
             "S1:L3 13 c2 / S2:F3 13 c2 / S3:F3 12 c1\nmanual\nexchange S1 S2\ndeliver S1 S3\ndrop S3 S1";
         // S3 knows its leader and would not change, but its refusal would lower nextIndex.
-        assert_eq!(list_texts(&format!("{settled}\nheartbeat S1")), ["(heartbeat)", "have entry 2?"]);
+        assert_eq!(list_texts(&format!("{settled}\nheartbeat S1")), ["(heartbeat)", "heartbeat"]);
         assert_eq!(list_texts(&format!("{settled}\npropose S1 x=1"))[0], "x = 1");
     }
 }
