@@ -10,7 +10,7 @@ fn elsewhere(arguments: &[&str]) -> CommandOutput {
 
 #[test]
 fn built_in_lessons_and_the_manual_are_known_by_name() {
-    assert!(elsewhere(&["lesson", "list"]).out.starts_with("tour "));
+    assert!(elsewhere(&["lesson", "list"]).out.contains("\ntour "));
     assert_eq!(elsewhere(&["lesson", "check", "votes"]).out, "votes: good\n");
     assert_eq!(
         elsewhere(&["lesson", "export", "votes"]).out,

@@ -22,6 +22,8 @@ fn no_lesson_uses_a_word_before_the_one_that_teaches_it() {
         ("commitindex", "commit"),
         ("nextindex", "consistency"),
         ("matchindex", "consistency"),
+        ("prevlogterm", "consistency"),
+        ("lastlogterm", "winners"),
         ("session", "once"),
         ("prevote", "disruption"),
         ("snapshot", "snapshots"),
@@ -33,7 +35,28 @@ fn no_lesson_uses_a_word_before_the_one_that_teaches_it() {
                 .split(|it: char| !it.is_alphabetic())
                 .any(|it| it.strip_suffix('s').unwrap_or(it) == word)
         };
-        assert_eq!(names().find(uses), Some(lesson), "{word}");
+        // The opening quiz asks about what is yet to be taught.
+        assert_eq!(names().filter(|name| *name != "study-before").find(uses), Some(lesson), "{word}");
+    }
+}
+
+#[test]
+fn every_variable_and_field_of_figure_2_is_named_in_both_languages() {
+    let names_of_figure_2 = "currentTerm votedFor log commitIndex lastApplied nextIndex matchIndex \
+        AppendEntries term leaderId prevLogIndex prevLogTerm entries leaderCommit success \
+        RequestVote candidateId lastLogIndex lastLogTerm voteGranted";
+    for language in ["en", "zh"] {
+        let all: String = names().map(|name| text(language, name)).collect();
+        for name in names_of_figure_2.split(' ') {
+            assert!(all.contains(&format!("*{name}*")), "{language}: {name}");
+        }
+    }
+}
+
+#[test]
+fn requests_are_rejected_and_votes_denied_as_in_the_captions() {
+    for name in names() {
+        assert!(!prose(name).contains("refus"), "{name}");
     }
 }
 
@@ -142,13 +165,40 @@ fn no_position_and_no_length_gives_the_answer_away() {
     }
 }
 
+#[test]
+fn a_lesson_with_corrected_commands_has_the_versions_and_tasks_of_the_released_one() {
+    let corrections = [
+        ("repair", "S3:F6 112223\n", "S3:F6 112223 c2\n"),
+        ("repair", "propose S1 x=2\n", "propose S1 x=2\nsend S1 S2\n"),
+        (
+            "study-after",
+            "```then\nexchange S1 S3\n```\nbecause: An old",
+            "```then\nsend S1 S3\nexchange S1 S3\n```\nbecause: An old",
+        ),
+    ];
+    for name in ["repair", "study-after"] {
+        let own = corrections.iter().filter(|(lesson, ..)| *lesson == name);
+        let released = own.fold(text("en", name), |text, (_, now, then)| text.replacen(now, then, 1));
+        assert_ne!(released, text("en", name));
+
+        let [then, now] = [released, text("en", name)].map(|text| {
+            let (lesson, presentation) = parse_presented(&text).unwrap();
+            let tasks = (0..lesson.steps.len()).filter(|at| !lesson.steps[*at].goals.is_empty());
+            let openings: Vec<_> = tasks.map(|at| lesson.opening(at).unwrap().recording()).collect();
+            (presentation.version, presentation.students_version, openings)
+        });
+        assert_eq!(now, then, "{name}");
+    }
+}
+
 /// Stored answers, links to steps and submitted files depend on the lessons' versions. Changing one needs a
 /// migration.
 #[test]
 fn every_lesson_has_the_version_and_steps_that_were_released() {
     for line in include_str!("../../golden/lesson_versions.txt").lines() {
         let name = line.split(' ').next().unwrap();
-        let (lesson, presentation) = parse_presented(&text("en", name)).unwrap();
-        assert_eq!(format!("{name} {} {}", presentation.version, lesson.steps.len()), line);
+        let (_, presentation) = parse_presented(&text("en", name)).unwrap();
+        let steps = presentation.steps.iter().take_while(|step| step.inserted_as.is_none()).count();
+        assert_eq!(format!("{name} {} {steps}", presentation.version), line);
     }
 }

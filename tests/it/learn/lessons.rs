@@ -15,7 +15,10 @@ use wavetank::timeline::{Run, StartState};
 
 /// The course: its parts, and their lessons in order.
 const COURSE: &[(&str, &[&str])] = &[
-    ("basics", &[TOUR, "order", "majority", "votes", "two-kings", "split", "deadlock", "three-kings"]),
+    (
+        "basics",
+        &[QUIZZES[0], TOUR, "order", "majority", "votes", "two-kings", "split", "deadlock", "three-kings"],
+    ),
     ("log", &["commit", "consistency", "repair", "missing-and-extra", "honest-loss"]),
     (
         "safety",
@@ -47,14 +50,14 @@ const COURSE: &[(&str, &[&str])] = &[
         ],
     ),
     ("measure", &["timeouts", "more-servers", TUNING]),
-    (STUDY, &["study-before", "study-after"]),
+    ("study", &[QUIZZES[1]]),
 ];
 /// The challenge that is not scored by moves.
 const TUNING: &str = "continent";
 /// The introductory tour, which has one way through each step.
 const TOUR: &str = "tour";
 /// Questions only: the topics of the study of 2014, before the course and after it.
-const STUDY: &str = "study";
+const QUIZZES: [&str; 2] = ["study-before", "study-after"];
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 
 fn folder(language: &str) -> PathBuf {
@@ -126,11 +129,7 @@ fn every_lesson_can_be_solved_as_it_says() {
 
 #[test]
 fn every_lesson_takes_other_good_ways_and_refuses_wrong_ones() {
-    let only_asks = |group: &str| group == STUDY;
-    for name in COURSE.iter().filter(|(group, _)| !only_asks(group)).flat_map(|(_, names)| names.iter()) {
-        if *name == TOUR {
-            continue;
-        }
+    for name in names().filter(|name| *name != TOUR && !QUIZZES.contains(name)) {
         let lesson = lesson("en", name);
         let count = |ways: fn(&wavetank::learn::lesson::LessonStep) -> usize| {
             lesson.steps.iter().map(ways).sum::<usize>()
@@ -169,7 +168,7 @@ fn every_start_state_is_reached_by_a_recording_from_the_empty_cluster() {
 /// The page shows the answers beside the published results, topic by topic.
 #[test]
 fn the_study_has_a_question_for_each_of_its_eight_topics() {
-    for name in COURSE.iter().filter(|(group, _)| *group == STUDY).flat_map(|(_, names)| names.iter()) {
+    for name in QUIZZES {
         let steps = lesson("en", name).steps;
         let asks: Vec<usize> = (0..steps.len()).filter(|at| steps[*at].question.is_some()).collect();
         assert_eq!(asks, Vec::from_iter(1..=8), "{name}");

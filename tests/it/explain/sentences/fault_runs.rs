@@ -282,7 +282,7 @@ fn a_joint_majority_a_learner_and_a_leader_outside_are_named_when_an_entry_is_no
     later(&mut run, 100);
     assert_eq!(
         why(&run, 5),
-        "As far as S1 knows, entry 5 is stored only on S1 and S3. Committing it takes 2 of 2 voters. No confirmation \
+        "As far as S1 knows, entry 5 is stored only on S1 and S3. Committing it takes 2 of 2 voters. No acknowledgement \
          has come from S2 (down) (§5.3). Non-voting members do not count: S3 (D4.2.1)."
     );
     act(&mut run, Action::Restart { server: s(2) });
