@@ -132,6 +132,7 @@ async function fill(page, name, text) {
 /** Records a lesson: S1 is to be elected while S3 is down. */
 async function record(page) {
   await learn(page);
+  await page.locator("[data-do=for-teachers]").click();
   await page.locator("[data-do=studio]").click();
   await now(page, "turn");
   await page.locator("[data-do=manual]").first().click();
@@ -191,6 +192,7 @@ test("an author is offered a shorter solution, and learns when there is none", a
   await call(page, "load", { ...(await call(page, "recording")), actions: [], end: { atUs: 0, k: 0 } });
   await call(page, "act", { manual: { on: true } });
   await learn(page);
+  await page.locator("[data-do=for-teachers]").click();
   await page.locator("[data-do=studio]").click();
   await press(page, "studio-turn");
   await call(page, "seek", "start");
@@ -229,6 +231,7 @@ test("recording a lesson leaves the stage in sight, and everyone can do it", asy
     await learn(page);
     await page.locator(".own-lessons").waitFor();
     await accessibleInBothThemes(page, ".own-lessons");
+    await page.locator("[data-do=for-teachers]").click();
     await page.locator("[data-do=studio]").click();
     await studio(page).waitFor();
     const [panel, stage] = [await studio(page).boundingBox(), await page.locator(".stage").first().boundingBox()];

@@ -13,11 +13,12 @@ export const LESSONS = JSON.parse(read("index.json"));
 /** The commands of each block of a kind. */
 const blocks = (text, kind) => [...text.matchAll(new RegExp("^```" + kind + "\n([^]*?)^```", "gm"))].map(([, block]) => block.trim().split("\n"));
 
-/** The steps of a lesson: what each asks and offers, and its ways. */
-export const steps = (lesson, language = "en") =>
+/** The steps of a lesson in the order of its file: each one's number, what it asks and offers, and its ways. */
+export const stepsInOrder = (lesson, language = "en") =>
   read(`${lesson}.md`, language)
     .split(/^---$/m)
-    .map((text) => ({
+    .map((text, at, all) => ({
+      number: Number(/^inserted: (\d+)/m.exec(text)?.[1] ?? all.slice(0, at + 1).filter((it) => !/^inserted: /m.test(it)).length),
       asks: /^ask: /m.test(text),
       goals: (text.match(/^(goal|kept): /gm) ?? []).length,
       buttons: [...text.matchAll(/^do: (.+) :: (.+?)(; play)?$/gm)].map(([, label, commands]) => ({ label, commands: commands.split("; ") })),
@@ -25,6 +26,9 @@ export const steps = (lesson, language = "en") =>
       others: blocks(text, "solution").slice(1),
       wrong: blocks(text, "wrong"),
     }));
+
+/** The steps of a lesson by their numbers. */
+export const steps = (lesson, language = "en") => stepsInOrder(lesson, language).toSorted((one, other) => one.number - other.number);
 
 export const card = (page) => page.locator(".lesson");
 export const showsExperiment = (page) => page.locator(".lesson-plot:not([hidden])").count();
@@ -58,13 +62,14 @@ export async function assertTaskInView(page) {
     ".plot, .plot-slider",
     // There can be twenty links, so their list may scroll.
     ".targets, .target[data-server]",
-    ".server[data-server] .body",
+    ".server[data-server] .body, .overlap :is(button, p:not(:empty))",
   ];
   const needed = page.locator(selectors.join());
   const clipped = await needed.evaluateAll(listClipped);
   assert.deepEqual(clipped, [], `out of view in ${page.url()}`);
-  if (await showsExperiment(page)) return;
-  assert.equal(await page.locator(".server[data-server] .body").count(), (await call(page, "state")).servers.length);
+  if (!(await page.locator(".picture").count())) return;
+  const hidden = (await page.locator(".stage-hidden").allTextContents()).join().match(/S\d/g) ?? [];
+  assert.equal((await page.locator(".server[data-server] .body").count()) + hidden.length, (await call(page, "state")).servers.length);
 }
 
 const keyboardPages = new WeakSet();

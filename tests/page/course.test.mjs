@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LESSONS, answer, assertTaskInView, atStep, card, press, settle, showsExperiment, solve, solved, steps, useKeyboard } from "./course.mjs";
+import { LESSONS, answer, assertTaskInView, atStep, card, press, settle, showsExperiment, solve, solved, stepsInOrder, useKeyboard } from "./course.mjs";
 import { SIZES, UNLESS_LONG, controls, harness, playUntil, resize } from "./lib.mjs";
 import { assertPictureIsClear } from "./picture.mjs";
 
@@ -38,9 +38,9 @@ async function checkOpening(page) {
 
 /** Solves the open lesson. Each hook gets the page: as a step opens, when the picture rests, and before each move. */
 async function solveLesson(page, lesson, language, { onOpen, onRest, onMove }) {
-  const all = steps(lesson, language);
+  const all = stepsInOrder(lesson, language);
   for (const [n, step] of all.entries()) {
-    await atStep(page, n + 1);
+    await atStep(page, step.number);
     await onOpen?.(page);
     await playUntil(page, () => document.querySelector(".lesson[data-watching=false]"));
     await onRest(page);
@@ -71,19 +71,21 @@ async function checkAt(size, check, page) {
 }
 
 /** Steps open on a desktop, where most controls show. Moves are made on a phone, where room is scarce. */
-const AT_BOTH_SIZES = {
+const AT_ALL_SIZES = {
   onOpen: (page) => checkAt(SIZES.wide, checkOpening, page),
   onMove: (page) => checkAt(SIZES.phone, assertTaskInView, page),
   async onRest(page) {
-    await checkPicture(page);
-    await checkAt(page.viewportSize().width === SIZES.wide.width ? SIZES.phone : SIZES.wide, checkPicture, page);
+    const sizes = [SIZES.wide, SIZES.lowLaptop, SIZES.tablet, SIZES.phone];
+    // Begin with the current size, which saves a resize.
+    if (page.viewportSize().width === SIZES.phone.width) sizes.reverse();
+    for (const size of sizes) await checkAt(size, checkPicture, page);
   },
 };
 
 for (const lesson of ALL) {
-  test(`${lesson} is solved, and fits a desktop and a phone`, async (t) => {
+  test(`${lesson} is solved, and fits a desktop, a laptop, a projector and a phone`, async (t) => {
     const page = await open(t, { touch: true, tools: false, reducedMotion: true, query: `?lesson=${lesson}`, frameMs: 0 });
-    await solveLesson(page, lesson, "en", AT_BOTH_SIZES);
+    await solveLesson(page, lesson, "en", AT_ALL_SIZES);
   });
 }
 

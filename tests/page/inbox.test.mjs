@@ -187,16 +187,23 @@ test("a step that only delivers offers no other act at a message", async (t) => 
   assert.equal(await findCard(page, "S2>S3").locator("button").count(), 1, "the card is the only button");
 });
 
-test("a refused AppendEntries lines up with the follower's log, nextIndex moves, and the caption says so", async (t) => {
+test("an AppendEntries is framed between two rows, names its condition, and gives way to the retry", async (t) => {
   const page = await openLesson(t, "consistency", 4);
-  await page.locator("[data-control]").click();
+  const readFrame = () => page.locator(".piece-title, .piece-fields").allTextContents();
+  assert.equal(await findCard(page, "S1>S4").innerText(), "from S1 · term 5\nentry 8\nprevLog 7, term 3");
+  await findCard(page, "S1>S4").click();
   await settle(page);
-  const [condition, entry] = await Promise.all(["[data-decided=S4] .piece-condition rect", "[data-log=S1] [data-index='7'] rect"].map((it) => page.locator(it).boundingBox()));
-  assert.ok(Math.abs(condition.x - entry.x) < 2);
-  assert.equal(await page.locator("[data-decided=S4] .decision-badge.bad").count(), 1);
-  assert.equal(await page.locator("[data-decided=S1] .next-move").textContent(), "next for S4: 7");
+  assert.deepEqual(await readFrame(), ["AppendEntries S1 → S4 ✕ rejected", "prevLogIndex 7 · prevLogTerm 3"]);
+  const boxes = [".piece-condition rect", "[data-log=S1] [data-index='7'] rect", "[data-decided=S4] .decision-badge.bad"];
+  const [condition, entry, sign] = await Promise.all(boxes.map((it) => page.locator(it).boundingBox()));
+  assert.ok(Math.abs(condition.x - entry.x) < 2 && entry.y < condition.y && condition.y < sign.y);
   await playUntil(page, () => document.querySelector(".caption-text")?.textContent.includes("S4"));
   await accessibleInBothThemes(page, "main");
+
+  await findCard(page, "S4>S1").click();
+  await settle(page);
+  assert.deepEqual(await readFrame(), ["AppendEntries S1 → S4 on its way", "prevLogIndex 6 · prevLogTerm 3"]);
+  assert.equal(await page.locator("[data-log=S4] .progress-label").textContent(), "nextIndex 7");
 });
 
 test("in Figure 8 the lost entry keeps its value, a crash keeps a commit visible, and the caption tells the overwrite", async (t) => {
@@ -218,7 +225,7 @@ test("joint consensus shows both groups with their tallies, and a stale read sta
   assert.equal(await reads.locator(".client-note.fault").textContent(), "get x → 1 ✕ stale");
 });
 
-test("Why? draws the copies that a commit counted", async (t) => {
+test("Why? draws the copies that a commit counted, and a majority that shares one of them", async (t) => {
   const page = await open(t, { tools: false, frameMs: 0 });
   await pauseAt(page, 500);
   await page.locator(".ask input").fill("x = 1");
@@ -226,7 +233,8 @@ test("Why? draws the copies that a commit counted", async (t) => {
   await call(page, "play");
   await playUntil(page, () => /commits/.test(document.querySelector(".caption-text").textContent));
   await page.locator("[data-do=why]").click();
-  assert.equal(await page.locator(".answer-figure .tally .counted").count(), 3);
+  assert.match(await page.locator(".answer-figure .overlap-label.given").textContent(), /entry 1 of term 1.*3 of 5/);
+  assert.match(await page.locator(".answer-figure .overlap-result").textContent(), /^S\d is in both groups/);
 });
 
 test("the tour's votes are drawn while they are on their way, and the step can be replayed", async (t) => {

@@ -17,6 +17,7 @@ export const DIST = resolve(process.env.WAVETANK_SITE || fileURLToPath(new URL("
 /** The sizes at which the page must work, in CSS pixels. */
 export const SIZES = {
   wide: { width: 1440, height: 900 },
+  lowLaptop: { width: 1366, height: 650 },
   tablet: { width: 1024, height: 768 },
   phone: { width: 390, height: 844 },
 };

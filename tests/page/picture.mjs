@@ -10,14 +10,14 @@ export function listLayoutFaults() {
   const TARGET_PX = 44;
   /** A text's box is higher than its letters, and rounded shapes may touch. */
   const TOLERANCE_PX = 3;
-  const picture = document.querySelector(".picture");
+  const picture = document.querySelector(".picture, .overlap");
   const frame = picture.getBoundingClientRect();
   const faults = [];
   // Servers glide to their places on the real clock.
   for (const animation of picture.getAnimations({ subtree: true })) animation.finish();
 
   // A message on its way has to pass other things, so it counts only against the edge.
-  const selector = "text:not(.packet *, .server .body-letter), .server .body, .mail, .mail-more, .inbox-title, .decision > *, .logs-head > *, .piece rect:not(.piece-missing), .cell-box, .ghost rect";
+  const selector = "text:not(.packet *, .server .body-letter), .server .body, .mail, .mail-more, .inbox-title, .decision, .logs-head > *, .piece-frame, .cell-box, .ghost rect, .stage-hidden, .overlap :is(p, button > *)";
   const measure = (element) => {
     const { left, right, top, bottom, width, height } = element.getBoundingClientRect();
     const leading = element.matches("text") ? height * 0.15 : 0;
@@ -25,7 +25,7 @@ export function listLayoutFaults() {
     return { element, name, left, right, width, height, top: top + leading, bottom: bottom - leading };
   };
   const labels = [...picture.querySelectorAll(selector)].map(measure).filter((it) => it.width > 0 && it.height > 0);
-  const findOwner = ({ element }) => element.closest(".cell, .ghost, .piece > g, .compacted, .folded") ?? element;
+  const findOwner = ({ element }) => element.closest(".cell, .ghost, .piece, .compacted, .folded") ?? element;
   const isOwnDisc = (disc, other) => disc.element.matches(".body") && disc.element.closest(".server").contains(other.element);
   for (const [n, one] of labels.entries()) {
     for (const other of labels.slice(0, n)) {
@@ -43,12 +43,16 @@ export function listLayoutFaults() {
     if ([...face.children].some((line) => line.offsetWidth > face.offsetWidth - 4)) faults.push(`"${face.textContent}" is wider than its card`);
   }
 
+  if (picture.matches(".overlap")) return faults;
+
   const { manual, messages } = window.wavetank.state();
+  const hidden = picture.querySelector(".stage-hidden")?.textContent.match(/S\d/g) ?? [];
   const isTarget = (element) => {
     const { left, top, width, height } = element?.getBoundingClientRect() ?? {};
     return Math.min(width, height) >= TARGET_PX - 0.5 && element.contains(document.elementFromPoint(left + width / 2, top + height / 2));
   };
   for (const { name } of manual ? messages : []) {
+    if (hidden.some((server) => name.includes(server))) continue;
     const receiver = />(\w+)@/.exec(name)[1];
     const inbox = receiver.startsWith("C") ? "[data-inbox^=C]" : `[data-inbox=${receiver}]`;
     const target = picture.querySelector(`.mail[data-message="${name}"]`) ?? picture.querySelector(`${inbox} .mail-more`);

@@ -54,7 +54,7 @@ test("lessons leave Explore's run alone, and add one to Runs only when it is con
   assert.equal(await countRuns(page), 1);
   await page.goBack();
   await atStep(page, 2);
-  await click(page, "tools");
+  await call(page, "do", "tools");
   await page.locator(".tab-list").waitFor();
   assert.equal(await call(page, "digest"), attempt);
   assert.equal(await countRuns(page), 2);

@@ -75,6 +75,7 @@ test("a chosen folder is graded, first against a built-in lesson and then agains
   }
   const page = await open(t, { tools: false });
   await page.locator("[data-do=show-lessons]").click();
+  await page.locator("[data-do=for-teachers]").click();
   await page.locator("[data-do=grades]").click();
   await page.locator("[name=grade-folder]").setInputFiles(folder);
   await page.getByText("The lesson is missing. Students' files so far: 2.").waitFor();

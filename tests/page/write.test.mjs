@@ -187,6 +187,7 @@ test("code travels in the progress file, and grading runs it again", async (t) =
   await control(teacher, "show-lessons").click();
   await teacher.locator('.course-map input[accept^=".json"]').setInputFiles(upload("progress.json", text));
   await teacher.waitForFunction((sent) => localStorage.getItem("wavetank.server.javascript") === sent, code);
+  await control(teacher, "for-teachers").click();
   await control(teacher, "grades").click();
   await teacher.locator("[name=grade-lesson]").selectOption("/servers");
   const loop = patch(SOLUTIONS.javascript, "run(Server);", "for (;;);");
