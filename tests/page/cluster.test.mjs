@@ -113,7 +113,7 @@ test("a change by joint consensus shows both majorities until it is left", async
   await button(page, "Ask the leader to make this change").click();
   await runFor(page, 300);
   await page.locator(".stage-hint", { hasText: "a majority of both the old and the new voters" }).waitFor();
-  assert.deepEqual(await page.locator(".server-remark").allTextContents(), ["old", "old", "old + new", "old + new", "old + new"]);
+  assert.deepEqual(await page.locator(".server-remark").allTextContents(), Array(5).fill("{1–5}+{3,4,5}"));
   await page.getByText("S2 still votes in the old configuration, but not in the new one.").waitFor();
   await page.locator(".members tr", { hasText: "S1" }).getByText("voter in the old configuration only").waitFor();
   assert.match(await button(page, "Add S6 as voter").getAttribute("title"), /The cluster has to leave joint consensus first/);

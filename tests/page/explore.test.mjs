@@ -71,7 +71,7 @@ test("a screen reader gets each log as its terms, and a given state is drawn as 
 test("an entry of an older term is not counted", async (t) => {
   const page = await explore(t);
   await call(page, "load", { ...(await call(page, "recording")), start: { state: "S1:L4 12/S2:F4 12/S3:F4 12/S4:F4 1/S5:F4 1" } });
-  assert.deepEqual(await texts(page, ".log-note"), ["waits for an entry of term 4"]);
+  assert.deepEqual(await texts(page, ".log-note"), ["entry 2 waits for one of term 4"]);
 });
 
 test("joint consensus has two counts", async (t) => {

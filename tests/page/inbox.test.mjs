@@ -203,7 +203,7 @@ test("an AppendEntries is framed between two rows, names its condition, and give
   await findCard(page, "S4>S1").click();
   await settle(page);
   assert.deepEqual(await readFrame(), ["AppendEntries S1 → S4 on its way", "prevLogIndex 6 · prevLogTerm 3"]);
-  assert.equal(await page.locator("[data-log=S4] .progress-label").textContent(), "nextIndex 7");
+  assert.equal(await page.locator("[data-log=S4] .progress-label").textContent(), "matchIndex 0 · nextIndex 7");
 });
 
 test("in Figure 8 the lost entry keeps its value, a crash keeps a commit visible, and the caption tells the overwrite", async (t) => {

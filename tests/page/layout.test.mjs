@@ -201,7 +201,7 @@ test("a walkthrough's buttons stay while a server is selected", async (t) => {
   await next.waitFor();
   assert.deepEqual(await shown(page), [".playback ol"]);
   const place = await next.boundingBox();
-  await page.locator(".server").first().click({ position: { x: 20, y: 25 } });
+  await page.locator(".server").first().click();
   assert.deepEqual(await shown(page), [".details"]);
   assert.deepEqual(await next.boundingBox(), place);
 });

@@ -457,7 +457,7 @@ export const controls = (page, except = "svg") =>
     const all = [...document.querySelectorAll("button, a[href], input, select, textarea, summary, [role=button], [role=tab], [role=slider]")];
     const inView = (it) => {
       const { left, right, top, bottom, width } = it.getBoundingClientRect();
-      return it.checkVisibility() && width > 2 && right > 0 && bottom > 0 && left < innerWidth && top < innerHeight;
+      return it.checkVisibility({ visibilityProperty: true }) && width > 2 && right > 0 && bottom > 0 && left < innerWidth && top < innerHeight;
     };
     return all.filter((it) => !it.closest(`svg, [data-inbox], ${except}`) && inView(it)).map((it) => it.dataset.do ?? it.className);
   }, except);

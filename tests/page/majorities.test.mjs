@@ -106,12 +106,14 @@ test("a challenge shows the newest messages, keeps its buttons in place, and res
   await solve(page, steps("two-kings")[0], ["timeout S3"]);
   await choose(page, "honest-loss");
   assert.deepEqual(await readTerms(page), [1, 2, 0]);
+  await press(page, "lesson-undo");
+  assert.deepEqual(await readTerms(page), [1, 1, 0]);
 
   const other = await page.context().newPage();
   drawAfterInput(other);
   await other.goto(page.url());
   await started(other);
-  await card(other).getByText("Moves: 4").waitFor();
+  await card(other).getByText("Moves: 3").waitFor();
 });
 
 test("the map leads with Continue and the optional quiz, and folds away what is not the learner's", async (t) => {

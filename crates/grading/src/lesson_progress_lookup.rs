@@ -23,7 +23,8 @@ const RELEASED: &str = "\
 
 /// The titles of built-in lessons up to release 702f7203, in both languages, by version. Work on a copy of a
 /// lesson is stored under its title.
-const FORMER_TITLES: [(&str, [&str; 2]); 16] = [
+const FORMER_TITLES: [(&str, [&str; 2]); 17] = [
+    ("b425dfd5", ["Across a continent", "横跨大陆"]),
     ("dafd9509", ["Nobody wins, three times", "三次都没有胜者"]),
     ("ad8f4f02", ["The dead king's decree", "已故国王的法令"]),
     ("c125f478", ["Seven logs, eight terms", "七份日志，八个任期"]),

@@ -33,8 +33,8 @@ const COLUMNS_MAX: u64 = 24;
 /// The space at the sides, in CSS pixels.
 const PADDING: f64 = 16.0;
 /// The font size of the key to the colours, and the room for the title before it.
-const KEY_LETTERS: f64 = 12.0;
-const TITLES_WIDTH: f64 = 70.0;
+const KEY_LETTERS: f64 = 13.0;
+const TITLES_WIDTH: f64 = 100.0;
 /// The font size and the line height of the state machine's values.
 const VALUE_LETTERS: f64 = 16.0;
 const VALUE_LINE: f64 = 18.0;

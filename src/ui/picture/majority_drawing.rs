@@ -15,10 +15,15 @@ pub struct MajorityDrawingProps {
     /// Whether to name the terms of entries, which early lessons have not introduced.
     #[prop_or(true)]
     pub shows_terms: bool,
+    /// Whether to show the votes, and what follows from the pick.
+    #[prop_or(true)]
+    pub is_judged: bool,
 }
 
 #[component]
-pub fn MajorityDrawing(&MajorityDrawingProps { ref overlap, shows_terms }: &MajorityDrawingProps) -> Html {
+pub fn MajorityDrawing(
+    &MajorityDrawingProps { ref overlap, shows_terms, is_judged }: &MajorityDrawingProps,
+) -> Html {
     let root = use_styles();
     let picked = use_state(|| overlap.initial_pick());
     let given = overlap.given;
@@ -38,7 +43,7 @@ pub fn MajorityDrawing(&MajorityDrawingProps { ref overlap, shows_terms }: &Majo
         html! {
             <button key={id.number()} type="button" class="overlap-server" data-pick={id.to_string()} aria-pressed={is_picked.to_string()}
                 data-style={format!("grid-column:{column}")} {onclick}>
-                { draw_face(server, is_picked, given.servers.contains(id)) }
+                { draw_face(server, is_picked, given.servers.contains(id), is_judged) }
             </button>
         }
     };
@@ -59,15 +64,18 @@ pub fn MajorityDrawing(&MajorityDrawingProps { ref overlap, shows_terms }: &Majo
                 { draw_label("picked", overlap.name_pick(), *picked, &overlap.configuration) }
             </div>
             <div class="overlap-result" role="status">
-                <p>{ sentence.to_string() }</p>
-                <p>if !reason.is_empty() { { format!("{reason}{stop}") } }</p>
+                if is_judged {
+                    <p>{ sentence.to_string() }</p>
+                    <p>if !reason.is_empty() { { format!("{reason}{stop}") } }</p>
+                }
             </div>
         </section>
     }
 }
 
-fn draw_face(server: &OverlapServer, is_picked: bool, is_given: bool) -> Html {
-    let vote = server.vote.as_ref().filter(|_| is_picked && server.up).map(|(grants, _)| *grants);
+fn draw_face(server: &OverlapServer, is_picked: bool, is_given: bool, is_judged: bool) -> Html {
+    let vote =
+        server.vote.as_ref().filter(|_| is_judged && is_picked && server.up).map(|(grants, _)| *grants);
     html! {
         <>
             <b class={classes!("overlap-disc", (!server.up).then_some("is-down"))}>{ server.id.to_string() }</b>

@@ -19,6 +19,10 @@ overlap-with-run = A step with a “majorities” block does not show the run, s
 lesson-inserted-alone = An inserted step stands between two others. It has a “majorities” block, and no question or “start” block.
 lesson-inserted-number = Inserted steps are numbered after all others, without gaps. Write “inserted: { $number }”.
 lesson-focus-unknown = “focus:” names { $server }, but this step has no such server.
+lesson-focus-hides = This solution delivers a message of { $server }, which “focus:” hides. Add { $server } to that line.
+overlap-stated-answers = In a step with a “majorities” block, mark the answers with “[x]” and “[ ]”. Conditions and numbers can't refer to its cluster.
+overlap-compacted = A snapshot has replaced this entry, so its copies can't be counted. Choose a later entry.
+overlap-already-down = The learner picks the survivors, so all servers have to be running.
 lesson-no-number = { $name ->
     [seed] “seed” takes a whole number from 0 up, not “{ $found }”.
    *[other] “{ $name }” takes a whole number above 0, not “{ $found }”.

@@ -188,6 +188,7 @@ decision-verdict = { $is_vote ->
     }
 }
 decision-request = { $kind } { $from } → { $to }
+decision-after = after index { $index }, term { $term }
 decision-waiting = on its way
 decision-count = { $have } of { $of }
 decision-half = { $half ->

@@ -19,6 +19,10 @@ overlap-with-run = 带 “majorities” 块的步骤不显示运行，因此不�
 lesson-inserted-alone = 插入的步骤位于另外两个步骤之间。它有一个 “majorities” 块，没有问题，也没有 “start” 块。
 lesson-inserted-number = 插入的步骤接着其他所有步骤连续编号。请写 “inserted: { $number }”。
 lesson-focus-unknown = “focus:” 提到了 { $server }，但这一步没有这台服务器。
+lesson-focus-hides = 这个解答要投递 { $server } 的消息，但 “focus:” 隐藏了它。请把 { $server } 加到那一行。
+overlap-stated-answers = 在带 “majorities” 块的步骤中，请用 “[x]” 和 “[ ]” 标记答案。条件和数字不能引用该块的集群。
+overlap-compacted = 快照已取代这个条目，因此无法统计它的副本。请选择更靠后的条目。
+overlap-already-down = 存活的服务器由学习者选择，因此所有服务器都必须在运行。
 lesson-no-number = { $name ->
     [seed] “seed”须为非负整数，而不是“{ $found }”。
    *[other] “{ $name }”须为大于 0 的整数，而不是“{ $found }”。

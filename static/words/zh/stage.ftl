@@ -163,6 +163,7 @@ decision-verdict = { $is_vote ->
     }
 }
 decision-request = { $kind } { $from } → { $to }
+decision-after = 在索引 { $index }、任期 { $term } 之后
 decision-waiting = 在途中
 decision-count = { $have } / { $of }
 decision-half = { $half ->

@@ -31,6 +31,15 @@ fn an_inserted_step_changes_neither_the_version_nor_the_numbers_of_the_others() 
 }
 
 #[test]
+fn an_experiment_continues_after_an_inserted_step() {
+    let plot = "Plot.\n\n```measure\ncommit\ntrials=1\n```\n";
+    let inserted = format!("New.\n\ninserted: 3\n{BLOCK}");
+    let [old, new] = [vec![plot, "Last.\n"], vec![plot, &inserted, "Last.\n"]]
+        .map(|steps| parse_presented(&file(&steps)).unwrap().1);
+    assert!(new.steps[1].measure.is_some() && new.version == old.version);
+}
+
+#[test]
 fn the_students_copy_keeps_the_drawings_and_loses_the_answers() {
     let text = file(&[
         "First.\n",
@@ -74,6 +83,13 @@ fn a_mistake_is_named_with_its_line() {
         (format!("{BLOCK}```play\nwait 1ms\n```\n"), "does not show the run"),
         (format!("inserted: 2\n{BLOCK}"), "Write “inserted: 3”"),
         ("inserted: 3\n".into(), "It has a “majorities” block"),
+        (format!("{BLOCK}ask: Well?\n- Yes :: canWin(S3)\n- [ ] No\nbecause: So.\n"), "mark the answers"),
+        (BLOCK.replace("given:", "kill S2\ngiven:").replace("voters for S3", "survivors"), "have to be running"),
+        (BLOCK.replace("given: copies of 2 of term 2", "snapshot S1\ngiven: copies of 1 of term 1"), "A snapshot has replaced"),
+        (
+            "focus: S1\ntools: all\ngoal: Voted :: vote(S2) = S1\n```solution\nmanual\ntimeout S1\ndeliver S1 S2\n```\n".into(),
+            "a message of S2",
+        ),
         ("inserted: last\n".into(), "“inserted: 7”"),
         ("focus: S1, two\n".into(), "“focus: S1, S3”"),
         ("focus: S1, S8\n".into(), "names S8"),

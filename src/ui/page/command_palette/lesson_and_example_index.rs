@@ -21,7 +21,7 @@ const HEADING_WEIGHT: f64 = 2.0;
 #[derive(Clone)]
 pub enum PalettePassageSource {
     Example(&'static str),
-    Step { lesson: String, title: String, step: usize, label: String },
+    Step { lesson: String, title: String, step: usize, position: usize, label: String },
 }
 
 #[derive(Default)]
@@ -61,7 +61,7 @@ impl PaletteSearchCorpus {
             }
         };
 
-        for (document, (name, Lesson { title, steps, .. })) in lessons.iter().enumerate() {
+        for (document, (name, lesson @ Lesson { title, steps, .. })) in lessons.iter().enumerate() {
             for (number, step) in (1..).zip(steps) {
                 let key = format!("{name} {number}");
                 let question = step.question.as_ref().map(|question| &question.text);
@@ -76,6 +76,7 @@ impl PaletteSearchCorpus {
                     lesson: name.clone(),
                     title: title.clone(),
                     step: number,
+                    position: lesson.position_of(number - 1),
                     label,
                 };
                 add(document, entry, &key, (number == 1).then_some(title), &text.join(" "));

@@ -88,10 +88,10 @@ impl CommandPaletteResult {
                 say!("panel-example", name),
                 say!("panel-example-about", name),
             ),
-            PalettePassageSource::Step { lesson, title, step, label } => {
+            PalettePassageSource::Step { lesson, title, step, position, label } => {
                 let goal =
                     CommandPaletteTarget::Lesson(LessonLink { name: lesson, step, hash: String::new() });
-                let place = (step > 1).then(|| say!("palette-step", step, title).into());
+                let place = (step > 1).then(|| say!("palette-step", step = position, title).into());
                 CommandPaletteResult { lesson_location: place, ..CommandPaletteResult::new(goal, label, "") }
             }
         }

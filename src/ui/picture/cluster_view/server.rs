@@ -174,6 +174,8 @@ fn draw_labels(server: &ServerView, geometry: ClusterGeometry) -> Html {
             let x = format!("{:.0}", radius + 12.0);
             html! {
                 <>
+                    // The gap between the server and its labels takes clicks too.
+                    <rect x={format!("{radius:.0}")} y="-18" width="24" height="36" fill="transparent" />
                     if has_three_lines || remark.is_none() {
                         <text class={classes!(role, "beside")} x={x.clone()} y="-6">{ role_text(server).into_html() }</text>
                     }

@@ -28,7 +28,7 @@ pub struct LogRowProps {
     /// The entries that were recently deleted from this log.
     #[prop_or_default]
     pub ghosts: Vec<DeletedLogEntryView>,
-    /// Whether the arrow for nextIndex has a label.
+    /// Whether the marks for nextIndex and matchIndex have a label.
     #[prop_or_default]
     pub names_progress: bool,
 }

@@ -86,7 +86,8 @@ impl AssignmentProgress<'_> {
         let has_then = |at: usize| steps[at].question.as_ref().is_some_and(|asked| asked.then.is_some());
         let plays = |at: usize| self.presentation.steps[at].plays;
 
-        if steps[question].question.is_none() {
+        // An inserted step shows only a cluster of its own.
+        if steps[question].question.is_none() || self.presentation.steps[step].inserted_as.is_some() {
             return false;
         }
         if step == question {

@@ -48,7 +48,7 @@ fn draw_link(page: &PageHandle, assignment: AssignmentProgress, step: usize, ite
     html! {
         <button type="button" class="missing-item" data-do="lesson-missing" data-goes-to={(step + 1).to_string()}
             onclick={move |_: MouseEvent| step_navigation::go_to(&page, step)}>
-            <b>{ say!("assignment-item", step = step + 1, task = item == AssignmentItem::Task).into_html() }</b>
+            <b>{ say!("assignment-item", step = assignment.lesson.position_of(step), task = item == AssignmentItem::Task).into_html() }</b>
             if !is_withheld { { " " }<span>{ for text.map(to_plain_text) }</span> }
         </button>
     }

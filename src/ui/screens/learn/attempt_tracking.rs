@@ -31,14 +31,23 @@ pub fn begin(page: &PageHandle, AttemptStart { attempt, actions }: AttemptStart)
     });
 }
 
+/// Lets *Undo* take back the actions of a resumed attempt one by one.
+pub fn count_earlier_moves(page: &PageHandle, actions: usize) {
+    let Some(open) = lesson_progress_store::lesson(page) else { return };
+    if let Some(GoalAttemptTracker { moves, .. }) = open.tracker.borrow_mut().as_mut() {
+        *moves = (moves[0]..=actions.max(moves[0])).collect();
+    }
+}
+
 /// Returns the tab's storage for this course. An attempt must not earn its goals in another course.
 fn attempt_storage(page: &PageHandle) -> NamespacedStorage {
     page.platform().tab_storage.for_course()
 }
 
-/// Returns where an attempt is saved. Each challenge has a place of its own, which outlasts the tab.
+/// Returns where an attempt is saved. Each challenge has a place of its own, which outlasts the tab. A lecture
+/// does not begin with yesterday's solution.
 fn locate_attempt(page: &PageHandle, open: &OpenLessonState) -> (NamespacedStorage, String) {
-    if open.is_challenge() {
+    if open.is_challenge() && page.layout != PageDisplayMode::Present {
         let storage = page.platform().storage.for_student(page.latest().student).for_course();
         (storage, format!("{ATTEMPT}.{}", open.name()))
     } else {
@@ -176,7 +185,7 @@ fn update(
         is_begun: source::events(run_store) > attempt.first_event(),
         can_undo: moves.len() > 1,
         // What is done after the success costs nothing.
-        moves: if open.is_solved() { before.moves } else { watch.moves() },
+        moves: if open.is_solved() && before.is_begun { before.moves } else { watch.moves() },
     };
     if status == *before && run.is_none() {
         return;

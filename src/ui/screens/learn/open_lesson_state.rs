@@ -345,16 +345,11 @@ impl OpenLessonState {
         &self.presentation.steps[self.progress.step]
     }
 
-    /// Returns how many steps come before the open one. That is not its index if the lesson has inserted steps.
-    #[must_use]
-    pub fn position(&self) -> usize {
-        self.lesson.reading_order().iter().position(|step| *step == self.progress.step).unwrap_or(0)
-    }
-
     /// Returns the step that is `distance` steps after the open one, or before it.
     #[must_use]
     pub fn find_neighbour(&self, distance: isize) -> Option<usize> {
-        self.lesson.reading_order().get(self.position().checked_add_signed(distance)?).copied()
+        let at = self.lesson.position_of(self.progress.step) - 1;
+        self.lesson.reading_order().get(at.checked_add_signed(distance)?).copied()
     }
 
     #[must_use]

@@ -125,7 +125,7 @@ fn draw_answer_status(page: &PageHandle, open: &OpenLessonState, assignment: Ass
     let is_final = assignment.is_final(step);
     let message = match deadline {
         _ if is_final => say!("assignment-saved-final"),
-        Some(deadline) => say!("assignment-saved-until", step = deadline + 1),
+        Some(deadline) => say!("assignment-saved-until", step = assignment.lesson.position_of(deadline)),
         None => say!("assignment-saved"),
     };
     let name = student_profiles::given_name(page, page.student);

@@ -59,7 +59,7 @@ fn draw_pages(open: &OpenLessonState) -> Html {
 
 fn draw_step(open: &OpenLessonState, at: usize, printed: &PrintableLessonStep) -> Html {
     if let Some(question) = find_revealed_question(open, at) {
-        return html! { <li>{ say!("assignment-not-printed", step = question + 1).into_html() }</li> };
+        return html! { <li>{ say!("assignment-not-printed", step = open.lesson.position_of(question)).into_html() }</li> };
     }
 
     let step = &open.lesson.steps[at];

@@ -106,6 +106,8 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
     let has_plot = !is_withheld && open.step_presentation().measure.is_some();
     let overlap = (*overlap).clone().filter(|_| !is_withheld);
     let has_cluster = !is_withheld && overlap.is_none() && (!has_plot || open.step_state.watched.is_some());
+    // The votes would answer an assignment's question.
+    let is_examined = open.presentation.is_assignment && open.step().question.is_some();
     // Room for the entries that are still to come would hint at the answer.
     let columns =
         if open.presentation.is_assignment && open.pending_question().is_some() { 0 } else { columns };
@@ -118,9 +120,9 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
                         if has_plot {
                             <LessonPlot />
                         } else if let Some(overlap) = overlap {
-                            <MajorityDrawing key={open.progress.step} {overlap} shows_terms={has_layer(&open, "terms")} />
+                            <MajorityDrawing key={format!("{:p} {}", open.loaded, open.progress.step)} {overlap} is_judged={!is_examined} shows_terms={has_layer(&open, "terms")} />
                         } else if let Some(question) = open.awaited_question() {
-                            <p class="picture-withheld">{ say!("assignment-picture-waits", step = question + 1).into_html() }</p>
+                            <p class="picture-withheld">{ say!("assignment-picture-waits", step = open.lesson.position_of(question)).into_html() }</p>
                         }
                     </div>
                     if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns, focus, &needed))} /></div> }

@@ -208,6 +208,9 @@ pub fn opening_recording(open: &OpenLessonState, step: usize) -> Result<Recordin
 
 /// The run at the beginning of the step. A prediction that was answered has happened already.
 fn run_at_beginning(open: &OpenLessonState) -> Result<Run, LessonError> {
+    if let Some(block) = &open.step_presentation().majorities {
+        return block.create_run();
+    }
     let mut run = open.lesson.opening(open.progress.step)?;
     if open.step_state.answer.is_some() {
         open.step().play_predicted_event(&mut run)?;

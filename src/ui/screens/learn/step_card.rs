@@ -110,7 +110,7 @@ fn use_focus(open: Option<&OpenLessonState>) {
 }
 
 fn draw_header(open: &OpenLessonState) -> Html {
-    let (step, steps) = (open.position() + 1, open.lesson.steps.len());
+    let (step, steps) = (open.lesson.position_of(open.progress.step), open.lesson.steps.len());
     let kind = match open.course_position.as_ref().and_then(|place| place.number) {
         Some((number, lessons)) => Some(say!("learn-number", number, lessons)),
         None => {
@@ -210,7 +210,7 @@ fn draw_navigation(
     }
 }
 
-/// Draws a button that is disabled unless `is_possible`.
+/// Draws a button, or only its room unless `is_possible`.
 fn draw_button_if(
     is_possible: bool,
     page: &PageHandle,

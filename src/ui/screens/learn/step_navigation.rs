@@ -30,10 +30,19 @@ pub fn open_loaded(page: &PageHandle, found: Option<LoadedLesson>) {
     let mut open = OpenLessonState::new(found, progress, link.clone());
     open.seen_steps = store.read().seen_steps(&open.progress.lesson);
     let step = link.step.checked_sub(1).unwrap_or(if open.is_last() { 0 } else { open.progress.step });
+    // A question is asked anew, unless Reload, Back or another language returns to the step that the address names.
+    let is_return = page.addressed_screen() == ScreenRoute::Lesson(link);
+    let asks_anew = !is_return
+        && open.lesson.par.is_none()
+        && open.lesson.steps.get(step).is_some_and(|it| it.question.is_some());
 
     store.update(|store| store.lesson = Some(open));
     enter(page, step);
-    resume_or_restart(page);
+    if asks_anew {
+        restart(page)
+    } else {
+        resume_or_restart(page)
+    }
     store.read().warning().into_iter().for_each(|warning| page.warn(warning));
 }
 
@@ -56,6 +65,7 @@ fn resume_attempt(page: &PageHandle) -> Option<()> {
         .then(|| page.run_store().load(&attempt).ok())??;
     update_lesson(page, |open| open.step_state.answer = answer);
     begin_attempt(page, handover);
+    attempt_tracking::count_earlier_moves(page, attempt.actions.len());
     Some(())
 }
 
@@ -75,7 +85,7 @@ pub fn next(page: &PageHandle) {
     let run_store = &page.run_store();
     // While the predicted event plays, *Next* only skips to its end, so that the explanation is always shown.
     let shown = before.step_presentation();
-    let has_run = shown.measure.is_none() && shown.inserted_as.is_none();
+    let has_run = shown.measure.is_none() && shown.majorities.is_none();
     if has_run
         && before.step_state.answer.is_some()
         && source::is_playing_clip(run_store)
@@ -114,6 +124,8 @@ pub fn next(page: &PageHandle) {
         run_store.pause();
         begin_attempt(page, source::start_from_current_run(run_store, &open));
         clip.into_iter().for_each(|clip| scripted_run_playback::play_clip(run_store, clip));
+    } else if open.is_challenge() {
+        resume_or_restart(page);
     } else {
         restart(page);
     }

@@ -184,21 +184,21 @@ pub(super) fn version(
             goals.iter().for_each(|(_, condition)| add(condition));
         }
     }
-    digest.to_string().chars().take(8).collect()
+
+    let own: String = digest.to_string().chars().take(8).collect();
+    CORRECTED.iter().find(|(corrected, _)| *corrected == own).map_or(own, |(_, released)| (*released).into())
 }
 
-/// Built-in lessons whose commands were corrected after release 702f7203, in steps without goals and with the same
-/// questions and answers: each one's digest now, its released version, and that of its students' copy.
-const CORRECTED: [[&str; 3]; 2] =
-    [["fbcc5977", "af7afa74", "65fd4326"], ["c1e5e682", "6f48bfbc", "e0c3a490"]];
-
-/// Returns the versions under which progress is stored, given the digests of a lesson and of its students' copy.
-pub(super) fn map_to_released(version: String, students_version: String) -> (String, String) {
-    match CORRECTED.iter().find(|[corrected, ..]| *corrected == version) {
-        Some([_, released, students]) => ((*released).into(), (*students).into()),
-        None => (version, students_version),
-    }
-}
+/// The digests of built-in lessons whose commands were corrected after release 702f7203, each with the released
+/// one. Only steps without goals changed, and no question or answer.
+const CORRECTED: [(&str, &str); 4] = [
+    // `repair`, and its students' copy.
+    ("fbcc5977", "af7afa74"),
+    ("918d9278", "65fd4326"),
+    // `study-after`, and its students' copy.
+    ("c1e5e682", "6f48bfbc"),
+    ("eeb73742", "e0c3a490"),
+];
 
 impl LessonButtonOrSlider {
     /// Reads what follows `do:` or `slider:`.

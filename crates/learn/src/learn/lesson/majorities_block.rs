@@ -4,6 +4,7 @@ use super::{LessonError, LessonStartBlock};
 use crate::explain::majority_overlap::{CountedGroup, GroupCriterion, MajorityOverlap, PickedGroupRole};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, ServerId, Term};
+use crate::sim::Server;
 use crate::timeline::Run;
 
 /// A drawing of two groups of servers. It neither uses nor changes the lesson's run.
@@ -29,9 +30,18 @@ impl MajoritiesBlock {
     /// Finds the given group, and each server's vote.
     ///
     /// # Errors
-    /// If a command fails, the group is empty, or the candidate can't start an election.
+    /// If a command fails, or the cluster does not suit the lines `given:` and `pick:`.
     pub fn compare(&self) -> Result<MajorityOverlap, LessonError> {
         let run = self.create_run()?;
+        let servers = run.world().servers();
+        let is_compacted = |server: &Server| matches!(self.given.1, GroupCriterion::Stores { index, .. } if index < server.node.log().base_index());
+        if servers.iter().any(is_compacted) {
+            return Err(LessonError { line: self.given.0, what: say!("overlap-compacted") });
+        }
+        if self.pick.1 == PickedGroupRole::Survivors && servers.iter().any(|server| !server.up) {
+            return Err(LessonError { line: self.pick.0, what: say!("overlap-already-down") });
+        }
+
         let given = CountedGroup::find(run.world(), self.given.1)
             .ok_or_else(|| LessonError { line: self.given.0, what: say!("overlap-empty-group") })?;
         MajorityOverlap::of_world(run.world(), given, self.pick.1)

@@ -218,6 +218,12 @@ impl Lesson {
         crate::collections::by_key(0..self.steps.len(), |step| self.steps[*step].line)
     }
 
+    /// Returns a step's place in the reading order, from 1.
+    #[must_use]
+    pub fn position_of(&self, step: usize) -> usize {
+        self.reading_order().iter().position(|other| *other == step).unwrap_or(step) + 1
+    }
+
     /// Returns the run at the start of a step, with each earlier step solved by its first solution.
     ///
     /// # Errors

@@ -90,7 +90,7 @@ fn read(text: &str, lenient: bool) -> Result<(Lesson, LessonPresentation), Vec<L
     let version = |with_key| display_settings::version(&lesson, &presentation, text, with_key);
     (presentation.version, presentation.students_version) = match parser.assignment {
         Some(named) => (named.clone(), named),
-        None => display_settings::map_to_released(version(true), version(false)),
+        None => (version(true), version(false)),
     };
     Ok((lesson, presentation))
 }
@@ -220,8 +220,8 @@ impl<'a> LessonParser<'a> {
 
     /// Checks the finished step, and adds it to the lesson.
     fn end_step(&mut self, mut step: LessonStep, lesson: &mut Lesson) {
-        self.end_question(&mut step);
         self.end_majorities(&step);
+        self.end_question(&mut step);
         self.end_measured(&step);
         self.end_in_format_2(&mut step);
         if step.prose.is_empty() {

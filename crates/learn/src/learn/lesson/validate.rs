@@ -9,6 +9,8 @@ use super::{
     LessonPresentation, LessonStep, StepPresentation, TaskAttempt,
 };
 use crate::i18n::{all, say};
+use crate::raft::ServerSet;
+use crate::sim::Action;
 use crate::timeline::Run;
 
 /// Returns a parsed lesson's errors.
@@ -74,10 +76,7 @@ fn validate_step(
     let from = run.world().events();
     step.play_predicted_event(&mut run)?;
     errors.extend(shown.majorities.as_ref().and_then(|block| block.compare().err()));
-    let mut focus = shown.focus.unwrap_or_default().iter();
-    if let Some(server) = focus.find(|id| run.world().server(*id).is_none()) {
-        errors.push(LessonError { line: step.line, what: say!("lesson-focus-unknown", server) });
-    }
+    errors.extend(shown.focus.and_then(|focus| validate_focus(step, focus, &run)));
     if presentation.is_assignment {
         return Ok(errors);
     }
@@ -135,6 +134,23 @@ fn validate_step(
         never.map(|(wrong, _)| LessonError { line: wrong.line, what: say!("lesson-reply-never-given") }),
     );
     Ok(errors)
+}
+
+/// Checks that the servers in focus exist, and that the first solution delivers only messages that are drawn.
+fn validate_focus(step: &LessonStep, focus: ServerSet, run: &Run) -> Option<LessonError> {
+    if let Some(server) = focus.iter().find(|id| run.world().server(*id).is_none()) {
+        return Some(LessonError { line: step.line, what: say!("lesson-focus-unknown", server) });
+    }
+
+    let solution = step.solutions.first().filter(|_| !step.goals.is_empty())?;
+    let mut solved = run.clone();
+    solution.perform(&mut solved).ok()?;
+    let ends = solved.actions()[run.actions().len()..].iter().filter_map(|done| match done.action {
+        Action::Deliver { message } => Some([message.from, message.to]),
+        _ => None,
+    });
+    let server = ends.flatten().filter_map(|end| end.server()).find(|id| !focus.contains(*id))?;
+    Some(LessonError { line: solution.line, what: say!("lesson-focus-hides", server) })
 }
 
 /// Returns a tracker for the step's goals, followed by its `wrong:` conditions.

@@ -37,7 +37,11 @@ pub fn draw_request(
             if check.is_accepted { (format!("✓ {words}"), "good") } else { (format!("✕ {words}"), "bad") }
         }
     };
-    let fields = format!("prevLogIndex {prev_index} · prevLogTerm {prev_term}");
+    let fields = match link {
+        Some(_) => format!("prevLogIndex {prev_index} · prevLogTerm {prev_term}"),
+        // A student's code has its own names for these fields.
+        None => say!("decision-after", index = prev_index, term = prev_term).into(),
+    };
 
     let letters = (area.height / 7.0).clamp(SMALL_FONT_SIZE, FONT_SIZE_MAX).floor();
     let padding = (letters - SMALL_FONT_SIZE) * 1.5 + 4.0;

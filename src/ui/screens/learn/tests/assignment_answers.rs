@@ -186,6 +186,16 @@ fn a_revealed_answer_is_final_after_a_reload_and_in_a_tab_that_was_open_before()
 }
 
 #[test]
+fn an_inserted_step_waits_for_no_question_and_loads_no_later_run() {
+    let inserted =
+        "inserted: 4\n```majorities\nS1:L1 1 / S2:F1\ngiven: copies of 1 of term 1\npick: survivors\n```\n";
+    let tab =
+        StudentTab::in_assignment(&Rc::default(), &write_lesson(&[&[START], &[inserted], &[THEN], &[]]), 3);
+    assert!(!tab.lesson().is_waiting());
+    assert_eq!(tab.0.run_store().recording().setup.servers, 2);
+}
+
+#[test]
 fn presenting_an_assignment_reveals_nothing() {
     let tab = StudentTab::in_assignment(&Rc::default(), &write_lesson(&[&[START, THEN], &[]]), 0);
     step_navigation::move_as_presenter(&tab.0, true);

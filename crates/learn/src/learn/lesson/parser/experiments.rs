@@ -70,7 +70,8 @@ impl LessonParser<'_> {
             if has_run && first_use.is_none() {
                 return;
             }
-            let before = self.presentation.as_ref().and_then(|it| it.steps.last()?.measure.as_ref());
+            let mut steps = self.presentation.iter().flat_map(|it| &it.steps);
+            let before = steps.rfind(|it| it.inserted_as.is_none()).and_then(|it| it.measure.as_ref());
             match (before, first_use) {
                 (Some(ExperimentLessonStep { block, .. }), _) => own.block = block.clone(),
                 (None, Some(line)) => return self.report(line, say!("measure-no-block")),

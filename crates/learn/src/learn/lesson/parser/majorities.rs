@@ -2,7 +2,7 @@
 
 use super::super::majorities_block::{MajoritiesBlock, parse_given, parse_pick};
 use super::super::markdown_line_parser::split_keyword;
-use super::super::{Lesson, LessonStep};
+use super::super::{AnswerChoice, ChoiceCorrectnessRule, Lesson, LessonStep};
 use super::LessonParser;
 use crate::collections::by_key;
 use crate::i18n::{LocalizedText, say};
@@ -53,6 +53,17 @@ impl LessonParser<'_> {
             || self.measured.block.0 > 0;
         if self.shown.majorities.is_some() && has_run {
             self.report(step.line, say!("overlap-with-run"));
+        }
+
+        // Conditions and numbers are about the run, not about the drawing's cluster.
+        if let Some(question) = step.question.as_ref().filter(|_| self.shown.majorities.is_some()) {
+            let is_stated = |choice: &AnswerChoice| matches!(choice.right, ChoiceCorrectnessRule::Stated(_));
+            if question.choices.is_empty()
+                || !question.choices.iter().all(is_stated)
+                || !self.claims.is_empty()
+            {
+                self.report(question.line, say!("overlap-stated-answers"));
+            }
         }
 
         let is_only_drawing =
