@@ -85,7 +85,7 @@ fn a_mistake_is_named_with_its_line() {
         ("inserted: 3\n".into(), "It has a “majorities” block"),
         (format!("{BLOCK}ask: Well?\n- Yes :: canWin(S3)\n- [ ] No\nbecause: So.\n"), "mark the answers"),
         (BLOCK.replace("given:", "kill S2\ngiven:").replace("voters for S3", "survivors"), "have to be running"),
-        (BLOCK.replace("given: copies of 2 of term 2", "snapshot S1\ngiven: copies of 1 of term 1"), "A snapshot has replaced"),
+        (BLOCK.replace("given: copies of 2 of term 2", "snapshot S1\nwait 50ms\ngiven: copies of 1 of term 1"), "A snapshot has replaced"),
         (
             "focus: S1\ntools: all\ngoal: Voted :: vote(S2) = S1\n```solution\nmanual\ntimeout S1\ndeliver S1 S2\n```\n".into(),
             "a message of S2",
