@@ -18,6 +18,10 @@ const LONG_FILE_LIMIT_MS: u32 = 90 * 60 * 1000;
 /// How many files run at a time. Tests mostly compute; on two cores, the third file fills the waits for frames.
 const WORKERS: usize = 3;
 
+/// This file runs after the others. Chromium raises the priority of its processes, and beside them WebKit can miss
+/// the page's limit of 2 s for a learner's code.
+const RUNS_ALONE: &str = "browsers.test.mjs";
+
 /// The environment variables that tell a test file which builds to test.
 pub type NodeTestEnvVars = Vec<(&'static str, OsString)>;
 
@@ -66,7 +70,10 @@ fn is_named(file: &Path, filter: &str) -> bool {
 }
 
 pub fn run_files(selection: TestSelection, files: &[PathBuf], environment: &NodeTestEnvVars) -> TestCounts {
-    in_parallel(files.iter(), |file| run_file(selection, file, environment))
+    let run = |file: &PathBuf| run_file(selection, file, environment);
+    let (alone, together): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.ends_with(RUNS_ALONE));
+    let first = in_parallel(together.into_iter(), run);
+    [first, in_parallel(alone.into_iter(), run)].into_iter().sum()
 }
 
 /// Hands the jobs out in order to `WORKERS` threads.
