@@ -266,7 +266,7 @@ log-all-empty = { $invites ->
 }
 log-applied = Applied commands (the logs are unknown)
 log-key = filled = known committed
-log-key-grey = grey = committed; this server crashed
+log-key-grey = grey = committed; forgotten in a crash
 log-values = Values
 log-term = term
 log-no-command = no command
