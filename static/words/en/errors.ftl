@@ -413,3 +413,12 @@ error-limits-unreadable = The limits cannot be read: { $why }. Pass { "{" }terms
 error-limit-of-state = { $name } must be a number from { $least } to { $most } for this state, or be left out.
 error-state-not-searchable = Wavetank cannot search for a run that reaches this state: { $why }.
 error-run-not-repeated = The run that was found cannot be replayed ({ $why }). This is a bug in the library.
+
+## Sites
+
+sites-bad-layout = there can be one to three sites; give their number (3), their sizes (2+2+1) or a letter for each server (AABBC)
+sites-bad-round-trips = give one round trip in ms (60), or three for A–B, A–C and B–C (60/80/140), each above 0 and at most ten minutes
+sites-letters-out-of-order = sites are named in the order of their first servers, so start with A, and use B before C
+sites-too-few-servers = { $sites } sites need at least { $sites } servers
+sites-too-many-servers = the sites can hold at most { $most } servers in all
+sites-wrong-total = the sizes of the sites add up to { $placed }, but the cluster’s size is { $servers }

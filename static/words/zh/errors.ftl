@@ -385,3 +385,12 @@ error-limits-unreadable = 无法读取限制：{ $why }。请传入 { "{" }terms
 error-limit-of-state = 对于此状态，{ $name } 必须是 { $least } 到 { $most } 的数字，或省略。
 error-state-not-searchable = Wavetank 无法搜索到达此状态的运行：{ $why }。
 error-run-not-repeated = 已找到的运行无法重放（{ $why }）。这是库的缺陷。
+
+## Sites
+
+sites-bad-layout = 站点可以有一到三个；请给出站点数（3）、各站点的大小（2+2+1），或为每台服务器写一个字母（AABBC）
+sites-bad-round-trips = 请以毫秒给出一个往返时间（60），或依次给出 A–B、A–C、B–C 的往返时间（60/80/140），每个都要大于 0 且不超过十分钟
+sites-letters-out-of-order = 站点按各自第一台服务器的顺序命名，所以请从 A 开始，先用 B 再用 C
+sites-too-few-servers = { $sites } 个站点至少需要 { $sites } 台服务器
+sites-too-many-servers = 所有站点加起来最多容纳 { $most } 台服务器
+sites-wrong-total = 各站点共有 { $placed } 台服务器，但集群有 { $servers } 台

@@ -23,6 +23,7 @@ mod rng;
 mod scheduled_fault_kinds;
 mod server;
 mod setup;
+pub mod sites;
 mod workload;
 mod world;
 

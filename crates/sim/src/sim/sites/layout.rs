@@ -1,0 +1,59 @@
+//! Which servers share a site, and how far apart the sites are.
+
+use crate::raft::{ServerId, ServerSet, TimerRange};
+
+/// The most sites in a layout.
+pub const SITES_MAX: usize = 3;
+
+/// The pairs of sites, in the order in which round trips are listed.
+const PAIRS: [(usize, usize); 3] = [(0, 1), (0, 2), (1, 2)];
+
+/// Servers in one to three sites.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SiteLayout {
+    /// Ordered by their first servers, since the links hold no names. None is empty.
+    pub(super) groups: Vec<ServerSet>,
+    /// The one-way latency for each of [`list_pairs`].
+    pub(super) latencies_us: Vec<u64>,
+}
+
+/// Returns the name of a site: `A` for index 0.
+#[must_use]
+pub fn site_letter(index: usize) -> char {
+    ('A'..='Z').nth(index).unwrap_or('?')
+}
+
+/// Lists the pairs among this many sites.
+pub(super) fn list_pairs(sites: usize) -> impl Iterator<Item = (usize, usize)> {
+    PAIRS.into_iter().filter(move |(_, second)| *second < sites)
+}
+
+impl SiteLayout {
+    /// The servers of each site, starting with site A.
+    #[must_use]
+    pub fn groups(&self) -> &[ServerSet] {
+        &self.groups
+    }
+
+    /// Returns the index of a server's site.
+    #[must_use]
+    pub fn site_of(&self, server: ServerId) -> Option<usize> {
+        self.groups.iter().position(|group| group.contains(server))
+    }
+
+    /// Lists each pair of sites with its round trip in microseconds: A–B, A–C, B–C.
+    pub fn round_trips_us(&self) -> impl Iterator<Item = ((usize, usize), u64)> {
+        list_pairs(self.groups.len()).zip(self.latencies_us.iter().map(|us| us * 2))
+    }
+
+    /// Returns half the round trip between two servers' sites. `None` within a site, where the default link
+    /// holds, and for a server outside the layout.
+    #[must_use]
+    pub fn latency(&self, from: ServerId, to: ServerId) -> Option<TimerRange> {
+        let from = self.site_of(from)?;
+        let to = self.site_of(to)?;
+        let pair = PAIRS.iter().position(|pair| *pair == (from.min(to), from.max(to)))?;
+        let us = self.latencies_us[pair];
+        Some(TimerRange { min_us: us, max_us: us })
+    }
+}
