@@ -44,7 +44,7 @@ test("a folded group says what differs, and a change applies at once unless it n
   const page = await openElected(t, { query: "?seed=7&off=sessions" });
   const note = page.locator(".new-run p");
   await showPanel(page, "Disks");
-  assert.equal(await page.locator(".settings > .setting, .settings > div > .setting").count(), 6);
+  assert.equal(await page.locator(".settings > .setting, .settings > div > .setting").count(), 7);
   assert.deepEqual(await texts(page, ".fold > h3 span"), ["5 voters", "defaults", "defaults", "defaults", "defaults", "view or paste logs", "defaults"]);
   assert.equal(await note.count(), 0);
 

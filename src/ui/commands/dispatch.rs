@@ -4,6 +4,7 @@
 use super::lesson_restrictions::check_allowed;
 use crate::console::{ConsoleOutput, ConsoleShell};
 use crate::i18n::say;
+use crate::sim::sites::list_link_updates;
 use crate::sim::{Action, ActionRefusal, EventId};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 
@@ -30,8 +31,18 @@ pub fn refusal_reason(run_store: &RunStore, action: &Action) -> Option<ActionRef
     })
 }
 
-/// Applies an action, or returns why the open lesson or the world refuses it.
+/// Applies an action and sets the links that it affects, or returns why the open lesson or the world refuses it.
 pub fn try_dispatch(run_store: &RunStore, action: Action) -> Result<EventId, ActionRefusal> {
+    let updates = run_store.with_run(|run| list_link_updates(run.world(), &action));
+    let event = try_dispatch_raw(run_store, action)?;
+    for update in updates {
+        run_store.apply_action(update)?;
+    }
+    Ok(event)
+}
+
+/// Applies this action and no other, as a program expects.
+pub fn try_dispatch_raw(run_store: &RunStore, action: Action) -> Result<EventId, ActionRefusal> {
     check_allowed(run_store, &action)?;
     run_store.apply_action(action)
 }

@@ -19,17 +19,20 @@ mod page;
 mod playback;
 mod repairs;
 mod servers;
+mod sites;
 
 pub use button::{ActionButton, CommandButton, button_group, draw_at, draw_named};
 pub use client_requests::{default_request as next_request, is_console_command, submit_request};
-pub use dispatch::{dispatch_action, execute_console_line, refusal_reason, try_dispatch};
+pub use dispatch::{dispatch_action, execute_console_line, refusal_reason, try_dispatch, try_dispatch_raw};
 pub use fault_presets::{FAULT_PRESETS, FaultPreset};
 pub use lesson_restrictions::{LessonAllowedCommands, restrict};
 pub use page::FILES_ID;
+pub use sites::arrange_sites;
 
 use crate::i18n::{LocalizedText, all as list, say};
 use crate::learn::lesson::TOOLS;
 use crate::raft::ServerId;
+use crate::sim::sites::parse_site_letter;
 use crate::sim::{Action, PacketName, World};
 use crate::ui::labels::{clause_to_sentence, truncate_with_ellipsis};
 use crate::ui::state::page_handle::PageHandle;
@@ -48,6 +51,8 @@ pub enum CommandTarget {
     /// The whole run, or the page.
     All,
     Server(ServerId),
+    /// A site, by its index.
+    Site(usize),
     /// A message in flight.
     Message(PacketName),
     /// One direction of a link: sender, receiver.
@@ -59,6 +64,7 @@ pub enum CommandTarget {
 pub enum CommandTargetKind {
     All,
     Server,
+    Site,
     Message,
     Link,
 }
@@ -70,6 +76,7 @@ impl CommandTargetKind {
         match self {
             CommandTargetKind::All => "all",
             CommandTargetKind::Server => "server",
+            CommandTargetKind::Site => "site",
             CommandTargetKind::Message => "message",
             CommandTargetKind::Link => "way",
         }
@@ -93,6 +100,8 @@ pub enum CommandButtonLocation {
     Tab,
     /// The tab *Runs*.
     Runs,
+    /// The foot of the tab *Cluster*.
+    Cluster,
     /// The group *Picture* in the tab *Cluster*.
     Picture,
     /// The levels of random faults.
@@ -107,6 +116,8 @@ pub enum CommandButtonLocation {
     Faults,
     /// A server's details: sending a message to a peer.
     Sends,
+    /// A site's details.
+    Site,
     /// A message's details.
     Message,
     /// One direction of a link.
@@ -237,6 +248,7 @@ pub fn all() -> impl Iterator<Item = &'static PageCommand> {
         fault_presets::COMMANDS,
         membership::COMMANDS,
         servers::COMMANDS,
+        sites::COMMANDS,
         messages_and_network_links::COMMANDS,
         page::COMMANDS,
     ]
@@ -294,7 +306,8 @@ impl PageCommand {
     fn is_offered(&self, run_store: &RunStore) -> bool {
         let is_restrictable = matches!(self.effect, CommandEffect::Actions(_))
             || TOOLS.iter().any(|(name, _)| *name == self.name);
-        !is_restrictable || is_offered(run_store, self.name)
+        // A step that offers a tool for servers also offers it for whole sites.
+        !is_restrictable || is_offered(run_store, self.name.trim_end_matches("-site"))
     }
 
     /// Returns why the command is unavailable now, as a clause without a full stop.
@@ -346,6 +359,7 @@ impl PageCommand {
         match (self.target_kind, run_store.selected()) {
             (CommandTargetKind::All, _) => Ok(CommandTarget::All),
             (CommandTargetKind::Server, Some(SelectedItem::Server(id))) => Ok(CommandTarget::Server(id)),
+            (CommandTargetKind::Site, Some(SelectedItem::Site(site))) => Ok(CommandTarget::Site(site)),
             (CommandTargetKind::Message, Some(SelectedItem::Message(name))) => {
                 Ok(CommandTarget::Message(name))
             }
@@ -373,6 +387,9 @@ pub fn perform_named(context: &CommandContext, text: &str) -> Result<(), String>
     let target = match command.target_kind {
         CommandTargetKind::All => CommandTarget::All,
         CommandTargetKind::Server => CommandTarget::Server(parse_server(context, name, words.next())?),
+        CommandTargetKind::Site => CommandTarget::Site(
+            words.next().and_then(parse_site_letter).ok_or_else(|| say!("act-needs-site", name))?,
+        ),
         CommandTargetKind::Link => CommandTarget::Link(
             parse_server(context, name, words.next())?,
             parse_server(context, name, words.next())?,

@@ -18,14 +18,15 @@ fn repair_network(world: &World) -> Vec<Action> {
         Some(_) => CALM.apply_to_options(now),
         None => SimOptions { link: without_loss(now.link), ..now.clone() },
     };
-    let mut actions: Vec<Action> =
-        (options != *now).then(|| Action::SetOptions { options: options.into() }).into_iter().collect();
 
+    let mut actions = Vec::new();
     for (from, to) in world.ids().flat_map(|from| world.ids().map(move |to| (from, to))) {
         if let Some(link) = world.network().own_link(from, to).filter(|link| *link != without_loss(*link)) {
             actions.push(Action::SetLink { from: Some(from), to: Some(to), link: without_loss(link) });
         }
     }
+    // The default comes after the links, since the dispatcher passes its new delay on to them.
+    actions.extend((options != *now).then(|| Action::SetOptions { options: options.into() }));
     actions.extend(world.network().held().map(|packet| Action::Release { message: packet.name }));
     actions
 }

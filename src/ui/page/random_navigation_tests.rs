@@ -166,8 +166,9 @@ impl SimulatedBrowserTab {
     fn use_screen(&mut self, choice: usize, mark: String) {
         let page = &self.page.latest();
         match (&page.screen, choice) {
-            (ScreenRoute::Explore, 0) => (0..7)
-                .for_each(|seed| page.run_store().reset_to(&Setup::new(3, seed), StartState::Empty).unwrap()),
+            (ScreenRoute::Explore, 0) => (0..7).for_each(|seed| {
+                page.run_store().reset_to(&Setup::new(3, seed), StartState::Empty, None).unwrap()
+            }),
             (ScreenRoute::Explore, 1) => [PageStateChange::Partition(true), PageStateChange::Diagram(true)]
                 .into_iter()
                 .for_each(|mode| page.dispatch(mode)),

@@ -83,6 +83,14 @@ fn create_run(wanted: &UrlQuery) -> Option<RunStore> {
         }
     };
 
+    if let Some(sites) = &wanted.sites {
+        // An invalid setup was reported above.
+        let _ = run_store.reset_to(&wanted.setup, wanted.start.clone(), Some(sites));
+        if let Some(warning) = sites.warn_of_timeout(wanted.setup.options.election) {
+            run_store.notify(NoticeKind::Note, warning);
+        }
+    }
+
     // Pause, so that the user can inspect a typed state before it changes.
     if wanted.start != StartState::Empty {
         run_store.pause();

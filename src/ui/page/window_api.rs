@@ -87,8 +87,8 @@ fn refusal_error(why: impl Into<LocalizedTextArgument>) -> JsValue {
 
 fn act(run_store: &RunStore, action: &JsValue) -> JsResult {
     let action = run_store.with_run(|run| bridge::action(action, run.world().options()))?;
-    let event =
-        commands::try_dispatch(run_store, action).map_err(|refusal| refusal_error(refusal.to_string()))?;
+    let event = commands::try_dispatch_raw(run_store, action)
+        .map_err(|refusal| refusal_error(refusal.to_string()))?;
     Ok((event.0 as f64).into())
 }
 

@@ -1,6 +1,7 @@
 //! The drawer's tab *Cluster*: the common settings, and folded groups with the rest.
 
 mod new_run_settings;
+mod site_settings;
 
 use crate::i18n::say;
 use crate::sim::SimOptions;
@@ -22,6 +23,7 @@ use crate::ui::widgets::html_builders::element;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::setting_rows::{folded_group, setting_row};
 use new_run_settings::{ShownSetup, draw_new_run_offer, draw_seed_row, draw_servers_row};
+use site_settings::SiteSettings;
 use yew::prelude::*;
 
 /// The names of the tab's folded groups, in display order.
@@ -84,11 +86,16 @@ pub fn ClusterSettingsPanel() -> Html {
         <div class="settings">
             { draw_preset_row(&rows) }
             { draw_servers_row(&page, &shown) }
+            <SiteSettings />
             <div>{ rows.draw(DrawerTab::Cluster.into()) }</div>
             { draw_seed_row(&page, &shown, rows.on_edit.reform(Err)) }
             <div aria-live="polite">{ for options.warnings().into_iter().map(|text| html! { <p key={text.clone()} class="warning">{ text }</p> }) }</div>
             <div>{ for GROUPS.map(draw_group) }</div>
-            <div class="new-run" aria-live="polite">{ draw_new_run_offer(&run_store, &shown) }</div>
+            <div class="new-run">
+                <div aria-live="polite">{ draw_new_run_offer(&run_store, &shown) }</div>
+                // The experiment is made of the open run, which lacks the settings that are waiting.
+                if shown.waiting.is_empty() { { commands::draw_at(CommandButtonLocation::Cluster) } }
+            </div>
         </div>
     }
 }

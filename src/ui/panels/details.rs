@@ -1,4 +1,4 @@
-//! The details panel, which shows the selected server, message, link, client, entry, event or question.
+//! The details panel, which shows the selected server, site, message, link, client, entry, event or question.
 
 mod client;
 mod entry;
@@ -11,10 +11,11 @@ mod tests;
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::ServerId;
 use crate::sim::options::number_parsing_and_formatting::{percent_text, range, range_text};
+use crate::sim::sites::site_letter;
 use crate::sim::{Action, EventId, NetworkLinkOptions};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
-use crate::ui::commands;
+use crate::ui::commands::{self, CommandButtonLocation, CommandTarget};
 use crate::ui::labels::{LabelledValue, line};
 use crate::ui::panels::why_questions::{WhyAnswerDetails, WhyQuestionList};
 use crate::ui::state::hooks::{use_run_store, use_view, use_view_of};
@@ -67,6 +68,13 @@ pub fn DetailsPanel() -> Html {
         }
         Some(SelectedItem::Link(a, b)) => {
             (say!("panel-details-link", one = a, other = b), html! { <LinkDetails {a} {b} /> })
+        }
+        Some(SelectedItem::Site(site)) => {
+            let name = say!("stage-site", site = site_letter(site).to_string());
+            (
+                name.clone(),
+                commands::button_group(name, CommandButtonLocation::Site, CommandTarget::Site(site)),
+            )
         }
         Some(SelectedItem::Client(id)) => {
             (say!("panel-details-client", client = id), html! { <ClientDetails {id} /> })

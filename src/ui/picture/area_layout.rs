@@ -3,7 +3,7 @@
 
 use super::geometry::{
     CARD, COMMAND_ASPECT, ClusterLayout, DecisionArea, LABELLED_PITCH_MIN, LABELS, LogRowSize, NARROW_CARD,
-    NARROW_COLUMN, PixelSize, ROWS_HEAD, TERM_PADDING, TITLED_HEIGHT_MIN, TOUCH_TARGET,
+    NARROW_COLUMN, PixelSize, ROWS_HEAD, SiteGrid, TERM_PADDING, TITLED_HEIGHT_MIN, TOUCH_TARGET,
 };
 use super::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use crate::raft::ServerSet;
@@ -43,6 +43,9 @@ const VALUES_WIDTH: f64 = 100.0;
 const NOTE_WIDTH: f64 = 170.0;
 /// The space beside a server, a card or the logs.
 const PADDING: f64 = 10.0;
+
+/// The height of the line below rows that lists the round trips between sites.
+const ROUND_TRIPS_HEIGHT: f64 = 22.0;
 
 /// Whether the logs have entries, and where those came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -94,6 +97,27 @@ pub fn lay_out_picture(
             lay_out_with_decision(room, chosen, contents, &all)
         }
         None => lay_out_plain(room, chosen, contents),
+    }
+}
+
+/// Like [`lay_out_picture`], for servers in sites. They are drawn in rows unless they fit in the ring's place.
+pub fn lay_out_sites(
+    room: PixelSize,
+    chosen: Option<ServerArrangement>,
+    contents: VisualizationLayoutInputs,
+    layers: Option<&LessonDisplaySettings>,
+    sites: &[ServerSet],
+) -> ClusterAndLogsLayout {
+    let layout = lay_out_picture(room, chosen, contents, layers);
+    let ClusterLayout { size, arrangement, has_inboxes, .. } = layout.cluster;
+    if arrangement == ServerArrangement::Ring && !has_inboxes && SiteGrid::fit(size, sites, 1).is_some() {
+        return layout;
+    }
+
+    let above = PixelSize { height: room.height - ROUND_TRIPS_HEIGHT, ..room };
+    match layers {
+        Some(layers) => lay_out_with_decision(above, Some(ServerArrangement::Rows), contents, layers),
+        None => lay_out_picture(above, Some(ServerArrangement::Rows), contents, None),
     }
 }
 

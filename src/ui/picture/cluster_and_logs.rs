@@ -1,7 +1,7 @@
 //! The page's main picture: the cluster view together with the servers' logs.
 
-use super::area_layout::{ClusterAndLogsLayout, lay_out_picture};
-use super::cluster_view::ClusterPanel;
+use super::area_layout::{ClusterAndLogsLayout, lay_out_picture, lay_out_sites};
+use super::cluster_view::{self, ClusterPanel};
 use super::geometry::{DecisionArea, PixelSize};
 use super::lesson_display_settings::LessonDisplaySettings;
 use super::logs::decision::{self, view_model::ServerDecisionView};
@@ -66,11 +66,16 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
     let generation = *use_view(|run_store| run_store.generation());
     let given = *use_memo(generation, |_| logs::source::begins_with_entries(&run_store));
     let ClusterAndLogsProps { detailed, has_details, ref layers } = *props;
+    let sites = use_view(cluster_view::source::read_site_layout);
     let division = use_view_of(
         run_store.clone(),
         (page.arrangement, layers.clone()),
         move |run_store, (chosen, layers)| {
-            lay_out_picture(room, *chosen, logs::source::layout_inputs(run_store, given), layers.as_deref())
+            let contents = logs::source::layout_inputs(run_store, given);
+            match cluster_view::source::read_site_layout(run_store) {
+                Some(sites) => lay_out_sites(room, *chosen, contents, layers.as_deref(), sites.groups()),
+                None => lay_out_picture(room, *chosen, contents, layers.as_deref()),
+            }
         },
     );
     let ClusterAndLogsLayout { cluster: stage, logs, decision: area } = *division;
@@ -91,6 +96,9 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
             <ClusterPanel layout={stage} {detailed} layers={layers.clone()} />
             if let Some(room) = logs { <LogGrid {room} size={stage.rows} {arrangement} {detailed} layers={layers.clone()} decision={Rc::clone(&decision)} /> }
             if let Some((area, decision)) = (*decision).clone() { <DecisionBand {area} {decision} /> }
+            if let (Some(sites), ServerArrangement::Rows) = (&*sites, arrangement) {
+                <p class="site-round-trips">{ sites.describe_round_trips().to_string() }</p>
+            }
             <SelectionToolbar {has_details} offers_details={layers.is_none() && page.layout == PageDisplayMode::Workbench} layout={*division} />
         </div>
     }

@@ -1,4 +1,4 @@
-//! The floating toolbar next to the selected server, message or log entry.
+//! The floating toolbar next to the selected server, site, message or log entry.
 
 use super::area_layout::ClusterAndLogsLayout;
 use crate::i18n::say;
@@ -81,10 +81,12 @@ fn move_to_selection(row: &HtmlElement) -> Option<()> {
     let own = WindowRect::of(row);
     let stage = WindowRect::of(&picture);
     let corner = WindowRect { right: stage.left, top: stage.bottom, ..stage };
-    let selected =
-        rects(":is(.server, .packet, .mail, .mail-more, .cell).selected").first().copied().unwrap_or(corner);
+    let selected = rects(":is(.server, .site-name, .packet, .mail, .mail-more, .cell).selected")
+        .first()
+        .copied()
+        .unwrap_or(corner);
 
-    let taken = rects(".server, .repair, .packet, .mail, .cell, .client > g, .log-note");
+    let taken = rects(".server, .site-name, .repair, .packet, .mail, .cell, .client > g, .log-note");
     let at = choose_position((own.right - own.left, own.bottom - own.top), selected, stage, &taken)?;
     let scale = dom::scale_of(&picture);
     let (x, y) = ((at.left - stage.left) / scale, (at.top - stage.top) / scale);
@@ -128,6 +130,7 @@ pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
 
     let (kind, on) = match selected.filter(|_| page.partition.is_none() && *used != selected) {
         Some(SelectedItem::Server(id)) => (CommandTargetKind::Server, CommandTarget::Server(id)),
+        Some(SelectedItem::Site(site)) => (CommandTargetKind::Site, CommandTarget::Site(site)),
         Some(SelectedItem::Message(name)) => (CommandTargetKind::Message, CommandTarget::Message(name)),
         Some(SelectedItem::Entry(..)) if !has_details && props.offers_details => {
             (CommandTargetKind::All, CommandTarget::All)
@@ -149,15 +152,15 @@ pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
             { for commands::all().filter(|act| act.is_quick_action && act.target_kind == kind).map(|act| html! {
                 <CommandButton key={act.name} {act} {on} skips_tab={has_details} />
             }) }
-            if !has_details && props.offers_details { <button key="details" type="button" class="button" data-do="details" onclick={details}>{ more.into_html() }</button> }
+            if !has_details && props.offers_details && kind != CommandTargetKind::Site { <button key="details" type="button" class="button" data-do="details" onclick={details}>{ more.into_html() }</button> }
         </div>
     }
 }
 
-/// Moves the focus to the toolbar if the server was selected with the keyboard.
+/// Moves the focus to the toolbar if the server or site was selected with the keyboard.
 fn focus_if_chosen_by_key(row: Option<Element>) -> Option<()> {
     let row = row?;
-    row.parent_element()?.query_selector(".server:focus-visible").ok()??;
+    row.parent_element()?.query_selector(":is(.server, .site-name):focus-visible").ok()??;
     dom::find::<HtmlElement>(&row, "button")?.focus().ok()
 }
 

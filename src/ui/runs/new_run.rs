@@ -2,6 +2,7 @@
 
 use crate::i18n::say;
 use crate::raft::Timer;
+use crate::sim::sites::SiteLayout;
 use crate::sim::{Seed, Setup, World};
 use crate::timeline::{SeekTarget, StartState};
 use crate::ui::browser::files;
@@ -56,14 +57,14 @@ pub fn read_url_query() -> url_query::UrlQuery {
     wanted
 }
 
-/// Restarts the run with the same setup and seed.
+/// Restarts the run with the same setup, sites and seed.
 pub fn restart(run_store: &RunStore) {
     if run_store.has_guests() {
         // The guests' recorded steps are valid only in this run, so rewind it instead.
         return run_store.seek(SeekTarget::Start);
     }
     let recording = run_store.recording();
-    start_run(run_store, &recording.setup, recording.start);
+    start_run_in_sites(run_store, &recording.setup, recording.start, run_store.sites_for_restart().as_ref());
 }
 
 /// Restarts the run with a new random seed.
@@ -73,12 +74,22 @@ pub fn restart_with_new_seed(run_store: &RunStore) {
     }
     let recording = run_store.recording();
     let setup = Setup { seed: fresh_seed(), ..recording.setup };
-    start_run(run_store, &setup, recording.start);
+    start_run_in_sites(run_store, &setup, recording.start, run_store.sites_for_restart().as_ref());
 }
 
 /// Starts a run, and puts its setup into the URL. Returns whether the setup was valid.
 pub fn start_run(run_store: &RunStore, setup: &Setup, start: StartState) -> bool {
-    let result = run_store.reset_to(setup, start);
+    start_run_in_sites(run_store, setup, start, None)
+}
+
+/// Like [`start_run`], with the servers in these sites.
+pub fn start_run_in_sites(
+    run_store: &RunStore,
+    setup: &Setup,
+    start: StartState,
+    sites: Option<&SiteLayout>,
+) -> bool {
+    let result = run_store.reset_to(setup, start, sites);
     match &result {
         Ok(()) => saved_runs::put_setup_in_address(run_store),
         Err(error) => run_store.notify(NoticeKind::Error, error.to_string()),

@@ -20,6 +20,7 @@ mod step_animation;
 mod stepping;
 mod walkthrough;
 
+use crate::sim::sites::SiteLayout;
 pub use animation_frames::{AnimatedPageLayer, AnimationFrameTiming};
 pub use autosave::{Autosave, NoAutosave, RunAuthor};
 pub use caption::CaptionCache;
@@ -29,7 +30,7 @@ pub use selection::SelectedItem;
 pub use step_animation::AnimatedMovement;
 use step_animation::SingleSteppingAnimation;
 
-use crate::i18n::say;
+use crate::i18n::{LocalizedText, say};
 use crate::sim::{Action, ActionRefusal, EventId, Setup};
 use crate::timeline::{
     ACTIONS_MAX, BranchId, EVENTS_MAX, RUN_US_MAX, Recording, RecordingError, Run, RunDriver, RunTimestamp,
@@ -112,6 +113,13 @@ impl PartialEq for RunStore {
 
 fn branch_and_action_count(timeline: &Timeline) -> (BranchId, usize) {
     (timeline.branch().id(), timeline.recording().actions.len())
+}
+
+fn place_in_sites(timeline: &mut Timeline, sites: &SiteLayout) -> Result<(), LocalizedText> {
+    for action in sites.list_link_actions(timeline.run().world())? {
+        timeline.act(action).map_err(|refusal| refusal.said())?;
+    }
+    Ok(())
 }
 
 impl RunStore {
@@ -245,7 +253,9 @@ impl RunStore {
             let latency = run.world().options().link.latency;
             (latency.min_us + latency.max_us) as f64 / 2.0
         });
-        self.is_playing() && travel_us / 1000.0 / self.speed() < VISIBLE_FLIGHT_MS_MIN
+        let between_sites_us = self.sites().map_or(0, |sites| sites.longest_round_trip_us() / 2);
+        self.is_playing()
+            && travel_us.max(between_sites_us as f64) / 1000.0 / self.speed() < VISIBLE_FLIGHT_MS_MIN
     }
 
     /// A counter of the changes that may need rendering.
@@ -409,8 +419,21 @@ impl RunStore {
     }
 
     /// Starts a new run. If the setup or the initial state is invalid, the current run stays open.
-    pub fn reset_to(&self, setup: &Setup, start: StartState) -> Result<(), RecordingError> {
-        self.replace_timeline(Timeline::new(setup, start)?);
+    pub fn reset_to(
+        &self,
+        setup: &Setup,
+        start: StartState,
+        sites: Option<&SiteLayout>,
+    ) -> Result<(), RecordingError> {
+        let mut timeline = Timeline::new(setup, start)?;
+        let placed = sites.map(|sites| place_in_sites(&mut timeline, sites));
+        self.replace_timeline(timeline);
+        match placed {
+            // The links' actions are a part of the setup, and not yet the user's work.
+            Some(Ok(())) => self.0.autosave.set_author(RunAuthor::Page),
+            Some(Err(why)) => self.notify(NoticeKind::Error, say!("page-refused", why)),
+            None => {}
+        }
         self.play();
         Ok(())
     }

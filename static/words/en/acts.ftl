@@ -261,6 +261,17 @@ act-no-server = there is no server ‘{ $server }’ in this run
 act-not-sent = The request was not sent: { $why }.
 act-select-first = { $kind ->
     [server] Select a server first: press its number.
+    [site] Select a site first: click its name.
     [message] Select a message first: press M.
    *[way] Select a link first: click it.
 }
+
+## Sites
+
+act-crash-site = Crash site { $site }
+act-crash-site-hint = Crash every server in this site
+act-restart-site = Restart site { $site }
+act-restart-site-hint = Restart the crashed servers in this site
+act-partition-site = Cut off site { $site }
+act-partition-site-hint = Cut the links to the other sites; clients still get through
+act-needs-site = ‘{ $name }’ needs a site: A, B or C

@@ -206,6 +206,7 @@ console-help = { $command ->
     [cut] Cut the link from S1 to S2. The other direction is not affected.
     [mend] Restore the link from S1 to S2.
     [latency] Set the delay of the link between two servers. For all links, use `option latency`.
+    [sites] Put the servers into sites, with the round trips A–B, A–C and B–C in ms; or list the sites. `sites 1` removes them.
     [links] Cut links in a pattern such as bridge, or list the patterns.
     [schedule] Inject a fault repeatedly, with or without a duration; stop one schedule or all; or list them.
     [workload] Make background clients C2 to C6 send requests repeatedly; stop them; or show what they send.
@@ -236,3 +237,9 @@ console-help = { $command ->
 
 # What an option does, and where the paper or the dissertation says so.
 console-option = { $about } ({ $section })
+
+## Sites
+
+console-site = Site { $site }: { $servers }
+console-no-sites = The servers are not divided into sites.
+console-not-a-site = ‘{ $word }’ is not a site. Write A, B or C.

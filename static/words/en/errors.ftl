@@ -422,3 +422,13 @@ sites-letters-out-of-order = sites are named in the order of their first servers
 sites-too-few-servers = { $sites } sites need at least { $sites } servers
 sites-too-many-servers = the sites can hold at most { $most } servers in all
 sites-wrong-total = the sizes of the sites add up to { $placed }, but the cluster’s size is { $servers }
+sites-too-close = with this round trip, two sites would look like one; choose a longer one
+sites-no-site = there is no site { $site }
+sites-already-down = site { $site } is already down
+sites-none-to-restart = site { $site } has no server to restart
+sites-already-cut-off = site { $site } is already cut off
+sites-round-trips = { $count ->
+    [one] Round trip
+   *[other] Round trips
+}: { $trips }
+sites-short-timeout = The election timeout is short for a round trip of { $ms } ms, so elections may be repeated. Try { $range } ms.

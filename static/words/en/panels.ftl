@@ -1324,3 +1324,19 @@ panel-example-about = { $name ->
 
 panel-feed-story = Key events only
 panel-feed-story-hint = Hide heartbeats, granted votes, acknowledgements and disk writes
+
+## Sites
+
+panel-sites = Sites
+panel-sites-choice = { $count ->
+    [1] One data centre
+    [2] Two data centres, { $sizes }
+   *[other] Three regions, { $sizes }
+}
+panel-sites-about = Select a site in the picture to crash it or cut it off. Clients are equally far from all servers, and cross every cut.
+panel-sites-keywords = two data centres centers datacenter three regions zones round trips rtt
+panel-round-trips = Round trips, ms
+panel-round-trips-about = The time to another site and back: one for all, or A–B, A–C and B–C, as in 60/80/140. Within a site, ‘Message delay’ under ‘Faults’ applies.
+panel-use-timeout = Use { $range } ms
+panel-rtt-needs-sites = round trips need sites, such as sites=2
+panel-caption-sites = The links between the { $count } sites are set.

@@ -864,3 +864,13 @@ page-guarantees = { $violated ->
 }
 
 stage-term = term { $term }
+
+## Sites
+
+stage-site = Site { $site }
+stage-site-spoken = Site { $site }: { $servers }{ $cut ->
+    [yes] , cut off
+   *[no] {""}
+}
+stage-sites-cut = ✕ cut
+stage-round-trip = Round trip: { $time }

@@ -255,6 +255,17 @@ act-no-server = 本次运行中没有服务器“{ $server }”
 act-not-sent = 请求未发送：{ $why }。
 act-select-first = { $kind ->
     [server] 请先选中一台服务器：按它的编号。
+    [site] 请先选中一个站点：点击它的名称。
     [message] 请先选中一条消息：按 M。
    *[way] 请先选中一条链路：点击它。
 }
+
+## Sites
+
+act-crash-site = 让站点 { $site } 崩溃
+act-crash-site-hint = 让这个站点的所有服务器崩溃
+act-restart-site = 重启站点 { $site }
+act-restart-site-hint = 重启这个站点里崩溃的服务器
+act-partition-site = 隔离站点 { $site }
+act-partition-site-hint = 切断通往其他站点的链路；客户端仍然可以访问
+act-needs-site = “{ $name }”需要一个站点：A、B 或 C

@@ -181,6 +181,7 @@ console-help = { $command ->
     [cut] 切断从 S1 到 S2 的链路。另一个方向不受影响。
     [mend] 恢复从 S1 到 S2 的链路。
     [latency] 设置两台服务器之间链路的延迟。要设置所有链路，请用 `option latency`。
+    [sites] 把服务器分到各个站点，并以毫秒给出 A–B、A–C、B–C 的往返时间；或列出站点。`sites 1` 取消站点划分。
     [links] 按 bridge 等模式切断链路，或列出所有模式。
     [schedule] 反复注入一种故障，每次持续一段时间或永久；停止一个或所有定时故障；或列出它们。
     [workload] 让后台客户端 C2 到 C6 反复发送请求；停止它们；或显示它们发送的请求。
@@ -210,3 +211,9 @@ console-help = { $command ->
 }
 
 console-option = { $about }（{ $section }）
+
+## Sites
+
+console-site = 站点 { $site }：{ $servers }
+console-no-sites = 服务器没有划分站点。
+console-not-a-site = “{ $word }”不是站点。请写 A、B 或 C。

@@ -1204,3 +1204,19 @@ panel-example-about = { $name ->
 
 panel-feed-story = 只看关键事件
 panel-feed-story-hint = 隐藏心跳、赞成票、确认和写盘
+
+## Sites
+
+panel-sites = 站点
+panel-sites-choice = { $count ->
+    [1] 一个数据中心
+    [2] 两个数据中心，{ $sizes }
+   *[other] 三个地区，{ $sizes }
+}
+panel-sites-about = 在图中选中一个站点，就可以让它崩溃或把它隔离。客户端到所有服务器的距离都相同，也不受链路切断的影响。
+panel-sites-keywords = 两个数据中心 机房 三个地区 可用区 往返时间
+panel-round-trips = 往返时间，ms
+panel-round-trips-about = 到另一个站点再返回所需的时间：可以只写一个，也可以依次写 A–B、A–C、B–C，例如 60/80/140。站点内部使用“故障”中的“消息延迟”。
+panel-use-timeout = 改用 { $range } ms
+panel-rtt-needs-sites = 往返时间需要配合站点使用，例如 sites=2
+panel-caption-sites = { $count } 个站点之间的链路已设置好。

@@ -754,3 +754,13 @@ page-guarantees = { $violated ->
 }
 
 stage-term = 任期 { $term }
+
+## Sites
+
+stage-site = 站点 { $site }
+stage-site-spoken = 站点 { $site }：{ $servers }{ $cut ->
+    [yes] ，已被隔离
+   *[no] {""}
+}
+stage-sites-cut = ✕ 已切断
+stage-round-trip = 往返时间：{ $time }

@@ -11,6 +11,7 @@ use wavetank::timeline::{Run, StartState};
 
 mod extensions;
 mod fuzz;
+mod sites;
 
 fn s(n: u8) -> ServerId {
     ServerId::new(n).unwrap()
@@ -385,7 +386,7 @@ fn what_is_no_command_is_refused_with_a_sentence_that_helps_and_nothing_happens(
         ("KIL S1", "There is no command ‘KIL’. Did you mean ‘kill’?"),
         ("frobnicate", "There is no command ‘frobnicate’. ‘help’ lists all commands."),
         ("<script>alert(1)</script>", "There is no command ‘<script>alert(1)</script>’."),
-        ("kill", "Usage: kill S1 … – Crash servers."),
+        ("kill", "Usage: kill S1 …  or  kill site A – Crash servers."),
         ("kill Sx", "‘Sx’ is not a server. Server names range from S1 to S9."),
         ("kill S12", "‘S12’ is not a server"),
         ("kill SS1", "‘SS1’ is not a server"),
@@ -395,7 +396,7 @@ fn what_is_no_command_is_refused_with_a_sentence_that_helps_and_nothing_happens(
         ("put x hello world", "Text with spaces goes in quotes."),
         ("put x \"open", "A closing quote is missing"),
         ("state S1 king", "‘king’ is not a role"),
-        ("partition", "Usage: partition S1 S2 | S3 S4 S5 –"),
+        ("partition", "Usage: partition S1 S2 | S3 S4 S5  or  partition site A –"),
         ("partition | |", "Usage: partition"),
         ("status now", "Usage: status –"),
         ("submit", "Usage: submit"),

@@ -49,7 +49,7 @@ const COURSE: &[(&str, &[&str])] = &[
             "figure-7",
         ],
     ),
-    ("measure", &["timeouts", "more-servers", TUNING]),
+    ("measure", &["timeouts", "more-servers", "sites", TUNING]),
     ("study", &[QUIZZES[1]]),
 ];
 /// The challenge that is not scored by moves.

@@ -93,7 +93,7 @@ pub enum ConsoleCommand {
     Clock(ServerId, i32),
     /// Changes one setting of a server's disk.
     Disk(ServerId, DiskBehaviourChange),
-    /// An option is set.
+    /// Sets an option or a link's latency, or acts on sites.
     Set(OptionAssignment),
     /// Continue from here with random faults, in this many runs, until a property is violated.
     Fuzz(FuzzFeatureSet, u64),
@@ -145,16 +145,17 @@ commands! {
     "cas": "cas KEY OLD NEW";
     "increment" ["incr"]: "increment KEY";
     "submit": "submit [S1] \"ANY TEXT\"";
-    "kill" ["crash", "stop"]: "kill S1 …";
-    "restart" ["start"]: "restart S1 …";
+    "kill" ["crash", "stop"]: "kill S1 …" | "kill site A";
+    "restart" ["start"]: "restart S1 …" | "restart site A";
     "pause": "pause S1 …";
     "resume": "resume S1 …";
     "timeout": "timeout S1 …";
     "state": "state S1 follower|candidate|leader" | "state S1:L2 12 c1 / S2:F2 12 / S3:x1" | "state";
-    "partition": "partition S1 S2 | S3 S4 S5";
+    "partition": "partition S1 S2 | S3 S4 S5" | "partition site A";
     "cut": "cut S1 S2";
     "mend": "mend S1 S2";
     "latency": "latency S1 S2 25ms|10-40ms|common [oneway]";
+    "sites": "sites 1|2|3|2+2+1|AABBC [60/80/140]" | "sites";
     "links": "links [PRESET]";
     "schedule" ["every"]: "schedule crash|crashLeader|pause|cut|partition|links PRESET|transfer|stallDisk 5s [for 1s]" | "schedule [FAULT] stop" | "schedule";
     "workload" ["load"]: "workload N clients 50ms [reads 50%] [increments 10%] [keys 5] [hot 80%] [mode readIndex]" | "workload stop" | "workload";

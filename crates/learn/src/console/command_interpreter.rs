@@ -2,7 +2,7 @@
 
 use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, RequestedServerRole};
 use super::executor::ConsoleActionExecutor;
-use super::option_commands::{self, OptionAssignment};
+use super::option_commands::{self, AssignmentScope, OptionAssignment};
 use super::output::{ConsoleOutput, error, refusal_line, table, text};
 use super::parse::{other_meaning, parse};
 use super::{force_election, membership, tables};
@@ -126,11 +126,14 @@ impl ConsoleShell {
                 vec![executor.act_and_describe(Action::SetClock { server, ppm }, 0)]
             }
             ConsoleCommand::Disk(server, change) => change_disk(executor, server, change),
-            ConsoleCommand::Set(setting) if setting.is_of_link() => {
-                let actions = setting.link_actions(executor.run.run().world());
-                actions.into_iter().map(|action| executor.act_and_describe(action, 0)).collect()
-            }
-            ConsoleCommand::Set(setting) => set_option(executor, &setting),
+            ConsoleCommand::Set(setting) => match &setting.scope {
+                AssignmentScope::Run => set_option(executor, &setting),
+                AssignmentScope::Sites(command) => command.execute(executor),
+                AssignmentScope::Link(ways) => {
+                    let actions = setting.link_actions(ways, executor.run.run().world());
+                    actions.into_iter().map(|action| executor.act_and_describe(action, 0)).collect()
+                }
+            },
             ConsoleCommand::Fuzz(plan, runs) => vec![ConsoleOutput::Hunt(plan, runs)],
             ConsoleCommand::Options => {
                 vec![option_commands::options_table(executor.run.run().world().options())]

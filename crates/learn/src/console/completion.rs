@@ -7,6 +7,7 @@ use super::parse::command_names;
 use super::tokenizer::split;
 use crate::raft::{ReadMode, Rule};
 use crate::sim::options::EnumOption;
+use crate::sim::sites::{SiteLayout, site_letter};
 use crate::sim::{LinkPreset, ScheduledFaultKind};
 use crate::timeline::Run;
 
@@ -47,7 +48,14 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
     };
 
     let Some(help) = CommandHelp::of(name) else { return Vec::new() };
+    let sites = SiteLayout::from_world(run.world()).map_or(0, |layout| layout.groups().len());
     match (help.name, arguments.len()) {
+        ("kill" | "restart" | "partition", 0) if sites > 0 => [servers(), own(&["site"])].concat(),
+        ("kill" | "restart" | "partition", 1) if arguments[0].eq_ignore_ascii_case("site") => {
+            (0..sites).map(|site| site_letter(site).into()).collect()
+        }
+        ("sites", 0) => own(&["1", "2", "3"]),
+        ("sites", 1) => own(&["60", "60/80/140"]),
         ("kill" | "restart" | "pause" | "resume" | "timeout" | "snapshot" | "tear" | "wipe", _) => servers(),
         ("show_log" | "state" | "submit" | "remove" | "transfer" | "clock" | "disk", 0)
         | ("cut" | "mend" | "send", 0..=1) => servers(),

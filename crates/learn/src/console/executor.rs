@@ -3,6 +3,7 @@
 use super::output::{ConsoleOutput, refusal_line};
 use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::say;
+use crate::sim::sites::list_link_updates;
 use crate::sim::{Action, ActionRefusal, EventId};
 use crate::timeline::{RunDriver, RunTimestamp};
 
@@ -13,8 +14,18 @@ pub(super) struct ConsoleActionExecutor<'a> {
 }
 
 impl ConsoleActionExecutor<'_> {
-    /// Applies an action. In manual mode, disk writes complete at once.
+    /// Applies an action, and sets the links that it affects.
     pub(super) fn act(&mut self, action: Action) -> Result<EventId, ActionRefusal> {
+        let updates = list_link_updates(self.run.run().world(), &action);
+        let event = self.act_once(action)?;
+        for update in updates {
+            self.act_once(update)?;
+        }
+        Ok(event)
+    }
+
+    /// Applies an action. In manual mode, disk writes complete at once.
+    fn act_once(&mut self, action: Action) -> Result<EventId, ActionRefusal> {
         (self.before_action)(self.run.run().stamp(), &action);
         let result = self.run.act(action);
         if self.run.run().world().is_manual() {

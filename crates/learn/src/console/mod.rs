@@ -12,6 +12,7 @@ mod membership;
 mod option_commands;
 mod output;
 mod parse;
+mod site_commands;
 mod tables;
 mod tokenizer;
 

@@ -1,6 +1,7 @@
 //! Parses, sets and lists the simulator's options in the console.
 
 use super::output::{self, ConsoleOutput};
+use super::site_commands::SiteCommand;
 use super::tokenizer::{abbreviate, unknown_name_error};
 use crate::explain::option_value;
 use crate::i18n::{LocalizedText, all, say};
@@ -21,8 +22,17 @@ pub(super) fn value_by_name<T: Copy>(names: &[(&'static str, T)], text: &str) ->
 pub struct OptionAssignment {
     row: &'static OptionSpec,
     value: String,
-    /// The directions of one link, if the latency is set only for them.
-    ways: Vec<(ServerId, ServerId)>,
+    pub(super) scope: AssignmentScope,
+}
+
+/// What an assignment applies to. Links and sites are here because `ConsoleCommand` is released, and can get no
+/// new variants.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum AssignmentScope {
+    Run,
+    /// The directions of one link, whose latency is set.
+    Link(Vec<(ServerId, ServerId)>),
+    Sites(SiteCommand),
 }
 
 /// Looks up an option, and returns whether a bare number means microseconds or ppm. Also accepts the field
@@ -71,7 +81,7 @@ impl OptionAssignment {
         let bare = small && value.chars().all(|letter| !letter.is_alphabetic() && letter != '%');
         let unit = if let OptionFieldAccessor::Share(_) = row.field { "ppm" } else { "us" };
         let value = if bare && value != "0" { format!("{value}{unit}") } else { value.to_string() };
-        let setting = OptionAssignment { row, value, ways: Vec::new() };
+        let setting = OptionAssignment { row, value, scope: AssignmentScope::Run };
         setting.apply(&mut SimOptions::default())?;
         Ok(setting)
     }
@@ -83,23 +93,31 @@ impl OptionAssignment {
     ) -> Result<OptionAssignment, LocalizedText> {
         let is_common = value.eq_ignore_ascii_case("common");
         let setting = OptionAssignment::parse("latency", if is_common { "1ms" } else { value })?;
-        Ok(OptionAssignment { ways, value: value.into(), ..setting })
+        Ok(OptionAssignment { scope: AssignmentScope::Link(ways), value: value.into(), ..setting })
     }
 
-    /// Whether this sets one link's latency rather than a global option.
-    pub(crate) fn is_of_link(&self) -> bool {
-        !self.ways.is_empty()
+    /// Wraps a command for sites, which uses no option's value.
+    pub(super) fn of_sites(command: SiteCommand) -> Result<OptionAssignment, LocalizedText> {
+        Ok(OptionAssignment {
+            scope: AssignmentScope::Sites(command),
+            ..OptionAssignment::parse("latency", "0")?
+        })
+    }
+
+    /// Whether this sets an option of the whole run.
+    pub(crate) fn is_of_run(&self) -> bool {
+        self.scope == AssignmentScope::Run
     }
 
     /// The actions that set one link's latency.
-    pub(super) fn link_actions(&self, world: &World) -> Vec<Action> {
+    pub(super) fn link_actions(&self, ways: &[(ServerId, ServerId)], world: &World) -> Vec<Action> {
         let latency = parse_range(&self.value).unwrap_or(world.options().link.latency);
         let action = |&(from, to): &(ServerId, ServerId)| {
             let mut link = world.network().link(Endpoint::Server(from), Endpoint::Server(to));
             link.latency = latency;
             Action::SetLink { from: Some(from), to: Some(to), link }
         };
-        self.ways.iter().map(action).collect()
+        ways.iter().map(action).collect()
     }
 
     /// Writes the value into `options`.

@@ -2,12 +2,14 @@
 
 use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, RequestedServerRole};
 use super::option_commands::{self, OptionAssignment, is_option, parse_share, value_by_name};
+use super::site_commands::SiteCommand;
 use super::tokenizer::{CommandToken, SHOWN_MAX, abbreviate, split, unknown_name_error};
 use crate::explore::FuzzFeatureSet;
 use crate::i18n::{LocalizedText, all, say};
 use crate::kv::{Op, TEXT_MAX};
 use crate::raft::{ConfigChange, MAX_SERVERS, ReadMode, Rule, ServerId, ServerSet};
 use crate::sim::options::NamedVariants;
+use crate::sim::sites::{SiteOperation, parse_site_letter};
 use crate::sim::{LinkPreset, ScheduledFaultKind, Workload, notation};
 use crate::spelling::nearest;
 
@@ -29,9 +31,9 @@ pub fn parse(line: &str) -> Result<ConsoleCommand, LocalizedText> {
 
     let words = split(line)?;
     let Some((first, rest)) = words.split_first() else { return Ok(ConsoleCommand::Nothing) };
-    if let Some(op) = parse_shorthand(line, &words, |key| CommandHelp::of(key).is_some())
-        .or_else(|| parse_update(line, &words))
-    {
+    // Earlier releases had no command `sites`, so their lessons may use it as a key.
+    let is_reserved = |key: &str| CommandHelp::of(key).is_some_and(|help| help.name != "sites");
+    if let Some(op) = parse_shorthand(line, &words, is_reserved).or_else(|| parse_update(line, &words)) {
         return Ok(ConsoleCommand::Ask(op, None, None));
     }
     let help =
@@ -190,6 +192,10 @@ impl CommandParser<'_> {
             "clock" => self.clock(),
             "disk" => self.disk(),
             "submit" => self.submit(),
+            "sites" => self.sites(),
+            "kill" if self.names_site() => self.site_operation(SiteOperation::Crash),
+            "restart" if self.names_site() => self.site_operation(SiteOperation::Restart),
+            "partition" if self.names_site() => self.site_operation(SiteOperation::CutOff),
             "kill" => self.servers().map(ConsoleCommand::Kill),
             "restart" => self.servers().map(ConsoleCommand::Restart),
             "pause" => self.servers().map(ConsoleCommand::Pause),
@@ -400,6 +406,29 @@ impl CommandParser<'_> {
             return Err(say!("console-option-without-value", option = name));
         }
         OptionAssignment::parse(name, &value).map(ConsoleCommand::Set)
+    }
+
+    // Sites.
+
+    fn sites(&self) -> Result<ConsoleCommand, LocalizedText> {
+        let command = match self.words {
+            [] => SiteCommand::Show,
+            [sites] => SiteCommand::Arrange { sites: sites.text.clone(), rtt: None },
+            [sites, rtt] => SiteCommand::Arrange { sites: sites.text.clone(), rtt: Some(rtt.text.clone()) },
+            _ => return Err(self.usage_error()),
+        };
+        OptionAssignment::of_sites(command).map(ConsoleCommand::Set)
+    }
+
+    fn names_site(&self) -> bool {
+        self.words.first().is_some_and(|word| word.text.eq_ignore_ascii_case("site"))
+    }
+
+    fn site_operation(&self, operation: SiteOperation) -> Result<ConsoleCommand, LocalizedText> {
+        let [_, name] = self.words else { return Err(self.usage_error()) };
+        let site = parse_site_letter(&name.text)
+            .ok_or_else(|| say!("console-not-a-site", word = abbreviate(&name.text)))?;
+        OptionAssignment::of_sites(SiteCommand::Operate(operation, site)).map(ConsoleCommand::Set)
     }
 
     // Servers.

@@ -13,7 +13,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_perc
 const SCREEN_NAMES: [&str; 11] =
     ["lesson", "step", "write", "stages", "measure", "learn", "explore", "grade", "import", "embed", "lang"];
 /// The parameters of Explore's run, besides the simulator's options.
-const RUN_NAMES: [&str; 7] = ["servers", "seed", "preset", "off", "state", "show", "do"];
+const RUN_NAMES: [&str; 9] = ["servers", "sites", "rtt", "seed", "preset", "off", "state", "show", "do"];
 
 /// Shorter names get no hint, since most of them are one edit away from `do` or `at`.
 const HINTED_NAME_MIN: usize = 3;

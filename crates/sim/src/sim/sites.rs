@@ -4,7 +4,11 @@
 //! from the links.
 
 mod detection;
+mod faults;
 mod layout;
+mod link_actions;
 mod text;
 
-pub use layout::{SITES_MAX, SiteLayout, site_letter};
+pub use faults::SiteOperation;
+pub use layout::{SITES_MAX, SiteLayout, parse_site_letter, site_letter};
+pub use link_actions::list_link_updates;

@@ -26,6 +26,7 @@ pub fn list_places() -> Vec<(DrawerPlace, LocalizedText, String)> {
     places.extend([
         (DrawerTab::Cluster.row("preset"), say!("panel-presets"), "preset".into()),
         (DrawerTab::Cluster.row("servers"), say!("panel-setup-servers"), say!("palette-servers").into()),
+        (DrawerTab::Cluster.row("sites"), say!("panel-sites"), say!("panel-sites-keywords").into()),
         (DrawerTab::Cluster.row("seed"), say!("panel-setup-seed"), String::new()),
     ]);
     places.extend(option_places().map(|(option, place)| {

@@ -167,6 +167,7 @@ pub fn find_results(
 
     let mut all: Vec<CommandPaletteResult> = Vec::new();
     let ids: Vec<_> = run_store.with_run(|run| run.world().ids().collect());
+    let sites = run_store.sites().map_or(0, |sites| sites.groups().len());
     for act in commands::all()
         .filter(|act| !LEFT_OUT.contains(&act.name) && act.location != CommandButtonLocation::Tab)
     {
@@ -177,6 +178,11 @@ pub fn find_results(
             CommandTargetKind::Server => {
                 all.extend(ids.iter().filter_map(|id| {
                     CommandPaletteResult::from_command(context, act, CommandTarget::Server(*id))
+                }));
+            }
+            CommandTargetKind::Site => {
+                all.extend((0..sites).filter_map(|site| {
+                    CommandPaletteResult::from_command(context, act, CommandTarget::Site(site))
                 }));
             }
             CommandTargetKind::Message | CommandTargetKind::Link => {}

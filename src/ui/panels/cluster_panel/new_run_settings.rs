@@ -2,6 +2,7 @@
 
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::MAX_SERVERS;
+use crate::sim::sites::SiteLayout;
 use crate::sim::{Action, Seed, Setup, SimOptions};
 use crate::timeline::StartState;
 use crate::ui::browser::hooks::clone;
@@ -46,7 +47,7 @@ fn store_pending(run_store: &RunStore, pending: PendingSettings) {
 pub struct ShownSetup {
     pub setup: Setup,
     /// The labels of the settings that are waiting for a new run.
-    waiting: Vec<LocalizedText>,
+    pub waiting: Vec<LocalizedText>,
     /// Whether the options have changed since the run began.
     has_changed: bool,
 }
@@ -131,7 +132,18 @@ pub fn draw_new_run_offer(run_store: &RunStore, shown: &ShownSetup) -> Html {
         // A typed state is for the number of servers that it names.
         let fits = setup.servers == run_store.setup().servers;
         let state = run_store.recording().start.shorthand().filter(|_| fits).map(String::from);
-        new_run::start_run(&run_store, &setup, state.map_or(StartState::Empty, StartState::State));
+        let start = state.map_or(StartState::Empty, StartState::State);
+        new_run::start_run_in_sites(&run_store, &setup, start, fit_sites(&run_store, setup.servers).as_ref());
     });
     html! { <><p>{ note.into_html() }</p>{ button("start-run", say!("panel-setup-start"), class, start) }</> }
+}
+
+/// Returns the open run's sites for a new run. Another number of servers is spread evenly over them.
+fn fit_sites(run_store: &RunStore, servers: u8) -> Option<SiteLayout> {
+    let sites = run_store.sites()?;
+    if servers == run_store.server_count() {
+        return Some(sites);
+    }
+    let count = sites.groups().len().min(servers.into());
+    SiteLayout::parse(&count.to_string(), Some(&sites.rtt_text()), servers).ok()
 }

@@ -14,6 +14,7 @@ mod message_sprite_cache;
 mod repair_buttons;
 pub mod server;
 pub mod server_shapes;
+mod sites;
 pub mod source;
 pub mod view_model;
 
@@ -109,6 +110,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
         run_store.select(Some(SelectedItem::Message(name)));
     });
     let on_link = use_select(&run_store, |(a, b)| SelectedItem::Link(a, b));
+    let on_site = use_select(&run_store, SelectedItem::Site);
     let on_client = use_select(&run_store, SelectedItem::Client);
 
     let on_down = {
@@ -165,14 +167,20 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
         && page.partition.is_none();
     let hidden =
         geometry.focus.map(|focus| ServerSet::first(geometry.servers).minus(focus)).unwrap_or_default();
-    let classes = classes!("stage", view.shows_traffic_lines.then_some("flowing"));
+    let classes = classes!(
+        "stage",
+        view.shows_traffic_lines.then_some("flowing"),
+        geometry.site_grid.map(|_| "in-sites")
+    );
 
     html! {
         <section class="stage-panel" aria-label={say!("stage-title").to_string()}>
             <svg ref={root} class={classes} width={room.width.to_string()} height={room.height.to_string()} role="group" aria-label={say!("stage-cluster").to_string()}
                 viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.font_size.to_string()}
                 {onpointermove} {onpointerup} {onpointercancel} {onclick}>
+                { sites::draw_frames(&view, &on_site) }
                 <NetworkLinks links={view.links.clone()} places={view.positions.clone()} {geometry} {on_link} />
+                { sites::draw_names(&view, &on_site) }
                 { client::draw_clients(&view, &on_client) }
                 { links::draw_transfers(&view) }
                 <g class="servers">

@@ -39,14 +39,21 @@ pub fn draw_repairs(view: &ClusterView, run_store: &RunStore) -> Html {
             },
         );
 
-    let heal = view.positions.partition_lines.first().map(|line| {
-        let at = match geometry.arrangement {
-            ServerArrangement::Ring => line.to,
-            ServerArrangement::Rows => line.from,
-        };
+    let heal = place_heal_button(view).map(|at| {
         draw_button(run_store, geometry, at, (say!("act-heal").into(), say!("stage-heal")), Action::Heal)
     });
     html! { <g class="repairs">{ for restarts.chain(heal) }</g> }
+}
+
+fn place_heal_button(view: &ClusterView) -> Option<SvgPoint> {
+    if let Some(grid) = view.geometry.site_grid {
+        return view.links.iter().any(|link| link.cut_ab || link.cut_ba).then(|| grid.place_heal_button());
+    }
+    let line = view.positions.partition_lines.first()?;
+    Some(match view.geometry.arrangement {
+        ServerArrangement::Ring => line.to,
+        ServerArrangement::Rows => line.from,
+    })
 }
 
 fn width_of(label: &str, geometry: ClusterGeometry) -> f64 {

@@ -1,9 +1,10 @@
 //! Reads the data of the cluster view from the run.
 
 use super::ClusterPanelProps;
+use super::sites::source::{read_site_links, read_sites};
 use super::view_model::{
     ClientView, ClusterView, MessageGlyph, MessageLabel, MessageShape, NetworkLinkView, PacketView,
-    ServerView, UnsentMessageView, VoteStatus, elapsed_fraction,
+    ServerView, SiteLinkView, UnsentMessageView, VoteStatus, elapsed_fraction,
 };
 use crate::check::Property;
 use crate::collections::Map;
@@ -13,6 +14,7 @@ use crate::raft::{
     AppendOutcome, Configuration, Entry, MessageBody, Role, RoleName, Rules, ServerId, ServerSet,
     SnapshotOutcome, Term, Timer,
 };
+use crate::sim::sites::SiteLayout;
 use crate::sim::{
     Action, Client, ClientId, ClientReply, DropReason, Endpoint, EventKind, FinishedRequest, Packet,
     PacketContent, PacketName, RequestOutcome, Server, World,
@@ -62,7 +64,11 @@ pub fn read_cluster(
         let world = run.world();
         let clients = read_clients(run, selected);
         let ids: Vec<ClientId> = clients.iter().map(|client| client.id).collect();
-        let geometry = ClusterGeometry::new(world.servers().len() as u8, layout);
+        let sites = SiteLayout::from_world(world);
+        let mut geometry = ClusterGeometry::new(world.servers().len() as u8, layout);
+        if let Some(sites) = &sites {
+            geometry = geometry.with_sites(layout.size, sites.groups(), ids.len());
+        }
         let places = geometry.positions(world.network().cuts(), &ids);
 
         let members = membership::displayed_configuration(world);
@@ -100,8 +106,14 @@ pub fn read_cluster(
             Vec::new()
         };
 
+        let site_links =
+            sites.as_ref().map(|sites| read_site_links(world, sites, &geometry)).unwrap_or_default();
         ClusterView {
-            links: read_links(world, &servers, !places.partition_lines.is_empty(), selected),
+            links: read_links(world, &servers, !places.partition_lines.is_empty(), &site_links, selected),
+            sites: sites
+                .map(|sites| read_sites(world, &sites, &geometry, &places, selected))
+                .unwrap_or_default(),
+            site_links,
             servers,
             clients,
             packets,
@@ -112,6 +124,11 @@ pub fn read_cluster(
             positions: places,
         }
     })
+}
+
+/// Returns the sites at the moment that is drawn.
+pub fn read_site_layout(run_store: &RunStore) -> Option<SiteLayout> {
+    run_store.with_shown(|run| SiteLayout::from_world(run.world()))
 }
 
 /// Returns the messages that do not move: all while the run is paused or in manual mode, or else the held
@@ -331,6 +348,7 @@ fn read_links(
     world: &World,
     servers: &[ServerView],
     walls: bool,
+    site_links: &[SiteLinkView],
     selected: Option<SelectedItem>,
 ) -> Vec<NetworkLinkView> {
     let cuts = world.network().cuts();
@@ -341,12 +359,14 @@ fn read_links(
         for other in &servers[n + 1..] {
             let a = one.id;
             let b = other.id;
+            let joins = |line: &SiteLinkView| line.ends.iter().all(|end| end.contains(a) || end.contains(b));
             links.push(NetworkLinkView {
                 a,
                 b,
                 cut_ab: cuts[a.slot()].contains(b),
                 cut_ba: cuts[b.slot()].contains(a),
-                crosses_partition: sides.iter().any(|side| side.contains(a) != side.contains(b)),
+                crosses_partition: sides.iter().any(|side| side.contains(a) != side.contains(b))
+                    || site_links.iter().any(|line| line.is_cut && joins(line)),
                 used: sends_requests(one) || sends_requests(other),
                 selected: selected == Some(SelectedItem::Link(a, b)),
             });

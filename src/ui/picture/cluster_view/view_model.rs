@@ -1,10 +1,10 @@
 //! The plain data from which the cluster is drawn; it is compared to skip needless rendering. It comes from a
 //! run (`source.rs`) or, with gaps, from another system's imported files.
 
-use crate::raft::{Configuration, Index, RoleName, ServerId, Term};
+use crate::raft::{Configuration, Index, RoleName, ServerId, ServerSet, Term};
 use crate::sim::{ClientId, PacketName};
 use crate::ui::labels;
-use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, SvgPoint};
+use crate::ui::picture::geometry::{BezierPath, ClusterGeometry, ClusterPositions, SiteFrame, SvgPoint};
 use crate::ui::picture::majority_count::MajorityCount;
 use crate::ui::state::run_store::membership::MembershipStatus;
 use yew::AttrValue;
@@ -172,7 +172,7 @@ pub struct NetworkLinkView {
     pub cut_ab: bool,
     /// Whether messages from `b` to `a` are cut off.
     pub cut_ba: bool,
-    /// Whether a partition line is drawn between the two servers.
+    /// Whether a partition line, or the line between their sites, shows that the two servers are separated.
     pub crosses_partition: bool,
     /// Whether a leader or a candidate is at one end.
     pub used: bool,
@@ -196,6 +196,27 @@ pub struct ClientView {
     pub selected: bool,
 }
 
+/// A frame around servers of one site.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SiteView {
+    pub frame: SiteFrame,
+    pub servers: ServerSet,
+    /// Whether all links to the other sites are cut.
+    pub is_cut_off: bool,
+    pub selected: bool,
+}
+
+/// The line between two sites.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SiteLinkView {
+    pub path: BezierPath,
+    /// The servers at each end.
+    pub ends: [ServerSet; 2],
+    pub round_trip_us: u64,
+    /// Whether all links between the two sites are cut.
+    pub is_cut: bool,
+}
+
 /// Everything that the cluster view draws.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClusterView {
@@ -203,6 +224,8 @@ pub struct ClusterView {
     pub positions: ClusterPositions,
     pub servers: Vec<ServerView>,
     pub links: Vec<NetworkLinkView>,
+    pub sites: Vec<SiteView>,
+    pub site_links: Vec<SiteLinkView>,
     pub clients: Vec<ClientView>,
     /// The stationary messages. While the run is paused, these are all messages in flight.
     pub packets: Vec<PacketView>,

@@ -1,7 +1,8 @@
 //! Positions the servers during a network partition: each side in its own group, with a line (a wall) between
 //! the sides.
 
-use super::{BOTTOM_MARGIN, BezierPath, ClusterGeometry, SIDE_MARGIN, SvgPoint, TOP_MARGIN};
+use super::dimensions::{BOTTOM_MARGIN, ClusterGeometry, SIDE_MARGIN, TOP_MARGIN};
+use super::shapes::{BezierPath, SvgPoint};
 use crate::collections::by_key;
 use crate::raft::{ServerId, ServerSet};
 use crate::timeline::tape::RecordedCutLinks;
@@ -46,6 +47,8 @@ pub(super) fn place_partition(
     let groups = groups(geometry.servers, cuts);
     match geometry.arrangement {
         _ if groups.len() < 2 => None,
+        // Servers stay in their sites.
+        _ if geometry.site_grid.is_some() => None,
         ServerArrangement::Ring => (2..=4).find_map(|column| side_by_side(geometry, groups.clone(), column)),
         ServerArrangement::Rows => Some(one_below_the_other(geometry, &groups)),
     }

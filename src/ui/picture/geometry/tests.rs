@@ -1,8 +1,14 @@
 //! Tests that servers, clients and messages stay inside the cluster view and clear of each other.
 
+use super::dimensions::{BOTTOM_MARGIN, SIDE_MARGIN, TOP_MARGIN};
 use super::partition::SERVER_DISTANCE_MIN;
+use super::shapes::SvgRect;
 use super::*;
-use crate::raft::ServerSet;
+use crate::raft::{ServerId, ServerSet};
+use crate::sim::sites::SiteLayout;
+use crate::sim::{ClientId, Endpoint};
+use crate::timeline::tape::RecordedCutLinks;
+use crate::ui::state::page_state::ServerArrangement;
 
 /// Typical sizes of the cluster view: on phones, beside the logs with and without the tools, and on a
 /// projector.
@@ -142,4 +148,46 @@ fn index_html_draws_the_servers_where_the_page_will() {
     expected.extend(places.iter().map(|at| format!("translate({:.0} {:.0})", at.x, at.y)));
     let missing: Vec<_> = expected.iter().filter(|text| !page.contains(text.as_str())).collect();
     assert!(missing.is_empty(), "index.html lacks {missing:?}");
+}
+
+fn contains(rect: SvgRect, at: SvgPoint) -> bool {
+    (0.0..=rect.width).contains(&(at.x - rect.corner.x))
+        && (0.0..=rect.height).contains(&(at.y - rect.corner.y))
+}
+
+fn assert_framed(geometry: ClusterGeometry, sites: &SiteLayout) {
+    for (_, cuts) in partitions(geometry.servers).take(6) {
+        let places = geometry.positions(&cuts, &[ClientId::PERSON]);
+        let frames = place_site_frames(&geometry, &places, sites);
+        let list_around =
+            |at| Vec::from_iter(frames.iter().filter(|it| contains(it.rect, at)).map(|it| it.site));
+        for id in ServerId::first(geometry.servers) {
+            assert_eq!(list_around(places.servers[id.slot()]), [sites.site_of(id).unwrap()], "{geometry:?}");
+        }
+        assert!(list_around(places.clients[0].1).is_empty(), "{geometry:?}");
+
+        let view = SvgRect { corner: SvgPoint::default(), width: geometry.width, height: geometry.height };
+        assert!(
+            frames.iter().all(|it| contains(view, it.rect.corner) && contains(view, it.rect.at(1.0, 1.0)))
+        );
+    }
+}
+
+#[test]
+fn each_server_is_in_the_frame_of_its_site_and_in_no_other() {
+    for text in ["1+1", "3+2", "5+4", "8+1", "1+1+1", "2+2+1", "3+3+3", "1+1+7", "AABBCA"] {
+        let servers = SiteLayout::count_servers(text).unwrap();
+        let sites = SiteLayout::parse(text, None, servers).unwrap();
+        assert_framed(rows(servers, 110.0, 480.0), &sites);
+
+        for (width, height) in ROOMS {
+            let geometry =
+                ring(servers, width, height).with_sites(PixelSize { width, height }, sites.groups(), 1);
+            if geometry.site_grid.is_some() {
+                assert_framed(geometry, &sites);
+            } else {
+                assert!(width < 390.0 || servers > 6 && height < 560.0, "{text} in {width} by {height}");
+            }
+        }
+    }
 }

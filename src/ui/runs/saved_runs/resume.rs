@@ -66,7 +66,8 @@ pub fn put_setup_in_address(run_store: &RunStore) {
         return;
     }
     let recording = run_store.recording();
-    address_bar::replace_query(&url_query::print(&recording.setup, &recording.start));
+    let sites = run_store.sites_for_restart();
+    address_bar::replace_query(&url_query::print(&recording.setup, &recording.start, sites.as_ref()));
     remember_session();
 }
 

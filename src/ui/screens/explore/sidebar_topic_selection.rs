@@ -74,12 +74,17 @@ pub fn list_open_topics(run_store: &RunStore, page: &PageHandle) -> Vec<SidebarC
     topics.into_iter().flatten().collect()
 }
 
-/// Whether the sidebar shows the selection's details. Until the user asks for them, a server, message or
+/// Whether the sidebar shows the selection's details. Until the user asks for them, a server, site, message or
 /// entry shows only its commands, in the picture.
 pub fn shows_details(run_store: &RunStore, page: &PageHandle) -> bool {
     let has_actions = matches!(
         run_store.selected(),
-        None | Some(SelectedItem::Server(_) | SelectedItem::Message(_) | SelectedItem::Entry(..))
+        None | Some(
+            SelectedItem::Server(_)
+                | SelectedItem::Site(_)
+                | SelectedItem::Message(_)
+                | SelectedItem::Entry(..)
+        )
     );
     page.tools || page.details || !has_actions
 }

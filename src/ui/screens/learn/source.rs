@@ -163,7 +163,7 @@ fn candidates(world: &World, act: &PageCommand) -> Vec<LessonToolTarget> {
         label: format!("{from} → {to}"),
     };
     match act.target_kind {
-        CommandTargetKind::All | CommandTargetKind::Message => Vec::new(),
+        CommandTargetKind::All | CommandTargetKind::Message | CommandTargetKind::Site => Vec::new(),
         CommandTargetKind::Server => world.servers().iter().map(server).collect(),
         CommandTargetKind::Link => {
             let pairs = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));

@@ -4,7 +4,9 @@ use super::RunStore;
 use crate::explain::{HeadlineLookupResult, headline, situation};
 use crate::i18n::say;
 use crate::raft::ServerId;
-use crate::sim::{EventId, Server, World};
+use crate::sim::sites::SiteLayout;
+use crate::sim::{Action, EventId, EventKind, Server, World};
+use crate::timeline::Run;
 use crate::why_questions::RunHeadline;
 use crate::why_questions::move_headline::{find_most_important, last_decision};
 use std::rc::Rc;
@@ -91,7 +93,12 @@ impl CaptionCache {
                         decision.or_else(|| Some(Rc::new(RunHeadline::of_event(run, &sentence))));
                 }
                 HeadlineLookupResult::Found(sentence) => {
-                    self.key_event = Some(Rc::new(RunHeadline::of_event(run, &sentence)))
+                    let mut caption = RunHeadline::of_event(run, &sentence);
+                    if let Some(sites) = find_sites_set_by(run, sentence.about.event) {
+                        caption.text = say!("panel-caption-sites", count = sites.groups().len()).into();
+                        caption.detail = format!("{}{}", sites.describe_round_trips(), say!("full-stop"));
+                    }
+                    self.key_event = Some(Rc::new(caption));
                 }
                 HeadlineLookupResult::NoNews => {}
                 // The old sentence may no longer be true.
@@ -106,6 +113,16 @@ impl CaptionCache {
     /// Returns the previous caption without updating it, unless the run has been replaced.
     pub fn previous_caption(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
         if self.generation == run_store.generation() { self.shown.clone() } else { self.update(run_store) }
+    }
+}
+
+/// Returns the sites if an event set one of their links. That link is the last of many, and no news by itself.
+fn find_sites_set_by(run: &Run, event: EventId) -> Option<SiteLayout> {
+    match run.event(event)?.what {
+        EventKind::Acted { action: Action::SetLink { from: Some(_), .. }, refused: None } => {
+            SiteLayout::from_world(run.world())
+        }
+        _ => None,
     }
 }
 

@@ -10,6 +10,8 @@ use crate::why_questions::QuestionAtEvent;
 pub enum SelectedItem {
     Server(ServerId),
     Client(ClientId),
+    /// A site, by its index.
+    Site(usize),
     /// A message in flight.
     Message(PacketName),
     /// Both directions of the link between two servers.

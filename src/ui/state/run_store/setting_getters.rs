@@ -2,6 +2,7 @@
 
 use super::RunStore;
 use crate::raft::Rules;
+use crate::sim::sites::SiteLayout;
 use crate::sim::{PeriodicFaultSchedule, Setup, SimOptions, Workload};
 
 impl RunStore {
@@ -36,6 +37,18 @@ impl RunStore {
     /// Whether the run is in manual mode, where time stands still.
     pub fn is_manual(&self) -> bool {
         self.with_run(|run| run.world().is_manual())
+    }
+
+    /// The sites that the links form now, if they form any.
+    #[must_use]
+    pub fn sites(&self) -> Option<SiteLayout> {
+        self.with_run(|run| SiteLayout::from_world(run.world()))
+    }
+
+    /// The present sites of the servers with which the run began.
+    #[must_use]
+    pub fn sites_for_restart(&self) -> Option<SiteLayout> {
+        Some(self.sites()?.truncated(self.setup().servers))
     }
 
     /// The rules in force.

@@ -7,7 +7,8 @@ use crate::learn::page_address::PageAddress;
 use crate::raft::{Rule, Rules};
 use crate::sim::options::presets::{PRESETS, preset};
 use crate::sim::options::{rows, short};
-use crate::sim::{Setup, SimOptions, notation};
+use crate::sim::sites::SiteLayout;
+use crate::sim::{Setup, SimOptions, World, notation};
 use crate::timeline::StartState;
 use std::fmt::Write as _;
 
@@ -20,6 +21,8 @@ pub struct UrlQuery {
     pub setup: Setup,
     /// The cluster's initial state.
     pub start: StartState,
+    /// The sites: `sites=2+2+1&rtt=60/80/140`.
+    pub sites: Option<SiteLayout>,
     /// The page commands to run at startup: `do=diagram`, `do=crash+S1`.
     pub commands: Vec<String>,
     /// The example or rule to show: `show=figure-8`.
@@ -41,6 +44,7 @@ pub fn parse(query: &str) -> UrlQuery {
     let mut wanted = UrlQuery {
         setup: Setup::new(5, 1),
         start: StartState::Empty,
+        sites: None,
         commands: Vec::new(),
         show: None,
         step: 0,
@@ -66,7 +70,37 @@ pub fn parse(query: &str) -> UrlQuery {
             Err(why) => wanted.errors.push(QueryParameterError::new(name, value, why)),
         }
     }
+
+    // Sites come last, since they depend on the cluster's size and its latency.
+    if let Err(error) = apply_sites(&mut wanted, &address) {
+        wanted.errors.push(error);
+    }
     wanted
+}
+
+fn apply_sites(wanted: &mut UrlQuery, address: &PageAddress) -> Result<(), QueryParameterError> {
+    let blame = |name: &str, why: i18n::LocalizedText| {
+        QueryParameterError::new(name, &address.get(name).unwrap_or_default().replace(' ', "+"), why.into())
+    };
+    let rtt = address.get("rtt");
+    let Some(sites) = address.get("sites") else {
+        return rtt.map_or(Ok(()), |_| Err(blame("rtt", say!("panel-rtt-needs-sites"))));
+    };
+
+    let mut setup = wanted.setup.clone();
+    if address.get("servers").or(address.get("state")).is_none() {
+        setup.servers = SiteLayout::count_servers(sites).unwrap_or(setup.servers);
+    }
+    let mut layout = SiteLayout::parse(sites, None, setup.servers).map_err(|why| blame("sites", why))?;
+    match SiteLayout::parse(sites, rtt, setup.servers) {
+        Ok(with_round_trips) => layout = with_round_trips,
+        Err(why) => wanted.errors.push(blame("rtt", why)),
+    }
+    layout.list_link_actions(&World::new(&setup)).map_err(|why| blame("sites", why))?;
+
+    wanted.setup = setup;
+    wanted.sites = Some(layout);
+    Ok(())
 }
 
 fn apply_parameter(wanted: &mut UrlQuery, name: &str, value: &str) -> Result<(), String> {
@@ -109,7 +143,7 @@ fn apply_parameter(wanted: &mut UrlQuery, name: &str, value: &str) -> Result<(),
 
 /// Returns a setup's URL query: the servers, the seed, and every value that differs from its default.
 #[must_use]
-pub fn print(setup: &Setup, start: &StartState) -> String {
+pub fn print(setup: &Setup, start: &StartState, sites: Option<&SiteLayout>) -> String {
     let Setup { servers, seed, options, rules_off } = setup;
     let default = SimOptions::default();
     let mut query = format!("?servers={servers}&seed={seed}");
@@ -119,6 +153,11 @@ pub fn print(setup: &Setup, start: &StartState) -> String {
         }
     };
 
+    if let Some(sites) = sites {
+        // A space is written as `+`.
+        add("sites", true, sites.sites_text().replace('+', " "));
+        add("rtt", true, sites.rtt_text());
+    }
     for row in rows() {
         let value = row.get(options);
         add(short(row.name), value != row.get(&default), value);
@@ -165,13 +204,14 @@ mod tests {
     fn what_is_printed_reads_back() {
         for query in [
             "?servers=5&seed=1",
+            "?servers=5&seed=1&sites=2+2+1&rtt=20/80/140.5",
             "?servers=9&seed=7&election=100-200&heartbeat=25.5&noop=yes&preVote=yes&backtrack=hints&window=8\
              &snapshotEvery=10&reads=readIndex&drift=0.5&workload=100&latency=1-2&loss=0.5&duplicate=100&fsync=3",
             "?servers=2&seed=3&state=S1:L2+12+c1+/+S2:F2+1",
         ] {
-            let UrlQuery { setup, start, errors: troubles, .. } = parse(query);
+            let UrlQuery { setup, start, sites, errors: troubles, .. } = parse(query);
             assert_eq!(troubles, []);
-            assert_eq!(print(&setup, &start), query);
+            assert_eq!(print(&setup, &start, sites.as_ref()), query);
         }
     }
 
@@ -180,6 +220,10 @@ mod tests {
         let table = [
             ("servers=10", "servers"),
             ("servers=none", "1 to 9 servers"),
+            ("sites=4", "one to three sites"),
+            ("sites=2+2&servers=5", "add up to 4"),
+            ("sites=2&rtt=far", "one round trip"),
+            ("rtt=60", "sites=2"),
             ("seed=-1", "not a seed"),
             ("election=300-150", "reversed"),
             ("election=abc", "150-300"),
@@ -203,6 +247,12 @@ mod tests {
             assert!(wanted.errors[0].why.contains(expected), "{pair}: {}", wanted.errors[0].why);
             assert_eq!(wanted.setup, Setup::new(5, 4), "{pair}");
         }
+    }
+
+    #[test]
+    fn the_sizes_of_sites_set_the_number_of_servers() {
+        assert_eq!(parse("?sites=3+3+1").setup.servers, 7);
+        assert_eq!(parse("?sites=3&servers=4").sites.unwrap().sites_text(), "2+1+1");
     }
 
     #[test]

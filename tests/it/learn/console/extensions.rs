@@ -602,6 +602,7 @@ fn every_command_has_a_line_that_does_it() {
         "cas x - 1",
         "increment n",
         "submit hello",
+        "sites 2",
         "latency S1 S2 25ms",
         "kill S5",
         "restart S5",

@@ -1,6 +1,7 @@
 //! A learner's attempt at the goals of a step: which of them hold, whether it is done, and whether it is stuck.
 
 use super::{GoalTracker, LessonStep, StepPresentation};
+use crate::sim::Action;
 use crate::timeline::{Recording, Run};
 
 /// An attempt counts as too long after twice the longest solution's actions, plus this many.
@@ -104,7 +105,12 @@ impl TaskAttempt {
 
         let acted_us = run.actions().last().map_or(0, |last| last.when.at_us).max(self.given.2);
         let waited_us = run.world().now_us().saturating_sub(acted_us);
-        (self.actions(run) > self.actions_max || waited_us > self.patience_us)
+        // With sites, one command may go on to set many links.
+        let own = run.actions().get(self.given.0..).unwrap_or_default();
+        let commands = own.chunk_by(|one, next| {
+            one.when.at_us == next.when.at_us && matches!(next.action, Action::SetLink { .. })
+        });
+        (commands.count() > self.actions_max || waited_us > self.patience_us)
             .then_some(LearnerStuckReason::TooLong)
     }
 }

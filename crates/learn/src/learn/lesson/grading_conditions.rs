@@ -3,8 +3,9 @@
 use super::tools_for_actions::tools_for_action;
 use super::{GoalTracker, Lesson, LessonError, LessonScript};
 use crate::check::goal::Goal;
-use crate::raft::Rules;
+use crate::raft::{Rules, ServerId};
 use crate::sim::Action;
+use crate::sim::sites::SiteLayout;
 use crate::timeline::{Recording, Run};
 use std::mem::{Discriminant, discriminant};
 
@@ -90,12 +91,20 @@ impl LessonTask {
         match action {
             _ if self.shown.contains(&discriminant(action)) => None,
             Action::SetRules { .. } => Some(RunDisqualificationReason::Rules),
+            // A new server joins a site by its links.
+            Action::SetLink { from: Some(from), to: Some(to), .. } if self.is_new_in_sites(*from.max(to)) => {
+                None
+            }
             _ => {
                 let offered =
                     self.tools.as_ref()?.iter().any(|tool| tools_for_action(action).contains(&tool.as_str()));
                 (!offered).then_some(RunDisqualificationReason::Tools)
             }
         }
+    }
+
+    fn is_new_in_sites(&self, server: ServerId) -> bool {
+        server.number() > self.given.setup.servers && SiteLayout::from_world(self.begun.world()).is_some()
     }
 
     /// Whether a run of an experiment reaches the goals even with the missing rules on, for example through a disk that lies.

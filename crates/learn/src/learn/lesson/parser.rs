@@ -498,7 +498,7 @@ impl<'a> LessonParser<'a> {
                     state(&whole).map(|servers| (setup.servers, start) = (servers, StartState::State(whole)))
                 }
                 _ => match console::parse(text) {
-                    Ok(ConsoleCommand::Set(setting)) if !setting.is_of_link() => {
+                    Ok(ConsoleCommand::Set(setting)) if setting.is_of_run() => {
                         setting.apply(&mut setup.options)
                     }
                     Ok(ConsoleCommand::Rule(rule, on)) => {

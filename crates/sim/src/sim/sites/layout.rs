@@ -1,6 +1,7 @@
 //! Which servers share a site, and how far apart the sites are.
 
 use crate::raft::{ServerId, ServerSet, TimerRange};
+use crate::sim::range_checks::SPAN_US_MAX;
 
 /// The most sites in a layout.
 pub const SITES_MAX: usize = 3;
@@ -21,6 +22,13 @@ pub struct SiteLayout {
 #[must_use]
 pub fn site_letter(index: usize) -> char {
     ('A'..='Z').nth(index).unwrap_or('?')
+}
+
+/// Returns the index of the site with this name, in either letter case.
+#[must_use]
+pub fn parse_site_letter(text: &str) -> Option<usize> {
+    let letter = text.parse::<char>().ok()?.to_ascii_uppercase();
+    (0..SITES_MAX).find(|site| site_letter(*site) == letter)
 }
 
 /// Lists the pairs among this many sites.
@@ -44,6 +52,32 @@ impl SiteLayout {
     /// Lists each pair of sites with its round trip in microseconds: A–B, A–C, B–C.
     pub fn round_trips_us(&self) -> impl Iterator<Item = ((usize, usize), u64)> {
         list_pairs(self.groups.len()).zip(self.latencies_us.iter().map(|us| us * 2))
+    }
+
+    /// Returns the longest round trip in microseconds, which is 0 for one site.
+    #[must_use]
+    pub fn longest_round_trip_us(&self) -> u64 {
+        self.round_trips_us().map(|(_, us)| us).max().unwrap_or(0)
+    }
+
+    /// Returns a longer election timeout if `election` leaves less than two round trips: one for the votes, and
+    /// one to spare for the winner's heartbeat.
+    #[must_use]
+    pub fn suggest_election_timeout(&self, election: TimerRange) -> Option<TimerRange> {
+        let round_trip_us = self.longest_round_trip_us();
+        let min_us = (3 * round_trip_us).next_multiple_of(100_000).min(SPAN_US_MAX / 2);
+        (election.min_us < min_us.min(2 * round_trip_us)).then_some(TimerRange { min_us, max_us: 2 * min_us })
+    }
+
+    /// Returns the layout of the first `servers` alone.
+    #[must_use]
+    pub fn truncated(mut self, servers: u8) -> SiteLayout {
+        for group in &mut self.groups {
+            *group = group.and(ServerSet::first(servers));
+        }
+        self.groups.retain(|group| !group.is_empty());
+        self.latencies_us.truncate(list_pairs(self.groups.len()).count());
+        self
     }
 
     /// Returns half the round trip between two servers' sites. `None` within a site, where the default link

@@ -1,9 +1,9 @@
 //! Reads and writes a layout as text, such as `2+2+1` with `60/80/140`.
 
-use super::layout::{SITES_MAX, SiteLayout, list_pairs, site_letter};
-use crate::i18n::{LocalizedText, say};
-use crate::raft::{MAX_SERVERS, ServerId, ServerSet};
-use crate::sim::options::number_parsing_and_formatting::{decimal, ms_text};
+use super::layout::{SITES_MAX, SiteLayout, list_pairs, parse_site_letter, site_letter};
+use crate::i18n::{LocalizedText, all, say};
+use crate::raft::{MAX_SERVERS, ServerId, ServerSet, TimerRange};
+use crate::sim::options::number_parsing_and_formatting::{decimal, ms_text, range_text};
 use crate::sim::range_checks::SPAN_US_MAX;
 use std::iter::repeat_n;
 
@@ -66,6 +66,22 @@ impl SiteLayout {
     pub fn rtt_text(&self) -> String {
         self.round_trips_us().map(|(_, us)| ms_text(us)).collect::<Vec<_>>().join("/")
     }
+
+    /// Lists the round trips for a reader, without a full stop.
+    #[must_use]
+    pub fn describe_round_trips(&self) -> LocalizedText {
+        let trips = self.round_trips_us().map(|((one, other), us)| {
+            format!("{}–{} {} ms", site_letter(one), site_letter(other), ms_text(us))
+        });
+        say!("sites-round-trips", count = self.latencies_us.len(), trips = all(trips))
+    }
+
+    /// Returns a warning if the election timeout is too short for these sites.
+    #[must_use]
+    pub fn warn_of_timeout(&self, election: TimerRange) -> Option<LocalizedText> {
+        let range = range_text(self.suggest_election_timeout(election)?);
+        Some(say!("sites-short-timeout", ms = ms_text(self.longest_round_trip_us()), range))
+    }
 }
 
 /// Returns the site of each server, with the larger sites first.
@@ -101,9 +117,7 @@ fn parse_letters(text: &str) -> Option<Vec<usize>> {
     if text.is_empty() {
         return None;
     }
-    text.chars()
-        .map(|letter| (0..SITES_MAX).find(|site| site_letter(*site) == letter.to_ascii_uppercase()))
-        .collect()
+    text.chars().map(|letter| parse_site_letter(&letter.to_string())).collect()
 }
 
 /// Reads one or three round trips, and returns the one-way latencies of all three pairs.

@@ -1,0 +1,54 @@
+//! The console's commands for sites.
+
+use super::executor::ConsoleActionExecutor;
+use super::output::{ConsoleOutput, refusal_line, text};
+use crate::i18n::{LocalizedText, say};
+use crate::sim::sites::{SiteLayout, SiteOperation, site_letter};
+use crate::sim::{ActionRefusal, World};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum SiteCommand {
+    Show,
+    /// The texts are read when the command runs, since their meaning depends on the cluster's size.
+    Arrange {
+        sites: String,
+        rtt: Option<String>,
+    },
+    Operate(SiteOperation, usize),
+}
+
+impl SiteCommand {
+    pub(super) fn execute(&self, executor: &mut ConsoleActionExecutor) -> Vec<ConsoleOutput> {
+        let world = executor.run.run().world();
+        let result = match self {
+            SiteCommand::Show => Ok(describe_sites(world)),
+            SiteCommand::Arrange { sites, rtt } => arrange(executor, sites, rtt.as_deref()),
+            SiteCommand::Operate(operation, site) => operation.list_actions(world, *site).map(|actions| {
+                actions.into_iter().map(|action| executor.act_and_describe(action, 0)).collect()
+            }),
+        };
+        result.unwrap_or_else(|why| vec![refusal_line(&ActionRefusal::Nonsense { why })])
+    }
+}
+
+fn arrange(
+    executor: &mut ConsoleActionExecutor,
+    sites: &str,
+    rtt: Option<&str>,
+) -> Result<Vec<ConsoleOutput>, LocalizedText> {
+    let world = executor.run.run().world();
+    let layout = SiteLayout::parse(sites, rtt, world.servers().len() as u8)?;
+    for action in layout.list_link_actions(world)? {
+        executor.act(action).map_err(|refusal| refusal.said())?;
+    }
+    Ok(describe_sites(executor.run.run().world()))
+}
+
+fn describe_sites(world: &World) -> Vec<ConsoleOutput> {
+    let Some(layout) = SiteLayout::from_world(world) else { return vec![text(say!("console-no-sites"))] };
+    let sites = layout.groups().iter().enumerate().map(|(site, servers)| {
+        say!("console-site", site = site_letter(site).to_string(), servers = *servers)
+    });
+    let warning = layout.warn_of_timeout(world.options().election);
+    sites.chain([layout.describe_round_trips()]).chain(warning).map(text).collect()
+}

@@ -1,0 +1,81 @@
+//! Draws the sites: their frames and names, and the round trips between them.
+
+pub(super) mod source;
+
+use super::view_model::{ClusterView, SiteLinkView, SiteView};
+use crate::i18n::say;
+use crate::sim::options::number_parsing_and_formatting::ms_text;
+use crate::sim::sites::site_letter;
+use crate::ui::browser::hooks::clone;
+use crate::ui::picture::text_width;
+use yew::prelude::*;
+
+/// Draws what lies behind the links.
+pub fn draw_frames(view: &ClusterView, on_site: &Callback<usize>) -> Html {
+    let lines = view.site_links.iter().map(|link| draw_line(link, view.geometry.font_size));
+    view.sites.iter().map(|site| draw_frame(site, on_site)).chain(lines).collect()
+}
+
+/// Draws the names. They lie above the links, which would take their clicks.
+pub fn draw_names(view: &ClusterView, on_site: &Callback<usize>) -> Html {
+    view.sites.iter().map(|site| draw_name(site, view.geometry.font_size, on_site)).collect()
+}
+
+fn draw_frame(view: &SiteView, on_site: &Callback<usize>) -> Html {
+    let site = view.frame.site;
+    let rect = view.frame.rect;
+    let class =
+        classes!("site-frame", view.is_cut_off.then_some("is-cut"), view.selected.then_some("selected"));
+    html! {
+        <rect {class} transform={rect.corner.svg_transform()} width={format!("{:.1}", rect.width)} height={format!("{:.1}", rect.height)} rx="14"
+            onclick={on_site.reform(move |_: MouseEvent| site)} />
+    }
+}
+
+fn draw_line(link: &SiteLinkView, font_size: f64) -> Html {
+    let time = say!("time-ms", number = ms_text(link.round_trip_us));
+    let label = if link.is_cut { say!("stage-sites-cut") } else { time.clone() };
+    html! {
+        <g class={classes!("site-link", link.is_cut.then_some("is-cut"))}>
+            <title>{ say!("stage-round-trip", time).to_string() }</title>
+            <path d={link.path.svg_path_data()} />
+            <g transform={link.path.at(0.5).svg_transform()}>{ draw_label(label.into(), font_size) }</g>
+        </g>
+    }
+}
+
+fn draw_name(view: &SiteView, font_size: f64, on_site: &Callback<usize>) -> Html {
+    let site = view.frame.site;
+    let letter = site_letter(site).to_string();
+    let name =
+        if view.frame.is_narrow { letter.clone() } else { say!("stage-site", site = letter.as_str()).into() };
+    let spoken =
+        say!("stage-site-spoken", site = letter.as_str(), servers = view.servers, cut = view.is_cut_off);
+
+    let onclick = on_site.reform(move |event: MouseEvent| {
+        // The cluster view would select a message that passes the name.
+        event.stop_propagation();
+        site
+    });
+    let onkeydown = clone!([on_site], move |event: KeyboardEvent| {
+        if event.key() == "Enter" {
+            event.prevent_default();
+            on_site.emit(site);
+        }
+    });
+    html! {
+        <g class={classes!("site-name", view.selected.then_some("selected"))} data-site={letter} transform={view.frame.name_at.svg_transform()}
+            role="button" tabindex="0" aria-label={spoken.to_string()} aria-pressed={view.selected.to_string()} {onclick} {onkeydown}>
+            { draw_label(name, font_size) }
+        </g>
+    }
+}
+
+/// Draws a text on a rectangle, centred on the origin.
+fn draw_label(text: String, font_size: f64) -> Html {
+    let height = 1.8 * font_size;
+    let width = ((text_width::width(&text) + 0.6) * font_size).max(height);
+    let [x, y, width, height] =
+        [-width / 2.0, -height / 2.0, width, height].map(|number| format!("{number:.1}"));
+    html! { <><rect {x} {y} {width} {height} rx="7" /><text y="0.35em">{ text }</text></> }
+}
