@@ -1,11 +1,13 @@
 //! Lets the npm package's command line check lessons and experiments, and make the students' copies for a course.
 
 use super::bridge::{JsResult, plain};
+use js_sys::Function;
 use serde::Serialize;
+use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wavetank_formats::import;
 use wavetank_learn::learn::lesson::{
-    LessonError, TEXT_MAX, judge_presented, parse_presented, without_solutions,
+    LessonError, TEXT_MAX, describe_slow_check, judge_with_progress, parse_presented, without_solutions,
 };
 use wavetank_learn::learn::page_address::check_experiment_address;
 
@@ -23,14 +25,18 @@ struct LessonValidationResult {
     pictures: Vec<String>,
 }
 
-/// Checks the lesson in a file's bytes.
+/// Checks the lesson in a file's bytes. If that is slow, `on_progress` gets the percent done and a sentence.
 #[wasm_bindgen(js_name = checkLesson)]
-pub fn check_lesson(bytes: &[u8], is_assignment: bool) -> JsResult {
+pub fn check_lesson(bytes: &[u8], is_assignment: bool, on_progress: &Function) -> JsResult {
+    let mut report = |percent: u32| {
+        // The check goes on even if its progress can't be shown.
+        let _ = on_progress.call2(&JsValue::NULL, &percent.into(), &describe_slow_check().to_string().into());
+    };
     let refused = |errors: Vec<LessonError>| LessonValidationResult {
         flaws: errors.iter().map(|error| (error.line, error.sentence())).collect(),
         ..LessonValidationResult::default()
     };
-    plain(&checked(bytes, is_assignment).unwrap_or_else(refused))
+    plain(&checked(bytes, is_assignment, &mut report).unwrap_or_else(refused))
 }
 
 /// Returns what is wrong with an experiment's address, if anything is.
@@ -45,10 +51,14 @@ pub fn read_text(bytes: &[u8], bytes_max: usize) -> Option<String> {
     import::text(bytes, bytes_max).ok()
 }
 
-fn checked(bytes: &[u8], is_assignment: bool) -> Result<LessonValidationResult, Vec<LessonError>> {
+fn checked(
+    bytes: &[u8],
+    is_assignment: bool,
+    report: &mut dyn FnMut(u32),
+) -> Result<LessonValidationResult, Vec<LessonError>> {
     let text = import::text(bytes, TEXT_MAX).map_err(|what| vec![LessonError { line: 1, what }])?;
     let (lesson, presentation) = parse_presented(&text)?;
-    let errors = judge_presented(&lesson, &presentation);
+    let errors = judge_with_progress(&lesson, &presentation, report);
     if !errors.is_empty() {
         return Err(errors);
     }

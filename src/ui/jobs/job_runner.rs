@@ -156,7 +156,7 @@ pub fn run(job: WorkerJob, files: &[File], report: &dyn Fn(JobUpdate)) {
         WorkerJob::Grade(name, lesson, address) => {
             teacher_jobs::grade(&name, &lesson, address.as_deref(), files, report)
         }
-        WorkerJob::Lesson(text) => Ok(teacher_jobs::list_lesson_errors(&text)),
+        WorkerJob::Lesson(text) => Ok(teacher_jobs::list_lesson_errors(&text, report)),
         WorkerJob::Measure(text, setting, first) => experiment_trials::run_trials(&text, setting, first),
     };
     report(result.unwrap_or_else(JobUpdate::Failed));

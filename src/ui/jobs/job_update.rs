@@ -38,6 +38,8 @@ pub enum JobUpdate {
     Reading { percent: u32 },
     /// The imported logs, as one view per cluster, and a sentence for each file that could not be read.
     Opened(Vec<ClusterLogView>, Vec<String>),
+    /// The progress of checking a lesson with slow experiments.
+    CheckingLesson { percent: u32 },
     /// A lesson's errors, with their line numbers.
     Lesson(Vec<(usize, String)>),
     /// Rows of texts, and remarks on them: an answer sheet.
@@ -74,6 +76,7 @@ impl JobUpdate {
         !matches!(
             self,
             Progress(_)
+                | JobUpdate::CheckingLesson { .. }
                 | Shrinking(_)
                 | Hunting(_)
                 | Piece(_)

@@ -1,4 +1,4 @@
-# Experiments: many runs, and the plot of their results.
+# Experiments: many trials, and the plot of their results.
 
 ## The plot
 
@@ -23,6 +23,12 @@ measure-parameter = { $name ->
     [for] length of a fault
     [within] deadline
     [clientTimeout] client timeout
+    [clientLatency] client latency
+    [clientLoss] loss on the clients' links
+    [disk] disk write time
+    [rtt] round trip between sites
+    [leader] place of the leader
+    [site] lost site
     [preVote] PreVote
     [checkQuorum] CheckQuorum
    *[other] { $name }
@@ -31,39 +37,64 @@ measure-servers = { $servers ->
     [one] 1 server
    *[other] { $servers } servers
 }
+measure-of-servers = { $servers } { $what }
 measure-label = { $kind ->
-    [time] { $value } ms
     [share] { $value }%
     [down] { $value } down
+    [siteDown] site { $value } down
+    [leader] leader { $value }
+    [leaderSite] leader in site { $value }
+    [oneSite] one site
     [timers] { $value } timers
     [logs] { $value } logs
-    [fault] { $value }
+    [shape] { $value ->
+        [longTail] long-tailed latency
+       *[uniform] uniform latency
+    }
     [flag] { $name } { $value ->
         [yes] on
        *[no] off
     }
    *[other] { $name } { $value }
 }
+measure-fault = { $name ->
+    [none] no faults
+    [crash] random crashes
+    [crashLeader] leader crashes
+    [pause] pauses
+    [cut] cut links
+    [partition] partitions
+    [transfer] leadership transfers
+    [stallDisk] stalled disks
+    [crashSite] site crashes
+    [cutSite] a cut-off site
+   *[other] link failure “{ $name }”
+}
 measure-condition = { $name ->
     [election] timeout { $label }
     [heartbeat] heartbeat { $label }
     [latency] latency { $label }
+    [rtt] round trip { $label }
     [fsync] disk { $label }
-    [loss] { $label } lost
+    [disk] disk { $label }
+    [loss] { $label } loss
     [duplicate] { $label } duplicated
     [drift] drift { $label }
-    [fault] fault: { $label }
-    [every] every { $label }
-    [for] for { $label }
+    [every] a fault every { $label }
+    [for] faults lasting { $label }
+    [within] deadline { $label }
     [limit] limit { $label }
-    [duration] runs of { $label }
+    [duration] trials of { $label }
+    [clientLatency] client latency { $label }
+    [clientLoss] { $label } loss for clients
     [clientTimeout] client timeout { $label }
     [workloadEvery] a write every { $label }
    *[other] { $label }
 }
+measure-first-leader = { $server } leads at first
 measure-trials-each = { $trials ->
-    [one] 1 run each
-   *[other] { $trials } runs each
+    [one] 1 trial each
+   *[other] { $trials } trials each
 }
 measure-y-axis = { $metric ->
     [availability] runs at least this good
@@ -75,27 +106,82 @@ measure-share = { $name ->
    *[p99] 99%
 }
 measure-unfinished = unfinished
-measure-finding = With { $first }.
-measure-findings = With { $first }; with { $second }.
-measure-p99 = { $label }, 99% of the { $metric ->
-    [failover] runs have a leader within { $value }
-    [commit] writes are answered within { $value }
-   *[availability] runs answer at least { $value } of their writes in time
+measure-point = { $label }, { $is_worst ->
+    [yes] the worst trial
+   *[no] trial { $rank } of { $trials }
+}: { $value } (seed { $seed })
+measure-progress = { $done } of { $all } trials
+
+## The headline
+
+measure-sentences = { $first } { $second }
+measure-metric = { $name ->
+    [failover] time to elect a leader
+    [commit] write time
+   *[availability] availability
 }
-measure-contrast = { $label }, { $metric ->
-    [availability] at least { $value }
-   *[other] within { $value }
+measure-quantity = { $statistic ->
+    [best] The best { $metric }
+    [p99] The 99th-percentile { $metric }
+    [worst] The worst { $metric }
+    [mean] Mean { $metric }
+    [unfinished] The number of unfinished trials
+   *[median] Median { $metric }
 }
-measure-no-p99 = { $label }, { $count } of { $trials } runs do not finish
-measure-event-limit = { $finding } With { $labels }, the simulator stopped at its limit of { $most } events per run. { $metric ->
+measure-values = { $quantity } is { $values }.
+measure-value-with = { $value } with { $setting }
+measure-unknown-value = unknown
+measure-count-of = { $count } of { $trials }
+measure-p99 = 99% of the trials { $metric ->
+    [availability] reach at least { $value }
+   *[other] finish within { $value }
+}.
+measure-difference = { $quantity } is { $metric ->
+    [availability] higher
+   *[other] shorter
+} with { $better } ({ $better_value }) than with { $worse } ({ $worse_value }).
+measure-also-same = It is about the same with { $settings }.
+measure-same = { $quantity } is about the same with { $settings }: { $range }.
+measure-undecided = { $quantity } is { $range } with { $settings }. With this number of trials, the gap could be chance.
+measure-range = { $least } to { $most }
+
+## What else decided a result
+
+measure-caveat-with = With { $setting }: { $fact }{ $others ->
+    [0] {""}
+    [one] {" "}This affects one more setting.
+   *[other] {" "}This affects { $others } more settings.
+}
+measure-time-limit = { $count } of { $trials } trials { $metric ->
+    [failover] settled on no leader
+   *[commit] got no answer
+} before the limit of { $limit }.
+measure-event-limit = The simulator stopped { $count } of { $trials } trials at its limit of { $most } events.
+measure-gave-up = The client gave up in { $count } of { $trials } trials.
+measure-always-late = No write met the deadline of { $within }.
+measure-skipped = { $count } of { $due } faults were skipped because { $fault ->
+    [crashLeader] there was no leader to crash
+   *[other] they had no target
+}, which can make the result look better.
+measure-lost-leader = The leader was deposed in { $count } of { $trials } trials.
+measure-client-retried = In { $count } of { $trials } trials, the client waited out its timeout of { $timeout } and sent the write again.
+measure-client-waits = A client waits { $timeout } before it tries another server, so a write can be late even if Raft recovers quickly.
+measure-client-distance = A write's time includes the client's round trip of { $round_trip } ms.
+measure-timed-session = The timed write also opens the client's session.
+measure-advise-raise = Raise “{ $name }”.
+measure-advise-random = Equal timeouts split the vote; timeout={ $timeout } makes them random.
+measure-advise-events = { $metric ->
     [availability] Lower “duration”, or raise “within”.
    *[other] Lower “limit”, or use longer timeouts.
 }
-measure-point = { $label }, { $is_worst ->
-    [yes] the worst run
-   *[no] run { $rank } of { $trials }
-}: { $value } (seed { $seed })
-measure-progress = { $done } of { $all } runs
+measure-advise-skipped = For equal faults, raise “every” and “duration”.
+measure-advise-retries = { $has_loss ->
+    [yes] Set clientLoss=0 to lose only Raft's messages.
+   *[no] Raise “clientTimeout” to wait for Raft instead.
+}
+measure-advise-client-timeout = Lower “clientTimeout”.
+measure-advise-client-latency = Set clientLatency=0 to leave it out.
+measure-advise-defaults = Set defaults=2 to leave that out.
 
 ## The page
 
@@ -140,7 +226,20 @@ measure-back = Back to the plot
 measure-no-experiment = There is no experiment “{ $name }”. The experiments are { $metrics }, and the presets are { $presets }.
 measure-too-long = An experiment can have at most { $most } characters.
 measure-misspelled = There is no parameter “{ $name }”. Did you mean “{ $near }”?
-measure-unknown = There is no parameter “{ $name }”. The parameters are { $known }.
+measure-unknown = There is no parameter “{ $name }”. Besides a run's options, such as latency and preVote, there are { $known }.
+measure-link-usage = “{ $name }” is no single link or disk. Write latency.S1-S4=10, loss.S1>S4=5 for one direction, or disk.S3=100.
+measure-enter-leader = enter a server such as S3, or a site such as B
+measure-enter-sites = it needs sites, such as sites=2+2+1
+measure-defaults = defaults cannot be “{ $value }”: use 1 or 2.
+measure-no-server = There is no { $server } in a cluster of { $servers }. Raise “servers”.
+measure-no-site = There is no site { $site }. Give every setting enough sites, as in sites=2+2+1.
+measure-site-needs-fault = “site” says where fault=crashSite or fault=cutSite strikes. To place the servers, use “sites”.
+measure-cut-needs-sites = fault=cutSite needs at least two sites.
+measure-leader-and-down = { $is_failover ->
+    [yes] In a failover, the leader must be in the site that goes down.
+   *[no] The leader can't be in the site that is down.
+}
+measure-needs-rules = Experiments run with all of Raft's rules. Turn them on first.
 measure-no-effect = “{ $name }” has no effect on { $metric }. Leave it out.
 measure-twice = “{ $name }” is given twice. Leave one out.
 measure-wrong-value = { $name } cannot be “{ $value }”: { $why }.
@@ -169,3 +268,4 @@ measure-wrong-mark = This answer is marked as { $right ->
    *[no] wrong, but its condition holds
 }. Measured: { $values }.
 measure-goal-missed = With the slider at { $at }, the goal on line { $line } is not reached. Measured: { $values }.
+measure-slow-check = Checking this lesson's experiments can take minutes, and students wait for them too. Lower “trials” or “duration” to shorten that.

@@ -1,4 +1,4 @@
-# Experiments: many runs, and the plot of their results.
+# Experiments: many trials, and the plot of their results.
 
 ## The plot
 
@@ -23,13 +23,22 @@ measure-parameter = { $name ->
     [for] 故障时长
     [within] 期限
     [clientTimeout] 客户端超时
+    [clientLatency] 客户端延迟
+    [clientLoss] 客户端链路的丢失率
+    [disk] 写盘时间
+    [rtt] 站点间的往返时间
+    [leader] 领导者的位置
+    [site] 故障站点
+    [sites] 站点
+    [preset] 预设
+    [fault] 故障
     [preVote] PreVote
     [checkQuorum] CheckQuorum
    *[other] { $name }
 }
 measure-servers = { $servers } 台服务器
+measure-of-servers = { $servers } { $what }
 measure-label = { $kind ->
-    [time] { $value } ms
     [share] { $value }%
     [down] { $value } 台宕机
     [timers] { $value ->
@@ -40,12 +49,32 @@ measure-label = { $kind ->
         [uneven] 日志长短不一
        *[even] 日志相同
     }
-    [fault] { $value }
+    [siteDown] 站点 { $value } 宕机
+    [leader] 领导者为 { $value }
+    [leaderSite] 领导者在站点 { $value }
+    [oneSite] 一个站点
+    [shape] { $value ->
+        [longTail] 长尾延迟
+       *[uniform] 均匀分布的延迟
+    }
     [flag] { $name } { $value ->
         [yes] 开
        *[no] 关
     }
    *[other] { $name } { $value }
+}
+measure-fault = { $name ->
+    [none] 无故障
+    [crash] 随机崩溃
+    [crashLeader] 领导者崩溃
+    [pause] 暂停
+    [cut] 链路切断
+    [partition] 分区
+    [transfer] 领导权转移
+    [stallDisk] 磁盘卡顿
+    [crashSite] 站点崩溃
+    [cutSite] 站点被隔离
+   *[other] 链路故障“{ $name }”
 }
 measure-condition = { $name ->
     [election] 超时 { $label }
@@ -55,16 +84,21 @@ measure-condition = { $name ->
     [loss] 丢失 { $label }
     [duplicate] 重复 { $label }
     [drift] 漂移 { $label }
-    [fault] 故障：{ $label }
-    [every] 每隔 { $label }
-    [for] 持续 { $label }
+    [rtt] 往返 { $label }
+    [disk] 写盘 { $label }
+    [within] 期限 { $label }
+    [clientLatency] 客户端延迟 { $label }
+    [clientLoss] 客户端丢失 { $label }
+    [every] 每 { $label } 一次故障
+    [for] 故障持续 { $label }
     [limit] 上限 { $label }
-    [duration] 每次运行 { $label }
+    [duration] 每次试验 { $label }
     [clientTimeout] 客户端超时 { $label }
     [workloadEvery] 每 { $label } 写入一次
    *[other] { $label }
 }
-measure-trials-each = 各运行 { $trials } 次
+measure-first-leader = 起初由 { $server } 领导
+measure-trials-each = 各试验 { $trials } 次
 measure-y-axis = { $metric ->
     [availability] 不低于此值的运行
    *[other] 此时已完成的运行
@@ -75,27 +109,81 @@ measure-share = { $name ->
    *[p99] 99%
 }
 measure-unfinished = 未完成
-measure-finding = { $first }。
-measure-findings = { $first }；{ $second }。
-measure-p99 = { $label } 时，99% 的{ $metric ->
-    [failover] 运行在 { $value } 内选出领导者
-    [commit] 写入在 { $value } 内得到答复
-   *[availability] 运行按时答复了至少 { $value } 的写入
+measure-point = { $label }，{ $is_worst ->
+    [yes] 最差的一次试验
+   *[no] { $trials } 次中排第 { $rank } 的试验
+}：{ $value }（种子 { $seed }）
+measure-progress = 已试验 { $done } 次，共 { $all } 次
+
+## The headline
+
+measure-sentences = { $first }{ $second }
+measure-metric = { $name ->
+    [failover] 选出领导者所需时间
+    [commit] 写入时间
+   *[availability] 可用性
 }
-measure-contrast = { $label } 时{ $metric ->
-    [availability] 为至少 { $value }
-   *[other] 则在 { $value } 内
+measure-quantity = { $statistic ->
+    [best] { $metric }的最佳值
+    [p99] { $metric }的第 99 百分位数
+    [worst] { $metric }的最差值
+    [mean] { $metric }的平均值
+    [unfinished] 未完成的试验数
+   *[median] { $metric }的中位数
 }
-measure-no-p99 = { $label } 时，{ $trials } 次运行中有 { $count } 次未完成
-measure-event-limit = { $finding }{ $labels } 时，模拟器因达到每次运行 { $most } 个事件的上限而停止。{ $metric ->
+measure-values = { $quantity }：{ $values }。
+measure-value-with = { $value }（{ $setting }）
+measure-unknown-value = 未知
+measure-count-of = { $trials } 次中的 { $count } 次
+measure-p99 = 99% 的试验{ $metric ->
+    [availability] 至少达到 { $value }
+   *[other] 在 { $value } 内完成
+}。
+measure-difference = { $quantity }：{ $better }（{ $better_value }）{ $metric ->
+    [availability] 高于
+   *[other] 短于
+} { $worse }（{ $worse_value }）。
+measure-also-same = { $settings } 的结果大致相同。
+measure-same = { $settings } 时，{ $quantity }大致相同：{ $range }。
+measure-undecided = { $settings } 时，{ $quantity }为 { $range }。以这样的试验次数，差距可能出于偶然。
+measure-range = { $least } 到 { $most }
+
+## What else decided a result
+
+measure-caveat-with = { $setting }：{ $fact }{ $others ->
+    [0] {""}
+   *[other] 另有 { $others } 种设置也受影响。
+}
+measure-time-limit = { $trials } 次试验中有 { $count } 次在 { $limit } 的上限之前{ $metric ->
+    [failover] 没有确立领导者
+   *[commit] 没有得到答复
+}。
+measure-event-limit = { $trials } 次试验中有 { $count } 次因达到 { $most } 个事件的上限而被模拟器停止。
+measure-gave-up = { $trials } 次试验中有 { $count } 次客户端放弃了。
+measure-always-late = 没有写入能在 { $within } 的期限内完成。
+measure-skipped = { $due } 次故障中有 { $count } 次因{ $fault ->
+    [crashLeader] 没有可崩溃的领导者
+   *[other] 没有目标
+}而被跳过，结果可能因此显得更好。
+measure-lost-leader = { $trials } 次试验中有 { $count } 次领导者被罢免。
+measure-client-retried = { $trials } 次试验中有 { $count } 次，客户端等满 { $timeout } 的超时后重发了写入。
+measure-client-waits = 客户端要等 { $timeout } 才尝试另一台服务器，所以即使 Raft 很快恢复，写入也可能超期。
+measure-client-distance = 写入时间包含客户端 { $round_trip } ms 的往返时间。
+measure-timed-session = 计时的写入还要打开客户端的会话。
+measure-advise-raise = 请增大“{ $name }”。
+measure-advise-random = 相同的超时会导致选票瓜分；timeout={ $timeout } 可使超时随机。
+measure-advise-events = { $metric ->
     [availability] 请减小“duration”或增大“within”。
    *[other] 请减小“limit”或使用更长的超时。
 }
-measure-point = { $label }，{ $is_worst ->
-    [yes] 最差的一次运行
-   *[no] { $trials } 次中排第 { $rank } 的运行
-}：{ $value }（种子 { $seed }）
-measure-progress = 已运行 { $done } 次，共 { $all } 次
+measure-advise-skipped = 要让故障次数相同，请增大“every”和“duration”。
+measure-advise-retries = { $has_loss ->
+    [yes] 设置 clientLoss=0 可只丢失 Raft 的消息。
+   *[no] 增大“clientTimeout”可让客户端等待 Raft。
+}
+measure-advise-client-timeout = 请减小“clientTimeout”。
+measure-advise-client-latency = 设置 clientLatency=0 可将其排除。
+measure-advise-defaults = 设置 defaults=2 可将其排除。
 
 ## The page
 
@@ -140,7 +228,20 @@ measure-back = 返回图表
 measure-no-experiment = 没有名为“{ $name }”的实验。实验有 { $metrics }，预设有 { $presets }。
 measure-too-long = 一个实验最多 { $most } 个字符。
 measure-misspelled = 没有参数“{ $name }”。你是指“{ $near }”吗？
-measure-unknown = 没有参数“{ $name }”。参数有 { $known }。
+measure-unknown = 没有参数“{ $name }”。除了 latency、preVote 等运行选项，还有 { $known }。
+measure-link-usage = “{ $name }”不是单条链路或单块磁盘。请写成 latency.S1-S4=10、单向的 loss.S1>S4=5，或 disk.S3=100。
+measure-enter-leader = 请输入服务器（如 S3）或站点（如 B）
+measure-enter-sites = 它需要站点，例如 sites=2+2+1
+measure-defaults = defaults 不能是“{ $value }”：请使用 1 或 2。
+measure-no-server = { $servers } 台服务器的集群中没有 { $server }。请增大“servers”。
+measure-no-site = 没有站点 { $site }。请让每种设置都有足够的站点，例如 sites=2+2+1。
+measure-site-needs-fault = “site”指定 fault=crashSite 或 fault=cutSite 发生在哪个站点。要放置服务器，请使用“sites”。
+measure-cut-needs-sites = fault=cutSite 至少需要两个站点。
+measure-leader-and-down = { $is_failover ->
+    [yes] 在 failover 中，领导者必须位于宕机的站点。
+   *[no] 领导者不能位于宕机的站点。
+}
+measure-needs-rules = 实验在 Raft 的全部规则下运行。请先打开所有规则。
 measure-no-effect = “{ $name }”对 { $metric } 没有影响，请去掉它。
 measure-twice = “{ $name }”出现了两次，请去掉一个。
 measure-wrong-value = { $name } 不能是“{ $value }”：{ $why }。
@@ -169,3 +270,4 @@ measure-wrong-mark = 这个答案被标为{ $right ->
    *[no] 错误，但它的条件成立
 }。测得：{ $values }。
 measure-goal-missed = 滑块位于 { $at } 时，没有达到第 { $line } 行的目标。测得：{ $values }。
+measure-slow-check = 检查本课的实验可能需要几分钟，学生也要等待这些实验。减小“trials”或“duration”可以缩短时间。

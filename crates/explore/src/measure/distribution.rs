@@ -19,6 +19,19 @@ pub enum PercentileStatistic {
     Worst,
 }
 
+impl PercentileStatistic {
+    /// Returns the rank that the statistic selects among `count` trials.
+    pub(super) fn rank_among(self, count: usize) -> usize {
+        let percent = match self {
+            PercentileStatistic::Best => 0,
+            PercentileStatistic::Median => 50,
+            PercentileStatistic::P99 => 99,
+            PercentileStatistic::Worst => 100,
+        };
+        (count * percent).div_ceil(100).saturating_sub(1)
+    }
+}
+
 /// A trial and its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -56,7 +69,7 @@ impl TrialDistribution {
     /// The number of trials that did not finish.
     #[must_use]
     pub fn unfinished(&self) -> usize {
-        self.count() - self.ranked.partition_point(|key| (key >> 32) < u64::from(UNFINISHED))
+        self.count() - self.count_below(UNFINISHED.into())
     }
 
     /// Returns the trial at `rank`, where 0 is the best.
@@ -74,13 +87,12 @@ impl TrialDistribution {
     /// real trial.
     #[must_use]
     pub fn rank(&self, statistic: PercentileStatistic) -> usize {
-        let percent = match statistic {
-            PercentileStatistic::Best => 0,
-            PercentileStatistic::Median => 50,
-            PercentileStatistic::P99 => 99,
-            PercentileStatistic::Worst => 100,
-        };
-        (self.count() * percent).div_ceil(100).saturating_sub(1)
+        statistic.rank_among(self.count())
+    }
+
+    /// Counts the trials whose cost is less than `cost`.
+    pub(super) fn count_below(&self, cost: u64) -> usize {
+        self.ranked.partition_point(|key| (key >> 32) < cost)
     }
 
     /// Returns the value of `statistic`, or `None` if its trial did not finish.

@@ -1,9 +1,11 @@
 //! Parses the text of an experiment. Lessons, URLs and the command line use the same lines.
 
+use super::experiment_lines::{ExperimentSourceLine, merge_with_preset, split_name_and_value, write_lines};
 use super::metric::TrialMetric;
-use super::parameter::TrialParameter;
+use super::parameter::{KEYWORDS, TrialParameter};
 use super::parameter_slider::ParameterSlider;
 use super::presets::{find_preset, preset_names};
+use super::setting_defaults::{DefaultsVersion, GivenValue};
 use super::trial_parameters::TrialSetting;
 use crate::i18n::{LocalizedText, all, say};
 use crate::sim::Seed;
@@ -24,9 +26,12 @@ pub struct Experiment {
     /// The metric or preset, and the other lines as they were typed.
     name: String,
     typed: Vec<ExperimentSourceLine>,
-    /// The parameters that all settings share.
-    base: TrialSetting,
-    varied: Option<(TrialParameter, Vec<String>)>,
+    metric: TrialMetric,
+    defaults: DefaultsVersion,
+    /// The values that all settings share.
+    shared: Vec<GivenValue>,
+    /// The values of the line `vary`.
+    varied: Vec<GivenValue>,
     slider: Option<ParameterSlider>,
     trials: u32,
     first_seed: u64,
@@ -52,67 +57,30 @@ impl fmt::Display for ExperimentError {
 
 impl std::error::Error for ExperimentError {}
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct ExperimentSourceLine {
-    number: usize,
-    key: String,
-    value: String,
+fn at_line(line: usize) -> impl Fn(LocalizedText) -> ExperimentError {
+    move |what| ExperimentError { line, what }
 }
 
-/// Splits `name=value`, `name value` or `name: value`.
-fn split_name_and_value(text: &str) -> (&str, &str) {
-    let (name, value) = text.split_once(['=', ' ', ':']).unwrap_or((text, ""));
-    (name, value.trim_start_matches(['=', ' ']).trim())
-}
-
-impl ExperimentSourceLine {
-    fn new(number: usize, text: &str) -> ExperimentSourceLine {
-        let (key, value) = split_name_and_value(text);
-        ExperimentSourceLine { number, key: key.into(), value: value.into() }
-    }
-
-    /// Returns the parameter that this line sets, varies or puts on a slider.
-    fn parameter(&self, metric: TrialMetric) -> Option<TrialParameter> {
-        let is_nested = self.key == "vary" || self.key == "slider";
-        TrialParameter::parse(metric, if is_nested { split_name_and_value(&self.value).0 } else { &self.key })
-            .ok()
-    }
-
-    fn has_parameter_of(&self, other: &ExperimentSourceLine, metric: TrialMetric) -> bool {
-        self.parameter(metric).zip(other.parameter(metric)).is_some_and(|(a, b)| a.is_same_as(b))
-    }
-
-    /// Returns whether the two lines contradict each other. `vary` and `slider` may name the same parameter:
-    /// the slider then adds a setting.
-    fn conflicts_with(&self, other: &ExperimentSourceLine, metric: TrialMetric) -> bool {
-        let is_pair = [self, other].iter().all(|line| line.key == "vary" || line.key == "slider");
-        self.key == other.key || !is_pair && self.has_parameter_of(other, metric)
+fn read_defaults(typed: &[ExperimentSourceLine]) -> Result<Option<DefaultsVersion>, ExperimentError> {
+    let Some(line) = typed.iter().find(|line| line.key == "defaults") else { return Ok(None) };
+    match line.value.as_str() {
+        "1" => Ok(Some(DefaultsVersion::First)),
+        "2" => Ok(Some(DefaultsVersion::Second)),
+        value => Err(at_line(line.number)(say!("measure-defaults", value))),
     }
 }
 
-/// Merges a preset with the user's lines, which take precedence. The user's `vary` also removes the preset's
-/// slider if that would add a setting to a comparison.
-fn merge_with_preset(
-    preset: &[ExperimentSourceLine],
-    typed: &[ExperimentSourceLine],
-    metric: TrialMetric,
-) -> Vec<ExperimentSourceLine> {
-    let is_varied = |slider: &ExperimentSourceLine| {
-        preset.iter().chain(typed).any(|line| line.key == "vary" && line.has_parameter_of(slider, metric))
-    };
-    let replaces = |own: &ExperimentSourceLine, line: &ExperimentSourceLine| {
-        own.conflicts_with(line, metric) || own.key == "vary" && line.key == "slider" && is_varied(line)
-    };
-    let kept = preset.iter().filter(|line| !typed.iter().any(|own| replaces(own, line)));
-    let mut lines: Vec<ExperimentSourceLine> = kept.cloned().collect();
-    if !lines.iter().any(|line| line.key == "slider") {
-        lines.retain(|line| line.key != "at");
+fn check_repeats(typed: &[ExperimentSourceLine], metric: TrialMetric) -> Result<(), ExperimentError> {
+    for (at, line) in typed.iter().enumerate() {
+        if let Some(earlier) = typed[..at].iter().find(|earlier| earlier.conflicts_with(line, metric)) {
+            let name = match line.parameter(metric) {
+                Some(parameter) if earlier.key != line.key => parameter.key(),
+                _ => line.key.clone(),
+            };
+            return Err(at_line(line.number)(say!("measure-twice", name)));
+        }
     }
-    [lines, typed.to_vec()].concat()
-}
-
-fn write_lines(name: &str, lines: &[ExperimentSourceLine]) -> String {
-    lines.iter().fold(name.into(), |text, line| format!("{text}\n{}={}", line.key, line.value))
+    Ok(())
 }
 
 impl Experiment {
@@ -121,7 +89,7 @@ impl Experiment {
     /// # Errors
     /// The first line that can't be read, or why a setting makes no sense.
     pub fn parse(text: &str) -> Result<Experiment, ExperimentError> {
-        Experiment::parse_with(text, TRIALS_MAX)
+        Experiment::parse_with(text, TRIALS_MAX, DefaultsVersion::Second)
     }
 
     /// Like [`Experiment::parse`], but allows at most [`INTERACTIVE_TRIALS_MAX`] trials.
@@ -129,79 +97,85 @@ impl Experiment {
     /// # Errors
     /// As [`Experiment::parse`].
     pub fn parse_interactive(text: &str) -> Result<Experiment, ExperimentError> {
-        Experiment::parse_with(text, INTERACTIVE_TRIALS_MAX)
+        Experiment::parse_with(text, INTERACTIVE_TRIALS_MAX, DefaultsVersion::Second)
     }
 
-    fn parse_with(text: &str, trials_max: u32) -> Result<Experiment, ExperimentError> {
-        let at_line = |line: usize| move |what: LocalizedText| ExperimentError { line, what };
+    /// Parses a lesson's `measure` block, which has the first defaults unless it says `defaults=2`.
+    #[doc(hidden)]
+    pub fn parse_lesson_block(text: &str) -> Result<Experiment, ExperimentError> {
+        Experiment::parse_with(text, INTERACTIVE_TRIALS_MAX, DefaultsVersion::First)
+    }
+
+    fn parse_with(
+        text: &str,
+        trials_max: u32,
+        implied: DefaultsVersion,
+    ) -> Result<Experiment, ExperimentError> {
         if text.len() > TEXT_MAX {
             return Err(at_line(1)(say!("measure-too-long", most = TEXT_MAX)));
         }
 
-        let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim));
-        let mut lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
+        let lines = text.trim_start_matches('\u{feff}').lines();
+        let uncommented = lines.map(|line| line.split_once('#').map_or(line, |(before, _)| before).trim());
+        let mut lines = (1..).zip(uncommented).filter(|(_, line)| !line.is_empty());
         let (first, name) = lines.next().unwrap_or((1, ""));
-        let typed: Vec<ExperimentSourceLine> =
-            lines.map(|(number, line)| ExperimentSourceLine::new(number, line)).collect();
-        let (mut experiment, preset) =
-            Experiment::from_metric_or_preset(name, first).map_err(at_line(first))?;
+        let mut typed = Vec::from_iter(lines.map(|(number, line)| ExperimentSourceLine::new(number, line)));
 
-        let metric = experiment.metric();
-        for (at, line) in typed.iter().enumerate() {
-            if typed[..at].iter().any(|earlier| earlier.conflicts_with(line, metric)) {
-                let is_key_repeated = typed[..at].iter().any(|earlier| earlier.key == line.key);
-                let name = match line.parameter(metric) {
-                    Some(parameter) if !is_key_repeated => parameter.name(),
-                    _ => line.key.as_str(),
-                };
-                return Err(at_line(line.number)(say!("measure-twice", name)));
-            }
+        let defaults = read_defaults(&typed)?;
+        if defaults.is_none() && implied == DefaultsVersion::First {
+            // The experiment's text has to mean the same outside its lesson.
+            typed.push(ExperimentSourceLine::new(first, "defaults=1"));
         }
+        let mut experiment =
+            Experiment::from_name(name, defaults.unwrap_or(implied)).map_err(at_line(first))?;
+        check_repeats(&typed, experiment.metric)?;
+        experiment.typed = typed;
 
-        let lines = merge_with_preset(&preset, &typed, metric);
         // Apply `at` last, since it needs the slider.
+        let lines = experiment.list_lines(first);
         let (moves, others): (Vec<_>, Vec<_>) = lines.iter().partition(|line| line.key == "at");
         for line in others.into_iter().chain(moves) {
             experiment.apply_line(line, trials_max).map_err(at_line(line.number))?;
         }
-
-        experiment.typed = typed;
-        experiment.finish().map_err(at_line(first))
+        experiment.finish(first)
     }
 
-    /// Looks up a metric or preset by name. Returns an experiment with default values, and the preset's
-    /// lines.
-    fn from_metric_or_preset(
-        typed: &str,
-        line: usize,
-    ) -> Result<(Experiment, Vec<ExperimentSourceLine>), LocalizedText> {
+    /// Looks up a metric or preset by name, and returns an experiment without lines.
+    fn from_name(typed: &str, defaults: DefaultsVersion) -> Result<Experiment, LocalizedText> {
         let name = typed.to_ascii_lowercase();
-        let mut words = find_preset(&name).into_iter().flatten();
-        let wanted = words.next().unwrap_or(&name);
+        let wanted = find_preset(&name, defaults).next().unwrap_or(&name);
         let Some(metric) = TrialMetric::ALL.into_iter().find(|metric| metric.name() == wanted) else {
             let metrics = all(TrialMetric::ALL.map(TrialMetric::name));
             return Err(say!("measure-no-experiment", name = typed, metrics, presets = all(preset_names())));
         };
 
-        let preset = words.map(|word| ExperimentSourceLine::new(line, word)).collect();
-        let experiment = Experiment {
+        Ok(Experiment {
             name,
             typed: Vec::new(),
-            base: TrialSetting::new(metric),
-            varied: None,
+            metric,
+            defaults,
+            shared: Vec::new(),
+            varied: Vec::new(),
             slider: None,
             trials: 1000,
             first_seed: 1,
             settings: Vec::new(),
-        };
-        Ok((experiment, preset))
+        })
+    }
+
+    /// Returns the preset's lines, numbered as the line of its name, and then the typed ones.
+    fn list_lines(&self, name_line: usize) -> Vec<ExperimentSourceLine> {
+        let words = find_preset(&self.name, self.defaults).skip(1);
+        let preset = Vec::from_iter(words.map(|word| ExperimentSourceLine::new(name_line, word)));
+        merge_with_preset(&preset, &self.typed, self.metric)
     }
 
     fn apply_line(
         &mut self,
-        ExperimentSourceLine { key, value, .. }: &ExperimentSourceLine,
+        ExperimentSourceLine { number, key, value }: &ExperimentSourceLine,
         trials_max: u32,
     ) -> Result<(), LocalizedText> {
+        let given = |parameter, text: &str| GivenValue { line: *number, parameter, text: text.trim().into() };
         match key.as_str() {
             "trials" => {
                 let trials = value.parse().ok().filter(|trials| (1..=trials_max).contains(trials));
@@ -214,20 +188,15 @@ impl Experiment {
             "vary" => {
                 let (name, values) = split_name_and_value(value);
                 let parameter = TrialParameter::parse(self.metric(), name)?;
-                let values: Vec<String> = values.split(',').map(|value| value.trim().into()).collect();
-                if values.iter().any(String::is_empty) {
+                self.varied = values.split(',').map(|value| given(parameter, value)).collect();
+                if self.varied.iter().any(|value| value.text.is_empty()) {
                     return Err(say!("measure-vary-usage"));
                 }
-                values.iter().try_for_each(|value| self.base.clone().set(parameter, value))?;
-                self.varied = Some((parameter, values));
             }
-            "slider" => {
-                let slider = ParameterSlider::parse(self.metric(), value)?;
-                self.base.clone().set(slider.parameter, &slider.value_at(slider.at))?;
-                self.slider = Some(slider);
-            }
+            "slider" => self.slider = Some(ParameterSlider::parse(self.metric, value)?),
             "at" => self.move_slider(value)?,
-            _ => self.base.set(TrialParameter::parse(self.metric(), key)?, value)?,
+            "defaults" => {}
+            _ => self.shared.push(given(TrialParameter::parse(self.metric, key)?, value)),
         }
         Ok(())
     }
@@ -243,38 +212,73 @@ impl Experiment {
 
     /// Computes and validates the settings. Both ends of the slider are checked too, so that moving it can't
     /// fail.
-    fn finish(mut self) -> Result<Experiment, LocalizedText> {
-        for end in self.slider.iter().flat_map(|slider| [*slider.range.start(), *slider.range.end()]) {
-            self.list_settings(end)?;
+    fn finish(mut self, name_line: usize) -> Result<Experiment, ExperimentError> {
+        let count = self.varied.len() + usize::from(self.slider_curve().is_some());
+        if count > SETTINGS_MAX {
+            return Err(at_line(name_line)(say!("measure-too-many-settings", count, most = SETTINGS_MAX)));
         }
-        self.settings = self.list_settings(self.slider.as_ref().map_or(0, |slider| slider.at))?;
+
+        for end in self.slider.iter().flat_map(|slider| [*slider.range.start(), *slider.range.end()]) {
+            self.list_settings(end, name_line)?;
+        }
+        self.settings = self.list_settings(self.slider.as_ref().map_or(0, |slider| slider.at), name_line)?;
+
+        let has_site = self.given_parameters().any(|it| it == TrialParameter::Site);
+        if has_site && !self.settings.iter().any(TrialSetting::has_site_fault) {
+            return Err(at_line(name_line)(say!("measure-site-needs-fault")));
+        }
         Ok(self)
     }
 
-    fn list_settings(&self, slider_at: u32) -> Result<Vec<TrialSetting>, LocalizedText> {
-        let changed = |base: &TrialSetting, parameter: TrialParameter, value: &str| {
-            let mut setting = base.clone();
-            setting.set(parameter, value).map(|()| setting)
-        };
-        let moved = match &self.slider {
-            Some(slider) => changed(&self.base, slider.parameter, &slider.value_at(slider_at))?,
-            None => self.base.clone(),
-        };
+    fn list_settings(&self, slider_at: u32, name_line: usize) -> Result<Vec<TrialSetting>, ExperimentError> {
+        let line = self.typed.iter().find(|line| line.key == "slider").map_or(name_line, |line| line.number);
+        let moved = self.slider.as_ref().map(|it| GivenValue {
+            line,
+            parameter: it.parameter,
+            text: it.value_at(slider_at),
+        });
 
-        let mut settings = Vec::new();
-        if let Some((parameter, values)) = &self.varied {
-            for value in values {
-                settings.push(changed(&moved, *parameter, value)?);
-            }
-        }
-        if self.varied.is_none() || self.slider_curve().is_some() {
-            settings.push(moved);
+        let mut shared = Vec::from_iter(&self.shared);
+        let mut compared = Vec::from_iter(&self.varied);
+        if self.slider_curve().is_some() {
+            compared.extend(&moved);
+        } else {
+            shared.extend(&moved);
         }
 
-        if settings.len() > SETTINGS_MAX {
-            return Err(say!("measure-too-many-settings", count = settings.len(), most = SETTINGS_MAX));
-        }
-        settings.iter().try_for_each(TrialSetting::check).map(|()| settings)
+        let build = |index: usize| {
+            let values = Vec::from_iter(shared.iter().chain(compared.get(index)).copied());
+            let setting = TrialSetting::build(self.metric, self.defaults, &values)
+                .map_err(|(line, what)| ExperimentError { line, what })?;
+            setting.check().map_err(at_line(name_line))?;
+            Ok(setting)
+        };
+        (0..compared.len().max(1)).map(build).collect()
+    }
+
+    /// Returns the experiment that measures something else in the same cluster. Lines without an effect on it
+    /// are left out.
+    ///
+    /// # Errors
+    /// If that can't be measured in this cluster.
+    pub fn with_metric(&self, metric: TrialMetric) -> Result<Experiment, LocalizedText> {
+        let mut lines = self.list_lines(0);
+        lines.retain(|line| line.parameter(self.metric).is_none_or(|it| it.affects(metric)));
+        let text = write_lines(metric.name(), &merge_with_preset(&lines, &[], metric));
+        Experiment::parse(&text).map_err(|error| error.what)
+    }
+
+    /// Returns the names with which a line of this experiment may begin.
+    #[must_use]
+    pub fn parameter_names(&self) -> Vec<&'static str> {
+        let parameters = TrialParameter::all().filter(|it| it.affects(self.metric));
+        KEYWORDS.into_iter().chain(parameters.map(TrialParameter::name)).collect()
+    }
+
+    /// Returns the parameters that a line sets, varies or puts on the slider.
+    pub(super) fn given_parameters(&self) -> impl Iterator<Item = TrialParameter> {
+        let values = self.shared.iter().chain(self.varied.first());
+        values.map(|value| value.parameter).chain(self.slider.as_ref().map(|slider| slider.parameter))
     }
 
     /// Returns a copy of the experiment with its slider moved to `at`.
@@ -286,7 +290,7 @@ impl Experiment {
         moved.move_slider(at)?;
         moved.typed.retain(|line| line.key != "at");
         moved.typed.push(ExperimentSourceLine { number: 0, key: "at".into(), value: at.into() });
-        moved.finish()
+        moved.finish(0).map_err(|error| error.what)
     }
 
     /// Returns the name of the metric or preset, from the first line.
@@ -309,21 +313,13 @@ impl Experiment {
     /// Like [`Experiment::text`], but with a preset replaced by its lines.
     #[must_use]
     pub fn expanded(&self) -> String {
-        let preset = find_preset(&self.name)
-            .into_iter()
-            .flatten()
-            .skip(1)
-            .map(|word| ExperimentSourceLine::new(0, word));
-        write_lines(
-            self.metric().name(),
-            &merge_with_preset(&Vec::from_iter(preset), &self.typed, self.metric()),
-        )
+        write_lines(self.metric.name(), &self.list_lines(0))
     }
 
     /// Returns the quantity that is measured.
     #[must_use]
     pub fn metric(&self) -> TrialMetric {
-        self.base.metric
+        self.metric
     }
 
     /// Returns the settings to compare. There is at least one.
@@ -343,13 +339,13 @@ impl Experiment {
     #[must_use]
     pub fn slider_curve(&self) -> Option<usize> {
         let slider = self.slider.as_ref()?;
-        let Some((parameter, values)) = &self.varied else { return Some(0) };
-        parameter.is_same_as(slider.parameter).then_some(values.len())
+        let is_compared = self.varied.iter().all(|value| value.parameter.is_same_as(slider.parameter));
+        is_compared.then_some(self.varied.len())
     }
 
     /// Returns the parameter in which the settings differ.
     pub(super) fn varied_parameter(&self) -> TrialParameter {
-        let varied = self.varied.as_ref().map(|(parameter, _)| *parameter);
+        let varied = self.varied.first().map(|value| value.parameter);
         varied.or(self.slider.as_ref().map(|slider| slider.parameter)).unwrap_or(TrialParameter::Servers)
     }
 

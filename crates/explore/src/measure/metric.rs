@@ -54,17 +54,31 @@ impl TrialMetric {
         decimal(text, if self == TrialMetric::Availability { 10_000 } else { 1000 })
     }
 
-    /// Formats a value with its unit and about three digits. It rounds down, so that 94.99% does not look
-    /// like 95%.
+    /// Rounds a value to about three digits, towards the worse. So 94.99% does not look like 95%, and "within
+    /// 100 ms" stays true.
+    pub(super) fn round(self, value: u32) -> u32 {
+        let step = match value {
+            _ if self == TrialMetric::Availability => return value - value % 1000,
+            0..10_000 => 10,
+            10_000..100_000 => 100,
+            100_000..1_000_000 => 1000,
+            _ => 10_000,
+        };
+        value.checked_next_multiple_of(step).unwrap_or(value)
+    }
+
+    /// Formats a value with its unit and about three digits. Times are rounded up, and availability down.
     #[must_use]
     pub fn rounded(self, value: u32) -> LocalizedText {
-        let cut = |step: u32, unit: u32| write_decimal(value - value % step, unit);
+        self.add_unit(self.round(value))
+    }
+
+    /// Formats a value with its unit and all its decimals.
+    pub(super) fn add_unit(self, value: u32) -> LocalizedText {
         match value {
-            _ if self == TrialMetric::Availability => say!("error-percent", number = cut(1000, 10_000)),
-            0..10_000 => say!("time-ms", number = cut(10, 1000)),
-            10_000..100_000 => say!("time-ms", number = cut(100, 1000)),
-            100_000..1_000_000 => say!("time-ms", number = cut(1000, 1000)),
-            _ => say!("time-s", number = cut(10_000, 1_000_000)),
+            _ if self == TrialMetric::Availability => say!("error-percent", number = self.exact(value)),
+            0..1_000_000 => say!("time-ms", number = self.exact(value)),
+            _ => say!("time-s", number = write_decimal(value, 1_000_000)),
         }
     }
 }

@@ -5,14 +5,20 @@
 //! ```
 //! use wavetank_explore::measure::{Experiment, ExperimentResults, PercentileStatistic};
 //!
-//! let experiment_parser = Experiment::parse("failover\nvary=timeout=150,300\ntrials=100").expect("it is valid");
-//! let trial_runner_and_results = ExperimentResults::new(experiment_parser).complete(1, |_| true);
-//! let medians = trial_runner_and_results.curves().iter().map(|curve| curve.distribution().value(PercentileStatistic::Median));
+//! let experiment = Experiment::parse("failover\nvary=timeout=150,300\ntrials=100").expect("it is valid");
+//! let results = ExperimentResults::new(experiment).complete(1, |_| true);
+//! let medians = results.curves().iter().map(|curve| curve.distribution().value(PercentileStatistic::Median));
 //! assert!(medians.is_sorted());
 //! ```
 
+mod availability_trial;
+mod caveats;
+mod comparison;
 mod distribution;
+mod experiment_from_world;
+mod experiment_lines;
 mod experiment_parser;
+mod headline;
 mod metric;
 mod parameter;
 mod parameter_slider;
@@ -22,7 +28,15 @@ mod plot_svg;
 mod presets;
 mod report;
 mod result_assertions;
+mod result_focus;
+mod running_trial;
+mod setting_checks;
+mod setting_defaults;
+mod setting_labels;
+mod time_units;
 mod trial;
+mod trial_cluster;
+mod trial_outcome;
 mod trial_parameters;
 mod trial_runner_and_results;
 
@@ -30,12 +44,15 @@ pub use distribution::{PercentileStatistic, TrialDistribution, TrialResult};
 pub use experiment_parser::{Experiment, ExperimentError, INTERACTIVE_TRIALS_MAX, SETTINGS_MAX, TRIALS_MAX};
 pub use metric::TrialMetric;
 #[doc(hidden)]
-pub use parameter::parameter_names;
+pub use parameter::{is_link_or_disk, parameter_names};
 pub use parameter_slider::ParameterSlider;
 pub use plot::{CumulativePlot, PlotPoint};
 pub use presets::preset_names;
 pub use result_assertions::MeasuredClaim;
-pub use trial::{TRIAL_EVENTS_MAX, TrialRun};
+pub use result_focus::ResultFocus;
+pub use running_trial::TRIAL_EVENTS_MAX;
+pub use trial::TrialRun;
+pub use trial_outcome::TrialOutcome;
 pub use trial_parameters::TrialSetting;
 pub use trial_runner_and_results::{ExperimentResults, SettingTrialResults};
 

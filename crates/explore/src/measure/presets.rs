@@ -1,5 +1,7 @@
 //! The predefined experiments, such as `figure-16`.
 
+use super::setting_defaults::DefaultsVersion;
+
 /// The network and disks of §9.3. Its source gives only their sum, a broadcast time of about 15 ms, so the split is our assumption.
 const LAN: &str = "failover latency=0.1-0.3 fsync=1-10 logs=uneven";
 /// The simulated network of D9.4, which has no disks.
@@ -31,13 +33,26 @@ const PRESETS: [(&str, [&str; 2]); 7] = [
     ),
 ];
 
+/// The lines that the second defaults add to presets, so that they measure Raft and not the client's link.
+const CORRECTIONS: [(&str, &str); 3] = [
+    ("cluster-size", "clientLatency=0"),
+    ("packet-loss", "clientLatency=0 clientLoss=0"),
+    ("continent", "clientLatency=0 clientLoss=0"),
+];
+
 /// The names of the presets.
 pub fn preset_names() -> impl Iterator<Item = &'static str> {
     PRESETS.iter().map(|(name, _)| *name)
 }
 
-/// Returns the lines of a preset: its metric, and then its parameters.
-pub(super) fn find_preset(name: &str) -> Option<impl Iterator<Item = &'static str> + use<>> {
-    let (_, parts) = PRESETS.iter().find(|(known, _)| *known == name)?;
-    Some(parts.iter().flat_map(|part| part.split(' ')))
+/// Returns the lines of a preset: its metric, and then its parameters. An unknown name has none.
+pub(super) fn find_preset(
+    name: &str,
+    defaults: DefaultsVersion,
+) -> impl Iterator<Item = &'static str> + use<> {
+    let parts =
+        PRESETS.into_iter().find(|(known, _)| *known == name).into_iter().flat_map(|(_, parts)| parts);
+    let correction =
+        CORRECTIONS.into_iter().find(|(known, _)| *known == name && defaults == DefaultsVersion::Second);
+    parts.chain(correction.map(|(_, lines)| lines)).flat_map(|part| part.split(' '))
 }

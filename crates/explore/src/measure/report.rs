@@ -1,12 +1,12 @@
 //! Formats the results of an experiment as sentences and as CSV.
 
-use super::distribution::{PercentileStatistic, TrialDistribution};
+use super::distribution::TrialDistribution;
+use super::headline::join_sentences;
 use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
-use super::trial::TRIAL_EVENTS_MAX;
-use super::trial_parameters::TrialSetting;
-use super::trial_runner_and_results::{ExperimentResults, SettingTrialResults};
-use crate::i18n::{LocalizedText, all, say};
+use super::result_focus::ResultFocus;
+use super::trial_runner_and_results::ExperimentResults;
+use crate::i18n::{LocalizedText, say};
 use std::fmt::Write as _;
 
 impl TrialMetric {
@@ -37,25 +37,52 @@ impl ExperimentResults {
         }
     }
 
-    /// Returns a line with the notable parameters that all settings share, and the number of trials.
+    /// Returns a line with the parameters that were given or shape the result, and the number of trials.
     #[must_use]
     pub fn conditions(&self) -> String {
         let experiment = self.experiment();
-        let setting = &experiment.settings()[0];
-        let mut notable = setting.list_notable();
-        if experiment.settings().iter().any(TrialSetting::can_lose_writes)
-            && !notable.contains(&TrialParameter::CLIENT_TIMEOUT)
-        {
-            notable.push(TrialParameter::CLIENT_TIMEOUT);
+        let settings = experiment.settings();
+        let given = Vec::from_iter(experiment.given_parameters());
+        let single = given.iter().copied().filter(|it| it.format_servers().is_some());
+
+        let mut conditions: Vec<String> = Vec::new();
+        for parameter in TrialParameter::all().chain(single) {
+            // `timeout` is listed as `election`, and the title has the deadline.
+            let is_elsewhere = matches!(parameter, TrialParameter::Timeout | TrialParameter::Within)
+                || settings.len() > 1 && parameter.is_same_as(experiment.varied_parameter());
+            if !is_elsewhere
+                && (given.contains(&parameter) || settings.iter().any(|it| it.is_notable(parameter)))
+            {
+                conditions.extend(self.describe_condition(parameter).map(String::from));
+            }
         }
 
-        let shared =
-            notable.into_iter().filter(|parameter| !parameter.is_same_as(experiment.varied_parameter()));
-        let conditions = shared.map(|parameter| {
-            say!("measure-condition", name = parameter.name(), label = setting.curve_label(parameter)).into()
-        });
-        let trials = say!("measure-trials-each", trials = experiment.trials()).into();
-        conditions.chain([trials]).collect::<Vec<String>>().join(" · ")
+        // Where servers differ, it matters which one leads.
+        let mut leaders = Vec::from_iter(settings.iter().filter_map(|it| it.first_leader()));
+        leaders.dedup();
+        let are_unequal =
+            given.iter().any(|it| *it == TrialParameter::Sites || it.format_servers().is_some());
+        if let [server] = leaders[..]
+            && are_unequal
+            && !given.contains(&TrialParameter::Leader)
+            && !settings[0].has_fresh_timers
+        {
+            conditions.push(say!("measure-first-leader", server).into());
+        }
+        conditions.push(say!("measure-trials-each", trials = experiment.trials()).into());
+        conditions.join(" · ")
+    }
+
+    /// Describes a parameter's value. One that follows from the compared parameter has several.
+    fn describe_condition(&self, parameter: TrialParameter) -> Option<LocalizedText> {
+        let settings =
+            self.experiment().settings().iter().filter(|it| !it.format_value(parameter).is_empty());
+        let mut labels = Vec::from_iter(settings.map(|setting| setting.curve_label(parameter)));
+        if labels.windows(2).all(|pair| pair[0] == pair[1]) {
+            labels.truncate(1);
+        }
+        let label = labels.into_iter().reduce(|some, next| say!("clause-next", some, next))?;
+        Some(parameter.prefix_servers(say!("measure-condition", name = parameter.name(), label)))
     }
 
     /// The slider's parameter and its value.
@@ -65,54 +92,11 @@ impl ExperimentResults {
         Some([parameter.describe(), self.experiment().settings().last()?.curve_label(parameter)])
     }
 
-    /// Returns a sentence that compares two 99th percentiles: that of the slider's curve, or else of the best
-    /// one, with that of the worst curve. If the slider's curve is the worst, it is compared with the best.
-    ///
-    /// A second sentence names the settings in which the limit of events stopped a trial.
+    /// Returns the [headline](ExperimentResults::headline), followed by the [caveats](ExperimentResults::caveats).
     #[must_use]
     pub fn finding(&self) -> Option<LocalizedText> {
-        let finding = self.compare_percentiles()?;
-        let stopped = self.curves().iter().filter(|curve| curve.reached_event_limit == Some(true));
-        let labels: Vec<String> = stopped.map(|curve| curve.label().into()).collect();
-        if labels.is_empty() {
-            return Some(finding);
-        }
-
-        let metric = self.experiment().metric().name();
-        Some(say!("measure-event-limit", finding, labels = all(labels), most = TRIAL_EVENTS_MAX, metric))
-    }
-
-    fn compare_percentiles(&self) -> Option<LocalizedText> {
-        let begun = self.curves().iter().enumerate().filter(|(_, curve)| !curve.values().is_empty());
-        let curves: Vec<_> = begun.map(|(index, curve)| (index, curve, curve.distribution())).collect();
-
-        let badness = |it: &TrialDistribution| it.badness(PercentileStatistic::P99);
-        let best = curves.iter().min_by_key(|(_, _, it)| badness(it))?;
-        let worst = curves.iter().max_by_key(|(_, _, it)| badness(it))?;
-        let own = curves.iter().find(|(index, ..)| Some(*index) == self.experiment().slider_curve());
-        let subject = own.unwrap_or(best);
-        let other = if badness(&subject.2) == badness(&worst.2) { best } else { worst };
-
-        let metric = self.experiment().metric();
-        let clause = |(_, curve, distribution): &(usize, &SettingTrialResults, TrialDistribution),
-                      is_short: bool| {
-            let label = curve.label();
-            let trials = distribution.count();
-            match distribution.value(PercentileStatistic::P99).map(|value| metric.rounded(value)) {
-                Some(value) if is_short => say!("measure-contrast", label, metric = metric.name(), value),
-                Some(value) => say!("measure-p99", label, metric = metric.name(), value),
-                None => say!("measure-no-p99", label, count = distribution.unfinished(), trials),
-            }
-        };
-
-        let first = clause(subject, false);
-        Some(match other.0 == subject.0 {
-            true => say!("measure-finding", first),
-            false => {
-                let second = clause(other, subject.2.value(PercentileStatistic::P99).is_some());
-                say!("measure-findings", first, second)
-            }
-        })
+        let focus = ResultFocus::default();
+        join_sentences(self.headline(&focus).into_iter().chain(self.caveats(&focus)))
     }
 
     /// Describes one trial: its setting, value, rank and seed.

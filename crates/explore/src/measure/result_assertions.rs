@@ -1,10 +1,11 @@
 //! Conditions on the results of an experiment, with which a lesson proves its answers and states its goals.
 
-use super::distribution::PercentileStatistic;
+use super::distribution::{PercentileStatistic, TrialDistribution};
 use super::experiment_parser::Experiment;
 use super::trial_runner_and_results::ExperimentResults;
 use crate::i18n::{LocalizedText, say};
 use std::cmp::Ordering::{self, Equal, Greater, Less};
+use std::ops::RangeInclusive;
 
 /// The comparison operators. Longer ones come first, so that `<=` is not read as `<`.
 const OPERATORS: [(&str, &[Ordering]); 5] =
@@ -14,13 +15,45 @@ const OPERATORS: [(&str, &[Ordering]); 5] =
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MeasuredClaim(Vec<(ResultConditionOperand, &'static [Ordering], ResultConditionOperand)>);
 
-/// One side of a comparison. A `usize` is the index of a curve, from 0.
+/// A number that sums up the trials of a curve.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum CurveStatistic {
+    Ranked(PercentileStatistic),
+    Mean,
+    Unfinished,
+}
+
+impl CurveStatistic {
+    pub(super) const MEDIAN: CurveStatistic = CurveStatistic::Ranked(PercentileStatistic::Median);
+    const NAMES: [(&str, CurveStatistic); 6] = [
+        ("best", CurveStatistic::Ranked(PercentileStatistic::Best)),
+        ("median", CurveStatistic::MEDIAN),
+        ("p99", CurveStatistic::Ranked(PercentileStatistic::P99)),
+        ("worst", CurveStatistic::Ranked(PercentileStatistic::Worst)),
+        ("mean", CurveStatistic::Mean),
+        ("unfinished", CurveStatistic::Unfinished),
+    ];
+
+    pub(super) fn name(self) -> &'static str {
+        CurveStatistic::NAMES.iter().find(|(_, it)| *it == self).map_or("", |(name, _)| name)
+    }
+
+    /// Returns a measured value, or for [`CurveStatistic::Unfinished`] a count.
+    pub(super) fn evaluate(self, distribution: &TrialDistribution) -> Option<u32> {
+        match self {
+            CurveStatistic::Ranked(statistic) => distribution.value(statistic),
+            CurveStatistic::Mean => distribution.mean(),
+            CurveStatistic::Unfinished => u32::try_from(distribution.unfinished()).ok(),
+        }
+    }
+}
+
+/// One side of a comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ResultConditionOperand {
     Number(u64),
-    Ranked(PercentileStatistic, usize),
-    Mean(usize),
-    Unfinished(usize),
+    /// A statistic of the curve with this index, from 0.
+    Measured(CurveStatistic, usize),
     Slider,
 }
 
@@ -37,29 +70,20 @@ impl ResultConditionOperand {
 
         let curve = curve.trim().parse::<usize>().ok()?.checked_sub(1)?;
         experiment.settings().get(curve)?;
-        Some(match name {
-            "best" => ResultConditionOperand::Ranked(PercentileStatistic::Best, curve),
-            "median" => ResultConditionOperand::Ranked(PercentileStatistic::Median, curve),
-            "p99" => ResultConditionOperand::Ranked(PercentileStatistic::P99, curve),
-            "worst" => ResultConditionOperand::Ranked(PercentileStatistic::Worst, curve),
-            "mean" => ResultConditionOperand::Mean(curve),
-            "unfinished" => ResultConditionOperand::Unfinished(curve),
-            _ => return None,
-        })
+        let (_, statistic) = CurveStatistic::NAMES.into_iter().find(|(known, _)| *known == name)?;
+        Some(ResultConditionOperand::Measured(statistic, curve))
     }
 
     /// Returns the operand's value in the metric's internal unit. Counts are scaled too, because numeric
     /// literals are.
     fn evaluate(self, results: &ExperimentResults) -> Option<u64> {
-        let distribution = |curve: usize| Some(results.curves().get(curve)?.distribution());
         let one = results.experiment().metric().parse_exact("1")?;
         match self {
             ResultConditionOperand::Number(number) => Some(number),
-            ResultConditionOperand::Ranked(statistic, curve) => {
-                distribution(curve)?.value(statistic).map(u64::from)
+            ResultConditionOperand::Measured(statistic, curve) => {
+                let value = u64::from(statistic.evaluate(&results.curves().get(curve)?.distribution())?);
+                Some(if statistic == CurveStatistic::Unfinished { value * one } else { value })
             }
-            ResultConditionOperand::Mean(curve) => distribution(curve)?.mean().map(u64::from),
-            ResultConditionOperand::Unfinished(curve) => Some(distribution(curve)?.unfinished() as u64 * one),
             ResultConditionOperand::Slider => Some(u64::from(results.experiment().slider()?.at) * one),
         }
     }
@@ -98,6 +122,36 @@ impl MeasuredClaim {
                 values.is_some_and(|(left, right)| orderings.contains(&left.cmp(&right)))
             };
         results.is_complete() && self.0.iter().all(holds)
+    }
+
+    /// Returns the statistics that the claim compares, each with the index of its curve.
+    pub(super) fn list_statistics(&self) -> impl Iterator<Item = (CurveStatistic, usize)> {
+        self.0.iter().flat_map(|(left, _, right)| [*left, *right]).filter_map(|operand| match operand {
+            ResultConditionOperand::Measured(statistic, curve) => Some((statistic, curve)),
+            _ => None,
+        })
+    }
+
+    /// Returns the values that each comparison with a number allows for a curve's statistic.
+    pub(super) fn list_bounds(
+        &self,
+        statistic: CurveStatistic,
+        curve: usize,
+    ) -> impl Iterator<Item = RangeInclusive<u32>> {
+        let wanted = ResultConditionOperand::Measured(statistic, curve);
+        self.0.iter().filter_map(move |&(left, orderings, right)| {
+            let (number, below) = match (left, right) {
+                (_, ResultConditionOperand::Number(number)) if left == wanted => (number, Less),
+                (ResultConditionOperand::Number(number), _) if right == wanted => (number, Greater),
+                _ => return None,
+            };
+            let number = u32::try_from(number).unwrap_or(u32::MAX);
+            let margin = u32::from(!orderings.contains(&Equal));
+            let least = if orderings.contains(&below) { 0 } else { number.saturating_add(margin) };
+            let most =
+                if orderings.contains(&below.reverse()) { u32::MAX } else { number.saturating_sub(margin) };
+            Some(least..=most)
+        })
     }
 
     /// Formats the comparisons with the measured values filled in, such as `433.1 < 400`.

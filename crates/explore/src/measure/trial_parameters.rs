@@ -1,39 +1,76 @@
 //! The parameter values of one setting of an experiment. Together with a seed they determine a trial.
 
 use super::metric::TrialMetric;
-use super::parameter::TrialParameter;
+use super::parameter::{TrialParameter, parse_server};
+use super::time_units::convert_to_ms;
 use crate::i18n::{LocalizedText, all, say};
-use crate::raft::TimerRange;
-use crate::sim::options::OptionFieldAccessor;
-use crate::sim::options::number_parsing_and_formatting::{ms, ms_text, whole};
-use crate::sim::{LinkPreset, SPAN_US_MAX, ScheduledFaultKind, Seed, Setup, SimOptions};
+use crate::raft::{ServerId, TimerRange};
+use crate::sim::options::number_parsing_and_formatting::{ms, ms_text, range, whole};
+use crate::sim::options::presets::{PRESETS, preset};
+use crate::sim::sites::{SiteLayout, site_letter};
+use crate::sim::{Action, Bootstrap, LinkPreset, SPAN_US_MAX, ScheduledFaultKind, Seed, Setup, SimOptions};
 
 /// One setting of an experiment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrialSetting {
     pub(super) metric: TrialMetric,
+    preset: Option<&'static str>,
     pub(super) servers: u8,
     pub(super) options: SimOptions,
-    /// How many servers are down, including the leader that crashes in a failover.
-    pub(super) down: u8,
+    pub(super) sites: Option<SiteLayout>,
+    /// The values of single links and disks, and of the clients' links.
+    pub(super) overrides: Vec<(TrialParameter, String)>,
+    /// The actions that set up the sites and the overrides. They are kept, since every trial needs them.
+    pub(super) preparation: Vec<Action>,
+    pub(super) leader: Option<FirstLeader>,
+    pub(super) down: DownServers,
     /// Whether a failover begins without a leader, with all timers started at once.
     pub(super) has_fresh_timers: bool,
     pub(super) has_uneven_logs: bool,
+    /// Whether the timed write also has to open the client's session.
+    pub(super) times_session: bool,
+    /// How long the cluster runs before the timed write.
+    pub(super) warm_up_us: u64,
     pub(super) limit_us: u64,
-    pub(super) fault: Option<ScheduledFaultKind>,
+    pub(super) fault: Option<TrialFault>,
+    /// The index of the site that the fault hits.
+    pub(super) fault_site: usize,
     pub(super) every_us: u64,
     pub(super) for_us: u64,
     pub(super) within_us: u64,
     pub(super) duration_us: u64,
-    /// Unless it is set, the heartbeat is half the least election timeout, as in §9.3.
-    is_heartbeat_set: bool,
 }
 
-fn list_faults() -> impl Iterator<Item = (&'static str, Option<ScheduledFaultKind>)> {
-    let plain = ScheduledFaultKind::PLAIN.into_iter().map(|fault| (fault.name(), Some(fault)));
-    let links =
-        LinkPreset::ALL.into_iter().map(|preset| (preset.name(), Some(ScheduledFaultKind::Links(preset))));
-    [("none", None)].into_iter().chain(plain).chain(links)
+/// The server that leads when a trial begins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum FirstLeader {
+    Server(ServerId),
+    /// The first server of the site with this index.
+    InSite(usize),
+}
+
+/// The servers that are down, including the leader that crashes in a failover.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum DownServers {
+    Count(u8),
+    /// All servers of the site with this index.
+    Site(usize),
+}
+
+/// The recurring fault of an availability trial.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum TrialFault {
+    Scheduled(ScheduledFaultKind),
+    CrashSite,
+    CutSite,
+}
+
+fn list_faults() -> impl Iterator<Item = (&'static str, Option<TrialFault>)> {
+    let plain = ScheduledFaultKind::PLAIN.map(|fault| (fault.name(), fault));
+    let links = LinkPreset::ALL.map(|preset| (preset.name(), ScheduledFaultKind::Links(preset)));
+    let scheduled = plain.into_iter().chain(links).map(|(name, it)| (name, Some(TrialFault::Scheduled(it))));
+    let of_sites = [("crashSite", Some(TrialFault::CrashSite)), ("cutSite", Some(TrialFault::CutSite))];
+    [("none", None)].into_iter().chain(scheduled).chain(of_sites)
 }
 
 fn choose<T>(value: &str, choices: impl IntoIterator<Item = (&'static str, T)>) -> Result<T, String> {
@@ -56,46 +93,70 @@ fn read_count(value: &str) -> Result<u8, String> {
     u8::try_from(whole(value)?).map_err(|_| say!("panel-servers-range").into())
 }
 
+fn read_site(value: &str) -> Result<usize, String> {
+    choose(value, [("A", 0), ("B", 1), ("C", 2)])
+}
+
+fn read_leader(value: &str) -> Result<FirstLeader, String> {
+    let leader =
+        parse_server(value).map(FirstLeader::Server).or(read_site(value).ok().map(FirstLeader::InSite));
+    leader.ok_or_else(|| say!("measure-enter-leader").into())
+}
+
+fn read_down(value: &str) -> Result<DownServers, String> {
+    read_site(value).map(DownServers::Site).or_else(|_| read_count(value).map(DownServers::Count))
+}
+
+/// Parses a range, or T for the range from T to 2T.
+fn read_timeout(value: &str) -> Result<TimerRange, String> {
+    ms(value).map(|min_us| TimerRange { min_us, max_us: 2 * min_us }).or_else(|_| range(value))
+}
+
 impl TrialSetting {
     pub(super) fn new(metric: TrialMetric) -> TrialSetting {
-        let options = SimOptions::default();
         TrialSetting {
             metric,
+            preset: None,
             servers: 5,
-            options: SimOptions { heartbeat_us: options.election.min_us / 2, ..options },
-            down: u8::from(metric == TrialMetric::Failover),
+            options: SimOptions::default(),
+            sites: None,
+            overrides: Vec::new(),
+            preparation: Vec::new(),
+            leader: None,
+            down: DownServers::Count(u8::from(metric == TrialMetric::Failover)),
             has_fresh_timers: false,
             has_uneven_logs: false,
+            times_session: false,
+            warm_up_us: 0,
             limit_us: 10_000_000,
-            fault: Some(ScheduledFaultKind::CrashLeader),
+            fault: Some(TrialFault::Scheduled(ScheduledFaultKind::CrashLeader)),
+            fault_site: 0,
             every_us: 5_000_000,
             for_us: 2_000_000,
             within_us: 500_000,
             duration_us: 20_000_000,
-            is_heartbeat_set: false,
         }
     }
 
     /// Parses `typed` as the new value of a parameter.
     pub(super) fn set(&mut self, parameter: TrialParameter, typed: &str) -> Result<(), LocalizedText> {
-        self.read(parameter, typed.trim_end_matches("ms").trim())
-            .map_err(|why| say!("measure-wrong-value", name = parameter.name(), value = typed, why))?;
-
-        self.is_heartbeat_set |= parameter == TrialParameter::HEARTBEAT;
-        if !self.is_heartbeat_set {
-            self.options.heartbeat_us = self.options.election.min_us / 2;
-        }
-        Ok(())
+        let in_ms = if parameter.is_time() { convert_to_ms(typed) } else { None };
+        self.read(parameter, in_ms.as_deref().unwrap_or(typed.trim_end_matches("ms").trim()))
+            .map_err(|why| say!("measure-wrong-value", name = parameter.key(), value = typed, why))
     }
 
     fn read(&mut self, parameter: TrialParameter, value: &str) -> Result<(), String> {
         match parameter {
+            TrialParameter::Preset => self.read_preset(value)?,
             TrialParameter::Servers => self.servers = read_count(value)?,
-            TrialParameter::Down => self.down = read_count(value)?,
-            TrialParameter::Timeout => {
-                let min_us = ms(value)?;
-                self.options.election = TimerRange { min_us, max_us: 2 * min_us };
+            TrialParameter::Sites => self.sites = Some(SiteLayout::parse(value, None, self.servers)?),
+            TrialParameter::RoundTrip => {
+                let sites = self.sites.as_ref().ok_or_else(|| say!("measure-enter-sites"))?;
+                self.sites = Some(SiteLayout::parse(&sites.sites_text(), Some(value), self.servers)?);
             }
+            TrialParameter::Leader => self.leader = Some(read_leader(value)?),
+            TrialParameter::Down => self.down = read_down(value)?,
+            TrialParameter::Timeout => self.options.election = read_timeout(value)?,
             TrialParameter::Timers => {
                 self.has_fresh_timers = choose(value, [("running", false), ("fresh", true)])?
             }
@@ -104,10 +165,15 @@ impl TrialSetting {
             }
             TrialParameter::Limit => self.limit_us = read_span(value)?,
             TrialParameter::Fault => self.fault = choose(value, list_faults())?,
+            TrialParameter::Site => self.fault_site = read_site(value)?,
             TrialParameter::Every => self.every_us = read_span(value)?,
             TrialParameter::For => self.for_us = read_span(value)?,
             TrialParameter::Within => self.within_us = read_span(value)?,
             TrialParameter::Duration => self.duration_us = read_span(value)?,
+            TrialParameter::ClientLatency
+            | TrialParameter::ClientLoss
+            | TrialParameter::Link(..)
+            | TrialParameter::Disk(_) => self.read_override(parameter, value)?,
             TrialParameter::RunOption(_) => {
                 parameter.option_spec().map_or(Ok(()), |row| row.set(&mut self.options, value))?
             }
@@ -115,56 +181,60 @@ impl TrialSetting {
         Ok(())
     }
 
-    /// Returns an error if no trial of this setting could measure anything.
-    pub(super) fn check(&self) -> Result<(), LocalizedText> {
-        self.setup(0).check_new().map_err(|why| say!("measure-sentence", why))?;
-
-        let servers = u32::from(self.servers);
-        let down = u32::from(self.down);
-        if 2 * down >= servers {
-            return Err(say!("measure-no-majority", servers, down));
-        }
-
-        let has_crash = self.metric == TrialMetric::Failover && !self.has_fresh_timers;
-        if has_crash && down == 0 {
-            return Err(say!("measure-no-crash"));
-        }
-        if has_crash && self.options.heartbeat_us >= self.options.election.min_us {
-            return Err(say!("measure-no-stable-leader"));
-        }
-
-        let first_fault_us = self.fault.map_or(0, |_| self.every_us);
-        if self.metric == TrialMetric::Availability && self.duration_us <= first_fault_us.max(self.within_us)
-        {
-            return Err(say!("measure-too-short"));
-        }
-        self.check_fault()
+    fn read_preset(&mut self, value: &str) -> Result<(), String> {
+        let name = choose(value, PRESETS.map(|name| (name, name)))?;
+        let options = preset(name, &self.options).unwrap_or_default();
+        // A trial brings its own start state, and its own actions.
+        self.options = SimOptions { bootstrap: Bootstrap::Empty, paper: false, ..options };
+        self.preset = Some(name);
+        Ok(())
     }
 
-    /// Rejects a fault that needs more servers. It would never occur, which would look like perfect
-    /// availability.
-    fn check_fault(&self) -> Result<(), LocalizedText> {
-        if self.metric != TrialMetric::Availability {
-            return Ok(());
-        }
+    fn read_override(&mut self, parameter: TrialParameter, value: &str) -> Result<(), String> {
+        let Some(row) = parameter.option_spec() else { return Ok(()) };
+        let mut options = SimOptions::default();
+        row.set(&mut options, value)?;
+        options.check()?;
+        self.overrides.push((parameter, row.get(&options)));
+        Ok(())
+    }
 
-        let least = match self.fault {
-            Some(ScheduledFaultKind::Links(preset)) => preset.servers_min(),
-            Some(ScheduledFaultKind::Cut | ScheduledFaultKind::Partition | ScheduledFaultKind::Transfer) => 2,
-            _ => 1,
-        };
-        if usize::from(self.servers) < least { Err(say!("measure-fault-needs", least)) } else { Ok(()) }
+    /// Returns the options, changed by the overrides for which `applies` is true.
+    pub(super) fn apply_overrides(
+        &self,
+        mut options: SimOptions,
+        applies: impl Fn(TrialParameter) -> bool,
+    ) -> SimOptions {
+        for (parameter, value) in self.overrides.iter().filter(|(parameter, _)| applies(*parameter)) {
+            // `read_override` has checked the value.
+            let _ = parameter.option_spec().map(|row| row.set(&mut options, value));
+        }
+        options
     }
 
     pub(super) fn setup(&self, seed: u64) -> Setup {
         Setup { options: self.options.clone(), seed: Seed(seed), ..Setup::new(self.servers, 0) }
     }
 
-    /// Formats a parameter's value in the syntax of an experiment.
+    /// Formats a parameter's value in the syntax of an experiment. It is empty if there is none.
     pub(super) fn format_value(&self, parameter: TrialParameter) -> String {
         match parameter {
+            TrialParameter::Preset => self.preset.unwrap_or_default().into(),
             TrialParameter::Servers => self.servers.to_string(),
-            TrialParameter::Down => self.down.to_string(),
+            TrialParameter::Sites => self.sites.as_ref().map(SiteLayout::sites_text).unwrap_or_default(),
+            TrialParameter::RoundTrip => match &self.sites {
+                Some(sites) if sites.groups().len() > 1 => sites.rtt_text(),
+                _ => String::new(),
+            },
+            TrialParameter::Leader => match self.leader {
+                Some(FirstLeader::Server(server)) => server.to_string(),
+                Some(FirstLeader::InSite(site)) => site_letter(site).into(),
+                None => String::new(),
+            },
+            TrialParameter::Down => match self.down {
+                DownServers::Count(count) => count.to_string(),
+                DownServers::Site(site) => site_letter(site).into(),
+            },
             // Show both ends of the range even if they are equal, as Figure 16 does.
             TrialParameter::Timeout | TrialParameter::ELECTION => {
                 let TimerRange { min_us, max_us } = self.options.election;
@@ -176,77 +246,23 @@ impl TrialSetting {
             TrialParameter::Fault => {
                 list_faults().find(|(_, it)| *it == self.fault).map_or("", |(name, _)| name).into()
             }
+            TrialParameter::Site => site_letter(self.fault_site).into(),
             TrialParameter::Every => ms_text(self.every_us),
             TrialParameter::For => ms_text(self.for_us),
             TrialParameter::Within => ms_text(self.within_us),
             TrialParameter::Duration => ms_text(self.duration_us),
-            TrialParameter::RunOption(_) => {
-                parameter.option_spec().map(|row| row.get(&self.options)).unwrap_or_default()
+            TrialParameter::ClientLatency
+            | TrialParameter::ClientLoss
+            | TrialParameter::Link(..)
+            | TrialParameter::Disk(_)
+            | TrialParameter::RunOption(_) => {
+                let options = self.apply_overrides(self.options.clone(), |other| other == parameter);
+                parameter.option_spec().map(|row| row.get(&options)).unwrap_or_default()
             }
         }
     }
 
-    /// Describes a parameter's value briefly enough to label a curve.
-    pub(super) fn curve_label(&self, parameter: TrialParameter) -> LocalizedText {
-        let value = self.format_value(parameter).replace('-', "–");
-        let kind = match parameter {
-            TrialParameter::Servers => return say!("measure-servers", servers = u32::from(self.servers)),
-            TrialParameter::Down | TrialParameter::Timers | TrialParameter::Logs | TrialParameter::Fault => {
-                parameter.name()
-            }
-            TrialParameter::Timeout
-            | TrialParameter::Limit
-            | TrialParameter::Every
-            | TrialParameter::For
-            | TrialParameter::Within
-            | TrialParameter::Duration => "time",
-            TrialParameter::RunOption(_) => match parameter.option_spec().map(|row| row.field) {
-                Some(OptionFieldAccessor::Time(_) | OptionFieldAccessor::Range(_)) => "time",
-                Some(OptionFieldAccessor::Share(_)) => "share",
-                Some(OptionFieldAccessor::Flag(_)) => "flag",
-                _ => "other",
-            },
-        };
-        say!("measure-label", kind, name = parameter.describe(), value)
-    }
-
-    /// Returns whether a measured write can get lost, so that its time depends on when the client retries.
-    pub(super) fn can_lose_writes(&self) -> bool {
-        let has_loss = self.options.link.loss_ppm > 0;
-        match self.metric {
-            TrialMetric::Failover => false,
-            TrialMetric::Commit => has_loss,
-            TrialMetric::Availability => has_loss || self.fault.is_some(),
-        }
-    }
-
-    /// The parameters that are worth naming below a plot: the main ones, and all that differ from their defaults.
-    pub(super) fn list_notable(&self) -> Vec<TrialParameter> {
-        let mut notable = vec![
-            TrialParameter::Servers,
-            TrialParameter::ELECTION,
-            TrialParameter::LATENCY,
-            TrialParameter::FSYNC,
-        ];
-        if self.metric == TrialMetric::Availability {
-            notable.push(TrialParameter::Fault);
-            if self.fault.is_some() {
-                notable.extend([TrialParameter::Every, TrialParameter::For]);
-            }
-        }
-
-        let defaults = TrialSetting::new(self.metric);
-        for parameter in TrialParameter::all() {
-            let is_changed = match parameter {
-                TrialParameter::HEARTBEAT => self.is_heartbeat_set,
-                // The election timeout is listed already, and the deadline is in the title.
-                TrialParameter::Timeout | TrialParameter::Within => false,
-                _ => self.format_value(parameter) != defaults.format_value(parameter),
-            };
-            if is_changed && !notable.contains(&parameter) {
-                notable.push(parameter);
-            }
-        }
-        notable
+    pub(super) fn has_site_fault(&self) -> bool {
+        matches!(self.fault, Some(TrialFault::CrashSite | TrialFault::CutSite))
     }
 }

@@ -4,6 +4,7 @@ use super::distribution::TrialDistribution;
 use super::experiment_parser::Experiment;
 use super::parameter::TrialParameter;
 use super::trial::TrialRun;
+use super::trial_outcome::TrialOutcome;
 use super::trial_parameters::TrialSetting;
 use crate::fuzz::parallel_seeds::for_seeds;
 use crate::i18n::LocalizedText;
@@ -14,23 +15,27 @@ const BATCH: u32 = 32;
 /// One setting, and the values of the trials that have run so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SettingTrialResults {
-    setting: TrialSetting,
+    pub(super) setting: TrialSetting,
     compared: TrialParameter,
     values: Vec<Option<u32>>,
-    /// Whether the limit of events stopped the first unfinished trial. `None` while all trials have finished.
-    pub(super) reached_event_limit: Option<bool>,
+    /// The outcomes that say more than their values, with the numbers of their trials.
+    pub(super) unusual: Vec<(u32, TrialOutcome)>,
 }
 
 impl SettingTrialResults {
-    /// Appends the values of the next trials, as far as the experiment has trials left.
-    fn append(&mut self, experiment: &Experiment, values: &[Option<u32>]) {
-        for (trial, &value) in (self.values.len() as u32..experiment.trials()).zip(values) {
-            // A value does not say why its trial is unfinished, so the first such trial is run again.
-            if value.is_none() && self.reached_event_limit.is_none() {
-                self.reached_event_limit = Some(self.setting.reaches_event_limit(experiment.seed(trial)));
+    /// Appends the outcomes of the next trials, as far as the experiment has trials left.
+    fn append(&mut self, experiment: &Experiment, outcomes: &[TrialOutcome]) {
+        for (trial, &outcome) in (self.values.len() as u32..experiment.trials()).zip(outcomes) {
+            self.values.push(outcome.value());
+            if outcome != TrialOutcome::from_value(outcome.value()) {
+                self.unusual.push((trial, outcome));
             }
-            self.values.push(value);
         }
+    }
+
+    /// Like [`SettingTrialResults::label`], but it also names the parameter.
+    pub(super) fn describe_setting(&self) -> LocalizedText {
+        self.setting.describe_value(self.compared)
     }
 
     /// Returns the curve's label: its value of the compared parameter.
@@ -43,7 +48,7 @@ impl SettingTrialResults {
     #[must_use]
     pub fn name(&self) -> String {
         let parameter = self.compared.canonical();
-        format!("{}={}", parameter.name(), self.setting.format_value(parameter))
+        format!("{}={}", parameter.key(), self.setting.format_value(parameter))
     }
 
     /// The value of each trial so far, or `None` if it did not finish.
@@ -75,7 +80,7 @@ impl ExperimentResults {
             setting: setting.clone(),
             compared,
             values: Vec::new(),
-            reached_event_limit: None,
+            unusual: Vec::new(),
         };
         ExperimentResults { curves: experiment.settings().iter().map(curve).collect(), experiment }
     }
@@ -84,7 +89,25 @@ impl ExperimentResults {
     /// don't depend on the number of threads.
     #[must_use]
     pub fn complete(
+        self,
+        threads: usize,
+        go_on: impl FnMut(&ExperimentResults) -> bool + Send,
+    ) -> ExperimentResults {
+        let batches = self.experiment.trials().div_ceil(BATCH);
+        self.run_batches(batches, threads, go_on)
+    }
+
+    /// Runs some of the missing trials, enough to keep all threads busy.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn advance(self, threads: usize) -> ExperimentResults {
+        self.run_batches(threads.max(1) as u32, threads, |_| true)
+    }
+
+    /// Runs at most `batches` batches of each setting.
+    fn run_batches(
         mut self,
+        batches: u32,
         threads: usize,
         mut go_on: impl FnMut(&ExperimentResults) -> bool + Send,
     ) -> ExperimentResults {
@@ -96,12 +119,12 @@ impl ExperimentResults {
         let work = |batch: u64| {
             let curve = (batch % count) as usize;
             let first = known[curve] + (batch / count) as u32 * BATCH;
-            let measure = |trial| experiment.settings()[curve].measure(experiment.seed(trial));
+            let measure = |trial| experiment.settings()[curve].run_trial(experiment.seed(trial));
             (first..trials.min(first + BATCH)).map(measure).collect::<Vec<_>>()
         };
 
-        for_seeds(0..count * u64::from(trials.div_ceil(BATCH)), threads, work, |batch, values| {
-            self.curves[(batch % count) as usize].append(&experiment, &values);
+        for_seeds(0..count * u64::from(batches), threads, work, |batch, outcomes| {
+            self.curves[(batch % count) as usize].append(&experiment, &outcomes);
             go_on(&self)
         });
         self
@@ -119,20 +142,25 @@ impl ExperimentResults {
             let Some(known) = self.curves.iter().find(|known| known.setting == curve.setting) else {
                 continue;
             };
-            curve.values.extend(known.values.iter().take(results.experiment.trials() as usize));
-            if curve.values.contains(&None) {
-                curve.reached_event_limit = known.reached_event_limit;
-            }
+            let trials = results.experiment.trials();
+            curve.values.extend(known.values.iter().take(trials as usize));
+            curve.unusual.extend(known.unusual.iter().filter(|(trial, _)| *trial < trials));
         }
         results
     }
 
-    /// Appends the values of consecutive seeds to each curve that has this setting and needs `first_seed`
-    /// next.
+    /// Like [`ExperimentResults::add_outcomes`], but the results can't say what stopped or disturbed these trials.
     pub fn add(&mut self, setting: &TrialSetting, first_seed: u64, values: &[Option<u32>]) {
+        let outcomes: Vec<TrialOutcome> = values.iter().copied().map(TrialOutcome::from_value).collect();
+        self.add_outcomes(setting, first_seed, &outcomes);
+    }
+
+    /// Appends the outcomes of consecutive seeds to each curve that has this setting and needs `first_seed`
+    /// next.
+    pub fn add_outcomes(&mut self, setting: &TrialSetting, first_seed: u64, outcomes: &[TrialOutcome]) {
         for curve in self.curves.iter_mut().filter(|curve| curve.setting == *setting) {
             if self.experiment.seed(curve.values.len() as u32) == first_seed {
-                curve.append(&self.experiment, values);
+                curve.append(&self.experiment, outcomes);
             }
         }
     }

@@ -6,6 +6,7 @@ import { deflateSync } from "node:zlib";
 import { checkExperiment, checkLesson, readOutline, readText } from "../core.js";
 import { Simulation } from "../node.js";
 import { Mistake } from "./mistake.js";
+import { createProgressPrinter } from "./progress.js";
 
 /**
  * @typedef {import("../core.js").OutlineItem} Item
@@ -232,7 +233,7 @@ export class Course {
    * @param {boolean} isAssignment
    */
   #check(path, isAssignment) {
-    const checked = checkLesson(this.#bytes(path), isAssignment);
+    const checked = checkLesson(this.#bytes(path), isAssignment, createProgressPrinter(path));
     for (const [line, sentence] of checked.flaws) this.#flaw(path, line, sentence);
     this.files.set(path, checked.text);
     if (checked.hasSolutions) this.withSolutions.push(path);

@@ -4,6 +4,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { checkLesson } from "../core.js";
 import { Mistake } from "./mistake.js";
+import { createProgressPrinter } from "./progress.js";
 // It loads the simulator.
 // oxlint-disable-next-line import/no-unassigned-import
 import "../node.js";
@@ -48,7 +49,7 @@ export function checkLessons(names) {
       continue;
     }
 
-    const { flaws } = checkLesson(bytes, false);
+    const { flaws } = checkLesson(bytes, false, createProgressPrinter(name));
     console.log(flaws.map(([line, sentence]) => `${name}:${line}: ${sentence}`).join("\n") || `${name}: good`);
     areGood &&= flaws.length === 0;
   }
@@ -62,7 +63,7 @@ export function checkLessons(names) {
  * @param {boolean} isAssignment
  */
 export function exportLesson(name, isAssignment) {
-  const { flaws, text } = checkLesson(readLesson(name), isAssignment);
+  const { flaws, text } = checkLesson(readLesson(name), isAssignment, createProgressPrinter(name));
   if (flaws.length > 0) throw new Mistake(`${name}:${flaws[0][0]}: ${flaws[0][1]}`);
   process.stdout.write(text);
 }

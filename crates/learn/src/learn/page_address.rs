@@ -93,7 +93,7 @@ impl PageAddress {
         let mut errors = Vec::new();
         let mut foreign = Vec::new();
         for (name, value) in pairs {
-            if is_among(&name, names.iter().copied()) {
+            if is_among(&name, names.iter().copied()) || is_experiment && measure::is_link_or_disk(&name) {
                 parameters.push((name, value));
             } else if let Some(why) = explain_unknown(&name, &names) {
                 errors.push(QueryParameterError::new(&name, &value, why));
@@ -195,7 +195,7 @@ fn explain_unknown(name: &str, names: &[&str]) -> Option<String> {
     if is_among(name, run_names()) {
         return Some(say!("panel-not-for-experiments").into());
     }
-    if is_among(name, measure::parameter_names()) {
+    if is_among(name, measure::parameter_names()) || measure::is_link_or_disk(name) {
         return Some(say!("panel-only-for-experiments").into());
     }
     if name.chars().count() < HINTED_NAME_MIN {

@@ -5,13 +5,14 @@ use crate::commands::search::replay_and_describe;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
 use crate::formatting::format_table;
 use crate::input_file::InputFile;
+use crate::progress::ProgressLine;
 use crate::shared_arguments::search_limits::{SearchLimitArgs, search_outcome, search_with_progress};
-use crate::terminal::{StyledTerminalText, print_report};
+use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
 use wavetank::learn::lesson::{
-    Lesson, LessonError, LessonPresentation, LessonScript, judge_presented, parse, parse_presented, shorten,
-    without_solutions,
+    Lesson, LessonError, LessonPresentation, LessonScript, describe_slow_check, judge_with_progress, parse,
+    parse_presented, shorten, without_solutions,
 };
 use wavetank::timeline::Run;
 
@@ -122,7 +123,7 @@ fn check(files: &[InputFile], states: bool) -> CliResult {
             }
             Err(other) => return Err(other),
         };
-        let errors = find_errors(&text);
+        let errors = find_errors(path, &text);
         good &= errors.is_empty();
 
         let name = path.display();
@@ -145,8 +146,16 @@ fn check(files: &[InputFile], states: bool) -> CliResult {
 }
 
 /// Returns a lesson's syntax errors, or else the errors found by playing it.
-fn find_errors(text: &str) -> Vec<LessonError> {
-    parse_presented(text).map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown))
+fn find_errors(path: &InputFile, text: &str) -> Vec<LessonError> {
+    let mut progress = ProgressLine::with_bar();
+    let mut report = |percent: u32| {
+        if percent == 0 {
+            print_diagnostic(&format!("{}: {}", path.display(), describe_slow_check()));
+        }
+        progress.show_fraction(|| (f64::from(percent) / 100.0, format!("{percent}%")));
+    };
+    parse_presented(text)
+        .map_or_else(|errors| errors, |(lesson, shown)| judge_with_progress(&lesson, &shown, &mut report))
 }
 
 /// Lists the cluster's state at each step of a lesson, for `--states`.

@@ -1,7 +1,5 @@
 //! `wavetank measure`: runs an experiment, and prints statistics for each of its settings.
 
-mod time_units;
-
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::{format_table, json_line};
 use crate::interrupt;
@@ -63,12 +61,8 @@ impl MeasureArgs {
     fn read_experiment(&self) -> Result<Experiment, CliError> {
         let flags = [("vary", &self.vary), ("trials", &self.trials), ("seed", &self.seed)];
         let flags = flags.into_iter().filter_map(|(name, value)| Some(format!("{name}={}", value.as_ref()?)));
-        let lines: Vec<String> = [self.experiment.clone()]
-            .into_iter()
-            .chain(self.set.clone())
-            .chain(flags)
-            .map(|line| time_units::convert_setting(&line))
-            .collect();
+        let lines: Vec<String> =
+            [self.experiment.clone()].into_iter().chain(self.set.clone()).chain(flags).collect();
         Experiment::parse(&lines.join("\n")).map_err(|why| CliError::Message(why.to_string()))
     }
 

@@ -3,6 +3,7 @@
 use super::custom_lesson_library::{AddLessonFileOutcome, CustomLessonLibrary};
 use super::lesson_progress_store;
 use crate::i18n::say;
+use crate::learn::lesson::describe_slow_check;
 use crate::ui::jobs::job_hook::use_job;
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::jobs::job_update::JobUpdate;
@@ -43,6 +44,12 @@ fn LessonValidation(props: &LessonValidationProps) -> Html {
     let update = use_job(WorkerJob::Lesson(props.text.clone()), Vec::new());
     match &*update {
         JobUpdate::Lesson(errors) if !errors.is_empty() => draw_errors(&page, &props.file, errors, true),
+        JobUpdate::CheckingLesson { percent } => html! {
+            <label class="panel slow-check">
+                <span role="status">{ describe_slow_check().into_html() }</span>
+                <progress max="100" value={percent.to_string()} />
+            </label>
+        },
         _ => Html::default(),
     }
 }

@@ -2,9 +2,9 @@
 //!
 //! The parser only keeps their lines. So the page needs the code of experiments only when it shows one.
 
+use super::experiment_cache::ExperimentResultsCache;
 use super::{ChoiceCorrectnessRule, LessonError, LessonStep};
-use crate::explore::measure::{Experiment, ExperimentResults, MeasuredClaim};
-use crate::explore::threads;
+use crate::explore::measure::{Experiment, ExperimentResults, MeasuredClaim, ResultFocus};
 use crate::i18n::{LocalizedText, say};
 
 /// A part of a line, with the line's number.
@@ -35,7 +35,7 @@ impl ExperimentLessonStep {
     /// What is wrong with the block, and in which line of the lesson.
     pub fn experiment(&self) -> Result<Experiment, LessonError> {
         let (line, text) = &self.block;
-        Experiment::parse_interactive(text)
+        Experiment::parse_lesson_block(text)
             .map_err(|why| LessonError { line: line + why.line, what: why.what })
     }
 
@@ -58,6 +58,27 @@ impl ExperimentLessonStep {
             MeasuredClaim::parse(text, results.experiment()).is_ok_and(|claim| claim.holds(results))
         };
         !self.goals.is_empty() && self.goals.iter().all(holds)
+    }
+
+    /// Returns the numbers that the step's goals or answers are about.
+    #[must_use]
+    pub fn focus(&self, experiment: &Experiment) -> ResultFocus {
+        let parse = |lines: &[TextWithLineNumber]| {
+            Vec::from_iter(lines.iter().filter_map(|(_, text)| MeasuredClaim::parse(text, experiment).ok()))
+        };
+        ResultFocus::for_lesson_step(&parse(&self.goals), &parse(&self.answers))
+    }
+
+    /// Returns the experiments that [`ExperimentLessonStep::validate`] measures.
+    pub(super) fn list_checked_experiments(&self) -> Vec<Experiment> {
+        let Ok(experiment) = self.experiment() else { return Vec::new() };
+        if self.answers.is_empty() && self.goals.is_empty() {
+            return Vec::new();
+        }
+
+        let positions = self.solutions.iter().chain(&self.wrong);
+        let moved = positions.filter_map(|(_, at)| experiment.with_slider_at(at).ok());
+        [experiment.clone()].into_iter().chain(moved).collect()
     }
 
     /// Runs the experiment. Fails on a wrongly marked answer, a solution that misses the goals, or another
@@ -109,23 +130,5 @@ impl ExperimentLessonStep {
             }
         }
         Ok(())
-    }
-}
-
-/// The results of the experiments so far, since steps and students share most settings.
-#[derive(Debug, Default)]
-pub(in crate::learn) struct ExperimentResultsCache(Vec<ExperimentResults>);
-
-impl ExperimentResultsCache {
-    pub(in crate::learn) fn measure(&mut self, experiment: &Experiment) -> &ExperimentResults {
-        let index = self.0.iter().position(|known| known.experiment() == experiment).unwrap_or_else(|| {
-            let begun = match self.0.last() {
-                Some(last) => last.reused_for(experiment.clone()),
-                None => ExperimentResults::new(experiment.clone()),
-            };
-            self.0.push(begun.complete(threads(), |_| true));
-            self.0.len() - 1
-        });
-        &self.0[index]
     }
 }

@@ -6,6 +6,7 @@
 mod answer_key;
 mod attempt;
 mod display_settings;
+mod experiment_cache;
 mod experiment_step;
 mod fewest_moves;
 mod goal_tracker;
@@ -30,8 +31,8 @@ pub use attempt::{LearnerStuckReason, TaskAttempt};
 pub use display_settings::{
     LessonButtonOrSlider, LessonImage, LessonPresentation, StepPresentation, unversioned,
 };
+pub(super) use experiment_cache::ExperimentResultsCache;
 pub use experiment_step::ExperimentLessonStep;
-pub(super) use experiment_step::ExperimentResultsCache;
 pub use fewest_moves::{FewestMoves, shorten};
 pub use goal_tracker::GoalTracker;
 pub use grading_conditions::{LessonTask, RunDisqualificationReason};
@@ -49,6 +50,8 @@ pub use script::{InFlightMessageAction, LessonScript, ScriptCommand};
 pub use solution_search::all_of;
 pub use student_copy::without_solutions;
 pub use tools_for_actions::TOOLS;
+#[doc(hidden)]
+pub use validate::{describe_slow_check, judge_with_progress};
 pub use validate::{judge, judge_presented};
 
 use crate::check::goal::Goal;

@@ -1,6 +1,6 @@
 //! Validates a lesson by playing it in the simulator from start to finish.
 
-use super::experiment_step::ExperimentResultsCache;
+use super::experiment_cache::ExperimentResultsCache;
 use super::markdown_line_parser::suspect_directive;
 use super::script::LessonScript;
 use super::tools_for_actions::tools_for_command;
@@ -8,7 +8,7 @@ use super::{
     AnswerChoice, AnswerKind, ChoiceCorrectnessRule, GoalTracker, InlineSpan, Lesson, LessonError,
     LessonPresentation, LessonStep, StepPresentation, TaskAttempt,
 };
-use crate::i18n::{all, say};
+use crate::i18n::{LocalizedText, all, say};
 use crate::raft::ServerSet;
 use crate::sim::Action;
 use crate::timeline::Run;
@@ -39,7 +39,23 @@ pub fn judge(lesson: &Lesson) -> Vec<LessonError> {
 /// results.
 #[must_use]
 pub fn judge_presented(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
-    [validate_runs(lesson, presentation), validate_experiments(lesson, presentation)].concat()
+    judge_with_progress(lesson, presentation, &mut |_| {})
+}
+
+/// Like [`judge_presented`]. If the experiments can take minutes, `report` gets 0 before they begin, and then
+/// their progress in percent.
+pub fn judge_with_progress(
+    lesson: &Lesson,
+    presentation: &LessonPresentation,
+    report: &mut dyn FnMut(u32),
+) -> Vec<LessonError> {
+    [validate_runs(lesson, presentation), validate_experiments(lesson, presentation, report)].concat()
+}
+
+/// Returns what to tell the author when [`judge_with_progress`] begins to report.
+#[must_use]
+pub fn describe_slow_check() -> LocalizedText {
+    say!("measure-slow-check")
 }
 
 /// Validates everything except the experiments, which can take seconds.
@@ -238,8 +254,18 @@ fn validate_tools(step: &LessonStep, solution: &LessonScript, errors: &mut Vec<L
 }
 
 /// Runs a lesson's experiments. A students' copy has nothing to compare them with.
-fn validate_experiments(lesson: &Lesson, presentation: &super::LessonPresentation) -> Vec<LessonError> {
+fn validate_experiments(
+    lesson: &Lesson,
+    presentation: &LessonPresentation,
+    report: &mut dyn FnMut(u32),
+) -> Vec<LessonError> {
     let mut cache = ExperimentResultsCache::default();
+    if !presentation.is_assignment {
+        let steps = presentation.steps.iter().filter_map(|shown| shown.measure.as_ref());
+        cache
+            .measure_if_slow(&Vec::from_iter(steps.flat_map(|step| step.list_checked_experiments())), report);
+    }
+
     let judge =
         |(step, shown): (&super::LessonStep, &super::StepPresentation)| match shown.measure.as_ref()? {
             measure if presentation.is_assignment => measure.experiment().err(),

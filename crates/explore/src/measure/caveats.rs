@@ -1,0 +1,177 @@
+//! Says what besides Raft has shaped a result, and which parameter changes that.
+
+use super::distribution::PercentileStatistic;
+use super::headline::join_sentences;
+use super::metric::{MILLION, TrialMetric};
+use super::parameter::TrialParameter;
+use super::result_focus::ResultFocus;
+use super::running_trial::TRIAL_EVENTS_MAX;
+use super::setting_labels::describe_duration;
+use super::trial_outcome::{TrialOutcome, UnfinishedCause};
+use super::trial_runner_and_results::{ExperimentResults, SettingTrialResults};
+use crate::i18n::{LocalizedText, say};
+use crate::raft::TimerRange;
+use crate::sim::options::number_parsing_and_formatting::{ms_text, range_text};
+
+/// The client's round trip is named from this share of a write's time or deadline on.
+const CLIENT_DISTANCE_PERCENT: u64 = 20;
+
+/// Something besides Raft that has shaped one setting's result.
+struct ResultCaveat {
+    /// A sentence that says what happened.
+    fact: LocalizedText,
+    /// A sentence that names the parameter to change.
+    advice: LocalizedText,
+    /// Of several settings with the same kind of caveat, the one with the highest weight is described.
+    weight: u64,
+}
+
+const CAVEAT_FINDERS: [fn(&SettingTrialResults) -> Option<ResultCaveat>; 10] = [
+    find_time_limit,
+    find_event_limit,
+    find_abandoned_writes,
+    find_missed_deadline,
+    find_skipped_faults,
+    find_lost_leader,
+    find_client_retries,
+    find_slow_retries,
+    find_client_distance,
+    find_timed_session,
+];
+
+impl ExperimentResults {
+    /// Returns a remark for each thing besides Raft that has shaped the results, such as a limit or the client.
+    #[must_use]
+    pub fn caveats(&self, focus: &ResultFocus) -> Vec<LocalizedText> {
+        let begun = Vec::from_iter(self.curves().iter().filter(|curve| !curve.values().is_empty()));
+        let mut caveats = Vec::new();
+        for find in CAVEAT_FINDERS {
+            let found = Vec::from_iter(begun.iter().filter_map(|curve| Some((curve, find(curve)?))));
+            let Some((curve, caveat)) = found.iter().max_by_key(|(_, it)| it.weight) else { continue };
+
+            let mut fact = caveat.fact.clone();
+            let is_shared = found.len() == self.curves().len() && found.iter().all(|(_, it)| it.fact == fact);
+            if !is_shared {
+                fact = say!(
+                    "measure-caveat-with",
+                    setting = curve.describe_setting(),
+                    fact,
+                    others = found.len() - 1
+                );
+            }
+            let advice = (!focus.is_in_lesson).then(|| caveat.advice.clone());
+            caveats.extend(join_sentences([fact].into_iter().chain(advice)));
+        }
+        caveats
+    }
+}
+
+/// Sums a number over a curve's unusual outcomes. Returns `None` for a sum of 0.
+fn sum_outcomes(curve: &SettingTrialResults, number: fn(&TrialOutcome) -> u64) -> Option<u64> {
+    Some(curve.unusual.iter().map(|(_, outcome)| number(outcome)).sum()).filter(|sum| *sum > 0)
+}
+
+fn has_late_writes(curve: &SettingTrialResults) -> bool {
+    curve.setting.metric == TrialMetric::Availability
+        && curve.values().iter().flatten().any(|it| *it < MILLION)
+}
+
+fn find_time_limit(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let count = sum_outcomes(curve, |it| (it.result == Err(UnfinishedCause::TimeLimit)).into())?;
+    let setting = &curve.setting;
+    let limit = describe_duration(setting.limit_us);
+    let fact = say!(
+        "measure-time-limit",
+        count,
+        trials = curve.values().len(),
+        metric = setting.metric.name(),
+        limit
+    );
+
+    let TimerRange { min_us, max_us } = setting.options.election;
+    let advice = if setting.metric == TrialMetric::Failover && min_us == max_us {
+        say!("measure-advise-random", timeout = ms_text(min_us))
+    } else {
+        say!("measure-advise-raise", name = "limit")
+    };
+    Some(ResultCaveat { fact, advice, weight: count })
+}
+
+fn find_event_limit(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let count = sum_outcomes(curve, |it| (it.result == Err(UnfinishedCause::EventLimit)).into())?;
+    let fact = say!("measure-event-limit", count, trials = curve.values().len(), most = TRIAL_EVENTS_MAX);
+    let advice = say!("measure-advise-events", metric = curve.setting.metric.name());
+    Some(ResultCaveat { fact, advice, weight: count })
+}
+
+fn find_abandoned_writes(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let count = sum_outcomes(curve, |it| (it.result == Err(UnfinishedCause::ClientGaveUp)).into())?;
+    let fact = say!("measure-gave-up", count, trials = curve.values().len());
+    Some(ResultCaveat { fact, advice: say!("measure-advise-raise", name = "clientAttempts"), weight: count })
+}
+
+fn find_missed_deadline(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let is_always_late = has_late_writes(curve) && curve.values().iter().all(|value| *value == Some(0));
+    is_always_late.then(|| ResultCaveat {
+        fact: say!("measure-always-late", within = describe_duration(curve.setting.within_us)),
+        advice: say!("measure-advise-raise", name = "within"),
+        weight: curve.setting.within_us,
+    })
+}
+
+fn find_skipped_faults(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let count =
+        sum_outcomes(curve, |it| if it.result.is_ok() { it.disturbances.skipped_faults.into() } else { 0 })?;
+    let due = curve.setting.count_due_faults() * curve.values().iter().flatten().count() as u64;
+    let fault = curve.setting.format_value(TrialParameter::Fault);
+    let fact = say!("measure-skipped", count, due, fault);
+    Some(ResultCaveat { fact, advice: say!("measure-advise-skipped"), weight: count })
+}
+
+fn find_lost_leader(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let count = sum_outcomes(curve, |it| it.disturbances.has_lost_leader.into())?;
+    let fact = say!("measure-lost-leader", count, trials = curve.values().len());
+    Some(ResultCaveat { fact, advice: say!("measure-advise-raise", name = "timeout"), weight: count })
+}
+
+fn find_client_retries(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let count = sum_outcomes(curve, |it| it.disturbances.has_client_timed_out.into())?;
+    let timeout = describe_duration(curve.setting.options.client_timeout_us);
+    let fact = say!("measure-client-retried", count, trials = curve.values().len(), timeout);
+    let advice = say!("measure-advise-retries", has_loss = curve.setting.can_lose_writes());
+    Some(ResultCaveat { fact, advice, weight: count })
+}
+
+/// Finds clients that can try fewer than three servers before a write's deadline.
+fn find_slow_retries(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let timeout_us = curve.setting.options.client_timeout_us;
+    let is_slow = 3 * timeout_us > curve.setting.within_us;
+    (is_slow && curve.setting.can_lose_writes() && has_late_writes(curve)).then(|| ResultCaveat {
+        fact: say!("measure-client-waits", timeout = describe_duration(timeout_us)),
+        advice: say!("measure-advise-client-timeout"),
+        weight: timeout_us,
+    })
+}
+
+fn find_client_distance(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let whole_us = match curve.setting.metric {
+        TrialMetric::Commit => curve.distribution().value(PercentileStatistic::Median)?.into(),
+        _ if has_late_writes(curve) => curve.setting.within_us,
+        _ => return None,
+    };
+    let TimerRange { min_us, max_us } = curve.setting.client_link().latency;
+    let round_trip = TimerRange { min_us: 2 * min_us, max_us: 2 * max_us };
+    (100 * (min_us + max_us) > CLIENT_DISTANCE_PERCENT * whole_us).then(|| ResultCaveat {
+        fact: say!("measure-client-distance", round_trip = range_text(round_trip).replace('-', "–")),
+        advice: say!("measure-advise-client-latency"),
+        weight: max_us,
+    })
+}
+
+fn find_timed_session(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    curve.setting.times_session.then(|| ResultCaveat {
+        fact: say!("measure-timed-session"),
+        advice: say!("measure-advise-defaults"),
+        weight: 0,
+    })
+}

@@ -1,0 +1,125 @@
+//! Builds a setting from the values that were given, and derives the others.
+
+use super::metric::TrialMetric;
+use super::parameter::TrialParameter;
+use super::trial_parameters::TrialSetting;
+use crate::collections::by_key;
+use crate::i18n::LocalizedText;
+use crate::raft::TimerRange;
+use crate::sim::SPAN_US_MAX;
+use crate::sim::sites::SiteLayout;
+
+/// The one-way latency within a site.
+const SITE_LATENCY: TimerRange = TimerRange { min_us: 500, max_us: 500 };
+/// The default limit leaves time for this many elections, or writes.
+const ROUNDS_IN_LIMIT: u64 = 20;
+/// The shortest client timeout that the simulator allows.
+const CLIENT_TIMEOUT_US_MIN: u64 = 1000;
+
+/// The defaults and presets that the line `defaults=` selects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum DefaultsVersion {
+    /// Those of release 0.3, on which the answers of its lessons rest.
+    First,
+    /// The client's timeout and the limit follow the cluster.
+    Second,
+}
+
+/// A parameter's value as it was typed, with the number of its line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct GivenValue {
+    pub(super) line: usize,
+    pub(super) parameter: TrialParameter,
+    pub(super) text: String,
+}
+
+/// Returns when a parameter is applied, so that the order of the lines does not matter.
+fn rank_for_applying(parameter: TrialParameter) -> u8 {
+    match parameter {
+        TrialParameter::Preset | TrialParameter::Servers => 0,
+        TrialParameter::RoundTrip => 2,
+        TrialParameter::Link(_, link) if link.is_one_way => 2,
+        _ => 1,
+    }
+}
+
+impl TrialSetting {
+    /// Returns the setting with these values, or what is wrong with one of them, and its line.
+    pub(super) fn build(
+        metric: TrialMetric,
+        version: DefaultsVersion,
+        values: &[&GivenValue],
+    ) -> Result<TrialSetting, (usize, LocalizedText)> {
+        let find = |parameter| values.iter().find(|value| value.parameter == parameter);
+        let is_given = |parameter| find(parameter).is_some();
+
+        let mut setting = TrialSetting::new(metric);
+        if let Some(servers) = find(TrialParameter::Sites).and_then(|it| SiteLayout::count_servers(&it.text))
+        {
+            setting.servers = servers;
+        }
+        for value in by_key(values, |value| rank_for_applying(value.parameter)) {
+            setting.set(value.parameter, &value.text).map_err(|why| (value.line, why))?;
+        }
+
+        setting.derive_options(&is_given);
+        match version {
+            DefaultsVersion::First => {
+                setting.times_session = metric == TrialMetric::Commit && setting.options.sessions
+            }
+            DefaultsVersion::Second => setting.scale_to_cluster(&is_given),
+        }
+        setting.preparation = setting.list_preparation();
+        Ok(setting)
+    }
+
+    fn derive_options(&mut self, is_given: &dyn Fn(TrialParameter) -> bool) {
+        let options = &mut self.options;
+        if is_given(TrialParameter::Sites) && !is_given(TrialParameter::LATENCY) {
+            options.link.latency = SITE_LATENCY;
+        }
+
+        let keeps_preset = is_given(TrialParameter::Preset) && options.heartbeat_us < options.election.min_us;
+        if !is_given(TrialParameter::HEARTBEAT) && !keeps_preset {
+            // As in §9.3.
+            options.heartbeat_us = options.election.min_us / 2;
+        }
+        self.warm_up_us = 2 * options.heartbeat_us;
+    }
+
+    /// Adapts the trial's own times to the cluster, so that they don't decide the result.
+    fn scale_to_cluster(&mut self, is_given: &dyn Fn(TrialParameter) -> bool) {
+        if !is_given(TrialParameter::CLIENT_TIMEOUT) {
+            self.options.client_timeout_us = self.choose_client_timeout_us();
+        }
+        if !is_given(TrialParameter::Limit) {
+            let round_us = self.options.election.max_us.max(self.slowest_write_us());
+            self.limit_us = round_us.saturating_mul(ROUNDS_IN_LIMIT).clamp(self.limit_us, SPAN_US_MAX);
+        }
+        // A leader pipelines only once a reply has shown where the logs agree.
+        if self.options.window > 0 {
+            self.warm_up_us = self.warm_up_us.max(self.slowest_write_us());
+        }
+    }
+
+    fn choose_client_timeout_us(&self) -> u64 {
+        let usual_us = self.options.client_timeout_us;
+        match self.metric {
+            TrialMetric::Failover => usual_us,
+            // The timed write must not be sent twice just because it is slow.
+            TrialMetric::Commit => (2 * self.slowest_write_us()).clamp(usual_us, SPAN_US_MAX),
+            // A client has to find the next leader well before the deadline.
+            TrialMetric::Availability => self
+                .slowest_write_us()
+                .clamp(self.within_us / 10, self.within_us / 4)
+                .max(CLIENT_TIMEOUT_US_MIN),
+        }
+    }
+
+    /// Returns an upper bound on the time of a single write without faults.
+    fn slowest_write_us(&self) -> u64 {
+        let link_us = self.list_links().map(|(from, to)| self.link(from, to).latency.max_us).max();
+        let disk_us = self.ids().map(|server| self.disk(server).max_us).max();
+        2 * (self.client_link().latency.max_us + link_us.unwrap_or(0) + disk_us.unwrap_or(0))
+    }
+}
