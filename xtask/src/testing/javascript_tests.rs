@@ -18,8 +18,8 @@ const LONG_FILE_LIMIT_MS: u32 = 90 * 60 * 1000;
 /// How many files run at a time. Tests mostly compute; on two cores, the third file fills the waits for frames.
 const WORKERS: usize = 3;
 
-/// This file runs after the others. Chromium raises the priority of its processes, and beside them WebKit can miss
-/// the page's limit of 2 s for a learner's code.
+/// This file runs after the others. Beside Chromium, WebKit can miss the page's limit of 2 s for a learner's code,
+/// probably because Chromium raises the priority of its processes.
 const RUNS_ALONE: &str = "browsers.test.mjs";
 
 /// The environment variables that tell a test file which builds to test.

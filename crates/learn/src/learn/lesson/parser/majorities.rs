@@ -20,6 +20,10 @@ impl LessonParser<'_> {
             return self.report(begin, say!("lesson-needs-format", word = "majorities"));
         }
 
+        if self.shown.majorities.is_some() {
+            return self.report(begin, say!("overlap-second-block"));
+        }
+
         let given = self.parse_keyword(begin, &lines, "given", parse_given);
         let pick = self.parse_keyword(begin, &lines, "pick", parse_pick);
         let commands = lines.into_iter().filter(|(_, line)| split_keyword(line, &KEYWORDS).is_none());
@@ -50,7 +54,11 @@ impl LessonParser<'_> {
         let has_run = !step.goals.is_empty()
             || !step.solutions.is_empty()
             || step.question.as_ref().is_some_and(|question| question.then.is_some())
-            || self.measured.block.0 > 0;
+            || self.measured.block.0 > 0
+            || self.shown.tools.as_ref().is_none_or(|tools| !tools.is_empty())
+            || !self.shown.controls.is_empty()
+            || !self.shown.cells.is_empty()
+            || self.shown.focus.is_some();
         if self.shown.majorities.is_some() && has_run {
             self.report(step.line, say!("overlap-with-run"));
         }
