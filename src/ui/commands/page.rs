@@ -4,6 +4,7 @@ use super::CommandEffect::{Callback, Change};
 use super::CommandLabelSource::{Computed, Fixed};
 use super::{CommandButtonLocation, CommandContext, CommandTarget, DEFAULTS, PageCommand, shortcut_command};
 use crate::explain::{HeadlineLookupResult, headline};
+use crate::explore::measure::Experiment;
 use crate::i18n::say;
 use crate::sim::{EventId, Setup};
 use crate::timeline::StartState;
@@ -14,6 +15,7 @@ use crate::ui::state::page_state::{
     DialogKind, PageDisplayMode, PageStateChange, ServerArrangement, TimeView,
 };
 use crate::ui::state::run_store::SelectedItem;
+use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::why_questions::latest;
 use wasm_bindgen_futures::spawn_local;
 
@@ -84,6 +86,20 @@ pub const COMMANDS: &[PageCommand] = &[
         label: Fixed(|| say!("act-new-seed")),
         hint: Fixed(|| say!("act-new-seed-hint")),
         effect: Callback(|context, _| new_run::restart_with_new_seed(context.run_store)),
+        ..DEFAULTS
+    },
+    PageCommand {
+        name: "measure-cluster",
+        location: CommandButtonLocation::Cluster,
+        label: Fixed(|| say!("act-measure-cluster")),
+        hint: Fixed(|| say!("act-measure-cluster-hint")),
+        class: "primary",
+        // An experiment runs our servers, and would say nothing about the user's code.
+        is_visible: |context, _| !context.run_store.has_guests(),
+        effect: Callback(|context, _| match context.with_world(Experiment::from_world) {
+            Ok(experiment) => context.page.show(ScreenRoute::Measure(experiment.text())),
+            Err(why) => context.page.warn(why),
+        }),
         ..DEFAULTS
     },
     shortcut_command(

@@ -275,3 +275,8 @@ act-restart-site-hint = Restart the crashed servers in this site
 act-partition-site = Cut off site { $site }
 act-partition-site-hint = Cut the links to the other sites; clients still get through
 act-needs-site = ‘{ $name }’ needs a site: A, B or C
+
+## Experiments
+
+act-measure-cluster = Run it 1,000 times
+act-measure-cluster-hint = Measure this cluster in an experiment

@@ -269,3 +269,8 @@ act-restart-site-hint = 重启这个站点里崩溃的服务器
 act-partition-site = 隔离站点 { $site }
 act-partition-site-hint = 切断通往其他站点的链路；客户端仍然可以访问
 act-needs-site = “{ $name }”需要一个站点：A、B 或 C
+
+## Experiments
+
+act-measure-cluster = 运行 1,000 次
+act-measure-cluster-hint = 用实验测量这个集群
