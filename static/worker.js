@@ -1,21 +1,40 @@
-// Long work beside the page: the page's own module, started a second time in a worker. Each message has a job, and the first
-// also says where the module and its messages are. Answers go back as they come.
+// Long work beside the page, in the page's own module or in that of trials (src/bin/trials.rs). Each message has a job, and the
+// first also says where the module and its messages are. Answers go back as they come, in the order of the jobs.
 
-/** Starts the module, and returns the text of the catalogue. */
-const start = async (module, wasm, catalogue) => {
-  const [{ default: init }, ...responses] = await Promise.all([import(module), fetch(wasm), fetch(catalogue)]);
-  const failed = responses.find(({ ok }) => !ok);
-  if (failed) throw new Error(`${failed.url}: HTTP ${failed.status}`);
-  await init({ module_or_path: responses[0] });
-  return responses[1].text();
-};
+/** @typedef {(job: string, files: File[]) => void} RunJob */
 
-onmessage = async ({ data: { module, wasm, catalogue, job, files } }) => {
+/** @param {string} address */
+async function download(address) {
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`${response.url}: HTTP ${response.status}`);
+  return response;
+}
+
+/**
+ * Starts a module. Trials need no catalogue.
+ * @param {{ module: string, wasm: string, catalogue?: string }} addresses
+ * @returns {Promise<RunJob>}
+ */
+async function start({ module, wasm, catalogue }) {
+  const [{ default: init, runTrials }, code, words] = await Promise.all([
+    import(module),
+    download(wasm),
+    catalogue && download(catalogue).then((response) => response.text()),
+  ]);
+  await init({ module_or_path: code });
+  if (runTrials) return (job) => postMessage(runTrials(job));
+  // The page's module has put this function there, since it found no page.
+  return (job, files) => Reflect.get(self, "wavetankWork")(job, words, postMessage.bind(self), files);
+}
+
+/** @type {Promise<RunJob> | undefined} */
+let started;
+
+addEventListener("message", async ({ data }) => {
   try {
-    const words = module && (await start(module, wasm, catalogue));
-    // The module has put this function there, since it found no page.
-    self.wavetankWork(job, words, (news) => postMessage(news), files);
+    started ??= start(data);
+    (await started)(data.job, data.files);
   } catch (error) {
     postMessage(JSON.stringify({ failed: `The worker failed: ${error}` }));
   }
-};
+});

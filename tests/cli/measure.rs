@@ -45,6 +45,14 @@ fn the_table_the_json_the_plot_and_the_worst_run_agree() {
 }
 
 #[test]
+fn the_plot_of_dots_covers_the_slider_and_changes_no_other_output() {
+    let commit = ["measure", "commit", "--set", "slider=servers={3..9}", "--trials", "3", "--svg", "-"];
+    let [curves, dots] = [&[][..], &["--plot", "dots"]].map(|view| wavetank(&[&commit[..], view].concat()));
+    assert_eq!([&curves, &dots].map(|it| (it.code, it.out.matches("plot-dot").count())), [(0, 0), (0, 7)]);
+    assert_eq!(curves.err, dots.err);
+}
+
+#[test]
 fn a_wrong_request_is_refused_before_any_run() {
     for (arguments, cause) in [
         (&["failover", "--trials", "99999999999"][..], "use 1 to 1,000,000"),

@@ -1,42 +1,55 @@
-// The measurements of experiments, for bench.mjs.
+// The measurements of experiments, for bench.mjs. They also work on builds that have only cumulative curves.
 
-const complete = (page) => page.locator(".plot-panel[data-complete=true]").waitFor({ timeout: 120_000 });
+import { started } from "./lib.mjs";
 
-/** Runs in the page. Moves the slider, and returns the milliseconds until the frame with its first curve, and until all runs are done. */
-async function slide(at) {
+const VISITS = 5;
+
+const filled = (page) => page.locator(".plot-panel[data-complete=true]:not([data-filled=false])").waitFor({ timeout: 120_000 });
+
+/**
+ * Runs in the page. Opens an experiment or moves its slider, and returns the milliseconds until the frame with the first result,
+ * and until all trials at the slider's position are done.
+ * @param {{ query?: string, at?: number }} change
+ */
+async function timeChange({ query, at }) {
+  const start = performance.now();
   const until = async (selector) => {
     while (!document.querySelector(selector)) {
-      if (performance.now() - start > 20_000) throw new Error(`the slider at ${at} led to no ${selector}`);
+      if (performance.now() - start > 120_000) throw new Error(`${query ?? at} led to no ${selector}`);
       await new Promise(requestAnimationFrame);
     }
     return performance.now() - start;
   };
-  const slider = document.querySelector(".plot-slider input");
-  const start = performance.now();
-  slider.value = at;
-  slider.dispatchEvent(new Event("input", { bubbles: true }));
-  const curve = `.plot-table tr:last-child[data-curve*="${at}"] button`;
-  return [await until(curve), await until(`[data-complete=true] ${curve}`)];
+
+  if (query) {
+    history.pushState(null, "", query);
+    dispatchEvent(new PopStateEvent("popstate"));
+  } else {
+    const slider = document.querySelector(".plot-slider input");
+    slider.value = at;
+    slider.dispatchEvent(new Event("input", { bubbles: true }));
+  }
+  const result = query ? ".plot-table button" : `.plot-table tr:last-child[data-curve*="${at}"] button`;
+  return [await until(result), await until(`[data-complete=true] ${result}`)];
 }
 
 export function measuring({ fresh, spread }) {
-  const slides = (query, places) =>
+  const describe = (times) => ["first result", "all trials"].map((name, column) => `${name}: ${spread(times.map((row) => row[column]), 0)} ms`);
+  const slide = (query, places) =>
     fresh(async (page) => {
-      await complete(page);
+      await filled(page);
       const times = [];
-      for (const at of places) times.push(await page.evaluate(slide, at));
-      return [`first curve: ${spread(times.map(([first]) => first), 0)} ms`, `all runs: ${spread(times.map(([, all]) => all), 0)} ms`];
+      for (const at of places) times.push(await page.evaluate(timeChange, { at }));
+      return describe(times);
     }, query);
-  const anew = () =>
-    fresh(async (page) => {
-      await page.locator(".plot").waitFor();
-      const start = performance.now();
-      await complete(page);
-      return [`with the start of the worker: ${Math.round(performance.now() - start)} ms`];
-    }, "?measure=failover&trials=6000");
+  const visit = async (query) => {
+    const times = [];
+    while (times.length < VISITS) times.push(await fresh((page) => started(page).then(() => page.evaluate(timeChange, { query })), "?learn"));
+    return describe(times);
+  };
   return [
-    ["Experiments: the slider of Figure 16", () => slides("?measure=figure-16", [220, 250, 350, 400, 450])],
-    ["Experiments: the slider of the challenge", () => slides("?measure=continent", [210, 310, 410, 510, 610])],
-    ["Experiments: 6,000 failovers at 150–300 ms", anew],
+    ["Experiments: the slider of Figure 16", () => slide("?measure=figure-16", [220, 250, 350, 400, 450])],
+    ["Experiments: the slider of the challenge", () => slide("?measure=continent", [210, 310, 410, 510, 610])],
+    ["Experiments: 60,000 failovers, with the workers' start", () => visit("?measure=failover&vary=timeout=150,160,170,180,190,200&trials=10000")],
   ];
 }

@@ -81,8 +81,8 @@ test("every script, style and module has a hash in its path, except those that o
 });
 
 test("our modules have no path of the builder's machine", async () => {
-  const modules = (await listFiles(DIST)).filter((name) => /(^page-\w+|judge_bg)\.wasm$/.test(name));
-  assert.equal(modules.length, 2);
+  const modules = (await listFiles(DIST)).filter((name) => /(^page-\w+|^trials-\w+|judge_bg)\.wasm$/.test(name));
+  assert.equal(modules.length, 3);
   for (const name of modules) {
     const bytes = await readFile(join(DIST, name));
     for (const path of [join(homedir(), ".rustup"), join("registry", "src")]) assert.ok(!bytes.includes(path), `${name} has ${path}`);

@@ -13,7 +13,8 @@ const GOLDEN = "?measure=figure-16&limit=1000&vary=election=150-150,150-300&tria
 /** A write takes four times the latency. */
 const EXACT = "?measure=commit&fsync=0&trials=20&vary=latency=5&slider=latency={1..50}&at=10";
 
-const complete = (page) => page.locator(".plot-panel[data-complete=true]").waitFor();
+const complete = (page) => page.locator(".plot-panel[data-filled=true]").waitFor();
+const listDots = (page) => page.locator(".plot-dot").evaluateAll((dots) => dots.map((dot) => `${dot.getAttribute("cx")} ${dot.getAttribute("cy")}`));
 const cell = (page, curve, statistic) => page.locator(`tr[data-curve="${curve}"] [data-statistic=${statistic}]`);
 const point = (page) => page.locator("#plot-point").textContent();
 
@@ -40,6 +41,7 @@ test("the page measures what the command line does, and saves it", async (t) => 
 
 test("a point opens its run just before the crash, and Back returns to the same plot", async (t) => {
   const page = await openPlot(t, "?measure=failover&vary=timeout=50,150&trials=100");
+  await page.locator("[data-do=plot-view]").click();
   const box = await page.locator(".plot").boundingBox();
   for (const [x, y] of withLong([[0.2, 0.7]], [[0.9, 0.1]])) {
     await page.mouse.move(box.x + x * box.width, box.y + y * box.height);
@@ -57,6 +59,7 @@ test("a point opens its run just before the crash, and Back returns to the same 
     assert.equal(Math.floor((state.nowUs - crashed.nowUs) / 1000), Math.floor(shownMs));
     await page.goBack();
     await complete(page);
+    assert.deepEqual(await listDots(page), []);
   }
 });
 
@@ -73,26 +76,76 @@ test("the slider changes its curve and the address, which a reload and another l
   assert.deepEqual(await page.locator("[data-statistic=p99]").allTextContents(), ["20 ms", "120 ms"]);
 });
 
-test("keys move along and between the curves, and open a run", async (t) => {
+test("the slider stands under its dot, and leaves one only where it comes to rest", async (t) => {
+  const page = await openPlot(t, EXACT, { realClock: true });
+  const before = await listDots(page);
+  assert.equal(before.length, 11);
+  const slider = page.getByRole("slider");
+  const track = await slider.boundingBox();
+  const dot = await page.locator(".plot-dot").nth(9).boundingBox();
+  await page.mouse.move(track.x + track.width / 5, track.y + track.height / 2);
+  await page.mouse.down();
+  await page.mouse.move(dot.x + dot.width / 2, track.y + track.height / 2, { steps: 4 });
+  await page.mouse.up();
+  assert.equal(await slider.inputValue(), "45");
+  await slider.fill("12");
+  await slider.fill("50");
+  await complete(page);
+  assert.deepEqual((await listDots(page)).toSpliced(3, 1), before);
+  assert.deepEqual(await slider.boundingBox(), track);
+});
+
+test("keys move among the dots and along the curves, and open a trial, whose note stays behind", async (t) => {
   const page = await openPlot(t, EXACT);
   const after = (key) => page.locator(".plot").press(key).then(() => point(page));
-  assert.equal(await after("ArrowLeft"), "10 ms, run 19 of 20: 40 ms (seed 19)");
-  assert.equal(await after("ArrowDown"), "5 ms, run 19 of 20: 20 ms (seed 19)");
-  assert.equal(await after("Home"), "5 ms, run 1 of 20: 20 ms (seed 1)");
+  assert.match(await after("ArrowRight"), /^15 ms.*: 60 ms \(seed 10\)/);
+  assert.match(await after("ArrowUp"), /^15 ms.*: 60 ms \(seed 20\)/);
+  await page.locator("[data-do=plot-view]").press("Enter");
+  assert.match(await after("ArrowLeft"), /^10 ms.*: 40 ms \(seed 19\)/);
+  assert.match(await after("ArrowDown"), /^5 ms.*: 20 ms \(seed 19\)/);
+  assert.match(await after("Home"), /^5 ms.*: 20 ms \(seed 1\)/);
   await page.keyboard.press("Enter");
-  await page.getByText("5 ms, run 1 of 20: 20 ms (seed 1). Press Play").first().waitFor();
+  await page.getByText("20 ms (seed 1). Press Play").first().waitFor();
+  await page.goBack();
+  await complete(page);
+  assert.equal(await page.getByText("Press Play").count(), 0);
+});
+
+test("a presented plot has large labels, a dot opens its median trial, and I ends and begins the presentation", async (t) => {
+  const page = await openPlot(t, `${EXACT}&present`, { size: SIZES.tablet });
+  await eventually(async () => (await page.locator(".plot-axes text").first().boundingBox())?.height >= 22, "large labels");
+  const dot = await page.locator(".plot-dot").nth(8).boundingBox();
+  await page.mouse.click(dot.x + dot.width / 2, dot.y + dot.height / 2);
+  await page.locator(".present .time-bar").waitFor();
+  const { setup } = await call(page, "recording");
+  assert.deepEqual([setup.seed, setup.options.link.latency.minUs], ["10", 40_000]);
+  await page.locator("[data-do=plot-back]").click();
+  for (const screen of [".measure-screen", ".present"]) {
+    await page.keyboard.press("i");
+    await page.locator(`${screen} .plot`).waitFor();
+  }
+});
+
+test("a failed download of the workers' module is reported, and Continue tries again", async (t) => {
+  const prepare = (page) => page.route("**/trials-*.wasm", (route) => route.fulfill({ status: 404 }));
+  const page = await open(t, { query: EXACT, tools: false, prepare, expected: [/404/] });
+  await page.locator(".plot-panel [role=alert]").getByText("HTTP 404").waitFor();
+  await page.unroute("**/trials-*.wasm");
+  await page.getByRole("button", { name: "Continue" }).click();
+  await complete(page);
 });
 
 test("a long experiment fills in, stops, continues, and ends with its screen", async (t) => {
-  const page = await open(t, { query: "?measure=availability&trials=10000", tools: false });
+  const page = await open(t, { query: "?measure=availability&duration=60000&trials=10000", tools: false });
   const done = () => page.locator(".plot-progress progress").evaluate((bar) => bar.value);
   await cell(page, "servers=5", "median").waitFor();
   await page.getByRole("button", { name: "Stop" }).click();
   const stopped = await done();
-  await page.locator("#plot-point").getByText("the worst run").waitFor();
-  assert.match(await save(page, "plot-svg"), /of 10,000 runs/);
+  await page.locator("#plot-point").getByText("the worst trial").waitFor();
+  assert.match(await save(page, "plot-svg"), /of 10,000 trials/);
   await page.getByRole("button", { name: "Continue" }).click();
-  await eventually(async () => (await done()) > stopped + 100, "more runs");
+  await eventually(async () => (await done()) > stopped + 100, "more trials");
+  assert.equal(page.workers().length, await page.evaluate(() => navigator.hardwareConcurrency));
   await page.locator("[data-do=explore]").click();
   await workersGone(page);
 });
@@ -129,6 +182,9 @@ test("a wrong address names the cause, and its text can be mended", async (t) =>
   await complete(page);
   assert.equal(await page.locator(".plot-table tbody tr").count(), 2);
   assert.equal(await page.locator(".measure-screen [role=alert]:visible").count(), 0);
+  await page.getByRole("button", { name: "Failover time" }).click();
+  await page.waitForURL(/measure=failover&vary=servers/);
+  await page.locator(".measure-parameters").getByText(/\btimers\b/).waitFor();
 });
 
 test("Examples and Learn lead to the plot, which fits a phone and opens a run by touch", async (t) => {
@@ -163,9 +219,16 @@ test("a lesson measures after the prediction, plays a run, and counts only the l
   await press(page, "lesson-retry");
   await page.getByRole("slider").fill("120");
   await solved(page);
+  await complete(page);
+  assert.equal((await listDots(page)).length, 2);
+  assert.equal(await page.locator(".plot-target").textContent(), "target: 400 ms");
+  await page.locator(".plot-finding").getByText(await cell(page, "election=120-240", "median").textContent()).waitFor();
   await accessibleInBothThemes(page, "#main");
   await page.locator("[data-do=plot-watch]").click();
   await playUntil(page, () => !window.wavetank.state().servers[0].up);
+  await page.locator("[data-log=S2]").first().waitFor();
+  await page.locator(".time-bar").fill("0");
+  assert.ok((await call(page, "state")).servers[0].up);
   await page.locator("[data-do=plot-back]").press("Enter");
   await eventually(() => page.evaluate(() => document.activeElement.matches(".plot")), "the plot has the focus");
   await press(page, "lesson-next");

@@ -143,8 +143,10 @@ fn clippy_native() -> TaskResult {
 fn clippy_wasm() -> TaskResult {
     let mut clippy = cargo();
     clippy.args(["clippy", "--quiet", "--features", "page,npm"]).args(setup::FOR_WASM);
-    run(clippy
-        .args(["--lib", "--bin", "page", "--bin", "judge", "--test", "browser", "--", "-D", "warnings"]))
+    run(clippy.args([
+        "--lib", "--bin", "page", "--bin", "judge", "--bin", "trials", "--test", "browser", "--", "-D",
+        "warnings",
+    ]))
 }
 
 /// Runs rustdoc with the features of the page and the npm package, so that it covers every module.

@@ -5,7 +5,7 @@ use super::job_update::{JobUpdate, SearchJobProgress, SearchJobResult, ShrinkJob
 use super::linearizability::check_history;
 use super::log_import::import_logs;
 use super::run_export::{self, ExportRequest};
-use super::{experiment_trials, teacher_jobs};
+use super::teacher_jobs;
 use crate::check::Property;
 use crate::check::goal::Goal;
 use crate::explore::{
@@ -52,8 +52,6 @@ pub enum WorkerJob {
     GradeCourse(Vec<String>),
     /// Extracts the students' server code from the attached files.
     Servers,
-    /// Some trials of an experiment: its text, the index of a setting, and the first trial.
-    Measure(String, usize, u32),
 }
 
 impl WorkerJob {
@@ -157,7 +155,6 @@ pub fn run(job: WorkerJob, files: &[File], report: &dyn Fn(JobUpdate)) {
             teacher_jobs::grade(&name, &lesson, address.as_deref(), files, report)
         }
         WorkerJob::Lesson(text) => Ok(teacher_jobs::list_lesson_errors(&text, report)),
-        WorkerJob::Measure(text, setting, first) => experiment_trials::run_trials(&text, setting, first),
     };
     report(result.unwrap_or_else(JobUpdate::Failed));
 }

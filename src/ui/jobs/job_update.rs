@@ -1,6 +1,7 @@
 //! The messages that the web worker sends to the page: progress and results.
 
 use crate::check::Property;
+use crate::explore::measure::TrialOutcome;
 use crate::grading::MarkSheet;
 use crate::import::ClusterLogView;
 use crate::timeline::{Caption, Recording};
@@ -48,8 +49,8 @@ pub enum JobUpdate {
     Graded(Box<ClassGradeReport>),
     /// The marks of a class in a course, with the servers that are still to be tested.
     Marked(Box<MarkSheet>),
-    /// The values of some trials. The worker waits for the next job.
-    Measured(Vec<Option<u32>>),
+    /// The outcomes of a batch, from `src/bin/trials.rs`. The worker waits for the next batch.
+    Measured(Vec<TrialOutcome>),
     /// The job failed, with this message.
     Failed(String),
 }

@@ -1,7 +1,6 @@
 //! Background jobs: long computations in a web worker, and learners' code in a sandbox.
 
 pub mod editor_bindings;
-mod experiment_trials;
 pub mod fuzz;
 pub mod guest_lookahead;
 pub mod job_hook;

@@ -1,8 +1,9 @@
 //! Both ends of the web worker. The worker loads the page's own WebAssembly module, which finds no window and
-//! waits for jobs. Jobs and updates are sent as JSON.
+//! waits for a job, or else the module of trials. Jobs and updates are sent as JSON.
 
 use super::job_runner::{self, WorkerJob};
 use super::job_update::JobUpdate;
+use crate::explore::measure::TrialBatch;
 use crate::i18n::{self, say};
 use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::files::get_property;
@@ -11,6 +12,7 @@ use crate::ui::browser::{dom, fetch};
 use gloo_events::EventListener;
 use gloo_utils::document;
 use js_sys::{Array, Function, Object, Reflect};
+use serde::Serialize;
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -23,12 +25,9 @@ const WORK: &str = "wavetankWork";
 
 /// The worker's entry point: registers the function that runs jobs.
 pub fn serve() {
-    let work = Closure::<dyn Fn(String, Option<String>, Function, Array)>::new(
-        |job: String, words: Option<String>, post: Function, files: Array| {
-            // Only the first job comes with the translation catalogue.
-            if let Some(words) = words {
-                i18n::set_catalogue(&words);
-            }
+    let work = Closure::<dyn Fn(String, String, Function, Array)>::new(
+        |job: String, words: String, post: Function, files: Array| {
+            i18n::set_catalogue(&words);
             let files: Vec<File> = files.iter().filter_map(|file| file.dyn_into().ok()).collect();
             let report = |update: JobUpdate| {
                 let text = serde_json::to_string(&update).unwrap_or_default();
@@ -56,9 +55,23 @@ impl WorkerHandle {
     /// gets the error at once.
     #[must_use]
     pub fn start(job: &WorkerJob, files: &[File], report: Box<dyn Fn(JobUpdate)>) -> Option<WorkerHandle> {
-        let worker =
-            spawn(job, files).map_err(|_| report(JobUpdate::Failed(say!("run-no-worker").into()))).ok()?;
+        let language = if job.is_for_programs() { &ENGLISH } else { PageLanguage::current() };
+        let catalogue = language.meta_name();
+        let assets = [("module", "page-module"), ("wasm", "page-wasm"), ("catalogue", catalogue.as_str())];
+        let Ok(worker) = pack(job, files).and_then(|message| spawn(&message, &assets)) else {
+            report(JobUpdate::Failed(say!("run-no-worker").into()));
+            return None;
+        };
+        Some(WorkerHandle::listen_to(worker, report))
+    }
 
+    /// Starts a worker that runs batches of trials, and answers them in order.
+    pub fn start_trials(first: &TrialBatch, report: Box<dyn Fn(JobUpdate)>) -> Result<WorkerHandle, JsValue> {
+        let assets = [("module", "page-trials-module"), ("wasm", "page-trials-wasm")];
+        Ok(WorkerHandle::listen_to(spawn(&pack(first, &[])?, &assets)?, report))
+    }
+
+    fn listen_to(worker: Worker, report: Box<dyn Fn(JobUpdate)>) -> WorkerHandle {
         let running = worker.clone();
         let report = Rc::new(move |update: JobUpdate| {
             if update.is_result() {
@@ -84,12 +97,12 @@ impl WorkerHandle {
             report_error(JobUpdate::Failed(say!("run-worker-failed", why).into()));
         });
 
-        Some(WorkerHandle { worker, _listeners: [on_message, on_error] })
+        WorkerHandle { worker, _listeners: [on_message, on_error] }
     }
 
-    /// Sends another job to a worker that is still running.
-    pub fn send(&self, job: &WorkerJob) -> Result<(), JsValue> {
-        self.worker.post_message(&pack(job, &[])?.into())
+    /// Sends another batch to a worker that runs trials.
+    pub fn send_trials(&self, batch: &TrialBatch) -> Result<(), JsValue> {
+        self.worker.post_message(&pack(batch, &[])?.into())
     }
 }
 
@@ -99,22 +112,20 @@ impl Drop for WorkerHandle {
     }
 }
 
-fn spawn(job: &WorkerJob, files: &[File]) -> Result<Worker, JsValue> {
+/// Starts a worker with its first message. Each asset is a field to add, and the `<meta>` element with its address.
+fn spawn(message: &Object, assets: &[(&str, &str)]) -> Result<Worker, JsValue> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     let worker = Worker::new_with_options(&read_address("page-worker")?, &options)?;
 
-    let message = pack(job, files)?;
-    let set = |name: &str, value: JsValue| Reflect::set(&message, &name.into(), &value);
-    set("module", read_address("page-module")?.into())?;
-    set("wasm", read_address("page-wasm")?.into())?;
-    let language = if job.is_for_programs() { &ENGLISH } else { PageLanguage::current() };
-    set("catalogue", read_address(&language.meta_name())?.into())?;
-    worker.post_message(&message)?;
+    for &(field, meta_name) in assets {
+        Reflect::set(message, &field.into(), &read_address(meta_name)?.into())?;
+    }
+    worker.post_message(message)?;
     Ok(worker)
 }
 
-fn pack(job: &WorkerJob, files: &[File]) -> Result<Object, JsValue> {
+fn pack(job: &impl Serialize, files: &[File]) -> Result<Object, JsValue> {
     let message = Object::new();
     let job = serde_json::to_string(job).map_err(|why| why.to_string())?;
     Reflect::set(&message, &"job".into(), &job.into())?;

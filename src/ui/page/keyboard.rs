@@ -110,7 +110,10 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
         return false;
     }
 
-    if matches!(page.screen, ScreenRoute::Measure(_)) && !opens_palette {
+    if matches!(page.screen, ScreenRoute::Measure(_))
+        && !opens_palette
+        && !["I", "Esc"].contains(&name.as_str())
+    {
         // The arrow keys stay with the plot and its slider.
         return page.layout == PageDisplayMode::Embed && forward_to_parent_page(page, &event.key());
     }

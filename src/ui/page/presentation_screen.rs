@@ -32,8 +32,10 @@ pub fn PresentationScreen() -> Html {
     let page = use_page();
     let walkthrough = use_view(|run_store| run_store.walkthrough());
     let is_presented = page.layout == PageDisplayMode::Present;
+    let trial_controls = measure::draw_trial_controls(&page);
     // A walkthrough is moved by its steps, and its captions need the room.
-    let has_cluster_controls = is_presented && (walkthrough.is_none() || page.partition.is_some());
+    let has_cluster_controls =
+        is_presented && (walkthrough.is_none() && trial_controls.is_none() || page.partition.is_some());
     html! {
         <>
             <main class={classes!("show", page.layout.class())} id="main">
@@ -53,7 +55,7 @@ pub fn PresentationScreen() -> Html {
                         { commands::draw_named("previous-step") }
                         { commands::draw_named("play") }
                         { commands::draw_named(if is_presented && walkthrough.is_none() { "next-caption" } else { "next-step" }) }
-                        { measure::draw_back_button(&page).unwrap_or_else(|| exit_button(page.layout)) }
+                        { trial_controls.unwrap_or_else(|| exit_button(page.layout)) }
                     </nav>
                 </div>
             </main>

@@ -3,6 +3,7 @@
 use super::app::{App, AppProps};
 use super::{router, storage_and_history, window_api};
 use crate::i18n;
+use crate::learn::page_address::PageAddress;
 use crate::sim::Setup;
 use crate::timeline::StartState;
 use crate::ui::browser::dom;
@@ -110,7 +111,13 @@ async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
 
     saved_runs::install(&run_store);
     let is_embedded = wanted.as_ref().is_some_and(|wanted| wanted.embed);
-    let layout = if is_embedded { PageDisplayMode::Embed } else { PageDisplayMode::Workbench };
+    let layout = if is_embedded {
+        PageDisplayMode::Embed
+    } else if PageAddress::parse(&address_bar::query()).is_presented() {
+        PageDisplayMode::Present
+    } else {
+        PageDisplayMode::Workbench
+    };
     if is_embedded {
         run_store.mute_notes();
     }

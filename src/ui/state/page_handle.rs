@@ -233,7 +233,7 @@ impl PageHandle {
             return self.update(|state| state.console_requests += 1);
         }
 
-        let presents_explore = change == PageStateChange::Present(true) && !screen.is_lesson();
+        let presents_explore = change == PageStateChange::Present(true) && !screen.is_embeddable();
         if (change.needs_explore() || presents_explore) && *screen != ScreenRoute::Explore {
             if change.is_about_the_run() {
                 self.continue_in_explore(RunAuthor::Page)

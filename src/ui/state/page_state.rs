@@ -236,6 +236,7 @@ impl PageState {
             ScreenRoute::Explore => is_basic || self.partition.is_some() && key.parse::<u8>().is_ok(),
             // A lesson has no menu from which to present it.
             ScreenRoute::Lesson(_) => is_basic || key == "I",
+            ScreenRoute::Measure(_) => key == "I",
             _ => key == "?",
         }
     }
@@ -259,7 +260,7 @@ impl PageState {
         self.diagram_open = false;
         self.arrangement = None;
         self.list = None;
-        if self.layout == PageDisplayMode::Present && !screen.is_lesson() && screen != ScreenRoute::Explore {
+        if self.layout == PageDisplayMode::Present && !screen.is_embeddable() {
             self.layout = PageDisplayMode::Workbench;
         }
         self.screen = screen;

@@ -97,8 +97,8 @@ measure-trials-each = { $trials ->
    *[other] { $trials } trials each
 }
 measure-y-axis = { $metric ->
-    [availability] runs at least this good
-   *[other] runs done by then
+    [availability] Share of trials at least this good
+   *[other] Cumulative share of trials
 }
 measure-share = { $name ->
     [none] 0%
@@ -185,7 +185,7 @@ measure-advise-defaults = Set defaults=2 to leave that out.
 
 ## The page
 
-measure-heading = A thousand runs at once
+measure-heading = A thousand trials at once
 measure-preset = { $name ->
     [figure-16] Why are timeouts random? (Figure 16, top)
     [figure-16-scale] How short can a timeout be? (Figure 16, bottom)
@@ -197,11 +197,11 @@ measure-preset = { $name ->
    *[other] Your own experiment
 }
 measure-example = Figure 16: a thousand elections
-measure-about = Plot what usually happens, and watch any one of the runs.
+measure-about = Plot what usually happens, and watch any one of the trials.
 measure-choose = Experiment
-measure-plot = The plot. Left and right move along a curve, up and down change the curve, and Enter opens the run.
-measure-predict-first = The runs begin when you have answered.
-measure-watch = Watch this run
+measure-plot = The plot. Left and right move along a curve, up and down change the curve, and Enter opens the trial.
+measure-predict-first = The trials begin when you have answered.
+measure-watch = Watch this trial
 measure-stop = Stop
 measure-resume = Continue
 measure-column = { $name ->
@@ -216,7 +216,7 @@ measure-not-saved = The browser did not take the file. Allow downloads, and try 
 measure-copy = Copy link
 measure-not-copied = The link is in the address bar: copy it from there.
 measure-change = Change the experiment
-measure-change-about = The first line is failover, commit or availability. Each other line sets one thing; times are in milliseconds. The same lines work in a lesson's “measure” block.
+measure-change-about = The first line is failover, commit or availability. Each other line sets one parameter, as in latency=30-40; times without a unit are milliseconds. The same lines work in a lesson's “measure” block.
 measure-run = Measure
 measure-opened = { $point }. Press Play to watch it. Your browser's Back button returns to the plot.
 measure-back = Back to the plot

@@ -100,8 +100,8 @@ measure-condition = { $name ->
 measure-first-leader = 起初由 { $server } 领导
 measure-trials-each = 各试验 { $trials } 次
 measure-y-axis = { $metric ->
-    [availability] 不低于此值的运行
-   *[other] 此时已完成的运行
+    [availability] 不低于此值的试验比例
+   *[other] 试验的累计比例
 }
 measure-share = { $name ->
     [none] 0%
@@ -187,7 +187,7 @@ measure-advise-defaults = 设置 defaults=2 可将其排除。
 
 ## The page
 
-measure-heading = 一次看一千次运行
+measure-heading = 一次看一千次试验
 measure-preset = { $name ->
     [figure-16] 超时为什么要随机？（Figure 16 上图）
     [figure-16-scale] 超时可以多短？（Figure 16 下图）
@@ -199,11 +199,11 @@ measure-preset = { $name ->
    *[other] 你自己的实验
 }
 measure-example = Figure 16：一千次选举
-measure-about = 画出通常会发生什么，并观看其中任意一次运行。
+measure-about = 画出通常会发生什么，并观看其中任意一次试验。
 measure-choose = 实验
-measure-plot = 图表。左右方向键沿曲线移动，上下方向键切换曲线，Enter 打开该次运行。
-measure-predict-first = 先预测，然后开始运行。
-measure-watch = 观看这次运行
+measure-plot = 图表。左右方向键沿曲线移动，上下方向键切换曲线，Enter 打开该次试验。
+measure-predict-first = 先预测，然后开始试验。
+measure-watch = 观看这次试验
 measure-stop = 停止
 measure-resume = 继续
 measure-column = { $name ->
@@ -218,7 +218,7 @@ measure-not-saved = 浏览器没有接收文件。请允许下载后重试。
 measure-copy = 复制链接
 measure-not-copied = 链接就在地址栏中，请从那里复制。
 measure-change = 修改实验
-measure-change-about = 第一行是 failover、commit 或 availability。其余每行设置一项，时间以毫秒为单位。同样的几行也可以写在课程的“measure”块中。
+measure-change-about = 第一行是 failover、commit 或 availability。其余每行设置一个参数，例如 latency=30-40；不带单位的时间按毫秒计。同样的几行也可以写在课程的“measure”块中。
 measure-run = 测量
 measure-opened = { $point }。按“播放”观看。浏览器的“后退”按钮可回到图表。
 measure-back = 返回图表

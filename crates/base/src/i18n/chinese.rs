@@ -18,6 +18,7 @@ pub const CHINESE: &[&str] = &[
     include_str!("../../../../static/words/zh/learn.ftl"),
     include_str!("../../../../static/words/zh/measure.ftl"),
     include_str!("../../../../static/words/zh/panels.ftl"),
+    include_str!("../../../../static/words/zh/plot.ftl"),
     include_str!("../../../../static/words/zh/properties.ftl"),
     include_str!("../../../../static/words/zh/questions.ftl"),
     include_str!("../../../../static/words/zh/rules.ftl"),

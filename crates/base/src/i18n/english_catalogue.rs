@@ -18,6 +18,7 @@ pub(super) const ENGLISH: &[&str] = &[
     include_str!("../../../../static/words/en/learn.ftl"),
     include_str!("../../../../static/words/en/measure.ftl"),
     include_str!("../../../../static/words/en/panels.ftl"),
+    include_str!("../../../../static/words/en/plot.ftl"),
     include_str!("../../../../static/words/en/properties.ftl"),
     include_str!("../../../../static/words/en/questions.ftl"),
     include_str!("../../../../static/words/en/rules.ftl"),

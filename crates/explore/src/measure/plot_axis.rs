@@ -1,4 +1,4 @@
-//! The horizontal axis of a plot, on which worse is always further right.
+//! The axis of a plot's measured values, from the best to the worst.
 
 use super::metric::{MILLION, TrialMetric};
 use std::ops::RangeInclusive;
@@ -42,6 +42,16 @@ impl MetricPlotAxis {
         MetricPlotAxis { least, most, is_logarithmic: false, ticks }
     }
 
+    /// Like [`MetricPlotAxis::new`], but a linear axis begins at zero, so that small differences look small.
+    pub(super) fn from_zero_if_linear(
+        metric: TrialMetric,
+        costs: RangeInclusive<u32>,
+        ticks_max: u64,
+    ) -> MetricPlotAxis {
+        let axis = MetricPlotAxis::new(metric, costs.clone(), ticks_max);
+        if axis.is_logarithmic { axis } else { MetricPlotAxis::new(metric, 0..=*costs.end(), ticks_max) }
+    }
+
     fn logarithmic(low: u64, high: u64, ticks_max: u64) -> MetricPlotAxis {
         let least = list_round_numbers().rfind(|round| *round <= low).unwrap_or(low);
         let most = list_round_numbers().find(|round| *round >= high).unwrap_or(high);
@@ -50,6 +60,10 @@ impl MetricPlotAxis {
             ticks.retain(|tick| *tick == 10_u64.pow(tick.ilog10()));
         }
         MetricPlotAxis { least, most, is_logarithmic: true, ticks }
+    }
+
+    pub(super) fn covers(&self, cost: u32) -> bool {
+        (self.least..=self.most).contains(&cost.into())
     }
 
     /// Returns the position of `cost` on the axis, from 0 to 1.

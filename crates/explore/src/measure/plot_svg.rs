@@ -9,17 +9,29 @@ use crate::i18n::say;
 use crate::layout::escape_xml;
 
 const COLOURS: [&str; SETTINGS_MAX] = ["#7a3b8f", "#8a5a00", "#0b6b4a", "#a8326e", "#445867", "#075a9c"];
-const FILE_SIZE_PX: (f64, f64) = (800.0, 420.0);
+pub(super) const FILE_SIZE_PX: (f64, f64) = (800.0, 420.0);
 const LINE_PX: f64 = 19.0;
+/// The attributes of a label that stays legible over lines.
+pub(super) const HALO: &str = r##"class="plot-label" font-weight="600" stroke="#ffffff" stroke-width="4" stroke-linejoin="round" paint-order="stroke""##;
 
-fn open_svg((width, height): (f64, f64)) -> String {
+pub(super) fn open_svg((width, height): (f64, f64)) -> String {
     format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width:.0} {height:.0}" width="{width:.0}" height="{height:.0}" font-family="sans-serif" font-size="{FONT_PX}">"#
     )
 }
 
-fn draw_text((x, y): (f64, f64), attributes: &str, text: &str) -> String {
+pub(super) fn draw_text((x, y): (f64, f64), attributes: &str, text: &str) -> String {
     format!(r#"<text x="{x:.1}" y="{y:.1}" {attributes}>{}</text>"#, escape_xml(text))
+}
+
+pub(super) fn draw_coloured(index: usize, shapes: &str) -> String {
+    format!(r#"<g class="curve-{index}" color="{}" fill="currentColor">{shapes}</g>"#, COLOURS[index])
+}
+
+pub(super) fn draw_axis_group(grid: &str, texts: &str) -> String {
+    format!(
+        r##"<path class="plot-grid" d="{grid}" stroke="#d5dee4"/><g class="plot-axes" fill="#445867">{texts}</g>"##
+    )
 }
 
 fn draw_dot((x, y): (f64, f64), radius: f64) -> String {
@@ -38,36 +50,38 @@ fn wrap_text(text: &str, width: f64) -> Vec<String> {
     lines
 }
 
+/// Puts the shapes of a plot into a file, between the texts about its results.
+pub(super) fn draw_file(results: &ExperimentResults, (done, all): (usize, usize), shapes: &str) -> String {
+    let (width, plot_height) = FILE_SIZE_PX;
+    let partial = (done < all).then(|| say!("measure-progress", done, all).to_string());
+    let above = results.finding().map(String::from).into_iter().chain(partial);
+    let above: Vec<String> = above.flat_map(|text| wrap_text(&text, width)).collect();
+    let below = wrap_text(&results.conditions(), width);
+
+    let plot_top = 36.0 + LINE_PX * above.len() as f64;
+    let draw_lines = |lines: &[String], top: f64| -> String {
+        (0..).zip(lines).map(|(n, line)| draw_text((12.0, top + LINE_PX * f64::from(n)), "", line)).collect()
+    };
+
+    let title = results.title().to_string();
+    format!(
+        r##"{}<title>{}</title><rect width="100%" height="100%" fill="#ffffff"/><g fill="#12202b">{}{}{}</g><g transform="translate(0 {plot_top})">{}</g></svg>{}"##,
+        open_svg((width, plot_top + plot_height + LINE_PX * (below.len() + 1) as f64)),
+        escape_xml(&title),
+        draw_text((12.0, 24.0), r#"font-size="16" font-weight="bold""#, &title),
+        draw_lines(&above, 46.0),
+        draw_lines(&below, plot_top + plot_height + LINE_PX),
+        shapes,
+        '\n',
+    )
+}
+
 impl ExperimentResults {
     /// Returns a standalone SVG file with the title, the summary sentence, the plot and the conditions.
     #[must_use]
     pub fn to_svg(&self) -> String {
-        let (width, plot_height) = FILE_SIZE_PX;
-        let (done, all) = self.progress();
-        let partial = (done < all).then(|| say!("measure-progress", done, all).to_string());
-        let above = self.finding().map(String::from).into_iter().chain(partial);
-        let above: Vec<String> = above.flat_map(|text| wrap_text(&text, width)).collect();
-        let below = wrap_text(&self.conditions(), width);
-
-        let plot_top = 36.0 + LINE_PX * above.len() as f64;
-        let draw_lines = |lines: &[String], top: f64| -> String {
-            (0..)
-                .zip(lines)
-                .map(|(n, line)| draw_text((12.0, top + LINE_PX * f64::from(n)), "", line))
-                .collect()
-        };
-
-        let title = self.title().to_string();
-        format!(
-            r##"{}<title>{}</title><rect width="100%" height="100%" fill="#ffffff"/><g fill="#12202b">{}{}{}</g><g transform="translate(0 {plot_top})">{}</g></svg>{}"##,
-            open_svg((width, plot_top + plot_height + LINE_PX * (below.len() + 1) as f64)),
-            escape_xml(&title),
-            draw_text((12.0, 24.0), r#"font-size="16" font-weight="bold""#, &title),
-            draw_lines(&above, 46.0),
-            draw_lines(&below, plot_top + plot_height + LINE_PX),
-            CumulativePlot::new(self, width, plot_height).draw(),
-            '\n',
-        )
+        let (width, height) = FILE_SIZE_PX;
+        draw_file(self, self.progress(), &CumulativePlot::new(self, width, height).draw())
     }
 }
 
@@ -92,8 +106,7 @@ impl CumulativePlot {
     }
 
     fn colour(&self, curve: usize, shapes: &str) -> String {
-        let index = self.colour_index(curve);
-        format!(r#"<g class="curve-{index}" color="{}" fill="currentColor">{shapes}</g>"#, COLOURS[index])
+        draw_coloured(self.colour_index(curve), shapes)
     }
 
     fn draw_axes(&self) -> String {
@@ -125,9 +138,7 @@ impl CumulativePlot {
             texts += &draw_text((self.size.0, top - 9.0), r#"text-anchor="end""#, &text);
         }
 
-        format!(
-            r##"<path class="plot-grid" d="{grid}" stroke="#d5dee4"/><g class="plot-axes" fill="#445867">{texts}</g>"##
-        )
+        draw_axis_group(&grid, &texts)
     }
 
     fn draw_curve(&self, curve: usize) -> String {
@@ -160,9 +171,7 @@ impl CumulativePlot {
 /// Draws a label with a halo, and a short line to its curve.
 fn draw_label(CurveLabel { text, anchor: (x, y), is_left, .. }: &CurveLabel) -> String {
     let (gap, anchor) = if *is_left { (-LABEL_GAP_PX, "end") } else { (LABEL_GAP_PX, "start") };
-    let attributes = format!(
-        r##"class="plot-label" text-anchor="{anchor}" font-weight="600" stroke="#ffffff" stroke-width="4" stroke-linejoin="round" paint-order="stroke""##
-    );
+    let attributes = format!(r#"text-anchor="{anchor}" {HALO}"#);
     let text = draw_text((x + gap, y + 4.5), &attributes, text);
     format!(r#"{text}<path d="M{x:.1} {y:.1}h{:.1}" stroke="currentColor" stroke-width="1.5"/>"#, 0.75 * gap)
 }

@@ -10,8 +10,10 @@ use crate::spelling::{nearest, shortened_to};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 /// The parameters that choose a screen, or apply to all screens. `static/boot.js` reads `lang`.
-const SCREEN_NAMES: [&str; 11] =
-    ["lesson", "step", "write", "stages", "measure", "learn", "explore", "grade", "import", "embed", "lang"];
+const SCREEN_NAMES: [&str; 12] = [
+    "lesson", "step", "write", "stages", "measure", "learn", "explore", "grade", "import", "embed",
+    "present", "lang",
+];
 /// The parameters of Explore's run, besides the simulator's options.
 const RUN_NAMES: [&str; 9] = ["servers", "sites", "rtt", "seed", "preset", "off", "state", "show", "do"];
 
@@ -114,7 +116,17 @@ impl PageAddress {
     /// Whether the page is to be shown inside another one.
     #[must_use]
     pub fn is_embedded(&self) -> bool {
-        self.get("embed").is_some_and(|value| !matches!(value, "0" | "no" | "off"))
+        self.is_on("embed")
+    }
+
+    /// Whether the page is to open as a presentation.
+    #[must_use]
+    pub fn is_presented(&self) -> bool {
+        self.is_on("present")
+    }
+
+    fn is_on(&self, name: &str) -> bool {
+        self.get(name).is_some_and(|value| !matches!(value, "0" | "no" | "off"))
     }
 
     /// Returns the text of the experiment that the address describes, if it has `measure`.

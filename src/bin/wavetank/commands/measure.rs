@@ -8,11 +8,12 @@ use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
 use crate::shared_arguments::value_parsers::thread_count;
 use crate::terminal::StyledTerminalText;
-use clap::Args;
+use clap::{Args, ValueEnum};
 use serde::Serialize;
 use serde_json::Number;
 use wavetank::explore::measure::{
-    Experiment, ExperimentResults, PercentileStatistic, SettingTrialResults, TrialDistribution, preset_names,
+    Experiment, ExperimentResults, PercentileStatistic, SettingTrialResults, SweepCoverage, SweepResults,
+    TrialDistribution, preset_names,
 };
 
 #[derive(Args)]
@@ -26,7 +27,7 @@ pub struct MeasureArgs {
     /// Set a parameter in all settings, as in latency=30-40; can be repeated
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
-    /// Runs of each setting, at most 1000000 [default: 1000, or the preset's]
+    /// Trials of each setting, at most 1000000 [default: 1000, or the preset's]
     #[arg(long, value_name = "N")]
     trials: Option<String>,
     /// The first seed [default: 1]
@@ -35,18 +36,29 @@ pub struct MeasureArgs {
     /// Print the result as JSON
     #[arg(long)]
     json: bool,
-    /// Write every run's value as CSV
+    /// Write every trial's value as CSV
     #[arg(long, value_name = "FILE")]
     csv: Option<OutputFile>,
     /// Write the plot as SVG
     #[arg(long, value_name = "FILE")]
     svg: Option<OutputFile>,
-    /// Write the worst run, which opens on the page just before the moment that matters
+    /// What the SVG shows
+    #[arg(long, value_name = "VIEW", default_value = "curves", requires = "svg")]
+    plot: SvgPlotView,
+    /// Write the worst trial, which opens on the page just before the moment that matters
     #[arg(short, long, value_name = "FILE")]
     out: Option<OutputFile>,
     /// Number of threads [default: one per core]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
     threads: Option<u16>,
+}
+
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
+enum SvgPlotView {
+    /// A cumulative curve for each setting
+    Curves,
+    /// The median against the setting; also measures along the whole slider
+    Dots,
 }
 
 fn list_presets() -> String {
@@ -78,11 +90,14 @@ pub fn measure(arguments: &MeasureArgs) -> CliResult {
 
     interrupt::enable_graceful_stop();
     let mut progress = ProgressLine::new();
-    let results = ExperimentResults::new(experiment).complete(thread_count(arguments.threads), |results| {
-        let (done, all) = results.progress();
-        progress.show(|| format!("{done} of {all} runs"));
+    let mut go_on = |(done, all): (usize, usize)| {
+        progress.show(|| format!("{done} of {all} trials"));
         !interrupt::is_requested()
-    });
+    };
+    let threads = thread_count(arguments.threads);
+    let results = ExperimentResults::new(experiment).complete(threads, |results| go_on(results.progress()));
+    let sweep = (arguments.plot == SvgPlotView::Dots)
+        .then(|| SweepResults::new(results.clone(), SweepCoverage::WholeCurve).complete(threads, go_on));
     drop(progress);
 
     let distributions: Vec<TrialDistribution> =
@@ -94,11 +109,14 @@ pub fn measure(arguments: &MeasureArgs) -> CliResult {
     print_beside(&StyledTerminalText::plain(words), arguments.outputs())?;
 
     arguments.csv.iter().try_for_each(|path| path.write_text(&results.to_csv()))?;
-    arguments.svg.iter().try_for_each(|path| path.write_text(&results.to_svg()))?;
+    if let Some(path) = &arguments.svg {
+        path.write_text(&sweep.as_ref().map_or_else(|| results.to_svg(), SweepResults::to_svg))?;
+    }
     if let Some(path) = &arguments.out {
         record_worst(&results, &distributions).into_iter().try_for_each(|run| path.write_text(&run))?;
     }
-    Ok(if results.is_complete() { CliOutcome::Success } else { CliOutcome::Interrupted })
+    let is_complete = results.is_complete() && sweep.is_none_or(|sweep| sweep.is_complete());
+    Ok(if is_complete { CliOutcome::Success } else { CliOutcome::Interrupted })
 }
 
 /// Returns the worst trial of all settings as a JSON document that the page opens.
@@ -127,7 +145,7 @@ fn tabulate(results: &ExperimentResults, distributions: &[TrialDistribution]) ->
     let (done, all) = results.progress();
     let ending = match results.finding() {
         Some(finding) if done == all => finding.into(),
-        _ => format!("Stopped by Ctrl-C after {done} of {all} runs."),
+        _ => format!("Stopped by Ctrl-C after {done} of {all} trials."),
     };
     format!(
         "{}\n{}\n\n{}\n{ending}\n",

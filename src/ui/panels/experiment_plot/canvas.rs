@@ -1,7 +1,8 @@
-//! Draws a plot's curves and selected point, and handles pointer and keyboard input.
+//! Draws a plot and its selected point, and handles pointer and keyboard input.
 
+use super::plot_layout::PlotLayout;
 use super::point_selection::move_by_key;
-use crate::explore::measure::{CumulativePlot, PlotPoint};
+use crate::explore::measure::PlotPoint;
 use crate::i18n::say;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::resize_observer::ResizeListener;
@@ -9,9 +10,23 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+/// The font size for which plots are laid out. The style sheet enlarges a whole plot by giving it a larger one.
+const LAYOUT_FONT_PX: f64 = 13.0;
+
+/// Returns the size for which to lay out the plot, or `None` while it is hidden.
+fn measure_size(element: &Element) -> Option<(f64, f64)> {
+    let font =
+        gloo_utils::window().get_computed_style(element).ok()??.get_property_value("font-size").ok()?;
+    let scale = js_sys::parse_float(&font) / LAYOUT_FONT_PX;
+    let [width, height] = [element.client_width(), element.client_height()].map(|it| f64::from(it) / scale);
+    (width > 0.0).then_some((width.round(), height.round()))
+}
+
 #[derive(PartialEq, Properties)]
 pub struct PlotCanvasProps {
-    pub plot: Rc<CumulativePlot>,
+    pub plot: Rc<PlotLayout>,
+    /// The size for which the plot is laid out.
+    pub size: (f64, f64),
     pub selected: Option<PlotPoint>,
     pub on_resize: Callback<(f64, f64)>,
     pub on_select: Callback<PlotPoint>,
@@ -20,26 +35,26 @@ pub struct PlotCanvasProps {
 
 #[component]
 pub fn PlotCanvas(
-    PlotCanvasProps { plot, selected, on_resize, on_select, on_open }: &PlotCanvasProps,
+    PlotCanvasProps { plot, size, selected, on_resize, on_select, on_open }: &PlotCanvasProps,
 ) -> Html {
     let node = use_element(
         (),
         clone!([on_resize], move |element: Element| {
             let measured = element.clone();
             ResizeListener::watch(&element, move || {
-                // A hidden plot keeps its size.
-                if measured.client_width() > 0 {
-                    on_resize.emit((measured.client_width().into(), measured.client_height().into()));
+                if let Some(size) = measure_size(&measured) {
+                    on_resize.emit(size);
                 }
             })
         }),
     );
 
+    let (width, height) = *size;
     let find_nearest = clone!([node, plot], move |event: &MouseEvent| {
         let frame = node.cast::<Element>()?.get_bounding_client_rect();
         plot.find_nearest(
-            f64::from(event.client_x()) - frame.left(),
-            f64::from(event.client_y()) - frame.top(),
+            (f64::from(event.client_x()) - frame.left()) * width / frame.width(),
+            (f64::from(event.client_y()) - frame.top()) * height / frame.height(),
         )
     });
     let onpointermove = clone!([find_nearest, on_select], move |event: PointerEvent| {
@@ -64,13 +79,17 @@ pub fn PlotCanvas(
 
     let drawing = use_memo(Rc::clone(plot), |plot| Html::from_html_unchecked(plot.to_svg().into()));
     let cursor = selected.and_then(|point| Some((plot.colour_index(point.curve), plot.locate(point)?)));
+    let label = match **plot {
+        PlotLayout::Sweep(_) => say!("plot-keys"),
+        PlotLayout::Cumulative(..) => say!("measure-plot"),
+    };
     html! {
-        <div ref={node} class="plot" tabindex="0" role="application" aria-label={say!("measure-plot").to_string()}
+        <div ref={node} class="plot" tabindex="0" role="application" aria-label={label.to_string()}
             aria-describedby="plot-point" {onpointermove} {onclick} {onkeydown}>
             <div aria-hidden="true">{ (*drawing).clone() }</div>
-            <svg aria-hidden="true">
+            <svg viewBox={format!("0 0 {width} {height}")} aria-hidden="true">
                 if let Some((colour, (x, y))) = cursor {
-                    <circle class={format!("plot-cursor curve-{colour}")} cx={format!("{x:.1}")} cy={format!("{y:.1}")} r="8" />
+                    <circle class={format!("plot-cursor curve-{colour}")} cx={format!("{x:.1}")} cy={format!("{y:.1}")} r="10" />
                 }
             </svg>
         </div>

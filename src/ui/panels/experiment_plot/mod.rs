@@ -2,30 +2,41 @@
 //! it.
 
 mod canvas;
+mod plot_layout;
 mod point_selection;
 mod results_store;
+mod slider;
 mod table;
+mod trial_schedule;
+mod worker_pool;
 
-pub use results_store::{ExperimentResultsStore, use_results};
+pub use results_store::PlottedResults;
+pub use worker_pool::use_results;
 
-use crate::explore::measure::{CumulativePlot, ExperimentResults, PlotPoint, TrialRun};
+use crate::explore::measure::{ExperimentResults, PlotPoint, ResultFocus, SweepCoverage, TrialRun};
 use crate::i18n::{LocalizedText, say};
 use crate::ui::browser::hooks::clone;
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::store::StoreRef;
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
 use canvas::PlotCanvas;
+use plot_layout::PlotLayout;
+use results_store::{ExperimentResultsStore, PlotView};
+use slider::PlotSlider;
 use std::rc::Rc;
+use std::sync::Arc;
 use yew::prelude::*;
 
-/// A slider with a wider range moves in steps of ten, if its bounds and value allow that.
-const SLIDER_STEPS_MAX: u32 = 300;
+/// The slider's ends under cumulative curves, in percent. It is short there, since it does not belong to their axis.
+const CENTRED_SLIDER: (f64, f64) = (20.0, 80.0);
 
 #[derive(PartialEq, Properties)]
 pub struct ExperimentPlotPanelProps {
-    pub results: Rc<ExperimentResults>,
+    pub plotted: PlottedResults,
+    /// The statistic and the target that a lesson's step asks about.
+    #[prop_or_default]
+    pub focus: ResultFocus,
     /// Called with each new value while the slider moves.
     pub on_slide: Callback<String>,
     /// Called with the run and the description of a point that the user opens.
@@ -34,77 +45,95 @@ pub struct ExperimentPlotPanelProps {
 
 #[component]
 pub fn ExperimentPlotPanel(
-    ExperimentPlotPanelProps { results, on_slide, on_open }: &ExperimentPlotPanelProps,
+    ExperimentPlotPanelProps { plotted, focus, on_slide, on_open }: &ExperimentPlotPanelProps,
 ) -> Html {
     let page = use_page();
     let store = use_store(page.store::<ExperimentResultsStore>());
+    let results = plotted.sweep.current();
     let size = use_state_eq(|| (640.0, 320.0));
-    let plot = use_memo((Rc::clone(results), *size), |(results, (width, height))| {
-        CumulativePlot::new(results, *width, *height)
+    let plot = use_memo((plotted.clone(), focus.clone(), *size), |(plotted, focus, size)| {
+        PlotLayout::new(plotted, focus, *size)
     });
+    let summary =
+        use_memo((Arc::clone(results), focus.clone()), |(results, focus)| draw_summary(results, focus));
 
     let picked = use_state_eq(|| None);
-    use_effect_with(results.experiment().clone(), clone!([picked], move |_| picked.set(None)));
-    let selected = picked
-        .filter(|point| plot.locate(*point).is_some())
-        .or_else(|| point_selection::select_worst(&plot, results.experiment().slider_curve()));
+    use_effect_with(
+        (results.experiment().clone(), plotted.view),
+        clone!([picked], move |_| picked.set(None)),
+    );
+    let selected =
+        picked.filter(|point| plot.locate(*point).is_some()).or_else(|| point_selection::select_worst(&plot));
 
-    let describe = clone!([results, plot], move |point: PlotPoint| {
-        results.describe(point.curve, plot.distributions().get(point.curve)?, point.rank)
-    });
-    let open = Callback::from(clone!([results, plot, describe, on_open], move |point: PlotPoint| {
-        let result = plot.distributions().get(point.curve).and_then(|it| it.get(point.rank));
-        let run = result.and_then(|result| results.replay(point.curve, result.trial));
-        run.zip(describe(point)).into_iter().for_each(|opened| on_open.emit(opened));
+    let open = Callback::from(clone!([plot, on_open], move |point: PlotPoint| {
+        plot.replay(point).zip(plot.describe(point)).into_iter().for_each(|opened| on_open.emit(opened));
     }));
-    let on_resize = Callback::from(move |new| size.set(new));
-    let on_select = Callback::from(move |point| picked.set(Some(point)));
+    let on_resize = Callback::from(clone!([size], move |new| size.set(new)));
+    let on_select = Callback::from(clone!([picked], move |point| picked.set(Some(point))));
+    let on_rest = Callback::from(clone!([store], move |at| store.update(|store| store.keep_attempt(at))));
 
-    let is_complete = results.is_complete();
+    let (done, all) = plotted.progress();
+    let is_running = done < all && !store.read().is_stopped;
     // Screen readers wait for the end, or they would read every batch.
-    let is_busy = (!is_complete && !store.read().is_stopped).to_string();
+    let is_busy = is_running && !results.is_complete();
+    let described = if is_running && picked.is_none() { None } else { selected };
     html! {
-        <section class="plot-panel" data-complete={is_complete.to_string()} aria-labelledby="plot-title">
-            <h3 id="plot-title">{ results.title().into_html() }</h3>
-            <p class="plot-finding" role="status" aria-busy={is_busy.clone()}>{ for results.finding() }</p>
-            <PlotCanvas plot={Rc::clone(&plot)} {selected} {on_resize} {on_select} on_open={open.clone()} />
-            <div class="plot-controls">
-                { draw_slider(results, on_slide) }
-                <div class="plot-status">
-                    <p id="plot-point" role="status" aria-busy={is_busy}>{ for selected.and_then(describe).filter(|_| is_complete || store.read().is_stopped) }</p>
-                    if !is_complete { { draw_progress(results, &store) } }
-                    if let Some(point) = selected.filter(|_| is_complete) {
-                        { button("plot-watch", say!("measure-watch"), "", clone!([open], move || open.emit(point))) }
-                    }
-                </div>
+        <section class="plot-panel" data-complete={results.is_complete().to_string()} data-filled={(done == all).to_string()} aria-labelledby="plot-title">
+            <header>
+                <h3 id="plot-title">{ results.title().into_html() }</h3>
+                { draw_view_switch(plotted.view, &store) }
+            </header>
+            <PlotCanvas plot={Rc::clone(&plot)} size={*size} {selected} {on_resize} {on_select} on_open={open.clone()} />
+            if results.experiment().slider().is_some() {
+                <PlotSlider results={Arc::clone(results)} extent={place_slider(&plot, size.0)} {on_slide} {on_rest} />
+            }
+            <div class="plot-summary" role="status" aria-busy={is_busy.to_string()}>{ (*summary).clone() }</div>
+            <div class="plot-status">
+                <p id="plot-point" role="status" aria-busy={is_busy.to_string()}>{ for described.and_then(|point| plot.describe(point)) }</p>
+                if done < all {
+                    { draw_progress(done, all, &store) }
+                } else if let Some(point) = selected {
+                    { button("plot-watch", say!("measure-watch"), "", clone!([open], move || open.emit(point))) }
+                }
             </div>
             if let Some(why) = store.read().failure.clone() { <p class="trouble" role="alert">{ why }</p> }
             { table::draw_table(results, &plot, &open) }
-            <p class="plot-conditions">{ results.conditions() }</p>
+            if plotted.sweep.coverage() == SweepCoverage::WholeCurve { <p class="plot-conditions">{ results.conditions() }</p> }
         </section>
     }
 }
 
-fn draw_slider(results: &ExperimentResults, on_slide: &Callback<String>) -> Html {
-    let Some((slider, [name, value])) = results.experiment().slider().zip(results.slider_label()) else {
-        return Html::default();
-    };
-    let (least, most) = (*slider.range.start(), *slider.range.end());
-    let has_tens =
-        most - least > SLIDER_STEPS_MAX && [most, slider.at].iter().all(|it| (it - least).is_multiple_of(10));
-    let oninput = on_slide.reform(|event: InputEvent| value_of(&event));
+/// Returns the slider's ends in percent of the plot's width.
+fn place_slider(plot: &PlotLayout, width: f64) -> (f64, f64) {
+    let PlotLayout::Sweep(plot) = plot else { return CENTRED_SLIDER };
+    let (from, to) = plot.slider_extent();
+    (100.0 * from / width, 100.0 * to / width)
+}
 
+fn draw_summary(results: &ExperimentResults, focus: &ResultFocus) -> Html {
     html! {
-        <label class="plot-slider">
-            <span>{ name.into_html() }</span><output aria-hidden="true">{ value.to_string() }</output>
-            <input type="range" min={least.to_string()} max={most.to_string()} step={if has_tens { "10" } else { "1" }}
-                value={slider.at.to_string()} aria-valuetext={value.to_string()} {oninput} />
-        </label>
+        <>
+            <p class="plot-finding">{ for results.headline(focus) }</p>
+            { for results.caveats(focus).into_iter().map(|caveat| html! { <p class="plot-caveat">{ caveat.into_html() }</p> }) }
+        </>
     }
 }
 
-fn draw_progress(results: &ExperimentResults, store: &StoreRef<ExperimentResultsStore>) -> Html {
-    let ((done, all), is_stopped) = (results.progress(), store.read().is_stopped);
+fn draw_view_switch(view: PlotView, store: &StoreRef<ExperimentResultsStore>) -> Html {
+    let label = match view {
+        PlotView::Sweep => say!("plot-show-curves"),
+        PlotView::Cumulative => say!("plot-show-dots"),
+    };
+    button(
+        "plot-view",
+        label,
+        "small",
+        clone!([store], move || store.update(ExperimentResultsStore::switch_view)),
+    )
+}
+
+fn draw_progress(done: usize, all: usize, store: &StoreRef<ExperimentResultsStore>) -> Html {
+    let is_stopped = store.read().is_stopped;
     let label = if is_stopped { say!("measure-resume") } else { say!("measure-stop") };
     html! {
         <>
@@ -112,7 +141,7 @@ fn draw_progress(results: &ExperimentResults, store: &StoreRef<ExperimentResults
                 { say!("measure-progress", done, all).into_html() }
                 <progress max={all.to_string()} value={done.to_string()} />
             </label>
-            { button("plot-stop", label, "", clone!([store], move || results_store::set_stopped(&store, !is_stopped))) }
+            { button("plot-stop", label, "", clone!([store], move || store.update(|store| store.set_stopped(!is_stopped)))) }
         </>
     }
 }

@@ -1,8 +1,7 @@
 //! A table of a plot's statistics. Clicking a value opens the run that produced it.
 
-use crate::explore::measure::{
-    CumulativePlot, ExperimentResults, PercentileStatistic, PlotPoint, SettingTrialResults,
-};
+use super::plot_layout::PlotLayout;
+use crate::explore::measure::{ExperimentResults, PercentileStatistic, PlotPoint, SettingTrialResults};
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::ui::browser::hooks::clone;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -14,15 +13,16 @@ const COLUMNS: [(&str, PercentileStatistic); 3] = [
     ("worst", PercentileStatistic::Worst),
 ];
 
-pub fn draw_table(results: &ExperimentResults, plot: &CumulativePlot, on_open: &Callback<PlotPoint>) -> Html {
+pub fn draw_table(results: &ExperimentResults, plot: &PlotLayout, on_open: &Callback<PlotPoint>) -> Html {
     let metric = results.experiment().metric();
-    let has_unfinished = plot.distributions().iter().any(|it| it.unfinished() > 0);
+    let has_unfinished = results.curves().iter().any(|curve| curve.values().contains(&None));
     let head = |name: &str| html! { <th scope="col">{ say!("measure-column", name).into_html() }</th> };
 
     let row = |(index, curve): (usize, &SettingTrialResults)| {
-        let distribution = &plot.distributions()[index];
+        let Some((plotted, distribution)) = plot.find_plotted(results, index) else { return Html::default() };
         let cell = |(name, statistic): (&'static str, PercentileStatistic)| {
-            let button = plot.find(index, statistic).map(|point| {
+            let button = (distribution.count() > 0).then(|| {
+                let point = PlotPoint::new(plotted, distribution.rank(statistic));
                 let onclick = clone!([on_open], move |_: MouseEvent| on_open.emit(point));
                 let value = distribution.value(statistic);
                 let words = metric.describe(value).to_string();
@@ -36,7 +36,7 @@ pub fn draw_table(results: &ExperimentResults, plot: &CumulativePlot, on_open: &
         };
         html! {
             <tr data-curve={curve.name()}>
-                <th scope="row" class={format!("curve-{}", plot.colour_index(index))}>{ curve.label().into_html() }</th>
+                <th scope="row" class={format!("curve-{}", plot.colour_index(plotted))}>{ curve.label().into_html() }</th>
                 { for COLUMNS.map(cell) }
                 if has_unfinished { <td>{ LocalizedTextArgument::from(distribution.unfinished()).to_string() }</td> }
             </tr>

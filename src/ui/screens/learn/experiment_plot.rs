@@ -3,21 +3,23 @@
 use super::open_lesson_state::OpenLessonState;
 use super::source::PlaybackClip;
 use super::{lesson_progress_store, scripted_run_playback};
-use crate::explore::measure::{ExperimentResults, TrialRun};
+use crate::explore::measure::{ExperimentResults, SweepCoverage, TrialRun};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::progress::{DecodedSubmittedSolution, SubmittedSolution};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandButton, CommandTarget};
 use crate::ui::panels::experiment_plot::{ExperimentPlotPanel, use_results};
+use crate::ui::picture::time_bar::TimeBar;
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
+use std::sync::Arc;
 use yew::prelude::*;
 
-/// Shows the plot, or a button back to it while one of its trials plays.
+/// Shows the plot, or a time bar and a button back to it while one of its trials plays.
 #[component]
 pub fn LessonPlot() -> Html {
     let page = use_page();
@@ -25,15 +27,20 @@ pub fn LessonPlot() -> Html {
     let visit = open.as_ref().map(|open| open.step_state.clone()).unwrap_or_default();
     let measure = open.as_ref().and_then(|open| open.step_presentation().measure.clone());
     let slider_at = open.as_ref().and_then(find_slider_position);
-    let experiment = use_memo((measure, slider_at), |(measure, slider_at)| {
+    let experiment = use_memo((measure.clone(), slider_at), |(measure, slider_at)| {
         let begun = measure.as_ref()?.experiment();
         let moved = |at: &String| begun.as_ref().ok()?.with_slider_at(at).ok();
         Some(slider_at.as_ref().and_then(moved).map_or(begun, Ok).map(Rc::new))
     });
 
     let is_asking = open.as_ref().is_some_and(|open| open.pending_question().is_some());
-    let results = use_results((*experiment).clone().and_then(Result::ok).filter(|_| !is_asking));
-    let complete = results.clone().filter(|results| results.is_complete());
+    let plotted = use_results(
+        (*experiment).clone().and_then(Result::ok).filter(|_| !is_asking),
+        SweepCoverage::Attempts,
+    );
+    let results = plotted.as_ref().map(|plotted| Arc::clone(plotted.sweep.current()));
+    let focus = measure.zip(results.as_ref()).map(|(measure, results)| measure.focus(results.experiment()));
+    let complete = results.filter(|results| results.is_complete());
     use_effect_with(
         complete,
         clone!([page], move |results| results.iter().for_each(|it| tick_goals(&page, it))),
@@ -48,8 +55,8 @@ pub fn LessonPlot() -> Html {
     html! {
         <>
             <div class="lesson-plot" hidden={visit.watched.is_some()}>
-                if let Some(results) = results {
-                    <ExperimentPlotPanel {results} {on_slide} {on_open} />
+                if let Some((plotted, focus)) = plotted.zip(focus) {
+                    <ExperimentPlotPanel {plotted} {focus} {on_slide} {on_open} />
                 } else if let Some(Err(error)) = &*experiment {
                     <p class="trouble" role="alert">{ say!("learn-unreadable", why = error.to_string()).into_html() }</p>
                 } else if let Some(Ok(experiment)) = &*experiment {
@@ -61,6 +68,7 @@ pub fn LessonPlot() -> Html {
                     { page_button(&page, "plot-back", say!("measure-back"), "", return_to_plot) }
                     <p>{ point.into_html() }</p>
                     if let Some(act) = commands::find_by_name("play") { <CommandButton {act} on={CommandTarget::All} /> }
+                    <div class="time-track"><TimeBar /></div>
                 </div>
             }
         </>

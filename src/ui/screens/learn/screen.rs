@@ -22,7 +22,9 @@ use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 fn has_layer(open: &OpenLessonState, layer: &str) -> bool {
-    open.step_presentation().layers.as_ref().is_none_or(|layers| layers.contains(&layer))
+    // Only the logs show what becomes of the writes in a trial.
+    open.step_state.watched.is_some() && layer == HideablePictureLayer::Logs.name()
+        || open.step_presentation().layers.as_ref().is_none_or(|layers| layers.contains(&layer))
 }
 
 fn choose_layers(

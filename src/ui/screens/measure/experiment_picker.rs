@@ -1,12 +1,14 @@
-//! The controls for choosing an experiment: a list of presets, and a text editor.
+//! The controls for choosing an experiment: a list of presets, a switch of the metric, and a text editor.
 
-use crate::explore::measure::{Experiment, preset_names};
-use crate::i18n::say;
+use crate::explore::measure::{Experiment, TrialMetric, preset_names};
+use crate::i18n::{all, say};
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::state::hooks::use_page;
+use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::fields::{on_submit, value_of};
 use crate::ui::widgets::localized_html::IntoHtml;
+use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -32,16 +34,40 @@ pub fn ExperimentPresetList(&ExperimentPresetListProps { chosen }: &ExperimentPr
     }
 }
 
+/// Draws the buttons that measure something else of the same cluster.
+pub fn draw_metric_switch(page: &PageHandle, experiment: &Rc<Experiment>) -> Html {
+    let choice = |metric: TrialMetric| {
+        let is_chosen = metric == experiment.metric();
+        let onclick = clone!([page, experiment], move |_: MouseEvent| match experiment.with_metric(metric) {
+            _ if is_chosen => {}
+            Ok(changed) => page.show(ScreenRoute::Measure(changed.text())),
+            Err(why) => page.warn(why),
+        });
+        html! {
+            <button type="button" class="button" aria-pressed={is_chosen.to_string()} {onclick}>
+                { say!("plot-metric", name = metric.name()).into_html() }
+            </button>
+        }
+    };
+    html! {
+        <div class="measure-metrics" role="group" aria-label={say!("plot-choose-metric").to_string()}>
+            { for [TrialMetric::Failover, TrialMetric::Commit, TrialMetric::Availability].map(choice) }
+        </div>
+    }
+}
+
 #[derive(PartialEq, Properties)]
 pub struct ExperimentFormProps {
     pub text: String,
+    /// The names that the text may use.
+    pub parameters: Vec<&'static str>,
     /// Why the experiment in the address can't be read.
     pub failure: Option<String>,
 }
 
 /// The editor for an experiment's text. Invalid text stays in the field, and leaves the plot unchanged.
 #[component]
-pub fn ExperimentForm(ExperimentFormProps { text, failure }: &ExperimentFormProps) -> Html {
+pub fn ExperimentForm(ExperimentFormProps { text, parameters, failure }: &ExperimentFormProps) -> Html {
     let page = use_page();
     let typed = use_state(|| None::<String>);
     let refusal = use_state(|| None::<String>);
@@ -69,6 +95,9 @@ pub fn ExperimentForm(ExperimentFormProps { text, failure }: &ExperimentFormProp
                     autocapitalize="off" value={shown.clone()} {oninput} />
                 if let Some(why) = trouble { <p class="trouble" role="alert">{ why }</p> }
                 <button type="submit" class="button primary" data-do="measure">{ say!("measure-run").into_html() }</button>
+                if !parameters.is_empty() {
+                    <p class="measure-parameters">{ say!("plot-parameters", names = all(parameters.iter().copied())).into_html() }</p>
+                }
             </form>
         </details>
     }

@@ -1,24 +1,27 @@
 //! The screen that runs and plots an experiment. The URL holds its state.
 
 mod experiment_picker;
+mod opened_trial;
 
-use crate::explore::measure::{Experiment, ExperimentResults, TrialRun, preset_names};
-use crate::i18n::{LocalizedText, say};
+pub use opened_trial::draw_trial_controls;
+
+use crate::explore::measure::{Experiment, SweepCoverage, preset_names};
+use crate::i18n::say;
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::clone;
-use crate::ui::panels::experiment_plot::{ExperimentPlotPanel, ExperimentResultsStore, use_results};
-use crate::ui::panels::state_shorthand_editor::close_state_note;
+use crate::ui::commands;
+use crate::ui::panels::experiment_plot::{ExperimentPlotPanel, PlottedResults, use_results};
 use crate::ui::runs::address_bar::with_query;
 use crate::ui::state::hooks::use_page;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageDisplayMode;
-use crate::ui::state::run_store::{NoticeKind, RunAuthor};
+use crate::ui::state::run_store::NoticeKind;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::localized_html::IntoHtml;
-use crate::ui::widgets::notices::{Notices, report_error};
+use crate::ui::widgets::notices::Notices;
 use crate::ui::widgets::share_link_field::copy_to_clipboard;
-use experiment_picker::{ExperimentForm, ExperimentPresetList};
+use experiment_picker::{ExperimentForm, ExperimentPresetList, draw_metric_switch};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -29,7 +32,7 @@ use yew::prelude::*;
 /// change.
 const ADDRESS_DELAY_MS: u32 = 300;
 
-/// Inside another page it has only the plot, with `children` below it.
+/// When embedded or presented, it has only the plot, with `children` below it.
 #[component]
 pub fn MeasureScreen(props: &ChildrenProps) -> Html {
     let page = use_page();
@@ -52,22 +55,24 @@ pub fn MeasureScreen(props: &ChildrenProps) -> Html {
         }),
     );
 
-    let results = use_results(experiment.clone());
+    let plotted = use_results(experiment.clone(), SweepCoverage::WholeCurve);
     let on_slide = Callback::from(clone!([experiment, navigation = page.navigations], move |at: String| {
         let slid = experiment.as_ref().and_then(|it| it.with_slider_at(&at).ok());
         moved.set(slid.map(|it| (navigation, Rc::new(it))));
     }));
     let on_open = Callback::from(clone!([page, experiment], move |(run, point)| {
-        experiment.iter().for_each(|it| replace_address(&page, it));
-        open_run(&page, &run, point);
+        if let Some(experiment) = &experiment {
+            replace_address(&page, experiment);
+            opened_trial::open_trial(&page, experiment, &run, point);
+        }
     }));
 
     let plot =
-        results.clone().map(|results| html! { <ExperimentPlotPanel {results} {on_slide} {on_open} /> });
+        plotted.clone().map(|plotted| html! { <ExperimentPlotPanel {plotted} {on_slide} {on_open} /> });
     let failure = (*opened).as_ref().err().map(ToString::to_string);
-    if page.layout == PageDisplayMode::Embed {
+    if page.layout != PageDisplayMode::Workbench {
         return html! {
-            <main class="show embed embedded-plot" id="main">
+            <main class={classes!("show", "plot-only", page.layout.class())} id="main">
                 { plot }
                 if let Some(why) = failure { <p class="trouble" role="alert">{ why }</p> }
                 <div class="show-steps">{ props.children.clone() }</div>
@@ -79,15 +84,17 @@ pub fn MeasureScreen(props: &ChildrenProps) -> Html {
     let unchanged = experiment.as_ref().filter(|it| it.parameters().all(|(key, _)| key == "at"));
     let preset = unchanged.and_then(|it| preset_names().find(|name| *name == it.name()));
     let text = experiment.as_ref().map_or(text, |it| it.expanded());
+    let parameters = experiment.as_ref().map(|it| it.parameter_names()).unwrap_or_default();
     html! {
         <main class="course-screen measure-screen" id="main">
             <header>
                 <h2>{ say!("measure-heading").into_html() }</h2>
+                if let (Some(own), None) = (&experiment, preset) { { draw_metric_switch(&page, own) } }
                 <ExperimentPresetList chosen={preset.unwrap_or_default()} />
             </header>
             { plot }
-            if let Some(results) = &results { { draw_exports(&page, results) } }
-            <ExperimentForm {text} {failure} />
+            if let Some(plotted) = &plotted { { draw_exports(&page, plotted) } }
+            <ExperimentForm {text} {parameters} {failure} />
             <Notices />
         </main>
     }
@@ -102,37 +109,13 @@ fn replace_address(page: &PageHandle, experiment: &Experiment) {
     }
 }
 
-fn open_run(page: &PageHandle, run: &TrialRun, point: LocalizedText) {
-    let run_store = page.enter_explore();
-    let opened =
-        run_store.open_as(RunAuthor::Page, || run_store.open_document(&run.to_document(&point.to_string())));
-    // Hide the note about the start state, which is irrelevant to a trial.
-    close_state_note(&run_store);
-    // In a frame the note would cover a server, and the browser's Back button leads elsewhere.
-    if opened.is_ok() && page.layout != PageDisplayMode::Embed {
-        run_store.notify(NoticeKind::Sender, say!("measure-opened", point));
-    }
-    report_error(&run_store, opened);
-}
-
-/// Draws the way back from a trial to its plot, in an embedded page, which adds nothing to the browser's history.
-pub fn draw_back_button(page: &PageHandle) -> Option<Html> {
-    if page.layout != PageDisplayMode::Embed {
-        return None;
-    }
-
-    let plot = ScreenRoute::Measure(page.store::<ExperimentResultsStore>().read().experiment()?.text());
-    let button =
-        page_button(page, "plot-back", say!("measure-back"), "", move |page| page.show(plot.clone()));
-    Some(html! { <span class="show-end">{ button }</span> })
-}
-
-fn draw_exports(page: &PageHandle, results: &Rc<ExperimentResults>) -> Html {
-    let save = |name, format: &'static str, kind: &'static str, write: fn(&ExperimentResults) -> String| {
-        let results = Rc::clone(results);
+fn draw_exports(page: &PageHandle, plotted: &PlottedResults) -> Html {
+    let results = plotted.sweep.current();
+    let save = |name, format: &'static str, kind: &'static str, write: fn(&PlottedResults) -> String| {
+        let plotted = plotted.clone();
+        let file = format!("wavetank-{}.{}", results.experiment().name(), format.to_ascii_lowercase());
         page_button(page, name, say!("measure-save", format), "small", move |page| {
-            let file = format!("wavetank-{}.{}", results.experiment().name(), format.to_ascii_lowercase());
-            if files::download_as(&write(&results).into(), kind, &file).is_err() {
+            if files::download_as(&write(&plotted).into(), kind, &file).is_err() {
                 page.warn(say!("measure-not-saved"));
             }
         })
@@ -153,8 +136,9 @@ fn draw_exports(page: &PageHandle, results: &Rc<ExperimentResults>) -> Html {
     html! {
         <p class="measure-exports">
             { page_button(page, "plot-link", say!("measure-copy"), "small", copy) }
-            { save("plot-svg", "SVG", "image/svg+xml", ExperimentResults::to_svg) }
-            { save("plot-csv", "CSV", "text/csv", ExperimentResults::to_csv) }
+            { save("plot-svg", "SVG", "image/svg+xml", PlottedResults::to_svg) }
+            { save("plot-csv", "CSV", "text/csv", |plotted| plotted.sweep.current().to_csv()) }
+            { commands::draw_named("present") }
         </p>
     }
 }

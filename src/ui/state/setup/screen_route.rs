@@ -132,7 +132,7 @@ impl ScreenRoute {
         matches!(self, ScreenRoute::Lesson(_))
     }
 
-    /// Whether the screen can be shown inside another page.
+    /// Whether the screen can be presented, or shown inside another page.
     pub fn is_embeddable(&self) -> bool {
         matches!(self, ScreenRoute::Explore | ScreenRoute::Lesson(_) | ScreenRoute::Measure(_))
     }

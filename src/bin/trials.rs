@@ -1,0 +1,24 @@
+//! The trials of experiments as a module of their own, for the page's workers (`static/worker.js`). Unlike the
+//! page, it is compiled for speed, and is small enough to start once for each core.
+
+use js_sys::Date;
+use wasm_bindgen::prelude::*;
+use wavetank_explore::measure::TrialBatch;
+
+/// The real duration of a batch. It is short, since a moved slider must wait for the batches under way.
+const BATCH_MS: f64 = 15.0;
+
+/// Runs as much of a batch as fits into its time. Takes the batch as JSON, and returns the page's
+/// `JobUpdate::Measured` as JSON.
+///
+/// # Errors
+/// When the batch can't be read.
+#[wasm_bindgen(js_name = runTrials)]
+pub fn run_trials(batch: &str) -> Result<String, JsError> {
+    let until_ms = Date::now() + BATCH_MS;
+    let batch: TrialBatch = serde_json::from_str(batch)?;
+    let outcomes = batch.run(|| Date::now() < until_ms).ok_or_else(|| JsError::new("invalid experiment"))?;
+    Ok(format!(r#"{{"measured":{}}}"#, serde_json::to_string(&outcomes)?))
+}
+
+fn main() {}
