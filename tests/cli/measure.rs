@@ -3,6 +3,8 @@
 use super::{CommandOutput, expect_exit, file, folder, wavetank};
 use serde_json::Value;
 use std::fs;
+use std::io::{BufRead, BufReader};
+use std::process::{Command, Stdio};
 use wavetank::timeline::RunDocument;
 
 const VARY: [&str; 4] = ["--vary", "election=150-150,150-300", "--trials", "40"];
@@ -23,7 +25,7 @@ fn every_value_is_the_same_on_any_number_of_threads() {
             fs::write(&path, &out).unwrap();
         }
         assert_eq!((code, out), (0, fs::read_to_string(&path).unwrap()));
-        assert!(err.contains("40 of 40 runs do not finish"), "{err}");
+        assert!(err.contains("40 of 40 trials settled on no leader"), "{err}");
     }
 }
 
@@ -38,9 +40,9 @@ fn the_table_the_json_the_plot_and_the_worst_run_agree() {
     assert_eq!(Vec::from_iter(row.split_whitespace()).join(" "), "latency=10 42 ms 42 ms 42 ms 42 ms 10 0");
     let json: Value = serde_json::from_str(&expect_exit(&[&commit[..], &["--json"]].concat(), 0)).unwrap();
     assert_eq!((&json["unit"], &json["settings"][0]["p99"]), (&"ms".into(), &22.into()));
-    assert!(fs::read_to_string(svg).unwrap().contains("within 22 ms; with 10 ms, within 42 ms."));
+    assert!(fs::read_to_string(svg).unwrap().contains("Median write time is 22 ms to 42 ms"));
     let document = RunDocument::from_text(&fs::read_to_string(&run).unwrap()).unwrap();
-    assert_eq!(document.name, "10 ms, the worst run: 42 ms (seed 10)");
+    assert_eq!(document.name, "10 ms, the worst trial: 42 ms (seed 10)");
     assert!(expect_exit(&["run", &run], 0).contains("seed 10"));
 }
 
@@ -93,10 +95,25 @@ fn times_take_units_and_bare_numbers_are_milliseconds() {
         ("--vary", "election=1-2s,500ms-1s,150-300", "election=1000-2000,500-1000,150-300"),
     ] {
         let [one, other] = [with_unit, bare]
-            .map(|setting| expect_exit(&["measure", "commit", "--trials", "2", "--json", flag, setting], 0));
+            .map(|setting| expect_exit(&["measure", "commit", "--trials", "2", flag, setting], 0));
         assert_eq!(one, other);
     }
     for setting in ["servers=0.003s", "limit=10days"] {
         assert_eq!(wavetank(&["measure", "commit", "--set", setting]).code, 2, "{setting}");
     }
+}
+
+#[test]
+fn checking_a_slow_lesson_says_so_before_its_trials() {
+    let path = folder("slow-lesson").join("slow.md");
+    let block = "```measure\navailability\ntrials=10000\nduration=600000\n```";
+    let question = "ask: Well?\n- [x] Yes :: measured median(1) > 1\n- [ ] No\nbecause: So.";
+    fs::write(&path, format!("# Slow\nformat: 2\nminutes: 1\n\nText.\n\n{block}\n{question}\n")).unwrap();
+
+    let mut command = Command::new(env!("CARGO_BIN_EXE_wavetank"));
+    let mut child = command.args(["lesson", "check"]).arg(&path).stderr(Stdio::piped()).spawn().unwrap();
+    let first_line = BufReader::new(child.stderr.take().unwrap()).lines().next();
+    child.kill().unwrap();
+    assert!(!child.wait().unwrap().success(), "it was still at work");
+    assert!(first_line.unwrap().unwrap().contains("can take minutes"));
 }

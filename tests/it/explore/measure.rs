@@ -8,11 +8,11 @@ use wavetank::raft::{MessageBody, RoleName};
 use wavetank::sim::{Action, Event, EventKind, PacketContent, RequestOutcome};
 use wavetank::timeline::{Recording, Run};
 
-fn parse(words: &str) -> Experiment {
+pub(super) fn parse(words: &str) -> Experiment {
     Experiment::parse(&words.replace(' ', "\n")).unwrap_or_else(|why| panic!("{words}: {why}"))
 }
 
-fn measure(words: &str) -> ExperimentResults {
+pub(super) fn measure(words: &str) -> ExperimentResults {
     ExperimentResults::new(parse(words)).complete(1, |_| true)
 }
 
@@ -63,7 +63,7 @@ fn a_commit_takes_two_round_trips_and_the_disks_that_it_waits_for() {
 }
 
 /// Writes a trial's recording as JSON, reads and replays it, and returns all events and the run.
-fn replay(trial: &TrialRun) -> (Vec<Event>, Run) {
+pub(super) fn replay(trial: &TrialRun) -> (Vec<Event>, Run) {
     let run = Run::replay(&Recording::from_json(&trial.recording.to_json()).unwrap()).unwrap();
     assert_eq!(run.events().len() as u64, run.world().events());
     assert_eq!(run.violations(), []);
@@ -133,7 +133,7 @@ fn a_hundred_points_open_runs_with_exactly_their_values() {
 
 #[test]
 fn an_outage_opens_just_before_its_fault() {
-    let results = measure("availability duration=6000 every=4050 trials=5");
+    let results = measure("availability duration=6000 every=4050 clientTimeout=600 trials=5");
     for trial in (0..5).map(|trial| results.replay(0, trial).unwrap()) {
         let opened_us = replay(&trial).0[trial.from as usize].at_us;
         assert!((3_800_000..=4_050_000).contains(&opened_us), "{opened_us}");
@@ -158,29 +158,27 @@ fn a_trial_ends_at_its_limit_of_events_and_is_counted() {
 }
 
 #[test]
-fn the_limit_of_events_is_named_only_if_it_stopped_a_trial() {
-    for (words, advice) in [
-        ("availability within=10 latency=1 fault=none", Some("Lower “duration”, or raise “within”.")),
-        (
-            "failover timers=fresh election=1 latency=1 limit=600000",
-            Some("Lower “limit”, or use longer timeouts."),
-        ),
-        ("failover timers=fresh election=1 latency=1 limit=100", None),
+fn an_operators_words_mean_the_same_as_ours() {
+    for (theirs, ours) in [
+        ("timeout=150-300", "election=150-300"),
+        ("election-timeout=1s\nheartbeat-interval=100ms # etcd's flags", "timeout=1000\nheartbeat=100"),
+        ("latency=10ms-15ms\ndisk=500us\nlimit=1 min", "fsync=0.5\nlimit=60000"),
+        ("vary=election=1-2s,500ms-1s", "vary=election=1000-2000,500-1000"),
+        ("latency S4 S1 10ms\ndisk S3 100ms", "latency.S1-S4=10\ndisk.S3=100"),
+        ("preVote=no\npreset=etcd", "preset=etcd\npreVote=no\nheartbeat=100\nelection=1000-1900"),
+        ("rtt=0.1s\nsites=2\nservers=3", "sites=2+1\nrtt=100\nlatency=0.5"),
     ] {
-        let results = measure(&format!("{words} trials=1"));
-        assert_eq!(results.curves()[0].values(), [None], "{words}");
-
-        let finding = results.finding().unwrap().to_string();
-        assert_eq!(finding.split("limit of 200,000 events per run. ").nth(1), advice, "{finding}");
-        // The page receives only the values from its worker.
-        assert_eq!(results.reused_for(results.experiment().clone()), results);
+        let [one, other] =
+            [theirs, ours].map(|lines| Experiment::parse(&format!("commit\n{lines}")).unwrap());
+        assert_eq!(one.settings(), other.settings(), "{theirs}");
+        assert_eq!(Experiment::parse(&one.text()).unwrap().settings(), one.settings());
     }
 }
 
 #[test]
 fn the_clients_timeout_is_named_once_if_a_write_can_get_lost() {
     for (words, expected) in [
-        ("availability vary=timeout=50,150", &["600 ms"][..]),
+        ("availability vary=timeout=50,150", &["63 ms"][..]),
         ("availability clientTimeout=100", &["100 ms"]),
         ("commit vary=loss=0,5", &["600 ms"]),
         ("availability vary=clientTimeout=100,200", &[]),
@@ -203,7 +201,13 @@ fn unfinished_trials_count_in_percentiles_and_prove_nothing() {
     assert_eq!([distribution.value(PercentileStatistic::Median), distribution.mean()], [None; 2]);
     let holds = |text| MeasuredClaim::parse(text, results.experiment()).unwrap().holds(&results);
     assert_eq!(["median(1) > 1", "median(1) < 1000", "unfinished(1) > 50"].map(holds), [false, false, true]);
-    assert!(results.finding().unwrap().to_string().ends_with("of 100 runs do not finish."));
+    assert!(
+        results
+            .finding()
+            .unwrap()
+            .to_string()
+            .contains("of 100 trials got no answer before the limit of 300 ms.")
+    );
 }
 
 #[test]
@@ -257,6 +261,20 @@ fn what_makes_no_sense_is_refused_with_its_cause() {
         ("availability duration=5000", 1, "longer than “every”"),
         ("availability fault=ring servers=3", 1, "at least 4 servers"),
         ("availability within=0", 2, "enter 1 to 600,000 milliseconds"),
+        ("commit banana=1", 2, "clientLatency and clientLoss."),
+        ("commit preset=banana", 2, "etcd"),
+        ("commit limit=10days", 2, "limit cannot be “10days”"),
+        ("commit defaults=3", 2, "use 1 or 2"),
+        ("commit rtt=60", 2, "it needs sites"),
+        ("commit sites=2 leader=C", 1, "There is no site C"),
+        ("commit sites=3+2 down=A", 1, "With 3 of 5 servers down"),
+        ("commit sites=3 down=A leader=A", 1, "can't be in the site that is down"),
+        ("commit disk.S6=1", 1, "There is no S6"),
+        ("commit disk.S1=9-1", 2, "reversed"),
+        ("commit latency.S1=5", 2, "Write latency.S1-S4=10"),
+        ("commit loss.S1-S2=1 loss.S2-S1=2", 3, "“loss.S1-S2” is given twice"),
+        ("availability sites=2 site=B", 1, "fault=crashSite"),
+        ("availability sites=1 fault=cutSite", 1, "at least two sites"),
         ("commit servers=10", 1, "use 1 to 9"),
     ] {
         let error = Experiment::parse(&words.replace(' ', "\n")).unwrap_err();

@@ -1,6 +1,7 @@
 //! Lessons with experiments: what the checker says, the students' copy, and grades.
 
 use std::sync::Arc;
+use wavetank::explore::measure::Experiment;
 use wavetank::learn::grade::{AssignmentGrader, TaskGradingOutcome};
 use wavetank::learn::lesson::{judge_presented, parse_presented, without_solutions};
 use wavetank::learn::progress::{LessonProgress, SubmittedSolution};
@@ -129,4 +130,28 @@ fn the_example_of_the_manual_is_a_good_lesson() {
     let steps = include_str!("../../../docs/experiments.md").split("````").nth(1).unwrap();
     let text = format!("# Example\nformat: 2\nminutes: 1\n{}", steps.trim_start_matches("markdown"));
     assert_eq!(check(&text), [""; 0]);
+}
+
+#[test]
+fn a_block_keeps_the_first_defaults_and_presets_unless_it_opts_in() {
+    for (block, released) in [
+        ("availability\ntimeout=50", "median(1) = 84.5"),
+        ("commit\nsessions=yes\nlatency=10\nfsync=0", "median(1) = 80"),
+        ("failover\ntimeout=30000\nheartbeat=100", "unfinished(1) = 3"),
+        ("cluster-size\nlatency=10\nfsync=0", "median(1) = 20"),
+    ] {
+        let lesson = |line: &str| {
+            format!(
+                "# Old\nformat: 2\nminutes: 1\n\nText.\n\n```measure\n{block}\ntrials=3\n{line}```\n\
+                 ask: Well?\n- [x] Yes :: measured {released}\n- [ ] No\nbecause: So.\n"
+            )
+        };
+        assert_eq!(check(&lesson("")), [""; 0], "{block}");
+        assert!(check(&lesson("defaults=2\n"))[0].contains("its condition does not hold"), "{block}");
+
+        // The page's workers get only the text.
+        let experiment =
+            parse_presented(&lesson("")).unwrap().1.steps[0].measure.as_ref().unwrap().experiment().unwrap();
+        assert_eq!(Experiment::parse(&experiment.text()).unwrap().settings(), experiment.settings());
+    }
 }
