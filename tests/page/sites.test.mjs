@@ -58,7 +58,8 @@ test("a site from the address is crashed, restarted and cut off, on a phone", as
 
   await page.keyboard.press("Control+k");
   await page.keyboard.type("restart site B");
-  await page.getByRole("option", { name: "Restart site B" }).click();
+  await page.getByRole("option", { name: "Restart site B", selected: true }).waitFor();
+  await page.keyboard.press("Enter");
   await page.locator(".server.is-down").first().waitFor({ state: "detached" });
 
   await page.locator("[data-site=C]").press("Enter");

@@ -19,6 +19,7 @@ const LOGS_WIDTH_MIN: f64 = 255.0;
 /// The ring's share of the width. The style sheet uses the same value for the placeholder in `index.html`.
 const RING_SHARE: f64 = 0.47;
 const INBOX_RING_SHARE: f64 = 0.56;
+const SITES_SHARE_MAX: f64 = 0.62;
 /// The share of rows of servers, outside lessons and manual mode.
 const ROWS_SHARE: f64 = 0.29;
 /// The room left of rows of servers for links and moving messages: at least, and preferably.
@@ -110,8 +111,21 @@ pub fn lay_out_sites(
 ) -> ClusterAndLogsLayout {
     let layout = lay_out_picture(room, chosen, contents, layers);
     let ClusterLayout { size, arrangement, has_inboxes, .. } = layout.cluster;
-    if arrangement == ServerArrangement::Ring && !has_inboxes && SiteGrid::fit(size, sites, 1).is_some() {
-        return layout;
+    if arrangement == ServerArrangement::Ring && !has_inboxes {
+        // Sites may take some width from the logs beside them.
+        let widest = (room.width * SITES_SHARE_MAX).min(room.width - LOGS_WIDTH_MIN).round().max(size.width);
+        for wider in [size, PixelSize { width: widest, ..size }] {
+            if SiteGrid::fit(wider, sites, 1).is_some() {
+                let logs = layout
+                    .logs
+                    .map(|logs| PixelSize { width: logs.width + size.width - wider.width, ..logs });
+                return ClusterAndLogsLayout {
+                    cluster: ClusterLayout { size: wider, ..layout.cluster },
+                    logs,
+                    ..layout
+                };
+            }
+        }
     }
 
     let above = PixelSize { height: room.height - ROUND_TRIPS_HEIGHT, ..room };

@@ -4,6 +4,7 @@
 use super::drawer_index::list_places;
 use super::lesson_and_example_index::{PalettePassageSource, PaletteSearchCorpus};
 use crate::i18n::{LocalizedText, say};
+use crate::sim::sites::parse_site_letter;
 use crate::ui::commands::{
     self, CommandButtonLocation, CommandContext, CommandLabelSource, CommandTarget, CommandTargetKind,
     PageCommand,
@@ -167,7 +168,13 @@ pub fn find_results(
 
     let mut all: Vec<CommandPaletteResult> = Vec::new();
     let ids: Vec<_> = run_store.with_run(|run| run.world().ids().collect());
-    let sites = run_store.sites().map_or(0, |sites| sites.groups().len());
+    // The ranking ignores single letters, and would put site A first for "crash site B".
+    let named = typed
+        .rsplit(|letter: char| !letter.is_ascii_alphabetic())
+        .find(|word| !word.is_empty())
+        .and_then(parse_site_letter);
+    let site_count = run_store.sites().map_or(0, |sites| sites.groups().len());
+    let sites = (0..site_count).filter(|site| named.is_none_or(|named| named == *site));
     for act in commands::all()
         .filter(|act| !LEFT_OUT.contains(&act.name) && act.location != CommandButtonLocation::Tab)
     {
@@ -181,7 +188,7 @@ pub fn find_results(
                 }));
             }
             CommandTargetKind::Site => {
-                all.extend((0..sites).filter_map(|site| {
+                all.extend(sites.clone().filter_map(|site| {
                     CommandPaletteResult::from_command(context, act, CommandTarget::Site(site))
                 }));
             }

@@ -212,14 +212,15 @@ fn status_remark(server: &ServerView) -> Option<String> {
 
 /// Draws the remark above a server in the ring, shifted sideways if needed to stay inside the view.
 fn draw_remark(server: &ServerView, geometry: ClusterGeometry) -> Html {
-    let reaches =
-        server.reaches.map(|it| say!("stage-reaches", have = it.have, of = it.of, needs = it.needs()));
+    // A site's frame is too narrow for this remark, which the caption makes too.
+    let minority = server.reaches.filter(|_| geometry.site_grid.is_none());
+    let reaches = minority.map(|it| say!("stage-reaches", have = it.have, of = it.of, needs = it.needs()));
     let Some(line) = reaches.map(String::from).or_else(|| status_remark(server)) else { return html! {} };
 
     let half = text_width::width(&line) * geometry.font_size * 0.47 + 4.0;
     let x = server.place.x.max(half).min(geometry.width - half) - server.place.x;
     let y = if server.votes.is_empty() { "-46" } else { "-58" };
-    let is_fault = server.reaches.is_some() || server.machine_fault.is_some();
+    let is_fault = minority.is_some() || server.machine_fault.is_some();
     html! { <text class={classes!("server-remark", is_fault.then_some("fault"))} x={format!("{x:.0}")} {y}>{ line }</text> }
 }
 

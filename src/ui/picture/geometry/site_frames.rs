@@ -56,11 +56,6 @@ fn frame_rows(geometry: &ClusterGeometry, site: usize, first_y: f64, last_y: f64
     let rect = SvgRect { corner, width: geometry.width - 2.0, height: last_y - first_y + 2.0 * reach };
 
     let is_narrow = geometry.has_inboxes || geometry.margin() < NAMED_MARGIN_MIN;
-    // Inboxes fill the room left of the servers.
-    let name_at = if geometry.has_inboxes {
-        rect.at(1.0, 0.0).moved(-6.0, 8.0)
-    } else {
-        SvgPoint { x: if is_narrow { 14.0 } else { 32.0 }, y: first_y }
-    };
+    let name_at = SvgPoint { x: if is_narrow { 14.0 } else { 32.0 }, y: first_y };
     SiteFrame { site, rect, name_at, is_narrow }
 }

@@ -7,7 +7,10 @@ use crate::sim::sites::SITES_MAX;
 use std::ops::RangeInclusive;
 
 /// The scales that are tried, in twentieths.
-const SCALES: RangeInclusive<u32> = 10..=24;
+const SCALES: RangeInclusive<u32> = 10..=30;
+/// Beyond this scale, servers grow only while the view keeps this size, so that the sites stay apart.
+const AMPLE_SCALE: f64 = 0.85;
+const AMPLE_SIZE: f64 = 560.0;
 /// The numbers of rows that are tried for a site, best first. In a long row or column, messages cross a server.
 const ROW_COUNTS: [u32; 4] = [2, 1, 3, 4];
 /// The space around a frame, in SVG units.
@@ -42,6 +45,10 @@ impl SiteGrid {
         for scale in SCALES.rev().map(|twentieths| f64::from(twentieths) / 20.0) {
             let width = (room.width / scale).round();
             let height = (room.height / scale).round();
+            if scale > AMPLE_SCALE && width.min(height) < AMPLE_SIZE {
+                continue;
+            }
+
             for rows_max in
                 ROW_COUNTS.into_iter().flat_map(|sides| ROW_COUNTS.map(|third| [sides, sides, third]))
             {
