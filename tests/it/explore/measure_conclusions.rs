@@ -204,7 +204,7 @@ fn by_default_raft_decides() {
         let results = measure(&format!("availability latency=0.5 vary=timeout=50,250,1000 trials=3 {words}"));
         [0, 1, 2].map(|curve| results.curves()[curve].distribution().mean().unwrap())
     };
-    assert!(matches!(means(""), [1_000_000, 950_000.., ..900_000]), "{:?}", means(""));
+    assert!(matches!(means(""), [1_000_000, 950_000..=1_000_000, 0..900_000]), "{:?}", means(""));
     assert_eq!(means("defaults=1")[..2], [845_000; 2]);
 }
 
