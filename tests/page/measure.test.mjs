@@ -35,7 +35,7 @@ test("the page measures what the command line does, and saves it", async (t) => 
   const svg = await save(page, "plot-svg");
   const read = (text) => new DOMParser().parseFromString(text, "image/svg+xml").querySelector("parsererror, .plot-label").textContent;
   assert.equal(await page.evaluate(read, svg), "150–150 ms");
-  assert.match(await page.locator(".plot-finding").textContent(), /40 of 40 runs do not finish/);
+  assert.match(await page.locator(".plot-summary").textContent(), /40 of 40 trials settled on no leader/);
   await accessibleInBothThemes(page, "#main");
 });
 
@@ -116,7 +116,7 @@ test("a presented plot has large labels, a dot opens its median trial, and I end
   await eventually(async () => (await page.locator(".plot-axes text").first().boundingBox())?.height >= 22, "large labels");
   const dot = await page.locator(".plot-dot").nth(8).boundingBox();
   await page.mouse.click(dot.x + dot.width / 2, dot.y + dot.height / 2);
-  await page.locator(".present .time-bar").waitFor();
+  await eventually(() => page.locator(".present .time-bar").evaluate((bar) => bar.max - bar.value > 5), "the time bar spans the write");
   const { setup } = await call(page, "recording");
   assert.deepEqual([setup.seed, setup.options.link.latency.minUs], ["10", 40_000]);
   await page.locator("[data-do=plot-back]").click();
@@ -136,13 +136,13 @@ test("a failed download of the workers' module is reported, and Continue tries a
 });
 
 test("a long experiment fills in, stops, continues, and ends with its screen", async (t) => {
-  const page = await open(t, { query: "?measure=availability&duration=60000&trials=10000", tools: false });
+  const page = await open(t, { query: "?measure=availability&vary=servers=4,5,6,7,8,9&trials=10000", tools: false });
   const done = () => page.locator(".plot-progress progress").evaluate((bar) => bar.value);
   await cell(page, "servers=5", "median").waitFor();
   await page.getByRole("button", { name: "Stop" }).click();
   const stopped = await done();
   await page.locator("#plot-point").getByText("the worst trial").waitFor();
-  assert.match(await save(page, "plot-svg"), /of 10,000 trials/);
+  assert.match(await save(page, "plot-svg"), /of 60,000 trials/);
   await page.getByRole("button", { name: "Continue" }).click();
   await eventually(async () => (await done()) > stopped + 100, "more trials");
   assert.equal(page.workers().length, await page.evaluate(() => navigator.hardwareConcurrency));
@@ -226,7 +226,7 @@ test("a lesson measures after the prediction, plays a run, and counts only the l
   await accessibleInBothThemes(page, "#main");
   await page.locator("[data-do=plot-watch]").click();
   await playUntil(page, () => !window.wavetank.state().servers[0].up);
-  await page.locator("[data-log=S2]").first().waitFor();
+  await page.locator("[data-log=S2]").first().waitFor({ state: "attached" });
   await page.locator(".time-bar").fill("0");
   assert.ok((await call(page, "state")).servers[0].up);
   await page.locator("[data-do=plot-back]").press("Enter");

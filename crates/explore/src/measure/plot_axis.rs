@@ -57,7 +57,10 @@ impl MetricPlotAxis {
         let most = list_round_numbers().find(|round| *round >= high).unwrap_or(high);
         let mut ticks: Vec<u64> = list_round_numbers().filter(|tick| (least..=most).contains(tick)).collect();
         if ticks.len() as u64 > ticks_max {
-            ticks.retain(|tick| *tick == 10_u64.pow(tick.ilog10()));
+            let powers: Vec<u64> =
+                ticks.iter().copied().filter(|tick| *tick == 10_u64.pow(tick.ilog10())).collect();
+            // One tick alone would give no scale.
+            ticks = if powers.len() > 1 { powers } else { ticks.into_iter().step_by(2).collect() };
         }
         MetricPlotAxis { least, most, is_logarithmic: true, ticks }
     }

@@ -34,7 +34,7 @@ impl ResultFocus {
         Some((*statistic, *curves.iter().max()?))
     }
 
-    fn statistic(&self) -> CurveStatistic {
+    pub(super) fn statistic(&self) -> CurveStatistic {
         self.find_plotted().map_or(CurveStatistic::MEDIAN, |(statistic, _)| statistic)
     }
 

@@ -4,6 +4,7 @@ use super::distribution::TrialDistribution;
 use super::experiment_parser::SETTINGS_MAX;
 use super::sweep_results::{SweepResults, list_moving_curves};
 use super::trial_runner_and_results::ExperimentResults;
+use crate::collections::by_key;
 use std::sync::Arc;
 
 /// The colours of the slider's own dot, and of the other dots of a single series.
@@ -93,7 +94,7 @@ pub(super) fn list_dots(sweep: &SweepResults) -> Vec<SweepDot> {
         }
     }
 
-    dots.sort_unstable_by_key(|dot| (dot.column, dot.series));
+    by_key(&mut dots, |dot| (dot.column, dot.series));
     dots
 }
 

@@ -4,6 +4,7 @@ use super::distribution::{PercentileStatistic, TrialDistribution};
 use super::metric::{MILLION, TrialMetric};
 use super::plot::{PlotPoint, estimate_width};
 use super::plot_axis::MetricPlotAxis;
+use super::result_assertions::CurveStatistic;
 use super::result_focus::ResultFocus;
 use super::sweep_dots::{SweepColumn, SweepDot, count_fixed_columns, list_axis_costs, list_dots};
 use super::sweep_results::SweepResults;
@@ -178,12 +179,10 @@ impl SweepPlot {
     /// value, so its dot stands for the median trial.
     #[must_use]
     pub fn list_points(&self, dot: usize) -> Option<[PlotPoint; 3]> {
-        use PercentileStatistic::{Best, Median, P99, Worst};
+        use PercentileStatistic::{Best, Median, Worst};
         let distribution = self.distributions().nth(dot).filter(|it| it.count() > 0)?;
-        let own = match self.focus.statistic_name() {
-            "best" => Best,
-            "p99" => P99,
-            "worst" => Worst,
+        let own = match self.focus.statistic() {
+            CurveStatistic::Ranked(statistic) => statistic,
             _ => Median,
         };
         Some([Best, own, Worst].map(|statistic| PlotPoint::new(dot, distribution.rank(statistic))))

@@ -5,7 +5,7 @@ use super::plot_svg::{FILE_SIZE_PX, HALO, draw_axis_group, draw_coloured, draw_f
 use super::result_focus::ResultFocus;
 use super::sweep_dots::{ACCENT_COLOUR, NEUTRAL_COLOUR, SweepColumn, SweepDot};
 use super::sweep_plot::{DOT_PX, LEFT_PX, ROW_PX, SweepPlot, list_target_bounds};
-use super::sweep_results::{SweepResults, list_round_positions};
+use super::sweep_results::SweepResults;
 use super::trial_runner_and_results::ExperimentResults;
 use crate::i18n::say;
 
@@ -88,17 +88,17 @@ impl SweepPlot {
             .collect()
     }
 
-    /// Labels the slider's position, then its ends and the other dots, and then round numbers, where there is room.
+    /// Labels the slider's position, then the other dots, and then the slider's ends, where there is room.
     fn draw_slider_labels(&self) -> String {
         let experiment = self.current.experiment();
         let Some(slider) = experiment.slider() else { return String::new() };
-        let mut positions = vec![slider.at, *slider.range.start(), *slider.range.end()];
-        for dot in &self.dots {
+        let mut positions = vec![slider.at];
+        for dot in self.dots.last().into_iter().chain(&self.dots) {
             if let SweepColumn::Slider(at) = dot.column {
                 positions.push(at);
             }
         }
-        positions.extend(list_round_positions(experiment));
+        positions.extend([slider.range.start(), slider.range.end()]);
         positions.dedup();
 
         let mut taken: Vec<(f64, f64)> = Vec::new();

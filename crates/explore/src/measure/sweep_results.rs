@@ -36,7 +36,7 @@ pub struct SweepResults {
 }
 
 /// Returns both ends of the slider, and evenly spaced round numbers between them.
-pub(super) fn list_round_positions(experiment: &Experiment) -> Vec<u32> {
+fn list_round_positions(experiment: &Experiment) -> Vec<u32> {
     let Some(slider) = experiment.slider() else { return Vec::new() };
     let (least, most) = slider.range.clone().into_inner();
     let mut steps = (0..9).flat_map(|exponent| [1, 2, 5].map(|digit| digit * 10_u32.pow(exponent)));

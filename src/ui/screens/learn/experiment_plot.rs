@@ -128,7 +128,10 @@ fn watch(page: &PageHandle, TrialRun { recording, from, lasts_us, .. }: TrialRun
     lesson_progress_store::update_lesson(page, |open| {
         (open.step_state.watched, open.step_state.since) = (Some(point), from)
     });
-    scripted_run_playback::play_clip(&page.run_store(), PlaybackClip { recording, from, lasts_us });
+    let run_store = page.run_store();
+    scripted_run_playback::play_clip(&run_store, PlaybackClip { recording, from, lasts_us });
+    run_store.extend_time_bar();
+    run_store.play();
 }
 
 fn return_to_plot(page: &PageHandle) {

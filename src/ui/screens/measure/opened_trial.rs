@@ -27,16 +27,20 @@ pub fn open_trial(page: &PageHandle, experiment: &Experiment, run: &TrialRun, po
     let run_store = page.enter_explore();
     let opened =
         run_store.open_as(RunAuthor::Page, || run_store.open_document(&run.to_document(&point.to_string())));
+    if opened.is_err() {
+        return report_error(&run_store, opened);
+    }
+
+    run_store.extend_time_bar();
     let origin = (ScreenRoute::Measure(experiment.text()), run_store.setup());
     page.store::<OpenedTrialStore>().update(|store| store.0 = Some(origin));
 
     // Hide the note about the start state, which is irrelevant to a trial.
     close_state_note(&run_store);
     // In the other layouts the note would cover a server, and a button leads back.
-    if opened.is_ok() && page.layout == PageDisplayMode::Workbench {
+    if page.layout == PageDisplayMode::Workbench {
         run_store.notify(NoticeKind::Note, say!("measure-opened", point));
     }
-    report_error(&run_store, opened);
 }
 
 /// Draws the time bar and the way back to the plot, if the embedded or presented run is a trial.

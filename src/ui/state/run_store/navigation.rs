@@ -40,6 +40,16 @@ impl RunStore {
         self.continue_seek();
     }
 
+    /// Replays to the end and returns to this moment, paused. The time bar then spans the whole run.
+    pub fn extend_time_bar(&self) {
+        self.finish_seek();
+        let events = self.with_run(|run| run.world().events());
+        for target in [SeekTarget::End, SeekTarget::Events(events)] {
+            self.seek(target);
+            self.finish_seek();
+        }
+    }
+
     /// Seeks in a newly opened branch. One from an earlier version is first replayed to its end, to find out
     /// whether it diverges.
     fn seek_in_opened_branch(&self, to: SeekTarget, plays: bool) {
