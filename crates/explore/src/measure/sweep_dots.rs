@@ -94,8 +94,7 @@ pub(super) fn list_dots(sweep: &SweepResults) -> Vec<SweepDot> {
         }
     }
 
-    by_key(&mut dots, |dot| (dot.column, dot.series));
-    dots
+    by_key(dots, |dot| (dot.column, dot.series))
 }
 
 pub(super) fn count_fixed_columns(dots: &[SweepDot]) -> usize {
