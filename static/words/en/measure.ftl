@@ -143,14 +143,15 @@ measure-difference = { $quantity } is { $metric ->
 measure-also-same = It is about the same with { $settings }.
 measure-same = { $quantity } is about the same with { $settings }: { $range }.
 measure-undecided = { $quantity } is { $range } with { $settings }. With this number of trials, the gap could be chance.
+measure-unfair = { $quantity } is { $range } with { $settings }. Some were spared faults, so they can't be ranked.
 measure-range = { $least } to { $most }
 
 ## What else decided a result
 
 measure-caveat-with = With { $setting }: { $fact }{ $others ->
     [0] {""}
-    [one] {" "}This affects one more setting.
-   *[other] {" "}This affects { $others } more settings.
+    [one] {" "}One more setting is affected.
+   *[other] {" "}{ $others } more settings are affected.
 }
 measure-time-limit = { $count } of { $trials } trials { $metric ->
     [failover] settled on no leader
@@ -177,7 +178,7 @@ measure-advise-events = { $metric ->
 measure-advise-skipped = For equal faults, raise “every” and “duration”.
 measure-advise-retries = { $has_loss ->
     [yes] Set clientLoss=0 to lose only Raft's messages.
-   *[no] Raise “clientTimeout” to wait for Raft instead.
+   *[no] “clientTimeout” sets that wait.
 }
 measure-advise-client-timeout = Lower “clientTimeout”.
 measure-advise-client-latency = Set clientLatency=0 to leave it out.

@@ -146,6 +146,7 @@ measure-difference = { $quantity }：{ $better }（{ $better_value }）{ $metric
 measure-also-same = { $settings } 的结果大致相同。
 measure-same = { $settings } 时，{ $quantity }大致相同：{ $range }。
 measure-undecided = { $settings } 时，{ $quantity }为 { $range }。以这样的试验次数，差距可能出于偶然。
+measure-unfair = { $settings } 时，{ $quantity }为 { $range }。有的设置少经历了故障，因此无法排名。
 measure-range = { $least } 到 { $most }
 
 ## What else decided a result
@@ -179,7 +180,7 @@ measure-advise-events = { $metric ->
 measure-advise-skipped = 要让故障次数相同，请增大“every”和“duration”。
 measure-advise-retries = { $has_loss ->
     [yes] 设置 clientLoss=0 可只丢失 Raft 的消息。
-   *[no] 增大“clientTimeout”可让客户端等待 Raft。
+   *[no] “clientTimeout”决定这段等待。
 }
 measure-advise-client-timeout = 请减小“clientTimeout”。
 measure-advise-client-latency = 设置 clientLatency=0 可将其排除。

@@ -84,7 +84,7 @@ fn check_headline(results: &ExperimentResults) {
         } else if let Some((_, stated)) = sentence.split_once("within ").or(sentence.split_once("at least "))
         {
             check_number(stated, read_percentile(results, 0, 99));
-        } else if !sentence.ends_with("could be chance") {
+        } else if !sentence.ends_with("could be chance") && !sentence.ends_with("be ranked") {
             let (range, labels) = sentence.split_once(" is ").unwrap().1.split_once(" with ").unwrap();
             check_range(range, &values_in(labels));
         }
@@ -145,6 +145,7 @@ fn every_headline_is_true_of_its_csv() {
         ("failover servers=3 vary=election=150-300,150-320", "about the same"),
         ("commit vary=loss=0,3", "The 99th-percentile write time is shorter with 0% loss"),
         ("failover vary=timeout=100,1000 trials=2", "could be chance"),
+        ("availability servers=3 vary=timeout=3s,5s heartbeat=500 duration=60s trials=12", "can't be ranked"),
     ] {
         let results = measure(words);
         check_headline(&results);
@@ -194,7 +195,7 @@ fn by_default_raft_decides() {
         "commit servers=3 timeout=20s latency=4s clientLatency=0",
         "availability vary=fault=crashLeader,transfer,stallDisk,pause",
         "cluster-size",
-        "packet-loss vary=loss=1,5",
+        "packet-loss",
     ] {
         let results = measure(&format!("{words} trials=5"));
         assert_eq!(results.caveats(&ResultFocus::default()), [], "{words}");

@@ -120,9 +120,10 @@ fn find_missed_deadline(curve: &SettingTrialResults) -> Option<ResultCaveat> {
 }
 
 fn find_skipped_faults(curve: &SettingTrialResults) -> Option<ResultCaveat> {
-    let count =
-        sum_outcomes(curve, |it| if it.result.is_ok() { it.disturbances.skipped_faults.into() } else { 0 })?;
-    let due = curve.setting.count_due_faults() * curve.values().iter().flatten().count() as u64;
+    let (count, due) = curve.count_skipped_faults();
+    if count == 0 {
+        return None;
+    }
     let fault = curve.setting.format_value(TrialParameter::Fault);
     let fact = say!("measure-skipped", count, due, fault);
     Some(ResultCaveat { fact, advice: say!("measure-advise-skipped"), weight: count })

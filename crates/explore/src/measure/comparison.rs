@@ -4,7 +4,7 @@ use super::distribution::{PercentileStatistic, TrialDistribution};
 use super::metric::TrialMetric;
 
 /// A smaller gap between two costs is no difference, however certain it is.
-const NEGLIGIBLE_PERCENT: u64 = 5;
+const NEGLIGIBLE_PERCENT: u64 = 10;
 /// A wider gap between two costs is never called the same, even if it could be chance.
 const WIDE_PERCENT: u64 = 15;
 /// Near 100%, every gap between the shares of late writes is relatively wide. So it also has to be this large.
@@ -16,6 +16,8 @@ pub(super) enum ComparisonVerdict {
     Different,
     /// The gap is wide, but there are too few trials to rule out chance.
     Undecided,
+    /// The setting that looks better was spared faults.
+    Unfair,
 }
 
 /// Compares a percentile of two samples at the significance level `level`.

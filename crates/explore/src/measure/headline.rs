@@ -13,6 +13,8 @@ use crate::i18n::{LocalizedText, all, say};
 const SIGNIFICANCE_LEVEL: f64 = 0.01;
 /// With fewer trials, the 99th percentile is just the worst trial.
 const TRIALS_FOR_P99: usize = 100;
+/// A setting does not win if it skipped this many more of every hundred faults than the other.
+const SPARED_PERCENT: u64 = 5;
 
 pub(super) fn join_sentences(sentences: impl IntoIterator<Item = LocalizedText>) -> Option<LocalizedText> {
     sentences.into_iter().reduce(|first, second| say!("measure-sentences", first, second))
@@ -23,6 +25,13 @@ struct MeasuredCurve<'a> {
     index: usize,
     results: &'a SettingTrialResults,
     distribution: TrialDistribution,
+}
+
+impl MeasuredCurve<'_> {
+    fn skipped_percent(&self) -> u64 {
+        let (skipped, due) = self.results.count_skipped_faults();
+        100 * skipped / due.max(1)
+    }
 }
 
 impl ExperimentResults {
@@ -128,7 +137,14 @@ impl<'a> CurveRanking<'a> {
                 // Bonferroni's correction: each pair is tested twice, for the median and for the tail.
                 let level = SIGNIFICANCE_LEVEL / (count * (count - 1)) as f64;
                 let samples = [better, worse].map(|place| &curves[place].distribution);
-                pairs.push((better, worse, compare(metric, statistic, samples, level)));
+                let is_spared =
+                    curves[better].skipped_percent() >= curves[worse].skipped_percent() + SPARED_PERCENT;
+                let verdict = if is_spared {
+                    ComparisonVerdict::Unfair
+                } else {
+                    compare(metric, statistic, samples, level)
+                };
+                pairs.push((better, worse, verdict));
             }
         }
         CurveRanking { metric, statistic, curves, pairs }
@@ -174,7 +190,7 @@ impl<'a> CurveRanking<'a> {
         Some(say!("measure-also-same", settings = all(list_labels(&self.curves[first..=last]))))
     }
 
-    /// Describes curves of which no two differ beyond chance.
+    /// Describes curves of which none can be called better than another.
     fn describe_range(&self) -> Option<LocalizedText> {
         let mut ends = [self.curves.first()?, self.curves.last()?].map(|curve| self.format_value(curve));
         if self.metric == TrialMetric::Availability {
@@ -187,6 +203,8 @@ impl<'a> CurveRanking<'a> {
         let settings = all(list_labels(&self.curves));
         Some(if self.are_same(0, self.curves.len() - 1) {
             say!("measure-same", quantity, settings, range)
+        } else if self.pairs.iter().any(|(.., verdict)| *verdict == ComparisonVerdict::Unfair) {
+            say!("measure-unfair", quantity, settings, range)
         } else {
             say!("measure-undecided", quantity, settings, range)
         })

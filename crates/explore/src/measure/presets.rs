@@ -36,7 +36,8 @@ const PRESETS: [(&str, [&str; 2]); 7] = [
 /// The lines that the second defaults add to presets, so that they measure Raft and not the client's link.
 const CORRECTIONS: [(&str, &str); 3] = [
     ("cluster-size", "clientLatency=0"),
-    ("packet-loss", "clientLatency=0 clientLoss=0"),
+    // With long timeouts, lost heartbeats start no elections.
+    ("packet-loss", "clientLatency=0 clientLoss=0 timeout=1000 heartbeat=50"),
     ("continent", "clientLatency=0 clientLoss=0"),
 ];
 

@@ -33,6 +33,13 @@ impl SettingTrialResults {
         }
     }
 
+    /// Returns how many faults the finished trials skipped, and how many were due in them.
+    pub(super) fn count_skipped_faults(&self) -> (u64, u64) {
+        let finished = self.unusual.iter().filter(|(_, outcome)| outcome.result.is_ok());
+        let skipped = finished.map(|(_, outcome)| u64::from(outcome.disturbances.skipped_faults)).sum();
+        (skipped, self.setting.count_due_faults() * self.values.iter().flatten().count() as u64)
+    }
+
     /// Like [`SettingTrialResults::label`], but it also names the parameter.
     pub(super) fn describe_setting(&self) -> LocalizedText {
         self.setting.describe_value(self.compared)
