@@ -165,6 +165,7 @@ measure-skipped = { $count } of { $due } faults were skipped because { $fault ->
    *[other] they had no target
 }, which can make the result look better.
 measure-lost-leader = The leader was deposed in { $count } of { $trials } trials.
+measure-stuck-clients = In { $count } of { $trials } trials, clients kept writing to a leader that was cut off.
 measure-client-retried = In { $count } of { $trials } trials, the client waited out its timeout of { $timeout } and sent the write again.
 measure-client-waits = A client waits { $timeout } before it tries another server, so a write can be late even if Raft recovers quickly.
 measure-client-distance = A write's time includes the client's round trip of { $round_trip } ms.
@@ -180,6 +181,7 @@ measure-advise-retries = { $has_loss ->
     [yes] Set clientLoss=0 to lose only Raft's messages.
    *[no] “clientTimeout” sets that wait.
 }
+measure-advise-check-quorum = With checkQuorum=yes, it steps down.
 measure-advise-client-timeout = Lower “clientTimeout”.
 measure-advise-client-latency = Set clientLatency=0 to leave it out.
 measure-advise-defaults = Set defaults=2 to leave that out.

@@ -167,6 +167,7 @@ measure-skipped = { $due } 次故障中有 { $count } 次因{ $fault ->
    *[other] 没有目标
 }而被跳过，结果可能因此显得更好。
 measure-lost-leader = { $trials } 次试验中有 { $count } 次领导者被罢免。
+measure-stuck-clients = { $trials } 次试验中有 { $count } 次，客户端一直向被隔离的领导者写入。
 measure-client-retried = { $trials } 次试验中有 { $count } 次，客户端等满 { $timeout } 的超时后重发了写入。
 measure-client-waits = 客户端要等 { $timeout } 才尝试另一台服务器，所以即使 Raft 很快恢复，写入也可能超期。
 measure-client-distance = 写入时间包含客户端 { $round_trip } ms 的往返时间。
@@ -182,6 +183,7 @@ measure-advise-retries = { $has_loss ->
     [yes] 设置 clientLoss=0 可只丢失 Raft 的消息。
    *[no] “clientTimeout”决定这段等待。
 }
+measure-advise-check-quorum = 设置 checkQuorum=yes 后，它会退位。
 measure-advise-client-timeout = 请减小“clientTimeout”。
 measure-advise-client-latency = 设置 clientLatency=0 可将其排除。
 measure-advise-defaults = 设置 defaults=2 可将其排除。

@@ -136,7 +136,7 @@ fn every_headline_is_true_of_its_csv() {
         check_headline(&measure(&format!("{name} trials=8")));
     }
     for (words, expected) in [
-        ("commit servers=3 latency=0.1-0.3 fsync=100 timeout=1000 trials=100", "finish within 102 ms."),
+        ("commit servers=3 latency=0.1-0.3 fsync=100 timeout=1000 trials=100", "finish within 101 ms."),
         (
             "commit vary=servers=3,5,7 latency=10 fsync=1 trials=50",
             "about the same with 3 servers, 5 servers and 7 servers: 41 ms.",
@@ -174,6 +174,7 @@ fn what_else_decided_a_result_is_named_with_the_parameter_to_change() {
         ("commit loss=20 trials=20", "timeout of 600 ms and sent the write again. Set clientLoss=0"),
         ("commit latency=31 trials=1", "round trip of 62 ms. Set clientLatency=0"),
         ("commit sites=3 rtt=600 leader=C limit=1s trials=3", "deposed in 3 of 3 trials. Raise “timeout”."),
+        ("availability sites=3 fault=cutSite checkQuorum=no trials=1", "cut off. With checkQuorum=yes"),
         ("availability clientTimeout=600 trials=1", "Lower “clientTimeout”."),
         ("availability within=30 fault=none duration=300 trials=1", "deadline of 30 ms. Raise “within”."),
         (

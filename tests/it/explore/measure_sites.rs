@@ -104,7 +104,8 @@ fn after_a_site_is_lost_writes_resume_exactly_if_a_connected_majority_runs() {
 #[test]
 fn a_lost_site_returns_after_its_time() {
     for fault in ["crashSite", "cutSite"] {
-        let results = measure(&format!("availability sites=2+2 fault={fault} vary=for=2s,5s trials=3"));
+        let results =
+            measure(&format!("availability sites=2+2 fault={fault} backtrack=hints vary=for=2s,5s trials=3"));
         let [returns, stays] = [0, 1].map(|curve| results.curves()[curve].distribution().mean().unwrap());
         assert!(
             (550_000..800_000).contains(&returns) && (200_000..=250_000).contains(&stays),

@@ -6,7 +6,7 @@ use super::trial_outcome::UnfinishedCause;
 use super::trial_parameters::{TrialFault, TrialSetting};
 use crate::raft::{Guard, ServerSet};
 use crate::sim::{
-    Action, BACKGROUND_MAX, DynEventSink, Event, EventSink, RequestOutcome, ScheduledFaultKind,
+    Action, BACKGROUND_MAX, Client, DynEventSink, Event, EventSink, RequestOutcome, ScheduledFaultKind,
     StepFactsForChecker, Workload, World,
 };
 
@@ -70,10 +70,11 @@ impl RunningTrial<'_> {
 
             let slot = ((turn - 1) % clients) as usize;
             if turn > clients {
-                let last = self.world.clients()[slot + 1].finished.back();
-                let is_punctual = last.is_some_and(|it| {
+                let client = &self.world.clients()[slot + 1];
+                let is_punctual = client.finished.back().is_some_and(|it| {
                     it.called_us + within_us == due_us && matches!(it.outcome, RequestOutcome::Done(_))
                 });
+                self.disturbances.has_stuck_client |= !is_punctual && is_stuck(&self.world, client);
                 tally.count(is_punctual, events_before[slot]);
                 let (from, late_turns) = tally.longest_outage;
                 self.from = from;
@@ -113,6 +114,15 @@ impl RunningTrial<'_> {
         self.disturbances.skipped_faults += u32::from(!detector.has_acted);
         Ok(())
     }
+}
+
+/// Returns whether a client is directed to a leader that can't reach a majority, and won't step down.
+fn is_stuck(world: &World, client: &Client) -> bool {
+    let Some(leader) = world.server(client.target).and_then(|server| server.node.leader()) else {
+        return false;
+    };
+    let unreachable = world.network().cuts()[leader.slot()].iter().count();
+    !world.options().check_quorum && 2 * unreachable >= world.servers().len()
 }
 
 /// Notes whether an action has succeeded.

@@ -26,13 +26,14 @@ struct ResultCaveat {
     weight: u64,
 }
 
-const CAVEAT_FINDERS: [fn(&SettingTrialResults) -> Option<ResultCaveat>; 10] = [
+const CAVEAT_FINDERS: [fn(&SettingTrialResults) -> Option<ResultCaveat>; 11] = [
     find_time_limit,
     find_event_limit,
     find_abandoned_writes,
     find_missed_deadline,
     find_skipped_faults,
     find_lost_leader,
+    find_stuck_clients,
     find_client_retries,
     find_slow_retries,
     find_client_distance,
@@ -133,6 +134,12 @@ fn find_lost_leader(curve: &SettingTrialResults) -> Option<ResultCaveat> {
     let count = sum_outcomes(curve, |it| it.disturbances.has_lost_leader.into())?;
     let fact = say!("measure-lost-leader", count, trials = curve.values().len());
     Some(ResultCaveat { fact, advice: say!("measure-advise-raise", name = "timeout"), weight: count })
+}
+
+fn find_stuck_clients(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let count = sum_outcomes(curve, |it| it.disturbances.has_stuck_client.into())?;
+    let fact = say!("measure-stuck-clients", count, trials = curve.values().len());
+    Some(ResultCaveat { fact, advice: say!("measure-advise-check-quorum"), weight: count })
 }
 
 fn find_client_retries(curve: &SettingTrialResults) -> Option<ResultCaveat> {

@@ -1,13 +1,13 @@
 //! Decides whether two settings differ in a percentile by more than chance.
 
 use super::distribution::{PercentileStatistic, TrialDistribution};
-use super::metric::TrialMetric;
+use super::metric::{MILLION, TrialMetric};
 
 /// A smaller gap between two costs is no difference, however certain it is.
 const NEGLIGIBLE_PERCENT: u64 = 10;
 /// A wider gap between two costs is never called the same, even if it could be chance.
 const WIDE_PERCENT: u64 = 15;
-/// Near 100%, every gap between the shares of late writes is relatively wide. So it also has to be this large.
+/// Near 0% and 100%, every gap in availability is relatively wide. So it also has to be this large.
 const WIDE_AVAILABILITY_PPM: u64 = 20_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,12 @@ pub(super) fn compare(
         samples.map(|it| it.value(statistic).map(|value| u64::from(metric.to_cost(metric.round(value)))));
     let [Some(one), Some(other)] = costs else { return ComparisonVerdict::Undecided };
     let gap = one.abs_diff(other);
-    let exceeds = |percent: u64| 100 * gap > percent * one.min(other);
+    // Availability is measured from the nearer end of its scale: 98% is twice as bad as 99%, and 2% twice as good as 1%.
+    let base = match metric {
+        TrialMetric::Availability => one.min(other).min(u64::from(MILLION) - one.max(other)),
+        _ => one.min(other),
+    };
+    let exceeds = |percent: u64| 100 * gap > percent * base;
 
     if exceeds(NEGLIGIBLE_PERCENT) && test_percentile(statistic, samples) < level {
         ComparisonVerdict::Different

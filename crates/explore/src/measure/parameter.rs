@@ -115,6 +115,7 @@ impl TrialParameter {
     pub(super) const LATENCY: Self = Self::RunOption("latency");
     pub(super) const FSYNC: Self = Self::RunOption("fsync");
     pub(super) const CLIENT_TIMEOUT: Self = Self::RunOption("clientTimeout");
+    pub(super) const CHECK_QUORUM: Self = Self::RunOption("checkQuorum");
     const WORKLOAD_EVERY: Self = Self::RunOption("workloadEvery");
 
     /// The parameters that only experiments have.

@@ -2,7 +2,7 @@
 
 use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
-use super::trial_parameters::TrialSetting;
+use super::trial_parameters::{TrialFault, TrialSetting};
 use crate::collections::by_key;
 use crate::i18n::LocalizedText;
 use crate::raft::TimerRange;
@@ -78,6 +78,10 @@ impl TrialSetting {
         if is_given(TrialParameter::Sites) && !is_given(TrialParameter::LATENCY) {
             options.link.latency = SITE_LATENCY;
         }
+
+        // Followers in a cut-off site would send clients back to their old leader for ever (D6.2).
+        let has_choice = is_given(TrialParameter::CHECK_QUORUM) || is_given(TrialParameter::Preset);
+        options.check_quorum |= self.fault == Some(TrialFault::CutSite) && !has_choice;
 
         let keeps_preset = is_given(TrialParameter::Preset) && options.heartbeat_us < options.election.min_us;
         if !is_given(TrialParameter::HEARTBEAT) && !keeps_preset {

@@ -63,6 +63,7 @@ impl TrialSetting {
                 has_fault && !matches!(self.fault, Some(TrialFault::Scheduled(it)) if !it.ends())
             }
             TrialParameter::Site => self.has_site_fault(),
+            TrialParameter::CHECK_QUORUM => self.fault == Some(TrialFault::CutSite),
             TrialParameter::CLIENT_TIMEOUT => self.can_lose_writes(),
             _ => false,
         }

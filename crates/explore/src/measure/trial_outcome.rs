@@ -21,6 +21,8 @@ pub(super) struct TrialDisturbances {
     pub(super) has_client_timed_out: bool,
     /// Whether the first leader was deposed before the timed write was answered.
     pub(super) has_lost_leader: bool,
+    /// Whether a write was late because its client stayed with a leader that is cut off, and never steps down.
+    pub(super) has_stuck_client: bool,
 }
 
 impl TrialDisturbances {
