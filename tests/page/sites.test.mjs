@@ -21,6 +21,7 @@ test("the drawer's sites follow faults and new servers, and last into a new run 
   const page = await open(t, { reducedMotion: true });
   await showPanel(page, "Cluster");
   await page.locator("[name=sites]").selectOption("3");
+  assert.match(await page.locator(".caption").innerText(), /between the 3 sites/);
   await page.getByRole("button", { name: "Use 500-1000 ms" }).click();
   assert.equal(await page.locator("[name=election]").inputValue(), "500-1000");
   assert.deepEqual(await listRoundTrips(page), ["60 ms", "80 ms", "140 ms"]);
@@ -37,6 +38,7 @@ test("the drawer's sites follow faults and new servers, and last into a new run 
   assert.deepEqual(await readLink(page, "S3"), calm);
 
   await call(page, "do", "wipe S1");
+  assert.match(await page.locator(".caption").innerText(), /S1.*disk/);
   assert.deepEqual(await listSites(page), ["S1S2S3S6", "S4S5"]);
   await call(page, "do", "new-seed");
   assert.deepEqual(await listSites(page), ["S1S2S3", "S4S5"]);

@@ -6,6 +6,7 @@ use crate::console::{ConsoleOutput, ConsoleShell};
 use crate::i18n::say;
 use crate::sim::sites::list_link_updates;
 use crate::sim::{Action, ActionRefusal, EventId};
+use crate::timeline::Run;
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 
 /// Returns why an action would be refused now, or `None` if it would be applied.
@@ -35,8 +36,11 @@ pub fn refusal_reason(run_store: &RunStore, action: &Action) -> Option<ActionRef
 pub fn try_dispatch(run_store: &RunStore, action: Action) -> Result<EventId, ActionRefusal> {
     let updates = run_store.with_run(|run| list_link_updates(run.world(), &action));
     let event = try_dispatch_raw(run_store, action)?;
-    for update in updates {
-        run_store.apply_action(update)?;
+    // A lesson without sites expects the same actions as in earlier releases.
+    if run_store.is_saved() || run_store.with_run(Run::has_arranged_sites) {
+        for update in updates {
+            run_store.apply_action(update)?;
+        }
     }
     Ok(event)
 }
@@ -60,5 +64,6 @@ pub fn execute_console_line(
     shell: &mut ConsoleShell,
     line: &str,
 ) -> Vec<ConsoleOutput> {
+    shell.set_always_updates_links(run_store.is_saved());
     run_store.apply_actions(|run, save| shell.execute_noting(line, run, save))
 }

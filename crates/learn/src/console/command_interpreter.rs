@@ -2,7 +2,7 @@
 
 use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, RequestedServerRole};
 use super::executor::ConsoleActionExecutor;
-use super::option_commands::{self, AssignmentScope, OptionAssignment};
+use super::option_commands::{self, AssignmentKind, RunOptionValue};
 use super::output::{ConsoleOutput, error, refusal_line, table, text};
 use super::parse::{other_meaning, parse};
 use super::{force_election, membership, tables};
@@ -23,6 +23,7 @@ pub struct ConsoleShell {
     history_cursor: Option<(usize, String)>,
     /// The serial number of C1's last request whose outcome was reported.
     last_reported: u32,
+    always_updates_links: bool,
 }
 
 impl ConsoleShell {
@@ -30,6 +31,12 @@ impl ConsoleShell {
     #[must_use]
     pub fn new() -> ConsoleShell {
         ConsoleShell::default()
+    }
+
+    /// Sets whether commands also [set the links that they affect](crate::sim::sites::list_link_updates) in a run
+    /// that has arranged no sites. By default they do not, as in earlier releases.
+    pub fn set_always_updates_links(&mut self, always: bool) {
+        self.always_updates_links = always;
     }
 
     /// Switches to this run. Requests that have already finished will not be reported.
@@ -50,8 +57,12 @@ impl ConsoleShell {
         note: &mut dyn FnMut(RunTimestamp, &Action),
     ) -> Vec<ConsoleOutput> {
         self.remember(line);
+        let always_updates_links = self.always_updates_links;
         match parse(line) {
-            Ok(command) => self.carry_out(command, &mut ConsoleActionExecutor { run, before_action: note }),
+            Ok(command) => self.carry_out(
+                command,
+                &mut ConsoleActionExecutor { run, before_action: note, always_updates_links },
+            ),
             Err(why) => vec![error(why)],
         }
     }
@@ -126,11 +137,11 @@ impl ConsoleShell {
                 vec![executor.act_and_describe(Action::SetClock { server, ppm }, 0)]
             }
             ConsoleCommand::Disk(server, change) => change_disk(executor, server, change),
-            ConsoleCommand::Set(setting) => match &setting.scope {
-                AssignmentScope::Run => set_option(executor, &setting),
-                AssignmentScope::Sites(command) => command.execute(executor),
-                AssignmentScope::Link(ways) => {
-                    let actions = setting.link_actions(ways, executor.run.run().world());
+            ConsoleCommand::Set(setting) => match &setting.0 {
+                AssignmentKind::Run(value) => set_option(executor, value),
+                AssignmentKind::Sites(command) => command.execute(executor),
+                AssignmentKind::Link { ways, latency } => {
+                    let actions = option_commands::link_actions(ways, *latency, executor.run.run().world());
                     actions.into_iter().map(|action| executor.act_and_describe(action, 0)).collect()
                 }
             },
@@ -235,7 +246,7 @@ fn crash_during_write(executor: &mut ConsoleActionExecutor, server: ServerId) ->
 }
 
 /// Sets an option, and reports any new warnings about the options.
-fn set_option(executor: &mut ConsoleActionExecutor, setting: &OptionAssignment) -> Vec<ConsoleOutput> {
+fn set_option(executor: &mut ConsoleActionExecutor, setting: &RunOptionValue) -> Vec<ConsoleOutput> {
     let before = executor.run.run().world().options().clone();
     let mut options = before.clone();
     if let Err(why) = setting.apply(&mut options) {

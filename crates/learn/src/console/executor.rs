@@ -11,6 +11,8 @@ use crate::timeline::{RunDriver, RunTimestamp};
 pub(super) struct ConsoleActionExecutor<'a> {
     pub(super) run: &'a mut dyn RunDriver,
     pub(super) before_action: &'a mut dyn FnMut(RunTimestamp, &Action),
+    /// Whether affected links are set even in a run that has arranged no sites.
+    pub(super) always_updates_links: bool,
 }
 
 impl ConsoleActionExecutor<'_> {
@@ -18,8 +20,10 @@ impl ConsoleActionExecutor<'_> {
     pub(super) fn act(&mut self, action: Action) -> Result<EventId, ActionRefusal> {
         let updates = list_link_updates(self.run.run().world(), &action);
         let event = self.act_once(action)?;
-        for update in updates {
-            self.act_once(update)?;
+        if !updates.is_empty() && (self.always_updates_links || self.run.run().has_arranged_sites()) {
+            for update in updates {
+                self.act_once(update)?;
+            }
         }
         Ok(event)
     }

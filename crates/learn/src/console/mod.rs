@@ -22,7 +22,7 @@ pub use completion::complete;
 pub use option_commands::OptionAssignment;
 #[doc(hidden)]
 pub use option_commands::changed as changed_options;
-pub(crate) use option_commands::{format_time, parse_time};
+pub(crate) use option_commands::{AssignmentKind, format_time, parse_time};
 pub use output::ConsoleOutput;
 pub use parse::{LINE_MAX, ParsedClientRequest, other_meaning, parse, request};
 

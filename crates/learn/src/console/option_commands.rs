@@ -17,22 +17,27 @@ pub(super) fn value_by_name<T: Copy>(names: &[(&'static str, T)], text: &str) ->
     names.iter().find(|(name, _)| name.eq_ignore_ascii_case(text)).map(|(_, value)| *value)
 }
 
-/// An option and its new value.
+/// A change to an option, a link or the sites.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OptionAssignment {
-    row: &'static OptionSpec,
-    value: String,
-    pub(super) scope: AssignmentScope,
+pub struct OptionAssignment(pub(crate) AssignmentKind);
+
+/// Links and sites are here because `ConsoleCommand` is released, and can get no new variants.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum AssignmentKind {
+    Run(RunOptionValue),
+    /// The directions of one link. Without a latency, they get that of all links.
+    Link {
+        ways: Vec<(ServerId, ServerId)>,
+        latency: Option<TimerRange>,
+    },
+    Sites(SiteCommand),
 }
 
-/// What an assignment applies to. Links and sites are here because `ConsoleCommand` is released, and can get no
-/// new variants.
+/// An option and its new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum AssignmentScope {
-    Run,
-    /// The directions of one link, whose latency is set.
-    Link(Vec<(ServerId, ServerId)>),
-    Sites(SiteCommand),
+pub(crate) struct RunOptionValue {
+    row: &'static OptionSpec,
+    value: String,
 }
 
 /// Looks up an option, and returns whether a bare number means microseconds or ppm. Also accepts the field
@@ -81,9 +86,9 @@ impl OptionAssignment {
         let bare = small && value.chars().all(|letter| !letter.is_alphabetic() && letter != '%');
         let unit = if let OptionFieldAccessor::Share(_) = row.field { "ppm" } else { "us" };
         let value = if bare && value != "0" { format!("{value}{unit}") } else { value.to_string() };
-        let setting = OptionAssignment { row, value, scope: AssignmentScope::Run };
+        let setting = RunOptionValue { row, value };
         setting.apply(&mut SimOptions::default())?;
-        Ok(setting)
+        Ok(OptionAssignment(AssignmentKind::Run(setting)))
     }
 
     /// The latency of some directions between servers: a range, or `common` for that of all links.
@@ -91,35 +96,32 @@ impl OptionAssignment {
         ways: Vec<(ServerId, ServerId)>,
         value: &str,
     ) -> Result<OptionAssignment, LocalizedText> {
-        let is_common = value.eq_ignore_ascii_case("common");
-        let setting = OptionAssignment::parse("latency", if is_common { "1ms" } else { value })?;
-        Ok(OptionAssignment { scope: AssignmentScope::Link(ways), value: value.into(), ..setting })
+        if !value.eq_ignore_ascii_case("common") {
+            OptionAssignment::parse("latency", value)?;
+        }
+        Ok(OptionAssignment(AssignmentKind::Link { ways, latency: parse_range(value) }))
     }
 
-    /// Wraps a command for sites, which uses no option's value.
-    pub(super) fn of_sites(command: SiteCommand) -> Result<OptionAssignment, LocalizedText> {
-        Ok(OptionAssignment {
-            scope: AssignmentScope::Sites(command),
-            ..OptionAssignment::parse("latency", "0")?
-        })
+    pub(super) fn of_sites(command: SiteCommand) -> OptionAssignment {
+        OptionAssignment(AssignmentKind::Sites(command))
     }
+}
 
-    /// Whether this sets an option of the whole run.
-    pub(crate) fn is_of_run(&self) -> bool {
-        self.scope == AssignmentScope::Run
-    }
+/// Returns the actions that set one link's latency.
+pub(super) fn link_actions(
+    ways: &[(ServerId, ServerId)],
+    latency: Option<TimerRange>,
+    world: &World,
+) -> Vec<Action> {
+    let action = |&(from, to): &(ServerId, ServerId)| {
+        let mut link = world.network().link(Endpoint::Server(from), Endpoint::Server(to));
+        link.latency = latency.unwrap_or(world.options().link.latency);
+        Action::SetLink { from: Some(from), to: Some(to), link }
+    };
+    ways.iter().map(action).collect()
+}
 
-    /// The actions that set one link's latency.
-    pub(super) fn link_actions(&self, ways: &[(ServerId, ServerId)], world: &World) -> Vec<Action> {
-        let latency = parse_range(&self.value).unwrap_or(world.options().link.latency);
-        let action = |&(from, to): &(ServerId, ServerId)| {
-            let mut link = world.network().link(Endpoint::Server(from), Endpoint::Server(to));
-            link.latency = latency;
-            Action::SetLink { from: Some(from), to: Some(to), link }
-        };
-        ways.iter().map(action).collect()
-    }
-
+impl RunOptionValue {
     /// Writes the value into `options`.
     pub(crate) fn apply(&self, options: &mut SimOptions) -> Result<(), LocalizedText> {
         let (row, text) = (self.row, self.value.trim());

@@ -417,7 +417,7 @@ impl CommandParser<'_> {
             [sites, rtt] => SiteCommand::Arrange { sites: sites.text.clone(), rtt: Some(rtt.text.clone()) },
             _ => return Err(self.usage_error()),
         };
-        OptionAssignment::of_sites(command).map(ConsoleCommand::Set)
+        Ok(ConsoleCommand::Set(OptionAssignment::of_sites(command)))
     }
 
     fn names_site(&self) -> bool {
@@ -428,7 +428,7 @@ impl CommandParser<'_> {
         let [_, name] = self.words else { return Err(self.usage_error()) };
         let site = parse_site_letter(&name.text)
             .ok_or_else(|| say!("console-not-a-site", word = abbreviate(&name.text)))?;
-        OptionAssignment::of_sites(SiteCommand::Operate(operation, site)).map(ConsoleCommand::Set)
+        Ok(ConsoleCommand::Set(OptionAssignment::of_sites(SiteCommand::Operate(operation, site))))
     }
 
     // Servers.

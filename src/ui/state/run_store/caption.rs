@@ -1,10 +1,10 @@
 //! Chooses the caption's text from the state and the recent events of the run.
 
 use super::RunStore;
-use crate::explain::{HeadlineLookupResult, headline, situation};
+use crate::explain::{EventDescriptionContext, HeadlineLookupResult, headline, sentence, situation};
 use crate::i18n::say;
 use crate::raft::ServerId;
-use crate::sim::sites::SiteLayout;
+use crate::sim::sites::{SiteLayout, arranges_sites};
 use crate::sim::{Action, EventId, EventKind, Server, World};
 use crate::timeline::Run;
 use crate::why_questions::RunHeadline;
@@ -93,11 +93,8 @@ impl CaptionCache {
                         decision.or_else(|| Some(Rc::new(RunHeadline::of_event(run, &sentence))));
                 }
                 HeadlineLookupResult::Found(sentence) => {
-                    let mut caption = RunHeadline::of_event(run, &sentence);
-                    if let Some(sites) = find_sites_set_by(run, sentence.about.event) {
-                        caption.text = say!("panel-caption-sites", count = sites.groups().len()).into();
-                        caption.detail = format!("{}{}", sites.describe_round_trips(), say!("full-stop"));
-                    }
+                    let caption = describe_site_links(run, sentence.about.event)
+                        .unwrap_or_else(|| RunHeadline::of_event(run, &sentence));
                     self.key_event = Some(Rc::new(caption));
                 }
                 HeadlineLookupResult::NoNews => {}
@@ -116,14 +113,32 @@ impl CaptionCache {
     }
 }
 
-/// Returns the sites if an event set one of their links. That link is the last of many, and no news by itself.
-fn find_sites_set_by(run: &Run, event: EventId) -> Option<SiteLayout> {
-    match run.event(event)?.what {
-        EventKind::Acted { action: Action::SetLink { from: Some(_), .. }, refused: None } => {
-            SiteLayout::from_world(run.world())
+/// If `last` ends a series of changes to the links of sites, describes their cause: new sites, or the action before.
+fn describe_site_links(run: &Run, last: EventId) -> Option<RunHeadline> {
+    let sites = SiteLayout::from_world(run.world())?;
+    let earlier = (0..=last.0).rev().map_while(|id| match &run.event(EventId(id))?.what {
+        EventKind::Acted { action, refused: None } => Some(action),
+        _ => None,
+    });
+    let links =
+        earlier.clone().take_while(|action| matches!(action, Action::SetLink { from: Some(_), .. })).count();
+
+    if arranges_sites(earlier.clone().take(links)) {
+        let mut caption = describe_event(run, last)?;
+        caption.text = say!("panel-caption-sites", count = sites.groups().len()).into();
+        caption.detail = format!("{}{}", sites.describe_round_trips(), say!("full-stop"));
+        return Some(caption);
+    }
+    match earlier.clone().nth(links)? {
+        Action::SetOptions { .. } | Action::Boot { .. } | Action::Wipe { .. } => {
+            describe_event(run, EventId(last.0 - links as u64))
         }
         _ => None,
     }
+}
+
+fn describe_event(run: &Run, id: EventId) -> Option<RunHeadline> {
+    Some(RunHeadline::of_event(run, &sentence(run.event(id)?, EventDescriptionContext::of(run))))
 }
 
 /// While there is no leader, a server whose write is slow enough to make elections time out. An election needs two writes in a row (D3.8).

@@ -1,7 +1,7 @@
 //! Sites: their text, their links, and what has to follow when something else changes.
 
 use super::{answer, cluster, s, say};
-use wavetank::console::{ConsoleOutput, complete, request};
+use wavetank::console::{ConsoleOutput, ConsoleShell, complete, request};
 use wavetank::kv::Op;
 use wavetank::learn::lesson::{TaskAttempt, parse_presented};
 use wavetank::sim::sites::SiteLayout;
@@ -69,6 +69,21 @@ fn a_raw_action_sets_no_other_link() {
     run.act(Action::Boot { server: s(6) }).unwrap();
     assert_eq!(run.world().network().own_link(s(1), s(5)).unwrap().loss_ppm, 0);
     assert_eq!(run.world().network().own_link(s(1), s(6)), None);
+}
+
+#[test]
+fn a_script_without_the_command_sites_records_no_further_links() {
+    let far = "latency S1 S5 30ms; latency S2 S5 30ms; latency S3 S5 30ms; latency S4 S5 30ms";
+    assert_eq!(describe_sites(&play(far)), "4+1 60");
+    for line in ["option loss 10%", "boot", "wipe S1"] {
+        assert_eq!(play(&format!("{far}; {line}")).actions().len(), 9, "{line}");
+
+        let mut run = play(far);
+        let mut shell = ConsoleShell::new();
+        shell.set_always_updates_links(true);
+        shell.execute(line, &mut run);
+        assert!(run.actions().len() > 9, "{line}");
+    }
 }
 
 #[test]

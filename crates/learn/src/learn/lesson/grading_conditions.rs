@@ -5,7 +5,6 @@ use super::{GoalTracker, Lesson, LessonError, LessonScript};
 use crate::check::goal::Goal;
 use crate::raft::{Rules, ServerId};
 use crate::sim::Action;
-use crate::sim::sites::SiteLayout;
 use crate::timeline::{Recording, Run};
 use std::mem::{Discriminant, discriminant};
 
@@ -91,8 +90,7 @@ impl LessonTask {
         match action {
             _ if self.shown.contains(&discriminant(action)) => None,
             Action::SetRules { .. } => Some(RunDisqualificationReason::Rules),
-            // A new server joins a site by its links.
-            Action::SetLink { from: Some(from), to: Some(to), .. } if self.is_new_in_sites(*from.max(to)) => {
+            Action::SetLink { from: Some(from), to: Some(to), .. } if self.may_update_link(*from.max(to)) => {
                 None
             }
             _ => {
@@ -103,8 +101,11 @@ impl LessonTask {
         }
     }
 
-    fn is_new_in_sites(&self, server: ServerId) -> bool {
-        server.number() > self.given.setup.servers && SiteLayout::from_world(self.begun.world()).is_some()
+    /// Whether an allowed action may set a link of this server: with sites, links follow new servers and options.
+    fn may_update_link(&self, server: ServerId) -> bool {
+        let sets_options =
+            self.shown.contains(&discriminant(&Action::SetOptions { options: Box::default() }));
+        self.begun.has_arranged_sites() && (sets_options || server.number() > self.given.setup.servers)
     }
 
     /// Whether a run of an experiment reaches the goals even with the missing rules on, for example through a disk that lies.

@@ -19,7 +19,7 @@ use super::{
 };
 use crate::check::goal::Goal;
 use crate::collections::sort_by_key;
-use crate::console::{self, ConsoleCommand};
+use crate::console::{self, AssignmentKind, ConsoleCommand, OptionAssignment};
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::MAX_SERVERS;
 use crate::sim::{Seed, Setup, notation};
@@ -498,7 +498,7 @@ impl<'a> LessonParser<'a> {
                     state(&whole).map(|servers| (setup.servers, start) = (servers, StartState::State(whole)))
                 }
                 _ => match console::parse(text) {
-                    Ok(ConsoleCommand::Set(setting)) if setting.is_of_run() => {
+                    Ok(ConsoleCommand::Set(OptionAssignment(AssignmentKind::Run(setting)))) => {
                         setting.apply(&mut setup.options)
                     }
                     Ok(ConsoleCommand::Rule(rule, on)) => {
