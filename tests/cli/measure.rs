@@ -105,11 +105,7 @@ fn times_take_units_and_bare_numbers_are_milliseconds() {
 
 #[test]
 fn checking_a_slow_lesson_says_so_before_its_trials() {
-    let path = folder("slow-lesson").join("slow.md");
-    let block = "```measure\navailability\ntrials=10000\nduration=600000\n```";
-    let question = "ask: Well?\n- [x] Yes :: measured median(1) > 1\n- [ ] No\nbecause: So.";
-    fs::write(&path, format!("# Slow\nformat: 2\nminutes: 1\n\nText.\n\n{block}\n{question}\n")).unwrap();
-
+    let path = file("tests/slow_lesson.md");
     let mut command = Command::new(env!("CARGO_BIN_EXE_wavetank"));
     let mut child = command.args(["lesson", "check"]).arg(&path).stderr(Stdio::piped()).spawn().unwrap();
     let first_line = BufReader::new(child.stderr.take().unwrap()).lines().next();

@@ -1,6 +1,8 @@
 // The packed package, outside the checkout and without Rust: it serves the page, and docs/teaching.md works to the letter.
 
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, readFileSync, readdirSync, renameSync } from "node:fs";
 import { get } from "node:http";
 import { join } from "node:path";
@@ -230,4 +232,12 @@ test("every flaw of a course is named with its line, and nothing of the teacher'
   renameSync(inPlace("good/Course.md"), inPlace("good/course.md"));
   assert.match(place.must("npx wavetank course good --out good-site"), /1 on the map, 1 without solutions/);
   assert.deepEqual(["CNAME", "course/a.md"].map((path) => existsSync(inPlace(`good-site/${path}`))), [true, false]);
+});
+
+test("checking a slow lesson says so before its trials", async (t) => {
+  place.write("slow.md", read("tests/slow_lesson.md"));
+  const child = spawn(process.execPath, ["node_modules/.bin/wavetank", "lesson", "check", "slow.md"], { cwd: place.folder });
+  t.after(() => child.kill("SIGKILL"));
+  const [printed] = await Promise.race([once(child.stderr, "data"), once(child, "close")]);
+  assert.match(String(printed), /^slow\.md: .*can take minutes/);
 });

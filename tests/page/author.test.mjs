@@ -89,6 +89,8 @@ test("what is wrong with a lesson is said as the command line says it", async (t
   await flaws.getByText("odd.md can't be opened").waitFor();
   await choose(page, file("x".repeat(200_000), "long.md"));
   await flaws.getByText("the maximum is 100,000").waitFor();
+  await choose(page, file(readFileSync(new URL("../slow_lesson.md", import.meta.url), "utf8"), "slow.md"));
+  await page.getByRole("progressbar", { name: "can take minutes" }).waitFor({ timeout: 30_000 });
 });
 
 test("a lesson is shared as a link, which opens at a step and is kept", async (t) => {
