@@ -164,14 +164,17 @@ measure-skipped = { $count } of { $due } faults were skipped because { $fault ->
     [crashLeader] there was no leader to crash
    *[other] they had no target
 }, which can make the result look better.
+measure-missed-leader = In { $count } of { $trials } trials, the lead moved to another site, so later faults missed the leader.
 measure-lost-leader = The leader was deposed in { $count } of { $trials } trials.
 measure-stuck-clients = In { $count } of { $trials } trials, clients kept writing to a leader that was cut off.
 measure-client-retried = In { $count } of { $trials } trials, the client waited out its timeout of { $timeout } and sent the write again.
 measure-client-waits = A client waits { $timeout } before it tries another server, so a write can be late even if Raft recovers quickly.
 measure-client-distance = A write's time includes the client's round trip of { $round_trip } ms.
-measure-timed-session = The timed write also opens the client's session.
+measure-timed-session = A client's first write also opens its session, which doubles its time.
 measure-advise-raise = Raise “{ $name }”.
 measure-advise-random = Equal timeouts split the vote; timeout={ $timeout } makes them random.
+measure-advise-one-fault = For a single fault, set “duration” to 1.5 times “every”.
+measure-advise-timeout = A round of votes can outlast the election timeout. Raise “timeout”.
 measure-advise-events = { $metric ->
     [availability] Lower “duration”, or raise “within”.
    *[other] Lower “limit”, or use longer timeouts.
@@ -237,7 +240,9 @@ measure-defaults = defaults cannot be “{ $value }”: use 1 or 2.
 measure-no-server = There is no { $server } in a cluster of { $servers }. Raise “servers”.
 measure-no-site = There is no site { $site }. Give every setting enough sites, as in sites=2+2+1.
 measure-site-needs-fault = “site” says where fault=crashSite or fault=cutSite strikes. To place the servers, use “sites”.
-measure-cut-needs-sites = fault=cutSite needs at least two sites.
+measure-site-already-down = The site that the fault hits is down already. Choose another “site”.
+measure-cannot-vary = “{ $name }” is the same for all settings, and can't be varied.
+measure-needs-sites = { $what } needs at least two sites.
 measure-leader-and-down = { $is_failover ->
     [yes] In a failover, the leader must be in the site that goes down.
    *[no] The leader can't be in the site that is down.
@@ -254,7 +259,10 @@ measure-slider-usage = Name a parameter and a rising range of whole numbers in b
 measure-no-slider = This experiment has no slider to move.
 measure-off-slider = The slider cannot be at “{ $value }”: use { $least } to { $most }.
 measure-too-many-settings = These are { $count } settings. Compare at most { $most }, including the slider's.
-measure-no-majority = With { $down } of { $servers } servers down, no majority is left. Use more servers, or fewer down.
+measure-no-majority = With { $down } of { $servers } servers down, no majority is left. { $is_site ->
+    [yes] To survive the loss of a site, keep fewer than half of the servers in it.
+   *[no] Use more servers, or fewer down.
+}
 measure-no-crash = The leader that crashes counts as down, so down must be at least 1. For an election with all servers, add timers=fresh.
 measure-no-stable-leader = The heartbeat must be shorter than the least election timeout, or there is no lasting leader to crash.
 measure-too-short = The duration must be longer than “every” and “within”.

@@ -166,14 +166,17 @@ measure-skipped = { $due } 次故障中有 { $count } 次因{ $fault ->
     [crashLeader] 没有可崩溃的领导者
    *[other] 没有目标
 }而被跳过，结果可能因此显得更好。
+measure-missed-leader = { $trials } 次试验中有 { $count } 次领导权转到了其他站点，之后的故障没有击中领导者。
 measure-lost-leader = { $trials } 次试验中有 { $count } 次领导者被罢免。
 measure-stuck-clients = { $trials } 次试验中有 { $count } 次，客户端一直向被隔离的领导者写入。
 measure-client-retried = { $trials } 次试验中有 { $count } 次，客户端等满 { $timeout } 的超时后重发了写入。
 measure-client-waits = 客户端要等 { $timeout } 才尝试另一台服务器，所以即使 Raft 很快恢复，写入也可能超期。
 measure-client-distance = 写入时间包含客户端 { $round_trip } ms 的往返时间。
-measure-timed-session = 计时的写入还要打开客户端的会话。
+measure-timed-session = 客户端的第一次写入还要打开会话，所需时间因此加倍。
 measure-advise-raise = 请增大“{ $name }”。
 measure-advise-random = 相同的超时会导致选票瓜分；timeout={ $timeout } 可使超时随机。
+measure-advise-one-fault = 若只要一次故障，请把“duration”设为“every”的 1.5 倍。
+measure-advise-timeout = 一轮投票可能比选举超时还长。请增大“timeout”。
 measure-advise-events = { $metric ->
     [availability] 请减小“duration”或增大“within”。
    *[other] 请减小“limit”或使用更长的超时。
@@ -239,7 +242,9 @@ measure-defaults = defaults 不能是“{ $value }”：请使用 1 或 2。
 measure-no-server = { $servers } 台服务器的集群中没有 { $server }。请增大“servers”。
 measure-no-site = 没有站点 { $site }。请让每种设置都有足够的站点，例如 sites=2+2+1。
 measure-site-needs-fault = “site”指定 fault=crashSite 或 fault=cutSite 发生在哪个站点。要放置服务器，请使用“sites”。
-measure-cut-needs-sites = fault=cutSite 至少需要两个站点。
+measure-site-already-down = 故障针对的站点已经宕机。请选择另一个“site”。
+measure-cannot-vary = “{ $name }”对所有设置都相同，不能变化。
+measure-needs-sites = { $what } 至少需要两个站点。
 measure-leader-and-down = { $is_failover ->
     [yes] 在 failover 中，领导者必须位于宕机的站点。
    *[no] 领导者不能位于宕机的站点。
@@ -256,7 +261,10 @@ measure-slider-usage = 请写出参数，并在花括号中给出递增的整数
 measure-no-slider = 这个实验没有可移动的滑块。
 measure-off-slider = 滑块不能位于“{ $value }”：请使用 { $least } 到 { $most }。
 measure-too-many-settings = 这里有 { $count } 种设置。最多比较 { $most } 种，包括滑块的那一种。
-measure-no-majority = { $servers } 台服务器中有 { $down } 台宕机，就没有多数派了。请增加服务器，或减少宕机数。
+measure-no-majority = { $servers } 台服务器中有 { $down } 台宕机，就没有多数派了。{ $is_site ->
+    [yes] 要承受一个站点的丢失，其中的服务器必须少于一半。
+   *[no] 请增加服务器，或减少宕机数。
+}
 measure-no-crash = 崩溃的领导者也算宕机，所以 down 至少为 1。要测量所有服务器都在的选举，请加上 timers=fresh。
 measure-no-stable-leader = 心跳间隔必须短于最短的选举超时，否则没有稳定的领导者可供崩溃。
 measure-too-short = duration 必须长于“every”和“within”。

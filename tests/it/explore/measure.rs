@@ -180,6 +180,7 @@ fn the_clients_timeout_is_named_once_if_a_write_can_get_lost() {
     for (words, expected) in [
         ("availability vary=timeout=50,150", &["63 ms"][..]),
         ("availability clientTimeout=100", &["100 ms"]),
+        ("availability latency=100", &["201 ms"]),
         ("commit vary=loss=0,5", &["600 ms"]),
         ("availability vary=clientTimeout=100,200", &[]),
         ("availability fault=none", &[]),
@@ -236,6 +237,13 @@ fn own_lines_replace_those_of_a_preset() {
         );
         assert_eq!(Experiment::parse(&experiment.expanded()).unwrap().settings(), experiment.settings());
     }
+
+    for (words, timings) in
+        [("preset=etcd", "1000–1900 ms · heartbeat 100 ms"), ("timeout=40", "40–80 ms · heartbeat 20 ms")]
+    {
+        let conditions = ExperimentResults::new(parse(&format!("packet-loss {words}"))).conditions();
+        assert!(conditions.contains(timings), "{conditions}");
+    }
 }
 
 #[test]
@@ -275,6 +283,9 @@ fn what_makes_no_sense_is_refused_with_its_cause() {
         ("commit loss.S1-S2=1 loss.S2-S1=2", 3, "“loss.S1-S2” is given twice"),
         ("availability sites=2 site=B", 1, "fault=crashSite"),
         ("availability sites=1 fault=cutSite", 1, "at least two sites"),
+        ("availability sites=3 down=A fault=crashSite", 1, "down already"),
+        ("commit sites=1 vary=rtt=10,200", 1, "rtt needs at least two sites"),
+        ("commit vary=defaults=1,2", 2, "can't be varied"),
         ("commit servers=10", 1, "use 1 to 9"),
     ] {
         let error = Experiment::parse(&words.replace(' ', "\n")).unwrap_err();

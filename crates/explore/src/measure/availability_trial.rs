@@ -88,6 +88,11 @@ impl RunningTrial<'_> {
 
     fn apply_fault(&mut self, phase: FaultPhase) -> Result<(), UnfinishedCause> {
         let site = self.setting.site(self.setting.fault_site);
+        if self.setting.has_site_fault() && phase == FaultPhase::Start && site.contains(self.first_leader) {
+            self.disturbances.has_missed_leader |=
+                self.world.leader().is_some_and(|it| !site.contains(it.node.id()));
+        }
+
         match (self.setting.fault, phase) {
             (None, _) => Ok(()),
             (Some(TrialFault::Scheduled(fault)), _) => self.await_injection(fault),

@@ -26,12 +26,13 @@ struct ResultCaveat {
     weight: u64,
 }
 
-const CAVEAT_FINDERS: [fn(&SettingTrialResults) -> Option<ResultCaveat>; 11] = [
+const CAVEAT_FINDERS: [fn(&SettingTrialResults) -> Option<ResultCaveat>; 12] = [
     find_time_limit,
     find_event_limit,
     find_abandoned_writes,
     find_missed_deadline,
     find_skipped_faults,
+    find_missed_leader,
     find_lost_leader,
     find_stuck_clients,
     find_client_retries,
@@ -92,6 +93,8 @@ fn find_time_limit(curve: &SettingTrialResults) -> Option<ResultCaveat> {
     let TimerRange { min_us, max_us } = setting.options.election;
     let advice = if setting.metric == TrialMetric::Failover && min_us == max_us {
         say!("measure-advise-random", timeout = ms_text(min_us))
+    } else if min_us < setting.slowest_round_us() {
+        say!("measure-advise-timeout")
     } else {
         say!("measure-advise-raise", name = "limit")
     };
@@ -130,6 +133,12 @@ fn find_skipped_faults(curve: &SettingTrialResults) -> Option<ResultCaveat> {
     Some(ResultCaveat { fact, advice: say!("measure-advise-skipped"), weight: count })
 }
 
+fn find_missed_leader(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let count = sum_outcomes(curve, |it| it.disturbances.has_missed_leader.into())?;
+    let fact = say!("measure-missed-leader", count, trials = curve.values().len());
+    Some(ResultCaveat { fact, advice: say!("measure-advise-one-fault"), weight: count })
+}
+
 fn find_lost_leader(curve: &SettingTrialResults) -> Option<ResultCaveat> {
     let count = sum_outcomes(curve, |it| it.disturbances.has_lost_leader.into())?;
     let fact = say!("measure-lost-leader", count, trials = curve.values().len());
@@ -150,10 +159,10 @@ fn find_client_retries(curve: &SettingTrialResults) -> Option<ResultCaveat> {
     Some(ResultCaveat { fact, advice, weight: count })
 }
 
-/// Finds clients that can try fewer than three servers before a write's deadline.
+/// Finds clients that wait longer than any write takes, and so try fewer than three servers before the deadline.
 fn find_slow_retries(curve: &SettingTrialResults) -> Option<ResultCaveat> {
     let timeout_us = curve.setting.options.client_timeout_us;
-    let is_slow = 3 * timeout_us > curve.setting.within_us;
+    let is_slow = 3 * timeout_us > curve.setting.within_us && timeout_us > curve.setting.slowest_write_us();
     (is_slow && curve.setting.can_lose_writes() && has_late_writes(curve)).then(|| ResultCaveat {
         fact: say!("measure-client-waits", timeout = describe_duration(timeout_us)),
         advice: say!("measure-advise-client-timeout"),
@@ -177,9 +186,16 @@ fn find_client_distance(curve: &SettingTrialResults) -> Option<ResultCaveat> {
 }
 
 fn find_timed_session(curve: &SettingTrialResults) -> Option<ResultCaveat> {
-    curve.setting.times_session.then(|| ResultCaveat {
-        fact: say!("measure-timed-session"),
-        advice: say!("measure-advise-defaults"),
-        weight: 0,
-    })
+    let setting = &curve.setting;
+    let advice = if setting.times_session {
+        say!("measure-advise-defaults")
+    } else if setting.options.sessions
+        && has_late_writes(curve)
+        && 2 * setting.slowest_write_us() > setting.within_us
+    {
+        say!("measure-advise-raise", name = "within")
+    } else {
+        return None;
+    };
+    Some(ResultCaveat { fact: say!("measure-timed-session"), advice, weight: 0 })
 }

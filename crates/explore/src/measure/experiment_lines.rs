@@ -39,6 +39,18 @@ impl ExperimentSourceLine {
         self.parameter(metric).zip(other.parameter(metric)).is_some_and(|(a, b)| a.is_same_as(b))
     }
 
+    /// Returns whether this line brings its own default for what `other` sets.
+    fn implies(&self, other: &ExperimentSourceLine, metric: TrialMetric) -> bool {
+        let parameters = [self.parameter(metric), TrialParameter::find(&other.key)];
+        matches!(
+            parameters.map(|it| it.map(TrialParameter::canonical)),
+            [
+                Some(TrialParameter::Preset | TrialParameter::ELECTION),
+                Some(TrialParameter::ELECTION | TrialParameter::HEARTBEAT)
+            ]
+        )
+    }
+
     /// Returns whether the two lines contradict each other. `vary` and `slider` may name the same parameter:
     /// the slider then adds a setting.
     pub(super) fn conflicts_with(&self, other: &ExperimentSourceLine, metric: TrialMetric) -> bool {
@@ -58,7 +70,9 @@ pub(super) fn merge_with_preset(
         preset.iter().chain(typed).any(|line| line.key == "vary" && line.has_parameter_of(slider, metric))
     };
     let replaces = |own: &ExperimentSourceLine, line: &ExperimentSourceLine| {
-        own.conflicts_with(line, metric) || own.key == "vary" && line.key == "slider" && is_varied(line)
+        own.conflicts_with(line, metric)
+            || own.implies(line, metric)
+            || own.key == "vary" && line.key == "slider" && is_varied(line)
     };
     let kept = preset.iter().filter(|line| !typed.iter().any(|own| replaces(own, line)));
     let mut lines: Vec<ExperimentSourceLine> = kept.cloned().collect();

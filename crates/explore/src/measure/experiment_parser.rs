@@ -227,6 +227,14 @@ impl Experiment {
         if has_site && !self.settings.iter().any(TrialSetting::has_site_fault) {
             return Err(at_line(name_line)(say!("measure-site-needs-fault")));
         }
+        let has_round_trip = self.given_parameters().any(|it| it == TrialParameter::RoundTrip);
+        let has_one_site = self.settings.iter().all(|setting| setting.site(1).is_empty());
+        if has_round_trip
+            && has_one_site
+            && self.shared.iter().any(|it| it.parameter == TrialParameter::Sites)
+        {
+            return Err(at_line(name_line)(say!("measure-needs-sites", what = "rtt")));
+        }
         Ok(self)
     }
 

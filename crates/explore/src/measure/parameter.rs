@@ -168,6 +168,7 @@ impl TrialParameter {
         match Self::find(typed) {
             Some(parameter) if parameter.affects(metric) => Ok(parameter),
             Some(other) => Err(say!("measure-no-effect", name = other.name(), metric = metric.name())),
+            None if KEYWORDS.contains(&typed) => Err(say!("measure-cannot-vary", name = typed)),
             None if typed.contains('.') => Err(say!("measure-link-usage", name = typed)),
             None => Err(match nearest(typed, Self::all().map(Self::name).chain(KEYWORDS)) {
                 Some(near) => say!("measure-misspelled", name = typed, near),

@@ -56,7 +56,12 @@ impl TrialSetting {
             DownServers::Site(site) => self.site(site).iter().count(),
         };
         if 2 * down >= servers {
-            return Err(say!("measure-no-majority", servers, down));
+            return Err(say!(
+                "measure-no-majority",
+                servers,
+                down,
+                is_site = matches!(self.down, DownServers::Site(_))
+            ));
         }
 
         let is_failover = self.metric == TrialMetric::Failover;
@@ -87,7 +92,10 @@ impl TrialSetting {
             return Err(say!("measure-too-short"));
         }
         if self.fault == Some(TrialFault::CutSite) && self.site(1).is_empty() {
-            return Err(say!("measure-cut-needs-sites"));
+            return Err(say!("measure-needs-sites", what = "fault=cutSite"));
+        }
+        if self.has_site_fault() && self.site(self.fault_site).minus(self.down_servers()).is_empty() {
+            return Err(say!("measure-site-already-down"));
         }
 
         let Some(TrialFault::Scheduled(fault)) = self.fault else { return Ok(()) };

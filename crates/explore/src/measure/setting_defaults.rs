@@ -112,18 +112,24 @@ impl TrialSetting {
             TrialMetric::Failover => usual_us,
             // The timed write must not be sent twice just because it is slow.
             TrialMetric::Commit => (2 * self.slowest_write_us()).clamp(usual_us, SPAN_US_MAX),
-            // A client has to find the next leader well before the deadline.
-            TrialMetric::Availability => self
-                .slowest_write_us()
-                .clamp(self.within_us / 10, self.within_us / 4)
-                .max(CLIENT_TIMEOUT_US_MIN),
+            // A client has to find the next leader well before the deadline, but also to wait for redirections.
+            TrialMetric::Availability => {
+                let least_us = 2 * self.client_link().latency.max_us + CLIENT_TIMEOUT_US_MIN;
+                let wanted_us = self.slowest_write_us().clamp(self.within_us / 10, self.within_us / 4);
+                wanted_us.max(least_us).min(SPAN_US_MAX)
+            }
         }
     }
 
     /// Returns an upper bound on the time of a single write without faults.
-    fn slowest_write_us(&self) -> u64 {
+    pub(super) fn slowest_write_us(&self) -> u64 {
+        2 * self.client_link().latency.max_us + self.slowest_round_us()
+    }
+
+    /// Returns an upper bound on a request between servers and its reply, with a disk write before each.
+    pub(super) fn slowest_round_us(&self) -> u64 {
         let link_us = self.list_links().map(|(from, to)| self.link(from, to).latency.max_us).max();
         let disk_us = self.ids().map(|server| self.disk(server).max_us).max();
-        2 * (self.client_link().latency.max_us + link_us.unwrap_or(0) + disk_us.unwrap_or(0))
+        2 * (link_us.unwrap_or(0) + disk_us.unwrap_or(0))
     }
 }

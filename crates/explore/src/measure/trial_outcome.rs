@@ -17,6 +17,8 @@ pub(super) enum UnfinishedCause {
 pub(super) struct TrialDisturbances {
     /// The faults that were due but had no target, such as a leader to crash.
     pub(super) skipped_faults: u32,
+    /// Whether a fault hit the first leader's site after another site had taken the lead.
+    pub(super) has_missed_leader: bool,
     /// Whether the client's timeout expired during the timed write.
     pub(super) has_client_timed_out: bool,
     /// Whether the first leader was deposed before the timed write was answered.
