@@ -64,13 +64,17 @@ test("a site from the address is crashed, restarted and cut off, on a phone", as
   await page.keyboard.press("Enter");
   await page.locator(".server.is-down").first().waitFor({ state: "detached" });
 
-  await page.locator("[data-site=C]").press("Enter");
-  await page.getByRole("button", { name: "Cut off site C" }).press("Enter");
-  assert.deepEqual(await listRoundTrips(page), ["20 ms", "✕ cut", "✕ cut"]);
+  await page.locator("[data-site=A]").press("Enter");
+  await page.getByRole("button", { name: "Cut off site A" }).press("Enter");
+  assert.deepEqual(await listRoundTrips(page), ["✕ cut", "✕ cut", "40 ms"]);
 
   await call(page, "do", "rows");
   assert.match(await page.locator(".site-round-trips").innerText(), /A–B 20 ms.*B–C 40 ms/);
   await assertPictureIsClear(page);
+
+  await call(page, "runFor", 1500);
+  await call(page, "do", "ask");
+  assert.match(await page.locator(".caption").innerText(), /S[345] leads now/);
 
   await call(page, "act", { boot: { server: "S6" } });
   assert.deepEqual(await listSites(page), [], "a program's action sets no links");

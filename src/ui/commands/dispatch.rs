@@ -1,12 +1,11 @@
 //! Dispatches actions to the run, subject to the open lesson's restrictions. Every action on the page passes
 //! through here, whether it comes from a command, a form, a drag, the console or a script.
 
-use super::lesson_restrictions::check_allowed;
+use super::lesson_restrictions::{check_allowed, updates_links};
 use crate::console::{ConsoleOutput, ConsoleShell};
 use crate::i18n::say;
 use crate::sim::sites::list_link_updates;
 use crate::sim::{Action, ActionRefusal, EventId};
-use crate::timeline::Run;
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 
 /// Returns why an action would be refused now, or `None` if it would be applied.
@@ -36,8 +35,7 @@ pub fn refusal_reason(run_store: &RunStore, action: &Action) -> Option<ActionRef
 pub fn try_dispatch(run_store: &RunStore, action: Action) -> Result<EventId, ActionRefusal> {
     let updates = run_store.with_run(|run| list_link_updates(run.world(), &action));
     let event = try_dispatch_raw(run_store, action)?;
-    // A lesson without sites expects the same actions as in earlier releases.
-    if run_store.is_saved() || run_store.with_run(Run::has_arranged_sites) {
+    if updates_links(run_store) {
         for update in updates {
             run_store.apply_action(update)?;
         }
@@ -64,6 +62,6 @@ pub fn execute_console_line(
     shell: &mut ConsoleShell,
     line: &str,
 ) -> Vec<ConsoleOutput> {
-    shell.set_always_updates_links(run_store.is_saved());
+    shell.set_updates_links(updates_links(run_store));
     run_store.apply_actions(|run, save| shell.execute_noting(line, run, save))
 }

@@ -19,6 +19,18 @@ pub fn restrict(run_store: &RunStore, offer: Option<LessonAllowedCommands>) {
     run_store.panel_store().update(|current| *current = offer);
 }
 
+/// Whether actions leave the links that they affect as they are, as a lesson without sites expects.
+#[derive(Default)]
+struct SkipsLinkUpdates(bool);
+
+pub fn set_updates_links(run_store: &RunStore, on: bool) {
+    run_store.panel_store().update(|skips| *skips = SkipsLinkUpdates(!on));
+}
+
+pub(super) fn updates_links(run_store: &RunStore) -> bool {
+    !run_store.panel_store::<SkipsLinkUpdates>().read().0
+}
+
 /// Whether a lesson restricts the commands.
 pub(super) fn is_restricted(run_store: &RunStore) -> bool {
     run_store.panel_store::<Option<LessonAllowedCommands>>().read().is_some()

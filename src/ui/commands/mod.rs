@@ -25,7 +25,7 @@ pub use button::{ActionButton, CommandButton, button_group, draw_at, draw_named}
 pub use client_requests::{default_request as next_request, is_console_command, submit_request};
 pub use dispatch::{dispatch_action, execute_console_line, refusal_reason, try_dispatch, try_dispatch_raw};
 pub use fault_presets::{FAULT_PRESETS, FaultPreset};
-pub use lesson_restrictions::{LessonAllowedCommands, restrict};
+pub use lesson_restrictions::{LessonAllowedCommands, restrict, set_updates_links};
 pub use page::FILES_ID;
 pub use sites::arrange_sites;
 

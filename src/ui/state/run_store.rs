@@ -258,12 +258,6 @@ impl RunStore {
             && travel_us.max(between_sites_us as f64) / 1000.0 / self.speed() < VISIBLE_FLIGHT_MS_MIN
     }
 
-    /// Whether the run is saved as it goes. Explore's is, and a lesson's is not.
-    #[must_use]
-    pub fn is_saved(&self) -> bool {
-        !self.0.autosave.id().is_empty()
-    }
-
     /// A counter of the changes that may need rendering.
     #[must_use]
     pub fn revision(&self) -> u64 {
@@ -468,8 +462,9 @@ impl RunStore {
             .borrow_mut()
             .retain(|earlier| matches!(earlier, PreviousBranchOrRun::Document(..)));
         // There is no way back to an unsaved run, such as that of a lesson's earlier step.
+        let is_saved = !self.0.autosave.id().is_empty();
         let has_history = before.run().world().events() > 0 || before.branches().count() > 1;
-        if self.is_saved() && has_history {
+        if is_saved && has_history {
             self.push_back_history(PreviousBranchOrRun::Document(
                 self.0.autosave.id(),
                 Box::new(before.document()),

@@ -1339,4 +1339,5 @@ panel-round-trips = Round trips, ms
 panel-round-trips-about = The time to another site and back: one for all, or A–B, A–C and B–C, as in 60/80/140. Within a site, ‘Message delay’ under ‘Faults’ applies.
 panel-use-timeout = Use { $range } ms
 panel-rtt-needs-sites = round trips need sites, such as sites=2
+panel-caption-missed-leader = { $server } leads now. To send it a write, select it and open its details.
 panel-caption-sites = The links between the { $count } sites are set.

@@ -1219,4 +1219,5 @@ panel-round-trips = 往返时间，ms
 panel-round-trips-about = 到另一个站点再返回所需的时间：可以只写一个，也可以依次写 A–B、A–C、B–C，例如 60/80/140。站点内部使用“故障”中的“消息延迟”。
 panel-use-timeout = 改用 { $range } ms
 panel-rtt-needs-sites = 往返时间需要配合站点使用，例如 sites=2
+panel-caption-missed-leader = 现在的领导者是 { $server }。要向它写入，请选中它并打开详情。
 panel-caption-sites = { $count } 个站点之间的链路已设置好。

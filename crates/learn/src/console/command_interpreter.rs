@@ -23,7 +23,7 @@ pub struct ConsoleShell {
     history_cursor: Option<(usize, String)>,
     /// The serial number of C1's last request whose outcome was reported.
     last_reported: u32,
-    always_updates_links: bool,
+    updates_links: bool,
 }
 
 impl ConsoleShell {
@@ -33,10 +33,10 @@ impl ConsoleShell {
         ConsoleShell::default()
     }
 
-    /// Sets whether commands also [set the links that they affect](crate::sim::sites::list_link_updates) in a run
-    /// that has arranged no sites. By default they do not, as in earlier releases.
-    pub fn set_always_updates_links(&mut self, always: bool) {
-        self.always_updates_links = always;
+    /// Sets whether commands also [set the links that they affect](crate::sim::sites::list_link_updates). Any
+    /// command for sites turns this on. Until then it is off, so older scripts record the same actions as before.
+    pub fn set_updates_links(&mut self, on: bool) {
+        self.updates_links = on;
     }
 
     /// Switches to this run. Requests that have already finished will not be reported.
@@ -57,17 +57,19 @@ impl ConsoleShell {
         note: &mut dyn FnMut(RunTimestamp, &Action),
     ) -> Vec<ConsoleOutput> {
         self.remember(line);
-        let always_updates_links = self.always_updates_links;
+        let updates_links = self.updates_links;
         match parse(line) {
-            Ok(command) => self.carry_out(
-                command,
-                &mut ConsoleActionExecutor { run, before_action: note, always_updates_links },
-            ),
+            Ok(command) => self
+                .carry_out(command, &mut ConsoleActionExecutor { run, before_action: note, updates_links }),
             Err(why) => vec![error(why)],
         }
     }
 
-    fn carry_out(&self, command: ConsoleCommand, executor: &mut ConsoleActionExecutor) -> Vec<ConsoleOutput> {
+    fn carry_out(
+        &mut self,
+        command: ConsoleCommand,
+        executor: &mut ConsoleActionExecutor,
+    ) -> Vec<ConsoleOutput> {
         match command {
             ConsoleCommand::Status => vec![tables::status(executor.run.run().world())],
             ConsoleCommand::Ask(op, to, mode) => {
@@ -139,7 +141,10 @@ impl ConsoleShell {
             ConsoleCommand::Disk(server, change) => change_disk(executor, server, change),
             ConsoleCommand::Set(setting) => match &setting.0 {
                 AssignmentKind::Run(value) => set_option(executor, value),
-                AssignmentKind::Sites(command) => command.execute(executor),
+                AssignmentKind::Sites(command) => {
+                    self.updates_links = true;
+                    command.execute(executor)
+                }
                 AssignmentKind::Link { ways, latency } => {
                     let actions = option_commands::link_actions(ways, *latency, executor.run.run().world());
                     actions.into_iter().map(|action| executor.act_and_describe(action, 0)).collect()

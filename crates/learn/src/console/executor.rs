@@ -11,8 +11,8 @@ use crate::timeline::{RunDriver, RunTimestamp};
 pub(super) struct ConsoleActionExecutor<'a> {
     pub(super) run: &'a mut dyn RunDriver,
     pub(super) before_action: &'a mut dyn FnMut(RunTimestamp, &Action),
-    /// Whether affected links are set even in a run that has arranged no sites.
-    pub(super) always_updates_links: bool,
+    /// Whether the links that an action affects are set too.
+    pub(super) updates_links: bool,
 }
 
 impl ConsoleActionExecutor<'_> {
@@ -20,7 +20,7 @@ impl ConsoleActionExecutor<'_> {
     pub(super) fn act(&mut self, action: Action) -> Result<EventId, ActionRefusal> {
         let updates = list_link_updates(self.run.run().world(), &action);
         let event = self.act_once(action)?;
-        if !updates.is_empty() && (self.always_updates_links || self.run.run().has_arranged_sites()) {
+        if self.updates_links {
             for update in updates {
                 self.act_once(update)?;
             }

@@ -11,4 +11,4 @@ mod text;
 
 pub use faults::SiteOperation;
 pub use layout::{SITES_MAX, SiteLayout, parse_site_letter, site_letter};
-pub use link_actions::{arranges_sites, list_link_updates};
+pub use link_actions::list_link_updates;

@@ -323,12 +323,6 @@ impl Run {
         &self.recording.actions
     }
 
-    /// Whether the servers were [put into sites](crate::sim::sites::arranges_sites) at some time in this run.
-    #[must_use]
-    pub fn has_arranged_sites(&self) -> bool {
-        crate::sim::sites::arranges_sites(self.actions().iter().map(|done| &done.action))
-    }
-
     /// Returns the time of the next event, in microseconds.
     #[must_use]
     pub fn next_us(&mut self) -> Option<u64> {

@@ -104,8 +104,13 @@ fn print_shortest_known(file: &InputFile, text: &str, lesson: &Lesson) -> CliRes
         file_error(file, "no solution reaches the goals. Run `wavetank lesson check`.".to_owned())
     })?;
 
-    let commands: Vec<&str> =
-        script.moves.iter().filter_map(|(line, _)| text.lines().nth(line - 1)).collect();
+    // A command on the block's own line was added by the parser.
+    let commands: Vec<&str> = script
+        .moves
+        .iter()
+        .filter(|(line, _)| *line != script.line)
+        .filter_map(|(line, _)| text.lines().nth(line - 1))
+        .collect();
     print_report(&format!("par: {par}\n{}\n", commands.join("\n")))?;
     Ok(CliOutcome::Success)
 }

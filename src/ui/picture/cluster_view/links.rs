@@ -9,6 +9,10 @@ use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
+/// The fractions of a link at which a cut is marked.
+const ONE_WAY_MARK: f64 = 0.62;
+const BOTH_WAYS_MARK: f64 = 0.45;
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct NetworkLinksProps {
     pub links: Vec<NetworkLinkView>,
@@ -58,16 +62,32 @@ fn draw_link(props: &NetworkLinksProps, link: &NetworkLinkView) -> Html {
         <g key={name.clone()} class={classes!("link-group", link.selected.then_some("selected"))} data-link={name} {onclick}>
             <path class="link-hit" d={path.clone()} />
             <path class={classes!("link", state)} d={path} />
-            if link.cut_ab && !link.crosses_partition { { draw_cut_mark(way(link.a, link.b), link.cut_ba) } }
-            if link.cut_ba && !link.cut_ab { { draw_cut_mark(way(link.b, link.a), false) } }
+            if link.cut_ab && !link.crosses_partition { { draw_cut_mark(way(link.a, link.b), place_cut_mark(props, link), link.cut_ba) } }
+            if link.cut_ba && !link.cut_ab { { draw_cut_mark(way(link.b, link.a), ONE_WAY_MARK, false) } }
         </g>
     }
 }
 
+/// Returns the fraction of the way from `a` to `b` at which its cut is marked.
+fn place_cut_mark(props: &NetworkLinksProps, link: &NetworkLinkView) -> f64 {
+    if !link.cut_ba {
+        return ONE_WAY_MARK;
+    }
+    if props.geometry.site_grid.is_none() {
+        return BOTH_WAYS_MARK;
+    }
+
+    // Among sites, a link's middle may be beside a third server, so mark the end that has lost more links.
+    let count_cuts = |id| props.links.iter().filter(|it| it.cut_ab && (it.a == id || it.b == id)).count();
+    let length = props.places.servers[link.a.slot()].distance(props.places.servers[link.b.slot()]);
+    let near = (props.geometry.server_radius() + CUT_MARK) / length;
+    if count_cuts(link.a) >= count_cuts(link.b) { near } else { 1.0 - near }
+}
+
 /// A ✕ on a cut link. If only one direction is cut, an arrow shows which.
-fn draw_cut_mark(way: BezierPath, both: bool) -> Html {
+fn draw_cut_mark(way: BezierPath, fraction: f64, both: bool) -> Html {
     html! {
-        <g class="cut-mark" transform={way.at(if both { 0.45 } else { 0.62 }).svg_transform()}>
+        <g class="cut-mark" transform={way.at(fraction).svg_transform()}>
             if !both {
                 <path class="cut-arrow" d="M-34 0h20m-7-6 7 6-7 6" transform={format!("rotate({:.1})", way.angle().to_degrees())} />
             }

@@ -4,7 +4,7 @@ use super::RunStore;
 use crate::explain::{EventDescriptionContext, HeadlineLookupResult, headline, sentence, situation};
 use crate::i18n::say;
 use crate::raft::ServerId;
-use crate::sim::sites::{SiteLayout, arranges_sites};
+use crate::sim::sites::SiteLayout;
 use crate::sim::{Action, EventId, EventKind, Server, World};
 use crate::timeline::Run;
 use crate::why_questions::RunHeadline;
@@ -58,6 +58,12 @@ impl CaptionCache {
             let mut status = problem.map(Rc::new).or(key_event)?;
             if let Some(server) = slow_disk(run.world()).filter(|_| run.violations().is_empty()) {
                 Rc::make_mut(&mut status).detail = say!("panel-caption-disk", server).into();
+            }
+            if self.since.is_none()
+                && run.violations().is_empty()
+                && let Some(server) = find_missed_leader(run.world())
+            {
+                Rc::make_mut(&mut status).detail = say!("panel-caption-missed-leader", server).into();
             }
             Some(status)
         });
@@ -123,18 +129,32 @@ fn describe_site_links(run: &Run, last: EventId) -> Option<RunHeadline> {
     let links =
         earlier.clone().take_while(|action| matches!(action, Action::SetLink { from: Some(_), .. })).count();
 
-    if arranges_sites(earlier.clone().take(links)) {
-        let mut caption = describe_event(run, last)?;
-        caption.text = say!("panel-caption-sites", count = sites.groups().len()).into();
-        caption.detail = format!("{}{}", sites.describe_round_trips(), say!("full-stop"));
-        return Some(caption);
+    if links < 2 {
+        return None;
     }
-    match earlier.clone().nth(links)? {
-        Action::SetOptions { .. } | Action::Boot { .. } | Action::Wipe { .. } => {
-            describe_event(run, EventId(last.0 - links as u64))
-        }
-        _ => None,
+
+    let before = EventId(last.0.saturating_sub(links as u64));
+    let is_cause = match earlier.clone().nth(links) {
+        Some(Action::SetOptions { options }) => run.event(before)?.old_options.as_ref()?.link != options.link,
+        other => matches!(other, Some(Action::Boot { .. } | Action::Wipe { .. })),
+    };
+    if is_cause {
+        return describe_event(run, before);
     }
+
+    let mut caption = describe_event(run, last)?;
+    caption.text = say!("panel-caption-sites", count = sites.groups().len()).into();
+    caption.detail = format!("{}{}", sites.describe_round_trips(), say!("full-stop"));
+    Some(caption)
+}
+
+/// Returns the new leader while the client waits in a cut-off site, whose servers send it back to their old one.
+fn find_missed_leader(world: &World) -> Option<ServerId> {
+    let [new, old, ..] = world.leaders()[..] else { return None };
+    let sites = SiteLayout::from_world(world)?;
+    let client = world.clients().first().filter(|client| client.call.is_some())?;
+    let is_apart = world.network().cuts()[new.node.id().slot()].contains(client.target);
+    (is_apart && sites.site_of(client.target) == sites.site_of(old.node.id())).then(|| new.node.id())
 }
 
 fn describe_event(run: &Run, id: EventId) -> Option<RunHeadline> {

@@ -10,8 +10,9 @@ use wavetank::timeline::Run;
 
 fn play(lines: &str) -> Run {
     let mut run = cluster();
+    let mut shell = ConsoleShell::new();
     for line in lines.split(';') {
-        let output = say(&mut run, line);
+        let output = shell.execute(line, &mut run);
         assert!(output.iter().all(|it| matches!(it, ConsoleOutput::Text(_))), "{line}: {output:?}");
     }
     run
@@ -80,7 +81,7 @@ fn a_script_without_the_command_sites_records_no_further_links() {
 
         let mut run = play(far);
         let mut shell = ConsoleShell::new();
-        shell.set_always_updates_links(true);
+        shell.set_updates_links(true);
         shell.execute(line, &mut run);
         assert!(run.actions().len() > 9, "{line}");
     }
@@ -141,11 +142,20 @@ fn the_console_completes_sites_and_warns_of_a_short_timeout() {
 #[test]
 fn a_lesson_takes_a_replaced_server_with_its_links_for_one_move() {
     let text = "# A\nformat: 2\nminutes: 1\n\nA.\n\n```start\nservers 5\nsites 3\n```\ntools: wipe, crash\n\
-                goal: Down :: not up(S1)\n```solution\nkill S1\n```\n";
+                goal: Down :: not up(S1)\n```solution\nkill S1\n```\n```wrong\nwipe S1\n```\ndo: Wipe :: wipe S1\n";
     let (lesson, presentation) = parse_presented(text).unwrap();
     let mut run = lesson.opening(0).unwrap();
     let attempt = TaskAttempt::new(&run, &lesson.steps[0], &presentation.steps[0]);
-    say(&mut run, "wipe S1");
+    let button = presentation.steps[0].controls[0].actions(&run, 0).unwrap();
+    lesson.steps[0].wrong_ways[0].perform(&mut run).unwrap();
+    assert_eq!(describe_sites(&run), "AABBCA 60/80/140");
+    assert_eq!(button.len(), attempt.actions(&run));
     assert_eq!(attempt.stuck(&run, &presentation.steps[0]), None);
     assert_eq!(lesson.task(0).unwrap().score(&run), Some(1));
+
+    let older = text.replace("servers 5\nsites 3", "servers 2\nlatency S1 S2 25ms\nsites = 3");
+    let (lesson, _) = parse_presented(&older).unwrap();
+    let mut run = lesson.opening(0).unwrap();
+    lesson.steps[0].wrong_ways[0].perform(&mut run).unwrap();
+    assert_eq!(run.actions().len(), 4, "a lesson without sites gets no further links");
 }

@@ -2,6 +2,7 @@
 
 use super::tools_for_actions::tools_for_command;
 use super::{AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, MajoritiesBlock, NUMBER_MAX, ScriptCommand};
+use crate::console::ConsoleShell;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, ServerId, ServerSet, Term};
 use crate::sim::{Action, Digest};
@@ -92,6 +93,8 @@ pub struct LessonButtonOrSlider {
     pub plays: bool,
     /// Its commands, with `{}` for a slider's value.
     commands: Vec<String>,
+    /// Whether the lesson has sites, whose links have to follow the commands.
+    pub(super) updates_links: bool,
 }
 
 impl LessonPresentation {
@@ -221,7 +224,8 @@ impl LessonButtonOrSlider {
 
         let mut commands: Vec<String> = commands.split(';').map(|command| command.trim().into()).collect();
         let plays = commands.pop_if(|last| last == "play").is_some();
-        let control = LessonButtonOrSlider { label: label.trim().into(), range, plays, commands };
+        let control =
+            LessonButtonOrSlider { label: label.trim().into(), range, plays, commands, updates_links: false };
 
         let takes_time = |one: &ScriptCommand| {
             matches!(one, ScriptCommand::Wait(_) | ScriptCommand::Events(_) | ScriptCommand::Until(_))
@@ -258,7 +262,9 @@ impl LessonButtonOrSlider {
     /// Why one of its commands would fail.
     pub fn actions(&self, run: &Run, value: u32) -> Result<Vec<Action>, LocalizedText> {
         let mut tried = run.clone();
-        self.moves(value)?.iter().try_for_each(|one| one.perform(&mut tried))?;
+        let mut shell = ConsoleShell::new();
+        shell.set_updates_links(self.updates_links);
+        self.moves(value)?.iter().try_for_each(|one| one.perform(&mut tried, &mut shell))?;
         Ok(tried.actions()[run.actions().len()..].iter().map(|done| done.action.clone()).collect())
     }
 }

@@ -2,6 +2,7 @@
 //! does not apply.
 
 use super::{LessonScript, LessonTask};
+use crate::console::ConsoleShell;
 use std::fmt;
 use std::num::ParseIntError;
 use std::str::FromStr;
@@ -66,6 +67,7 @@ fn script_without_commands(
 ) -> Option<LessonScript> {
     let mut moves = [script.moves.get(..from)?, script.moves.get(from + length..)?].concat();
     let mut run = task.begun().clone();
-    moves.retain(|(_, command)| command.perform(&mut run).is_ok());
+    let mut shell = ConsoleShell::new();
+    moves.retain(|(_, command)| command.perform(&mut run, &mut shell).is_ok());
     Some(LessonScript { moves, line: script.line })
 }

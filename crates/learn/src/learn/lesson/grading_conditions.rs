@@ -22,6 +22,7 @@ pub struct LessonTask {
     tools: Option<Vec<String>>,
     /// The rule set without the rules whose absence the run must exploit.
     missing: Rules,
+    has_sites: bool,
 }
 
 /// Why a run does not count, even if it reaches the goals.
@@ -64,6 +65,7 @@ impl Lesson {
             begun,
             given,
             shown,
+            has_sites: self.has_sites(),
             missing: Rules::without(&step.missing),
             tools: tools.map(|tools| tools.concat()),
         })
@@ -105,7 +107,7 @@ impl LessonTask {
     fn may_update_link(&self, server: ServerId) -> bool {
         let sets_options =
             self.shown.contains(&discriminant(&Action::SetOptions { options: Box::default() }));
-        self.begun.has_arranged_sites() && (sets_options || server.number() > self.given.setup.servers)
+        self.has_sites && (sets_options || server.number() > self.given.setup.servers)
     }
 
     /// Whether a run of an experiment reaches the goals even with the missing rules on, for example through a disk that lies.

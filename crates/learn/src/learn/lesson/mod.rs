@@ -21,6 +21,7 @@ mod parser;
 mod quiz_generator;
 mod run_to_script;
 mod script;
+mod sites;
 mod solution_search;
 mod student_copy;
 mod tools_for_actions;

@@ -75,7 +75,7 @@ fn read(text: &str, lenient: bool) -> Result<(Lesson, LessonPresentation), Vec<L
         colon_lines: Vec::new(),
     };
 
-    let lesson = parser.lesson();
+    let mut lesson = parser.lesson();
     sort_by_key(&mut parser.errors, |error| error.line);
     if !parser.errors.is_empty() {
         return Err(parser.errors);
@@ -92,6 +92,7 @@ fn read(text: &str, lenient: bool) -> Result<(Lesson, LessonPresentation), Vec<L
         Some(named) => (named.clone(), named),
         None => (version(true), version(false)),
     };
+    super::sites::update_links_throughout(&mut lesson, &mut presentation);
     Ok((lesson, presentation))
 }
 

@@ -4,6 +4,7 @@ use super::script::act;
 use super::{InlineSpan, Lesson, ScriptCommand, parse};
 use crate::check::goal::can_win;
 use crate::collections;
+use crate::console::ConsoleShell;
 use crate::explain::{EventDescriptionContext, sentence};
 use crate::explore::{self, FuzzFeatureSet, SearchStepGranularity};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
@@ -194,7 +195,9 @@ fn play_best_election(mut run: Run, from: u64, server: ServerId) -> Option<QuizE
     let voters: Vec<ServerId> =
         running_servers(&run).into_iter().map(id).filter(|voter| *voter != server).collect();
     for voter in voters {
-        ScriptCommand::Exchange(Endpoint::Server(server), Endpoint::Server(voter)).perform(&mut run).ok()?;
+        ScriptCommand::Exchange(Endpoint::Server(server), Endpoint::Server(voter))
+            .perform(&mut run, &mut ConsoleShell::new())
+            .ok()?;
     }
     let wins = run.world().server(server)?.node.is_leader();
     Some(QuizEvidenceRun { title: say!("quiz-election", server, wins), run: run.recording(), from })

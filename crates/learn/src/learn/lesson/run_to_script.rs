@@ -1,7 +1,7 @@
 //! Converts a recorded run into the commands of a lesson.
 
 use super::script::ScriptCommand;
-use crate::console::{changed_options, format_time};
+use crate::console::{ConsoleShell, changed_options, format_time};
 use crate::kv::Op;
 use crate::raft::{ConfigChange, ServerSet, Timer};
 use crate::sim::{Action, Endpoint, PacketContent, PacketName, Setup};
@@ -91,7 +91,8 @@ fn apply_as_command(run: &mut Run, action: &Action) -> Option<String> {
     let saved = serde_json::to_string(action).ok();
     for line in readable_command(action).into_iter().chain(saved) {
         let mut tried = run.clone();
-        let done = ScriptCommand::parse(&line).is_ok_and(|one| one.perform(&mut tried).is_ok());
+        let done = ScriptCommand::parse(&line)
+            .is_ok_and(|one| one.perform(&mut tried, &mut ConsoleShell::new()).is_ok());
         if done && is_same(&tried, run.actions().len()) {
             *run = tried;
             return Some(line);

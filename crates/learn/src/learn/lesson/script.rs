@@ -16,6 +16,9 @@ const EVENTS_MAX: u64 = 200_000;
 /// The most events of a lesson's run. A lesson may come from anywhere, and has to open at once.
 const RUN_EVENTS_MAX: u64 = 100_000;
 
+/// The command for sites. Alone, it does nothing to a run, but the commands after it keep the sites' links right.
+pub(super) const SITES_COMMAND: &str = "sites";
+
 /// A block of commands in a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LessonScript {
@@ -154,13 +157,20 @@ impl ScriptCommand {
         }
     }
 
+    /// Whether this is the command `sites`, and not a write to a key of that name.
+    pub(super) fn is_sites(&self) -> bool {
+        let ScriptCommand::Typed(line) = self else { return false };
+        self.keyword().eq_ignore_ascii_case(SITES_COMMAND)
+            && matches!(console::parse(line), Ok(ConsoleCommand::Set(_)))
+    }
+
     /// Executes the command.
-    pub(super) fn perform(&self, run: &mut Run) -> Result<(), LocalizedText> {
+    pub(super) fn perform(&self, run: &mut Run, shell: &mut ConsoleShell) -> Result<(), LocalizedText> {
         match self {
             ScriptCommand::Typed(line) => {
                 let trouble =
                     |line: ConsoleOutput| if let ConsoleOutput::Error(why) = line { Some(why) } else { None };
-                match ConsoleShell::new().execute(line, run).into_iter().find_map(trouble) {
+                match shell.execute(line, run).into_iter().find_map(trouble) {
                     Some(why) => Err(say!("lesson-refused", command = line.as_str(), why)),
                     None => Ok(()),
                 }
@@ -217,8 +227,9 @@ impl LessonScript {
     /// # Errors
     /// The first command that fails.
     pub fn perform(&self, run: &mut Run) -> Result<(), LessonError> {
+        let mut shell = ConsoleShell::new();
         self.moves.iter().try_for_each(|(line, one)| {
-            let done = one.perform(run).and_then(|()| is_bounded(run));
+            let done = one.perform(run, &mut shell).and_then(|()| is_bounded(run));
             done.map_err(|what| LessonError { line: *line, what })
         })
     }

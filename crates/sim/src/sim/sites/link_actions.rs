@@ -10,7 +10,6 @@ use crate::sim::world::{DynEventSink, World};
 
 impl SiteLayout {
     /// Returns the actions that give each link this layout's latency. One site restores the default latency.
-    /// The last action is repeated, which changes nothing and lets [`arranges_sites`] recognise them.
     ///
     /// # Errors
     /// A clause without a full stop, if the sites could not be read back from the links.
@@ -34,20 +33,8 @@ impl SiteLayout {
         if self.groups.len() > 1 && SiteLayout::from_world(&changed).as_ref() != Some(self) {
             return Err(say!("sites-too-close"));
         }
-        actions.extend(actions.last().cloned());
         Ok(actions)
     }
-}
-
-/// Whether these actions include those of [`SiteLayout::list_link_actions`].
-///
-/// Lessons and scripts of earlier releases may set the same links one by one. They have to record the same
-/// actions as before, so they get no [link updates](list_link_updates).
-pub fn arranges_sites<'a>(actions: impl IntoIterator<Item = &'a Action>) -> bool {
-    let mut previous = None;
-    actions.into_iter().any(|action| {
-        previous.replace(action) == Some(action) && matches!(action, Action::SetLink { from: Some(_), .. })
-    })
 }
 
 /// Returns the `SetLink` actions that should follow a user's `action`, given the world before it.

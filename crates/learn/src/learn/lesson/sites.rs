@@ -1,0 +1,37 @@
+//! Makes the links follow new options and servers in a lesson with sites. Other lessons have to record the same
+//! actions as in earlier releases, or work that was handed in would no longer fit them.
+
+use super::Lesson;
+use super::display_settings::LessonPresentation;
+use super::script::{SITES_COMMAND, ScriptCommand};
+
+impl Lesson {
+    /// Whether a block of the lesson has the command `sites`.
+    #[must_use]
+    pub fn has_sites(&self) -> bool {
+        let scripts = self.steps.iter().flat_map(|step| {
+            let start = step.opening.iter().map(|block| &block.script);
+            start.chain(step.question.iter().flat_map(|question| &question.then)).chain(&step.solutions)
+        });
+        scripts.flat_map(|script| &script.moves).any(|(_, command)| command.is_sites())
+    }
+}
+
+/// Each block and control runs in a console of its own, so each has to be told of the sites.
+pub(super) fn update_links_throughout(lesson: &mut Lesson, presentation: &mut LessonPresentation) {
+    if !lesson.has_sites() {
+        return;
+    }
+
+    for step in &mut lesson.steps {
+        let then = step.question.iter_mut().flat_map(|question| &mut question.then);
+        for script in then.chain(&mut step.solutions).chain(&mut step.wrong_ways) {
+            if !script.moves.is_empty() {
+                script.moves.insert(0, (script.line, ScriptCommand::Typed(SITES_COMMAND.into())));
+            }
+        }
+    }
+    for control in presentation.steps.iter_mut().flat_map(|step| &mut step.controls) {
+        control.updates_links = true;
+    }
+}
