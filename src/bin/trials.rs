@@ -17,7 +17,8 @@ const BATCH_MS: f64 = 15.0;
 pub fn run_trials(batch: &str) -> Result<String, JsError> {
     let until_ms = Date::now() + BATCH_MS;
     let batch: TrialBatch = serde_json::from_str(batch)?;
-    let outcomes = batch.run(|| Date::now() < until_ms).ok_or_else(|| JsError::new("invalid experiment"))?;
+    let outcomes =
+        batch.run_trials(|| Date::now() < until_ms).ok_or_else(|| JsError::new("invalid experiment"))?;
     Ok(format!(r#"{{"measured":{}}}"#, serde_json::to_string(&outcomes)?))
 }
 

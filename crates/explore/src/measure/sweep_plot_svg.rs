@@ -18,12 +18,16 @@ impl SweepResults {
     pub fn to_svg(&self) -> String {
         let (width, height) = FILE_SIZE_PX;
         let mut shapes =
-            SweepPlot::new(self, &ResultFocus::default(), width - ROW_PX, height - ROW_PX).draw();
+            SweepPlot::new(self, &ResultFocus::default(), width - 2.0 * ROW_PX, height - ROW_PX).draw();
         if let Some([name, value]) = self.current().slider_label() {
             let text = say!("plot-x-axis", name, value).to_string();
             shapes += &draw_text(((LEFT_PX + width) / 2.0, height - 4.0), CENTRED, &text);
         }
-        draw_file(self.current(), self.progress(), &shapes)
+        draw_file(
+            self.current(),
+            self.progress(),
+            &format!(r#"<g transform="translate({ROW_PX})">{shapes}</g>"#),
+        )
     }
 }
 
@@ -132,13 +136,29 @@ impl SweepPlot {
         let (least, most) = self.focus.target()?.into_inner();
         let [top, bottom] = [most, least].map(|value| self.y(Some(self.metric().to_cost(value))));
         let label = say!("plot-target", value = bounds.join(" – ")).to_string();
-        let place = (self.slider_extent().1 - 2.0 * DOT_PX, (top + bottom) / 2.0 + 4.5);
+        let place = self.place_target_label(estimate_width(&label), (top + bottom) / 2.0);
         Some(format!(
             r##"<g class="plot-target" fill="#0b6b4a"><rect x="{LEFT_PX}" y="{top:.1}" width="{:.1}" height="{:.1}" opacity="0.16"/>{}</g>"##,
             (self.size.0 - LEFT_PX).max(0.0),
             (bottom - top).max(2.0),
-            draw_text(place, r#"text-anchor="end" font-weight="600""#, &label),
+            draw_text(place, r#"text-anchor="middle" font-weight="600""#, &label),
         ))
+    }
+
+    /// Returns the rightmost place at height `y` where a centred label covers the fewest spreads.
+    fn place_target_label(&self, width: f64, y: f64) -> (f64, f64) {
+        let reaches_label = |dot: &&SweepDot| {
+            let ends = dot.spread().map(|ends| ends.map(|cost| self.y(Some(cost))));
+            ends.is_some_and(|[one, other]| (one.min(other) - DOT_PX..one.max(other) + DOT_PX).contains(&y))
+        };
+        let spreads: Vec<f64> = self.dots.iter().filter(reaches_label).map(|dot| self.dot_x(dot)).collect();
+
+        let half = width / 2.0 + DOT_PX;
+        let rightmost = self.size.0 - half;
+        let places =
+            (0..).map(|step| rightmost - f64::from(step) * DOT_PX).take_while(|x| x - half >= LEFT_PX);
+        let best = places.min_by_key(|x| spreads.iter().filter(|spread| (*spread - x).abs() < half).count());
+        (best.unwrap_or(rightmost), y + 4.5)
     }
 
     /// Joins the dots of a series along the slider. The line breaks at a dot that is not on the axis.

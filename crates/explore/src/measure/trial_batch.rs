@@ -22,7 +22,7 @@ impl TrialBatch {
     }
 
     /// Runs the first trial, and the next ones while `has_time` is true. Returns `None` if the request is invalid.
-    pub fn run(&self, mut has_time: impl FnMut() -> bool) -> Option<Vec<TrialOutcome>> {
+    pub fn run_trials(&self, mut has_time: impl FnMut() -> bool) -> Option<Vec<TrialOutcome>> {
         let experiment = Experiment::parse(&self.experiment).ok()?;
         let setting = experiment.settings().get(self.setting)?;
         let trials = (self.first..self.end).take_while(|trial| *trial == self.first || has_time());

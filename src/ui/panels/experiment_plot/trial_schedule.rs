@@ -137,7 +137,7 @@ mod tests {
             let Some(next) = (0..sent.len()).rev().max_by_key(|index| sent[*index].0) else { return count };
             let (worker, batch) = sent.remove(next);
             let mut has_time = true;
-            let outcomes = batch.run(|| std::mem::take(&mut has_time)).unwrap();
+            let outcomes = batch.run_trials(|| std::mem::take(&mut has_time)).unwrap();
             count += outcomes.len();
             schedule.receive(worker, outcomes);
             if schedule.has_urgent_answers(sweep.current()) {
