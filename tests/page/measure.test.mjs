@@ -82,12 +82,12 @@ test("the slider stands under its dot, and leaves one only where it comes to res
   assert.equal(before.length, 11);
   const slider = page.getByRole("slider");
   const track = await slider.boundingBox();
-  const dot = await page.locator(".plot-dot").nth(9).boundingBox();
-  await page.mouse.move(track.x + track.width / 5, track.y + track.height / 2);
+  const dot = await page.locator(".plot-dot").nth(3).boundingBox();
+  await page.mouse.move(track.x + track.width / 2, track.y + track.height / 2);
   await page.mouse.down();
   await page.mouse.move(dot.x + dot.width / 2, track.y + track.height / 2, { steps: 4 });
   await page.mouse.up();
-  assert.equal(await slider.inputValue(), "45");
+  assert.equal(await slider.inputValue(), "15");
   await slider.fill("12");
   await slider.fill("50");
   await complete(page);
