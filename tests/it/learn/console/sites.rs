@@ -63,6 +63,16 @@ fn a_new_default_reaches_the_same_links_before_and_after_sites() {
 }
 
 #[test]
+fn a_default_delay_that_joins_the_sites_is_reported() {
+    let mut run = cluster();
+    let mut shell = ConsoleShell::new();
+    shell.execute("sites 2 60", &mut run);
+    assert!(
+        format!("{:?}", shell.execute("option latency 30ms", &mut run)).contains("not divided into sites")
+    );
+}
+
+#[test]
 fn a_raw_action_sets_no_other_link() {
     let mut run = play("sites 2");
     let link = NetworkLinkOptions { loss_ppm: 1, ..NetworkLinkOptions::default() };
