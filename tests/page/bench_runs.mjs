@@ -139,12 +139,15 @@ function weight({ wasm, js, all }) {
 
 /** Runs before the page, and notes the memory of its module. Asking the browser for all memories takes minutes. */
 export function noteMemory() {
-  WebAssembly.Instance = class extends WebAssembly.Instance {
-    constructor(...parts) {
-      super(...parts);
-      window.moduleMemory ??= Object.values(this.exports).find((part) => part instanceof WebAssembly.Memory);
-    }
-  };
+  // A subclass of `Instance` would fail wasm-bindgen's `instanceof`.
+  const { get: readExports } = Object.getOwnPropertyDescriptor(WebAssembly.Instance.prototype, "exports");
+  Object.defineProperty(WebAssembly.Instance.prototype, "exports", {
+    get() {
+      const parts = readExports.call(this);
+      window.moduleMemory ??= Object.values(parts).find((part) => part instanceof WebAssembly.Memory);
+      return parts;
+    },
+  });
 }
 
 /** Milliseconds of seeks in a run of this many events: a little way, anywhere, and back by one event from there. */
