@@ -222,7 +222,7 @@ measure-not-saved = The browser did not take the file. Allow downloads, and try 
 measure-copy = Copy link
 measure-not-copied = The link is in the address bar: copy it from there.
 measure-change = Change the experiment
-measure-change-about = The first line is failover, commit or availability. Each other line sets one parameter, as in latency=30-40; times without a unit are milliseconds. The same lines work in a lesson's “measure” block.
+measure-change-about = The first line is failover, commit or availability. Each other line sets one parameter, as in latency=30-40; times without a unit are milliseconds. With defaults=2, the same lines work in a lesson's “measure” block.
 measure-run = Measure
 measure-opened = { $point }. Press Play to watch it. Your browser's Back button returns to the plot.
 measure-back = Back to the plot

@@ -224,7 +224,7 @@ measure-not-saved = 浏览器没有接收文件。请允许下载后重试。
 measure-copy = 复制链接
 measure-not-copied = 链接就在地址栏中，请从那里复制。
 measure-change = 修改实验
-measure-change-about = 第一行是 failover、commit 或 availability。其余每行设置一个参数，例如 latency=30-40；不带单位的时间按毫秒计。同样的几行也可以写在课程的“measure”块中。
+measure-change-about = 第一行是 failover、commit 或 availability。其余每行设置一个参数，例如 latency=30-40；不带单位的时间按毫秒计。加上 defaults=2，同样的几行也可以写在课程的“measure”块中。
 measure-run = 测量
 measure-opened = { $point }。按“播放”观看。浏览器的“后退”按钮可回到图表。
 measure-back = 返回图表
