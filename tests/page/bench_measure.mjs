@@ -1,6 +1,6 @@
 // The measurements of experiments, for bench.mjs. They also work on builds that have only cumulative curves.
 
-import { started } from "./lib.mjs";
+import { drawn, started } from "./lib.mjs";
 
 const VISITS = 5;
 
@@ -39,7 +39,12 @@ export function measuring({ fresh, spread }) {
     fresh(async (page) => {
       await filled(page);
       const times = [];
-      for (const at of places) times.push(await page.evaluate(timeChange, { at }));
+      for (const at of places) {
+        times.push(await page.evaluate(timeChange, { at }));
+        // The address follows a little later, and its redrawing would count against the next move.
+        await page.waitForURL(new RegExp(`at=${at}$`));
+        await drawn(page);
+      }
       return describe(times);
     }, query);
   const visit = async (query) => {

@@ -44,21 +44,15 @@ pub fn MeasureScreen(props: &ChildrenProps) -> Html {
     let moved = use_state(|| None::<(u32, Rc<Experiment>)>);
     let ahead = moved.as_ref().filter(|(navigation, _)| *navigation == page.navigations);
     let experiment = ahead.map(|(_, it)| Rc::clone(it)).or_else(|| (*opened).clone().ok());
-    use_effect_with(
-        ahead.cloned(),
-        clone!([page], move |ahead| {
-            let follow = |(_, it): (u32, Rc<Experiment>)| {
-                Timeout::new(ADDRESS_DELAY_MS, move || replace_address(&page, &it))
-            };
-            let timer = ahead.clone().map(follow);
-            move || drop(timer)
-        }),
-    );
 
     let plotted = use_results(experiment.clone(), SweepCoverage::WholeCurve);
-    let on_slide = Callback::from(clone!([experiment, navigation = page.navigations], move |at: String| {
-        let slid = experiment.as_ref().and_then(|it| it.with_slider_at(&at).ok());
-        moved.set(slid.map(|it| (navigation, Rc::new(it))));
+    // Rendering may lag behind the slider, so each move reads the navigation and replaces the timer itself.
+    let address_timer = use_mut_ref(|| None);
+    let on_slide = Callback::from(clone!([page, experiment], move |at: String| {
+        let Some(slid) = experiment.as_ref().and_then(|it| it.with_slider_at(&at).ok()) else { return };
+        let page = page.latest();
+        moved.set(Some((page.navigations, Rc::new(slid.clone()))));
+        address_timer.replace(Some(replace_address_later(page, slid)));
     }));
     let on_open = Callback::from(clone!([page, experiment], move |(run, point)| {
         if let Some(experiment) = &experiment {
@@ -107,6 +101,15 @@ fn replace_address(page: &PageHandle, experiment: &Experiment) {
         page.set_address(&screen, false);
         page.show(screen);
     }
+}
+
+/// Calls [`replace_address`] after a delay, unless the user has navigated by then.
+fn replace_address_later(page: PageHandle, experiment: Experiment) -> Timeout {
+    Timeout::new(ADDRESS_DELAY_MS, move || {
+        if page.latest().navigations == page.navigations {
+            replace_address(&page, &experiment);
+        }
+    })
 }
 
 fn draw_exports(page: &PageHandle, plotted: &PlottedResults) -> Html {
