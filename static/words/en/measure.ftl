@@ -42,8 +42,8 @@ measure-label = { $kind ->
     [share] { $value }%
     [down] { $value } down
     [siteDown] site { $value } down
-    [leader] leader { $value }
-    [leaderSite] leader in site { $value }
+    [leader] { $value } leading
+    [leaderSite] site { $value } leading
     [oneSite] one site
     [timers] { $value } timers
     [logs] { $value } logs

@@ -14,10 +14,11 @@ pub enum PlotView {
 }
 
 impl PlotView {
-    /// The paper draws Figure 16 as curves, and lessons without a slider speak of theirs.
-    fn choose_default(experiment: &Experiment, coverage: SweepCoverage) -> PlotView {
-        let has_dots = experiment.slider().is_some()
-            || coverage == SweepCoverage::WholeCurve && experiment.settings().len() > 1;
+    /// The paper draws Figure 16 as curves, and lessons with the first defaults speak of theirs.
+    fn choose_default(experiment: &Experiment) -> PlotView {
+        let has_first_defaults = experiment.parameters().any(|line| line == ("defaults", "1"));
+        let has_dots =
+            experiment.slider().is_some() || !has_first_defaults && experiment.settings().len() > 1;
         if has_dots && !experiment.name().starts_with("figure-16") {
             PlotView::Sweep
         } else {
@@ -79,7 +80,7 @@ impl PerScreenStore for ExperimentResultsStore {
 impl ExperimentResultsStore {
     /// The results of an experiment, as far as they are known.
     pub(super) fn results_of(&self, experiment: &Experiment, coverage: SweepCoverage) -> PlottedResults {
-        let view = PlotView::choose_default(experiment, coverage);
+        let view = PlotView::choose_default(experiment);
         let Some(known) = &self.plotted else {
             return PlottedResults {
                 sweep: SweepResults::new(ExperimentResults::new(experiment.clone()), coverage),
@@ -120,16 +121,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_view_depends_on_the_experiment_and_on_whether_it_is_in_a_lesson() {
+    fn the_first_view_depends_on_the_experiment_and_on_whether_it_is_in_an_older_lesson() {
         for (text, expected) in [
             ("figure-16-scale", [Cumulative, Cumulative]),
             ("commit", [Cumulative, Cumulative]),
             ("commit\nvary=servers=3,5", [Cumulative, Sweep]),
             ("continent", [Sweep, Sweep]),
         ] {
-            let experiment = Experiment::parse(text).unwrap();
-            let coverages = [SweepCoverage::Attempts, SweepCoverage::WholeCurve];
-            assert_eq!(coverages.map(|it| PlotView::choose_default(&experiment, it)), expected, "{text}");
+            let experiments = [Experiment::parse_lesson_block(text), Experiment::parse(text)];
+            assert_eq!(experiments.map(|it| PlotView::choose_default(&it.unwrap())), expected, "{text}");
         }
     }
 }
