@@ -68,9 +68,10 @@ impl ExperimentResults {
     }
 }
 
-/// Sums a number over a curve's unusual outcomes. Returns `None` for a sum of 0.
-fn sum_outcomes(curve: &SettingTrialResults, number: fn(&TrialOutcome) -> u64) -> Option<u64> {
-    Some(curve.unusual.iter().map(|(_, outcome)| number(outcome)).sum()).filter(|sum| *sum > 0)
+/// Counts a curve's unusual outcomes of one kind. Returns `None` if there are none.
+fn count_outcomes(curve: &SettingTrialResults, is_counted: fn(&TrialOutcome) -> bool) -> Option<u64> {
+    let count = curve.unusual.iter().filter(|(_, outcome)| is_counted(outcome)).count();
+    (count > 0).then_some(count as u64)
 }
 
 fn has_late_writes(curve: &SettingTrialResults) -> bool {
@@ -79,7 +80,7 @@ fn has_late_writes(curve: &SettingTrialResults) -> bool {
 }
 
 fn find_time_limit(curve: &SettingTrialResults) -> Option<ResultCaveat> {
-    let count = sum_outcomes(curve, |it| (it.result == Err(UnfinishedCause::TimeLimit)).into())?;
+    let count = count_outcomes(curve, |it| it.result == Err(UnfinishedCause::TimeLimit))?;
     let setting = &curve.setting;
     let limit = describe_duration(setting.limit_us);
     let fact = say!(
@@ -102,14 +103,14 @@ fn find_time_limit(curve: &SettingTrialResults) -> Option<ResultCaveat> {
 }
 
 fn find_event_limit(curve: &SettingTrialResults) -> Option<ResultCaveat> {
-    let count = sum_outcomes(curve, |it| (it.result == Err(UnfinishedCause::EventLimit)).into())?;
+    let count = count_outcomes(curve, |it| it.result == Err(UnfinishedCause::EventLimit))?;
     let fact = say!("measure-event-limit", count, trials = curve.values().len(), most = TRIAL_EVENTS_MAX);
     let advice = say!("measure-advise-events", metric = curve.setting.metric.name());
     Some(ResultCaveat { fact, advice, weight: count })
 }
 
 fn find_abandoned_writes(curve: &SettingTrialResults) -> Option<ResultCaveat> {
-    let count = sum_outcomes(curve, |it| (it.result == Err(UnfinishedCause::ClientGaveUp)).into())?;
+    let count = count_outcomes(curve, |it| it.result == Err(UnfinishedCause::ClientGaveUp))?;
     let fact = say!("measure-gave-up", count, trials = curve.values().len());
     Some(ResultCaveat { fact, advice: say!("measure-advise-raise", name = "clientAttempts"), weight: count })
 }
@@ -134,25 +135,25 @@ fn find_skipped_faults(curve: &SettingTrialResults) -> Option<ResultCaveat> {
 }
 
 fn find_missed_leader(curve: &SettingTrialResults) -> Option<ResultCaveat> {
-    let count = sum_outcomes(curve, |it| it.disturbances.has_missed_leader.into())?;
+    let count = count_outcomes(curve, |it| it.disturbances.has_missed_leader)?;
     let fact = say!("measure-missed-leader", count, trials = curve.values().len());
     Some(ResultCaveat { fact, advice: say!("measure-advise-one-fault"), weight: count })
 }
 
 fn find_lost_leader(curve: &SettingTrialResults) -> Option<ResultCaveat> {
-    let count = sum_outcomes(curve, |it| it.disturbances.has_lost_leader.into())?;
+    let count = count_outcomes(curve, |it| it.disturbances.has_lost_leader)?;
     let fact = say!("measure-lost-leader", count, trials = curve.values().len());
     Some(ResultCaveat { fact, advice: say!("measure-advise-raise", name = "timeout"), weight: count })
 }
 
 fn find_stuck_clients(curve: &SettingTrialResults) -> Option<ResultCaveat> {
-    let count = sum_outcomes(curve, |it| it.disturbances.has_stuck_client.into())?;
+    let count = count_outcomes(curve, |it| it.disturbances.has_stuck_client)?;
     let fact = say!("measure-stuck-clients", count, trials = curve.values().len());
     Some(ResultCaveat { fact, advice: say!("measure-advise-check-quorum"), weight: count })
 }
 
 fn find_client_retries(curve: &SettingTrialResults) -> Option<ResultCaveat> {
-    let count = sum_outcomes(curve, |it| it.disturbances.has_client_timed_out.into())?;
+    let count = count_outcomes(curve, |it| it.disturbances.has_client_timed_out)?;
     let timeout = describe_duration(curve.setting.options.client_timeout_us);
     let fact = say!("measure-client-retried", count, trials = curve.values().len(), timeout);
     let advice = say!("measure-advise-retries", has_loss = curve.setting.can_lose_writes());

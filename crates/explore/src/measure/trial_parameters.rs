@@ -29,7 +29,7 @@ pub struct TrialSetting {
     pub(super) has_uneven_logs: bool,
     /// Whether the timed write also has to open the client's session.
     pub(super) times_session: bool,
-    /// How long the cluster runs before the timed write.
+    /// How long the cluster runs before the timed write, so that the leader learns where the logs agree.
     pub(super) warm_up_us: u64,
     pub(super) limit_us: u64,
     pub(super) fault: Option<TrialFault>,
