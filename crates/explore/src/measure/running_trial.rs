@@ -27,7 +27,8 @@ impl RunningTrial<'_> {
         let mut trial = RunningTrial {
             setting,
             first_leader: setting.first_leader()?,
-            world: World::in_state(&setting.setup(seed), &setting.list_states()).ok()?,
+            world: World::in_state_with(&setting.setup(seed), &setting.list_states(), &mut Unobserved)
+                .ok()?,
             actions: Vec::new(),
             disturbances: TrialDisturbances::default(),
             from: 0,

@@ -5,6 +5,7 @@ use super::experiment_parser::SETTINGS_MAX;
 use super::sweep_results::{SweepResults, list_moving_curves};
 use super::trial_runner_and_results::ExperimentResults;
 use crate::collections::by_key;
+use crate::i18n::LocalizedText;
 use std::sync::Arc;
 
 /// The colours of the slider's own dot, and of the other dots of a single series.
@@ -56,6 +57,13 @@ impl SweepDot {
     pub(super) fn colour_index(&self) -> usize {
         let is_accented = self.is_current || self.results.experiment().slider().is_none();
         self.series.unwrap_or(if is_accented { ACCENT_COLOUR } else { NEUTRAL_COLOUR })
+    }
+
+    /// Returns the dot's position on the slider, and the label of that position.
+    pub(super) fn label_position(&self) -> Option<(u32, LocalizedText)> {
+        let SweepColumn::Slider(at) = self.column else { return None };
+        let experiment = self.results.experiment();
+        Some((at, experiment.settings()[self.curve].curve_label(experiment.slider()?.parameter)))
     }
 
     /// Returns the costs of the best and the worst finished trial.

@@ -9,6 +9,7 @@ use super::result_focus::ResultFocus;
 use super::sweep_dots::{SweepColumn, SweepDot, count_fixed_columns, list_axis_costs, list_dots};
 use super::sweep_results::SweepResults;
 use super::trial_runner_and_results::ExperimentResults;
+use crate::i18n::LocalizedText;
 use std::sync::Arc;
 
 /// The left edge of the plotted area. The labels of the values stand before it.
@@ -34,6 +35,8 @@ pub struct SweepPlot {
     pub(super) best_y: f64,
     pub(super) worst_y: f64,
     pub(super) dots: Vec<SweepDot>,
+    /// The label of each measured position of the slider, including those whose dots are hidden.
+    pub(super) slider_labels: Vec<(u32, LocalizedText)>,
     /// The label of each series, and where it begins.
     pub(super) legend: Vec<(String, (f64, f64))>,
 }
@@ -53,7 +56,7 @@ fn place_legend(results: &ExperimentResults, width: f64) -> Vec<(String, (f64, f
             next = (LEFT_PX, next.1 + ROW_PX);
         }
         legend.push((text, next));
-        next.0 += text_width + DOT_PX;
+        next.0 += text_width + ROW_PX;
     }
     legend
 }
@@ -88,6 +91,7 @@ impl SweepPlot {
         let ticks_max = ((best_y - worst_y).abs() / TICK_PX).max(4.0) as u64;
         let axis = MetricPlotAxis::from_zero_if_linear(metric, low..=high, ticks_max);
 
+        let slider_labels = dots.iter().filter_map(SweepDot::label_position).collect();
         dots.retain(|dot| dot.is_shown);
         SweepPlot {
             current,
@@ -97,6 +101,7 @@ impl SweepPlot {
             best_y,
             worst_y,
             dots,
+            slider_labels,
             legend,
         }
     }

@@ -6,7 +6,6 @@ use super::result_focus::ResultFocus;
 use super::sweep_dots::{ACCENT_COLOUR, NEUTRAL_COLOUR, SweepColumn, SweepDot};
 use super::sweep_plot::{DOT_PX, LEFT_PX, ROW_PX, SweepPlot, list_target_bounds};
 use super::sweep_results::SweepResults;
-use super::trial_runner_and_results::ExperimentResults;
 use crate::i18n::say;
 
 const CENTRED: &str = r#"text-anchor="middle""#;
@@ -94,8 +93,7 @@ impl SweepPlot {
 
     /// Labels the slider's position, then the other dots, and then the slider's ends, where there is room.
     fn draw_slider_labels(&self) -> String {
-        let experiment = self.current.experiment();
-        let Some(slider) = experiment.slider() else { return String::new() };
+        let Some(slider) = self.current.experiment().slider() else { return String::new() };
         let mut positions = vec![slider.at];
         for dot in self.dots.last().into_iter().chain(&self.dots) {
             if let SweepColumn::Slider(at) = dot.column {
@@ -108,8 +106,7 @@ impl SweepPlot {
         let mut taken: Vec<(f64, f64)> = Vec::new();
         let mut texts = String::new();
         for at in positions {
-            let moved = experiment.with_slider_at(&at.to_string()).ok();
-            let Some([_, label]) = moved.and_then(|it| ExperimentResults::new(it).slider_label()) else {
+            let Some((_, label)) = self.slider_labels.iter().find(|(known, _)| *known == at) else {
                 continue;
             };
             let label = label.to_string();

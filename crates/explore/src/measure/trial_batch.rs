@@ -21,6 +21,12 @@ impl TrialBatch {
         TrialBatch { experiment: experiment.text(), setting, first: trials.start, end: trials.end }
     }
 
+    /// Whether these are the setting's first trials.
+    #[must_use]
+    pub fn is_first(&self) -> bool {
+        self.first == 0
+    }
+
     /// Runs the first trial, and the next ones while `has_time` is true. Returns `None` if the request is invalid.
     pub fn run_trials(&self, mut has_time: impl FnMut() -> bool) -> Option<Vec<TrialOutcome>> {
         let experiment = Experiment::parse(&self.experiment).ok()?;

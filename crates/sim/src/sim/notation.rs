@@ -27,12 +27,12 @@ pub use state_pattern::ClusterStatePattern;
 pub use unreachability_proofs::{UnreachableReason, objections, unreachable};
 
 use super::setup::Setup;
-use super::world::World;
+use super::world::{DynEventSink, World, WorldObserver};
 use crate::i18n::say;
 use crate::kv::{KvCommand, Op};
 use crate::raft::{
     Configuration, DurableState, Entry, HardState, Index, MAX_SERVERS, Payload, Role, RoleName, ServerId,
-    ServerSet, Term,
+    ServerSet, Term, Unobserved,
 };
 use std::fmt;
 
@@ -157,6 +157,17 @@ impl World {
     /// # Errors
     /// If `states` does not hold 1 to 9 servers.
     pub fn in_state(setup: &Setup, states: &[ServerShorthand]) -> Result<World, String> {
+        World::in_state_with(setup, states, &mut DynEventSink::of(&mut Unobserved, &mut Vec::new()))
+    }
+
+    /// Like [`World::in_state`], for a caller that runs the world with this type of observer. Raft is compiled
+    /// once for each type, and a browser would have to optimise both copies.
+    #[doc(hidden)]
+    pub fn in_state_with(
+        setup: &Setup,
+        states: &[ServerShorthand],
+        observer: &mut impl WorldObserver,
+    ) -> Result<World, String> {
         if states.is_empty() || states.len() > usize::from(MAX_SERVERS) {
             return Err(say!("error-cluster-size", most = u64::from(MAX_SERVERS)).into());
         }
@@ -190,7 +201,7 @@ impl World {
             (node.in_role(role, state.commit), true)
         };
 
-        Ok(World::with_disks(&setup, disks.collect(), adjust))
+        Ok(World::with_disks(&setup, disks.collect(), adjust, observer))
     }
 }
 

@@ -274,9 +274,8 @@ impl World {
     pub fn new(setup: &Setup) -> World {
         let (disk, commit) = setup.options.bootstrap.initial_disk(setup.servers);
         let disks = ServerId::first(setup.servers).map(|_| disk.clone()).collect();
-        World::with_disks(setup, disks, |_, node| {
-            (node.in_role(Role::Follower { leader: None }, commit), true)
-        })
+        let adjust = |_, node: Node| (node.in_role(Role::Follower { leader: None }, commit), true);
+        World::with_disks(setup, disks, adjust, &mut DynEventSink::of(&mut Unobserved, &mut Vec::new()))
     }
 
     /// Creates a world at time 0 whose servers have these disks. `adjust` may change each node, and returns
@@ -285,6 +284,7 @@ impl World {
         setup: &Setup,
         disks: Vec<DurableState>,
         adjust: impl Fn(ServerId, Node) -> (Node, bool),
+        observer: &mut impl WorldObserver,
     ) -> World {
         assert_eq!(setup.check(), Ok(()), "a setup is checked before a world is made of it");
 
@@ -298,7 +298,7 @@ impl World {
             at_instant: 0,
             events: 0,
             manual: false,
-            servers: Vec::new(),
+            servers: Vec::with_capacity(disks.len()),
             guest_ids: ServerSet::EMPTY,
             is_black_box: false,
             guests_may_append_later: false,
@@ -325,7 +325,7 @@ impl World {
         }
 
         for id in up.iter() {
-            world.start_server(id);
+            world.start_server(id, observer);
         }
 
         for slot in 0..world.servers.len() {
@@ -337,11 +337,7 @@ impl World {
     }
 
     /// Brings a server up at time 0, in whatever role its node has.
-    fn start_server(&mut self, id: ServerId) {
-        let mut sink = Unobserved;
-        let mut guards = Vec::new();
-        let mut observer = DynEventSink::of(&mut sink, &mut guards);
-
+    fn start_server(&mut self, id: ServerId, observer: &mut impl WorldObserver) {
         self.servers[id.slot()].up = true;
         let mut draft = self.new_draft(Some(id));
         // Starting up does not count as an event.
@@ -350,12 +346,12 @@ impl World {
         // A leader has no election timer to start.
         let role = self.servers[id.slot()].node.role().name();
         if role != RoleName::Leader {
-            self.on_server(id, Input::Started, &mut draft, &mut observer);
+            self.on_server(id, Input::Started, &mut draft, observer);
         }
 
         // The heartbeat timeout makes a candidate or leader send its first requests.
         if role != RoleName::Follower {
-            self.on_server(id, Input::Fired(Timer::Heartbeat), &mut draft, &mut observer);
+            self.on_server(id, Input::Fired(Timer::Heartbeat), &mut draft, observer);
         }
     }
 
