@@ -165,32 +165,6 @@ fn no_position_and_no_length_gives_the_answer_away() {
     }
 }
 
-#[test]
-fn a_lesson_with_corrected_commands_has_the_versions_and_tasks_of_the_released_one() {
-    let corrections = [
-        ("repair", "S3:F6 112223\n", "S3:F6 112223 c2\n"),
-        ("repair", "propose S1 x=2\n", "propose S1 x=2\nsend S1 S2\n"),
-        (
-            "study-after",
-            "```then\nexchange S1 S3\n```\nbecause: An old",
-            "```then\nsend S1 S3\nexchange S1 S3\n```\nbecause: An old",
-        ),
-    ];
-    for name in ["repair", "study-after"] {
-        let own = corrections.iter().filter(|(lesson, ..)| *lesson == name);
-        let released = own.fold(text("en", name), |text, (_, now, then)| text.replacen(now, then, 1));
-        assert_ne!(released, text("en", name));
-
-        let [then, now] = [released, text("en", name)].map(|text| {
-            let (lesson, presentation) = parse_presented(&text).unwrap();
-            let tasks = (0..lesson.steps.len()).filter(|at| !lesson.steps[*at].goals.is_empty());
-            let openings: Vec<_> = tasks.map(|at| lesson.opening(at).unwrap().recording()).collect();
-            (presentation.version, presentation.students_version, openings)
-        });
-        assert_eq!(now, then, "{name}");
-    }
-}
-
 /// Stored answers, links to steps and submitted files depend on the lessons' versions. Changing one needs a
 /// migration.
 #[test]

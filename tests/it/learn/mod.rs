@@ -2,6 +2,7 @@
 
 mod broken_rules;
 mod console;
+mod corrected_lessons;
 mod course;
 mod exam_assignments;
 mod experiment_lessons;

@@ -1,12 +1,13 @@
 //! Grades learners' submissions. **A submission is never trusted**: the simulator decides which answers are
 //! right, and each run is replayed to check that it reaches its goals.
 
+use super::lesson::corrections::swap_start_state;
 use super::lesson::{
     AnswerKind, ExperimentLessonStep, ExperimentResultsCache, GoalTracker, Lesson, LessonError,
     LessonPresentation, LessonTask, RunDisqualificationReason,
 };
 use super::progress::{DecodedSubmittedSolution, LessonProgress, SubmittedSolution};
-use crate::timeline::{RecordingError, ReplayCursor};
+use crate::timeline::{Recording, RecordingError, ReplayCursor};
 use serde::Serialize;
 use std::sync::{Mutex, PoisonError};
 
@@ -123,13 +124,19 @@ impl AssignmentGrader {
         let begins = |work: &SubmittedSolution| {
             let mut own = self.tasks.iter().filter(|(step, _)| *step == work.step);
             own.any(|(step, task)| match work.content(&self.presentation.steps[*step]) {
-                DecodedSubmittedSolution::Run { recording, .. } => task.begins(recording),
+                DecodedSubmittedSolution::Run { recording, .. } => self.is_attempt_at(task, recording),
                 DecodedSubmittedSolution::Slider { .. } => true,
             })
         };
         progress.answers.iter().all(|(step, answer)| self.questions.contains(&(*step, answer.right)))
             && progress.reached.iter().all(|(step, goal)| *goal < goals(*step))
             && progress.works.iter().all(begins)
+    }
+
+    /// Whether a run begins as the task does, in this or another release of the lesson.
+    fn is_attempt_at(&self, task: &LessonTask, run: &Recording) -> bool {
+        task.begins(run)
+            || swap_start_state(&self.presentation.version, run).is_some_and(|swapped| task.begins(&swapped))
     }
 
     /// Returns the points of each question and then each task, and whether the student earned them. The
@@ -199,7 +206,7 @@ impl AssignmentGrader {
         };
 
         let (mut run, mut script) = ReplayCursor::begin(recording)?;
-        if !task.begins(recording) {
+        if !self.is_attempt_at(task, recording) {
             return Ok(TaskGradingOutcome::Elsewhere);
         }
         match task.disqualification(recording) {

@@ -1,5 +1,6 @@
 //! How a lesson is shown: what format 2 of a lesson file adds to a [`Lesson`].
 
+use super::corrections::restore_released_version;
 use super::tools_for_actions::tools_for_command;
 use super::{AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, MajoritiesBlock, NUMBER_MAX, ScriptCommand};
 use crate::console::ConsoleShell;
@@ -188,20 +189,8 @@ pub(super) fn version(
         }
     }
 
-    let own: String = digest.to_string().chars().take(8).collect();
-    CORRECTED.iter().find(|(corrected, _)| *corrected == own).map_or(own, |(_, released)| (*released).into())
+    restore_released_version(digest.to_string().chars().take(8).collect())
 }
-
-/// The digests of built-in lessons whose commands were corrected after release 702f7203, each with the released
-/// one. Only steps without goals changed, and no question or answer.
-const CORRECTED: [(&str, &str); 4] = [
-    // `repair`, and its students' copy.
-    ("fbcc5977", "af7afa74"),
-    ("918d9278", "65fd4326"),
-    // `study-after`, and its students' copy.
-    ("c1e5e682", "6f48bfbc"),
-    ("eeb73742", "e0c3a490"),
-];
 
 impl LessonButtonOrSlider {
     /// Reads what follows `do:` or `slider:`.

@@ -5,6 +5,7 @@
 
 mod answer_key;
 mod attempt;
+pub(super) mod corrections;
 mod display_settings;
 mod experiment_cache;
 mod experiment_step;
