@@ -189,12 +189,12 @@ test("a step that only delivers offers no other act at a message", async (t) => 
 
 test("an AppendEntries is framed between two rows, names its condition, and gives way to the retry", async (t) => {
   const page = await openLesson(t, "consistency", 4);
-  const readFrame = () => page.locator(".piece-title, .piece-fields").allTextContents();
+  const readFrame = () => page.locator(".append-title, .append-fields").allTextContents();
   assert.equal(await findCard(page, "S1>S4").innerText(), "from S1 · term 5\nentry 8\nprevLog 7, term 3");
   await findCard(page, "S1>S4").click();
   await settle(page);
   assert.deepEqual(await readFrame(), ["AppendEntries S1 → S4 ✕ rejected", "prevLogIndex 7 · prevLogTerm 3"]);
-  const boxes = [".piece-condition rect", "[data-log=S1] [data-index='7'] rect", "[data-decided=S4] .decision-badge.bad"];
+  const boxes = [".append-condition rect", "[data-log=S1] [data-index='7'] rect", "[data-decided=S4] .decision-badge.bad"];
   const [condition, entry, sign] = await Promise.all(boxes.map((it) => page.locator(it).boundingBox()));
   assert.ok(Math.abs(condition.x - entry.x) < 2 && entry.y < condition.y && condition.y < sign.y);
   await playUntil(page, () => document.querySelector(".caption-text")?.textContent.includes("S4"));

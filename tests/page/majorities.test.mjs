@@ -75,7 +75,7 @@ test("repair is taught with two rows and all deleted entries, until a third serv
 
 test("a question's message has a card, and its predicted event plays on after a violation", async (t) => {
   const page = await openLesson(t, "study-before", 7, { size: SIZES.phone, touch: true });
-  await page.locator('.mail[data-message^="S2>S1"]', { hasText: "ok" }).waitFor();
+  await page.locator('.mail[data-message^="S2>S1"]', { hasText: "got it" }).waitFor();
   await press(page, "lesson-back");
   await answer(page, 1);
   assert.deepEqual((await call(page, "state")).leaders, ["S1", "S3"]);

@@ -17,7 +17,7 @@ export function listLayoutFaults() {
   for (const animation of picture.getAnimations({ subtree: true })) animation.finish();
 
   // A message on its way has to pass other things, so it counts only against the edge.
-  const selector = "text:not(.packet *, .server .body-letter), .server .body, .mail, .mail-more, .inbox-title, .decision, .logs-head > *, .piece-frame, .cell-box, .ghost rect, .stage-hidden, .overlap :is(p, button > *)";
+  const selector = "text:not(.packet *, .server .body-letter), .server .body, .mail, .mail-more, .inbox-title, .decision, .logs-head > *, .append-frame, .cell-box, .ghost rect, .stage-hidden, .overlap :is(p, button > *)";
   const measure = (element) => {
     const { left, right, top, bottom, width, height } = element.getBoundingClientRect();
     const leading = element.matches("text") ? height * 0.15 : 0;
@@ -25,13 +25,13 @@ export function listLayoutFaults() {
     return { element, name, left, right, width, height, top: top + leading, bottom: bottom - leading };
   };
   const labels = [...picture.querySelectorAll(selector)].map(measure).filter((it) => it.width > 0 && it.height > 0);
-  const findOwner = ({ element }) => element.closest(".cell, .ghost, .piece, .compacted, .folded") ?? element;
-  const isOwnDisc = (disc, other) => disc.element.matches(".body") && disc.element.closest(".server").contains(other.element);
+  const findOwner = ({ element }) => element.closest(".cell, .ghost, .compacted, .folded") ?? element;
+  const isBackground = (shape, other) => shape.element.matches(".body, .append-frame") && shape.element.closest(".server, .append").contains(other.element);
   for (const [n, one] of labels.entries()) {
     for (const other of labels.slice(0, n)) {
       const across = Math.min(one.right, other.right) - Math.max(one.left, other.left);
       const down = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top);
-      const belong = findOwner(one) === findOwner(other) || isOwnDisc(one, other) || isOwnDisc(other, one);
+      const belong = findOwner(one) === findOwner(other) || isBackground(one, other) || isBackground(other, one);
       if (Math.min(across, down) > TOLERANCE_PX && !belong) faults.push(`${one.name} covers ${other.name}`);
     }
   }
@@ -41,6 +41,9 @@ export function listLayoutFaults() {
   }
   for (const face of picture.querySelectorAll(".mail-face")) {
     if ([...face.children].some((line) => line.offsetWidth > face.offsetWidth - 4)) faults.push(`"${face.textContent}" is wider than its card`);
+  }
+  for (const decision of picture.querySelectorAll(".decision")) {
+    if (decision.scrollWidth > decision.clientWidth + 1) faults.push(`"${decision.textContent}" is wider than its frame`);
   }
 
   if (picture.matches(".overlap")) return faults;

@@ -63,8 +63,8 @@ pub fn draw_log(
 /// may have changed.
 pub fn draw_decision(run_store: &RunStore, event: EventId) -> Option<Html> {
     let (server, decision) = source::find_decision(run_store, event)?;
-    let piece = match &decision {
-        ServerDecisionView::Append(piece) => piece,
+    let request = match &decision {
+        ServerDecisionView::Append(request) => request,
         ServerDecisionView::Count(group) => {
             return Some(
                 html! { <MajorityDrawing key={event.0} overlap={Rc::new(MajorityOverlap::of_group(*group))} /> },
@@ -73,18 +73,23 @@ pub fn draw_decision(run_store: &RunStore, event: EventId) -> Option<Html> {
         ServerDecisionView::Compare(_) => return draw_frame(&decision),
     };
 
-    let check = piece.check?;
+    let check = request.check?;
     let own = check
         .own_term
-        .filter(|_| piece.prev_index.0 > 0)
-        .map(|term| LogCellView::new(piece.prev_index, term, String::new()));
-    let stored = piece.entries.iter().filter(|_| check.is_accepted).cloned();
+        .filter(|_| request.prev_index.0 > 0)
+        .map(|term| LogCellView::new(request.prev_index, term, String::new()));
+    let stored = request.entries.iter().filter(|_| check.is_accepted).cloned();
     let row = make_row(server, own.into_iter().chain(stored).collect());
     let deletion = source::find_deletion(run_store, event).map(|from| (server, from, event));
     let ghosts = logs::source::deleted_entries(run_store, deletion.as_slice(), None);
 
     // Show prevLogIndex and at most two entries, since the consistency check matters most.
-    let last = piece.prev_index.0 + piece.entries.len().min(2) as u64;
-    let rows = [Rc::clone(&row), make_row(server, piece.entries.clone())];
-    Some(draw_log(&row, &fit_columns(&rows, piece.prev_index.0.max(1)..=last, 320.0), Some(piece), ghosts))
+    let last = request.prev_index.0 + request.entries.len().min(2) as u64;
+    let rows = [Rc::clone(&row), make_row(server, request.entries.clone())];
+    Some(draw_log(
+        &row,
+        &fit_columns(&rows, request.prev_index.0.max(1)..=last, 320.0),
+        Some(request),
+        ghosts,
+    ))
 }

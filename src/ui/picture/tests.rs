@@ -326,10 +326,11 @@ fn check_pick(run: &Run, overlap: &MajorityOverlap, picked: ServerSet) -> bool {
     }
 
     let PickedGroupRole::Voters(candidate) = overlap.role else { return false };
+    let (wins, voters) = hold_election(run.clone(), candidate, picked);
+    assert!(!wins || !sentence.contains("loses") && !sentence.contains("no majority"), "{place}");
     if !picked.contains(candidate) {
         return false;
     }
-    let (wins, voters) = hold_election(run.clone(), candidate, picked);
     assert_eq!(sentence.contains("gets a majority"), wins, "{place}");
     for server in overlap.servers.iter().filter(|server| picked.contains(server.id)) {
         assert_eq!(server.vote.as_ref().unwrap().0, voters.contains(server.id), "{place}");

@@ -56,6 +56,7 @@ stage-message-word = { $kind ->
     [yes] yes
     [no] no
     [ok] ok
+    [acknowledged] got it
     [snapshot] snapshot
     [timeoutNow] take over
     [readIndex] read index?
@@ -102,7 +103,7 @@ stage-legend-of-signs = { $sign ->
     [vote] RequestVote
     [preVote] PreVote: trial vote, no state changes
     [append] AppendEntries, with a copy of its first entry
-    [reply] Reply: yes, no or ok
+    [reply] Reply: yes, no or got it; ok to a client
     [heartbeat] Heartbeat. Its reply is grey
     [snapshot] InstallSnapshot. The box beside a server fills as chunks arrive
     [timeoutNow] TimeoutNow: the leader transfers leadership
@@ -227,6 +228,7 @@ overlap-shared-votes = { $wins ->
     [yes] { $server } is in both groups, but grants its vote: { $candidate } gets a majority.
    *[no] { $server } is in both groups, and denies its vote: { $candidate } loses.
 }
+overlap-own-vote = { $candidate } votes for itself, so pick it too.
 overlap-loses = { $candidate } gets no majority from these servers.
 overlap-avoids = { $candidate } gets a majority without any vote from the first group.
 overlap-compares = { $grants ->
@@ -266,7 +268,7 @@ log-all-empty = { $invites ->
 }
 log-applied = Applied commands (the logs are unknown)
 log-key = filled = known committed
-log-key-grey = grey = committed; forgotten in a crash
+log-key-grey = grey = committed, unknown to this server
 log-values = Values
 log-term = term
 log-no-command = no command

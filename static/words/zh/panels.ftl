@@ -632,7 +632,7 @@ panel-compare-key = 满高：领导者。半高：候选人或预候选人。低
 ## 保存的运行
 
 panel-runs = 运行记录
-panel-runs-note = 此浏览器会自动保存每次运行。已命名的运行会一直保留，直到你删除。其余的运行中，你操作过的保留最近 { $unnamed } 次，其他的保留最近 { $untouched } 次。总共可存放 { $megabytes } MB。要在此标签页中打开链接，请把链接粘贴到页面任意位置。
+panel-runs-note = 此浏览器会自动保存每次运行。已命名的运行会一直保留，直到你删除，或浏览器因长期未访问而清除。其余的运行中，你操作过的保留最近 { $unnamed } 次，其他的保留最近 { $untouched } 次。总共可存放 { $megabytes } MB。要在此标签页中打开链接，请把链接粘贴到页面任意位置。
 panel-runs-loading = 正在加载…
 panel-runs-save-all = 全部保存
 panel-runs-save-all-hint = 把所有运行保存为一个文件，可在此处或其他浏览器中添加

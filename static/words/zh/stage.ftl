@@ -47,7 +47,8 @@ stage-message-word = { $kind ->
     [preVote] 预投票？
     [yes] 同意
     [no] 拒绝
-    [ok] 收到
+    [ok] 成功
+    [acknowledged] 收到
     [snapshot] 快照
     [timeoutNow] 请接任
     [readIndex] 读索引？
@@ -90,7 +91,7 @@ stage-legend-of-signs = { $sign ->
     [vote] RequestVote
     [preVote] PreVote：预投票，不改变任何状态
     [append] AppendEntries，带有其第一个条目的副本
-    [reply] 回复：同意、拒绝或收到
+    [reply] 回复：同意、拒绝或收到；对客户端是成功
     [heartbeat] 心跳。它的回复是灰色的
     [snapshot] InstallSnapshot。服务器旁的方框随分块到达而填满
     [timeoutNow] TimeoutNow：领导者转移领导权
@@ -196,6 +197,7 @@ overlap-shared-votes = { $wins ->
     [yes] { $server } 同在两组中，却同意投票：{ $candidate } 获得多数票。
    *[no] { $server } 同在两组中，并拒绝投票：{ $candidate } 落选。
 }
+overlap-own-vote = { $candidate } 会投票给自己，请把它也选上。
 overlap-loses = { $candidate } 从这些服务器得不到多数票。
 overlap-avoids = { $candidate } 不需要第一组的任何一票就能获得多数票。
 overlap-compares = { $grants ->
@@ -229,7 +231,7 @@ log-all-empty = { $invites ->
 }
 log-applied = 已应用的命令（日志未知）
 log-key = 实心 = 已知已提交
-log-key-grey = 灰色 = 已提交；这台服务器崩溃过
+log-key-grey = 灰色 = 已提交，但这台服务器不知道
 log-values = 值
 log-term = 任期
 log-no-command = 无命令

@@ -223,6 +223,11 @@ impl MajorityOverlap {
     }
 
     fn judge_election(&self, candidate: ServerId, picked: ServerSet) -> (LocalizedText, String) {
+        // Without its own vote, the count could make a winner seem to lose (§5.2).
+        if !picked.contains(candidate) {
+            return (say!("overlap-own-vote", candidate), String::new());
+        }
+
         let shared = self.shared(picked);
         let asked = self.servers.iter().filter(|server| picked.contains(server.id));
         let votes =

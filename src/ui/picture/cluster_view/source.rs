@@ -526,12 +526,16 @@ fn raft_glyph(body: &MessageBody, term: Term, width: f64) -> MessageGlyph {
             None => heartbeat(Some(term)),
         },
         MessageBody::AppendEntriesReply { outcome: AppendOutcome::Success, count: 0, .. } => heartbeat(None),
-        MessageBody::AppendEntriesReply { outcome, .. } => reply(*outcome == AppendOutcome::Success, "ok"),
+        MessageBody::AppendEntriesReply { outcome, .. } => {
+            reply(*outcome == AppendOutcome::Success, "acknowledged")
+        }
         MessageBody::InstallSnapshot { .. } => request("snapshot"),
-        MessageBody::InstallSnapshotReply { outcome, .. } => reply(*outcome != SnapshotOutcome::Stale, "ok"),
+        MessageBody::InstallSnapshotReply { outcome, .. } => {
+            reply(*outcome != SnapshotOutcome::Stale, "acknowledged")
+        }
         MessageBody::TimeoutNow => request("timeoutNow"),
         MessageBody::ReadIndex { .. } => request("readIndex"),
-        MessageBody::ReadIndexReply { index, .. } => reply(index.is_some(), "ok"),
+        MessageBody::ReadIndexReply { index, .. } => reply(index.is_some(), "yes"),
     }
 }
 

@@ -210,7 +210,7 @@ fn draw_deleted_entry(
             <title>{ say!("log-ghost", server, index, entry = ghost.text.as_str(), term).into_html() }</title>
             <rect x={left.to_string()} y={top.to_string()} width={width.to_string()} height={height.to_string()} rx="5" />
             <path d={format!("M{left} {}l{width} {}", top + height - 2.0, 4.0 - height)} />
-            { text_at("piece-text", left + width / 2.0, top + height / 2.0 + letters * 0.35, words) }
+            { text_at("append-text", left + width / 2.0, top + height / 2.0 + letters * 0.35, words) }
         </g>
     })
 }

@@ -86,7 +86,7 @@ pub fn read_card(
         (Some(body @ MessageBody::AppendEntries { .. }), _) => describe_append(body, layers, is_short),
         (_, MessageLabel::Text(text)) => text.to_string(),
         (_, MessageLabel::Word(kind)) => say!("stage-message-word", kind = *kind).into(),
-        (_, MessageLabel::None) => say!("stage-message-word", kind = "ok").into(),
+        (_, MessageLabel::None) => say!("stage-message-word", kind = "acknowledged").into(),
     };
     // Name the receiving client, since all clients share one inbox.
     let [text, short_text] = [false, true].map(describe).map(|text: String| match packet.name.to {

@@ -68,19 +68,19 @@ pub fn draw_request(
         Some(html! {
             <g class={classes!(class, term_class(term))} font-size={letters.to_string()}>
                 <rect x={left.to_string()} y={top.to_string()} width={width.to_string()} height={height.to_string()} rx="6" />
-                { text_at("piece-text", left + width / 2.0, top + height / 2.0 + letters * 0.35, words) }
+                { text_at("append-text", left + width / 2.0, top + height / 2.0 + letters * 0.35, words) }
             </g>
         })
     };
 
     let is_rejected = check.is_some_and(|check| !check.is_accepted);
     html! {
-        <g class={classes!("piece", is_rejected.then_some("refused"))} font-size={letters.to_string()}>
-            <rect class="piece-frame" x={left.to_string()} y={area.top.to_string()} width={width.to_string()} height={area.height.to_string()} rx="12" />
-            <text class="piece-title" x={text_left.to_string()} y={baseline(1.0).to_string()}>{ title }{ " " }<tspan class={verdict_class} dx="0.3em">{ verdict }</tspan></text>
-            { text_at("piece-fields", text_left, baseline(2.0), fields) }
-            { for draw_cell(prev_index, prev_term, "", "piece-condition") }
-            { for entries.iter().filter_map(|it| draw_cell(it.index, it.term, &it.text, "piece-entry")) }
+        <g class={classes!("append", is_rejected.then_some("refused"))} font-size={letters.to_string()}>
+            <rect class="append-frame" x={left.to_string()} y={area.top.to_string()} width={width.to_string()} height={area.height.to_string()} rx="12" />
+            <text class="append-title" x={text_left.to_string()} y={baseline(1.0).to_string()}>{ title }{ " " }<tspan class={verdict_class} dx="0.3em">{ verdict }</tspan></text>
+            { text_at("append-fields", text_left, baseline(2.0), fields) }
+            { for draw_cell(prev_index, prev_term, "", "append-condition") }
+            { for entries.iter().filter_map(|it| draw_cell(it.index, it.term, &it.text, "append-entry")) }
         </g>
     }
 }
@@ -127,7 +127,7 @@ pub fn draw_check(request: &AppendEntriesView, columns: &LogColumnLayout, size: 
     Some(html! {
         <>
             if own_term.is_none() {
-                <rect class="piece-missing" x={left.to_string()} width={width.to_string()} height={size.cell.to_string()} rx="7" />
+                <rect class="append-missing" x={left.to_string()} width={width.to_string()} height={size.cell.to_string()} rx="7" />
             }
             <g class={classes!("decision-badge", if agrees { "good" } else { "bad" })} transform={format!("translate({x} {y}) scale({scale})")}>
                 <circle r={BADGE.to_string()} /><path d={if agrees { "M-6-3h12M-6 3h12" } else { "M-6-3h12M-6 3h12M3-7-3 7" }} />
