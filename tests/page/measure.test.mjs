@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
 import { answer, atStep, card, press, solved } from "./course.mjs";
-import { SIZES, call, eventually, harness, playUntil, started, withLong, workersGone } from "./lib.mjs";
+import { SIZES, call, eventually, harness, playUntil, skipTime, started, withLong, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -93,6 +93,21 @@ test("the slider stands under its dot, and leaves one only where it comes to res
   await complete(page);
   assert.deepEqual((await listDots(page)).toSpliced(3, 1), before);
   assert.deepEqual(await slider.boundingBox(), track);
+});
+
+test("arrow keys leave a dot once they pause, and a late address does not undo another choice", async (t) => {
+  const page = await openPlot(t, EXACT, { frameMs: 0 });
+  const slider = page.getByRole("slider");
+  for (let count = 0; count < 3; count += 1) await slider.press("ArrowRight");
+  await skipTime(page, 700);
+  await slider.fill("50");
+  await complete(page);
+  assert.equal((await listDots(page)).length, 12);
+
+  await slider.fill("45");
+  await page.getByRole("button", { name: "Failover time" }).click();
+  await skipTime(page, 700);
+  assert.match(page.url(), /measure=failover/);
 });
 
 test("keys move among the dots and along the curves, and open a trial, whose note stays behind", async (t) => {
@@ -231,7 +246,15 @@ test("a lesson measures after the prediction, plays a run, and counts only the l
   assert.ok((await call(page, "state")).servers[0].up);
   await page.locator("[data-do=plot-back]").press("Enter");
   await eventually(() => page.evaluate(() => document.activeElement.matches(".plot")), "the plot has the focus");
+
+  await page.getByRole("slider").fill("500");
+  await cell(page, "election=500-1000", "median").waitFor();
+  assert.equal(await card(page).locator(".goals + .par").textContent(), "You reached this with timeout 120–240 ms.");
   await press(page, "lesson-next");
   await atStep(page, 5);
+  assert.equal(await page.getByRole("slider").inputValue(), "500");
+  assert.deepEqual(await page.locator(".plot-target").allTextContents(), ["target: 400 ms"]);
+  await page.reload();
+  await started(page);
   assert.equal(await page.getByRole("slider").inputValue(), "120");
 });

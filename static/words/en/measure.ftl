@@ -92,6 +92,7 @@ measure-condition = { $name ->
    *[other] { $label }
 }
 measure-first-leader = { $server } leads at first
+measure-down-servers = { $label } means { $servers }
 measure-trials-each = { $trials ->
     [one] 1 trial each
    *[other] { $trials } trials each
@@ -115,6 +116,7 @@ measure-progress = { $done } of { $all } trials
 ## The headline
 
 measure-sentences = { $first } { $second }
+measure-at-slider = With { $setting }: { $text }
 measure-metric = { $name ->
     [failover] time to elect a leader
     [commit] write time
@@ -174,6 +176,7 @@ measure-timed-session = A client's first write also opens its session, which dou
 measure-advise-raise = Raise “{ $name }”.
 measure-advise-random = Equal timeouts split the vote; timeout={ $timeout } makes them random.
 measure-advise-one-fault = For a single fault, set “duration” to 1.5 times “every”.
+measure-advise-loss = Lower “loss”, so that some messages arrive.
 measure-advise-timeout = A round of votes can outlast the election timeout. Raise “timeout”.
 measure-advise-events = { $metric ->
     [availability] Lower “duration”, or raise “within”.
@@ -247,6 +250,7 @@ measure-leader-and-down = { $is_failover ->
     [yes] In a failover, the leader must be in the site that goes down.
    *[no] The leader can't be in the site that is down.
 }
+measure-no-first-leader = With timers=fresh and down=0, nobody leads at first. Leave “leader” out.
 measure-needs-rules = Experiments run with all of Raft's rules. Turn them on first.
 measure-no-effect = “{ $name }” has no effect on { $metric }. Leave it out.
 measure-twice = “{ $name }” is given twice. Leave one out.
@@ -278,5 +282,6 @@ measure-wrong-mark = This answer is marked as { $right ->
     [yes] right, but its condition does not hold
    *[no] wrong, but its condition holds
 }. Measured: { $values }.
+measure-goal-met = You reached this with { $setting }.
 measure-goal-missed = With the slider at { $at }, the goal on line { $line } is not reached. Measured: { $values }.
 measure-slow-check = Checking this lesson's experiments can take minutes, and students wait for them too. Lower “trials” or “duration” to shorten that.

@@ -98,6 +98,7 @@ measure-condition = { $name ->
    *[other] { $label }
 }
 measure-first-leader = 起初由 { $server } 领导
+measure-down-servers = { $label }指 { $servers }
 measure-trials-each = 各试验 { $trials } 次
 measure-y-axis = { $metric ->
     [availability] 不低于此值的试验比例
@@ -118,6 +119,7 @@ measure-progress = 已试验 { $done } 次，共 { $all } 次
 ## The headline
 
 measure-sentences = { $first }{ $second }
+measure-at-slider = { $setting }：{ $text }
 measure-metric = { $name ->
     [failover] 选出领导者所需时间
     [commit] 写入时间
@@ -176,6 +178,7 @@ measure-timed-session = 客户端的第一次写入还要打开会话，所需�
 measure-advise-raise = 请增大“{ $name }”。
 measure-advise-random = 相同的超时会导致选票瓜分；timeout={ $timeout } 可使超时随机。
 measure-advise-one-fault = 若只要一次故障，请把“duration”设为“every”的 1.5 倍。
+measure-advise-loss = 请降低“loss”，让一些消息能够到达。
 measure-advise-timeout = 一轮投票可能比选举超时还长。请增大“timeout”。
 measure-advise-events = { $metric ->
     [availability] 请减小“duration”或增大“within”。
@@ -249,6 +252,7 @@ measure-leader-and-down = { $is_failover ->
     [yes] 在 failover 中，领导者必须位于宕机的站点。
    *[no] 领导者不能位于宕机的站点。
 }
+measure-no-first-leader = timers=fresh 且 down=0 时，起初没有领导者。请去掉“leader”。
 measure-needs-rules = 实验在 Raft 的全部规则下运行。请先打开所有规则。
 measure-no-effect = “{ $name }”对 { $metric } 没有影响，请去掉它。
 measure-twice = “{ $name }”出现了两次，请去掉一个。
@@ -280,5 +284,6 @@ measure-wrong-mark = 这个答案被标为{ $right ->
     [yes] 正确，但它的条件不成立
    *[no] 错误，但它的条件成立
 }。测得：{ $values }。
+measure-goal-met = 达到目标时的设置：{ $setting }。
 measure-goal-missed = 滑块位于 { $at } 时，没有达到第 { $line } 行的目标。测得：{ $values }。
 measure-slow-check = 检查本课的实验可能需要几分钟，学生也要等待这些实验。减小“trials”或“duration”可以缩短时间。

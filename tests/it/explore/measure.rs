@@ -285,6 +285,7 @@ fn what_makes_no_sense_is_refused_with_its_cause() {
         ("availability sites=1 fault=cutSite", 1, "at least two sites"),
         ("availability sites=3 down=A fault=crashSite", 1, "down already"),
         ("commit sites=1 vary=rtt=10,200", 1, "rtt needs at least two sites"),
+        ("failover timers=fresh down=0 leader=S2", 1, "nobody leads at first"),
         ("commit vary=defaults=1,2", 2, "can't be varied"),
         ("commit servers=10", 1, "use 1 to 9"),
     ] {

@@ -36,7 +36,8 @@ fn read_percentile(results: &ExperimentResults, curve: usize, percent: usize) ->
 
 /// Checks each sentence of the headline against the CSV.
 fn check_headline(results: &ExperimentResults) {
-    let text = headline(results);
+    let whole = headline(results);
+    let text = whole.strip_prefix("With ").map_or(whole.as_str(), |rest| rest.split_once(": ").unwrap().1);
     let read = |text: &str| {
         let number: f64 = text.split([' ', '%']).next().unwrap().parse().unwrap();
         if text.ends_with(" s") { 1000.0 * number } else { number }
@@ -144,6 +145,7 @@ fn every_headline_is_true_of_its_csv() {
         ("commit vary=servers=1,3,5 trials=50", "It is about the same with 3 servers and 5 servers."),
         ("failover servers=3 vary=election=150-300,150-320", "about the same"),
         ("commit vary=loss=0,3", "The 99th-percentile write time is shorter with 0% loss"),
+        ("wan at=200 trials=8", "With timeout 200–400 ms: Median"),
         ("failover vary=timeout=100,1000 trials=2", "could be chance"),
         ("availability servers=3 vary=timeout=3s,5s heartbeat=500 duration=60s trials=12", "can't be ranked"),
     ] {
@@ -172,6 +174,7 @@ fn what_else_decided_a_result_is_named_with_the_parameter_to_change() {
             "gave up in 3 of 3 trials. Raise “clientAttempts”.",
         ),
         ("commit loss=20 trials=20", "timeout of 600 ms and sent the write again. Set clientLoss=0"),
+        ("failover loss=100 trials=1", "limit of 10 s. Lower “loss”"),
         ("commit latency=31 trials=1", "round trip of 62 ms. Set clientLatency=0"),
         ("commit sites=3 rtt=600 leader=C limit=1s trials=3", "deposed in 3 of 3 trials. Raise “timeout”."),
         ("availability sites=3 fault=cutSite checkQuorum=no trials=1", "cut off. With checkQuorum=yes"),
@@ -245,4 +248,10 @@ fn a_lessons_headline_states_the_number_that_it_asks_about() {
             (expected, target)
         );
     }
+}
+
+#[test]
+fn a_slider_at_a_compared_setting_does_not_count_it_twice() {
+    let fixed = "commit vary=loss=0,20 trials=40";
+    assert_eq!(measure(&format!("{fixed} slider=loss={{0..50}} at=20")).finding(), measure(fixed).finding());
 }

@@ -174,3 +174,10 @@ fn only_voters_are_measured_and_only_with_all_rules() {
     world.act(&Action::SetRules { off: Rules::without(&[Rule::OneVotePerTerm]) }, &mut Unobserved).unwrap();
     assert!(Experiment::from_world(&world).unwrap_err().to_string().contains("rules"));
 }
+
+#[test]
+fn the_servers_that_are_down_are_named_only_where_servers_differ() {
+    let conditions = measure("commit sites=3 vary=down=0,1,2 trials=1").conditions();
+    assert!(conditions.contains("at first · 1 down means S2 · 2 down means S2 and S3 · "), "{conditions}");
+    assert!(!measure("commit down=2 trials=1").conditions().contains("S2"));
+}

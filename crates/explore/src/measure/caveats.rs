@@ -45,14 +45,16 @@ impl ExperimentResults {
     /// Returns a remark for each thing besides Raft that has shaped the results, such as a limit or the client.
     #[must_use]
     pub fn caveats(&self, focus: &ResultFocus) -> Vec<LocalizedText> {
-        let begun = Vec::from_iter(self.curves().iter().filter(|curve| !curve.values().is_empty()));
+        let distinct = (0..self.curves().len()).filter(|curve| !self.is_repeated_by_slider(*curve));
+        let curves = Vec::from_iter(distinct.map(|curve| &self.curves()[curve]));
+        let begun = Vec::from_iter(curves.iter().filter(|curve| !curve.values().is_empty()));
         let mut caveats = Vec::new();
         for find in CAVEAT_FINDERS {
             let found = Vec::from_iter(begun.iter().filter_map(|curve| Some((curve, find(curve)?))));
             let Some((curve, caveat)) = found.iter().max_by_key(|(_, it)| it.weight) else { continue };
 
             let mut fact = caveat.fact.clone();
-            let is_shared = found.len() == self.curves().len() && found.iter().all(|(_, it)| it.fact == fact);
+            let is_shared = found.len() == curves.len() && found.iter().all(|(_, it)| it.fact == fact);
             if !is_shared {
                 fact = say!(
                     "measure-caveat-with",
@@ -92,7 +94,9 @@ fn find_time_limit(curve: &SettingTrialResults) -> Option<ResultCaveat> {
     );
 
     let TimerRange { min_us, max_us } = setting.options.election;
-    let advice = if setting.metric == TrialMetric::Failover && min_us == max_us {
+    let advice = if setting.options.link.loss_ppm == MILLION {
+        say!("measure-advise-loss")
+    } else if setting.metric == TrialMetric::Failover && min_us == max_us {
         say!("measure-advise-random", timeout = ms_text(min_us))
     } else if min_us < setting.slowest_round_us() {
         say!("measure-advise-timeout")

@@ -221,21 +221,34 @@ impl Experiment {
         for end in self.slider.iter().flat_map(|slider| [*slider.range.start(), *slider.range.end()]) {
             self.list_settings(end, name_line)?;
         }
-        self.settings = self.list_settings(self.slider.as_ref().map_or(0, |slider| slider.at), name_line)?;
-
-        let has_site = self.given_parameters().any(|it| it == TrialParameter::Site);
-        if has_site && !self.settings.iter().any(TrialSetting::has_site_fault) {
-            return Err(at_line(name_line)(say!("measure-site-needs-fault")));
-        }
-        let has_round_trip = self.given_parameters().any(|it| it == TrialParameter::RoundTrip);
-        let has_one_site = self.settings.iter().all(|setting| setting.site(1).is_empty());
-        if has_round_trip
-            && has_one_site
-            && self.shared.iter().any(|it| it.parameter == TrialParameter::Sites)
-        {
-            return Err(at_line(name_line)(say!("measure-needs-sites", what = "rtt")));
-        }
+        self.settings = self.list_current_settings(name_line)?;
+        self.check_effects().map_err(at_line(name_line))?;
         Ok(self)
+    }
+
+    /// Refuses a parameter that would change none of the settings.
+    fn check_effects(&self) -> Result<(), LocalizedText> {
+        let is_given = |parameter| self.given_parameters().any(|it| it == parameter);
+        if is_given(TrialParameter::Site) && !self.settings.iter().any(TrialSetting::has_site_fault) {
+            return Err(say!("measure-site-needs-fault"));
+        }
+
+        let has_one_site = self.settings.iter().all(|setting| setting.site(1).is_empty())
+            && self.shared.iter().any(|it| it.parameter == TrialParameter::Sites);
+        if is_given(TrialParameter::RoundTrip) && has_one_site {
+            return Err(say!("measure-needs-sites", what = "rtt"));
+        }
+
+        let has_no_leader =
+            |setting: &TrialSetting| setting.has_fresh_timers && setting.down_servers().is_empty();
+        if is_given(TrialParameter::Leader) && self.settings.iter().all(has_no_leader) {
+            return Err(say!("measure-no-first-leader"));
+        }
+        Ok(())
+    }
+
+    fn list_current_settings(&self, name_line: usize) -> Result<Vec<TrialSetting>, ExperimentError> {
+        self.list_settings(self.slider.as_ref().map_or(0, |slider| slider.at), name_line)
     }
 
     fn list_settings(&self, slider_at: u32, name_line: usize) -> Result<Vec<TrialSetting>, ExperimentError> {
@@ -298,7 +311,8 @@ impl Experiment {
         moved.move_slider(at)?;
         moved.typed.retain(|line| line.key != "at");
         moved.typed.push(ExperimentSourceLine { number: 0, key: "at".into(), value: at.into() });
-        moved.finish(0).map_err(|error| error.what)
+        moved.settings = moved.list_current_settings(0).map_err(|error| error.what)?;
+        Ok(moved)
     }
 
     /// Returns the name of the metric or preset, from the first line.

@@ -39,13 +39,24 @@ impl ExperimentResults {
     /// have trials.
     #[must_use]
     pub fn headline(&self, focus: &ResultFocus) -> Option<LocalizedText> {
+        let text = self.describe_curves(focus)?;
+
+        // A slider that moves all curves is not in their labels, and the plot shows its other positions too.
+        match (self.describe_slider(), self.experiment().slider_curve()) {
+            (Some(setting), None) => Some(say!("measure-at-slider", setting, text)),
+            _ => Some(text),
+        }
+    }
+
+    fn describe_curves(&self, focus: &ResultFocus) -> Option<LocalizedText> {
         let begun = self.curves().iter().enumerate().filter(|(_, curve)| !curve.values().is_empty());
-        let curves = Vec::from_iter(begun.map(|(index, results)| MeasuredCurve {
+        let mut curves = Vec::from_iter(begun.map(|(index, results)| MeasuredCurve {
             index,
             results,
             distribution: results.distribution(),
         }));
         if focus.asked.is_empty() {
+            curves.retain(|curve| !self.is_repeated_by_slider(curve.index));
             return self.summarise(&curves);
         }
 

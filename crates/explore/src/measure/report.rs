@@ -5,6 +5,7 @@ use super::headline::join_sentences;
 use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
 use super::result_focus::ResultFocus;
+use super::trial_parameters::DownServers;
 use super::trial_runner_and_results::ExperimentResults;
 use crate::i18n::{LocalizedText, say};
 use std::fmt::Write as _;
@@ -57,20 +58,34 @@ impl ExperimentResults {
             }
         }
 
-        // Where servers differ, it matters which one leads.
-        let mut leaders = Vec::from_iter(settings.iter().filter_map(|it| it.first_leader()));
-        leaders.dedup();
-        let are_unequal =
-            given.iter().any(|it| *it == TrialParameter::Sites || it.format_servers().is_some());
-        if let [server] = leaders[..]
-            && are_unequal
-            && !given.contains(&TrialParameter::Leader)
-            && !settings[0].has_fresh_timers
-        {
-            conditions.push(say!("measure-first-leader", server).into());
+        if given.iter().any(|it| *it == TrialParameter::Sites || it.format_servers().is_some()) {
+            conditions.extend(self.name_chosen_servers(&given).into_iter().map(String::from));
         }
         conditions.push(say!("measure-trials-each", trials = experiment.trials()).into());
         conditions.join(" · ")
+    }
+
+    /// Says which server leads and which are down, unless the user has named them. It matters where servers differ.
+    fn name_chosen_servers(&self, given: &[TrialParameter]) -> Vec<LocalizedText> {
+        let settings = self.experiment().settings();
+        let mut names = Vec::new();
+        let mut leaders = Vec::from_iter(settings.iter().filter_map(|it| it.first_leader()));
+        leaders.dedup();
+        if let [server] = leaders[..]
+            && !given.contains(&TrialParameter::Leader)
+            && !settings[0].has_fresh_timers
+        {
+            names.push(say!("measure-first-leader", server));
+        }
+
+        if given.contains(&TrialParameter::Down) {
+            for setting in settings.iter().filter(|it| matches!(it.down, DownServers::Count(1..))) {
+                let label = setting.curve_label(TrialParameter::Down);
+                names.push(say!("measure-down-servers", label, servers = setting.down_servers()));
+            }
+        }
+        names.dedup();
+        names
     }
 
     /// Describes a parameter's value. One that follows from the compared parameter has several.
@@ -90,6 +105,13 @@ impl ExperimentResults {
     pub fn slider_label(&self) -> Option<[LocalizedText; 2]> {
         let parameter = self.experiment().slider()?.parameter;
         Some([parameter.describe(), self.experiment().settings().last()?.curve_label(parameter)])
+    }
+
+    /// Describes the slider's setting so that it can stand alone, as in "20% loss".
+    #[doc(hidden)]
+    #[must_use]
+    pub fn describe_slider(&self) -> Option<LocalizedText> {
+        Some(self.experiment().settings().last()?.describe_value(self.experiment().slider()?.parameter))
     }
 
     /// Returns the [headline](ExperimentResults::headline), followed by the [caveats](ExperimentResults::caveats).

@@ -184,6 +184,12 @@ impl ExperimentResults {
         &self.curves
     }
 
+    /// Whether the slider stands at the setting of this fixed curve, which its own curve then repeats.
+    pub(super) fn is_repeated_by_slider(&self, curve: usize) -> bool {
+        let settings = self.experiment.settings();
+        self.experiment.slider_curve().is_some_and(|own| own != curve && settings[own] == settings[curve])
+    }
+
     /// Returns the number of trials that have run, and the total number.
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {

@@ -1,11 +1,12 @@
 //! The plot that an experiment step shows instead of a cluster.
 
+use super::experiment_state::{find_focus, find_slider_position};
 use super::open_lesson_state::OpenLessonState;
 use super::source::PlaybackClip;
 use super::{lesson_progress_store, scripted_run_playback};
 use crate::explore::measure::{ExperimentResults, SweepCoverage, TrialRun};
 use crate::i18n::{LocalizedText, say};
-use crate::learn::progress::{DecodedSubmittedSolution, SubmittedSolution};
+use crate::learn::progress::SubmittedSolution;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandButton, CommandTarget};
@@ -27,7 +28,7 @@ pub fn LessonPlot() -> Html {
     let visit = open.as_ref().map(|open| open.step_state.clone()).unwrap_or_default();
     let measure = open.as_ref().and_then(|open| open.step_presentation().measure.clone());
     let slider_at = open.as_ref().and_then(find_slider_position);
-    let experiment = use_memo((measure.clone(), slider_at), |(measure, slider_at)| {
+    let experiment = use_memo((measure, slider_at), |(measure, slider_at)| {
         let begun = measure.as_ref()?.experiment();
         let moved = |at: &String| begun.as_ref().ok()?.with_slider_at(at).ok();
         Some(slider_at.as_ref().and_then(moved).map_or(begun, Ok).map(Rc::new))
@@ -39,7 +40,7 @@ pub fn LessonPlot() -> Html {
         SweepCoverage::Attempts,
     );
     let results = plotted.as_ref().map(|plotted| Arc::clone(plotted.sweep.current()));
-    let focus = measure.zip(results.as_ref()).map(|(measure, results)| measure.focus(results.experiment()));
+    let focus = open.as_ref().zip(results.as_ref()).and_then(|(open, it)| find_focus(open, it.experiment()));
     let complete = results.filter(|results| results.is_complete());
     use_effect_with(
         complete,
@@ -73,26 +74,6 @@ pub fn LessonPlot() -> Html {
             }
         </>
     }
-}
-
-/// Returns the slider position set by the learner, or else by the shown solution. A step without goals
-/// inherits the position that solved the previous step.
-fn find_slider_position(open: &OpenLessonState) -> Option<String> {
-    let measure = open.step_presentation().measure.as_ref()?;
-    let solution = measure.solution().filter(|_| open.step_state.shows_solution).map(String::from);
-    let reached = || {
-        let before = open.progress.step.checked_sub(1).filter(|_| open.step().goals.is_empty())?;
-        let work = open.progress.works.iter().rfind(|work| work.step == before)?;
-        match work.content(&open.presentation.steps[before]) {
-            DecodedSubmittedSolution::Slider { experiment, position }
-                if experiment.has_same_block(measure) =>
-            {
-                Some(position.to_string())
-            }
-            _ => None,
-        }
-    };
-    open.step_state.slider_at.clone().or(solution).or_else(reached)
 }
 
 /// Draws the experiment's title and legend without results, while the learner predicts them.

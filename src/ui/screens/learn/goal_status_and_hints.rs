@@ -1,6 +1,7 @@
 //! The goals of a step: their ticks, what to do in a dead end, hints, and the result of a challenge.
 
 use super::distance_hint::DistanceHint;
+use super::experiment_state::describe_solved_setting;
 use super::open_lesson_state::OpenLessonState;
 use super::prose::draw_text;
 use super::step_navigation;
@@ -43,6 +44,7 @@ pub fn draw_status(page: &PageHandle, open: &OpenLessonState) -> Html {
                 </div>
             }
             <ul class="plain goals" aria-label={say!("learn-goals").to_string()}>{ for open.step().goals.iter().enumerate().map(goal) }</ul>
+            if let Some(setting) = describe_solved_setting(open) { <p class="par">{ say!("measure-goal-met", setting).into_html() }</p> }
             if let Some(par) = open.lesson.par {
                 if solved { { draw_score(par, status.moves) } } else { <p class="par">{ say!("learn-moves", moves = status.moves, par = par.gestures).into_html() }</p> }
             } else if solved {

@@ -10,6 +10,7 @@ pub mod custom_lesson_library;
 mod deciding_rule_quiz;
 mod distance_hint;
 mod experiment_plot;
+mod experiment_state;
 mod goal_status_and_hints;
 mod hand_in;
 mod lesson_errors;

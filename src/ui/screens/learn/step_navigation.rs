@@ -1,5 +1,6 @@
 //! Opens a loaded lesson and moves through its steps.
 
+use super::experiment_state::find_continued_step;
 use super::lesson_progress_store::{self, lesson, update_lesson};
 use super::open_lesson_state::{LoadedLesson, OpenLessonState};
 use super::source::{self, AttemptStart};
@@ -130,6 +131,9 @@ pub fn next(page: &PageHandle) {
         restart(page);
     }
 
+    if find_continued_step(&open).is_some() {
+        update_lesson(page, |open| open.step_state.slider_at.clone_from(&before.step_state.slider_at));
+    }
     if open.lesson.par.is_some() && is_own {
         update_lesson(page, |open| open.step_state.status.moves = before.step_state.status.moves);
     }
