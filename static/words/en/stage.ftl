@@ -268,7 +268,7 @@ log-all-empty = { $invites ->
 }
 log-applied = Applied commands (the logs are unknown)
 log-key = filled = known committed
-log-key-grey = grey = committed, unknown to this server
+log-key-grey = grey = committed; this server crashed
 log-values = Values
 log-term = term
 log-no-command = no command

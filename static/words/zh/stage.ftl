@@ -231,7 +231,7 @@ log-all-empty = { $invites ->
 }
 log-applied = 已应用的命令（日志未知）
 log-key = 实心 = 已知已提交
-log-key-grey = 灰色 = 已提交，但这台服务器不知道
+log-key-grey = 灰色 = 已提交；这台服务器崩溃过
 log-values = 值
 log-term = 任期
 log-no-command = 无命令

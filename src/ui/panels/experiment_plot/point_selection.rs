@@ -16,7 +16,10 @@ pub fn select_worst(plot: &PlotLayout) -> Option<PlotPoint> {
 fn find_worst_on_curve(plot: &CumulativePlot, curve: Option<usize>) -> Option<PlotPoint> {
     let worst_curve = || {
         let begun = plot.distributions().iter().enumerate().filter(|(_, it)| it.count() > 0);
-        begun.max_by_key(|(_, it)| it.badness(PercentileStatistic::Worst)).map(|(curve, _)| curve)
+        // A curve without a finished trial has no end to point at.
+        begun
+            .max_by_key(|(_, it)| (it.unfinished() < it.count(), it.badness(PercentileStatistic::Worst)))
+            .map(|(curve, _)| curve)
     };
     plot.find(curve.or_else(worst_curve)?, PercentileStatistic::Worst)
 }
