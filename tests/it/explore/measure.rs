@@ -315,3 +315,9 @@ fn every_point_of_every_preset_lies_within_the_plot_and_every_curve_has_a_label(
         }
     }
 }
+
+#[test]
+fn a_parameter_may_lose_its_effect_at_one_end_of_the_slider() {
+    let moved = parse("failover timers=fresh leader=S2 slider=down={0..2} at=1").with_slider_at("0").unwrap();
+    assert_eq!(Experiment::parse(&moved.text()).unwrap().settings(), moved.settings());
+}

@@ -218,22 +218,24 @@ impl Experiment {
             return Err(at_line(name_line)(say!("measure-too-many-settings", count, most = SETTINGS_MAX)));
         }
 
+        let mut possible = Vec::new();
         for end in self.slider.iter().flat_map(|slider| [*slider.range.start(), *slider.range.end()]) {
-            self.list_settings(end, name_line)?;
+            possible.extend(self.list_settings(end, name_line)?);
         }
         self.settings = self.list_current_settings(name_line)?;
-        self.check_effects().map_err(at_line(name_line))?;
+        possible.extend_from_slice(&self.settings);
+        self.check_effects(&possible).map_err(at_line(name_line))?;
         Ok(self)
     }
 
-    /// Refuses a parameter that would change none of the settings.
-    fn check_effects(&self) -> Result<(), LocalizedText> {
+    /// Refuses a parameter that would change none of these settings.
+    fn check_effects(&self, settings: &[TrialSetting]) -> Result<(), LocalizedText> {
         let is_given = |parameter| self.given_parameters().any(|it| it == parameter);
-        if is_given(TrialParameter::Site) && !self.settings.iter().any(TrialSetting::has_site_fault) {
+        if is_given(TrialParameter::Site) && !settings.iter().any(TrialSetting::has_site_fault) {
             return Err(say!("measure-site-needs-fault"));
         }
 
-        let has_one_site = self.settings.iter().all(|setting| setting.site(1).is_empty())
+        let has_one_site = settings.iter().all(|setting| setting.site(1).is_empty())
             && self.shared.iter().any(|it| it.parameter == TrialParameter::Sites);
         if is_given(TrialParameter::RoundTrip) && has_one_site {
             return Err(say!("measure-needs-sites", what = "rtt"));
@@ -241,7 +243,7 @@ impl Experiment {
 
         let has_no_leader =
             |setting: &TrialSetting| setting.has_fresh_timers && setting.down_servers().is_empty();
-        if is_given(TrialParameter::Leader) && self.settings.iter().all(has_no_leader) {
+        if is_given(TrialParameter::Leader) && settings.iter().all(has_no_leader) {
             return Err(say!("measure-no-first-leader"));
         }
         Ok(())

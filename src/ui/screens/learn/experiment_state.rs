@@ -17,7 +17,7 @@ fn find_solved_position(open: &OpenLessonState, step: usize) -> Option<String> {
     let work = open.progress.works.iter().rfind(|work| work.step == step)?;
     match work.content(&open.presentation.steps[step]) {
         DecodedSubmittedSolution::Slider { position, .. } => Some(position.to_string()),
-        DecodedSubmittedSolution::Run { .. } => None,
+        _ => None,
     }
 }
 

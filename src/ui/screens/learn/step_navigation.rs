@@ -131,7 +131,8 @@ pub fn next(page: &PageHandle) {
         restart(page);
     }
 
-    if find_continued_step(&open).is_some() {
+    // A question's answer need not hold wherever the slider was left.
+    if find_continued_step(&open).is_some() && open.step().question.is_none() {
         update_lesson(page, |open| open.step_state.slider_at.clone_from(&before.step_state.slider_at));
     }
     if open.lesson.par.is_some() && is_own {
