@@ -217,6 +217,7 @@ export function drawAfterInput(page) {
     for (const name of names) {
       const does = on[name];
       on[name] = async function (...values) {
+        if (name === "tap") await waitForLayout(pageOf(this));
         const result = await does.apply(this, values);
         await drawn(pageOf(this));
         return result;
@@ -227,6 +228,15 @@ export function drawAfterInput(page) {
   patch(page.keyboard, INPUTS.keyboard, () => page);
   patch(page.mouse, INPUTS.mouse, () => page);
   patch(page.touchscreen, INPUTS.touchscreen, () => page);
+}
+
+/**
+ * Waits until the sheet and the servers are in their places. Playwright mistakes a stalled transition for a finished one. If
+ * its tap then misses, it cancels the touch, which Chromium reports as an error.
+ */
+function waitForLayout(page) {
+  const isAtRest = () => !document.getAnimations().some((it) => ["height", "transform"].includes(it.transitionProperty));
+  return eventually(() => page.evaluate(isAtRest), "the layout comes to rest");
 }
 
 /** Waits for two frames: in the first one the page's parts are told, in the second one all of them are drawn. */
