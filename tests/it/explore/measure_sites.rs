@@ -181,3 +181,14 @@ fn the_servers_that_are_down_are_named_only_where_servers_differ() {
     assert!(conditions.contains("at first · 1 down means S2 · 2 down means S2 and S3 · "), "{conditions}");
     assert!(!measure("commit down=2 trials=1").conditions().contains("S2"));
 }
+
+#[test]
+fn a_count_of_down_servers_with_several_meanings_names_their_settings() {
+    let conditions = measure("commit sites=3 down=1 vary=leader=A,B trials=1").conditions();
+    assert!(
+        conditions.contains("1 down means S2 with site A leading · 1 down means S1 with site B leading"),
+        "{conditions}"
+    );
+    let conditions = measure("commit sites=3 down=1 vary=fsync=1,2 trials=1").conditions();
+    assert!(conditions.contains("at first · 1 down means S2 · 1 trial"), "{conditions}");
+}

@@ -79,12 +79,27 @@ impl ExperimentResults {
         }
 
         if given.contains(&TrialParameter::Down) {
-            for setting in settings.iter().filter(|it| matches!(it.down, DownServers::Count(1..))) {
-                let label = setting.curve_label(TrialParameter::Down);
-                names.push(say!("measure-down-servers", label, servers = setting.down_servers()));
+            names.extend(self.name_down_servers());
+        }
+        names
+    }
+
+    /// Says which servers each count in `down` means, and with which setting if that makes a difference.
+    fn name_down_servers(&self) -> Vec<LocalizedText> {
+        let settings = self.experiment().settings();
+        let mut names = Vec::new();
+        for setting in settings.iter().filter(|it| matches!(it.down, DownServers::Count(1..))) {
+            let servers = setting.down_servers();
+            let mut name =
+                say!("measure-down-servers", label = setting.curve_label(TrialParameter::Down), servers);
+            if settings.iter().any(|other| other.down == setting.down && other.down_servers() != servers) {
+                let setting = setting.describe_value(self.experiment().varied_parameter());
+                name = say!("measure-value-with", value = name, setting);
+            }
+            if !names.contains(&name) {
+                names.push(name);
             }
         }
-        names.dedup();
         names
     }
 
