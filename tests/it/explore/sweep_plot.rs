@@ -111,3 +111,11 @@ fn every_dot_of_every_preset_lies_within_the_plot() {
         }
     }
 }
+
+#[test]
+fn the_worst_trial_is_that_of_the_setting_which_a_question_is_about() {
+    let sweep = measure("commit trials=1 vary=latency=10,20,30", Attempts);
+    let answer = MeasuredClaim::parse("median(2) < 100", sweep.current().experiment()).unwrap();
+    let asked = SweepPlot::new(&sweep, &ResultFocus::for_lesson_step(&[], &[answer]), 800.0, 400.0);
+    assert_eq!([asked, lay_out(&sweep)].map(|plot| plot.find_worst().unwrap().curve), [1, 2]);
+}

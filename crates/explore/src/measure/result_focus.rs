@@ -34,6 +34,10 @@ impl ResultFocus {
         Some((*statistic, *curves.iter().max()?))
     }
 
+    pub(super) fn is_about(&self, curve: usize) -> bool {
+        self.asked.iter().any(|(_, curves)| curves.contains(&curve))
+    }
+
     pub(super) fn statistic(&self) -> CurveStatistic {
         self.find_plotted().map_or(CurveStatistic::MEDIAN, |(statistic, _)| statistic)
     }

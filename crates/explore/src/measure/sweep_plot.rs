@@ -193,12 +193,17 @@ impl SweepPlot {
         Some([Best, own, Worst].map(|statistic| PlotPoint::new(dot, distribution.rank(statistic))))
     }
 
-    /// Returns the worst trial at the slider's position, or of all dots if there is no slider.
+    /// Returns the worst trial at the slider's position, if there is one, preferring the settings in focus.
     #[must_use]
     pub fn find_worst(&self) -> Option<PlotPoint> {
         let begun = self.dots.iter().enumerate().filter(|(_, dot)| dot.distribution.count() > 0);
-        let (index, _) = begun
-            .max_by_key(|(_, dot)| (dot.is_current, dot.distribution.badness(PercentileStatistic::Worst)))?;
+        let (index, _) = begun.max_by_key(|(_, dot)| {
+            (
+                dot.is_current,
+                self.focus.is_about(dot.curve),
+                dot.distribution.badness(PercentileStatistic::Worst),
+            )
+        })?;
         self.list_points(index).map(|[.., worst]| worst)
     }
 
