@@ -6,10 +6,15 @@ use crate::i18n::LocalizedText;
 use crate::learn::progress::DecodedSubmittedSolution;
 
 /// Returns the step before the open one, if the open one shows the same experiment and has no goals.
-pub fn find_continued_step(open: &OpenLessonState) -> Option<usize> {
+fn find_continued_step(open: &OpenLessonState) -> Option<usize> {
     let before = open.progress.step.checked_sub(1).filter(|_| open.step().goals.is_empty())?;
     let earlier = open.presentation.steps[before].measure.as_ref()?;
     open.step_presentation().measure.as_ref()?.has_same_block(earlier).then_some(before)
+}
+
+/// Returns the continued step if the open one asks nothing, and so only comments on its results.
+pub fn find_reviewed_step(open: &OpenLessonState) -> Option<usize> {
+    find_continued_step(open).filter(|_| open.step().question.is_none())
 }
 
 /// Returns the position with which the learner has reached a step's goals.
@@ -38,6 +43,6 @@ pub fn describe_solved_setting(open: &OpenLessonState) -> Option<LocalizedText> 
 
 /// Returns the numbers to state, and the target. A step that asks nothing keeps those of the step before.
 pub fn find_focus(open: &OpenLessonState, experiment: &Experiment) -> Option<ResultFocus> {
-    let before = find_continued_step(open).filter(|_| open.step().question.is_none());
-    Some(open.presentation.steps[before.unwrap_or(open.progress.step)].measure.as_ref()?.focus(experiment))
+    let step = find_reviewed_step(open).unwrap_or(open.progress.step);
+    Some(open.presentation.steps[step].measure.as_ref()?.focus(experiment))
 }

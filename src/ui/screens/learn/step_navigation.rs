@@ -1,6 +1,6 @@
 //! Opens a loaded lesson and moves through its steps.
 
-use super::experiment_state::find_continued_step;
+use super::experiment_state::find_reviewed_step;
 use super::lesson_progress_store::{self, lesson, update_lesson};
 use super::open_lesson_state::{LoadedLesson, OpenLessonState};
 use super::source::{self, AttemptStart};
@@ -132,7 +132,7 @@ pub fn next(page: &PageHandle) {
     }
 
     // A question's answer need not hold wherever the slider was left.
-    if find_continued_step(&open).is_some() && open.step().question.is_none() {
+    if find_reviewed_step(&open).is_some() {
         update_lesson(page, |open| open.step_state.slider_at.clone_from(&before.step_state.slider_at));
     }
     if open.lesson.par.is_some() && is_own {
