@@ -165,3 +165,13 @@ test("the card lies beside or below the picture, with its goals in view, and eve
     await close(page);
   }
 });
+
+test("the picture marks the violation in the caption, and no entry that was written after it", async (t) => {
+  const page = await lesson(t, "lost-write", 1);
+  const [step] = steps("lost-write");
+  await solve(page, step, step.solution);
+  await settle(page);
+  assert.match(await page.locator(".caption").textContent(), /S1 applied an entry of term.1, but S3 applied a different one/);
+  const marked = await page.locator(".log-row:has(.accused)").evaluateAll((rows) => rows.map((row) => row.dataset.log));
+  assert.deepEqual(marked, ["S3"]);
+});

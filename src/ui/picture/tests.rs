@@ -143,7 +143,7 @@ impl PictureChecker {
     fn check_marks(&mut self, run: &Run, place: &str) {
         let world = run.world();
         let options = LogViewOptions { first: 1, last: u64::MAX, by_sides: false, detailed: false };
-        for row in read_rows(run, &options, None, Default::default()).iter().filter(|row| !row.retired) {
+        for row in read_rows(run, &options, None, None).iter().filter(|row| !row.retired) {
             let own = node(run, row.id);
             if !row.up {
                 self.crashed_with.insert(row.id, list_entries(own));

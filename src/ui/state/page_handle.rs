@@ -135,8 +135,11 @@ impl PageHandle {
     /// The run of lessons, which is never listed under *Runs*.
     pub fn lesson_run_store(&self) -> RunStore {
         let create = || {
-            RunStore::new_headless(&Setup::new(1, 1), StartState::Empty, &NoAutosave, true)
-                .expect("one server makes a run")
+            let run_store = RunStore::new_headless(&Setup::new(1, 1), StartState::Empty, &NoAutosave, true)
+                .expect("one server makes a run");
+            // Explore stops at the first violation, but a lesson goes on to the one that it is about.
+            run_store.show_latest_violation();
+            run_store
         };
         self.owner.lesson.get_or_init(create).clone()
     }

@@ -73,6 +73,8 @@ struct RunStoreState {
     dismissed_violations: Cell<usize>,
     /// Whether a new violation pauses the run.
     stops_at_violations: Cell<bool>,
+    /// Whether the latest undismissed violation is shown, rather than the first.
+    shows_latest_violation: Cell<bool>,
     view_us: Cell<f64>,
     animation: RefCell<SingleSteppingAnimation>,
     /// The speed that the user has set. `None` means automatic.
@@ -158,6 +160,7 @@ impl RunStore {
             divergence_notice: Cell::new(None),
             dismissed_violations: Cell::new(0),
             stops_at_violations: Cell::new(stops),
+            shows_latest_violation: Cell::new(false),
             view_us: Cell::new(0.0),
             animation: RefCell::default(),
             chosen_speed: Cell::new(None),

@@ -52,7 +52,7 @@ pub fn read_cluster(
     &ClusterPanelProps { layout, detailed, ref layers }: &ClusterPanelProps,
 ) -> ClusterView {
     let selected = run_store.selected();
-    let accused = run_store.violating_servers().map(|(servers, _)| servers).unwrap_or_default();
+    let accused = run_store.shown_violation().map(|it| it.servers).unwrap_or_default();
     let flow = run_store.is_flow();
     let shows_values = layers.as_ref().is_some_and(|layers| {
         layers.shows(HideablePictureLayer::Values) && !layers.shows(HideablePictureLayer::Logs)

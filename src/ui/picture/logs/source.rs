@@ -3,6 +3,7 @@
 use super::view_model::{
     CommitBlocker, DeletedLogEntryView, LogCellView, LogRowView, LogViewOptions, LogsIndexRange,
 };
+use crate::check::Violation;
 use crate::i18n::say;
 use crate::kv::Op;
 use crate::raft::{Configuration, Index, Payload, Rules, ServerId, ServerSet, Term};
@@ -30,7 +31,7 @@ const VALUES_MAX: usize = 7;
 
 /// Returns the range of indexes that the logs cover.
 pub fn index_range(run_store: &RunStore) -> LogsIndexRange {
-    let accused = run_store.violating_servers().and_then(|(_, index)| index).map(|index| index.0);
+    let accused = run_store.shown_violation().and_then(|it| it.index).map(|index| index.0);
     run_store.with_shown(|run| {
         let servers = run.world().servers();
         let logs =
@@ -121,6 +122,14 @@ fn find_entries_before_crash(run: &Run, server: &Server) -> Option<Index> {
     Some(since_restart.filter_map(|change| change.log_from).min().map_or(last, Index::prev))
 }
 
+/// Returns the index of the server's entry that a violation is about, unless another was written there since.
+fn find_violating_entry(run: &Run, violation: &Violation, server: ServerId) -> Option<Index> {
+    let index = violation.index.filter(|_| violation.servers.contains(server))?;
+    let later = run.events().iter().rev().take_while(|event| event.id > violation.event);
+    let own = later.filter(|event| event.server == Some(server));
+    own.filter_map(|event| event.change.as_ref()?.log_from).all(|from| from > index).then_some(index)
+}
+
 fn is_committed(run: &Run, index: Index, term: Term) -> bool {
     run.checker().committed_at(index).is_some_and(|(committed, _)| committed == term)
 }
@@ -134,16 +143,16 @@ fn displayed_leader(servers: &[Server], selected: Option<SelectedItem>) -> Optio
 /// Returns a row for each server, with the entries from `first` to `last`.
 pub fn rows(run_store: &RunStore, options: &LogViewOptions) -> Vec<Rc<LogRowView>> {
     let selected = run_store.selected();
-    let accused = run_store.violating_servers().unwrap_or_default();
-    run_store.with_shown(|run| read_rows(run, options, selected, accused))
+    let violation = run_store.shown_violation();
+    run_store.with_shown(|run| read_rows(run, options, selected, violation.as_ref()))
 }
 
-/// Like [`rows`], given what is selected, and the servers and the index of a violation.
+/// Like [`rows`], given what is selected, and the violation to mark.
 pub fn read_rows(
     run: &Run,
     &LogViewOptions { first, last, by_sides, detailed }: &LogViewOptions,
     selected: Option<SelectedItem>,
-    (accused, accused_index): (ServerSet, Option<Index>),
+    violation: Option<&Violation>,
 ) -> Vec<Rc<LogRowView>> {
     let world = run.world();
     let servers = run.world().servers();
@@ -162,6 +171,7 @@ pub fn read_rows(
         }
 
         let before_crash = find_entries_before_crash(run, server);
+        let violating_index = violation.and_then(|it| find_violating_entry(run, it, id));
         let cells = (first.max(1)..=last.min(node.log().last_index().0)).filter_map(|index| {
             let index = Index(index);
             let entry = node.log().get(index)?;
@@ -176,7 +186,7 @@ pub fn read_rows(
                 term: entry.term,
                 text,
                 configuration,
-                in_violation: accused.contains(id) && accused_index == Some(index),
+                in_violation: violating_index == Some(index),
                 committed: index <= node.commit(),
                 is_forgotten: index > node.commit()
                     && before_crash.is_some_and(|last| index <= last)

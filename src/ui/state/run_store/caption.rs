@@ -37,17 +37,12 @@ impl CaptionCache {
     /// significant event. After a learner's move in a lesson, that is the move's most important event.
     pub fn update(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
         let key_event = self.latest_key_event(run_store);
-        // Explore stops at the first violation, but a lesson goes on to the one that it is about.
-        let mut violations = run_store.new_violations().into_iter();
-        let violated = if self.since.is_some() { violations.next_back() } else { violations.next() };
+        let violated = run_store.shown_violation().map(|it| RunHeadline::of_violation(&it));
         let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
         let move_start = if run_store.walkthrough().is_some() { self.since } else { run_store.move_start() };
         let start = self.since.zip(move_start).map(|(since, moved)| since.max(moved)).filter(|_| is_at_rest);
 
         self.shown = run_store.with_shown(|run| {
-            let violated = violated
-                .filter(|it| it.event.0 < run.world().events())
-                .map(|it| RunHeadline::of_violation(&it));
             let key_event =
                 start.and_then(|start| find_most_important(run, start)).map(Rc::new).or(key_event);
             if self.since.is_some_and(|since| run.world().events() <= since) {

@@ -5,7 +5,7 @@ use super::{NoticeKind, RunStore, SPEED_MAX};
 use crate::check::Violation;
 use crate::explain::{EventDescriptionContext, describe_guard, reason, rules_off, sentence};
 use crate::i18n::say;
-use crate::raft::{Index, Rules, ServerSet};
+use crate::raft::Rules;
 use crate::sim::{Action, Event, EventId};
 use crate::timeline::{
     Branch, BranchId, Caption, EVENTS_MAX, Recording, RecordingError, ReplayCursor, Run, SeekTarget, Timeline,
@@ -124,12 +124,17 @@ impl RunStore {
         })
     }
 
-    /// Returns the servers and the log index of the first undismissed violation.
+    /// Makes each new violation replace the one that is shown.
+    pub fn show_latest_violation(&self) {
+        self.0.shows_latest_violation.set(true);
+    }
+
+    /// Returns the undismissed violation that the caption describes and the picture marks.
     #[must_use]
-    pub fn violating_servers(&self) -> Option<(ServerSet, Option<Index>)> {
-        let first = self.0.dismissed_violations.get();
+    pub fn shown_violation(&self) -> Option<Violation> {
         self.with_shown(|run| {
-            run.violations().get(first).map(|violation| (violation.servers, violation.index))
+            let new = run.violations().get(self.0.dismissed_violations.get()..)?;
+            if self.0.shows_latest_violation.get() { new.last() } else { new.first() }.cloned()
         })
     }
 
