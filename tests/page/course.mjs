@@ -59,7 +59,7 @@ export async function assertTaskInView(page) {
     ".lesson-body:not(:has(.because)) #lesson-text > :last-child",
     ".lesson :is(.because, .goals, .choice[aria-disabled=false], .actions button, .sorting button)",
     ".toolbox :is(button:not(.target), input)",
-    ".plot, .plot-slider",
+    ".plot, .plot-slider, #main:not(:has(.prediction)) .plot-status button",
     // There can be twenty links, so their list may scroll.
     ".targets, .target[data-server]",
     ".server[data-server] .body, .overlap :is(button, p:not(:empty))",
