@@ -175,3 +175,11 @@ test("the picture marks the violation in the caption, and no entry that was writ
   const marked = await page.locator(".log-row:has(.accused)").evaluateAll((rows) => rows.map((row) => row.dataset.log));
   assert.deepEqual(marked, ["S3"]);
 });
+
+test("a lesson that hides terms hides those of deleted entries too", async (t) => {
+  const page = await lesson(t, "order", 3);
+  const step = steps("order")[2];
+  await solve(page, step, step.solution);
+  await settle(page);
+  assert.deepEqual((await page.locator(".ghost text").allTextContents()).toSorted(), ["x = 1", "x = 2"]);
+});

@@ -127,6 +127,8 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
         dom::set_style(&head, "top", &format!("{}px", (size.head - 50.0).max(0.0)))
     });
 
+    let hides_terms = layers.as_ref().is_some_and(|layers| !layers.shows(HideablePictureLayer::Terms));
+
     // Grey is the rarer colour, so it is the one to explain while it is drawn.
     let has_grey = rows.iter().flat_map(|row| &row.cells).any(|cell| cell.is_forgotten);
     let key = String::from(if has_grey { say!("log-key-grey") } else { say!("log-key") });
@@ -155,7 +157,7 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
                 { for rows.iter().enumerate().map(|(n, row)| html! {
                     <g key={row.id.number()} transform={format!("translate(0 {})", size.top(n))}>
                         if !in_rows { { draw_row_header(row, size, &choose) } }
-                        <LogRow row={Rc::clone(row)} columns={Rc::clone(&columns)} {size} choose={choose.clone()} ghosts={row.deleted_entries(&ghosts)} names_progress={layers.is_some()} />
+                        <LogRow row={Rc::clone(row)} columns={Rc::clone(&columns)} {size} choose={choose.clone()} ghosts={row.deleted_entries(&ghosts)} names_progress={layers.is_some()} {hides_terms} />
                         { marked.iter().filter(|(id, _)| *id == row.id).filter_map(|(_, index)| draw_cell_mark(&columns, *index, size)).collect::<Html>() }
                         if let Some(mark) = decided(row) { <g data-decided={row.id.to_string()}>{ mark }</g> }
                         if has_values { { draw_values(row, size, right + values, values) } }

@@ -31,6 +31,9 @@ pub struct LogRowProps {
     /// Whether the marks for nextIndex and matchIndex have a label.
     #[prop_or_default]
     pub names_progress: bool,
+    /// Whether deleted entries show only their commands.
+    #[prop_or_default]
+    pub hides_terms: bool,
 }
 
 /// A server's log, with the top of its cells at 0.
@@ -182,7 +185,7 @@ fn cell_texts(cell: &LogCellView, left: f64, width: f64, size: LogRowSize) -> Ht
 
 /// Draws a deleted entry, struck out, below its former cell.
 fn draw_deleted_entry(
-    LogRowProps { row, columns, size, choose, .. }: &LogRowProps,
+    LogRowProps { row, columns, size, choose, hides_terms, .. }: &LogRowProps,
     ghost: &DeletedLogEntryView,
 ) -> Option<Html> {
     let server = row.id;
@@ -198,11 +201,13 @@ fn draw_deleted_entry(
     let named: String = say!("stage-term", term).into();
     let both = format!("{named} · {}", ghost.text);
     let fits = |words: &str| text_width::width(words) * letters <= width - 4.0;
+    let command = text_width::shortened(&ghost.text, (width - 4.0) / letters);
     let words = match ghost.text.is_empty() || width < 40.0 {
+        _ if *hides_terms => command,
         true if fits(&named) => named,
         true => term.to_string(),
         false if fits(&both) => both,
-        false => text_width::shortened(&ghost.text, (width - 4.0) / letters),
+        false => command,
     };
 
     Some(html! {
