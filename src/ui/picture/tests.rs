@@ -155,6 +155,15 @@ impl PictureChecker {
             );
             assert!(row.cells.iter().all(|cell| cell.committed == (cell.index <= own.commit())), "{place}");
 
+            if row.commit_blocker.is_some() {
+                let committed = run.checker().committed_at(row.last).map(|(term, _)| term);
+                assert_ne!(
+                    committed,
+                    Some(own.log().last_term()),
+                    "{place}: a committed entry is said to wait"
+                );
+            }
+
             let before = self.crashed_with.get(&row.id);
             for cell in row.cells.iter().filter(|cell| cell.is_forgotten) {
                 let is_committed = run.checker().committed_at(cell.index).is_some_and(|it| it.0 == cell.term);

@@ -196,13 +196,17 @@ pub fn read_rows(
             })
         });
 
+        // Another leader may have committed the last entry without this one knowing.
+        let end = node.log().last_index();
+        let is_end_committed = is_committed(run, end, node.log().last_term());
+
         Rc::new(LogRowView {
             up: server.up,
             leads: server.up && node.is_leader(),
             term: node.term(),
-            last: node.log().last_index(),
+            last: end,
             compacted: node.log().base_index(),
-            commit_blocker: commit_blocker(world, server).filter(|_| node.log().last_index().0 <= last),
+            commit_blocker: commit_blocker(world, server).filter(|_| end.0 <= last && !is_end_committed),
             stuck: reachable_minority(world, server).is_some(),
             values: values(server),
             cells: cells.collect(),
