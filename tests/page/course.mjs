@@ -36,10 +36,11 @@ export const atStep = (page, number) => page.locator(`.lesson[data-step="${numbe
 
 /**
  * Runs in the page. Names the elements that the window or a scrolling ancestor cuts off.
- * @param {Element[]} elements
+ * It finds them itself: `evaluateAll` finds and measures in two tasks, and a worker's result can remove an element in between.
+ * @param {string} selector
  */
-function listClipped(elements) {
-  return elements.flatMap((element) => {
+function listClipped(selector) {
+  return [...document.querySelectorAll(selector)].flatMap((element) => {
     const box = element.getBoundingClientRect();
     const frames = [new DOMRect(0, 0, innerWidth, innerHeight)];
     for (let parent = element.parentElement; parent; parent = parent.parentElement) {
@@ -64,8 +65,7 @@ export async function assertTaskInView(page) {
     ".targets, .target[data-server]",
     ".server[data-server] .body, .overlap :is(button, p:not(:empty))",
   ];
-  const needed = page.locator(selectors.join());
-  const clipped = await needed.evaluateAll(listClipped);
+  const clipped = await page.evaluate(listClipped, selectors.join());
   assert.deepEqual(clipped, [], `out of view in ${page.url()}`);
   if (!(await page.locator(".picture").count())) return;
   const hidden = (await page.locator(".stage-hidden").allTextContents()).join().match(/S\d/g) ?? [];

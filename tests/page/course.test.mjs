@@ -107,3 +107,33 @@ for (const [name, control] of [["quiz", ".choice"], ["sort", ".sorting"], ["lab:
     await assertTaskInView(page);
   });
 }
+
+test("an experiment's controls are in view on a phone, both while it runs and after", async (t) => {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  const prepare = (page) => page.route("**/trials-*.wasm", (route) => released.then(() => route.continue()));
+  const page = await open(t, { size: SIZES.phone, touch: true, tools: false, query: "?lesson=timeouts&step=4", frameMs: 0, prepare });
+  await page.locator("[data-do=plot-stop]").waitFor();
+  await assertTaskInView(page);
+  release();
+  await page.locator("[data-do=plot-watch]").waitFor();
+  await assertTaskInView(page);
+});
+
+test("the check of the view accepts a button that is being replaced, and rejects a hidden one", async (t) => {
+  const page = await open(t, { tools: false, query: "?lesson=quiz", frameMs: 0 });
+  await card(page).locator(".choice").first().evaluate((choice) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.addEventListener("message", () => {
+      const copy = choice.cloneNode(true);
+      choice.replaceWith(copy);
+      choice = copy;
+      if (copy.checkVisibility()) port2.postMessage("");
+    });
+    port1.start();
+    port2.postMessage("");
+  });
+  await assertTaskInView(page);
+  await page.evaluate(() => (document.querySelector(".choice").parentElement.style.display = "none"));
+  await assert.rejects(assertTaskInView(page), /out of view/);
+});
