@@ -128,12 +128,15 @@ pub fn payload_text(payload: &Payload) -> String {
     }
 }
 
-/// Like [`payload_text`], but empty for the placeholder entries of typed states and lessons.
+/// Like [`payload_text`], but short for a configuration, and empty for the placeholder entries of typed states
+/// and lessons.
 #[must_use]
 pub fn command_text(payload: &Payload) -> String {
     let is_placeholder = |command: KvCommand| command.client == 0 && command.op.is_placeholder();
     match payload {
         Payload::Command(bytes) if KvCommand::decode(bytes).is_some_and(is_placeholder) => String::new(),
+        // The short form names only voters.
+        Payload::Configuration(new) if new.learners.is_empty() => configuration_text(new),
         _ => payload_text(payload),
     }
 }
@@ -395,6 +398,17 @@ mod tests {
         let typed = of(1, Op::Submit { text: "2.3".into() });
         let payloads = [Payload::Noop, placeholder, typed, of(0, Op::put("x", "1"))];
         assert_eq!(payloads.each_ref().map(command_text), ["no-op", "", "2.3", "x = 1"]);
+    }
+
+    #[test]
+    fn a_configuration_entry_reads_as_beside_a_server_unless_that_would_omit_learners() {
+        let four = Configuration::of_first(4);
+        let joint = Configuration { outgoing: Configuration::of_first(3).voters, ..four };
+        let learning =
+            Configuration { learners: Configuration::of_first(5).voters.minus(four.voters), ..four };
+        let text = |configuration| command_text(&Payload::Configuration(configuration));
+        assert_eq!([four, joint].map(text), ["config {1–4}", "{1,2,3}+{1–4}"]);
+        assert!(text(learning).contains("S5"));
     }
 
     #[test]
