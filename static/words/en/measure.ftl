@@ -150,10 +150,10 @@ measure-range = { $least } to { $most }
 
 ## What else decided a result
 
-measure-caveat-with = With { $setting }: { $fact }{ $others ->
-    [0] {""}
-    [one] {" "}One more setting is affected.
-   *[other] {" "}{ $others } more settings are affected.
+measure-caveat-with = With { $setting }: { $fact }
+measure-caveat-others = { $count ->
+    [1] Results with { $setting } are affected too.
+   *[other] { $count } more settings are affected.
 }
 measure-time-limit = { $count } of { $trials } trials { $metric ->
     [failover] settled on no leader

@@ -153,9 +153,10 @@ measure-range = { $least } 到 { $most }
 
 ## What else decided a result
 
-measure-caveat-with = { $setting }：{ $fact }{ $others ->
-    [0] {""}
-   *[other] 另有 { $others } 种设置也受影响。
+measure-caveat-with = { $setting }：{ $fact }
+measure-caveat-others = { $count ->
+    [1] 同样受影响的还有：{ $setting }。
+   *[other] 另有 { $count } 种设置也受影响。
 }
 measure-time-limit = { $trials } 次试验中有 { $count } 次在 { $limit } 的上限之前{ $metric ->
     [failover] 没有确立领导者

@@ -174,6 +174,8 @@ fn what_else_decided_a_result_is_named_with_the_parameter_to_change() {
             "gave up in 3 of 3 trials. Raise “clientAttempts”.",
         ),
         ("commit loss=20 trials=20", "timeout of 600 ms and sent the write again. Set clientLoss=0"),
+        ("failover vary=limit=40,50,5000 trials=3", "50 ms. Results with limit 40 ms are affected too."),
+        ("failover vary=limit=30,40,50 trials=3", "50 ms. 2 more settings are affected."),
         ("failover loss=100 trials=1", "limit of 10 s. Lower “loss”"),
         ("commit latency=31 trials=1", "round trip of 62 ms. Set clientLatency=0"),
         ("commit sites=3 rtt=600 leader=C limit=1s trials=3", "deposed in 3 of 3 trials. Raise “timeout”."),

@@ -50,21 +50,22 @@ impl ExperimentResults {
         let begun = Vec::from_iter(curves.iter().filter(|curve| !curve.values().is_empty()));
         let mut caveats = Vec::new();
         for find in CAVEAT_FINDERS {
-            let found = Vec::from_iter(begun.iter().filter_map(|curve| Some((curve, find(curve)?))));
-            let Some((curve, caveat)) = found.iter().max_by_key(|(_, it)| it.weight) else { continue };
+            let mut found = Vec::from_iter(begun.iter().filter_map(|curve| Some((curve, find(curve)?))));
+            let Some(worst) = (0..found.len()).max_by_key(|at| found[*at].1.weight) else { continue };
+            let is_everywhere = found.len() == curves.len();
+            let (curve, ResultCaveat { fact, advice, .. }) = found.remove(worst);
 
-            let mut fact = caveat.fact.clone();
-            let is_shared = found.len() == curves.len() && found.iter().all(|(_, it)| it.fact == fact);
-            if !is_shared {
-                fact = say!(
-                    "measure-caveat-with",
-                    setting = curve.describe_setting(),
-                    fact,
-                    others = found.len() - 1
-                );
+            let mut sentences = Vec::new();
+            if is_everywhere && found.iter().all(|(_, it)| it.fact == fact) {
+                sentences.push(fact);
+            } else {
+                sentences.push(say!("measure-caveat-with", setting = curve.describe_setting(), fact));
+                sentences.extend(found.first().map(|(other, _)| {
+                    say!("measure-caveat-others", count = found.len(), setting = other.describe_setting())
+                }));
             }
-            let advice = (!focus.is_in_lesson).then(|| caveat.advice.clone());
-            caveats.extend(join_sentences([fact].into_iter().chain(advice)));
+            sentences.extend((!focus.is_in_lesson).then_some(advice));
+            caveats.extend(join_sentences(sentences));
         }
         caveats
     }
