@@ -103,6 +103,31 @@ fn fill_template(text: &str, manifest: &str) -> TaskResult<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::subprocess::output;
+    use std::collections::BTreeMap;
+
+    /// Returns the features of each library in a WebAssembly build.
+    fn list_library_features(build: &str) -> BTreeMap<String, String> {
+        let mut tree = cargo();
+        tree.args(["tree", "--edges=normal", "--prefix=none", "--format={p}|{f}", "--features", build]);
+        let text = output(tree.arg("--color=never").args(setup::FOR_WASM)).unwrap();
+        let libraries = text.lines().filter(|line| !line.starts_with("wavetank") && !line.ends_with("(*)"));
+        libraries
+            .map(|line| line.split_once('|').unwrap())
+            .map(|(name, on)| (name.into(), on.into()))
+            .collect()
+    }
+
+    /// Otherwise Cargo compiles the optimised engine twice.
+    #[test]
+    fn the_package_and_the_judge_use_libraries_with_the_same_features() {
+        let [package, judge] = ["npm", "judge"].map(list_library_features);
+        let shared = Vec::from_iter(judge.keys().filter(|name| package.contains_key(*name)));
+        assert!(!shared.is_empty());
+        for name in shared {
+            assert_eq!(package[name], judge[name], "{name}");
+        }
+    }
 
     #[test]
     fn a_package_says_what_cargo_toml_says() {
