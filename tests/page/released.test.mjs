@@ -31,6 +31,8 @@ async function assertPasses(t, client, checks) {
   assert.ifError(error);
 }
 
+test("the courses' storage, the links and the marks of release a6c231f0 open whole", (t) => assertPasses(t, "a6c231f0/page.mjs", 8));
+
 test("the students' storage, the links and the runs of release 702f7203 open whole", (t) => assertPasses(t, "702f7203/page.mjs", 8));
 
 test("the storage, the links and a handed-in file of release 8aef54b2 open whole", (t) => assertPasses(t, "8aef54b2/page/plant.mjs", 13));
