@@ -2,10 +2,8 @@
 
 #![warn(clippy::all)]
 
-mod paths_53864b0;
+mod paths;
 mod paths_5460f26;
-mod paths_702f7203;
-mod paths_8aef54b2;
 
 use std::process::Command;
 
