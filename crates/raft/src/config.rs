@@ -96,6 +96,8 @@ impl fmt::Display for ConfigChangeError {
     }
 }
 
+impl std::error::Error for ConfigChangeError {}
+
 impl Configuration {
     /// The empty configuration, which a server has before it joins a cluster.
     pub const NOBODY: Configuration = Configuration {

@@ -136,3 +136,5 @@ impl fmt::Display for RefusalReason {
         self.said().fmt(f)
     }
 }
+
+impl std::error::Error for RefusalReason {}

@@ -30,6 +30,9 @@ impl fmt::Display for LocalizedText {
     }
 }
 
+/// Many functions return a message as their error.
+impl std::error::Error for LocalizedText {}
+
 impl fmt::Display for LocalizedTextArgument {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.format_with(&DefaultNameSpelling))

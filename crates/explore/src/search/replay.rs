@@ -111,6 +111,8 @@ impl std::fmt::Display for SearchStepReplayError {
     }
 }
 
+impl std::error::Error for SearchStepReplayError {}
+
 /// Translates the steps of a search into actions on a run, and tracks the held messages.
 struct SearchStepReplayer {
     run: Run,

@@ -466,3 +466,5 @@ impl fmt::Display for ActionRefusal {
         self.said().fmt(f)
     }
 }
+
+impl std::error::Error for ActionRefusal {}

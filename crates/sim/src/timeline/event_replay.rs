@@ -7,8 +7,8 @@ use crate::timeline::{
     Recording, RecordingError, StoppableReplayObserver, UntracedReplayResult, digest_event, play,
 };
 use std::collections::VecDeque;
-use std::io;
 use std::sync::Arc;
+use std::{fmt, io};
 
 /// An event that has just been replayed, with its context.
 #[derive(Clone, Copy, Debug)]
@@ -117,6 +117,17 @@ pub enum EventReplayError {
     /// The listener returned an error.
     Listener(io::Error),
 }
+
+impl fmt::Display for EventReplayError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            EventReplayError::Recording(why) => why.fmt(f),
+            EventReplayError::Listener(why) => why.fmt(f),
+        }
+    }
+}
+
+impl std::error::Error for EventReplayError {}
 
 impl From<RecordingError> for EventReplayError {
     fn from(why: RecordingError) -> EventReplayError {

@@ -7,6 +7,7 @@ mod answer_key;
 mod attempt;
 pub(super) mod corrections;
 mod display_settings;
+mod error_list;
 mod experiment_cache;
 mod experiment_step;
 mod fewest_moves;
@@ -33,6 +34,7 @@ pub use attempt::{LearnerStuckReason, TaskAttempt};
 pub use display_settings::{
     LessonButtonOrSlider, LessonImage, LessonPresentation, StepPresentation, unversioned,
 };
+pub use error_list::LessonErrors;
 pub(super) use experiment_cache::ExperimentResultsCache;
 pub use experiment_step::ExperimentLessonStep;
 pub use fewest_moves::{FewestMoves, shorten};
@@ -89,6 +91,8 @@ impl fmt::Display for LessonError {
         say!("lesson-flaw", line = self.line.to_string(), what = self.sentence()).fmt(f)
     }
 }
+
+impl std::error::Error for LessonError {}
 
 /// A parsed lesson.
 #[derive(Clone, Debug, PartialEq)]

@@ -34,7 +34,7 @@ pub const TEXT_MAX: usize = 100_000;
 /// The names of fenced blocks that hold commands.
 const BLOCKS: [&str; 4] = ["start", "then", "solution", "wrong"];
 
-/// Parses a lesson.
+/// Parses a lesson. `text.parse::<Lesson>()` does the same, with an error that works with `?`.
 ///
 /// # Errors
 /// All syntax errors, sorted by line.
