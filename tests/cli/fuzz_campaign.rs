@@ -129,9 +129,10 @@ fn missing_shards_are_reported_as_ranges_and_a_finished_one_is_not_done_again() 
     let runs = line["runs"].as_u64().unwrap();
     assert_eq!(missing["seeds"], SEEDS - runs);
     let path = folder.join("shard-2-of-9.json");
-    let before = fs::read(&path).unwrap();
+    let read = || (fs::read_to_string(&path).unwrap(), fs::metadata(&path).unwrap().modified().unwrap());
+    let before = read();
     does(&folder, 9, 1..=9);
-    assert_eq!(fs::read(&path).unwrap(), before);
+    assert_eq!(read(), before);
     assert_eq!(merged(&[&folder]).1["missing"], json!([]));
     // Without findings, the exit code reports missing seeds.
     let clean = super::folder("campaign_missing_clean");

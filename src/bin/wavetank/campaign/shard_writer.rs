@@ -71,13 +71,15 @@ impl CampaignShardWriter {
     }
 
     /// Saves the shard and returns `true`. If another worker has saved more progress on the same shard,
-    /// adopts that progress instead and returns `false`.
+    /// or has finished it, adopts that progress instead and returns `false`.
     pub fn save(&mut self) -> Result<bool, CliError> {
         self.shard.worked_ms += self.saved_at.elapsed().as_millis() as u64;
         self.saved_at = Instant::now();
         if let Some(there) = CampaignShard::read(&self.path)? {
             let far = |shard: &CampaignShard| (shard.sums.runs, shard.is_done(), shard.given_up.len());
-            if there.from != self.shard.from || far(&there) > far(&self.shard) {
+            // Writing a finished shard again would only add to its working time.
+            let is_final = there.is_done() && far(&there) == far(&self.shard);
+            if there.from != self.shard.from || far(&there) > far(&self.shard) || is_final {
                 self.shard = there;
                 return Ok(false);
             }
