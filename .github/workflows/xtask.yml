@@ -57,7 +57,8 @@ jobs:
         with:
           path: |
             ~/.cargo/registry
-            target/tools
+            ~/.cache/trunk
+            ~/.cache/wavetank
           key: ${{ inputs.name }}-${{ hashFiles('Cargo.lock', 'Trunk.toml', 'xtask/src/**') }}
       # xtask installs system packages only as root. Chrome, chromedriver and Firefox come with the image.
       - name: Install WebKit

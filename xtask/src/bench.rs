@@ -37,7 +37,7 @@ fn all() -> TaskResult {
 }
 
 fn native() -> TaskResult {
-    run(cargo().args(["run", "--quiet", "--release", "--features", "bench", "--bin", "bench"]))
+    run(cargo().args(["run", "--release", "--features", "bench", "--bin", "bench"]))
 }
 
 fn page() -> TaskResult {
@@ -53,7 +53,7 @@ fn peers() -> TaskResult {
         println!("xtask: there is no {manifest}, so there are no peers to measure.");
         return Ok(());
     }
-    run(cargo().args(["run", "--quiet", "--release", "--manifest-path", manifest]))
+    run(cargo().args(["run", "--release", "--manifest-path", manifest]))
 }
 
 /// Benchmarks the page in dist/ and another build of it alternately.

@@ -200,7 +200,7 @@ pub fn install(packages: &[&str]) -> TaskResult {
             confirm_install(packages, empty())?
         }
     }
-    let _lock = crate::setup::lock("apt")?;
+    let _lock = crate::tool_cache::lock("apt")?;
     let apt =
         |arguments: &[&str]| run(command("apt-get").args(arguments).env("DEBIAN_FRONTEND", "noninteractive"));
     apt(&["update", "-qq"])?;

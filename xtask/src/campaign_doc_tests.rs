@@ -81,7 +81,7 @@ fn run_campaign(name: &str, example: &str) -> TaskResult {
         let what = format!("installing {} from the distribution", missing.join(", "));
         run_timed_step(&what, "1 minute", || browser_setup::install(&missing))?;
     }
-    run(cargo().args(["build", "--quiet", "--release", "--features", "cli", "--bin", "wavetank"]))?;
+    run(cargo().args(["build", "--release", "--features", "cli", "--bin", "wavetank"]))?;
     let folder = create_work_folder(name)?;
     let small =
         SIZE_REDUCTIONS.iter().fold(example.to_owned(), |text, (large, small)| text.replace(large, small));
@@ -123,7 +123,7 @@ fn lint_workflow(example: &str) -> TaskResult {
     if setup::on_path(Path::new("actionlint")).is_some() {
         return run(command("actionlint").arg(file));
     }
-    let tool = setup::ensure_conda_packages("actionlint", &["actionlint"])?;
+    let tool = setup::ensure_conda_packages(&["actionlint=1.7"])?;
     run(command(tool.join("bin").join("actionlint")).arg(file))
 }
 

@@ -3,6 +3,7 @@
 //! Every command first installs the tools that it lacks. An error is one sentence that says what to do.
 
 mod bench;
+mod bindgen_shim;
 mod browser_setup;
 mod campaign_doc_tests;
 mod compare_builds;
@@ -23,8 +24,10 @@ mod setup;
 mod static_checks;
 mod subprocess;
 mod testing;
+mod tool_cache;
 mod translation_check;
 mod trunk;
+mod trunk_cache;
 mod view_separation;
 mod wasm_build_tools;
 mod wasm_tool_versions;
@@ -59,7 +62,11 @@ Each command sets up what it needs and is missing. It asks before it installs a 
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).filter(|word| word != browser_setup::YES).collect();
-    match dispatch(&arguments) {
+    let result = match bindgen_shim::real_program() {
+        Some(real) => bindgen_shim::run_if_changed(&real, &arguments),
+        None => dispatch(&arguments),
+    };
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(sentence) => {
             if !sentence.is_empty() {

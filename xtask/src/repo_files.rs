@@ -20,11 +20,6 @@ pub fn target_dir() -> PathBuf {
     }
 }
 
-/// Returns the folder, inside the repository, into which xtask installs tools.
-pub fn tools_dir() -> PathBuf {
-    root().join("target").join("tools")
-}
-
 /// Reads a text file, given by its path from the repository's root.
 pub fn read(path: impl AsRef<Path>) -> TaskResult<String> {
     let path = path.as_ref();

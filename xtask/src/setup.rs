@@ -1,10 +1,10 @@
 //! Installs missing development tools. System packages are left to `browser_setup`, and Trunk's tools to `wasm_build_tools`.
 //!
-//! An installed tool of the right version is used as it is. Otherwise it is installed below target/tools/, in
-//! a folder named after its version. Nothing outside is upgraded or replaced.
+//! An installed tool of the right version is used as it is. Otherwise it is installed in `tool_cache`, in a
+//! folder named after its version. Nothing outside is upgraded or replaced.
 
-use crate::repo_files;
 use crate::subprocess::{TaskResult, cargo, command, npm, output, run, run_timed_step};
+use crate::{repo_files, tool_cache};
 use std::env;
 use std::ffi::OsString;
 use std::fs;
@@ -19,14 +19,6 @@ pub const FOR_WASM: [&str; 3] = ["--target", WASM, "--no-default-features"];
 
 /// The newest version of Lighthouse that runs on Node 20.
 const LIGHTHOUSE: &str = "12.8.2";
-
-/// Makes other `cargo xtask` commands wait, until the result is dropped, before they install the same thing.
-pub fn lock(name: &str) -> TaskResult<fs::File> {
-    let path = repo_files::tools_dir().join(format!("{name}.lock"));
-    let file = fs::create_dir_all(repo_files::tools_dir()).and_then(|()| fs::File::create(&path));
-    file.and_then(|file| file.lock().map(|()| file))
-        .map_err(|error| format!("{} cannot be locked: {error}.", path.display()))
-}
 
 /// Writes the flags that `.cargo/config.toml` includes. Panic messages name source files, and would publish the builder's folders.
 fn remap_paths() -> TaskResult {
@@ -55,7 +47,7 @@ fn format_remap_config(folders: &[PathBuf]) -> String {
 
 /// Prepares Rust for building WebAssembly.
 pub fn wasm_target() -> TaskResult {
-    let _lock = lock("rustup")?;
+    let _lock = tool_cache::lock("rustup")?;
     remap_paths()?;
     let folder = output(command("rustc").args(["--print", "target-libdir", "--target", WASM]));
     if folder.is_some_and(|folder| Path::new(&folder).exists()) {
@@ -83,7 +75,7 @@ pub fn ensure_rustup_components() -> TaskResult {
 /// Installs a package from npm into a folder.
 pub fn from_npm(folder: &Path, package: &str, version: &str) -> TaskResult {
     require_node()?;
-    run_timed_step(&format!("installing {package} {version} into target/tools"), "20 seconds", || {
+    run_timed_step(&format!("installing {package} {version} into {}", folder.display()), "20 seconds", || {
         fs::create_dir_all(folder)
             .map_err(|error| format!("{} cannot be made: {error}.", folder.display()))?;
         let mut install = npm();
@@ -94,12 +86,9 @@ pub fn from_npm(folder: &Path, package: &str, version: &str) -> TaskResult {
 
 /// Installs Lighthouse from npm, and returns the path of its script. Only benchmarks need it.
 pub fn ensure_lighthouse() -> TaskResult<PathBuf> {
-    let folder = repo_files::tools_dir().join(format!("lighthouse-{LIGHTHOUSE}"));
-    let script = folder.join("node_modules/lighthouse/cli/index.js");
-    if !script.is_file() {
-        from_npm(&folder, "lighthouse", LIGHTHOUSE)?;
-    }
-    Ok(script)
+    let install = |folder: &Path| from_npm(folder, "lighthouse", LIGHTHOUSE);
+    let folder = tool_cache::install_once(&format!("lighthouse-{LIGHTHOUSE}"), install)?;
+    Ok(folder.join("node_modules/lighthouse/cli/index.js"))
 }
 
 /// Checks that a recent enough Node is installed. xtask never installs it.
@@ -129,24 +118,26 @@ pub fn ensure_python() -> TaskResult {
     }
 }
 
-/// Installs a program from PyPI into its own environment below target/tools/, and returns its path.
+/// Installs a program from PyPI into an environment of its own, and returns its path.
 pub fn from_pypi(name: &str, version: &str) -> TaskResult<PathBuf> {
-    let folder = repo_files::tools_dir().join(format!("{name}-{version}"));
-    let programs = folder.join(if cfg!(windows) { "Scripts" } else { "bin" });
-    if on_path(&programs.join(name)).is_none() {
-        ensure_python()?;
-        run_timed_step(&format!("installing {name} into target/tools"), "20 seconds", || {
-            run(command("python3").args(["-m", "venv"]).arg(&folder))?;
-            run(command(programs.join("pip")).args(["install", "--quiet", &format!("{name}=={version}")]))
-        })?;
-    }
-    Ok(programs.join(name))
+    ensure_python()?;
+    // An environment works only with the Python that made it.
+    let python = tool_version(Path::new("python3")).unwrap_or_default();
+    let programs = if cfg!(windows) { "Scripts" } else { "bin" };
+    let folder = tool_cache::install_once(&format!("{name}-{version}-python-{python}"), |folder| {
+        run_timed_step(&format!("installing {name} into {}", folder.display()), "20 seconds", || {
+            run(command("python3").args(["-m", "venv"]).arg(folder))?;
+            let mut pip = command(folder.join(programs).join("pip"));
+            run(pip.args(["install", "--quiet", &format!("{name}=={version}")]))
+        })
+    })?;
+    Ok(folder.join(programs).join(name))
 }
 
 /// Installs what a folder needs from npm, as its lock file says.
 pub fn node_modules(name: &str) -> TaskResult {
     require_node()?;
-    let _lock = lock("npm")?;
+    let _lock = tool_cache::lock("npm")?;
     let folder = repo_files::root().join(name);
     let lock = repo_files::read(folder.join("package-lock.json"))?;
     // A copy of the installed lock file lets later runs skip the installation.
@@ -192,7 +183,7 @@ pub fn ensure_go() -> TaskResult<PathBuf> {
     let installed = on_path(Path::new("go")).filter(|_| on_path(Path::new("gofmt")).is_some());
     match installed.as_deref().and_then(Path::parent) {
         Some(folder) => Ok(folder.into()),
-        None => ensure_conda_packages("go", &["go-nocgo=1.26"])
+        None => ensure_conda_packages(&["go-nocgo=1.26"])
             .map(|folder| folder.join("bin"))
             .map_err(|why| format!("install Go 1.23 or later, or else: {why}")),
     }
@@ -200,9 +191,15 @@ pub fn ensure_go() -> TaskResult<PathBuf> {
 
 /// The PATH with Go on it.
 pub fn add_go_to_path() -> TaskResult<OsString> {
-    let usual = env::var_os("PATH").unwrap_or_default();
-    let path = env::join_paths([ensure_go()?].into_iter().chain(env::split_paths(&usual)));
-    path.map_err(|why| format!("Go's folder can't be put on the PATH: {why}."))
+    extend_path(vec![ensure_go()?])
+}
+
+/// The PATH with these folders in front, unless it has them already.
+pub fn extend_path(mut folders: Vec<PathBuf>) -> TaskResult<OsString> {
+    let usual: Vec<PathBuf> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
+    folders.retain(|folder| !usual.contains(folder));
+    env::join_paths([folders, usual].concat())
+        .map_err(|why| format!("a tool can't be put on the PATH: {why}."))
 }
 
 /// A Go command in one of the project's modules. With `-trimpath`, it shares what `--lab` has compiled.
@@ -215,14 +212,9 @@ pub fn go_command(verb: &str, module: &str) -> TaskResult<Command> {
     Ok(go)
 }
 
-/// A folder below target/tools/ with packages of conda-forge, whose programs are in its `bin`.
-pub fn ensure_conda_packages(name: &str, packages: &[&str]) -> TaskResult<PathBuf> {
-    let folder = repo_files::tools_dir().join(name);
-    let _lock = lock(name)?;
-    if !folder.join("conda-meta").exists() {
-        from_conda(&folder, packages)?;
-    }
-    Ok(folder)
+/// A folder with packages of conda-forge, each given as `NAME=VERSION`. Their programs are in its `bin`.
+pub fn ensure_conda_packages(packages: &[&str]) -> TaskResult<PathBuf> {
+    tool_cache::install_once(&packages.join("-").replace('=', "-"), |folder| from_conda(folder, packages))
 }
 
 /// Installs packages of conda-forge into a folder.
@@ -231,7 +223,7 @@ pub fn from_conda(folder: &Path, packages: &[&str]) -> TaskResult {
     if on_path(Path::new("micromamba")).is_none() {
         return Err(format!("install micromamba, which brings {packages_told}, and try again."));
     }
-    run_timed_step(&format!("installing {packages_told} into target/tools"), "20 seconds", || {
+    run_timed_step(&format!("installing {packages_told} into {}", folder.display()), "20 seconds", || {
         let mut install = command("micromamba");
         install.args(["create", "--yes", "--quiet", "-c", "conda-forge", "-p"]);
         run(install.arg(folder).args(packages))

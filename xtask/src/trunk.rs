@@ -3,10 +3,12 @@
 use crate::options::TaskArguments;
 use crate::subprocess::{TaskResult, command, exec, run, run_timed_step};
 use crate::wasm_build_tools::{self, BuildTool};
-use crate::{message_catalogue, repo_files, setup};
+use crate::{bindgen_shim, message_catalogue, repo_files, setup, trunk_cache};
 use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::Command;
+
+const FIRST_BUILD: &str = "about 5 minutes, or 14 with --release";
 
 /// `cargo xtask serve`: serves the page, and rebuilds it when a source changes.
 pub fn serve(options: &TaskArguments) -> TaskResult {
@@ -14,6 +16,9 @@ pub fn serve(options: &TaskArguments) -> TaskResult {
     check_port(port)?;
     let mut trunk = trunk_command("serve", options.has("--release"))?;
     trunk.args(["--port", port, "--dist", "target/serve"]);
+    println!(
+        "xtask: the page answers once it is built. On two slow cores, the first build takes {FIRST_BUILD}."
+    );
     exec(trunk.args(options.has("--open").then_some("--open")))
 }
 
@@ -32,9 +37,11 @@ pub fn print_sizes() -> TaskResult {
     run(command("node").args(["tests/page/sizes.mjs", "dist"]))
 }
 
-/// `cargo xtask scripts`, Trunk's hook before a build: makes the files below target/ that index.html names.
+/// `cargo xtask scripts`, Trunk's hook before a build: makes the files below target/ that index.html names. It also
+/// sets up what plain `trunk serve` needs.
 pub fn prepare_assets() -> TaskResult {
     setup::wasm_target()?;
+    wasm_build_tools::supply_wasm_bindgen()?;
     setup::node_modules(".")?;
     run(command("node").args(["static/write/build.mjs", "target/write"]))?;
     run(command("node").args(["tools/site/bundle.mjs", "target/assets"]))?;
@@ -64,21 +71,17 @@ pub fn build_development() -> TaskResult<PathBuf> {
     Ok(folder)
 }
 
-/// Creates a Trunk command with its tools on the PATH, so that Trunk downloads none.
+/// Creates a Trunk command with its tools on the PATH.
 fn trunk_command(verb: &str, is_release: bool) -> TaskResult<Command> {
     setup::require_node()?;
-    let mut needed = vec![BuildTool::WasmBindgen];
-    if is_release {
-        needed.push(BuildTool::WasmOpt);
-    }
+    let mut trunk = trunk_cache::trunk_command(&BuildTool::Trunk.find_or_install()?, verb, is_release);
+    trunk.env(bindgen_shim::REAL, BuildTool::WasmBindgen.find_or_install()?);
 
-    let mut trunk = command(BuildTool::Trunk.find_or_install()?);
-    trunk.args([verb, "--skip-version-check"]).args(is_release.then_some("--release"));
-    trunk.env("PATH", wasm_build_tools::extend_path(&needed)?);
-    // Trunk accepts only `true` and `false` for `NO_COLOR`, whose usual value is 1.
-    if std::env::var_os("NO_COLOR").is_some() {
-        trunk.env("NO_COLOR", "true");
+    let mut folders = vec![bindgen_shim::install()?];
+    if is_release {
+        folders.push(BuildTool::WasmOpt.find_folder()?);
     }
+    trunk.env("PATH", setup::extend_path(folders)?);
     Ok(trunk)
 }
 

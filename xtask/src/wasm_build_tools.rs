@@ -1,11 +1,9 @@
-//! The programs that build the page. Each is taken from the PATH if it has the right version there. Otherwise it is installed
-//! below target/tools: prebuilt if possible, and else from source.
+//! The programs that build and test the page. Each is taken from the PATH if it has the right version there. Otherwise it is
+//! installed in the user's cache: prebuilt if possible, and else from source.
 
 use crate::setup::{self, on_path, tool_version};
 use crate::subprocess::{TaskResult, cargo, run, run_timed_step};
-use crate::{repo_files, wasm_tool_versions};
-use std::env;
-use std::ffi::OsString;
+use crate::{tool_cache, trunk_cache, wasm_tool_versions};
 use std::path::{Path, PathBuf};
 
 /// Trunk 0.22 needs a newer Rust than ours.
@@ -18,35 +16,61 @@ const PROGRAM_FOLDERS: [&str; 3] = ["bin", "Library/bin", "node_modules/.bin"];
 pub enum BuildTool {
     Trunk,
     WasmBindgen,
+    /// It comes with wasm-bindgen, except in Trunk's download.
+    TestRunner,
     WasmOpt,
 }
 
 impl BuildTool {
+    fn name(self) -> &'static str {
+        match self {
+            BuildTool::Trunk => "trunk",
+            BuildTool::WasmBindgen => "wasm-bindgen",
+            BuildTool::TestRunner => "wasm-bindgen-test-runner",
+            BuildTool::WasmOpt => "wasm-opt",
+        }
+    }
+
+    /// The name of the folder in our cache, without the version.
+    fn package(self) -> &'static str {
+        match self {
+            BuildTool::TestRunner => BuildTool::WasmBindgen.name(),
+            _ => self.name(),
+        }
+    }
+
+    fn version(self) -> TaskResult<String> {
+        Ok(match self {
+            BuildTool::Trunk => TRUNK_VERSION.into(),
+            BuildTool::WasmBindgen | BuildTool::TestRunner => wasm_tool_versions::read()?.wasm_bindgen,
+            BuildTool::WasmOpt => wasm_tool_versions::read()?.wasm_opt,
+        })
+    }
+
+    /// The ways to install it, in the order in which they are tried.
+    fn sources(self) -> &'static [ToolInstallMethod] {
+        match self {
+            BuildTool::Trunk => &[Conda("trunk"), Binstall("trunk"), TRUNK_SOURCE],
+            BuildTool::WasmBindgen => &[TrunkDownload, Binstall("wasm-bindgen-cli"), BINDGEN_SOURCE],
+            BuildTool::TestRunner => &[Binstall("wasm-bindgen-cli"), BINDGEN_SOURCE],
+            BuildTool::WasmOpt => &[TrunkDownload, Conda("binaryen"), Npm("binaryen")],
+        }
+    }
+
     /// Finds or installs the program, and returns its path.
     pub fn find_or_install(self) -> TaskResult<PathBuf> {
-        let (name, version, sources): (_, _, &[_]) = match self {
-            BuildTool::Trunk => {
-                ("trunk", TRUNK_VERSION.into(), &[Conda("trunk"), Binstall("trunk"), TRUNK_SOURCE])
-            }
-            BuildTool::WasmBindgen => (
-                "wasm-bindgen",
-                wasm_tool_versions::read()?.wasm_bindgen,
-                &[Binstall("wasm-bindgen-cli"), BINDGEN_SOURCE],
-            ),
-            BuildTool::WasmOpt => {
-                ("wasm-opt", wasm_tool_versions::read()?.wasm_opt, &[Conda("binaryen"), Npm("binaryen")])
-            }
-        };
-        let folder = repo_files::tools_dir().join(format!("{name}-{version}"));
+        let name = self.name();
+        let version = self.version()?;
+        let folder = tool_cache::folder().join(format!("{}-{version}", self.package()));
 
-        let _lock = setup::lock(name)?;
+        let _lock = tool_cache::lock(self.package())?;
         if let Some(program) = find(name, &version, &folder) {
             return Ok(program);
         }
-        for source in sources.iter().filter(|source| source.is_available()) {
+        for source in self.sources().iter().filter(|source| source.is_available()) {
             // An installer that failed may have left files that stop the next one.
             let _ = std::fs::remove_dir_all(&folder);
-            if let Err(why) = source.install(&version, &folder) {
+            if let Err(why) = source.install(self, &version, &folder) {
                 eprintln!("xtask: {why}");
             }
             if let Some(program) = find(name, &version, &folder) {
@@ -55,49 +79,76 @@ impl BuildTool {
         }
         Err(format!("{name} {version} could not be installed: put it on the PATH."))
     }
+
+    /// Finds or installs the program, and returns its folder.
+    pub fn find_folder(self) -> TaskResult<PathBuf> {
+        let mut folder = self.find_or_install()?;
+        folder.pop();
+        Ok(folder)
+    }
 }
 
-/// The PATH with these tools on it.
-pub fn extend_path(tools: &[BuildTool]) -> TaskResult<OsString> {
-    let mut folders: Vec<PathBuf> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
-    for tool in tools {
-        let mut folder = tool.find_or_install()?;
-        folder.pop();
-        if folder.starts_with(repo_files::tools_dir()) {
-            folders.insert(0, folder);
-        }
+/// Sees to it that a Trunk which xtask has not started finds wasm-bindgen, also where it cannot download it.
+pub fn supply_wasm_bindgen() -> TaskResult {
+    let tool = BuildTool::WasmBindgen;
+    let program = tool.find_or_install()?;
+    if on_path(Path::new(tool.name())).as_ref() == Some(&program) {
+        return Ok(());
     }
-    env::join_paths(folders).map_err(|why| format!("the tools can't be put on the PATH: {why}."))
+    let _lock = tool_cache::lock(tool.package())?;
+    trunk_cache::supply(&program, tool.name(), &tool.version()?)
 }
 
 fn find(name: &str, version: &str, folder: &Path) -> Option<PathBuf> {
     let installed = PROGRAM_FOLDERS.map(|programs| folder.join(programs).join(name));
-    let mut programs = [name.into()].into_iter().chain(installed).filter_map(|path| on_path(&path));
-    programs.find(|program| tool_version(program).as_deref() == Some(version))
+    let places = [name.into()].into_iter().chain(installed).chain(trunk_cache::locate(name, version));
+    places.filter_map(|path| on_path(&path)).find(|program| tool_version(program).as_deref() == Some(version))
+}
+
+fn download_with_trunk(tool: BuildTool, version: &str, scratch: &Path) -> TaskResult {
+    setup::wasm_target()?;
+    // Any version can download, so a user of plain `trunk serve` need not wait for ours.
+    let trunk = match on_path(Path::new("trunk")) {
+        Some(trunk) => trunk,
+        None => BuildTool::Trunk.find_or_install()?,
+    };
+    // Trunk asks for wasm-opt only once wasm-bindgen has run.
+    let mut folders = Vec::new();
+    if matches!(tool, BuildTool::WasmOpt) {
+        folders.push(BuildTool::WasmBindgen.find_folder()?);
+    }
+    trunk_cache::download(&trunk, tool.name(), version, scratch, &setup::extend_path(folders)?)
 }
 
 /// A way to install a tool, with the package's name in that registry.
 enum ToolInstallMethod {
+    TrunkDownload,
     Conda(&'static str),
     Binstall(&'static str),
     Npm(&'static str),
     Cargo { package: &'static str, about: &'static str, flags: &'static [&'static str] },
 }
 
-use ToolInstallMethod::{Binstall, Cargo, Conda, Npm};
+use ToolInstallMethod::{Binstall, Cargo, Conda, Npm, TrunkDownload};
 
-const TRUNK_SOURCE: ToolInstallMethod = Cargo { package: "trunk", about: "4 minutes", flags: &["--locked"] };
+/// Without rustls, Trunk could download nothing.
+const TRUNK_SOURCE: ToolInstallMethod =
+    Cargo { package: "trunk", about: "5 minutes", flags: &["--locked", "--features=rustls"] };
 
 /// Builds wasm-bindgen from source. It is not `--locked`, because its lock file names crates that some
-/// registries have dropped. It runs after every edit, so the crates that parse WebAssembly are optimised.
+/// registries have dropped. It runs after every edit of Rust code, so the crates that read and write WebAssembly are optimised.
 const BINDGEN_SOURCE: ToolInstallMethod = Cargo {
     package: "wasm-bindgen-cli",
-    about: "2 minutes",
+    about: "3 minutes",
     flags: &[
         "--bin=wasm-bindgen",
         "--bin=wasm-bindgen-test-runner",
-        "--config=profile.release.package.walrus.opt-level=1",
-        "--config=profile.release.package.wasmparser.opt-level=1",
+        "--config=profile.release.package.leb128fmt.opt-level=2",
+        "--config=profile.release.package.rustc-demangle.opt-level=2",
+        "--config=profile.release.package.walrus.opt-level=2",
+        "--config=profile.release.package.wasm-bindgen-cli-support.opt-level=2",
+        "--config=profile.release.package.wasm-encoder.opt-level=2",
+        "--config=profile.release.package.wasmparser.opt-level=2",
     ],
 };
 
@@ -106,12 +157,13 @@ impl ToolInstallMethod {
         match self {
             Conda(_) => on_path(Path::new("micromamba")).is_some(),
             Binstall(_) => on_path(Path::new("cargo-binstall")).is_some(),
-            Npm(_) | Cargo { .. } => true,
+            TrunkDownload | Npm(_) | Cargo { .. } => true,
         }
     }
 
-    fn install(&self, version: &str, folder: &Path) -> TaskResult {
+    fn install(&self, tool: BuildTool, version: &str, folder: &Path) -> TaskResult {
         match self {
+            TrunkDownload => download_with_trunk(tool, version, folder),
             Conda(package) => setup::from_conda(folder, &[&format!("{package}={version}")]),
             Npm(package) => setup::from_npm(folder, package, version),
             Binstall(package) => run(cargo()
@@ -119,17 +171,17 @@ impl ToolInstallMethod {
                 .arg(folder)
                 .arg(format!("{package}@{version}"))),
             Cargo { package, about, flags } => {
-                let what = format!("building {package} {version} into target/tools");
+                let what = format!("compiling {package} {version} into {}", folder.display());
                 run_timed_step(&what, about, || compile(&format!("{package}@{version}"), flags, folder))
             }
         }
     }
 }
 
-/// Compiles a tool quickly: unoptimised, and without the default features, which are for encrypted connections.
+/// Compiles a tool quickly: unoptimised, and without its default features.
 fn compile(package: &str, flags: &[&str], folder: &Path) -> TaskResult {
     run(cargo()
-        .args(["install", "--quiet", "--no-default-features", package])
+        .args(["install", "--no-default-features", package])
         .args(flags)
         .arg("--root")
         .arg(folder)

@@ -4,7 +4,7 @@ use super::counts::TestCounts;
 use super::javascript_tests::{self, NodeTestEnvVars};
 use super::{TestSelection, TestTier};
 use crate::subprocess::TaskResult;
-use crate::wasm_build_tools::{self, BuildTool};
+use crate::wasm_build_tools::BuildTool;
 use crate::{browser_setup, setup, trunk};
 use std::path::PathBuf;
 
@@ -29,7 +29,7 @@ pub fn all(selection: TestSelection) -> TaskResult<TestCounts> {
         environment.push(("CHROME", browser_setup::for_page_tests()?.into()));
         if selection.tier == TestTier::Long {
             // The tests of runs embedded in books are skipped if these programs can't be installed.
-            match setup::ensure_conda_packages("books", &BOOKS) {
+            match setup::ensure_conda_packages(&BOOKS) {
                 Ok(folder) => environment.push(("WAVETANK_BOOKS", folder.into())),
                 Err(why) => println!("xtask: {why}"),
             }
@@ -45,8 +45,6 @@ pub fn trunk(selection: TestSelection) -> TaskResult<TestCounts> {
         Ok(vec![
             ("CHROME", browser_setup::ensure_chrome()?.into()),
             ("WAVETANK_TRUNK", BuildTool::Trunk.find_or_install()?.into()),
-            // Trunk would otherwise download wasm-bindgen from GitHub, which not every machine reaches.
-            ("PATH", wasm_build_tools::extend_path(&[BuildTool::WasmBindgen])?),
         ])
     })
 }
