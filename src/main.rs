@@ -3,5 +3,5 @@
 #![forbid(unsafe_code)]
 
 fn main() {
-    wavetank::ui::start();
+    wavetank::ui::start_page();
 }

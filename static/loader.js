@@ -132,6 +132,7 @@ export async function registerServiceWorker() {
   try {
     await navigator.serviceWorker.register("offline.js");
   } catch {
-    // Some browsers and frames allow none. The page then needs a network.
+    // Some browsers and frames allow none. The page then needs a network, but its first job need not wait for it.
+    await Promise.allSettled(["page-worker", "page-jobs-module", "page-jobs-wasm"].map(async (name) => (await fetchAsset(name, {})).blob()));
   }
 }

@@ -34,3 +34,5 @@ mod state;
 mod widgets;
 
 pub use page::startup::start;
+#[doc(hidden)]
+pub use page::startup::{start_page, start_worker};

@@ -167,6 +167,16 @@ test("a broken run is shrunk in a worker; it is replaced when one says so, and k
   await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
 });
 
+test("shrinking can be tried again if the worker's module did not arrive", async (t) => {
+  const prepare = (page) => page.route("**/jobs-*.wasm", (route) => route.fulfill({ status: 404 }));
+  const page = await violate(await open(t, { prepare, reducedMotion: true, expected: [/404/] }));
+  await button(page, "Find a shorter example").click();
+  await page.getByRole("alert").getByText("HTTP 404").waitFor();
+  await page.unroute("**/jobs-*.wasm");
+  await button(page, "Try again").click();
+  await page.locator(".shrink [role=status]").waitFor();
+});
+
 test("shrinking is cancelled at once", async (t) => {
   // A worker that never answers, so that only cancelling can end the search.
   const prepare = (page) => page.route("**/worker*.js", (route) => route.fulfill({ contentType: "text/javascript", body: "onmessage = () => {};" }));

@@ -13,7 +13,7 @@ import { listFiles } from "./sizes.mjs";
 const { open, server: serverAt } = harness({ newTabs: true });
 
 /** The most that a visitor downloads, compressed, until input works. */
-const BYTES_MAX = 2_500_000;
+const BYTES_MAX = 2_350_000;
 const MODULE = "**/page-*.wasm";
 
 const notice = (page) => page.locator("#load-notice");
@@ -80,11 +80,12 @@ test("every script, style and module has a hash in its path, except those that o
   assert.deepEqual(code.filter((name) => !/-[0-9a-f]{16}[./]/.test(name)).toSorted(), ["index.html", "offline.js", "wavetank-run.js"]);
 });
 
-test("our modules have no path of the builder's machine", async () => {
-  const modules = (await listFiles(DIST)).filter((name) => /(^page-\w+|^trials-\w+|judge_bg)\.wasm$/.test(name));
-  assert.equal(modules.length, 3);
+test("our modules have no messages, and no path of the builder's machine", async () => {
+  const modules = (await listFiles(DIST)).filter((name) => /(^page-\w+|^jobs-\w+|^trials-\w+|judge_bg)\.wasm$/.test(name));
+  assert.equal(modules.length, 4);
   for (const name of modules) {
     const bytes = await readFile(join(DIST, name));
+    assert.ok(!bytes.includes("page-title = "), `${name} has a catalogue`);
     for (const path of [join(homedir(), ".rustup"), join("registry", "src")]) assert.ok(!bytes.includes(path), `${name} has ${path}`);
   }
 });

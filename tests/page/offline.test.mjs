@@ -72,7 +72,7 @@ test("after one look at Write your own on a host that redirects .html, every fil
   assert.equal(await page.locator(".write-picture").count(), 1, sentence);
 });
 
-test("after a 503 or without a network the page opens, with a lesson, an example, a plot and a language that are new to it", async (t) => {
+test("after a 503 or without a network the page opens, with a lesson, an example, a plot, a job and a language that are new to it", async (t) => {
   let isDown = false;
   const { server, page } = await keptPage(t, "/wavetank/", { intercept: (_path, _body, response) => isDown && response.writeHead(503).end() });
   isDown = true;
@@ -86,6 +86,8 @@ test("after a 503 or without a network the page opens, with a lesson, an example
   await running(page);
   await page.goto(`${server.url}?measure=commit&trials=5`);
   await page.locator(".plot-panel[data-complete=true]").waitFor();
+  await page.goto(`${server.url}?state=${encodeURIComponent("S1:L1 1 / S2:F1 1 / S3:F1")}`);
+  await page.locator(".answer-sheet").waitFor();
   await page.goto(`${server.url}?lesson=votes&lang=zh`);
   assert.match(await page.locator(".lesson h2").first().textContent(), /会有两个领导者吗？/);
   await page.keyboard.press("Control+k");

@@ -30,6 +30,8 @@ export function searched(job) {
     };
     // Builds up to 0.3, which `--against` may compare, take `words` and have no such element.
     const catalogue = document.querySelector('meta[name="words-en"]')?.content;
-    worker.postMessage({ module: address("page-module"), wasm: address("page-wasm"), catalogue, words: "", job, files: [] });
+    // Up to 0.4, the page's own module does the jobs.
+    const owner = document.querySelector('meta[name="page-jobs-wasm"]') ? "page-jobs" : "page";
+    worker.postMessage({ module: address(`${owner}-module`), wasm: address(`${owner}-wasm`), catalogue, words: "", job, files: [] });
   });
 }

@@ -58,6 +58,8 @@ function linkAssets() {
     // A host that compresses does not tell the size that the progress bar needs.
     writeMeta("page-wasm-bytes", statSync(inSite(wasm)).size),
     writeMeta("page-worker", base + addHash("worker.js")),
+    writeMeta("page-jobs-module", base + addHash("jobs.js")),
+    writeMeta("page-jobs-wasm", base + addHash("jobs_bg.wasm", "jobs")),
     writeMeta("page-trials-module", base + addHash("trials.js")),
     writeMeta("page-trials-wasm", base + addHash("trials_bg.wasm", "trials")),
     writeMeta("page-write", `${addHash("sandbox", "write")}/write`),
@@ -74,7 +76,7 @@ function writeServiceWorker() {
 }
 
 if (profile === "release") {
-  for (const glue of ["page.js", "trials.js", "sandbox/judge.js"].map(inSite)) writeFileSync(glue, minify(glue));
+  for (const glue of ["page.js", "jobs.js", "trials.js", "sandbox/judge.js"].map(inSite)) writeFileSync(glue, minify(glue));
   execFileSync(process.execPath, ["tools/licences.mjs", "site", inSite("LICENSES.txt")], { stdio: "inherit" });
 }
 const html = readFileSync(inSite("index.html"), "utf8").replaceAll(/\s*<!--.*?-->/g, "");

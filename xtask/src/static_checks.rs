@@ -17,7 +17,7 @@ pub fn check(options: &TaskArguments) -> TaskResult {
         setup::wasm_target()?;
     }
     let checks: [NamedSubtask; 18] = [
-        ("versions agree", versions_agree),
+        ("versions agree", || wasm_tool_versions::read().map(drop)),
         ("lock files", check_lockfiles),
         ("layers", layer_check::check),
         ("cycles", import_cycles::check),
@@ -58,20 +58,6 @@ pub fn check(options: &TaskArguments) -> TaskResult {
         }
     }
     if failed.is_empty() { Ok(()) } else { Err(format!("to be mended: {}.", failed.join("; "))) }
-}
-
-/// Checks that the project's files pin the same wasm-bindgen. Another version on the PATH is only mentioned,
-/// since we install our own.
-fn versions_agree() -> TaskResult {
-    let wanted = wasm_tool_versions::read()?.wasm_bindgen;
-    match setup::tool_version("wasm-bindgen".as_ref()) {
-        Some(found) if found != wanted => println!(
-            "xtask: wasm-bindgen on PATH is {found}; plain `trunk serve` needs {wanted}: \
-             `cargo install wasm-bindgen-cli@{wanted}`."
-        ),
-        _ => {}
-    }
-    Ok(())
 }
 
 /// Checks that every Cargo.lock is up to date. Otherwise cargo would choose new versions, or fail under
@@ -135,23 +121,23 @@ fn run_lint_script(script: &str) -> TaskResult {
 
 fn clippy_native() -> TaskResult {
     let mut clippy = cargo();
-    clippy.args(["clippy", "--quiet", "--workspace", "--all-targets", "--features", "bench,cli,page,npm"]);
+    clippy.args(["clippy", "--workspace", "--all-targets", "--features", "bench,cli,page,npm"]);
     run(clippy.args(["--", "-D", "warnings"]))
 }
 
 /// Runs clippy on the code that is built for WebAssembly: the page, the npm package and the browser tests.
 fn clippy_wasm() -> TaskResult {
     let mut clippy = cargo();
-    clippy.args(["clippy", "--quiet", "--features", "page,npm"]).args(setup::FOR_WASM);
+    clippy.args(["clippy", "--features", "page,npm"]).args(setup::FOR_WASM);
     run(clippy.args([
-        "--lib", "--bin", "page", "--bin", "judge", "--bin", "trials", "--test", "browser", "--", "-D",
-        "warnings",
+        "--lib", "--bin", "page", "--bin", "jobs", "--bin", "judge", "--bin", "trials", "--test", "browser",
+        "--", "-D", "warnings",
     ]))
 }
 
 /// Runs rustdoc with the features of the page and the npm package, so that it covers every module.
 fn docs() -> TaskResult {
     let mut doc = cargo();
-    doc.args(["doc", "--quiet", "--no-deps", "--lib", "--features", "page,npm"]).args(setup::FOR_WASM);
+    doc.args(["doc", "--no-deps", "--lib", "--features", "page,npm"]).args(setup::FOR_WASM);
     run(doc.args(["--package", "wavetank*"]).env("RUSTDOCFLAGS", "-D warnings"))
 }

@@ -63,7 +63,7 @@ pub fn start_export(
             },
             JobUpdate::Writing { at_us } => progress.emit(at_us),
             JobUpdate::Written => finish(blob_from_parts(&parts, &kind).map_err(|_| out_of_memory_message())),
-            JobUpdate::Failed(why) => finish(Err(why)),
+            JobUpdate::Failed(why) | JobUpdate::WorkerFailed(why) => finish(Err(why)),
             _ => {}
         };
 

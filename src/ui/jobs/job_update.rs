@@ -53,6 +53,8 @@ pub enum JobUpdate {
     Measured(Vec<TrialOutcome>),
     /// The job failed, with this message.
     Failed(String),
+    /// The worker could not be loaded, or broke down. The same job may succeed at another attempt.
+    WorkerFailed(String),
 }
 
 /// The grades of a class.

@@ -1,5 +1,5 @@
-//! Both ends of the web worker. The worker loads the page's own WebAssembly module, which finds no window and
-//! waits for a job, or else the module of trials. Jobs and updates are sent as JSON.
+//! Both ends of the web worker, which loads the module of jobs (`src/bin/jobs.rs`) or that of trials. Jobs and
+//! updates are sent as JSON.
 
 use super::job_runner::{self, WorkerJob};
 use super::job_update::JobUpdate;
@@ -57,9 +57,14 @@ impl WorkerHandle {
     pub fn start(job: &WorkerJob, files: &[File], report: Box<dyn Fn(JobUpdate)>) -> Option<WorkerHandle> {
         let language = if job.is_for_programs() { &ENGLISH } else { PageLanguage::current() };
         let catalogue = language.meta_name();
-        let assets = [("module", "page-module"), ("wasm", "page-wasm"), ("catalogue", catalogue.as_str())];
+        // A page that was built around `ui::start` is its own worker.
+        let (module, wasm) = match dom::read_meta("page-jobs-wasm") {
+            Some(_) => ("page-jobs-module", "page-jobs-wasm"),
+            None => ("page-module", "page-wasm"),
+        };
+        let assets = [("module", module), ("wasm", wasm), ("catalogue", catalogue.as_str())];
         let Ok(worker) = pack(job, files).and_then(|message| spawn(&message, &assets)) else {
-            report(JobUpdate::Failed(say!("run-no-worker").into()));
+            report(JobUpdate::WorkerFailed(say!("run-no-worker").into()));
             return None;
         };
         Some(WorkerHandle::listen_to(worker, report))
@@ -82,19 +87,16 @@ impl WorkerHandle {
 
         let report_error = Rc::clone(&report);
         let on_message = listen(&worker, "message", move |event: &MessageEvent| {
-            let text = event.data().as_string().unwrap_or_default();
+            let data = event.data();
+            let Some(text) = data.as_string() else { return report(read_failure(&data)) };
             report(serde_json::from_str(&text).unwrap_or_else(|why| {
-                JobUpdate::Failed(say!("run-worker-unreadable", why = why.to_string()).into())
+                JobUpdate::WorkerFailed(say!("run-worker-unreadable", why = why.to_string()).into())
             }));
         });
 
         let on_error = listen(&worker, "error", move |event: &Event| {
             event.prevent_default();
-            fetch::report_missing();
-            // A failed download gives an event without a message.
-            let why = get_property(event, "message").as_string();
-            let why = why.unwrap_or_else(|| say!("run-worker-not-loaded", file = FILE).into());
-            report_error(JobUpdate::Failed(say!("run-worker-failed", why).into()));
+            report_error(read_failure(event));
         });
 
         WorkerHandle { worker, _listeners: [on_message, on_error] }
@@ -110,6 +112,19 @@ impl Drop for WorkerHandle {
     fn drop(&mut self) {
         self.worker.terminate();
     }
+}
+
+/// Words an error event, or an error that `static/worker.js` has caught.
+fn read_failure(error: &JsValue) -> JobUpdate {
+    if let Some(why) = get_property(error, "message").as_string() {
+        return JobUpdate::WorkerFailed(say!("run-worker-failed", why).into());
+    }
+
+    // A new deployment may have removed the worker's files.
+    fetch::report_missing();
+    // A failed download of the worker's own script gives an event that says nothing.
+    let why = get_property(error, "notLoaded").as_string().unwrap_or(FILE.into());
+    JobUpdate::WorkerFailed(say!("run-worker-not-loaded", why).into())
 }
 
 /// Starts a worker with its first message. Each asset is a field to add, and the `<meta>` element with its address.

@@ -24,19 +24,30 @@ use gloo_timers::future::TimeoutFuture;
 /// How long the start waits for the tab's stored run.
 const STORAGE_WAIT_MS: u32 = 5000;
 
-/// The entry point: creates the run store, and mounts the components into `#app`. In a web worker, waits for
-/// jobs instead.
+/// The entry point of a module that is both the page and its worker. In a window it mounts the page into `#app`,
+/// and in a web worker it waits for jobs.
 pub fn start() {
-    // `tests/page/lib.mjs` collects these lines.
-    i18n::record_with(|name| web_sys::console::debug_1(&["said ", name].concat().into()));
-    if web_sys::window().is_none() {
-        return worker::serve();
-    }
+    if web_sys::window().is_some() { start_page() } else { start_worker() }
+}
 
+/// Waits for jobs. A module that calls only this has none of the page's components.
+pub fn start_worker() {
+    log_message_coverage();
+    worker::serve();
+}
+
+/// Creates the run store, and mounts the components into `#app`. A module that calls only this has none of the jobs' code.
+pub fn start_page() {
+    log_message_coverage();
     language::init();
     panic_screen::install_panic_hook();
     ColourTheme::from_name(user_preferences::read("theme").as_deref()).apply();
     wasm_bindgen_futures::spawn_local(open(saved_runs::run_id_to_resume()));
+}
+
+/// `tests/page/lib.mjs` collects these lines.
+fn log_message_coverage() {
+    i18n::record_with(|name| web_sys::console::debug_1(&["said ", name].concat().into()));
 }
 
 /// Starts the page once its run is ready. After a reload, it continues the tab's run.

@@ -72,7 +72,7 @@ pub fn describe_outcome(task: &BackgroundJobStatus) -> Option<String> {
         JobUpdate::Hunted(sums, None) => {
             say!("panel-hunt-none", runs = sums.runs, minutes = sums.seconds / 60).into()
         }
-        JobUpdate::Failed(sentence) => sentence.clone(),
+        JobUpdate::Failed(sentence) | JobUpdate::WorkerFailed(sentence) => sentence.clone(),
         _ => return None,
     })
 }

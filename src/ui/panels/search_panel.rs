@@ -65,7 +65,7 @@ const HELD_BY_RPC: u32 = 1;
 /// The default limit of messages in flight if a step is one message, where all messages count.
 const HELD_BY_MESSAGE: u32 = 4;
 
-/// A search's rate is shown only after this many milliseconds. Before that, starting the worker dominates.
+/// A search's rate is shown only after this many milliseconds. Before that, it is too inexact.
 const RATE_MS_MIN: f64 = 1000.0;
 
 /// The search form's values, which outlive the panel.
@@ -260,7 +260,9 @@ pub(super) fn draw_search_status(run_store: &RunStore, task: &BackgroundJobStatu
         Some(JobUpdate::NotFound(sentence)) => {
             html! { <p role="status" class="search-result">{ sentence }</p> }
         }
-        Some(JobUpdate::Failed(sentence)) => html! { <p role="alert" class="trouble">{ sentence }</p> },
+        Some(JobUpdate::Failed(sentence) | JobUpdate::WorkerFailed(sentence)) => {
+            html! { <p role="alert" class="trouble">{ sentence }</p> }
+        }
         Some(_) => html! {},
     }
 }

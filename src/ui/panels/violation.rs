@@ -16,6 +16,7 @@ use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::report_error;
+use crate::ui::widgets::retry::draw_retry;
 use yew::prelude::*;
 
 /// Reports the violated properties until the user dismisses them.
@@ -132,6 +133,10 @@ pub fn ShrinkPanel() -> Html {
     let actions = whole.actions.len();
     let leave = clone!([run_store], move |_: MouseEvent| job_manager::cancel(&run_store));
 
+    let job = task.job.clone();
+    let retry =
+        Callback::from(clone!([run_store], move |()| job_manager::start(&run_store, WorkerJob::clone(&job))));
+
     let sentence = match (task.result.as_deref(), task.shrink_progress) {
         (None, None) => say!("panel-shrinking", actions).into(),
         (None, Some(so_far)) => {
@@ -157,8 +162,12 @@ pub fn ShrinkPanel() -> Html {
 
     html! {
         <section class="panel shrink" aria-label={say!("panel-shrink-panel").to_string()}>
-            // The progress changes too often for a screen reader, so announce only the result.
-            <p role={found.is_some().then_some("status")}>{ sentence }</p>
+            if let Some(JobUpdate::WorkerFailed(why)) = task.result.as_deref() {
+                { draw_retry(why, retry) }
+            } else {
+                // The progress changes too often for a screen reader, so announce only the result.
+                <p role={found.is_some().then_some("status")}>{ sentence }</p>
+            }
             <div class="actions">
                 if let Some(recording) = found { <button type="button" class="button primary" onclick={move |_: MouseEvent| show(&recording)}>{ say!("panel-shrunk-show").into_html() }</button> }
                 <button type="button" class="button" onclick={leave}>{ (if task.result.is_some() { say!("panel-shrunk-leave") } else { say!("panel-cancel") }).into_html() }</button>

@@ -11,6 +11,7 @@ pub mod menu;
 pub mod notices;
 pub mod nowrap_durations;
 pub mod popover;
+pub mod retry;
 pub mod setting_rows;
 pub mod share_link_field;
 pub mod tabs;

@@ -53,6 +53,7 @@ own-flaws-title = { $opened ->
    *[no] { $file } can't be opened
 }
 own-flaws-close = Close this list
+own-not-checked = { $file } has not been checked. { $why }
 
 ## Recording a lesson
 

@@ -681,7 +681,7 @@ run-file-unreadable = The file could not be read. Choose it again.
 # The worker, which searches, shrinks and exports. Bounds are called as in the form of the search.
 run-not-a-job = The worker could not read its job: { $why }.
 run-no-worker = The worker could not be started. Check that the browser allows workers.
-run-worker-not-loaded = { $file } could not be loaded
+run-worker-not-loaded = The background worker could not be loaded ({ $why }). Check your connection.
 run-worker-failed = The worker failed ({ $why }). Your run is not affected. Try again.
 run-worker-unreadable = The worker's answer could not be read: { $why }.
 

@@ -49,6 +49,7 @@ own-flaws-title = { $opened ->
    *[no] 无法打开 { $file }
 }
 own-flaws-close = 关闭此列表
+own-not-checked = { $file } 尚未检查。{ $why }
 
 ## 录制课程
 

@@ -599,7 +599,7 @@ run-file-unreadable = 无法读取文件。请重新选择。
 
 run-not-a-job = 后台线程无法读取任务：{ $why }。
 run-no-worker = 无法启动后台线程。请检查浏览器是否允许 Web Worker。
-run-worker-not-loaded = 无法加载 { $file }
+run-worker-not-loaded = 无法加载后台线程（{ $why }）。请检查网络连接。
 run-worker-failed = 后台线程失败（{ $why }）。你的运行不受影响。请重试。
 run-worker-unreadable = 无法读取后台线程的答复：{ $why }。
 

@@ -69,7 +69,7 @@ impl TrialWorkerPool {
     fn receive(self: &Rc<Self>, worker: usize, update: JobUpdate) {
         match update {
             JobUpdate::Measured(outcomes) => self.schedule.borrow_mut().receive(worker, outcomes),
-            JobUpdate::Failed(why) => return self.fail(why),
+            JobUpdate::Failed(why) | JobUpdate::WorkerFailed(why) => return self.fail(why),
             _ => return,
         }
         self.keep_busy();

@@ -11,6 +11,7 @@ use crate::ui::runs::address_bar;
 use crate::ui::state::setup::url_query;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::html_builders::{element, join, list, print_only, table, wrap_in_element};
+use crate::ui::widgets::retry::draw_retry;
 use crate::ui::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};
 use yew::prelude::*;
 
@@ -25,11 +26,12 @@ pub struct StateAnalysisPanelProps {
 /// The state as it was read, and the questions with their answers.
 #[component]
 pub fn StateAnalysisPanel(props: &StateAnalysisPanelProps) -> Html {
-    let update = use_job(WorkerJob::Sheet(props.state.clone()), Vec::new());
+    let (update, retry) = use_job(WorkerJob::Sheet(props.state.clone()), Vec::new());
     let is_printing = use_printing();
     let (rows, remarks) = match &*update {
         JobUpdate::Table(rows, remarks) => (rows, remarks),
         JobUpdate::Failed(why) => return join(vec![element("p", why), props.children.clone()]),
+        JobUpdate::WorkerFailed(why) => return join(vec![draw_retry(why, retry), props.children.clone()]),
         _ => return element("p", &say!("sheet-working").to_string()),
     };
 

@@ -31,7 +31,9 @@ pub fn LinearizabilityCheckPanel(props: &LinearizabilityCheckPanelProps) -> Html
         Some(JobUpdate::Judged(judged)) => {
             html! { <LinearizabilityVerdictPanel judged={(**judged).clone()} name={props.name.clone()} /> }
         }
-        Some(JobUpdate::Failed(why)) => html! { <p class="trouble" role="alert">{ why }</p> },
+        Some(JobUpdate::Failed(why) | JobUpdate::WorkerFailed(why)) => {
+            html! { <p class="trouble" role="alert">{ why }</p> }
+        }
         update => {
             let LinearizabilityJobProgress { judged, keys, steps } =
                 if let Some(JobUpdate::Judging(at)) = update {

@@ -17,6 +17,7 @@ mod term_history;
 pub use store::ImportTask;
 
 use crate::i18n::say;
+use crate::ui::browser::hooks::clone;
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::jobs::worker::WorkerHandle;
 use crate::ui::state::hooks::{use_page, use_store};
@@ -27,6 +28,7 @@ use crate::ui::state::store::StoreRef;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::file_picker::file_pickers;
 use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
+use crate::ui::widgets::retry::draw_retry;
 use linearizability_check::LinearizabilityCheckPanel;
 use log_viewer::ClusterLogViewer;
 use std::rc::Rc;
@@ -79,12 +81,13 @@ pub fn ImportDialog() -> Html {
     let state = store.read();
     let mut parts = Vec::new();
     for (index, task) in state.tasks.iter().enumerate() {
+        let retry = Callback::from(clone!([store], move |()| store.update(|store| store.retry(index))));
         let store = Rc::clone(&store);
         let restart = Callback::from(move |parameter| store.update(|store| store.restart(index, parameter)));
         parts.push(if task.is_history() {
             draw_history(task, state.tasks.len() == 1, restart, on_close.clone())
         } else {
-            draw_logs(task, &restart)
+            draw_logs(task, &restart, retry)
         });
     }
     if parts.is_empty() {
@@ -139,7 +142,7 @@ fn draw_history(
 
     let verdict = match &task.job_update {
         Some(JobUpdate::Judged(report)) => report.title.clone(),
-        Some(JobUpdate::Failed(_)) => say!("history-not-checked").into(),
+        Some(JobUpdate::Failed(_) | JobUpdate::WorkerFailed(_)) => say!("history-not-checked").into(),
         _ => say!("history-reading").into(),
     };
     html! {
@@ -150,8 +153,8 @@ fn draw_history(
     }
 }
 
-fn draw_logs(task: &ImportTask<File>, restart: &Callback<Option<String>>) -> Html {
-    let status = task.job_update.as_ref().map(draw_status);
+fn draw_logs(task: &ImportTask<File>, restart: &Callback<Option<String>>, retry: Callback<()>) -> Html {
+    let status = task.job_update.as_ref().map(|update| draw_status(update, retry));
     match &task.views {
         Some(views) => {
             html! { <ClusterLogViewer views={Rc::clone(views)} seek={restart.reform(Some)} {status} /> }
@@ -160,7 +163,7 @@ fn draw_logs(task: &ImportTask<File>, restart: &Callback<Option<String>>) -> Htm
     }
 }
 
-fn draw_status(update: &JobUpdate) -> Html {
+fn draw_status(update: &JobUpdate, retry: Callback<()>) -> Html {
     match update {
         JobUpdate::Reading { percent } => html! {
             <p class="foreign-reading" role="status">
@@ -169,6 +172,7 @@ fn draw_status(update: &JobUpdate) -> Html {
             </p>
         },
         JobUpdate::Failed(why) => html! { <p class="trouble foreign-failure" role="status">{ why }</p> },
+        JobUpdate::WorkerFailed(why) => draw_retry(why, retry),
         _ => Html::default(),
     }
 }

@@ -64,6 +64,12 @@ impl<F> ImportScreenStore<F> {
         if let WorkerJob::Open(old) | WorkerJob::Judge(_, old) = &mut task.job {
             *old = parameter;
         }
+        self.retry(index);
+    }
+
+    /// Repeats a task as it is.
+    pub fn retry(&mut self, index: usize) {
+        let Some(task) = self.tasks.get_mut(index) else { return };
         task.job_update = Some(JobUpdate::Reading { percent: 0 });
         self.revision += 1;
     }

@@ -36,7 +36,9 @@ fn result(run_store: &RunStore) -> Option<LocalizedText> {
     (wanted.from == Some(run_store.recording())).then(|| match task.result.as_deref() {
         None => say!("learn-distance-searching"),
         Some(JobUpdate::Found(found)) => say!("learn-distance", count = found.marks.len()),
-        Some(JobUpdate::Failed(why)) => say!("learn-distance-failed", why = why.as_str()),
+        Some(JobUpdate::Failed(why) | JobUpdate::WorkerFailed(why)) => {
+            say!("learn-distance-failed", why = why.as_str())
+        }
         Some(_) => say!("learn-distance-unknown"),
     })
 }

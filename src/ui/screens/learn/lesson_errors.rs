@@ -10,6 +10,7 @@ use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::retry::draw_retry;
 use yew::prelude::*;
 
 #[component]
@@ -41,7 +42,7 @@ struct LessonValidationProps {
 #[component]
 fn LessonValidation(props: &LessonValidationProps) -> Html {
     let page = use_page();
-    let update = use_job(WorkerJob::Lesson(props.text.clone()), Vec::new());
+    let (update, retry) = use_job(WorkerJob::Lesson(props.text.clone()), Vec::new());
     match &*update {
         JobUpdate::Lesson(errors) if !errors.is_empty() => draw_errors(&page, &props.file, errors, true),
         JobUpdate::CheckingLesson { percent } => html! {
@@ -50,6 +51,11 @@ fn LessonValidation(props: &LessonValidationProps) -> Html {
                 <progress max="100" value={percent.to_string()} />
             </label>
         },
+        // Silence would mean that the lesson has no errors.
+        JobUpdate::Failed(why) | JobUpdate::WorkerFailed(why) => {
+            let why = say!("own-not-checked", file = props.file.as_str(), why = why.as_str());
+            html! { <div class="panel slow-check">{ draw_retry(&why.to_string(), retry) }</div> }
+        }
         _ => Html::default(),
     }
 }

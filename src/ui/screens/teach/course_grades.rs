@@ -82,9 +82,10 @@ pub struct CourseGradesProps {
 /// Grades the lessons in the files, and offers to test the servers.
 #[component]
 pub fn CourseGrades(props: &CourseGradesProps) -> Html {
-    match &*use_job(props.job.clone(), props.files.clone()) {
+    let (update, retry) = use_job(props.job.clone(), props.files.clone());
+    match &*update {
         JobUpdate::Marked(sheet) => html! { <CourseMarks sheet={Rc::new(MarkSheet::clone(sheet))} /> },
-        update => html! { <div role="status">{ draw_progress(update) }</div> },
+        update => html! { <div role="status">{ draw_progress(update, retry) }</div> },
     }
 }
 

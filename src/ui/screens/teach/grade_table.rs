@@ -6,6 +6,7 @@ use crate::ui::browser::files;
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::html_builders::{join, list, table, wrap_in_element};
+use crate::ui::widgets::retry::draw_retry;
 use js_sys::Uint8Array;
 use yew::prelude::*;
 
@@ -15,13 +16,14 @@ fn save(bytes: &[u8], name: &str) {
 }
 
 /// Draws the state of a grading job that has no result.
-pub fn draw_progress(update: &JobUpdate) -> Html {
+pub fn draw_progress(update: &JobUpdate, retry: Callback<()>) -> Html {
     match update {
         JobUpdate::Reading { percent } => {
             let label = say!("grade-working").to_string();
             html! { <progress max="100" value={percent.to_string()} aria-label={label} /> }
         }
         JobUpdate::Failed(why) => wrap_in_element("p", "trouble", why.clone().into()),
+        JobUpdate::WorkerFailed(why) => draw_retry(why, retry),
         _ => Html::default(),
     }
 }

@@ -156,13 +156,13 @@ struct LessonGradesProps {
 #[component]
 fn LessonGrades(props: &LessonGradesProps) -> Html {
     let page = use_page();
-    let update = use_job(props.job.clone(), props.files.clone());
+    let (update, retry) = use_job(props.job.clone(), props.files.clone());
     let (status, details) = match &*update {
         JobUpdate::Graded(sheet) => {
             let results = draw_results(&sheet.rows, SUMMARY_COLUMNS, &sheet.marks, &sheet.remarks);
             (element("p", &sheet.summary), join(vec![draw_addresses(&page, &props.job, sheet), results]))
         }
-        update => (draw_progress(update), Html::default()),
+        update => (draw_progress(update, retry), Html::default()),
     };
     html! { <><div role="status">{ status }</div>{ details }</> }
 }

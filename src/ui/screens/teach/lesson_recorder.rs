@@ -406,6 +406,9 @@ fn draw_challenge(
             html! { <span role="status">{ say!("studio-shortest").into_html() }</span> }
         }
         Some((_, Some(JobUpdate::Failed(why)))) => html! { <span role="alert">{ why }</span> },
+        Some((_, Some(JobUpdate::WorkerFailed(why)))) => html! {
+            <span role="alert">{ why }{ " " }{ page_button(page, "retry", say!("panel-try-again"), "small", search_shorter_solution) }</span>
+        },
         Some(_) => Html::default(),
     };
 
