@@ -26,6 +26,8 @@
 //! | read the logs of real systems, or write files for other tools | [`import`], [`export`] |
 //! | run typed commands and lessons | [`console`], [`learn`] |
 //!
+//! The repository has three short programs: `cargo run --example partition`, `search` or `node_loop`.
+//!
 //! This crate re-exports the engine's crates (`wavetank-*`). Depend on it alone: only its paths stay the same between releases.
 //!
 //! | feature | adds |
@@ -33,16 +35,19 @@
 //! | `cli` (default) | the program `wavetank` |
 //! | `js`, `npm` | bindings for JavaScript, and the class of the npm package |
 //! | `page` | the page |
-//! | `external-catalog` | the page without built-in messages; it fetches them |
+//! | `no-catalog` | leaves the messages out; supply them with [`i18n::add`] |
+//! | `external-catalog` | `page` and `no-catalog`: the page fetches its messages |
 
 #![forbid(unsafe_code)]
 #![warn(missing_docs)]
 
+#[cfg(not(feature = "no-catalog"))]
+mod chinese;
 mod compat;
 
 #[doc(inline)]
 pub use {
-    wavetank_base::{collections, file_type, i18n},
+    wavetank_base::{collections, file_type},
     wavetank_explain::{layout, why_questions},
     wavetank_explore as explore,
     wavetank_formats::{export, import},
@@ -65,6 +70,16 @@ pub mod explain {
 
     #[doc(hidden)]
     pub use crate::compat::explain::*;
+}
+
+/// Translatable text: the code chooses a message, and a catalogue words it. English is built in, and
+/// [`set_catalogue`](i18n::set_catalogue) selects another language.
+pub mod i18n {
+    #[doc(inline)]
+    pub use wavetank_base::i18n::*;
+
+    #[cfg(not(feature = "no-catalog"))]
+    pub use crate::chinese::CHINESE;
 }
 
 /// A run as data: its world and checker, its trace, its recording and its branches. [`Run`](timeline::Run) is the way in.

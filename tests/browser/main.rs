@@ -7,6 +7,8 @@
 mod broken_rule_replays;
 mod broken_rules;
 mod determinism;
+#[path = "../../crates/base/src/i18n/english_catalogue.rs"]
+mod english_catalogue;
 #[path = "../common/golden_fault_runs.rs"]
 mod golden_fault_runs;
 #[path = "../common/golden_links.rs"]

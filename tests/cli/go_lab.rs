@@ -53,6 +53,7 @@ mod slow {
     use std::fs;
 
     #[test]
+    #[ignore = "slow"]
     fn a_failure_is_short_the_same_on_any_threads_and_repeated_by_its_command() {
         let folder = folder("lab-failure");
         let run = |arguments: &[&str]| {
@@ -90,6 +91,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_pass_ends_with_what_was_not_tested() {
         let lab = file("tests/lab");
         let CommandOutput { code, out, .. } =
@@ -102,6 +104,7 @@ mod slow {
 
     #[cfg(unix)]
     #[test]
+    #[ignore = "slow"]
     fn a_finding_is_printed_before_ctrl_c_ends_the_search() {
         use std::io::{BufRead, BufReader};
         let mut test = command(&[
@@ -134,6 +137,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn code_that_cannot_run_is_refused_with_its_line_and_left_as_it_is() {
         let folder = folder("lab-refused");
         let head = "package raft\nimport \"labrpc\"\n";

@@ -247,6 +247,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn the_javascript_solution_passes_the_stages_with_step_tests() {
         let folder = folder("javascript-solution");
         in_folder(&folder, "new js");
@@ -260,6 +261,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_handler_that_misbehaves_is_named_with_its_input_and_line() {
         let cases = [
             ("while True: pass", "did not return in time"),
@@ -284,6 +286,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn fault_runs_are_sharded_and_merged_without_the_guests_code() {
         let folder =
             python("shards", &SOLUTION.replace("and self.term_at(index) != entry.term:", "and m.term > 1:"));

@@ -109,6 +109,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn no_acknowledged_write_is_lost_through_kills_and_restarts() {
         let (folder, port) = (python("udp-kills", &trusting_solution()), free_ports(21_000));
         let start = |slot: usize| Some(ServerProcess::start(&folder, &format!("S{}", slot + 1), port));

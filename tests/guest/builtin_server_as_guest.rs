@@ -203,6 +203,7 @@ mod slow {
     use wavetank_guest::{CourseStage, GuestTestSuite};
 
     #[test]
+    #[ignore = "slow"]
     fn our_server_passes_with_each_option() {
         let plain = Options::default();
         let all = [
@@ -234,6 +235,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_rule_that_is_switched_off_is_named() {
         use Rule::*;
         let rules = [

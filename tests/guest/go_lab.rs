@@ -105,6 +105,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn each_bug_is_named_in_its_part_and_its_run_replays() {
         for (name, part, checks) in variants("bug") {
             let GuestTestFailure { verdict, run, faults, remarks, .. } = fail(name, part);
@@ -146,6 +147,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn no_habit_is_an_error() {
         let correct = ("", GoLabPart::A, vec!["-"]);
         for (nth, (name, first, notes)) in (0..).zip(variants("habit").into_iter().chain([correct])) {
@@ -177,6 +179,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_black_box_still_shows_two_leaders_and_different_commands() {
         for (name, part, run_number, property) in [
             ("voteClearedInTerm", GoLabPart::A, 71, "Election Safety"),
@@ -197,6 +200,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_split_vote_shows_an_unsaved_vote_of_a_black_box_within_a_few_runs() {
         let tested =
             with_suite("voteNotSaved", &[("log", "nowhere")], |suite| test(suite, GoLabPart::C, 3..4));
@@ -204,6 +208,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_violation_leads_with_its_cause_and_names_none_without_evidence() {
         let tested = with_suite("voteNotSaved", &[], |suite| test(suite, GoLabPart::C, 3..4));
         let GuestTestFailure { verdict, script, .. } = tested.outcome.failure.unwrap();
@@ -219,6 +224,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn prints_appear_at_their_steps_and_change_nothing() {
         let [quiet, printing] = ["LAB_PRINTS=", "LAB_PRINTS=1"].map(|prints| {
             with_program(&SERVER, &["LAB_VARIANT=panicsOnShortLog", prints], &[], |suite| {
@@ -243,6 +249,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn an_endless_exchange_ends_early_and_shows_all_logs() {
         let tested = with_suite("retriesForEver", &[], |suite| test(suite, GoLabPart::B, 0..1));
         assert!(tested.outcome.steps < 100_000, "{}", tested.outcome.steps);
@@ -254,6 +261,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_recording_has_the_snapshots_and_no_violation_that_the_servers_did_not_commit() {
         let failure = fail("oldEntriesAfterSnapshot", GoLabPart::D);
         assert!(failure.whole_run.contains("reads nothing from applyCh for up to "));
@@ -272,6 +280,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn unusual_names_and_the_newest_skeleton_are_understood() {
         let copy = Path::new(env!("CARGO_TARGET_TMPDIR")).join("renamed-lab/raft");
         std::fs::create_dir_all(&copy).unwrap();
@@ -310,6 +319,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_field_that_means_something_else_leads_to_no_accusation() {
         for (field, path, why) in [
             ("commitIndex", "base", "its commitIndex does not fit"),

@@ -111,6 +111,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn legal_variants_pass() {
         for (seed, variant) in (0..).zip(variants()) {
             let start = process(&variant.command());
@@ -126,6 +127,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn legal_variants_pass_in_other_styles() {
         let drills = if is_long() { 20 } else { 2 };
         for (nth, variant) in variants().iter().enumerate() {
@@ -140,6 +142,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn each_mistake_is_named_in_its_own_stage_with_a_short_script() {
         let (mistakes, seeds) = (mistakes(), 0..if is_long() { 10 } else { 1 });
         let results =
@@ -155,6 +158,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn no_earlier_stage_blames_something_else() {
         for mistake in mistakes().iter().step_by(if is_long() { 1 } else { 20 }) {
             let start = process(&mistake.command());
@@ -173,6 +177,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn mistakes_get_the_same_verdict_in_other_styles() {
         let mistakes = mistakes();
         // Mistakes with timers are always tried with polling too, since polling changes how they show.
@@ -187,6 +192,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_habit_is_a_note_unless_the_tests_are_strict() {
         for (nth, habit) in habits().iter().enumerate() {
             let SolutionPatch { name, checks, stage: Some(own), .. } = habit else {
@@ -209,6 +215,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn clusters_with_a_habit_get_through_fault_runs() {
         for (nth, habit) in (1..).zip(habits()) {
             let start = process(&habit.command());

@@ -46,7 +46,7 @@ test("a page imports the package, elects, breaks, rewinds, and gets errors with 
       try {
         return run.act({ explode: "S1" });
       } catch (error) {
-        return [error instanceof WavetankError, error.code];
+        return [error instanceof WavetankError, error.code, error.message];
       }
     })();
     return { elected, digest, broken: [broken.digest(), broken.check()[0].property], back: back[2], error };
@@ -57,6 +57,7 @@ test("a page imports the package, elects, breaks, rewinds, and gets errors with 
   run.runUntil("leaders = 1");
   run.runFor(1000);
   const broken = Simulation.from(recording);
+  assert.throws(() => run.act({ explode: "S1" }), { message: seen.error.pop() });
   assert.deepEqual(seen, {
     elected: true,
     digest: run.digest(),

@@ -83,12 +83,12 @@ function describeCrate(crate) {
 export function listCrates(root, target, feature) {
   const flags = ["--locked", "--color=never", "--no-default-features", `--features=${feature}`];
 
-  // `cargo metadata` merges the features of the whole workspace and its tests, so only `cargo tree` knows what is linked.
-  const tree = run("cargo", ["tree", ...flags, `--target=${target}`, "--edges=normal,no-proc-macro", "--prefix=none"], root);
-  const linked = new Set(tree.match(/^\S+ v\S+/gm));
-
-  /** @type {{ packages: Crate[], workspace_members: string[] }} */
+  /** @type {{ packages: Crate[], workspace_members: string[], resolve: { root: string } }} */
   const metadata = JSON.parse(run("cargo", ["metadata", ...flags, `--filter-platform=${target}`, "--format-version=1"], root));
+
+  // `cargo metadata` merges the features of the whole workspace and its tests, so only `cargo tree` knows what is linked.
+  const selection = [`--package=${metadata.resolve.root}`, `--target=${target}`, "--edges=normal,no-proc-macro"];
+  const linked = new Set(run("cargo", ["tree", ...flags, ...selection, "--prefix=none"], root).match(/^\S+ v\S+/gm));
   return [...linked].toSorted().flatMap((label) => {
     const crate = metadata.packages.find(({ name, version }) => `${name} v${version}` === label);
     if (!crate) throw new Error(`cargo metadata does not list the crate ${label}.`);

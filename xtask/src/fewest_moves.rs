@@ -16,7 +16,7 @@ const PAR: &str = "par: ";
 /// Searches for the fewest moves of every challenge, and corrects the lessons that state another number.
 pub fn update_lessons() -> TaskResult {
     // Building this test, which is run below, also builds the command line.
-    let test = ["test", "--quiet", "--features", "cli", "--test", "it", "learn::fewest_moves::"];
+    let test = ["test", "--test", "it", "learn::fewest_moves::"];
     run(cargo().args(test).arg("--no-run"))?;
     let program =
         repo_files::target_dir().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX));

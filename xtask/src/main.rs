@@ -8,6 +8,8 @@ mod browser_setup;
 mod campaign_doc_tests;
 mod compare_builds;
 mod doc_links;
+#[cfg(test)]
+mod engine_sharing;
 mod fewest_moves;
 mod import_cycles;
 mod imports;

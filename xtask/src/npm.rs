@@ -5,7 +5,7 @@ use crate::repo_files::{self, copy};
 use crate::setup::{self, WASM};
 use crate::subprocess::{TaskResult, cargo, command, run, run_timed_step};
 use crate::wasm_build_tools::BuildTool;
-use crate::{trunk, wasm_tool_versions};
+use crate::{message_catalogue, trunk, wasm_tool_versions};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -21,6 +21,9 @@ const COPIED: [(&str, &str); 5] = [
     ("LICENSE-MIT", "LICENSE-MIT"),
     ("LICENSE-APACHE", "LICENSE-APACHE"),
 ];
+
+/// Cargo's arguments that select the module's code.
+pub const SELECTION: [&str; 4] = ["--package", "wavetank", "--features", "npm,no-catalog"];
 
 /// Builds the page and the package. `--out` names a folder that gets a copy.
 pub fn npm(options: &TaskArguments) -> TaskResult {
@@ -49,6 +52,7 @@ pub fn build(page: &Path) -> TaskResult<PathBuf> {
         // Remove the files of earlier builds, which would otherwise be published too.
         let _ = fs::remove_dir_all(&folder);
         build_wasm_module(&folder)?;
+        repo_files::write(&folder.join("words.js"), &format_words_module()?)?;
         run(command("node").args(["tools/licences.mjs", "package"]).arg(folder.join("LICENSES.txt")))?;
         let manifest = repo_files::read("Cargo.toml")?;
         for name in TEMPLATES {
@@ -67,7 +71,7 @@ fn build_wasm_module(folder: &Path) -> TaskResult {
     // The crate type is given here and not in Cargo.toml, where it would make every other build produce a
     // cdylib too.
     let mut build = cargo();
-    build.args(["rustc", "--quiet", "--lib", "--crate-type", "cdylib", "--features", "npm"]);
+    build.args(["rustc", "--lib", "--crate-type", "cdylib"]).args(SELECTION);
     build.args(setup::FOR_WASM);
     run(build.arg("--release"))?;
     let built = repo_files::target_dir().join(WASM).join("release").join("wavetank.wasm");
@@ -77,6 +81,13 @@ fn build_wasm_module(folder: &Path) -> TaskResult {
     let wasm = folder.join("core_bg.wasm");
     // Higher optimisation levels take much longer, for about the same size and speed.
     run(command(BuildTool::WasmOpt.find_or_install()?).arg("-O1").arg(&wasm).arg("-o").arg(&wasm))
+}
+
+/// The English messages as a script, which any bundler follows.
+fn format_words_module() -> TaskResult<String> {
+    let words = message_catalogue::read_language(message_catalogue::ENGLISH)?.concat();
+    let escaped = words.replace('\\', "\\\\").replace('`', "\\`").replace("${", "\\${");
+    Ok(format!("export default `{escaped}`;\n"))
 }
 
 /// Rewrites the links of a page in docs/, so that they work from the package's root.
@@ -103,31 +114,6 @@ fn fill_template(text: &str, manifest: &str) -> TaskResult<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::subprocess::output;
-    use std::collections::BTreeMap;
-
-    /// Returns the features of each library in a WebAssembly build.
-    fn list_library_features(build: &str) -> BTreeMap<String, String> {
-        let mut tree = cargo();
-        tree.args(["tree", "--edges=normal", "--prefix=none", "--format={p}|{f}", "--features", build]);
-        let text = output(tree.arg("--color=never").args(setup::FOR_WASM)).unwrap();
-        let libraries = text.lines().filter(|line| !line.starts_with("wavetank") && !line.ends_with("(*)"));
-        libraries
-            .map(|line| line.split_once('|').unwrap())
-            .map(|(name, on)| (name.into(), on.into()))
-            .collect()
-    }
-
-    /// Otherwise Cargo compiles the optimised engine twice.
-    #[test]
-    fn the_package_and_the_judge_use_libraries_with_the_same_features() {
-        let [package, judge] = ["npm", "judge"].map(list_library_features);
-        let shared = Vec::from_iter(judge.keys().filter(|name| package.contains_key(*name)));
-        assert!(!shared.is_empty());
-        for name in shared {
-            assert_eq!(package[name], judge[name], "{name}");
-        }
-    }
 
     #[test]
     fn a_package_says_what_cargo_toml_says() {

@@ -10,15 +10,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The folder of the catalogues, with a subfolder for each language.
 const FOLDER: &str = "static/words";
-/// The folder whose Rust files list each language's built-in catalogue files.
-const BUILT_IN: &str = "crates/base/src/i18n";
 
 /// The arguments of messages, by the messages' names.
 type ArgumentsByMessage = BTreeMap<String, BTreeSet<String>>;
 
 /// Reads all sources and catalogues, and says where they differ.
 pub fn check() -> TaskResult {
-    let root = repo_files::root();
     let mut faults = Vec::new();
     let mut say_calls: Vec<(String, SayMacroCall)> = Vec::new();
     for (path, text) in repo_files::sources()? {
@@ -31,14 +28,7 @@ pub fn check() -> TaskResult {
     let referenced = names_in(&message_catalogue::read_language(ENGLISH)?.concat(), None, |_| true);
     english.retain(|name, _| !(name.starts_with('-') && referenced.contains(name)));
     faults.extend(differences(&say_calls, &english));
-    let built_in: String = repo_files::rust_files(BUILT_IN)?.into_iter().map(|(_, text)| text).collect();
     for code in message_catalogue::languages()? {
-        for path in repo_files::files_in(&root.join(FOLDER).join(&code), ".ftl") {
-            let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-            if !built_in.contains(&format!("/{code}/{name}\"")) {
-                faults.push(format!("{BUILT_IN} has no list with {code}/{name}."));
-            }
-        }
         if code != ENGLISH {
             read_language(&code, &mut faults)?;
             let (english, other) = (

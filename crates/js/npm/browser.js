@@ -1,7 +1,9 @@
 // For browsers: the module is fetched from beside this file, and ready when the import is.
 
-import init from "./core.js";
+import init, { addWords } from "./core.js";
+import words from "./words.js";
 
 await init({ module_or_path: new URL("./core_bg.wasm", import.meta.url) });
+addWords(words);
 
 export { Simulation, WavetankError } from "./simulation.js";

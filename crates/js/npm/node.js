@@ -1,8 +1,10 @@
 // For Node and its like: the module is read from the disk, and ready when the import is.
 
 import { readFileSync } from "node:fs";
-import { initSync } from "./core.js";
+import { addWords, initSync } from "./core.js";
+import words from "./words.js";
 
 initSync({ module: readFileSync(new URL("./core_bg.wasm", import.meta.url)) });
+addWords(words);
 
 export { Simulation, WavetankError } from "./simulation.js";

@@ -17,6 +17,8 @@ pub mod args;
 #[cfg(feature = "js")]
 pub mod bridge;
 #[cfg(feature = "npm")]
+mod catalogue;
+#[cfg(feature = "npm")]
 pub mod class;
 mod compat;
 #[cfg(feature = "npm")]

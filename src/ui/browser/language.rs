@@ -20,7 +20,7 @@ pub struct PageLanguage {
 /// All languages. `static/boot.js` has the same codes.
 pub const LANGUAGES: [PageLanguage; 2] = [ENGLISH, PageLanguage { code: "zh", name: "中文" }];
 
-/// The language of machine-readable output, and the one built into the judge.
+/// The language of machine-readable output.
 pub const ENGLISH: PageLanguage = PageLanguage { code: "en", name: "EN" };
 
 thread_local! {
@@ -74,10 +74,4 @@ fn apply(language: &'static PageLanguage, catalogue: &str) {
     if dom::read_meta("course-title").is_none() {
         gloo_utils::document().set_title(&say!("page-title").to_string());
     }
-}
-
-/// Returns the current catalogue for a program with English built in, so the result is empty for English.
-#[must_use]
-pub fn copy_translation() -> String {
-    if *PageLanguage::current() == ENGLISH { String::new() } else { i18n::current_catalogue() }
 }

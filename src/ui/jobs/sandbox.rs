@@ -3,9 +3,8 @@
 
 use super::editor_bindings::{SandboxHandle, create_sandbox};
 use crate::grading::submitted_servers::normalise_code;
-use crate::i18n::say;
+use crate::i18n::{self, say};
 use crate::ui::browser::files::get_property;
-use crate::ui::browser::language;
 use crate::ui::labels::truncate_with_ellipsis;
 use js_sys::Array;
 use wasm_bindgen::prelude::*;
@@ -79,7 +78,7 @@ impl CodeSandbox {
         let write = |part: &SandboxTestJob| JsValue::from(serde_json::to_string(part).unwrap_or_default());
         let parts: Array = job.split().iter().map(write).collect();
         let begun = normalise_code(code)
-            .map(|code| self.0.run(&code, &parts, &language::copy_translation(), progress.into_js_value()));
+            .map(|code| self.0.run(&code, &parts, &i18n::current_catalogue(), progress.into_js_value()));
 
         async move {
             let begun = begun.map_err(|why| SandboxError::Code(why.into(), None))?;

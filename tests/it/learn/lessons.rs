@@ -338,6 +338,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn every_challenge_has_the_fewest_moves_that_a_search_finds() {
         let cheap = |name: &str| !["deadlock", "figure-7"].contains(&name);
         for name in names() {

@@ -24,6 +24,21 @@ fn actions_reach_the_run_store_only_through_the_dispatcher() {
     );
 }
 
+/// Plain `cargo test` has to be quick, and to work without Go.
+#[test]
+fn every_slow_test_is_ignored_by_plain_cargo_test() {
+    let mut count = 0;
+    for path in sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests")) {
+        let text = std::fs::read_to_string(&path).unwrap();
+        let Some((_, rest)) = text.split_once("\nmod slow {") else { continue };
+        for test in rest.split("\n}\n").next().unwrap().split("#[test]").skip(1) {
+            assert!(test.trim_start().starts_with("#[ignore = \"slow\"]"), "{}", path.display());
+            count += 1;
+        }
+    }
+    assert!(count > 0);
+}
+
 /// `crates/raft/README.md` maps the paper's sections to functions.
 #[test]
 fn every_function_that_the_table_of_sections_names_exists() {

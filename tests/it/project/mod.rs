@@ -2,4 +2,5 @@
 
 mod architecture;
 mod colour_accessibility;
+mod library;
 mod npm_types;

@@ -470,6 +470,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn a_recording_with_too_many_events_is_refused() {
         let mut busy = twenty_actions().recording();
         busy.setup = Setup::new(9, 1);

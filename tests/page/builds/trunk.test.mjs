@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync, rmSync } from "node:fs";
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { launch, started, watch } from "../lib.mjs";
@@ -82,4 +82,15 @@ test("only a changed file starts another build, and the page then reloads", asyn
   assert.equal(log.match(/starting build/g).length, 1, log);
   appendFileSync(join(checkout.cwd, "static/styles/base.css"), ":root { --edited: yes; }\n");
   await page.waitForFunction(() => getComputedStyle(document.documentElement).getPropertyValue("--edited") === "yes");
+});
+
+test("a reworded message shows without compiling Rust", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  const logged = log.length;
+  for (const language of ["zh", "en"]) {
+    const file = join(checkout.cwd, `static/words/${language}/common.ftl`);
+    writeFileSync(file, readFileSync(file, "utf8").replace(/^page-title = .*/m, "page-title = Reworded"));
+  }
+  await page.waitForFunction(() => document.title === "Reworded");
+  assert.doesNotMatch(log.slice(logged), /Compiling/);
 });

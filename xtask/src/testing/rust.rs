@@ -3,42 +3,39 @@
 use super::counts::{TestCounts, run_rust};
 use super::{TestSelection, TestTier};
 use crate::browser_setup::{self, ChromeInstallation};
-use crate::subprocess::{TaskResult, cargo, format_command_line, output, run, run_streaming};
+use crate::subprocess::{TaskResult, cargo, format_command_line, run, run_streaming};
 use crate::wasm_build_tools::BuildTool;
 use crate::{campaign_doc_tests, repo_files, setup};
 use std::path::PathBuf;
 use std::process::Command;
 
-/// Cargo's arguments for every native test build. They never vary, so that no crate is rebuilt with other
-/// features.
-const NATIVE: [&str; 3] = ["--workspace", "--features", "cli,page"];
-
-/// The packages whose tests take long to compile or to run: one that uses the engine, and one that doesn't.
+/// The packages that plain `cargo test` leaves out, because their tests take long to compile or to run: one that
+/// uses the engine, and one that doesn't.
 const RANDOMISED: &str = "randomised";
 const STANDALONE: &str = "figure2";
 
-/// In the other packages, slow tests have this in their module path.
+/// In the other packages, slow tests have this in their module path, and are marked `#[ignore]`.
 const SLOW_MODULE: &str = "slow::";
+/// These tests are ignored too, until the phase `peers` has built their adapters.
+const THIRD_PARTY_MODULE: &str = "third_party::";
 
-/// Runs the quick native tests: the engine, the command line, and the parts of the page that need no browser.
+/// Runs what plain `cargo test` does: the engine, the command line, and the parts of the page that need no browser.
 pub fn native(selection: TestSelection) -> TaskResult<TestCounts> {
     let mut test = prepare_native(selection)?;
-    test.args(select_quick_packages()).args(selection.filter).args(["--", "--skip", SLOW_MODULE]);
+    // The slow tests have their own phase, and so must not count as skipped.
+    test.args(selection.filter).args(["--", "--skip", SLOW_MODULE]);
     run_rust(&mut test, selection.times)
-}
-
-fn select_quick_packages() -> impl Iterator<Item = &'static str> {
-    NATIVE.into_iter().chain([STANDALONE, RANDOMISED].into_iter().flat_map(|name| ["--exclude", name]))
 }
 
 /// The native tests that [`native`] leaves out.
 pub fn slow(selection: TestSelection) -> TaskResult<TestCounts> {
     let mut modules = prepare_native(selection)?;
-    modules.args(select_quick_packages()).args(["--tests", selection.filter.unwrap_or(SLOW_MODULE)]);
+    modules.args(["--tests", selection.filter.unwrap_or(SLOW_MODULE)]);
+    modules.args(["--", "--include-ignored", "--skip", THIRD_PARTY_MODULE]);
     modules.env("PATH", setup::add_go_to_path()?);
     // With `--package`, the engine would get other features and be built again.
     let mut randomised = prepare_native(selection)?;
-    randomised.args(NATIVE).args(["--test", RANDOMISED]).args(selection.filter);
+    randomised.args(["--workspace", "--test", RANDOMISED]).args(selection.filter);
     let mut standalone = prepare_native(selection)?;
     standalone.args(["--package", STANDALONE]).args(selection.filter);
     let rust: TaskResult<TestCounts> =
@@ -71,8 +68,7 @@ fn prepare_native(selection: TestSelection) -> TaskResult<Command> {
 
 /// Builds the command line as the native tests do, and returns its path.
 pub fn build_cli() -> TaskResult<PathBuf> {
-    let built = output(cargo().args(["test", "--no-run", "--test", "cli"]).args(select_quick_packages()));
-    built.ok_or("the command line does not compile: `cargo build --features cli` says why.")?;
+    run(cargo().args(["test", "--no-run", "--test", "cli"]))?;
     Ok(repo_files::target_dir().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX)))
 }
 
@@ -80,12 +76,15 @@ pub fn build_cli() -> TaskResult<PathBuf> {
 pub fn wasm(selection: TestSelection) -> TaskResult<TestCounts> {
     let browser = browser_setup::set_up()?;
     setup::wasm_target()?;
-    let runner = BuildTool::WasmBindgen.find_or_install()?.with_file_name("wasm-bindgen-test-runner");
+    let runner = BuildTool::TestRunner.find_or_install()?;
     let mut test = cargo();
-    test.args(["test", "--no-fail-fast", "--test", "browser"]).args(setup::FOR_WASM);
+    test.args(["test", "--no-fail-fast", "--test", "browser", "--features", "no-catalog"])
+        .args(setup::FOR_WASM);
+    // The other packages' tests have dependencies that do not compile to WebAssembly.
+    test.args(["--package", "wavetank", "--profile", "dev-wasm"]);
     // These tests hardly run these crates, so optimising them would only cost time.
-    for name in ["explain", "explore", "formats", "learn"] {
-        test.arg(format!("--config=profile.dev.package.wavetank-{name}.opt-level=0"));
+    for name in ["explain", "explore"] {
+        test.arg(format!("--config=profile.dev-wasm.package.wavetank-{name}.opt-level=0"));
     }
     test.args(selection.filter)
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
@@ -126,9 +125,9 @@ pub fn peers(selection: TestSelection) -> TaskResult<TestCounts> {
 fn guests(selection: TestSelection) -> TaskResult<TestCounts> {
     setup::node_modules("peers/guests/liferaft")?;
     let adapters = ["--manifest-path", "peers/guests/Cargo.toml", "--target-dir", "peers/guests/target"];
-    run(cargo().args(["build", "--quiet", "--locked"]).args(adapters))?;
+    run(cargo().args(["build", "--locked"]).args(adapters))?;
     let mut test = cargo();
-    test.args(["test", "--test", "guest"]).args(select_quick_packages()).args(["--", "--ignored"]);
+    test.args(["test", "--test", "guest", THIRD_PARTY_MODULE, "--", "--ignored"]);
     run_rust(selection.set_tier_variable(&mut test), selection.times)
 }
 

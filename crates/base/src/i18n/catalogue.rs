@@ -7,9 +7,9 @@
 
 use super::localized_text::{LocalizedText, LocalizedTextArgument};
 use super::name_style::NameSpellingStyle;
-use super::value_formatting;
+use super::{english_source, value_formatting};
 use std::ops::Range;
-use std::sync::{PoisonError, RwLock};
+use std::sync::{LazyLock, PoisonError, RwLock};
 
 /// The messages of a language, by name.
 struct MessageCatalogue {
@@ -30,10 +30,19 @@ struct LoadedCatalogues {
 
 const EMPTY: MessageCatalogue = MessageCatalogue { text: String::new(), ranges: Vec::new() };
 
-static CATALOGUES: RwLock<LoadedCatalogues> =
-    RwLock::new(LoadedCatalogues { english: EMPTY, translation: EMPTY, source: None });
+static CATALOGUES: LazyLock<RwLock<LoadedCatalogues>> = LazyLock::new(|| {
+    let mut english = EMPTY;
+    english.add(&english_source::load());
+    RwLock::new(LoadedCatalogues { english, translation: EMPTY, source: None })
+});
 
 /// Adds the messages of a Fluent file to the English catalogue, replacing any of the same name.
+///
+/// ```
+/// # use wavetank_base::i18n::{self, LocalizedText};
+/// i18n::add("page-title = Raft in week 3");
+/// assert_eq!(LocalizedText::new("page-title").to_string(), "Raft in week 3");
+/// ```
 pub fn add(file: &str) {
     update_catalogues(|known| known.english.add(file));
 }
@@ -85,13 +94,7 @@ fn update_catalogues(change: impl FnOnce(&mut LoadedCatalogues)) {
     change(&mut CATALOGUES.write().unwrap_or_else(PoisonError::into_inner));
 }
 
-/// Calls `look` with the catalogues. The first call loads the built-in English.
 fn read_catalogues<T>(look: impl FnOnce(&LoadedCatalogues) -> T) -> T {
-    #[cfg(not(feature = "external-catalog"))]
-    {
-        static BEGUN: std::sync::Once = std::sync::Once::new();
-        BEGUN.call_once(|| super::english_catalogue::ENGLISH.iter().copied().for_each(add));
-    }
     look(&CATALOGUES.read().unwrap_or_else(PoisonError::into_inner))
 }
 

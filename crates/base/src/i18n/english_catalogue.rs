@@ -1,7 +1,6 @@
-//! The English catalogue, built into the command line, the npm package and the tests. The published page
-//! fetches it instead (feature `external-catalog`).
+//! The English catalogue, as users of the library and the command line have it built in.
 
-/// The text of every file in `static/words/en`. `cargo xtask check` verifies that none is missing.
+/// The files of the catalogue.
 pub(super) const ENGLISH: &[&str] = &[
     include_str!("../../../../static/words/en/acts.ftl"),
     include_str!("../../../../static/words/en/author.ftl"),

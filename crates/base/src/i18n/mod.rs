@@ -9,10 +9,9 @@
 //! argument is missing or unused.
 
 mod catalogue;
-#[cfg(not(feature = "external-catalog"))]
-mod chinese;
-#[cfg(not(feature = "external-catalog"))]
+#[cfg(any(test, english = "built_in"))]
 mod english_catalogue;
+mod english_source;
 mod localized_text;
 mod message_coverage;
 mod name_style;
@@ -20,8 +19,6 @@ mod string_conversion;
 mod value_formatting;
 
 pub use catalogue::{add, current_catalogue, load_from_source, names, set_catalogue, source};
-#[cfg(not(feature = "external-catalog"))]
-pub use chinese::CHINESE;
 #[doc(hidden)]
 pub use localized_text::say;
 pub use localized_text::{LocalizedText, LocalizedTextArgument, all, clauses};

@@ -1,0 +1,86 @@
+//! Tests that our builds share the engine. Cargo compiles it again if any crate below it has other features.
+
+use crate::subprocess::cargo;
+use crate::{npm, repo_files, setup};
+use std::collections::BTreeSet;
+
+/// Together, these depend on all of the engine.
+const TOP_CRATES: [&str; 2] = ["learn", "formats"];
+
+/// Each crate of the engine and below it, with its features, in a build with these arguments.
+fn list_engine(arguments: &[&str]) -> BTreeSet<String> {
+    let mut tree = cargo();
+    tree.args(["tree", "--prefix=depth", "--no-dedupe", "--format= {p} {f}", "--color=never"]);
+    let output = tree.args(arguments).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+
+    let mut found = BTreeSet::new();
+    let mut top_depth = None;
+    for (depth, label) in
+        String::from_utf8_lossy(&output.stdout).lines().filter_map(|line| line.split_once(' '))
+    {
+        let depth: usize = depth.parse().unwrap();
+        top_depth = top_depth.filter(|top| depth > *top);
+        // Only a root, at depth 0, is listed with the dependencies of its own tests.
+        if top_depth.is_none()
+            && depth > 0
+            && TOP_CRATES.iter().any(|top| label.starts_with(&format!("wavetank-{top} ")))
+        {
+            top_depth = Some(depth);
+        }
+        found.extend(top_depth.map(|_| label.to_string()));
+    }
+    assert!(found.iter().any(|label| label.starts_with("wavetank-base ")));
+    found
+}
+
+fn list_for_wasm(selection: &[&str]) -> BTreeSet<String> {
+    list_engine(&[&setup::FOR_WASM[..], &["--edges=no-dev"], selection].concat())
+}
+
+fn assert_same(one: &BTreeSet<String>, other: &BTreeSet<String>, build: &[&str]) {
+    let differences = Vec::from_iter(one.symmetric_difference(other));
+    assert!(differences.is_empty(), "{build:?} has an engine of its own: {differences:#?}");
+}
+
+#[test]
+fn the_site_and_the_package_share_an_engine_without_words() {
+    let package = list_for_wasm(&npm::SELECTION);
+    assert!(
+        package
+            .iter()
+            .any(|label| label.starts_with("wavetank-base ") && label.ends_with("external-catalog"))
+    );
+
+    let html = repo_files::read("index.html").unwrap();
+    let modules = Vec::from_iter(html.split("data-cargo-features=\"").skip(1));
+    assert_eq!(modules.len(), html.matches("rel=\"rust\"").count());
+    for rest in modules {
+        let build = ["--features", rest.split('"').next().unwrap()];
+        assert_same(&package, &list_for_wasm(&build), &build);
+    }
+}
+
+#[test]
+fn the_documented_test_commands_share_an_engine() {
+    let plain = list_engine(&[]);
+    let guide = repo_files::read("CONTRIBUTING.md").unwrap();
+    let mut selections = BTreeSet::new();
+    for command in guide.split("cargo test ").skip(1) {
+        let mut words = command.split(['`', '#', '\n']).next().unwrap().split(' ');
+        let mut selection = Vec::new();
+        while let Some(word) = words.next() {
+            match word {
+                "--workspace" => selection.push(word),
+                "-p" | "--package" | "--features" => selection.extend([word, words.next().unwrap()]),
+                _ => {}
+            }
+        }
+        selections.insert(selection);
+    }
+
+    assert!(selections.contains(&vec!["--workspace"]));
+    for selection in selections {
+        assert_same(&plain, &list_engine(&selection), &selection);
+    }
+}
