@@ -18,6 +18,13 @@ export async function deployed(t, base = "/wavetank/", options = {}) {
   return { folder, server };
 }
 
+/** An empty tab, for such a copy. `open` is the harness's. */
+export async function emptyTab(open, t, options) {
+  // The harness opens its own copy of the page, on another origin, which must not take the processor.
+  const first = await open(t, { ready: false, expected: [/./], prepare: (page) => page.route("**/*.wasm", () => {}), ...options });
+  return first.context().newPage();
+}
+
 /** Publishes another build in its place: all hashed files have other names, and the old ones are gone. */
 export async function publishAgain(folder) {
   let html = await readFile(join(folder, "index.html"), "utf8");

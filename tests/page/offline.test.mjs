@@ -5,7 +5,7 @@ import { statSync } from "node:fs";
 import { cp, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { deployed, publishAgain } from "./deployed.mjs";
+import { deployed, emptyTab, publishAgain } from "./deployed.mjs";
 import { DIST, call, eventually, harness, poll, running, started } from "./lib.mjs";
 import { listFiles } from "./sizes.mjs";
 import { editor, verdict } from "./write.mjs";
@@ -13,11 +13,7 @@ import { editor, verdict } from "./write.mjs";
 const { open } = harness({ newTabs: true });
 
 /** An empty tab that may have service workers. */
-async function newTab(t) {
-  // The harness opens its own copy of the page, on another origin, which must not take the processor.
-  const first = await open(t, { kept: true, ready: false, expected: [/./], prepare: (page) => page.route("**/*.wasm", () => {}) });
-  return first.context().newPage();
-}
+const newTab = (t) => emptyTab(open, t, { kept: true });
 
 /** Visits a copy of the page, and waits until its service worker has kept it and tidied up. */
 async function visit(page, url) {

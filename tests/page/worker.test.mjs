@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { deployed, publishAgain } from "./deployed.mjs";
+import { deployed, emptyTab, publishAgain } from "./deployed.mjs";
 import { eventually, harness, showPanel, started } from "./lib.mjs";
 
 const { open } = harness({ newTabs: true });
@@ -13,12 +13,6 @@ const STATE = "S1:L1 1 / S2:F1 1 / S3:F1";
 const BROKEN_LESSON = "# Vote\nminutes: 1\n\nGo on.\n\n```start\nservers 3\nmanual\n```\ngoal: S1 leads :: role(S1) = leader\n```solution\ntimeout S1\n```\n";
 
 const foreign = (path) => fileURLToPath(new URL(`../foreign/${path}`, import.meta.url));
-
-/** An empty tab, for a site of the test's own. */
-async function newTab(t, options) {
-  const first = await open(t, { ready: false, expected: [/./], prepare: (page) => page.route("**/*.wasm", () => {}), ...options });
-  return first.context().newPage();
-}
 
 async function askForAnswers(page) {
   await showPanel(page, "State");
@@ -63,7 +57,7 @@ test("the module is not fetched before the first job, and wrong copies in the br
     requests.push(path);
   };
   const { server } = await deployed(t, "/", { intercept });
-  const page = await newTab(t);
+  const page = await emptyTab(open, t);
   await page.goto(`${server.url}?seed=7`);
   await started(page);
   assert.deepEqual(requests, []);
@@ -88,7 +82,7 @@ test("a page that names no module of jobs, as one built around ui::start, takes 
 
 test("a first job after a new deployment offers the new version", async (t) => {
   const { folder, server } = await deployed(t);
-  const page = await newTab(t);
+  const page = await emptyTab(open, t);
   await page.goto(`${server.url}?seed=7`);
   await started(page);
   // A deployment that changes the Rust code leaves the worker's script as it is.
@@ -98,10 +92,10 @@ test("a first job after a new deployment offers the new version", async (t) => {
   await page.locator("#load-notice").getByText("A new version").waitFor();
 });
 
-// The development module is too large for the cache of a private window, so this passes only on the published page.
+// This passes only on the published page, probably because the development module is too large for a private window's cache.
 test("without service workers, an idle page fetches the module, and the first job needs no network", async (t) => {
   const { server } = await deployed(t);
-  const page = await newTab(t);
+  const page = await emptyTab(open, t);
   await page.addInitScript(() => delete Navigator.prototype.serviceWorker);
   await page.goto(`${server.url}?seed=7`);
   await started(page);
