@@ -232,6 +232,33 @@ test("the run of a tab that crashed and was closed is in the list of the next on
   assert.deepEqual(await actions(other), [crash("S2"), crash("S3")]);
 });
 
+test("a list that is already open shows the last action of a crashed tab, once that is recovered", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await act(page);
+  await stored(page);
+  await crashTab(page, "S3");
+  // Recovery reads the run's text, which is held back here. The new tab's own writes would refresh the list too, so they never end.
+  const delayRecovery = () => {
+    const released = new Promise((resolve) => { window.releaseText = resolve; });
+    let kept;
+    const wrap = (real) => ({
+      ...real,
+      text: (id) => released.then(() => real.text(id)),
+      store: (id, record, text, seize) => (window.stallsWrites && !seize ? new Promise(() => {}) : real.store(id, record, text, seize)),
+    });
+    Object.defineProperty(window, "wavetankKept", { get: () => kept, set: (real) => { kept = wrap(real); } });
+  };
+  const other = await tab(t, page, { query: "?seed=9", prepare: (it) => it.addInitScript(delayRecovery) });
+  await list(other);
+  const has = (count) => (all) => all.some((text) => text.startsWith("Seed 7 | ") && text.includes(count));
+  await until(other, has("1 action"), "the list is read before the recovery");
+  await other.evaluate(() => {
+    window.stallsWrites = true;
+    window.releaseText();
+  });
+  await until(other, has("2 actions"), "the action is there");
+});
+
 test("runs are named, copied, deleted and brought back, by keyboard as well", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await act(page);

@@ -197,6 +197,8 @@ pub(super) fn recover_orphaned_journals() {
             if id != action_journal::id() && !elsewhere.contains(&id) && indexed_db::lock(&id, 0).await {
                 recover_journal(&id).await;
                 release_unless_shown(&id);
+                // A list may have been read before the recovery ended.
+                indexed_db::notify_lists();
             }
         }
     });
