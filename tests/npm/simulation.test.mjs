@@ -386,3 +386,14 @@ test("memory is given back", async () => {
   const first = use(3);
   assert.ok(use(30) < first * 2, "thirty runs take no more room than three");
 });
+
+test("the client at a server stays on its side of a partition", () => {
+  const { run, leader } = led({ servers: 3, seed: 1 });
+  const others = ["S1", "S2", "S3"].filter((id) => id !== leader);
+  const clients = [leader, others[0]].map((id) => `C1${id.slice(1)}`);
+  run.act({ partition: { groups: [[leader], others] } });
+  for (const client of clients) run.act({ submit: { op: { put: { key: "x", value: client } }, client } });
+  run.runFor(3000);
+  const outcomes = clients.map((id) => run.state().clients.find((it) => it.id === id).finished[0].outcome);
+  assert.deepEqual(outcomes, ["unknown", { done: "done" }]);
+});

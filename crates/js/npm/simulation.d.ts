@@ -177,7 +177,7 @@ export type ErrorCode = "BAD_ARGUMENT" | "REFUSED" | "BAD_RECORDING" | "TOO_LONG
 
 /** A server: `"S1"` to `"S9"`. */
 export type ServerId = `S${number}`;
-/** A client: `"C1"` is the person's, `"C2"` works in the background. */
+/** A client: `"C1"` is the person's, `"C2"` works in the background, and `"C11"` to `"C19"` share the cuts and links of S1 to S9. */
 export type ClientId = `C${number}`;
 /** A message by its link and the µs in which it was sent: `"S1>S2@15000"`, with `.k` where several were. */
 export type MessageName = `${ServerId | ClientId}>${ServerId | ClientId}@${number | string}`;

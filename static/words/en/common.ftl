@@ -25,3 +25,6 @@ act-language-hint = { $next ->
 
 # A name or a piece of free text within a sentence.
 quoted = ‘{ $text }’
+
+# A message whose name begins with "noun-" gets a capital letter at the start of a sentence.
+noun-local-client = the client at { $server }

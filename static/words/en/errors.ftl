@@ -132,7 +132,7 @@ warning-heartbeats-wait = With writeBeforeSend, heartbeats also wait for the lea
 
 # Names that somebody typed.
 error-no-server = ‘{ $text }’ is not a server; use one of S1 to { $last }
-error-no-client = ‘{ $text }’ is not a client; use one of C1 to C6
+error-no-client = ‘{ $text }’ is not a client; use one of C1 to C6, or C11 to C19 for the clients at S1 to S9
 error-no-message = ‘{ $text }’ is not the name of a message; write S1>S2@15000 or S1>S2@15000.1
 error-no-seed = ‘{ $text }’ is not a seed; write a whole number from 0 to { $most }
 # These follow “expected ”.

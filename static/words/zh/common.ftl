@@ -22,3 +22,5 @@ act-language-hint = { $next ->
 }
 
 quoted = “{ $text }”
+
+noun-local-client = { $server } 处的客户端

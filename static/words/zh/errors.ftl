@@ -131,7 +131,7 @@ warning-heartbeats-wait = 启用 writeBeforeSend 时，心跳也要等待领导�
 
 # 输入的名称。
 error-no-server = “{ $text }”不是服务器；请写 S1 到 { $last }
-error-no-client = “{ $text }”不是客户端；请写 C1 到 C6
+error-no-client = “{ $text }”不是客户端；请使用 C1 到 C6，或用 C11 到 C19 表示 S1 到 S9 处的客户端
 error-no-message = “{ $text }”不是消息的名称；请写 S1>S2@15000 或 S1>S2@15000.1
 error-no-seed = “{ $text }”不是种子；请写 0 到 { $most } 的整数
 error-expects-servers = 服务器列表，例如 ["S1", "S2"]

@@ -188,7 +188,17 @@ impl<'a> CatalogueMessageFormatter<'a> {
             LocalizedTextArgument::Number(number) => value_formatting::format_number(*number),
             LocalizedTextArgument::Time(us) => value_formatting::format_duration(*us),
             LocalizedTextArgument::Moment(us) => value_formatting::format_timestamp(*us),
-            LocalizedTextArgument::Said(message) => self.format_message(message),
+            LocalizedTextArgument::Said(message) => {
+                let mut text = self.format_message(message);
+                // These messages stand where names do, so they may begin a sentence.
+                if self.starts_sentence
+                    && message.name().starts_with("noun-")
+                    && let Some(first) = text.get_mut(..1)
+                {
+                    first.make_ascii_uppercase();
+                }
+                text
+            }
             LocalizedTextArgument::All(items) => {
                 let mut texts = Vec::new();
                 for item in items {

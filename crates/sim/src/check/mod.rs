@@ -24,14 +24,17 @@ mod one_vote;
 mod property;
 mod segmented_vec;
 mod server_before_and_after;
+mod stale_reads;
 mod state_machine_safety;
 mod violation;
 
 pub use property::Property;
+#[doc(hidden)]
+pub use stale_reads::StaleRead;
 pub use violation::{Violation, ViolationDetail};
 
 use crate::raft::{Entry, Guard, GuardObserver, Index, MAX_SERVERS, ServerId, ServerSet, Term};
-use crate::sim::{Event, EventId, Server, StepFactsForChecker, World, WorldObserver};
+use crate::sim::{Event, EventId, FinishedRequest, Server, StepFactsForChecker, World, WorldObserver};
 use durable_commit::DurableCommitChecker;
 use server_before_and_after::{CheckedServerFields, ServerBeforeAndAfter};
 use violation::{START, ViolationDraft};
@@ -52,6 +55,7 @@ pub struct PropertyChecker {
     at_most_once: at_most_once::AtMostOnceChecker,
     linearizability: linearizability::OnlineLinearizabilityChecker,
     liveness: liveness::LivenessChecker,
+    stale_reads: stale_reads::StaleReads,
     violations: Vec<Violation>,
     /// The number of server steps checked.
     steps_checked: u64,
@@ -72,6 +76,7 @@ impl PropertyChecker {
             at_most_once: Default::default(),
             linearizability: linearizability::OnlineLinearizabilityChecker::new(world),
             liveness: liveness::LivenessChecker::new(world),
+            stale_reads: Default::default(),
             violations: Vec::new(),
             steps_checked: 0,
         };
@@ -187,11 +192,11 @@ impl PropertyChecker {
 
     /// Passes a client's call or response to the linearizability check.
     fn check_client(&mut self, world: &World, step: &StepFactsForChecker) {
-        let client = step.client.and_then(|id| world.client(id));
-        if let Some(finding) = client.and_then(|client| self.linearizability.check_client(client, step.event))
-        {
+        let Some(client) = step.client.and_then(|id| world.client(id)) else { return };
+        if let Some(finding) = self.linearizability.check_client(client, step.event) {
             self.report(Property::Linearizability, finding, step.event, world);
         }
+        self.stale_reads.check(client, world, &self.leader_completeness, !self.violations.is_empty());
     }
 
     /// Records a violation if it is the property's first. Later ones are often just its consequences.
@@ -230,6 +235,13 @@ impl PropertyChecker {
     #[must_use]
     pub fn entry_committed_at(&self, index: Index) -> Option<(Entry, Term)> {
         self.leader_completeness.get(index).map(|committed| (committed.entry.clone(), committed.in_term))
+    }
+
+    /// Returns what a read has missed, if its answer was stale.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stale_read(&self, read: &FinishedRequest) -> Option<&StaleRead> {
+        self.stale_reads.find(read)
     }
 
     /// Returns the highest index that any server has ever committed.

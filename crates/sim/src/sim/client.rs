@@ -1,5 +1,8 @@
 //! A simulated client. It sends each request to the presumed leader, follows redirects and retries after
 //! timeouts, until the request succeeds, fails or ends with an unknown outcome.
+//!
+//! A [local client](ClientId::local_to) asks its own server first. Unless its session is open, it resends nothing that
+//! may have arrived.
 
 use super::event::{EventId, FinishedRequest, RequestOutcome};
 use super::ids::ClientId;
@@ -80,6 +83,12 @@ pub struct ActiveRequest {
 }
 
 impl ActiveRequest {
+    /// Whether `client` sends this again although a server may have appended it. Only an open session keeps a command from
+    /// taking effect twice (D6.3), which C1 to C6 ignore.
+    fn may_resend(&self, client: ClientId) -> bool {
+        !client.is_local() || self.session && !self.opening
+    }
+
     /// Asks again at once, or after a pause if that has happened too often at this instant.
     fn retry(&mut self, now_us: u64, pause_us: u64) -> ClientNextStep {
         let before = if self.at_once.0 == now_us { self.at_once.1 } else { 0 };
@@ -212,10 +221,15 @@ impl Client {
                 self.target = leader;
                 ClientNextStep::Ask
             }
+            // Sent again, the command would overwrite what was written in the meantime.
+            ClientReply::Erased if !call.may_resend(self.id) => {
+                self.finish(RequestOutcome::Failed, now_us);
+                ClientNextStep::Over
+            }
             ClientReply::NotLeader(_) | ClientReply::Erased => {
                 call.asked = false;
                 call.wake_us = now_us + pause_us;
-                self.target = next_server(from, servers);
+                self.target = self.id.local_server().unwrap_or(next_server(from, servers));
                 ClientNextStep::Wait
             }
         }
@@ -244,10 +258,15 @@ impl Client {
     /// Handles the end of a timeout or pause. Gives up once the whole request has taken `most_us`.
     pub fn wake(&mut self, servers: u8, now_us: u64, most_us: u64) -> ClientNextStep {
         let Some(call) = &mut self.call else { return ClientNextStep::Wait };
+        if call.asked && !call.may_resend(self.id) {
+            self.finish(RequestOutcome::Unknown, now_us);
+            return ClientNextStep::Over;
+        }
+
         if call.asked {
             // A timeout while opening a session does not count: that attempt did not carry the command.
             call.unanswered += u32::from(!call.opening);
-            self.target = next_server(self.target, servers);
+            self.target = self.id.local_server().unwrap_or(next_server(self.target, servers));
         }
         if self.gives_up(most_us, now_us) { ClientNextStep::Over } else { ClientNextStep::Ask }
     }
@@ -262,6 +281,13 @@ impl Client {
         let outcome = if call.unanswered > 0 { RequestOutcome::Unknown } else { RequestOutcome::Failed };
         self.finish(outcome, now_us);
         true
+    }
+
+    /// Returns when the client began its latest request.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn last_called_us(&self) -> Option<u64> {
+        self.call.as_ref().map(|call| call.called_us).or(self.finished.back().map(|done| done.called_us))
     }
 
     /// A follower, as far as the client knows: the server after the one that it believes to lead.

@@ -5,7 +5,8 @@ use crate::raft::{MAX_SERVERS, ServerId};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A client's id, C1 to C6. C1 sends the user's requests; the others run the background workload.
+/// A client's id. C1 sends the user's requests, and C2 to C6 run the background workload. C11 to C19 are the
+/// local clients of S1 to S9.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClientId(pub u8);
 
@@ -14,6 +15,40 @@ impl ClientId {
     pub const PERSON: ClientId = ClientId(1);
     /// The other client that every world has.
     pub const SECOND: ClientId = ClientId(2);
+    /// Local clients are numbered from here, by their servers.
+    const LOCAL_BASE: u8 = 10;
+
+    /// Returns the local client of a server, which shares that server's cuts and links.
+    #[must_use]
+    pub fn local_to(server: ServerId) -> ClientId {
+        ClientId(ClientId::LOCAL_BASE + server.number())
+    }
+
+    /// Returns a local client's server, or `None` for C1 to C6.
+    #[must_use]
+    pub fn local_server(self) -> Option<ServerId> {
+        ServerId::new(self.0.checked_sub(ClientId::LOCAL_BASE)?)
+    }
+
+    /// Whether this is a server's local client.
+    #[must_use]
+    pub fn is_local(self) -> bool {
+        self.local_server().is_some()
+    }
+
+    /// Returns a name of at most three characters, for a lane or a card: C1, or @S3 for the client at S3.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn short_name(self) -> String {
+        self.local_server().map_or_else(|| self.to_string(), |server| format!("@{server}"))
+    }
+
+    /// Whether this is one of C2 to C6, which can run the background workload.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_background(self) -> bool {
+        self > ClientId::PERSON && !self.is_local()
+    }
 }
 
 /// One end of a link.
@@ -26,12 +61,21 @@ pub enum Endpoint {
 }
 
 impl Endpoint {
-    /// Returns a unique four-bit code: 1 to 9 for servers, from 10 for clients.
+    /// Returns a unique code: 1 to 9 for servers, 10 to 15 for C1 to C6, and from 20 for local clients.
     #[must_use]
     pub fn code(self) -> u8 {
         match self {
             Endpoint::Server(id) => id.number(),
             Endpoint::Client(id) => MAX_SERVERS + id.0,
+        }
+    }
+
+    /// Returns the server whose cuts and links apply to this endpoint.
+    #[inline]
+    pub(crate) fn location(self) -> Option<ServerId> {
+        match self {
+            Endpoint::Server(id) => Some(id),
+            Endpoint::Client(id) => id.local_server(),
         }
     }
 
@@ -76,24 +120,42 @@ impl std::str::FromStr for ClientId {
 
     fn from_str(text: &str) -> Result<ClientId, String> {
         match text.strip_prefix(['C', 'c']).map(str::parse) {
-            Some(Ok(n @ 1..=6)) => Ok(ClientId(n)),
+            Some(Ok(n)) if (1..=6).contains(&n) || ClientId(n).is_local() => Ok(ClientId(n)),
             _ => Err(say!("error-no-client", text).into()),
         }
     }
 }
 
-/// Makes ids appear in their text form in JSON and in translated messages.
+impl From<ClientId> for LocalizedTextArgument {
+    fn from(id: ClientId) -> LocalizedTextArgument {
+        match id.local_server() {
+            Some(server) => say!("noun-local-client", server).into(),
+            None => id.to_string().into(),
+        }
+    }
+}
+
+impl From<Endpoint> for LocalizedTextArgument {
+    fn from(end: Endpoint) -> LocalizedTextArgument {
+        match end {
+            Endpoint::Server(id) => id.into(),
+            Endpoint::Client(id) => id.into(),
+        }
+    }
+}
+
+impl From<PacketName> for LocalizedTextArgument {
+    fn from(name: PacketName) -> LocalizedTextArgument {
+        name.to_string().into()
+    }
+}
+
+/// Makes ids appear in their text form in JSON.
 macro_rules! as_text {
     ($($type:ty),+) => {
         $(impl Serialize for $type {
             fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 serializer.collect_str(self)
-            }
-        }
-
-        impl From<$type> for LocalizedTextArgument {
-            fn from(name: $type) -> LocalizedTextArgument {
-                LocalizedTextArgument::Name(name.to_string())
             }
         }
 

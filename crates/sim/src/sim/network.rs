@@ -29,7 +29,7 @@ pub struct Packet {
 /// Counts the messages sent on one link in the current time bucket, for their names and random samples.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct LinkSendCounter {
-    link: u8,
+    link: u16,
     in_bucket: u64,
     at_us: u64,
     at_instant: u32,
@@ -60,15 +60,14 @@ pub fn cuts_between(all: ServerSet, groups: &[ServerSet]) -> [ServerSet; MAX_SER
 struct InFlightPacketIndexEntry {
     arrives_us: u64,
     slot: u32,
-    link: u8,
+    link: u16,
 }
 
-/// The width of an [`Endpoint::code`].
-const ENDPOINT_BITS: u32 = 4;
-
-/// Packs the two endpoints of a directed link into one byte.
-fn link_code(from: Endpoint, to: Endpoint) -> u8 {
-    from.code() << ENDPOINT_BITS | to.code()
+/// Packs the two endpoints of a directed link. The code keys random samples, so the low byte is frozen; only
+/// local clients use the high one.
+fn link_code(from: Endpoint, to: Endpoint) -> u16 {
+    let (from, to) = (from.code(), to.code());
+    u16::from_be_bytes([from & 0xf0 | to >> 4, from << 4 | to & 0x0f])
 }
 
 /// Messages sorted by arrival time, and then by the order of sending.
@@ -178,8 +177,8 @@ impl Network {
     /// Returns the effective settings of a directed link.
     #[must_use]
     pub fn link(&self, from: Endpoint, to: Endpoint) -> NetworkLinkOptions {
-        match (from, to) {
-            (Endpoint::Server(from), Endpoint::Server(to)) => self.own_link(from, to).unwrap_or(self.default),
+        match (from.location(), to.location()) {
+            (Some(from), Some(to)) => self.own_link(from, to).unwrap_or(self.default),
             _ => self.default,
         }
     }
@@ -196,11 +195,11 @@ impl Network {
         self.links[from.slot()][to.slot()] = Some(link);
     }
 
-    /// Whether the link from `from` to `to` is cut. Clients' links never are.
+    /// Whether the link from `from` to `to` is cut. Those of C1 to C6 never are.
     #[must_use]
     pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
-        match (from, to) {
-            (Endpoint::Server(from), Endpoint::Server(to)) => self.cuts[from.slot()].contains(to),
+        match (from.location(), to.location()) {
+            (Some(from), Some(to)) => self.cuts[from.slot()].contains(to),
             _ => false,
         }
     }
@@ -326,7 +325,7 @@ impl Network {
     }
 
     /// Counts a send on `link`. Returns its ordinal at this instant, and its ordinal in this time bucket.
-    fn count_send(&mut self, link: u8, now_us: u64) -> (u32, u64) {
+    fn count_send(&mut self, link: u16, now_us: u64) -> (u32, u64) {
         let bucket = now_us / BUCKET_US;
         let (last_bucket, counts) = &mut self.counts;
         // Counts start again in each bucket.

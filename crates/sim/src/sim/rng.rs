@@ -87,7 +87,7 @@ impl FaultSamplePurpose {
     /// Returns 64 pseudo-random bits for this choice, keyed by `moment` and `k`.
     #[must_use]
     pub fn sample(self, seed: Seed, moment: u64, k: u64) -> u64 {
-        // The codes of real links fit into one byte.
+        // The codes of real links fit into two bytes.
         let subject = match self {
             FaultSamplePurpose::Message => 1 << 16,
             FaultSamplePurpose::Actions => 1 << 17,

@@ -43,6 +43,8 @@ pub use unsaved_action_journal::{ActionJournal, JournalPlaybackPosition};
 pub use untraced_replay::{StoppableReplayObserver, UntracedReplayResult, moment, play};
 
 pub use crate::spelling::JsonParseError;
+#[doc(hidden)]
+pub use navigation::CONTEXT_EVENTS;
 pub use navigation::{JumpEventKind, SeekTarget, Timeline};
 pub use replay_cursor::ReplayCursor;
 pub use replay_verification::{ReplayDivergenceRange, ReplayMatchStatus, RunPosition};
@@ -225,8 +227,15 @@ impl Run {
     /// # Errors
     /// If the recording is invalid.
     pub fn replay(recording: &Recording) -> Result<Run, RecordingError> {
+        Run::replay_keeping(recording, TRACE_MAX)
+    }
+
+    /// Like [`Run::replay`], with a trace of the last `keep` events.
+    #[doc(hidden)]
+    pub fn replay_keeping(recording: &Recording, keep: usize) -> Result<Run, RecordingError> {
         recording.check()?;
         let mut run = Run::from_start(&recording.setup, recording.start.clone())?;
+        run.keep_events(keep);
 
         for stamped in &recording.actions {
             run.go_to(stamped.when)?;

@@ -14,8 +14,8 @@ use crate::sim::{Action, ActionRefusal, Event, EventId, EventKind, Setup};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// How many events before the moment are restored after a long jump back.
-const CONTEXT_EVENTS: u64 = 2000;
+/// After any seek, the trace holds at least this many events before the moment, or all of them.
+pub const CONTEXT_EVENTS: u64 = 2000;
 /// A budget of events that no seek exhausts.
 pub(super) const UNLIMITED_BUDGET: u64 = u64::MAX / 2;
 /// The furthest that one step back goes, in events: an action and the events that it triggers are one step.
@@ -221,7 +221,8 @@ impl Timeline {
                 self.run = self.restore_checkpoint(&checkpoint);
                 self.later.clear();
                 // Keep the trace short during a long jump, so that events reuse the memory of earlier ones.
-                self.run.keep_events(CONTEXT_EVENTS as usize);
+                // The surplus lets small steps back stay within the cache.
+                self.run.keep_events(2 * CONTEXT_EVENTS as usize);
                 let arrived = self.replay_forward(to, budget);
                 self.run.keep_events(TRACE_MAX);
                 arrived
@@ -263,9 +264,13 @@ impl Timeline {
         SeekOrigin::OutsideCache(Arc::clone(checkpoint))
     }
 
-    /// Whether the cached events cover the target.
+    /// Whether the cached events cover the target and its context.
     fn is_traced(&self, to: SeekTarget) -> bool {
-        let Some(first) = self.run.events().front().or(self.later.front()) else { return false };
+        let mut cached = self.run.events().iter().chain(&self.later);
+        let is_whole = cached.clone().next().is_some_and(|first| first.id.0 == 0);
+        let Some(first) = cached.nth(if is_whole { 0 } else { CONTEXT_EVENTS as usize }) else {
+            return false;
+        };
         let last = self.later.back().or(self.run.events().back());
 
         match to {

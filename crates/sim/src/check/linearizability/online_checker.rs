@@ -8,7 +8,7 @@ use crate::check::violation::ViolationDraft;
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::kv::{KvCommand, Op};
 use crate::raft::{Payload, ReadMode};
-use crate::sim::{Client, EventId, FinishedRequest, RequestOutcome, World};
+use crate::sim::{Client, ClientId, EventId, FinishedRequest, RequestOutcome, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -46,7 +46,8 @@ impl OnlineLinearizabilityChecker {
         });
 
         let over = |client: &Client| client.finished.back().map(|finished| finished.serial);
-        let clients = world.clients().iter().map(|client| (over(client), None)).collect();
+        let last = world.clients().last().map_or(0, |client| client.id.0);
+        let clients = (1..=last).map(|n| (world.client(ClientId(n)).and_then(over), None)).collect();
         OnlineLinearizabilityChecker { empty, keys: BTreeMap::new(), clients, asked: 0, unjudged: 0 }
     }
 
@@ -180,7 +181,7 @@ fn finding(
 ) -> ViolationDraft {
     let returned = answered
         .map_or_else(|| say!("property-failed").into(), |output| LocalizedTextArgument::from(&output));
-    let reply = say!("property-fact-reply", client = format!("C{}", asked.client), op = &asked.op);
+    let reply = say!("property-fact-reply", client = ClientId(asked.client), op = &asked.op);
     let finding = ViolationDraft::new([], sentence).value(reply, returned);
     let name = say!("property-fact-could-be", key = asked.key_label());
     let events = by.iter().map(|wrote| wrote.event).chain([asked.event]);

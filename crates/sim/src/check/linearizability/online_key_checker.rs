@@ -41,7 +41,7 @@ impl InvokedOperation {
         let (op, at) = (&self.op, LocalizedTextArgument::Moment(self.call_us));
         match self.client {
             0 => say!("property-proposal", op, at),
-            client => say!("property-request", client = format!("C{client}"), op, at),
+            client => say!("property-request", client = crate::sim::ClientId(client), op, at),
         }
     }
 

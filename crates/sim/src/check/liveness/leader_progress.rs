@@ -169,7 +169,11 @@ pub(super) fn check_clients_answered(
     let within_us =
         (others + 2) * (options.client_timeout_us + options.heartbeat_us) + answer_us + catching_up_us;
 
-    world.clients().iter().find_map(|client| {
+    // A local client depends on its own server, and its request may take one more round trip between servers.
+    let has_time = options.client_timeout_us >= answer_us + bounds.round_trip_us;
+    let is_served =
+        |client: &&Client| client.id.local_server().is_none_or(|own| has_time && servers.contains(own));
+    world.clients().iter().filter(is_served).find_map(|client| {
         let since_us = due_since_us(client, seen)?;
         let call = client.call.as_ref()?;
         let id = leader.node.id();

@@ -187,7 +187,11 @@ impl World {
                 to.iter().try_for_each(|id| server(*id).map(drop))?;
                 let client = client.unwrap_or(ClientId::PERSON);
                 let unknown = || ActionRefusal::Nonsense { why: say!("cannot-no-client", client) };
-                let queued = self.client(client).ok_or_else(unknown)?.queue.len();
+                let queued = match (self.client(client), client.local_server()) {
+                    (Some(client), _) => client.queue.len(),
+                    (None, Some(own)) => server(own).map(|_| 0)?,
+                    (None, None) => return Err(unknown()),
+                };
                 require(queued < QUEUE_MAX, || say!("cannot-queue", queued))?;
                 check_texts(op)
             }
@@ -386,11 +390,12 @@ impl World {
                 self.servers[server.slot()].disk.stall(self.now_us + for_us);
             }
             Action::Submit { op, to, mode, client } => {
-                let slot = usize::from(client.unwrap_or(ClientId::PERSON).0 - 1);
+                let slot = self.find_or_add_client(client.unwrap_or(ClientId::PERSON));
                 let reads = matches!(op, Op::Get { .. });
                 let mode = mode.unwrap_or(self.options.reads);
                 let mode = if reads { mode } else { ReadMode::Log };
                 let follower = || self.clients[slot].follower(self.servers.len() as u8);
+                let to = to.or(self.clients[slot].id.local_server());
                 let to = to.or_else(|| (mode == ReadMode::Follower).then(follower));
 
                 self.clients[slot].queue.push_back(QueuedRequest { op: op.clone(), to, mode });

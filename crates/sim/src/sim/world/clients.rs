@@ -24,10 +24,38 @@ impl World {
         (own.call.is_some() && own.target != to && second.call.is_none()).then_some(second.id)
     }
 
+    /// Returns a client's slot. Clients are sorted by id, so C1 to C6 keep theirs.
+    pub(super) fn find_or_add_client(&mut self, id: ClientId) -> usize {
+        self.clients.binary_search_by_key(&id, |client| client.id).unwrap_or_else(|slot| {
+            let target = id.local_server().unwrap_or(self.clients[0].target);
+            self.clients.insert(slot, Client::new(id, target));
+            slot
+        })
+    }
+
+    /// Whether a connection to the client's target would open, which takes both directions.
+    fn can_connect(&self, client: &Client) -> bool {
+        let own = Endpoint::Client(client.id);
+        let target = Endpoint::Server(client.target);
+        self.server(client.target).is_some_and(|server| server.up)
+            && !self.network.is_cut(own, target)
+            && !self.network.is_cut(target, own)
+    }
+
     pub(super) fn send_request(&mut self, slot: usize, draft: &mut EventDraft) {
+        let is_blocked = self.clients[slot].id.is_local() && !self.can_connect(&self.clients[slot]);
         let client = &mut self.clients[slot];
         let Some(call) = &mut client.call else { return };
         draft.client = Some(client.id);
+
+        // Nothing is sent, so it is safe to ask the client's own server again after a pause.
+        if is_blocked {
+            call.asked = false;
+            call.cause = draft.id;
+            call.wake_us = self.now_us + self.options.heartbeat_us;
+            client.target = client.id.local_server().unwrap_or(client.target);
+            return;
+        }
 
         if call.attempts == 0 {
             call.session = self.options.sessions && call.mode == ReadMode::Log;
@@ -142,9 +170,8 @@ impl World {
     /// Replaces the background workload, and staggers the clients' turns. Requests in progress continue.
     pub(super) fn set_workload(&mut self, workload: &Workload) {
         let Workload { clients, every_us, .. } = *workload;
-        while self.clients.len() <= usize::from(clients) {
-            let id = ClientId(self.clients.len() as u8 + 1);
-            self.clients.push(Client::new(id, self.clients[0].target));
+        for number in 2..=clients + 1 {
+            self.find_or_add_client(ClientId(number));
         }
 
         for (nth, client) in (1..).zip(&mut self.clients[1..]) {

@@ -20,8 +20,8 @@ pub(super) enum PendingEventKind {
 }
 
 impl PendingEventKey {
-    /// The number of bits for the server's or client's slot.
-    const WHICH_BITS: u32 = 4;
+    /// The number of bits for the server's or client's slot. Each of up to 15 clients has two.
+    const WHICH_BITS: u32 = 5;
     const BITS: u32 = 3 + PendingEventKey::WHICH_BITS;
     const NEVER: PendingEventKey = PendingEventKey(u64::MAX);
 
