@@ -57,6 +57,8 @@ pub use {
     wavetank_sim::{check, kv, sim},
 };
 
+#[doc(hidden)]
+pub use wavetank_explain::story;
 #[cfg(any(all(feature = "cli", not(target_arch = "wasm32")), feature = "npm", feature = "page"))]
 #[doc(hidden)]
 pub use wavetank_grading as grading;

@@ -51,7 +51,7 @@ fn every_help_is_wrapped_and_its_examples_run() {
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
             let expected = match words[..] {
                 // The starter is incomplete, and the recording has a violation.
-                ["test", ..] | ["run", _] => 1,
+                ["test", ..] | ["run", "run.json"] => 1,
                 // Shards and facts are missing.
                 ["merge" | "together", ..] => 3,
                 _ => 0,

@@ -177,11 +177,11 @@ for (const name of withLong(["phone"], ["wide", "tablet"])) {
 
 test("F starts a branch without the future, as in RaftScope", async (t) => {
   const page = await played(t);
-  await page.keyboard.press("f");
+  await page.keyboard.press("Alt+f");
   await page.locator(".notice").getByText("go back in time first").waitFor();
   await call(page, "seek", { ms: 500 });
   const { events } = await state(page);
-  await page.keyboard.press("f");
+  await page.keyboard.press("Alt+f");
   await rows(page).nth(1).waitFor();
   await call(page, "seek", "end");
   assert.equal((await state(page)).events, events);

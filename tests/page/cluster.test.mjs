@@ -75,7 +75,7 @@ test("who is added while nobody leads waits outside, and the notice of it goes w
 
 test("a learner is added, promoted, and made a learner again", async (t) => {
   const { page } = await elected(t);
-  await page.keyboard.press("e");
+  await page.keyboard.press("Alt+e");
   await button(page, "Add S6 as non-voting member").click();
   await runFor(page, 300);
   await label(page, "S6", "learner");
@@ -182,7 +182,7 @@ test("an option is switched while the run goes on, and a preset switches many", 
 
 test("the address and the setup take every option", async (t) => {
   const page = await open(t, { query: "?seed=3&preset=everything&window=9&reads=local" });
-  await page.keyboard.press("s");
+  await page.keyboard.press("Alt+s");
   await showPanel(page, "Replication");
   assert.equal(await page.getByLabel("pipelining window").inputValue(), "9");
   await showPanel(page, "Clients");
@@ -199,7 +199,7 @@ test("the client's lane shows what was done, what is waited for, and what nobody
   const { page } = await elected(t, { options: { sessions: true, clientTimeoutUs: 200_000, clientAttempts: 2 } });
   await write(page, "x=1");
   await runFor(page, 300);
-  for (const key of "1z") await page.keyboard.press(key);
+  for (const key of ["1", "Alt+z"]) await page.keyboard.press(key);
   assert.deepEqual((await call(page, "recording")).actions.at(-1).action, { pause: { server: "S1" } });
   for (const server of ["S2", "S3", "S4"]) await call(page, "act", { pause: server });
   await write(page, "x=2");

@@ -46,9 +46,9 @@ test("the button and the key W open and close the diagram of what is known", asy
   assert.equal(await page.locator(".diagram-stretch").count(), 0, "all events are loaded, so there is no range to name");
   await page.keyboard.press("Escape");
   await page.locator("h1").first().click();
-  await page.keyboard.press("w");
+  await page.keyboard.press("Alt+w");
   assert.equal(await panel(page).count(), 0);
-  await page.keyboard.press("w");
+  await page.keyboard.press("Alt+w");
   await panel(page).waitFor();
 });
 

@@ -7,7 +7,7 @@ import { SIZES, call, controls, harness, pauseAt, playUntil, showPanel, showRule
 const { open } = harness();
 
 /** The most controls that may be in view outside the open drawer. */
-const CONTROLS_MAX = 20;
+const CONTROLS_MAX = 22;
 
 const control = (page, name) => page.locator(`[data-do=${name}]`);
 const texts = (page, selector) => page.locator(selector).allInnerTexts();
@@ -80,7 +80,7 @@ test("Ctrl K leads to a setting, a group and a rule, and the keys of earlier rel
   }
 
   await page.getByRole("tab", { name: "Events" }).click();
-  for (const [key, shown] of [["s", "[name=servers]"], ["e", ".members"], ["w", ".time-view .diagram"], ["/", "#console-input"]]) {
+  for (const [key, shown] of [["Alt+s", "[name=servers]"], ["Alt+e", ".members"], ["Alt+w", ".time-view .diagram"], ["/", "#console-input"]]) {
     await page.keyboard.press(key);
     await page.locator(shown).waitFor();
   }

@@ -12,7 +12,7 @@ const { open, reuse } = withReuse(harness());
 const LAPTOP = { width: 1280, height: 720 };
 const SCREENS = [SIZES.wide, LAPTOP, SIZES.phone];
 /** The first screen may never have more. */
-const CONTROLS_MAX = 18;
+const CONTROLS_MAX = 20;
 
 const explore = (t, options) => reuse(t, { tools: false, ...options });
 const openExplore = (t, options) => open(t, { tools: false, ...options });
@@ -28,18 +28,18 @@ async function atMoment(t, name, options) {
 }
 
 for (const size of SCREENS) {
-  test(`the first screen has at most ${CONTROLS_MAX} controls, also after a write, a crash and a partition, at ${size.width} × ${size.height}`, async (t) => {
+  test(`the first screen has at most ${CONTROLS_MAX} controls, and one more after a write, a crash and a partition, at ${size.width} × ${size.height}`, async (t) => {
     const page = await explore(t, { size });
     await pauseAt(page, 400);
     const first = await controls(page);
-    assert.deepEqual(["start-course", "tools", "why", "ask", "crash-leader", "partition", "play", "next-caption", "time-bar"].filter((name) => !first.includes(name)), []);
+    assert.deepEqual(["start-course", "tools", "why", "ask", "crash-leader", "partition", "play", "previous-caption", "next-caption", "time-bar", "reset"].filter((name) => !first.includes(name)), []);
     await put(page, "S2", "x", "1");
     await call(page, "act", { crash: { server: "S1" } });
     await call(page, "act", { partition: { groups: [["S1", "S2"], ["S3", "S4", "S5"]] } });
     const later = await controls(page);
     t.diagnostic(`${first.length} controls at first, ${later.length} later`);
     assert.ok(later.includes("heal") && (await page.getByRole("button", { name: "Restart S1" }).isVisible()), `${later}`);
-    assert.ok(Math.max(first.length, later.length) <= CONTROLS_MAX, `${first}; ${later}`);
+    assert.ok(first.length <= CONTROLS_MAX && later.length <= CONTROLS_MAX + 1, `${first}; ${later}`);
   });
 
   test(`cells are at least 40 px high, and show term, command and commitment, at ${size.width} × ${size.height}`, async (t) => {

@@ -217,7 +217,7 @@ test("stage and diagram can be exported side by side; where the diagram is close
   await choose(page, "Space-time diagram");
   await dialog(page).getByText(/The space-time diagram is not open\. Close this dialog, choose Timeline/).waitFor();
   await page.keyboard.press("Escape");
-  await page.keyboard.press("w");
+  await page.keyboard.press("Alt+w");
   const diagram = await saved(page, "Space-time diagram", { form: "svg" });
   assert.match(diagram.name, /^wavetank-seed7-532ms-space-time-diagram\.svg$/);
   assert.equal((await parsed(page, diagram.text)).errors, 0);
@@ -358,14 +358,14 @@ test("time stands still while the dialog is open, and goes on afterwards as befo
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Pause" }).first().waitFor();
   await page.getByRole("button", { name: "Pause" }).first().click();
-  await page.keyboard.press("o");
+  await page.keyboard.press("Alt+o");
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Play" }).first().waitFor();
 });
 
 test("all of it by keyboard", async (t) => {
   const page = await open(t);
-  await page.keyboard.press("o");
+  await page.keyboard.press("Alt+o");
   await dialog(page).getByRole("radio", { name: "Stage", exact: true }).focus();
   await page.keyboard.press("ArrowRight");
   assert.equal(await dialog(page).getByRole("radio", { name: "Logs", exact: true }).isChecked(), true);

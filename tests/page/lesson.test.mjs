@@ -131,7 +131,7 @@ test("in present mode the hall sees the question before the answer, even after a
   const page = await lesson(t, "votes", 3);
   await answer(page, 1);
   await press(page, "lesson-back");
-  await page.keyboard.press("i");
+  await page.keyboard.press("Alt+i");
   await page.locator(".present").waitFor();
   await page.keyboard.press("PageDown");
   await atStep(page, 3);

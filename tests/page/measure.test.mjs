@@ -137,7 +137,7 @@ test("a presented plot has large labels, a dot opens its median trial, and I end
   assert.deepEqual([setup.seed, setup.options.link.latency.minUs], ["10", 40_000]);
   await page.locator("[data-do=plot-back]").click();
   for (const screen of [".measure-screen", ".present"]) {
-    await page.keyboard.press("i");
+    await page.keyboard.press("Alt+i");
     await page.locator(`${screen} .plot`).waitFor();
   }
 });

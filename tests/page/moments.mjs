@@ -163,7 +163,7 @@ export const moments = [
     await elected(page);
     await submit(page, 3);
     await runFor(page, 60);
-    await page.keyboard.press("w");
+    await page.keyboard.press("Alt+w");
     await page.waitForTimeout(400);
   }),
   moment("violation", "?seed=2&off=voteKeptWithinTerm,oneVotePerTerm&election=150-152", async (page) => {
@@ -236,7 +236,7 @@ export const moments = [
     await act(page, { cut: { from: "S2", to: "S4" } });
     await submit(page, 2);
     await runFor(page, 30);
-    await page.keyboard.press("m");
+    await page.keyboard.press("Alt+m");
   }),
   moment("joint", "?seed=7&servers=3&noop=yes", async (page) => {
     await elected(page);

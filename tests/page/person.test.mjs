@@ -95,11 +95,11 @@ test("with the keyboard alone: pause, step, select, crash, restart, write, ask f
   await page.keyboard.press(".");
   await page.waitForFunction((events) => window.wavetank.state().events === events + 1, events);
   await page.keyboard.press("3");
-  await page.keyboard.press("x");
+  await page.keyboard.press("Alt+x");
   await page.waitForFunction(() => !window.wavetank.state().servers[2].up);
-  await page.keyboard.press("x");
+  await page.keyboard.press("Alt+x");
   await page.waitForFunction(() => window.wavetank.state().servers[2].up);
-  await page.keyboard.press("c");
+  await page.keyboard.press("Alt+c");
   await runFor(page, 2000);
   assert.ok((await state(page)).servers.every(({ commit }) => commit === 1));
   await page.keyboard.press("?");
@@ -188,7 +188,7 @@ test("a recording file dropped onto the page is done again; a wrong one is refus
       target.dispatchEvent(new DragEvent(type, { bubbles: true, cancelable: true, dataTransfer: transfer }));
     }
   }, text);
-  await file(page, "Restart run");
+  await page.getByRole("button", { name: "Start over" }).click();
   await page.waitForFunction((digest) => window.wavetank.digest() !== digest, digest);
   await drop(recording);
   await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
@@ -236,11 +236,11 @@ test("with reduced motion nothing travels: messages stand at steps of their way"
 
 test("L opens RaftScope's log replication scenario, and the list of keys says which of its keys differ", async (t) => {
   const { page } = await elected(t);
-  await page.keyboard.press("l");
+  await page.keyboard.press("Alt+l");
   const servers = async (look) => (await state(page)).servers.map(look);
   assert.deepEqual(await servers(({ up }) => up), [true, true, false, false, false]);
   assert.deepEqual(await servers(({ log }) => log.length), [3, 0, 0, 0, 0]);
-  await page.keyboard.press("b");
+  await page.keyboard.press("Alt+b");
   await runFor(page, 1000);
   assert.deepEqual(await servers(({ commit }) => commit), [3, 3, 3, 3, 3]);
   await page.keyboard.press("?");

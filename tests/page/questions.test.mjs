@@ -206,7 +206,7 @@ test("a message says what its receiver will do and why; once it is delivered, it
   const page = await reuse(t, { setup: { servers: 3 } });
   await call(page, "load", { ...(await call(page, "recording")), start: { state: "S1:F2 11 / S2:F2 122 c1 / S3:F2 11" } });
   await page.keyboard.press("1");
-  await page.keyboard.press("t");
+  await page.keyboard.press("Alt+t");
   assert.equal((await rows(page)).currentTerm, "2 (in memory: 3)", "the new term is not on disk yet");
   await call(page, "runFor", 3);
   assert.equal((await rows(page)).currentTerm, "3");
@@ -333,11 +333,11 @@ test("Space plays and pauses whatever was clicked last; T and A bring elections,
   await page.keyboard.press("Space");
   await button(page, /^Play$/).first().waitFor();
   await page.keyboard.press("Escape");
-  await page.keyboard.press("a");
+  await page.keyboard.press("Alt+a");
   await call(page, "runFor", 2);
   const candidates = (await state(page)).servers.filter(({ role }) => role === "candidate");
   assert.equal(candidates.length, 2);
-  await page.keyboard.press("q");
+  await page.keyboard.press("Alt+q");
   await panel(page).locator(".answer-text").waitFor();
 });
 

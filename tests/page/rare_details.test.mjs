@@ -160,11 +160,11 @@ test("the page describes a link, a copy, a partition, and more messages than it 
 
 test("a key that can do nothing says why, and the glossary explains the dotted terms", async (t) => {
   const page = await atStart(t);
-  await page.keyboard.press("m");
+  await page.keyboard.press("Alt+m");
   await says(page.locator(".notice"), "There are no messages in flight.");
   await act(page, ...["S1", "S2", "S3"].map((server) => ({ crash: { server } })));
-  await page.keyboard.press("t");
+  await page.keyboard.press("Alt+t");
   await says(page.locator(".notice"), /no election timer is running/i);
-  await page.keyboard.press("j");
+  await page.keyboard.press("Alt+j");
   await says(page.getByRole("dialog"), /^Terms with a dotted underline show their definitions/);
 });

@@ -16,7 +16,7 @@ const sentence = (page) => page.locator(".caption").innerText();
 
 /** Each step: the keys, texts and buttons that the README names, and a function that uses them. */
 const STEPS = [
-  [["Space", "Step", "0"], async (page, [pause, step, again]) => {
+  [["Space", "Step", "Back", "Start over"], async (page, [pause, step, back, again]) => {
     await playUntil(page, () => window.wavetank.state().servers.some(({ role }) => role === "candidate"));
     await page.keyboard.press(pause);
     const [{ events }, before] = [await state(page), await sentence(page)];
@@ -24,7 +24,9 @@ const STEPS = [
     assert.equal((await state(page)).events, events);
     await press(page, step);
     assert.notEqual(await sentence(page), before);
-    await page.keyboard.press(again);
+    await press(page, back);
+    assert.deepEqual([(await state(page)).events, await sentence(page)], [events, before]);
+    await press(page, again);
     assert.ok((await state(page)).servers.every(({ term }) => term === 0));
     await playUntil(page, () => window.wavetank.state().leaders.length > 0);
   }],
@@ -44,7 +46,7 @@ const STEPS = [
     assert.ok((await state(page)).servers.every(({ up }) => up));
     await playUntil(page, () => window.wavetank.state().servers.every(({ commit }) => commit === 2));
   }],
-  [["y = 2"], async (page, [write]) => {
+  [["x = 2", "x = 3", "Send at", "Read its memory", "Heal"], async (page, [write, rival, sendAt, read, heal]) => {
     const [old] = (await state(page)).leaders;
     const [stage, server] = await Promise.all([".stage", `.server[data-server=${old}] .body`].map((it) => page.locator(it).boundingBox()));
     await page.mouse.move(server.x + server.width / 2, server.y + server.height / 2);
@@ -55,16 +57,24 @@ const STEPS = [
     await playUntil(page, (old) => window.wavetank.state().leaders.length === 2 && document.querySelector(`[data-log=${old}] .cell.open`), old);
     assert.equal(await page.locator(`[data-log=${old}] .cell.open .cell-text`).textContent(), write);
     assert.equal(await page.locator(`[data-log=${old}] .log-note`).textContent(), "on 1 of 5, needs 3");
+
+    await page.keyboard.type(rival);
+    await page.getByRole("button", { name: sendAt }).filter({ hasNotText: old }).click();
+    await playUntil(page, () => /x = 3 ✓/.test(document.querySelector(".clients").textContent));
+    await page.locator(`.server[data-server=${old}] .body`).click({ force: true });
+    await press(page, read);
+    await playUntil(page, () => /get x → 1 ✕ stale/.test(document.querySelector(".clients").textContent));
+    await press(page, heal);
+    await playUntil(page, () => /overwrites x = 2 with x = 3/.test(document.querySelector(".caption").textContent));
+    assert.equal((await state(page)).leaders.length, 1);
   }],
-  [["Why?", "Ctrl K", "⌘ K", "why is entry 1 committed", "Heal"], async (page, [why, , , question, heal]) => {
+  [["Why?", "Ctrl K", "⌘ K", "why is entry 1 committed"], async (page, [why, , , question]) => {
     await press(page, why);
     assert.match(await page.locator(".details h2").innerText(), /^Why/);
     await page.keyboard.press("Control+k");
     await page.keyboard.type(question);
     await page.keyboard.press("Enter");
     assert.match(await page.locator(".details").innerText(), /^Why is entry 1\b.* committed\?[^]*majority/);
-    await press(page, heal);
-    await playUntil(page, () => window.wavetank.state().leaders.length === 1);
   }],
   [["Tools", "Rules", "One vote per term", "Show me"], async (page, [tools, tab, rule, show]) => {
     await press(page, tools);

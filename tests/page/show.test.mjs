@@ -42,7 +42,7 @@ test("a page inside another one stays one when its run begins anew", async (t) =
 test("one key presents, arrow keys step, and Escape brings the whole page back", async (t) => {
   const page = await open(t, { query: "?show=figure-8-broken" });
   await page.getByText("step 0 of 49").waitFor();
-  await page.keyboard.press("i");
+  await page.keyboard.press("Alt+i");
   await page.locator(".present").waitFor();
   assert.equal(await page.locator(".top, .rail").count(), 0);
   for (const key of ["ArrowRight", "PageDown", "PageDown", "PageUp"]) await page.keyboard.press(key);

@@ -56,7 +56,7 @@ test("two leaders are said to be allowed", async (t) => {
   await page.locator(".caption-allowed").getByText(`Raft allows this: ${leader} has not heard of term`).waitFor();
 });
 
-/** One example for each variant of `Opens` in src/ui/panels/examples/library.rs. */
+/** One example for each variant of `ExampleSource` in crates/learn/src/learn/examples.rs. */
 const EXAMPLES = ["figure-6", "figure-7", "figure-10", "one-way", "swell", "raft-47", "ratis-130"];
 
 test("every kind of example opens, and says nothing of trouble", async (t) => {
@@ -407,7 +407,7 @@ test("bringing all servers back leaves out one that has lost its disk", async (t
   const page = await reuse(t);
   await call(page, "act", { wipe: { server: "S1" } });
   await call(page, "act", { crash: { server: "S2" } });
-  await page.keyboard.press("b");
+  await page.keyboard.press("Alt+b");
   const { actions } = await call(page, "recording");
   assert.deepEqual(actions.slice(2).map(({ action }) => action), [{ restart: { server: "S2" } }]);
 });
@@ -503,7 +503,7 @@ test("on tall phones the sheet leaves the input field free, and a refusal is sho
 
 test("the export dialog offers the reference of its formats, also under a sub-path", async (t) => {
   const page = await open(t, { query: "?seed=7", base: "/wavetank/" });
-  await page.keyboard.press("o");
+  await page.keyboard.press("Alt+o");
   await page.locator("[name=export-what][value=trace]").check();
   const address = await page.getByRole("link", { name: /format reference/ }).evaluate((link) => link.href);
   assert.match(await (await fetch(address)).text(), /^## Trace$/m);

@@ -16,5 +16,6 @@ mod rule_pairs;
 mod search;
 mod sentence_claims;
 mod shrink;
+mod story;
 mod term_history;
 mod unreachable_states;

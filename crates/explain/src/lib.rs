@@ -14,6 +14,8 @@
 mod compat;
 pub mod explain;
 pub mod layout;
+#[doc(hidden)]
+pub mod story;
 pub mod why_questions;
 
 use wavetank_base::{collections, i18n, spelling};

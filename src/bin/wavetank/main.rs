@@ -36,7 +36,7 @@ struct CliArgs {
 
 #[derive(Subcommand)]
 enum CliCommand {
-    /// Replay a recording and report what happened
+    /// Play an example, console commands or a recording
     Run(run_recording::RunArgs),
     /// Look for violations under random faults, one run per seed
     Fuzz(fuzz::FuzzArgs),

@@ -49,7 +49,7 @@ pub fn CommandButton(props: &CommandButtonProps) -> Html {
     let sentence = match &why_not {
         Some(why) => clause_to_sentence(why),
         None if !has_key || shows_key => hint,
-        None => format!("{hint} ({})", act.key),
+        None => format!("{hint} ({})", super::spell_shortcut(act.key)),
     };
     let may_refuse = matches!(act.effect, CommandEffect::Actions(_)) || why_not.is_some();
 
@@ -59,7 +59,7 @@ pub fn CommandButton(props: &CommandButtonProps) -> Html {
             title={sentence.clone()} aria-description={sentence} {onclick}>
             if let Some(path) = icon { <svg viewBox="0 0 20 20" width="16" height="16" aria-hidden="true"><path d={path} /></svg> }
             { for label }
-            if shows_key && has_key { <kbd aria-hidden="true">{ act.key }</kbd> }
+            if shows_key && has_key { <kbd aria-hidden="true">{ super::spell_shortcut(act.key) }</kbd> }
         </button>
     }
 }

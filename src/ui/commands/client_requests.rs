@@ -1,22 +1,135 @@
-//! Submits the client requests that the user types into the write field.
+//! Submits the client requests of the write field, and of a selected server's buttons.
 
-use super::lesson_restrictions::is_restricted;
-use crate::console::{ConsoleCommand, other_meaning, parse, request};
+use super::CommandEffect::Callback;
+use super::CommandLabelSource::Fixed;
+use super::lesson_restrictions::{is_offered, is_restricted};
+use super::{CommandButtonLocation, CommandContext, CommandTarget, CommandTargetKind, DEFAULTS, PageCommand};
+use crate::console::{
+    ConsoleCommand, ParsedClientRequest, other_meaning, parse, request, translate_field_line,
+};
 use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::say;
+use crate::kv::Op;
 use crate::raft::{ReadMode, ServerId};
-use crate::sim::Action;
+use crate::sim::{Action, ClientId};
+use crate::ui::browser::dom;
 use crate::ui::labels;
-use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::state::run_store::{NoticeKind, RunStore, sides};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
 
-/// Returns the default request for an empty field: writes to x, y and z in turn, with increasing values.
+/// Who sends a request, and where.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RequestRoute {
+    /// C1 asks the server that it takes for the leader.
+    Leader,
+    /// C1 asks this server first.
+    Server(ServerId),
+    /// This server's local client asks.
+    Local(ServerId),
+}
+
+const AT_SERVER: PageCommand = PageCommand {
+    target_kind: CommandTargetKind::Server,
+    location: CommandButtonLocation::Server,
+    is_quick_action: true,
+    console_command: "client",
+    is_visible: is_up,
+    ..DEFAULTS
+};
+
+pub const COMMANDS: &[PageCommand] = &[
+    PageCommand {
+        name: "write-here",
+        label: Fixed(|| say!("act-write-here")),
+        hint: Fixed(|| say!("act-write-here-hint")),
+        effect: Callback(|context, on| write_at(context.run_store, on)),
+        ..AT_SERVER
+    },
+    PageCommand {
+        name: "read-here",
+        label: Fixed(|| say!("act-read-here")),
+        hint: Fixed(|| say!("act-read-here-hint")),
+        effect: Callback(|context, on| read_at(context.run_store, on, None)),
+        ..AT_SERVER
+    },
+    PageCommand {
+        name: "read-memory",
+        label: Fixed(|| say!("act-read-memory")),
+        hint: Fixed(|| say!("act-read-memory-hint")),
+        // A guest answers reads only through its log.
+        is_visible: |context, on| is_up(context, on) && !context.run_store.has_guests(),
+        effect: Callback(|context, on| read_at(context.run_store, on, Some(ReadMode::Local))),
+        ..AT_SERVER
+    },
+];
+
+fn is_up(context: &CommandContext, on: CommandTarget) -> bool {
+    matches!(on, CommandTarget::Server(id) if context.with_world(|world| world.server(id).is_some_and(|it| it.up)))
+}
+
+/// Returns the write field, if it is on the screen.
 #[must_use]
-pub fn default_request(run_store: &RunStore) -> String {
-    let asked = run_store.with_run(|run| {
-        let client = &run.world().clients()[0];
-        client.serial as usize + client.queue.len()
-    });
-    format!("{} = {}", ["x", "y", "z"][asked % 3], asked + 1)
+pub fn find_write_field() -> Option<HtmlInputElement> {
+    dom::query(".ask input").map(JsCast::unchecked_into)
+}
+
+fn read_field() -> String {
+    find_write_field().map(|field| field.value()).unwrap_or_default()
+}
+
+fn clear_field() {
+    if let Some(field) = find_write_field() {
+        field.set_value("");
+    }
+}
+
+/// Sends the write in the field, or else the default one.
+fn write_at(run_store: &RunStore, on: CommandTarget) {
+    let CommandTarget::Server(server) = on else { return };
+    match translate_field_line(&read_field()) {
+        Ok(line) if matches!(request(&line), Ok((Op::Get { .. }, ..))) => {
+            run_store.notify(NoticeKind::Error, say!("act-not-a-write"))
+        }
+        Ok(line) if submit_request(run_store, &line, RequestRoute::Local(server)) => clear_field(),
+        Ok(_) => {}
+        Err(why) => run_store.notify(NoticeKind::Error, why),
+    }
+}
+
+/// Sends the read in the field, or else reads the key that was written last.
+fn read_at(run_store: &RunStore, on: CommandTarget, mode: Option<ReadMode>) {
+    let CommandTarget::Server(server) = on else { return };
+    let route = RequestRoute::Local(server);
+    if let Ok((op @ Op::Get { .. }, _, own_mode)) = request(&read_field()) {
+        if send(run_store, (op, None, mode.or(own_mode)), route) {
+            clear_field();
+        }
+    } else {
+        let op = run_store.with_run(|run| Op::get(sides::last_written_key(run).unwrap_or("x")));
+        send(run_store, (op, None, mode), route);
+    }
+}
+
+/// Whether the user can write on each side of a partition. A lesson's step has to allow that.
+#[must_use]
+pub fn offers_sides(run_store: &RunStore) -> bool {
+    is_offered(run_store, "write-here")
+}
+
+/// Returns the request for an empty field, whose value is new each time. C1 writes x, y and z in turn. A local client
+/// keeps to the last key, so that the sides of a partition compete for it.
+#[must_use]
+pub fn default_request(run_store: &RunStore, route: RequestRoute) -> Op {
+    run_store.with_run(|run| {
+        let own = run.world().clients().iter().filter(|client| !client.id.is_background());
+        let asked: usize = own.map(|client| client.serial as usize + client.queue.len()).sum();
+        let key = match route {
+            RequestRoute::Local(_) => sides::last_written_key(run).unwrap_or("x"),
+            _ => ["x", "y", "z"][asked % 3],
+        };
+        Op::put(key, (asked + 1).to_string())
+    })
 }
 
 /// Whether the text is a command for the console and may run there. In a restricted step of a lesson none may, since the console
@@ -27,30 +140,35 @@ pub fn is_console_command(run_store: &RunStore, text: &str) -> bool {
         && !matches!(parse(text), Ok(ConsoleCommand::Ask(..) | ConsoleCommand::Nothing) | Err(_))
 }
 
-/// Parses and submits a client request, or the default one if `text` is empty. `mode` overrides the options'
-/// read mode. Returns whether the request was sent; if not, a notice says why.
-pub fn submit_request(
-    run_store: &RunStore,
-    text: &str,
-    to: Option<ServerId>,
-    mode: Option<ReadMode>,
-) -> bool {
-    let text = if text.trim().is_empty() { default_request(run_store) } else { text.to_owned() };
-    let (op, own_to, own_mode) = match request(&text) {
-        Ok(request) => request,
+/// Parses and submits a client request, or the default one if `text` is empty. Returns whether the request was
+/// sent; if not, a notice says why.
+pub fn submit_request(run_store: &RunStore, text: &str, route: RequestRoute) -> bool {
+    let parsed = if text.trim().is_empty() {
+        Ok((default_request(run_store, route), None, None))
+    } else {
+        request(text)
+    };
+    match parsed {
+        Ok(parsed) => send(run_store, parsed, route),
         Err(why) => {
             run_store.notify(NoticeKind::Error, why);
-            return false;
+            false
         }
+    }
+}
+
+fn send(run_store: &RunStore, (op, to, mode): ParsedClientRequest, route: RequestRoute) -> bool {
+    // A request that names its server, as `get x --at S2` does, goes there from no side.
+    let (to, client) = match to.map_or(route, RequestRoute::Server) {
+        RequestRoute::Leader => (None, None),
+        // The steps of a lesson count on the order of requests, which only a single client keeps.
+        RequestRoute::Server(to) if is_restricted(run_store) => (Some(to), None),
+        RequestRoute::Server(to) => (Some(to), run_store.with_run(|run| run.world().spare_client(to))),
+        RequestRoute::Local(server) => (None, Some(ClientId::local_to(server))),
     };
 
     let note = other_meaning(&op);
-    let to = own_to.or(to);
-    // The steps of a lesson count on the order of requests, which only a single client keeps.
-    let client = to
-        .filter(|_| !is_restricted(run_store))
-        .and_then(|to| run_store.with_run(|run| run.world().spare_client(to)));
-    let action = Action::Submit { op, to, mode: own_mode.or(mode), client };
+    let action = Action::Submit { op, to, mode, client };
     let sent = match super::try_dispatch(run_store, action) {
         Ok(event) => event,
         Err(refusal) => {
@@ -61,7 +179,8 @@ pub fn submit_request(
 
     // A client sends one request at a time, so tell the user if this one is queued.
     let waits = run_store.with_run(|run| {
-        let waits = client.is_none() && !run.world().clients()[0].queue.is_empty();
+        let waits =
+            run.world().client(client.unwrap_or(ClientId::PERSON)).is_some_and(|it| !it.queue.is_empty());
         waits
             .then(|| run.event(sent).map(|event| sentence(event, EventDescriptionContext::of(run)).text))
             .flatten()

@@ -36,7 +36,9 @@ pub const COMMANDS: &[PageCommand] = &[
         key: "C",
         console_command: "put",
         key_help: Some(|| say!("act-ask-key")),
-        effect: Callback(|context, _| _ = super::submit_request(context.run_store, "", None, None)),
+        effect: Callback(|context, _| {
+            _ = super::submit_request(context.run_store, "", super::RequestRoute::Leader)
+        }),
         ..DEFAULTS
     },
     PageCommand {

@@ -22,9 +22,10 @@ mod servers;
 mod sites;
 
 pub use button::{ActionButton, CommandButton, button_group, draw_at, draw_named};
-pub use client_requests::{default_request as next_request, is_console_command, submit_request};
+pub use client_requests::{
+    RequestRoute, default_request, find_write_field, is_console_command, offers_sides, submit_request,
+};
 pub use dispatch::{dispatch_action, execute_console_line, refusal_reason, try_dispatch, try_dispatch_raw};
-pub use fault_presets::{FAULT_PRESETS, FaultPreset};
 pub use lesson_restrictions::{LessonAllowedCommands, restrict, set_updates_links};
 pub use page::FILES_ID;
 pub use sites::arrange_sites;
@@ -177,7 +178,7 @@ pub struct PageCommand {
     pub location: CommandButtonLocation,
     /// Whether the command also appears right beside the selected server or message.
     pub is_quick_action: bool,
-    /// The keyboard shortcut, spelled as in the list of shortcuts. Empty if there is none.
+    /// The shortcut's key, or empty if there is none. A letter is pressed with Alt ([`spell_shortcut`]).
     pub key: &'static str,
     /// The equivalent console command. Empty if there is none.
     pub console_command: &'static str,
@@ -248,12 +249,25 @@ pub fn all() -> impl Iterator<Item = &'static PageCommand> {
         fault_presets::COMMANDS,
         membership::COMMANDS,
         servers::COMMANDS,
+        client_requests::COMMANDS,
         sites::COMMANDS,
         messages_and_network_links::COMMANDS,
         page::COMMANDS,
     ]
     .into_iter()
     .flatten()
+}
+
+/// Whether a shortcut takes Alt. Letters do, since alone they are typed into the write field.
+#[must_use]
+pub fn needs_alt(key: &str) -> bool {
+    matches!(key.as_bytes(), [letter] if letter.is_ascii_alphabetic())
+}
+
+/// Spells a shortcut as it is pressed.
+#[must_use]
+pub fn spell_shortcut(key: &str) -> String {
+    if needs_alt(key) { format!("Alt {key}") } else { key.into() }
 }
 
 /// Finds a command by name.

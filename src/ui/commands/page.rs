@@ -3,10 +3,9 @@
 use super::CommandEffect::{Callback, Change};
 use super::CommandLabelSource::{Computed, Fixed};
 use super::{CommandButtonLocation, CommandContext, CommandTarget, DEFAULTS, PageCommand, shortcut_command};
-use crate::explain::{HeadlineLookupResult, headline};
 use crate::explore::measure::Experiment;
 use crate::i18n::say;
-use crate::sim::{EventId, Setup};
+use crate::sim::Setup;
 use crate::timeline::StartState;
 use crate::ui::browser::{files, language};
 use crate::ui::runs::new_run;
@@ -16,7 +15,6 @@ use crate::ui::state::page_state::{
 };
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::state::setup::screen_route::ScreenRoute;
-use crate::why_questions::latest;
 use wasm_bindgen_futures::spawn_local;
 
 const HEADER: PageCommand = PageCommand { location: CommandButtonLocation::Header, ..DEFAULTS };
@@ -70,7 +68,8 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "reset",
-        location: CommandButtonLocation::Runs,
+        location: CommandButtonLocation::Explore,
+        icon: Some(|_| "M3 2v7h7L7.3 6.3A4.8 4.8 0 1 1 5.6 12H2.9A7.4 7.4 0 1 0 5.5 4.5z"),
         key: "0",
         label: Fixed(|| say!("act-reset")),
         hint: Computed(|context, _| {
@@ -143,13 +142,12 @@ pub const COMMANDS: &[PageCommand] = &[
         key: "Q",
         key_help: Some(|| say!("act-why-key")),
         disabled_if: |context, _| {
-            let has_news = context
-                .run_store
-                .with_run(|run| matches!(headline(run, EventId(0)), HeadlineLookupResult::Found(_)));
-            (!has_news).then(|| say!("act-nothing-happened"))
+            context.run_store.caption(None).is_none().then(|| say!("act-nothing-happened"))
         },
         effect: Callback(|context, _| {
-            context.run_store.select(context.run_store.with_run(latest).map(SelectedItem::Question));
+            let question =
+                context.run_store.caption(None).map(|it| context.run_store.with_run(|run| it.why(run)));
+            context.run_store.select(question.map(SelectedItem::Question));
         }),
         ..DEFAULTS
     },

@@ -33,6 +33,22 @@ pub const COMMANDS: &[PageCommand] = &[
         ..DEFAULTS
     },
     PageCommand {
+        name: "previous-caption",
+        location: CommandButtonLocation::Explore,
+        label: Fixed(|| say!("act-step-back")),
+        hint: Fixed(|| say!("act-step-back-hint")),
+        icon: Some(|_| "M16 3l-9 7 9 7zM3 3h3v14H3z"),
+        // In Explore's manual mode, *Undo* takes its place.
+        is_visible: |context, _| {
+            !context.run_store.is_manual() || context.page.layout != PageDisplayMode::Workbench
+        },
+        disabled_if: |context, _| {
+            context.with_world(|world| world.events() == 0).then(|| say!("act-at-start"))
+        },
+        effect: Callback(|context, _| context.run_store.step_back()),
+        ..DEFAULTS
+    },
+    PageCommand {
         name: "next-caption",
         location: CommandButtonLocation::Explore,
         label: Fixed(|| say!("act-step")),

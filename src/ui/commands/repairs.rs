@@ -2,9 +2,9 @@
 
 use super::CommandEffect::Actions;
 use super::CommandLabelSource::Fixed;
-use super::fault_presets::{CALM, FaultPreset};
 use super::{CommandButtonLocation, DEFAULTS, PageCommand};
 use crate::i18n::say;
+use crate::learn::fault_presets::{CALM, FaultPreset};
 use crate::sim::{Action, NetworkLinkOptions, SimOptions, World};
 
 fn without_loss(link: NetworkLinkOptions) -> NetworkLinkOptions {

@@ -2,7 +2,10 @@
 
 use super::CommandEffect::{Actions, Callback};
 use super::CommandLabelSource::{Computed, Fixed};
-use super::{CommandButtonLocation, CommandContext, CommandTarget, CommandTargetKind, DEFAULTS, PageCommand};
+use super::{
+    CommandButtonLocation, CommandContext, CommandTarget, CommandTargetKind, DEFAULTS, PageCommand,
+    RequestRoute,
+};
 use crate::collections;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvCommand, Op};
@@ -219,7 +222,15 @@ pub const COMMANDS: &[PageCommand] = &[
         console_command: "submit",
         label: Computed(|_, on| say!("act-ask-server", server = target_name(on))),
         hint: Computed(|_, on| say!("act-ask-server-hint", server = target_name(on))),
-        effect: Callback(|context, on| _ = super::submit_request(context.run_store, "", target_id(on), None)),
+        // Where a lesson does not ask for this one, *Write here* does its job.
+        is_visible: |context, _| super::lesson_restrictions::is_restricted(context.run_store),
+        effect: Callback(|context, on| {
+            super::submit_request(
+                context.run_store,
+                "",
+                target_id(on).map_or(RequestRoute::Leader, RequestRoute::Server),
+            );
+        }),
         ..SERVER
     },
     PageCommand {

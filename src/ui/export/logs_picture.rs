@@ -3,7 +3,7 @@
 use crate::i18n::{LocalizedText, say};
 use crate::raft::ReplicationMode;
 use crate::ui::labels::term_class;
-use crate::ui::picture::geometry::LogRowSize;
+use crate::ui::picture::geometry::{ClientLines, LogRowSize};
 use crate::ui::picture::logs;
 use crate::ui::picture::logs::column_widths::LogColumnLayout;
 use crate::ui::picture::logs::row::LogRow;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 const NAMES: f64 = 124.0;
 /// The width after the last column, for notes on what the leader sends next or waits for.
 const NOTES: f64 = 210.0;
-const SIZE: LogRowSize = LogRowSize { head: 22.0, pitch: 62.0, cell: 44.0 };
+const SIZE: LogRowSize = LogRowSize { head: 22.0, pitch: 62.0, cell: 44.0, client_lines: ClientLines::NONE };
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ExportedLogsPictureProps {

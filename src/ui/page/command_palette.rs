@@ -142,7 +142,7 @@ fn option(at: usize, find: &CommandPaletteResult, chosen: bool, go: &Rc<impl Fn(
                 if let Some(place) = &find.lesson_location { <span class="faint">{ place }</span> }
                 if let Some(why) = &find.why_not { <span class="faint">{ say!("palette-why-not", why = why.as_str()).into_html() }</span> }
             </span>
-            if !find.key.is_empty() { <kbd>{ find.key }</kbd> }
+            if !find.key.is_empty() { <kbd>{ crate::ui::commands::spell_shortcut(find.key) }</kbd> }
             <span class="faint">{ find.category_label().into_html() }</span>
         </li>
     }

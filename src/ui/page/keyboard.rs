@@ -19,8 +19,7 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use gloo_utils::document;
 use std::cell::Cell;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlInputElement, KeyboardEvent};
+use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 /// Keys that the focused widget handles itself. They also appear in the list of shortcuts.
@@ -49,6 +48,13 @@ fn is_taken(event: &KeyboardEvent, opens_palette: bool, has_tabbed: bool) -> boo
 fn name_of(event: &KeyboardEvent, is_presenting: bool) -> String {
     let key = event.key();
     match key.as_str() {
+        // On a Mac, Option makes a letter's key type another character.
+        _ if event.alt_key()
+            && (!key.is_ascii() || key == "Dead")
+            && let Some(letter) = event.code().strip_prefix("Key") =>
+        {
+            letter.to_owned()
+        }
         " " => "Space".to_owned(),
         "Escape" => "Esc".to_owned(),
         "z" | "k" if event.ctrl_key() || event.meta_key() => format!("Ctrl {}", key.to_ascii_uppercase()),
@@ -88,7 +94,7 @@ fn forward_to_parent_page(page: &PageHandle, name: &str) -> bool {
 
 /// Types a key into the write field, if there is one.
 fn type_into_field(key: &str) -> Option<()> {
-    let field: HtmlInputElement = dom::query(".ask input")?.unchecked_into();
+    let field = commands::find_write_field()?;
     let is_text = key.chars().count() == 1 && !BASIC_KEYS.contains(&key);
     is_text.then(|| field.set_value(&(field.value() + key)))?;
     field.focus().ok()
@@ -100,7 +106,8 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
     let run_store = &page.run_store();
     let opens_palette = name == "Ctrl K";
     let chord = opens_palette || name == "Ctrl Z" && !event.shift_key();
-    let modified = event.ctrl_key() || event.meta_key() || event.alt_key();
+    let is_letter = commands::needs_alt(&name);
+    let modified = event.ctrl_key() || event.meta_key() || event.alt_key() && !is_letter;
 
     if matches!(page.screen, ScreenRoute::Write(_))
         || modified && !chord
@@ -117,12 +124,14 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
         // The arrow keys stay with the plot and its slider.
         return page.layout == PageDisplayMode::Embed && forward_to_parent_page(page, &event.key());
     }
-    let has_letter_shortcuts =
+    let has_all_shortcuts =
         page.tools || page.layout != PageDisplayMode::Workbench && !page.screen.is_lesson();
-    if !chord && !has_letter_shortcuts && type_into_field(&event.key()).is_some() {
+    let is_bound = name.parse::<u8>().is_ok() || commands::all().any(|act| act.key == name);
+    let is_text = if is_letter { !event.alt_key() } else { !(chord || has_all_shortcuts && is_bound) };
+    if is_text && type_into_field(&event.key()).is_some() {
         return true;
     }
-    if !opens_palette && !page.takes_shortcut(&name) {
+    if is_text && is_letter || !opens_palette && !page.takes_shortcut(&name) {
         return false;
     }
     // Chords and Escape are not typed by accident, so they work even with shortcuts off.
@@ -229,7 +238,7 @@ pub fn ShortcutsDialog() -> Html {
             <label class="check"><input type="checkbox" checked={page.shortcuts} onchange={toggle} />{ say!("page-keys-single") }</label>
             <dl class="keys">
                 { for rows.into_iter().map(|(key, what)| html! {
-                    <div key={key}><dt><kbd>{ key }</kbd></dt><dd>{ what }</dd></div>
+                    <div key={key}><dt><kbd>{ commands::spell_shortcut(key) }</kbd></dt><dd>{ what }</dd></div>
                 }) }
             </dl>
             <p class="faint">{ say!("page-keys-about").into_html() }</p>

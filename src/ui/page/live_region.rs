@@ -3,7 +3,7 @@
 use crate::i18n::{all, say};
 use crate::raft::{ServerId, Term};
 use crate::ui::state::hooks::use_view;
-use crate::ui::state::run_store::{CaptionCache, RunStore};
+use crate::ui::state::run_store::RunStore;
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -20,12 +20,11 @@ fn committed(run_store: &RunStore) -> u64 {
 /// The least time between two announcements, in real milliseconds.
 const LIVE_MS: u32 = 2000;
 
-/// Announces the last event, the leader and the commit index to screen readers, at a limited rate.
+/// Announces the story's last line, the leader and the commit index to screen readers, at a limited rate.
 #[component]
 pub fn LiveRegion() -> Html {
-    let latest = use_mut_ref(CaptionCache::default);
     let facts = use_view(move |run_store| {
-        let headline = latest.borrow_mut().update(run_store).map(|status| status.text.clone());
+        let headline = run_store.caption(None).map(|caption| caption.text);
         (leaders(run_store), committed(run_store), headline)
     });
     let announcement = use_state(String::new);

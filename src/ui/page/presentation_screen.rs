@@ -36,6 +36,11 @@ pub fn PresentationScreen() -> Html {
     // A walkthrough is moved by its steps, and its captions need the room.
     let has_cluster_controls =
         is_presented && (walkthrough.is_none() && trial_controls.is_none() || page.partition.is_some());
+    let (back, forward) = if is_presented && walkthrough.is_none() {
+        ("previous-caption", "next-caption")
+    } else {
+        ("previous-step", "next-step")
+    };
     html! {
         <>
             <main class={classes!("show", page.layout.class())} id="main">
@@ -52,9 +57,9 @@ pub fn PresentationScreen() -> Html {
                 <div class="show-controls">
                     if has_cluster_controls { <ClusterControls>{ Html::default() }</ClusterControls> }
                     <nav class="show-steps" aria-label={say!("page-show").to_string()}>
-                        { commands::draw_named("previous-step") }
+                        { commands::draw_named(back) }
                         { commands::draw_named("play") }
-                        { commands::draw_named(if is_presented && walkthrough.is_none() { "next-caption" } else { "next-step" }) }
+                        { commands::draw_named(forward) }
                         { trial_controls.unwrap_or_else(|| exit_button(page.layout)) }
                     </nav>
                 </div>

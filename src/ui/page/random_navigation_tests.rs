@@ -174,7 +174,11 @@ impl SimulatedBrowserTab {
                 .for_each(|mode| page.dispatch(mode)),
             (ScreenRoute::Explore, _) => {
                 assert!(
-                    commands::submit_request(&page.run_store(), &format!("{mark} = 1"), None, None),
+                    commands::submit_request(
+                        &page.run_store(),
+                        &format!("{mark} = 1"),
+                        commands::RequestRoute::Leader
+                    ),
                     "a lesson restricts Explore"
                 );
                 self.writes.push(mark);
@@ -321,7 +325,7 @@ fn opening_the_tools_from_lessons_pushes_out_no_run() {
     tab.use_screen(2, "mine".into());
     for _ in 0..60 {
         tab.page.show(ScreenRoute::parse("?lesson=a", false));
-        assert!(commands::submit_request(&tab.page.run_store(), "x = 1", None, None));
+        assert!(commands::submit_request(&tab.page.run_store(), "x = 1", commands::RequestRoute::Leader));
         tab.page.dispatch(PageStateChange::Tools(true));
     }
     assert!(tab.autosave.begun.get() > 60);

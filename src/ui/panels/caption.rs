@@ -7,7 +7,7 @@ use crate::explain::split_headline;
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
 use crate::ui::state::hooks::{use_run_store, use_view};
-use crate::ui::state::run_store::{CaptionCache, SelectedItem};
+use crate::ui::state::run_store::SelectedItem;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::nowrap_durations::with_nowrap_durations;
 use std::rc::Rc;
@@ -28,7 +28,11 @@ pub struct CaptionPanelProps {
 #[component]
 pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
     let run_store = use_run_store();
-    let latest = use_mut_ref(CaptionCache::default);
+    // The caption that was shown last, with its run and its lesson's step.
+    let latest = use_mut_ref(|| None);
+    use_memo((run_store.clone(), props.since), |(run_store, since)| {
+        run_store.wait_for_reader(since.unwrap_or(0))
+    });
 
     // A caption that is pointed at stays, so that the user can still ask why. A pointer that only rests there, because
     // the caption has appeared under it, does not count.
@@ -39,8 +43,9 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
     let since = props.since;
     let status = use_view(move |run_store| {
         let mut latest = latest.borrow_mut();
-        latest.begin_at(since);
-        let status = if *pointed { latest.previous_caption(run_store) } else { latest.update(run_store) };
+        let key = (run_store.generation(), since);
+        latest.take_if(|(known, _)| !*pointed || *known != key);
+        let status = latest.get_or_insert_with(|| (key, run_store.caption(since).map(Rc::new))).1.clone();
         status.ok_or_else(|| if since.is_some() { String::new() } else { source::initial_caption(run_store) })
     });
 

@@ -2,15 +2,15 @@
 
 mod source;
 
-use crate::console::{ConsoleCommand, ConsoleOutput, ConsoleShell, parse};
+use crate::console::{ConsoleCommand, ConsoleOutput, ConsoleShell, parse, translate_field_line};
 use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::resize_observer::ResizeListener;
-use crate::ui::commands;
+use crate::ui::commands::{self, RequestRoute};
 use crate::ui::panels::{fuzz_panel, state_shorthand_editor};
 use crate::ui::state::hooks::{use_page, use_run_store, use_store};
-use crate::ui::state::run_store::RunStore;
+use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::state::store::StoreRef;
 use crate::ui::widgets::fields::on_submit;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -118,7 +118,7 @@ fn common_prefix(lines: &[String]) -> String {
     first.chars().take(length).collect()
 }
 
-/// Prints anything new since the last call: a new run, replies to client C1, or the result of fuzzing.
+/// Prints anything new since the last call: a new run, replies to the user's clients, or the result of fuzzing.
 fn poll(run_store: &RunStore) {
     let store = run_store.panel_store::<ConsoleStore>();
     if store.read().generation != Some(run_store.generation()) {
@@ -162,7 +162,20 @@ fn use_console(run_store: &RunStore) -> StoreRef<ConsoleStore> {
 
 /// Handles a line from the write field: a command, or else a client's request. Returns whether the line was accepted.
 /// `on_answer` gets the number of a command's first line, for a [`CommandOutputPopover`].
-pub fn submit(run_store: &RunStore, line: &str, on_answer: &Callback<Option<u64>>) -> bool {
+pub fn submit(
+    run_store: &RunStore,
+    line: &str,
+    route: RequestRoute,
+    on_answer: &Callback<Option<u64>>,
+) -> bool {
+    let line = &match translate_field_line(line) {
+        Ok(line) => line,
+        Err(why) => {
+            run_store.notify(NoticeKind::Note, why);
+            return true;
+        }
+    };
+
     // These change nothing, so every step of a lesson allows them.
     let is_query = matches!(
         parse(line),
@@ -170,7 +183,7 @@ pub fn submit(run_store: &RunStore, line: &str, on_answer: &Callback<Option<u64>
     );
     if !is_query && !commands::is_console_command(run_store, line) {
         on_answer.emit(None);
-        return commands::submit_request(run_store, line, None, None);
+        return commands::submit_request(run_store, line, route);
     }
 
     // Flush earlier output first, so that it does not appear in this command's answer.

@@ -76,9 +76,10 @@ pub fn DetailsPanel() -> Html {
                 commands::button_group(name, CommandButtonLocation::Site, CommandTarget::Site(site)),
             )
         }
-        Some(SelectedItem::Client(id)) => {
-            (say!("panel-details-client", client = id), html! { <ClientDetails {id} /> })
-        }
+        Some(SelectedItem::Client(id)) => (
+            say!("panel-details-client", client = id, local = id.is_local()),
+            html! { <ClientDetails {id} /> },
+        ),
         Some(SelectedItem::Entry(id, index)) => {
             (say!("panel-details-entry", server = id, index), html! { <LogEntryDetails {id} {index} /> })
         }

@@ -1,10 +1,12 @@
 //! The panel of example runs: the paper's figures, surprising behaviour, and bugs of real systems.
 
-mod library;
 mod source;
 mod thumbnails;
 
 use crate::i18n::{all as all_of, say};
+use crate::learn::examples::{
+    self, ELECTED_US, ExampleSource, GROUPS, NamedExample, SEED, fault_preset_setup,
+};
 use crate::raft::Rule;
 use crate::sim::{Action, Setup};
 use crate::timeline::StartState;
@@ -18,19 +20,19 @@ use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::report_error;
-use library::{ELECTED_US, ExampleSource, GROUPS, NamedExample, SEED, fault_preset_setup, fetch_figure};
+use source::fetch_figure;
 use thumbnails::use_thumbnails;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The names of all examples.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    library::all().map(|(name, _)| *name)
+    examples::all().map(|(name, _)| *name)
 }
 
 /// Opens the example, or the recording of a disabled rule, that `?show=` names, at the given step.
 pub fn show(run_store: &RunStore, name: &str, steps: usize) {
-    if let Some((name, opens)) = library::all().find(|(known, _)| *known == name) {
+    if let Some((name, opens)) = examples::all().find(|(known, _)| *known == name) {
         return open(run_store, name, opens, steps);
     }
 

@@ -17,25 +17,30 @@ struct OnboardingStep {
     name: &'static str,
     /// Whether the visitor has followed the tip.
     tried: fn(&RunStore) -> bool,
+    /// Whether the tip can be followed in the cluster's current state.
+    fits: fn(&RunStore) -> bool,
 }
 
 /// The tips in order. Each builds on the state that the previous one leaves.
 const STEPS: [OnboardingStep; 6] = [
-    OnboardingStep { name: "write", tried: source::has_committed },
+    OnboardingStep { name: "write", tried: source::has_committed, fits: source::is_healthy },
     OnboardingStep {
         name: "crash",
+        fits: source::can_replace_leader,
         tried: |run_store| has_action(run_store, |action| matches!(action, Action::Crash { .. })),
     },
     OnboardingStep {
         name: "partition",
+        fits: source::can_replace_leader,
         tried: |run_store| {
             has_action(run_store, |action| matches!(action, Action::Partition { .. } | Action::Cut { .. }))
         },
     },
-    OnboardingStep { name: "leaders", tried: source::has_several_leaders },
-    OnboardingStep { name: "back", tried: source::went_back },
+    OnboardingStep { name: "leaders", tried: source::has_several_leaders, fits: source::is_leader_cut_off },
+    OnboardingStep { name: "back", tried: source::went_back, fits: |_| true },
     OnboardingStep {
         name: "why",
+        fits: |_| true,
         tried: |run_store| matches!(run_store.selected(), Some(SelectedItem::Question(_))),
     },
 ];
@@ -57,7 +62,7 @@ fn skip_completed(run_store: &RunStore, tried: &mut usize) -> usize {
     *tried
 }
 
-/// Shows the first tip that the visitor has not followed yet.
+/// Shows the first tip that the visitor has not followed yet, and can follow now.
 #[component]
 pub fn OnboardingTip() -> Html {
     let count = use_mut_ref(tried);
@@ -65,7 +70,15 @@ pub fn OnboardingTip() -> Html {
         let at = skip_completed(run_store, &mut count.borrow_mut());
         // Playback and manual mode show their own instructions.
         let busy = run_store.walkthrough().is_some() || run_store.is_manual();
-        STEPS.get(at).filter(|_| !busy).map(|offer| offer.name)
+        if busy {
+            return None;
+        }
+        // A tip that does not fit gives way to a later one, and comes back when it does.
+        STEPS
+            .iter()
+            .skip(at)
+            .find(|step| (step.fits)(run_store) && !(step.tried)(run_store))
+            .map(|step| step.name)
     });
     let Some(tip) = *name else { return html! {} };
     html! { <p class="tip" data-tip={tip}>{ say!("page-tip", tip).into_html() }</p> }

@@ -4,7 +4,7 @@ mod source;
 
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
-use crate::ui::commands;
+use crate::ui::commands::RequestRoute;
 use crate::ui::panels::console;
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::widgets::fields::on_submit;
@@ -12,34 +12,58 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+#[derive(PartialEq, Properties)]
+pub struct RequestFieldProps {
+    /// Called after Enter or a button has submitted the field.
+    #[prop_or_default]
+    pub on_submit: Callback<()>,
+}
+
 /// A text field that sends a write, a read or a console command to the cluster.
 #[component]
-pub fn RequestField() -> Html {
+pub fn RequestField(props: &RequestFieldProps) -> Html {
     let run_store = use_run_store();
     let field = use_node_ref();
-    let view =
-        use_view(|run_store| (commands::next_request(run_store), source::target_server_name(run_store)));
+    let view = use_view(source::read);
     // The number of the console's line at which the answer to a command begins.
     let answer = use_state_eq(|| None::<u64>);
     let set_answer = use_callback(answer.setter(), |line, answer| answer.set(line));
 
-    let onsubmit = on_submit(clone!([field, set_answer], move || {
-        // Keep rejected input, so that the user can correct it.
-        if let Some(input) = field.cast::<HtmlInputElement>()
-            && console::submit(&run_store, &input.value(), &set_answer)
-        {
-            input.set_value("");
+    let send = Callback::from(clone!(
+        [run_store, field, set_answer, submitted = props.on_submit.clone()],
+        move |route| {
+            // Keep rejected input, so that the user can correct it.
+            if let Some(input) = field.cast::<HtmlInputElement>()
+                && console::submit(&run_store, &input.value(), route, &set_answer)
+            {
+                input.set_value("");
+            }
+            submitted.emit(());
         }
-    }));
+    ));
+    let onsubmit = on_submit(clone!([send], move || send.emit(source::default_route(&run_store))));
 
-    let (next, target) = &*view;
+    // The form has no submit button while there are sides, so Enter submits it directly.
+    let sides = view.hosts.iter().enumerate().map(|(place, &server)| {
+        let route = RequestRoute::Local(server);
+        let is_default = route == view.default_route;
+        let onclick = send.reform(move |_: MouseEvent| route);
+        html! {
+            <button key={place} type="button" class={classes!("button", is_default.then_some("default"))} data-do="ask-side" data-side={server.to_string()}
+                title={say!("page-send-at-about", server, is_default).to_string()} {onclick}>{ say!("page-send-at", server).into_html() }</button>
+        }
+    });
     html! {
         <form class="group ask" {onsubmit}>
             <input ref={field} class="field" type="text" aria-label={say!("page-request").to_string()} maxlength="4000"
-                placeholder={next.clone()} autocomplete="off" spellcheck="false" />
-            <button type="submit" class="button" data-do="ask" title={say!("page-send-about", leader = target.as_str()).to_string()}>
-                { say!("page-send").into_html() }
-            </button>
+                placeholder={view.placeholder.clone()} autocomplete="off" spellcheck="false" />
+            if view.hosts.is_empty() {
+                <button type="submit" class="button" data-do="ask" title={say!("page-send-about", leader = view.presumed_leader.as_str()).to_string()}>
+                    { say!("page-send").into_html() }
+                </button>
+            } else {
+                { sides.collect::<Html>() }
+            }
             if let Some(from) = *answer {
                 <console::CommandOutputPopover {from} on_close={set_answer.reform(|()| None)} />
             }

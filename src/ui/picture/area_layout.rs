@@ -2,8 +2,9 @@
 //! it needs, and the room goes to the most important first. Sizes are in CSS pixels.
 
 use super::geometry::{
-    CARD, COMMAND_ASPECT, ClusterLayout, DecisionArea, LABELLED_PITCH_MIN, LABELS, LogRowSize, NARROW_CARD,
-    NARROW_COLUMN, PixelSize, ROWS_HEAD, SiteGrid, TERM_PADDING, TITLED_HEIGHT_MIN, TOUCH_TARGET,
+    CARD, COMMAND_ASPECT, ClientLines, ClusterLayout, DecisionArea, LABELLED_PITCH_MIN, LABELS, LogRowSize,
+    NARROW_CARD, NARROW_COLUMN, PixelSize, ROWS_HEAD, SiteGrid, TERM_PADDING, TITLED_HEIGHT_MIN,
+    TOUCH_TARGET,
 };
 use super::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use crate::raft::ServerSet;
@@ -68,6 +69,10 @@ pub struct VisualizationLayoutInputs {
     pub has_cuts: bool,
     /// Whether a client has sent a request.
     pub has_requests: bool,
+    /// The lines that local clients need, if the servers are drawn in rows.
+    pub local_clients: ClientLines,
+    /// How many other clients are drawn.
+    pub other_clients: usize,
     /// Whether the servers show their configurations.
     pub is_changing_members: bool,
 }
@@ -178,7 +183,15 @@ fn lay_out_plain(
         ServerArrangement::Ring => (half, Some(half)),
     };
 
-    let rows = LogRowSize::new(contents.servers, size.height);
+    let mut lines = ClientLines::NONE;
+    if arrangement == ServerArrangement::Rows {
+        lines = contents.local_clients;
+        // A single client fits beside the logs' title, unless its note is too wide for that.
+        let is_crowded =
+            contents.other_clients > 1 || lines.above(0) > 0.0 || !is_wide && contents.has_requests;
+        lines.0[0] += u8::from(contents.other_clients > 0 && is_crowded);
+    }
+    let rows = LogRowSize::new(contents.servers, size.height - lines.height()).with_clients(lines);
     let has_labels = is_wide && rows.pitch >= LABELLED_PITCH_MIN;
     let cluster = ClusterLayout { arrangement, rows, has_labels, ..ClusterLayout::ring(size) };
     ClusterAndLogsLayout { cluster, logs, decision: None }
@@ -195,13 +208,16 @@ fn lay_out_with_decision(
     let has_logs = layers.shows(HideablePictureLayer::Logs);
     let servers = layers.focus.map_or(contents.servers, |focus| focus.len() as usize);
     let has_clients = layers.shows(HideablePictureLayer::Client) || has_inboxes && contents.has_requests;
+    let lines =
+        if has_clients && layers.focus.is_none() { contents.local_clients } else { ClientLines::NONE };
+    let has_clients = has_clients && (contents.other_clients > 0 || layers.focus.is_some());
     let head = |has_client_row| match has_client_row {
         true => CLIENTS_HEAD,
         false if fits_ring_and_logs(room) && room.height >= TITLED_HEIGHT_MIN => ROWS_HEAD,
         false => INDEXES_HEAD,
     };
 
-    let spare = room.height - head(has_clients) - servers as f64 * TOUCH_TARGET - 2.0;
+    let spare = room.height - head(has_clients) - lines.height() - servers as f64 * TOUCH_TARGET - 2.0;
     let has_decisions =
         layers.shows(HideablePictureLayer::Terms) && (!layers.is_still || layers.focus.is_some());
     let frame = fit_decision(spare).filter(|_| has_decisions);
@@ -216,7 +232,9 @@ fn lay_out_with_decision(
             (rows, Some(area), room)
         }
         _ => {
-            let rows = LogRowSize::centred(servers, above.height, head(has_client_row));
+            let lines = if ring_width.is_none() { lines } else { ClientLines::NONE };
+            let rows = LogRowSize::centred(servers, above.height - lines.height(), head(has_client_row))
+                .with_clients(lines);
             (rows, frame.map(|height| DecisionArea { top: above.height, height: height - 1.0 }), above)
         }
     };
@@ -380,6 +398,8 @@ mod tests {
                 is_manual,
                 has_cuts: false,
                 has_requests: false,
+                local_clients: ClientLines::NONE,
+                other_clients: 1,
                 is_changing_members: false,
             };
             let division = lay_out_picture(PixelSize { width, height }, chosen, contents, None);
@@ -404,6 +424,8 @@ mod tests {
                 is_manual: true,
                 has_cuts: false,
                 has_requests: false,
+                local_clients: ClientLines::NONE,
+                other_clients: 1,
                 is_changing_members: false,
             };
             let hidden = vec![HideablePictureLayer::Client, HideablePictureLayer::Values];

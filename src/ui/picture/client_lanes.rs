@@ -79,9 +79,9 @@ pub fn ClientLanes() -> Html {
                 };
                 let queued = (lane.queued > 0).then(|| say!("stage-lane-queued", count = lane.queued));
                 html! {
-                    <section key={id.0} class="lane" aria-label={say!("stage-lane", client = id).to_string()}>
+                    <section key={id.0} class="lane" aria-label={say!("stage-lane", client = id, local = id.is_local()).to_string()}>
                         <header>
-                            <button type="button" class="button small" {onclick}>{ id.to_string() }</button>
+                            <button type="button" class="button small" {onclick}>{ id.short_name() }</button>
                             <span class="faint">{ join_clauses(say!("stage-lane-session", session).into(), queued) }</span>
                         </header>
                         <ClientRequestBars lane={Rc::new(lane.clone())} from_us={view.from_us} to_us={view.to_us} />

@@ -1,5 +1,6 @@
 //! Computes where servers, sites, clients and messages are drawn, without using the DOM.
 
+mod client_positions;
 mod dimensions;
 mod log_rows;
 mod partition;
@@ -11,11 +12,14 @@ mod sizes;
 #[cfg(test)]
 mod tests;
 
+pub use crate::ui::state::run_store::sides::groups;
+pub use client_positions::has_note;
 pub use dimensions::{ClusterGeometry, ClusterLayout, ServerLabelPlacement};
 pub use log_rows::{
-    COMMAND_ASPECT, DecisionArea, LogRowSize, NARROW_COLUMN, ROWS_HEAD, TERM_PADDING, TITLED_HEIGHT_MIN,
+    COMMAND_ASPECT, ClientLines, DecisionArea, LogRowSize, NARROW_COLUMN, ROWS_HEAD, TERM_PADDING,
+    TITLED_HEIGHT_MIN,
 };
-pub use partition::{groups, row_order};
+pub use partition::{order_from_left, row_order};
 pub use positions::ClusterPositions;
 pub use shapes::{BezierPath, PixelSize, SvgPoint};
 pub use site_frames::{SiteFrame, place_site_frames};

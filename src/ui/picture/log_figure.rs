@@ -1,6 +1,6 @@
 //! Standalone figures of a log or a server's decision, for the *Why?* panel and for test verdicts.
 
-use super::geometry::{DecisionArea, LogRowSize};
+use super::geometry::{ClientLines, DecisionArea, LogRowSize};
 use super::logs::column_widths::LogColumnLayout;
 use super::logs::decision::view_model::{AppendEntriesView, ServerDecisionView};
 use super::logs::decision::{append_entries, draw_frame, source};
@@ -17,7 +17,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const SIZE: LogRowSize = LogRowSize { head: 18.0, pitch: 128.0, cell: 44.0 };
+const SIZE: LogRowSize = LogRowSize { head: 18.0, pitch: 128.0, cell: 44.0, client_lines: ClientLines::NONE };
 /// The place of an AppendEntries above the log, and the room that it takes with the sign below it.
 const REQUEST: DecisionArea = DecisionArea { top: 20.0, height: 72.0 };
 const REQUEST_ROOM: f64 = REQUEST.height + 28.0;

@@ -77,7 +77,7 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     let wanted = LogViewOptions {
         first,
         last: end,
-        by_sides: in_rows && layers.as_ref().is_none_or(|it| it.focus.is_none()),
+        by_sides: layers.as_ref().is_none_or(|it| it.focus.is_none()),
         detailed,
     };
     let rows = use_view_of(run_store.clone(), layers.clone(), move |run_store, layers| {
@@ -122,9 +122,9 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
 
     let choose =
         use_callback(run_store, |selected: SelectedItem, run_store| run_store.select(Some(selected)));
-    let titled = size.head >= ROWS_HEAD;
+    let titled = size.head - size.client_lines.above(0) >= ROWS_HEAD;
     let head = use_element(size, move |head: Element| {
-        dom::set_style(&head, "top", &format!("{}px", (size.head - 50.0).max(0.0)))
+        dom::set_style(&head, "top", &format!("{}px", (size.head - 50.0).max(size.client_lines.above(0))))
     });
 
     let hides_terms = layers.as_ref().is_some_and(|layers| !layers.shows(HideablePictureLayer::Terms));
@@ -163,6 +163,8 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
                         if has_values { { draw_values(row, size, right + values, values) } }
                     </g>
                 }) }
+                // Between rows of servers, the cluster view draws the partition.
+                <g key="walls">if !in_rows { { draw_walls(&rows, size, room.width) } }</g>
                 if extent.last == 0 && !extent.is_black_box {
                     <text key="empty" class="log-empty" x={(left + 10.0).to_string()} y={(size.top(0) + size.cell / 2.0 + 5.0).to_string()}>{ say!("log-all-empty", invites).into_html() }</text>
                 }
@@ -179,6 +181,12 @@ pub fn draw_indexes(columns: &LogColumnLayout, y: f64) -> Html {
         fits.then(|| html! { <text key={index} x={(left + width / 2.0).to_string()} y={y.to_string()}>{ index }</text> })
     });
     html! { <g key="indexes" class="log-head" aria-hidden="true">{ for numbers }</g> }
+}
+
+/// Draws a line between the logs of two sides of a partition.
+fn draw_walls(rows: &[Rc<LogRowView>], size: LogRowSize, width: f64) -> Html {
+    let firsts = (1..rows.len()).filter(|&n| rows[n].side.is_some_and(|side| !side.contains(rows[n - 1].id)));
+    firsts.map(|n| html! { <path class="log-wall" d={format!("M{PADDING} {}H{}", size.wall_above(n), width - PADDING)} /> }).collect()
 }
 
 /// Draws a highlight around the cell at `index`.

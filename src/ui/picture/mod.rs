@@ -36,3 +36,9 @@ pub fn role_key(role: RoleName) -> &'static str {
 pub fn join_clauses(first: String, others: impl IntoIterator<Item = LocalizedText>) -> String {
     others.into_iter().fold(first, |some, next| say!("clause-next", some, next).to_string())
 }
+
+/// Says which servers share a server's side of a partition.
+fn describe_side(id: crate::raft::ServerId, mut side: crate::raft::ServerSet) -> LocalizedText {
+    side.remove(id);
+    say!("stage-side", alone = side.is_empty(), others = side)
+}

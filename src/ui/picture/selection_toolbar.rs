@@ -139,7 +139,13 @@ pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
     };
 
     // Hide the toolbar after use, since it would cover the action's effect.
-    let onclick = move |_: MouseEvent| if has_details { used.set(selected) } else { run_store.select(None) };
+    let onclick = move |event: MouseEvent| {
+        // After a key press, the focus returns to where it came from.
+        if event.detail() == 0 {
+            dom::focus(dom::query(".stage :is(.server, .site-name).selected"));
+        }
+        if has_details { used.set(selected) } else { run_store.select(None) }
+    };
     let details = move |event: MouseEvent| {
         event.stop_propagation();
         page.dispatch(PageStateChange::Details(true));

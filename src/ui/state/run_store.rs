@@ -16,6 +16,7 @@ mod notices;
 mod playback_speed;
 mod selection;
 mod setting_getters;
+pub mod sides;
 mod step_animation;
 mod stepping;
 mod walkthrough;
@@ -23,15 +24,17 @@ mod walkthrough;
 use crate::sim::sites::SiteLayout;
 pub use animation_frames::{AnimatedPageLayer, AnimationFrameTiming};
 pub use autosave::{Autosave, NoAutosave, RunAuthor};
-pub use caption::CaptionCache;
+use caption::Reading;
 use navigation::PreviousBranchOrRun;
 pub use notices::NoticeKind;
 pub use selection::SelectedItem;
 pub use step_animation::AnimatedMovement;
 use step_animation::SingleSteppingAnimation;
+use stepping::StepHistory;
 
 use crate::i18n::{LocalizedText, say};
 use crate::sim::{Action, ActionRefusal, EventId, Setup};
+use crate::story::Narrator;
 use crate::timeline::{
     ACTIONS_MAX, BranchId, EVENTS_MAX, RUN_US_MAX, Recording, RecordingError, Run, RunDriver, RunTimestamp,
     SeekTarget, StartState, Timeline,
@@ -77,6 +80,9 @@ struct RunStoreState {
     shows_latest_violation: Cell<bool>,
     view_us: Cell<f64>,
     animation: RefCell<SingleSteppingAnimation>,
+    narrator: RefCell<Narrator>,
+    reading: RefCell<Reading>,
+    steps: RefCell<StepHistory>,
     /// The speed that the user has set. `None` means automatic.
     chosen_speed: Cell<Option<f64>>,
     playing: Cell<bool>,
@@ -163,6 +169,9 @@ impl RunStore {
             shows_latest_violation: Cell::new(false),
             view_us: Cell::new(0.0),
             animation: RefCell::default(),
+            narrator: RefCell::default(),
+            reading: RefCell::default(),
+            steps: RefCell::default(),
             chosen_speed: Cell::new(None),
             playing: Cell::new(true),
             hidden: Cell::new(false),
@@ -249,6 +258,12 @@ impl RunStore {
         self.0.playing.get()
     }
 
+    /// Whether a recorded run is being shown step by step.
+    #[must_use]
+    pub fn has_walkthrough(&self) -> bool {
+        self.0.walkthrough.borrow().is_some()
+    }
+
     /// Whether messages pass too fast to be followed, so that they are drawn as flow.
     #[must_use]
     pub fn is_flow(&self) -> bool {
@@ -315,6 +330,7 @@ impl RunStore {
         act: impl FnOnce(&mut dyn RunDriver, &mut dyn FnMut(RunTimestamp, &Action)) -> T,
     ) -> T {
         self.0.pending_seek.set(None);
+        self.forget_steps();
         self.0.autosave.copy_if_protected();
 
         let (branch_before, actions_before) = self.with_timeline(branch_and_action_count);
@@ -384,6 +400,7 @@ impl RunStore {
     pub fn run_for(&self, us: u64) {
         self.finish_seek();
         self.reset_animation(None);
+        self.0.reading.borrow_mut().cancel();
 
         let before = self.now_us();
         self.run_to(&mut self.0.timeline.borrow_mut(), before.saturating_add(us).min(RUN_US_MAX), u64::MAX);
@@ -482,6 +499,8 @@ impl RunStore {
     fn reset_view(&self) {
         self.0.walkthrough.replace(None);
         self.reset_animation(None);
+        self.0.reading.borrow_mut().cancel();
+        self.forget_steps();
         self.0.pending_seek.set(None);
         if let Some(notice) = self.0.divergence_notice.take() {
             self.dismiss_notice(notice);

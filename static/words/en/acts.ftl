@@ -12,7 +12,10 @@ act-play = { $playing ->
 act-play-key = Play or pause
 act-play-manual = time stands still in manual mode; deliver messages and fire timers yourself
 act-step = Step
-act-step-hint = Go to the next event that changes the caption
+act-step-hint = Go to the next sentence
+act-step-back = Back
+act-step-back-hint = Go back to the previous sentence
+act-at-start = this is the start of the run
 act-next-event = Next event
 act-step-key = Pause, then run exactly one event
 act-previous-step = ◂ Back
@@ -135,6 +138,13 @@ act-step-down = Step down
 act-step-down-hint = Make this server a follower in its current term
 act-ask-server = Send client request to { $server }
 act-ask-server-hint = Make the client try { $server } first, whether or not it is the leader
+act-write-here = Write here
+act-write-here-hint = The client at this server sends the write in the field
+act-read-here = Read here
+act-read-here-hint = The client at this server reads through Raft: the key in the field, or else the one written last
+act-read-memory = Read its memory
+act-read-memory-hint = This server answers a read without asking the others, so the value may be stale
+act-not-a-write = The field holds a read. Press ‘Read here’, or type a write such as x = 1.
 act-propose = Append a write
 act-propose-hint = Append a write from a client that does not wait for a reply
 act-snapshot = Take snapshot
@@ -206,7 +216,7 @@ act-diagram-hint = Open a space-time diagram to see how events could have influe
 act-diagram-key = Show or hide the space-time diagram
 act-timeline-hint = Expand the time bar to show each server's role and term over the whole run
 act-replication-scenario-key = Open RaftScope's log replication scenario
-act-reset = Restart run
+act-reset = Start over
 act-reset-hint = Start this run again from the beginning, with the same seed ({ $seed })
 act-reset-key = Start this run again from the beginning, with the same seed
 act-new-seed = New run
@@ -262,7 +272,7 @@ act-not-sent = The request was not sent: { $why }.
 act-select-first = { $kind ->
     [server] Select a server first: press its number.
     [site] Select a site first: click its name.
-    [message] Select a message first: press M.
+    [message] Select a message first: press Alt M.
    *[way] Select a link first: click it.
 }
 

@@ -113,6 +113,7 @@ console-request-done = { $op } – completed in { $took }: { $output }
 console-request-failed = { $op } – failed after { $took }: it did not take effect and never will
 console-request-unknown = { $op } – outcome unknown after { $took }: it may have taken effect, may take effect later, or may never take effect
 console-open-session = open a session
+console-nothing-to-exit = Nothing was written. To leave, close the tab; to replicate the word, type "{ $word }" in quotes.
 console-missed = { $count ->
     [one] (1 earlier result is not shown.)
    *[other] ({ $count } earlier results are not shown.)
@@ -186,6 +187,7 @@ console-not-a-read-mode = ‘{ $word }’ is not a read mode. Use log, readIndex
 
 # What ‘help’ says of each command.
 console-help = { $command ->
+    [client] Send a request from the client at this server, which shares the server's side of a partition.
     [status] Show every server: its role, term, status, last contact and leader.
     [show_log] Show all logs side by side, or one server's log, entry by entry.
     [set] Set the unnamed key, a named key or an option.

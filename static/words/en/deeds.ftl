@@ -373,6 +373,9 @@ deed-command = { $kind ->
 deed-submitted = { $client } sends { $command } to { $server }
 deed-submitted-later = { $client } will send { $command } after its current request
 deed-submitted-later-to = { $client } will send { $command } to { $server } after its current request
+deed-submitted-when-able = { $client } will send { $command } as soon as it can
+deed-cannot-connect = { $client } cannot connect: { $server } is down
+deed-cannot-follow = { $client } cannot reach { $leader }. It waits briefly, and asks its own server again
 deed-read-local = { $server } answers { $client }'s { $request } immediately from its own state, which may be stale. It has applied its log up to entry { $applied }
 deed-read-follower = { $waits ->
     [yes] { $server } handles { $client }'s { $request } itself. It will ask { $leader } for a ReadIndex once its disk write finishes

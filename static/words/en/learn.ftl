@@ -71,6 +71,7 @@ lesson-no-state = This is not a valid cluster state: { $why }.
 lesson-wait-too-long = “wait” accepts at most { $most } events.
 lesson-no-time = “{ $found }” is not a time of up to 60 s. Write 300ms or 2s.
 lesson-no-move = “{ $found }” cannot be used here, because it does not act on the current run.
+lesson-no-start = The run cannot start. { $why }
 lesson-no-action = A line that begins with a brace is an action from a saved run, but this is not one: { $why }.
 lesson-too-much = By this point the run has more than { $most } events, so the lesson would take too long to open. Let less time pass, or use fewer clients.
 lesson-move-usage = Use the form “{ $usage }”.
@@ -136,6 +137,9 @@ learn-tools = What you can do
 learn-more-tools = More
 learn-no-target = There is nothing to use this on right now.
 learn-tool = { $tool ->
+    [write-here] Write at
+    [read-here] Read at
+    [read-memory] Read the memory of
     [fire] Time out
     [crash] Crash
     [restart] Restart

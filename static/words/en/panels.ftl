@@ -877,7 +877,10 @@ panel-details-close-hint = Close (Esc)
 panel-details-message = Message { $from } → { $to }
 panel-details-server = { $server }
 panel-details-link = Link { $one } – { $other }
-panel-details-client = Client { $client }
+panel-details-client = { $local ->
+    [yes] { $client }
+   *[no] Client { $client }
+}
 panel-details-entry = { $server }, index { $index }
 panel-details-event = Event { $number }
 panel-event-unknown = This event belongs to another run or another branch.
@@ -1111,7 +1114,6 @@ panel-caption-begin = { $first ->
    *[no] This Raft run starts from a given state. Press Play, or do something to the cluster.
 }
 panel-caption-steps = Press Next step.
-panel-caption-disk = { $server }'s disk is slow enough to make elections time out
 panel-caption-why = Why?
 panel-caption-why-hint = Show the reasons for this
 
@@ -1339,5 +1341,3 @@ panel-round-trips = Round trips, ms
 panel-round-trips-about = The time to another site and back: one for all, or A–B, A–C and B–C, as in 60/80/140. Within a site, ‘Message delay’ under ‘Faults’ applies.
 panel-use-timeout = Use { $range } ms
 panel-rtt-needs-sites = round trips need sites, such as sites=2
-panel-caption-missed-leader = { $server } leads now. To send it a write, select it and open its details.
-panel-caption-sites = The links between the { $count } sites are set.

@@ -75,6 +75,18 @@ stage-more-messages = { $count ->
 stage-client = client { $client }, asks { $leader } first; { $says }
 stage-client-idle = no requests yet
 stage-client-name = client { $client }
+stage-local-client-name = client at { $server }
+stage-local-client = client at { $server }; { $says }
+# After a request that has ended without a result.
+stage-client-gave-up = { $unknown ->
+    [yes] (no answer)
+   *[no] ✕ failed
+}
+stage-chosen-side = on side { $side }
+stage-side = { $alone ->
+    [yes] alone on its side of the partition
+   *[no] on one side of the partition with { $others }
+}
 
 # One line under the stage, about what is being done.
 stage-hint-sides = Click the servers that belong on side B, then cut the links.
@@ -240,7 +252,10 @@ overlap-has-voted = { $voter } has already voted for { $vote } in this term
 ## What clients asked, over time
 
 stage-lanes-about = Time runs from left to right. ✓ done, ✕ failed (never applied), ? unknown (no reply), … waiting.
-stage-lane = Client { $client }
+stage-lane = { $local ->
+    [yes] { $client }
+   *[no] Client { $client }
+}
 stage-lane-session = { $session ->
     [open] session open
     [notYet] no session yet
@@ -558,6 +573,11 @@ page-speed-value = { $real ->
 page-request = Client request: x=1 writes, x? reads
 page-send = Send
 page-send-about = Client C1 sends this to { $leader }, its best guess for the leader
+page-send-at = Send at { $server }
+page-send-at-about = { $is_default ->
+    [yes] The client at { $server } sends this on its side of the partition (Enter)
+   *[no] The client at { $server } sends this on its side of the partition
+}
 
 page-divider = Width of the tools
 page-keys = Help
@@ -567,8 +587,8 @@ page-help-sources = §5.2 is a section of the Raft paper by Diego Ongaro and Joh
 page-help-learn = Lessons
 page-help-legend = What the symbols mean
 page-keys-single = Single-key shortcuts
-page-keys-about = Letters and digits are shortcuts while Tools is open; otherwise they go to the write field. Tab and Enter also work on servers and buttons. Messages are listed under Cluster, State.
-page-keys-raftscope = RaftScope's keys work here too, but timers cannot be spread or aligned: T fires the next election timer instead, and A fires the next two.
+page-keys-about = What you type goes to the write field. Digits, and letters with Alt (Option on a Mac), are shortcuts while Tools is open. Tab and Enter also work on servers and buttons. Messages are listed under Cluster, State.
+page-keys-raftscope = RaftScope's letters work here with Alt, but timers cannot be spread or aligned: Alt T fires the next election timer instead, and Alt A fires the next two.
 page-keys-tape = { $does ->
     [row] in a row of buttons: previous or next button; Tab: next row
     [moves] on the timeline: previous or next event; Page Up and Page Down: next or previous commit

@@ -9,7 +9,10 @@ act-play = { $playing ->
 act-play-key = 播放或暂停
 act-play-manual = 手动模式下时间静止；请自行送达消息、触发定时器
 act-step = 单步
-act-step-hint = 前进到下一个改变说明文字的事件
+act-step-hint = 前进到下一句
+act-step-back = 后退
+act-step-back-hint = 回到上一句
+act-at-start = 已经在运行的起点
 act-next-event = 下一个事件
 act-step-key = 暂停，然后只运行一个事件
 act-previous-step = ◂ 上一步
@@ -131,6 +134,13 @@ act-step-down = 退位
 act-step-down-hint = 让这台服务器在当前任期内变为跟随者
 act-ask-server = 向 { $server } 发送客户端请求
 act-ask-server-hint = 让客户端先联系 { $server }，无论它是不是领导者
+act-write-here = 在此写入
+act-write-here-hint = 这台服务器处的客户端发送输入框中的写入
+act-read-here = 在此读取
+act-read-here-hint = 这台服务器处的客户端通过 Raft 读取输入框中的键，或最近写入的键
+act-read-memory = 读它的内存
+act-read-memory-hint = 这台服务器不询问其他服务器就回答读请求，所以可能读到旧值
+act-not-a-write = 输入框中是一个读请求。请点击“在此读取”，或输入 x = 1 这样的写入。
 act-propose = 追加一次写入
 act-propose-hint = 追加一次写入，其客户端不等待答复
 act-snapshot = 生成快照
@@ -256,7 +266,7 @@ act-not-sent = 请求未发送：{ $why }。
 act-select-first = { $kind ->
     [server] 请先选中一台服务器：按它的编号。
     [site] 请先选中一个站点：点击它的名称。
-    [message] 请先选中一条消息：按 M。
+    [message] 请先选中一条消息：按 Alt M。
    *[way] 请先选中一条链路：点击它。
 }
 

@@ -100,6 +100,7 @@ console-request-done = { $op } – 用时 { $took } 完成：{ $output }
 console-request-failed = { $op } – { $took } 后失败：没有生效，以后也不会生效
 console-request-unknown = { $op } – { $took } 后结果未知：可能已经生效，可能以后生效，也可能永远不会生效
 console-open-session = 打开会话
+console-nothing-to-exit = 没有写入任何内容。要离开，请关闭标签页；要复制这个词，请加引号输入 "{ $word }"。
 console-missed = （另有 { $count } 条较早的结果未显示。）
 
 console-tear = { $manual ->
@@ -161,6 +162,7 @@ console-not-a-time = “{ $word }”不是大于 0 的时间。请写 5s、250ms
 console-not-a-read-mode = “{ $word }”不是读取方式。请写 log、readIndex、lease、local 或 follower。
 
 console-help = { $command ->
+    [client] 从这台服务器处的客户端发送请求；分区时，它与这台服务器在同一侧。
     [status] 显示每台服务器的角色、任期、状态、最近收到的消息和领导者。
     [show_log] 并排显示所有日志，或逐条显示一份日志。
     [set] 设置唯一的值、一个键或一个选项。

@@ -364,6 +364,9 @@ deed-command = { $kind ->
 deed-submitted = { $client } 向 { $server } 发送 { $command }
 deed-submitted-later = { $client } 将在当前请求之后发送 { $command }
 deed-submitted-later-to = { $client } 将在当前请求之后向 { $server } 发送 { $command }
+deed-submitted-when-able = { $client } 会尽快发送 { $command }
+deed-cannot-connect = { $client } 无法连接：{ $server } 已宕机
+deed-cannot-follow = { $client } 联系不上 { $leader }。它稍等片刻，再询问自己的服务器
 deed-read-local = { $server } 根据自己的状态立即回答 { $client } 的{ $request }，返回的可能是旧值。它已应用到条目 { $applied } 为止的日志
 deed-read-follower = { $waits ->
     [yes] { $server } 自己处理 { $client } 的{ $request }。它向 { $leader } 请求 ReadIndex 的消息正在等待自己的磁盘

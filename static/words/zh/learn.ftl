@@ -71,6 +71,7 @@ lesson-no-state = 这不是集群的状态：{ $why }。
 lesson-wait-too-long = “wait”最多等待 { $most } 个事件。
 lesson-no-time = “{ $found }”不是 60 s 以内的时间。请写 300ms 或 2s。
 lesson-no-move = “{ $found }”不能用在这里，因为它不作用于当前运行。
+lesson-no-start = 无法开始运行。{ $why }
 lesson-no-action = 以大括号开头的行是已保存运行中的一个操作，而这一行不是：{ $why }。
 lesson-too-much = 到这里为止发生的事件超过 { $most } 个，打开课程会太慢。请让时间少流逝一些，或减少客户端。
 lesson-move-usage = 写法：“{ $usage }”。
@@ -133,6 +134,9 @@ learn-tools = 你可以做的事
 learn-more-tools = 更多
 learn-no-target = 现在没有可以这样操作的对象。
 learn-tool = { $tool ->
+    [write-here] 就地写入
+    [read-here] 就地读取
+    [read-memory] 读取内存
     [fire] 超时
     [crash] 崩溃
     [restart] 重启

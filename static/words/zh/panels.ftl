@@ -770,7 +770,10 @@ panel-details-close-hint = 关闭（Esc）
 panel-details-message = 消息 { $from } → { $to }
 panel-details-server = { $server }
 panel-details-link = 链路 { $one } – { $other }
-panel-details-client = 客户端 { $client }
+panel-details-client = { $local ->
+    [yes] { $client }
+   *[no] 客户端 { $client }
+}
 panel-details-entry = { $server }，索引 { $index }
 panel-details-event = 事件 { $number }
 panel-event-unknown = 此事件属于另一次运行或另一个分支。
@@ -991,7 +994,6 @@ panel-caption-begin = { $first ->
    *[no] 这次 Raft 运行从给定的状态开始。按“播放”，或对集群做点什么。
 }
 panel-caption-steps = 请按“下一步”。
-panel-caption-disk = { $server } 的磁盘很慢，足以使选举超时
 panel-caption-why = 为什么？
 panel-caption-why-hint = 显示其中的原因
 
@@ -1219,5 +1221,3 @@ panel-round-trips = 往返时间，ms
 panel-round-trips-about = 到另一个站点再返回所需的时间：可以只写一个，也可以依次写 A–B、A–C、B–C，例如 60/80/140。站点内部使用“故障”中的“消息延迟”。
 panel-use-timeout = 改用 { $range } ms
 panel-rtt-needs-sites = 往返时间需要配合站点使用，例如 sites=2
-panel-caption-missed-leader = 现在的领导者是 { $server }。要向它写入，请选中它并打开详情。
-panel-caption-sites = { $count } 个站点之间的链路已设置好。

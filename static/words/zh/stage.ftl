@@ -64,6 +64,17 @@ stage-more-messages = 另有 { $count } 条消息
 stage-client = 客户端 { $client }，会先询问 { $leader }；{ $says }
 stage-client-idle = 还没有请求
 stage-client-name = 客户端 { $client }
+stage-local-client-name = { $server } 处客户端
+stage-local-client = { $server } 处的客户端；{ $says }
+stage-client-gave-up = { $unknown ->
+    [yes] （没有回复）
+   *[no] ✕ 失败
+}
+stage-chosen-side = 在 { $side } 侧
+stage-side = { $alone ->
+    [yes] 独自在分区的一侧
+   *[no] 与 { $others } 在分区的同一侧
+}
 
 stage-hint-sides = 点击应归入 B 侧的服务器，然后切断链路。
 stage-hint-side-b = B 侧：{ $servers }。现在可以切断链路，或继续点击其他服务器。
@@ -207,7 +218,10 @@ overlap-compares = { $grants ->
 overlap-has-voted = { $voter } 在这个任期已经投票给了 { $vote }
 
 stage-lanes-about = 时间从左到右。✓ 完成，✕ 失败（从未应用），? 未知（没有答复），… 等待中。
-stage-lane = 客户端 { $client }
+stage-lane = { $local ->
+    [yes] { $client }
+   *[no] 客户端 { $client }
+}
 stage-lane-session = { $session ->
     [open] 会话已打开
     [notYet] 会话尚未打开
@@ -488,6 +502,11 @@ page-speed-value = { $real ->
 page-request = 客户端请求：x=1 写，x? 读
 page-send = 发送
 page-send-about = 客户端 C1 把请求发送给 { $leader }，它猜测对方是领导者
+page-send-at = 在 { $server } 发送
+page-send-at-about = { $is_default ->
+    [yes] { $server } 处的客户端在它所在的一侧发送（回车键）
+   *[no] { $server } 处的客户端在它所在的一侧发送
+}
 
 page-divider = 工具的宽度
 page-keys = 帮助
@@ -497,8 +516,8 @@ page-help-sources = §5.2 指 Diego Ongaro 和 John Ousterhout 的 Raft 论文�
 page-help-learn = 课程
 page-help-legend = 图例
 page-keys-single = 单键快捷键
-page-keys-about = 打开“工具”时，字母和数字是快捷键；否则它们会输入到写入框中。用 Tab 和 Enter 也能到达服务器和按钮。消息列在“集群”的“状态”中。
-page-keys-raftscope = RaftScope 的按键在这里同样可用，但定时器无法错开或对齐：T 改为触发下一个选举定时器，A 触发接下来的两个。
+page-keys-about = 键入的内容会进入写入框。“工具”打开时，数字以及 Alt（Mac 上是 Option）加字母是快捷键。Tab 键和回车键也可用于服务器和按钮。消息列在“集群”的“状态”下。
+page-keys-raftscope = RaftScope 的字母键在这里加 Alt 使用，但计时器不能分散或对齐：Alt T 触发下一个选举计时器，Alt A 触发接下来的两个。
 page-keys-tape = { $does ->
     [row] 在一排按钮中：上一个或下一个按钮；Tab：下一排
     [moves] 在时间轴上：上一个或下一个事件；Page Up 和 Page Down：下一次或上一次提交

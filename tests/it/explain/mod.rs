@@ -3,5 +3,6 @@
 mod rare_sentences;
 mod sentences;
 mod space_time_diagram;
+mod story;
 mod term_history_layout;
 mod why_questions;

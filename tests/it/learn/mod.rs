@@ -15,6 +15,7 @@ mod kill_matrix;
 mod lesson_format_2;
 mod lesson_recorder;
 mod lessons;
+mod local_clients;
 mod majorities;
 mod misconceptions;
 mod random_goal_attempts;

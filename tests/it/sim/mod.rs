@@ -14,6 +14,7 @@ mod linearizability_random;
 mod linearizability_runs;
 mod link_failure_presets;
 mod liveness;
+mod local_clients;
 mod option_presets;
 mod pasted_states;
 mod run_comparison;

@@ -74,7 +74,7 @@ test("tape, branches and compare: acting in the past starts a branch, and the ol
 test("diagram: an entry is followed from the request to every server", async (t) => {
   const page = await elected(t);
   await write(page, "x=1");
-  await page.keyboard.press("w");
+  await page.keyboard.press("Alt+w");
   await page.locator(`.diagram[data-events="${(await state(page)).events}"]`).waitFor();
   await page.locator(".diagram-tools [name=index]").fill("1");
   await page.locator(".diagram-tools [name=term]").fill("1");
@@ -121,7 +121,7 @@ test("search: two leaders of one term are found, and the way there is stepped th
 test("members and options: a sixth server gets the log and a vote, and snapshots are switched on", async (t) => {
   const page = await elected(t);
   await write(page, "x=1");
-  await page.keyboard.press("e");
+  await page.keyboard.press("Alt+e");
   await button(page, "Add S6 as voter").click();
   await runFor(page, 500);
   const sixth = (await state(page)).servers[5];

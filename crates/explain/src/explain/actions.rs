@@ -210,6 +210,8 @@ fn describe_submission(
     let command = format_command(op, mode);
     let text = match (event.sent.first(), to) {
         (Some(name), _) => say!("deed-submitted", client, server = name.to, command),
+        // A local client may also be waiting for a connection.
+        (None, _) if client.is_local() => say!("deed-submitted-when-able", client, command),
         (None, Some(server)) => say!("deed-submitted-later-to", client, server, command),
         (None, None) => say!("deed-submitted-later", client, command),
     };

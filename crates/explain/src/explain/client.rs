@@ -29,7 +29,7 @@ pub(super) fn is_step_of_submitted(event: &Event, scene: EventDescriptionContext
         EventKind::Ticked { client: by } if by == client && !other.sent.is_empty() => Some(false),
         _ => None,
     };
-    client == ClientId::PERSON || scene.before(event.id).find_map(by_action) == Some(true)
+    !client.is_background() || scene.before(event.id).find_map(by_action) == Some(true)
 }
 
 /// Returns the client whose request arrives, is queued, is lost or ends in this event. A redirect does not
@@ -231,9 +231,13 @@ pub(super) fn describe_response(
         return begin_sentence(EventCategory::Client, &["§8"], say!("deed-answered-late", server, client));
     }
 
+    let is_local = matches!(client, Endpoint::Client(id) if id.is_local());
     let text = match (answer, next) {
         (ClientReply::NotLeader(Some(leader)), Some(next)) => {
             say!("deed-told-leader", server, client, leader = *leader, next)
+        }
+        (ClientReply::NotLeader(Some(leader)), None) if is_local && Endpoint::Server(*leader) != server => {
+            say!("deed-cannot-follow", client, leader = *leader)
         }
         (ClientReply::NotLeader(_), _) => say!("deed-told-wait", server, client),
         (ClientReply::Done(_), Some(next)) if ended => say!("deed-told-session-ended", server, client, next),
@@ -308,8 +312,15 @@ pub(super) fn describe_wakeup(event: &Event, client: ClientId, timed_out: bool) 
     if let Some(finished) = &event.finished {
         return begin_sentence(EventCategory::Client, &["§8"], describe_outcome(finished));
     }
-    // A client that does not give up asks again.
-    let Some(name) = event.sent.first() else { return fallback_sentence(EventCategory::Client, "§8") };
+    // A client that does not give up asks again, unless it is a local one whose server is down.
+    let Some(name) = event.sent.first() else {
+        return match client.local_server() {
+            Some(server) => {
+                begin_sentence(EventCategory::Client, &["§8"], say!("deed-cannot-connect", client, server))
+            }
+            None => fallback_sentence(EventCategory::Client, "§8"),
+        };
+    };
     let text = say!("deed-woke-asks", timed_out, client, server = name.to);
     begin_sentence(EventCategory::Client, &["§8"], text).with_claims(claim_of_request(event, true))
 }

@@ -311,6 +311,17 @@ fn describe_stuck_leader(
     let listens =
         |id: &ServerId| world.server(*id).is_some_and(Server::is_active) && hears(world, *id, leader);
     let unheard = world.ids().filter(listens).collect::<ServerSet>().minus(reached);
+    describe_short_reach(leader, what, configuration, reached, unheard)
+}
+
+/// Says why a leader cannot commit `what`. The servers in `unheard` get its messages, but their replies are cut off.
+pub(crate) fn describe_short_reach(
+    leader: ServerId,
+    what: LocalizedText,
+    configuration: &Configuration,
+    reached: ServerSet,
+    unheard: ServerSet,
+) -> LocalizedText {
     if !unheard.is_empty() {
         return say!("situation-cannot-hear", leader, what, unheard, one = unheard.len() == 1);
     }
@@ -323,6 +334,6 @@ fn describe_stuck_leader(
     )
 }
 
-fn describe_needed_quorum(configuration: &Configuration) -> LocalizedText {
+pub(crate) fn describe_needed_quorum(configuration: &Configuration) -> LocalizedText {
     say!("situation-needs", joint = configuration.is_joint(), enough = needed(configuration).0)
 }

@@ -36,7 +36,7 @@ pub fn span(TimerRange { min_us, max_us }: TimerRange) -> LocalizedText {
 }
 
 /// Formats a range of indexes: "entry 3", "entries 3–5".
-pub(super) fn format_entry_range(from: Index, to: Index) -> LocalizedText {
+pub(crate) fn format_entry_range(from: Index, to: Index) -> LocalizedText {
     say!("deed-entries", one = from == to, from, to)
 }
 
@@ -47,7 +47,7 @@ pub fn rules_off(rules: Rules) -> LocalizedTextArgument {
 }
 
 /// Formats a client's command: "x = 1", "‘get x’ (by ReadIndex)".
-pub(super) fn format_command(op: &Op, mode: ReadMode) -> LocalizedText {
+pub(crate) fn format_command(op: &Op, mode: ReadMode) -> LocalizedText {
     let kind = match op {
         Op::Register { .. } => "session",
         Op::Get { .. } => mode.name(),
@@ -62,7 +62,7 @@ pub(super) fn format_request(op: &Op, mode: ReadMode) -> LocalizedText {
 }
 
 /// Formats the key-value store's output: "‘OK’", "nothing".
-pub(super) fn format_kv_output(output: &KvOutput) -> String {
+pub(crate) fn format_kv_output(output: &KvOutput) -> String {
     output.in_sentence(abbreviate(&output.to_string()))
 }
 

@@ -47,24 +47,28 @@ pub use actions::describe_workload;
 pub use cluster_problem_detection::{ClusterProgressObstacle, situation};
 #[doc(hidden)]
 pub use cluster_problem_detection::{can_reach, reached};
+pub(crate) use cluster_problem_detection::{describe_needed_quorum, describe_short_reach};
 pub use election_forecast::{ElectionForecast, VoteForecast, forecast_election, would_vote};
 pub use election_groups::{KeyEventGroup, election_of, fold_elections};
 pub use event_category::EventCategory;
 pub use event_filter::EventFilter;
 pub use formatting::{duration, list, members, rules_off, span, split_headline};
+pub(crate) use formatting::{format_command, format_entry_range, format_kv_output};
 pub use guards::{decided_by, decides, describe_guard, reason};
 pub use key_events::{
     HeadlineLookupResult, headline, is_headline, is_key_event, is_repeated_refusal, is_routine,
 };
-pub(crate) use past_log_entries::written_entry;
+pub(crate) use past_log_entries::{command_before, op_of, written_entry};
 pub use replay_warning::describe_replay_status;
 pub use run_differences::difference;
 pub use sentence::{EventSentence, SentenceReferences, sentence};
+pub(crate) use sentence_builder::join_sentences;
 pub use sentence_claims::{DiskWriteKind, LogEntriesChange, RoleChangeCause, SentenceClaim};
 pub use split_vote::split_term;
 pub use trace_context::EventDescriptionContext;
 pub(crate) use vote_and_commit_reasons::all_absent;
 pub use vote_and_commit_reasons::{VoteExplanation, absent, who_believes, why_not_committed, why_vote};
+pub(crate) use vote_and_replica_counts::describe_share;
 
 #[doc(hidden)]
 pub use crate::compat::explain::*;

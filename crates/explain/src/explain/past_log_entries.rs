@@ -40,13 +40,13 @@ pub(crate) fn written_entry(event: &Event, index: Index) -> Option<(Term, Option
 }
 
 /// The command in an entry, if it has one.
-pub(super) fn op_of(payload: &Payload) -> Option<Op> {
+pub(crate) fn op_of(payload: &Payload) -> Option<Op> {
     let Payload::Command(bytes) = payload else { return None };
     KvCommand::decode(bytes).map(|command| command.op)
 }
 
 /// The term and the command that the event's server had at an index before the event, if recent events show them for certain.
-pub(super) fn command_before(
+pub(crate) fn command_before(
     event: &Event,
     index: Index,
     scene: EventDescriptionContext,

@@ -64,7 +64,7 @@ impl EventSentenceBuilder {
 }
 
 /// Joins two sentences.
-pub(super) fn join_sentences(first: LocalizedText, next: LocalizedText) -> LocalizedText {
+pub(crate) fn join_sentences(first: LocalizedText, next: LocalizedText) -> LocalizedText {
     say!("event-more", first, next)
 }
 

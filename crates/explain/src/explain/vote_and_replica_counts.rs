@@ -13,7 +13,7 @@ use crate::raft::{
 use crate::sim::{Event, EventId, EventKind, PacketContent, ServerSummary};
 
 /// Formats the share of voters: "3 of 5 servers". For a joint configuration, gives both shares.
-pub(super) fn describe_share(of: &Configuration, servers: ServerSet) -> LocalizedText {
+pub(crate) fn describe_share(of: &Configuration, servers: ServerSet) -> LocalizedText {
     let count = |voters: ServerSet| (servers.and(voters).len(), voters.len());
     let ((some, all), (some_old, all_old)) = (count(of.voters), count(of.outgoing));
     if of.is_joint() {

@@ -13,7 +13,12 @@ use crate::timeline::Run;
 /// What a client knows about its last request.
 pub(super) fn explain_last_request(view: QuestionContext, id: ClientId) -> QuestionAnswer {
     let client = view.world().clients().iter().find(|client| client.id == id);
-    let Some(client) = client else { return QuestionAnswer::new(say!("answer-no-client", client = id)) };
+    // A local client enters the world with its first request.
+    let unused =
+        id.local_server().filter(|host| view.server(*host).is_some()).map(|host| Client::new(id, host));
+    let Some(client) = client.or(unused.as_ref()) else {
+        return QuestionAnswer::new(say!("answer-no-client", client = id));
+    };
     let (serial, op, text) = match (&client.call, client.finished.back()) {
         (Some(call), _) => {
             let (at, server) = (LocalizedTextArgument::Moment(call.called_us), client.target);

@@ -53,7 +53,8 @@ pub(super) fn explain_commitment(view: QuestionContext, slot: LogEntryRef) -> Qu
             let own = own.unwrap_or_default();
             QuestionAnswer::new(say!("answer-other-committed", index, server, own, term))
                 .with_rule(Rule::DeleteConflicts)
-                .follow_up(RunQuestion::Erased(slot))
+                // The server still has its own entry, so it is too early to ask why that was lost.
+                .follow_up(RunQuestion::Committed(LogEntryRef { index, log: None }))
         }
         None => explain_uncommitted(view, slot, own),
     }

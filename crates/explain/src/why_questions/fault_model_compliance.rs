@@ -12,11 +12,16 @@ pub(super) fn is_sound(world: &World) -> bool {
 
 /// Whether Raft's guarantees have applied throughout. A rule that is on again does not undo the harm that was done without it.
 pub(super) fn was_always_sound(run: &Run) -> bool {
-    let harms = |action: &Action| match action {
+    run.world().setup().rules_off == Rules::ALL_ON
+        && !run.actions().iter().any(|done| voids_guarantees(&done.action))
+}
+
+/// Whether an action turns a rule off, or is a fault that Raft does not tolerate.
+pub(crate) fn voids_guarantees(action: &Action) -> bool {
+    match action {
         Action::SetRules { off } => *off != Rules::ALL_ON,
         _ => action.is_outside_fault_model(Rules::ALL_ON),
-    };
-    run.world().setup().rules_off == Rules::ALL_ON && !run.actions().iter().any(|done| harms(&done.action))
+    }
 }
 
 /// Whether a sentence describes a deletion of entries that Raft allows, since they cannot have been

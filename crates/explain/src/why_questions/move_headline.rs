@@ -10,18 +10,6 @@ use std::cmp::Reverse;
 /// The maximum number of events to rank by importance after a learner's move.
 const RANKED_MAX: usize = 200;
 
-/// Describes the last event, from number `from` on, in which a server applied a rule.
-#[must_use]
-pub fn last_decision(run: &Run, from: u64) -> Option<RunHeadline> {
-    let event = run
-        .events()
-        .iter()
-        .rev()
-        .take_while(|event| event.id.0 >= from)
-        .find(|event| !event.guards.is_empty())?;
-    Some(describe_unless_crashed(run, event))
-}
-
 /// Describes the most important event from number `from` on, or the crash of its server if that has followed.
 #[must_use]
 pub fn find_most_important(run: &Run, from: u64) -> Option<RunHeadline> {

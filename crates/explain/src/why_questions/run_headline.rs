@@ -23,7 +23,7 @@ pub struct RunHeadline {
 }
 
 impl RunHeadline {
-    fn new(text: &str, question: RunQuestion) -> RunHeadline {
+    pub(crate) fn new(text: &str, question: RunQuestion) -> RunHeadline {
         let (headline, rest) = split_headline(text);
         RunHeadline { text: headline.into(), detail: split_headline(rest).0.into(), question }
     }
@@ -76,7 +76,7 @@ impl RunHeadline {
 
 /// How many entries an event discards, if none of them was ever committed. Raft's rules alone do not show that: a delayed request of an
 /// old leader can remove one copy of an entry that a newer leader has committed.
-fn discards_uncommitted(run: &Run, sentence: &EventSentence) -> Option<u64> {
+pub(crate) fn discards_uncommitted(run: &Run, sentence: &EventSentence) -> Option<u64> {
     let (from, to) = sentence.claims.iter().find_map(|claim| match *claim {
         SentenceClaim::Entries { from, to, fate: LogEntriesChange::Deleted, .. } => Some((from, to)),
         _ => None,

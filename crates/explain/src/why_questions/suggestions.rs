@@ -115,7 +115,7 @@ pub fn now(run: &Run) -> Vec<RunQuestion> {
     questions.extend(
         last_uncommitted_entry(view).map(|index| RunQuestion::Committed(LogEntryRef { index, log: None })),
     );
-    questions.extend(first_requesting_client(view).map(RunQuestion::Client));
+    questions.extend(latest_requesting_client(view).map(RunQuestion::Client));
     questions.push(RunQuestion::Elections);
     questions
 }
@@ -128,9 +128,12 @@ fn last_uncommitted_entry(view: QuestionContext) -> Option<Index> {
     view.world().leader().and_then(last).or_else(|| view.world().servers().iter().filter_map(last).max())
 }
 
-/// Returns the first client that has sent a request.
-fn first_requesting_client(view: QuestionContext) -> Option<ClientId> {
-    view.world().clients().iter().find(|client| last_serial(client).is_some()).map(|client| client.id)
+/// Returns the client of the user's latest request, or else the first background client that has sent one.
+fn latest_requesting_client(view: QuestionContext) -> Option<ClientId> {
+    let mut used = view.world().clients().iter().filter(|client| last_serial(client).is_some());
+    let own =
+        used.clone().filter(|client| !client.id.is_background()).max_by_key(|client| client.last_called_us());
+    own.or_else(|| used.next()).map(|client| client.id)
 }
 
 /// Returns the candidates for a search: questions about every server and client, about the latest entries and

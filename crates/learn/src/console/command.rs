@@ -93,7 +93,7 @@ pub enum ConsoleCommand {
     Clock(ServerId, i32),
     /// Changes one setting of a server's disk.
     Disk(ServerId, DiskBehaviourChange),
-    /// Sets an option or a link's latency, or acts on sites.
+    /// Sets an option or a link's latency, acts on sites, or submits a request through a local client.
     Set(OptionAssignment),
     /// Continue from here with random faults, in this many runs, until a property is violated.
     Fuzz(FuzzFeatureSet, u64),
@@ -145,6 +145,7 @@ commands! {
     "cas": "cas KEY OLD NEW";
     "increment" ["incr"]: "increment KEY";
     "submit": "submit [S1] \"ANY TEXT\"";
+    "client": "client S3 put x 1" | "client S3 get x [--mode local]";
     "kill" ["crash", "stop"]: "kill S1 …" | "kill site A";
     "restart" ["start"]: "restart S1 …" | "restart site A";
     "pause": "pause S1 …";

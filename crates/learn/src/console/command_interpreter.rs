@@ -6,11 +6,12 @@ use super::option_commands::{self, AssignmentKind, RunOptionValue};
 use super::output::{ConsoleOutput, error, refusal_line, table, text};
 use super::parse::{other_meaning, parse};
 use super::{force_election, membership, tables};
+use crate::collections::Map;
 use crate::explain::span;
 use crate::i18n::{all, say};
 use crate::raft::{ServerId, ServerSet, Timer};
 use crate::sim::sites::SiteLayout;
-use crate::sim::{Action, ActionRefusal};
+use crate::sim::{Action, ActionRefusal, Client, ClientId};
 use crate::timeline::{Run, RunDriver, RunTimestamp};
 
 /// The most lines in the history.
@@ -22,8 +23,8 @@ pub struct ConsoleShell {
     history: Vec<String>,
     /// While the user browses the history: the current index, and the unsent input.
     history_cursor: Option<(usize, String)>,
-    /// The serial number of C1's last request whose outcome was reported.
-    last_reported: u32,
+    /// For each of the user's clients, the serial number of its last request whose outcome was reported.
+    last_reported: Map<ClientId, u32>,
     updates_links: bool,
 }
 
@@ -146,6 +147,9 @@ impl ConsoleShell {
                     self.updates_links = true;
                     command.execute(executor)
                 }
+                AssignmentKind::LocalRequest(action) => {
+                    vec![executor.act_and_describe((**action).clone(), 0)]
+                }
                 AssignmentKind::Link { ways, latency } => {
                     let actions = option_commands::link_actions(ways, *latency, executor.run.run().world());
                     actions.into_iter().map(|action| executor.act_and_describe(action, 0)).collect()
@@ -168,21 +172,13 @@ impl ConsoleShell {
         }
     }
 
-    /// Returns a line for each of C1's requests that has finished since the last call.
+    /// Returns a line for each request of C1 or a local client that has finished since the last call.
     pub fn poll(&mut self, run: &Run) -> Vec<ConsoleOutput> {
-        let last = last_finished(run);
         // After a reset or a step back, requests that finish again are reported again.
-        let last_reported = std::mem::replace(&mut self.last_reported, last).min(last);
-        let Some(client) = run.world().clients().first() else { return Vec::new() };
-        let replies: Vec<ConsoleOutput> = client
-            .finished
-            .iter()
-            .filter(|one| one.serial > last_reported)
-            .map(tables::describe_finished_request)
-            .collect();
-        let missed = (last - last_reported) as usize - replies.len().min((last - last_reported) as usize);
-        let missed = (missed > 0).then(|| text(say!("console-missed", count = missed)));
-        missed.into_iter().chain(replies).collect()
+        let reported = std::mem::replace(&mut self.last_reported, last_finished(run));
+        list_own_clients(run)
+            .flat_map(|client| report_results(client, reported.get(&client.id).map_or(0, |it| *it)))
+            .collect()
     }
 
     // Command history.
@@ -224,9 +220,23 @@ impl ConsoleShell {
     }
 }
 
-fn last_finished(run: &Run) -> u32 {
-    let client = run.world().clients().first();
-    client.and_then(|client| client.finished.back()).map_or(0, |finished| finished.serial)
+fn list_own_clients(run: &Run) -> impl Iterator<Item = &Client> {
+    run.world().clients().iter().filter(|client| !client.id.is_background())
+}
+
+fn last_finished(run: &Run) -> Map<ClientId, u32> {
+    list_own_clients(run).filter_map(|client| Some((client.id, client.finished.back()?.serial))).collect()
+}
+
+/// Describes the outcomes of a client's requests after the one with the serial number `reported`.
+fn report_results(client: &Client, reported: u32) -> Vec<ConsoleOutput> {
+    let new = client.finished.iter().filter(|one| one.serial > reported);
+    let replies: Vec<ConsoleOutput> = new.map(tables::describe_finished_request).collect();
+
+    let last = client.finished.back().map_or(0, |one| one.serial);
+    let missed = (last.saturating_sub(reported) as usize).saturating_sub(replies.len());
+    let missed = (missed > 0).then(|| text(say!("console-missed", count = missed)));
+    missed.into_iter().chain(replies).collect()
 }
 
 fn act_on_each(

@@ -57,7 +57,7 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
         ("sites", 0) => own(&["1", "2", "3"]),
         ("sites", 1) => own(&["60", "60/80/140"]),
         ("kill" | "restart" | "pause" | "resume" | "timeout" | "snapshot" | "tear" | "wipe", _) => servers(),
-        ("show_log" | "state" | "submit" | "remove" | "transfer" | "clock" | "disk", 0)
+        ("show_log" | "state" | "submit" | "client" | "remove" | "transfer" | "clock" | "disk", 0)
         | ("cut" | "mend" | "send", 0..=1) => servers(),
         ("send", 2) => own(&["empty"]),
         ("add" | "learner", 0) => with_next(servers(), run),

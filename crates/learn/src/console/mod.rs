@@ -15,6 +15,7 @@ mod parse;
 mod site_commands;
 mod tables;
 mod tokenizer;
+mod write_field;
 
 pub use command::{COMMANDS, CommandHelp, ConsoleCommand, RequestedServerRole};
 pub use command_interpreter::ConsoleShell;
@@ -25,6 +26,8 @@ pub use option_commands::changed as changed_options;
 pub(crate) use option_commands::{AssignmentKind, format_time, parse_time};
 pub use output::ConsoleOutput;
 pub use parse::{LINE_MAX, ParsedClientRequest, other_meaning, parse, request};
+#[doc(hidden)]
+pub use write_field::translate_field_line;
 
 #[doc(hidden)]
 pub use crate::compat::console::*;

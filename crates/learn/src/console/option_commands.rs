@@ -21,7 +21,7 @@ pub(super) fn value_by_name<T: Copy>(names: &[(&'static str, T)], text: &str) ->
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OptionAssignment(pub(crate) AssignmentKind);
 
-/// Links and sites are here because `ConsoleCommand` is released, and can get no new variants.
+/// Links, sites and local clients are here because `ConsoleCommand` is released, and can get no new variants.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum AssignmentKind {
     Run(RunOptionValue),
@@ -31,6 +31,8 @@ pub(crate) enum AssignmentKind {
         latency: Option<TimerRange>,
     },
     Sites(SiteCommand),
+    /// The action that submits a local client's request.
+    LocalRequest(Box<Action>),
 }
 
 /// An option and its new value.

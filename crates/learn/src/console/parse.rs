@@ -1,7 +1,7 @@
 //! Parses a console line into a command, or into an error that helps the user.
 
 use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, RequestedServerRole};
-use super::option_commands::{self, OptionAssignment, is_option, parse_share, value_by_name};
+use super::option_commands::{self, AssignmentKind, OptionAssignment, is_option, parse_share, value_by_name};
 use super::site_commands::SiteCommand;
 use super::tokenizer::{CommandToken, SHOWN_MAX, abbreviate, split, unknown_name_error};
 use crate::explore::FuzzFeatureSet;
@@ -10,7 +10,7 @@ use crate::kv::{Op, TEXT_MAX};
 use crate::raft::{ConfigChange, MAX_SERVERS, ReadMode, Rule, ServerId, ServerSet};
 use crate::sim::options::NamedVariants;
 use crate::sim::sites::{SiteOperation, parse_site_letter};
-use crate::sim::{LinkPreset, ScheduledFaultKind, Workload, notation};
+use crate::sim::{Action, ClientId, LinkPreset, ScheduledFaultKind, Workload, notation};
 use crate::spelling::nearest;
 
 /// The longest line, in bytes.
@@ -31,8 +31,9 @@ pub fn parse(line: &str) -> Result<ConsoleCommand, LocalizedText> {
 
     let words = split(line)?;
     let Some((first, rest)) = words.split_first() else { return Ok(ConsoleCommand::Nothing) };
-    // Earlier releases had no command `sites`, so their lessons may use it as a key.
-    let is_reserved = |key: &str| CommandHelp::of(key).is_some_and(|help| help.name != "sites");
+    // Earlier releases lacked these two commands, so their lessons may use the names as keys.
+    let is_reserved =
+        |key: &str| CommandHelp::of(key).is_some_and(|help| !["sites", "client"].contains(&help.name));
     if let Some(op) = parse_shorthand(line, &words, is_reserved).or_else(|| parse_update(line, &words)) {
         return Ok(ConsoleCommand::Ask(op, None, None));
     }
@@ -90,7 +91,10 @@ pub fn request(line: &str) -> Result<ParsedClientRequest, LocalizedText> {
     }
 
     let Some((first, rest)) = words.split_first() else { return Err(why) };
-    if CommandHelp::of(&first.text).is_some() || meant_option(first, rest).is_some() {
+    // Text such as "client joined" is no command, since it names no server.
+    let names_server = rest.first().is_some_and(looks_like_server);
+    let is_command = CommandHelp::of(&first.text).is_some_and(|help| help.name != "client" || names_server);
+    if is_command || meant_option(first, rest).is_some() {
         return Err(why);
     }
     match correct_command_typo(line.trim()) {
@@ -117,10 +121,16 @@ fn correct_command_typo(line: &str) -> Option<String> {
 #[must_use]
 pub fn other_meaning(op: &Op) -> Option<LocalizedText> {
     let Op::Put { key, value } = op else { return None };
-    let server: ServerId = format!("S{}", key.trim_start_matches(['S', 's'])).parse().ok()?;
-    let role =
-        ["follower", "candidate", "leader"].into_iter().find(|role| role.eq_ignore_ascii_case(value))?;
+    let (server, role) = parse_server_and_role(key, value)?;
     Some(say!("console-taken-as-key", key = key.as_str(), value = value.as_str(), server, role))
+}
+
+/// Parses two words such as `2` and `CANDIDATE`.
+pub(super) fn parse_server_and_role(server: &str, role: &str) -> Option<(ServerId, &'static str)> {
+    let server = format!("S{}", server.trim_start_matches(['S', 's'])).parse().ok()?;
+    let role =
+        ["follower", "candidate", "leader"].into_iter().find(|known| known.eq_ignore_ascii_case(role))?;
+    Some((server, role))
 }
 
 /// Returns the error for an unknown command, with a suggestion.
@@ -192,6 +202,7 @@ impl CommandParser<'_> {
             "clock" => self.clock(),
             "disk" => self.disk(),
             "submit" => self.submit(),
+            "client" => self.local_request(),
             "sites" => self.sites(),
             "kill" if self.names_site() => self.site_operation(SiteOperation::Crash),
             "restart" if self.names_site() => self.site_operation(SiteOperation::Restart),
@@ -277,6 +288,25 @@ impl CommandParser<'_> {
             }
             words => Ok(ask(words, None)),
         }
+    }
+
+    fn local_request(&self) -> Result<ConsoleCommand, LocalizedText> {
+        let [server, _, ..] = self.words else { return Err(self.usage_error()) };
+        if !looks_like_server(server) {
+            return Err(self.usage_error());
+        }
+        let client = Some(ClientId::local_to(self.server(server)?));
+
+        let text = self.line.split_once(server.text.as_str()).map_or("", |(_, text)| text);
+        // Parsing a further `client` would recurse as deep as the line is long.
+        if nearest(&self.words[1].text, ["client"].into_iter()).is_some()
+            && self.words.get(2).is_some_and(looks_like_server)
+        {
+            return Err(self.usage_error());
+        }
+        let (op, to, mode) = request(text)?;
+        let action = Action::Submit { op, to, mode, client };
+        Ok(ConsoleCommand::Set(OptionAssignment(AssignmentKind::LocalRequest(Box::new(action)))))
     }
 
     fn state(&self) -> Result<ConsoleCommand, LocalizedText> {

@@ -199,7 +199,9 @@ pub(super) fn rules(rules: Rules) -> ConsoleOutput {
 /// Describes the outcome of a finished request.
 pub(super) fn describe_finished_request(finished: &FinishedRequest) -> ConsoleOutput {
     let FinishedRequest { op, called_us, returned_us, outcome, .. } = finished;
-    let (op, took) = (as_command(op), LocalizedTextArgument::Time(returned_us - called_us));
+    let client = finished.client.local_server().map(|server| format!("client {server} "));
+    let op = client.unwrap_or_default() + &as_command(op);
+    let took = LocalizedTextArgument::Time(returned_us - called_us);
     match outcome {
         RequestOutcome::Done(output) => {
             text(say!("console-request-done", op, took, output = output.to_string()))

@@ -2,6 +2,10 @@
 
 pub mod broken_rules;
 pub mod custom_lesson_ids;
+#[doc(hidden)]
+pub mod examples;
+#[doc(hidden)]
+pub mod fault_presets;
 pub mod figure2;
 pub mod grade;
 pub mod lesson;

@@ -1,4 +1,7 @@
-//! `wavetank run`: replays a recording, and reports leaders, commits and violations.
+//! `wavetank run`: replays a run, tells its story, and reports leaders, commits and violations.
+
+mod source;
+mod story_text;
 
 use crate::exit::{CliOutcome, CliResult, file_error, write_error};
 use crate::formatting::{json_line, pluralise};
@@ -6,14 +9,18 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::shared_arguments::recording_files::{RecordingReplayOptions, describe_recording_error};
+use crate::shared_arguments::recording_files::{
+    RecordingReplayOptions, SaveRecordingArgs, describe_recording_error,
+};
 use crate::terminal::StyledTerminalText;
 use crate::unreachable_state::explain_unreachable_start;
 use clap::Args;
 use serde::Serialize;
+use source::{ClusterArgs, RunSource};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io;
+use story_text::StoryLineJson;
 use wavetank::check::Violation;
 use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::export::trace::TraceExporter;
@@ -21,12 +28,21 @@ use wavetank::export::{EventReplayError, ReplayFinalState, ReplayListener, Repla
 use wavetank::i18n::{LocalizedTextArgument, all};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Event, World};
-use wavetank::timeline::Recording;
+use wavetank::timeline::{Recording, Run};
 
 #[derive(Args)]
+#[command(mut_arg("file", |file| file.help(FILE_HELP)))]
 pub struct RunArgs {
     #[command(flatten)]
     source: RecordingReplayOptions,
+    #[command(flatten)]
+    cluster: ClusterArgs,
+    /// Tell the story of a saved run too, as for an example or commands
+    #[arg(long)]
+    story: bool,
+    /// Save the run to this file, which the page opens
+    #[arg(long, short, value_name = "FILE")]
+    out: Option<OutputFile>,
     /// Write the trace to this file, one line of JSON per event
     #[arg(long, value_name = "FILE")]
     trace: Option<OutputFile>,
@@ -38,13 +54,16 @@ pub struct RunArgs {
     json: bool,
 }
 
+const FILE_HELP: &str =
+    "An example's name, a file of console commands, a saved run, or a link; `-` is standard input";
 /// How many terms are listed with their leaders.
 const TERMS_MAX: usize = 12;
 
 pub fn run(arguments: &RunArgs) -> CliResult {
     let file = &arguments.source.file;
-    let recording = arguments.source.read_recording()?;
-    check_outputs(&arguments.trace, [file])?;
+    let RunSource { recording, is_recorded, answers } = source::read(&arguments.source, &arguments.cluster)?;
+    let outputs = || arguments.trace.iter().chain(&arguments.out);
+    check_outputs(outputs(), [file])?;
     let mut sink = arguments.trace.as_ref().map(OutputFile::create).transpose()?;
 
     let witness = ViolationCauseCollector {
@@ -64,12 +83,22 @@ pub fn run(arguments: &RunArgs) -> CliResult {
         sink.finish()?;
     }
 
+    if let Some(out) = &arguments.out {
+        SaveRecordingArgs::default().save(&recording, out)?;
+    }
+
+    let told =
+        (arguments.story || !is_recorded).then(|| Run::replay_keeping(&recording, story_text::EVENTS_MAX));
+    let told = told.transpose().map_err(|why| file_error(file, describe_recording_error(&why)))?;
     let words = if arguments.json {
-        StyledTerminalText::plain(format_json(&summary))
+        StyledTerminalText::plain(format_json(&summary, told.as_ref().map(story_text::to_json)))
     } else {
-        format_text(&recording, &summary, &seen, arguments.digest)
+        let mut words =
+            StyledTerminalText::plain(told.map(|run| story_text::format(&run, &answers)).unwrap_or_default());
+        words.append(format_text(&recording, &summary, &seen, arguments.digest));
+        words
     };
-    print_beside(&words, &arguments.trace)?;
+    print_beside(&words, outputs())?;
     Ok(if summary.checker.violations().is_empty() { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
@@ -151,7 +180,10 @@ pub fn violations_to_json<'a>(all: impl IntoIterator<Item = &'a Violation>) -> V
 }
 
 /// Formats the output of `run --json`.
-fn format_json(ReplayFinalState { world, checker, digest, .. }: &ReplayFinalState) -> String {
+fn format_json(
+    ReplayFinalState { world, checker, digest, .. }: &ReplayFinalState,
+    story: Option<Vec<StoryLineJson>>,
+) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "camelCase")]
     struct RunResultJson {
@@ -163,6 +195,8 @@ fn format_json(ReplayFinalState { world, checker, digest, .. }: &ReplayFinalStat
         leaders: BTreeMap<u64, String>,
         committed: u64,
         violations: Vec<ViolationJson>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        story: Option<Vec<StoryLineJson>>,
     }
     json_line(&RunResultJson {
         format: "wavetank-run",
@@ -173,6 +207,7 @@ fn format_json(ReplayFinalState { world, checker, digest, .. }: &ReplayFinalStat
         leaders: checker.leaders().map(|(term, leader)| (term.0, leader.to_string())).collect(),
         committed: checker.committed().0,
         violations: violations_to_json(checker.violations()),
+        story,
     })
 }
 

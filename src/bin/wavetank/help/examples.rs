@@ -24,6 +24,7 @@ const EXAMPLES: &[(&str, &str, &str)] = &[
     ("grade", "Print marks for Canvas", "class --assignment week5.md --format canvas"),
     ("open", "Check the files of all servers in a folder", "logs"),
     ("check-history", "Check a history, and draw it", "history.json --svg history.svg"),
+    ("run", "Tell the story of an example", "split-vote"),
     ("run", "Replay a saved run", "run.json"),
     ("run", "Replay it with a rule turned back on", "run.json --on oneVotePerTerm"),
     ("fuzz", "Try five runs with all kinds of faults", "--seeds 0..5 --plan all --length 10s"),

@@ -40,7 +40,11 @@ pub struct RecordingReplayOptions {
 impl RecordingReplayOptions {
     /// Reads the recording, and applies `--on`, `--off`, `--paper` and `--until`.
     pub fn read_recording(&self) -> Result<Recording, CliError> {
-        let mut recording = read_recording(&self.file)?;
+        self.apply(read_recording(&self.file)?)
+    }
+
+    /// Applies `--on`, `--off`, `--paper` and `--until`.
+    pub fn apply(&self, mut recording: Recording) -> Result<Recording, CliError> {
         self.change_rules(&mut recording)?;
         if self.paper {
             restrict_to_paper(&mut recording);
@@ -96,13 +100,18 @@ pub fn read_recording(path: &InputFile) -> Result<Recording, CliError> {
         Some(link) => (Path::new("the link"), link.to_owned()),
         None => (&**path, path.read_text(TEXT_MAX as u64)?),
     };
-    if let runs @ 2.. = runs_in(&text).len() {
+    parse_recording(name, &text)
+}
+
+/// Parses the text of a recording, a document or a link. Errors begin with `name`.
+pub fn parse_recording(name: &Path, text: &str) -> Result<Recording, CliError> {
+    if let runs @ 2.. = runs_in(text).len() {
         let advice = "Save one line as a file of its own, or add the whole file on the page under Runs.";
         return Err(file_error(name, format!("this file holds {runs} runs, one in each line. {advice}")));
     }
 
     let document =
-        RunDocument::from_text(&text).map_err(|why| file_error(name, describe_document_error(&why)))?;
+        RunDocument::from_text(text).map_err(|why| file_error(name, describe_document_error(&why)))?;
     let branch = document.branches.into_iter().nth(document.current as usize);
     let branch = branch.ok_or_else(|| file_error(name, "there is no branch in it."))?;
     warn_of_older_semantics(name, &branch)?;
@@ -151,7 +160,7 @@ pub fn describe_recording_error(why: &RecordingError) -> String {
 }
 
 /// The form in which a command writes a run.
-#[derive(Args, Clone, Copy)]
+#[derive(Args, Clone, Copy, Default)]
 pub struct SaveRecordingArgs {
     /// Write the run as a document with digests, by which a later version can tell whether it replays the same
     #[arg(long)]

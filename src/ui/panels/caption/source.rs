@@ -8,14 +8,9 @@ use crate::why_questions::{QuestionAtEvent, RunHeadline};
 /// Returns the caption for a run without significant events.
 pub fn initial_caption(run_store: &RunStore) -> String {
     run_store.with_timeline(|timeline| {
-        // Stop mentioning a custom initial state once the trace has dropped its first events.
-        let lost = timeline.run().events().front().is_some_and(|event| event.id.0 > 0);
         let has_guests = !timeline.run().world().guest_ids().is_empty();
-        say!(
-            "panel-caption-begin",
-            first = lost || has_guests || timeline.recording().start == StartState::Empty
-        )
-        .into()
+        say!("panel-caption-begin", first = has_guests || timeline.recording().start == StartState::Empty)
+            .into()
     })
 }
 

@@ -3,12 +3,12 @@
 use crate::console::{ConsoleOutput, ConsoleShell, complete};
 use crate::ui::state::run_store::RunStore;
 
-/// Attaches a shell to the run, skipping the replies that client C1 has already received.
+/// Attaches a shell to the run, skipping the replies that the user's clients have already received.
 pub fn attach(run_store: &RunStore, shell: &mut ConsoleShell) {
     run_store.with_run(|run| shell.attach(run));
 }
 
-/// Returns the replies that client C1 has received since the last poll.
+/// Returns the replies that the user's clients have received since the last poll.
 pub fn poll_replies(run_store: &RunStore, shell: &mut ConsoleShell) -> Vec<ConsoleOutput> {
     run_store.with_run(|run| shell.poll(run))
 }

@@ -114,7 +114,9 @@ pub fn client_lines(run_store: &RunStore, id: ClientId) -> Option<Vec<LabelledVa
 }
 
 pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<LabelledValue>> {
-    let client = run.world().clients().iter().find(|client| client.id == id)?;
+    // A local client enters the world with its first request.
+    let unused = id.local_server().map(|host| crate::sim::Client::new(id, host));
+    let client = run.world().client(id).or(unused.as_ref())?;
     let mut lines: Vec<LabelledValue> = vec![
         line(say!("panel-line-believed"), client.target),
         line(say!("panel-line-session"), say!("panel-session", open = client.has_session)),

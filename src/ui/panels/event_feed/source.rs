@@ -2,12 +2,12 @@
 //! window reaches it.
 
 use crate::explain::{
-    EventDescriptionContext, EventFilter, EventSentence, election_of, fold_elections, is_repeated_refusal,
-    is_routine, sentence,
+    EventDescriptionContext, EventFilter, EventSentence, election_of, fold_elections, sentence,
 };
 use crate::i18n::LocalizedText;
 use crate::raft::{MessageBody, Term};
 use crate::sim::{Event, EventId, EventKind, PacketContent};
+use crate::story::{Narrator, Round};
 use crate::timeline::Run;
 use crate::ui::state::run_store::RunStore;
 use std::collections::VecDeque;
@@ -17,8 +17,10 @@ use std::rc::Rc;
 pub const ROWS_MAX: usize = 200;
 /// The maximum number of events to describe in one update, while looking for rows that pass the filter.
 const SCANNED_EVENTS_MAX: usize = 4000;
+/// As the trace drops old events, the story's start follows in steps of this size. Each step has the rest read again.
+const STORY_STRIDE: u64 = 2000;
 
-/// One described event. Two are equal if they have the same run and event ID.
+/// One described event, or a line of the story with its last event. Two are equal if they have the same run and event ID.
 #[derive(Clone, Debug)]
 pub struct FeedEvent {
     /// Identifies the run.
@@ -113,6 +115,7 @@ pub struct EventFeedCache {
     /// The first event that has not been examined yet.
     next: u64,
     rows: VecDeque<Rc<FeedEvent>>,
+    narrator: Narrator,
     /// Whether a heartbeat has arrived since the last row. `None` without a row, or if the trace dropped
     /// later events before they were examined.
     heartbeats_after: Option<bool>,
@@ -131,6 +134,11 @@ fn is_heartbeat(event: &Event) -> bool {
 fn is_always_shown(run: &Run, run_store: &RunStore, id: EventId) -> bool {
     run.violations().iter().any(|violation| violation.events.contains(&id))
         || run_store.guest_output(id).is_some()
+}
+
+/// Returns the round of the story that ends with this event.
+fn find_round(narrator: &Narrator, id: EventId) -> Option<&Round> {
+    narrator.rounds().get(narrator.rounds().binary_search_by_key(&id, |round| round.last().id).ok()?)
 }
 
 impl EventFeedCache {
@@ -159,6 +167,9 @@ impl EventFeedCache {
         let key = (run_store.generation(), filter, until, run.violations().len());
         if self.key != Some(key) || end < self.next {
             *self = EventFeedCache { key: Some(key), next: oldest, ..EventFeedCache::default() };
+        }
+        if filter.story {
+            self.narrator.follow_from(run, oldest.next_multiple_of(STORY_STRIDE));
         }
         let new = self.new_rows(run, run_store, filter, self.next.max(oldest)..end);
 
@@ -198,27 +209,38 @@ impl EventFeedCache {
         events: std::ops::Range<u64>,
     ) -> Vec<Rc<FeedEvent>> {
         let scene = EventDescriptionContext::of(run);
-        let candidates = events.rev().filter_map(|id| run.event(EventId(id))).filter(|event| {
-            let is_hidden = filter.story && (is_routine(event) || is_repeated_refusal(event, scene));
-            !is_hidden || is_always_shown(run, run_store, event.id)
+        // The story replaces the filter's own choice of key events.
+        let others = if filter.story { filter.toggled_key_events() } else { filter };
+        let candidates = events.rev().filter_map(|id| run.event(EventId(id))).filter_map(|event| {
+            let round = find_round(&self.narrator, event.id);
+            let is_exempt = !filter.story || is_always_shown(run, run_store, event.id);
+            (is_exempt || round.is_some()).then_some((event, round, is_exempt))
         });
 
         let mut rows = Vec::new();
-        for (scanned, event) in candidates.enumerate() {
+        for (scanned, (event, round, is_exempt)) in candidates.enumerate() {
             if scanned == SCANNED_EVENTS_MAX || rows.len() == ROWS_MAX {
                 self.rows.clear();
                 break;
             }
 
-            let sentence = sentence(event, scene);
-            let is_exempt = filter.story && is_always_shown(run, run_store, event.id);
-            let event_filter = if is_exempt { filter.toggled_key_events() } else { filter };
-            if !event_filter.passes(&sentence) {
+            // A round that has grown replaces its earlier row.
+            if let Some([earlier @ .., _]) = round.map(Round::events) {
+                let replaced = earlier.iter().filter(|it| !is_always_shown(run, run_store, it.id));
+                replaced.for_each(|it| self.rows.retain(|row| row.event() != it.id));
+            }
+            let sentence =
+                round.map_or_else(|| sentence(event, scene), |round| self.narrator.tell(round, run).sentence);
+            if !others.passes(&sentence) {
                 continue;
             }
 
             let may_fold = filter == EventFilter::STORY && !is_exempt;
-            let election = if may_fold { election_of(event, &sentence) } else { None };
+            let election = if may_fold {
+                round.and_then(Round::election).or(election_of(event, &sentence))
+            } else {
+                None
+            };
             let generation = run_store.generation();
             let printed = run_store.guest_output(event.id);
             rows.push(Rc::new(FeedEvent { generation, at_us: event.at_us, sentence, election, printed }));

@@ -1,14 +1,10 @@
-//! Runs an example in the background to lay out its thumbnail.
+//! Fetches an example, or runs it in the background to lay out its thumbnail.
 
-use super::library::{ELECTED_US, ExampleSource, SEED, fault_preset_setup, fetch_figure};
+use crate::i18n::say;
 use crate::layout::term_history::{TermHistoryAxisUnit, TermHistoryLayout, VisibleAxisRange};
-use crate::raft::Rule;
-use crate::sim::{Action, Seed, Setup, notation};
-use crate::timeline::{EVENTS_MAX, RunDocument, RunDriver, SeekTarget, StartState, Timeline};
-use crate::ui::panels::rule_recordings;
-
-/// The simulated time that the thumbnail of an open-ended example covers.
-const SHOWN_US: u64 = 3_000_000;
+use crate::learn::examples::ExampleSource;
+use crate::timeline::{EVENTS_MAX, RunDocument, SeekTarget, Timeline};
+use crate::ui::browser::fetch;
 
 /// Lays out an example's term history, `width` pixels wide. `None` if its recording can't be fetched or
 /// replayed.
@@ -24,52 +20,33 @@ pub async fn term_history_layout(
     Some(TermHistoryLayout::of(timeline.term_history(), &window, end))
 }
 
+/// Fetches a figure's stored run, and translates its title and captions.
+pub async fn fetch_figure(name: &'static str) -> Result<RunDocument, String> {
+    let text = fetch::text(&format!("figures/{name}.json")).await?;
+    let mut document = RunDocument::from_text(&text).map_err(|error| error.to_string())?;
+
+    document.name = say!("panel-example", name).into();
+    for branch in &mut document.branches {
+        branch.name.clone_from(&document.name);
+        for caption in &mut branch.captions {
+            caption.text = say!("panel-figure-part", part = caption.text.as_str()).into();
+        }
+    }
+    Ok(document)
+}
+
 /// Runs an example to its end.
 async fn run(name: &'static str, opens: &ExampleSource) -> Option<Timeline> {
-    let without =
-        async |recording: &str| rule_recordings::fetch_recording(&format!("{recording}.json")).await.ok();
-    let document = match opens {
-        ExampleSource::Figure | ExampleSource::ReportScenario(_) => fetch_figure(name).await.ok()?,
-        ExampleSource::RuleOff(rule) => RunDocument::of(without(Rule::name(*rule)).await?),
-        ExampleSource::BugReport(_, _, recording) => RunDocument::of(without(recording).await?),
-        ExampleSource::State(text) => {
-            let servers = notation::parse(text).ok()?.len() as u8;
-            let mut timeline =
-                Timeline::new(&Setup::new(servers, SEED), StartState::State((*text).into())).ok()?;
-            timeline.run_until(ELECTED_US);
-            return Some(timeline);
-        }
-        ExampleSource::FaultPreset(fault_preset, every_ms) => {
-            let setup = Setup { seed: Seed(SEED), ..fault_preset_setup(fault_preset, *every_ms) };
-            return run_with_actions(&setup, fault_preset.schedule_actions());
-        }
-        ExampleSource::Links(preset) => {
-            return run_with_actions(
-                &Setup::new(5, SEED),
-                [Action::LinkPreset { preset: *preset }].into_iter(),
-            );
-        }
-    };
-
+    let Some(file) = opens.file(name) else { return opens.simulate() };
+    let document = RunDocument::from_text(&fetch::text(&file).await.ok()?).ok()?;
     let mut timeline = Timeline::open(&document).ok()?;
     timeline.seek(SeekTarget::End, EVENTS_MAX).then_some(timeline)
 }
 
-/// Runs a cluster until it has a leader, applies `actions`, and continues for the thumbnail's duration.
-fn run_with_actions(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option<Timeline> {
-    let mut timeline = Timeline::new(setup, StartState::Empty).ok()?;
-    timeline.run_until(ELECTED_US);
-    for action in actions {
-        timeline.act(action).ok()?;
-    }
-    timeline.run_until(SHOWN_US);
-    Some(timeline)
-}
-
 #[cfg(test)]
 mod tests {
-    use super::super::library::all;
     use super::*;
+    use crate::learn::examples::{ELECTED_US, all, fault_preset_setup};
     use crate::timeline::Run;
 
     #[test]

@@ -1,6 +1,7 @@
 //! Draws each example's thumbnail, which shows its leaders over time.
 
-use super::{library, source};
+use super::source;
+use crate::learn::examples;
 use crate::ui::picture::term_history::thumbnail;
 use crate::ui::state::hooks::use_store;
 use crate::ui::state::run_store::RunStore;
@@ -28,7 +29,7 @@ pub fn use_thumbnails(run_store: &RunStore) -> StoreRef<ExampleThumbnails> {
         let wanted = Rc::new(Cell::new(true));
         let still = Rc::clone(&wanted);
         spawn_local(async move {
-            for (name, opens) in library::all() {
+            for (name, opens) in examples::all() {
                 if !still.get() {
                     return;
                 }

@@ -1,6 +1,6 @@
 //! Reads the active fault preset from the run.
 
-use crate::ui::commands::FaultPreset;
+use crate::learn::fault_presets::FaultPreset;
 use crate::ui::state::run_store::RunStore;
 
 /// Returns the name of the active fault preset, or `custom` if the settings match none.

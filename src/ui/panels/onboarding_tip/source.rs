@@ -1,6 +1,8 @@
-//! Reads from the run what the visitor has tried.
+//! Reads from the run what the visitor has tried, and what can be tried now.
 
-use crate::sim::Action;
+use crate::explain::reached;
+use crate::raft::quorum::is_quorum;
+use crate::sim::{Action, Server, World};
 use crate::ui::state::run_store::RunStore;
 
 /// Whether any entry is committed.
@@ -22,4 +24,35 @@ pub fn has_several_leaders(run_store: &RunStore) -> bool {
 /// Whether the user has rewound the run, or created a second branch.
 pub fn went_back(run_store: &RunStore) -> bool {
     run_store.with_timeline(|timeline| !timeline.is_at_end() || timeline.branches().count() > 1)
+}
+
+/// Whether no link is cut, and a majority runs.
+pub fn is_healthy(run_store: &RunStore) -> bool {
+    run_store.with_run(|run| !run.world().network().any_cut() && can_elect(run.world(), None))
+}
+
+/// Whether no link is cut, and the others could do without the leader.
+pub fn can_replace_leader(run_store: &RunStore) -> bool {
+    run_store.with_run(|run| {
+        let world = run.world();
+        !world.network().any_cut() && world.leader().is_some() && can_elect(world, world.leader())
+    })
+}
+
+/// Whether the leader reaches no majority, while others do.
+pub fn is_leader_cut_off(run_store: &RunStore) -> bool {
+    run_store.with_run(|run| {
+        let world = run.world();
+        let is_cut_off =
+            |leader: &Server| !is_quorum(leader.node.configuration(), reached(world, leader.node.id()));
+        world.leader().is_some_and(is_cut_off) && can_elect(world, world.leader())
+    })
+}
+
+/// Whether some running server reaches a majority, not counting `without`.
+fn can_elect(world: &World, without: Option<&Server>) -> bool {
+    let absent = without.map(|server| server.node.id()).into_iter().collect();
+    let mut running = world.servers().iter().filter(|server| server.is_active());
+    running
+        .any(|server| is_quorum(server.node.configuration(), reached(world, server.node.id()).minus(absent)))
 }

@@ -1,10 +1,47 @@
-//! Reads from the run which server the request field will contact.
+//! Reads from the run where the request field can send.
 
-use crate::ui::state::run_store::RunStore;
+use crate::raft::ServerId;
+use crate::sim::World;
+use crate::sim::sites::SiteLayout;
+use crate::ui::commands::{self, RequestRoute};
+use crate::ui::picture::geometry::order_from_left;
+use crate::ui::state::run_store::{RunStore, sides};
 
-/// The name of the server that the client will ask first.
-pub fn target_server_name(run_store: &RunStore) -> String {
-    run_store
-        .with_run(|run| run.world().clients().first().map(|client| client.target.to_string()))
-        .unwrap_or_default()
+#[derive(PartialEq)]
+pub struct RequestFieldView {
+    /// The request that an empty field sends.
+    pub placeholder: String,
+    /// The server that C1 will ask first.
+    pub presumed_leader: String,
+    /// During a partition, a server of each side.
+    pub hosts: Vec<ServerId>,
+    pub default_route: RequestRoute,
+}
+
+fn list_hosts(run_store: &RunStore) -> Vec<ServerId> {
+    if commands::offers_sides(run_store) { run_store.with_run(sides::list_hosts) } else { Vec::new() }
+}
+
+/// Sorts servers from left to right, as the picture has their sides.
+fn order_as_drawn(world: &World, hosts: Vec<ServerId>) -> Vec<ServerId> {
+    let mut sides = sides::list_sides(world);
+    if !hosts.is_empty() && SiteLayout::from_world(world).is_none() {
+        sides = order_from_left(world.servers().len() as u8, sides);
+    }
+    crate::collections::by_key(hosts, |id| sides.iter().position(|side| side.contains(*id)))
+}
+
+/// Returns where Enter sends.
+pub fn default_route(run_store: &RunStore) -> RequestRoute {
+    list_hosts(run_store).first().map_or(RequestRoute::Leader, |host| RequestRoute::Local(*host))
+}
+
+pub fn read(run_store: &RunStore) -> RequestFieldView {
+    let default_route = default_route(run_store);
+    run_store.with_run(|run| RequestFieldView {
+        placeholder: commands::default_request(run_store, default_route).as_typed(),
+        presumed_leader: run.world().clients().first().map(|it| it.target.to_string()).unwrap_or_default(),
+        hosts: order_as_drawn(run.world(), list_hosts(run_store)),
+        default_route,
+    })
 }

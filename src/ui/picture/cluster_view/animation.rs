@@ -166,7 +166,7 @@ impl ClusterAnimator {
             self.traffic_colour = canvas.flow_colour();
         }
 
-        for packet in source::list_moving(run_store, view.geometry) {
+        for packet in source::list_moving(run_store, view) {
             let way = view.geometry.message_path(&view.positions, packet.name.from, packet.name.to);
             if let Some(sprite) = canvas.sprite(&packet, RoundedMessageAngle::of(way)) {
                 let travel_us = packet.arrives_us.saturating_sub(packet.name.sent_us).max(1);

@@ -25,6 +25,12 @@ pub fn pose(packet: &PacketView, way: BezierPath, part: f64, steps: bool) -> Mes
     let beside = f64::from(packet.name.copy) * 20.0;
     let on_way = |part| way.at(part).moved(beside * 0.6, beside);
     let part = if steps && packet.stopped_at.is_none() { (part * 3.0).floor().min(2.0) / 2.0 } else { part };
+    if packet.will_be_lost
+        && let Some(wall) = packet.wall
+    {
+        let faded = if part > wall { ((part - wall) / (1.0 - wall)).powi(2) } else { 0.0 };
+        return MessagePose { at: way.at(part.min(wall)), scale: 1.0, opacity: 1.0 - 0.95 * faded };
+    }
     if !packet.will_be_lost || part <= FALLS_FROM {
         return MessagePose { at: on_way(part), scale: 1.0, opacity: 1.0 };
     }
@@ -67,6 +73,7 @@ mod tests {
             stopped_at: None,
             held: false,
             will_be_lost: doomed,
+            wall: None,
             selected: false,
         }
     }
@@ -89,6 +96,15 @@ mod tests {
         let late = at(true, 1.0);
         assert!(early.at.y > 0.0 && late.at.y > early.at.y && late.opacity < early.opacity);
         assert!((late.at.x - 51.0).abs() < 1e-9 && late.scale < 0.5);
+    }
+
+    #[test]
+    fn a_message_ends_at_the_wall_wherever_that_is() {
+        for wall in [0.25, 0.75] {
+            let at = |part| pose(&PacketView { wall: Some(wall), ..packet(true) }, WAY, part, false);
+            assert_eq!((at(wall).at, at(wall).opacity), (WAY.at(wall), 1.0));
+            assert!(at(1.0).at == WAY.at(wall) && at(1.0).opacity < 0.1);
+        }
     }
 
     #[test]

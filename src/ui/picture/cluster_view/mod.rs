@@ -2,7 +2,7 @@
 
 mod animation;
 mod avoid_overlap;
-mod client;
+pub(super) mod client;
 mod drag_to_partition;
 pub(super) mod inbox;
 pub mod legend;
@@ -226,8 +226,8 @@ fn use_select<T: 'static>(run_store: &RunStore, selected: fn(T) -> SelectedItem)
 
 /// Returns a Yew key that is unique among the messages in flight.
 fn packet_key(name: PacketName) -> u64 {
-    let link = u64::from(name.from.code()) << 4 | u64::from(name.to.code());
-    name.sent_us << 20 ^ link << 12 ^ u64::from(name.k) << 4 ^ u64::from(name.copy)
+    let link = u64::from(name.from.code()) << 5 | u64::from(name.to.code());
+    name.sent_us << 22 ^ link << 12 ^ u64::from(name.k) << 4 ^ u64::from(name.copy)
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -3,6 +3,7 @@
 use super::view_model::{ClusterView, ServerView};
 use crate::i18n::{LocalizedText, say};
 use crate::sim::Action;
+use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands;
 use crate::ui::picture::geometry::{ClusterGeometry, ServerLabelPlacement, SvgPoint};
@@ -81,6 +82,13 @@ fn draw_button(
         |centre: f64, size: f64, room: f64| centre.min(room - size / 2.0 - 1.0).max(size / 2.0 + 1.0);
     let at = SvgPoint { x: inside(at.x, width, geometry.width), y: inside(at.y, height, geometry.height) };
 
+    // The button goes away once it is pressed, so a server takes over the focus.
+    let successor = match action {
+        Action::Restart { server } | Action::Resume { server } => {
+            format!(".stage .server[data-server={server}]")
+        }
+        _ => ".stage .server".into(),
+    };
     let repair = Callback::from(clone!([run_store], move |event: Event| {
         // The cluster view would select a message that passes behind the button.
         event.stop_propagation();
@@ -90,6 +98,7 @@ fn draw_button(
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Enter" {
             repair.emit(event.into());
+            dom::focus(dom::query(&successor));
         }
     };
     html! {

@@ -10,7 +10,7 @@ use crate::ui::labels;
 use crate::ui::picture::geometry::{
     BADGED_RADIUS_MIN, BezierPath, ClusterGeometry, RADIUS, ServerLabelPlacement, SvgPoint,
 };
-use crate::ui::picture::{join_clauses, role_key, text_width};
+use crate::ui::picture::{describe_side, join_clauses, role_key, text_width};
 use crate::ui::state::run_store::membership::MembershipStatus;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
@@ -47,11 +47,11 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
 
     let onpointerdown = on_down.reform(move |event: PointerEvent| (id, event));
     let onkeydown = {
-        // While the user chooses a partition, Space toggles the side, since Enter applies the partition.
+        // While the user chooses a partition, Space toggles the side. Enter on a chosen server applies the partition.
         let on_choose = on_choose.clone();
-        let key = if side.is_some() { " " } else { "Enter" };
+        let side = *side;
         move |event: KeyboardEvent| {
-            if event.key() == key {
+            if event.key() == " " && side.is_some() || event.key() == "Enter" && side != Some('B') {
                 event.stop_propagation();
                 event.prevent_default();
                 on_choose.emit(id);
@@ -75,7 +75,7 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
     html! {
         <g {class} transform={at.svg_transform()} tabindex="0" role="button"
             data-server={id.to_string()}
-            aria-label={aria_label(server)} aria-pressed={server.selected.to_string()}
+            aria-label={aria_label(server, *side)} aria-pressed={server.selected.to_string()}
             {onpointerdown} {onkeydown} {onclick}>
             <circle class="halo" r={(radius + 6.0).to_string()} />
             if server.in_violation { { draw_violation_mark(radius) } }
@@ -241,7 +241,7 @@ fn role_text(server: &ServerView) -> LocalizedText {
 }
 
 /// Describes a server for a screen reader.
-fn aria_label(server: &ServerView) -> String {
+fn aria_label(server: &ServerView, chosen_side: Option<char>) -> String {
     let role = match (server.member, server.up) {
         (MembershipStatus::Retired, _) => "retired",
         (_, false) => "crashed",
@@ -265,6 +265,10 @@ fn aria_label(server: &ServerView) -> String {
             .zip(server.term)
             .filter(|_| server.member != MembershipStatus::Retired)
             .map(|((committed, entries), term)| say!("stage-entries", term, committed, entries)),
+        match chosen_side {
+            Some(side) => Some(say!("stage-chosen-side", side = side.to_string())),
+            None => server.side.map(|side| describe_side(server.id, side)),
+        },
     ];
     join_clauses(server.name(), parts.into_iter().flatten())
 }

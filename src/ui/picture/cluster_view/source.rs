@@ -1,23 +1,23 @@
 //! Reads the data of the cluster view from the run.
 
 use super::ClusterPanelProps;
+use super::client::source::read_clients;
 use super::sites::source::{read_site_links, read_sites};
 use super::view_model::{
-    ClientView, ClusterView, MessageGlyph, MessageLabel, MessageShape, NetworkLinkView, PacketView,
-    ServerView, SiteLinkView, UnsentMessageView, VoteStatus, elapsed_fraction,
+    ClusterView, MessageGlyph, MessageLabel, MessageShape, NetworkLinkView, PacketView, ServerView,
+    SiteLinkView, UnsentMessageView, VoteStatus, elapsed_fraction,
 };
-use crate::check::Property;
 use crate::collections::Map;
 use crate::i18n::say;
-use crate::kv::{KvOutput, Op};
+use crate::kv::KvOutput;
 use crate::raft::{
     AppendOutcome, Configuration, Entry, MessageBody, Role, RoleName, Rules, ServerId, ServerSet,
     SnapshotOutcome, Term, Timer,
 };
 use crate::sim::sites::SiteLayout;
 use crate::sim::{
-    Action, Client, ClientId, ClientReply, DropReason, Endpoint, EventKind, FinishedRequest, Packet,
-    PacketContent, PacketName, RequestOutcome, Server, World,
+    Action, ClientId, ClientReply, DropReason, Endpoint, EventKind, Packet, PacketContent, PacketName,
+    Server, World,
 };
 use crate::timeline::Run;
 use crate::ui::labels;
@@ -26,7 +26,7 @@ use crate::ui::picture::lesson_display_settings::HideablePictureLayer;
 use crate::ui::picture::majority_count::MajorityCount;
 use crate::ui::picture::text_width::{self, shortened};
 use crate::ui::state::run_store::membership::MembershipStatus;
-use crate::ui::state::run_store::{AnimatedMovement, RunStore, SelectedItem, membership};
+use crate::ui::state::run_store::{AnimatedMovement, RunStore, SelectedItem, membership, sides};
 
 /// The maximum number of messages that are drawn.
 const PACKETS_MAX: usize = 400;
@@ -38,10 +38,6 @@ const QUEUE_SPACING: f64 = 0.28;
 /// A held message stays between these fractions of its path, clear of both servers.
 const HELD_MIN: f64 = 0.08;
 const HELD_MAX: f64 = 0.92;
-/// The maximum number of characters of a result that is shown beside a client.
-const RESULT_CHARS: usize = 12;
-/// The same limit for a value after an arrow and a space.
-const VALUE_CHARS: usize = RESULT_CHARS - 2;
 /// The width of ", …", in em.
 const ELLIPSIS_WIDTH: f64 = 1.6;
 
@@ -62,7 +58,7 @@ pub fn read_cluster(
 
     run_store.with_shown(|run| {
         let world = run.world();
-        let clients = read_clients(run, selected);
+        let clients = read_clients(run_store, run);
         let ids: Vec<ClientId> = clients.iter().map(|client| client.id).collect();
         let sites = SiteLayout::from_world(world);
         let mut geometry = ClusterGeometry::new(world.servers().len() as u8, layout);
@@ -140,7 +136,7 @@ fn list_stationary(
     places: &ClusterPositions,
     is_lesson: bool,
 ) -> Vec<PacketView> {
-    let mut packets = read_packets(run, run_store.selected(), geometry);
+    let mut packets = read_packets(run, run_store.selected(), geometry, places);
     if !run_store.is_playing() {
         let movement = run_store.movement();
         for packet in &mut packets {
@@ -166,12 +162,12 @@ fn list_stationary(
 
 /// Returns the messages to animate. There are none while the run is paused, or too fast to follow single
 /// messages.
-pub fn list_moving(run_store: &RunStore, geometry: ClusterGeometry) -> Vec<PacketView> {
+pub fn list_moving(run_store: &RunStore, view: &ClusterView) -> Vec<PacketView> {
     if !run_store.is_playing() || run_store.is_flow() {
         return Vec::new();
     }
     let selected = run_store.selected();
-    let mut packets = run_store.with_run(|run| read_packets(run, selected, geometry));
+    let mut packets = run_store.with_run(|run| read_packets(run, selected, view.geometry, &view.positions));
     packets.retain(|packet| packet.stopped_at.is_none());
     packets
 }
@@ -294,6 +290,7 @@ fn read_server(
         configuration: None,
         votes,
         voted_for: None,
+        side: sides::side_of(world, id),
         reaches: reachable_minority(world, server),
         snapshot: snapshot_progress(world, server),
         transfer_target: if server.up { summary.transferring } else { None },
@@ -375,58 +372,13 @@ fn read_links(
     links
 }
 
-/// Returns whether a finished read returned a value that violates linearizability.
-fn violates_linearizability(run: &Run, done: &FinishedRequest) -> bool {
-    matches!(done.op, Op::Get { .. })
-        && run.violations().iter().any(|violation| {
-            violation.property == Property::Linearizability && violation.at_us == done.returned_us
-        })
-}
-
-fn read_clients(run: &Run, selected: Option<SelectedItem>) -> Vec<ClientView> {
-    let shown = run.world().clients().iter().filter(|client| is_shown(client));
-    shown.map(|client| read_client(run, client, selected)).collect()
-}
-
-fn is_shown(client: &Client) -> bool {
-    // The second client stays visible after its request, since the user may be waiting for its result.
-    let has_asked = client.id == ClientId::SECOND && client.serial > 0;
-    client.id == ClientId::PERSON || has_asked || client.tick_us.is_some() || client.call.is_some()
-}
-
-fn read_client(run: &Run, client: &Client, selected: Option<SelectedItem>) -> ClientView {
-    let last = client.finished.back();
-    let is_misled = client.call.is_none() && last.is_some_and(|done| violates_linearizability(run, done));
-    let text = match &client.call {
-        Some(call) => Some(format!("{} …", shortened(&call.op.as_typed(), LABEL_WIDTH))),
-        None => last.map(|done| describe_result(done, is_misled)),
-    };
-
-    ClientView {
-        id: client.id,
-        presumed_leader: client.target,
-        status: text,
-        is_misled,
-        waits: client.call.as_ref().is_some_and(|call| call.asked),
-        queue: client.queue.len(),
-        selected: selected == Some(SelectedItem::Client(client.id)),
-    }
-}
-
-/// Describes a finished request with its result, briefly enough to show beside its client.
-fn describe_result(done: &FinishedRequest, is_violation: bool) -> String {
-    let outcome = match &done.outcome {
-        RequestOutcome::Done(KvOutput::Done) => "✓".into(),
-        RequestOutcome::Done(output) if is_violation => {
-            format!("→ {}", labels::truncate_with_ellipsis(&output.to_string(), VALUE_CHARS))
-        }
-        other => labels::truncate_with_ellipsis(&labels::outcome_text(other), RESULT_CHARS),
-    };
-    format!("{} {outcome}", shortened(&done.op.as_typed(), LABEL_WIDTH))
-}
-
 /// Returns the newest messages in flight, sorted by send time and name so that their keys keep their order.
-fn read_packets(run: &Run, selected: Option<SelectedItem>, geometry: ClusterGeometry) -> Vec<PacketView> {
+fn read_packets(
+    run: &Run,
+    selected: Option<SelectedItem>,
+    geometry: ClusterGeometry,
+    places: &ClusterPositions,
+) -> Vec<PacketView> {
     let world = run.world();
     let is_shown = |packet: &&Packet| geometry.shows(packet.name.from) && geometry.shows(packet.name.to);
     let mut packets: Vec<&Packet> = world.network().packets().filter(is_shown).collect();
@@ -453,7 +405,9 @@ fn read_packets(run: &Run, selected: Option<SelectedItem>, geometry: ClusterGeom
         // Omit the label of a message on a cut link: it would cover the servers that it passes.
         let labelled =
             labelled && (!cut || world.is_manual()) || selected == Some(SelectedItem::Message(name));
+        let wall = if cut { find_wall(world, geometry, places, name) } else { None };
         views.push(PacketView {
+            wall,
             name,
             glyph: glyph(&packet.content, labelled.then(|| geometry.label_width())),
             arrives_us: packet.arrives_us,
@@ -465,6 +419,20 @@ fn read_packets(run: &Run, selected: Option<SelectedItem>, geometry: ClusterGeom
         });
     }
     views
+}
+
+/// Returns the fraction of its path at which a partition stops a message.
+fn find_wall(
+    world: &World,
+    geometry: ClusterGeometry,
+    places: &ClusterPositions,
+    PacketName { from, to, .. }: PacketName,
+) -> Option<f64> {
+    let path = geometry.message_path(places, from, to);
+    match geometry.site_grid {
+        Some(grid) => grid.find_wall(&sides::list_sides(world), [from.server()?, to.server()?], path),
+        None => places.find_wall(from, path),
+    }
 }
 
 /// Returns the fraction of its path that a message had travelled when it was held.

@@ -58,6 +58,8 @@ pub struct PacketView {
     pub held: bool,
     /// Whether the message will be lost, which is drawn as falling off its path.
     pub will_be_lost: bool,
+    /// The fraction of its path at which a partition line stops the message.
+    pub wall: Option<f64>,
     pub selected: bool,
 }
 
@@ -101,6 +103,8 @@ pub struct ServerView {
     pub votes: Vec<(ServerId, VoteStatus)>,
     /// The other server that this one has voted for, shown until it knows a leader.
     pub voted_for: Option<ServerId>,
+    /// During a partition, the servers on this one's side.
+    pub side: Option<ServerSet>,
     /// For a leader that cannot reach a majority, how many voters it reaches.
     pub reaches: Option<MajorityCount>,
     /// The fraction of an incoming snapshot that has arrived, or one half if its size is unknown.
@@ -142,6 +146,7 @@ impl ServerView {
             configuration: None,
             votes: Vec::new(),
             voted_for: None,
+            side: None,
             reaches: None,
             snapshot: None,
             transfer_target: None,
@@ -185,14 +190,14 @@ pub struct ClientView {
     pub id: ClientId,
     /// The server to which the client sends its requests.
     pub presumed_leader: ServerId,
-    /// The pending request, or the last request with its result. `None` before the first request.
-    pub status: Option<String>,
-    /// Whether the client's last result violates linearizability.
-    pub is_misled: bool,
+    /// The pending or last request, and how it stands. `None` before the first request.
+    pub status: Option<(String, String)>,
+    /// Whether that request got a stale answer.
+    pub is_stale: bool,
+    /// Whether it ended without a result.
+    pub has_given_up: bool,
     /// Whether the client is waiting for a reply, with its timer running.
     pub waits: bool,
-    /// The number of requests queued behind the current one.
-    pub queue: usize,
     pub selected: bool,
 }
 

@@ -1,5 +1,7 @@
 //! The sizes of the logs' rows and columns, and the room for a decision between the rows.
 
+use crate::raft::MAX_SERVERS;
+
 /// The space above the logs for their title and indexes, in CSS pixels.
 pub const ROWS_HEAD: f64 = 58.0;
 /// The minimum height at which the logs have a title, in CSS pixels.
@@ -21,6 +23,28 @@ pub struct LogRowSize {
     pub pitch: f64,
     /// The height of a cell.
     pub cell: f64,
+    pub client_lines: ClientLines,
+}
+
+/// The number of lines for clients above each row. Those of the first row are above the logs' title.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct ClientLines(pub [u8; MAX_SERVERS as usize]);
+
+impl ClientLines {
+    pub const NONE: ClientLines = ClientLines([0; MAX_SERVERS as usize]);
+    /// The height of one line, in CSS pixels.
+    pub const PITCH: f64 = 30.0;
+
+    /// The height of the lines above a row.
+    #[must_use]
+    pub fn above(self, row: usize) -> f64 {
+        self.0.get(row).map_or(0.0, |lines| f64::from(*lines) * ClientLines::PITCH)
+    }
+
+    #[must_use]
+    pub fn height(self) -> f64 {
+        (0..self.0.len()).map(|row| self.above(row)).sum()
+    }
 }
 
 /// The tallest cell beside inboxes or a decision.
@@ -41,7 +65,7 @@ impl LogRowSize {
         let head = if height < TITLED_HEIGHT_MIN { 30.0 } else { ROWS_HEAD };
         let pitch = ((height - head - 4.0) / servers.max(3) as f64).floor().clamp(12.0, 150.0);
         let cell = (pitch * 0.64).max(40.0).min(pitch - 4.0).min(88.0).floor();
-        LogRowSize { head, pitch, cell }
+        LogRowSize { head, pitch, cell, client_lines: ClientLines::NONE }
     }
 
     /// Centres the rows in `height`.
@@ -51,7 +75,7 @@ impl LogRowSize {
         // The gap below the cells holds deleted entries.
         let cell = (pitch * 0.58).max((pitch - 22.0).min(40.0)).min(CELL_MAX).floor();
         let spare = (height - head - pitch * servers as f64).max(0.0);
-        LogRowSize { head: head + (spare / 2.0).floor(), pitch, cell }
+        LogRowSize { head: head + (spare / 2.0).floor(), pitch, cell, client_lines: ClientLines::NONE }
     }
 
     /// Centres two rows in `height`, with a frame of this height between them.
@@ -61,8 +85,25 @@ impl LogRowSize {
         let cell = ((height - head - frame - 2.0) / 3.5).min(CELL_MAX).floor();
         let gap = (cell / 2.0).floor();
         let spare = height - head - frame - 2.0 * cell - 3.0 * gap;
-        let rows = LogRowSize { head: head + (spare / 2.0).floor(), pitch: cell + frame + 2.0 * gap, cell };
+        let rows = LogRowSize {
+            head: head + (spare / 2.0).floor(),
+            pitch: cell + frame + 2.0 * gap,
+            cell,
+            client_lines: ClientLines::NONE,
+        };
         (rows, DecisionArea { top: rows.top(0) + cell + gap, height: frame })
+    }
+
+    /// Moves the rows apart for clients. They then need [`ClientLines::height`] more room.
+    #[must_use]
+    pub fn with_clients(self, client_lines: ClientLines) -> LogRowSize {
+        LogRowSize { head: self.head + client_lines.above(0), client_lines, ..self }
+    }
+
+    /// Returns the height at which a partition runs above a row and its client.
+    #[must_use]
+    pub fn wall_above(self, row: usize) -> f64 {
+        self.top(row) - self.client_lines.above(row) - (self.gap() / 2.0).min(8.0)
     }
 
     /// The radius of a server at the head of a row.
@@ -80,7 +121,8 @@ impl LogRowSize {
     /// Returns the top of a row's cells. Most of the gap lies below them, where deleted entries are drawn.
     #[must_use]
     pub fn top(self, row: usize) -> f64 {
-        self.head + row as f64 * self.pitch + 2.0
+        let clients: f64 = (1..=row).map(|row| self.client_lines.above(row)).sum();
+        self.head + row as f64 * self.pitch + clients + 2.0
     }
 
     /// Returns the font size of the command in a cell.

@@ -7,30 +7,12 @@ use crate::collections::by_key;
 use crate::raft::{ServerId, ServerSet};
 use crate::timeline::tape::RecordedCutLinks;
 use crate::ui::state::page_state::ServerArrangement;
+use crate::ui::state::run_store::sides::groups;
 
 /// The minimum distance between two servers' centres, so that neither covers the other's term.
 pub(super) const SERVER_DISTANCE_MIN: f64 = 104.0;
 /// The distance from a partition line to the centre of the nearest server.
 const WALL_CLEARANCE: f64 = 90.0;
-
-/// The groups of servers between which no message passes in either direction, in the order of their first servers.
-#[must_use]
-pub fn groups(servers: u8, cuts: &RecordedCutLinks) -> Vec<ServerSet> {
-    let linked = |a: ServerId, b: ServerId| !cuts[a.slot()].contains(b) || !cuts[b.slot()].contains(a);
-    let mut rest = ServerSet::first(servers);
-    let mut groups = Vec::new();
-    while !rest.is_empty() {
-        let mut group = ServerSet::EMPTY;
-        while let Some(next) =
-            rest.iter().find(|id| group.is_empty() || group.iter().any(|member| linked(member, *id)))
-        {
-            group.insert(next);
-            rest.remove(next);
-        }
-        groups.push(group);
-    }
-    groups
-}
 
 /// Returns the order of the rows from the top, in which each side of a partition stays together.
 #[must_use]
@@ -38,18 +20,31 @@ pub fn row_order(servers: u8, cuts: &RecordedCutLinks) -> Vec<ServerId> {
     groups(servers, cuts).into_iter().flat_map(|group| group.iter()).collect()
 }
 
+/// Sorts the sides of a partition by where their servers are on the ring.
+#[must_use]
+pub fn order_from_left(servers: u8, sides: Vec<ServerSet>) -> Vec<ServerSet> {
+    by_key(sides, |side| {
+        let sum: f64 = side.iter().map(|id| ClusterGeometry::on_circle(id.slot(), servers.into()).x).sum();
+        (100.0 * sum / f64::from(side.len())).round() as i64
+    })
+}
+
 /// Returns the positions of the servers and the partition lines. `None` if there is no partition, or if its
-/// sides don't fit next to each other.
+/// sides don't fit next to each other. In a ring, `hosts` come first on their sides, below `headroom` for their clients.
 pub(super) fn place_partition(
     geometry: &ClusterGeometry,
     cuts: &RecordedCutLinks,
+    hosts: ServerSet,
+    headroom: f64,
 ) -> Option<(Vec<SvgPoint>, Vec<BezierPath>)> {
     let groups = groups(geometry.servers, cuts);
     match geometry.arrangement {
         _ if groups.len() < 2 => None,
         // Servers stay in their sites.
         _ if geometry.site_grid.is_some() => None,
-        ServerArrangement::Ring => (2..=4).find_map(|column| side_by_side(geometry, groups.clone(), column)),
+        ServerArrangement::Ring => {
+            (2..=4).find_map(|column| side_by_side(geometry, groups.clone(), column, hosts, headroom))
+        }
         ServerArrangement::Rows => Some(one_below_the_other(geometry, &groups)),
     }
 }
@@ -60,8 +55,7 @@ fn one_below_the_other(geometry: &ClusterGeometry, groups: &[ServerSet]) -> (Vec
     let mut row = 0;
     for group in groups {
         if row > 0 {
-            let size = geometry.rows;
-            let y = size.top(row) - ((size.pitch - size.cell) / 2.0).min(8.0);
+            let y = geometry.rows.wall_above(row);
             // Extend the line across the logs. Four times this view's width exceeds the picture's, which
             // clips the rest.
             walls.push(BezierPath::straight(SvgPoint { x: 8.0, y }, SvgPoint { x: 4.0 * geometry.width, y }));
@@ -80,12 +74,10 @@ fn side_by_side(
     geometry: &ClusterGeometry,
     groups: Vec<ServerSet>,
     column: u32,
+    hosts: ServerSet,
+    headroom: f64,
 ) -> Option<(Vec<SvgPoint>, Vec<BezierPath>)> {
-    let mean_x = |group: &ServerSet| {
-        (group.iter().map(|id| geometry.unpartitioned_position(id).x).sum::<f64>() / f64::from(group.len()))
-            .round() as i64
-    };
-    let groups = by_key(groups, mean_x);
+    let groups = order_from_left(geometry.servers, groups);
 
     let share = |group: &ServerSet| if group.len() > column { f64::from(group.len()) } else { 0.0 };
     let shares = groups.iter().map(share).sum::<f64>();
@@ -107,10 +99,11 @@ fn side_by_side(
             ));
         }
         let width = per_share * share(group);
-        for (id, at) in group.iter().zip(in_unit_square(group.len() as usize, group.len() <= column)) {
-            let height =
-                (geometry.height - TOP_MARGIN - BOTTOM_MARGIN).min(80.0 * f64::from(group.len()) + 60.0);
-            let top = (geometry.height + TOP_MARGIN - BOTTOM_MARGIN - height) / 2.0;
+        let order = group.and(hosts).iter().chain(group.minus(hosts).iter());
+        for (id, at) in order.zip(in_unit_square(group.len() as usize, group.len() <= column)) {
+            let height = (geometry.height - headroom - TOP_MARGIN - BOTTOM_MARGIN)
+                .min(80.0 * f64::from(group.len()) + 60.0);
+            let top = (geometry.height + headroom + TOP_MARGIN - BOTTOM_MARGIN - height) / 2.0;
             places[id.slot()] = SvgPoint { x: left + at.x * width, y: top + at.y * height };
         }
         left += width + gap;

@@ -1,16 +1,13 @@
 //! Where servers and clients stand, and the paths between them.
 
 use super::dimensions::ClusterGeometry;
-use super::partition;
 use super::shapes::{BezierPath, SvgPoint};
-use super::sizes::{FONT_SIZE, LABEL_WIDTH, RADIUS, space_clients};
-use crate::raft::ServerId;
+use super::sizes::{FONT_SIZE, LABEL_WIDTH, RADIUS};
+use super::{client_positions, partition};
+use crate::raft::{ServerId, ServerSet};
 use crate::sim::{ClientId, Endpoint};
 use crate::timeline::tape::RecordedCutLinks;
 use crate::ui::state::page_state::ServerArrangement;
-
-/// The horizontal distance between clients that are drawn in a row, in CSS pixels.
-const CLIENT_PITCH: f64 = 184.0;
 
 /// The positions of servers, clients and partition lines.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,12 +25,24 @@ impl ClusterPositions {
     pub fn position_of(&self, end: Endpoint) -> SvgPoint {
         let found = match end {
             Endpoint::Server(id) => self.servers.get(id.slot()).copied(),
-            // A reply can still be on its way to a client that is no longer drawn.
             Endpoint::Client(id) => {
-                self.clients.iter().find(|(own, _)| *own == id).or(self.clients.first()).map(|(_, at)| *at)
+                let own = self.clients.iter().find(|(own, _)| *own == id).map(|(_, at)| at);
+                // A reply can still be on its way to a client that is no longer drawn.
+                let host = id.local_server().and_then(|host| self.servers.get(host.slot()));
+                own.or(host).or(self.clients.first().map(|(_, at)| at)).copied()
             }
         };
         found.unwrap_or_default()
+    }
+
+    /// Returns the fraction of a message's path that lies before the first partition line, if it crosses one.
+    #[must_use]
+    pub fn find_wall(&self, sender: Endpoint, path: BezierPath) -> Option<f64> {
+        let start = self.position_of(sender);
+        let is_beyond = |at: SvgPoint| {
+            self.partition_lines.iter().any(|wall| wall.has_on_left(at) != wall.has_on_left(start))
+        };
+        path.find_last_before(is_beyond)
     }
 }
 
@@ -44,41 +53,23 @@ impl ClusterGeometry {
         let homes = || {
             (ServerId::first(self.servers).map(|id| self.unpartitioned_position(id)).collect(), Vec::new())
         };
-        let (servers, walls) =
-            partition::place_partition(self, cuts).filter(|_| self.focus.is_none()).unwrap_or_else(homes);
-        let clients =
-            clients.iter().enumerate().map(|(n, id)| (*id, self.client_position(n, clients.len(), &walls)));
-        ClusterPositions { clients: clients.collect(), servers, partition_lines: walls }
-    }
-
-    /// Places a client where its messages cross no server: inside the ring, on a partition line, or left of
-    /// the rows.
-    fn client_position(&self, n: usize, count: usize, walls: &[BezierPath]) -> SvgPoint {
-        if self.arrangement == ServerArrangement::Rows {
-            let n = n as f64;
-            let y = (self.rows.head - 42.0).max(16.0);
-            let across = (CLIENT_PITCH * n).min(CLIENT_PITCH + 38.0 * (n - 1.0));
-            return if self.has_client_row {
-                SvgPoint { x: 22.0 + across, y }
-            } else {
-                SvgPoint { x: 30.0, y: y + 34.0 * n }
-            };
-        }
-
-        if let Some(grid) = self.site_grid {
-            return grid.place_client(n, count);
-        }
-
-        let (middle, radius) = self.ring();
-        let middle = match walls.first() {
-            Some(wall) => SvgPoint { x: wall.from.x, y: middle.y },
-            None if self.servers == 1 => SvgPoint { x: middle.x - 140.0, y: self.height / 2.0 },
-            None if self.servers == 2 => middle.moved(-radius * 0.7, 0.0),
-            None => middle,
+        let hosts: ServerSet = clients.iter().filter_map(|id| id.local_server()).collect();
+        let place = |headroom| {
+            if self.focus.is_none() { partition::place_partition(self, cuts, hosts, headroom) } else { None }
         };
+        let below_clients = place(client_positions::measure_headroom(self, cuts, hosts));
+        let has_headroom = below_clients.is_some();
+        let (servers, walls) = below_clients.or_else(|| place(0.0)).unwrap_or_else(homes);
 
-        let pitch = self.font_size * space_clients(count);
-        middle.moved(0.0, pitch * (n as f64 - (count - 1) as f64 / 2.0))
+        let own_place = |id: ClientId| {
+            client_positions::place_at_host(self, cuts, hosts, &servers, id.local_server()?, has_headroom)
+        };
+        let shared: Vec<_> = clients.iter().copied().filter(|id| own_place(*id).is_none()).collect();
+        let shared_place =
+            |id| client_positions::place_shared(self, id, &shared, clients.len(), walls.first());
+        let clients =
+            clients.iter().map(|&id| (id, own_place(id).unwrap_or_else(|| shared_place(id)))).collect();
+        ClusterPositions { clients, servers, partition_lines: walls }
     }
 
     /// Returns the path of a link. Between rows it curves to the left, further for rows that are further

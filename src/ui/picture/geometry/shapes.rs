@@ -61,6 +61,19 @@ impl BezierPath {
         f64::atan2(self.to.y - self.from.y, self.to.x - self.from.x)
     }
 
+    /// Returns the fraction of the path just before its first point that `is_beyond` a border.
+    pub fn find_last_before(self, is_beyond: impl Fn(SvgPoint) -> bool) -> Option<f64> {
+        const PIECES: u8 = 50;
+        let fraction = |piece: u8| f64::from(piece) / f64::from(PIECES);
+        (0..PIECES).find(|piece| is_beyond(self.at(fraction(piece + 1)))).map(fraction)
+    }
+
+    /// Whether a point lies to the left of the straight line through the path's ends.
+    #[must_use]
+    pub fn has_on_left(self, at: SvgPoint) -> bool {
+        (self.to.x - self.from.x) * (at.y - self.from.y) < (self.to.y - self.from.y) * (at.x - self.from.x)
+    }
+
     /// Formats the path as SVG path data.
     #[must_use]
     pub fn svg_path_data(self) -> String {
@@ -86,6 +99,12 @@ pub struct SvgRect {
 }
 
 impl SvgRect {
+    #[must_use]
+    pub fn contains(self, at: SvgPoint) -> bool {
+        (0.0..=self.width).contains(&(at.x - self.corner.x))
+            && (0.0..=self.height).contains(&(at.y - self.corner.y))
+    }
+
     /// Returns the point at these fractions of the width and the height.
     #[must_use]
     pub fn at(self, across: f64, down: f64) -> SvgPoint {

@@ -1,7 +1,7 @@
 //! Lays out sites in place of the ring: A on the left, B on the right, and C below the clients between them.
 
 use super::shapes::{BezierPath, PixelSize, SvgPoint, SvgRect};
-use super::sizes::{RADIUS, scale_font, space_clients};
+use super::sizes::{RADIUS, measure_clients, scale_font};
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::sites::SITES_MAX;
 use std::ops::RangeInclusive;
@@ -106,7 +106,7 @@ impl SiteGrid {
     fn needed_height(&self) -> f64 {
         let lines = if self.sites[SITE_C].is_empty() { 0.0 } else { LINE_HEIGHT * self.font_size };
         let sides = self.frame_height(0).max(self.frame_height(1)) + lines;
-        let clients = (self.clients as f64 * space_clients(self.clients) + 1.0) * self.font_size;
+        let clients = (measure_clients(self.clients) + 1.0) * self.font_size;
         sides.max(self.clients_top() + clients + self.frame_height(SITE_C))
     }
 
@@ -152,11 +152,23 @@ impl SiteGrid {
         Some(self.place_frame(site).at(0.5, 0.0).moved(x, y))
     }
 
-    pub(super) fn place_client(&self, n: usize, count: usize) -> SvgPoint {
+    /// Places a client `offset` below the middle of a column of this height, which shrinks if it has to.
+    pub(super) fn place_client(&self, offset: f64, height: f64) -> SvgPoint {
         let room = self.bounds().height - self.frame_height(SITE_C) - self.clients_top();
-        let pitch = (space_clients(count) * self.font_size).min(room / count as f64);
-        let offset = pitch * (n as f64 - (count - 1) as f64 / 2.0);
+        let offset = offset * (room / height).min(1.0);
         self.middle_top().moved(0.0, self.clients_top() + room / 2.0 + offset)
+    }
+
+    /// Returns the fraction of a message's path before it leaves or enters a site that is one of a partition's `sides`.
+    #[must_use]
+    pub fn find_wall(&self, sides: &[ServerSet], ends: [ServerId; 2], path: BezierPath) -> Option<f64> {
+        let mut cut_off = ends
+            .into_iter()
+            .filter_map(|id| self.sites.iter().position(|it| it.contains(id) && sides.contains(it)));
+        let site = cut_off.next()?;
+        let is_leaving = self.sites[site].contains(ends[0]);
+        // A path stops short of its receiver, perhaps before the frame.
+        Some(path.find_last_before(|at| self.place_frame(site).contains(at) != is_leaving).unwrap_or(1.0))
     }
 
     #[must_use]

@@ -27,7 +27,10 @@ pub(super) fn scale_font(scale: f64) -> f64 {
     (FONT_SIZE / scale).round().max(FONT_SIZE)
 }
 
-/// Returns the distance between clients in a column, in em. Up to two have their requests below them.
-pub(super) fn space_clients(count: usize) -> f64 {
-    if count > 2 { 2.3 } else { 4.2 }
+/// The height of a client in a column, with a note and without, in em.
+pub(super) const CLIENT_HEIGHTS: (f64, f64) = (4.2, 2.3);
+
+/// Returns the height of a column of clients, in em, if up to two have notes.
+pub(super) fn measure_clients(count: usize) -> f64 {
+    count.min(2) as f64 * CLIENT_HEIGHTS.0 + count.saturating_sub(2) as f64 * CLIENT_HEIGHTS.1
 }

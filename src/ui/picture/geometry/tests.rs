@@ -96,6 +96,34 @@ fn a_partition_is_one_wall_with_a_side_on_either_hand() {
 }
 
 #[test]
+fn each_side_has_room_for_its_client_and_messages_end_at_the_wall() {
+    for geometry in rings() {
+        for (side, cuts) in partitions(geometry.servers) {
+            let hosts =
+                [side, ServerSet::first(geometry.servers).minus(side)].map(|it| it.iter().last().unwrap());
+            let places = geometry.positions(&cuts, &hosts.map(ClientId::local_to));
+            assert_inside_the_view_and_apart(geometry, &places);
+            let wall = places.partition_lines[0].from.x;
+            for (host, (_, at)) in hosts.iter().zip(&places.clients) {
+                let server = places.servers[host.slot()];
+                assert!(
+                    at.x == server.x && (geometry.font_size..server.y).contains(&at.y),
+                    "{geometry:?} {side:?}"
+                );
+            }
+
+            let [from, to] = hosts.map(Endpoint::Server);
+            let path = geometry.message_path(&places, from, to);
+            let end = path.at(places.find_wall(from, path).unwrap()).x;
+            assert!(
+                (end - wall).abs() < 12.0 && (end - wall) * (path.from.x - wall) >= 0.0,
+                "{geometry:?} {side:?}"
+            );
+        }
+    }
+}
+
+#[test]
 fn sides_that_do_not_fit_stay_in_the_ring() {
     let geometry = ring(9, 400.0, 420.0);
     let cuts = [ServerSet::first(9); 9];
@@ -150,26 +178,19 @@ fn index_html_draws_the_servers_where_the_page_will() {
     assert!(missing.is_empty(), "index.html lacks {missing:?}");
 }
 
-fn contains(rect: SvgRect, at: SvgPoint) -> bool {
-    (0.0..=rect.width).contains(&(at.x - rect.corner.x))
-        && (0.0..=rect.height).contains(&(at.y - rect.corner.y))
-}
-
 fn assert_framed(geometry: ClusterGeometry, sites: &SiteLayout) {
     for (_, cuts) in partitions(geometry.servers).take(6) {
         let places = geometry.positions(&cuts, &[ClientId::PERSON]);
         let frames = place_site_frames(&geometry, &places, sites);
         let list_around =
-            |at| Vec::from_iter(frames.iter().filter(|it| contains(it.rect, at)).map(|it| it.site));
+            |at| Vec::from_iter(frames.iter().filter(|it| it.rect.contains(at)).map(|it| it.site));
         for id in ServerId::first(geometry.servers) {
             assert_eq!(list_around(places.servers[id.slot()]), [sites.site_of(id).unwrap()], "{geometry:?}");
         }
         assert!(list_around(places.clients[0].1).is_empty(), "{geometry:?}");
 
         let view = SvgRect { corner: SvgPoint::default(), width: geometry.width, height: geometry.height };
-        assert!(
-            frames.iter().all(|it| contains(view, it.rect.corner) && contains(view, it.rect.at(1.0, 1.0)))
-        );
+        assert!(frames.iter().all(|it| view.contains(it.rect.corner) && view.contains(it.rect.at(1.0, 1.0))));
     }
 }
 
@@ -189,5 +210,19 @@ fn each_server_is_in_the_frame_of_its_site_and_in_no_other() {
                 assert!(width < 390.0 || servers > 6 && height < 560.0, "{text} in {width} by {height}");
             }
         }
+    }
+}
+
+#[test]
+fn messages_end_at_the_frame_of_a_site_that_is_cut_off() {
+    let sites = SiteLayout::parse("2+2+1", None, 5).unwrap();
+    let geometry =
+        ring(5, 640.0, 560.0).with_sites(PixelSize { width: 640.0, height: 560.0 }, sites.groups(), 1);
+    let grid = geometry.site_grid.unwrap();
+    let places = geometry.positions(&RecordedCutLinks::default(), &[]);
+    for ends in [[1, 3], [3, 1]].map(|ends| ends.map(|n| ServerId::new(n).unwrap())) {
+        let path = geometry.message_path(&places, Endpoint::Server(ends[0]), Endpoint::Server(ends[1]));
+        let end = path.at(grid.find_wall(&sites.groups()[..1], ends, path).unwrap());
+        assert!((end.x - grid.place_frame(0).at(1.0, 0.0).x).abs() < 12.0, "{ends:?}");
     }
 }

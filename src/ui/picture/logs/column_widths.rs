@@ -129,7 +129,12 @@ mod tests {
     use super::*;
     use crate::raft::{Index, ServerId, Term};
 
-    const SIZE: LogRowSize = LogRowSize { head: 58.0, pitch: 90.0, cell: 56.0 };
+    const SIZE: LogRowSize = LogRowSize {
+        head: 58.0,
+        pitch: 90.0,
+        cell: 56.0,
+        client_lines: crate::ui::picture::geometry::ClientLines::NONE,
+    };
 
     fn fit(indexes: RangeInclusive<u64>, text: &str, room: f64) -> LogColumnLayout {
         let cells =

@@ -6,6 +6,7 @@ use super::view_model::{CommitBlocker, DeletedLogEntryView, LogCellView, LogRowV
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{FollowerProgress, Index};
 use crate::ui::labels::{entry_term_text, term_class};
+use crate::ui::picture::describe_side;
 use crate::ui::picture::geometry::LogRowSize;
 use crate::ui::picture::text_width;
 use crate::ui::state::run_store::SelectedItem;
@@ -65,9 +66,13 @@ fn aria_label(row: &LogRowView) -> LocalizedText {
     let is_cut = row.cells.first().map_or(row.last.0 > 0, |cell| cell.index.0 > 1);
     let terms =
         is_cut.then(|| "…".to_owned()).into_iter().chain(row.cells.iter().map(|it| entry_term_text(it.term)));
-    match terms.collect::<Vec<_>>().join(" ") {
+    let log = match terms.collect::<Vec<_>>().join(" ") {
         terms if terms.is_empty() => say!("log-spoken-empty", server = row.server_name()),
         terms => say!("log-spoken", server = row.server_name(), terms),
+    };
+    match row.side {
+        Some(side) => say!("clause-next", some = log, next = describe_side(row.id, side)),
+        None => log,
     }
 }
 

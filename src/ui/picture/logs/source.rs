@@ -7,16 +7,17 @@ use crate::check::Violation;
 use crate::i18n::say;
 use crate::kv::Op;
 use crate::raft::{Configuration, Index, Payload, Rules, ServerId, ServerSet, Term};
-use crate::sim::{Action, EventId, Server, World};
+use crate::sim::{Action, ClientId, EventId, Server, World};
 use crate::timeline::tape::{NotableEventKind, TermHistoryEvent};
 use crate::timeline::{Run, StartState, TimedAction};
 use crate::ui::labels::command_text;
 use crate::ui::picture::area_layout::{LogEntriesOrigin, VisualizationLayoutInputs};
+use crate::ui::picture::cluster_view::client::source::list_shown_clients;
 use crate::ui::picture::cluster_view::source::reachable_minority;
-use crate::ui::picture::geometry::row_order;
+use crate::ui::picture::geometry::{ClientLines, row_order};
 use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::picture::majority_count::MajorityCount;
-use crate::ui::state::run_store::{RunStore, SelectedItem, membership};
+use crate::ui::state::run_store::{RunStore, SelectedItem, membership, sides};
 use crate::why_questions::entry_before;
 use std::rc::Rc;
 
@@ -52,7 +53,16 @@ pub fn layout_inputs(run_store: &RunStore, is_given: bool) -> VisualizationLayou
             () if nodes.any(|node| node.log().last_index().0 > 0) => LogEntriesOrigin::Written,
             () => LogEntriesOrigin::None,
         };
+        let clients = list_shown_clients(run_store, run);
+        let mut local_clients = ClientLines::NONE;
+        for (lines, id) in
+            local_clients.0.iter_mut().zip(row_order(world.servers().len() as u8, world.network().cuts()))
+        {
+            *lines = clients.contains(&ClientId::local_to(id)).into();
+        }
         VisualizationLayoutInputs {
+            local_clients,
+            other_clients: clients.iter().filter(|id| !id.is_local()).count(),
             servers: world.servers().len(),
             entries,
             is_manual: world.is_manual(),
@@ -207,6 +217,7 @@ pub fn read_rows(
             last: end,
             compacted: node.log().base_index(),
             commit_blocker: commit_blocker(world, server).filter(|_| end.0 <= last && !is_end_committed),
+            side: sides::side_of(world, id),
             stuck: reachable_minority(world, server).is_some(),
             values: values(server),
             cells: cells.collect(),

@@ -2,7 +2,7 @@
 //! another system's imported files.
 
 use crate::i18n::LocalizedTextArgument;
-use crate::raft::{FollowerProgress, Index, ServerId, Term};
+use crate::raft::{FollowerProgress, Index, ServerId, ServerSet, Term};
 use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::picture::majority_count::MajorityCount;
 use std::rc::Rc;
@@ -75,6 +75,8 @@ pub struct LogRowView {
     pub commit_blocker: Option<CommitBlocker>,
     /// Whether the server is a leader that cannot reach a majority.
     pub stuck: bool,
+    /// During a partition, the servers on this one's side.
+    pub side: Option<ServerSet>,
     /// The first values of the server's state machine, as `x = 1`.
     pub values: Vec<String>,
 }
@@ -97,6 +99,7 @@ impl LogRowView {
             chosen: false,
             commit_blocker: None,
             stuck: false,
+            side: None,
             values: Vec::new(),
         }
     }

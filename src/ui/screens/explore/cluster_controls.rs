@@ -1,6 +1,8 @@
 //! The write field, and the buttons that act on the whole cluster.
 
 use crate::i18n::say;
+use crate::ui::browser::dom;
+use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandButtonLocation};
 use crate::ui::panels::request_field::RequestField;
 use crate::ui::state::hooks::{use_page, use_page_view, use_run_store};
@@ -13,8 +15,19 @@ use yew::prelude::*;
 pub fn ClusterControls(props: &ChildrenProps) -> Html {
     let is_partitioning = use_page().partition.is_some();
     let relevant = use_page_view(super::source::relevant_commands);
+
+    // A button that was pressed by key may go away. The focus then moves on to what comes next, not to the page's top.
+    let was_pressed = use_mut_ref(|| false);
+    let onclick =
+        clone!([was_pressed], move |event: MouseEvent| _ = was_pressed.replace(event.detail() == 0));
+    use_effect_with((is_partitioning, relevant.clone()), move |_| {
+        if was_pressed.take() && dom::query(":focus").is_none() {
+            dom::focus(dom::query(if is_partitioning { ".stage .server" } else { ".ask input" }));
+        }
+    });
+
     html! {
-        <section class="hands" aria-label={say!("page-hands").to_string()}>
+        <section class="hands" {onclick} aria-label={say!("page-hands").to_string()}>
             // Hide the other controls while the user builds a partition.
             if is_partitioning {
                 <PartitionControls key="partition" />

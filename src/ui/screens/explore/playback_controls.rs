@@ -1,4 +1,4 @@
-//! Explore's playback controls: play, step, the time bar, and its label, which sets the speed.
+//! Explore's playback controls: play, back, step, the time bar with the speed, and start over.
 
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::ui::browser::hooks::{clone, use_element};
@@ -31,7 +31,7 @@ pub fn PlaybackControls() -> Html {
     let choices = std::iter::once(None).chain(SPEEDS.map(Some));
     html! {
         <section class={classes!("transport", view.is_some().then_some("is-unfolded"))} aria-label={say!("page-controls").to_string()}>
-            { commands::draw_named("play") }{ commands::draw_named("next-caption") }{ commands::draw_named("undo-move") }
+            { commands::draw_named("play") }{ commands::draw_named("previous-caption") }{ commands::draw_named("next-caption") }{ commands::draw_named("undo-move") }
             // The timeline is the time bar, unfolded.
             <div class="time-track">if view != Some(TimeView::TermHistory) { <TimeBar /> }</div>
             <button type="button" class="button clock" popovertarget={SPEED_MENU} title={say!("page-speed-hint").to_string()}>
@@ -39,7 +39,7 @@ pub fn PlaybackControls() -> Html {
             </button>
             <Menu id={SPEED_MENU} label={say!("page-speed").to_string()}>{ for choices.map(|choice| draw_speed_choice(&run_store, choice, speed)) }</Menu>
             if view.is_some() { { commands::draw_named("diagram") } }
-            { commands::draw_named("timeline") }
+            { commands::draw_named("timeline") }{ commands::draw_named("reset") }
         </section>
     }
 }
@@ -61,6 +61,8 @@ fn draw_speed_choice(run_store: &RunStore, choice: Option<f64>, chosen: Option<f
 /// The interval between updates of the clock's text while playing, in real milliseconds. Faster would be
 /// unreadable.
 const CLOCK_INTERVAL_MS: f64 = 90.0;
+/// From this time on, milliseconds no longer fit the clock.
+const SECONDS_FROM_US: u64 = 100_000_000;
 
 #[derive(Clone, PartialEq, Properties)]
 struct VirtualTimeDisplayProps {
@@ -86,6 +88,8 @@ fn VirtualTimeDisplay(props: &VirtualTimeDisplayProps) -> Html {
             let us = moment.view_us as u64;
             let text = if exact {
                 LocalizedTextArgument::Moment(us).to_string()
+            } else if us >= SECONDS_FROM_US {
+                LocalizedTextArgument::Time(us).to_string()
             } else {
                 format!("{} ms", us / 1000)
             };

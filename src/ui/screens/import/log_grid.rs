@@ -7,7 +7,7 @@ use crate::import::cluster_log::ImportedEntryKind;
 use crate::import::view;
 use crate::raft::{Index, MAX_SERVERS, ServerId, Term};
 use crate::ui::labels::{clip_name, term_class};
-use crate::ui::picture::geometry::LogRowSize;
+use crate::ui::picture::geometry::{ClientLines, LogRowSize};
 use crate::ui::picture::logs::column_widths::LogColumnLayout;
 use crate::ui::picture::logs::draw_indexes;
 use crate::ui::picture::logs::row::LogRow;
@@ -16,7 +16,7 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const SIZE: LogRowSize = LogRowSize { head: 20.0, pitch: 58.0, cell: 40.0 };
+const SIZE: LogRowSize = LogRowSize { head: 20.0, pitch: 58.0, cell: 40.0, client_lines: ClientLines::NONE };
 /// The most columns that are drawn.
 const COLUMNS_MAX: u64 = 30;
 

@@ -77,7 +77,7 @@ pub fn LessonToolbox(LessonToolboxProps { open }: &LessonToolboxProps) -> Html {
     let tool = |act: &'static PageCommand| match act.name {
         "ask" => {
             let run_store = run_store.clone();
-            html! { <div key="ask" onsubmit={move |_: SubmitEvent| resume_time(&run_store)}><RequestField /></div> }
+            html! { <div key="ask"><RequestField on_submit={move |()| resume_time(&run_store)} /></div> }
         }
         // An experiment may need an action between two events.
         "manual" => clock_switch(&run_store, manual, open.experiment.is_none()),

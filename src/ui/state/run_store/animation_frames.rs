@@ -156,7 +156,12 @@ impl RunStore {
             self.reset_animation(None);
         }
 
-        let speed = self.with_run(|run| self.frame_speed(run.world()));
+        let speed_max = self.continue_reading(passed_ms).unwrap_or(f64::INFINITY);
+        let speed = self.with_run(|run| self.frame_speed(run.world())).min(speed_max);
+        // The next headline is due at this very instant.
+        if speed == 0.0 {
+            return;
+        }
         let target_us = self.view_us() + passed_ms * 1000.0 * speed;
         let (events, now_us, full) = {
             let mut timeline = self.0.timeline.borrow_mut();

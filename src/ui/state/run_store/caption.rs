@@ -1,181 +1,123 @@
-//! Chooses the caption's text from the state and the recent events of the run.
+//! The caption of the displayed moment, and the time that playback leaves for reading it.
 
 use super::RunStore;
-use crate::explain::{EventDescriptionContext, HeadlineLookupResult, headline, sentence, situation};
-use crate::i18n::say;
-use crate::raft::ServerId;
-use crate::sim::sites::SiteLayout;
-use crate::sim::{Action, EventId, EventKind, Server, World};
-use crate::timeline::Run;
+use crate::story::{self, CaptionScope};
+use crate::timeline::Timeline;
 use crate::why_questions::RunHeadline;
-use crate::why_questions::move_headline::{find_most_important, last_decision};
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
-/// Caches the caption, so that each event is described only once.
+/// The real time for noticing a new headline, for each of its letters or Chinese characters, and at most, in ms.
+const NOTICE_MS: f64 = 400.0;
+const LETTER_MS: f64 = 40.0;
+const CHARACTER_MS: f64 = 130.0;
+const READING_MS_MAX: f64 = 4000.0;
+
+/// The headline that the user is given time to read.
 #[derive(Default)]
-pub struct CaptionCache {
-    generation: u64,
-    /// In a lesson, the first event after its set-up.
-    since: Option<u64>,
-    /// The first event that has not been examined yet.
-    next: u64,
-    /// The caption for the latest significant event.
-    key_event: Option<Rc<RunHeadline>>,
-    /// The caption that was returned last.
-    shown: Option<Rc<RunHeadline>>,
+pub(super) struct Reading {
+    /// While a caption is on the screen, the first event that it tells.
+    since: Weak<u64>,
+    /// The number of events when the story was last checked for a new headline.
+    checked: u64,
+    /// The real time that is left, in milliseconds.
+    left_ms: f64,
+    /// The virtual time at which the next headline is due.
+    until_us: u64,
 }
 
-impl CaptionCache {
-    /// If `since` is given, ignores all earlier events and all actions.
-    pub fn begin_at(&mut self, since: Option<u64>) {
-        if self.since != since {
-            *self = CaptionCache { since, generation: u64::MAX, ..CaptionCache::default() };
+impl Reading {
+    /// Gives up the time that is left, after a jump in time or to another run.
+    pub(super) fn cancel(&mut self) {
+        *self = Reading { since: self.since.clone(), ..Reading::default() };
+    }
+}
+
+fn reading_ms(headline: &str) -> f64 {
+    let letters = headline
+        .chars()
+        .map(|it| if it.is_alphabetic() && it.len_utf8() > 2 { CHARACTER_MS } else { LETTER_MS });
+    (NOTICE_MS + letters.sum::<f64>()).min(READING_MS_MAX)
+}
+
+impl RunStore {
+    /// Returns the violation that is shown, or else the story's caption. A lesson passes its step's first event.
+    pub fn caption(&self, since: Option<u64>) -> Option<RunHeadline> {
+        let has_begun = since.is_none_or(|since| self.with_shown(|run| run.world().events() > since));
+        if has_begun && let Some(violation) = self.shown_violation() {
+            return Some(RunHeadline::of_violation(&violation));
         }
-    }
 
-    /// Returns the current caption: a violation, else a notable state of the cluster, else the latest
-    /// significant event. After a learner's move in a lesson, that is the move's most important event.
-    pub fn update(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
-        let key_event = self.latest_key_event(run_store);
-        let violated = run_store.shown_violation().map(|it| RunHeadline::of_violation(&it));
-        let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
-        let move_start = if run_store.walkthrough().is_some() { self.since } else { run_store.move_start() };
-        let start = self.since.zip(move_start).map(|(since, moved)| since.max(moved)).filter(|_| is_at_rest);
-
-        self.shown = run_store.with_shown(|run| {
-            let key_event =
-                start.and_then(|start| find_most_important(run, start)).map(Rc::new).or(key_event);
-            if self.since.is_some_and(|since| run.world().events() <= since) {
-                return None;
-            }
-
-            let problem = violated.or_else(|| Some(RunHeadline::of_situation(run, situation(run.world())?)));
-            let mut status = problem.map(Rc::new).or(key_event)?;
-            if let Some(server) = slow_disk(run.world()).filter(|_| run.violations().is_empty()) {
-                Rc::make_mut(&mut status).detail = say!("panel-caption-disk", server).into();
-            }
-            if self.since.is_none()
-                && run.violations().is_empty()
-                && let Some(server) = find_missed_leader(run.world())
-            {
-                Rc::make_mut(&mut status).detail = say!("panel-caption-missed-leader", server).into();
-            }
-            Some(status)
+        let scope = since.map_or(CaptionScope::Run, |since| {
+            let move_start = if self.is_playing() || self.is_animating() {
+                None
+            } else if self.has_walkthrough() {
+                Some(since)
+            } else {
+                self.move_start()
+            };
+            CaptionScope::Lesson { since, move_start }
         });
-        self.shown.clone()
+        self.with_shown(|run| story::caption(&mut self.0.narrator.borrow_mut(), run, scope))
     }
 
-    /// Returns the caption for the latest significant event.
-    fn latest_key_event(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
-        run_store.with_shown(|run| {
-            let happened = run.events().back().map_or(0, |event| event.id.0 + 1);
-            if self.generation != run_store.generation() || happened < self.next {
-                *self = CaptionCache {
-                    generation: run_store.generation(),
-                    since: self.since,
-                    ..CaptionCache::default()
-                };
-            }
-
-            let from = self.next.max(self.since.unwrap_or(0));
-            match headline(run, EventId(from)) {
-                // In manual mode the learner delivers each message, so describe even routine ones.
-                HeadlineLookupResult::NoNews
-                    if self.since.is_some() && run.world().is_manual() && happened > from =>
-                {
-                    self.key_event = last_decision(run, from).map(Rc::new).or(self.key_event.take());
-                }
-                HeadlineLookupResult::Found(sentence) if sentence.acted && self.since.is_some() => {
-                    self.key_event = last_decision(run, from).map(Rc::new).filter(|_| run.world().is_manual())
-                }
-                HeadlineLookupResult::Found(sentence) if sentence.acted && run.world().is_manual() => {
-                    let decision = last_decision(run, sentence.about.event.0).map(Rc::new);
-                    self.key_event =
-                        decision.or_else(|| Some(Rc::new(RunHeadline::of_event(run, &sentence))));
-                }
-                HeadlineLookupResult::Found(sentence) => {
-                    let caption = describe_site_links(run, sentence.about.event)
-                        .unwrap_or_else(|| RunHeadline::of_event(run, &sentence));
-                    self.key_event = Some(Rc::new(caption));
-                }
-                HeadlineLookupResult::NoNews => {}
-                // The old sentence may no longer be true.
-                HeadlineLookupResult::Unknown => self.key_event = None,
-            }
-
-            self.next = happened;
-            self.key_event.clone()
-        })
+    /// Makes the automatic speed wait for the headlines from event `since` on, until the result is dropped.
+    #[must_use]
+    pub fn wait_for_reader(&self, since: u64) -> Rc<u64> {
+        let since = Rc::new(since);
+        self.0.reading.borrow_mut().since = Rc::downgrade(&since);
+        since
     }
 
-    /// Returns the previous caption without updating it, unless the run has been replaced.
-    pub fn previous_caption(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
-        if self.generation == run_store.generation() { self.shown.clone() } else { self.update(run_store) }
-    }
-}
-
-/// If `last` ends a series of changes to the links of sites, describes their cause: new sites, or the action before.
-fn describe_site_links(run: &Run, last: EventId) -> Option<RunHeadline> {
-    let sites = SiteLayout::from_world(run.world())?;
-    let earlier = (0..=last.0).rev().map_while(|id| match &run.event(EventId(id))?.what {
-        EventKind::Acted { action, refused: None } => Some(action),
-        _ => None,
-    });
-    let links =
-        earlier.clone().take_while(|action| matches!(action, Action::SetLink { from: Some(_), .. })).count();
-
-    if links < 2 {
-        return None;
+    /// Returns the first event whose headline playback waits for, if it waits for any.
+    pub(super) fn read_from(&self) -> Option<u64> {
+        // A walkthrough has its own captions.
+        let waits = self.is_speed_automatic() && !self.has_walkthrough();
+        if waits { self.0.reading.borrow().since.upgrade().map(|since| *since) } else { None }
     }
 
-    let before = EventId(last.0.saturating_sub(links as u64));
-    let is_cause = match earlier.clone().nth(links) {
-        Some(Action::SetOptions { options }) => run.event(before)?.old_options.as_ref()?.link != options.link,
-        other => matches!(other, Some(Action::Boot { .. } | Action::Wipe { .. })),
-    };
-    if is_cause {
-        return describe_event(run, before);
+    /// Starts the time for reading if the latest event completes a headline. Returns whether it did.
+    pub(super) fn begin_reading(&self, timeline: &Timeline) -> bool {
+        let Some(since) = self.read_from() else { return false };
+        let run = timeline.run();
+        let mut reading = self.0.reading.borrow_mut();
+        if std::mem::replace(&mut reading.checked, run.world().events()) == run.world().events() {
+            return false;
+        }
+
+        let mut narrator = self.0.narrator.borrow_mut();
+        narrator.follow(run);
+        let Some(round) = narrator.current_round() else { return false };
+        reading.left_ms = 0.0;
+        if !narrator.is_worth_reading(since) {
+            return false;
+        }
+
+        let outlook = narrator.look_ahead(run);
+        if outlook.is_complete {
+            let next_action = timeline.recording().actions.get(run.actions().len());
+            reading.until_us = outlook.lasts_until_us.min(next_action.map_or(u64::MAX, |it| it.when.at_us));
+            reading.left_ms = reading_ms(&narrator.tell(round, run).headline(run).text);
+        }
+        outlook.is_complete
     }
 
-    let mut caption = describe_event(run, last)?;
-    caption.text = say!("panel-caption-sites", count = sites.groups().len()).into();
-    caption.detail = format!("{}{}", sites.describe_round_trips(), say!("full-stop"));
-    Some(caption)
-}
+    /// Lets real time pass. While a headline is being read, returns the speed that just reaches the next one in time.
+    pub(super) fn continue_reading(&self, passed_ms: f64) -> Option<f64> {
+        self.with_timeline(|timeline| self.begin_reading(timeline));
+        self.read_from()?;
 
-/// Returns the new leader while the client waits in a cut-off site, whose servers send it back to their old one.
-fn find_missed_leader(world: &World) -> Option<ServerId> {
-    let [new, old, ..] = world.leaders()[..] else { return None };
-    let sites = SiteLayout::from_world(world)?;
-    let client = world.clients().first().filter(|client| client.call.is_some())?;
-    let is_apart = world.network().cuts()[new.node.id().slot()].contains(client.target);
-    (is_apart && sites.site_of(client.target) == sites.site_of(old.node.id())).then(|| new.node.id())
-}
-
-fn describe_event(run: &Run, id: EventId) -> Option<RunHeadline> {
-    Some(RunHeadline::of_event(run, &sentence(run.event(id)?, EventDescriptionContext::of(run))))
-}
-
-/// While there is no leader, a server whose write is slow enough to make elections time out. An election needs two writes in a row (D3.8).
-fn slow_disk(world: &World) -> Option<ServerId> {
-    let mut running = world.servers().iter().filter(|server| server.up);
-    if world.is_manual() || running.clone().any(|server| server.node.is_leader()) {
-        return None;
+        let mut reading = self.0.reading.borrow_mut();
+        let left_ms = reading.left_ms;
+        reading.left_ms = (left_ms - passed_ms).max(0.0);
+        (reading.left_ms > 0.0)
+            .then(|| (reading.until_us as f64 - self.view_us()).max(0.0) / 1000.0 / left_ms)
     }
-
-    let write_us = |server: &Server| {
-        server.disk.queue.front().map_or(0, |write| write.done_us.saturating_sub(write.from_us))
-    };
-    let slow = |server: &&Server| {
-        !server.waiting.is_empty() && write_us(server) >= world.options().election.min_us / 2
-    };
-    running.find(slow).map(|server| server.node.id())
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use crate::learn::lesson::parse;
+    use crate::why_questions::move_headline::find_most_important;
 
     #[test]
     fn an_overwrite_is_described_rather_than_the_replies_after_it() {

@@ -125,7 +125,8 @@ impl RunStore {
     }
 
     /// Updates the view after a jump in time.
-    fn after_seek(&self) {
+    pub(super) fn after_seek(&self) {
+        self.0.reading.borrow_mut().cancel();
         self.reset_animation(None);
         self.check_replay_status();
         self.0.view_us.set(self.now_us() as f64);

@@ -1,6 +1,7 @@
 //! The playback speed. Unless the user has set one, significant messages move slowly and waits pass quickly.
 //!
-//! The automatic speed is a function of the world alone, and decides only how much virtual time a frame shows.
+//! The automatic speed is a function of the world, except that it leaves time to read a headline (`caption.rs`). It
+//! decides only how much virtual time a frame shows.
 
 use super::{RunStore, SPEED_DEFAULT, SPEED_MAX, SPEED_MIN};
 use crate::explain::can_reach;
@@ -114,9 +115,9 @@ impl RunStore {
         if self.is_speed_automatic() { automatic_speed(world).max(self.speed()) } else { self.speed() }
     }
 
-    /// Runs the events of one frame. A fast-forwarded frame ends at the event that calls for a lower speed.
+    /// Runs the events of one frame. It ends early at an event that calls for a lower speed.
     pub(super) fn run_frame(&self, timeline: &mut Timeline, speed: f64, until_us: u64, events: u64) {
-        if speed <= self.speed() {
+        if speed <= self.speed() && self.read_from().is_none() {
             return self.run_to(timeline, until_us, events);
         }
         for _ in 0..events {
@@ -124,7 +125,8 @@ impl RunStore {
             let next_us = timeline.next_us().map_or(until_us, |next_us| next_us.min(until_us));
             self.run_to(timeline, next_us, 1);
             let run = timeline.run();
-            let stops = self.must_stop_for_violation(run)
+            let stops = self.begin_reading(timeline)
+                || self.must_stop_for_violation(run)
                 || self.0.walkthrough.borrow().is_some() && timeline.is_at_end();
             if stops || run.world().events() == before || self.frame_speed(run.world()) < speed {
                 return;

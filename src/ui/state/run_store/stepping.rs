@@ -1,11 +1,24 @@
-//! Steps through a paused run: by one event, or until the caption changes.
+//! Steps through a paused run: by one event, or by one line of its story, forwards and back.
 
-use super::{CaptionCache, NoticeKind, RunStore};
+use super::{NoticeKind, RunStore};
 use crate::i18n::{LocalizedTextArgument, say};
-use crate::timeline::RunDriver;
+use crate::story::Narrator;
+use crate::timeline::{EVENTS_MAX, RunDriver, SeekTarget};
 
 /// The most events of one step to the next caption.
 const STEP_EVENTS_MAX: u64 = 20_000;
+
+/// A number of events, and a time at or after the last of them.
+type Moment = (u64, u64);
+
+/// The steps since the last action.
+#[derive(Default)]
+pub(super) struct StepHistory {
+    /// Where each step began and ended.
+    taken: Vec<(Moment, Moment)>,
+    /// The notice which says that the last step found nothing new.
+    idle_notice: Option<u64>,
+}
 
 impl RunStore {
     /// Pauses, and runs the next event.
@@ -13,7 +26,7 @@ impl RunStore {
         self.step_until(|| true);
     }
 
-    /// Pauses, and runs to the next event that changes the caption. In an idle cluster there is none, so the step ends
+    /// Pauses, and runs to the end of the next line of the story. In an idle cluster there is none, so the step ends
     /// once every timeout has had its chance.
     pub fn step_to_next_caption(&self) {
         if self.walkthrough().is_some_and(|view| view.done < view.steps.len()) {
@@ -23,25 +36,78 @@ impl RunStore {
         self.dismiss_violations();
         self.reset_animation(None);
 
-        let mut cache = CaptionCache::default();
-        let mut read_caption =
-            || cache.update(self).map(|caption| (caption.text.clone(), caption.detail.clone()));
-        let before = read_caption();
-
-        let (from_us, options) = (self.now_us(), self.options());
-        let until_us = from_us + 2 * options.election.max_us + options.client_timeout_us;
+        let from = self.moment();
+        let options = self.options();
+        let until_us = self.now_us() + 2 * options.election.max_us + options.client_timeout_us;
         let mut events = 0;
         let mut is_idle = false;
         self.step_until(|| {
             events += 1;
-            let has_changed = read_caption() != before;
-            is_idle = !has_changed && (self.now_us() > until_us || events >= STEP_EVENTS_MAX);
-            has_changed || is_idle
+            let has_news = self.ends_line() || self.shown_violation().is_some();
+            is_idle = !has_news && (self.now_us() > until_us || events >= STEP_EVENTS_MAX);
+            has_news || is_idle
         });
 
+        let mut steps = self.0.steps.borrow_mut();
+        if self.moment() != from {
+            steps.taken.push((from, self.moment()));
+        }
         if is_idle {
-            let time = LocalizedTextArgument::Time(self.now_us() - from_us);
-            self.notify(NoticeKind::Note, say!("run-nothing-new", time));
+            let time = LocalizedTextArgument::Time(self.now_us() - from.1);
+            steps.idle_notice = Some(self.add_notice(NoticeKind::Note, say!("run-nothing-new", time).into()));
+        }
+    }
+
+    /// Pauses, and undoes the last step. If no step led here, goes to the end of the story's previous line.
+    pub fn step_back(&self) {
+        self.finish_seek();
+        if self.walkthrough().is_some_and(|view| view.done > 0) {
+            return self.previous_step();
+        }
+        self.0.playing.set(false);
+        self.dismiss_idle_notice();
+
+        let undone = self.0.steps.borrow_mut().taken.pop_if(|(_, to)| *to == self.moment());
+        let (events, at_us) = undone.map_or_else(|| (self.find_previous_line(), 0), |(from, _)| from);
+        self.0.timeline.borrow_mut().seek(SeekTarget::Events(events), EVENTS_MAX);
+        if at_us > self.now_us() {
+            self.0.timeline.borrow_mut().seek(SeekTarget::Time(at_us), EVENTS_MAX);
+        }
+        self.after_seek();
+    }
+
+    /// Returns the number of events up to the end of the last line before this moment, or to the start of the trace.
+    fn find_previous_line(&self) -> u64 {
+        self.with_run(|run| {
+            let mut narrator = Narrator::default();
+            narrator.follow_from(run, 0);
+            let mut ends = narrator.rounds().iter().rev().map(|round| round.last().id.0 + 1);
+            ends.find(|end| *end < run.world().events())
+                .unwrap_or(run.events().front().map_or(0, |it| it.id.0))
+        })
+    }
+
+    /// Whether the latest event completes a line of the story.
+    fn ends_line(&self) -> bool {
+        let mut narrator = self.0.narrator.borrow_mut();
+        self.with_run(|run| {
+            narrator.follow(run);
+            narrator.current_round().is_some() && narrator.look_ahead(run).is_complete
+        })
+    }
+
+    fn moment(&self) -> Moment {
+        self.with_run(|run| (run.world().events(), run.world().now_us()))
+    }
+
+    pub(super) fn forget_steps(&self) {
+        self.dismiss_idle_notice();
+        self.0.steps.take();
+    }
+
+    fn dismiss_idle_notice(&self) {
+        if let Some(notice) = self.0.steps.borrow_mut().idle_notice.take() {
+            self.dismiss_notice(notice);
         }
     }
 
@@ -49,6 +115,8 @@ impl RunStore {
     fn step_until(&self, mut is_done: impl FnMut() -> bool) {
         self.0.playing.set(false);
         self.0.pending_seek.set(None);
+        self.0.reading.borrow_mut().cancel();
+        self.dismiss_idle_notice();
         if self.is_walkthrough_over() {
             self.end_walkthrough();
         }
@@ -74,14 +142,12 @@ mod tests {
     use super::*;
     use crate::kv::Op;
     use crate::sim::{Action, Setup};
+    use crate::story::story;
     use crate::timeline::StartState;
     use crate::ui::state::run_store::NoAutosave;
 
     fn caption(run_store: &RunStore) -> String {
-        CaptionCache::default()
-            .update(run_store)
-            .map(|it| format!("{} {}", it.text, it.detail))
-            .unwrap_or_default()
+        run_store.caption(None).map(|it| it.text).unwrap_or_default()
     }
 
     fn elected(seed: u64) -> RunStore {
@@ -92,29 +158,47 @@ mod tests {
     }
 
     #[test]
-    fn each_step_ends_at_the_first_event_that_changes_the_caption() {
+    fn steps_stop_at_each_line_of_the_story_and_back_undoes_them() {
         for seed in 1..=20 {
-            let [run_store, by_event] = [seed; 2].map(elected);
-            let write = Action::Submit { op: Op::put("x", "1"), to: None, mode: None, client: None };
-            for store in [&run_store, &by_event] {
-                store.0.timeline.borrow_mut().act(write.clone()).unwrap();
+            let run_store = elected(seed);
+            let old = run_store.with_run(|run| run.world().leader().unwrap().node.id());
+            for action in [Action::crash(old), Action::submit(Op::put("x", "1"))] {
+                run_store.0.timeline.borrow_mut().act(action).unwrap();
             }
+            run_store.run_for(10);
+            let told = run_store.with_run(story).len();
 
-            let mut steps = 0;
-            while run_store.with_run(|run| run.checker().committed().0) == 0 {
-                let before = caption(&by_event);
-                while caption(&by_event) == before {
-                    by_event.step_event();
-                }
+            let mut stops = Vec::new();
+            while run_store.notice().is_none() {
+                stops.push((run_store.moment(), caption(&run_store)));
                 run_store.step_to_next_caption();
-                let [reached, expected] =
-                    [&run_store, &by_event].map(|it| it.with_run(|run| run.world().events()));
-                assert_eq!(reached, expected, "seed {seed}");
-                steps += 1;
+                run_store.reset_animation(None);
             }
-            assert!(steps <= 4, "seed {seed}: {steps} steps");
-            assert!(caption(&run_store).contains("commits x = 1"), "seed {seed}: {}", caption(&run_store));
+            let lines = run_store.with_run(|run| {
+                Vec::from_iter(story(run)[told..].iter().map(|line| line.headline(run).text))
+            });
+            assert_eq!(Vec::from_iter(stops[1..].iter().map(|(_, text)| text.clone())), lines, "seed {seed}");
+            assert!(lines.iter().any(|line| line.ends_with("store x = 1")), "seed {seed}: {lines:#?}");
+
+            for stop in stops.into_iter().rev() {
+                run_store.step_back();
+                assert_eq!((run_store.moment(), caption(&run_store)), stop, "seed {seed}");
+                assert_eq!(run_store.notice(), None);
+            }
         }
+    }
+
+    #[test]
+    fn without_a_step_back_goes_through_the_story_to_the_start() {
+        let run_store = elected(7);
+        let lines =
+            run_store.with_run(|run| Vec::from_iter(story(run).iter().map(|line| line.headline(run).text)));
+        for line in lines.into_iter().rev() {
+            run_store.step_back();
+            assert_eq!(caption(&run_store), line);
+        }
+        run_store.step_back();
+        assert_eq!(run_store.moment(), (0, 0));
     }
 
     #[test]

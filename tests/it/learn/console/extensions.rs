@@ -626,6 +626,7 @@ fn every_command_has_a_line_that_does_it() {
         "boot",
         "transfer S2",
         "snapshot S1",
+        "client S1 put x 1",
         "tear S1",
         "wipe S4",
         "clock S1 +10%",

@@ -58,7 +58,7 @@ pub enum DiagramRow {
 impl fmt::Display for DiagramRow {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            DiagramRow::Client(id) => id.fmt(f),
+            DiagramRow::Client(id) => id.short_name().fmt(f),
             DiagramRow::Server(id) => id.fmt(f),
             DiagramRow::Hand => say!("diagram-all").fmt(f),
         }

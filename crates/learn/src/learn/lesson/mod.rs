@@ -22,6 +22,8 @@ mod ordering_puzzle;
 mod parser;
 mod quiz_generator;
 mod run_to_script;
+#[doc(hidden)]
+pub mod scenario;
 mod script;
 mod sites;
 mod solution_search;

@@ -4,6 +4,7 @@ use super::script::ScriptCommand;
 use crate::console::{ConsoleShell, changed_options, format_time};
 use crate::kv::Op;
 use crate::raft::{ConfigChange, ServerSet, Timer};
+use crate::sim::options::EnumOption;
 use crate::sim::{Action, Endpoint, PacketContent, PacketName, Setup};
 use crate::timeline::{Recording, ReplayCursor, Run, RunTimestamp, StartState};
 
@@ -137,6 +138,14 @@ fn readable_command(action: &Action) -> Option<String> {
         Action::Submit { op, to, mode: None, client: None } => {
             let at = to.map(|server| format!("at {server} ")).unwrap_or_default();
             format!("{at}{}", format_request(op)?)
+        }
+        Action::Submit { op, to: None, mode, client: Some(client) } => {
+            let flag = match (op, mode) {
+                (_, None) => String::new(),
+                (Op::Get { .. }, Some(mode)) => format!(" --mode {}", mode.name()),
+                _ => return None,
+            };
+            format!("client {} {}{flag}", client.local_server()?, format_request(op)?)
         }
         _ => return None,
     })

@@ -141,6 +141,8 @@ impl ScriptCommand {
     /// Returns the command's first word.
     pub(super) fn keyword(&self) -> &str {
         match self {
+            // `client = 5` writes a key, and needs none of the tools for local clients.
+            ScriptCommand::Typed(line) if line.starts_with("client ") && console::request(line).is_ok() => "",
             ScriptCommand::Typed(line) => line.split_whitespace().next().unwrap_or_default(),
             ScriptCommand::Manual(_) => "manual",
             ScriptCommand::Wait(_) | ScriptCommand::Events(_) => "wait",
@@ -255,13 +257,13 @@ fn propose(rest: &str) -> Option<ScriptCommand> {
     Some(ScriptCommand::Propose(server.parse().ok()?, Op::Put { key: key.into(), value: value.into() }))
 }
 
-fn is_bounded(run: &Run) -> Result<(), LocalizedText> {
+pub(super) fn is_bounded(run: &Run) -> Result<(), LocalizedText> {
     let most = RUN_EVENTS_MAX;
     if run.world().events() > most { Err(say!("lesson-too-much", most)) } else { Ok(()) }
 }
 
 /// Advances the run to `until_us`, within the limit on events.
-fn advance_to(run: &mut Run, until_us: u64) -> Result<(), LocalizedText> {
+pub(super) fn advance_to(run: &mut Run, until_us: u64) -> Result<(), LocalizedText> {
     while run.next_us().is_some_and(|next_us| next_us <= until_us) {
         is_bounded(run)?;
         run.step();

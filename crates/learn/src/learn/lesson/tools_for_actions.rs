@@ -1,5 +1,6 @@
 //! The tools that a step can offer, and the script commands and actions that correspond to each.
 
+use crate::kv::Op;
 use crate::raft::ConfigChange;
 use crate::sim::Action;
 
@@ -8,6 +9,9 @@ use crate::sim::Action;
 pub const TOOLS: &[(&str, &[&str])] = &[
     ("ask", &["set", "put", "get", "read", "delete", "append", "cas", "increment"]),
     ("ask-server", &["at", "submit"]),
+    ("write-here", &["client"]),
+    ("read-here", &["client"]),
+    ("read-memory", &["client"]),
     ("propose", &["propose"]),
     ("fire", &["timeout", "heartbeat"]),
     ("crash", &["kill", "crash"]),
@@ -45,6 +49,11 @@ pub(super) fn tools_for_command(command: &str) -> impl Iterator<Item = &'static 
 /// offer by name.
 pub(super) fn tools_for_action(action: &Action) -> &'static [&'static str] {
     match action {
+        Action::Submit { op, client: Some(client), .. } if client.is_local() => match op {
+            // A step that offers `write-here` also lets the write field read on each side.
+            Op::Get { .. } => &["read-here", "read-memory", "write-here"],
+            _ => &["write-here"],
+        },
         Action::Submit { .. } => &["ask", "ask-server"],
         Action::Propose { .. } => &["propose"],
         Action::Fire { .. } => &["fire"],

@@ -248,7 +248,7 @@ fn machine_lines(server: &Server) -> Vec<LabelledValue> {
             (false, 0) => say!("panel-session-endless", serial),
             (false, entries) => say!("panel-session-ends", serial, entries),
         };
-        lines.push(line(say!("panel-line-session-of", client = format!("C{client}")), state));
+        lines.push(line(say!("panel-line-session-of", client = crate::sim::ClientId(*client)), state));
     }
     lines
 }

@@ -90,7 +90,7 @@ pub fn read_card(
     };
     // Name the receiving client, since all clients share one inbox.
     let [text, short_text] = [false, true].map(describe).map(|text: String| match packet.name.to {
-        Endpoint::Client(client) if client != ClientId::PERSON => format!("{client}: {text}"),
+        Endpoint::Client(client) if client != ClientId::PERSON => format!("{}: {text}", client.short_name()),
         _ => text,
     });
 

@@ -3,7 +3,8 @@
 use super::*;
 use crate::kv::Op;
 use crate::raft::{ReadMode, TimerRange};
-use crate::sim::{Action, Setup};
+use crate::sim::{Action, ScheduledFaultKind, Setup, Workload};
+use crate::story::story;
 use crate::timeline::{Run, SeekTarget, StartState};
 use crate::ui::state::run_store::NoAutosave;
 use crate::ui::state::run_store::walkthrough::CaptionedWalkthroughState;
@@ -57,30 +58,79 @@ fn stays_slow(run_store: &RunStore) -> bool {
     (run_store.view_us() - before_us - 60e6 * SPEED_DEFAULT).abs() < 1000.0
 }
 
-#[test]
-fn write_crash_and_write_takes_at_most_twelve_seconds_and_leaves_the_run_as_it_is() {
-    for waits_for_leader in [false, true] {
-        let mut times = Vec::new();
-        for seed in 1..=500 {
-            let run_store = elected(seed);
-            submit(&run_store, Op::put("x", "1"), None);
-            let mut seconds = play_until(&run_store, is_answered);
-            act(&run_store, Action::Crash { server: leader(&run_store) });
-            if waits_for_leader {
-                seconds += play_until(&run_store, |world| world.leader().is_some());
-            }
-            submit(&run_store, Op::put("y", "2"), None);
-            seconds += play_until(&run_store, is_answered);
-            times.push((seconds, seed));
-            run_store.with_run(|run| {
-                assert_eq!(run.world().leader().unwrap().store.get("y"), Some("2"), "seed {seed}");
-                assert_eq!(Run::replay(&run.recording()).unwrap().digest(), run.digest(), "seed {seed}");
-            });
+/// Plays for this much virtual time, and returns each headline with the real milliseconds for which it was shown.
+fn time_headlines(run_store: &RunStore, us: u64) -> Vec<(String, f64)> {
+    let until_us = run_store.now_us() + us;
+    let mut shown: Vec<(String, f64)> = Vec::new();
+    while run_store.now_us() < until_us {
+        let headline = run_store.caption(None).map(|it| it.text).unwrap_or_default();
+        match shown.last_mut() {
+            Some((last, ms)) if *last == headline => *ms += FRAME_MS,
+            _ => shown.push((headline, FRAME_MS)),
         }
-        times.sort_by(|one, other| one.0.total_cmp(&other.0));
-        println!("median {:.1} s, longest (s, seed): {:.1?}", times[250].0, &times[495..]);
-        assert!(times[499].0 <= 12.0);
+        run_store.frame(FRAME_MS);
     }
+    shown
+}
+
+#[test]
+fn after_an_action_each_headline_can_be_read_and_the_run_stays_as_it_is() {
+    for seed in 1..=20 {
+        let run_store = elected(seed);
+        let _caption = run_store.wait_for_reader(0);
+        let write = |key| Action::submit(Op::put(key, "1"));
+        for action in [write("x"), Action::crash(leader(&run_store)), write("y")] {
+            let told = run_store.with_run(story).len();
+            act(&run_store, action);
+            let shown = time_headlines(&run_store, 900_000);
+
+            let lines = run_store
+                .with_run(|run| Vec::from_iter(story(run)[told..].iter().map(|it| it.headline(run).text)));
+            assert!(lines.len() >= 4, "seed {seed}: {lines:?}");
+            // What follows a split vote is a repeat.
+            for line in lines.iter().take_while(|line| !line.contains("split")) {
+                // That is 25 letters a second.
+                let is_readable =
+                    |(text, ms): &(String, f64)| text == line && *ms >= 40.0 * line.len() as f64;
+                assert!(shown.iter().any(is_readable), "seed {seed}: {line}: {shown:#?}");
+            }
+        }
+        run_store.with_run(|run| {
+            assert_eq!(run.world().leader().unwrap().store.get("y"), Some("1"), "seed {seed}");
+            assert_eq!(Run::replay(&run.recording()).unwrap().digest(), run.digest(), "seed {seed}");
+        });
+    }
+}
+
+#[test]
+fn repeats_background_clients_and_scheduled_faults_get_no_time_for_reading() {
+    let follower = ServerId::first(5).find(|id| *id != leader(&elected(7))).unwrap();
+    for action in [
+        Action::Partition { groups: vec![ServerId::first(5).filter(|id| *id != follower).collect()] },
+        Action::Workload(Workload { clients: 2, every_us: 200_000, ..Workload::default() }),
+        Action::Schedule { fault: ScheduledFaultKind::CrashLeader, every_us: 500_000, for_us: Some(200_000) },
+    ] {
+        let [read_ms, unread_ms] = [true, false].map(|has_caption| {
+            let run_store = elected(7);
+            let _caption = has_caption.then(|| run_store.wait_for_reader(0));
+            act(&run_store, action.clone());
+            run_store.run_for(1_000_000);
+            let shown = time_headlines(&run_store, 1_000_000);
+            assert!(shown.len() > 3, "{action:?}");
+            shown.iter().map(|(_, ms)| ms).sum::<f64>()
+        });
+        assert!(read_ms < unread_ms + 100.0, "{action:?}: {read_ms} {unread_ms}");
+    }
+}
+
+#[test]
+fn a_speed_that_was_set_waits_for_no_reader() {
+    let run_store = elected(7);
+    let _caption = run_store.wait_for_reader(0);
+    submit(&run_store, Op::put("x", "1"), None);
+    run_store.frame(FRAME_MS);
+    run_store.set_speed(SPEED_DEFAULT);
+    assert!(stays_slow(&run_store));
 }
 
 #[test]

@@ -1,16 +1,16 @@
 //! The list of examples, and the source of each one's run.
 
-use crate::i18n::say;
+use super::fault_presets::{FAULT_PRESETS, FaultPreset};
 use crate::raft::Rule;
-use crate::sim::{LinkPreset, Setup, SimOptions};
-use crate::timeline::RunDocument;
-use crate::ui::browser::fetch;
-use crate::ui::commands::{FAULT_PRESETS, FaultPreset};
+use crate::sim::{Action, LinkPreset, Seed, Setup, SimOptions, notation};
+use crate::timeline::{RunDriver, StartState, Timeline};
 
 /// The seed for the examples of link failures, and for thumbnails.
 pub const SEED: u64 = 7;
 /// The time by which an example's cluster has elected its first leader.
 pub const ELECTED_US: u64 = 400_000;
+/// The simulated time that stands for an open-ended example.
+const SHOWN_US: u64 = 3_000_000;
 
 /// Where an example's run comes from.
 pub enum ExampleSource {
@@ -28,6 +28,52 @@ pub enum ExampleSource {
     Links(LinkPreset),
     /// A fault preset, and the interval between a client's writes in milliseconds.
     FaultPreset(&'static FaultPreset, u64),
+}
+
+impl ExampleSource {
+    /// Returns the path within `static` of the example's run, if it is a stored one.
+    #[must_use]
+    pub fn file(&self, name: &str) -> Option<String> {
+        match self {
+            ExampleSource::Figure | ExampleSource::ReportScenario(_) => Some(format!("figures/{name}.json")),
+            ExampleSource::RuleOff(rule) => Some(format!("broken/{}.json", rule.name())),
+            ExampleSource::BugReport(_, _, recording) => Some(format!("broken/{recording}.json")),
+            _ => None,
+        }
+    }
+
+    /// Runs the beginning of an open-ended example. `None` for a stored one.
+    #[must_use]
+    pub fn simulate(&self) -> Option<Timeline> {
+        match self {
+            ExampleSource::State(text) => {
+                let servers = notation::parse(text).ok()?.len() as u8;
+                let mut timeline =
+                    Timeline::new(&Setup::new(servers, SEED), StartState::State((*text).into())).ok()?;
+                timeline.run_until(ELECTED_US);
+                Some(timeline)
+            }
+            ExampleSource::FaultPreset(preset, every_ms) => {
+                let setup = Setup { seed: Seed(SEED), ..fault_preset_setup(preset, *every_ms) };
+                run_with_actions(&setup, preset.schedule_actions())
+            }
+            ExampleSource::Links(preset) => {
+                run_with_actions(&Setup::new(5, SEED), [Action::LinkPreset { preset: *preset }].into_iter())
+            }
+            _ => None,
+        }
+    }
+}
+
+/// Runs a cluster until it has a leader, applies `actions`, and continues until [`SHOWN_US`].
+fn run_with_actions(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option<Timeline> {
+    let mut timeline = Timeline::new(setup, StartState::Empty).ok()?;
+    timeline.run_until(ELECTED_US);
+    for action in actions {
+        timeline.act(action).ok()?;
+    }
+    timeline.run_until(SHOWN_US);
+    Some(timeline)
 }
 
 /// An example's name, which selects its title and description in the catalogue, and its source.
@@ -204,21 +250,6 @@ pub fn all() -> impl Iterator<Item = &'static NamedExample> {
     GROUPS.iter().flat_map(|(_, examples)| examples.iter())
 }
 
-/// Fetches a figure's stored run, and translates its title and captions.
-pub async fn fetch_figure(name: &'static str) -> Result<RunDocument, String> {
-    let text = fetch::text(&format!("figures/{name}.json")).await?;
-    let mut document = RunDocument::from_text(&text).map_err(|error| error.to_string())?;
-
-    document.name = say!("panel-example", name).into();
-    for branch in &mut document.branches {
-        branch.name.clone_from(&document.name);
-        for caption in &mut branch.captions {
-            caption.text = say!("panel-figure-part", part = caption.text.as_str()).into();
-        }
-    }
-    Ok(document)
-}
-
 /// Returns five servers with a fault preset's network and disks, and a client that writes every `every_ms`
 /// milliseconds.
 pub fn fault_preset_setup(preset: &FaultPreset, every_ms: u64) -> Setup {
@@ -230,7 +261,8 @@ pub fn fault_preset_setup(preset: &FaultPreset, every_ms: u64) -> Setup {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::notation;
+    use crate::i18n::say;
+    use crate::timeline::RunDocument;
 
     #[test]
     fn every_example_has_a_title_and_a_sentence() {
@@ -263,7 +295,7 @@ mod tests {
                     recording
                 }
                 ExampleSource::Figure | ExampleSource::ReportScenario(_) => {
-                    let text = format!("{}/static/figures/{name}.json", env!("CARGO_MANIFEST_DIR"));
+                    let text = format!("{}/../../static/figures/{name}.json", env!("CARGO_MANIFEST_DIR"));
                     let document = RunDocument::from_text(&std::fs::read_to_string(text).unwrap()).unwrap();
                     for caption in document.branches.iter().flat_map(|branch| &branch.captions) {
                         let part = say!("panel-figure-part", part = caption.text.as_str()).to_string();
@@ -273,7 +305,7 @@ mod tests {
                 }
                 _ => continue,
             };
-            let file = format!("{}/static/broken/{recording}.json", env!("CARGO_MANIFEST_DIR"));
+            let file = format!("{}/../../static/broken/{recording}.json", env!("CARGO_MANIFEST_DIR"));
             assert!(std::path::Path::new(&file).exists(), "{name}: {file}");
         }
     }

@@ -1,0 +1,29 @@
+//! Tells a run as a story, with one sentence for each round of messages. The caption, *Step*, the key events and
+//! `wavetank run` all read it from a [`Narrator`].
+//!
+//! **Each change of role, commit, overwrite and client's result belongs to exactly one line, which speaks only of
+//! what has happened by its last event** (`tests/randomised/story.rs`).
+
+mod caption;
+mod client_words;
+mod conditions;
+mod narrator;
+mod replication_words;
+mod round;
+mod selection;
+mod wording;
+
+pub use caption::{CaptionScope, caption};
+pub use narrator::{Narrator, Outlook};
+pub use round::Round;
+pub use wording::StoryLine;
+
+use crate::timeline::Run;
+
+/// Tells the story of all events in a run's trace.
+#[must_use]
+pub fn story(run: &Run) -> Vec<StoryLine> {
+    let mut narrator = Narrator::default();
+    narrator.follow_from(run, 0);
+    narrator.rounds().iter().map(|round| narrator.tell(round, run)).collect()
+}

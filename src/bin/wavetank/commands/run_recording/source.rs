@@ -1,0 +1,130 @@
+//! Finds the run that `wavetank run` is given: a recording, an example, or a file of console commands.
+
+use crate::exit::{CliError, file_error};
+use crate::input_file::InputFile;
+use crate::shared_arguments::recording_files::{RecordingReplayOptions, parse_recording};
+use clap::Args;
+use include_dir::{Dir, include_dir};
+use wavetank::console::ConsoleOutput;
+use wavetank::file_type::{DetectedFileType, recognise};
+use wavetank::learn::examples;
+use wavetank::learn::lesson::{self, scenario};
+use wavetank::sim::Setup;
+use wavetank::sim::options::presets::{PRESETS, preset};
+use wavetank::timeline::link::is_link;
+use wavetank::timeline::{Recording, StartState, TEXT_MAX};
+
+static FIGURES: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/figures");
+static BROKEN: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/broken");
+
+/// The cluster on which a file of commands is played.
+#[derive(Args, Default, PartialEq)]
+pub struct ClusterArgs {
+    /// For a file of commands: the number of servers, 1 to 9 [default: 5]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=9))]
+    servers: Option<u8>,
+    /// For a file of commands: the seed of timeouts and delays [default: 1]
+    #[arg(long, value_name = "N")]
+    seed: Option<u64>,
+    /// For a file of commands: the options of this system
+    #[arg(long, value_name = "NAME", value_parser = PRESETS)]
+    preset: Option<String>,
+}
+
+pub struct RunSource {
+    pub recording: Recording,
+    /// Whether the user has given a recording, whose story is told only on request.
+    pub is_recorded: bool,
+    /// The answers to commands such as `status`, each with the number of events before it.
+    pub answers: Vec<(u64, ConsoleOutput)>,
+}
+
+pub fn read(options: &RecordingReplayOptions, cluster: &ClusterArgs) -> Result<RunSource, CliError> {
+    let file = &options.file;
+    let is_there = file.is_stdin() || file.exists();
+    let (recording, is_recorded) = if is_there {
+        let text = file.read_text(TEXT_MAX as u64)?;
+        if holds_commands(file, &text) {
+            return play_commands(&text, options, cluster);
+        }
+        (options.apply(parse_recording(file, &text)?)?, true)
+    } else if is_bare_name(file) {
+        (options.apply(read_example(file)?)?, false)
+    } else {
+        (options.read_recording()?, true)
+    };
+
+    if *cluster != ClusterArgs::default() {
+        let message =
+            "--servers, --seed and --preset are for a file of commands. This run has its own setup.";
+        return Err(CliError::Message(message.into()));
+    }
+    Ok(RunSource { recording, is_recorded, answers: Vec::new() })
+}
+
+fn is_bare_name(file: &InputFile) -> bool {
+    file.components().count() == 1 && file.extension().is_none() && !file.to_str().is_some_and(is_link)
+}
+
+/// Whether a text is meant as commands. A damaged recording has to keep the error of a recording.
+fn holds_commands(file: &InputFile, text: &str) -> bool {
+    let is_json = file.extension().is_some_and(|it| it.eq_ignore_ascii_case("json"));
+    !is_json && !is_link(text) && recognise(text) == DetectedFileType::Text
+}
+
+fn read_example(file: &InputFile) -> Result<Recording, CliError> {
+    let unknown = || {
+        let names: Vec<_> = examples::all().map(|(name, _)| *name).collect();
+        file_error(
+            file,
+            format!("there is no such file, and no such example. The examples are {}.", names.join(", ")),
+        )
+    };
+    let (name, source) = examples::all().find(|(name, _)| file.to_str() == Some(name)).ok_or_else(unknown)?;
+    let Some(path) = source.file(name) else {
+        return source.simulate().map(|timeline| timeline.run().recording()).ok_or_else(unknown);
+    };
+
+    let stored = match path.split_once('/') {
+        Some(("figures", name)) => FIGURES.get_file(name),
+        Some((_, name)) => BROKEN.get_file(name),
+        None => None,
+    };
+    parse_recording(file, stored.and_then(|it| it.contents_utf8()).ok_or_else(unknown)?)
+}
+
+fn play_commands(
+    text: &str,
+    options: &RecordingReplayOptions,
+    cluster: &ClusterArgs,
+) -> Result<RunSource, CliError> {
+    if text.len() > lesson::TEXT_MAX {
+        let why = format!(
+            "this is no recording, and a file of commands may have at most {} bytes.",
+            lesson::TEXT_MAX
+        );
+        return Err(file_error(&options.file, why));
+    }
+
+    let mut setup = Setup::new(cluster.servers.unwrap_or(5), cluster.seed.unwrap_or(1));
+    if let Some(chosen) = cluster.preset.as_ref().and_then(|name| preset(name, &setup.options)) {
+        setup.options = chosen;
+    }
+    // The commands have to meet the rules that the replay has.
+    let setup = options.apply(Recording::new(setup, StartState::Empty))?.setup;
+
+    let played = scenario::play(text, &setup).map_err(|why| {
+        // If not even the first line is a command, this may be the wrong file.
+        let doubt = if why.line == 1 {
+            "this is not a Wavetank run but some other text. As commands, it fails in "
+        } else {
+            ""
+        };
+        file_error(&options.file, format!("{doubt}line {}: {}", why.line, why.what))
+    })?;
+    Ok(RunSource {
+        recording: options.apply(played.run.recording())?,
+        is_recorded: false,
+        answers: played.answers,
+    })
+}

@@ -1,0 +1,124 @@
+//! The sides of a partition, and the local client through which the user writes on each. All of it is derived from
+//! the run, so it follows seeks, branches and reloads.
+
+use crate::kv::Op;
+use crate::raft::{ServerId, ServerSet};
+use crate::sim::{Action, ClientId, Server, World};
+use crate::timeline::tape::RecordedCutLinks;
+use crate::timeline::{Run, TimedAction};
+
+/// The most actions that are searched for the user's latest requests.
+const LOOK_BACK: usize = 200;
+
+/// The groups of servers between which no message passes in either direction, in the order of their first servers.
+#[must_use]
+pub fn groups(servers: u8, cuts: &RecordedCutLinks) -> Vec<ServerSet> {
+    let linked = |a: ServerId, b: ServerId| !cuts[a.slot()].contains(b) || !cuts[b.slot()].contains(a);
+    let mut rest = ServerSet::first(servers);
+    let mut groups = Vec::new();
+    while !rest.is_empty() {
+        let mut group = ServerSet::EMPTY;
+        while let Some(next) =
+            rest.iter().find(|id| group.is_empty() || group.iter().any(|member| linked(member, *id)))
+        {
+            group.insert(next);
+            rest.remove(next);
+        }
+        groups.push(group);
+    }
+    groups
+}
+
+/// Returns the sides of the partition, or nothing if there is none. Servers that are gone for good form no side.
+#[must_use]
+pub fn list_sides(world: &World) -> Vec<ServerSet> {
+    if !world.network().any_cut() {
+        return Vec::new();
+    }
+    let mut sides = groups(world.servers().len() as u8, world.network().cuts());
+    sides.retain(|side| side.iter().any(|id| world.server(id).is_some_and(|server| !server.retired)));
+    if sides.len() > 1 { sides } else { Vec::new() }
+}
+
+/// Returns a server's side, during a partition.
+#[must_use]
+pub fn side_of(world: &World, id: ServerId) -> Option<ServerSet> {
+    list_sides(world).into_iter().find(|side| side.contains(id))
+}
+
+/// Returns the latest actions, newest first.
+pub fn list_recent_actions(run: &Run) -> impl Iterator<Item = &TimedAction> + Clone {
+    run.actions().iter().rev().take(LOOK_BACK)
+}
+
+#[must_use]
+pub fn cuts_links(action: &Action) -> bool {
+    matches!(action, Action::Partition { .. } | Action::Cut { .. } | Action::LinkPreset { .. })
+}
+
+/// Returns the client of each request since the user last cut links, newest first.
+pub fn list_recent_senders(run: &Run) -> impl Iterator<Item = ClientId> {
+    list_recent_actions(run).take_while(|done| !cuts_links(&done.action)).filter_map(|done| {
+        match done.action {
+            Action::Submit { client, .. } => Some(client.unwrap_or(ClientId::PERSON)),
+            _ => None,
+        }
+    })
+}
+
+/// Returns the key that the user wrote last.
+#[must_use]
+pub fn last_written_key(run: &Run) -> Option<&str> {
+    list_recent_actions(run).find_map(|done| match &done.action {
+        Action::Submit { op: Op::Get { .. }, .. } => None,
+        Action::Submit { op, .. } | Action::Propose { op, .. } => op.key(),
+        _ => None,
+    })
+}
+
+/// Returns one server of each side that has a running one, best first: those that the user has sent at, the old leader,
+/// and then any. A new leader is not preferred, or the side's button would change under the pointer.
+#[must_use]
+pub fn list_hosts(run: &Run) -> Vec<ServerId> {
+    let world = run.world();
+    let mut sides = list_sides(world);
+    if sides.is_empty() {
+        return Vec::new();
+    }
+
+    let used = list_recent_senders(run).filter_map(ClientId::local_server);
+    let old_leader = world.leaders().last().map(|leader| leader.node.id());
+    let running = used
+        .chain(old_leader)
+        .chain(world.ids())
+        .filter(|id| world.server(*id).is_some_and(Server::is_active));
+    running.filter(|id| sides.extract_if(.., |side| side.contains(*id)).count() > 0).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::learn::lesson::scenario::play;
+    use crate::sim::Setup;
+
+    #[test]
+    fn the_first_host_is_on_the_side_used_last_and_at_first_the_old_leader() {
+        for (commands, hosts) in [
+            ("", ""),
+            ("cut S1 S2", ""),
+            ("partition S3 S4", "S4 S1"),
+            ("partition S3 S4\nclient S5 x = 1", "S5 S4"),
+            ("partition S3 S4\nclient S5 x = 1\nclient S3 x = 2", "S3 S5"),
+            ("partition S3 S4\nclient S5 x = 1\nkill S5", "S4 S1"),
+            ("client S5 x = 1\npartition S3 S4", "S4 S1"),
+            ("partition S4 | S1 S2 | S3 S5", "S4 S1 S3"),
+        ] {
+            let run = play(&format!("timeout S4\n{commands}"), &Setup::new(5, 1)).unwrap().run;
+            assert_eq!(
+                Vec::from_iter(list_hosts(&run).iter().map(ToString::to_string)).join(" "),
+                hosts,
+                "{commands}"
+            );
+        }
+    }
+}

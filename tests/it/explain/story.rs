@@ -1,0 +1,229 @@
+//! Tests the story of whole scenes, as a learner reads it.
+
+use crate::common::{s, server};
+use wavetank::kv::KvOutput;
+use wavetank::learn::lesson::scenario::play;
+use wavetank::sim::{ClientId, RequestOutcome, Setup};
+use wavetank::story::{CaptionScope, Narrator, caption, story};
+use wavetank::timeline::{Run, SeekTarget, Timeline};
+use wavetank::why_questions::{RunQuestion, now};
+
+const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/stories.txt");
+const PARTITION: &str =
+    "partition S1 S2\nclient S1 x = 2\nclient S3 x = 3\nclient S1 get x --mode local\nheal";
+
+/// Each scene: its name, the number of servers, the commands before it, and its own.
+const SCENES: [(&str, u8, &str, &str); 6] = [
+    ("An election", 5, "wait 0ms", "wait 1s"),
+    ("A write", 5, "timeout S2", "x = 1"),
+    ("A split vote", 4, "latency S1 S2 5ms\nlatency S3 S4 5ms\nwait 1ms", "timeout S1 S3"),
+    ("A leader's crash", 5, "timeout S1\nx = 1", "kill S1\nwait 10ms\ny = 2"),
+    ("A restart", 3, "timeout S1\nx = 1", "kill S3\ny = 2\nrestart S3"),
+    ("A partition", 5, "timeout S1\nx = 1", PARTITION),
+];
+
+fn run_of(commands: &str, servers: u8, seed: u64) -> Run {
+    play(commands, &Setup::new(servers, seed)).unwrap().run
+}
+
+fn headlines(run: &Run) -> Vec<String> {
+    story(run).iter().map(|line| line.headline(run).text).collect()
+}
+
+fn read_caption(run: &Run) -> (String, String) {
+    let shown = caption(&mut Narrator::default(), run, CaptionScope::Run).unwrap();
+    (shown.text, shown.detail)
+}
+
+#[track_caller]
+fn assert_told_in_order(run: &Run, parts: &[&str]) {
+    let all = headlines(run);
+    let mut rest = all.iter();
+    for part in parts {
+        assert!(
+            rest.any(|line| line.contains(part)),
+            "‘{part}’ is missing, with seed {}: {all:#?}",
+            run.world().setup().seed
+        );
+    }
+}
+
+#[test]
+fn the_captions_of_six_scenes_are_the_golden_ones() {
+    let mut text = String::new();
+    for (name, servers, before, commands) in SCENES {
+        let run = run_of(&format!("{before}\n{commands}"), servers, 1);
+        let mut timeline = Timeline::of(&run.recording()).unwrap();
+        text += &format!("# {name}\n");
+        for line in &story(&run)[story(&run_of(before, servers, 1)).len()..] {
+            timeline.seek(SeekTarget::Events(line.events.last().unwrap().0 + 1), u64::MAX);
+            let (headline, detail) = read_caption(timeline.run());
+            assert_eq!(headline, line.headline(&run).text);
+            text += &format!("{headline}.\n");
+            if !detail.is_empty() {
+                text += &format!("    {detail}.\n");
+            }
+        }
+    }
+    if std::env::var("WAVETANK_GOLDEN").is_ok_and(|it| it == "write") {
+        std::fs::write(GOLDEN, &text).unwrap();
+    }
+    assert_eq!(text, std::fs::read_to_string(GOLDEN).unwrap());
+}
+
+fn check_textbook_scene(servers: u8, seed: u64, old: u8, minority: &[u8], pause: &str) {
+    let far = (1..=servers).find(|n| !minority.contains(n)).unwrap();
+    let side: String = minority.iter().map(|n| format!(" S{n}")).collect();
+    let commands = format!(
+        "x = 1\npartition{side}\n{pause}client S{old} x = 2\n{pause}client S{far} x = 3\nclient S{old} get x --mode local"
+    );
+
+    let split = run_of(&commands, servers, seed);
+    let outcomes = |n| {
+        Vec::from_iter(
+            split
+                .world()
+                .client(ClientId::local_to(s(n)))
+                .unwrap()
+                .finished
+                .iter()
+                .map(|it| it.outcome.clone()),
+        )
+    };
+    assert_eq!(
+        outcomes(old),
+        [RequestOutcome::Unknown, RequestOutcome::Done(KvOutput::Value(Some("1".into())))],
+        "{commands}"
+    );
+    assert_eq!(outcomes(far), [RequestOutcome::Done(KvOutput::Done)], "{commands}");
+    for n in 1..=servers {
+        let node = &server(&split, n).node;
+        assert_eq!(
+            (node.log().last_index().0, node.commit().0),
+            (2, if minority.contains(&n) { 1 } else { 2 }),
+            "{commands}"
+        );
+    }
+    assert!(read_caption(&split).1.starts_with(&format!("S{old} cannot commit x = 2")));
+
+    let run = run_of(&format!("{commands}\nheal"), servers, seed);
+    assert!(
+        run.violations().is_empty() && (1..=servers).all(|n| server(&run, n).store.get("x") == Some("3")),
+        "{commands}"
+    );
+    assert_told_in_order(
+        &run,
+        &[
+            "splits",
+            "appends x = 2",
+            "cannot commit x = 2",
+            "gives up on x = 2",
+            "which is stale",
+            "heals",
+            "x = 2 with x = 3",
+        ],
+    );
+    assert_told_in_order(
+        &run,
+        &[
+            "splits",
+            "becomes leader",
+            "appends x = 3",
+            "commits x = 3",
+            "x = 3 succeeded",
+            "heals",
+            &format!("S{old} steps down"),
+        ],
+    );
+    for once in ["appends x = 2", "cannot commit x = 2", "two leaders"] {
+        assert_eq!(
+            headlines(&run).iter().filter(|line| line.contains(once)).count(),
+            1,
+            "{once}: {commands}"
+        );
+    }
+}
+
+#[test]
+fn the_textbook_scene_holds_for_every_minority_around_the_leader() {
+    let mut scenes = 0;
+    for (servers, seed) in [3, 5, 7].into_iter().flat_map(|servers| (1..=10).map(move |seed| (servers, seed)))
+    {
+        let old = run_of("x = 1", servers, seed).world().leader().unwrap().node.id().number();
+        let subsets =
+            (0..1 << servers).map(|bits| Vec::from_iter((1..=servers).filter(|n| bits >> (n - 1) & 1 == 1)));
+        for minority in subsets.filter(|it| it.contains(&old) && it.len() <= usize::from(servers / 2)) {
+            // One learner waits for each effect, and another acts before the majority has a leader.
+            for pause in ["", "wait 1ms\n"] {
+                check_textbook_scene(servers, seed, old, &minority, pause);
+            }
+            scenes += 1;
+        }
+    }
+    assert_eq!(scenes, 10 * (1 + 5 + 22));
+}
+
+#[test]
+fn a_client_without_a_side_is_said_to_cross_the_partition() {
+    let run = run_of("timeout S1\nx = 1\nwait 1ms\npartition S1\nheal", 5, 1);
+    assert_told_in_order(
+        &run,
+        &[
+            "cannot commit x = 1",
+            "C1 crosses the partition, and asks S2",
+            "commits x = 1",
+            "the old x = 1 with x = 1",
+        ],
+    );
+}
+
+#[test]
+fn a_minority_without_a_leader_is_told_once_that_it_cannot_win() {
+    let run = run_of("timeout S1\npartition S5\nwait 3s", 5, 1);
+    assert!(read_caption(&run).1.starts_with("S5 cannot win"));
+    let told = headlines(&run);
+    assert_eq!(
+        told.iter().filter(|line| *line == "S5 cannot win: it is in touch with only 1 of 5 servers").count(),
+        1
+    );
+}
+
+#[test]
+fn a_condition_stays_on_the_second_line_through_other_faults() {
+    let run = run_of("timeout S1\npartition S1\nwait 1ms\nclient S1 x = 2\nkill S5", 5, 1);
+    assert_eq!(
+        read_caption(&run),
+        ("S5 crashes".into(), "S1 cannot commit x = 2: it cannot reach any other server".into())
+    );
+}
+
+#[test]
+fn messages_that_are_moved_by_hand_tell_a_split_vote_too() {
+    let run = run_of("manual\ntimeout S1 S2\nexchange S1 S3\nexchange S2 S4\ndrop S1 S2\ndrop S2 S1", 4, 1);
+    assert_told_in_order(
+        &run,
+        &["S3 votes for S1", "S1 receives S3's vote", "The vote is split", "2 messages are dropped"],
+    );
+}
+
+#[test]
+fn a_long_wait_leaves_the_caption_true() {
+    assert_eq!(read_caption(&run_of("timeout S1\nwait 60s", 5, 1)).0, "S1 leads term 1");
+    let cut = "timeout S1\npartition S1\nclient S1 x = 2\nclient S2 x = 3\nwait 60s";
+    let (headline, detail) = read_caption(&run_of(cut, 5, 1));
+    assert!(format!("{headline} {detail}").contains("cannot commit"), "{headline} {detail}");
+    let (headline, detail) = read_caption(&run_of(&format!("{cut}\nheal"), 5, 1));
+    assert!(
+        headline.ends_with("overwrites x = 2 with x = 3") && detail.contains("never committed"),
+        "{headline} {detail}"
+    );
+}
+
+#[test]
+fn the_suggested_questions_fit_the_partition() {
+    let run = run_of("timeout S1\nx = 1\npartition S1\nclient S3 x = 3\nclient S1 x = 2\nwait 200ms", 5, 1);
+    assert!(now(&run).contains(&RunQuestion::Client(ClientId::local_to(s(1)))));
+    let why = caption(&mut Narrator::default(), &run, CaptionScope::Run).unwrap().why(&run);
+    let answer = format!("{:?}", why.answer(&run));
+    assert!(answer.contains("is committed at that index") && !answer.contains("Erased"), "{answer}");
+}
