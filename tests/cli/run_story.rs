@@ -53,12 +53,26 @@ fn a_file_from_windows_may_begin_in_a_state_and_ask_for_tables() {
     let places = ["S3 catches up", "follower", "S1 crashes", "3 servers, seed 9"]
         .map(|part| told.find(part).expect(part));
     assert!(places.is_sorted(), "{told}");
+    assert!(wavetank(&["run", &commands, "--servers", "7"]).err.contains("its state has 3 servers"));
 }
 
 #[test]
 fn flags_set_up_the_cluster_of_a_file() {
     let told = expect_exit(&["run", &write("story-flags", "x = 1"), "--servers", "3", "--preset", "etcd"], 0);
     assert!(told.contains("would vote") && told.contains("3 servers"), "{told}");
+}
+
+#[test]
+fn endless_elections_are_only_counted() {
+    let told = expect_exit(&["run", &write("story-repeats", "timeout S1\npartition S4 S5\nwait 20s")], 0);
+    assert!(told.contains("more lines of repeats") && told.lines().count() < 40, "{told}");
+}
+
+#[test]
+fn a_read_that_violates_linearizability_is_called_stale() {
+    for name in ["old-leader-reads", "lease-drift"] {
+        assert!(expect_exit(&["run", name], 1).contains("which is stale"), "{name}");
+    }
 }
 
 #[test]

@@ -196,7 +196,7 @@ test("a program does what buttons and keys do, by the names of acts", async (t) 
   for (const [what, said] of [
     ["crash", /‘crash’ needs a server, as in ‘crash S1’/],
     ["crash S9", /there is no server ‘S9’ in this run/],
-    ["<b>", /there is no action called ‘<b>’; the actions are play, next-caption, step/],
+    ["<b>", /there is no action called ‘<b>’; the actions are play, previous-caption, next-caption, step/],
     ["heal", /Nothing was done: /],
     [7, /pass the name of an action/],
   ]) {
@@ -234,7 +234,7 @@ test("everything that can be done has a name, and every button of an act bears i
   await page.keyboard.press("?");
   await page.locator(".keys kbd").first().waitFor();
   const keys = await page.locator(".keys kbd").allTextContents();
-  assert.deepEqual(acts.filter(({ key }) => key && !keys.includes(key)), []);
+  assert.deepEqual(acts.filter(({ key }) => key && !keys.includes(key.replace(/^[A-Z]$/, "Alt $&"))), []);
 });
 
 test("an address may ask for something to be done, once", async (t) => {

@@ -6,7 +6,7 @@ import { SIZES, call, controls, harness, pauseAt, playUntil, showPanel, showRule
 
 const { open } = harness();
 
-/** The most controls that may be in view outside the open drawer. */
+/** The most controls that may be in view outside the open drawer. The second side of a partition adds one. */
 const CONTROLS_MAX = 22;
 
 const control = (page, name) => page.locator(`[data-do=${name}]`);
@@ -36,7 +36,7 @@ for (const size of withLong(["tablet", "phone"], ["wide"])) {
     for (const command of ["sea-storm", "crash S1", "cut-off S3"]) await call(page, "do", command);
     const broken = await controls(page, ".rail");
     t.diagnostic(`${before.length + 1} controls, and ${broken.length} with faults`);
-    assert.ok(broken.length <= CONTROLS_MAX, `${broken}`);
+    assert.ok(broken.length <= CONTROLS_MAX + 1, `${broken}`);
   });
 }
 

@@ -80,7 +80,7 @@ test("joint consensus has two counts", async (t) => {
 
 test("a leader in a minority says so unasked, behind one wall", async (t) => {
   const page = await atMoment(t, "minority-leader");
-  assert.equal(await page.locator(".caption-text").innerText(), "S2 cannot commit x = 7: it reaches only 2 of 5 servers.");
+  assert.equal(await page.locator(".caption-allowed").innerText(), "S2 cannot commit x = 7: it reaches only 2 of 5 servers.");
   assert.deepEqual(await texts(page, ".log-note.fault"), ["on 2 of 5, needs 3"]);
   assert.deepEqual([await page.locator(".wall").count(), await page.locator(".cut-mark").count()], [1, 0]);
   await control(page, "why").click();

@@ -24,7 +24,7 @@ function framesUntilCommitted(page, index) {
   }, index);
 }
 
-test("a write, a crash of the leader and another write take at most 12 seconds of frames", async (t) => {
+test("a write, a crash of the leader and another write leave time to read, and still take under 30 seconds of frames", async (t) => {
   const page = await open(t, { frameMs: 0, reducedMotion: false });
   await pauseAt(page, 1000);
   assert.equal(await page.locator(".ask .field").getAttribute("placeholder"), "x = 1");
@@ -34,8 +34,8 @@ test("a write, a crash of the leader and another write take at most 12 seconds o
   await call(page, "act", { crash: { server: "S2" } });
   await type(page, "y = 2");
   const second = await framesUntilCommitted(page, 2);
-  assert.ok(first >= 60, `a write can be followed: ${first} frames`);
-  assert.ok(first + second <= 12 * 60, `${first} + ${second} frames`);
+  assert.ok(first >= 4 * 60, `the four headlines before a commit can be read: ${first} frames`);
+  assert.ok(first + second <= 30 * 60, `${first} + ${second} frames`);
 });
 
 test("an address without a seed opens with one candidate, and one with a seed keeps it", async (t) => {

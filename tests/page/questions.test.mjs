@@ -319,7 +319,7 @@ test("the box speaks the console's language, and sends no mistyped command", asy
   await notice("‘gte y’ was not sent. Did you mean ‘get y’?");
   assert.equal(await page.locator(".ask input").inputValue(), "gte y", "it can be mended");
   assert.equal(await queue(), before);
-  await type("set 1 FOLLOWER");
+  await type("put 1 FOLLOWER");
   await notice("This sets the key ‘1’ to ‘FOLLOWER’. To make S1 a follower, type ‘state S1 follower’ in the console.");
   assert.equal(await queue(), before + 1);
 });

@@ -105,7 +105,7 @@ test("a lesson that arrives after the user has moved on stays closed", async (t)
   assert.equal(await card(page).count(), 0);
 });
 
-test("with the tools closed typing reaches the field, and with them open letters are shortcuts", async (t) => {
+test("with the tools closed typing reaches the field, and with them open digits and Alt with a letter are shortcuts", async (t) => {
   const page = await open(t, { tools: false });
   const { events } = await call(page, "state");
   await page.keyboard.press(".");
@@ -114,7 +114,9 @@ test("with the tools closed typing reaches the field, and with them open letters
   await page.keyboard.type("x = 1\n");
   assert.deepEqual((await actions(page)).map(({ submit }) => submit?.op), [{ put: { key: "x", value: "1" } }]);
   await click(page, "tools");
-  await page.keyboard.type("2x");
+  await page.keyboard.press("2");
+  await page.locator(".ask input").focus();
+  await page.keyboard.press("Alt+x");
   assert.equal((await call(page, "state")).servers[1].up, false);
 });
 

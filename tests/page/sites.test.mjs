@@ -74,7 +74,7 @@ test("a site from the address is crashed, restarted and cut off, on a phone", as
 
   await call(page, "runFor", 1500);
   await call(page, "do", "ask");
-  assert.match(await page.locator(".caption").innerText(), /S[345] leads now/);
+  assert.match(await page.locator(".caption").innerText(), /two leaders: S[12] in term 1 and S[345]/);
 
   await call(page, "act", { boot: { server: "S6" } });
   assert.deepEqual(await listSites(page), [], "a program's action sets no links");

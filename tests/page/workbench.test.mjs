@@ -90,8 +90,9 @@ test("a tip leads from one thing to the next, and the last one is gone for good"
   await call(page, "runFor", 300);
   await offer("crash");
   await page.locator("[data-do=crash-leader]").click();
-  await offer("partition");
+  assert.equal(await page.locator(".tip").count(), 0, "there is no leader to drag");
   await call(page, "runFor", 600);
+  await offer("partition");
   const { leaders } = await call(page, "state");
   const others = ["S1", "S2", "S3", "S4", "S5"].filter((id) => !leaders.includes(id));
   await call(page, "act", { partition: { groups: [leaders, others] } });
@@ -318,7 +319,7 @@ async function loseEntry(page, off = []) {
 test("while a rule is off, the caption does not say that Raft allows a deletion", async (t) => {
   const page = await reuse(t);
   await loseEntry(page, ["truncateOnlyOnConflict"]);
-  await caption(page).getByText(/discards/).waitFor();
+  await caption(page).getByText(/overwrites/).waitFor();
   assert.doesNotMatch(await page.locator(".caption").textContent(), /Raft allows this/);
 });
 
@@ -327,7 +328,7 @@ test("a deleted entry leaves a ghost for two seconds, which answers why it was d
   const leader = await loseEntry(page);
   const ghost = page.locator(".picture .ghost", { hasText: `${leader} lost` });
   await ghost.waitFor();
-  await page.locator(".caption").getByText("It was never committed, so Raft allows this.").waitFor();
+  await page.locator(".caption").getByText("The old entry was never committed, so Raft allows this.").waitFor();
   assert.match(await ghost.locator("title").textContent(), new RegExp(`^${leader} lost the entry lost = 1 .term 1. at index 1`));
   assert.equal(await page.locator(`[data-log=${leader}] .cell-text`).first().textContent(), "new = 2", "its successor keeps its room");
   await ghost.click();
@@ -516,7 +517,7 @@ test("caption and story tell of an election that lies a minute of heartbeats bac
   await call(page, "act", { crash: { server: first } });
   await call(page, "runFor", 60_000);
   const [second] = (await call(page, "state")).leaders;
-  assert.match(await page.locator(".caption").innerText(), new RegExp(`${second} becomes leader`));
+  assert.match(await page.locator(".caption").innerText(), new RegExp(`${second} leads term 2`));
   assert.match(await page.locator(".feed").innerText(), new RegExp(`${first} crashes[^]*${second} becomes leader`));
 });
 

@@ -100,7 +100,7 @@ fn judge_server(text: &str, run: &Run, before: &Node, now: &Node) -> Vec<(&'stat
     let from = first_change(before, now);
     let last = now.log().last_index().0;
     let leaders = || BTreeSet::from_iter(run.world().leaders().iter().map(|it| it.node.id()));
-    let phrases: [(&str, &dyn Fn(&str) -> bool); 13] = [
+    let phrases: [(&str, &dyn Fn(&str) -> bool); 15] = [
         (" vote for", &|rest| text.contains("would") || now.voted_for() == Some(servers_in(rest)[0])),
         (" deny their", &|_| now.voted_for().is_none() || now.voted_for() == before.voted_for()),
         (" store", &|rest| from > before.log().last_index().0 && names(rest, now, from, last)),
@@ -111,6 +111,10 @@ fn judge_server(text: &str, run: &Run, before: &Node, now: &Node) -> Vec<(&'stat
         }),
         (" learn", &|rest| names(rest, now, before.commit().0 + 1, now.commit().0)),
         (" and follow", &|rest| now.leader() == Some(servers_in(rest)[0])),
+        (" becomes a candidate", &|rest| {
+            now.voted_for() == Some(id) && rest.ends_with(&format!("term {}", now.term()))
+        }),
+        (" has no vote", &|_| !now.is_leader() && !now.configuration().all_voters().contains(id)),
         (" down and", &|_| before.is_leader() && !now.is_leader()),
         ("'s message: term ", &|rest| rest.split(' ').next().unwrap().parse::<u64>().unwrap() < now.term().0),
         (" cannot commit ", &|rest| {
@@ -237,7 +241,7 @@ fn check(seed: u64, off: Rules) -> BTreeSet<&'static str> {
 #[test]
 fn each_change_belongs_to_one_line_whose_claims_are_true() {
     let judged: BTreeSet<_> = (0..seeds(1000)).flat_map(|seed| check(seed, Rules::ALL_ON)).collect();
-    assert_eq!(judged.len(), 19, "{judged:?}");
+    assert_eq!(judged.len(), 21, "{judged:?}");
 }
 
 #[test]

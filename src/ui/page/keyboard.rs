@@ -31,7 +31,8 @@ const EMPTY_FIELD_KEYS: [&str; 6] = [" ", "Escape", "PageUp", "PageDown", "Arrow
 /// Whether the focused element or an open dialog handles this key. Only a dialog or menu blocks the palette's
 /// shortcut.
 fn is_taken(event: &KeyboardEvent, opens_palette: bool, has_tabbed: bool) -> bool {
-    let is_free = EMPTY_FIELD_KEYS.contains(&event.key().as_str())
+    let is_free = (EMPTY_FIELD_KEYS.contains(&event.key().as_str())
+        || event.alt_key() && commands::needs_alt(&event.key()))
         && dom::closest(event, ".ask :placeholder-shown").is_some();
     let typing = !is_free
         && dom::closest(event, "input:not([type=range]), textarea, select, [contenteditable]").is_some();

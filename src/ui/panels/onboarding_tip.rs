@@ -70,7 +70,8 @@ pub fn OnboardingTip() -> Html {
         let at = skip_completed(run_store, &mut count.borrow_mut());
         // Playback and manual mode show their own instructions.
         let busy = run_store.walkthrough().is_some() || run_store.is_manual();
-        if busy {
+        // An election soon ends, so the next tip waits for it.
+        if busy || at > 0 && source::is_electing(run_store) {
             return None;
         }
         // A tip that does not fit gives way to a later one, and comes back when it does.

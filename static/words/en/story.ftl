@@ -22,18 +22,29 @@ story-denials = { $pre ->
     [leader] a leader may still be active
    *[term] its term is too old
 }
-story-cannot-win = { $server } cannot win: it is in touch with only { $share }
+story-cannot-win = { $alone ->
+    [yes] { $server } cannot win: it is in touch with no other server
+   *[no] { $server } cannot win: it is in touch with only { $share }
+}
+story-asks-pre-votes = { $server } times out, and asks for PreVotes. It keeps its term until a majority would vote for it
+story-has-pre-votes = { $server } has enough PreVotes, and becomes a candidate in term { $term }
+story-takes-over = { $server } is told to take over, and becomes a candidate in term { $term }
+story-removes-itself = { $server } commits a configuration in which it has no vote, and steps down
 story-old-leader = { $count ->
     [one] { $servers } rejects
    *[other] { $servers } reject
 } { $leader }'s message: term { $term } is over
 
-## Replication. The next five are clauses, which follow the names of the servers.
+## Replication. The next six are clauses, which follow the names of the servers.
 
 story-stores = { $count ->
     [one] stores
    *[other] store
 } { $entries }
+story-writes-slowly = { $count ->
+    [one] gets { $entries }, but has to wait for its slow disk
+   *[other] get { $entries }, but have to wait for their slow disks
+}
 story-catches-up = { $count ->
     [one] catches up: it gets
    *[other] catch up: they get
@@ -55,15 +66,18 @@ story-follows = { $count ->
 } { $leader }
 # $does is one of those clauses.
 story-yields = { $count ->
-    [one] { $led ->
-        [yes] { $servers } steps down
-       *[no] { $servers } gives up its candidacy
+    [one] { $role ->
+        [leader] { $servers } steps down
+        [candidate] { $servers } gives up its candidacy
+       *[other] { $servers } stops asking for PreVotes
     }
-   *[other] { $led ->
-        [yes] { $servers } step down
-       *[no] { $servers } give up their candidacies
+   *[other] { $role ->
+        [leader] { $servers } step down
+        [candidate] { $servers } give up their candidacies
+       *[other] { $servers } stop asking for PreVotes
     }
 } and { $does }
+story-snapshot-erases = { $server } installs { $leader }'s snapshot, and loses { $old }
 story-also-learns = { $leader }'s message also says that { $entries } { $one ->
     [yes] is
    *[no] are
@@ -89,7 +103,7 @@ story-absent = no value for { $key }
 story-gets = { $client } gets { $output } for { $command }
 story-erased = { $client } learns that { $command } failed. Another entry was committed in its place
 story-no-value = { $client } gives up on { $command }
-story-failed = { $client } gives up on { $command }. It did not take effect, and never will
+story-failed = { $client } gives up on { $command }: it did not take effect
 story-unknown = { $client } gives up on { $command }: the outcome is unknown. Without an answer, a client cannot tell whether its write takes effect
 
 ## The rest

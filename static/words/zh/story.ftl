@@ -12,18 +12,28 @@ story-denials = { $pre ->
     [leader] 可能仍有领导者在任
    *[term] 它的任期太旧
 }
-story-cannot-win = { $server } 无法当选：它只能联系到 { $share }
+story-cannot-win = { $alone ->
+    [yes] { $server } 无法当选：它联系不到其他服务器
+   *[no] { $server } 无法当选：它只能联系到 { $share }
+}
+story-asks-pre-votes = { $server } 超时，并请求 PreVote。在多数派愿意投票给它之前，它保持任期不变
+story-has-pre-votes = { $server } 得到足够的 PreVote，成为任期 { $term } 的候选人
+story-takes-over = { $server } 被要求接任，成为任期 { $term } 的候选人
+story-removes-itself = { $server } 提交了自己没有投票权的配置，并退位
 story-old-leader = { $servers } 拒绝 { $leader } 的消息：任期 { $term } 已经结束
 
 story-stores = 存下 { $entries }
+story-writes-slowly = 收到 { $entries }，但必须等待缓慢的磁盘
 story-catches-up = 追赶进度：从 { $leader } 得到 { $entries }
 story-replaces = 用 { $new } 覆盖 { $old }
 story-learns = 得知 { $entries } 已提交
 story-follows = 跟随 { $leader }
-story-yields = { $led ->
-    [yes] { $servers } 退位
-   *[no] { $servers } 放弃竞选
+story-yields = { $role ->
+    [leader] { $servers } 退位
+    [candidate] { $servers } 放弃竞选
+   *[other] { $servers } 不再请求 PreVote
 }，并{ $does }
+story-snapshot-erases = { $server } 接受 { $leader } 的快照，并失去 { $old }
 story-also-learns = { $leader } 的消息还表明 { $entries } 已提交
 story-never-committed = 旧条目从未提交，所以 Raft 允许这样做
 story-configuration = 配置 { $members } 立即生效
@@ -40,7 +50,7 @@ story-absent = { $key }没有值
 story-gets = { $client } 的 { $command } 得到 { $output }
 story-erased = { $client } 得知 { $command } 失败了。另一个条目在它的位置上被提交
 story-no-value = { $client } 放弃 { $command }
-story-failed = { $client } 放弃 { $command }。它没有生效，也永远不会生效
+story-failed = { $client } 放弃 { $command }：它没有生效
 story-unknown = { $client } 放弃 { $command }：结果未知。得不到回复，客户端就无从知道写入是否生效
 
 story-sites = { $count } 个站点之间的链路已设置

@@ -183,7 +183,7 @@ fn a_minority_without_a_leader_is_told_once_that_it_cannot_win() {
     assert!(read_caption(&run).1.starts_with("S5 cannot win"));
     let told = headlines(&run);
     assert_eq!(
-        told.iter().filter(|line| *line == "S5 cannot win: it is in touch with only 1 of 5 servers").count(),
+        told.iter().filter(|line| *line == "S5 cannot win: it is in touch with no other server").count(),
         1
     );
 }
@@ -204,6 +204,24 @@ fn messages_that_are_moved_by_hand_tell_a_split_vote_too() {
         &run,
         &["S3 votes for S1", "S1 receives S3's vote", "The vote is split", "2 messages are dropped"],
     );
+}
+
+#[test]
+fn the_headlines_have_the_news_of_rafts_extensions() {
+    let stranded = "partition S1\nclient S1 x = 2";
+    for (commands, parts) in [
+        ("remove S1", &["has no vote, and steps down"][..]),
+        ("transfer S2", &["S2 is told to take over, and becomes a candidate"]),
+        (
+            "set preVote on\nkill S1",
+            &["asks for PreVotes", "would vote", "PreVotes, and becomes a candidate"],
+        ),
+        ("disk S2 3s\ndisk S3 3s\nclient S1 x = 2", &["S2 and S3 get x = 2, but have to wait"]),
+        (&format!("learner S4\n{stranded}"), &["S1 cannot commit x = 2"]),
+        (&format!("{stranded}\nclient S2 x = 3\nsnapshot S2 S3\nheal"), &["snapshot, and loses x = 2"]),
+    ] {
+        assert_told_in_order(&run_of(&format!("timeout S1\nx = 1\n{commands}"), 3, 1), parts);
+    }
 }
 
 #[test]

@@ -79,7 +79,7 @@ pub(super) fn disk_settings(
 }
 
 /// Whether the disk of the event's server is slow or stalled, judged by the last thing that happened to it.
-pub(super) fn is_slow(event: &Event, scene: EventDescriptionContext) -> bool {
+pub(crate) fn is_slow(event: &Event, scene: EventDescriptionContext) -> bool {
     let sign = |other: &Event| match &other.what {
         EventKind::Acted { action: Action::SetDisk { server, fsync, .. }, refused: None }
             if event.server == Some(*server) =>

@@ -48,6 +48,7 @@ pub use cluster_problem_detection::{ClusterProgressObstacle, situation};
 #[doc(hidden)]
 pub use cluster_problem_detection::{can_reach, reached};
 pub(crate) use cluster_problem_detection::{describe_needed_quorum, describe_short_reach};
+pub(crate) use disk::is_slow;
 pub use election_forecast::{ElectionForecast, VoteForecast, forecast_election, would_vote};
 pub use election_groups::{KeyEventGroup, election_of, fold_elections};
 pub use event_category::EventCategory;

@@ -40,22 +40,27 @@ pub fn caption(narrator: &mut Narrator, run: &Run, scope: CaptionScope) -> Optio
             round.filter(|round| chosen.is_none() && round.last().id.0 >= since && !is_plain_action(round));
     }
 
-    let obstacle = situation(run.world());
+    let chosen = chosen.or_else(|| Some(narrator.tell(round?, run).headline(run)));
+    // The second line must not give the next headline away. A lesson may stop before that comes.
+    let is_early =
+        |it| scope == CaptionScope::Run && chosen.is_some() && narrator.selector.will_tell(it, run.world());
+    let obstacle = situation(run.world()).filter(|it| !is_early(*it));
     let condition = describe_slow_disk(run.world())
         .or_else(|| Some(RunHeadline::of_situation(run, obstacle?)))
         .or_else(|| describe_hopeless(narrator, run.world()));
-    let Some(mut headline) = chosen.or_else(|| Some(narrator.tell(round?, run).headline(run))) else {
+
+    let Some(mut headline) = chosen else {
         let is_idle = narrator.rounds().is_empty() && !narrator.is_whole();
         return condition.or_else(|| is_idle.then(|| describe_idle(run.world())));
     };
     let tells_condition = round.is_some_and(|round| matches!(round.topic, Topic::Condition(_)));
-    // The second line must not give the next headline away. A lesson may stop before that comes.
-    let is_early =
-        scope == CaptionScope::Run && obstacle.is_some_and(|it| narrator.selector.will_tell(it, run.world()));
     if let Some(condition) = condition
         && !tells_condition
-        && !is_early
     {
+        // Users know why they have acted, so *Why?* then explains the condition.
+        if round.is_some_and(Round::is_action) {
+            headline.question = condition.question;
+        }
         headline.detail = condition.text;
     }
     Some(headline)
@@ -81,9 +86,10 @@ fn describe_hopeless(narrator: &Narrator, world: &World) -> Option<RunHeadline> 
             it.is_active() && matches!(it.summary().role, RoleName::Candidate | RoleName::PreCandidate)
         })?
         .node;
-    let share = describe_share(node.configuration(), reached(world, node.id()));
+    let reached = reached(world, node.id());
+    let share = describe_share(node.configuration(), reached);
     Some(RunHeadline::new(
-        &say!("story-cannot-win", server = node.id(), share).to_string(),
+        &say!("story-cannot-win", server = node.id(), alone = reached.len() == 1, share).to_string(),
         RunQuestion::Progress,
     ))
 }

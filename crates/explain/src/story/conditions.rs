@@ -145,6 +145,12 @@ impl ClusterState {
         (reached, listening.minus(reached))
     }
 
+    /// Whether a membership change may move this server's majority without any action.
+    pub(super) fn is_changing(&self, id: ServerId) -> bool {
+        let configuration = self.servers.get(&id).map(|own| own.configuration);
+        configuration.is_some_and(|it| it.is_joint() || !it.learners.and(self.find_reach(id).0).is_empty())
+    }
+
     pub(super) fn reaches_majority(&self, id: ServerId) -> bool {
         self.servers.get(&id).is_some_and(|own| is_quorum(&own.configuration, self.find_reach(id).0))
     }
@@ -154,7 +160,7 @@ impl ClusterState {
         let own = self.servers.get(&id)?;
         self.cuts?;
         let (reached, unheard) = self.find_reach(id);
-        if is_quorum(&own.configuration, reached) || is_changing(own) {
+        if is_quorum(&own.configuration, reached) || self.is_changing(id) {
             return None;
         }
 
@@ -186,11 +192,6 @@ impl ClusterState {
         let states: Vec<_> = self.servers.iter().map(|(id, state)| (*id, *state)).collect();
         (split_term(&states) == Some(term)).then_some(Condition::SplitVote { term })
     }
-}
-
-/// Whether a membership change may move the majority without any action.
-pub(super) fn is_changing(state: &ServerSummary) -> bool {
-    state.configuration.is_joint() || !state.configuration.learners.is_empty()
 }
 
 /// Whether an event adds a server. One whose disk is wiped stays down, and gets a successor.

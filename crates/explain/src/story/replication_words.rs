@@ -2,12 +2,12 @@
 
 use super::round::{Replication, Round, Span};
 use crate::explain::{
-    EventDescriptionContext, EventSentence, command_before, format_command, format_entry_range,
-    join_sentences, members, op_of,
+    EventDescriptionContext, EventSentence, command_before, format_command, format_entry_range, is_slow,
+    join_sentences, members, op_of, sentence,
 };
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::raft::{Entry, Index, MessageBody, Payload, ReadMode, RoleName, Term};
-use crate::sim::{Event, EventKind, PacketContent};
+use crate::sim::{Event, EventKind, PacketContent, ServerStateChange};
 use crate::timeline::Run;
 use crate::why_questions::discards_uncommitted;
 
@@ -37,14 +37,22 @@ pub(super) fn describe(
         (None, Some(entries)) if is_late && lost_role.is_none() => {
             say!("story-catches-up", count, entries, leader)
         }
+        (None, Some(entries)) if round.events.iter().all(|it| it.waiting > 0 && is_slow(it, scene)) => {
+            say!("story-writes-slowly", count, entries)
+        }
         (None, Some(entries)) => say!("story-stores", count, entries),
         (_, None) => match committed.clone() {
             Some((entries, one)) => say!("story-learns", count, entries, one),
             None => say!("story-follows", count, leader),
         },
     };
-    let mut text = match lost_role {
-        Some(role) => say!("story-yields", led = role == RoleName::Leader, count, servers, does),
+    let role = lost_role.map(|role| match role {
+        RoleName::Leader => "leader",
+        RoleName::Candidate => "candidate",
+        _ => "other",
+    });
+    let mut text = match role {
+        Some(role) => say!("story-yields", role, count, servers, does),
         None => say!("event-does", server = servers, does),
     };
 
@@ -60,6 +68,30 @@ pub(super) fn describe(
         text = join_sentences(text, say!("story-also-learns", leader, entries, one));
     }
     text
+}
+
+/// Describes a snapshot that takes the place of a conflicting last entry (§7).
+pub(super) fn describe_snapshot(
+    round: &Round,
+    run: &Run,
+    scene: EventDescriptionContext,
+) -> Option<LocalizedText> {
+    let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &round.last().what else {
+        return None;
+    };
+    let ServerStateChange { before, after, .. } = round.last().change.as_ref()?;
+    let last = before.last_index;
+    let is_covered = matches!(message.body, MessageBody::InstallSnapshot { .. })
+        && before.commit < last
+        && last <= after.commit;
+    if !round.is_sound || !is_covered || run.checker().committed_at(last)?.0 == before.last_term {
+        return None;
+    }
+
+    let old = command_before(round.last(), last, scene)
+        .map_or(format_entry_range(last, last), |(_, command)| command);
+    let text = say!("story-snapshot-erases", server = message.to, leader = message.from, old);
+    Some(join_sentences(text, sentence(round.last(), scene).text))
 }
 
 /// Names a few entries by what they hold. If there are many, or `name` does not know one, gives their indexes.

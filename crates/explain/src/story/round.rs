@@ -11,7 +11,7 @@ pub struct Round {
     /// Oldest first, and never empty.
     pub(super) events: Vec<Arc<Event>>,
     pub(super) topic: Topic,
-    /// Whether this only repeats something, or is the work of background clients or scheduled faults.
+    /// Whether this only repeats something, or is the work of background clients.
     pub(super) is_routine: bool,
     /// Whether Raft's guarantees have held so far, so that an index and a term identify an entry.
     pub(super) is_sound: bool,

@@ -1,6 +1,6 @@
 //! Decides, event by event, what belongs in the story. It builds no text, so it can pass thousands of events in a frame.
 
-use super::conditions::{ClusterState, Condition, is_changing};
+use super::conditions::{ClusterState, Condition};
 use super::round::{Replication, Span, Topic};
 use crate::collections::{Map, Set};
 use crate::explain::ClusterProgressObstacle;
@@ -110,9 +110,10 @@ impl Selector {
         let state = |id| world.server(id).map(Server::summary);
         let line = match obstacle {
             ClusterProgressObstacle::StuckWrite { leader, .. }
-            | ClusterProgressObstacle::LeaderCutOff { leader, .. } => {
-                let own = state(leader).filter(|own| !is_changing(own));
-                own.map(|own| Told::CannotCommit(leader, own.term, self.cluster.last_write(leader)))
+            | ClusterProgressObstacle::LeaderCutOff { leader, .. }
+                if !self.cluster.is_changing(leader) =>
+            {
+                state(leader).map(|own| Told::CannotCommit(leader, own.term, self.cluster.last_write(leader)))
             }
             ClusterProgressObstacle::TwoLeaders { new, .. } if world.leaders().len() == 2 => {
                 state(new).map(|own| Told::Rivalry(own.term))

@@ -8,9 +8,11 @@ use crate::explain::{
     describe_short_reach, format_command, format_entry_range, join_sentences, sentence, written_entry,
 };
 use crate::i18n::{LocalizedText, all, say};
-use crate::raft::{Index, ReadMode, Rule, ServerSet};
+use crate::raft::{Guard, Index, MessageBody, ReadMode, RoleName, Rule, ServerSet};
 use crate::sim::sites::SiteLayout;
-use crate::sim::{Action, Event, EventId};
+use crate::sim::{
+    Action, Event, EventId, EventKind, PacketContent, ServerImplementationKind, ServerStateChange,
+};
 use crate::timeline::Run;
 use crate::why_questions::{LogEntryRef, RunHeadline, RunQuestion};
 
@@ -24,6 +26,8 @@ pub struct StoryLine {
     pub at_us: u64,
     /// The text, whose first sentence is the headline, with the claims of all the events.
     pub sentence: EventSentence,
+    /// Whether the line only repeats something, or is the work of background clients.
+    pub is_routine: bool,
     /// The question that explains the line, unless it is its event's own sentence.
     question: Option<RunQuestion>,
 }
@@ -65,6 +69,7 @@ pub(super) fn tell(round: &Round, run: &Run, scene: EventDescriptionContext) -> 
     StoryLine {
         events: round.events.iter().map(|event| event.id).collect(),
         at_us: last.at_us,
+        is_routine: round.is_routine,
         sentence: told,
         question,
     }
@@ -80,7 +85,9 @@ fn describe(
     let servers = round.servers();
     let count = servers.len();
     match round.topic {
-        Topic::Event => None,
+        Topic::Event => {
+            describe_role(round.last()).or_else(|| replication_words::describe_snapshot(round, run, scene))
+        }
         Topic::Drop => (round.events.len() > 1).then(|| say!("story-drops", count = round.events.len())),
         Topic::Link => describe_links(round, run, scene),
         Topic::Vote { candidate, term, is_pre_vote: true, denied_by: None } => {
@@ -111,6 +118,36 @@ fn describe(
         Topic::Crossing { client, to } => Some(say!("story-crosses", client, to)),
         Topic::Result => client_words::describe_result(round.last(), run),
         Topic::Condition(condition) => describe_condition(condition, round.last(), scene),
+    }
+}
+
+/// Describes a change of role that the event's own sentence leaves for after its headline.
+fn describe_role(event: &Event) -> Option<LocalizedText> {
+    let server = event.server?;
+    let ServerStateChange { before, after, .. } = event.change.as_ref()?;
+    if event.source() != ServerImplementationKind::BuiltIn || event.guards.iter().any(Guard::broken) {
+        return None;
+    }
+
+    let body = match &event.what {
+        EventKind::Delivered { content: PacketContent::Raft(message), .. } => Some(&message.body),
+        _ => None,
+    };
+    let term = after.term;
+    match (before.role, after.role, body) {
+        (RoleName::Follower | RoleName::Candidate, RoleName::PreCandidate, None) => {
+            Some(say!("story-asks-pre-votes", server))
+        }
+        (RoleName::PreCandidate, RoleName::Candidate, Some(MessageBody::PreVoteReply { .. })) => {
+            Some(say!("story-has-pre-votes", server, term))
+        }
+        (_, RoleName::Candidate, Some(MessageBody::TimeoutNow)) if term > before.term => {
+            Some(say!("story-takes-over", server, term))
+        }
+        (RoleName::Leader, RoleName::Follower, _) if term == before.term && after.commit > before.commit => {
+            Some(say!("story-removes-itself", server))
+        }
+        _ => None,
     }
 }
 
@@ -145,7 +182,12 @@ fn describe_condition(
             join_sentences(describe_short_reach(server, what, &state.configuration, reached, unheard), needs)
         }
         Condition::CannotWin { reached } => join_sentences(
-            say!("story-cannot-win", server, share = describe_share(&state.configuration, reached)),
+            say!(
+                "story-cannot-win",
+                server,
+                alone = reached.len() == 1,
+                share = describe_share(&state.configuration, reached)
+            ),
             needs,
         ),
         Condition::TwoLeaders { old, old_term } => {

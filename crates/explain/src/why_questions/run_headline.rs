@@ -19,7 +19,7 @@ pub struct RunHeadline {
     pub text: String,
     /// A second sentence. May be empty.
     pub detail: String,
-    question: RunQuestion,
+    pub(crate) question: RunQuestion,
 }
 
 impl RunHeadline {

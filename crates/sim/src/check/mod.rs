@@ -33,7 +33,7 @@ pub use property::Property;
 pub use stale_reads::StaleRead;
 pub use violation::{Violation, ViolationDetail};
 
-use crate::raft::{Entry, Guard, GuardObserver, Index, MAX_SERVERS, ServerId, ServerSet, Term};
+use crate::raft::{Entry, Guard, GuardObserver, Index, MAX_SERVERS, Rules, ServerId, ServerSet, Term};
 use crate::sim::{Event, EventId, FinishedRequest, Server, StepFactsForChecker, World, WorldObserver};
 use durable_commit::DurableCommitChecker;
 use server_before_and_after::{CheckedServerFields, ServerBeforeAndAfter};
@@ -196,7 +196,8 @@ impl PropertyChecker {
         if let Some(finding) = self.linearizability.check_client(client, step.event) {
             self.report(Property::Linearizability, finding, step.event, world);
         }
-        self.stale_reads.check(client, world, &self.leader_completeness, !self.violations.is_empty());
+        let is_broken = !self.violations.is_empty() || world.rules() != Rules::ALL_ON;
+        self.stale_reads.check(client, world, &self.leader_completeness, is_broken);
     }
 
     /// Records a violation if it is the property's first. Later ones are often just its consequences.

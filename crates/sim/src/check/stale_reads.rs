@@ -55,14 +55,13 @@ impl CommittedState {
 }
 
 impl StaleReads {
-    /// Follows a client's step. Only local reads are watched unless `watches_all`, since the first stale one of
-    /// another mode violates linearizability.
+    /// Follows a client's step. Unless Raft `is_broken`, only reads that ask no majority can be stale.
     pub(super) fn check(
         &mut self,
         client: &Client,
         world: &World,
         log: &LeaderCompletenessChecker,
-        watches_all: bool,
+        is_broken: bool,
     ) {
         if let Some(done) = client.finished.back()
             && self.pending.get(&client.id).is_some_and(|(serial, _)| *serial == done.serial)
@@ -73,7 +72,8 @@ impl StaleReads {
         }
 
         if let Some(call) = &client.call
-            && (call.mode == ReadMode::Local || watches_all && call.mode != ReadMode::Log)
+            && (matches!(call.mode, ReadMode::Local | ReadMode::Lease)
+                || is_broken && call.mode != ReadMode::Log)
             && !self.pending.contains_key(&client.id)
             && let Some(state) = CommittedState::latest(world, log)
         {

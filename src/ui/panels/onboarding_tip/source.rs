@@ -31,6 +31,11 @@ pub fn is_healthy(run_store: &RunStore) -> bool {
     run_store.with_run(|run| !run.world().network().any_cut() && can_elect(run.world(), None))
 }
 
+/// Whether a healthy cluster has no leader yet.
+pub fn is_electing(run_store: &RunStore) -> bool {
+    is_healthy(run_store) && run_store.with_run(|run| run.world().leader().is_none())
+}
+
 /// Whether no link is cut, and the others could do without the leader.
 pub fn can_replace_leader(run_store: &RunStore) -> bool {
     run_store.with_run(|run| {

@@ -19,7 +19,11 @@ pub struct RequestFieldView {
 }
 
 fn list_hosts(run_store: &RunStore) -> Vec<ServerId> {
-    if commands::offers_sides(run_store) { run_store.with_run(sides::list_hosts) } else { Vec::new() }
+    if commands::offers_sides(run_store) {
+        run_store.with_timeline(|it| sides::list_hosts(it.run(), it.term_history()))
+    } else {
+        Vec::new()
+    }
 }
 
 /// Sorts servers from left to right, as the picture has their sides.

@@ -2,10 +2,10 @@
 //! the run, so it follows seeks, branches and reloads.
 
 use crate::kv::Op;
-use crate::raft::{ServerId, ServerSet};
+use crate::raft::{RoleName, ServerId, ServerSet};
 use crate::sim::{Action, ClientId, Server, World};
 use crate::timeline::tape::RecordedCutLinks;
-use crate::timeline::{Run, TimedAction};
+use crate::timeline::{Run, TermHistory, TimedAction};
 
 /// The most actions that are searched for the user's latest requests.
 const LOOK_BACK: usize = 200;
@@ -76,10 +76,20 @@ pub fn last_written_key(run: &Run) -> Option<&str> {
     })
 }
 
+/// Returns the server that led when the links were last cut.
+fn find_old_leader(world: &World, history: &TermHistory) -> Option<ServerId> {
+    let cut = history.cuts().at(world.events())?.after;
+    let states = world.ids().zip(history.lanes()).filter_map(|(id, lane)| Some((id, lane.at(cut)?.what)));
+    states
+        .filter(|(_, then)| then.role == RoleName::Leader)
+        .max_by_key(|(_, then)| then.term)
+        .map(|(id, _)| id)
+}
+
 /// Returns one server of each side that has a running one, best first: those that the user has sent at, the old leader,
 /// and then any. A new leader is not preferred, or the side's button would change under the pointer.
 #[must_use]
-pub fn list_hosts(run: &Run) -> Vec<ServerId> {
+pub fn list_hosts(run: &Run, history: &TermHistory) -> Vec<ServerId> {
     let world = run.world();
     let mut sides = list_sides(world);
     if sides.is_empty() {
@@ -87,9 +97,11 @@ pub fn list_hosts(run: &Run) -> Vec<ServerId> {
     }
 
     let used = list_recent_senders(run).filter_map(ClientId::local_server);
-    let old_leader = world.leaders().last().map(|leader| leader.node.id());
+    let old_leader = find_old_leader(world, history);
+    let old_side = old_leader.and_then(|id| side_of(world, id)).unwrap_or_default();
     let running = used
         .chain(old_leader)
+        .chain(old_side.iter())
         .chain(world.ids())
         .filter(|id| world.server(*id).is_some_and(Server::is_active));
     running.filter(|id| sides.extract_if(.., |side| side.contains(*id)).count() > 0).collect()
@@ -100,6 +112,7 @@ mod tests {
     use super::*;
     use crate::learn::lesson::scenario::play;
     use crate::sim::Setup;
+    use crate::timeline::{SeekTarget, Timeline};
 
     #[test]
     fn the_first_host_is_on_the_side_used_last_and_at_first_the_old_leader() {
@@ -107,6 +120,8 @@ mod tests {
             ("", ""),
             ("cut S1 S2", ""),
             ("partition S3 S4", "S4 S1"),
+            ("partition S3 S4\nstate S4 follower", "S4 S1"),
+            ("partition S3 S4\nkill S4", "S3 S1"),
             ("partition S3 S4\nclient S5 x = 1", "S5 S4"),
             ("partition S3 S4\nclient S5 x = 1\nclient S3 x = 2", "S3 S5"),
             ("partition S3 S4\nclient S5 x = 1\nkill S5", "S4 S1"),
@@ -114,8 +129,11 @@ mod tests {
             ("partition S4 | S1 S2 | S3 S5", "S4 S1 S3"),
         ] {
             let run = play(&format!("timeout S4\n{commands}"), &Setup::new(5, 1)).unwrap().run;
+            let mut timeline = Timeline::of(&run.recording()).unwrap();
+            timeline.seek(SeekTarget::End, u64::MAX);
             assert_eq!(
-                Vec::from_iter(list_hosts(&run).iter().map(ToString::to_string)).join(" "),
+                Vec::from_iter(list_hosts(&run, timeline.term_history()).iter().map(ToString::to_string))
+                    .join(" "),
                 hosts,
                 "{commands}"
             );

@@ -122,6 +122,10 @@ fn play_commands(
         };
         file_error(&options.file, format!("{doubt}line {}: {}", why.line, why.what))
     })?;
+    let servers = played.run.world().setup().servers;
+    if cluster.servers.is_some_and(|asked| asked != servers) {
+        return Err(file_error(&options.file, format!("its state has {servers} servers. Remove --servers.")));
+    }
     Ok(RunSource {
         recording: options.apply(played.run.recording())?,
         is_recorded: false,

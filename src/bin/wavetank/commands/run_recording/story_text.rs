@@ -9,6 +9,8 @@ use wavetank::timeline::Run;
 
 /// The most events whose story is told. They are all in memory at once.
 pub const EVENTS_MAX: usize = 200_000;
+/// How many lines of a long stretch of routine are printed.
+const ROUTINE_SHOWN: usize = 3;
 
 /// A line of the story in JSON output.
 #[derive(Serialize)]
@@ -40,11 +42,24 @@ pub fn format(run: &Run, answers: &[(u64, ConsoleOutput)]) -> String {
 
     let width = (run.world().now_us() / 1000).to_string().len();
     let mut answers = answers.iter().filter(|(events, _)| *events <= run.world().events()).peekable();
-    for line in story(run) {
-        while let Some((_, answer)) = answers.next_if(|(events, _)| *events <= line.sentence.about.event.0) {
-            text += &format_answer(answer);
+    for lines in story(run).chunk_by(|one, next| one.is_routine && next.is_routine) {
+        let shown = if lines.len() > 2 * ROUTINE_SHOWN { ROUTINE_SHOWN } else { lines.len() };
+        for line in &lines[..shown] {
+            while let Some((_, answer)) =
+                answers.next_if(|(events, _)| *events <= line.sentence.about.event.0)
+            {
+                text += &format_answer(answer);
+            }
+            let _ = writeln!(text, "{:width$} ms  {}.", line.at_us / 1000, line.headline(run).text);
         }
-        let _ = writeln!(text, "{:width$} ms  {}.", line.at_us / 1000, line.headline(run).text);
+        if shown < lines.len() {
+            let _ = writeln!(
+                text,
+                "{:width$}     … {} more lines of repeats or background requests.",
+                "",
+                lines.len() - shown
+            );
+        }
     }
     text.extend(answers.map(|(_, answer)| format_answer(answer)));
     text.trim_end_matches('\n').to_owned() + "\n\n"

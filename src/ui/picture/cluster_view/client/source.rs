@@ -4,6 +4,7 @@ use crate::check::Property;
 use crate::collections::Set;
 use crate::i18n::say;
 use crate::kv::{KvOutput, Op};
+use crate::raft::ServerId;
 use crate::sim::{Action, Client, ClientId, FinishedRequest, RequestOutcome};
 use crate::timeline::Run;
 use crate::ui::picture::cluster_view::view_model::ClientView;
@@ -24,7 +25,12 @@ pub fn list_shown_clients(run_store: &RunStore, run: &Run) -> Vec<ClientId> {
     // Idle clients would only crowd the messages of manual mode, or a run that somebody else has made.
     let invites =
         commands::offers_sides(run_store) && !run.world().is_manual() && !run_store.has_walkthrough();
-    let local = list_local_clients(run, invites);
+    let hosts = if invites {
+        run_store.with_timeline(|it| sides::list_hosts(run, it.term_history()))
+    } else {
+        Vec::new()
+    };
+    let local = list_local_clients(run, hosts);
 
     let is_shown = |client: &&Client| match client.id {
         id if id.is_local() => false,
@@ -37,10 +43,9 @@ pub fn list_shown_clients(run_store: &RunStore, run: &Run) -> Vec<ClientId> {
     others.chain(local.iter().copied()).collect()
 }
 
-/// Returns the local clients that were used last or are busy, and if `invites`, one on each side of a partition.
-fn list_local_clients(run: &Run, invites: bool) -> Set<ClientId> {
+/// Returns the local clients that were used last or are busy, and those of `hosts`.
+fn list_local_clients(run: &Run, hosts: Vec<ServerId>) -> Set<ClientId> {
     let world = run.world();
-    let hosts = if invites { sides::list_hosts(run) } else { Vec::new() };
     let mut shown = Set::default();
     let mut show_up_to = |count, clients: &mut dyn Iterator<Item = ClientId>| {
         while shown.len() < count
