@@ -149,6 +149,10 @@ test("a headline stays long enough to be read, and the key events tell the same 
   await playUntil(page, () => window.wavetank.state().servers.every(({ commit }) => commit === 1));
   const rows = await page.locator(".feed-row").allInnerTexts();
   assert.deepEqual([stored, "that x = 1 is committed"].map((text) => rows.filter((row) => row.includes(text)).length), [1, 1]);
+
+  await button(page, "Pause").click();
+  await page.locator("[data-do=language]").click();
+  await page.locator(".caption-text", { hasText: "已提交" }).waitFor();
 });
 
 test("a tip asks only for what the cluster allows", async (t) => {

@@ -12,6 +12,9 @@ use wavetank::timeline::{Run, SeekTarget, Timeline};
 
 const UNTIL_US: u64 = 6_000_000;
 
+/// Words of a headline, and whether they are true, given the text after them.
+type Phrase<'a> = (&'static str, &'a dyn Fn(&str) -> bool);
+
 /// Samples a plan of faults, in which most requests come from local clients.
 fn sample(seed: u64, until_us: u64, off: Rules) -> (Setup, Vec<(u64, Action)>) {
     let plan = if seed.is_multiple_of(2) { FuzzFeatureSet::All } else { FuzzFeatureSet::Figure2 };
@@ -100,7 +103,7 @@ fn judge_server(text: &str, run: &Run, before: &Node, now: &Node) -> Vec<(&'stat
     let from = first_change(before, now);
     let last = now.log().last_index().0;
     let leaders = || BTreeSet::from_iter(run.world().leaders().iter().map(|it| it.node.id()));
-    let phrases: [(&str, &dyn Fn(&str) -> bool); 15] = [
+    let phrases: [Phrase; 15] = [
         (" vote for", &|rest| text.contains("would") || now.voted_for() == Some(servers_in(rest)[0])),
         (" deny their", &|_| now.voted_for().is_none() || now.voted_for() == before.voted_for()),
         (" store", &|rest| from > before.log().last_index().0 && names(rest, now, from, last)),
@@ -143,7 +146,7 @@ fn judge_server(text: &str, run: &Run, before: &Node, now: &Node) -> Vec<(&'stat
 /// Judges each phrase of a headline that speaks of a client.
 fn judge_client(text: &str, run: &Run, event: &Event) -> Vec<(&'static str, bool)> {
     let outcome = || &event.finished.as_ref().unwrap().outcome;
-    let phrases: [(&str, &dyn Fn(&str) -> bool); 6] = [
+    let phrases: [Phrase; 6] = [
         (" reads ", &|rest| match outcome() {
             RequestOutcome::Done(KvOutput::Value(Some(value))) => {
                 rest.contains(&String::from_iter(value.chars().take(20)))

@@ -81,6 +81,8 @@ struct RunStoreState {
     view_us: Cell<f64>,
     animation: RefCell<SingleSteppingAnimation>,
     narrator: RefCell<Narrator>,
+    /// The code of the language in which the narrator has spoken.
+    language: Cell<&'static str>,
     reading: RefCell<Reading>,
     steps: RefCell<StepHistory>,
     /// The speed that the user has set. `None` means automatic.
@@ -170,6 +172,7 @@ impl RunStore {
             view_us: Cell::new(0.0),
             animation: RefCell::default(),
             narrator: RefCell::default(),
+            language: Cell::default(),
             reading: RefCell::default(),
             steps: RefCell::default(),
             chosen_speed: Cell::new(None),

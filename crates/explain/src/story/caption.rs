@@ -40,7 +40,8 @@ pub fn caption(narrator: &mut Narrator, run: &Run, scope: CaptionScope) -> Optio
             round.filter(|round| chosen.is_none() && round.last().id.0 >= since && !is_plain_action(round));
     }
 
-    let chosen = chosen.or_else(|| Some(narrator.tell(round?, run).headline(run)));
+    let told = round.map(|round| narrator.headline.get_or_init(|| narrator.tell(round, run).headline(run)));
+    let chosen = chosen.or(told.cloned());
     // The second line must not give the next headline away. A lesson may stop before that comes.
     let is_early =
         |it| scope == CaptionScope::Run && chosen.is_some() && narrator.selector.will_tell(it, run.world());
@@ -51,7 +52,9 @@ pub fn caption(narrator: &mut Narrator, run: &Run, scope: CaptionScope) -> Optio
 
     let Some(mut headline) = chosen else {
         let is_idle = narrator.rounds().is_empty() && !narrator.is_whole();
-        return condition.or_else(|| is_idle.then(|| describe_idle(run.world())));
+        return condition.or_else(|| {
+            is_idle.then(|| narrator.headline.get_or_init(|| describe_idle(run.world())).clone())
+        });
     };
     let tells_condition = round.is_some_and(|round| matches!(round.topic, Topic::Condition(_)));
     if let Some(condition) = condition

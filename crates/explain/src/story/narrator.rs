@@ -8,7 +8,8 @@ use crate::explain::EventDescriptionContext;
 use crate::raft::Rules;
 use crate::sim::{Action, Event, EventId, EventKind};
 use crate::timeline::{CONTEXT_EVENTS, Run};
-use crate::why_questions::voids_guarantees;
+use crate::why_questions::{RunHeadline, voids_guarantees};
+use std::cell::OnceCell;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -17,7 +18,8 @@ const STRIDE: u64 = 500;
 /// The most events that are simulated to see what comes next.
 const LOOK_AHEAD: usize = 300;
 
-/// The story of a stretch of a run. It is only a cache: it notices when it is given another run or an earlier moment.
+/// The story of a stretch of a run. It is only a cache: it notices when it is given another run or an earlier moment,
+/// but has to be replaced when the language changes.
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
     /// The events that were read. Sentences see no others, so they do not depend on how long the run's trace is.
@@ -26,6 +28,8 @@ pub struct Narrator {
     rounds: Vec<Round>,
     /// The user's latest action, unless a scheduled fault has followed it.
     prompt: Option<EventId>,
+    /// The words of the last round, or of an idle run. The page asks for them in every frame.
+    pub(super) headline: OnceCell<RunHeadline>,
 }
 
 /// How the story goes on after its last line, if nobody acts.
@@ -78,6 +82,7 @@ impl Narrator {
         round.is_routine &= is_routine;
         round.is_sound &= self.selector.is_sound;
         self.rounds.push(round);
+        self.headline.take();
     }
 
     /// Returns the place of the earlier round that an event belongs to.

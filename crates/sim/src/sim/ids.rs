@@ -71,7 +71,6 @@ impl Endpoint {
     }
 
     /// Returns the server whose cuts and links apply to this endpoint.
-    #[inline]
     pub(crate) fn location(self) -> Option<ServerId> {
         match self {
             Endpoint::Server(id) => Some(id),

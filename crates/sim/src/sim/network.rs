@@ -67,7 +67,17 @@ struct InFlightPacketIndexEntry {
 /// local clients use the high one.
 fn link_code(from: Endpoint, to: Endpoint) -> u16 {
     let (from, to) = (from.code(), to.code());
-    u16::from_be_bytes([from & 0xf0 | to >> 4, from << 4 | to & 0x0f])
+    u16::from(from & 0xf0 | to >> 4) << 8 | u16::from(from << 4 | to & 0x0f)
+}
+
+/// Returns the two servers whose link a message takes, unless one end is a client without a side.
+// Every message asks this three times, and nearly all are between servers.
+#[inline(always)]
+fn locate(from: Endpoint, to: Endpoint) -> Option<(ServerId, ServerId)> {
+    match (from, to) {
+        (Endpoint::Server(from), Endpoint::Server(to)) => Some((from, to)),
+        _ => from.location().zip(to.location()),
+    }
 }
 
 /// Messages sorted by arrival time, and then by the order of sending.
@@ -177,9 +187,9 @@ impl Network {
     /// Returns the effective settings of a directed link.
     #[must_use]
     pub fn link(&self, from: Endpoint, to: Endpoint) -> NetworkLinkOptions {
-        match (from.location(), to.location()) {
-            (Some(from), Some(to)) => self.own_link(from, to).unwrap_or(self.default),
-            _ => self.default,
+        match locate(from, to) {
+            Some((from, to)) => self.own_link(from, to).unwrap_or(self.default),
+            None => self.default,
         }
     }
 
@@ -198,9 +208,9 @@ impl Network {
     /// Whether the link from `from` to `to` is cut. Those of C1 to C6 never are.
     #[must_use]
     pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
-        match (from.location(), to.location()) {
-            (Some(from), Some(to)) => self.cuts[from.slot()].contains(to),
-            _ => false,
+        match locate(from, to) {
+            Some((from, to)) => self.cuts[from.slot()].contains(to),
+            None => false,
         }
     }
 

@@ -3,6 +3,7 @@
 use super::RunStore;
 use crate::story::{self, CaptionScope};
 use crate::timeline::Timeline;
+use crate::ui::browser::language::PageLanguage;
 use crate::why_questions::RunHeadline;
 use std::rc::{Rc, Weak};
 
@@ -45,6 +46,11 @@ impl RunStore {
         let has_begun = since.is_none_or(|since| self.with_shown(|run| run.world().events() > since));
         if has_begun && let Some(violation) = self.shown_violation() {
             return Some(RunHeadline::of_violation(&violation));
+        }
+
+        let language = PageLanguage::current().code;
+        if self.0.language.replace(language) != language {
+            self.0.narrator.take();
         }
 
         let scope = since.map_or(CaptionScope::Run, |since| {
