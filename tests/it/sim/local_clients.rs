@@ -64,6 +64,12 @@ fn a_write_that_reaches_no_leader_has_failed() {
 }
 
 #[test]
+fn waiting_on_a_side_without_a_leader_violates_no_liveness() {
+    let run = after(&format!("partition S4 S5\n{}wait 26s", "client S5 x = 1\nwait 0ms\n".repeat(4)));
+    assert_eq!(last(&run, 5).outcome, RequestOutcome::Failed);
+}
+
+#[test]
 fn an_overwritten_write_fails_and_leaves_the_newer_value() {
     let run = after("partition S1 S2\nclient S3 x = 3\nclient S1 x = 2\nwait 100ms\nheal");
     assert_eq!(
