@@ -22,7 +22,7 @@ const VALUE_CHARS: usize = RESULT_CHARS - 2;
 
 /// Returns the clients to draw, in the order of their ids.
 pub fn list_shown_clients(run_store: &RunStore, run: &Run) -> Vec<ClientId> {
-    // Idle clients would only crowd the messages of manual mode, or a run that somebody else has made.
+    // Hide idle clients in manual mode and in walkthroughs, where they would clutter the picture.
     let invites =
         commands::offers_sides(run_store) && !run.world().is_manual() && !run_store.has_walkthrough();
     let hosts = if invites {
