@@ -127,7 +127,7 @@ impl RunStore {
             let run = timeline.run();
             let stops = self.begin_reading(timeline)
                 || self.must_stop_for_violation(run)
-                || self.0.walkthrough.borrow().is_some() && timeline.is_at_end();
+                || self.has_walkthrough() && timeline.is_at_end();
             if stops || run.world().events() == before || self.frame_speed(run.world()) < speed {
                 return;
             }

@@ -213,7 +213,7 @@ impl RunStore {
 
     /// Whether a walkthrough has reached the end of its branch.
     pub(super) fn is_walkthrough_over(&self) -> bool {
-        self.0.walkthrough.borrow().is_some() && self.with_timeline(Timeline::is_at_end)
+        self.has_walkthrough() && self.with_timeline(Timeline::is_at_end)
     }
 
     /// Opens a recording as a walkthrough, paused at event `from`. It becomes a new branch, unless one has
