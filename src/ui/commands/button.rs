@@ -19,9 +19,6 @@ pub struct CommandButtonProps {
     /// Whether the shortcut is shown on the button, instead of in its tooltip.
     #[prop_or_default]
     pub shows_key: bool,
-    /// Whether the Tab key skips this button, because the command has another one.
-    #[prop_or_default]
-    pub skips_tab: bool,
 }
 
 /// A command's button, or nothing if the command is hidden. It stays focusable when disabled, so the reason
@@ -30,7 +27,7 @@ pub struct CommandButtonProps {
 pub fn CommandButton(props: &CommandButtonProps) -> Html {
     let run_store = use_run_store();
     let page = use_page();
-    let CommandButtonProps { act, on, shows_key, skips_tab } = *props;
+    let CommandButtonProps { act, on, shows_key } = *props;
     let has_key = page.takes_shortcut(act.key) && !act.key.is_empty();
     let look = use_view_of(run_store.clone(), page.clone(), move |run_store, page| {
         act.button_state(&CommandContext { run_store, page }, on)
@@ -54,7 +51,7 @@ pub fn CommandButton(props: &CommandButtonProps) -> Html {
     let may_refuse = matches!(act.effect, CommandEffect::Actions(_)) || why_not.is_some();
 
     html! {
-        <button type="button" class={classes!("button", act.class)} data-do={act.name} tabindex={skips_tab.then_some("-1")} aria-pressed={pressed.map(|on| on.to_string())}
+        <button type="button" class={classes!("button", act.class)} data-do={act.name} aria-pressed={pressed.map(|on| on.to_string())}
             aria-disabled={may_refuse.then(|| why_not.is_some().to_string())} aria-label={spoken.map(String::from)}
             title={sentence.clone()} aria-description={sentence} {onclick}>
             if let Some(path) = icon { <svg viewBox="0 0 20 20" width="16" height="16" aria-hidden="true"><path d={path} /></svg> }

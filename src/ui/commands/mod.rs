@@ -105,6 +105,8 @@ pub enum CommandButtonLocation {
     Cluster,
     /// The group *Picture* in the tab *Cluster*.
     Picture,
+    /// The menu of the picture's views.
+    Views,
     /// The levels of random faults.
     FaultPresets,
     /// The panel of members.

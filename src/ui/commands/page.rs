@@ -11,7 +11,7 @@ use crate::ui::browser::{files, language};
 use crate::ui::runs::new_run;
 use crate::ui::state::drawer::{DrawerTab, SidebarList};
 use crate::ui::state::page_state::{
-    DialogKind, PageDisplayMode, PageStateChange, ServerArrangement, TimeView,
+    DialogKind, PageDisplayMode, PageStateChange, RunView, ServerArrangement,
 };
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::state::setup::screen_route::ScreenRoute;
@@ -35,6 +35,18 @@ const fn tab_command<const AT: usize>(name: &'static str, key: &'static str) -> 
     }
 }
 
+/// Defines the command that shows the view at index `AT` of [`RunView::ALL`].
+const fn view_command<const AT: usize>(name: &'static str) -> PageCommand {
+    PageCommand {
+        name,
+        location: CommandButtonLocation::Views,
+        label: Fixed(|| say!("view-name", view = RunView::ALL[AT].name())),
+        hint: Fixed(|| say!("view-about", view = RunView::ALL[AT].name())),
+        effect: Change(|_| PageStateChange::View(Some(RunView::ALL[AT]))),
+        ..DEFAULTS
+    }
+}
+
 /// RaftScope's log replication scenario: only the leader has three entries, and three servers are down.
 const REPLICATION: &str = "S1:L2 222 / S2:F2 / S3:x2 / S4:x2 / S5:x2";
 
@@ -49,23 +61,23 @@ pub const COMMANDS: &[PageCommand] = &[
         icon: Some(|_| "M2 3h9v3H2zM6 8.5h12v3H6zM2 14h13v3H2z"),
         label: Fixed(|| say!("tape-title")),
         hint: Fixed(|| say!("act-timeline-hint")),
-        pressed: Some(|context| context.page.time_view() == Some(TimeView::TermHistory)),
-        effect: Change(|page| PageStateChange::Timeline(page.time_view() != Some(TimeView::TermHistory))),
+        pressed: Some(|context| context.page.shows_timeline()),
+        effect: Change(|page| PageStateChange::Timeline(!page.shows_timeline())),
         ..DEFAULTS
     },
-    PageCommand {
-        name: "diagram",
-        location: CommandButtonLocation::Explore,
-        // Three servers' lines, and a message between them.
-        icon: Some(|_| "M2 2h2v16H2zM9 2h2v16H9zM16 2h2v16h-2zM4 4l5 4v2L4 6zM11 10l5 4v2l-5-4z"),
-        key: "W",
-        label: Fixed(|| say!("act-diagram")),
-        hint: Fixed(|| say!("act-diagram-hint")),
-        key_help: Some(|| say!("act-diagram-key")),
-        pressed: Some(|context| context.page.diagram_open),
-        effect: Change(|page| PageStateChange::Diagram(!page.diagram_open)),
-        ..DEFAULTS
-    },
+    view_command::<{ RunView::Logs as usize }>("view-logs"),
+    view_command::<{ RunView::Messages as usize }>("view-messages"),
+    view_command::<{ RunView::Clients as usize }>("view-clients"),
+    view_command::<{ RunView::Inside as usize }>("view-inside"),
+    shortcut_command(
+        "diagram",
+        "W",
+        || say!("act-diagram-key"),
+        |context, _| {
+            let is_open = context.page.latest().view == Some(RunView::Messages);
+            context.page.dispatch(PageStateChange::View((!is_open).then_some(RunView::Messages)));
+        },
+    ),
     PageCommand {
         name: "reset",
         location: CommandButtonLocation::Explore,

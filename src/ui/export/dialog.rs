@@ -13,6 +13,7 @@ use crate::ui::browser::hooks::{clone, use_svg_url};
 use crate::ui::picture::cluster_view::ClusterPanel;
 use crate::ui::picture::geometry::{ClusterLayout, PixelSize};
 use crate::ui::picture::logs;
+use crate::ui::picture::messages_view::ExportedMessages;
 use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view};
 use crate::ui::state::page_state::DialogKind;
 use crate::ui::state::run_store::RunStore;
@@ -111,9 +112,10 @@ fn ExportForm() -> Html {
                     if let Some(note) = columns_note.filter(|_| choice.subject.has_logs()) { <p class="warning">{ note.into_html() }</p> }
                 </div>
             }
-            <div class="export-room" aria-hidden="true" ref={room.clone()}>
+            <div class="export-room" aria-hidden="true" inert=true ref={room.clone()}>
                 if choice.subject.has_cluster_view() { <ClusterPanel layout={ClusterLayout::ring(CLUSTER_SIZE)} detailed=true /> }
                 if choice.subject.has_logs() { <ExportedLogsPicture {first} last={end} /> }
+                if choice.subject == ExportSubject::Diagram { <ExportedMessages /> }
             </div>
             <div class="export-end">
                 <p role="status" class="export-said">

@@ -72,11 +72,6 @@ fn subject_radio_group(props: &ExportFieldsProps, legend: LocalizedText, kinds: 
 
 fn of_picture(props: &ExportFieldsProps) -> Html {
     let choice = &props.choice;
-    if choice.subject == ExportSubject::Diagram {
-        // The diagram has its own colours and caption, so only its format can be chosen.
-        return html! { <div class="setup-grid">{ forms(props) }</div> };
-    }
-
     let title = change_handler(props, |choice, text| choice.title = text);
     html! {
         <>

@@ -1,14 +1,16 @@
-//! A printable exercise made from a run: the initial logs, the space-time diagram, blank logs to fill in, and
+//! A printable exercise made from a run: the initial logs, the messages, blank logs to fill in, and
 //! an answer key on its own page.
 
 mod exercise_text;
 
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
-use crate::layout::diagram::{DiagramViewport, SpaceTimeDiagram, svg, svg_size};
+use crate::layout::figure::Figure;
+use crate::layout::messages::{ChartOptions, MessageChart};
 use crate::sim::{Event, Server};
 use crate::timeline::{Recording, Run, RunTimestamp};
-use crate::ui::browser::hooks::{clone, use_svg_url};
+use crate::ui::browser::hooks::clone;
 use crate::ui::labels::command_text;
+use crate::ui::picture::figure_view::draw_figure;
 use crate::ui::picture::role_key;
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::RunStore;
@@ -17,7 +19,7 @@ use crate::ui::widgets::dialog::use_paused;
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::html_builders::{list, print_only, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
-use std::rc::Rc;
+use std::collections::VecDeque;
 use std::sync::Arc;
 use yew::prelude::*;
 
@@ -58,8 +60,7 @@ struct HandoutContent {
     /// Sentences on the initial state that the table of logs does not show.
     givens: Vec<String>,
     steps: Vec<String>,
-    diagram: String,
-    size: (f64, f64),
+    charts: Vec<Figure>,
     before: Vec<HandoutLogRow>,
     after: Vec<HandoutLogRow>,
     columns: (u64, u64),
@@ -152,6 +153,22 @@ fn after_actions(run: &Run, count: usize, end: RunTimestamp) -> Option<Run> {
     Run::replay(&recording).ok()
 }
 
+/// Draws all of these events, in as many charts as they need.
+fn draw_charts(run: &Run, events: &VecDeque<Arc<Event>>) -> Vec<Figure> {
+    let height = ROW * (run.world().servers().len() as f64 + 1.5);
+    let draw = |before| {
+        MessageChart::new(
+            run,
+            events,
+            ChartOptions { width: WIDTH, height, before, shows_heartbeats: true, is_exercise: true },
+        )
+    };
+    let charts = std::iter::successors(Some(draw(None)), |later| later.cut_at.map(|cut| draw(Some(cut))));
+    let mut figures: Vec<Figure> = charts.map(|chart| chart.figure).collect();
+    figures.reverse();
+    figures
+}
+
 impl HandoutContent {
     fn of(run_store: &RunStore, from: Option<u64>) -> HandoutContent {
         let is_manual = run_store.with_run(|run| run.world().is_manual());
@@ -160,17 +177,9 @@ impl HandoutContent {
         } else {
             HandoutRunExcerpt::from_time(run_store, from)
         };
-        let (servers, after) =
-            run_store.with_run(|run| (run.world().servers().len() as u8, HandoutLogRow::all(run)));
+        let after = run_store.with_run(HandoutLogRow::all);
         let steps = exercise_text::describe_actions(&events, is_manual);
-
-        let diagram = if is_manual {
-            SpaceTimeDiagram::by_steps(&events, servers)
-        } else {
-            SpaceTimeDiagram::new(events, servers)
-        };
-        let height = ROW * (diagram.rows().len() as f64 + 1.0);
-        let sheet = DiagramViewport::new(Rc::new(diagram), WIDTH, height, !is_manual);
+        let charts = run_store.with_run(|run| draw_charts(run, &events.into()));
 
         let givens = before.as_ref().map(exercise_text::describe_given_state).unwrap_or_default();
         let before = before.as_ref().map(HandoutLogRow::all).unwrap_or_default();
@@ -179,20 +188,7 @@ impl HandoutContent {
         // In manual mode logs are short, and any entry may matter.
         let first = if is_manual { 1 } else { (last + 1).saturating_sub(COLUMNS_MAX).max(1) };
 
-        let size = svg_size(&sheet);
-        let diagram = svg(&sheet, None, None);
-        HandoutContent {
-            from,
-            to,
-            times_us,
-            givens,
-            steps,
-            size,
-            diagram,
-            before,
-            after,
-            columns: (first, last),
-        }
+        HandoutContent { from, to, times_us, givens, steps, charts, before, after, columns: (first, last) }
     }
 }
 
@@ -205,13 +201,12 @@ pub fn Handout() -> Html {
     let title = use_state(String::new);
     let revision = use_view(RunStore::revision);
     let paper = use_memo((*from, *revision), |(from, _)| HandoutContent::of(&run_store, *from));
-    let picture = AttrValue::from(use_svg_url(Some(paper.diagram.clone())).unwrap_or_default());
 
     let on_from = clone!([from], move |event: web_sys::Event| from.set(value_of(&event).trim().parse().ok()));
     let on_title = clone!([title], move |event: web_sys::Event| title.set(value_of(&event)));
     // Ignore errors, since the browser reports a failure to print itself.
     let print = || _ = gloo_utils::window().print();
-    let pages = pages(&paper, &title, &picture);
+    let pages = pages(&paper, &title);
 
     html! {
         <div class="handout">
@@ -232,14 +227,13 @@ pub fn Handout() -> Html {
 }
 
 /// Draws the exercise page and the answer key.
-fn pages(paper: &HandoutContent, title: &str, picture: &AttrValue) -> Html {
+fn pages(paper: &HandoutContent, title: &str) -> Html {
     let title = if title.trim().is_empty() { say!("handout-title").into() } else { title.to_owned() };
     let at = |us: u64| say!("handout-at", time = LocalizedTextArgument::Moment(us));
     let (from, to) = match paper.times_us {
         Some((from_us, to_us)) => (at(from_us), at(to_us)),
         None => (say!("handout-at-start"), say!("handout-at-end")),
     };
-    let (width, height) = paper.size;
 
     html! {
         <>
@@ -250,7 +244,7 @@ fn pages(paper: &HandoutContent, title: &str, picture: &AttrValue) -> Html {
                 { logs_table(&paper.before, paper.columns, true) }
                 { wrap_in_element("p", "", format!("{} {}", say!("handout-committed"), paper.givens.join(" ")).into()) }
                 <h2>{ say!("handout-happens").into_html() }</h2>
-                <img src={picture.clone()} alt={say!("handout-happens").to_string()} width={width.to_string()} height={height.to_string()} />
+                { for paper.charts.iter().map(|chart| draw_figure(chart, say!("handout-happens").into())) }
                 { list(if paper.times_us.is_some() { "ul" } else { "ol" }, &paper.steps) }
                 <h2>{ say!("handout-after", time = to.clone()).into_html() }</h2>
                 { logs_table(&paper.after, paper.columns, false) }

@@ -34,7 +34,7 @@ pub fn ExportedLogsPicture(props: &ExportedLogsPictureProps) -> Html {
     let run_store = use_run_store();
     let rows = use_view_of(
         run_store,
-        LogViewOptions { first, last, by_sides: false, detailed: true },
+        LogViewOptions { first, last, pinned: [None; 2], by_sides: false, detailed: true },
         logs::source::rows,
     );
     let columns = Rc::new(LogColumnLayout::fit(&rows, first..=last, SIZE, NAMES, f64::MAX));

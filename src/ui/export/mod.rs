@@ -22,7 +22,6 @@ use crate::i18n::{LocalizedTextArgument, all, say};
 use crate::timeline::Recording;
 use crate::ui::browser::files;
 use crate::ui::jobs::run_export::ExportRequest;
-use crate::ui::picture::space_time_diagram;
 use crate::ui::state::run_store::RunStore;
 use settings::{ExportColourScheme, ExportSettings, ExportSubject, ImageFormat};
 use standalone_svg::{PictureExportOptions, StandaloneSvg};
@@ -51,16 +50,6 @@ fn build_picture(
     choice: &ExportSettings,
     room: Option<Element>,
 ) -> Result<StandaloneSvg, String> {
-    if choice.subject == ExportSubject::Diagram {
-        // The page draws the diagram on a canvas, so there is no SVG to copy.
-        let made = space_time_diagram::export_svg(run_store).map(|(svg, width, height)| StandaloneSvg {
-            svg,
-            width,
-            height,
-        });
-        return made.ok_or_else(|| say!("export-no-diagram").into());
-    }
-
     let look = PictureExportOptions {
         scheme: match choice.colours {
             ExportColourScheme::Screen => None,
@@ -76,6 +65,7 @@ fn build_picture(
     let names = [
         choice.subject.has_cluster_view().then_some("svg.stage"),
         choice.subject.has_logs().then_some(".log-grid"),
+        (choice.subject == ExportSubject::Diagram).then_some(".figure"),
     ];
     let sources: Option<Vec<Element>> = names.into_iter().flatten().map(find).collect();
     sources

@@ -16,7 +16,7 @@ pub enum ExportSubject {
     Logs,
     /// A picture of the cluster with the logs below it.
     StageAndLogs,
-    /// The visible part of the space-time diagram.
+    /// The view *Messages*.
     Diagram,
     /// The recording, from which the run can be replayed.
     Recording,

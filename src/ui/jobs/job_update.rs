@@ -113,8 +113,8 @@ pub struct LinearizabilityJobReport {
     pub reason: Option<String>,
     /// Further remarks, such as assumptions.
     pub notes: Vec<String>,
-    /// The diagram of the history, as SVG.
-    pub drawing: String,
+    /// The diagram of the history.
+    pub figure: crate::layout::figure::Figure,
     /// The position of the operation that cannot be ordered, in pixels from the diagram's left edge.
     pub stuck_at: Option<f64>,
     /// The diagram with its heading and explanation, as SVG for download.

@@ -4,7 +4,7 @@ use super::job_update::{JobUpdate, LinearizabilityJobProgress, LinearizabilityJo
 use crate::check::linearizability::{LinearizabilityLimits, LinearizabilityVerdict, judge as search};
 use crate::i18n::say;
 use crate::import::history::read_from;
-use crate::layout::history::{drawing, picture, svg};
+use crate::layout::history::HistoryChart;
 
 /// The memory limit of the check, in bytes. The command line allows more.
 const BYTES_MAX: u64 = 256 << 20;
@@ -44,9 +44,9 @@ fn check_history_within(
             true
         });
 
-    let shown = picture(&history, &judgement);
-    let drawing = drawing(&shown);
-    let file = svg(&shown);
+    let chart = HistoryChart::of_file(&history, &judgement);
+    let file = chart.to_svg();
+    let HistoryChart { diagram: shown, figure, .. } = chart;
     let undecided = judgement.verdict == LinearizabilityVerdict::Undecided;
     let undecided = undecided.then(|| say!("history-undecided", megabytes = bytes >> 20).into());
 
@@ -61,7 +61,7 @@ fn check_history_within(
         title: shown.title,
         reason,
         notes,
-        drawing,
+        figure,
         stuck_at,
         file,
     })))
@@ -89,7 +89,8 @@ mod tests {
         assert!(judged.reason.as_ref().unwrap().starts_with("Process 1's ‘get x’"), "{judged:?}");
         assert!(judged.stuck_at > Some(100.0), "{judged:?}");
         assert!(
-            judged.file.contains("Not linearizable</text>") && !judged.drawing.contains("</title>\n<text")
+            judged.file.contains("Not linearizable</text>")
+                && judged.figure.labels().any(|it| it.text == "get x → 2")
         );
     }
 

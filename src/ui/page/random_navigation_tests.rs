@@ -14,7 +14,7 @@ use crate::ui::screens::learn::open_lesson_state::LoadedLesson;
 use crate::ui::screens::learn::{attempt_tracking, scripted_run_playback, step_navigation, student_profiles};
 use crate::ui::state::learner_code::LearnerCodeStore;
 use crate::ui::state::page_handle::{AddressBar, BrowserServices, PageHandle, PerScreenStore};
-use crate::ui::state::page_state::{PageDisplayMode, PageStateChange};
+use crate::ui::state::page_state::{PageDisplayMode, PageStateChange, RunView};
 use crate::ui::state::run_store::{Autosave, NoAutosave, RunAuthor, RunStore};
 use crate::ui::state::setup::screen_route::{EditorContent, ScreenRoute};
 use crate::ui::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
@@ -169,9 +169,11 @@ impl SimulatedBrowserTab {
             (ScreenRoute::Explore, 0) => (0..7).for_each(|seed| {
                 page.run_store().reset_to(&Setup::new(3, seed), StartState::Empty, None).unwrap()
             }),
-            (ScreenRoute::Explore, 1) => [PageStateChange::Partition(true), PageStateChange::Diagram(true)]
-                .into_iter()
-                .for_each(|mode| page.dispatch(mode)),
+            (ScreenRoute::Explore, 1) => {
+                [PageStateChange::Partition(true), PageStateChange::View(Some(RunView::Messages))]
+                    .into_iter()
+                    .for_each(|mode| page.dispatch(mode))
+            }
             (ScreenRoute::Explore, _) => {
                 assert!(
                     commands::submit_request(
@@ -282,7 +284,7 @@ impl SimulatedBrowserTab {
             assert_eq!(page.addressed_screen(), page.screen);
             assert!(
                 page.partition.is_none()
-                    && !page.diagram_open
+                    && page.view.is_none()
                     && (!page.tools || page.screen.shows_explore())
             );
         }

@@ -12,7 +12,6 @@ use crate::ui::panels::membership::{self, MembershipPanel};
 use crate::ui::panels::option_rows::{OptionRows, list_differences, summarise};
 use crate::ui::panels::state_table::StateTable;
 use crate::ui::panels::workload::WorkloadForm;
-use crate::ui::picture::client_lanes::ClientLanes;
 use crate::ui::state::drawer::DrawerTab;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view};
 use crate::ui::state::page_handle::PageHandle;
@@ -63,10 +62,7 @@ pub fn ClusterSettingsPanel() -> Html {
         let place = DrawerTab::Cluster.group(name);
         let (fact, more) = match name {
             "membership" => (Some(String::clone(&members)), html! { <MembershipPanel /> }),
-            "clients" => (
-                has_workload.then(|| say!("panel-load").into()),
-                html! { <><WorkloadForm /><ClientLanes /></> },
-            ),
+            "clients" => (has_workload.then(|| say!("panel-load").into()), html! { <WorkloadForm /> }),
             "state" => (Some(say!("panel-state-summary").into()), html! { <StateTable /> }),
             "picture" => (
                 describe_picture(&page),

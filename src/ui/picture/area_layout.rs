@@ -28,7 +28,9 @@ const LINKS_WIDTHS: (f64, f64) = (56.0, 110.0);
 
 /// The space above the rows if it holds the clients, and if it holds only the logs' indexes.
 const CLIENTS_HEAD: f64 = ROWS_HEAD + 8.0;
-const INDEXES_HEAD: f64 = 26.0;
+pub const INDEXES_HEAD: f64 = 26.0;
+/// The height of the lowest row that can still be read.
+const PITCH_MIN: f64 = 20.0;
 /// The height of a decision's frame, with its text at the smallest and at the largest size.
 const DECISION_HEIGHTS: (f64, f64) = (60.0, 116.0);
 
@@ -64,6 +66,8 @@ pub enum LogEntriesOrigin {
 pub struct VisualizationLayoutInputs {
     pub servers: usize,
     pub entries: LogEntriesOrigin,
+    /// Whether the logs are drawn.
+    pub has_logs: bool,
     /// Whether the run is in manual mode, in which messages wait for the user to deliver them.
     pub is_manual: bool,
     pub has_cuts: bool,
@@ -167,13 +171,15 @@ fn lay_out_plain(
     chosen: Option<ServerArrangement>,
     contents: VisualizationLayoutInputs,
 ) -> ClusterAndLogsLayout {
-    let arrangement = chosen.unwrap_or(choose_arrangement(room, contents.entries));
+    let entries = if contents.has_logs { contents.entries } else { LogEntriesOrigin::None };
+    let arrangement = chosen.unwrap_or(choose_arrangement(room, entries));
     let is_wide = fits_ring_and_logs(room);
     let beside =
         |width: f64| (PixelSize { width, ..room }, Some(PixelSize { width: room.width - width, ..room }));
     let half = PixelSize { height: (room.height / 2.0).floor(), ..room };
 
     let (size, logs) = match arrangement {
+        _ if !contents.has_logs => (room, None),
         ServerArrangement::Rows => {
             let labelled = if is_wide { LINKS_WIDTHS.1 + COMMAND_COLUMN + LABELS } else { 0.0 };
             beside((room.width * ROWS_SHARE).max(labelled).round())
@@ -190,6 +196,12 @@ fn lay_out_plain(
         let is_crowded =
             contents.other_clients > 1 || lines.above(0) > 0.0 || !is_wide && contents.has_requests;
         lines.0[0] += u8::from(contents.other_clients > 0 && is_crowded);
+        // Legible servers matter more than lines for clients, of which the top one goes last.
+        while LogRowSize::new(contents.servers, size.height - lines.height()).pitch < PITCH_MIN
+            && let Some(line) = lines.0.iter_mut().rfind(|line| **line > 0)
+        {
+            *line -= 1;
+        }
     }
     let rows = LogRowSize::new(contents.servers, size.height - lines.height()).with_clients(lines);
     let has_labels = is_wide && rows.pitch >= LABELLED_PITCH_MIN;
@@ -205,7 +217,7 @@ fn lay_out_with_decision(
     layers: &LessonDisplaySettings,
 ) -> ClusterAndLogsLayout {
     let has_inboxes = contents.is_manual || layers.offers_messages;
-    let has_logs = layers.shows(HideablePictureLayer::Logs);
+    let has_logs = contents.has_logs;
     let servers = layers.focus.map_or(contents.servers, |focus| focus.len() as usize);
     let has_clients = layers.shows(HideablePictureLayer::Client) || has_inboxes && contents.has_requests;
     let lines =
@@ -267,7 +279,7 @@ fn find_ring_width(
     layers: &LessonDisplaySettings,
 ) -> Option<f64> {
     let wanted = chosen.unwrap_or(choose_arrangement(room, contents.entries));
-    let has_logs = layers.shows(HideablePictureLayer::Logs);
+    let has_logs = contents.has_logs;
     let entries = if has_logs { contents.entries } else { LogEntriesOrigin::None };
     if wanted == ServerArrangement::Rows || layers.focus.is_some() || needs_rows(room, entries) {
         return None;
@@ -307,9 +319,6 @@ impl SpareWidth {
 
 /// Returns the widths of the logs: with terms only, with short commands, and with all that they can use.
 fn measure_logs(rows: LogRowSize, layers: &LessonDisplaySettings) -> [f64; 3] {
-    if !layers.shows(HideablePictureLayer::Logs) {
-        return [0.0; 3];
-    }
     let columns = layers.columns.max(COLUMNS_MIN) as f64;
     let values = if layers.shows(HideablePictureLayer::Values) { VALUES_WIDTH } else { 0.0 };
     let (legible, best) = if columns <= WIDE_COLUMNS_MAX {
@@ -332,7 +341,7 @@ fn divide_width(
     contents: VisualizationLayoutInputs,
     layers: &LessonDisplaySettings,
 ) -> (f64, bool) {
-    let [terms, legible, best] = measure_logs(rows, layers);
+    let [terms, legible, best] = if contents.has_logs { measure_logs(rows, layers) } else { [0.0; 3] };
     let card = CARD.width + PADDING / 2.0;
     let (messages, counter, wider) = match contents.is_manual || layers.offers_messages {
         true => (NARROW_CARD, TOUCH_TARGET + PADDING / 2.0, card - NARROW_CARD),
@@ -396,6 +405,7 @@ mod tests {
                 servers: 5,
                 entries,
                 is_manual,
+                has_logs: true,
                 has_cuts: false,
                 has_requests: false,
                 local_clients: ClientLines::NONE,
@@ -422,6 +432,7 @@ mod tests {
                 servers,
                 entries,
                 is_manual: true,
+                has_logs: true,
                 has_cuts: false,
                 has_requests: false,
                 local_clients: ClientLines::NONE,

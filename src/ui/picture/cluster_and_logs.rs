@@ -1,18 +1,23 @@
-//! The page's main picture: the cluster view together with the servers' logs.
+//! The page's main picture: the cluster view together with the logs, or another view of the run.
 
-use super::area_layout::{ClusterAndLogsLayout, lay_out_picture, lay_out_sites};
+use super::clients_view::ClientsView;
 use super::cluster_view::{self, ClusterPanel};
 use super::geometry::{DecisionArea, PixelSize};
+use super::inside::InsideCard;
 use super::lesson_display_settings::LessonDisplaySettings;
 use super::logs::decision::{self, view_model::ServerDecisionView};
 use super::logs::{self, LogGrid};
+use super::messages_view::MessagesView;
 use super::selection_toolbar::SelectionToolbar;
+use super::view_card::ViewMenu;
+use super::view_layout::{ViewLayout, find_title_line};
+use crate::layout::figure::Rect;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element, use_styles};
 use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view, use_view_of};
 use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
-use crate::ui::state::page_state::{PageDisplayMode, ServerArrangement};
+use crate::ui::state::page_state::{PageDisplayMode, RunView, ServerArrangement};
 use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use std::rc::Rc;
 use web_sys::Element;
@@ -66,54 +71,94 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
     let generation = *use_view(|run_store| run_store.generation());
     let given = *use_memo(generation, |_| logs::source::begins_with_entries(&run_store));
     let ClusterAndLogsProps { detailed, has_details, ref layers } = *props;
+    let is_offered = layers.as_ref().is_none_or(|it| it.offers_views);
+    let wanted = if is_offered { page.view } else { None };
+
     let sites = use_view(cluster_view::source::read_site_layout);
     let division = use_view_of(
         run_store.clone(),
         (page.arrangement, layers.clone()),
         move |run_store, (chosen, layers)| {
             let contents = logs::source::layout_inputs(run_store, given);
-            match cluster_view::source::read_site_layout(run_store) {
-                Some(sites) => lay_out_sites(room, *chosen, contents, layers.as_deref(), sites.groups()),
-                None => lay_out_picture(room, *chosen, contents, layers.as_deref()),
-            }
+            let sites = cluster_view::source::read_site_layout(run_store);
+            ViewLayout::new(
+                room,
+                wanted,
+                *chosen,
+                contents,
+                layers.as_deref(),
+                sites.as_ref().map(|it| it.groups()),
+            )
         },
     );
-    let ClusterAndLogsLayout { cluster: stage, logs, decision: area } = *division;
+    let ViewLayout { view, scene, card, menu, .. } = *division;
+    let area = scene.and_then(|it| it.decision);
     let decision = use_view_of(run_store, (area, layers.clone()), |run_store, (area, layers)| {
         area.and_then(|area| Some((area, decision::source::read_current(run_store, layers.as_deref())?)))
     });
 
-    let arrangement = stage.arrangement;
+    let stage = scene.map(|it| it.cluster);
+    let in_rows = stage.is_some_and(|it| it.arrangement == ServerArrangement::Rows);
     let class = classes!(
         "picture",
-        if arrangement == ServerArrangement::Rows { "in-rows" } else { "in-ring" },
-        (stage.size.width == room.width).then_some("stacked"),
-        stage.has_inboxes.then_some("has-inboxes"),
-        stage.has_client_row.then_some("has-client-row")
+        if in_rows { "in-rows" } else { "in-ring" },
+        stage.is_some_and(|it| it.size.width == room.width).then_some("stacked"),
+        stage.is_some_and(|it| it.has_inboxes).then_some("has-inboxes")
     );
     html! {
-        <div ref={root} {class} data-without={layers.as_ref().map(|layers| layers.hidden_names())}>
-            <ClusterPanel layout={stage} {detailed} layers={layers.clone()} />
-            if let Some(room) = logs { <LogGrid {room} size={stage.rows} {arrangement} {detailed} layers={layers.clone()} decision={Rc::clone(&decision)} /> }
-            if let Some((area, decision)) = (*decision).clone() { <DecisionBand {area} {decision} /> }
-            if let (Some(sites), ServerArrangement::Rows) = (&*sites, arrangement) {
-                <p class="site-round-trips">{ sites.describe_round_trips().to_string() }</p>
+        <div ref={root} {class} data-view={view.name()} data-without={layers.as_ref().map(|layers| layers.hidden_names())}>
+            if let Some(layout) = stage { <ClusterPanel {layout} {detailed} layers={layers.clone()} surroundings={division.surroundings()} /> }
+            if let Some(menu) = menu { <ViewMenu {view} {is_offered} left={menu.left} top={menu.top} /> }
+            if let Some(layout) = scene {
+                if let Some(room) = layout.logs {
+                    <LogGrid {room} size={layout.cluster.rows} arrangement={layout.cluster.arrangement} title_top={find_title_line(&layout)} {detailed} layers={layers.clone()} decision={Rc::clone(&decision)} />
+                }
+                if let Some((area, decision)) = (*decision).clone() {
+                    <DecisionBand {area} width={if card.is_some() { layout.cluster.size.width } else { room.width }} {decision} />
+                }
+                if let Some(sites) = sites.as_ref().as_ref().filter(|_| in_rows && card.is_none()) {
+                    <p class="site-round-trips">{ sites.describe_round_trips().to_string() }</p>
+                }
+                // The details have the same buttons.
+                if !has_details { <SelectionToolbar offers_details={layers.is_none() && page.layout == PageDisplayMode::Workbench} {layout} /> }
             }
-            <SelectionToolbar {has_details} offers_details={layers.is_none() && page.layout == PageDisplayMode::Workbench} layout={*division} />
+            if let Some(area) = card { <ViewSlot {view} {area} layers={layers.clone()} /> }
         </div>
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
+struct ViewSlotProps {
+    view: RunView,
+    area: Rect,
+    layers: Option<Rc<LessonDisplaySettings>>,
+}
+
+/// The card of a view other than the logs.
+#[component]
+fn ViewSlot(ViewSlotProps { view, area, layers }: &ViewSlotProps) -> Html {
+    let root = use_styles();
+    let card = PixelSize { width: area.right - area.left, height: area.bottom - area.top };
+    let contents = match view {
+        RunView::Messages => html! { <MessagesView {card} /> },
+        RunView::Clients => html! { <ClientsView {card} /> },
+        RunView::Inside => html! { <InsideCard {card} layers={layers.clone()} /> },
+        RunView::Logs => Html::default(),
+    };
+    html! { <div ref={root}><div class="view-slot" data-style={format!("left:{}px;top:{}px", area.left, area.top)}>{ contents }</div></div> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
 struct DecisionBandProps {
     area: DecisionArea,
+    width: f64,
     decision: ServerDecisionView,
 }
 
 /// A decision that is centred in its area. The logs draw those that line up with their columns.
 #[component]
-fn DecisionBand(DecisionBandProps { area, decision }: &DecisionBandProps) -> Html {
+fn DecisionBand(DecisionBandProps { area, width, decision }: &DecisionBandProps) -> Html {
     let root = use_styles();
-    let style = format!("top:{}px;height:{}px", area.top, area.height);
+    let style = format!("width:{width}px;top:{}px;height:{}px", area.top, area.height);
     html! { <div ref={root}><div class="decision-band" data-style={style}>{ for decision::draw_frame(decision) }</div></div> }
 }

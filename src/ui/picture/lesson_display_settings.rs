@@ -1,8 +1,9 @@
 //! A lesson's settings for the picture: which parts are hidden, and which entries are marked.
 
+use super::inside::InsidePart;
 use crate::raft::{Index, ServerId, ServerSet, Term};
 use crate::sim::PacketName;
-use crate::ui::state::page_state::ServerArrangement;
+use crate::ui::state::page_state::{RunView, ServerArrangement};
 
 /// A part of the picture that a lesson can hide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,6 +34,14 @@ impl HideablePictureLayer {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LessonDisplaySettings {
     pub arrangement: Option<ServerArrangement>,
+    /// The view with which the step opens, and whether the learner may choose another.
+    pub view: RunView,
+    pub offers_views: bool,
+    /// The server whose inside is shown at first, and the parts to show. No part means all.
+    pub inside: Option<ServerId>,
+    pub inside_parts: Vec<InsidePart>,
+    /// Whether the story's caption is shown below the picture.
+    pub has_caption: bool,
     /// The parts of the picture that the lesson hides.
     pub hidden: Vec<HideablePictureLayer>,
     /// The servers to which the picture is limited, if it is.

@@ -1,20 +1,25 @@
 //! Draws the logs as a grid: a row for each server, a column for each index, and the state machine's values
 //! at the end of each row.
 
+mod column_choice;
 pub mod column_widths;
 pub mod decision;
+pub mod grid_layout;
 pub mod row;
+pub mod row_labels;
 pub mod source;
+pub mod values;
 pub mod view_model;
 
 use super::cluster_view::server_shapes;
-use super::geometry::{DecisionArea, LogRowSize, PixelSize, RADIUS, ROWS_HEAD, SvgPoint};
+use super::geometry::{DecisionArea, LogRowSize, PixelSize, RADIUS, SvgPoint};
 use super::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
-use super::text_width;
+use super::{item_focus, text_width};
 use crate::i18n::{LocalizedText, say};
+use crate::layout::figure::{Label, Tone};
 use crate::raft::Index;
 use crate::ui::browser::dom;
-use crate::ui::browser::hooks::use_element;
+use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::state::hooks::{use_page, use_run_store, use_view, use_view_of};
 use crate::ui::state::page_state::{PageDisplayMode, ServerArrangement};
 use crate::ui::state::run_store::SelectedItem;
@@ -22,22 +27,21 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use column_widths::LogColumnLayout;
 use decision::append_entries::{draw_mark, draw_request};
 use decision::view_model::ServerDecisionView;
+use grid_layout::{GridLayout, GridParts, PADDING};
 use row::LogRow;
+use row_labels::label_indexes;
 use std::rc::Rc;
 use view_model::{LogRowView, LogViewOptions};
 use web_sys::Element;
 use yew::prelude::*;
 
 /// The maximum number of columns. Older entries are folded into one block.
-const COLUMNS_MAX: u64 = 24;
-/// The space at the sides, in CSS pixels.
-const PADDING: f64 = 16.0;
-/// The font size of the key to the colours, and the room for the title before it.
+pub const COLUMNS_MAX: u64 = 24;
+/// The font size of the key to the colours, and the room for the menu, a button and a title beside it.
 const KEY_LETTERS: f64 = 13.0;
-const TITLES_WIDTH: f64 = 100.0;
-/// The font size and the line height of the state machine's values.
-const VALUE_LETTERS: f64 = 16.0;
-const VALUE_LINE: f64 = 18.0;
+const TITLES_WIDTH: f64 = 190.0;
+/// The width of a button that pages through the entries.
+const BUTTON_WIDTH: f64 = 32.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogGridProps {
@@ -46,6 +50,8 @@ pub struct LogGridProps {
     pub size: LogRowSize,
     /// If servers are arranged in rows, the cluster view draws them, and the grid needs no row headers.
     pub arrangement: ServerArrangement,
+    /// The top of the line with the title, if there is room for one.
+    pub title_top: Option<f64>,
     /// Whether to show nextIndex, matchIndex, and which entries are not on disk yet.
     pub detailed: bool,
     pub layers: Option<Rc<LessonDisplaySettings>>,
@@ -55,7 +61,7 @@ pub struct LogGridProps {
 /// The logs of all servers.
 #[component]
 pub fn LogGrid(props: &LogGridProps) -> Html {
-    let &LogGridProps { room, size, arrangement, detailed, ref layers, ref decision } = props;
+    let &LogGridProps { room, size, arrangement, title_top, detailed, ref layers, ref decision } = props;
     let run_store = use_run_store();
     let extent = use_view(source::index_range);
     let invites = use_page().layout == PageDisplayMode::Workbench;
@@ -77,6 +83,7 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     let wanted = LogViewOptions {
         first,
         last: end,
+        pinned: extent.differences,
         by_sides: layers.as_ref().is_none_or(|it| it.focus.is_none()),
         detailed,
     };
@@ -95,17 +102,14 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
 
     let marked = layers.as_ref().map_or(&[][..], |layers| &layers.highlighted_entries);
     let shows_values = layers.as_ref().is_none_or(|layers| layers.shows(HideablePictureLayer::Values));
-    let left = if in_rows { 2.0 } else { PADDING + size.cell + 10.0 };
-    let has_values = shows_values && rows.iter().any(|row| !row.values.is_empty());
-    let values = if has_values { (room.width * 0.18).clamp(62.0, 160.0).round() } else { 0.0 };
-    let right = room.width - values - PADDING.min(room.width * 0.02);
-    // nextIndex may point beyond the last entry.
-    let beyond = if detailed && layers.is_some() { (room.width * 0.08).clamp(12.0, 48.0) } else { 0.0 };
-    let columns = {
-        let mut columns = LogColumnLayout::fit(&rows, first..=end, size, left, right - beyond);
-        columns.right = right;
-        Rc::new(columns)
+    let parts = GridParts {
+        has_names: !in_rows,
+        has_values: shows_values,
+        has_progress: detailed && layers.is_some(),
     };
+    let grid = GridLayout::new(&rows, &wanted, size, room.width, parts);
+    let columns = &grid.columns;
+    let size = grid.size;
 
     let page = |name, label: LocalizedText, sign: &str, to: Option<u64>| {
         let paged = paged.setter();
@@ -122,51 +126,67 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
 
     let choose =
         use_callback(run_store, |selected: SelectedItem, run_store| run_store.select(Some(selected)));
-    let titled = size.head - size.client_lines.above(0) >= ROWS_HEAD;
-    let head = use_element(size, move |head: Element| {
-        dom::set_style(&head, "top", &format!("{}px", (size.head - 50.0).max(size.client_lines.above(0))))
+    let onkeydown = clone!([choose], move |event: KeyboardEvent| {
+        item_focus::handle_key(&event)
+            .and_then(|cell| read_entry(&cell))
+            .into_iter()
+            .for_each(|it| choose.emit(it));
     });
+    let top = title_top.unwrap_or(props.size.head - 26.0);
+    let head = use_element(top, move |head: Element| dom::set_style(&head, "top", &format!("{top}px")));
+    // Without a title, the buttons stand at the end of the indexes' line.
+    let buttons = if title_top.is_none() { older.iter().chain(&newer).count() } else { 0 };
+    let indexes_end = room.width - buttons as f64 * BUTTON_WIDTH;
 
+    let forms = [invites, false].into_iter().map(|invites| say!("log-all-empty", invites).into());
+    let invitation = if extent.last == 0 {
+        text_width::first_fitting(forms, (room.width - columns.left) / 14.0)
+    } else {
+        None
+    };
     let hides_terms = layers.as_ref().is_some_and(|layers| !layers.shows(HideablePictureLayer::Terms));
 
     // Grey is the rarer colour, so it is the one to explain while it is drawn.
     let has_grey = rows.iter().flat_map(|row| &row.cells).any(|cell| cell.is_forgotten);
-    let key = String::from(if has_grey { say!("log-key-grey") } else { say!("log-key") });
-    let fits_key = text_width::width(&key) * KEY_LETTERS + TITLES_WIDTH + values <= room.width;
+    let key = String::from(if extent.is_black_box {
+        say!("log-applied")
+    } else if has_grey {
+        say!("log-key-grey")
+    } else {
+        say!("log-key")
+    });
+    let fits_key = text_width::width(&key) * KEY_LETTERS + TITLES_WIDTH <= room.width;
     let request = match &**decision {
         Some((area, ServerDecisionView::Append(request))) => {
-            Some(draw_request(request, &columns, *area, room.width - 2.0))
+            Some(draw_request(request, columns, *area, room.width - 2.0))
         }
         _ => None,
     };
-    let decided = |row: &LogRowView| draw_mark(&decision.as_ref().as_ref()?.1, row.id, &columns, size);
+    let decided = |row: &LogRowView| draw_mark(&decision.as_ref().as_ref()?.1, row.id, columns, size);
 
     html! {
         <section class="logs" aria-label={say!("log-title").to_string()}>
             <div ref={head} class="logs-head">
-                if titled {
-                    <h2>{ if extent.is_black_box { say!("log-applied") } else { say!("log-title") }.into_html() }</h2>
-                    if extent.last > 0 && !extent.is_black_box && fits_key { <span class="faint">{ key }</span> }
-                }
+                if title_top.is_some() && fits_key && (extent.last > 0 || extent.is_black_box) { <span class="faint">{ key }</span> }
                 { for older }{ for newer }
-                if titled && has_values { <h2 class="logs-values">{ say!("log-values").into_html() }</h2> }
+                if title_top.is_some() && grid.has_values() { <h2 class="logs-values">{ say!("log-values").into_html() }</h2> }
             </div>
             <svg class="log-grid" width={room.width.to_string()} height={room.height.to_string()} viewBox={format!("0 0 {} {}", room.width, room.height)} font-size={size.font_size().to_string()}
-                role="group" aria-label={say!("log-all").to_string()}>
-                { draw_indexes(&columns, size.head - 6.0) }
+                role="group" tabindex="0" aria-label={say!("log-all").to_string()} {onkeydown}>
+                { draw_index_labels(label_indexes(columns, size.head - 6.0, indexes_end)) }
                 { for rows.iter().enumerate().map(|(n, row)| html! {
                     <g key={row.id.number()} transform={format!("translate(0 {})", size.top(n))}>
-                        if !in_rows { { draw_row_header(row, size, &choose) } }
-                        <LogRow row={Rc::clone(row)} columns={Rc::clone(&columns)} {size} choose={choose.clone()} ghosts={row.deleted_entries(&ghosts)} names_progress={layers.is_some()} {hides_terms} />
-                        { marked.iter().filter(|(id, _)| *id == row.id).filter_map(|(_, index)| draw_cell_mark(&columns, *index, size)).collect::<Html>() }
+                        if !in_rows { { draw_row_header(row, &grid, &choose) } }
+                        <LogRow row={Rc::clone(row)} columns={Rc::clone(columns)} {size} choose={choose.clone()} ghosts={row.deleted_entries(&ghosts)} names_progress={layers.is_some()} {hides_terms} />
+                        { marked.iter().filter(|(id, _)| *id == row.id).filter_map(|(_, index)| draw_cell_mark(columns, *index, size)).collect::<Html>() }
                         if let Some(mark) = decided(row) { <g data-decided={row.id.to_string()}>{ mark }</g> }
-                        if has_values { { draw_values(row, size, right + values, values) } }
+                        if grid.has_values() { { draw_values(row, &grid) } }
                     </g>
                 }) }
                 // Between rows of servers, the cluster view draws the partition.
-                <g key="walls">if !in_rows { { draw_walls(&rows, size, room.width) } }</g>
+                <g key="walls">if !in_rows { { draw_walls(&rows, props.size, room.width) } }</g>
                 if extent.last == 0 && !extent.is_black_box {
-                    <text key="empty" class="log-empty" x={(left + 10.0).to_string()} y={(size.top(0) + size.cell / 2.0 + 5.0).to_string()}>{ say!("log-all-empty", invites).into_html() }</text>
+                    <text key="empty" class="log-empty" x={(columns.left + 10.0).to_string()} y={(size.top(0) + size.cell / 2.0 + 5.0).to_string()}>{ invitation }</text>
                 }
             </svg>
             if let Some(request) = request { <svg class="log-request" width={room.width.to_string()} height={room.height.to_string()}>{ request }</svg> }
@@ -174,13 +194,18 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     }
 }
 
-/// Draws the indexes above the columns, on the baseline `y`. Narrow columns show only every fifth.
+fn read_entry(cell: &Element) -> Option<SelectedItem> {
+    let server = cell.closest("[data-log]").ok()??.get_attribute("data-log")?.parse().ok()?;
+    Some(SelectedItem::Entry(server, Index(item_focus::read_number(cell, "data-index")?)))
+}
+
+/// Draws the indexes above the columns, on the baseline `y`.
 pub fn draw_indexes(columns: &LogColumnLayout, y: f64) -> Html {
-    let numbers = columns.all().filter_map(|(index, left, width)| {
-        let fits = width >= text_width::width(&index.to_string()) * 12.0 + 4.0 || index % 5 == 0;
-        fits.then(|| html! { <text key={index} x={(left + width / 2.0).to_string()} y={y.to_string()}>{ index }</text> })
-    });
-    html! { <g key="indexes" class="log-head" aria-hidden="true">{ for numbers }</g> }
+    draw_index_labels(label_indexes(columns, y, f64::MAX))
+}
+
+fn draw_index_labels(labels: Vec<Label>) -> Html {
+    html! { <g key="indexes" class="log-head" aria-hidden="true">{ for labels.into_iter().map(|it| row::draw_label(("", it))) }</g> }
 }
 
 /// Draws a line between the logs of two sides of a partition.
@@ -197,29 +222,28 @@ fn draw_cell_mark(columns: &LogColumnLayout, index: Index, size: LogRowSize) -> 
 }
 
 /// Draws a server's icon at the start of its row.
-fn draw_row_header(row: &LogRowView, size: LogRowSize, choose: &Callback<SelectedItem>) -> Html {
+fn draw_row_header(row: &LogRowView, grid: &GridLayout, choose: &Callback<SelectedItem>) -> Html {
     let id = row.id;
-    let radius = size.cell / 2.0;
+    let radius = grid.name_size / 2.0;
     let scale = radius / RADIUS;
-    let transform =
-        format!("{} scale({scale:.2})", SvgPoint { x: PADDING + radius, y: radius }.svg_transform());
+    let transform = format!(
+        "{} scale({scale:.2})",
+        SvgPoint { x: PADDING + radius, y: grid.size.cell / 2.0 }.svg_transform()
+    );
     html! {
         <g class={classes!("log-name", row.chosen.then_some("selected"))} {transform} font-size={format!("{:.0}", 13.0 / scale)}
             data-server={id.to_string()} aria-hidden="true" onclick={choose.reform(move |_: MouseEvent| SelectedItem::Server(id))}>
-            { server_shapes::disc(id.to_string(), row.up, row.leads, Classes::new()) }
+            { server_shapes::disc(id.to_string(), row.up, row.leads, radius, Classes::new()) }
         </g>
     }
 }
 
-/// Draws as many of a server's key-value pairs as fit beside its log, right-aligned at `right`.
-fn draw_values(row: &LogRowView, size: LogRowSize, right: f64, width: f64) -> Html {
-    let room = ((size.pitch - 6.0).min(size.cell + 14.0) / VALUE_LINE).max(1.0) as usize;
-    let lines = &row.values[..row.values.len().min(room)];
-    let top = (size.cell - lines.len() as f64 * VALUE_LINE) / 2.0 + 14.0;
-    let line = |(n, value): (usize, &String)| {
-        let more = if n + 1 == lines.len() && row.values.len() > room { " …" } else { "" };
-        let text = text_width::shortened(value, width / VALUE_LETTERS - text_width::width(more)) + more;
-        html! { <text x={right.to_string()} y={(top + n as f64 * VALUE_LINE).to_string()}>{ text }</text> }
-    };
-    html! { <g class="log-values" data-values={row.id.to_string()}>{ for lines.iter().enumerate().map(line) }</g> }
+fn draw_values(row: &LogRowView, grid: &GridLayout) -> Html {
+    let lines = grid.place_values(row).into_iter().map(|label| {
+        row::draw_label((
+            if label.tone == Tone::Soft { "soft" } else { "" },
+            Label { x: grid.values_right, ..label },
+        ))
+    });
+    html! { <g class="log-values" data-values={row.id.to_string()}>{ for lines }</g> }
 }

@@ -1,25 +1,30 @@
-//! The visualisations of a run: the cluster, the logs, the clients' requests, the term history and the
-//! space-time diagram.
+//! The visualisations of a run: the cluster, its four views, and the term history.
 
 mod area_layout;
-pub mod client_lanes;
+mod clients_view;
 pub mod cluster_and_logs;
 pub mod cluster_view;
+pub mod figure_view;
 pub mod geometry;
+pub mod inside;
+mod item_focus;
 pub mod lesson_display_settings;
 pub mod log_figure;
 pub mod logs;
 mod majority_count;
 pub mod majority_drawing;
+pub mod messages_view;
 mod selection_toolbar;
-pub mod space_time_diagram;
+mod shown_moment;
 pub mod term_history;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
-mod text_width;
 pub mod time_bar;
+mod view_card;
+mod view_layout;
 
 use crate::i18n::{LocalizedText, say};
+use crate::layout::text_width;
 use crate::raft::RoleName;
 
 /// Returns a role's selector in the message catalogue.

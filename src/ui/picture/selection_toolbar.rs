@@ -86,7 +86,9 @@ fn move_to_selection(row: &HtmlElement) -> Option<()> {
         .copied()
         .unwrap_or(corner);
 
-    let taken = rects(".server, .site-name, .repair, .packet, .mail, .cell, .client > g, .log-note");
+    let taken = rects(
+        ".server, .site-name, .repair, .packet, .mail, .cell, .client > g, .log-note, .view-title, .view-card",
+    );
     let at = choose_position((own.right - own.left, own.bottom - own.top), selected, stage, &taken)?;
     let scale = dom::scale_of(&picture);
     let (x, y) = ((at.left - stage.left) / scale, (at.top - stage.top) / scale);
@@ -95,9 +97,6 @@ fn move_to_selection(row: &HtmlElement) -> Option<()> {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct SelectionToolbarProps {
-    /// Whether the details panel is open. It has the same actions, so the keyboard and screen readers skip
-    /// the toolbar.
-    pub has_details: bool,
     /// Whether the toolbar may have a button that opens the details panel.
     pub offers_details: bool,
     /// Another layout moves the selection, so the toolbar has to render again and follow it.
@@ -110,16 +109,11 @@ pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
     let run_store = use_run_store();
     let page = use_page();
     let row = use_node_ref();
-    let has_details = props.has_details;
     // Render again after each change of the run, since the selected element may have moved.
     let view = use_view(|run_store| run_store.selected().map(|selected| (selected, run_store.revision())));
     let selected = view.map(|(selected, _)| selected);
 
-    let used = use_state_eq(|| None::<SelectedItem>);
-    use_effect_with((row.clone(), used.setter(), selected), move |(row, used, _)| {
-        used.set(None);
-        focus_if_chosen_by_key(row.cast().filter(|_| !has_details));
-    });
+    use_effect_with((row.clone(), selected), |(row, _)| _ = focus_if_chosen_by_key(row.cast()));
 
     let follow = clone!([row], move || _ = row.cast().and_then(|row| move_to_selection(&row)));
     use_effect(move || {
@@ -128,13 +122,11 @@ pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
         move || drop(again)
     });
 
-    let (kind, on) = match selected.filter(|_| page.partition.is_none() && *used != selected) {
+    let (kind, on) = match selected.filter(|_| page.partition.is_none()) {
         Some(SelectedItem::Server(id)) => (CommandTargetKind::Server, CommandTarget::Server(id)),
         Some(SelectedItem::Site(site)) => (CommandTargetKind::Site, CommandTarget::Site(site)),
         Some(SelectedItem::Message(name)) => (CommandTargetKind::Message, CommandTarget::Message(name)),
-        Some(SelectedItem::Entry(..)) if !has_details && props.offers_details => {
-            (CommandTargetKind::All, CommandTarget::All)
-        }
+        Some(SelectedItem::Entry(..)) if props.offers_details => (CommandTargetKind::All, CommandTarget::All),
         _ => return html! {},
     };
 
@@ -144,7 +136,7 @@ pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
         if event.detail() == 0 {
             dom::focus(dom::query(".stage :is(.server, .site-name).selected"));
         }
-        if has_details { used.set(selected) } else { run_store.select(None) }
+        run_store.select(None);
     };
     let details = move |event: MouseEvent| {
         event.stop_propagation();
@@ -154,19 +146,19 @@ pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
     let onmousedown = |event: MouseEvent| event.prevent_default();
 
     html! {
-        <div ref={row} class="beside-actions" role="toolbar" aria-label={say!("stage-actions").to_string()} aria-hidden={has_details.then_some("true")} {onclick} {onmousedown}>
+        <div ref={row} class="beside-actions" role="toolbar" aria-label={say!("stage-actions").to_string()} {onclick} {onmousedown}>
             { for commands::all().filter(|act| act.is_quick_action && act.target_kind == kind).map(|act| html! {
-                <CommandButton key={act.name} {act} {on} skips_tab={has_details} />
+                <CommandButton key={act.name} {act} {on} />
             }) }
-            if !has_details && props.offers_details && kind != CommandTargetKind::Site { <button key="details" type="button" class="button" data-do="details" onclick={details}>{ more.into_html() }</button> }
+            if props.offers_details && kind != CommandTargetKind::Site { <button key="details" type="button" class="button" data-do="details" onclick={details}>{ more.into_html() }</button> }
         </div>
     }
 }
 
-/// Moves the focus to the toolbar if the server or site was selected with the keyboard.
+/// Moves the focus to the toolbar if the server, site or entry was selected with the keyboard.
 fn focus_if_chosen_by_key(row: Option<Element>) -> Option<()> {
     let row = row?;
-    row.parent_element()?.query_selector(":is(.server, .site-name):focus-visible").ok()??;
+    row.parent_element()?.query_selector(":is(.server, .site-name, .cell):focus-visible").ok()??;
     dom::find::<HtmlElement>(&row, "button")?.focus().ok()
 }
 

@@ -12,7 +12,6 @@ mod source;
 mod thumbnail;
 mod view_model;
 
-pub use source::is_manual;
 pub use thumbnail::thumbnail;
 
 use crate::i18n::say;

@@ -69,7 +69,7 @@ impl PictureChecker {
     fn check(&mut self, run: &Run, starts: [u64; 2], focus: Option<ServerSet>, place: &str) {
         let layers = LessonDisplaySettings { focus, ..LessonDisplaySettings::default() };
         for (start, is_at_rest) in starts.into_iter().flat_map(|start| [(start, true), (start, false)]) {
-            if let Some(decision) = choose_decision(run, Some(start), is_at_rest, Some(&layers)) {
+            if let Some(decision) = choose_decision(run, Some(start), None, is_at_rest, Some(&layers)) {
                 assert!(self.is_true(run, &decision), "{place}: {decision:?} in {}", run.shorthand());
             }
         }
@@ -142,7 +142,8 @@ impl PictureChecker {
 
     fn check_marks(&mut self, run: &Run, place: &str) {
         let world = run.world();
-        let options = LogViewOptions { first: 1, last: u64::MAX, by_sides: false, detailed: false };
+        let options =
+            LogViewOptions { first: 1, last: u64::MAX, pinned: [None; 2], by_sides: false, detailed: false };
         for row in read_rows(run, &options, None, None).iter().filter(|row| !row.retired) {
             let own = node(run, row.id);
             if !row.up {

@@ -237,8 +237,9 @@ impl PageHandle {
         }
 
         let presents_explore = change == PageStateChange::Present(true) && !screen.is_embeddable();
-        if (change.needs_explore() || presents_explore) && *screen != ScreenRoute::Explore {
-            if change.is_about_the_run() {
+        let views_explore = matches!(change, PageStateChange::View(Some(_))) && !screen.is_embeddable();
+        if (change.needs_explore() || presents_explore || views_explore) && *screen != ScreenRoute::Explore {
+            if change.is_about_the_run() || views_explore {
                 self.continue_in_explore(RunAuthor::Page)
             } else {
                 self.show(ScreenRoute::Explore)

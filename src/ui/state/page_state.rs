@@ -61,13 +61,28 @@ pub enum ServerArrangement {
     Rows,
 }
 
-/// What the time bar can unfold into.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TimeView {
-    /// The timeline.
-    TermHistory,
-    /// The space-time diagram.
-    Diagram,
+/// What the picture's card shows of a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum RunView {
+    #[default]
+    Logs,
+    Messages,
+    Clients,
+    Inside,
+}
+
+impl RunView {
+    pub const ALL: [RunView; 4] = [RunView::Logs, RunView::Messages, RunView::Clients, RunView::Inside];
+
+    /// The view's name in the message catalogue and in the style sheets.
+    pub fn name(self) -> &'static str {
+        match self {
+            RunView::Logs => "logs",
+            RunView::Messages => "messages",
+            RunView::Clients => "clients",
+            RunView::Inside => "inside",
+        }
+    }
 }
 
 /// The open screen, dialog and tab, and the user's preferences.
@@ -95,10 +110,10 @@ pub struct PageState {
     pub tab_requests: u32,
     /// Counts requests for the console. Each one focuses its input.
     pub console_requests: u32,
-    /// Whether the timeline is open. The diagram covers it.
+    /// Whether the timeline is open.
     timeline_open: bool,
-    /// Whether the space-time diagram is open.
-    pub diagram_open: bool,
+    /// The view that the user has chosen. `None` shows the lesson's, or else the logs.
+    pub view: Option<RunView>,
     /// Whether single-key shortcuts are on.
     pub shortcuts: bool,
     pub theme: ColourTheme,
@@ -135,7 +150,7 @@ impl PageState {
             tab_requests: 0,
             console_requests: 0,
             timeline_open: storage.get("tape").as_deref() == Some("shown"),
-            diagram_open: false,
+            view: None,
             shortcuts: storage.get("shortcuts").as_deref() != Some("off"),
             theme: ColourTheme::from_name(storage.get("theme").as_deref()),
             language: PageLanguage::current(),
@@ -183,8 +198,8 @@ pub enum PageStateChange {
     Console,
     /// Unfolds or folds the timeline, also for the next visit.
     Timeline(bool),
-    /// Opens or closes the space-time diagram.
-    Diagram(bool),
+    /// Chooses a view, or leaves the choice to the lesson.
+    View(Option<RunView>),
     /// Switches single-key shortcuts.
     Shortcuts(bool),
     Theme(ColourTheme),
@@ -202,9 +217,7 @@ impl PageStateChange {
         match self {
             PageStateChange::Drawer(place) => place.tab != DrawerTab::Runs,
             PageStateChange::Console => true,
-            PageStateChange::Tools(opens)
-            | PageStateChange::Timeline(opens)
-            | PageStateChange::Diagram(opens) => opens,
+            PageStateChange::Tools(opens) | PageStateChange::Timeline(opens) => opens,
             _ => false,
         }
     }
@@ -220,10 +233,9 @@ impl PageStateChange {
 }
 
 impl PageState {
-    /// Returns what the time bar is unfolded into.
-    pub fn time_view(&self) -> Option<TimeView> {
-        let timeline = self.timeline_open && self.screen.shows_explore();
-        if self.diagram_open { Some(TimeView::Diagram) } else { timeline.then_some(TimeView::TermHistory) }
+    /// Whether the time bar is unfolded into the timeline.
+    pub fn shows_timeline(&self) -> bool {
+        self.timeline_open && self.screen.shows_explore()
     }
 
     /// Whether a shortcut is active on the open screen. `key` is spelled as in the list of shortcuts.
@@ -257,7 +269,7 @@ impl PageState {
         self.partition = None;
         self.open = None;
         self.details = false;
-        self.diagram_open = false;
+        self.view = None;
         self.arrangement = None;
         self.list = None;
         if self.layout == PageDisplayMode::Present && !screen.is_embeddable() {
@@ -310,9 +322,8 @@ impl PageState {
             PageStateChange::Timeline(open) => {
                 storage.set("tape", if open { "shown" } else { "hidden" });
                 self.timeline_open = open;
-                self.diagram_open = false;
             }
-            PageStateChange::Diagram(open) => self.diagram_open = open,
+            PageStateChange::View(view) => self.view = view,
             PageStateChange::Shortcuts(on) => {
                 storage.set("shortcuts", if on { "on" } else { "off" });
                 self.shortcuts = on;

@@ -83,7 +83,7 @@ history-picture-title = { $verdict ->
 }
 history-picture-part = The picture shows { $shown } of { $all } operations.
 history-picture-nobody = unknown
-history-picture-signs = Numbers: the order in which operations take effect. Dashed: never returned. Cross: has to come next but does not fit.
+history-picture-signs = Dots: an order in which the operations take effect. Open-ended: never answered. Red: no order explains this answer.
 
 # Runs for other programs: what they are called there, and what their formats cannot say.
 format-keys-left-out = Left out: { $keys }. A key is left out if the format cannot express one of its operations.

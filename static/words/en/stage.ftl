@@ -204,6 +204,8 @@ decision-request = { $kind } { $from } → { $to }
 decision-after = after index { $index }, term { $term }
 decision-waiting = on its way
 decision-count = { $have } of { $of }
+decision-votes = Votes that { $candidate } counted in term { $term }
+decision-copies = Copies counted to commit entry { $index } of term { $term }
 decision-half = { $half ->
     [old] old
    *[new] new
@@ -281,7 +283,7 @@ log-all-empty = { $invites ->
     [yes] No entries yet. Write a value below.
    *[no] No entries yet.
 }
-log-applied = Applied commands (the logs are unknown)
+log-applied = unknown: these are the applied commands
 log-key = filled = known committed
 log-key-grey = grey = committed; this server crashed
 log-values = Values

@@ -70,7 +70,7 @@ history-picture-title = { $verdict ->
 }
 history-picture-part = 显示了 { $shown } 个操作，共 { $all } 个。
 history-picture-nobody = 未知
-history-picture-signs = 数字：操作生效的顺序。虚线：从未返回。叉号：接下来必须是它，但它不符合。
+history-picture-signs = 圆点：操作生效的一种顺序。末端开口：从未得到回复。红色：没有顺序能解释这个回复。
 
 # 供其他程序使用的运行：其中的名称，以及各格式无法表达的内容。
 format-keys-left-out = 已省略：{ $keys }。该格式无法表达对这些键的某些操作。

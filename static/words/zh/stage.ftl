@@ -178,6 +178,8 @@ decision-request = { $kind } { $from } → { $to }
 decision-after = 在索引 { $index }、任期 { $term } 之后
 decision-waiting = 在途中
 decision-count = { $have } / { $of }
+decision-votes = { $candidate } 在任期 { $term } 计入的选票
+decision-copies = 提交任期 { $term } 的条目 { $index } 时计入的副本
 decision-half = { $half ->
     [old] 旧
    *[new] 新
@@ -243,7 +245,7 @@ log-all-empty = { $invites ->
     [yes] 还没有条目。请在下方写入一个值。
    *[no] 还没有条目。
 }
-log-applied = 已应用的命令（日志未知）
+log-applied = 未知：这里是已应用的命令
 log-key = 实心 = 已知已提交
 log-key-grey = 灰色 = 已提交；这台服务器崩溃过
 log-values = 值

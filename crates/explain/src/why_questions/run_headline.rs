@@ -54,6 +54,13 @@ impl RunHeadline {
         RunHeadline::new(&situation.said(run.world()).to_string(), question)
     }
 
+    /// Returns the event that the headline tells, unless it tells a condition.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn event(&self) -> Option<crate::sim::EventId> {
+        if let RunQuestion::Event(event) = self.question { Some(event) } else { None }
+    }
+
     /// Builds the caption for a violated property.
     #[must_use]
     pub fn of_violation(violation: &Violation) -> RunHeadline {

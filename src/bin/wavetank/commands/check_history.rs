@@ -18,7 +18,7 @@ use wavetank::check::linearizability::{
 use wavetank::i18n::say;
 use wavetank::import::history::{ImportedHistory, read_from};
 use wavetank::import::printable;
-use wavetank::layout::history::{picture, svg};
+use wavetank::layout::history::HistoryChart;
 
 #[derive(Args)]
 pub struct CheckHistoryArgs {
@@ -83,7 +83,7 @@ pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
     };
     print_beside(&words, &arguments.svg)?;
     if let Some(path) = &arguments.svg {
-        path.write_text(&svg(&picture(&history, &judgement)))?;
+        path.write_text(&HistoryChart::of_file(&history, &judgement).to_svg())?;
     }
 
     Ok(outcome)

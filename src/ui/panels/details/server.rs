@@ -1,19 +1,23 @@
-//! The details of a server: its Raft state, its links and its store, with buttons for faults and membership
+//! The details of a server: its inside, its timers and its links, with buttons for faults and membership
 //! changes.
 
 mod disk_speed_field;
 pub(super) mod source;
 
 use super::lines_html;
-use crate::i18n::{LocalizedTextArgument, say};
+use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::ui::commands::{self, CommandButton, CommandButtonLocation, CommandTarget};
 use crate::ui::panels::why_questions::{ServerIdProps, ServerQuestions};
+use crate::ui::picture::inside::ServerInside;
 use crate::ui::state::hooks::{use_run_store, use_view_of};
 use crate::ui::widgets::localized_html::IntoHtml;
 use disk_speed_field::DiskSpeedField;
 use source::PeerReplicationRow;
 use yew::prelude::*;
+
+/// The width of the narrowest sidebar's contents.
+const INSIDE_WIDTH: f64 = 296.0;
 
 /// Shows one server's state, and the commands that apply to it, such as *Crash*.
 #[component]
@@ -27,23 +31,12 @@ pub fn ServerDetails(props: &ServerIdProps) -> Html {
         <>
             { commands::button_group(say!("panel-server-acts", server = id), CommandButtonLocation::Server, CommandTarget::Server(id)) }
             <ServerQuestions {id} />
+            <ServerInside {id} width={INSIDE_WIDTH} />
             { lines_html(&facts.lines) }
 
-            if !facts.persistent.is_empty() {
-                <h3>{ say!("panel-server-kept").into_html() }</h3>
-                { lines_html(&facts.persistent) }
-            }
-            if !facts.volatile.is_empty() {
-                <h3>{ say!("panel-server-memory").into_html() }</h3>
-                { lines_html(&facts.volatile) }
-            }
             if !facts.peers.is_empty() {
                 <h3>{ say!("panel-peers", leads = facts.leads).into_html() }</h3>
                 { peer_table(id, &facts.peers, facts.leads) }
-            }
-            if !facts.store.is_empty() {
-                <h3>{ say!("panel-store").into_html() }</h3>
-                <dl class="lines">{ for facts.store.iter().map(|(key, value)| store_row(key, value)) }</dl>
             }
 
             <h3>{ say!("panel-server-more").into_html() }</h3>
@@ -61,15 +54,13 @@ pub fn ServerDetails(props: &ServerIdProps) -> Html {
     }
 }
 
-/// Draws the links to and from each peer and, for a leader, each peer's progress.
+/// Draws the links to and from each peer and, for a leader, how it replicates to each.
 fn peer_table(id: ServerId, peers: &[PeerReplicationRow], is_leader: bool) -> Html {
     html! {
         <table class="peers">
             <thead><tr>
                 <th scope="col">{ say!("panel-peer").into_html() }</th>
                 if is_leader {
-                    <th scope="col">{ "nextIndex" }</th>
-                    <th scope="col">{ "matchIndex" }</th>
                     <th scope="col">{ say!("panel-peer-mode").into_html() }</th>
                 }
                 <th scope="col">{ say!("panel-peer-to").into_html() }</th>
@@ -81,20 +72,11 @@ fn peer_table(id: ServerId, peers: &[PeerReplicationRow], is_leader: bool) -> Ht
 }
 
 fn peer_row(id: ServerId, peer: &PeerReplicationRow, is_leader: bool) -> Html {
-    let [next, matched, mode] = match &peer.progress {
-        Some((next, matched, mode)) => {
-            [LocalizedTextArgument::from(*next), LocalizedTextArgument::from(*matched), mode.clone().into()]
-        }
-        None => ["–"; 3].map(LocalizedTextArgument::from),
-    };
-
     html! {
         <tr key={peer.id.number()}>
             <th scope="row">{ peer.id.to_string() }</th>
             if is_leader {
-                <td>{ next.to_string() }</td>
-                <td>{ matched.to_string() }</td>
-                <td class="mode">{ mode.to_string() }</td>
+                <td class="mode">{ peer.mode.as_ref().map_or("–".into(), ToString::to_string) }</td>
             }
             { link_cell(id, peer.id, peer.cut_to) }
             { link_cell(peer.id, id, peer.cut_from) }
@@ -104,12 +86,6 @@ fn peer_row(id: ServerId, peer: &PeerReplicationRow, is_leader: bool) -> Html {
 
 fn link_cell(from: ServerId, to: ServerId, cut: bool) -> Html {
     html! { <td>{ format!("{} · ", say!("panel-link-state", cut)) }{ link_direction_buttons(from, to) }</td> }
-}
-
-/// Draws one key of the state machine. The empty key holds the value of `set` commands.
-fn store_row(key: &str, value: &str) -> Html {
-    let label = if key.is_empty() { say!("panel-store-register").into() } else { key.to_owned() };
-    html! { <div key={key}><dt>{ label }</dt><dd>{ value }</dd></div> }
 }
 
 /// Draws the buttons for the link from `from` to `to`.

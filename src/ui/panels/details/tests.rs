@@ -7,6 +7,7 @@ use crate::raft::ServerId;
 use crate::sim::ClientId;
 use crate::timeline::Run;
 use crate::ui::labels::{LabelledValue, content_lines};
+use crate::ui::picture::inside::source::read_inside;
 use crate::ui::state::setup::url_query;
 
 const READ: &str = r#"{"submit":{"op":{"get":{"key":"x"}},"mode":"readIndex"}}"#;
@@ -39,7 +40,8 @@ fn elect(run: &mut Run, server: &str, ms: u64) {
 
 fn server(run: &Run, number: u8) -> Vec<LabelledValue> {
     let facts = server_view_in(run, ServerId::new(number).unwrap()).unwrap();
-    [facts.lines, facts.persistent, facts.volatile].concat()
+    let inside = read_inside(run, ServerId::new(number).unwrap()).unwrap();
+    [facts.lines, inside.reads, inside.sessions].concat()
 }
 
 fn client(run: &Run) -> Vec<LabelledValue> {
@@ -89,7 +91,7 @@ fn the_details_follow_a_read_its_heartbeat_round_the_lease_and_a_followers_read_
     assert_lines(
         server(run, 1),
         &[
-            "Pending reads: 1 (heartbeat round 3 of 4 confirmed)",
+            "get x: readIndex 1; waits for a majority to confirm the leader",
             "Lease until: 428.58 ms",
             "CheckQuorum timer: expires at 478.58 ms",
         ],

@@ -4,7 +4,7 @@
 
 use super::message::RoundedMessageAngle;
 use super::message_canvas::MessageCanvas;
-use super::message_position::{MessagesAtPointer, pose};
+use super::message_position::{MessagesAtPointer, pose, resting_pose};
 use super::message_sprite_cache::MessageSprite;
 use super::source::{self, ProgressArcSubject};
 use super::view_model::{ClusterView, PacketView, elapsed_fraction};
@@ -150,7 +150,7 @@ impl ClusterAnimator {
         });
         let stationary = view.packets.iter().map(|packet| {
             let way = view.geometry.message_path(&view.positions, packet.name.from, packet.name.to);
-            (packet.clone(), pose(packet, way, packet.stopped_at.unwrap_or_default(), false).at.distance(at))
+            (packet.clone(), resting_pose(packet, way).at.distance(at))
         });
 
         let reach = 22.0 * view.geometry.message_scale();

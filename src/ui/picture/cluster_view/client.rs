@@ -2,12 +2,16 @@
 
 pub mod source;
 
+use super::label_layout::{LabelledCluster, TIMER_ROOM, draw_text};
+use super::label_space::{LabelSpace, PlacedText, Spot, centre_of};
+use super::server_labels::SMALL;
 use super::view_model::{ClientView, ClusterView};
 use crate::i18n::say;
+use crate::layout::figure::Rect;
 use crate::sim::{ClientId, Endpoint};
 use crate::ui::browser::hooks::clone;
-use crate::ui::picture::geometry::{LABEL_WIDTH, has_note};
-use crate::ui::picture::text_width::{self, shortened};
+use crate::ui::picture::geometry::{ClusterGeometry, LABEL_WIDTH, SvgPoint, has_note};
+use crate::ui::picture::text_width::shortened;
 use crate::ui::state::page_state::ServerArrangement;
 use yew::prelude::*;
 
@@ -15,11 +19,31 @@ use yew::prelude::*;
 const NOTE_WIDTH: f64 = 15.0;
 const REQUEST_WIDTH_MIN: f64 = 4.0;
 
-pub fn draw_clients(view: &ClusterView, on_client: &Callback<ClientId>) -> Html {
-    html! { <g class="clients">{ for view.clients.iter().map(|client| draw_client(view, client, on_client)) }</g> }
+pub fn name_client(id: ClientId, geometry: ClusterGeometry) -> String {
+    match id.local_server() {
+        Some(server) => say!("stage-local-client-name", server).into(),
+        None if geometry.arrangement == ServerArrangement::Ring => {
+            say!("stage-client-name", client = id).into()
+        }
+        None => id.to_string(),
+    }
 }
 
-fn draw_client(view: &ClusterView, client: &ClientView, on_client: &Callback<ClientId>) -> Html {
+pub fn draw_clients(
+    LabelledCluster { view, clients, .. }: &LabelledCluster,
+    on_client: &Callback<ClientId>,
+) -> Html {
+    let all =
+        view.clients.iter().zip(clients).map(|(client, placed)| draw_client(view, client, placed, on_client));
+    html! { <g class="clients">{ for all }</g> }
+}
+
+fn draw_client(
+    view: &ClusterView,
+    client: &ClientView,
+    (body, note): &(Rect, Option<PlacedText>),
+    on_client: &Callback<ClientId>,
+) -> Html {
     let id = client.id;
     let letters = view.geometry.font_size;
     let onclick = on_client.reform(move |_: MouseEvent| id);
@@ -35,17 +59,14 @@ fn draw_client(view: &ClusterView, client: &ClientView, on_client: &Callback<Cli
         None => say!("stage-client-idle").into(),
     };
     let in_ring = view.geometry.arrangement == ServerArrangement::Ring;
-    let (name, label): (String, String) = match id.local_server() {
-        Some(server) => {
-            (say!("stage-local-client-name", server).into(), say!("stage-local-client", server, says).into())
-        }
-        None => (
-            if in_ring { say!("stage-client-name", client = id).into() } else { id.to_string() },
-            say!("stage-client", client = id, leader = client.presumed_leader, says).into(),
-        ),
-    };
-    let half_width = (text_width::width(&name) * 0.47 + 0.7) * letters;
-    let half_height = 0.95 * letters;
+    let name = name_client(id, view.geometry);
+    let label = String::from(match id.local_server() {
+        Some(server) => say!("stage-local-client", server, says),
+        None => say!("stage-client", client = id, leader = client.presumed_leader, says),
+    });
+    let half_width = (body.right - body.left) / 2.0;
+    let half_height = (body.bottom - body.top) / 2.0;
+    let note_class = classes!("client-note", (client.is_stale || client.has_given_up).then_some("fault"));
     let number = |number: f64| format!("{number:.1}");
     let asked = view.geometry.link_path(
         &view.positions,
@@ -66,7 +87,7 @@ fn draw_client(view: &ClusterView, client: &ClientView, on_client: &Callback<Cli
                 <rect class="client-body" x={number(-half_width)} y={number(-half_height)} width={number(2.0 * half_width)} height={number(2.0 * half_height)} rx="7" />
                 <text class="client-name" y={number(0.33 * letters)}>{ name }</text>
                 if client.waits { { draw_timer(half_width + 12.0) } }
-                { draw_note(view, client, half_width) }
+                { note.as_ref().map(|note| draw_text(note, centre_of(*body), note_class)) }
             </g>
         </g>
     }
@@ -82,38 +103,37 @@ fn draw_timer(x: f64) -> Html {
     }
 }
 
-/// Draws a client's request, and how it stands.
-fn draw_note(view: &ClusterView, client: &ClientView, half_width: f64) -> Option<Html> {
+/// Places a client's request, and how it stands. `count` clients are drawn.
+pub fn place_note(
+    client: &ClientView,
+    count: usize,
+    body: Rect,
+    geometry: ClusterGeometry,
+    space: &mut LabelSpace,
+) -> Option<PlacedText> {
     let (request, outcome) = client.status.as_ref()?;
-    if !has_note(client.id, view.clients.len()) && !client.is_stale {
+    if !has_note(client.id, count) && !client.is_stale {
         return None;
     }
-    let class = classes!("client-note", (client.is_stale || client.has_given_up).then_some("fault"));
-    let request_width = (NOTE_WIDTH - text_width::width(outcome)).clamp(REQUEST_WIDTH_MIN, LABEL_WIDTH);
-    let line = format!("{} {outcome}", shortened(request, request_width));
-    if view.geometry.arrangement == ServerArrangement::Rows {
-        let x = half_width + if client.waits { 26.0 } else { 6.0 };
-        return Some(
-            html! { <text class={classes!(class, "beside")} x={format!("{x:.1}")} y="5">{ line }</text> },
-        );
-    }
 
-    // A note that would cross a partition line, or leave the view, takes two lines.
-    let letters = view.geometry.font_size;
-    let at = view.positions.position_of(Endpoint::Client(client.id));
-    let edges =
-        view.positions.partition_lines.iter().map(|wall| wall.from.x).chain([0.0, view.geometry.width]);
-    let room = edges
-        .map(|x| 2.0 * (x - at.x).abs() / letters)
-        .filter(|room| *room > 0.0)
-        .fold(f64::INFINITY, f64::min);
-    Some(html! {
-        <text {class} y={format!("{:.1}", 2.1 * letters)}>
-            if text_width::width(&line) <= room {
-                { line }
-            } else {
-                <tspan x="0">{ shortened(request, room) }{ " " }</tspan><tspan x="0" dy="1.15em">{ outcome }</tspan>
-            }
-        </text>
+    let centre = centre_of(body);
+    let below = Spot::Below(SvgPoint { y: body.bottom + 4.0, ..centre });
+    let right = Spot::RightOf(SvgPoint { x: body.right + TIMER_ROOM + 2.0, ..centre });
+    let above = Spot::Above(SvgPoint { y: body.top - 4.0, ..centre });
+    let left = Spot::LeftOf(SvgPoint { x: body.left - 6.0, ..centre });
+    let spots = if geometry.arrangement == ServerArrangement::Rows {
+        [right, below, above, left]
+    } else {
+        [below, above, right, left]
+    };
+
+    [NOTE_WIDTH, LABEL_WIDTH, REQUEST_WIDTH_MIN].into_iter().find_map(|most| {
+        let request = shortened(request, most);
+        let line = vec![format!("{request} {outcome}")];
+        let small = SMALL * geometry.font_size;
+        space.place_text(
+            &[(line.clone(), geometry.font_size), (line, small), (vec![request, outcome.clone()], small)],
+            &spots,
+        )
     })
 }

@@ -5,6 +5,7 @@ use super::server_shapes;
 use super::view_model::{MessageGlyph, MessageLabel, MessageShape};
 use crate::i18n::say;
 use crate::raft::Term;
+use crate::ui::picture::geometry::RADIUS;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
@@ -15,7 +16,7 @@ fn message(shape: MessageShape, label: MessageLabel) -> Html {
 }
 
 fn server(up: bool, leads: bool, look: &'static str) -> Html {
-    html! { <svg class="legend-icon" viewBox="-42 -42 84 84" aria-hidden="true">{ server_shapes::disc("S1".into(), up, leads, look.into()) }</svg> }
+    html! { <svg class="legend-icon" viewBox="-42 -42 84 84" aria-hidden="true">{ server_shapes::disc("S1".into(), up, leads, RADIUS, look.into()) }</svg> }
 }
 
 fn cell(look: &str, radius: u8) -> Html {

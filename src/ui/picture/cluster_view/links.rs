@@ -1,12 +1,9 @@
 //! Draws the network: links between servers, partition lines, and leadership transfers.
 
 use super::view_model::{ClusterView, NetworkLinkView};
-use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::sim::Endpoint;
-use crate::ui::picture::geometry::{BezierPath, CUT_MARK, ClusterGeometry, ClusterPositions};
-use crate::ui::state::page_state::ServerArrangement;
-use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::picture::geometry::{BezierPath, CUT_MARK, ClusterGeometry, ClusterPositions, SvgPoint};
 use yew::prelude::*;
 
 /// The fractions of a link at which a cut is marked.
@@ -28,18 +25,7 @@ pub fn NetworkLinks(props: &NetworkLinksProps) -> Html {
     html! {
         <g class="links">
             { for props.links.iter().map(|link| draw_link(props, link)) }
-            <g key="walls">{ for props.places.partition_lines.iter().map(|at| draw_wall(*at, props.geometry)) }</g>
-        </g>
-    }
-}
-
-fn draw_wall(at: BezierPath, geometry: ClusterGeometry) -> Html {
-    html! {
-        <g class="wall">
-            <path d={at.svg_path_data()} />
-            if geometry.arrangement == ServerArrangement::Ring {
-                <text transform={at.from.moved(0.0, -10.0).svg_transform()}>{ say!("stage-partition").into_html() }</text>
-            }
+            <g key="walls">{ for props.places.partition_lines.iter().map(|at| html! { <g class="wall"><path d={at.svg_path_data()} /></g> }) }</g>
         </g>
     }
 }
@@ -62,26 +48,40 @@ fn draw_link(props: &NetworkLinksProps, link: &NetworkLinkView) -> Html {
         <g key={name.clone()} class={classes!("link-group", link.selected.then_some("selected"))} data-link={name} {onclick}>
             <path class="link-hit" d={path.clone()} />
             <path class={classes!("link", state)} d={path} />
-            if link.cut_ab && !link.crosses_partition { { draw_cut_mark(way(link.a, link.b), place_cut_mark(props, link), link.cut_ba) } }
-            if link.cut_ba && !link.cut_ab { { draw_cut_mark(way(link.b, link.a), ONE_WAY_MARK, false) } }
+            { find_cut_mark(link, &props.links, &props.places, props.geometry).map(|(way, at)| draw_cut_mark(way, at, link.cut_ab && link.cut_ba)) }
         </g>
     }
 }
 
-/// Returns the fraction of the way from `a` to `b` at which its cut is marked.
-fn place_cut_mark(props: &NetworkLinksProps, link: &NetworkLinkView) -> f64 {
-    if !link.cut_ba {
-        return ONE_WAY_MARK;
-    }
-    if props.geometry.site_grid.is_none() {
-        return BOTH_WAYS_MARK;
-    }
+pub fn list_cut_marks(view: &ClusterView) -> impl Iterator<Item = SvgPoint> {
+    let marks =
+        view.links.iter().filter_map(|link| find_cut_mark(link, &view.links, &view.positions, view.geometry));
+    marks.map(|(way, fraction)| way.at(fraction))
+}
 
-    // Among sites, a link's middle may be beside a third server, so mark the end that has lost more links.
-    let count_cuts = |id| props.links.iter().filter(|it| it.cut_ab && (it.a == id || it.b == id)).count();
-    let length = props.places.servers[link.a.slot()].distance(props.places.servers[link.b.slot()]);
-    let near = (props.geometry.server_radius() + CUT_MARK) / length;
-    if count_cuts(link.a) >= count_cuts(link.b) { near } else { 1.0 - near }
+/// Returns a link's path in the direction that is cut, and the fraction of it at which that is marked.
+fn find_cut_mark(
+    link: &NetworkLinkView,
+    links: &[NetworkLinkView],
+    places: &ClusterPositions,
+    geometry: ClusterGeometry,
+) -> Option<(BezierPath, f64)> {
+    let way = |from, to| geometry.link_path(places, Endpoint::Server(from), Endpoint::Server(to));
+    let fraction = match (link.cut_ab, link.cut_ba) {
+        (false, true) => return Some((way(link.b, link.a), ONE_WAY_MARK)),
+        (false, false) => return None,
+        _ if link.crosses_partition => return None,
+        (true, false) => ONE_WAY_MARK,
+        _ if geometry.site_grid.is_none() => BOTH_WAYS_MARK,
+        // Among sites, a link's middle may be beside a third server, so mark the end that has lost more links.
+        _ => {
+            let count_cuts = |id| links.iter().filter(|it| it.cut_ab && (it.a == id || it.b == id)).count();
+            let length = places.servers[link.a.slot()].distance(places.servers[link.b.slot()]);
+            let near = (geometry.server_radius() + CUT_MARK) / length;
+            if count_cuts(link.a) >= count_cuts(link.b) { near } else { 1.0 - near }
+        }
+    };
+    Some((way(link.a, link.b), fraction))
 }
 
 /// A ✕ on a cut link. If only one direction is cut, an arrow shows which.

@@ -4,7 +4,7 @@
 use super::view_model::{MessageGlyph, MessageLabel, MessageShape};
 use crate::i18n::say;
 use crate::ui::labels::term_class;
-use crate::ui::picture::geometry::BezierPath;
+use crate::ui::picture::geometry::{BezierPath, SvgPoint};
 use crate::ui::picture::text_width;
 use std::f64::consts::TAU;
 use yew::prelude::*;
@@ -14,7 +14,7 @@ pub const BASELINE: f64 = 4.5;
 /// The label's font size. It must match the style sheet.
 const FONT_SIZE: f64 = 13.0;
 /// Half the height of the box around the label.
-const HALF_HEIGHT: f64 = 12.0;
+pub const HALF_HEIGHT: f64 = 12.0;
 /// The length of the tail.
 const TAIL: f64 = 18.0;
 
@@ -57,6 +57,8 @@ pub struct MessageDrawing {
     pub parts: Vec<MessageDrawingPart>,
     /// The maximum distance of any part from the origin.
     pub radius: f64,
+    /// The tip of the arrowhead.
+    pub tip: SvgPoint,
 }
 
 impl MessageDrawing {
@@ -87,7 +89,11 @@ impl MessageDrawing {
 
         let words: String = match &glyph.label {
             MessageLabel::None => {
-                return MessageDrawing { parts: vec![part("glyph", triangle(-5.0, 7.0, 5.0))], radius: 10.0 };
+                return MessageDrawing {
+                    parts: vec![part("glyph", triangle(-5.0, 7.0, 5.0))],
+                    radius: 10.0,
+                    tip: SvgPoint { x: 7.0 * dx, y: 7.0 * dy },
+                };
             }
             MessageLabel::Word(kind) => say!("stage-message-word", kind = *kind).into(),
             MessageLabel::Text(text) => text.to_string(),
@@ -101,7 +107,11 @@ impl MessageDrawing {
             part("glyph", SvgPathOrText::Path(rounded_box(half_width, radius))),
             part("glyph-letter", SvgPathOrText::Text(words)),
         ];
-        MessageDrawing { parts, radius: half_width + TAIL + 2.0 }
+        MessageDrawing {
+            parts,
+            radius: half_width + TAIL + 2.0,
+            tip: SvgPoint { x: (edge + 12.0) * dx, y: (edge + 12.0) * dy },
+        }
     }
 
     /// Returns half the width of the box around the label.

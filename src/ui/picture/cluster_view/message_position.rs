@@ -40,6 +40,12 @@ pub fn pose(packet: &PacketView, way: BezierPath, part: f64, steps: bool) -> Mes
     MessagePose { at, scale: 1.0 - 0.55 * fallen, opacity: 1.0 - 0.95 * fallen }
 }
 
+/// Returns the pose of a stationary message.
+pub fn resting_pose(packet: &PacketView, way: BezierPath) -> MessagePose {
+    let pose = pose(packet, way, packet.stopped_at.unwrap_or_default(), false);
+    MessagePose { at: pose.at.moved(packet.shift.x, packet.shift.y), ..pose }
+}
+
 /// The messages under the pointer, each with its distance from it.
 #[derive(Default)]
 pub struct MessagesAtPointer(pub Vec<(PacketView, f64)>);
@@ -71,6 +77,7 @@ mod tests {
             glyph: MessageGlyph { shape: MessageShape::Heartbeat, label: MessageLabel::None, term: None },
             arrives_us: 1000,
             stopped_at: None,
+            shift: SvgPoint::default(),
             held: false,
             will_be_lost: doomed,
             wall: None,

@@ -1,20 +1,22 @@
 //! The cluster view: servers in a ring or in rows, their clients, and the messages between them.
 
 mod animation;
-mod avoid_overlap;
 pub(super) mod client;
 mod drag_to_partition;
 pub(super) mod inbox;
+pub mod label_layout;
+mod label_space;
 pub mod legend;
 mod links;
 mod message;
 mod message_canvas;
-mod message_position;
+pub(super) mod message_position;
 mod message_sprite_cache;
 mod repair_buttons;
 pub mod server;
+mod server_labels;
 pub mod server_shapes;
-mod sites;
+pub(super) mod sites;
 pub mod source;
 pub mod view_model;
 
@@ -35,6 +37,7 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use animation::ClusterAnimator;
 use drag_to_partition::ServerDrag;
 use inbox::Inboxes;
+use label_layout::{LabelledCluster, Surroundings, draw_text};
 use links::NetworkLinks;
 use message::{MessageDrawing, RoundedMessageAngle};
 use server::ServerGlyph;
@@ -55,6 +58,8 @@ pub struct ClusterPanelProps {
     pub detailed: bool,
     #[prop_or_default]
     pub layers: Option<Rc<LessonDisplaySettings>>,
+    #[prop_or_default]
+    pub surroundings: Surroundings,
 }
 
 /// Draws the cluster, and lets the user select servers, links and messages, or drag servers into a partition.
@@ -65,6 +70,18 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
     let view = use_view_of(run_store.clone(), props.clone(), source::read_cluster);
     let geometry = view.geometry;
     let room = props.layout.size;
+    // A lesson has its own tools, and inboxes take the buttons' room.
+    let offers_repairs = props.layers.is_none()
+        && !geometry.has_inboxes
+        && page.layout != PageDisplayMode::Embed
+        && page.partition.is_none();
+    let labelled = use_memo(
+        (view, props.surroundings.clone(), offers_repairs, page.language),
+        |(view, surroundings, ..)| {
+            LabelledCluster::new(ClusterView::clone(view), surroundings, room.width, offers_repairs)
+        },
+    );
+    let view = Rc::clone(&labelled.view);
     let painter = use_mut_ref(ClusterAnimator::default);
     let drag = use_state(|| None::<ServerDrag>);
 
@@ -160,11 +177,6 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
 
     let moving = (*drag).filter(ServerDrag::is_drag);
     let hint = hint(&view, moving.as_ref(), page.partition);
-    // A lesson has its own tools, and inboxes take the buttons' room.
-    let offers_repairs = props.layers.is_none()
-        && !geometry.has_inboxes
-        && page.layout != PageDisplayMode::Embed
-        && page.partition.is_none();
     let hidden =
         geometry.focus.map(|focus| ServerSet::first(geometry.servers).minus(focus)).unwrap_or_default();
     let classes = classes!(
@@ -181,11 +193,12 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
                 { sites::draw_frames(&view, &on_site) }
                 <NetworkLinks links={view.links.clone()} places={view.positions.clone()} {geometry} {on_link} />
                 { sites::draw_names(&view, &on_site) }
-                { client::draw_clients(&view, &on_client) }
+                <g class="wall-labels">{ for labelled.wall_labels.iter().map(|it| draw_text(it, SvgPoint::default(), classes!("fault"))) }</g>
+                { client::draw_clients(&labelled, &on_client) }
                 { links::draw_transfers(&view) }
                 <g class="servers">
-                    { for view.servers.iter().map(|server| html! {
-                        <ServerGlyph key={server.id.number()} server={server.clone()} {geometry}
+                    { for view.servers.iter().zip(&labelled.servers).map(|(server, labels)| html! {
+                        <ServerGlyph key={server.id.number()} server={server.clone()} labels={labels.clone()} {geometry}
                             dragged={moving.filter(|drag| drag.id == server.id).map(|drag| drag.at)}
                             side={page.partition.map(|set| if set.contains(server.id) { 'B' } else { 'A' })}
                             places={view.positions.servers.clone()} on_down={on_down.clone()} on_choose={choose.clone()} />
@@ -195,7 +208,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
                     <PacketGlyph key={packet_key(packet.name)} packet={packet.clone()} scale={geometry.message_scale()} run_store={run_store.clone()} on_packet={on_packet.clone()}
                         way={geometry.message_path(&view.positions, packet.name.from, packet.name.to)} />
                 }) }</g>
-                if offers_repairs { { repair_buttons::draw_repairs(&view, &run_store) } }
+                if offers_repairs { { repair_buttons::draw_repairs(&labelled.repairs, &run_store) } }
                 <g class="samples" display="none"></g>
             </svg>
             <canvas class="flying" aria-hidden="true"></canvas>
@@ -243,11 +256,8 @@ struct PacketGlyphProps {
 #[component]
 fn PacketGlyph(props: &PacketGlyphProps) -> Html {
     let PacketGlyphProps { packet, way, run_store, on_packet, .. } = props;
-    let message_position::MessagePose { at, scale, opacity } =
-        message_position::pose(packet, *way, packet.stopped_at.unwrap_or_default(), false);
+    let message_position::MessagePose { at, scale, opacity } = message_position::resting_pose(packet, *way);
     let picture = MessageDrawing::new(&packet.glyph, RoundedMessageAngle::of(*way));
-    // Keep a long label from crossing the view's left edge.
-    let at = SvgPoint { x: at.x.max(picture.half_width() * props.scale), ..at };
 
     let name = packet.name;
     // Handle only a screen reader's clicks, which have no position. The cluster view handles all others.

@@ -1,7 +1,9 @@
 //! The buttons that repair what is broken, in its place: *Restart* at a crashed server, and *Heal* at a partition.
 
+use super::label_space::{LabelSpace, Spot, centre_of, list_nearby};
 use super::view_model::{ClusterView, ServerView};
 use crate::i18n::{LocalizedText, say};
+use crate::layout::figure::Rect;
 use crate::sim::Action;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
@@ -18,32 +20,59 @@ const HEIGHT: f64 = 1.8;
 const PADDING: f64 = 1.0;
 const RESTART_SIGN: &str = "↻";
 
-pub fn draw_repairs(view: &ClusterView, run_store: &RunStore) -> Html {
-    let geometry = view.geometry;
-    let restarts =
-        view.servers.iter().filter(|server| server.member != MembershipStatus::Retired).filter_map(
-            |server| {
-                let (label, action) = match (server.up, server.paused) {
-                    (false, _) => (say!("act-restart"), Action::Restart { server: server.id }),
-                    (true, true) => (say!("act-resume-server"), Action::Resume { server: server.id }),
-                    (true, false) => return None,
-                };
-                let spoken = say!("palette-act-on", act = label.clone(), server = server.id);
-                // Beside small servers there is room only for a sign.
-                let label = if geometry.labels() == ServerLabelPlacement::Corner {
-                    RESTART_SIGN.into()
-                } else {
-                    label.to_string()
-                };
-                let at = place_at_server(server, geometry, width_of(&label, geometry));
-                Some(draw_button(run_store, geometry, at, (label, spoken), action))
-            },
-        );
+/// A button that has got its room.
+pub struct Repair {
+    pub area: Rect,
+    label: String,
+    spoken: LocalizedText,
+    action: Action,
+}
 
-    let heal = place_heal_button(view).map(|at| {
-        draw_button(run_store, geometry, at, (say!("act-heal").into(), say!("stage-heal")), Action::Heal)
+pub fn place_repairs(view: &ClusterView, space: &mut LabelSpace) -> Vec<Repair> {
+    let geometry = view.geometry;
+    let letters = geometry.font_size;
+    let mut place = |label: String, spots: &mut dyn Iterator<Item = Spot>| {
+        let height = match geometry.arrangement {
+            ServerArrangement::Ring => HEIGHT * letters,
+            ServerArrangement::Rows => (HEIGHT * letters).min(geometry.rows.pitch - 1.0),
+        };
+        Some((space.take((text_width::width(&label) + PADDING).max(HEIGHT) * letters, height, spots)?, label))
+    };
+
+    let mut repairs = Vec::new();
+    for server in view.servers.iter().filter(|server| server.member != MembershipStatus::Retired) {
+        let (label, action) = match (server.up, server.paused) {
+            (false, _) => (say!("act-restart"), Action::Restart { server: server.id }),
+            (true, true) => (say!("act-resume-server"), Action::Resume { server: server.id }),
+            (true, false) => continue,
+        };
+        let spoken = say!("palette-act-on", act = label.clone(), server = server.id);
+        // Beside small servers there is room only for a sign.
+        let word = (geometry.labels() != ServerLabelPlacement::Corner).then(|| label.to_string());
+        let placed = word
+            .into_iter()
+            .chain([RESTART_SIGN.into()])
+            .find_map(|label| place(label, &mut list_spots(server, geometry)));
+        repairs.extend(placed.map(|(area, label)| Repair { area, label, spoken, action }));
+    }
+
+    let heal = place_heal_button(view).and_then(|at| {
+        place(say!("act-heal").into(), &mut list_nearby(at, 0.5 * letters, 6).map(Spot::Centre))
     });
-    html! { <g class="repairs">{ for restarts.chain(heal) }</g> }
+    repairs.extend(heal.map(|(area, label)| Repair {
+        area,
+        label,
+        spoken: say!("stage-heal"),
+        action: Action::Heal,
+    }));
+    repairs
+}
+
+fn list_spots(server: &ServerView, geometry: ClusterGeometry) -> impl Iterator<Item = Spot> {
+    let gap = geometry.server_radius() + 3.0;
+    let at = |x, y| server.place.moved(x, y);
+    let spots = [Spot::Above(at(0.0, -gap)), Spot::LeftOf(at(-gap, 0.0)), Spot::RightOf(at(gap, 0.0))];
+    spots.into_iter().skip(usize::from(geometry.arrangement == ServerArrangement::Rows))
 }
 
 fn place_heal_button(view: &ClusterView) -> Option<SvgPoint> {
@@ -57,30 +86,15 @@ fn place_heal_button(view: &ClusterView) -> Option<SvgPoint> {
     })
 }
 
-fn width_of(label: &str, geometry: ClusterGeometry) -> f64 {
-    (text_width::width(label) + PADDING).max(HEIGHT) * geometry.font_size
+pub fn draw_repairs(repairs: &[Repair], run_store: &RunStore) -> Html {
+    html! { <g class="repairs">{ for repairs.iter().map(|repair| draw_button(run_store, repair)) }</g> }
 }
 
-/// Returns the centre of a server's button: above it in a ring, and before it in a row.
-fn place_at_server(server: &ServerView, geometry: ClusterGeometry, width: f64) -> SvgPoint {
-    let gap = geometry.server_radius() + 3.0;
-    match geometry.arrangement {
-        ServerArrangement::Ring => server.place.moved(0.0, -gap - HEIGHT / 2.0 * geometry.font_size),
-        ServerArrangement::Rows => server.place.moved(-gap - width / 2.0, 0.0),
-    }
-}
-
-fn draw_button(
-    run_store: &RunStore,
-    geometry: ClusterGeometry,
-    at: SvgPoint,
-    (label, spoken): (String, LocalizedText),
-    action: Action,
-) -> Html {
-    let (width, height) = (width_of(&label, geometry), HEIGHT * geometry.font_size);
-    let inside =
-        |centre: f64, size: f64, room: f64| centre.min(room - size / 2.0 - 1.0).max(size / 2.0 + 1.0);
-    let at = SvgPoint { x: inside(at.x, width, geometry.width), y: inside(at.y, height, geometry.height) };
+fn draw_button(run_store: &RunStore, Repair { area, label, spoken, action }: &Repair) -> Html {
+    let at = centre_of(*area);
+    // The outline lies within the button's room.
+    let width = area.right - area.left - 1.0;
+    let height = area.bottom - area.top - 1.0;
 
     // The button goes away once it is pressed, so a server takes over the focus.
     let successor = match action {
@@ -89,7 +103,7 @@ fn draw_button(
         }
         _ => ".stage .server".into(),
     };
-    let repair = Callback::from(clone!([run_store], move |event: Event| {
+    let repair = Callback::from(clone!([run_store, action], move |event: Event| {
         // The cluster view would select a message that passes behind the button.
         event.stop_propagation();
         commands::dispatch_action(&run_store, action.clone());

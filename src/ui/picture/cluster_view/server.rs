@@ -1,26 +1,25 @@
 //! Draws one server in the cluster view, with its labels, timer and disk.
 
+use super::label_layout::draw_text;
+use super::label_space::PlacedText;
 use super::message::{MessageDrawing, RoundedMessageAngle};
+use super::server_labels::ServerLabels;
 use super::server_shapes;
 use super::view_model::{ServerView, UnsentMessageView};
-use crate::i18n::{LocalizedText, say};
+use crate::i18n::say;
 use crate::raft::{RoleName, ServerId};
 use crate::ui::browser::hooks::clone;
 use crate::ui::labels;
-use crate::ui::picture::geometry::{
-    BADGED_RADIUS_MIN, BezierPath, ClusterGeometry, RADIUS, ServerLabelPlacement, SvgPoint,
-};
-use crate::ui::picture::{describe_side, join_clauses, role_key, text_width};
+use crate::ui::picture::geometry::{BezierPath, ClusterGeometry, RADIUS, ServerLabelPlacement, SvgPoint};
+use crate::ui::picture::{describe_side, join_clauses, role_key};
 use crate::ui::state::run_store::membership::MembershipStatus;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
-/// The height of a row with room for role, term and remark, in CSS pixels.
-const THREE_LINES: f64 = 58.0;
-
 #[derive(Clone, PartialEq, Properties)]
 pub struct ServerGlyphProps {
     pub server: ServerView,
+    pub labels: ServerLabels,
     pub geometry: ClusterGeometry,
     /// The server's position while the user drags it.
     #[prop_or_default]
@@ -39,7 +38,7 @@ pub struct ServerGlyphProps {
 /// One server in the cluster view.
 #[component]
 pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
-    let ServerGlyphProps { server, geometry, dragged, side, places, on_down, on_choose } = props;
+    let ServerGlyphProps { server, labels, geometry, dragged, side, places, on_down, on_choose } = props;
     let id = server.id;
     let at = dragged.unwrap_or(server.place);
     let radius = geometry.server_radius();
@@ -81,7 +80,7 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
             if server.in_violation { { draw_violation_mark(radius) } }
             // Text keeps its size on a smaller server.
             <g transform={format!("scale({scale:.3})")} font-size={format!("{:.3}em", 1.0 / scale.min(1.0))}>
-                { server_shapes::body(server) }
+                { server_shapes::body(server, geometry.radius_on_screen()) }
                 // The timer's progress is animated separately, in each frame.
                 if server.election {
                     <circle class="arc arc-election" r="36" pathLength="100" stroke-dasharray="100 100" transform="rotate(-90)" />
@@ -89,8 +88,9 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
                 if server.writes > 0 { { draw_disk(server.writes - 1) } }
                 if server.inbox > 0 { { draw_queue(server.inbox) } }
             </g>
-            { draw_labels(server, *geometry) }
-            if let Some(value) = &server.value { { draw_value(value, radius) } }
+            // The gap between the server and its labels takes clicks too.
+            if geometry.labels() == ServerLabelPlacement::Beside { <rect x={format!("{radius:.0}")} y="-18" width="24" height="36" fill="transparent" /> }
+            { draw_labels(server, labels) }
             { for server.waiting.iter().enumerate().map(|(n, waiting)| draw_waiting_message(server, n, waiting, places, radius)) }
             if let Some(side) = side { { draw_side(*side, radius) } }
         </g>
@@ -117,10 +117,6 @@ fn draw_queue(count: usize) -> Html {
     }
 }
 
-fn draw_value(value: &str, radius: f64) -> Html {
-    html! { <text class="server-value beside" x={format!("{:.0}", radius + 14.0)} y="9">{ value }</text> }
-}
-
 fn draw_side(side: char, radius: f64) -> Html {
     html! {
         <g class={classes!("side", (side == 'B').then_some("b"))} transform={format!("translate({:.0} {:.0})", radius * 0.85, -radius * 0.85)}>
@@ -130,113 +126,24 @@ fn draw_side(side: char, radius: f64) -> Html {
     }
 }
 
-fn draw_short_vote(vote: ServerId, radius: f64) -> Html {
-    html! { <text class="server-vote" y={format!("{:.0}", -radius - 3.0)}>{ say!("stage-voted-short", vote).into_html() }</text> }
-}
-
-/// Draws a server's term, role and remark.
-fn draw_labels(server: &ServerView, geometry: ClusterGeometry) -> Html {
-    let radius = geometry.server_radius();
-    let letters = geometry.font_size;
-    let term = server.term.filter(|_| server.member != MembershipStatus::Retired);
-    let badge = |at: SvgPoint, text: String, left: f64| {
-        let width = (text_width::width(&text) * 0.9 + 0.9).max(1.4) * letters;
-        html! {
-            <g class={classes!("term-badge", term.map(labels::term_class))} transform={at.moved(width * left, 0.0).svg_transform()}>
-                <rect x={format!("{:.1}", -width / 2.0)} y={format!("{:.1}", -0.7 * letters)} width={format!("{width:.1}")}
-                    height={format!("{:.1}", 1.4 * letters)} rx={format!("{:.1}", 0.7 * letters)} />
-                <text y={format!("{:.1}", 0.32 * letters)}>{ text }</text>
-            </g>
-        }
-    };
-    let named = |at: SvgPoint, left| term.map(|term| badge(at, say!("stage-term", term).into(), left));
-
-    let role =
-        classes!("server-name", (server.up && server.role == Some(RoleName::Leader)).then_some("leads"));
-    let remark = status_remark(server);
-    let corner = match radius < BADGED_RADIUS_MIN {
-        true => SvgPoint { x: radius + 0.6 * letters, y: 0.0 },
-        false => SvgPoint { x: radius * 0.8, y: radius * 0.8 },
-    };
-    match geometry.labels() {
-        ServerLabelPlacement::Corner => html! {
-            <>
-                { for term.map(|term| badge(corner, term.to_string(), 0.0)) }
-                if let Some(vote) = server.voted_for.filter(|_| geometry.rows.pitch >= 2.0 * radius + 16.0) {
-                    { draw_short_vote(vote, radius) }
-                }
-            </>
-        },
-        ServerLabelPlacement::Beside => {
-            // A low row has two lines. The remark replaces a role that the server's shape shows too.
-            let has_three_lines = geometry.rows.pitch >= THREE_LINES;
-            let remark = remark.filter(|_| has_three_lines || server.up && !server.paused);
-            let x = format!("{:.0}", radius + 12.0);
-            html! {
-                <>
-                    // The gap between the server and its labels takes clicks too.
-                    <rect x={format!("{radius:.0}")} y="-18" width="24" height="36" fill="transparent" />
-                    if has_three_lines || remark.is_none() {
-                        <text class={classes!(role, "beside")} x={x.clone()} y="-6">{ role_text(server).into_html() }</text>
-                    }
-                    { for named(SvgPoint { x: radius + 10.0, y: 11.0 }, 0.5) }
-                    if let Some(remark) = remark {
-                        <text class="server-remark beside" {x} y={if has_three_lines { "36" } else { "-6" }}>{ remark }</text>
-                    }
-                </>
-            }
-        }
-        ServerLabelPlacement::Below => html! {
-            <>
-                { for named(SvgPoint { x: 0.0, y: radius + 5.0 + 0.7 * letters }, 0.0) }
-                // Followers get no role label, so that the other roles stand out.
-                if role_text(server) != say!("stage-role", role = "follower") {
-                    <text class={role} y={format!("{:.0}", radius + 6.0 + 2.4 * letters)}>{ role_text(server).into_html() }</text>
-                }
-                { draw_remark(server, geometry) }
-            </>
-        },
-    }
-}
-
-/// Returns a remark on a server's faulty disk or clock, or else on its membership, or else on its vote.
-fn status_remark(server: &ServerView) -> Option<String> {
-    let is_outsider =
-        server.member == MembershipStatus::Outside && server.up && server.role != Some(RoleName::Follower);
-    let fault = server.machine_fault.map(|oddity| say!("stage-oddity", oddity).into());
-    fault
-        .or(is_outsider.then(|| say!("stage-role", role = "outside").into()))
-        .or(server.configuration.as_ref().map(labels::configuration_text))
-        .or(server.voted_for.map(|vote| say!("stage-voted", vote).into()))
-}
-
-/// Draws the remark above a server in the ring, shifted sideways if needed to stay inside the view.
-fn draw_remark(server: &ServerView, geometry: ClusterGeometry) -> Html {
-    // A site's frame is too narrow for this remark, which the caption makes too.
-    let minority = server.reaches.filter(|_| geometry.site_grid.is_none());
-    let reaches = minority.map(|it| say!("stage-reaches", have = it.have, of = it.of, needs = it.needs()));
-    let Some(line) = reaches.map(String::from).or_else(|| status_remark(server)) else { return html! {} };
-
-    let half = text_width::width(&line) * geometry.font_size * 0.47 + 4.0;
-    let x = server.place.x.max(half).min(geometry.width - half) - server.place.x;
-    let y = if server.votes.is_empty() { "-46" } else { "-58" };
-    let is_fault = minority.is_some() || server.machine_fault.is_some();
-    html! { <text class={classes!("server-remark", is_fault.then_some("fault"))} x={format!("{x:.0}")} {y}>{ line }</text> }
-}
-
-/// Returns the label for a server's role, or for a state such as crashed or paused.
-fn role_text(server: &ServerView) -> LocalizedText {
-    let role = match (server.member, server.role) {
-        (MembershipStatus::Retired, _) => "retired",
-        _ if !server.up => "crashed",
-        _ if server.paused => "paused",
-        (MembershipStatus::Outside, Some(RoleName::Follower)) => "outside",
-        (MembershipStatus::Learner, Some(RoleName::Follower)) => "learner",
-        (_, role) => role.map_or("unknown", role_key),
-    };
-    match server.transfer_target {
-        Some(to) if role == "leader" => say!("stage-handing", to),
-        _ => say!("stage-role", role),
+fn draw_labels(server: &ServerView, labels: &ServerLabels) -> Html {
+    let draw =
+        |text: &Option<PlacedText>, class| text.as_ref().map(|text| draw_text(text, server.place, class));
+    let leads = server.up && server.role == Some(RoleName::Leader);
+    let is_fault = server.reaches.is_some() || server.machine_fault.is_some();
+    let badge = labels.term.as_ref().map(|PlacedText { area, .. }| {
+        let height = area.bottom - area.top;
+        let numbers = [area.left - server.place.x, area.top - server.place.y, area.right - area.left, height, height / 2.0];
+        let [x, y, width, height, rx] = numbers.map(|number| format!("{number:.1}"));
+        html! { <g class={classes!("term-badge", server.term.map(labels::term_class))}><rect {x} {y} {width} {height} {rx} />{ draw(&labels.term, Classes::new()) }</g> }
+    });
+    html! {
+        <>
+            { badge }
+            { draw(&labels.role, classes!("server-name", leads.then_some("leads"))) }
+            { draw(&labels.remark, classes!("server-remark", is_fault.then_some("fault"))) }
+            { draw(&labels.value, classes!("server-value")) }
+        </>
     }
 }
 

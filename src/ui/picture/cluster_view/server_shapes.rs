@@ -9,22 +9,29 @@ use crate::ui::state::run_store::membership::MembershipStatus;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
+/// The least radius on the screen for a crown, and for a whole name, in CSS pixels.
+const CROWNED_RADIUS_MIN: f64 = 15.0;
+const NAMED_RADIUS_MIN: f64 = 12.0;
+
 /// Draws a server's disc and name around the origin. `look` holds additional CSS classes.
-pub fn disc(name: String, up: bool, leads: bool, look: Classes) -> Html {
+pub fn disc(name: String, up: bool, leads: bool, radius: f64, look: Classes) -> Html {
     let state = if leads { Some("leads") } else { (!up).then_some("down") };
+    // A small disc has no room for a crown, and a tiny one only for the server's number.
+    let has_crown = leads && radius >= CROWNED_RADIUS_MIN;
+    let name = if radius < NAMED_RADIUS_MIN { name.trim_start_matches('S').to_owned() } else { name };
     let long = (name.chars().count() > 3).then_some("long");
     html! {
         <>
             <circle class={classes!("body", state, look)} r="36" />
             if !up { <path class="cross" d="M-25 25 25-25" /> }
-            if leads { <path class="crown" d="M-11-9-13-23l7 6 6-9 6 9 7-6-2 14z" /> }
-            <text class={classes!("body-letter", state, long)} y={if leads { "16" } else { "7.5" }}>{ name }</text>
+            if has_crown { <path class="crown" d="M-11-9-13-23l7 6 6-9 6 9 7-6-2 14z" /> }
+            <text class={classes!("body-letter", state, long)} y={if has_crown { "9" } else { "0" }} dy="0.35em">{ name }</text>
         </>
     }
 }
 
 /// A server with its marks, around the origin.
-pub fn body(server: &ServerView) -> Html {
+pub fn body(server: &ServerView, radius: f64) -> Html {
     let role = match server.role {
         None => Some("unknown"),
         Some(RoleName::Candidate) if server.up => Some("candidate"),
@@ -39,7 +46,7 @@ pub fn body(server: &ServerView) -> Html {
     let look = classes!(role, member, server.term.map(term_class), server.paused.then_some("paused"));
     html! {
         <>
-            { disc(server.name(), server.up, server.up && server.role == Some(RoleName::Leader), look) }
+            { disc(server.name(), server.up, server.up && server.role == Some(RoleName::Leader), radius, look) }
             { vote_marks(server) }
             if let Some(part) = server.snapshot { { snapshot_progress_box(part) } }
             if server.paused {
@@ -67,10 +74,7 @@ fn snapshot_progress_box(part: f64) -> Html {
 
 /// One mark for each voter, in an arc above the candidate.
 fn vote_marks(server: &ServerView) -> Html {
-    let middle = (server.votes.len() as f64 - 1.0) / 2.0;
-    let marks = server.votes.iter().enumerate().map(|(n, &(voter, vote))| {
-        let turn = (n as f64 - middle) * 0.31;
-        let at = SvgPoint { x: 47.0 * f64::sin(turn), y: -47.0 * f64::cos(turn) };
+    let marks = server.votes.iter().zip(place_votes(server)).map(|(&(voter, vote), at)| {
         let mark = match vote {
             VoteStatus::Granted => html! { <circle class="vote have" r="5.5" /> },
             VoteStatus::Pending => html! { <circle class="vote coming" r="5" /> },
@@ -79,4 +83,11 @@ fn vote_marks(server: &ServerView) -> Html {
         html! { <g key={voter.number()} transform={at.svg_transform()}>{ mark }</g> }
     });
     html! { <g class="votes">{ for marks }</g> }
+}
+
+/// Returns where the marks for a candidate's votes stand around its disc.
+pub fn place_votes(server: &ServerView) -> impl Iterator<Item = SvgPoint> {
+    let middle = (server.votes.len() as f64 - 1.0) / 2.0;
+    let turns = (0..server.votes.len()).map(move |n| (n as f64 - middle) * 0.31);
+    turns.map(|turn| SvgPoint { x: 47.0 * f64::sin(turn), y: -47.0 * f64::cos(turn) })
 }

@@ -4,6 +4,7 @@ pub(super) mod source;
 
 use super::view_model::{ClusterView, SiteLinkView, SiteView};
 use crate::i18n::say;
+use crate::layout::figure::Rect;
 use crate::sim::options::number_parsing_and_formatting::ms_text;
 use crate::sim::sites::site_letter;
 use crate::ui::browser::hooks::clone;
@@ -34,12 +35,11 @@ fn draw_frame(view: &SiteView, on_site: &Callback<usize>) -> Html {
 
 fn draw_line(link: &SiteLinkView, font_size: f64) -> Html {
     let time = say!("time-ms", number = ms_text(link.round_trip_us));
-    let label = if link.is_cut { say!("stage-sites-cut") } else { time.clone() };
     html! {
         <g class={classes!("site-link", link.is_cut.then_some("is-cut"))}>
             <title>{ say!("stage-round-trip", time).to_string() }</title>
             <path d={link.path.svg_path_data()} />
-            <g transform={link.path.at(0.5).svg_transform()}>{ draw_label(label.into(), font_size) }</g>
+            <g transform={link.path.at(0.5).svg_transform()}>{ draw_label(label_line(link), font_size) }</g>
         </g>
     }
 }
@@ -47,8 +47,6 @@ fn draw_line(link: &SiteLinkView, font_size: f64) -> Html {
 fn draw_name(view: &SiteView, font_size: f64, on_site: &Callback<usize>) -> Html {
     let site = view.frame.site;
     let letter = site_letter(site).to_string();
-    let name =
-        if view.frame.is_narrow { letter.clone() } else { say!("stage-site", site = letter.as_str()).into() };
     let spoken =
         say!("stage-site-spoken", site = letter.as_str(), servers = view.servers, cut = view.is_cut_off);
 
@@ -66,15 +64,38 @@ fn draw_name(view: &SiteView, font_size: f64, on_site: &Callback<usize>) -> Html
     html! {
         <g class={classes!("site-name", view.selected.then_some("selected"))} data-site={letter} transform={view.frame.name_at.svg_transform()}
             role="button" tabindex="0" aria-label={spoken.to_string()} aria-pressed={view.selected.to_string()} {onclick} {onkeydown}>
-            { draw_label(name, font_size) }
+            { draw_label(name_site(view), font_size) }
         </g>
     }
 }
 
+fn label_line(link: &SiteLinkView) -> String {
+    if link.is_cut { say!("stage-sites-cut") } else { say!("time-ms", number = ms_text(link.round_trip_us)) }
+        .into()
+}
+
+fn name_site(view: &SiteView) -> String {
+    let letter = site_letter(view.frame.site).to_string();
+    if view.frame.is_narrow { letter } else { say!("stage-site", site = letter).into() }
+}
+
+fn measure_label(text: &str, font_size: f64) -> (f64, f64) {
+    let height = 1.8 * font_size;
+    (((text_width::width(text) + 0.6) * font_size).max(height), height)
+}
+
+/// Returns the areas of the names and of the round trips.
+pub fn list_label_areas(view: &ClusterView) -> impl Iterator<Item = Rect> {
+    let names = view.sites.iter().map(|site| (site.frame.name_at, name_site(site)));
+    names.chain(view.site_links.iter().map(|link| (link.path.at(0.5), label_line(link)))).map(|(at, text)| {
+        let (width, height) = measure_label(&text, view.geometry.font_size);
+        Rect::centred(at.x, at.y, width, height)
+    })
+}
+
 /// Draws a text on a rectangle, centred on the origin.
 fn draw_label(text: String, font_size: f64) -> Html {
-    let height = 1.8 * font_size;
-    let width = ((text_width::width(&text) + 0.6) * font_size).max(height);
+    let (width, height) = measure_label(&text, font_size);
     let [x, y, width, height] =
         [-width / 2.0, -height / 2.0, width, height].map(|number| format!("{number:.1}"));
     html! { <><rect {x} {y} {width} {height} rx="7" /><text y="0.35em">{ text }</text></> }

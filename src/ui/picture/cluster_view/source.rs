@@ -23,6 +23,8 @@ use crate::timeline::Run;
 use crate::ui::labels;
 use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, LABEL_WIDTH, groups};
 use crate::ui::picture::lesson_display_settings::HideablePictureLayer;
+use crate::ui::picture::logs::source::rank_shown_keys;
+use crate::ui::picture::logs::values::list_values;
 use crate::ui::picture::majority_count::MajorityCount;
 use crate::ui::picture::text_width::{self, shortened};
 use crate::ui::state::run_store::membership::MembershipStatus;
@@ -45,7 +47,7 @@ const ELLIPSIS_WIDTH: f64 = 1.6;
 /// servers with an unusual disk or clock.
 pub fn read_cluster(
     run_store: &RunStore,
-    &ClusterPanelProps { layout, detailed, ref layers }: &ClusterPanelProps,
+    &ClusterPanelProps { layout, detailed, ref layers, .. }: &ClusterPanelProps,
 ) -> ClusterView {
     let selected = run_store.selected();
     let accused = run_store.shown_violation().map(|it| it.servers).unwrap_or_default();
@@ -69,6 +71,7 @@ pub fn read_cluster(
 
         let members = membership::displayed_configuration(world);
         let mut servers = Vec::with_capacity(world.servers().len());
+        let keys = if shows_values { rank_shown_keys(world) } else { Vec::new() };
         let is_changing = membership::is_changing(world, &members);
         for state in world.servers().iter().filter(|it| geometry.shows(Endpoint::Server(it.node.id()))) {
             let mut view = read_server(world, state, &members, &places, selected);
@@ -79,11 +82,9 @@ pub fn read_cluster(
             if shows_votes && state.up && state.node.leader().is_none() {
                 view.voted_for = state.node.voted_for().filter(|vote| *vote != view.id);
             }
-            if shows_values
-                && state.up
-                && let Some((key, value)) = state.store.iter().next()
-            {
-                view.value = Some(shortened(&format!("{key} = {value}"), LABEL_WIDTH));
+            if state.up {
+                view.value =
+                    list_values(&state.store, &keys).first().map(|value| shortened(value, LABEL_WIDTH));
             }
             if detailed || view.machine_fault.is_some() {
                 view.writes = state.disk.queue.len();
@@ -153,10 +154,6 @@ fn list_stationary(
     packets
         .retain(|packet| packet.stopped_at.is_some() && !(is_lesson && packet.will_be_lost && !packet.held));
 
-    // In manual mode and in a paused lesson, legible labels matter more than exact positions.
-    if run.world().is_manual() || is_lesson && !run_store.is_playing() {
-        super::avoid_overlap::spread_messages(&mut packets, geometry, places);
-    }
     packets
 }
 
@@ -412,6 +409,7 @@ fn read_packets(
             glyph: glyph(&packet.content, labelled.then(|| geometry.label_width())),
             arrives_us: packet.arrives_us,
             stopped_at: stands,
+            shift: Default::default(),
             held: packet.held,
             will_be_lost: (packet.doomed.is_some_and(|why| why != DropReason::Down) || cut)
                 && !world.is_manual(),

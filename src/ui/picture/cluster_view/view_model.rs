@@ -54,6 +54,8 @@ pub struct PacketView {
     /// The fraction of its path at which a stationary message is drawn, as SVG. `None` for a moving one,
     /// which is painted on the canvas.
     pub stopped_at: Option<f64>,
+    /// How far a stationary message has moved aside, so that it covers nothing.
+    pub shift: SvgPoint,
     /// Whether the user is holding the message back.
     pub held: bool,
     /// Whether the message will be lost, which is drawn as falling off its path.
@@ -122,7 +124,7 @@ pub struct ServerView {
     pub waiting: Vec<UnsentMessageView>,
     /// The number of messages that wait for a paused server to resume.
     pub inbox: usize,
-    /// The first key-value pair of the state machine, if a lesson shows values without logs.
+    /// The most telling key-value pair of the state machine, if a lesson shows values without logs.
     pub value: Option<String>,
     pub selected: bool,
     /// Whether the server is involved in a violation of a property.

@@ -149,6 +149,12 @@ impl ClusterGeometry {
         }
     }
 
+    /// The radius of a server in CSS pixels, or less if the view is enlarged.
+    #[must_use]
+    pub fn radius_on_screen(&self) -> f64 {
+        self.server_radius() / self.message_scale()
+    }
+
     #[must_use]
     pub fn labels(&self) -> ServerLabelPlacement {
         match self.arrangement {
@@ -219,7 +225,7 @@ impl ClusterGeometry {
     pub(super) fn in_row(&self, row: usize) -> SvgPoint {
         let labels = match self.labels() {
             ServerLabelPlacement::Beside => LABELS,
-            _ if self.server_radius() < BADGED_RADIUS_MIN => 20.0,
+            _ if self.server_radius() < BADGED_RADIUS_MIN => 21.0,
             _ => 8.0,
         };
         SvgPoint {

@@ -62,7 +62,7 @@ impl LogRowSize {
     #[must_use]
     pub fn new(servers: usize, height: f64) -> LogRowSize {
         // A low area has room above the rows only for the indexes, not for a title.
-        let head = if height < TITLED_HEIGHT_MIN { 30.0 } else { ROWS_HEAD };
+        let head = (ROWS_HEAD + height - TITLED_HEIGHT_MIN).clamp(30.0, ROWS_HEAD);
         let pitch = ((height - head - 4.0) / servers.max(3) as f64).floor().clamp(12.0, 150.0);
         let cell = (pitch * 0.64).max(40.0).min(pitch - 4.0).min(88.0).floor();
         LogRowSize { head, pitch, cell, client_lines: ClientLines::NONE }
@@ -109,7 +109,7 @@ impl LogRowSize {
     /// The radius of a server at the head of a row.
     #[must_use]
     pub fn server_radius(self) -> f64 {
-        (self.cell * 0.54).max((self.pitch * 0.4).min(20.0)).min(32.0)
+        (self.cell * 0.54).max((self.pitch * 0.4).min(20.0)).min(32.0).min(self.pitch / 2.0 - 1.0)
     }
 
     /// The room between the cells of two rows.
@@ -125,7 +125,17 @@ impl LogRowSize {
         self.head + row as f64 * self.pitch + clients + 2.0
     }
 
-    /// Returns the font size of the command in a cell.
+    /// Makes the cells as low as suits this font size. Their centres stay where they are.
+    #[must_use]
+    pub fn for_font_size(self, font_size: f64) -> LogRowSize {
+        if font_size >= self.font_size() {
+            return self;
+        }
+        let cell = (font_size * 3.3).clamp(44.0_f64.min(self.cell), self.cell).floor();
+        LogRowSize { head: self.head + ((self.cell - cell) / 2.0).floor(), cell, ..self }
+    }
+
+    /// Returns the largest font size of the command in a cell.
     #[must_use]
     pub fn font_size(self) -> f64 {
         (self.cell * 0.32).round().max(14.0)

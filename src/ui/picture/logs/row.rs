@@ -1,7 +1,8 @@
-//! Draws one server's log: its entries, a block for older ones, deleted entries, and the leader's progress
+//! Draws one server's log: its entries, blocks for older ones, deleted entries, and the leader's progress
 //! marks.
 
-use super::column_widths::{LogColumnLayout, NOTE_GAP, TWO_LINES, term_room};
+use super::column_widths::LogColumnLayout;
+use super::row_labels::{Block, StyledLabel, label_cell, list_blocks};
 use super::view_model::{CommitBlocker, DeletedLogEntryView, LogCellView, LogRowView};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{FollowerProgress, Index};
@@ -17,6 +18,8 @@ use yew::prelude::*;
 
 /// The size of small text in CSS pixels. It must match the style sheet.
 pub const SMALL_FONT_SIZE: f64 = 12.0;
+/// A note below a row needs this gap.
+pub const NOTE_GAP: f64 = 18.0;
 /// The minimum height of a box below the cells.
 const BELOW_MIN: f64 = 16.0;
 
@@ -42,14 +45,13 @@ pub struct LogRowProps {
 pub fn LogRow(props: &LogRowProps) -> Html {
     let LogRowProps { row, columns, size, ghosts, .. } = props;
     let id = row.id.to_string();
-    let until = (columns.first - 1).min(row.last.0).max(row.compacted.0);
     html! {
         <g class={classes!("log-row", row.leads.then_some("commits"), (!row.up).then_some("is-down"))}
-            data-log={id.clone()} data-server={id} role="img" aria-label={aria_label(row).to_string()}>
+            data-log={id.clone()} data-server={id} role="group" aria-label={aria_label(row).to_string()}>
             if row.retired {
                 <text class="log-empty" x={(columns.left + 10.0).to_string()} y={(size.cell / 2.0 + 5.0).to_string()}>{ say!("log-disk-lost").into_html() }</text>
             }
-            if until > 0 { { draw_older_entries(props, until) } }
+            { list_blocks(row, columns, *size).into_iter().map(|it| draw_block(props, it)).collect::<Html>() }
             // Use separate keyed lists, so that Yew reuses the elements. A recreated one would replay its
             // animation.
             { row.cells.iter().filter_map(|it| draw_cell(props, it)).collect::<Html>() }
@@ -63,9 +65,11 @@ pub fn LogRow(props: &LogRowProps) -> Html {
 
 /// Describes the log for a screen reader.
 fn aria_label(row: &LogRowView) -> LocalizedText {
-    let is_cut = row.cells.first().map_or(row.last.0 > 0, |cell| cell.index.0 > 1);
+    let cells =
+        row.cells.chunk_by(|one, next| one.index.next() == next.index).next_back().unwrap_or_default();
+    let is_cut = cells.first().map_or(row.last.0 > 0, |cell| cell.index.0 > 1);
     let terms =
-        is_cut.then(|| "…".to_owned()).into_iter().chain(row.cells.iter().map(|it| entry_term_text(it.term)));
+        is_cut.then(|| "…".to_owned()).into_iter().chain(cells.iter().map(|it| entry_term_text(it.term)));
     let log = match terms.collect::<Vec<_>>().join(" ") {
         terms if terms.is_empty() => say!("log-spoken-empty", server = row.server_name()),
         terms => say!("log-spoken", server = row.server_name(), terms),
@@ -98,25 +102,25 @@ pub fn text_at(class: &'static str, x: f64, y: f64, text: String) -> Html {
     html! { <text {class} x={x.to_string()} y={y.round().to_string()}>{ text }</text> }
 }
 
-/// One block for the entries that are folded, or that a snapshot has replaced (§7).
-fn draw_older_entries(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u64) -> Html {
-    let id = row.id;
-    let is_snapshot = row.compacted.0 == until;
-    let (left, width) = cell_bounds((columns.left, columns.end_of(until) - columns.left));
-    let middle = left + width / 2.0;
-    let titled = is_snapshot && size.cell >= TWO_LINES && width > 54.0;
-    let range = if (is_snapshot || width > 60.0) && until > 1 {
-        format!("1–{until}")
-    } else {
-        format!("…{until}")
-    };
+pub fn draw_label((class, label): StyledLabel) -> Html {
+    let [x, y, size] =
+        [label.x, label.baseline(), label.size].map(|number| (number.round() as i64).to_string());
+    html! { <text {class} {x} {y} font-size={size}>{ label.text }</text> }
+}
 
+/// Draws entries that are folded, or that a snapshot has replaced (§7).
+fn draw_block(LogRowProps { row, size, choose, .. }: &LogRowProps, block: Block) -> Html {
+    let id = row.id;
+    let (left, width) = cell_bounds(block.span);
+    let class = match block.is_snapshot {
+        true => classes!("compacted", row.snapshot.as_ref().map_or("tc", |it| term_class(it.term))),
+        false => classes!("folded"),
+    };
     html! {
-        <g class={if is_snapshot { "compacted" } else { "folded" }} onclick={choose.reform(move |_: MouseEvent| SelectedItem::Server(id))}>
-            if is_snapshot { <title>{ say!("log-snapshot-about", server = id, index = until).into_html() }</title> }
+        <g {class} role="img" data-item="" tabindex="-1" onclick={choose.reform(move |_: MouseEvent| SelectedItem::Server(id))}>
+            <title>{ block.about }</title>
             <rect x={left.to_string()} width={width.to_string()} height={size.cell.to_string()} rx="7" />
-            if titled { { text_at("small", middle, size.cell / 2.0 - 4.0, say!("log-snapshot").into()) } }
-            { text_at("small", middle, size.cell / 2.0 + if titled { 13.0 } else { 4.0 }, range) }
+            { for block.labels.into_iter().map(draw_label) }
         </g>
     }
 }
@@ -153,39 +157,12 @@ fn draw_cell(
 
     // Use plain coordinates: a transform on each cell would slow down every frame.
     Some(html! {
-        <g key={index.0} {class} data-index={index.to_string()} onclick={choose.reform(move |_: MouseEvent| SelectedItem::Entry(id, index))}>
+        <g key={index.0} {class} data-index={index.to_string()} role="img" data-item="" tabindex="-1" onclick={choose.reform(move |_: MouseEvent| SelectedItem::Entry(id, index))}>
             <title>{ say!("log-entry", server = row.server_name(), index, entry, term = entry_term_text(cell.term), state).into_html() }</title>
             <rect class="cell-box" x={left.to_string()} width={width.to_string()} height={size.cell.to_string()} rx={radius.round().to_string()} />
-            { cell_texts(cell, left, width, *size) }
+            { for label_cell(cell, columns, *size).into_iter().map(draw_label) }
         </g>
     })
-}
-
-/// A cell's term, and its command if there is room.
-fn cell_texts(cell: &LogCellView, left: f64, width: f64, size: LogRowSize) -> Html {
-    let letters = size.font_size();
-    let x = left + width / 2.0;
-    let y = size.cell / 2.0;
-    let before = term_room(cell, size);
-    let term = entry_term_text(cell.term);
-    let command = || text_width::shortened(&cell.text, (width - before - 8.0) / letters);
-    let upper = y - 0.32 * letters;
-    let lower = y + 0.85 * letters;
-    match (size.cell >= TWO_LINES && width >= 40.0, cell.text.is_empty() || width < 40.0) {
-        (true, false) => html! {
-            <>{ text_at("cell-term small", x, upper, say!("stage-term", term).into()) }{ text_at("cell-text", x, lower, command()) }</>
-        },
-        (true, true) => html! {
-            <>{ text_at("small", x, upper - 2.0, say!("log-term").into()) }{ text_at("cell-term large", x, lower + 0.15 * letters, term) }</>
-        },
-        (false, false) => html! {
-            <>{ text_at("cell-term small", left + 3.0 + before / 2.0, y + 4.0, term) }{ text_at("cell-text", x + before / 2.0, y + 5.0, command()) }</>
-        },
-        (false, true) if text_width::width(&term) * letters > width => {
-            text_at("cell-term small", x, y + 4.0, term)
-        }
-        (false, true) => text_at("cell-term", x, y + 0.36 * letters, term),
-    }
 }
 
 /// Draws a deleted entry, struck out, below its former cell.
@@ -292,7 +269,7 @@ fn draw_commit_note(
         _ => words,
     };
 
-    let end = columns.end_of(row.last.0);
+    let Some(end) = columns.span(row.last.0).map(|(left, width)| left + width) else { return html! {} };
     let width = text_width::width(&words) * 14.0;
     let class = if row.stuck { "log-note fault" } else { "log-note" };
     let beside = end + 8.0;
@@ -309,7 +286,7 @@ fn draw_commit_note(
         );
     }
 
-    if beside + width * 0.6 > columns.right {
+    if beside + width * 0.6 > columns.right || size.pitch < 2.0 * BELOW_MIN {
         return html! {};
     }
     let spaces = words.match_indices(' ').map(|(at, _)| at);

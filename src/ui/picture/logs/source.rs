@@ -1,12 +1,14 @@
 //! Reads the view of the logs from the run.
 
+use super::values::{list_values, rank_keys};
 use super::view_model::{
     CommitBlocker, DeletedLogEntryView, LogCellView, LogRowView, LogViewOptions, LogsIndexRange,
 };
 use crate::check::Violation;
+use crate::collections::Set;
 use crate::i18n::say;
-use crate::kv::Op;
-use crate::raft::{Configuration, Index, Payload, Rules, ServerId, ServerSet, Term};
+use crate::kv::{KvStore, Op};
+use crate::raft::{Configuration, Index, Log, Payload, Rules, ServerId, ServerSet, Term};
 use crate::sim::{Action, ClientId, EventId, Server, World};
 use crate::timeline::tape::{NotableEventKind, TermHistoryEvent};
 use crate::timeline::{Run, StartState, TimedAction};
@@ -27,20 +29,40 @@ const DELETED_VISIBLE_US: u64 = 2_000_000;
 const DELETED_MAX: u64 = 50;
 /// The number of latest events that are searched for entries written since a restart.
 const EVENTS_MAX: usize = 2000;
-/// The maximum number of key-value pairs that are read from a server.
-const VALUES_MAX: usize = 7;
 
 /// Returns the range of indexes that the logs cover.
 pub fn index_range(run_store: &RunStore) -> LogsIndexRange {
-    let accused = run_store.shown_violation().and_then(|it| it.index).map(|index| index.0);
+    let violation_index = run_store.shown_violation().and_then(|it| it.index).map(|index| index.0);
     run_store.with_shown(|run| {
-        let servers = run.world().servers();
-        let logs =
-            servers.iter().filter(|s| !s.retired).map(|s| s.node.log()).filter(|log| log.last_index().0 > 0);
-        let last = logs.clone().map(|log| log.last_index().0).max().unwrap_or(0);
-        let compacted = logs.map(|log| log.base_index().0).min().unwrap_or(0);
-        LogsIndexRange { last, compacted, violation_index: accused, is_black_box: run.world().is_black_box() }
+        let servers = run.world().servers().iter().filter(|server| !server.retired);
+        let logs: Vec<&Log> = servers.map(|server| server.node.log()).collect();
+        let last = logs.iter().map(|log| log.last_index().0).max().unwrap_or(0);
+        let compacted =
+            logs.iter().filter(|log| log.last_index().0 > 0).map(|log| log.base_index().0).min().unwrap_or(0);
+
+        let pairs =
+            logs.iter().enumerate().flat_map(|(n, one)| logs[..n].iter().map(move |other| (one, other)));
+        let conflict = pairs.filter_map(|(one, other)| find_conflict(one, other)).min();
+        let ends = logs.iter().map(|log| log.last_index().next());
+        let gap =
+            ends.filter(|index| logs.iter().any(|log| log.get(*index).is_some())).min().map(|index| index.0);
+        LogsIndexRange {
+            last,
+            compacted,
+            differences: [conflict, gap],
+            violation_index,
+            is_black_box: run.world().is_black_box(),
+        }
     })
+}
+
+/// Returns the first index at which two logs have entries of different terms. By Log Matching, they agree on
+/// everything before an entry that they share (§5.3).
+fn find_conflict(one: &Log, other: &Log) -> Option<u64> {
+    let conflicts = |index: &u64| {
+        one.term_at(Index(*index)).zip(other.term_at(Index(*index))).is_some_and(|(a, b)| a != b)
+    };
+    (1..=one.last_index().min(other.last_index()).0).rev().take_while(conflicts).last()
 }
 
 /// Reads the facts that affect the picture's layout. `is_given` says whether the run began with entries.
@@ -65,6 +87,7 @@ pub fn layout_inputs(run_store: &RunStore, is_given: bool) -> VisualizationLayou
             other_clients: clients.iter().filter(|id| !id.is_local()).count(),
             servers: world.servers().len(),
             entries,
+            has_logs: true,
             is_manual: world.is_manual(),
             has_cuts: world.network().any_cut(),
             has_requests: world.clients().iter().any(|client| client.serial > 0),
@@ -107,10 +130,13 @@ fn commit_blocker(world: &World, server: &Server) -> Option<CommitBlocker> {
     })
 }
 
-fn values(server: &Server) -> Vec<String> {
-    let text =
-        |(key, value): (&str, &str)| if key.is_empty() { value.into() } else { [key, value].join(" = ") };
-    server.store.iter().take(VALUES_MAX).map(text).collect()
+/// Returns the keys whose values tell the running servers apart, and then those written last.
+pub fn rank_shown_keys(world: &World) -> Vec<String> {
+    let running = world.servers().iter().filter(|server| server.up);
+    let Some(ahead) = running.clone().max_by_key(|server| server.applied) else { return Vec::new() };
+    let mut stores: Vec<&KvStore> = running.map(|server| &server.store).collect();
+    stores.dedup();
+    rank_keys(ahead.node.log(), ahead.applied, &stores)
 }
 
 /// If a server is down, or has not learnt a commitIndex since it restarted, returns the last index up to which
@@ -160,7 +186,7 @@ pub fn rows(run_store: &RunStore, options: &LogViewOptions) -> Vec<Rc<LogRowView
 /// Like [`rows`], given what is selected, and the violation to mark.
 pub fn read_rows(
     run: &Run,
-    &LogViewOptions { first, last, by_sides, detailed }: &LogViewOptions,
+    &LogViewOptions { first, last, pinned, by_sides, detailed }: &LogViewOptions,
     selected: Option<SelectedItem>,
     violation: Option<&Violation>,
 ) -> Vec<Rc<LogRowView>> {
@@ -168,6 +194,9 @@ pub fn read_rows(
     let servers = run.world().servers();
     let detailed = detailed && !world.is_black_box();
     let leader = displayed_leader(servers, selected).filter(|_| detailed);
+
+    let keys = rank_shown_keys(world);
+    let earlier: Set<u64> = pinned.into_iter().flatten().filter(|index| *index < first).collect();
 
     // Most logs have the same entries, and decoding a command is the costly part of a row.
     let mut texts: Vec<Option<(Payload, String)>> = Vec::new();
@@ -182,14 +211,15 @@ pub fn read_rows(
 
         let before_crash = find_entries_before_crash(run, server);
         let violating_index = violation.and_then(|it| find_violating_entry(run, it, id));
-        let cells = (first.max(1)..=last.min(node.log().last_index().0)).filter_map(|index| {
+        let indexes = earlier.iter().copied().chain(first.max(1)..=last.min(node.log().last_index().0));
+        let cells = indexes.enumerate().filter_map(|(column, index)| {
             let index = Index(index);
             let entry = node.log().get(index)?;
             let (configuration, text) = match &entry.payload {
                 Payload::Configuration(new) => {
                     (true, change_text(&configuration_before(servers, index, entry.term), new))
                 }
-                payload => (false, cached_text(&mut texts, (index.0 - first) as usize, payload)),
+                payload => (false, cached_text(&mut texts, column, payload)),
             };
             Some(LogCellView {
                 index,
@@ -219,7 +249,8 @@ pub fn read_rows(
             commit_blocker: commit_blocker(world, server).filter(|_| end.0 <= last && !is_end_committed),
             side: sides::side_of(world, id),
             stuck: reachable_minority(world, server).is_some(),
-            values: values(server),
+            snapshot: node.snapshot().cloned(),
+            values: if server.up { list_values(&server.store, &keys) } else { Vec::new() },
             cells: cells.collect(),
             progress: leader
                 .filter(|leader| leader.node.configuration().members().contains(id))

@@ -2,10 +2,11 @@
 //! another system's imported files.
 
 use crate::i18n::LocalizedTextArgument;
-use crate::raft::{FollowerProgress, Index, ServerId, ServerSet, Term};
+use crate::raft::{FollowerProgress, Index, ServerId, ServerSet, Snapshot, Term};
 use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::picture::majority_count::MajorityCount;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// An entry in a log.
 #[derive(Clone, Debug, PartialEq)]
@@ -68,6 +69,8 @@ pub struct LogRowView {
     pub last: Index,
     /// The last index that a snapshot has replaced (§7).
     pub compacted: Index,
+    pub snapshot: Option<Arc<Snapshot>>,
+    /// The entries that may be drawn, by index.
     pub cells: Vec<LogCellView>,
     /// The nextIndex and matchIndex that the displayed leader has for this server.
     pub progress: Option<FollowerProgress>,
@@ -77,7 +80,7 @@ pub struct LogRowView {
     pub stuck: bool,
     /// During a partition, the servers on this one's side.
     pub side: Option<ServerSet>,
-    /// The first values of the server's state machine, as `x = 1`.
+    /// The most telling values of the server's state machine, as `x = 1`.
     pub values: Vec<String>,
 }
 
@@ -94,6 +97,7 @@ impl LogRowView {
             term: Term(0),
             last: Index(0),
             compacted: Index(0),
+            snapshot: None,
             cells: Vec::new(),
             progress: None,
             chosen: false,
@@ -118,9 +122,9 @@ impl LogRowView {
         }
     }
 
-    /// The entry in a column. Cells have consecutive indexes.
+    /// The entry in a column.
     pub(super) fn cell(&self, index: u64) -> Option<&LogCellView> {
-        self.cells.get(usize::try_from(index.checked_sub(self.cells.first()?.index.0)?).ok()?)
+        self.cells.get(self.cells.binary_search_by_key(&index, |cell| cell.index.0).ok()?)
     }
 }
 
@@ -137,6 +141,8 @@ pub struct LogsIndexRange {
     pub last: u64,
     /// The last index that all non-empty logs have compacted.
     pub compacted: u64,
+    /// The first index at which two logs have different entries, and the first that some log lacks.
+    pub differences: [Option<u64>; 2],
     /// The index at which a property is violated.
     pub violation_index: Option<u64>,
     /// Whether the rows show only what was applied.
@@ -148,6 +154,8 @@ pub struct LogsIndexRange {
 pub struct LogViewOptions {
     pub first: u64,
     pub last: u64,
+    /// Indexes that are drawn even if they come before `first`.
+    pub pinned: [Option<u64>; 2],
     /// Whether the rows of one side of a partition stay together.
     pub by_sides: bool,
     /// Whether to show nextIndex, matchIndex, and which entries are not on disk yet.

@@ -15,10 +15,8 @@ use crate::ui::panels::caption::CaptionPanel;
 use crate::ui::panels::onboarding_tip::OnboardingTip;
 use crate::ui::panels::property_status::PropertySummaryButton;
 use crate::ui::picture::cluster_and_logs::ClusterAndLogs;
-use crate::ui::picture::space_time_diagram::DiagramPanel;
 use crate::ui::picture::term_history::TermHistoryPanel;
 use crate::ui::state::hooks::{use_page, use_page_view};
-use crate::ui::state::page_state::TimeView;
 use crate::ui::widgets::notices::Notices;
 use crate::ui::widgets::tabs::TabRow;
 use drawer::DrawerPanel;
@@ -40,13 +38,7 @@ pub fn ExploreScreen() -> Html {
                 <div class="scene"><ClusterAndLogs detailed={page.shows_marks || in_walkthrough} {has_details} /></div>
                 <CaptionPanel />
                 <ClusterControls>if page.tools { <PropertySummaryButton /> } else { <OnboardingTip /> }</ClusterControls>
-                <div class="time-view">
-                    { match page.time_view() {
-                        Some(TimeView::TermHistory) => html! { <TermHistoryPanel /> },
-                        Some(TimeView::Diagram) => html! { <DiagramPanel /> },
-                        None => Html::default(),
-                    } }
-                </div>
+                <div class="time-view">if page.shows_timeline() { <TermHistoryPanel /> }</div>
                 <PlaybackControls />
                 if !page.tools { <Notices /> }
             </div>

@@ -6,7 +6,6 @@ use crate::ui::commands;
 use crate::ui::labels::speed_text;
 use crate::ui::picture::time_bar::TimeBar;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view};
-use crate::ui::state::page_state::TimeView;
 use crate::ui::state::run_store::{AnimatedPageLayer, RunStore};
 use crate::ui::widgets::menu::Menu;
 use std::cell::Cell;
@@ -20,7 +19,7 @@ const SPEEDS: [f64; 7] = [0.001, 0.01, 1.0 / 30.0, 0.1, 1.0 / 3.0, 1.0, 10.0];
 
 #[component]
 pub fn PlaybackControls() -> Html {
-    let view = use_page().time_view();
+    let is_unfolded = use_page().shows_timeline();
     let speed = *use_view(|run_store| (!run_store.is_speed_automatic()).then(|| run_store.speed()));
     let is_slow = *use_view(|run_store| run_store.speed() < 1.0);
     let run_store = use_run_store();
@@ -30,15 +29,14 @@ pub fn PlaybackControls() -> Html {
     };
     let choices = std::iter::once(None).chain(SPEEDS.map(Some));
     html! {
-        <section class={classes!("transport", view.is_some().then_some("is-unfolded"))} aria-label={say!("page-controls").to_string()}>
+        <section class={classes!("transport", is_unfolded.then_some("is-unfolded"))} aria-label={say!("page-controls").to_string()}>
             { commands::draw_named("play") }{ commands::draw_named("previous-caption") }{ commands::draw_named("next-caption") }{ commands::draw_named("undo-move") }
             // The timeline is the time bar, unfolded.
-            <div class="time-track">if view != Some(TimeView::TermHistory) { <TimeBar /> }</div>
+            <div class="time-track">if !is_unfolded { <TimeBar /> }</div>
             <button type="button" class="button clock" popovertarget={SPEED_MENU} title={say!("page-speed-hint").to_string()}>
-                <VirtualTimeDisplay exact={view.is_some()} />{ " " }<span class="speed-text">{ label }</span>
+                <VirtualTimeDisplay exact={is_unfolded} />{ " " }<span class="speed-text">{ label }</span>
             </button>
             <Menu id={SPEED_MENU} label={say!("page-speed").to_string()}>{ for choices.map(|choice| draw_speed_choice(&run_store, choice, speed)) }</Menu>
-            if view.is_some() { { commands::draw_named("diagram") } }
             { commands::draw_named("timeline") }{ commands::draw_named("reset") }
         </section>
     }

@@ -125,11 +125,11 @@ pub fn ListPanel(props: &ListPanelProps) -> Html {
 #[hook]
 fn use_raised(stop: &UseStateHandle<BottomSheetHeight>, place: &NodeRef) {
     let page = use_page();
-    // The timeline and the diagram need the sheet's place.
+    // The timeline needs the sheet's place.
     use_effect_with(
-        page.time_view(),
-        clone!([stop], move |view| {
-            if view.is_some() {
+        page.shows_timeline(),
+        clone!([stop], move |is_unfolded| {
+            if *is_unfolded {
                 stop.set(BottomSheetHeight::Low);
             }
         }),

@@ -6,6 +6,7 @@ use crate::import::ServerStateField;
 use crate::import::view::ImportedServerView;
 use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, Term};
 use crate::ui::labels::term_class;
+use crate::ui::picture::cluster_view::label_layout::{find_space, label_servers};
 use crate::ui::picture::cluster_view::server::ServerGlyph;
 use crate::ui::picture::cluster_view::view_model::{ServerView, VoteStatus};
 use crate::ui::picture::geometry::{ClusterGeometry, ClusterLayout, PixelSize};
@@ -57,6 +58,7 @@ pub fn ImportedCluster(props: &LogViewerSelectionProps) -> Html {
         ..server_view(id, geometry, name, &rows)
     };
     let servers: Vec<ServerView> = ServerId::first(count).zip(&view.servers).map(server).collect();
+    let labels = label_servers(&servers, geometry, &mut find_space(&servers, geometry));
     let places: Vec<_> = servers.iter().map(|server| server.place).collect();
 
     let follows = |row: &&ImportedServerView| {
@@ -77,8 +79,8 @@ pub fn ImportedCluster(props: &LogViewerSelectionProps) -> Html {
     html! {
         <svg class="stage foreign-stage" viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.font_size.to_string()} role="group" aria-label={say!("stage-cluster").to_string()}>
             <g>{ for rows.iter().flatten().filter_map(follows) }</g>
-            <g>{ for servers.iter().map(|server| html! {
-                <ServerGlyph key={server.id.number()} server={server.clone()} {geometry} places={places.clone()}
+            <g>{ for servers.iter().zip(labels).map(|(server, labels)| html! {
+                <ServerGlyph key={server.id.number()} server={server.clone()} {labels} {geometry} places={places.clone()}
                     on_down={on_down.clone()} on_choose={choose.clone()} />
             }) }</g>
         </svg>

@@ -1,13 +1,16 @@
 //! Shows the linearizability check of an imported client history, which runs in the worker.
 
 use crate::i18n::say;
-use crate::ui::browser::hooks::{clone, use_svg_url};
-use crate::ui::browser::{dom, files};
+use crate::ui::browser::files;
+use crate::ui::browser::hooks::{clone, use_element};
+use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::jobs::job_update::{JobUpdate, LinearizabilityJobProgress, LinearizabilityJobReport};
+use crate::ui::picture::figure_view::draw_figure;
 use crate::ui::state::hooks::use_run_store;
 use crate::ui::state::run_store::NoticeKind;
 use crate::ui::widgets::fields::submitted_value;
 use crate::ui::widgets::localized_html::IntoHtml;
+use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -71,15 +74,20 @@ struct LinearizabilityVerdictPanelProps {
 /// The verdict, its reason, and the picture.
 #[component]
 fn LinearizabilityVerdictPanel(props: &LinearizabilityVerdictPanelProps) -> Html {
-    let LinearizabilityJobReport { title, reason, notes, drawing, stuck_at, file } = &props.judged;
+    let LinearizabilityJobReport { title, reason, notes, figure, stuck_at, file } = &props.judged;
     let run_store = use_run_store();
-    let src = use_svg_url(Some(drawing.clone()));
-    let onload = clone!([stuck_at = *stuck_at], move |event: Event| {
-        if let (Some(room), Some(stuck_at)) = (dom::closest(&event, ".judged-picture"), stuck_at) {
-            // Centre the operation at which linearization fails, so that the earlier ones are visible too.
-            room.set_scroll_left(stuck_at as i32 - room.client_width() / 2);
-        }
-    });
+    // In a folded panel the picture has no size, and can't be scrolled, until that is opened.
+    let room = use_element(
+        *stuck_at,
+        clone!([stuck_at = *stuck_at], move |room: Element| {
+            ResizeListener::watch(&room.clone(), move || {
+                if let Some(stuck_at) = stuck_at {
+                    // Centre the operation at which linearization fails, so that the earlier ones are visible too.
+                    room.set_scroll_left(stuck_at as i32 - room.client_width() / 2);
+                }
+            })
+        }),
+    );
     let save = clone!([file, name = format!("{}.svg", props.name)], move |_: MouseEvent| {
         if files::download_as(&file.as_str().into(), "image/svg+xml", &name).is_err() {
             run_store.notify(NoticeKind::Error, say!("run-not-saved"));
@@ -91,10 +99,7 @@ fn LinearizabilityVerdictPanel(props: &LinearizabilityVerdictPanelProps) -> Html
             <div role="status"><h3>{ title }</h3></div>
             if let Some(reason) = reason { <p>{ reason }</p> }
             <p class="faint">{ notes.join(" ") }</p>
-            <div class="judged-picture" role="group" tabindex="0" aria-label={say!("history-picture").to_string()}>
-                // In a folded panel it loads once that is opened, since only then can it be scrolled.
-                <img loading="lazy" {src} alt={title.clone()} {onload} />
-            </div>
+            <div ref={room} class="judged-picture">{ draw_figure(figure, say!("history-picture").into()) }</div>
             <p class="faint">{ say!("history-picture-signs").into_html() }</p>
             <button type="button" class="button" data-do="history-save" onclick={save}>{ say!("history-save").into_html() }</button>
         </>

@@ -11,10 +11,11 @@ use crate::sim::PacketName;
 use crate::ui::commands::{self, CommandTargetKind};
 use crate::ui::panels::caption::CaptionPanel;
 use crate::ui::picture::cluster_and_logs::ClusterAndLogs;
+use crate::ui::picture::inside::InsidePart;
 use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use crate::ui::picture::majority_drawing::MajorityDrawing;
 use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view, use_view_of};
-use crate::ui::state::page_state::ServerArrangement;
+use crate::ui::state::page_state::{PageStateChange, RunView, ServerArrangement};
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::Notices;
 use std::rc::Rc;
@@ -32,15 +33,34 @@ fn choose_layers(
     columns: u64,
     focus: Option<ServerSet>,
     needed: &[PacketName],
+    has_caption: bool,
 ) -> LessonDisplaySettings {
     let is_for_messages = |tool: &String| {
         commands::find_by_name(tool).is_some_and(|act| act.target_kind == CommandTargetKind::Message)
     };
     let arrangements = [("ring", ServerArrangement::Ring), ("rows", ServerArrangement::Rows)];
-    let named = arrangements
-        .into_iter()
-        .find(|(name, _)| open.step_presentation().layers.is_some() && has_layer(open, name));
+    let is_named = |name: &str| open.step_presentation().layers.is_some() && has_layer(open, name);
+    let named = arrangements.into_iter().find(|(name, _)| is_named(name));
+
+    let inside_parts: Vec<_> =
+        InsidePart::NAMED.into_iter().filter(|it| is_named(it.0)).map(|it| it.1).collect();
+    let view = match () {
+        () if is_named("messages") => RunView::Messages,
+        () if is_named("requests") => RunView::Clients,
+        () if is_named("inside") || !inside_parts.is_empty() => RunView::Inside,
+        () => RunView::Logs,
+    };
+    // Another view could give an answer away, or use words that are yet to be taught.
+    let is_limited = open.presentation.is_assignment
+        || open.is_quiz()
+        || open.presentation.is_tour
+        || !has_layer(open, "terms");
     LessonDisplaySettings {
+        view,
+        offers_views: !is_limited,
+        inside: open.step_presentation().inside,
+        inside_parts,
+        has_caption,
         arrangement: named.map(|(_, arrangement)| arrangement),
         hidden: LessonDisplaySettings::OPTIONAL
             .into_iter()
@@ -93,6 +113,16 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
             .ok()
             .map(Rc::new)
     });
+    // Each step opens with its own view. The first may have got one from the address.
+    let viewed = page.clone();
+    use_effect_with(step, move |step| {
+        let is_open = step.is_some();
+        move || {
+            if is_open && viewed.latest().screen.is_lesson() && viewed.latest().view.is_some() {
+                viewed.dispatch(PageStateChange::View(None));
+            }
+        }
+    });
     let outdated_step =
         open.as_ref().filter(|open| open.step_state.is_outdated).map(|open| open.progress.step);
     let reopened = page.clone();
@@ -127,7 +157,7 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
                             <p class="picture-withheld">{ say!("assignment-picture-waits", step = open.lesson.position_of(question)).into_html() }</p>
                         }
                     </div>
-                    if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns, focus, &needed))} /></div> }
+                    if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns, focus, &needed, has_layer(&open, "captions") && !has_captions))} /></div> }
                     if has_cluster && has_layer(&open, "captions") { <CaptionPanel since={(!has_captions).then_some(open.step_state.since)} explains=false /> }
                     <Notices />
                 </div>

@@ -65,7 +65,14 @@ fn read_piece(
     let entries = read_cells(input, indexes);
     let is_accepted = prev == 0 || own_term == Some(prev_term);
     let check = Some(ConsistencyCheckView { own_term, is_accepted });
-    Some(AppendEntriesView { link: None, prev_index: Index(prev), prev_term, entries, check })
+    Some(AppendEntriesView {
+        link: None,
+        prev_index: Index(prev),
+        prev_term,
+        entries,
+        leader_commit: None,
+        check,
+    })
 }
 
 /// Draws the rows of a failure, and highlights the values that the step changed.

@@ -39,6 +39,9 @@ pub struct LessonPresentation {
 pub struct StepPresentation {
     /// The parts of the picture named by the latest `show:` line. `None` shows everything.
     pub layers: Option<Vec<&'static str>>,
+    /// The server that the latest `show:` line names, as in `inside S2`.
+    #[doc(hidden)]
+    pub inside: Option<ServerId>,
     /// The highlighted log entries.
     pub cells: Vec<(ServerId, Index)>,
     /// The commands that are drawn in entries which have none, by index and term.

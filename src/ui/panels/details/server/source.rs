@@ -2,10 +2,10 @@
 
 use crate::explain::span;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
-use crate::raft::{CatchUpStatus, Index, ReplicationMode, Role, RoleName, ServerId, Timer, TimerRange};
+use crate::raft::{CatchUpStatus, ReplicationMode, Role, RoleName, ServerId, Timer, TimerRange};
 use crate::sim::{Endpoint, Server, SimOptions, World};
 use crate::timeline::Run;
-use crate::ui::labels::{LabelledValue, line, state_label, truncate_with_ellipsis};
+use crate::ui::labels::{LabelledValue, line, state_label};
 use crate::ui::panels::membership;
 use crate::ui::state::run_store::RunStore;
 use crate::why_questions::reset_by;
@@ -13,14 +13,9 @@ use crate::why_questions::reset_by;
 /// The data that the details panel shows for a server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ServerDetailsView {
-    /// The summary: role, known leader, timers and disk activity.
+    /// Role, known leader, timers, members and disk activity.
     pub lines: Vec<LabelledValue>,
-    /// The persistent state of Figure 2.
-    pub persistent: Vec<LabelledValue>,
-    /// The volatile state, which a crash loses.
-    pub volatile: Vec<LabelledValue>,
     pub peers: Vec<PeerReplicationRow>,
-    pub store: Vec<(String, String)>,
     pub leads: bool,
     pub disk: DiskSettingsView,
 }
@@ -29,8 +24,8 @@ pub struct ServerDetailsView {
 #[derive(Clone, Debug, PartialEq)]
 pub struct PeerReplicationRow {
     pub id: ServerId,
-    /// On a leader: nextIndex, matchIndex and the replication mode for this peer.
-    pub progress: Option<(Index, Index, LocalizedText)>,
+    /// On a leader: the replication mode for this peer.
+    pub mode: Option<LocalizedText>,
     pub cut_to: bool,
     pub cut_from: bool,
 }
@@ -49,34 +44,18 @@ pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
         |id: Option<ServerId>| id.map_or_else(|| say!("panel-none").into(), LocalizedTextArgument::from);
 
     let mut lines: Vec<LabelledValue> = vec![line(say!("panel-line-state"), state_label(world, server))];
-    let (mut kept, mut memory): (Vec<LabelledValue>, Vec<LabelledValue>) = (Vec::new(), Vec::new());
     if world.is_black_box() {
         lines.extend(server.up.then(|| line(say!("panel-line-term"), summary.term)));
         lines.push(line(say!("panel-table-applied"), summary.applied));
-        lines.push(line("votedFor, log, commitIndex", say!("panel-black-box")));
     } else if !server.retired {
         // A retired server has lost its disk, and has no state to show.
         lines.push(line(say!("panel-line-believed"), some(summary.leader)));
         lines.extend(timer_lines(run, server));
-
-        let disk = &server.disk.durable;
-        let end = |index, term| LocalizedTextArgument::from(say!("panel-log-end", index, term));
-        let both = |disk: LocalizedTextArgument, memory: LocalizedTextArgument| {
-            let same = disk == memory || !server.up;
-            if same { disk } else { say!("panel-on-disk", disk, memory).into() }
-        };
-        kept.push(line("currentTerm", both(disk.hard.term.into(), summary.term.into())));
-        kept.push(line("votedFor", both(some(disk.hard.voted_for), some(summary.voted_for))));
-        let on_disk = end(disk.log.last_index(), disk.log.last_term());
-        kept.push(line(say!("panel-line-last"), both(on_disk, end(summary.last_index, summary.last_term))));
-        kept.extend(snapshot_line(server));
-
+        lines.extend(snapshot_line(server));
         if server.up {
-            memory.push(line("commitIndex", summary.commit));
-            memory.push(line("lastApplied", summary.applied));
-            memory.extend(leader_lines(server));
-            memory.extend(membership_lines(server));
-            memory.extend(machine_lines(server));
+            lines.extend(leader_lines(server));
+            lines.extend(membership_lines(server));
+            lines.extend(incoming_line(server));
         }
     }
 
@@ -87,33 +66,22 @@ pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
         ));
     }
     lines.extend(disk_lines(world, server));
-    if !server.waiting.is_empty() {
-        lines.push(line(say!("panel-line-waiting"), say!("panel-waiting", count = server.waiting.len())));
-    }
 
     let cut = |from, to| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to));
     let peers = world.ids().filter(|peer| *peer != id).map(|peer| PeerReplicationRow {
         id: peer,
-        progress: node
+        mode: node
             .progress(peer)
             .filter(|_| node.configuration().members().contains(peer) && !world.is_black_box())
-            .map(|p| (p.next, p.matched, mode_text(server, peer, p.mode))),
+            .map(|p| mode_text(server, peer, p.mode)),
         cut_to: cut(id, peer),
         cut_from: cut(peer, id),
     });
 
     Some(ServerDetailsView {
         lines,
-        persistent: kept,
-        volatile: memory,
         peers: peers.collect(),
         disk: DiskSettingsView::of(world, server),
-        store: server
-            .store
-            .iter()
-            .map(|(k, v)| (truncate_with_ellipsis(k, 24), truncate_with_ellipsis(v, 48)))
-            .take(12)
-            .collect(),
         leads: server.up && summary.role == RoleName::Leader,
     })
 }
@@ -189,22 +157,10 @@ fn membership_lines(server: &Server) -> Vec<LabelledValue> {
     lines
 }
 
-/// Lists a leader's lease, pending reads, leadership transfer and catch-up round.
+/// Lists a leader's leadership transfer and catch-up round.
 fn leader_lines(server: &Server) -> Vec<LabelledValue> {
     let Some(leading) = server.node.leadership() else { return Vec::new() };
     let mut lines: Vec<LabelledValue> = Vec::new();
-    let held = |(timer, lease): (Timer, _)| {
-        (lease == crate::raft::Lease::Held).then(|| server.timer(timer))?.map(|running| running.fires_us)
-    };
-    if let Some(until_us) = Timer::LEASES.into_iter().zip(leading.leases).filter_map(held).max() {
-        lines.push(line(say!("panel-line-lease"), LocalizedTextArgument::Moment(until_us)));
-    }
-
-    if !leading.reads.is_empty() {
-        let (count, confirmed, round) = (leading.reads.len(), leading.confirmed.0, leading.round.0);
-        lines.push(line(say!("panel-line-reads"), say!("panel-reads", count, confirmed, round)));
-    }
-
     if let Some(transfer) = leading.transfer {
         let state = say!("panel-transfer", to = transfer.to, sent = transfer.sent);
         lines.push(line(say!("panel-line-transfers-to"), state));
@@ -233,24 +189,10 @@ fn snapshot_line(server: &Server) -> Option<LabelledValue> {
     Some(line(say!("panel-line-snapshot"), value))
 }
 
-/// Lists a partly received snapshot, and the client sessions of the state machine.
-fn machine_lines(server: &Server) -> Vec<LabelledValue> {
-    let mut lines: Vec<LabelledValue> = Vec::new();
-    if let Some((index, bytes)) = server.node.incoming() {
-        let size = say!("panel-bytes", bytes);
-        lines.push(line(say!("panel-line-incoming"), say!("panel-incoming", index, size)));
-    }
-
-    for (client, session) in server.store.sessions() {
-        let (serial, ended, life) = (session.serial, session.ended, session.life);
-        let state = match (ended, life) {
-            (true, _) => say!("panel-session-ended", serial),
-            (false, 0) => say!("panel-session-endless", serial),
-            (false, entries) => say!("panel-session-ends", serial, entries),
-        };
-        lines.push(line(say!("panel-line-session-of", client = crate::sim::ClientId(*client)), state));
-    }
-    lines
+/// Describes a partly received snapshot.
+fn incoming_line(server: &Server) -> Option<LabelledValue> {
+    let (index, bytes) = server.node.incoming()?;
+    Some(line(say!("panel-line-incoming"), say!("panel-incoming", index, size = say!("panel-bytes", bytes))))
 }
 
 /// Describes how a leader replicates to `peer`.

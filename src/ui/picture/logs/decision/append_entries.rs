@@ -24,7 +24,7 @@ pub fn draw_request(
     area: DecisionArea,
     right: f64,
 ) -> Html {
-    let &AppendEntriesView { link, prev_index, prev_term, ref entries, check } = request;
+    let &AppendEntriesView { link, prev_index, prev_term, ref entries, leader_commit, check } = request;
     let title: String = match link {
         Some((from, to)) => say!("decision-request", kind = "AppendEntries", from, to).into(),
         None => "AppendEntries".into(),
@@ -37,10 +37,18 @@ pub fn draw_request(
             if check.is_accepted { (format!("✓ {words}"), "good") } else { (format!("✕ {words}"), "bad") }
         }
     };
-    let fields = match link {
-        Some(_) => format!("prevLogIndex {prev_index} · prevLogTerm {prev_term}"),
+    let condition = format!("prevLogIndex {prev_index} · prevLogTerm {prev_term}");
+    let fields = match (link, leader_commit) {
+        (Some(_), Some(commit)) if entries.is_empty() || prev_index.0 == 0 => {
+            format!("leaderCommit {commit}")
+        }
+        (Some(_), Some(commit)) => {
+            let all = format!("{condition} · leaderCommit {commit}");
+            text_width::first_fitting([all], right / FONT_SIZE_MAX).unwrap_or(condition)
+        }
+        (Some(_), None) => condition,
         // A student's code has its own names for these fields.
-        None => say!("decision-after", index = prev_index, term = prev_term).into(),
+        (None, _) => say!("decision-after", index = prev_index, term = prev_term).into(),
     };
 
     let letters = (area.height / 7.0).clamp(SMALL_FONT_SIZE, FONT_SIZE_MAX).floor();

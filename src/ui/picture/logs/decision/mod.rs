@@ -4,7 +4,7 @@ pub mod append_entries;
 pub mod source;
 pub mod view_model;
 
-use crate::explain::majority_overlap::CountedGroup;
+use crate::explain::majority_overlap::{CountedGroup, GroupCriterion};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, ServerSet, Term};
 use crate::ui::labels::{kind_label, term_class};
@@ -90,10 +90,16 @@ fn draw_count(group: &CountedGroup) -> Html {
         }
     };
 
+    let title = match group.criterion {
+        GroupCriterion::VotedFor { candidate, term } => say!("decision-votes", candidate, term),
+        GroupCriterion::Stores { index, term } | GroupCriterion::Acknowledged { index, term } => {
+            say!("decision-copies", index, term)
+        }
+    };
     let halves = MajorityCount::list_halves(&group.configuration);
     html! {
         <div class="decision">
-            <p><b>{ group.name().to_string() }</b></p>
+            <p><b>{ title.to_string() }</b></p>
             <p>{ for halves.into_iter().map(draw_tally) }</p>
         </div>
     }

@@ -34,29 +34,42 @@ pub fn read_current(
     let start = start.filter(|_| is_manual || !run_store.is_playing());
     let start = start.map(|start| start.max(layers.map_or(0, |layers| layers.since)));
     let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
-    run_store.with_shown(|run| choose_decision(run, start, is_at_rest, layers))
+    let has_caption = layers.map_or(!run_store.has_walkthrough(), |layers| layers.has_caption);
+    let caption =
+        if has_caption && start.is_some() { run_store.caption(layers.map(|it| it.since)) } else { None };
+    let told = caption.and_then(|caption| caption.event());
+    run_store.with_shown(|run| choose_decision(run, start, told, is_at_rest, layers))
 }
 
-/// Chooses among the decisions from event `start` on that are still true of the run's state. At rest, the one
-/// that the caption describes comes first, and otherwise the latest.
+/// Chooses among the decisions from event `start` on that are still true of the run's state. If the caption has `told`
+/// an event, only that one counts. Otherwise the most important comes first at rest, and then the latest.
 pub fn choose_decision(
     run: &Run,
     start: Option<u64>,
+    told: Option<EventId>,
     is_at_rest: bool,
     layers: Option<&LessonDisplaySettings>,
 ) -> Option<ServerDecisionView> {
     let world = run.world();
     let start = start.unwrap_or(u64::MAX);
-    let described = is_at_rest.then(|| find_most_important_event(run, start)).flatten();
-    let latest = run.events().iter().rev().take(EVENTS_MAX).take_while(|event| event.id.0 >= start);
-    let latest = latest.filter(|event| world.is_manual() || !is_routine(event));
-    let made = described
-        .into_iter()
-        .chain(latest.map(AsRef::as_ref))
+    let told = told.and_then(|id| run.event(id)).map(AsRef::as_ref);
+    let events: Vec<&Event> = match told {
+        Some(event) => vec![event],
+        None => {
+            let latest = run.events().iter().rev().take(EVENTS_MAX).map(AsRef::as_ref);
+            let important = is_at_rest.then(|| find_most_important_event(run, start)).flatten();
+            important
+                .into_iter()
+                .chain(latest.filter(|event| world.is_manual() || !is_routine(event)))
+                .collect()
+        }
+    };
+    let events = events.into_iter().take_while(|event| event.id.0 >= start);
+    let made = events
         .filter_map(|event| read_decision(run, event).filter(|decision| is_current(world, event, decision)));
 
     let waiting = layers.and_then(|layers| read_waiting_request(world, layers.focus?));
-    let mut all = count_joint_votes(world).into_iter().chain(made).chain(waiting);
+    let mut all = count_joint_votes(world, told).into_iter().chain(made).chain(waiting);
     let mut decision = all.find(|decision| layers.is_none_or(|layers| is_shown(decision, layers)))?;
 
     if let (ServerDecisionView::Append(request), Some(layers)) = (&mut decision, layers) {
@@ -109,18 +122,25 @@ fn is_current(world: &World, event: &Event, decision: &ServerDecisionView) -> bo
         },
         ServerDecisionView::Count(group) => {
             let now = CountedGroup::find(world, group.criterion).map(|it| it.servers);
-            node.is_leader() && now == Some(group.servers) && *node.configuration() == group.configuration
+            // More servers may have joined since. The frame names those that were counted.
+            node.is_leader()
+                && now.is_some_and(|now| group.servers.minus(now).is_empty())
+                && *node.configuration() == group.configuration
         }
     }
 }
 
 /// During joint consensus, counts the votes of the latest candidate, since it may win one majority and lose the
-/// other (§6).
-fn count_joint_votes(world: &World) -> Option<ServerDecisionView> {
+/// other (§6). The count gives way to a caption about a leader or another term.
+fn count_joint_votes(world: &World, told: Option<&Event>) -> Option<ServerDecisionView> {
     let running = world.servers().iter().filter(|server| server.up).map(|server| &server.node);
     let joint = running.filter(|node| node.configuration().is_joint());
     let node = joint.filter(|node| node.role().name() != RoleName::Follower).max_by_key(|it| it.term())?;
     let Role::Candidate { granted, .. } = node.role() else { return None };
+    let subject = told.and_then(|event| event.change.as_ref()).map(|change| &change.after);
+    if subject.is_some_and(|it| it.role == RoleName::Leader || it.term != node.term()) {
+        return None;
+    }
 
     let criterion = GroupCriterion::VotedFor { candidate: node.id(), term: node.term() };
     Some(ServerDecisionView::Count(CountedGroup {
@@ -177,7 +197,13 @@ fn read_decision(run: &Run, event: &Event) -> Option<ServerDecisionView> {
         }));
     }
 
-    let request = AppendEntriesView { check: Some(read_check(event)?), ..read_request(message)? };
+    let has_learned = event.change.as_ref().is_some_and(|it| it.after.commit > it.before.commit);
+    let leader_commit = match message.body {
+        MessageBody::AppendEntries { leader_commit, .. } if has_learned => Some(leader_commit),
+        _ => None,
+    };
+    let request =
+        AppendEntriesView { check: Some(read_check(event)?), leader_commit, ..read_request(message)? };
     Some(ServerDecisionView::Append(request))
 }
 
@@ -234,6 +260,7 @@ fn read_request(message: &Message) -> Option<AppendEntriesView> {
         prev_index,
         prev_term,
         entries: (prev_index.0 + 1..).zip(entries.iter()).take(ENTRIES_MAX).map(cell).collect(),
+        leader_commit: None,
         check: None,
     })
 }

@@ -1,8 +1,8 @@
 //! Parses the header lines and directives that format 2 of lesson files adds.
 
 use super::super::display_settings::{LessonButtonOrSlider, StepPresentation};
-use super::super::markdown_line_parser::LAYERS;
 use super::super::markdown_line_parser::{HEAD_2, split_keyword};
+use super::super::markdown_line_parser::{LAYERS, VIEWS};
 use super::super::{InlineReferenceTarget, LessonStep};
 use super::LessonParser;
 use crate::i18n::say;
@@ -45,7 +45,10 @@ impl LessonParser<'_> {
     pub(super) fn directive_of_format_2(&mut self, word: &str, rest: &str) {
         let items = rest.split(',').map(str::trim).filter(|item| !item.is_empty());
         match word {
-            "show" => self.shown.layers = Some(items.filter_map(|item| self.layer(item)).collect()),
+            "show" => {
+                self.shown.inside = None;
+                self.shown.layers = Some(items.filter_map(|item| self.layer(item)).collect());
+            }
             "focus" => {
                 let server = |item| match InlineReferenceTarget::read(item) {
                     Some(InlineReferenceTarget::Server(server)) => Some(server),
@@ -77,15 +80,31 @@ impl LessonParser<'_> {
     }
 
     fn layer(&mut self, name: &str) -> Option<&'static str> {
-        let layer = LAYERS.into_iter().find(|layer| layer.eq_ignore_ascii_case(name));
+        if let Some((view, server)) = name.split_once(' ')
+            && view.eq_ignore_ascii_case("inside")
+        {
+            match InlineReferenceTarget::read(server.trim()) {
+                Some(InlineReferenceTarget::Server(id)) => self.shown.inside = Some(id),
+                _ => {
+                    self.report(self.line, say!("lesson-move-usage", usage = "show: inside S2, memory, disk"))
+                }
+            }
+            return Some("inside");
+        }
+
+        let known = [&LAYERS[..], &VIEWS].concat();
+        let layer = known.iter().copied().find(|layer| layer.eq_ignore_ascii_case(name));
         if layer.is_none() {
-            self.unknown("layer", name, &LAYERS);
+            self.unknown("layer", name, &known);
         }
         layer
     }
 
     pub(super) fn end_in_format_2(&mut self, ended: &mut LessonStep) {
-        let next = initial_step_presentation(self.shown.layers.clone());
+        let next = StepPresentation {
+            inside: self.shown.inside,
+            ..initial_step_presentation(self.shown.layers.clone())
+        };
         let mut shown = std::mem::replace(&mut self.shown, next);
         if shown.plays && (ended.question.is_some() || !ended.goals.is_empty() || ended.solutions.len() > 1) {
             self.report(ended.line, say!("lesson-play-not-alone"));

@@ -1,0 +1,36 @@
+//! Reads the chart of messages from the run.
+
+use crate::explain::{EventDescriptionContext, sentence};
+use crate::i18n::say;
+use crate::layout::messages::{ChartOptions, MessageChart};
+use crate::raft::{Index, Term};
+use crate::ui::state::run_store::{RunStore, SelectedItem};
+use crate::why_questions::RunHeadline;
+
+/// Returns the entry that was selected in the logs.
+pub fn find_selected_entry(run_store: &RunStore) -> Option<(Index, Term)> {
+    let Some(SelectedItem::Entry(id, index)) = run_store.selected() else { return None };
+    run_store.with_shown(|run| Some((index, run.world().server(id)?.node.log().term_at(index)?)))
+}
+
+/// Returns the chart, highlighted for the part with the key `selected`, and a sentence about that highlight.
+pub fn read_chart(
+    run_store: &RunStore,
+    options: ChartOptions,
+    selected: Option<u64>,
+) -> (MessageChart, Option<String>) {
+    let selected_entry = find_selected_entry(run_store);
+    run_store.with_shown(|run| {
+        let mut chart = MessageChart::new(run, run.events(), options);
+        let subject = selected.and_then(|key| chart.subject(key));
+        if let Some((index, term)) = subject.map_or(selected_entry, |it| it.entry) {
+            chart.highlight_entry(run, index, term);
+            return (chart, Some(say!("view-follows-entry", index, term).into()));
+        }
+
+        let Some(event) = subject.and_then(|it| run.event(it.event)) else { return (chart, None) };
+        chart.highlight_cone(run, event.id);
+        let told = RunHeadline::of_event(run, &sentence(event, EventDescriptionContext::of(run)));
+        (chart, Some(say!("view-cone", event = told.text).into()))
+    })
+}

@@ -1,0 +1,141 @@
+//! Divides the picture between the cluster and the card of a view, and places the menu of views.
+
+use super::area_layout::{
+    ClusterAndLogsLayout, INDEXES_HEAD, VisualizationLayoutInputs, lay_out_picture, lay_out_sites,
+};
+use super::cluster_view::label_layout::Surroundings;
+use super::geometry::{PixelSize, ROWS_HEAD, TOUCH_TARGET};
+use super::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
+use crate::layout::figure::Rect;
+use crate::raft::ServerSet;
+use crate::ui::state::page_state::{RunView, ServerArrangement};
+
+/// The size of the menu's button while it says “Logs”.
+const MENU: PixelSize = PixelSize { width: 64.0, height: 24.0 };
+/// The smallest cluster beside or above a card, and the smallest such card.
+const CLUSTER_MIN: PixelSize = PixelSize { width: 330.0, height: 270.0 };
+const CARD_MIN: PixelSize = PixelSize { width: 400.0, height: 270.0 };
+/// The height in which a server's memory fits above its disk.
+pub const INSIDE_HEIGHT: f64 = 400.0;
+/// The lowest card below servers that have to stay in view.
+const COMPACT_HEIGHT: f64 = 170.0;
+/// The cluster's share of the width or height.
+const CLUSTER_SHARE: f64 = 0.44;
+/// The width of logs that have room for a title above them.
+const TITLED_WIDTH_MIN: f64 = 300.0;
+
+/// The areas of the picture.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct ViewLayout {
+    pub view: RunView,
+    /// The cluster with its logs, unless the card takes all the room.
+    pub scene: Option<ClusterAndLogsLayout>,
+    pub card: Option<Rect>,
+    pub menu: Option<Rect>,
+    servers: usize,
+}
+
+impl ViewLayout {
+    /// `wanted` is the user's view, and `chosen` the user's arrangement, if any.
+    pub fn new(
+        room: PixelSize,
+        wanted: Option<RunView>,
+        chosen: Option<ServerArrangement>,
+        contents: VisualizationLayoutInputs,
+        layers: Option<&LessonDisplaySettings>,
+        sites: Option<&[ServerSet]>,
+    ) -> ViewLayout {
+        let servers = layers.and_then(|it| it.focus).map_or(contents.servers, |focus| focus.len() as usize);
+        let is_tapped = layers.map_or(contents.is_manual, |it| it.offers_messages);
+        let divide = |view| divide_room(room, view, if is_tapped { servers } else { 0 });
+        // A step never opens in a view that hides the messages which the learner has to deliver.
+        let own = layers.map(|it| it.view).filter(|view| !is_tapped || divide(*view).0.is_some());
+        let view = wanted.or(own).unwrap_or_default();
+        let (size, card) = divide(view);
+        let has_logs = card.is_none() && layers.is_none_or(|it| it.shows(HideablePictureLayer::Logs));
+        let contents = VisualizationLayoutInputs { has_logs, ..contents };
+        let scene = size.map(|size| match sites {
+            Some(sites) => lay_out_sites(size, chosen, contents, layers, sites),
+            None => lay_out_picture(size, chosen, contents, layers),
+        });
+
+        // A step without logs needs the menu only as the way back to its own view.
+        let has_title = |scene: &ClusterAndLogsLayout| match layers {
+            Some(layers) if layers.offers_views => scene.logs.is_some() || layers.view != RunView::Logs,
+            Some(_) => find_title_line(scene).is_some(),
+            None => true,
+        };
+        let menu = match card {
+            Some(card) => Some(Rect::new(card.left + 10.0, card.top + 8.0, MENU.width, MENU.height)),
+            None => scene.filter(has_title).map(|scene| place_menu(&scene, room)),
+        };
+        ViewLayout { view, scene, card, menu, servers }
+    }
+
+    /// Returns what the cluster's labels have to keep clear of. Beside rows, they may use the gaps between the logs.
+    pub fn surroundings(&self) -> Surroundings {
+        let mut obstacles: Vec<Rect> = self.menu.into_iter().collect();
+        let in_rows = self.scene.filter(|it| it.cluster.arrangement == ServerArrangement::Rows);
+        let Some((scene, logs)) = in_rows.and_then(|it| Some((it, it.logs?))) else {
+            return Surroundings { obstacles, extra_width: 0.0 };
+        };
+
+        let rows = scene.cluster.rows;
+        let strip = |top, height| Rect::new(scene.cluster.size.width + 4.0, top, logs.width, height);
+        obstacles.extend((0..self.servers).map(|row| strip(rows.top(row), rows.cell)));
+        obstacles.push(strip(rows.head - MENU.height, MENU.height));
+        obstacles.extend(find_title_line(&scene).map(|top| strip(top, MENU.height)));
+        Surroundings { obstacles, extra_width: logs.width }
+    }
+}
+
+/// Returns the cluster's size, if it is drawn, and the card's area. The logs are a part of the cluster's layout.
+/// `tapped_servers` is the number of servers whose messages the user has to reach, if any.
+fn divide_room(room: PixelSize, view: RunView, tapped_servers: usize) -> (Option<PixelSize>, Option<Rect>) {
+    let whole = Rect::new(0.0, 0.0, room.width, room.height);
+    let card_height = if view == RunView::Inside { INSIDE_HEIGHT } else { CARD_MIN.height };
+    let is_needed = tapped_servers > 0;
+    let fits_beside =
+        room.width >= CLUSTER_MIN.width + CARD_MIN.width && (room.height >= card_height || is_needed);
+    let fits_above = room.height >= CLUSTER_MIN.height + card_height;
+    let rows = INDEXES_HEAD + 4.0 + tapped_servers as f64 * TOUCH_TARGET;
+
+    let above = |height: f64| (Some(PixelSize { height, ..room }), Some(Rect { top: height, ..whole }));
+    match view {
+        RunView::Logs => (Some(room), None),
+        RunView::Messages => (None, Some(whole)),
+        _ if fits_above && (!fits_beside || room.width < 1.5 * room.height) => {
+            above((room.height - card_height).min(room.height * (1.0 - CLUSTER_SHARE)).round())
+        }
+        _ if fits_beside => {
+            let width = (room.width * CLUSTER_SHARE).max(CLUSTER_MIN.width).round();
+            (Some(PixelSize { width, ..room }), Some(Rect { left: width, ..whole }))
+        }
+        _ if is_needed && rows + COMPACT_HEIGHT <= room.height => above(rows),
+        _ => (None, Some(whole)),
+    }
+}
+
+/// Returns the top of the line above the logs that has their title, if there is room for one.
+pub fn find_title_line(layout: &ClusterAndLogsLayout) -> Option<f64> {
+    let rows = layout.cluster.rows;
+    let is_narrow =
+        layout.logs?.width < TITLED_WIDTH_MIN && layout.cluster.arrangement == ServerArrangement::Rows;
+    let is_free = rows.head - rows.client_lines.above(0) >= ROWS_HEAD && !is_narrow;
+    is_free.then_some(rows.head - 50.0)
+}
+
+/// Places the menu while the logs are shown: as their title, or else before their indexes.
+fn place_menu(layout: &ClusterAndLogsLayout, room: PixelSize) -> Rect {
+    let cluster = layout.cluster;
+    let title = find_title_line(layout);
+    let top = title.unwrap_or(cluster.rows.head - MENU.height - 2.0);
+    let (left, top) = match cluster.arrangement {
+        _ if layout.logs.is_none() => (room.width - MENU.width, 0.0),
+        ServerArrangement::Rows if title.is_none() => (cluster.size.width - MENU.width, top),
+        ServerArrangement::Rows => (cluster.size.width, top),
+        ServerArrangement::Ring if cluster.size.width == room.width => (6.0, cluster.size.height + top),
+        ServerArrangement::Ring => (cluster.size.width + if title.is_some() { 10.0 } else { 2.0 }, top),
+    };
+    Rect::new(left, top, MENU.width, MENU.height)
+}

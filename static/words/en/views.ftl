@@ -1,0 +1,151 @@
+# The four views of a run: their menu, the charts of messages and requests, and the inside of a server.
+
+view-menu = Choose a view of the run
+view-name = { $view ->
+    [messages] Messages
+    [clients] Clients
+    [inside] Inside a server
+   *[logs] Logs
+}
+view-about = { $view ->
+    [messages] Show who sent what to whom, as a space-time diagram
+    [clients] Show what the clients asked, and whether one order explains their answers
+    [inside] Show a server's memory and disk
+   *[logs] Show each server's entries and values
+}
+view-earlier = Show earlier ones
+view-later = Show later ones
+
+## Messages
+
+view-heartbeats = { $shown ->
+    [yes] Hide heartbeats
+   *[no] Show all heartbeats
+}
+view-messages-hint = { $empty ->
+    [yes] Messages appear here as they are sent.
+   *[no] Select an arrow to see its causes and effects, or the name of an entry to follow it.
+}
+view-messages-keys = Messages over time. The arrow keys move between them, and Enter highlights causes and effects.
+view-follows-entry = Highlighted: the way of entry { $index } of term { $term }.
+view-cone = { $event }. What is faded can be neither a cause nor an effect of this.
+chart-verb = { $what ->
+    [crashes] crashes
+    [starts] starts
+    [pauses] pauses
+    [resumes] resumes
+    [timesOut] times out
+    [votes] votes
+    [wouldVote] would vote
+    [denies] denies
+    [rejects] rejects
+    [stepsDown] steps down
+    [installs] installs snapshot
+    [snapshot] takes snapshot
+    [cuts] links cut
+    [heals] healed
+    [heartbeat] heartbeat
+   *[reply] reply
+}
+chart-leads = leader of term { $term }
+chart-log = { $what ->
+    [appends] appends
+    [stores] stores
+    [overwrites] overwrites with
+    [commits] commits
+   *[applies] applies
+} { $entries }
+chart-entries = { $one ->
+    [yes] entry { $to }
+   *[no] entries { $from }–{ $to }
+}
+chart-link = { $from } → { $to } { $cut ->
+    [yes] cut
+   *[no] mended
+}
+chart-arrow = { $kind } from { $from } to { $to } { $fate ->
+    [lost] is lost
+    [travels] is on its way
+   *[arrives] arrives
+}
+
+## Clients
+
+view-time = time →
+view-no-requests = No client has sent a request yet.
+view-clients-keys = Requests over time. The arrow keys move between them, and Enter shows the order for the key of one.
+view-register = the value
+view-order = { $verdict ->
+    [unanswered] There is no answer to explain for { $key }.
+    [latest] The dots give one order that explains the latest answers for { $key }.
+    [none] No order explains all answers for { $key }: a single server could not have given them.
+    [tooHard] Too many requests for { $key } overlap, so the search for an order gave up.
+    [incomplete] No order is shown for { $key }, since its earlier writes are not known here.
+   *[all] The dots give one order that explains all answers for { $key }.
+}
+view-other-keys = { $verdict } Select a request to check its key.
+chart-client-at = at { $server }
+chart-no-client = no client
+chart-no-value = nothing
+chart-waiting = { $request } (waiting)
+chart-resent = { $request } (sent again)
+chart-bar-dot = { $bar }; dot { $number } of those shown
+chart-bar-marked = { $bar }; no order explains this answer
+chart-missed = { $read ->
+    [yes] began after { $request } had ended
+   *[no] began after { $request } was confirmed
+}
+chart-unexplained = no order gives this answer
+
+## Inside a server
+
+view-which-server = Server
+view-server = { $server }
+inside-memory = Memory
+inside-memory-about = { $up ->
+    [yes] lost in a crash
+   *[no] empty: the server is down
+}
+inside-disk = Disk
+inside-disk-about = survives a crash
+inside-role = role
+inside-machine = state machine
+inside-no-values = empty
+inside-was = was
+inside-log-end = { $index ->
+    [0] empty
+   *[other] up to { $index }
+}
+inside-unsaved = { $writing ->
+    [yes] writing { $value }
+   *[no] not saved: { $value }
+}
+inside-held = The { $kind } to { $to } waits until the disk has finished writing.
+inside-session = { $life ->
+    [0] last command no. { $serial }, result { $result }
+   *[other] last command no. { $serial }, result { $result }; idle entries until it expires: { $life }
+}
+inside-read = { $waits ->
+    [leader] waits until this server has applied the leader's readIndex
+    [commit] waits until an entry of this term is committed
+    [majority] readIndex { $index }; waits for a majority to confirm the leader
+   *[apply] readIndex { $index }; waits until that entry is applied
+}
+inside-read-of = Read at { $follower }
+inside-unknown = { $retired ->
+    [yes] { $server } has lost its disk, and has no state.
+   *[no] { $server }'s votedFor, log and commitIndex are unknown: its code does not report them.
+}
+
+## Logs
+
+log-some-values = { $more ->
+    [0] { $values }
+   *[other] { $values }, { $more } more
+}
+log-snapshot-end = { $form ->
+    [whole] snapshot · last index { $index }, last term { $term }
+    [named] snapshot to { $index }, term { $term }
+    [short] last index { $index }, term { $term }
+   *[tiny] to { $index }, term { $term }
+}

@@ -1,0 +1,151 @@
+# 一次运行的四种视图：菜单、消息图、请求图，以及服务器内部。
+
+view-menu = 选择运行的视图
+view-name = { $view ->
+    [messages] 消息
+    [clients] 客户端
+    [inside] 服务器内部
+   *[logs] 日志
+}
+view-about = { $view ->
+    [messages] 用时空图显示谁向谁发送了什么
+    [clients] 显示客户端的请求，以及是否有一种顺序能解释所有回复
+    [inside] 显示一台服务器的内存和磁盘
+   *[logs] 显示每台服务器的条目和值
+}
+view-earlier = 显示更早的
+view-later = 显示更晚的
+
+## Messages
+
+view-heartbeats = { $shown ->
+    [yes] 隐藏心跳
+   *[no] 显示全部心跳
+}
+view-messages-hint = { $empty ->
+    [yes] 消息发出后会显示在这里。
+   *[no] 选择箭头可查看它的前因后果，选择条目的名称可跟踪该条目。
+}
+view-messages-keys = 按时间排列的消息。用方向键在消息之间移动，按 Enter 突出显示前因后果。
+view-follows-entry = 突出显示：任期 { $term } 的条目 { $index } 的经历。
+view-cone = { $event }。变淡的部分既不可能是它的原因，也不可能是它的结果。
+chart-verb = { $what ->
+    [crashes] 崩溃
+    [starts] 启动
+    [pauses] 暂停
+    [resumes] 恢复
+    [timesOut] 超时
+    [votes] 投票
+    [wouldVote] 愿意投票
+    [denies] 拒绝投票
+    [rejects] 拒绝
+    [stepsDown] 退位
+    [installs] 安装快照
+    [snapshot] 生成快照
+    [cuts] 链路切断
+    [heals] 网络恢复
+    [heartbeat] 心跳
+   *[reply] 回复
+}
+chart-leads = 任期 { $term } 的领导者
+chart-log = { $what ->
+    [appends] 追加
+    [stores] 保存
+    [overwrites] 覆盖为
+    [commits] 提交
+   *[applies] 应用
+} { $entries }
+chart-entries = { $one ->
+    [yes] 条目 { $to }
+   *[no] 条目 { $from }–{ $to }
+}
+chart-link = { $from } → { $to } { $cut ->
+    [yes] 切断
+   *[no] 恢复
+}
+chart-arrow = { $from } 发给 { $to } 的 { $kind } { $fate ->
+    [lost] 已丢失
+    [travels] 正在途中
+   *[arrives] 已到达
+}
+
+## Clients
+
+view-time = 时间 →
+view-no-requests = 还没有客户端发送请求。
+view-clients-keys = 按时间排列的请求。用方向键在请求之间移动，按 Enter 显示该请求所用键的顺序。
+view-register = 该值
+view-order = { $verdict ->
+    [unanswered] { $key } 还没有需要解释的回复。
+    [latest] 圆点给出了一种顺序，能解释 { $key } 最近的回复。
+    [none] 没有一种顺序能解释 { $key } 的所有回复：单台服务器不可能给出这些回复。
+    [tooHard] { $key } 的重叠请求太多，已放弃搜索顺序。
+    [incomplete] 这里不知道 { $key } 更早的写入，因此不显示顺序。
+   *[all] 圆点给出了一种顺序，能解释 { $key } 的所有回复。
+}
+view-other-keys = { $verdict }选择一个请求可检查它的键。
+chart-client-at = { $server } 处
+chart-no-client = 无客户端
+chart-no-value = 无值
+chart-waiting = { $request }（等待中）
+chart-resent = { $request }（重发）
+chart-bar-dot = { $bar }；图中第 { $number } 个圆点
+chart-bar-marked = { $bar }；没有顺序能解释这个回复
+chart-missed = { $read ->
+    [yes] 开始于 { $request } 结束之后
+   *[no] 开始于 { $request } 得到确认之后
+}
+chart-unexplained = 没有顺序能得出这个回复
+
+## Inside a server
+
+view-which-server = 服务器
+view-server = { $server }
+inside-memory = 内存
+inside-memory-about = { $up ->
+    [yes] 崩溃时丢失
+   *[no] 已清空：服务器已崩溃
+}
+inside-disk = 磁盘
+inside-disk-about = 崩溃后仍保留
+inside-role = 角色
+inside-machine = 状态机
+inside-no-values = 空
+inside-was = 原为
+inside-log-end = { $index ->
+    [0] 空
+   *[other] 到 { $index }
+}
+inside-unsaved = { $writing ->
+    [yes] 正在写入 { $value }
+   *[no] 未保存：{ $value }
+}
+inside-held = 发给 { $to } 的 { $kind } 要等磁盘写完才能发出。
+inside-session = { $life ->
+    [0] 最后一条命令为第 { $serial } 号，结果 { $result }
+   *[other] 最后一条命令为第 { $serial } 号，结果 { $result }；闲置 { $life } 个条目后过期
+}
+inside-read = { $waits ->
+    [leader] 等待本服务器应用到领导者给出的 readIndex
+    [commit] 等待本任期的条目提交
+    [majority] readIndex { $index }；等待多数派确认领导者
+   *[apply] readIndex { $index }；等待该条目被应用
+}
+inside-read-of = { $follower } 处的读取
+inside-unknown = { $retired ->
+    [yes] { $server } 已丢失磁盘，没有任何状态。
+   *[no] { $server } 的 votedFor、日志和 commitIndex 未知：它的代码不报告这些值。
+}
+
+## Logs
+
+log-some-values = { $more ->
+    [0] { $values }
+   *[other] { $values }，另有 { $more } 个
+}
+log-snapshot-end = { $form ->
+    [whole] 快照 · 最后索引 { $index }，最后任期 { $term }
+    [named] 快照到 { $index }，任期 { $term }
+    [short] 最后索引 { $index }，任期 { $term }
+   *[tiny] 到 { $index }，任期 { $term }
+}
