@@ -23,8 +23,8 @@ pub const CHINESE: &[&str] = &[
     include_str!("../static/words/zh/rules.ftl"),
     include_str!("../static/words/zh/stage.ftl"),
     include_str!("../static/words/zh/story.ftl"),
-    include_str!("../static/words/zh/views.ftl"),
     include_str!("../static/words/zh/teaching.ftl"),
     include_str!("../static/words/zh/verdicts.ftl"),
+    include_str!("../static/words/zh/views.ftl"),
     include_str!("../static/words/zh/write.ftl"),
 ];

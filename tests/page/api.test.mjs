@@ -240,7 +240,7 @@ test("everything that can be done has a name, and every button of an act bears i
 test("an address may ask for something to be done, once", async (t) => {
   const page = await open(t, { query: "?seed=7&do=crash+S3&do=diagram&do=nonsense" });
   assert.equal((await call(page, "state")).servers[2].up, false);
-  assert.equal(await page.locator("[data-do=diagram]").first().getAttribute("aria-pressed"), "true");
+  assert.equal(await page.locator(".picture").getAttribute("data-view"), "messages");
   await page.getByText(/‘do=nonsense’ in the address had no effect: there is no action called ‘nonsense’/).waitFor();
   await call(page, "do", "restart S3");
   await page.reload();

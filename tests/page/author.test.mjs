@@ -251,8 +251,7 @@ test("a handout has the diagram, blank logs, and the key on a page of its own", 
   await page.locator("[data-do=export]").click();
   await page.locator("[data-do=handout]").click();
   const preview = page.locator(".handout-preview");
-  await preview.locator("img").first().waitFor();
-  await page.waitForFunction(() => document.querySelector(".handout-preview img")?.naturalWidth > 500);
+  await preview.locator(".figure").first().waitFor();
   const cells = (filled) => preview.locator(`.paper-page:last-child [data-filled=${filled}] .entry`).allInnerTexts();
   const state = await call(page, "state");
   const key = (await cells(true)).filter((text) => text.trim());

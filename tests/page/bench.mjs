@@ -22,8 +22,7 @@ const measurements = [
   ["frames, 9 servers and 200 messages on their way", () => frames({ entries: 0 })],
   ["frames, 9 servers, 200 messages and 200 log entries", () => frames({ entries: 200 })],
   ...[2, 4].map((slower) => [`frames, 9 servers and 200 messages, CPU ${slower} times slower`, () => frames({ entries: 0, slower })]),
-  ["diagram of 10,000 events, all in sight, frames while panning and zooming", () => diagram({ zoom: 0 })],
-  ["diagram of 10,000 events, zoomed in, frames while panning and zooming", () => diagram({ zoom: 60 })],
+  ...[1000, 100_000].map((events) => [`frames of each view after ${events} events`, () => views(events)]),
   ["frames with the term tape of an hour in sight", tape],
   ...writing({ fresh, spread, quantile, traced, perFrame }),
   ...measuring({ fresh, spread }),
@@ -121,51 +120,30 @@ async function frames({ entries, slower = 1 }) {
 }
 
 /**
- * What a frame of the space-time diagram costs while somebody zooms and pans without a pause: five servers,
- * a request each 100 ms, 10,000 events, nothing folded. Zoomed in by `zoom` steps of the wheel.
+ * What a frame costs in each view: five servers, a request each 100 ms, at a third of real time. It gives means,
+ * since a view does its work in few of the frames.
  */
-async function diagram({ zoom }) {
+async function views(events) {
   return fresh(async (page) => {
     await started(page);
-    await tools(page);
-    await page.evaluate(() => {
+    await page.evaluate((events) => {
       const tank = window.wavetank;
       tank.pause();
-      while (tank.state().events < 10_000) tank.runFor(500);
-    });
-    await page.locator('[data-do="diagram"]').click();
-    await page.locator('[data-do="diagram-fold"]').click();
-    await page.locator('[data-do="diagram-fit"]').click();
-    const events = await page.locator(".diagram").getAttribute("data-events");
-    const lines = await page.locator(".diagram").getAttribute("data-lines");
-    await page.evaluate(moving, zoom);
-    await page.waitForTimeout(500);
-    const trace = await traced(page, 5000);
-    const { script, main, dropped } = perFrame(trace);
-    return [
-      `${events} events, ${lines} messages, ${script.length} frames`,
-      `script of a frame: median ${quantile(script, 0.5)} ms, p95 ${quantile(script, 0.95)} ms`,
-      `main thread of a frame: median ${quantile(main, 0.5)} ms, p95 ${quantile(main, 0.95)} ms`,
-      `frames dropped: ${((100 * dropped) / (script.length + dropped)).toFixed(1)} %`,
-    ];
+      while (tank.state().events < events) tank.runFor(events / 2);
+      tank.speed(1 / 3);
+      tank.play();
+    }, events);
+    const others = await page.evaluate(() => window.wavetank.acts().map((it) => it.name).filter((name) => /^view-(?!logs)/.test(name)));
+    const mean = (times) => (times.reduce((sum, time) => sum + time, 0) / times.length).toFixed(2);
+    const lines = [];
+    for (const view of [null, ...others]) {
+      if (view) await page.evaluate((view) => window.wavetank.do(view), view);
+      await page.waitForTimeout(1000);
+      const { script, main } = perFrame(await traced(page, 3000));
+      lines.push(`${view ?? "view-logs"}: script ${mean(script)} ms, main thread ${mean(main)} ms, p95 ${quantile(main, 0.95)} ms`);
+    }
+    return lines;
   }, "?servers=5&seed=3&workload=100");
-}
-
-/** In the page: the wheel turns and the canvas is dragged in every frame. */
-function moving(zoom) {
-  const canvas = document.querySelector(".diagram-canvas");
-  const { left, top, width, height } = canvas.getBoundingClientRect();
-  const at = { clientX: left + width / 2, clientY: top + height / 2, bubbles: true, cancelable: true };
-  const wheel = (deltaX, deltaY) => canvas.dispatchEvent(new WheelEvent("wheel", { ...at, deltaX, deltaY }));
-  for (let step = 0; step < zoom; step += 1) wheel(0, -50);
-  let frame = 0;
-  const move = () => {
-    frame += 1;
-    const way = Math.floor(frame / 30) % 2 ? 1 : -1;
-    wheel(way * 12, frame % 2 ? 10 : -10);
-    requestAnimationFrame(move);
-  };
-  requestAnimationFrame(move);
 }
 
 /**

@@ -205,16 +205,9 @@ test("the client's lane shows what was done, what is waited for, and what nobody
   await write(page, "x=2");
   await runFor(page, 1000);
   await write(page, "x=3");
-  await showPanel(page, "Clients");
-  const lane = page.getByRole("region", { name: "Client C1" });
-  await lane.getByText("session open").waitFor();
-  for (const end of ["done", "unknown", "waiting"]) await lane.locator(`[data-end=${end}]`).waitFor();
-  await lane.locator(".lane-text", { hasText: "x = 3: waiting" }).waitFor();
-  await lane.getByRole("img").focus();
-  await page.keyboard.press("ArrowLeft");
-  await lane.locator(".lane-text", { hasText: "x = 2: ? outcome unknown" }).waitFor();
-  await page.keyboard.press("ArrowLeft");
-  await lane.locator(".lane-text", { hasText: "x = 1: ✓" }).waitFor();
+  await call(page, "do", "view-clients");
+  assert.deepEqual(await page.locator(".as-bar + text").allTextContents(), ["x = 1 ✓", "x = 2 (no answer)", "x = 3 (waiting)"]);
+  assert.equal(await page.locator(".as-bar.is-open").count(), 2);
 });
 
 test("what Raft does not claim to survive says so, and what it does not", async (t) => {

@@ -80,7 +80,7 @@ test("Ctrl K leads to a setting, a group and a rule, and the keys of earlier rel
   }
 
   await page.getByRole("tab", { name: "Events" }).click();
-  for (const [key, shown] of [["Alt+s", "[name=servers]"], ["Alt+e", ".members"], ["Alt+w", ".time-view .diagram"], ["/", "#console-input"]]) {
+  for (const [key, shown] of [["Alt+s", "[name=servers]"], ["Alt+e", ".members"], ["Alt+w", "[data-view=messages]"], ["/", "#console-input"]]) {
     await page.keyboard.press(key);
     await page.locator(shown).waitFor();
   }
@@ -119,14 +119,14 @@ for (const rule of withLong(["commitOnlyCurrentTerm", "readConfirmed"], ["replyA
   });
 }
 
-test("the time bar unfolds into the timeline or the diagram without the tools, and stays as it was left", async (t) => {
+test("the time bar unfolds into the timeline without the tools, and stays as it was left", async (t) => {
   const page = await openElected(t);
-  const shown = () => Promise.all([".time-bar", ".tape", ".diagram", ".tab-list"].map((it) => page.locator(it).isVisible()));
+  const shown = () => Promise.all([".time-bar", ".tape", ".figure", ".tab-list"].map((it) => page.locator(it).isVisible()));
   assert.deepEqual(await shown(), [true, false, false, false]);
   await control(page, "timeline").click();
   assert.deepEqual(await shown(), [false, true, false, false]);
-  await control(page, "diagram").click();
-  assert.deepEqual(await shown(), [true, false, true, false]);
+  await call(page, "do", "diagram");
+  assert.deepEqual(await shown(), [false, true, true, false]);
   await page.reload();
   await started(page);
   assert.deepEqual(await shown(), [false, true, false, false]);

@@ -212,17 +212,17 @@ test("stage and logs are one picture, as high as both together", async (t) => {
   assert.ok(height(both) > height(stage) + 100, `${height(both)} and ${height(stage)}`);
 });
 
-test("stage and diagram can be exported side by side; where the diagram is closed, it says how to open it", async (t) => {
+test("an export of the messages has the labels of the view, and needs no open view", async (t) => {
   const page = await busy(t);
-  await choose(page, "Space-time diagram");
-  await dialog(page).getByText(/The space-time diagram is not open\. Close this dialog, choose Timeline/).waitFor();
+  assert.match((await saved(page, "Messages", { form: "svg" })).text, />AppendEntries</);
   await page.keyboard.press("Escape");
   await page.keyboard.press("Alt+w");
-  const diagram = await saved(page, "Space-time diagram", { form: "svg" });
+  const labels = await page.locator(".view-card .figure text").allTextContents();
+  const diagram = await saved(page, "Messages", { form: "svg" });
   assert.match(diagram.name, /^wavetank-seed7-532ms-space-time-diagram\.svg$/);
   assert.equal((await parsed(page, diagram.text)).errors, 0);
-  const seen = await pixels(page, diagram.bytes, "image/svg+xml", ["#ffffff", "#12202b"]);
-  assert.ok(seen.of.every((count) => count > 200), `${seen.of}`);
+  const exported = await page.evaluate((svg) => [...new DOMParser().parseFromString(svg, "image/svg+xml").querySelectorAll("g text")].map((it) => it.textContent), diagram.text);
+  assert.deepEqual(exported, labels);
   assert.equal((await parsed(page, (await saved(page, "Stage", { form: "svg" })).text)).errors, 0);
 });
 

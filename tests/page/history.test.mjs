@@ -43,8 +43,8 @@ test("a dropped history that is not linearizable is drawn with the operation tha
   await drop(page, "history.edn", STALE);
   await dialog(page).getByRole("heading", { name: "Not linearizable" }).waitFor();
   await dialog(page).getByText("Process 2's ‘get x’ (called at").first().waitFor();
-  const image = dialog(page).getByRole("img", { name: "Not linearizable" });
-  await page.waitForFunction((image) => image.naturalWidth > 600, await image.elementHandle());
+  await dialog(page).getByRole("img", { name: /get x.*no order explains this answer/ }).waitFor();
+  assert.equal(await dialog(page).locator(".figure .fault").textContent(), "began after x = 2 was confirmed");
   const [download] = await Promise.all([page.waitForEvent("download"), page.locator("[data-do=history-save]").click()]);
   assert.equal(download.suggestedFilename(), "history.edn.svg");
   const svg = await readFile(await download.path(), "utf8");

@@ -41,7 +41,7 @@ const STATES = {
     await call(page, "runFor", 40);
   }],
   "details": ["?seed=7", async (page) => page.locator(".server").first().click()],
-  "the diagram": ["?seed=7", async (page) => page.locator("[data-do=diagram]").click()],
+  "the diagram": ["?seed=7", async (page) => call(page, "do", "diagram")],
   "a partition that is put together": ["?seed=7", async (page) => page.locator("[data-do=partition]").click()],
 };
 
@@ -63,7 +63,7 @@ function misfits(leastShare) {
     const { x, y, width, height } = body.getBoundingClientRect();
     return document.elementFromPoint(x + width / 2, y + height / 2)?.closest("button");
   };
-  const pictures = [...document.querySelectorAll(innerWidth > 900 ? ".scene, .diagram" : ".scene")];
+  const pictures = [...document.querySelectorAll(".scene")];
   const share = pictures.reduce((sum, it) => sum + it.getBoundingClientRect().height, 0) / innerHeight;
   return [
     overflows(document.documentElement) && "the page scrolls",
@@ -118,8 +118,8 @@ for (const [name, [query, bring]] of Object.entries(STATES)) {
       });
       await drawn(page);
       // A narrow picture has no room for logs that are all empty.
-      const logs = (phone || name === "the diagram") && (await call(page, "state")).servers.every(({ lastIndex }) => lastIndex === 0) ? [] : [".logs"];
-      const found = [...(await hidden(page, [".stage-panel", ".caption", ...logs, ".transport", ...(phone ? [] : [".time-view > *"])])), ...(await small(page))];
+      const logs = phone && (await call(page, "state")).servers.every(({ lastIndex }) => lastIndex === 0) ? [] : [".logs"];
+      const found = [...(await hidden(page, [...(name === "the diagram" ? [".view-card"] : [".stage-panel", ...logs]), ".caption", ".transport", ...(phone ? [] : [".time-view > *"])])), ...(await small(page))];
       found.push(...(await page.evaluate(misfits, phone ? 0.22 : 0.45)));
       faults.push(...found.map((fault) => `${width} × ${height}: ${fault}`));
     }
@@ -243,7 +243,7 @@ test("no server flashes more than three times a second, at any speed", async (t)
 test("nothing moves when a leader is elected, a value is committed, time stops or another run can be gone back to", async (t) => {
   const page = await open(t, { query: "?seed=7", size: { width: 1280, height: 720 }, playing: true });
   const places = () =>
-    page.evaluate(() => [".stage-panel", ".caption", ".logs", ".hands", ".time-view", "[data-do=diagram]", ".rail"].map((selector) => {
+    page.evaluate(() => [".stage-panel", ".caption", ".logs", ".hands", ".time-view", "[data-do=timeline]", ".rail"].map((selector) => {
       const { left, top, width, height } = document.querySelector(selector).getBoundingClientRect();
       return [selector, ...[left, top, width, height].map(Math.round)].join(" ");
     }));

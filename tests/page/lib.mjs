@@ -471,3 +471,9 @@ export const controls = (page, except = "svg") =>
     };
     return all.filter((it) => !it.closest(`svg, [data-inbox], ${except}`) && inView(it)).map((it) => it.dataset.do ?? it.className);
   }, except);
+
+/** Chooses `logs`, `messages`, `clients` or `inside` in the menu of views. */
+export async function showView(page, name) {
+  await page.locator("[data-do=views]").click();
+  await page.locator(`[data-do=view-${name}]`).click();
+}

@@ -66,13 +66,10 @@ async function selectMessage(page, pattern) {
   await page.locator(".table-wrap .messages button").nth(row).click();
 }
 
-test("the clients' lanes show a read that waits, and the details the rule by which a leader stepped down", async (t) => {
+test("the details show a read that waits, and the rule by which a leader stepped down", async (t) => {
   const page = await elected(t, { options: { checkQuorum: true } });
   await act(page, get("readIndex"), put("1"));
-  await turnTo(page, "Clients");
-  await says(page.locator(".lanes"), "1 queued");
-  await says(page.locator(".lane-text"), "get x (ReadIndex): waiting, attempt 1");
-  await page.locator(".lanes").getByRole("button", { name: "C1", exact: true }).click();
+  await page.locator("[data-client=C1]").press("Enter");
   await shows(page, { Since: "150.00 ms", Attempts: "1" });
   await selectMessage(page, /"get"/);
   await shows(page, { "Read mode": "ReadIndex" });

@@ -194,30 +194,6 @@ test("a violation by lying disks is marked on the tape, and can be neither repai
   await notice(page, "No rule that you turned on blocked anything, yet a property is violated");
 });
 
-test("the diagram of a long run moves earlier, later and back to the current moment", async (t) => {
-  const page = await begun(t);
-  await call(page, "runFor", 70_000);
-  await act(page, { partition: { groups: [["S1", "S2", "S3"], ["S4", "S5"]] } });
-  await does(page, "diagram").click();
-  const stretch = page.locator(".diagram-stretch");
-  const first = async () => Number(/Events ([\d,]+) to/.exec(await stretch.innerText())[1].replaceAll(",", ""));
-  const move = async (name) => {
-    const before = await stretch.locator("span").innerText();
-    await button(stretch, name).click();
-    await stretch.getByText(before).waitFor({ state: "detached" });
-    return first();
-  };
-  await button(stretch, "Earlier").waitFor();
-  const now = await first();
-  await page.locator(".diagram-canvas").press("End");
-  await shows(page.locator("#diagram-now"), "Whole cluster");
-  const earlier = await move("Earlier");
-  assert.ok(earlier < now, `${earlier} is before ${now}`);
-  assert.ok((await move("Later")) > earlier);
-  await move("Earlier");
-  assert.equal(await move("Current moment"), now);
-});
-
 test("exports, links and files say what the browser refused", async (t) => {
   const page = await begun(t, "?seed=7&off=oneVotePerTerm");
   const dialog = page.getByRole("dialog");
@@ -401,24 +377,12 @@ test("a long session", async (t) => {
     await shows(page.locator(".tape-tip"), "not replayed yet; click to go there");
   });
 
-  await t.test("the diagram shortens a long list of an entry's steps", async () => {
-    // The leader sends an entry to a crashed server again and again.
+  await t.test("a selected event says that it is in another branch", async () => {
     await rewind(page);
     await call(page, "runFor", 1000);
-    const [leader] = (await call(page, "state")).leaders;
-    await act(page, { crash: { server: leader === "S1" ? "S2" : "S1" } });
-    await act(page, { submit: put("1") });
-    await call(page, "runFor", 12_000);
-    await does(page, "diagram").click();
-    for (const name of ["index", "term"]) await page.locator(`.diagram-tools [name=${name}]`).fill("1");
-    await does(page, "diagram-follow").click();
-    await shows(page.locator(".diagram-way"), /^And \d+ more steps\.$/);
-  });
-
-  await t.test("a selected event says that it is in another branch", async () => {
-    // The selected event stays behind in another branch.
-    await page.locator(".diagram-step").last().click();
-    await does(page, "diagram").click();
+    await call(page, "do", "diagram");
+    await page.locator(".figure text", { hasText: "leader of term" }).last().click();
+    await call(page, "do", "diagram");
     await call(page, "seek", "start");
     await act(page, { crash: { server: "S1" } });
     await shows(page, "This event belongs to another run or another branch.");

@@ -83,21 +83,14 @@ test("five entries keep their commands beside the tools", async (t) => {
 test("the diagram and its export space events that have the same time", async (t) => {
   const page = await open(t, { query: "?show=oneVotePerTerm&step=99" });
   await page.locator(".playback").waitFor({ state: "attached" });
-  await page.locator("[data-do=diagram]").click();
-  const canvas = page.locator(".diagram-canvas");
-  const xAfter = async (key) => {
-    await canvas.press(key);
-    await drawn(page);
-    return parseFloat(await canvas.getAttribute("data-at"));
-  };
-  await xAfter("End");
-  assert.ok((await xAfter("End")) - (await xAfter("Home")) > 100);
-  assert.match(await page.locator("#diagram-now").textContent(), /\b0(\.0+)?\sms/);
+  await page.keyboard.press("Alt+w");
+  const places = await page.locator(".figure text", { hasText: "votes" }).evaluateAll((all) => all.map((it) => Number(it.getAttribute("x"))));
+  assert.ok(Math.max(...places) - Math.min(...places) > 40, `${places}`);
   await file(page, "Export");
-  await page.getByRole("radio", { name: "Space-time diagram" }).check();
+  await page.getByRole("radio", { name: "Messages", exact: true }).check();
   await page.locator("[data-field=form]").selectOption("svg");
   const [download] = await Promise.all([page.waitForEvent("download"), page.locator("[data-do=export-save]").click()]);
-  assert.match(readFileSync(await download.path(), "utf8"), /steps? 1/i);
+  assert.match(readFileSync(await download.path(), "utf8"), />votes</);
 });
 
 test("a state that is pasted in a lesson opens in Explore", async (t) => {

@@ -51,7 +51,7 @@ async function resetPage(recording) {
   await click("dialog[open] > header button");
   document.querySelector(".menu:popover-open")?.hidePopover();
   wavetank.do("close");
-  await click("[data-do=diagram][aria-pressed=true]");
+  await click(".picture:not([data-view=logs]) [data-do=view-logs]");
   await click(".tab:first-child[aria-selected=false]");
 
   wavetank.load(recording);

@@ -48,7 +48,7 @@ async function pressByKeys(page, target) {
 const findHidden = (page) =>
   page.evaluate(() => {
     const measure = (selector) => [...document.querySelectorAll(selector)].map((it) => [it, it.getBoundingClientRect()]);
-    const others = measure(".clients text, .servers text, .wall text, .repair, .cell, .log-head text, .logs-head > *");
+    const others = measure(".clients text, .servers text, .wall-labels text, .view-title, .repair, .cell, .log-head text, .logs-head > *");
     const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 5;
     const isHidden = ([own, box]) => box.left < 0 || box.right > innerWidth || others.some(([other, rect]) => other !== own && meet(box, rect));
     return measure(".clients text, .ask button").filter(isHidden).map(([it]) => it.textContent);

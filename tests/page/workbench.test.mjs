@@ -363,7 +363,7 @@ test("a lost entry gets its emphasis once, and none with reduced motion", async 
 test("buttons that unfold or adjust the timeline have no outline, unlike those that act on the cluster", async (t) => {
   const page = await reuse(t);
   const outlined = (name) => page.locator(`[data-do=${name}]`).evaluate((it) => getComputedStyle(it).borderTopColor !== "rgba(0, 0, 0, 0)");
-  assert.deepEqual(await Promise.all(["partition", "timeline", "diagram", "zoom-whole"].map(outlined)), [true, false, false, false]);
+  assert.deepEqual(await Promise.all(["partition", "timeline", "zoom-whole"].map(outlined)), [true, false, false]);
 });
 
 test("a row of buttons is one stop of the Tab key, and arrow keys go on in it", async (t) => {

@@ -5,11 +5,13 @@ mod common;
 
 mod answer_sheet;
 mod campaign_basic_raft;
+mod client_charts;
 mod faults_with_extensions;
 mod feature_pairs;
 mod fuzzer;
 mod healing;
 mod log_reachability;
+mod message_charts;
 mod naive_search;
 mod reference_search;
 mod rule_pairs;

@@ -16,7 +16,7 @@ const UNTIL_US: u64 = 6_000_000;
 type Phrase<'a> = (&'static str, &'a dyn Fn(&str) -> bool);
 
 /// Samples a plan of faults, in which most requests come from local clients.
-fn sample(seed: u64, until_us: u64, off: Rules) -> (Setup, Vec<(u64, Action)>) {
+pub fn sample(seed: u64, until_us: u64, off: Rules) -> (Setup, Vec<(u64, Action)>) {
     let plan = if seed.is_multiple_of(2) { FuzzFeatureSet::All } else { FuzzFeatureSet::Figure2 };
     let (setup, mut actions) = plan.sample(seed, 0, until_us, off, |_| {});
     for (at_us, action) in &mut actions {
@@ -35,7 +35,7 @@ fn sample(seed: u64, until_us: u64, off: Rules) -> (Setup, Vec<(u64, Action)>) {
 }
 
 /// Plays a plan, and calls `look` after each step with the nodes as they were before it.
-fn play((setup, actions): (Setup, Vec<(u64, Action)>), mut look: impl FnMut(&Run, &[Node])) -> Run {
+pub fn play((setup, actions): (Setup, Vec<(u64, Action)>), mut look: impl FnMut(&Run, &[Node])) -> Run {
     let mut run = Run::new(&setup).unwrap();
     run.keep_events(usize::MAX);
     let nodes = |run: &Run| Vec::from_iter(run.world().servers().iter().map(|it| it.node.clone()));

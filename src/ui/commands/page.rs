@@ -13,7 +13,7 @@ use crate::ui::state::drawer::{DrawerTab, SidebarList};
 use crate::ui::state::page_state::{
     DialogKind, PageDisplayMode, PageStateChange, RunView, ServerArrangement,
 };
-use crate::ui::state::run_store::SelectedItem;
+use crate::ui::state::run_store::{RunAuthor, SelectedItem};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use wasm_bindgen_futures::spawn_local;
 
@@ -74,6 +74,9 @@ pub const COMMANDS: &[PageCommand] = &[
         "W",
         || say!("act-diagram-key"),
         |context, _| {
+            if context.page.latest().screen != ScreenRoute::Explore {
+                context.page.continue_in_explore(RunAuthor::Page);
+            }
             let is_open = context.page.latest().view == Some(RunView::Messages);
             context.page.dispatch(PageStateChange::View((!is_open).then_some(RunView::Messages)));
         },

@@ -160,7 +160,13 @@ fn draw_charts(run: &Run, events: &VecDeque<Arc<Event>>) -> Vec<Figure> {
         MessageChart::new(
             run,
             events,
-            ChartOptions { width: WIDTH, height, before, shows_heartbeats: true, is_exercise: true },
+            ChartOptions {
+                width: WIDTH,
+                height,
+                before,
+                shows_heartbeats: run.world().is_manual(),
+                is_exercise: true,
+            },
         )
     };
     let charts = std::iter::successors(Some(draw(None)), |later| later.cut_at.map(|cut| draw(Some(cut))));

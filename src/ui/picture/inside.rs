@@ -1,6 +1,8 @@
 //! The view *Inside a server*: its memory and its disk under Figure 2's names, and what has just changed.
 
 pub mod source;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
 pub mod view_model;
 
 use super::geometry::PixelSize;

@@ -8,6 +8,8 @@ pub mod figure_view;
 pub mod geometry;
 pub mod inside;
 mod item_focus;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod layout_tests;
 pub mod lesson_display_settings;
 pub mod log_figure;
 pub mod logs;

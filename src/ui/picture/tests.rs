@@ -10,9 +10,10 @@ use super::logs::view_model::LogViewOptions;
 use crate::explain::majority_overlap::{CountedGroup, GroupCriterion, MajorityOverlap, PickedGroupRole};
 use crate::learn::lesson::{Lesson, LessonPresentation, LessonScript, parse_presented};
 use crate::raft::quorum::is_quorum;
-use crate::raft::{Index, MessageBody, Node, ServerId, ServerSet, Term};
+use crate::raft::{Index, MessageBody, Node, Rules, ServerId, ServerSet, Term};
 use crate::sim::{Action, PacketContent, Setup};
-use crate::timeline::Run;
+use crate::story::{CaptionScope, Narrator, caption};
+use crate::timeline::{Run, StartState};
 use crate::ui::state::run_store::membership::{MembershipStatus, displayed_configuration, membership_status};
 use crate::why_questions::move_headline::find_most_important;
 use rand::rngs::Xoshiro256PlusPlus;
@@ -25,7 +26,7 @@ fn read_lessons() -> Vec<(Lesson, LessonPresentation)> {
     paths.map(|path| parse_presented(&std::fs::read_to_string(path).unwrap()).unwrap()).collect()
 }
 
-fn perform(run: &mut Run, command: &str) -> bool {
+pub(super) fn perform(run: &mut Run, command: &str) -> bool {
     let text = format!("# A\nminutes: 1\n\nA.\n\n```solution\n{command}\n```\n");
     parse_presented(&text).unwrap().0.steps[0].solutions[0].perform(run).is_ok()
 }
@@ -116,7 +117,10 @@ impl PictureChecker {
                 ("joint", group.servers.minus(find_members(run, group.criterion)).iter().all(has_moved_on))
             }
             ServerDecisionView::Count(group) => {
-                ("count", group.servers == find_members(run, group.criterion))
+                let are_members = group.servers.minus(find_members(run, group.criterion)).is_empty();
+                let is_enough =
+                    is_quorum(&group.configuration, group.servers) || run.world().rules() != Rules::ALL_ON;
+                ("count", are_members && is_enough)
             }
         };
         self.seen.insert(kind);
@@ -361,4 +365,32 @@ fn the_majority_that_why_picks_shares_as_few_servers_as_possible() {
         let picked = overlap.initial_pick();
         assert_eq!((picked.len(), overlap.shared(picked).len()), (3, shared));
     }
+}
+
+/// Makes these moves in manual mode as one step of a lesson. Returns its caption and its framed decision.
+fn tell_and_frame(state: &str, moves: &str) -> (String, Option<ServerDecisionView>) {
+    let setup = Setup::new(state.split('/').count() as u8, 1);
+    let mut run = Run::from_start(&setup, StartState::State(state.into())).unwrap();
+    assert!(moves.split("; ").all(|command| perform(&mut run, command)));
+    let scope = CaptionScope::Lesson { since: 0, move_start: moves.contains("timeout").then_some(0) };
+    let told = caption(&mut Narrator::default(), &run, scope).unwrap();
+    (told.text.clone(), choose_decision(&run, Some(0), told.event(), true, None))
+}
+
+#[test]
+fn a_late_vote_does_not_take_the_frame_from_the_election_that_the_caption_tells() {
+    let moves = "manual; timeout S2; exchange S2 S3; exchange S2 S4; deliver S2 S5";
+    let (caption, frame) = tell_and_frame("S1:F1 1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1", moves);
+    assert!(caption.starts_with("S2 becomes leader"), "{caption}");
+    let Some(ServerDecisionView::Count(group)) = frame else { panic!("{frame:?}") };
+    assert_eq!(Vec::from_iter(group.servers.iter().map(ServerId::number)), [2, 3, 4]);
+}
+
+#[test]
+fn the_frame_shows_leader_commit_when_a_follower_learns_of_a_commit() {
+    let (caption, frame) =
+        tell_and_frame("S1:L1 1 c1 / S2:F1 1 / S3:F1 1 c1", "manual; deliver S1 S3; deliver S1 S2");
+    assert!(caption.starts_with("S2 learns"), "{caption}");
+    let Some(ServerDecisionView::Append(request)) = frame else { panic!("{frame:?}") };
+    assert_eq!((request.link.unwrap().1.number(), request.leader_commit), (2, Some(Index(1))));
 }

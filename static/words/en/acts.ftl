@@ -211,8 +211,6 @@ act-no-message = There are no messages in flight.
 
 ## The page
 
-act-diagram = Diagram
-act-diagram-hint = Open a space-time diagram to see how events could have influenced one another
 act-diagram-key = Switch between Messages and Logs
 act-timeline-hint = Expand the time bar to show each server's role and term over the whole run
 act-replication-scenario-key = Open RaftScope's log replication scenario

@@ -884,7 +884,6 @@ panel-details-client = { $local ->
 panel-details-entry = { $server }, index { $index }
 panel-details-event = Event { $number }
 panel-event-unknown = This event belongs to another run or another branch.
-panel-black-box = unknown: this run shows only terms, leaders and applied commands
 panel-entry-applied = { $server } has applied this command at index { $index }. It is not known which term the entry is from, or which other servers have it.
 panel-not-checked = { $property } is not checked, since too little is known about these servers.
 panel-entry-gone = This entry is not in the log at this moment.
@@ -925,9 +924,7 @@ panel-link-state = { $cut ->
 panel-mode-probe = probe
 panel-mode-replicate = replicate
 panel-mode-sending = snapshot, byte { $offset } of { $bytes }
-panel-store = State machine
 # The one value that has no key.
-panel-store-register = (register)
 panel-disk-speed = Write time for this disk, ms
 panel-disk-speed-note = How long a write takes on this disk. Leave empty to use the time set under Cluster.
 panel-disk-unchanged = { $server }'s disk was not changed: { $why }, or leave the field empty.
@@ -941,8 +938,6 @@ panel-line-term = Term
 panel-line-voted-for = votedFor
 panel-line-leader = Presumed leader
 panel-line-believed = Presumed leader
-panel-line-last = Last log entry
-panel-log-end = index { $index }, term { $term }
 panel-line-durable = On disk up to
 panel-line-election-timer = Election timer
 panel-line-heartbeat-timer = Heartbeat timer
@@ -968,8 +963,6 @@ panel-line-learners = Non-voting members
 panel-line-stickiness = Leader presumed alive
 panel-stickiness = until { $until } (D4.2.3, D9.6)
 panel-line-lease = Lease until
-panel-line-reads = Pending reads
-panel-reads = { $count } (heartbeat round { $confirmed } of { $round } confirmed)
 panel-line-transfers-to = Transferring leadership to
 panel-transfer = { $sent ->
     [yes] { $to }, which was told to start an election (D3.10)
@@ -985,18 +978,13 @@ panel-line-incoming = Receiving a snapshot
 panel-incoming = up to index { $index }, { $size } so far
 panel-line-session-of = Session of { $client }
 panel-session-ended = expired; last command: no. { $serial }
-panel-session-endless = last command: no. { $serial }
-panel-session-ends = last command: no. { $serial }; expires after { $entries } { $entries ->
+panel-session-endless = last command: no. { $serial }, result { $result }
+panel-session-ends = last command: no. { $serial }, result { $result }; expires after { $entries } { $entries ->
     [one] entry
    *[other] entries
 } without a new command
 panel-line-heard = Last message
 panel-heard = from { $from } at { $at }
-panel-line-waiting = Waiting for the disk
-panel-waiting = { $count ->
-    [one] 1 message
-   *[other] { $count } messages
-}
 panel-line-disk = Disk
 panel-disk-writes = { $count ->
     [one] 1 write in progress

@@ -482,10 +482,7 @@ panel-created = by { $server } at { $at }
 panel-line-committed-at = Committed at
 panel-line-acknowledged = Acknowledged by
 panel-message-cause = Why it was sent:
-panel-server-kept = On disk
-panel-server-memory = Only in memory
 panel-server-more = More actions
-panel-on-disk = { $disk } (in memory: { $memory })
 
 act-why-key = Ask why the last thing happened
 act-nothing-happened = there is no recent event to explain

@@ -253,26 +253,7 @@ overlap-has-voted = { $voter } has already voted for { $vote } in this term
 
 ## What clients asked, over time
 
-stage-lanes-about = Time runs from left to right. ✓ done, ✕ failed (never applied), ? unknown (no reply), … waiting.
-stage-lane = { $local ->
-    [yes] { $client }
-   *[no] Client { $client }
-}
-stage-lane-session = { $session ->
-    [open] session open
-    [notYet] no session yet
-   *[none] no session
-}
-stage-lane-queued = { $count } queued
-stage-lane-bars = { $count ->
-    [one] 1 request
-   *[other] { $count } requests; use the arrow keys to move between them
-}
-stage-request-waits = { $request }: waiting, attempt { $attempt }
 # $mode: how a read is answered.
-stage-read-waits = { $request } ({ $mode }): waiting, attempt { $attempt }
-stage-request = Request { $number }, { $text }
-stage-request-over = Request { $number }, { $text }, after { $time }
 
 ## The logs
 
@@ -424,63 +405,13 @@ tape-mark-more = { $text } (and { $count } more here)
 
 ## The space-time diagram
 
-diagram-name = Space-time diagram
-diagram-keys = Servers and clients from top to bottom, time from left to right. Left and Right move between events, Up and Down between rows. Enter highlights the past and future of an event. Plus and minus zoom.
-diagram-view = Diagram view
-diagram-fit = Fit
-diagram-fit-about = Show all loaded events
-diagram-back = Scroll left (Page Up)
-diagram-on = Scroll right (Page Down)
-diagram-fold = Hide heartbeats
-diagram-fold-about = { $count ->
-    [one] 1 stretch contains only heartbeats that change nothing
-   *[other] { $count } stretches contain only heartbeats that change nothing
-}
-diagram-folded = { $count ->
-    [one] 1 event with no effect is hidden here, spanning { $time }. Press Enter to show it.
-   *[other] { $count } events with no effect are hidden here, spanning { $time }. Press Enter to show them.
-}
-diagram-relations = What counts as past and future
-diagram-relation = { $relation ->
-    [before] happened before
-   *[causes] causes only
-}
-diagram-cone = { $relation ->
-    [before] Highlighted events: { $past } in the past and { $future } in the future of this event, by Lamport's happened-before relation (row order and messages).
-   *[causes] Highlighted events: { $past } in the past and { $future } in the future of this event, by direct causes alone (the events that sent messages, set timers or began writes).
-}
 
-diagram-follow-form = Follow an entry
-diagram-follow-index = Index of the entry to follow
-diagram-follow-term = Term of the entry to follow
-diagram-term = term
-diagram-follow = Follow entry
-diagram-follow-about = From the client's request until every server has applied the entry
-diagram-follow-which = Enter the index and the term of the entry to follow. Both must be 1 or higher.
-diagram-follow-this = Follow entry { $index } (term { $term })
-diagram-unfollow = Stop following
 
-diagram-empty = No events yet.
-diagram-stretch = Events { $first } to { $last } of { $known } (up to { $most } at a time)
-diagram-earlier = Earlier
-diagram-later = Later
-diagram-now = Current moment
-diagram-hint = Click an event, or move with the arrow keys.
-diagram-event = { $row }, { $time }: { $text }
-diagram-go = Go to this moment
-diagram-go-about = Show the run just after this event (double-click)
 
 # The row of actions on the cluster as a whole: at most 4 letters, and in full.
 diagram-all = all
-diagram-all-long = Whole cluster
 
 # The way of an entry.
-diagram-way = Entry { $index } (term { $term }), step by step
-diagram-way-empty = None of the loaded events involves this entry. Load earlier or later events, or follow another entry.
-diagram-way-more = { $count ->
-    [one] And 1 more step.
-   *[other] And { $count } more steps.
-}
 diagram-step = { $step ->
     [asked] { $who } sends the request to { $to }
     [appended] { $who } is the leader and appends the entry to its log
@@ -497,18 +428,6 @@ diagram-step = { $step ->
    *[heard] { $who } receives the reply
 }
 
-diagram-key = Legend
-diagram-sign = { $what ->
-    [timer] timer expired
-    [message] message received
-    [write] write completed on disk
-    [action] action
-    [client] client sends a request or stops waiting
-    [commit] commitIndex advances
-    [lost] message lost; server crashed
-    [held] message held, or waiting for a paused server; server paused
-   *[role] leader in term 4 (F: follower, C: candidate, P: pre-candidate)
-}
 # Kinds of messages, by their letters in the diagram.
 diagram-message = { $letter ->
     [h] heartbeat
@@ -521,7 +440,6 @@ diagram-message = { $letter ->
     [C] client request or reply
    *[other] still in flight
 }
-diagram-key-about = Colours show terms. Each kind of message has its own line style and, when you zoom in, a letter: filled for a request, hollow for a reply, − for a denial or rejection.
 
 # Above and below an exported diagram.
 diagram-title = Events { $first } to { $last }, { $from } to { $to }, { $servers ->
@@ -756,7 +674,7 @@ export-name = { $what ->
     [stage] Stage
     [logs] Logs
     [stage-and-logs] Stage and logs
-    [space-time-diagram] Space-time diagram
+    [space-time-diagram] Messages
     [words] Event list
     [trace] Trace
     [history] Client history
@@ -776,7 +694,7 @@ export-about = { $what ->
     [stage] The servers and the messages in flight.
     [logs] The log of each server.
     [stage-and-logs] The stage, with the log of each server below it.
-    [space-time-diagram] The visible part of the space-time diagram, dark on white.
+    [space-time-diagram] The view Messages as it is shown, or else the latest messages.
     [words] Every event as a sentence, in plain text, from the start of the run.
     [trace] One line of JSON per event, with its decisions, messages and writes.
     [history] Client requests and their results as JSON, for a linearizability checker.
@@ -840,7 +758,6 @@ export-too-long-to-copy = The export is { $size } MB, but the limit for copying 
 export-no-clipboard = The browser did not allow access to the clipboard. Save the file instead.
 export-no-picture = The browser could not create the picture. Try again, or choose SVG.
 export-no-room = The browser has no room left for the file. Free some space and try again.
-export-no-diagram = The space-time diagram is not open. Close this dialog, choose Timeline and then Diagram, move to the part you want, and export again.
 export-too-long = The file would exceed { $megabytes } MB, the limit for exports in the browser. The export stopped at { $reached }; the run ends at { $end }. Save the run and export it on the command line, which has no such limit: wavetank export.
 
 page-hands = Cluster

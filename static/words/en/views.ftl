@@ -30,6 +30,8 @@ view-messages-keys = Messages over time. The arrow keys move between them, and E
 view-follows-entry = Highlighted: the way of entry { $index } of term { $term }.
 view-cone = { $event }. What is faded can be neither a cause nor an effect of this.
 chart-verb = { $what ->
+    [redirects] redirects
+    [noLeader] knows no leader
     [crashes] crashes
     [starts] starts
     [pauses] pauses
@@ -120,11 +122,7 @@ inside-unsaved = { $writing ->
     [yes] writing { $value }
    *[no] not saved: { $value }
 }
-inside-held = The { $kind } to { $to } waits until the disk has finished writing.
-inside-session = { $life ->
-    [0] last command no. { $serial }, result { $result }
-   *[other] last command no. { $serial }, result { $result }; idle entries until it expires: { $life }
-}
+inside-held = “{ $kind }” for { $to } is held back until the disk has finished.
 inside-read = { $waits ->
     [leader] waits until this server has applied the leader's readIndex
     [commit] waits until an entry of this term is committed

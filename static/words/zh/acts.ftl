@@ -207,8 +207,6 @@ act-no-message = 目前没有在途消息。
 
 ## 页面
 
-act-diagram = 时空图
-act-diagram-hint = 用时空图显示哪些事件可能影响了哪些其他事件
 act-diagram-key = 在消息视图和日志视图之间切换
 act-timeline-hint = 把时间条展开为每台服务器在整个运行中的角色和任期
 act-replication-scenario-key = 打开 RaftScope 的日志复制场景

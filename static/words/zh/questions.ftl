@@ -446,10 +446,7 @@ panel-created = 由 { $server } 于 { $at }
 panel-line-committed-at = 提交时间
 panel-line-acknowledged = 已确认的服务器
 panel-message-cause = 发送的原因：
-panel-server-kept = 磁盘上
-panel-server-memory = 只在内存中
 panel-server-more = 更多操作
-panel-on-disk = { $disk }（内存中：{ $memory }）
 
 act-why-key = 询问刚才的事情为什么发生
 act-nothing-happened = 最近没有可解释的事件

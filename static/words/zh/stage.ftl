@@ -219,22 +219,6 @@ overlap-compares = { $grants ->
 }
 overlap-has-voted = { $voter } 在这个任期已经投票给了 { $vote }
 
-stage-lanes-about = 时间从左到右。✓ 完成，✕ 失败（从未应用），? 未知（没有答复），… 等待中。
-stage-lane = { $local ->
-    [yes] { $client }
-   *[no] 客户端 { $client }
-}
-stage-lane-session = { $session ->
-    [open] 会话已打开
-    [notYet] 会话尚未打开
-   *[none] 不使用会话
-}
-stage-lane-queued = 排队 { $count } 个
-stage-lane-bars = { $count } 个请求；用方向键在它们之间移动
-stage-request-waits = { $request }：等待中，第 { $attempt } 次尝试
-stage-read-waits = { $request }（{ $mode }）：等待中，第 { $attempt } 次尝试
-stage-request = 请求 { $number }，{ $text }
-stage-request-over = 请求 { $number }，{ $text }，耗时 { $time }
 
 ## 日志
 
@@ -376,52 +360,11 @@ tape-mark-more = { $text }（此处另有 { $count } 个）
 
 ## 时空图
 
-diagram-name = 时空图
-diagram-keys = 服务器和客户端从上到下排列，时间从左到右。左右方向键在事件之间移动，上下方向键在行之间移动。Enter 突出显示一个事件的过去和未来。加号和减号缩放。
-diagram-view = 时空图视图
-diagram-fit = 适合窗口
-diagram-fit-about = 显示已加载的全部事件
-diagram-back = 向左滚动（Page Up）
-diagram-on = 向右滚动（Page Down）
-diagram-fold = 隐藏心跳
-diagram-fold-about = { $count } 个区段中只有不改变任何状态的心跳
-diagram-folded = 这里隐藏了 { $count } 个没有影响的事件，历时 { $time }。按 Enter 显示。
-diagram-relations = 哪些事件算作过去和未来
-diagram-relation = { $relation ->
-    [before] 先行发生
-   *[causes] 仅因果
-}
-diagram-cone = { $relation ->
-    [before] 已突出显示：过去的 { $past } 个事件和未来的 { $future } 个事件，依据 Lamport 的先行发生关系（每行内的顺序，以及消息）。
-   *[causes] 已突出显示：过去的 { $past } 个事件和未来的 { $future } 个事件，只依据直接原因（谁发送了消息、设置了定时器或开始了写入）。
-}
 
-diagram-follow-form = 跟踪一个条目
-diagram-follow-index = 要跟踪的条目的索引
-diagram-follow-term = 要跟踪的条目的任期
-diagram-term = 任期
-diagram-follow = 跟踪条目
-diagram-follow-about = 从客户端的请求开始，直到每台服务器都应用了它
-diagram-follow-which = 请输入要跟踪的条目的索引和任期，两者都是从 1 开始的数字。
-diagram-follow-this = 跟踪任期 { $term } 的条目 { $index }
-diagram-unfollow = 停止跟踪
 
-diagram-empty = 还没有事件。
-diagram-stretch = 事件 { $first } 到 { $last }，共 { $known } 个（一次最多显示 { $most } 个）
-diagram-earlier = 更早
-diagram-later = 更晚
-diagram-now = 当前时刻
-diagram-hint = 点击一个事件，或用方向键移动。
-diagram-event = { $row }，{ $time }：{ $text }
-diagram-go = 前往此刻
-diagram-go-about = 显示此事件刚发生后的运行（双击）
 
 diagram-all = 全部
-diagram-all-long = 整个集群
 
-diagram-way = 任期 { $term } 的条目 { $index } 的经过
-diagram-way-empty = 已加载的事件都与此条目无关。请加载更早或更晚的事件，或跟踪另一个条目。
-diagram-way-more = 另有 { $count } 步。
 diagram-step = { $step ->
     [asked] { $who } 把请求发送给 { $to }
     [appended] { $who } 是领导者，把条目追加到自己的日志
@@ -438,18 +381,6 @@ diagram-step = { $step ->
    *[heard] { $who } 收到答复
 }
 
-diagram-key = 图例
-diagram-sign = { $what ->
-    [timer] 定时器到期
-    [message] 收到消息
-    [write] 写盘完成
-    [action] 操作
-    [client] 客户端发送请求或停止等待
-    [commit] commitIndex 前移
-    [lost] 消息丢失；服务器崩溃
-    [held] 消息被扣留，或在等待暂停的服务器；服务器暂停
-   *[role] 任期 4 的领导者（F：跟随者，C：候选人，P：预候选人）
-}
 diagram-message = { $letter ->
     [h] 心跳
     [A] AppendEntries
@@ -461,7 +392,6 @@ diagram-message = { $letter ->
     [C] 客户端请求或答复
    *[other] 仍在途中
 }
-diagram-key-about = 颜色表示任期。每种消息有自己的虚线样式，放大后还有一个字母：实心为请求，空心为回复，− 为拒绝。
 
 diagram-title = 事件 { $first } 到 { $last }，{ $from } 到 { $to }，{ $servers } 台服务器
 diagram-title-empty = 没有事件
@@ -649,7 +579,7 @@ export-name = { $what ->
     [stage] 集群视图
     [logs] 日志
     [stage-and-logs] 集群视图和日志
-    [space-time-diagram] 时空图
+    [space-time-diagram] 消息
     [words] 事件列表
     [trace] 跟踪记录
     [history] 客户端历史
@@ -669,7 +599,7 @@ export-about = { $what ->
     [stage] 服务器和在途消息。
     [logs] 每台服务器的日志。
     [stage-and-logs] 集群视图，下方是每台服务器的日志。
-    [space-time-diagram] 时空图中可见的区段，白底深色。
+    [space-time-diagram] 当前显示的消息视图；若未打开，则为最近的消息。
     [words] 从运行开始起，用纯文本逐句写出每个事件。
     [trace] 每个事件及其判断、消息和写入，各为一行 JSON。
     [history] 客户端请求及其结果，JSON 格式，供线性一致性检查器使用。
@@ -729,7 +659,6 @@ export-too-long-to-copy = 导出内容有 { $size } MB，而复制的上限是 {
 export-no-clipboard = 浏览器不允许访问剪贴板。请改为保存文件。
 export-no-picture = 浏览器无法生成图片。请重试，或选择 SVG。
 export-no-room = 浏览器没有足够的空间存放文件。请腾出空间后重试。
-export-no-diagram = 时空图没有打开。请关闭此对话框，依次选择“时间轴”和“时空图”，移到需要的部分，然后再次导出。
 export-too-long = 文件会超过 { $megabytes } MB，即页面写出的上限。已写到 { $reached }，全长 { $end }。请保存运行，并在没有此限制的命令行中导出：wavetank export。
 
 page-hands = 集群操作

@@ -30,6 +30,8 @@ view-messages-keys = 按时间排列的消息。用方向键在消息之间移�
 view-follows-entry = 突出显示：任期 { $term } 的条目 { $index } 的经历。
 view-cone = { $event }。变淡的部分既不可能是它的原因，也不可能是它的结果。
 chart-verb = { $what ->
+    [redirects] 重定向
+    [noLeader] 不知道领导者
     [crashes] 崩溃
     [starts] 启动
     [pauses] 暂停
@@ -120,11 +122,7 @@ inside-unsaved = { $writing ->
     [yes] 正在写入 { $value }
    *[no] 未保存：{ $value }
 }
-inside-held = 发给 { $to } 的 { $kind } 要等磁盘写完才能发出。
-inside-session = { $life ->
-    [0] 最后一条命令为第 { $serial } 号，结果 { $result }
-   *[other] 最后一条命令为第 { $serial } 号，结果 { $result }；闲置 { $life } 个条目后过期
-}
+inside-held = 发给 { $to } 的“{ $kind }”要等磁盘写完才发出。
 inside-read = { $waits ->
     [leader] 等待本服务器应用到领导者给出的 readIndex
     [commit] 等待本任期的条目提交

@@ -71,17 +71,15 @@ test("tape, branches and compare: acting in the past starts a branch, and the ol
   await reaches(page, end);
 });
 
-test("diagram: an entry is followed from the request to every server", async (t) => {
+test("messages: an entry is followed from the request to every server", async (t) => {
   const page = await elected(t);
   await write(page, "x=1");
   await page.keyboard.press("Alt+w");
-  await page.locator(`.diagram[data-events="${(await state(page)).events}"]`).waitFor();
-  await page.locator(".diagram-tools [name=index]").fill("1");
-  await page.locator(".diagram-tools [name=term]").fill("1");
-  await control(page, "diagram-follow").click();
-  const steps = (await page.locator(".diagram-step").allInnerTexts()).join("\n");
-  assert.match(steps, /C1 sends the request[^]*C1 receives the reply/);
-  assert.equal(new Set(steps.match(/S\d applies the entry/g)).size, 5);
+  await page.locator(".figure text", { hasText: "commits x = 1" }).click();
+  const steps = (await page.locator(".figure g:not(.faded) > title").allTextContents()).join("\n");
+  assert.match(steps, /C1: x = 1 ✓/);
+  assert.doesNotMatch(steps, /votes/);
+  assert.equal(new Set(steps.match(/S\d: (applies|commits) x = 1/g)).size, 5);
 });
 
 test("rules and console: without a rule a property is violated, and with it the same steps are refused", async (t) => {

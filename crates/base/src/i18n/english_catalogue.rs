@@ -23,8 +23,8 @@ pub(super) const ENGLISH: &[&str] = &[
     include_str!("../../../../static/words/en/rules.ftl"),
     include_str!("../../../../static/words/en/stage.ftl"),
     include_str!("../../../../static/words/en/story.ftl"),
-    include_str!("../../../../static/words/en/views.ftl"),
     include_str!("../../../../static/words/en/teaching.ftl"),
     include_str!("../../../../static/words/en/verdicts.ftl"),
+    include_str!("../../../../static/words/en/views.ftl"),
     include_str!("../../../../static/words/en/write.ftl"),
 ];

@@ -192,7 +192,10 @@ fn the_details_show_a_session_until_it_expires() {
         &["Session (D6.3): yes; should take effect at most once"],
     );
     wait(run, 100);
-    assert_lines(server(run, 1), &["…: last command: no. 2; expires after 2 entries without a new command"]);
+    assert_lines(
+        server(run, 1),
+        &["…: last command: no. 2, result OK; expires after 2 entries without a new command"],
+    );
     for _ in 0..3 {
         act(run, r#"{"propose":{"server":"S1","op":{"set":{"value":"1"}}}}"#);
     }

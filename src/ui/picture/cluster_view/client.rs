@@ -127,13 +127,17 @@ pub fn place_note(
         [below, above, right, left]
     };
 
-    [NOTE_WIDTH, LABEL_WIDTH, REQUEST_WIDTH_MIN].into_iter().find_map(|most| {
+    let mut place = |most, spots: &[Spot]| {
         let request = shortened(request, most);
         let line = vec![format!("{request} {outcome}")];
         let small = SMALL * geometry.font_size;
         space.place_text(
             &[(line.clone(), geometry.font_size), (line, small), (vec![request, outcome.clone()], small)],
-            &spots,
+            spots,
         )
+    };
+    // The usual spot is best even on a line, since a note elsewhere may seem to belong to a server.
+    place(NOTE_WIDTH, &spots[..1]).or_else(|| {
+        [NOTE_WIDTH, LABEL_WIDTH, REQUEST_WIDTH_MIN].into_iter().find_map(|most| place(most, &spots))
     })
 }

@@ -143,6 +143,10 @@ impl LabelledCluster {
     }
 }
 
+fn is_on_same_side(walls: &[BezierPath], one: SvgPoint, other: SvgPoint) -> bool {
+    walls.iter().all(|wall| wall.has_on_left(one) == wall.has_on_left(other))
+}
+
 /// Places the user's clients with their notes, and then those of the workload.
 fn place_clients(view: &mut ClusterView, space: &mut LabelSpace) -> Vec<(Rect, Option<PlacedText>)> {
     let letters = view.geometry.font_size;
@@ -155,9 +159,7 @@ fn place_clients(view: &mut ClusterView, space: &mut LabelSpace) -> Vec<(Rect, O
         let wanted = view.positions.position_of(Endpoint::Client(client.id));
         // A local client has to stay on its side.
         let walls = &view.positions.partition_lines;
-        let is_on_side = |at: &SvgPoint| {
-            !client.id.is_local() || walls.iter().all(|it| it.has_on_left(*at) == it.has_on_left(wanted))
-        };
+        let is_on_side = |at: &SvgPoint| !client.id.is_local() || is_on_same_side(walls, *at, wanted);
         let mut spots = list_nearby(wanted, 0.8 * letters, 16)
             .filter(is_on_side)
             .map(|at| Spot::Centre(at.moved(TIMER_ROOM / 2.0, 0.0)));
@@ -188,13 +190,13 @@ fn place_messages(view: &mut ClusterView, space: &mut LabelSpace) {
         let packet = &mut packets[n];
         let way = geometry.message_path(positions, packet.name.from, packet.name.to);
         if packet.glyph.label != MessageLabel::None {
-            if move_message(packet, way, geometry.message_scale(), space, 2) {
+            if move_message(packet, way, &positions.partition_lines, geometry.message_scale(), space, 2) {
                 continue;
             }
             packet.glyph =
                 MessageGlyph { shape: MessageShape::Arrow, label: MessageLabel::None, ..packet.glyph };
         }
-        if !move_message(packet, way, geometry.message_scale(), space, 12) {
+        if !move_message(packet, way, &positions.partition_lines, geometry.message_scale(), space, 12) {
             packet.stopped_at = None;
         }
         if is_crowded {
@@ -224,6 +226,7 @@ pub fn measure_message(glyph: &MessageGlyph, way: BezierPath, scale: f64) -> Rec
 fn move_message(
     packet: &mut PacketView,
     way: BezierPath,
+    walls: &[BezierPath],
     scale: f64,
     space: &mut LabelSpace,
     rings: i8,
@@ -238,8 +241,8 @@ fn move_message(
         std::iter::once(own).chain(steps.filter(|it| (0.0..=1.0).contains(it))).map(at).collect();
 
     let shifts = list_nearby(SvgPoint::default(), 9.0 * scale, rings);
-    let mut spots =
-        shifts.flat_map(|shift| along.iter().map(move |at| Spot::Centre(at.moved(shift.x, shift.y))));
+    let places = shifts.flat_map(|shift| along.iter().map(move |at| at.moved(shift.x, shift.y)));
+    let mut spots = places.filter(|at| is_on_same_side(walls, *at, along[0])).map(Spot::Centre);
     let Some(area) = space.take(shape.right - shape.left, shape.bottom - shape.top, &mut spots) else {
         return false;
     };

@@ -8,18 +8,19 @@ use crate::layout::figure::Rect;
 use crate::sim::options::number_parsing_and_formatting::ms_text;
 use crate::sim::sites::site_letter;
 use crate::ui::browser::hooks::clone;
+use crate::ui::picture::geometry::ClusterGeometry;
 use crate::ui::picture::text_width;
 use yew::prelude::*;
 
 /// Draws what lies behind the links.
 pub fn draw_frames(view: &ClusterView, on_site: &Callback<usize>) -> Html {
-    let lines = view.site_links.iter().map(|link| draw_line(link, view.geometry.font_size));
+    let lines = view.site_links.iter().map(|link| draw_line(link, view.geometry));
     view.sites.iter().map(|site| draw_frame(site, on_site)).chain(lines).collect()
 }
 
 /// Draws the names. They lie above the links, which would take their clicks.
 pub fn draw_names(view: &ClusterView, on_site: &Callback<usize>) -> Html {
-    view.sites.iter().map(|site| draw_name(site, view.geometry.font_size, on_site)).collect()
+    view.sites.iter().map(|site| draw_name(site, view.geometry, on_site)).collect()
 }
 
 fn draw_frame(view: &SiteView, on_site: &Callback<usize>) -> Html {
@@ -33,18 +34,18 @@ fn draw_frame(view: &SiteView, on_site: &Callback<usize>) -> Html {
     }
 }
 
-fn draw_line(link: &SiteLinkView, font_size: f64) -> Html {
+fn draw_line(link: &SiteLinkView, geometry: ClusterGeometry) -> Html {
     let time = say!("time-ms", number = ms_text(link.round_trip_us));
     html! {
         <g class={classes!("site-link", link.is_cut.then_some("is-cut"))}>
             <title>{ say!("stage-round-trip", time).to_string() }</title>
             <path d={link.path.svg_path_data()} />
-            <g transform={link.path.at(0.5).svg_transform()}>{ draw_label(label_line(link), font_size) }</g>
+            <g transform={link.path.at(0.5).svg_transform()}>{ draw_label(label_line(link), geometry) }</g>
         </g>
     }
 }
 
-fn draw_name(view: &SiteView, font_size: f64, on_site: &Callback<usize>) -> Html {
+fn draw_name(view: &SiteView, geometry: ClusterGeometry, on_site: &Callback<usize>) -> Html {
     let site = view.frame.site;
     let letter = site_letter(site).to_string();
     let spoken =
@@ -64,7 +65,7 @@ fn draw_name(view: &SiteView, font_size: f64, on_site: &Callback<usize>) -> Html
     html! {
         <g class={classes!("site-name", view.selected.then_some("selected"))} data-site={letter} transform={view.frame.name_at.svg_transform()}
             role="button" tabindex="0" aria-label={spoken.to_string()} aria-pressed={view.selected.to_string()} {onclick} {onkeydown}>
-            { draw_label(name_site(view), font_size) }
+            { draw_label(name_site(view), geometry) }
         </g>
     }
 }
@@ -79,8 +80,14 @@ fn name_site(view: &SiteView) -> String {
     if view.frame.is_narrow { letter } else { say!("stage-site", site = letter).into() }
 }
 
-fn measure_label(text: &str, font_size: f64) -> (f64, f64) {
-    let height = 1.8 * font_size;
+fn measure_label(text: &str, geometry: ClusterGeometry) -> (f64, f64) {
+    let font_size = geometry.font_size;
+    // In rows, a site may be one low row.
+    let height = if geometry.site_grid.is_some() {
+        1.8 * font_size
+    } else {
+        (1.8 * font_size).min(geometry.rows.pitch)
+    };
     (((text_width::width(text) + 0.6) * font_size).max(height), height)
 }
 
@@ -88,14 +95,14 @@ fn measure_label(text: &str, font_size: f64) -> (f64, f64) {
 pub fn list_label_areas(view: &ClusterView) -> impl Iterator<Item = Rect> {
     let names = view.sites.iter().map(|site| (site.frame.name_at, name_site(site)));
     names.chain(view.site_links.iter().map(|link| (link.path.at(0.5), label_line(link)))).map(|(at, text)| {
-        let (width, height) = measure_label(&text, view.geometry.font_size);
+        let (width, height) = measure_label(&text, view.geometry);
         Rect::centred(at.x, at.y, width, height)
     })
 }
 
 /// Draws a text on a rectangle, centred on the origin.
-fn draw_label(text: String, font_size: f64) -> Html {
-    let (width, height) = measure_label(&text, font_size);
+fn draw_label(text: String, geometry: ClusterGeometry) -> Html {
+    let (width, height) = measure_label(&text, geometry);
     let [x, y, width, height] =
         [-width / 2.0, -height / 2.0, width, height].map(|number| format!("{number:.1}"));
     html! { <><rect {x} {y} {width} {height} rx="7" /><text y="0.35em">{ text }</text></> }

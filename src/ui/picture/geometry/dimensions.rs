@@ -225,7 +225,7 @@ impl ClusterGeometry {
     pub(super) fn in_row(&self, row: usize) -> SvgPoint {
         let labels = match self.labels() {
             ServerLabelPlacement::Beside => LABELS,
-            _ if self.server_radius() < BADGED_RADIUS_MIN => 21.0,
+            _ if self.server_radius() < BADGED_RADIUS_MIN => 23.0,
             _ => 8.0,
         };
         SvgPoint {

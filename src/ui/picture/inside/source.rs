@@ -22,8 +22,10 @@ const REPLAYED_MAX: u64 = 500;
 /// The most entries that are read from the log.
 const ENTRIES_MAX: u64 = 12;
 /// The width of the state machine's values, in em, and the most characters of a key or result.
-const VALUES_WIDTH: f64 = 17.0;
+const VALUES_WIDTH: f64 = 22.0;
 const TEXT_MAX: usize = 24;
+/// What a crashed server's memory holds.
+const NOTHING: &str = "–";
 
 pub fn count_servers(run_store: &RunStore) -> u8 {
     run_store.with_shown(|run| run.world().servers().len() as u8)
@@ -48,20 +50,16 @@ pub fn read_inside(run: &Run, id: ServerId) -> Result<InsideView, LocalizedText>
     let now = server.summary();
     let before = find_earlier_state(run, id);
     let is_on = |rule| !world.rules().off().any(|off| off == rule);
-    let read_memory = |name: LocalizedTextArgument, read: &dyn Fn(&ServerSummary) -> Option<String>| {
-        let value = if now.up { read(&now).unwrap_or_default() } else { "–".into() };
-        let change = before.filter(|it| it.up).and_then(read).filter(|old| *old != value).map(Change::Was);
+    let read_memory = |name: LocalizedTextArgument, read: ReadVariable| {
+        let value = if now.up { read(&now) } else { NOTHING.into() };
+        let change = before.map(read).filter(|old| *old != value).map(Change::Was);
         Variable { name, value, change }
     };
     let mut memory = vec![
-        read_memory(say!("inside-role").into(), &|it| {
-            Some(say!("stage-role", role = role_key(it.role)).into())
-        }),
-        read_memory("commitIndex".into(), &|it| Some(it.commit.to_string())),
-        read_memory("lastApplied".into(), &|it| Some(it.applied.to_string())),
-        read_memory(say!("inside-machine").into(), &|it| {
-            describe_machine(server, it.applied, is_on(Rule::Sessions))
-        }),
+        read_memory(say!("inside-role").into(), |it| say!("stage-role", role = role_key(it.role)).into()),
+        read_memory("commitIndex".into(), |it| it.commit.to_string()),
+        read_memory("lastApplied".into(), |it| it.applied.to_string()),
+        read_machine(server, before, is_on(Rule::Sessions)),
     ];
 
     let mut disk = Vec::new();
@@ -69,7 +67,7 @@ pub fn read_inside(run: &Run, id: ServerId) -> Result<InsideView, LocalizedText>
         if is_on(rule) {
             disk.push(read_persistent(server, before, name, read));
         } else {
-            memory.push(read_memory(name.into(), &|it| Some(read(it))));
+            memory.push(read_memory(name.into(), read));
         }
     }
 
@@ -134,15 +132,25 @@ fn find_earlier_state(run: &Run, id: ServerId) -> Option<&ServerSummary> {
     changes.find(|it| it.before.up && shown(&it.before) != shown(&it.after)).map(|it| &*it.before)
 }
 
-/// Lists the state machine's values after entry `applied`, if they can still be worked out.
-fn describe_machine(server: &Server, applied: Index, is_once: bool) -> Option<String> {
-    let store = if server.up && applied == server.node.applied() {
-        server.store.clone()
-    } else {
-        replay(server, applied, is_once)?
-    };
-    let keys = rank_keys(server.node.log(), applied.max(server.applied), &[&store]);
-    Some(join_values(&store, &keys, VALUES_WIDTH).unwrap_or_else(|| say!("inside-no-values").into()))
+/// Lists the state machine's values, and the earlier ones that it no longer has, if they can still be worked out.
+fn read_machine(server: &Server, before: Option<&ServerSummary>, is_once: bool) -> Variable {
+    let log = server.node.log();
+    let now = if server.up { server.store.clone() } else { KvStore::default() };
+    let earlier = before.filter(|it| !server.up || it.applied != server.applied);
+    let change = earlier.and_then(|before| {
+        let mut old = replay(server, before.applied, is_once)?;
+        for (key, value) in now.iter() {
+            if old.get(key) == Some(value) {
+                old.carry_out(&Op::Delete { key: key.into() });
+            }
+        }
+        join_values(&old, &rank_keys(log, before.applied, &[&old]), VALUES_WIDTH).map(Change::Was)
+    });
+
+    let values = join_values(&now, &rank_keys(log, server.applied, &[&now]), VALUES_WIDTH);
+    let value =
+        values.unwrap_or_else(|| if server.up { say!("inside-no-values").into() } else { NOTHING.into() });
+    Variable { name: say!("inside-machine").into(), value, change }
 }
 
 fn replay(server: &Server, applied: Index, is_once: bool) -> Option<KvStore> {
@@ -201,7 +209,8 @@ fn list_sessions(server: &Server) -> Vec<LabelledValue> {
         let result = truncate_with_ellipsis(&session.output.to_string(), TEXT_MAX);
         let state = match session.ended {
             true => say!("panel-session-ended", serial),
-            false => say!("inside-session", serial, result, life = session.life),
+            false if session.life == 0 => say!("panel-session-endless", serial, result),
+            false => say!("panel-session-ends", serial, result, entries = session.life),
         };
         line(say!("panel-line-session-of", client = ClientId(*client)), state)
     });

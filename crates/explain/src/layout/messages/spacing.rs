@@ -11,16 +11,16 @@ use crate::layout::text_width::{cut_end, width};
 use crate::raft::{RoleName, ServerId};
 
 /// The least and the greatest distance between two lanes.
-const PITCHES: (f64, f64) = (21.0, 130.0);
+const PITCHES: (f64, f64) = (20.0, 130.0);
 /// The space between a lane and a label, and between two labels.
-const LANE_GAP: f64 = 6.0;
+const LANE_GAP: f64 = 9.0;
 const LABEL_GAP: f64 = 10.0;
 /// The least distance between two events, and between the two ends of an arrow.
 const STEP: f64 = 4.0;
-const FLIGHT: f64 = 34.0;
+const FLIGHT: f64 = 40.0;
 /// After this long without an event, the chart leaves a gap and names the time.
 pub(super) const PAUSE_US: u64 = 25_000;
-const PAUSE: f64 = 22.0;
+const PAUSE: f64 = 34.0;
 /// The most that a chart with few events is stretched.
 const STRETCH_MAX: f64 = 2.2;
 /// The height of the headings above the lanes, and of the times below them.
@@ -35,6 +35,8 @@ pub(super) struct Spacing {
     pub height: f64,
     top: f64,
     pitch: f64,
+    /// Whether labels stand on both sides of a lane. If not, they stand above it.
+    has_two_tracks: bool,
     /// The place of each moment that fits.
     pub xs: Vec<f64>,
 }
@@ -58,14 +60,29 @@ impl Spacing {
             .clamp(FONT_SIZE_MIN, 16.0)
             .floor();
         let edge = MARGIN + LANE_GAP + LINE_HEIGHT * font_size;
-        let pitch = ((options.height - 2.0 * edge) / gaps.max(1.0)).clamp(PITCHES.0, PITCHES.1).floor();
-        let height = options.height.max((2.0 * edge + gaps * pitch).ceil());
+        // Where room is short, the last lane has no track below it.
+        let fit =
+            |margins: f64| ((options.height - margins) / gaps.max(1.0)).clamp(PITCHES.0, PITCHES.1).floor();
+        let has_two_tracks = fit(2.0 * edge) >= 2.0 * (edge - MARGIN) + LABEL_GAP;
+        let (above, below) =
+            if has_two_tracks { (edge, edge) } else { (edge - LANE_GAP / 2.0, MARGIN + LANE_GAP) };
+        let pitch = fit(above + below);
+        let height = options.height.max((above + below + gaps * pitch).ceil());
         let names = lanes.iter().map(|lane| width(&name_lane(*lane))).fold(0.0, f64::max);
 
         let left = (names * font_size + LABEL_GAP).ceil();
-        let top = (height - gaps * pitch) / 2.0;
-        let spacing =
-            Spacing { lanes, font_size, left, right: options.width, height, top, pitch, xs: Vec::new() };
+        let top = (height + above - below - gaps * pitch) / 2.0;
+        let spacing = Spacing {
+            lanes,
+            font_size,
+            left,
+            right: options.width,
+            height,
+            top,
+            pitch,
+            has_two_tracks,
+            xs: Vec::new(),
+        };
         Spacing { xs: spacing.place_moments(excerpt), ..spacing }
     }
 
@@ -73,43 +90,45 @@ impl Spacing {
         self.top + self.lanes.partition_point(|other| *other < lane) as f64 * self.pitch
     }
 
-    /// Returns the height of the track above or below a lane. Close lanes share the track between them.
-    fn track(&self, lane: DiagramRow, is_below: bool) -> f64 {
-        let line = LINE_HEIGHT * self.font_size;
-        let is_shared = self.pitch < 2.0 * (LANE_GAP + line);
-        let is_outer = Some(&lane) == if is_below { self.lanes.last() } else { self.lanes.first() };
-        let offset = if is_shared && !is_outer { self.pitch / 2.0 } else { LANE_GAP + line / 2.0 };
-        self.y(lane) + if is_below { offset } else { -offset }
-    }
-
     /// Returns the note, the broadcast's name and the heading of a moment at `x`.
     pub fn place_labels(&self, moment: &Moment, x: f64) -> [Option<Label>; 3] {
         let size = self.font_size;
-        let label = |text: &str, tone, y| Label {
-            x,
-            y,
-            size,
-            tone,
-            text: cut_end(text, (self.right - self.left) / size * 0.75),
-        };
+        let room = (self.right - self.left - 3.0 * LABEL_GAP) / size;
+        let label = |text: &str, tone, y, most| Label { x, y, size, tone, text: cut_end(text, most) };
         let heading = moment
             .heading
             .as_ref()
-            .map(|it| Label { size: FONT_SIZE_MIN, ..label(&it.text, it.tone, MARGIN / 2.0) });
+            .map(|it| Label { size: FONT_SIZE_MIN, ..label(&it.text, it.tone, MARGIN / 2.0, room) });
         let Some(lane) = event_endpoint(moment.event) else { return [None, None, heading] };
 
-        // A label keeps to the side of its lane that has fewer arrows, and a broadcast's name to the other.
+        let line = LINE_HEIGHT * size;
+        let track = |is_below: bool| match self.has_two_tracks {
+            true => self.y(lane) + (LANE_GAP + line / 2.0) * if is_below { 1.0 } else { -1.0 },
+            false => self.y(lane) - (LANE_GAP + line) / 2.0,
+        };
+
+        // A note keeps to the side of its lane that has fewer arrows, and a broadcast's name to the other.
         let first_server = self.lanes.partition_point(|it| matches!(it, DiagramRow::Client(_)));
         let is_low = lane > self.lanes[(first_server + self.lanes.len() - 1) / 2];
         let follows = moment.event.change.as_ref().is_some_and(|it| it.after.role == RoleName::Follower);
-        let is_note_below = match read_arrival(moment.event) {
-            Some((name, _)) if follows && moment.broadcast.is_none() => DiagramRow::from(name.from) < lane,
-            _ => is_low,
-        };
-        let note = moment.note.as_ref().map(|it| label(&it.text, it.tone, self.track(lane, is_note_below)));
+        let is_from_above = read_arrival(moment.event).map(|(name, _)| DiagramRow::from(name.from) < lane);
+        let is_note_below =
+            if follows && moment.broadcast.is_none() { is_from_above.unwrap_or(is_low) } else { is_low };
+
         let broadcast = moment.broadcast.as_ref().map(|text| {
-            let centred = label(text, Tone::Soft, self.track(lane, !is_low));
-            Label { x: centred.bounds().left - 2.0, ..centred }
+            let centred = label(text, Tone::Soft, track(!is_low), room);
+            Label { x: centred.bounds().left - LABEL_GAP, ..centred }
+        });
+        let note = moment.note.as_ref().map(|it| {
+            let centred = label(
+                &it.text,
+                it.tone,
+                track(is_note_below),
+                room - moment.broadcast.as_deref().map_or(0.0, width),
+            );
+            // In a single track, it stands clear of the arrowhead and of the broadcast's name.
+            let is_aside = !self.has_two_tracks && (is_from_above == Some(true) || broadcast.is_some());
+            if is_aside { Label { x: centred.bounds().right + STEP, ..centred } } else { centred }
         });
         [note, broadcast, heading]
     }

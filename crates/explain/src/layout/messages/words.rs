@@ -133,10 +133,7 @@ fn describe_sending(event: &Event, content: &PacketContent) -> Option<Note> {
             Some(Note::plain(label_request(op)))
         }
         PacketContent::Response { answer: ClientReply::NotLeader(leader), .. } => {
-            Some(Note::plain(match leader {
-                Some(leader) => say!("stage-message-ask", leader = *leader),
-                None => say!("stage-message-word", kind = "notLeader"),
-            }))
+            Some(Note::plain(verb(if leader.is_some() { "redirects" } else { "noLeader" })))
         }
         PacketContent::Raft(message) => match &message.body {
             MessageBody::RequestVoteReply { granted: false, .. }

@@ -1,0 +1,150 @@
+// The four views of a run, by pointer, keyboard and screen reader, on every screen that has the picture.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessibleInBothThemes } from "./axe.mjs";
+import { SIZES, call, harness, pauseAt, playUntil, resize, showView } from "./lib.mjs";
+import { assertPictureIsClear } from "./picture.mjs";
+
+const { open } = harness();
+const VIEWS = ["messages", "clients", "inside", "logs"];
+
+const texts = (page, selector) => page.locator(selector).allTextContents();
+const focused = (page) => page.evaluate(() => document.activeElement.querySelector("title").textContent);
+const put = (key, value) => ({ put: { key, value } });
+
+/** S4 leads a minority, and answers a read from its memory after the majority has written x = 2. */
+async function openStaleRead(t, options = {}) {
+  const page = await open(t, { query: "?seed=11", tools: false, reducedMotion: true, size: SIZES.laptop, ...options });
+  await pauseAt(page, 1000);
+  const actions = [
+    { submit: { op: put("status", "<b>active</b>") } },
+    { submit: { op: put("x", "1") } },
+    { partition: { groups: [["S4", "S5"], ["S1", "S2", "S3"]] } },
+    { submit: { op: put("x", "2"), client: "C11" } },
+    { submit: { op: { get: { key: "x" } }, mode: "local", client: "C14" } },
+  ];
+  for (const action of actions) {
+    await call(page, "act", action);
+    await call(page, "runFor", 600);
+  }
+  return page;
+}
+
+for (const [screen, query] of [["Explore", "?seed=11"], ["Present", "?seed=11&present"], ["an embedded run", "?seed=11&embed"]]) {
+  test(`${screen} has all four views, and each fits a laptop and a phone`, async (t) => {
+    const page = await openStaleRead(t, { query });
+    for (const size of [SIZES.laptop, { width: 360, height: 640 }]) {
+      await resize(page, size);
+      for (const view of VIEWS) {
+        await showView(page, view);
+        assert.equal(await page.locator(".picture").getAttribute("data-view"), view);
+        await assertPictureIsClear(page, `${view} at ${size.width}`);
+        assert.ok((await page.locator(".view-title button, .view-card :is(button, select)").count()) <= 4);
+      }
+    }
+  });
+}
+
+test("each view passes axe, and the menu keeps the focus", async (t) => {
+  const page = await openStaleRead(t);
+  for (const view of VIEWS) {
+    await page.locator("[data-do=views]").press("Enter");
+    await page.locator(`[data-do=view-${view}]`).press("Enter");
+    assert.equal(await page.evaluate(() => document.activeElement.dataset.do), "views");
+    await accessibleInBothThemes(page, ".picture");
+  }
+});
+
+test("the arrow keys read the logs, and the entry that Enter selects is followed in the messages", async (t) => {
+  const page = await openStaleRead(t);
+  await page.locator(".logs .log-grid").focus();
+  for (const key of ["ArrowRight", "ArrowRight", "ArrowRight", "ArrowDown"]) await page.keyboard.press(key);
+  assert.match(await focused(page), /^S2, index 3: x = 2, term 2/);
+  await page.keyboard.press("Enter");
+  await showView(page, "messages");
+  assert.deepEqual(await texts(page, ".view-foot"), ["Highlighted: the way of entry 3 of term 2."]);
+});
+
+test("the messages are read by keys, highlight a cause, show heartbeats on request, and page back", async (t) => {
+  const page = await openStaleRead(t);
+  await showView(page, "messages");
+  const { events } = await call(page, "state");
+  await page.locator(".figure").press("End");
+  assert.equal(await focused(page), "at S4: get x → 1 ✕ stale");
+  await page.keyboard.press("ArrowLeft");
+  assert.match(await focused(page), /^reply from S4 to .* arrives$/);
+  await page.keyboard.press("Enter");
+  assert.ok((await texts(page, ".figure .faded text")).includes("commits x = 2"), "the other side is no cause");
+  await page.keyboard.press("Escape");
+  assert.equal(await page.locator(".figure .faded").count(), 0);
+
+  const latest = await texts(page, ".figure text");
+  await page.locator("[data-do=view-earlier]").click();
+  assert.ok(!latest.includes("leader of term 1") && (await texts(page, ".figure text")).includes("leader of term 1"));
+  await page.locator("[data-do=view-later]").click();
+  assert.deepEqual(await texts(page, ".figure text"), latest);
+  await page.locator("[data-do=view-heartbeats]").click();
+  assert.ok((await page.locator(".figure text", { hasText: "heartbeat" }).count()) > 4);
+  assert.equal((await call(page, "state")).events, events);
+});
+
+test("the clients' view marks the stale read, and a selected request brings the order for its key", async (t) => {
+  const page = await openStaleRead(t, { size: SIZES.wide });
+  await showView(page, "clients");
+  assert.deepEqual(await texts(page, ".is-marked + text, .figure .fault"), ["began after x = 2 was confirmed", "get x → 1"]);
+  assert.equal(await page.locator(".as-dot").count(), 2);
+  await page.locator(".figure").press("End");
+  assert.equal(await focused(page), "at S4: get x → 1; no order explains this answer");
+  for (const key of ["Home", "Enter"]) await page.keyboard.press(key);
+  assert.match(await page.locator(".view-foot").textContent(), /explains all answers for status/);
+  assert.equal(await page.locator(".is-marked, .view-card b").count(), 0);
+});
+
+test("a view keeps up while the run plays", async (t) => {
+  const page = await openStaleRead(t);
+  await showView(page, "messages");
+  await call(page, "do", "heal");
+  await call(page, "play");
+  await playUntil(page, () => /S5: .*x = 2/.test(document.querySelector(".figure").textContent));
+  assert.ok((await texts(page, ".figure text")).includes("healed"));
+});
+
+test("the inside stays with a server through its crash, follows the selection, and is in the details", async (t) => {
+  const page = await openStaleRead(t);
+  await showView(page, "inside");
+  await call(page, "do", "crash S3");
+  assert.deepEqual(await texts(page, "[data-inside=S3] .inside-memory dd b"), ["–", "–", "–", "–"]);
+  assert.equal(await page.locator(".inside del").first().textContent(), "leader");
+  await page.locator(".server[data-server=S4] .body").click({ force: true });
+  await page.locator("[data-do=details]").click();
+  const [card, details] = await texts(page, "[data-inside=S4] .inside-memory");
+  assert.match(card, /nextIndex/);
+  assert.equal(details, card);
+});
+
+test("a lesson's step opens with its own view and parts, and the learner's choice lasts for one step", async (t) => {
+  const page = await open(t, { query: "?lesson=reads&step=2", tools: false, size: SIZES.laptop });
+  await page.locator("[data-view=clients] .as-dot").first().waitFor();
+  await showView(page, "messages");
+  await page.locator(".lesson").getByRole("button", { name: "Skip" }).click();
+  assert.match(await page.locator("[data-inside=S1] .inside-facts").textContent(), /get x.*waits for a majority/);
+  assert.equal(await page.locator(".inside-disk, .inside-followers").count(), 0);
+});
+
+for (const query of ["?seed=11", "?seed=11&do=timeline", "?seed=11&present", "?lesson=reads&step=2"]) {
+  test(`a notice covers nothing of the picture or the timeline: ${query}`, async (t) => {
+    const page = await open(t, { query: `${query}&do=nonsense`, tools: false, size: SIZES.laptop });
+    const notice = await page.locator(".notice").boundingBox();
+    for (const part of await page.locator(".scene, .tape").all()) {
+      const { y, height } = await part.boundingBox();
+      assert.ok(y + height <= notice.y + 1, `${y + height} > ${notice.y}`);
+    }
+  });
+}
+
+test("at 200% zoom, each of the drawer's tabs has room for its name", async (t) => {
+  const page = await open(t, { query: "?seed=11", size: { width: 640, height: 360 } });
+  const overflows = await page.getByRole("tab").evaluateAll((tabs) => tabs.map((tab) => tab.scrollWidth - tab.clientWidth));
+  assert.deepEqual(overflows, [0, 0, 0, 0, 0, 0, 0]);
+});

@@ -1,0 +1,131 @@
+//! Tests what the chart of messages shows and hides, and holds its words against the servers' own logs.
+
+use crate::common::{least, seeds};
+use crate::story::{play, sample};
+use std::collections::BTreeMap;
+use wavetank::kv::KvCommand;
+use wavetank::layout::messages::{ChartOptions, MessageChart};
+use wavetank::learn::lesson::parse;
+use wavetank::raft::{Index, Node, Payload, Rules, Term};
+use wavetank::timeline::Run;
+
+const WIDE: ChartOptions =
+    ChartOptions { width: 3000.0, height: 600.0, before: None, shows_heartbeats: false, is_exercise: false };
+
+fn run_of(commands: &str) -> Run {
+    let start = format!("servers 3; timeout S1; wait 200ms; {commands}").replace("; ", "\n");
+    parse(&format!("# A\nminutes: 1\n\nA.\n\n```start\n{start}\n```\n")).unwrap().opening(0).unwrap()
+}
+
+/// Returns the labels that are not faded, in reading order.
+fn read(chart: &MessageChart) -> String {
+    let parts = chart.figure.parts.iter().filter(|part| !part.is_faded);
+    let sorted = BTreeMap::from_iter(parts.filter_map(|part| Some((part.key?, &part.labels))));
+    Vec::from_iter(sorted.into_values().flatten().map(|it| it.text.as_str())).join(", ")
+}
+
+fn count_arrows(run: &Run, options: ChartOptions) -> usize {
+    MessageChart::new(run, run.events(), options).subjects.iter().filter(|it| it.1.message.is_some()).count()
+}
+
+#[test]
+fn an_election_and_a_write_read_as_a_lecturer_would_label_them() {
+    let run = run_of("put x 1; wait 2s");
+    assert_eq!(
+        read(&MessageChart::new(&run, run.events(), WIDE)),
+        "times out, RequestVote, votes, votes, leader of term 1, heartbeat, follows S1, follows S1, x = 1, appends x = 1, \
+         AppendEntries, stores x = 1, stores x = 1, commits x = 1, x = 1 ✓, leaderCommit 1, applies x = 1, applies x = 1"
+    );
+    assert_eq!(count_arrows(&run, WIDE), 14);
+    assert!(count_arrows(&run, ChartOptions { shows_heartbeats: true, ..WIDE }) > 50);
+    assert!(
+        !read(&MessageChart::new(&run, run.events(), ChartOptions { is_exercise: true, ..WIDE }))
+            .contains("stores")
+    );
+}
+
+#[test]
+fn repeats_to_a_crashed_server_are_hidden_but_the_heartbeats_of_a_read_are_not() {
+    let count = |commands: &str| count_arrows(&run_of(commands), WIDE);
+    assert_eq!(count("kill S3; put x 1; wait 300ms"), count("kill S3; put x 1; wait 3s"));
+    let written = "option reads readIndex; put x 1; wait 300ms";
+    assert_eq!(count(&format!("{written}; get x; wait 300ms")), count(written) + 6);
+}
+
+#[test]
+fn a_selection_keeps_only_the_way_of_an_entry_or_the_past_and_future_of_an_event() {
+    let run = run_of("put x 1; wait 300ms; put y 2; wait 300ms");
+    let mut chart = MessageChart::new(&run, run.events(), WIDE);
+    chart.highlight_entry(&run, Index(2), Term(1));
+    let way = read(&chart);
+    assert!(
+        way.starts_with("y = 2, appends") && way.matches("applies y = 2").count() == 2 && !way.contains('x'),
+        "{way}"
+    );
+
+    let vote = chart.figure.parts.iter().find(|part| part.about == "S2: votes").unwrap().key.unwrap();
+    chart.highlight_cone(&run, chart.subject(vote).unwrap().event);
+    let cone = read(&chart);
+    assert!(
+        cone.starts_with("times out") && cone.matches("votes").count() == 1 && cone.contains("commits y = 2"),
+        "{cone}"
+    );
+}
+
+/// Whether a label names the entries that end at `index`.
+fn names(text: &str, logs: [&Node; 2], index: Index) -> bool {
+    let is_numbered = text.contains("entr") && text.replace(',', "").ends_with(&index.to_string());
+    // A snapshot in the same step leaves nothing to compare with.
+    let Some(entry) = logs.iter().find_map(|node| node.log().get(index)) else { return true };
+    let Payload::Command(bytes) = &entry.payload else { return is_numbered };
+    let command = KvCommand::decode(bytes).unwrap().op.as_typed().replace(' ', "");
+    is_numbered || command.starts_with(text.replace(' ', "").split('…').next().unwrap())
+}
+
+#[test]
+fn the_pages_together_show_every_election_won_and_their_words_are_true() {
+    let mut judged = 0;
+    for seed in 0..seeds(200) {
+        let mut steps = BTreeMap::new();
+        let run = play(sample(seed, 3_000_000, Rules::ALL_ON), |run, before| {
+            let Some((event, id)) = run.events().back().and_then(|it| Some((it.id, it.server?))) else {
+                return;
+            };
+            if let Some(before) = before.get(id.slot()) {
+                steps.entry(event).or_insert((before.clone(), run.world().server(id).unwrap().node.clone()));
+            }
+        });
+
+        let draw =
+            |before| MessageChart::new(&run, run.events(), ChartOptions { before, width: 1200.0, ..WIDE });
+        let mut elected = 0;
+        for chart in std::iter::successors(Some(draw(None)), |later| Some(draw(Some(later.cut_at?)))) {
+            for part in chart.figure.parts.iter().filter(|part| !part.labels.is_empty()) {
+                let Some((before, now)) = part.key.and_then(|key| steps.get(&chart.subject(key)?.event))
+                else {
+                    continue;
+                };
+                let text = part.labels[0].text.replace(" with ", " ");
+                let (verb, rest) = text.split_once(' ').unwrap_or((&text, ""));
+                let is_true = match verb {
+                    "leader" => now.is_leader() && rest == format!("of term {}", now.term()),
+                    "votes" => now.voted_for().is_some_and(|vote| vote != now.id()),
+                    "stores" | "appends" | "overwrites" => names(rest, [now, before], now.log().last_index()),
+                    "commits" => now.is_leader() && names(rest, [now, before], now.commit()),
+                    "applies" => {
+                        now.applied() > before.applied() && names(rest, [now, before], now.applied())
+                    }
+                    _ => continue,
+                };
+                assert!(is_true, "seed {seed}: {}", part.about);
+                elected += usize::from(verb == "leader");
+                judged += 1;
+            }
+        }
+        let wins = steps
+            .values()
+            .filter(|(before, now)| now.is_leader() && !(before.is_leader() && before.term() == now.term()));
+        assert_eq!(elected, wins.count(), "seed {seed}");
+    }
+    assert!(judged > least(5000), "{judged}");
+}
