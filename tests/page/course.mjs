@@ -64,10 +64,12 @@ export async function assertTaskInView(page) {
     // There can be twenty links, so their list may scroll.
     ".targets, .target[data-server]",
     ".server[data-server] .body, .overlap :is(button, p:not(:empty))",
+    ".view-card :is(.figure, .inside dd)",
   ];
   const clipped = await page.evaluate(listClipped, selectors.join());
   assert.deepEqual(clipped, [], `out of view in ${page.url()}`);
-  if (!(await page.locator(".picture").count())) return;
+  // On a phone, a step's view may take the place of the servers.
+  if (!(await page.locator(".picture:not(:has(.view-card)), .stage").count())) return;
   const hidden = (await page.locator(".stage-hidden").allTextContents()).join().match(/S\d/g) ?? [];
   assert.equal((await page.locator(".server[data-server] .body").count()) + hidden.length, (await call(page, "state")).servers.length);
 }

@@ -7,7 +7,7 @@ import { SIZES, call, controls, harness, pauseAt, playUntil, showPanel, showRule
 const { open } = harness();
 
 /** The most controls that may be in view outside the open drawer. The second side of a partition adds one. */
-const CONTROLS_MAX = 22;
+const CONTROLS_MAX = 23;
 
 const control = (page, name) => page.locator(`[data-do=${name}]`);
 const texts = (page, selector) => page.locator(selector).allInnerTexts();

@@ -42,6 +42,6 @@ test("of a lab's black boxes, only terms, leaders and applied commands are shown
   await showPanel(page, "Events");
   await shown(/It applies entry 1/);
   await page.locator(".server[data-server=S3]").click();
-  await shown(/unknown: this run shows only terms/);
+  await shown(/S3's votedFor, log and commitIndex are unknown/);
   assert.doesNotMatch(await page.locator("#details").textContent(), /follower|Presumed leader/);
 });

@@ -218,7 +218,11 @@ test("in Figure 8 the lost entry keeps its value, a crash keeps a commit visible
 test("joint consensus shows both groups with their tallies, and a stale read stays marked", async (t) => {
   const joint = await openLesson(t, "membership", 5);
   await answer(joint, 1);
-  assert.deepEqual(await joint.locator(".decision-band .tally b").allTextContents(), ["1 of 3", "3 of 5"]);
+  assert.match(await joint.locator(".caption-text").textContent(), /^S1 becomes leader/);
+  assert.match(await joint.locator(".decision-band").textContent(), /^Votes that S1 counted/);
+  await call(joint, "do", "fire S5");
+  await playUntil(joint, () => document.querySelectorAll(".decision-band .tally").length === 2);
+  assert.deepEqual(await joint.locator(".decision-band .tally b").allTextContents(), ["0 of 3", "1 of 5"]);
   await accessibleInBothThemes(joint, "main");
   const reads = await openLesson(t, "reads", 2);
   await answer(reads, 1);

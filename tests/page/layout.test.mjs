@@ -128,7 +128,7 @@ for (const [name, [query, bring]] of Object.entries(STATES)) {
 }
 
 test("the actions stay beside their server when the window changes its size", async (t) => {
-  const page = await open(t, { query: "?seed=7", size: { width: 1024, height: 768 }, reducedMotion: true, frameMs: 0 });
+  const page = await open(t, { query: "?seed=7", size: { width: 1024, height: 768 }, tools: false, reducedMotion: true, frameMs: 0 });
   await page.locator(".server").first().click();
   // The toolbar places itself once more after a moment, which would hide the fault.
   await skipTime(page, 1000);

@@ -46,7 +46,7 @@ export function listLayoutFaults() {
     if (decision.scrollWidth > decision.clientWidth + 1) faults.push(`"${decision.textContent}" is wider than its frame`);
   }
 
-  if (picture.matches(".overlap")) return faults;
+  if (!picture.querySelector(".stage")) return faults;
 
   const { manual, messages } = window.wavetank.state();
   const hidden = picture.querySelector(".stage-hidden")?.textContent.match(/S\d/g) ?? [];

@@ -207,9 +207,10 @@ test("a message says what its receiver will do and why; once it is delivered, it
   await call(page, "load", { ...(await call(page, "recording")), start: { state: "S1:F2 11 / S2:F2 122 c1 / S3:F2 11" } });
   await page.keyboard.press("1");
   await page.keyboard.press("Alt+t");
-  assert.equal((await rows(page)).currentTerm, "2 (in memory: 3)", "the new term is not on disk yet");
+  const term = page.locator(".inside-disk dd").first();
+  assert.equal(await term.textContent(), "2 writing 3", "the new term is not on disk yet");
   await call(page, "runFor", 3);
-  assert.equal((await rows(page)).currentTerm, "3");
+  assert.equal(await term.textContent(), "3 was 2");
   await select(page, "from S1 to S2");
   await panel(page)
     .getByText("S2 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1 (lastLogTerm), but S2's is from term 2 (§5.4.1).")
@@ -367,10 +368,10 @@ test("a server's sessions are listed under its memory, and its snapshot under it
   await call(page, "act", { setOptions: { sessions: true, snapshotEvery: 2, workloadEveryUs: 100_000 } });
   await call(page, "runFor", 3000);
   await page.locator(".stage .server .body").first().click({ force: true });
-  const under = (heading) => page.locator(`.details h3:text-is("${heading}") + *`).textContent();
-  assert.match(await under("Only in memory"), /Session of C2/);
-  assert.match(await under("On disk"), /Snapshot/);
-  assert.doesNotMatch(await under("On disk"), /Session/);
+  const under = (part) => page.locator(`.details .inside-${part}`).textContent();
+  assert.match(await under("memory"), /Session of C2/);
+  assert.match(await under("disk"), /snapshot/);
+  assert.doesNotMatch(await under("disk"), /Session/);
 });
 
 test("a follower's timer drains, and each heartbeat fills it again", async (t) => {

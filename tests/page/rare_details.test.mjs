@@ -107,7 +107,7 @@ test("the page shows the register, a snapshot, and a disk's faults", async (t) =
   await turnTo(page, "State");
   await says(page.locator(".state-table"), /^1 to 2$/);
   await server(page, "S1").click();
-  await shows(page, { "(register)": "3" });
+  assert.equal(await details(page).locator(".inside-memory dd b").last().textContent(), "3");
 
   await details(page).getByText("Snapshot, disk and clock").click();
   await details(page).locator("[data-do=lying-disk]").click();

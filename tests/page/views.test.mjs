@@ -7,6 +7,7 @@ import { SIZES, call, harness, pauseAt, playUntil, resize, showView } from "./li
 import { assertPictureIsClear } from "./picture.mjs";
 
 const { open } = harness();
+const LAPTOP = { width: 1280, height: 720 };
 const VIEWS = ["messages", "clients", "inside", "logs"];
 
 const texts = (page, selector) => page.locator(selector).allTextContents();
@@ -15,7 +16,7 @@ const put = (key, value) => ({ put: { key, value } });
 
 /** S4 leads a minority, and answers a read from its memory after the majority has written x = 2. */
 async function openStaleRead(t, options = {}) {
-  const page = await open(t, { query: "?seed=11", tools: false, reducedMotion: true, size: SIZES.laptop, ...options });
+  const page = await open(t, { query: "?seed=11", tools: false, reducedMotion: true, size: LAPTOP, ...options });
   await pauseAt(page, 1000);
   const actions = [
     { submit: { op: put("status", "<b>active</b>") } },
@@ -34,7 +35,7 @@ async function openStaleRead(t, options = {}) {
 for (const [screen, query] of [["Explore", "?seed=11"], ["Present", "?seed=11&present"], ["an embedded run", "?seed=11&embed"]]) {
   test(`${screen} has all four views, and each fits a laptop and a phone`, async (t) => {
     const page = await openStaleRead(t, { query });
-    for (const size of [SIZES.laptop, { width: 360, height: 640 }]) {
+    for (const size of [LAPTOP, { width: 360, height: 640 }]) {
       await resize(page, size);
       for (const view of VIEWS) {
         await showView(page, view);
@@ -124,7 +125,7 @@ test("the inside stays with a server through its crash, follows the selection, a
 });
 
 test("a lesson's step opens with its own view and parts, and the learner's choice lasts for one step", async (t) => {
-  const page = await open(t, { query: "?lesson=reads&step=2", tools: false, size: SIZES.laptop });
+  const page = await open(t, { query: "?lesson=reads&step=2", tools: false, size: LAPTOP });
   await page.locator("[data-view=clients] .as-dot").first().waitFor();
   await showView(page, "messages");
   await page.locator(".lesson").getByRole("button", { name: "Skip" }).click();
@@ -134,7 +135,7 @@ test("a lesson's step opens with its own view and parts, and the learner's choic
 
 for (const query of ["?seed=11", "?seed=11&do=timeline", "?seed=11&present", "?lesson=reads&step=2"]) {
   test(`a notice covers nothing of the picture or the timeline: ${query}`, async (t) => {
-    const page = await open(t, { query: `${query}&do=nonsense`, tools: false, size: SIZES.laptop });
+    const page = await open(t, { query: `${query}&do=nonsense`, tools: false, size: LAPTOP });
     const notice = await page.locator(".notice").boundingBox();
     for (const part of await page.locator(".scene, .tape").all()) {
       const { y, height } = await part.boundingBox();

@@ -206,25 +206,22 @@ test("a message can be chosen while it moves", async (t) => {
   assert.equal(await page.locator(".packet.selected").getAttribute("aria-label"), name);
 });
 
-test("one click after another reaches all messages that lie on one spot", async (t) => {
+test("messages that were sent together rest apart, and a click reaches each", async (t) => {
   const page = await open(t, { query: "?seed=7&latency=100", reducedMotion: false });
   // A candidate that times out again sends its requests along the same links.
   for (let n = 0; n < 3; n += 1) await call(page, "act", { fire: { server: "S2", timer: "election" } });
   await call(page, "runFor", 50);
-  const { x, y, width, height } = await page.locator(".packet[aria-label$='from S2 to S5']").first().boundingBox();
-  const places = await page.locator(".packet").evaluateAll((all) => all.map((it) => [it.dataset.message, it.getBoundingClientRect().toJSON()]));
-  const there = places.filter(([, it]) => Math.hypot(it.x - x, it.y - y) < width * 0.55).map(([name]) => name);
-  assert.ok(there.length > 1, JSON.stringify(places));
-  const picked = [];
-  for (const _ of there) {
-    await page.mouse.click(x + width / 2, y + height / 2);
-    picked.push(await page.locator(".packet.selected").getAttribute("data-message"));
+  const packets = await page.locator(".packet[aria-label$='from S2 to S5']").all();
+  assert.ok(packets.length > 1);
+  for (const packet of packets) {
+    await page.keyboard.press("Escape");
+    await packet.locator(".packet-hit").click({ force: true });
+    assert.equal(await page.locator(".packet.selected").getAttribute("data-message"), await packet.getAttribute("data-message"));
   }
-  assert.deepEqual(picked.sort(), there.sort());
 });
 
 test("the actions beside a server crash it, cut it off and bring it back", async (t) => {
-  const page = await reuse(t);
+  const page = await open(t, { tools: false, reducedMotion: true });
   const actions = page.locator(".beside-actions");
   const use = async (name) => {
     await page.keyboard.press("Escape");

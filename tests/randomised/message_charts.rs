@@ -72,6 +72,26 @@ fn a_selection_keeps_only_the_way_of_an_entry_or_the_past_and_future_of_an_event
     );
 }
 
+/// Asserts that on each lane, the ends of the arrows come in the order of their events.
+fn assert_lanes_keep_their_order(chart: &MessageChart, run: &Run) {
+    let mut ends = BTreeMap::new();
+    for part in chart.figure.parts.iter().filter(|part| part.about.ends_with("arrives")) {
+        let subject = chart.subject(part.key.unwrap()).unwrap();
+        let name = subject.message.unwrap();
+        let xs = Vec::from_iter(
+            part.paths[0].1.split(['M', 'L', ' ']).skip(1).step_by(2).map(|it| it.parse::<f64>().unwrap()),
+        );
+        ends.insert((name.to, subject.event, false), xs[xs.len() - 1]);
+        let mut earlier = run.events().range(..subject.event.0 as usize).rev();
+        let sender =
+            earlier.find(|event| event.sent.contains(&name)).filter(|event| Some(event.id) >= chart.cut_at);
+        ends.extend(sender.map(|event| ((name.from, event.id, true), xs[0])));
+    }
+    for ((one, x), (next, next_x)) in ends.iter().zip(ends.iter().skip(1)) {
+        assert!(one.0 != next.0 || x <= next_x, "{one:?} is drawn after {next:?}");
+    }
+}
+
 /// Whether a label names the entries that end at `index`.
 fn names(text: &str, logs: [&Node; 2], index: Index) -> bool {
     let is_numbered = text.contains("entr") && text.replace(',', "").ends_with(&index.to_string());
@@ -100,6 +120,7 @@ fn the_pages_together_show_every_election_won_and_their_words_are_true() {
             |before| MessageChart::new(&run, run.events(), ChartOptions { before, width: 1200.0, ..WIDE });
         let mut elected = 0;
         for chart in std::iter::successors(Some(draw(None)), |later| Some(draw(Some(later.cut_at?)))) {
+            assert_lanes_keep_their_order(&chart, &run);
             for part in chart.figure.parts.iter().filter(|part| !part.labels.is_empty()) {
                 let Some((before, now)) = part.key.and_then(|key| steps.get(&chart.subject(key)?.event))
                 else {

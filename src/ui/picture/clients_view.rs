@@ -57,7 +57,7 @@ pub fn ClientsView(&ClientsViewProps { card }: &ClientsViewProps) -> Html {
         }
     }));
     let controls = html! {
-        <><span class="faint">{ say!("view-time").to_string() }</span>{ draw_page_buttons(&ends, earlier.map(|end| end as u64), &turn) }</>
+        <>if !chart.order.is_empty() { <span class="view-dots">{ say!("view-dots").to_string() }</span> }{ draw_page_buttons(&ends, earlier.map(|end| end as u64), &turn) }</>
     };
     let class = classes!("view-foot", (order.verdict == OrderVerdict::Unexplained).then_some("fault"));
     let foot =

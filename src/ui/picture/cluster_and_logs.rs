@@ -108,7 +108,7 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
     html! {
         <div ref={root} {class} data-view={view.name()} data-without={layers.as_ref().map(|layers| layers.hidden_names())}>
             if let Some(layout) = stage { <ClusterPanel {layout} {detailed} layers={layers.clone()} surroundings={division.surroundings()} /> }
-            if let Some(menu) = menu { <ViewMenu {view} {is_offered} left={menu.left} top={menu.top} /> }
+            if let Some(menu) = menu { <ViewMenu {view} {is_offered} area={menu} /> }
             if let Some(layout) = scene {
                 if let Some(room) = layout.logs {
                     <LogGrid {room} size={layout.cluster.rows} arrangement={layout.cluster.arrangement} title_top={find_title_line(&layout)} {detailed} layers={layers.clone()} decision={Rc::clone(&decision)} />

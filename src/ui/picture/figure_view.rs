@@ -73,7 +73,6 @@ fn draw_path((stroke, path): &(Stroke, String)) -> Html {
         Stroke::OpenBar => classes!("as-bar", "is-open"),
         Stroke::MarkedBar => classes!("as-bar", "is-marked"),
         Stroke::Dot => classes!("as-dot"),
-        Stroke::Backing => classes!("as-backing"),
         Stroke::Band => classes!("as-band"),
     };
     html! {

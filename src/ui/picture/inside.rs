@@ -91,6 +91,9 @@ pub struct ServerInsideProps {
     /// Whether the disk stands beside the memory.
     #[prop_or_default]
     pub is_wide: bool,
+    /// Whether the names of variables open the glossary.
+    #[prop_or_default]
+    pub has_tooltips: bool,
     /// The parts to show. No part means all.
     #[prop_or_default]
     pub parts: Vec<InsidePart>,
@@ -98,7 +101,9 @@ pub struct ServerInsideProps {
 
 /// A server's memory and disk.
 #[component]
-pub fn ServerInside(ServerInsideProps { id, width, is_wide, parts }: &ServerInsideProps) -> Html {
+pub fn ServerInside(
+    ServerInsideProps { id, width, is_wide, has_tooltips, parts }: &ServerInsideProps,
+) -> Html {
     let run_store = use_run_store();
     let moment = use_shown_moment();
     let view = use_memo((moment, *id), |_| source::read_shown(&run_store, *id));
@@ -113,7 +118,7 @@ pub fn ServerInside(ServerInsideProps { id, width, is_wide, parts }: &ServerInsi
             if parts[..] != [InsidePart::Disk] {
                 <div class="inside-memory">
                     <h3>{ say!("inside-memory").to_string() }{ " " }<small class={classes!((!view.up).then_some("fault"))}>{ say!("inside-memory-about", up = view.up).to_string() }</small></h3>
-                    if shows(InsidePart::Memory) { { draw_variables(&view.memory) } }
+                    if shows(InsidePart::Memory) { { draw_variables(&view.memory, *has_tooltips) } }
                     if shows(InsidePart::Followers) { { draw_followers(view) } }
                     if shows(InsidePart::Sessions) { { draw_facts(&view.sessions) } }
                     if shows(InsidePart::Reads) { { draw_facts(&view.reads) } }
@@ -123,7 +128,7 @@ pub fn ServerInside(ServerInsideProps { id, width, is_wide, parts }: &ServerInsi
             if shows(InsidePart::Disk) {
                 <div class="inside-disk">
                     <h3>{ say!("inside-disk").to_string() }{ " " }<small>{ say!("inside-disk-about").to_string() }</small></h3>
-                    { draw_variables(&view.disk) }
+                    { draw_variables(&view.disk, *has_tooltips) }
                     if view.keeps_log { { draw_entries(view, *width) } }
                     if let Some(held) = &view.held { <p class="inside-held">{ held.to_string() }</p> }
                 </div>
@@ -132,13 +137,14 @@ pub fn ServerInside(ServerInsideProps { id, width, is_wide, parts }: &ServerInsi
     }
 }
 
-fn draw_variables(variables: &[Variable]) -> Html {
+fn draw_variables(variables: &[Variable], has_tooltips: bool) -> Html {
     let draw = |Variable { name, value, change }: &Variable| {
+        let name = if has_tooltips { with_tooltips(name, false) } else { name.to_string().into() };
         let change = change.as_ref().map(|change| match change {
             Change::Was(old) => html! { <><span class="unseen">{ say!("inside-was").to_string() }{ " " }</span><del>{ old }</del></> },
             Change::Unsaved(words) => html! { <i>{ words }</i> },
         });
-        html! { <div><dt>{ with_tooltips(name, false) }</dt><dd><b>{ value }</b>{ " " }<small>{ change }</small></dd></div> }
+        html! { <div><dt>{ name }</dt><dd><b>{ value }</b>{ " " }<small>{ change }</small></dd></div> }
     };
     html! { <dl class="inside-variables">{ for variables.iter().map(draw) }</dl> }
 }

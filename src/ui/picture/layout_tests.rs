@@ -13,7 +13,7 @@ use super::tests::perform;
 use super::view_card::measure_body;
 use super::view_layout::ViewLayout;
 use crate::kv::Op;
-use crate::layout::figure::{FONT_SIZE_MIN, Figure, Label, Rect};
+use crate::layout::figure::{FONT_SIZE_MIN, Figure, Label, Rect, Stroke};
 use crate::layout::history::RunHistory;
 use crate::layout::messages::{ChartOptions, MessageChart};
 use crate::raft::{Index, ReadMode, ServerId, ServerSet};
@@ -323,6 +323,24 @@ fn no_label_or_resting_message_of_the_cluster_covers_another() {
 }
 
 fn assert_figure_is_clear(figure: &Figure, width: f64, place: &str) {
+    let arrows = figure
+        .parts
+        .iter()
+        .flat_map(|part| &part.paths)
+        .filter(|it| matches!(it.0, Stroke::Request | Stroke::Reply));
+    let areas = Vec::from_iter(figure.labels().map(measure));
+    for piece in arrows.flat_map(|it| it.1.split('M').skip(1)) {
+        let [x0, y0, x1, y1] = Vec::from_iter(piece.split([' ', 'L']).map(|it| it.parse().unwrap()))[..]
+        else {
+            panic!("{piece}")
+        };
+        assert!(x0 <= x1 && x1 <= width, "{place}: {piece} runs backwards, or out of the chart");
+        assert_eq!(
+            areas.iter().find(|it| it.0.is_crossed((x0, y0), (x1, y1))),
+            None,
+            "{place}: crossed by {piece}"
+        );
+    }
     assert_apart(
         &Vec::from_iter(figure.labels().map(measure)),
         Rect::new(0.0, 0.0, width, figure.height),
@@ -331,7 +349,7 @@ fn assert_figure_is_clear(figure: &Figure, width: f64, place: &str) {
 }
 
 #[test]
-fn no_label_of_the_messages_or_the_clients_covers_another() {
+fn no_label_or_arrow_of_the_messages_or_the_clients_covers_a_label() {
     check_all(|run_store, room, place| {
         let card = lay_out(run_store, room, RunView::Clients).card.unwrap();
         run_store.with_run(|run| {

@@ -2,7 +2,9 @@
 
 use super::geometry::PixelSize;
 use super::shown_moment::{ShownMoment, read_moment};
+use super::view_layout::SMALL_MENU_WIDTH;
 use crate::i18n::{LocalizedText, say};
+use crate::layout::figure::Rect;
 use crate::ui::browser::hooks::{clone, use_styles};
 use crate::ui::commands::{self, CommandButtonLocation};
 use crate::ui::state::hooks::use_run_store;
@@ -26,18 +28,18 @@ pub struct ViewMenuProps {
     pub view: RunView,
     /// Whether the user may choose another view. If not, this is only a title.
     pub is_offered: bool,
-    pub left: f64,
-    pub top: f64,
+    pub area: Rect,
 }
 
 /// The card's title. It stays one element in all views, so that it keeps the focus.
 #[component]
-pub fn ViewMenu(&ViewMenuProps { view, is_offered, left, top }: &ViewMenuProps) -> Html {
+pub fn ViewMenu(&ViewMenuProps { view, is_offered, area }: &ViewMenuProps) -> Html {
     let root = use_styles();
+    let is_small = area.right - area.left <= SMALL_MENU_WIDTH;
     let name = say!("view-name", view = view.name()).to_string();
     html! {
         <div ref={root} class="view-choice">
-            <h2 class="view-title" data-style={format!("left:{left}px;top:{top}px")}>
+            <h2 class={classes!("view-title", is_small.then_some("is-small"))} data-style={format!("left:{}px;top:{}px", area.left, area.top)}>
                 if is_offered {
                     <button type="button" data-do="views" popovertarget={MENU_ID} title={say!("view-menu").to_string()}>{ name }</button>
                 } else {

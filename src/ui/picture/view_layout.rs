@@ -12,6 +12,7 @@ use crate::ui::state::page_state::{RunView, ServerArrangement};
 
 /// The size of the menu's button while it says “Logs”.
 const MENU: PixelSize = PixelSize { width: 64.0, height: 24.0 };
+pub const SMALL_MENU_WIDTH: f64 = 48.0;
 /// The smallest cluster beside or above a card, and the smallest such card.
 const CLUSTER_MIN: PixelSize = PixelSize { width: 330.0, height: 270.0 };
 const CARD_MIN: PixelSize = PixelSize { width: 400.0, height: 270.0 };
@@ -55,7 +56,13 @@ impl ViewLayout {
         let has_logs = card.is_none() && layers.is_none_or(|it| it.shows(HideablePictureLayer::Logs));
         let contents = VisualizationLayoutInputs { has_logs, ..contents };
         let scene = size.map(|size| match sites {
-            Some(sites) => lay_out_sites(size, chosen, contents, layers, sites),
+            Some(sites) => {
+                let lay_out =
+                    |height| lay_out_sites(PixelSize { height, ..size }, chosen, contents, layers, sites);
+                let whole = lay_out(size.height);
+                // Sites fill the corners, so without logs the menu needs a line of its own.
+                if has_logs && whole.logs.is_none() { lay_out(size.height - MENU.height) } else { whole }
+            }
             None => lay_out_picture(size, chosen, contents, layers),
         });
 
@@ -94,11 +101,11 @@ impl ViewLayout {
 fn divide_room(room: PixelSize, view: RunView, tapped_servers: usize) -> (Option<PixelSize>, Option<Rect>) {
     let whole = Rect::new(0.0, 0.0, room.width, room.height);
     let card_height = if view == RunView::Inside { INSIDE_HEIGHT } else { CARD_MIN.height };
+    let rows = INDEXES_HEAD + 4.0 + tapped_servers as f64 * TOUCH_TARGET;
     let is_needed = tapped_servers > 0;
     let fits_beside =
         room.width >= CLUSTER_MIN.width + CARD_MIN.width && (room.height >= card_height || is_needed);
-    let fits_above = room.height >= CLUSTER_MIN.height + card_height;
-    let rows = INDEXES_HEAD + 4.0 + tapped_servers as f64 * TOUCH_TARGET;
+    let fits_above = room.height >= CLUSTER_MIN.height.max(rows) + card_height;
 
     let above = |height: f64| (Some(PixelSize { height, ..room }), Some(Rect { top: height, ..whole }));
     match view {
@@ -110,6 +117,9 @@ fn divide_room(room: PixelSize, view: RunView, tapped_servers: usize) -> (Option
         _ if fits_beside => {
             let width = (room.width * CLUSTER_SHARE).max(CLUSTER_MIN.width).round();
             (Some(PixelSize { width, ..room }), Some(Rect { left: width, ..whole }))
+        }
+        _ if room.height >= CLUSTER_MIN.height.max(rows) + CARD_MIN.height => {
+            above(CLUSTER_MIN.height.max(rows))
         }
         _ if is_needed && rows + COMPACT_HEIGHT <= room.height => above(rows),
         _ => (None, Some(whole)),
@@ -131,7 +141,16 @@ fn place_menu(layout: &ClusterAndLogsLayout, room: PixelSize) -> Rect {
     let title = find_title_line(layout);
     let top = title.unwrap_or(cluster.rows.head - MENU.height - 2.0);
     let (left, top) = match cluster.arrangement {
-        _ if layout.logs.is_none() => (room.width - MENU.width, 0.0),
+        _ if layout.logs.is_none() && cluster.size.height + MENU.height == room.height => {
+            (room.width - MENU.width, cluster.size.height)
+        }
+        _ if layout.logs.is_none() || title.is_none() && cluster.has_client_row => {
+            (room.width - MENU.width, 0.0)
+        }
+        // Waiting messages leave only the room above the servers.
+        ServerArrangement::Rows if title.is_none() && cluster.has_inboxes => {
+            return Rect::new(cluster.size.width - SMALL_MENU_WIDTH, top, SMALL_MENU_WIDTH, MENU.height);
+        }
         ServerArrangement::Rows if title.is_none() => (cluster.size.width - MENU.width, top),
         ServerArrangement::Rows => (cluster.size.width, top),
         ServerArrangement::Ring if cluster.size.width == room.width => (6.0, cluster.size.height + top),

@@ -73,17 +73,17 @@ chart-arrow = { $kind } from { $from } to { $to } { $fate ->
 
 ## Clients
 
-view-time = time →
+view-dots = takes effect
 view-no-requests = No client has sent a request yet.
 view-clients-keys = Requests over time. The arrow keys move between them, and Enter shows the order for the key of one.
 view-register = the value
 view-order = { $verdict ->
-    [unanswered] There is no answer to explain for { $key }.
-    [latest] The dots give one order that explains the latest answers for { $key }.
+    [unanswered] No recent request for { $key } has an answer.
+    [latest] One order explains the latest answers for { $key }.
     [none] No order explains all answers for { $key }: a single server could not have given them.
     [tooHard] Too many requests for { $key } overlap, so the search for an order gave up.
     [incomplete] No order is shown for { $key }, since its earlier writes are not known here.
-   *[all] The dots give one order that explains all answers for { $key }.
+   *[all] One order explains all answers for { $key }.
 }
 view-other-keys = { $verdict } Select a request to check its key.
 chart-client-at = at { $server }

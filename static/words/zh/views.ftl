@@ -73,17 +73,17 @@ chart-arrow = { $from } 发给 { $to } 的 { $kind } { $fate ->
 
 ## Clients
 
-view-time = 时间 →
+view-dots = 生效时刻
 view-no-requests = 还没有客户端发送请求。
 view-clients-keys = 按时间排列的请求。用方向键在请求之间移动，按 Enter 显示该请求所用键的顺序。
 view-register = 该值
 view-order = { $verdict ->
-    [unanswered] { $key } 还没有需要解释的回复。
-    [latest] 圆点给出了一种顺序，能解释 { $key } 最近的回复。
+    [unanswered] { $key } 最近的请求都没有得到回复。
+    [latest] 有一种顺序能解释 { $key } 最近的回复。
     [none] 没有一种顺序能解释 { $key } 的所有回复：单台服务器不可能给出这些回复。
     [tooHard] { $key } 的重叠请求太多，已放弃搜索顺序。
     [incomplete] 这里不知道 { $key } 更早的写入，因此不显示顺序。
-   *[all] 圆点给出了一种顺序，能解释 { $key } 的所有回复。
+   *[all] 有一种顺序能解释 { $key } 的所有回复。
 }
 view-other-keys = { $verdict }选择一个请求可检查它的键。
 chart-client-at = { $server } 处

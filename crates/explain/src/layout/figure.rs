@@ -48,6 +48,14 @@ impl Rect {
         overhangs.iter().all(|overhang| *overhang <= 0.1)
     }
 
+    /// Whether a line that runs from left to right passes through this rectangle.
+    #[must_use]
+    pub fn is_crossed(self, (x0, y0): (f64, f64), (x1, y1): (f64, f64)) -> bool {
+        let within = [self.left.max(x0), self.right.min(x1)];
+        let [one, other] = within.map(|x| y0 + (y1 - y0) * (x - x0) / (x1 - x0));
+        within[0] < within[1] && one.min(other) < self.bottom && one.max(other) > self.top
+    }
+
     /// Returns the path data of the outline, with rounded corners.
     #[must_use]
     pub fn outline(self, radius: f64) -> String {
@@ -79,8 +87,6 @@ pub enum Stroke {
     /// A bar whose answer no order explains.
     MarkedBar,
     Dot,
-    /// The blank behind a label, which keeps lines out of its letters.
-    Backing,
     /// A filled background.
     Band,
 }

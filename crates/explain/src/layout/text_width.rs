@@ -25,10 +25,11 @@ pub fn shortened(text: &str, most: f64) -> String {
     }
     let Some((key, value)) = text.split_once(" = ") else { return cut_middle(text, most) };
 
-    // The spaces go first. Then the longer side gives way.
-    let room = most - width("=");
+    // Where room is short, the spaces go first. Then the longer side gives way.
+    let sign = if most < 10.0 { "=" } else { " = " };
+    let room = most - width(sign);
     let key = cut_end(key, (room - width(value)).max(room / 2.0));
-    format!("{key}={}", cut_end(value, room - width(&key)))
+    format!("{key}{sign}{}", cut_end(value, room - width(&key)))
 }
 
 /// Returns the first of a text's forms that fits into `most` em.

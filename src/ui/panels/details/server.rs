@@ -31,7 +31,7 @@ pub fn ServerDetails(props: &ServerIdProps) -> Html {
         <>
             { commands::button_group(say!("panel-server-acts", server = id), CommandButtonLocation::Server, CommandTarget::Server(id)) }
             <ServerQuestions {id} />
-            <ServerInside {id} width={INSIDE_WIDTH} />
+            <ServerInside {id} width={INSIDE_WIDTH} has_tooltips=true />
             { lines_html(&facts.lines) }
 
             if !facts.peers.is_empty() {

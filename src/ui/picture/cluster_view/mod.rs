@@ -192,9 +192,9 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
                 {onpointermove} {onpointerup} {onpointercancel} {onclick}>
                 { sites::draw_frames(&view, &on_site) }
                 <NetworkLinks links={view.links.clone()} places={view.positions.clone()} {geometry} {on_link} />
-                { sites::draw_names(&view, &on_site) }
                 <g class="wall-labels">{ for labelled.wall_labels.iter().map(|it| draw_text(it, SvgPoint::default(), classes!("fault"))) }</g>
                 { client::draw_clients(&labelled, &on_client) }
+                { sites::draw_names(&view, &on_site) }
                 { links::draw_transfers(&view) }
                 <g class="servers">
                     { for view.servers.iter().zip(&labelled.servers).map(|(server, labels)| html! {

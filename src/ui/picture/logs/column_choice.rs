@@ -15,8 +15,7 @@ const COMMAND_MAX: f64 = 14.0;
 const TERM_WORD: f64 = 2.5;
 /// The space around a command, with the gap between cells.
 pub const COMMAND_PADDING: f64 = 14.0;
-/// The least width of a fold, and of a snapshot that can name its last index and term.
-pub const FOLD_MIN: f64 = 26.0;
+/// The least width of a snapshot that can name its last index and term.
 pub const SNAPSHOT_MIN: f64 = 112.0;
 /// A log of this many entries is never folded, since its terms fit any screen.
 const SHORT: u64 = 7;
@@ -43,17 +42,17 @@ pub struct Column {
 /// The room for a cell's term before its command, in a cell of one line.
 #[must_use]
 pub fn term_room(cell: &LogCellView, size: LogRowSize) -> f64 {
-    if size.cell < TWO_LINES { measure_term(cell) * FONT_SIZE_MIN + 6.0 } else { 0.0 }
+    if size.cell < TWO_LINES { measure_number(cell.term.0) * FONT_SIZE_MIN + 6.0 } else { 0.0 }
 }
 
-fn measure_term(cell: &LogCellView) -> f64 {
-    f64::from(cell.term.0.max(1).ilog10() + 1) * text_width::width("0")
+fn measure_number(number: u64) -> f64 {
+    f64::from(number.max(1).ilog10() + 1) * text_width::width("0")
 }
 
 impl Column {
     pub fn least_width(self, size: LogRowSize, font_size: f64) -> f64 {
         match self.detail {
-            Detail::Fold => FOLD_MIN,
+            Detail::Fold => ((1.0 + measure_number(self.last)) * FONT_SIZE_MIN + 6.0).ceil(),
             Detail::Term => NARROW_COLUMN,
             Detail::Command { text, term } => {
                 let before = if size.cell < TWO_LINES { term * FONT_SIZE_MIN + 6.0 } else { 0.0 };
@@ -86,8 +85,8 @@ impl Candidates {
         let last = *indexes.end();
         let read_column = |index| {
             let cells = rows.iter().filter_map(|row| row.cell(index)).filter(|cell| !cell.text.is_empty());
-            let widths =
-                cells.map(|cell| (text_width::width(&cell.text).min(COMMAND_MAX), measure_term(cell)));
+            let widths = cells
+                .map(|cell| (text_width::width(&cell.text).min(COMMAND_MAX), measure_number(cell.term.0)));
             let widest = widths.reduce(|one, other| (one.0.max(other.0), one.1.max(other.1)));
             Column {
                 first: index,

@@ -6,7 +6,7 @@ use super::row::NOTE_GAP;
 use super::view_model::{LogRowView, LogViewOptions};
 use crate::layout::figure::{FONT_SIZE_MIN, Label, Tone};
 use crate::ui::picture::geometry::LogRowSize;
-use crate::ui::picture::text_width::{shortened, width};
+use crate::ui::picture::text_width::{first_fitting, shortened, width};
 use std::rc::Rc;
 
 /// The space at the sides of the logs' card.
@@ -17,6 +17,10 @@ const COLUMNS_MIN: f64 = 160.0;
 const VALUES_SHARE: f64 = 0.28;
 const VALUE_WIDTHS: (f64, f64) = (3.0, 12.0);
 const VALUE_SIZE_MAX: f64 = 18.0;
+/// Ends the last value that is shown, if there are more.
+const MORE: &str = ", …";
+/// The most values beside one log.
+const LINES_MAX: f64 = 4.0;
 /// The space between the columns and the values.
 const VALUES_GAP: f64 = 8.0;
 /// The room that a leader's note takes beside its log, where commands can spare it.
@@ -57,8 +61,12 @@ impl GridLayout {
         let free = |font_size| values_right - beyond - left(font_size);
 
         let widest = rows.iter().flat_map(|row| &row.values).map(|it| width(it)).reduce(f64::max);
-        let widest =
-            if parts.has_values { widest.map(|it| it.clamp(VALUE_WIDTHS.0, VALUE_WIDTHS.1)) } else { None };
+        let more = if rows.iter().any(|row| row.values.len() > 1) { width(MORE) } else { 0.0 };
+        let widest = if parts.has_values {
+            widest.map(|it| (it + more).clamp(VALUE_WIDTHS.0, VALUE_WIDTHS.1))
+        } else {
+            None
+        };
         let values =
             |font_size: f64| widest.map_or(0.0, |em| em * font_size.min(VALUE_SIZE_MAX) + VALUES_GAP);
         let least_free = free(FONT_SIZE_MIN);
@@ -102,8 +110,11 @@ impl GridLayout {
     pub fn place_values(&self, row: &LogRowView) -> Vec<Label> {
         let LogRowSize { pitch, cell, .. } = self.size;
         let line = self.value_size + 3.0;
-        let room =
-            if self.has_values() { ((pitch - 8.0).min(cell + 8.0) / line).max(1.0) as usize } else { 0 };
+        let room = if self.has_values() {
+            ((pitch - 8.0).min(cell + 8.0) / line).clamp(1.0, LINES_MAX) as usize
+        } else {
+            0
+        };
         let shown = &row.values[..row.values.len().min(room)];
 
         let place = |(n, value): (usize, &String)| {
@@ -112,7 +123,10 @@ impl GridLayout {
             } else {
                 ((self.value_size - 2.0).max(FONT_SIZE_MIN), Tone::Soft)
             };
-            let text = shortened(value, self.values_width / size);
+            let most = self.values_width / size;
+            let continued =
+                (n + 1 == shown.len() && n + 1 < row.values.len()).then(|| format!("{value}{MORE}"));
+            let text = first_fitting(continued, most).unwrap_or_else(|| shortened(value, most));
             let y = cell / 2.0 + (n as f64 + 0.5 - shown.len() as f64 / 2.0) * line;
             Label { x: self.values_right - width(&text) * size / 2.0, y, size, tone, text }
         };

@@ -6,7 +6,7 @@ use crate::raft::{Index, Log, Payload};
 use crate::ui::picture::text_width::{first_fitting, shortened};
 
 /// The most keys that are shown.
-const SHOWN_MAX: usize = 4;
+const SHOWN_MAX: usize = 5;
 /// The most entries, and the most keys of a store, that are searched.
 const SEARCHED_MAX: usize = 32;
 

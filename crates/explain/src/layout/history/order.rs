@@ -76,6 +76,9 @@ impl RunHistory {
         };
 
         let mut found = nothing(OrderVerdict::Explained);
+        if places.iter().all(|at| operations[*at].done.is_none()) {
+            return found;
+        }
         if !self.is_whole || places.len() > JUDGED {
             found.anchor = self.find_anchor(&places);
         }

@@ -10,6 +10,8 @@ use crate::timeline::Run;
 
 /// The most finished requests that are read from the trace.
 const REQUESTS_MAX: usize = 400;
+/// About this many requests are in view.
+const RECENT: usize = 4;
 
 /// What is known of a request besides its operation.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -70,7 +72,9 @@ impl RunHistory {
         sort(&mut stamps);
         let count_before = |stamp: Stamp| stamps.partition_point(|other| *other < stamp) as u64;
         let made: usize = run.world().clients().iter().map(|client| client.serial as usize).sum();
-        let has_all = is_ordered && calls.iter().filter(|call| call.client > 0).count() == made;
+        let is_from_start = first == 0 && run.events().len() as u64 == run.world().events();
+        let has_all =
+            is_from_start || is_ordered && calls.iter().filter(|call| call.client > 0).count() == made;
 
         let known_from = if has_all { 0 } else { count_before(start) };
         let mut history =
@@ -126,11 +130,12 @@ impl RunHistory {
         })
     }
 
-    /// Returns the key of the user's last request, or else the first key.
+    /// Returns the key of the user's last request if that is among the latest, or else that of the last answer.
     #[must_use]
     pub fn default_key(&self) -> Option<&str> {
-        let mut own = self.operations.iter().rev().filter(|it| !ClientId(it.client as u8).is_background());
-        own.find_map(|it| it.op.key()).or_else(|| self.operations.iter().filter_map(|it| it.op.key()).min())
+        let keyed = self.operations.iter().rev().filter(|it| it.op.key().is_some());
+        let own = keyed.clone().take(RECENT).find(|it| !ClientId(it.client as u8).is_background());
+        own.or_else(|| keyed.max_by_key(|it| it.done.as_ref().map(|done| done.at_us)))?.op.key()
     }
 }
 

@@ -1,16 +1,16 @@
 //! Draws the lanes, arrows and labels of the placed events.
 
-use super::moments::{Arrow, Excerpt};
-use super::spacing::{MARGIN, PAUSE_US, Spacing, name_lane};
-use super::{ChartOptions, MessageChart, Subject, words};
+use super::columns::{Columns, Flight};
+use super::spacing::{MARGIN, Spacing, name_lane};
+use super::{MessageChart, Subject, words};
 use crate::i18n::say;
 use crate::layout::diagram::{DiagramRow, event_endpoint};
-use crate::layout::figure::{FONT_SIZE_MIN, Figure, Label, Part, Stroke, Tone, line};
+use crate::layout::figure::{FONT_SIZE_MIN, Figure, Label, Part, Rect, Stroke, Tone, line};
 use crate::raft::RoleName;
-use crate::sim::{EventId, EventKind, PacketContent, ServerSummary};
+use crate::sim::{EventId, EventKind, ServerSummary};
 
-/// The share of its way that is drawn of a message which is lost, or has an end outside the chart.
-const PART_OF_WAY: f64 = 0.62;
+/// The share of its way that is drawn of a message which has not arrived yet.
+const PART_OF_WAY: f64 = 0.6;
 /// The length of an arrowhead.
 const HEAD: f64 = 9.0;
 
@@ -19,30 +19,31 @@ fn key_of(event: EventId, n: usize) -> u64 {
     event.0 << 16 | n as u64
 }
 
-pub(super) fn draw(excerpt: &Excerpt, spacing: &Spacing, options: ChartOptions) -> MessageChart {
-    let mut parts = vec![draw_lanes(excerpt, spacing), draw_times(excerpt, spacing)];
+/// Draws a chart. `servers` has their states at its end.
+pub(super) fn draw(columns: &Columns, servers: &[ServerSummary], spacing: &Spacing) -> MessageChart {
+    let mut parts = vec![draw_lanes(columns, servers, spacing), draw_times(columns, spacing)];
     let mut subjects = Vec::new();
     let mut add = |key, subject, part| {
         subjects.push((key, subject));
         parts.push(Part { key: Some(key), ..part });
     };
+    let labels: Vec<Vec<Label>> =
+        columns.moments.iter().map(|(moment, column)| spacing.place_labels(moment, *column)).collect();
+    let areas: Vec<Rect> = labels.iter().flatten().map(Label::bounds).collect();
 
     // An arrow is read just before what its arrival does, or else after its sending.
-    for (n, (arrow, start, end)) in excerpt.list_arrows().enumerate() {
-        let Some(event) = end.or(start).map(|place| excerpt.moments[place].event.id) else { continue };
-        let key = key_of(event, if end.is_some() { 0 } else { 2 + n });
+    for (n, flight) in columns.flights.iter().enumerate().rev() {
+        let arrival = flight.to.and(flight.arrow.end).map(|event| event.id);
+        let Some(event) = arrival.or(flight.arrow.sent) else { continue };
+        let key = key_of(event, if arrival.is_some() { 0 } else { 2 + n });
         add(
             key,
-            Subject { event, message: Some(arrow.name), entry: None },
-            draw_arrow(arrow, start, end, spacing),
+            Subject { event, message: Some(flight.arrow.name), entry: None },
+            draw_arrow(flight, spacing, &areas),
         );
     }
 
-    for (moment, x) in excerpt.moments.iter().zip(&spacing.xs) {
-        let labels: Vec<Label> = spacing.place_labels(moment, *x).into_iter().flatten().collect();
-        if labels.is_empty() {
-            continue;
-        }
+    for ((moment, _), labels) in columns.moments.iter().zip(labels).filter(|(_, labels)| !labels.is_empty()) {
         let lane = event_endpoint(moment.event).map(name_lane);
         let about =
             lane.into_iter().chain(labels.iter().map(|it| it.text.clone())).collect::<Vec<_>>().join(": ");
@@ -51,11 +52,10 @@ pub(super) fn draw(excerpt: &Excerpt, spacing: &Spacing, options: ChartOptions) 
             message: None,
             entry: moment.note.as_ref().and_then(|it| it.entry),
         };
-        let paths = labels.iter().map(|it| (Stroke::Backing, it.bounds().outline(4.0))).collect();
-        add(key_of(moment.event.id, 1), subject, Part { about, paths, labels, ..Part::default() });
+        add(key_of(moment.event.id, 1), subject, Part { about, labels, ..Part::default() });
     }
     MessageChart {
-        figure: Figure { width: options.width, height: spacing.height, parts },
+        figure: Figure { width: spacing.right, height: spacing.height, parts },
         subjects,
         cut_at: None,
     }
@@ -70,18 +70,16 @@ fn choose_stroke(server: &ServerSummary) -> Stroke {
     }
 }
 
-/// Draws each lane in the colours of its terms, and a line across them below each heading.
-fn draw_lanes(excerpt: &Excerpt, spacing: &Spacing) -> Part {
+/// Draws each lane in the colours of its terms, and a line across them where the network changes.
+fn draw_lanes(columns: &Columns, servers: &[ServerSummary], spacing: &Spacing) -> Part {
     let mut part = Part::default();
-    let placed = excerpt.moments.iter().zip(spacing.xs.iter().copied());
+    let placed = columns.moments.iter().rev().map(|(moment, column)| (moment, spacing.edges[*column]));
     for &lane in &spacing.lanes {
         let y = spacing.y(lane);
-        part.labels.push(Label::starting_at(0.0, y, spacing.font_size, Tone::Plain, name_lane(lane)));
-
-        let server = if let DiagramRow::Server(id) = lane { excerpt.servers.get(id.slot()) } else { None };
+        let server = if let DiagramRow::Server(id) = lane { servers.get(id.slot()) } else { None };
         let mut stroke = server.map_or(Stroke::Lane, choose_stroke);
         let mut end = spacing.right;
-        for (moment, x) in
+        for (moment, (x, _)) in
             placed.clone().filter(|(it, _)| it.event.server.map(DiagramRow::Server) == Some(lane))
         {
             let earlier = moment.event.change.as_ref().map_or(stroke, |it| choose_stroke(&it.before));
@@ -92,28 +90,40 @@ fn draw_lanes(excerpt: &Excerpt, spacing: &Spacing) -> Part {
             }
         }
         part.paths.push((stroke, line((spacing.left, y), (end, y))));
+
+        let tone = if stroke == Stroke::Fault { Tone::Fault } else { Tone::Plain };
+        part.labels.push(Label::starting_at(0.0, y, spacing.font_size, tone, name_lane(lane)));
     }
 
-    for (heading, x) in placed.filter_map(|(moment, x)| Some((moment.heading.as_ref()?, x))) {
-        let stroke = if heading.tone == Tone::Fault { Stroke::Fault } else { Stroke::Lane };
-        part.paths.push((stroke, line((x, MARGIN + 2.0), (x, spacing.height - MARGIN))));
+    for (moment, (start, end)) in placed.filter(|(moment, _)| moment.divides_chart()) {
+        let is_fault = moment.heading.as_ref().is_some_and(|it| it.tone == Tone::Fault);
+        let x = f64::midpoint(start, end);
+        part.paths.push((
+            if is_fault { Stroke::Fault } else { Stroke::Lane },
+            line((x, MARGIN + 2.0), (x, spacing.height - MARGIN)),
+        ));
     }
     part
 }
 
-/// Names the time of the first event, and of each one after a pause.
-fn draw_times(excerpt: &Excerpt, spacing: &Spacing) -> Part {
+/// Names the time at which each column begins, where there is room.
+fn draw_times(columns: &Columns, spacing: &Spacing) -> Part {
     let mut labels: Vec<Label> = Vec::new();
-    let mut last_us = None;
-    for (moment, &x) in excerpt.moments.iter().zip(&spacing.xs).rev() {
-        let at_us = moment.event.at_us;
-        if at_us == 0 || last_us.replace(at_us).is_some_and(|last_us| at_us - last_us < PAUSE_US) {
+    let mut last = (0, 0);
+    for &(moment, column) in &columns.moments {
+        let ms = moment.event.at_us / 1000;
+        if column <= last.0 || ms == std::mem::replace(&mut last, (column, ms)).1 {
             continue;
         }
-        let text = say!("time-ms", number = (at_us / 1000).to_string()).into();
-        let label =
-            Label { x, y: spacing.height - MARGIN / 2.0, size: FONT_SIZE_MIN, tone: Tone::Soft, text };
-        let free = labels.last().map_or(0.0, |it| it.bounds().right + MARGIN);
+        let text = say!("time-ms", number = ms.to_string()).into();
+        let label = Label::starting_at(
+            spacing.edges[column].0,
+            spacing.height - MARGIN / 2.0,
+            FONT_SIZE_MIN,
+            Tone::Soft,
+            text,
+        );
+        let free = labels.last().map_or(0.0, |it| it.bounds().right + 3.0 * MARGIN);
         if label.bounds().left >= free && label.bounds().right <= spacing.right {
             labels.push(label);
         }
@@ -121,31 +131,41 @@ fn draw_times(excerpt: &Excerpt, spacing: &Spacing) -> Part {
     Part { labels, ..Part::default() }
 }
 
-fn draw_arrow(arrow: &Arrow, start: Option<usize>, end: Option<usize>, spacing: &Spacing) -> Part {
-    let is_lost = end.is_some() && arrow.end.is_some_and(|it| matches!(it.what, EventKind::Dropped { .. }));
-    let sender_y = spacing.y(arrow.name.from.into());
-    let receiver_y = spacing.y(arrow.name.to.into());
-    // A lost message stops just short of its receiver, so that it is clear whom it was for.
-    let shortfall = (receiver_y - sender_y) * (1.0 - PART_OF_WAY);
-    let to = match end {
-        Some(end) if is_lost => (spacing.xs[end], receiver_y - shortfall.clamp(-HEAD, HEAD)),
-        Some(end) => (spacing.xs[end], receiver_y),
-        None => (spacing.present(), receiver_y - shortfall),
-    };
-    let from = start.map_or((spacing.left, sender_y + shortfall), |start| (spacing.xs[start], sender_y));
+/// Returns the corners of an arrow. One that is long goes around the labels in its way.
+fn route(flight: &Flight, spacing: &Spacing, labels: &[Rect]) -> Vec<(f64, f64)> {
+    let last = flight.to.unwrap_or(flight.from + 1);
+    let from = (spacing.edges[flight.from].1, spacing.y(flight.arrow.name.from.into()));
+    let to = (spacing.edges[last].0, spacing.y(flight.arrow.name.to.into()));
+    if last == flight.from + 1 || !labels.iter().any(|area| area.is_crossed(from, to)) {
+        return vec![from, to];
+    }
+    let y = spacing.find_passage(to.1, from.1 > to.1);
+    vec![from, (spacing.edges[flight.from + 1].0, y), (spacing.edges[last - 1].1, y), to]
+}
 
-    let is_request = match arrow.content {
-        PacketContent::Raft(message) => message.is_request(),
-        content => matches!(content, PacketContent::Request { .. }),
-    };
-    let shaft = (if is_request { Stroke::Request } else { Stroke::Reply }, line(from, to));
-    let (tip, fate) = match is_lost {
-        true => ((Stroke::Cross, format!("M{:.1} {:.1}m-4-4 8 8m0-8-8 8", to.0, to.1)), "lost"),
-        false => {
-            ((Stroke::Arrowhead, draw_head(from, to)), if end.is_some() { "arrives" } else { "travels" })
+fn draw_arrow(flight: &Flight, spacing: &Spacing, labels: &[Rect]) -> Part {
+    let mut corners = route(flight, spacing, labels);
+    let [.., from, to] = corners[..] else { return Part::default() };
+    let at = |share: f64| (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);
+
+    let (tip, fate, mut paths) = match flight.to.and(flight.arrow.end).map(|event| &event.what) {
+        // A faint line shows whom the message is for.
+        None => {
+            let tip = at(PART_OF_WAY);
+            (tip, "travels", vec![(Stroke::Arrowhead, draw_head(from, tip)), (Stroke::Lane, line(tip, to))])
         }
+        Some(EventKind::Dropped { .. }) => {
+            let tip = at(1.0 - HEAD / f64::hypot(to.0 - from.0, to.1 - from.1).max(HEAD));
+            (tip, "lost", vec![(Stroke::Cross, format!("M{:.1} {:.1}m-4-4 8 8m0-8-8 8", tip.0, tip.1))])
+        }
+        Some(_) => (to, "arrives", vec![(Stroke::Arrowhead, draw_head(from, to))]),
     };
-    Part { about: words::describe_arrow(arrow, fate), paths: vec![shaft, tip], ..Part::default() }
+
+    corners.pop();
+    corners.push(tip);
+    let shaft = corners.windows(2).map(|ends| line(ends[0], ends[1])).collect();
+    paths.insert(0, (if flight.arrow.is_request() { Stroke::Request } else { Stroke::Reply }, shaft));
+    Part { about: words::describe_arrow(flight.arrow, fate), paths, ..Part::default() }
 }
 
 fn draw_head(from: (f64, f64), (x, y): (f64, f64)) -> String {

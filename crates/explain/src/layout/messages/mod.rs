@@ -1,20 +1,26 @@
 //! The messages of a run as a lecturer draws them: a lane for each client and server, an arrow for each message, one
 //! label for each broadcast, and a few words wherever a server changes.
 //!
-//! **The x axis shows order, not duration.** Events move apart until their labels fit, and the oldest leave the chart.
+//! **The x axis shows causal order, not duration.** Each lane keeps the order of its events, and no arrow crosses a label.
 
+mod columns;
 mod drawing;
 mod highlight;
 mod moments;
 mod spacing;
 mod words;
 
-use super::figure::Figure;
+use super::figure::{FONT_SIZE_MIN, Figure};
 use crate::raft::{Index, Term};
 use crate::sim::{Event, EventId, PacketName};
 use crate::timeline::Run;
+use columns::Columns;
+use spacing::Spacing;
 use std::collections::VecDeque;
 use std::sync::Arc;
+
+/// The font sizes for a chart that has room to spare.
+const FONT_SIZES: [f64; 3] = [16.0, 14.0, 13.0];
 
 /// Which messages are drawn, and in how many pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -52,20 +58,28 @@ impl MessageChart {
     /// Draws the end of `trace`, which has the run's latest events.
     #[must_use]
     pub fn new(run: &Run, trace: &VecDeque<Arc<Event>>, options: ChartOptions) -> MessageChart {
-        let mut excerpt = moments::read_excerpt(run, trace, options);
+        let excerpt = moments::read_excerpt(run, trace, options);
         let found = excerpt.moments.len();
-        // A client that leaves the chart frees its lane, which changes the room for the rest.
-        let spacing = loop {
-            let spacing = spacing::Spacing::new(&excerpt, options);
-            if spacing.xs.len() == excerpt.moments.len() {
-                break spacing;
-            }
-            excerpt.moments.truncate(spacing.xs.len());
-        };
+        let arrange = |count| Columns::new(&excerpt.moments[..count], &excerpt.arrows);
+        let space =
+            |columns: &Columns, font_size| Spacing::new(columns, excerpt.servers.len(), font_size, options);
 
-        let is_cut = excerpt.moments.len() < found || found == moments::MOMENTS_MAX;
-        let cut_at = if is_cut { excerpt.moments.last().map(|it| it.event.id) } else { None };
-        MessageChart { cut_at, ..drawing::draw(&excerpt, &spacing, options) }
+        let least_size =
+            (options.width / 130.0).min(options.height / 40.0).clamp(FONT_SIZE_MIN, FONT_SIZES[0]).floor();
+        let fits = |count: &usize| *count == 1 || space(&arrange(*count), least_size).fits_width();
+        let most = Vec::from_iter(1..=found).partition_point(fits);
+        let count = (most / 2 + 1..=most)
+            .rfind(|count| !excerpt.splits_broadcast(*count) && fits(count))
+            .unwrap_or(most);
+
+        let columns = arrange(count);
+        let is_cut = count < found || found == moments::MOMENTS_MAX;
+        let mut larger = FONT_SIZES.into_iter().filter(|_| !is_cut).map(|size| space(&columns, size));
+        let spacing = larger
+            .find(|it| it.fits_width() && it.height <= options.height)
+            .unwrap_or_else(|| space(&columns, least_size));
+        let cut_at = if is_cut { columns.moments.first().map(|(it, _)| it.event.id) } else { None };
+        MessageChart { cut_at, ..drawing::draw(&columns, &excerpt.servers, &spacing) }
     }
 
     #[must_use]

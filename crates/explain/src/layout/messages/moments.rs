@@ -2,8 +2,9 @@
 
 use super::ChartOptions;
 use super::words::{self, Note};
+use crate::collections::Set;
 use crate::raft::{AppendOutcome, Guard, MessageBody, Rule};
-use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName, Server, ServerSummary};
+use crate::sim::{DropReason, Event, EventId, EventKind, PacketContent, PacketName, Server, ServerSummary};
 use crate::timeline::Run;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -22,9 +23,12 @@ pub(super) struct Arrow<'a> {
     pub end: Option<&'a Event>,
 }
 
-/// An event that has a place on the x axis.
+/// An event that is drawn.
 pub(super) struct Moment<'a> {
     pub event: &'a Event,
+    /// The arrow that ends here, and whether any begins.
+    pub arrival: Option<usize>,
+    pub sends: bool,
     /// The words on the event's lane.
     pub note: Option<Note>,
     /// The name of the requests that it sends.
@@ -41,18 +45,37 @@ pub(super) struct Excerpt<'a> {
     pub servers: Vec<ServerSummary>,
 }
 
-impl Excerpt<'_> {
-    pub fn find_moment(&self, id: EventId) -> Option<usize> {
-        self.moments.binary_search_by(|it| id.cmp(&it.event.id)).ok()
+impl Arrow<'_> {
+    pub fn is_request(&self) -> bool {
+        match self.content {
+            PacketContent::Raft(message) => message.is_request(),
+            content => matches!(content, PacketContent::Request { .. }),
+        }
+    }
+}
+
+impl Moment<'_> {
+    pub fn is_disk_write(&self) -> bool {
+        matches!(self.event.what, EventKind::Synced { .. })
     }
 
-    /// Returns the arrows that have an end in the chart, with the moments of their two ends.
-    pub fn list_arrows(&self) -> impl Iterator<Item = (&Arrow<'_>, Option<usize>, Option<usize>)> {
-        self.arrows.iter().filter_map(|arrow| {
-            let start = arrow.sent.and_then(|id| self.find_moment(id));
-            let end = arrow.end.and_then(|event| self.find_moment(event.id));
-            start.or(end).map(|_| (arrow, start, end))
-        })
+    pub fn is_lost_to_crash(&self) -> bool {
+        matches!(self.event.what, EventKind::Dropped { reason: DropReason::Down, .. })
+    }
+
+    /// Whether the event changes the network, and so has a line across all lanes.
+    pub fn divides_chart(&self) -> bool {
+        self.heading.is_some() && words::describe_network_action(self.event).is_some()
+    }
+}
+
+impl Excerpt<'_> {
+    /// Whether a chart of the latest `count` moments would show a broadcast reaching only some of its receivers.
+    pub fn splits_broadcast(&self, count: usize) -> bool {
+        let (shown, earlier) = self.moments.split_at(count);
+        let sender = |moment: &Moment| self.arrows[moment.arrival?].sent;
+        let earlier: Set<EventId> = earlier.iter().filter_map(sender).collect();
+        shown.iter().filter_map(sender).any(|it| earlier.contains(&it))
     }
 }
 
@@ -78,9 +101,9 @@ pub(super) fn read_excerpt<'a>(
     let is_numbered = options.is_exercise && world.is_manual();
 
     for (place, event) in trace.iter().enumerate().rev() {
-        let arrival = read_arrival(event).and_then(|(name, content)| read_arrow(name, content, Some(event)));
-        let has_arrival = arrival.is_some();
-        arrows.extend(arrival);
+        let arrow = read_arrival(event).and_then(|(name, content)| read_arrow(name, content, Some(event)));
+        let arrival = arrow.is_some().then_some(arrows.len());
+        arrows.extend(arrow);
         if is_later(event.id) {
             if let (Some(id), Some(change)) = (event.server, &event.change) {
                 servers[id.slot()] = ServerSummary::clone(&change.before);
@@ -95,8 +118,15 @@ pub(super) fn read_excerpt<'a>(
             true => Some(Note::plain(trace.range(..=place).filter(|it| is_action(it)).count())),
             false => words::describe_network_action(event),
         };
-        if has_arrival || !sent.is_empty() || note.is_some() || heading.is_some() {
-            moments.push(Moment { event, note, broadcast: words::name_broadcast(&sent), heading });
+        if arrival.is_some() || !sent.is_empty() || note.is_some() || heading.is_some() {
+            moments.push(Moment {
+                event,
+                arrival,
+                sends: !sent.is_empty(),
+                note,
+                broadcast: words::name_broadcast(&sent),
+                heading,
+            });
         }
         if moments.len() == MOMENTS_MAX {
             break;
