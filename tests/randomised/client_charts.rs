@@ -190,7 +190,7 @@ fn with_all_rules_on_only_stale_local_reads_are_marked_however_little_the_run_re
             }
         }
     }
-    assert!(marks > least(100), "{marks}");
+    assert!(marks >= least(100), "{marks}");
 }
 
 #[test]

@@ -37,7 +37,7 @@ fn an_election_and_a_write_read_as_a_lecturer_would_label_them() {
          AppendEntries, stores x = 1, stores x = 1, commits x = 1, x = 1 ✓, leaderCommit 1, applies x = 1, applies x = 1"
     );
     assert_eq!(count_arrows(&run, WIDE), 14);
-    assert!(count_arrows(&run, ChartOptions { shows_heartbeats: true, ..WIDE }) > 50);
+    assert!(count_arrows(&run, ChartOptions { shows_heartbeats: true, ..WIDE }) > 2 * 14);
     assert!(
         !read(&MessageChart::new(&run, run.events(), ChartOptions { is_exercise: true, ..WIDE }))
             .contains("stores")

@@ -108,21 +108,22 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
     html! {
         <div ref={root} {class} data-view={view.name()} data-without={layers.as_ref().map(|layers| layers.hidden_names())}>
             if let Some(layout) = stage { <ClusterPanel {layout} {detailed} layers={layers.clone()} surroundings={division.surroundings()} /> }
-            if let Some(menu) = menu { <ViewMenu {view} {is_offered} area={menu} /> }
-            if let Some(layout) = scene {
-                if let Some(room) = layout.logs {
-                    <LogGrid {room} size={layout.cluster.rows} arrangement={layout.cluster.arrangement} title_top={find_title_line(&layout)} {detailed} layers={layers.clone()} decision={Rc::clone(&decision)} />
-                }
-                if let Some((area, decision)) = (*decision).clone() {
-                    <DecisionBand {area} width={if card.is_some() { layout.cluster.size.width } else { room.width }} {decision} />
-                }
+            // An element that stays follows each optional component. Yew loses its place if two neighbours change at once.
+            <div>if let Some(area) = menu { <ViewMenu {view} {is_offered} {area} /> }</div>
+            if let Some((layout, room)) = scene.and_then(|it| Some((it, it.logs?))) {
+                <LogGrid {room} size={layout.cluster.rows} arrangement={layout.cluster.arrangement} title_top={find_title_line(&layout)} {detailed} layers={layers.clone()} decision={Rc::clone(&decision)} />
+            }
+            <div>
                 if let Some(sites) = sites.as_ref().as_ref().filter(|_| in_rows && card.is_none()) {
                     <p class="site-round-trips">{ sites.describe_round_trips().to_string() }</p>
                 }
-                // The details have the same buttons.
-                if !has_details { <SelectionToolbar offers_details={layers.is_none() && page.layout == PageDisplayMode::Workbench} {layout} /> }
+            </div>
+            <div>if let Some((area, decision)) = (*decision).clone() { <DecisionBand {area} width={card.and(stage).map_or(room.width, |it| it.size.width)} {decision} /> }</div>
+            // The details have the same buttons.
+            if let Some(layout) = scene.filter(|_| !has_details) {
+                <SelectionToolbar offers_details={layers.is_none() && page.layout == PageDisplayMode::Workbench} {layout} />
             }
-            if let Some(area) = card { <ViewSlot {view} {area} layers={layers.clone()} /> }
+            <div>if let Some(area) = card { <ViewSlot {view} {area} layers={layers.clone()} /> }</div>
         </div>
     }
 }

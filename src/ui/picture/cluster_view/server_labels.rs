@@ -1,6 +1,6 @@
 //! The labels of a server: what they say, and where they may stand.
 
-use super::label_space::{LabelSpace, PlacedText, Spot};
+use super::label_space::{LabelSpace, PlacedText, Spot, list_nearby};
 use super::view_model::ServerView;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::RoleName;
@@ -74,12 +74,15 @@ pub fn place_term(
             Spot::RightOf(at(radius + 1.0, 0.0)),
             Spot::LeftOf(at(-radius - 1.0, 0.0)),
         ];
-        place(
-            term.to_string(),
-            0.35,
-            1.2,
-            &spots[usize::from(geometry.radius_on_screen() < BADGED_RADIUS_MIN)..],
-        )
+        let usual = &spots[usize::from(geometry.radius_on_screen() < BADGED_RADIUS_MIN)..];
+        place(term.to_string(), 0.35, 1.2, usual).or_else(|| {
+            place(
+                term.to_string(),
+                0.35,
+                1.2,
+                &Vec::from_iter(list_nearby(server.place, 0.3 * letters, 12).map(Spot::Rim)),
+            )
+        })
     })
 }
 

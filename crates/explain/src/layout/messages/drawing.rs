@@ -106,13 +106,14 @@ fn draw_lanes(columns: &Columns, servers: &[ServerSummary], spacing: &Spacing) -
     part
 }
 
-/// Names the time at which each column begins, where there is room.
+/// Names the time of each timer, request or action that begins a column, where there is room.
 fn draw_times(columns: &Columns, spacing: &Spacing) -> Part {
     let mut labels: Vec<Label> = Vec::new();
     let mut last = (0, 0);
     for &(moment, column) in &columns.moments {
         let ms = moment.event.at_us / 1000;
-        if column <= last.0 || ms == std::mem::replace(&mut last, (column, ms)).1 {
+        let is_new = column > last.0 && std::mem::replace(&mut last, (column, ms)).1 != ms;
+        if !is_new || moment.arrival.is_some() {
             continue;
         }
         let text = say!("time-ms", number = ms.to_string()).into();
