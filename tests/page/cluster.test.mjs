@@ -138,7 +138,7 @@ test("a snapshot takes the place of the log's beginning, and a server that misse
   await page.getByText("Snapshot, disk and clock").click();
   await button(page, /^Take snapshot/).click();
   await runFor(page, 100);
-  await page.locator(`[data-log=${leader}] .compacted`, { hasText: "last index 4, term 1; x = 1, y = 2, z = 3" }).waitFor();
+  await page.locator(`.logs [data-log=${leader}] .compacted`, { hasText: "last index 4, term 1; x = 1, y = 2, z = 3" }).waitFor();
   await page.getByText(/up to index 4, term 1, \d+ bytes/).waitFor();
   await count(page, `[data-log=${leader}] .cell`, 0);
   await call(page, "act", { restart: missed });

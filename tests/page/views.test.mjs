@@ -86,7 +86,7 @@ test("the messages are read by keys, highlight a cause, show heartbeats on reque
   await page.locator("[data-do=view-later]").click();
   assert.deepEqual(await texts(page, ".figure text"), latest);
   await page.locator("[data-do=view-heartbeats]").click();
-  assert.ok((await page.locator(".figure text", { hasText: "heartbeat" }).count()) > 4);
+  assert.ok((await page.locator(".figure text", { hasText: "heartbeat" }).count()) > latest.filter((text) => text === "heartbeat").length + 1);
   assert.equal((await call(page, "state")).events, events);
 });
 

@@ -4,9 +4,9 @@ use crate::common::{least, seeds};
 use crate::story::{play, sample};
 use std::collections::BTreeMap;
 use wavetank::kv::KvCommand;
-use wavetank::layout::messages::{ChartOptions, MessageChart};
 use wavetank::learn::lesson::parse;
 use wavetank::raft::{Index, Node, Payload, Rules, Term};
+use wavetank::story::chart::{ChartOptions, MessageChart};
 use wavetank::timeline::Run;
 
 const WIDE: ChartOptions =

@@ -5,8 +5,8 @@ mod exercise_text;
 
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::layout::figure::Figure;
-use crate::layout::messages::{ChartOptions, MessageChart};
 use crate::sim::{Event, Server};
+use crate::story::chart::{ChartOptions, MessageChart};
 use crate::timeline::{Recording, Run, RunTimestamp};
 use crate::ui::browser::hooks::clone;
 use crate::ui::labels::command_text;

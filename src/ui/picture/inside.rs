@@ -6,7 +6,7 @@ mod tests;
 pub mod view_model;
 
 use super::geometry::PixelSize;
-use super::lesson_display_settings::LessonDisplaySettings;
+use super::lesson_display_settings::{InsidePart, LessonDisplaySettings};
 use super::log_figure::{draw_log, fit_columns};
 use super::shown_moment::use_shown_moment;
 use super::view_card::{draw_card, measure_body};
@@ -26,27 +26,6 @@ use yew::prelude::*;
 /// The room that a box takes around its contents, and the width in which two fit side by side.
 const BOX_PADDING: f64 = 24.0;
 const TWO_COLUMNS: f64 = 600.0;
-
-/// A part of the view that a lesson can ask for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum InsidePart {
-    Memory,
-    Disk,
-    Followers,
-    Sessions,
-    Reads,
-}
-
-impl InsidePart {
-    /// Each part with its name in lesson files.
-    pub const NAMED: [(&str, InsidePart); 5] = [
-        ("memory", InsidePart::Memory),
-        ("disk", InsidePart::Disk),
-        ("followers", InsidePart::Followers),
-        ("sessions", InsidePart::Sessions),
-        ("reads", InsidePart::Reads),
-    ];
-}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct InsideCardProps {

@@ -1,6 +1,5 @@
 //! A lesson's settings for the picture: which parts are hidden, and which entries are marked.
 
-use super::inside::InsidePart;
 use crate::raft::{Index, ServerId, ServerSet, Term};
 use crate::sim::PacketName;
 use crate::ui::state::page_state::{RunView, ServerArrangement};
@@ -28,6 +27,27 @@ impl HideablePictureLayer {
             HideablePictureLayer::Client => "client",
         }
     }
+}
+
+/// A part of the view *Inside a server* that a lesson can ask for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum InsidePart {
+    Memory,
+    Disk,
+    Followers,
+    Sessions,
+    Reads,
+}
+
+impl InsidePart {
+    /// Each part with its name in lesson files.
+    pub const NAMED: [(&str, InsidePart); 5] = [
+        ("memory", InsidePart::Memory),
+        ("disk", InsidePart::Disk),
+        ("followers", InsidePart::Followers),
+        ("sessions", InsidePart::Sessions),
+        ("reads", InsidePart::Reads),
+    ];
 }
 
 /// The display settings of a lesson's current step.

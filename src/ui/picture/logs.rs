@@ -8,7 +8,6 @@ pub mod grid_layout;
 pub mod row;
 pub mod row_labels;
 pub mod source;
-pub mod values;
 pub mod view_model;
 
 use super::cluster_view::server_shapes;

@@ -9,7 +9,9 @@ pub mod geometry;
 pub mod inside;
 mod item_focus;
 #[cfg(all(test, not(target_arch = "wasm32")))]
-mod layout_tests;
+mod random_layouts {
+    mod tests;
+}
 pub mod lesson_display_settings;
 pub mod log_figure;
 pub mod logs;
@@ -22,6 +24,7 @@ pub mod term_history;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod time_bar;
+mod values;
 mod view_card;
 mod view_layout;
 

@@ -155,6 +155,6 @@ impl Figure {
 }
 
 /// Returns the path data of a straight line.
-pub(super) fn line((x0, y0): (f64, f64), (x1, y1): (f64, f64)) -> String {
+pub(crate) fn line((x0, y0): (f64, f64), (x1, y1): (f64, f64)) -> String {
     format!("M{x0:.1} {y0:.1}L{x1:.1} {y1:.1}")
 }

@@ -5,8 +5,6 @@ pub mod diagram;
 #[doc(hidden)]
 pub mod figure;
 pub mod history;
-#[doc(hidden)]
-pub mod messages;
 mod svg_helpers;
 pub mod term_history;
 #[doc(hidden)]

@@ -5,6 +5,7 @@
 //! what has happened by its last event** (`tests/randomised/story.rs`).
 
 mod caption;
+pub mod chart;
 mod client_words;
 mod conditions;
 mod narrator;

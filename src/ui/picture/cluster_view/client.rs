@@ -2,8 +2,8 @@
 
 pub mod source;
 
-use super::label_layout::{LabelledCluster, TIMER_ROOM, draw_text};
 use super::label_space::{LabelSpace, PlacedText, Spot, centre_of};
+use super::label_text::draw_text;
 use super::server_labels::SMALL;
 use super::view_model::{ClientView, ClusterView};
 use crate::i18n::say;
@@ -15,6 +15,8 @@ use crate::ui::picture::text_width::shortened;
 use crate::ui::state::page_state::ServerArrangement;
 use yew::prelude::*;
 
+/// The room beside a client for its timer.
+pub const TIMER_ROOM: f64 = 22.0;
 /// The widest note beside a client, and the least that is shown of its request, in em.
 const NOTE_WIDTH: f64 = 15.0;
 const REQUEST_WIDTH_MIN: f64 = 4.0;
@@ -30,7 +32,8 @@ pub fn name_client(id: ClientId, geometry: ClusterGeometry) -> String {
 }
 
 pub fn draw_clients(
-    LabelledCluster { view, clients, .. }: &LabelledCluster,
+    view: &ClusterView,
+    clients: &[(Rect, Option<PlacedText>)],
     on_client: &Callback<ClientId>,
 ) -> Html {
     let all =

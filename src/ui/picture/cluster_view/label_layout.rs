@@ -1,7 +1,7 @@
 //! Gives every label, button, client and resting message of the cluster its room, the most important first. What
 //! finds none is left out, so nothing covers anything else.
 
-use super::client::{name_client, place_note};
+use super::client::{TIMER_ROOM, name_client, place_note};
 use super::label_space::{LabelSpace, PlacedText, Spot, centre_of, list_nearby};
 use super::message::{HALF_HEIGHT, MessageDrawing, RoundedMessageAngle};
 use super::message_position::pose;
@@ -10,16 +10,13 @@ use super::server_labels::{self, ServerLabels};
 use super::view_model::{ClusterView, MessageGlyph, MessageLabel, MessageShape, PacketView, ServerView};
 use super::{links, server_shapes, sites};
 use crate::i18n::say;
-use crate::layout::figure::{LINE_HEIGHT, Rect};
+use crate::layout::figure::Rect;
 use crate::sim::Endpoint;
 use crate::ui::picture::geometry::{BezierPath, CUT_MARK, ClusterGeometry, RADIUS, SvgPoint};
 use crate::ui::picture::text_width;
 use crate::ui::state::page_state::ServerArrangement;
 use std::rc::Rc;
-use yew::prelude::*;
 
-/// The room beside a client for its timer.
-pub const TIMER_ROOM: f64 = 22.0;
 /// The size of a message without a label.
 const ARROW: f64 = 13.0;
 /// The number of places that are tried on a message's path.
@@ -248,17 +245,4 @@ fn move_message(
     };
     packet.shift = centre_of(area).moved(-along[0].x, -along[0].y);
     true
-}
-
-/// Draws a placed text within a group whose origin is at `origin`.
-pub fn draw_text(text: &PlacedText, origin: SvgPoint, class: Classes) -> Html {
-    let centre = centre_of(text.area);
-    let x = format!("{:.1}", if text.is_left_aligned { text.area.left } else { centre.x } - origin.x);
-    let y = centre.y - origin.y + (0.35 - (text.lines.len() - 1) as f64 * LINE_HEIGHT / 2.0) * text.font_size;
-    html! {
-        <text class={classes!(class, text.is_left_aligned.then_some("beside"))} x={x.clone()} y={format!("{y:.1}")} font-size={format!("{:.1}", text.font_size)}>
-            { for text.lines.first() }
-            if let Some(second) = text.lines.get(1) { { " " }<tspan {x} dy={format!("{LINE_HEIGHT}em")}>{ second }</tspan> }
-        </text>
-    }
 }

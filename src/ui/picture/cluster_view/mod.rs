@@ -6,6 +6,7 @@ mod drag_to_partition;
 pub(super) mod inbox;
 pub mod label_layout;
 mod label_space;
+mod label_text;
 pub mod legend;
 mod links;
 mod message;
@@ -37,7 +38,8 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use animation::ClusterAnimator;
 use drag_to_partition::ServerDrag;
 use inbox::Inboxes;
-use label_layout::{LabelledCluster, Surroundings, draw_text};
+use label_layout::{LabelledCluster, Surroundings};
+use label_text::draw_text;
 use links::NetworkLinks;
 use message::{MessageDrawing, RoundedMessageAngle};
 use server::ServerGlyph;
@@ -193,7 +195,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
                 { sites::draw_frames(&view, &on_site) }
                 <NetworkLinks links={view.links.clone()} places={view.positions.clone()} {geometry} {on_link} />
                 <g class="wall-labels">{ for labelled.wall_labels.iter().map(|it| draw_text(it, SvgPoint::default(), classes!("fault"))) }</g>
-                { client::draw_clients(&labelled, &on_client) }
+                { client::draw_clients(&view, &labelled.clients, &on_client) }
                 { sites::draw_names(&view, &on_site) }
                 { links::draw_transfers(&view) }
                 <g class="servers">

@@ -1,7 +1,7 @@
 //! Draws one server in the cluster view, with its labels, timer and disk.
 
-use super::label_layout::draw_text;
 use super::label_space::PlacedText;
+use super::label_text::draw_text;
 use super::message::{MessageDrawing, RoundedMessageAngle};
 use super::server_labels::ServerLabels;
 use super::server_shapes;

@@ -23,10 +23,10 @@ use crate::timeline::Run;
 use crate::ui::labels;
 use crate::ui::picture::geometry::{ClusterGeometry, ClusterPositions, LABEL_WIDTH, groups};
 use crate::ui::picture::lesson_display_settings::HideablePictureLayer;
-use crate::ui::picture::logs::source::rank_shown_keys;
-use crate::ui::picture::logs::values::list_values;
 use crate::ui::picture::majority_count::MajorityCount;
 use crate::ui::picture::text_width::{self, shortened};
+use crate::ui::picture::values::list_values;
+use crate::ui::picture::values::source::rank_shown_keys;
 use crate::ui::state::run_store::membership::MembershipStatus;
 use crate::ui::state::run_store::{AnimatedMovement, RunStore, SelectedItem, membership, sides};
 

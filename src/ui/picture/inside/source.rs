@@ -9,9 +9,9 @@ use crate::timeline::Run;
 use crate::ui::labels::{
     LabelledValue, command_text, content_name, kind_label, line, truncate_with_ellipsis,
 };
-use crate::ui::picture::logs::values::{join_values, rank_keys};
 use crate::ui::picture::logs::view_model::{LogCellView, LogRowView};
 use crate::ui::picture::role_key;
+use crate::ui::picture::values::{join_values, rank_keys};
 use crate::ui::state::run_store::RunStore;
 use std::rc::Rc;
 
@@ -231,11 +231,11 @@ fn list_reads(server: &Server) -> Vec<LabelledValue> {
 
     // A client that retries leaves several reads behind, of which the last is shown.
     let mut lines: Vec<LabelledValue> = Vec::new();
-    if let Some((id, read)) = server.reads.iter().last() {
+    if let Some((id, read)) = server.reads.iter().next_back() {
         let own = pending.clone().find(|it| it.id == *id && it.follower.is_none());
         lines.push(line(truncate_with_ellipsis(&Op::get(&read.key).as_typed(), TEXT_MAX), describe(own)));
     }
-    if let Some((follower, read)) = pending.filter_map(|it| Some((it.follower?, it))).last() {
+    if let Some((follower, read)) = pending.filter_map(|it| Some((it.follower?, it))).next_back() {
         lines.push(line(say!("inside-read-of", follower), describe(Some(read))));
     }
 

@@ -2,7 +2,6 @@
 
 use super::column_choice::{COMMAND_PADDING, TWO_LINES, term_room};
 use super::column_widths::LogColumnLayout;
-use super::values::join_values;
 use super::view_model::{LogCellView, LogRowView};
 use crate::i18n::say;
 use crate::kv::KvStore;
@@ -10,6 +9,7 @@ use crate::layout::figure::{FONT_SIZE_MIN, Label, Tone};
 use crate::ui::labels::entry_term_text;
 use crate::ui::picture::geometry::LogRowSize;
 use crate::ui::picture::text_width::{first_fitting, shortened, width};
+use crate::ui::picture::values::join_values;
 
 /// A command that has less room than this, in em, is left out instead of shortened.
 const COMMAND_MIN: f64 = 4.0;

@@ -1,13 +1,12 @@
 //! Reads the view of the logs from the run.
 
-use super::values::{list_values, rank_keys};
 use super::view_model::{
     CommitBlocker, DeletedLogEntryView, LogCellView, LogRowView, LogViewOptions, LogsIndexRange,
 };
 use crate::check::Violation;
 use crate::collections::Set;
 use crate::i18n::say;
-use crate::kv::{KvStore, Op};
+use crate::kv::Op;
 use crate::raft::{Configuration, Index, Log, Payload, Rules, ServerId, ServerSet, Term};
 use crate::sim::{Action, ClientId, EventId, Server, World};
 use crate::timeline::tape::{NotableEventKind, TermHistoryEvent};
@@ -19,6 +18,8 @@ use crate::ui::picture::cluster_view::source::reachable_minority;
 use crate::ui::picture::geometry::{ClientLines, row_order};
 use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
 use crate::ui::picture::majority_count::MajorityCount;
+use crate::ui::picture::values::list_values;
+use crate::ui::picture::values::source::rank_shown_keys;
 use crate::ui::state::run_store::{RunStore, SelectedItem, membership, sides};
 use crate::why_questions::entry_before;
 use std::rc::Rc;
@@ -128,15 +129,6 @@ fn commit_blocker(world: &World, server: &Server) -> Option<CommitBlocker> {
     } else {
         CommitBlocker::Copies(count(configuration.voters))
     })
-}
-
-/// Returns the keys whose values tell the running servers apart, and then those written last.
-pub fn rank_shown_keys(world: &World) -> Vec<String> {
-    let running = world.servers().iter().filter(|server| server.up);
-    let Some(ahead) = running.clone().max_by_key(|server| server.applied) else { return Vec::new() };
-    let mut stores: Vec<&KvStore> = running.map(|server| &server.store).collect();
-    stores.dedup();
-    rank_keys(ahead.node.log(), ahead.applied, &stores)
 }
 
 /// If a server is down, or has not learnt a commitIndex since it restarted, returns the last index up to which

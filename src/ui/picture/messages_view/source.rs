@@ -2,8 +2,8 @@
 
 use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::say;
-use crate::layout::messages::{ChartOptions, MessageChart};
 use crate::raft::{Index, Term};
+use crate::story::chart::{ChartOptions, MessageChart};
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use crate::why_questions::RunHeadline;
 

@@ -287,7 +287,7 @@ pub(super) fn held_message(event: &Event) -> Option<PacketName> {
 }
 
 /// Returns the server or client at which an event happened. `None` for network events and global actions.
-pub(super) fn event_endpoint(event: &Event) -> Option<DiagramRow> {
+pub(crate) fn event_endpoint(event: &Event) -> Option<DiagramRow> {
     match &event.what {
         EventKind::Delivered { message, .. } => Some(message.to.into()),
         EventKind::Woke { client, .. } | EventKind::Ticked { client } => Some(DiagramRow::Client(*client)),

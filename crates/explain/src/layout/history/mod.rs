@@ -5,7 +5,7 @@
 
 mod chart;
 mod imported;
-pub(super) mod labels;
+pub(crate) mod labels;
 mod latest;
 mod order;
 mod requests;

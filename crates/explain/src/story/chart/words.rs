@@ -1,6 +1,6 @@
 //! The chart's words: the verbs of the story, without the names that the lanes already give.
 
-use super::moments::{Arrow, read_arrival};
+use super::arrow::{Arrow, read_arrival};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
 use crate::layout::figure::Tone;

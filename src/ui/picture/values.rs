@@ -1,5 +1,7 @@
 //! Chooses which values of a state machine are shown, and writes them out.
 
+pub mod source;
+
 use crate::i18n::say;
 use crate::kv::{KvCommand, KvStore, Op};
 use crate::raft::{Index, Log, Payload};

@@ -1,7 +1,8 @@
 //! Sorts events into columns, one for each round of messages. Within a column, a lane first receives, then has its
 //! note, and then sends. Arrows run between the columns, where there is no text.
 
-use super::moments::{Arrow, Moment, read_arrival};
+use super::arrow::{Arrow, read_arrival};
+use super::moments::Moment;
 use crate::collections::Map;
 use crate::layout::diagram::{DiagramRow, event_endpoint};
 use crate::sim::EventId;

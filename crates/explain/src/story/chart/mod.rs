@@ -3,6 +3,7 @@
 //!
 //! **The x axis shows causal order, not duration.** Each lane keeps the order of its events, and no arrow crosses a label.
 
+mod arrow;
 mod columns;
 mod drawing;
 mod highlight;
@@ -10,7 +11,7 @@ mod moments;
 mod spacing;
 mod words;
 
-use super::figure::{FONT_SIZE_MIN, Figure};
+use crate::layout::figure::{FONT_SIZE_MIN, Figure};
 use crate::raft::{Index, Term};
 use crate::sim::{Event, EventId, PacketName};
 use crate::timeline::Run;

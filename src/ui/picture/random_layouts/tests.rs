@@ -1,25 +1,25 @@
 //! Lays out random runs in random rooms: no two labels overlap, nothing leaves its area, the first conflict shows,
 //! and more room never shows fewer commands.
 
-use super::cluster_view::label_layout::{LabelledCluster, measure_message};
-use super::cluster_view::message_position::resting_pose;
-use super::cluster_view::{self, ClusterPanelProps};
-use super::geometry::{LogRowSize, PixelSize};
-use super::logs::grid_layout::{GridLayout, GridParts};
-use super::logs::row_labels::{label_cell, label_indexes, list_blocks};
-use super::logs::view_model::{LogRowView, LogViewOptions};
-use super::logs::{self, COLUMNS_MAX};
-use super::tests::perform;
-use super::view_card::measure_body;
-use super::view_layout::ViewLayout;
 use crate::kv::Op;
 use crate::layout::figure::{FONT_SIZE_MIN, Figure, Label, Rect, Stroke};
 use crate::layout::history::RunHistory;
-use crate::layout::messages::{ChartOptions, MessageChart};
 use crate::raft::{Index, ReadMode, ServerId, ServerSet};
 use crate::sim::sites::SiteLayout;
 use crate::sim::{Action, ClientId, Setup};
+use crate::story::chart::{ChartOptions, MessageChart};
 use crate::timeline::{Run, StartState};
+use crate::ui::picture::cluster_view::label_layout::{LabelledCluster, measure_message};
+use crate::ui::picture::cluster_view::message_position::resting_pose;
+use crate::ui::picture::cluster_view::{self, ClusterPanelProps};
+use crate::ui::picture::geometry::{LogRowSize, PixelSize};
+use crate::ui::picture::logs::grid_layout::{GridLayout, GridParts};
+use crate::ui::picture::logs::row_labels::{label_cell, label_indexes, list_blocks};
+use crate::ui::picture::logs::view_model::{LogRowView, LogViewOptions};
+use crate::ui::picture::logs::{self, COLUMNS_MAX};
+use crate::ui::picture::tests::perform;
+use crate::ui::picture::view_card::measure_body;
+use crate::ui::picture::view_layout::ViewLayout;
 use crate::ui::state::page_state::{RunView, ServerArrangement};
 use crate::ui::state::run_store::{NoAutosave, RunStore};
 use rand::rngs::Xoshiro256PlusPlus as Random;

@@ -1,6 +1,7 @@
 //! Picks the events and messages that are worth drawing.
 
 use super::ChartOptions;
+use super::arrow::{Arrow, read_arrival};
 use super::words::{self, Note};
 use crate::collections::Set;
 use crate::raft::{AppendOutcome, Guard, MessageBody, Rule};
@@ -13,15 +14,6 @@ use std::sync::Arc;
 pub(super) const MOMENTS_MAX: usize = 160;
 /// How many events of one microsecond are searched for a message's sender.
 const SEARCHED_MAX: usize = 500;
-
-pub(super) struct Arrow<'a> {
-    pub name: PacketName,
-    pub content: &'a PacketContent,
-    /// `None` if the message was sent before the trace begins.
-    pub sent: Option<EventId>,
-    /// The delivery or loss. `None` while the message is on its way.
-    pub end: Option<&'a Event>,
-}
 
 /// An event that is drawn.
 pub(super) struct Moment<'a> {
@@ -43,15 +35,6 @@ pub(super) struct Excerpt<'a> {
     pub arrows: Vec<Arrow<'a>>,
     /// The servers at the chart's end.
     pub servers: Vec<ServerSummary>,
-}
-
-impl Arrow<'_> {
-    pub fn is_request(&self) -> bool {
-        match self.content {
-            PacketContent::Raft(message) => message.is_request(),
-            content => matches!(content, PacketContent::Request { .. }),
-        }
-    }
 }
 
 impl Moment<'_> {
@@ -137,16 +120,6 @@ pub(super) fn read_excerpt<'a>(
 
 fn is_action(event: &Event) -> bool {
     matches!(event.what, EventKind::Acted { .. })
-}
-
-/// Returns the message that an event delivers or drops.
-pub(super) fn read_arrival(event: &Event) -> Option<(PacketName, &PacketContent)> {
-    match &event.what {
-        EventKind::Delivered { message, content } | EventKind::Dropped { message, content, .. } => {
-            Some((*message, content))
-        }
-        _ => None,
-    }
 }
 
 fn find_sender<'a>(

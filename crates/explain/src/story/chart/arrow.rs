@@ -1,0 +1,31 @@
+//! A message with the events at its two ends.
+
+use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName};
+
+pub(super) struct Arrow<'a> {
+    pub name: PacketName,
+    pub content: &'a PacketContent,
+    /// `None` if the message was sent before the trace begins.
+    pub sent: Option<EventId>,
+    /// The delivery or loss. `None` while the message is on its way.
+    pub end: Option<&'a Event>,
+}
+
+impl Arrow<'_> {
+    pub fn is_request(&self) -> bool {
+        match self.content {
+            PacketContent::Raft(message) => message.is_request(),
+            content => matches!(content, PacketContent::Request { .. }),
+        }
+    }
+}
+
+/// Returns the message that an event delivers or drops.
+pub(super) fn read_arrival(event: &Event) -> Option<(PacketName, &PacketContent)> {
+    match &event.what {
+        EventKind::Delivered { message, content } | EventKind::Dropped { message, content, .. } => {
+            Some((*message, content))
+        }
+        _ => None,
+    }
+}
