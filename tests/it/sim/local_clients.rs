@@ -28,10 +28,14 @@ fn submit_at(run: &mut Run, host: u8, op: Op, mode: Option<ReadMode>) {
 
 #[test]
 fn without_an_open_session_nothing_is_sent_twice() {
-    for (option, request) in [("", "x = 2"), ("", "get x"), ("set sessions on", "x = 2")] {
+    use RequestOutcome::{Failed, Unknown};
+    // The attempt to open a session does not carry the command.
+    for (option, request, outcome) in
+        [("", "x = 2", Unknown), ("", "get x", Unknown), ("set sessions on", "x = 2", Failed)]
+    {
         let run = after(&format!("{option}\npartition S1 S2\nclient S2 {request}\nwait 7s"));
         assert_eq!((entries(&run, 1), entries(&run, 3)), (1, 0), "{option} {request}");
-        assert_eq!(last(&run, 2).outcome, RequestOutcome::Unknown, "{option} {request}");
+        assert_eq!(last(&run, 2).outcome, outcome, "{option} {request}");
     }
 }
 

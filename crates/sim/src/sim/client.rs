@@ -259,7 +259,9 @@ impl Client {
     pub fn wake(&mut self, servers: u8, now_us: u64, most_us: u64) -> ClientNextStep {
         let Some(call) = &mut self.call else { return ClientNextStep::Wait };
         if call.asked && !call.may_resend(self.id) {
-            self.finish(RequestOutcome::Unknown, now_us);
+            // The attempt to open a session did not carry the command.
+            let outcome = if call.opening { RequestOutcome::Failed } else { RequestOutcome::Unknown };
+            self.finish(outcome, now_us);
             return ClientNextStep::Over;
         }
 
