@@ -97,6 +97,10 @@ fn a_mistake_is_named_with_its_line() {
         ("inserted: last\n".into(), "“inserted: 7”"),
         ("focus: S1, two\n".into(), "“focus: S1, S3”"),
         ("focus: S1, S8\n".into(), "names S8"),
+        ("show: inside S8\n".into(), "“show:” names S8"),
+        ("show: inside two\n".into(), "“show: inside S2, memory, disk”"),
+        ("show: messages, requests\n".into(), "“messages” and “requests”"),
+        ("show: disk, inside S2, requests\n".into(), "“disk” and “requests”"),
     ];
     for (lines, expected) in table {
         let errors = list_errors(&file(&["First.\n", &format!("Text.\n\n{lines}"), "Last.\n"]));

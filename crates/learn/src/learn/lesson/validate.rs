@@ -93,6 +93,10 @@ fn validate_step(
     step.play_predicted_event(&mut run)?;
     errors.extend(shown.majorities.as_ref().and_then(|block| block.compare().err()));
     errors.extend(shown.focus.and_then(|focus| validate_focus(step, focus, &run)));
+    let unknown = shown.inside.filter(|id| run.world().server(*id).is_none());
+    errors.extend(
+        unknown.map(|server| LessonError { line: step.line, what: say!("lesson-inside-unknown", server) }),
+    );
     if presentation.is_assignment {
         return Ok(errors);
     }

@@ -2,7 +2,7 @@
 
 use super::super::display_settings::{LessonButtonOrSlider, StepPresentation};
 use super::super::markdown_line_parser::{HEAD_2, split_keyword};
-use super::super::markdown_line_parser::{LAYERS, VIEWS};
+use super::super::markdown_line_parser::{INSIDE_PARTS, LAYERS, VIEWS};
 use super::super::{InlineReferenceTarget, LessonStep};
 use super::LessonParser;
 use crate::i18n::say;
@@ -45,10 +45,7 @@ impl LessonParser<'_> {
     pub(super) fn directive_of_format_2(&mut self, word: &str, rest: &str) {
         let items = rest.split(',').map(str::trim).filter(|item| !item.is_empty());
         match word {
-            "show" => {
-                self.shown.inside = None;
-                self.shown.layers = Some(items.filter_map(|item| self.layer(item)).collect());
-            }
+            "show" => self.show(items),
             "focus" => {
                 let server = |item| match InlineReferenceTarget::read(item) {
                     Some(InlineReferenceTarget::Server(server)) => Some(server),
@@ -79,6 +76,20 @@ impl LessonParser<'_> {
         }
     }
 
+    fn show<'a>(&mut self, names: impl Iterator<Item = &'a str>) {
+        self.shown.inside = None;
+        let layers: Vec<&str> = names.filter_map(|name| self.layer(name)).collect();
+
+        let view_of = |name: &'static str| if INSIDE_PARTS.contains(&name) { "inside" } else { name };
+        let mut views = layers.iter().copied().filter(|name| VIEWS.contains(&view_of(name)));
+        if let Some(one) = views.next()
+            && let Some(other) = views.find(|name| view_of(name) != view_of(one))
+        {
+            self.report(self.line, say!("lesson-two-views", one, other));
+        }
+        self.shown.layers = Some(layers);
+    }
+
     fn layer(&mut self, name: &str) -> Option<&'static str> {
         if let Some((view, server)) = name.split_once(' ')
             && view.eq_ignore_ascii_case("inside")
@@ -92,7 +103,7 @@ impl LessonParser<'_> {
             return Some("inside");
         }
 
-        let known = [&LAYERS[..], &VIEWS].concat();
+        let known = [&LAYERS[..], &VIEWS, &INSIDE_PARTS].concat();
         let layer = known.iter().copied().find(|layer| layer.eq_ignore_ascii_case(name));
         if layer.is_none() {
             self.unknown("layer", name, &known);
