@@ -10,8 +10,9 @@ use wavetank::check::imported_history_data::ImportedHistory;
 use wavetank::check::linearizability::{LinearizabilityLimits, judge};
 use wavetank::kv::{KvOutput, Op};
 use wavetank::layout::history::{HistoryChart, OperationBarStatus, OrderVerdict, Request, RunHistory};
-use wavetank::learn::lesson::parse;
+use wavetank::learn::lesson::{parse, scenario};
 use wavetank::raft::Rules;
+use wavetank::sim::Setup;
 
 type Values = BTreeMap<String, String>;
 
@@ -146,14 +147,12 @@ fn the_end_of_a_long_history_is_explained_without_its_beginning() {
     }
 }
 
+fn done(op: Op, call_us: u64, at_us: u64, answer: KvOutput) -> HistoryOperation {
+    HistoryOperation { client: 0, op, call_us, done: Some(OperationReturn { at_us, answer: answer.into() }) }
+}
+
 #[test]
 fn a_search_that_gives_up_marks_nothing() {
-    let done = |op, call_us, at_us, answer: KvOutput| HistoryOperation {
-        client: 0,
-        op,
-        call_us,
-        done: Some(OperationReturn { at_us, answer: answer.into() }),
-    };
     let append = |length| Op::Append { key: "x".into(), value: "x".repeat(length) };
     // No subset of the even lengths adds up to the odd one, and the search has to try them all.
     let mut operations =
@@ -162,8 +161,15 @@ fn a_search_that_gives_up_marks_nothing() {
     operations.push(done(Op::get("x"), 100, 101, KvOutput::Value(Some("x".repeat(465)))));
 
     assert_eq!(as_run(&operations).find_order("x").verdict, OrderVerdict::TooHard);
-    let chart = draw_run(&as_run(&operations), "x").diagram;
-    assert_eq!((chart.stuck_at(), chart.points.len()), (None, 0));
+    let file = ImportedHistory::of(ClientHistory(operations.clone()));
+    let report = judge(
+        &file.history,
+        LinearizabilityLimits { steps: 1000, ..LinearizabilityLimits::default() },
+        |_| true,
+    );
+    for chart in [draw_run(&as_run(&operations), "x"), HistoryChart::of_file(&file, &report)] {
+        assert_eq!((chart.diagram.stuck_at(), chart.diagram.points.len()), (None, 0));
+    }
 }
 
 #[test]
@@ -191,6 +197,37 @@ fn with_all_rules_on_only_stale_local_reads_are_marked_however_little_the_run_re
         }
     }
     assert!(marks >= least(100), "{marks}");
+}
+
+#[test]
+fn a_resent_write_is_judged_by_the_options_of_its_time() {
+    let twice = "increment n; until applied(S1) = 3; drop S1 C1; wait 2s";
+    let table = [
+        ("put a 1", "option sessions on", OrderVerdict::Explained),
+        ("put a 1", "option clientTimeout 9s", OrderVerdict::Explained),
+        ("option sessions on; rule sessions off", "option sessions off", OrderVerdict::Unexplained),
+    ];
+    for (before, after, verdict) in table {
+        let commands = format!("timeout S1; {before}; put b 1; {twice}; {after}").replace("; ", "\n");
+        let mut run = scenario::play(&commands, &Setup::new(3, 1)).unwrap().run;
+        assert_eq!(run.world().servers()[0].store.get("n"), Some("2"));
+        assert_eq!(RunHistory::of_run(&run, true).find_order("n").verdict, verdict, "{after}");
+        run.keep_events(10);
+        let is_marked = !RunHistory::of_run(&run, true).find_order("n").marked.is_empty();
+        assert!(!is_marked || verdict == OrderVerdict::Unexplained, "{after}");
+    }
+}
+
+#[test]
+fn a_refused_swap_is_not_called_confirmed() {
+    let swap = Op::Cas { key: "x".into(), expect: Some("5".into()), value: "6".into() };
+    let operations = [
+        done(Op::put("x", "1"), 0, 99, KvOutput::Done),
+        done(swap, 1, 2, KvOutput::Cas { swapped: false, was: Some("1".into()) }),
+        done(Op::get("x"), 3, 4, KvOutput::Value(None)),
+    ];
+    let chart = draw_run(&as_run(&operations), "x");
+    assert!(chart.figure.labels().any(|it| it.text.ends_with("✕ 1 had ended")));
 }
 
 #[test]

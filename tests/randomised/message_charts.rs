@@ -72,6 +72,20 @@ fn a_selection_keeps_only_the_way_of_an_entry_or_the_past_and_future_of_an_event
     );
 }
 
+#[test]
+fn a_cause_long_ago_is_not_faded() {
+    let run = run_of("put x 1; wait 60s; wait 60s; wait 20s; put y 2; wait 300ms");
+    let mut chart = MessageChart::new(&run, run.events(), WIDE);
+    chart.highlight_cone(&run, chart.subjects.iter().map(|it| it.1.event).max().unwrap());
+    assert!(read(&chart).contains("commits x = 1"), "{}", read(&chart));
+}
+
+#[test]
+fn a_request_that_waited_for_the_one_before_has_its_label() {
+    let run = run_of("put x 1; put y 2; wait 300ms");
+    assert!(read(&MessageChart::new(&run, run.events(), WIDE)).contains("x = 1 ✓, y = 2, "));
+}
+
 /// Asserts that on each lane, the ends of the arrows come in the order of their events.
 fn assert_lanes_keep_their_order(chart: &MessageChart, run: &Run) {
     let mut ends = BTreeMap::new();

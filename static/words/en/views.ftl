@@ -50,6 +50,7 @@ chart-verb = { $what ->
    *[reply] reply
 }
 chart-leads = leader of term { $term }
+chart-from = from { $ms } ms
 chart-log = { $what ->
     [appends] appends
     [stores] stores

@@ -50,6 +50,7 @@ chart-verb = { $what ->
    *[reply] 回复
 }
 chart-leads = 任期 { $term } 的领导者
+chart-from = { $ms } ms 起
 chart-log = { $what ->
     [appends] 追加
     [stores] 保存

@@ -130,7 +130,7 @@ impl Label {
 /// Paths and labels that belong together.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Part {
-    /// For a part that can be selected, a key that stays the same as the run goes on. Keys rise in reading order.
+    /// For a part that can be selected, its key within the figure. Keys rise in reading order.
     pub key: Option<u64>,
     /// The part in words, for a screen reader.
     pub about: String,

@@ -1,7 +1,7 @@
 //! Draws a placed history, with the key's values below it and the reason above a marked answer.
 
 use super::labels::{label_operation, label_request, label_value};
-use super::order::revealed_value;
+use super::order::{as_write, is_read, precedes, revealed_value};
 use super::spacing::{BAR, ChartInput, LABEL_SIZE, MARGIN, Placement, REASON, ROW};
 use super::{ClientHistoryDiagram, OperationBar, OperationBarStatus};
 use crate::i18n::say;
@@ -112,9 +112,8 @@ fn draw_bar(bar: &OperationBar, size: f64) -> Part {
 /// Returns the operation whose answer a marked read contradicts, although it came before the read's call.
 fn find_missed(input: &ChartInput, order: &[usize], marked: usize) -> Option<usize> {
     let read = &input.operations[marked];
-    let seen = revealed_value(read).filter(|_| matches!(read.op, Op::Get { .. }))?;
-    let is_earlier =
-        |at: &usize| input.operations[*at].done.as_ref().is_some_and(|done| done.at_us <= read.call_us);
+    let seen = revealed_value(read).filter(|_| is_read(read))?;
+    let is_earlier = |at: &usize| precedes(&input.operations[*at], read);
     let mut earlier = order.iter().rev().copied().filter(is_earlier).peekable();
     let known = revealed_value(&input.operations[*earlier.peek()?]).filter(|known| *known != seen)?;
     // Of the answers with that value, the first is its write, if that was confirmed in time.
@@ -127,7 +126,7 @@ fn draw_reason(input: &ChartInput, order: &[usize], Placement { diagram, .. }: &
     let missed = find_missed(input, order, input.bars[marked].at);
     let size = (input.font_size - 2.0).max(FONT_SIZE_MIN);
     let reason = missed.map(|at| &input.operations[at]).map(|it| match it.op {
-        Op::Get { .. } => say!("chart-missed", read = true, request = label_operation(it)),
+        Op::Get { .. } | Op::Cas { .. } => say!("chart-missed", read = true, request = label_operation(it)),
         _ => say!("chart-missed", read = false, request = label_request(&it.op)),
     });
     let forms = reason.into_iter().chain([say!("chart-unexplained")]).map(String::from);
@@ -161,7 +160,7 @@ fn list_values(input: &ChartInput, order: &[usize], key: &str) -> Vec<[Option<St
         let before = read(&store, is_known);
         if Some(at) == input.anchor {
             is_known = true;
-            store.carry_out(&super::order::as_write(operation));
+            store.carry_out(&as_write(operation));
         } else {
             store.carry_out(&operation.op);
         }

@@ -37,10 +37,14 @@ impl HistoryChart {
         let relevant = by_key((0..operations.len()).filter(is_relevant), |at| (operations[*at].call_us, *at));
         let (shown, orders): (Vec<usize>, Vec<&[usize]>) = match failure {
             Some(failure) => (select_around(failure, operations, &relevant), vec![&failure.order]),
-            None => (
-                relevant.iter().copied().take(OPERATIONS_MAX).collect(),
-                judgement.keys.iter().map(|key| &key.order[..]).collect(),
-            ),
+            None => {
+                // The order at which a search gave up may be a dead end.
+                let keys = judgement.keys.iter().filter(|_| judgement.verdict == LinearizabilityVerdict::Yes);
+                (
+                    relevant.iter().copied().take(OPERATIONS_MAX).collect(),
+                    keys.map(|key| &key.order[..]).collect(),
+                )
+            }
         };
 
         let nowhere = failure.map_or(&[][..], |it| &it.nowhere[..it.nowhere.len().min(UNORDERED_MAX)]);

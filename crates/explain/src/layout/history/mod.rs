@@ -17,7 +17,7 @@ pub use chart::HistoryChart;
 #[doc(hidden)]
 pub use order::{KeyOrder, OrderVerdict};
 #[doc(hidden)]
-pub use requests::{Request, RunHistory};
+pub use requests::{Request, RunHistory, is_reported};
 pub use svg::{drawing, svg};
 
 use crate::check::imported_history_data::ImportedHistory;

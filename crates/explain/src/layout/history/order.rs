@@ -52,11 +52,11 @@ pub(super) fn as_write(operation: &HistoryOperation) -> Op {
     revealed_value(operation).flatten().map_or(Op::Delete { key: key.into() }, |value| Op::put(key, value))
 }
 
-fn precedes(one: &HistoryOperation, other: &HistoryOperation) -> bool {
+pub(super) fn precedes(one: &HistoryOperation, other: &HistoryOperation) -> bool {
     one.done.as_ref().is_some_and(|done| done.at_us <= other.call_us)
 }
 
-fn is_read(operation: &HistoryOperation) -> bool {
+pub(super) fn is_read(operation: &HistoryOperation) -> bool {
     matches!(operation.op, Op::Get { .. })
 }
 

@@ -1,11 +1,13 @@
 //! Reads from a run what its clients asked and saw.
 
-use crate::check::Property;
 use crate::check::history::{HistoryOperation, OperationReturn};
+use crate::check::{Property, Violation};
 use crate::collections::{Map, sort, sort_by_key};
 use crate::kv::{KvCommand, Op};
 use crate::raft::Payload;
-use crate::sim::{Action, ClientId, Endpoint, Event, EventKind, FinishedRequest, RequestOutcome, World};
+use crate::sim::{
+    Action, ClientId, Endpoint, Event, EventKind, FinishedRequest, RequestOutcome, SimOptions, World,
+};
 use crate::timeline::Run;
 
 /// The most finished requests that are read from the trace.
@@ -52,8 +54,8 @@ struct Call<'a> {
     op: &'a Op,
     start: Stamp,
     end: Option<(Stamp, &'a FinishedRequest)>,
-    /// How many attempts may have gone unanswered.
-    timeouts: u64,
+    /// How many attempts have gone unanswered, if that is still known.
+    timeouts: Option<u64>,
 }
 
 impl RunHistory {
@@ -79,11 +81,12 @@ impl RunHistory {
         let known_from = if has_all { 0 } else { count_before(start) };
         let mut history =
             RunHistory { is_whole: has_all && begins_empty, known_from, ..RunHistory::default() };
-        calls.iter().for_each(|call| history.add(run, call, &count_before));
+        let options = list_options(run, first, start.0);
+        calls.iter().for_each(|call| history.add(run, call, call.count_copies(&options), &count_before));
         history
     }
 
-    fn add(&mut self, run: &Run, call: &Call, count_before: &dyn Fn(Stamp) -> u64) {
+    fn add(&mut self, run: &Run, call: &Call, copies: u64, count_before: &dyn Fn(Stamp) -> u64) {
         let end = call.end.map(|(stamp, _)| count_before(stamp));
         let finished = call.end.map(|(_, finished)| finished);
         let open = HistoryOperation {
@@ -109,10 +112,7 @@ impl RunHistory {
             is_reported: finished.is_some_and(|it| is_reported(run, it)),
         });
 
-        let is_once = run.world().options().sessions
-            || ClientId(call.client).is_local()
-            || matches!(call.op, Op::Get { .. });
-        for _ in 0..if is_once { 0 } else { call.timeouts } {
+        for _ in 0..copies {
             self.operations.push(open.clone());
             self.requests.push(Request { end, is_resent: true, ..Request::default() });
         }
@@ -139,17 +139,49 @@ impl RunHistory {
     }
 }
 
-fn is_reported(run: &Run, done: &FinishedRequest) -> bool {
+/// Whether the run's own checks have found an answer stale or wrong.
+#[doc(hidden)]
+#[must_use]
+pub fn is_reported(run: &Run, done: &FinishedRequest) -> bool {
+    let is_about = |it: &Violation| {
+        // In manual mode, all requests end at the same time.
+        it.at_us == done.returned_us
+            && run.event(it.event).is_none_or(|event| event.finished.as_deref() == Some(done))
+    };
     run.checker().stale_read(done).is_some()
-        || run
-            .violations()
-            .iter()
-            .any(|it| it.property == Property::Linearizability && it.at_us == done.returned_us)
+        || run.violations().iter().any(|it| it.property == Property::Linearizability && is_about(it))
 }
 
-/// Returns the most attempts of a request that can have timed out.
-fn count_timeouts(run: &Run, done: &FinishedRequest) -> u64 {
-    (done.returned_us - done.called_us) / run.world().options().client_timeout_us.max(1)
+/// Returns the options that a run has had, each with its start. The trace counts from its event `first` on.
+fn list_options(run: &Run, first: usize, start_us: u64) -> Vec<(Stamp, &SimOptions)> {
+    let earlier = run.actions().iter().take_while(|done| done.when.at_us < start_us);
+    let later = run.events().range(first..).filter_map(|event| match &event.what {
+        EventKind::Acted { action, refused: None } => Some((stamp(event, false), action)),
+        _ => None,
+    });
+    let changes = earlier.map(|done| ((done.when.at_us, 0), &done.action)).chain(later).filter_map(
+        |(start, action)| match action {
+            Action::SetOptions { options } => Some((start, &**options)),
+            _ => None,
+        },
+    );
+    std::iter::once(((0, 0), &run.world().setup().options)).chain(changes).collect()
+}
+
+impl Call<'_> {
+    /// Returns how many more times the request may have taken effect, since it was sent again without a session (§8).
+    fn count_copies(&self, options: &[(Stamp, &SimOptions)]) -> u64 {
+        let since = &options[options.partition_point(|it| it.0 <= self.start).saturating_sub(1)..];
+        if since[0].1.sessions || ClientId(self.client).is_local() || matches!(self.op, Op::Get { .. }) {
+            return 0;
+        }
+        let estimate = |(end, _): (Stamp, _)| {
+            let timeout_us =
+                since.iter().take_while(|it| it.0 <= end).map(|it| it.1.client_timeout_us).min()?;
+            (end.0 - self.start.0).checked_div(timeout_us)
+        };
+        self.timeouts.or_else(|| estimate(self.end?)).unwrap_or(0)
+    }
 }
 
 /// Reads the requests that end in the trace from its event `first` on, and those that still wait.
@@ -163,20 +195,20 @@ fn read_trace(run: &Run, first: usize) -> Vec<Call<'_>> {
                 busy.get_mut(client).into_iter().for_each(|it| it.1 += 1)
             }
             EventKind::Acted { action: Action::Propose { op, .. }, refused: None } if op.key().is_some() => {
-                calls.push(Call { client: 0, op, start: stamp(event, true), end: None, timeouts: 0 });
+                calls.push(Call { client: 0, op, start: stamp(event, true), end: None, timeouts: Some(0) });
             }
             _ => {}
         }
 
         if let Some(done) = event.finished.as_deref() {
             let seen = busy.remove(&done.client).filter(|(start, _)| start.0 == done.called_us);
-            let (start, timeouts) = seen.unwrap_or(((done.called_us, 1), count_timeouts(run, done)));
+            let start = seen.map_or((done.called_us, 1), |it| it.0);
             calls.push(Call {
                 client: done.client.0,
                 op: &done.op,
                 start,
                 end: Some((stamp(event, false), done)),
-                timeouts,
+                timeouts: seen.map(|it| it.1),
             });
         }
         if let Some(Endpoint::Client(client)) = event.sent.first().map(|name| name.from) {
@@ -192,7 +224,7 @@ fn read_trace(run: &Run, first: usize) -> Vec<Call<'_>> {
             op: &call.op,
             start,
             end: None,
-            timeouts: call.unanswered.into(),
+            timeouts: Some(call.unanswered.into()),
         });
     }
     calls
@@ -217,7 +249,7 @@ fn add_earlier<'a>(run: &'a Run, start_us: u64, calls: &mut Vec<Call<'a>>) -> bo
             op: &done.op,
             start: (done.called_us, 1),
             end,
-            timeouts: count_timeouts(run, done),
+            timeouts: None,
         });
     }
 
@@ -225,7 +257,7 @@ fn add_earlier<'a>(run: &'a Run, start_us: u64, calls: &mut Vec<Call<'a>>) -> bo
         if let Action::Propose { op, .. } = &done.action
             && op.key().is_some()
         {
-            calls.push(Call { client: 0, op, start: (done.when.at_us, 0), end: None, timeouts: 0 });
+            calls.push(Call { client: 0, op, start: (done.when.at_us, 0), end: None, timeouts: Some(0) });
         }
     }
     is_ordered

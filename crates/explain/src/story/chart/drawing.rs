@@ -116,7 +116,7 @@ fn draw_times(columns: &Columns, spacing: &Spacing) -> Part {
         if !is_new || moment.arrival.is_some() {
             continue;
         }
-        let text = say!("time-ms", number = ms.to_string()).into();
+        let text = say!("chart-from", ms = ms.to_string()).into();
         let label = Label::starting_at(
             spacing.edges[column].0,
             spacing.height - MARGIN / 2.0,

@@ -32,7 +32,8 @@ impl MessageChart {
                 .filter(|it| it.sent_by.and(it.end.place()).is_some());
             match whole {
                 Some(line) => cone.has_line(line),
-                None => diagram.place(subject.event).is_some_and(|place| cone.contains(place)),
+                // What lies beyond the diagram may be a cause.
+                None => diagram.place(subject.event).is_none_or(|place| cone.contains(place)),
             }
         });
     }

@@ -107,7 +107,7 @@ pub(super) fn read_excerpt<'a>(
                 arrival,
                 sends: !sent.is_empty(),
                 note,
-                broadcast: words::name_broadcast(&sent),
+                broadcast: words::name_broadcast(&sent).or_else(|| words::name_next_request(event, &sent)),
                 heading,
             });
         }

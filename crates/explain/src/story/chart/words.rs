@@ -174,6 +174,12 @@ pub(super) fn name_broadcast(sent: &[&Arrow]) -> Option<String> {
     sent.iter().filter_map(|arrow| name_request(arrow)).max().map(|(_, name)| name)
 }
 
+/// Names the request that a client sends as soon as its previous one has ended.
+pub(super) fn name_next_request(event: &Event, sent: &[&Arrow]) -> Option<String> {
+    let PacketContent::Request { op, .. } = sent.first()?.content else { return None };
+    event.finished.is_some().then(|| label_request(op))
+}
+
 /// Returns how much a request between servers says, and its name.
 fn name_request(arrow: &Arrow) -> Option<(u8, String)> {
     let PacketContent::Raft(message) = arrow.content else { return None };
