@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { call, harness, showPanel } from "./lib.mjs";
+import { call, harness, resize, showPanel } from "./lib.mjs";
 
 const { open } = harness();
 const FILE = fileURLToPath(new URL("../golden/guest.wavetank.json", import.meta.url));
@@ -44,4 +44,6 @@ test("of a lab's black boxes, only terms, leaders and applied commands are shown
   await page.locator(".server[data-server=S3]").click();
   await shown(/S3's votedFor, log and commitIndex are unknown/);
   assert.doesNotMatch(await page.locator("#details").textContent(), /follower|Presumed leader/);
+  await resize(page, { width: 1100, height: 768 });
+  assert.match(await page.locator(".logs-head").textContent(), /applied commands/);
 });

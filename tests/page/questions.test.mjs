@@ -226,7 +226,7 @@ test("an entry tells who wrote it, where it is, and by which rule it is committe
   const page = await at(t, "the write is committed");
   await page.locator(".cell").first().click();
   const { answer, line } = await answered(page);
-  assert.match(answer, /^S2 commits x = 1 \(entry 1\)\. It has acknowledgements from 3 of 5 servers/);
+  assert.match(answer, /^S2 commits x = 1 \(entry 1\)\. It counted acknowledgements from 3 of 5 servers/);
   assert.equal(line, "leaderCommits");
   const facts = await rows(page);
   assert.equal(facts.Command, "x = 1");

@@ -52,6 +52,15 @@ test("the handout of a step of Figure 8 has that step's actions in words, one co
   assert.doesNotMatch(await sheet.textContent(), /0\.00\sms/);
 });
 
+test("the handout of a quiet stretch shows its heartbeats", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  await call(page, "pause");
+  await call(page, "runFor", 3000);
+  await file(page, "Export");
+  await page.locator("[data-do=handout]").click();
+  assert.match(await page.locator(".handout-preview .figure").last().textContent(), /heartbeat/);
+});
+
 test("one link is slowed down in its details and in the console", async (t) => {
   const page = await open(t, { query: "?seed=7&servers=3" });
   const links = async () => (await call(page, "recording")).actions.map(({ action: { setLink } }) => `${setLink.from}>${setLink.to} ${setLink.link.latency.maxUs}`);

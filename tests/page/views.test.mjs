@@ -133,6 +133,21 @@ test("a lesson's step opens with its own view and parts, and the learner's choic
   assert.equal(await page.locator(".inside-disk, .inside-followers").count(), 0);
 });
 
+test("a step without the menu refuses the command for another view", async (t) => {
+  const page = await open(t, { query: "?lesson=sites", tools: false, size: LAPTOP });
+  await page.locator(".lesson").waitFor();
+  await assert.rejects(call(page, "do", "view-messages"), /step/);
+});
+
+test("on a small phone, a busy leader's inside gives up its entries before it scrolls", async (t) => {
+  const page = await openStaleRead(t, { query: "?seed=11&workload=100&sessions=yes", size: { width: 360, height: 640 } });
+  await showView(page, "inside");
+  assert.ok((await page.locator(".inside-facts dt").count()) >= 2);
+  assert.equal(await page.locator(".view-body").evaluate((body) => body.scrollHeight - body.clientHeight), 0);
+  await resize(page, LAPTOP);
+  await page.locator(".inside .cell").first().waitFor();
+});
+
 for (const query of ["?seed=11", "?seed=11&do=timeline", "?seed=11&present", "?lesson=reads&step=2"]) {
   test(`a notice covers nothing of the picture or the timeline: ${query}`, async (t) => {
     const page = await open(t, { query: `${query}&do=nonsense`, tools: false, size: LAPTOP });

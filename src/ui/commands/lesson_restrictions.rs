@@ -31,6 +31,18 @@ pub(super) fn updates_links(run_store: &RunStore) -> bool {
     !run_store.panel_store::<SkipsLinkUpdates>().read().0
 }
 
+/// Whether the step keeps the learner to its own view.
+#[derive(Default)]
+struct HasFixedView(bool);
+
+pub fn set_offers_views(run_store: &RunStore, on: bool) {
+    run_store.panel_store().update(|fixed| *fixed = HasFixedView(!on));
+}
+
+pub(super) fn has_fixed_view(run_store: &RunStore) -> bool {
+    run_store.panel_store::<HasFixedView>().read().0
+}
+
 /// Whether a lesson restricts the commands.
 pub(super) fn is_restricted(run_store: &RunStore) -> bool {
     run_store.panel_store::<Option<LessonAllowedCommands>>().read().is_some()

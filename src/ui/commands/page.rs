@@ -2,6 +2,7 @@
 
 use super::CommandEffect::{Callback, Change};
 use super::CommandLabelSource::{Computed, Fixed};
+use super::lesson_restrictions::has_fixed_view;
 use super::{CommandButtonLocation, CommandContext, CommandTarget, DEFAULTS, PageCommand, shortcut_command};
 use crate::explore::measure::Experiment;
 use crate::i18n::say;
@@ -42,6 +43,7 @@ const fn view_command<const AT: usize>(name: &'static str) -> PageCommand {
         location: CommandButtonLocation::Views,
         label: Fixed(|| say!("view-name", view = RunView::ALL[AT].name())),
         hint: Fixed(|| say!("view-about", view = RunView::ALL[AT].name())),
+        disabled_if: |context, _| has_fixed_view(context.run_store).then(|| say!("act-not-in-lesson")),
         effect: Change(|_| PageStateChange::View(Some(RunView::ALL[AT]))),
         ..DEFAULTS
     }

@@ -156,19 +156,10 @@ fn after_actions(run: &Run, count: usize, end: RunTimestamp) -> Option<Run> {
 /// Draws all of these events, in as many charts as they need.
 fn draw_charts(run: &Run, events: &VecDeque<Arc<Event>>) -> Vec<Figure> {
     let height = ROW * (run.world().servers().len() as f64 + 1.5);
-    let draw = |before| {
-        MessageChart::new(
-            run,
-            events,
-            ChartOptions {
-                width: WIDTH,
-                height,
-                before,
-                shows_heartbeats: run.world().is_manual(),
-                is_exercise: true,
-            },
-        )
-    };
+    let options = ChartOptions { width: WIDTH, height, is_exercise: true, ..ChartOptions::default() };
+    let shows_heartbeats =
+        run.world().is_manual() || MessageChart::new(run, events, options).subjects.is_empty();
+    let draw = |before| MessageChart::new(run, events, ChartOptions { before, shows_heartbeats, ..options });
     let charts = std::iter::successors(Some(draw(None)), |later| later.cut_at.map(|cut| draw(Some(cut))));
     let mut figures: Vec<Figure> = charts.map(|chart| chart.figure).collect();
     figures.reverse();

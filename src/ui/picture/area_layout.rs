@@ -25,6 +25,9 @@ const SITES_SHARE_MAX: f64 = 0.62;
 const ROWS_SHARE: f64 = 0.29;
 /// The room left of rows of servers for links and moving messages: at least, and preferably.
 const LINKS_WIDTHS: (f64, f64) = (56.0, 110.0);
+/// The width of rows of servers with their labels, and the width that the logs never give up for those.
+const LABELLED_ROWS_WIDTH: f64 = LINKS_WIDTHS.1 + COMMAND_COLUMN + LABELS;
+const LOGS_WIDTH_KEPT: f64 = 400.0;
 
 /// The space above the rows if it holds the clients, and if it holds only the logs' indexes.
 const CLIENTS_HEAD: f64 = ROWS_HEAD + 8.0;
@@ -181,7 +184,8 @@ fn lay_out_plain(
     let (size, logs) = match arrangement {
         _ if !contents.has_logs => (room, None),
         ServerArrangement::Rows => {
-            let labelled = if is_wide { LINKS_WIDTHS.1 + COMMAND_COLUMN + LABELS } else { 0.0 };
+            // The labels' room grows bit by bit, so that a wider picture never has narrower logs.
+            let labelled = LABELLED_ROWS_WIDTH.min(room.width - LOGS_WIDTH_KEPT);
             beside((room.width * ROWS_SHARE).max(labelled).round())
         }
         ServerArrangement::Ring if is_wide => beside(ring_width_beside_logs(room)),
@@ -204,7 +208,7 @@ fn lay_out_plain(
         }
     }
     let rows = LogRowSize::new(contents.servers, size.height - lines.height()).with_clients(lines);
-    let has_labels = is_wide && rows.pitch >= LABELLED_PITCH_MIN;
+    let has_labels = is_wide && size.width >= LABELLED_ROWS_WIDTH && rows.pitch >= LABELLED_PITCH_MIN;
     let cluster = ClusterLayout { arrangement, rows, has_labels, ..ClusterLayout::ring(size) };
     ClusterAndLogsLayout { cluster, logs, decision: None }
 }

@@ -77,17 +77,16 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
     let sites = use_view(cluster_view::source::read_site_layout);
     let division = use_view_of(
         run_store.clone(),
-        (page.arrangement, layers.clone()),
-        move |run_store, (chosen, layers)| {
+        (page.arrangement, layers.clone(), Rc::clone(&sites)),
+        move |run_store, (chosen, layers, sites)| {
             let contents = logs::source::layout_inputs(run_store, given);
-            let sites = cluster_view::source::read_site_layout(run_store);
             ViewLayout::new(
                 room,
                 wanted,
                 *chosen,
                 contents,
                 layers.as_deref(),
-                sites.as_ref().map(|it| it.groups()),
+                Option::as_ref(sites).map(|it| it.groups()),
             )
         },
     );

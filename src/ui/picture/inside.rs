@@ -26,6 +26,14 @@ use yew::prelude::*;
 /// The room that a box takes around its contents, and the width in which two fit side by side.
 const BOX_PADDING: f64 = 24.0;
 const TWO_COLUMNS: f64 = 600.0;
+/// In a small card: the room for the name beside the state machine's values, and their font size.
+const NAME_WIDTH: f64 = 115.0;
+const VALUE_SIZE: f64 = 14.0;
+/// The greatest width of those values, in em.
+const VALUES_WIDTH: f64 = 22.0;
+/// In a small card: the height of both boxes with their variables and entries, and of each further line.
+const BOXES_HEIGHT: f64 = 184.0;
+const LINE: f64 = 16.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct InsideCardProps {
@@ -55,10 +63,10 @@ pub fn InsideCard(InsideCardProps { card, layers }: &InsideCardProps) -> Html {
     let choices = ServerId::first(servers).map(|id| (id, id.to_string(), say!("view-server", server = id)));
     let controls =
         select_field("inside-server", say!("view-which-server"), choices, id, move |id| chosen.set(Some(id)));
-    let room = measure_body(*card, 0.0).width;
+    let PixelSize { width: room, height } = measure_body(*card, 0.0);
     let is_wide = room >= TWO_COLUMNS && card.height < INSIDE_HEIGHT;
     let parts = layers.as_ref().map(|it| it.inside_parts.clone()).unwrap_or_default();
-    let body = html! { <ServerInside {id} width={if is_wide { room / 2.0 - 4.0 } else { room }} {is_wide} {parts} /> };
+    let body = html! { <ServerInside {id} width={if is_wide { room / 2.0 - 4.0 } else { room }} {height} {is_wide} {parts} /> };
     draw_card(RunView::Inside, controls, body, Html::default())
 }
 
@@ -67,6 +75,9 @@ pub struct ServerInsideProps {
     pub id: ServerId,
     /// The width of a box.
     pub width: f64,
+    /// The height that both boxes should fit into, if any.
+    #[prop_or_default]
+    pub height: Option<f64>,
     /// Whether the disk stands beside the memory.
     #[prop_or_default]
     pub is_wide: bool,
@@ -81,17 +92,22 @@ pub struct ServerInsideProps {
 /// A server's memory and disk.
 #[component]
 pub fn ServerInside(
-    ServerInsideProps { id, width, is_wide, has_tooltips, parts }: &ServerInsideProps,
+    ServerInsideProps { id, width, height, is_wide, has_tooltips, parts }: &ServerInsideProps,
 ) -> Html {
     let run_store = use_run_store();
     let moment = use_shown_moment();
-    let view = use_memo((moment, *id), |_| source::read_shown(&run_store, *id));
+    let values_width = height.map_or(VALUES_WIDTH, |_| ((width - NAME_WIDTH) / VALUE_SIZE).min(VALUES_WIDTH));
+    let view = use_memo((moment, *id, values_width), |_| source::read_shown(&run_store, *id, values_width));
     let view = match &*view {
         Ok(view) => view,
         Err(why) => return html! { <p class="view-empty">{ why.to_string() }</p> },
     };
 
     let shows = |part| parts.is_empty() || parts.contains(&part);
+    // The entries give way first, since the variable `log` says where they end.
+    let needed = BOXES_HEIGHT + LINE * count_lines(view, shows) as f64;
+    let entries =
+        draw_entries(view, *width).filter(|_| *is_wide || height.is_none_or(|height| needed <= height));
     html! {
         <div class={classes!("inside", is_wide.then_some("is-wide"))} data-inside={id.to_string()}>
             if parts[..] != [InsidePart::Disk] {
@@ -101,19 +117,30 @@ pub fn ServerInside(
                     if shows(InsidePart::Followers) { { draw_followers(view) } }
                     if shows(InsidePart::Sessions) { { draw_facts(&view.sessions) } }
                     if shows(InsidePart::Reads) { { draw_facts(&view.reads) } }
-                    if !view.keeps_log { { draw_entries(view, *width) } }
+                    if !view.keeps_log { { entries.clone() } }
                 </div>
             }
             if shows(InsidePart::Disk) {
                 <div class="inside-disk">
                     <h3>{ say!("inside-disk").to_string() }{ " " }<small>{ say!("inside-disk-about").to_string() }</small></h3>
                     { draw_variables(&view.disk, *has_tooltips) }
-                    if view.keeps_log { { draw_entries(view, *width) } }
+                    if view.keeps_log { { entries } }
                     if let Some(held) = &view.held { <p class="inside-held">{ held.to_string() }</p> }
                 </div>
             }
         </div>
     }
+}
+
+/// Counts the lines of the parts that come and go.
+fn count_lines(view: &InsideView, shows: impl Fn(InsidePart) -> bool) -> usize {
+    let parts = [
+        (InsidePart::Followers, if view.followers.is_empty() { 0 } else { 3 }),
+        (InsidePart::Sessions, view.sessions.len()),
+        (InsidePart::Reads, 2 * view.reads.len()),
+        (InsidePart::Disk, 2 * usize::from(view.held.is_some())),
+    ];
+    parts.into_iter().filter(|it| shows(it.0)).map(|it| it.1).sum()
 }
 
 fn draw_variables(variables: &[Variable], has_tooltips: bool) -> Html {

@@ -39,6 +39,7 @@ pub const COLUMNS_MAX: u64 = 24;
 /// The font size of the key to the colours, and the room for the menu, a button and a title beside it.
 const KEY_LETTERS: f64 = 13.0;
 const TITLES_WIDTH: f64 = 190.0;
+const VALUES_TITLE_WIDTH: f64 = 55.0;
 /// The width of a button that pages through the entries.
 const BUTTON_WIDTH: f64 = 32.0;
 
@@ -147,14 +148,16 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
 
     // Grey is the rarer colour, so it is the one to explain while it is drawn.
     let has_grey = rows.iter().flat_map(|row| &row.cells).any(|cell| cell.is_forgotten);
-    let key = String::from(if extent.is_black_box {
-        say!("log-applied")
-    } else if has_grey {
-        say!("log-key-grey")
-    } else {
-        say!("log-key")
-    });
-    let fits_key = text_width::width(&key) * KEY_LETTERS + TITLES_WIDTH <= room.width;
+    let forms = match extent.is_black_box {
+        true => vec![say!("log-applied"), say!("log-applied-short")],
+        false if has_grey => vec![say!("log-key-grey")],
+        false => vec![say!("log-key")],
+    };
+    // That a black box's rows are no logs matters more than the title of the values.
+    let names_values = grid.has_values() && !extent.is_black_box;
+    let titles = TITLES_WIDTH - if names_values { 0.0 } else { VALUES_TITLE_WIDTH };
+    let key =
+        text_width::first_fitting(forms.into_iter().map(String::from), (room.width - titles) / KEY_LETTERS);
     let request = match &**decision {
         Some((area, ServerDecisionView::Append(request))) => {
             Some(draw_request(request, columns, *area, room.width - 2.0))
@@ -166,9 +169,9 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     html! {
         <section class="logs" aria-label={say!("log-title").to_string()}>
             <div ref={head} class="logs-head">
-                if title_top.is_some() && fits_key && (extent.last > 0 || extent.is_black_box) { <span class="faint">{ key }</span> }
+                if title_top.is_some() && key.is_some() && (extent.last > 0 || extent.is_black_box) { <span class="faint">{ key }</span> }
                 { for older }{ for newer }
-                if title_top.is_some() && grid.has_values() { <h2 class="logs-values">{ say!("log-values").into_html() }</h2> }
+                if title_top.is_some() && names_values { <h2 class="logs-values">{ say!("log-values").into_html() }</h2> }
             </div>
             <svg class="log-grid" width={room.width.to_string()} height={room.height.to_string()} viewBox={format!("0 0 {} {}", room.width, room.height)} font-size={size.font_size().to_string()}
                 role="group" tabindex="0" aria-label={say!("log-all").to_string()} {onkeydown}>

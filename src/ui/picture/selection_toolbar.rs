@@ -2,6 +2,7 @@
 
 use super::area_layout::ClusterAndLogsLayout;
 use crate::i18n::say;
+use crate::layout::figure::Rect;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandButton, CommandTarget, CommandTargetKind};
@@ -18,40 +19,24 @@ const MOVED_MS: u32 = 350;
 /// The space between the toolbar and the edge of the picture, in CSS pixels.
 const MARGIN: f64 = 4.0;
 
-/// A rectangle in the window, in CSS pixels.
-#[derive(Clone, Copy, Debug, PartialEq)]
-struct WindowRect {
-    left: f64,
-    top: f64,
-    right: f64,
-    bottom: f64,
+/// Returns an element's rectangle in the window, in CSS pixels.
+fn measure(element: &Element) -> Rect {
+    let rect = element.get_bounding_client_rect();
+    Rect { left: rect.left(), top: rect.top(), right: rect.right(), bottom: rect.bottom() }
 }
 
-impl WindowRect {
-    fn of(element: &Element) -> WindowRect {
-        let rect = element.get_bounding_client_rect();
-        WindowRect { left: rect.left(), top: rect.top(), right: rect.right(), bottom: rect.bottom() }
-    }
-
-    /// Returns the area of the intersection with `other`.
-    fn overlap(self, other: WindowRect) -> f64 {
-        let across = self.right.min(other.right) - self.left.max(other.left);
-        let down = self.bottom.min(other.bottom) - self.top.max(other.top);
-        across.max(0.0) * down.max(0.0)
-    }
+fn shared_area(one: Rect, other: Rect) -> f64 {
+    let across = one.right.min(other.right) - one.left.max(other.left);
+    let down = one.bottom.min(other.bottom) - one.top.max(other.top);
+    across.max(0.0) * down.max(0.0)
 }
 
 /// Chooses a position next to `server` and inside the picture, where the toolbar covers the least of `taken`.
-fn choose_position(
-    (width, height): (f64, f64),
-    server: WindowRect,
-    stage: WindowRect,
-    taken: &[WindowRect],
-) -> Option<WindowRect> {
+fn choose_position((width, height): (f64, f64), server: Rect, stage: Rect, taken: &[Rect]) -> Option<Rect> {
     let at = |left: f64, top: f64| {
         let left = left.min(stage.right - MARGIN - width).max(stage.left + MARGIN);
         let top = top.min(stage.bottom - MARGIN - height).max(stage.top + MARGIN);
-        WindowRect { left, top, right: left + width, bottom: top + height }
+        Rect { left, top, right: left + width, bottom: top + height }
     };
 
     // Messages travel inside the ring of servers, so try the outside first.
@@ -67,9 +52,8 @@ fn choose_position(
     });
 
     // Round down to whole pixels, so that rectangles which only touch do not count.
-    let covers = |row: &WindowRect, all: &[WindowRect]| {
-        all.iter().map(|other| row.overlap(*other)).sum::<f64>() as u32
-    };
+    let covers =
+        |row: &Rect, all: &[Rect]| all.iter().map(|other| shared_area(*row, *other)).sum::<f64>() as u32;
     places.min_by_key(|row| (covers(row, &[server]), covers(row, taken)))
 }
 
@@ -77,10 +61,10 @@ fn choose_position(
 /// to a corner.
 fn move_to_selection(row: &HtmlElement) -> Option<()> {
     let picture = row.parent_element()?;
-    let rects = |selector| dom::find_all(&picture, selector).iter().map(WindowRect::of).collect::<Vec<_>>();
-    let own = WindowRect::of(row);
-    let stage = WindowRect::of(&picture);
-    let corner = WindowRect { right: stage.left, top: stage.bottom, ..stage };
+    let rects = |selector| dom::find_all(&picture, selector).iter().map(measure).collect::<Vec<_>>();
+    let own = measure(row);
+    let stage = measure(&picture);
+    let corner = Rect { right: stage.left, top: stage.bottom, ..stage };
     let selected = rects(":is(.server, .site-name, .packet, .mail, .mail-more, .cell).selected")
         .first()
         .copied()
@@ -166,10 +150,10 @@ fn focus_if_chosen_by_key(row: Option<Element>) -> Option<()> {
 mod tests {
     use super::*;
 
-    const CLUSTER_VIEW: WindowRect = WindowRect { left: 0.0, top: 0.0, right: 1000.0, bottom: 500.0 };
+    const CLUSTER_VIEW: Rect = Rect { left: 0.0, top: 0.0, right: 1000.0, bottom: 500.0 };
 
-    fn server(left: f64, top: f64) -> WindowRect {
-        WindowRect { left, top, right: left + 100.0, bottom: top + 100.0 }
+    fn server(left: f64, top: f64) -> Rect {
+        Rect { left, top, right: left + 100.0, bottom: top + 100.0 }
     }
 
     #[test]

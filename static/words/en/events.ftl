@@ -223,7 +223,7 @@ event-stale-refusal = { $follower } rejected a request from { $leader } because 
 event-commits = { $majority ->
     [yes] { $assumed ->
         [yes] { $leader } commits { $entries }. It counts { $share }: { $on }
-       *[no] { $leader } commits { $entries }. It has acknowledgements from { $share }: { $on }
+       *[no] { $leader } commits { $entries }. It counted acknowledgements from { $share }: { $on }
     }
    *[no] { $leader } commits { $entries } without a majority. It counts only { $share }: { $on }
 }

@@ -265,6 +265,7 @@ log-all-empty = { $invites ->
    *[no] No entries yet.
 }
 log-applied = unknown: these are the applied commands
+log-applied-short = applied commands
 log-key = filled = known committed
 log-key-grey = grey = committed; this server crashed
 log-values = Values

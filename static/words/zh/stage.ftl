@@ -230,6 +230,7 @@ log-all-empty = { $invites ->
    *[no] 还没有条目。
 }
 log-applied = 未知：这里是已应用的命令
+log-applied-short = 已应用的命令
 log-key = 实心 = 已知已提交
 log-key-grey = 灰色 = 已提交；这台服务器崩溃过
 log-values = 值

@@ -313,7 +313,7 @@ fn an_election_and_a_write_are_described() {
         format!("{leader} appends x = 1 to its log as entry 1. It sends the entry to S"),
         format!(" appends entry 1 from {leader} (§5.3)."),
         format!(
-            "{leader} commits x = 1 (entry 1). It has acknowledgements from 2 of 3 servers: S1 and S2 (§5.3, §5.4.2)."
+            "{leader} commits x = 1 (entry 1). It counted acknowledgements from 2 of 3 servers: S1 and S2 (§5.3, §5.4.2)."
         ),
         format!("{leader} tells C1 that x = 1 succeeded (§8)."),
         format!(" learns from {leader} that entry 1 is committed (§5.3)."),
@@ -335,7 +335,7 @@ fn a_commit_names_those_whose_copies_counted_then_and_not_those_of_today() {
     let text = sentences(&run).iter().find(|s| s.kind == EventCategory::Commit).unwrap().to_string();
     assert_eq!(
         text,
-        "S1 commits entries 1–2. It has acknowledgements from 3 of 5 servers: S1, S2 and S4 (§5.3, §5.4.2)."
+        "S1 commits entries 1–2. It counted acknowledgements from 3 of 5 servers: S1, S2 and S4 (§5.3, §5.4.2)."
     );
 }
 

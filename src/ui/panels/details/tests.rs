@@ -40,7 +40,7 @@ fn elect(run: &mut Run, server: &str, ms: u64) {
 
 fn server(run: &Run, number: u8) -> Vec<LabelledValue> {
     let facts = server_view_in(run, ServerId::new(number).unwrap()).unwrap();
-    let inside = read_inside(run, ServerId::new(number).unwrap()).unwrap();
+    let inside = read_inside(run, ServerId::new(number).unwrap(), 22.0).unwrap();
     [facts.lines, inside.reads, inside.sessions].concat()
 }
 

@@ -87,6 +87,7 @@ fn draw_client(
             if client.waits { <path class="belief" d={asked.svg_path_data()} /> }
             <g transform={view.positions.position_of(Endpoint::Client(id)).svg_transform()} tabindex="0" role="button" aria-label={label}
                 aria-pressed={client.selected.to_string()} data-client={id.to_string()} {onclick} {onkeydown}>
+                { note.as_ref().map(|note| draw_target(*body, note.area)) }
                 <rect class="client-body" x={number(-half_width)} y={number(-half_height)} width={number(2.0 * half_width)} height={number(2.0 * half_height)} rx="7" />
                 <text class="client-name" y={number(0.33 * letters)}>{ name }</text>
                 if client.waits { { draw_timer(half_width + 12.0) } }
@@ -94,6 +95,18 @@ fn draw_client(
             </g>
         </g>
     }
+}
+
+/// Lets a click between a client and its note select the client too.
+fn draw_target(body: Rect, note: Rect) -> Html {
+    let origin = centre_of(body);
+    let both = Rect {
+        left: body.left.min(note.left) - origin.x,
+        top: body.top.min(note.top) - origin.y,
+        right: body.right.max(note.right) - origin.x,
+        bottom: body.bottom.max(note.bottom) - origin.y,
+    };
+    html! { <path d={both.outline(0.0)} fill="none" pointer-events="all" /> }
 }
 
 /// Draws a client's timeout. Its progress is animated separately, in each frame.

@@ -12,7 +12,7 @@ use super::{links, server_shapes, sites};
 use crate::i18n::say;
 use crate::layout::figure::Rect;
 use crate::sim::Endpoint;
-use crate::ui::picture::geometry::{BezierPath, CUT_MARK, ClusterGeometry, RADIUS, SvgPoint};
+use crate::ui::picture::geometry::{BezierPath, ClusterGeometry, RADIUS, SvgPoint};
 use crate::ui::picture::text_width;
 use crate::ui::state::page_state::ServerArrangement;
 use std::rc::Rc;
@@ -40,6 +40,8 @@ pub struct LabelledCluster {
     pub clients: Vec<(Rect, Option<PlacedText>)>,
     pub wall_labels: Vec<PlacedText>,
     pub repairs: Vec<Repair>,
+    /// For each link, where its cut is marked.
+    pub cut_marks: Vec<Option<SvgPoint>>,
 }
 
 /// Returns the room around these servers.
@@ -49,7 +51,7 @@ pub fn find_space(servers: &[ServerView], geometry: ClusterGeometry) -> LabelSpa
     let mut discs = Vec::new();
     for server in servers {
         discs.push((server.place, radius));
-        let votes = server_shapes::place_votes(server);
+        let votes = server_shapes::place_votes(server, geometry);
         discs.extend(votes.map(|at| (server.place.moved(at.x * scale, at.y * scale), 7.0 * scale)));
     }
     LabelSpace {
@@ -100,9 +102,6 @@ fn add_surroundings(space: &mut LabelSpace, view: &ClusterView, surroundings: &S
         right: it.to.x + 1.0,
         bottom: it.to.y + 1.0,
     }));
-    space.lines.extend(
-        links::list_cut_marks(view).map(|at| Rect::centred(at.x, at.y, 2.0 * CUT_MARK, 2.0 * CUT_MARK)),
-    );
 }
 
 impl LabelledCluster {
@@ -135,8 +134,9 @@ impl LabelledCluster {
         });
         let wall_labels = wall_labels.collect();
 
+        let cut_marks = links::place_cut_marks(&view, space);
         place_messages(&mut view, space);
-        LabelledCluster { view: Rc::new(view), servers, clients, wall_labels, repairs }
+        LabelledCluster { view: Rc::new(view), servers, clients, wall_labels, repairs, cut_marks }
     }
 }
 

@@ -35,7 +35,7 @@ pub struct LabelSpace {
     pub discs: Vec<(SvgPoint, f64)>,
     /// What else is there, and can't move.
     pub obstacles: Vec<Rect>,
-    /// Partition lines and marks on links. A text crosses one only if it has no other place.
+    /// Partition lines. A text crosses one only if it has no other place.
     pub lines: Vec<Rect>,
     /// The room that has been given out.
     pub taken: Vec<Rect>,

@@ -1,5 +1,6 @@
 //! Draws the network: links between servers, partition lines, and leadership transfers.
 
+use super::label_space::{LabelSpace, Spot, centre_of};
 use super::view_model::{ClusterView, NetworkLinkView};
 use crate::raft::ServerId;
 use crate::sim::Endpoint;
@@ -13,6 +14,8 @@ const BOTH_WAYS_MARK: f64 = 0.45;
 #[derive(Clone, PartialEq, Properties)]
 pub struct NetworkLinksProps {
     pub links: Vec<NetworkLinkView>,
+    /// Where each link's cut is marked, if it is.
+    pub marks: Vec<Option<SvgPoint>>,
     pub places: ClusterPositions,
     pub geometry: ClusterGeometry,
     /// Called when the user clicks a link.
@@ -24,13 +27,13 @@ pub struct NetworkLinksProps {
 pub fn NetworkLinks(props: &NetworkLinksProps) -> Html {
     html! {
         <g class="links">
-            { for props.links.iter().map(|link| draw_link(props, link)) }
+            { for props.links.iter().zip(&props.marks).map(|(link, mark)| draw_link(props, link, *mark)) }
             <g key="walls">{ for props.places.partition_lines.iter().map(|at| html! { <g class="wall"><path d={at.svg_path_data()} /></g> }) }</g>
         </g>
     }
 }
 
-fn draw_link(props: &NetworkLinksProps, link: &NetworkLinkView) -> Html {
+fn draw_link(props: &NetworkLinksProps, link: &NetworkLinkView, mark: Option<SvgPoint>) -> Html {
     let ends = (link.a, link.b);
     let way =
         |from, to| props.geometry.link_path(&props.places, Endpoint::Server(from), Endpoint::Server(to));
@@ -48,24 +51,27 @@ fn draw_link(props: &NetworkLinksProps, link: &NetworkLinkView) -> Html {
         <g key={name.clone()} class={classes!("link-group", link.selected.then_some("selected"))} data-link={name} {onclick}>
             <path class="link-hit" d={path.clone()} />
             <path class={classes!("link", state)} d={path} />
-            { find_cut_mark(link, &props.links, &props.places, props.geometry).map(|(way, at)| draw_cut_mark(way, at, link.cut_ab && link.cut_ba)) }
+            { mark.map(|at| draw_cut_mark(if link.cut_ab { way(link.a, link.b) } else { way(link.b, link.a) }, at, link.cut_ab && link.cut_ba)) }
         </g>
     }
 }
 
-pub fn list_cut_marks(view: &ClusterView) -> impl Iterator<Item = SvgPoint> {
-    let marks =
-        view.links.iter().filter_map(|link| find_cut_mark(link, &view.links, &view.positions, view.geometry));
-    marks.map(|(way, fraction)| way.at(fraction))
+/// Moves the mark of each cut along its link to a free place. Without one, the link's dashes have to do.
+pub fn place_cut_marks(view: &ClusterView, space: &mut LabelSpace) -> Vec<Option<SvgPoint>> {
+    let place = |link: &NetworkLinkView| {
+        let (way, own) = find_cut_mark(view, link)?;
+        let fractions = (0..12).flat_map(|n| [0.04, -0.04].map(|step| own + step * f64::from(n)));
+        let mut spots = fractions.filter(|it| (0.0..1.0).contains(it)).map(|it| Spot::Centre(way.at(it)));
+        let free = space.take(2.0 * CUT_MARK, 2.0 * CUT_MARK, &mut spots).map(centre_of);
+        // Only its mark shows the direction of a one-way cut.
+        free.or((link.cut_ab != link.cut_ba).then(|| way.at(own)))
+    };
+    view.links.iter().map(place).collect()
 }
 
-/// Returns a link's path in the direction that is cut, and the fraction of it at which that is marked.
-fn find_cut_mark(
-    link: &NetworkLinkView,
-    links: &[NetworkLinkView],
-    places: &ClusterPositions,
-    geometry: ClusterGeometry,
-) -> Option<(BezierPath, f64)> {
+/// Returns a link's path in the direction that is cut, and the fraction of it at which that is best marked.
+fn find_cut_mark(view: &ClusterView, link: &NetworkLinkView) -> Option<(BezierPath, f64)> {
+    let ClusterView { links, positions: places, geometry, .. } = view;
     let way = |from, to| geometry.link_path(places, Endpoint::Server(from), Endpoint::Server(to));
     let fraction = match (link.cut_ab, link.cut_ba) {
         (false, true) => return Some((way(link.b, link.a), ONE_WAY_MARK)),
@@ -85,9 +91,9 @@ fn find_cut_mark(
 }
 
 /// A ✕ on a cut link. If only one direction is cut, an arrow shows which.
-fn draw_cut_mark(way: BezierPath, fraction: f64, both: bool) -> Html {
+fn draw_cut_mark(way: BezierPath, at: SvgPoint, both: bool) -> Html {
     html! {
-        <g class="cut-mark" transform={way.at(fraction).svg_transform()}>
+        <g class="cut-mark" transform={at.svg_transform()}>
             if !both {
                 <path class="cut-arrow" d="M-34 0h20m-7-6 7 6-7 6" transform={format!("rotate({:.1})", way.angle().to_degrees())} />
             }

@@ -193,7 +193,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
                 viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.font_size.to_string()}
                 {onpointermove} {onpointerup} {onpointercancel} {onclick}>
                 { sites::draw_frames(&view, &on_site) }
-                <NetworkLinks links={view.links.clone()} places={view.positions.clone()} {geometry} {on_link} />
+                <NetworkLinks links={view.links.clone()} marks={labelled.cut_marks.clone()} places={view.positions.clone()} {geometry} {on_link} />
                 <g class="wall-labels">{ for labelled.wall_labels.iter().map(|it| draw_text(it, SvgPoint::default(), classes!("fault"))) }</g>
                 { client::draw_clients(&view, &labelled.clients, &on_client) }
                 { sites::draw_names(&view, &on_site) }

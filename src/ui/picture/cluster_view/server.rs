@@ -80,7 +80,7 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
             if server.in_violation { { draw_violation_mark(radius) } }
             // Text keeps its size on a smaller server.
             <g transform={format!("scale({scale:.3})")} font-size={format!("{:.3}em", 1.0 / scale.min(1.0))}>
-                { server_shapes::body(server, geometry.radius_on_screen()) }
+                { server_shapes::body(server, *geometry) }
                 // The timer's progress is animated separately, in each frame.
                 if server.election {
                     <circle class="arc arc-election" r="36" pathLength="100" stroke-dasharray="100 100" transform="rotate(-90)" />

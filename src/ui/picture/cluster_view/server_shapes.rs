@@ -4,7 +4,8 @@ use super::view_model::{ServerView, VoteStatus};
 use crate::i18n::say;
 use crate::raft::RoleName;
 use crate::ui::labels::term_class;
-use crate::ui::picture::geometry::SvgPoint;
+use crate::ui::picture::geometry::{ClusterGeometry, ServerLabelPlacement, SvgPoint};
+use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::state::run_store::membership::MembershipStatus;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
@@ -31,7 +32,8 @@ pub fn disc(name: String, up: bool, leads: bool, radius: f64, look: Classes) -> 
 }
 
 /// A server with its marks, around the origin.
-pub fn body(server: &ServerView, radius: f64) -> Html {
+pub fn body(server: &ServerView, geometry: ClusterGeometry) -> Html {
+    let radius = geometry.radius_on_screen();
     let role = match server.role {
         None => Some("unknown"),
         Some(RoleName::Candidate) if server.up => Some("candidate"),
@@ -47,7 +49,7 @@ pub fn body(server: &ServerView, radius: f64) -> Html {
     html! {
         <>
             { disc(server.name(), server.up, server.up && server.role == Some(RoleName::Leader), radius, look) }
-            { vote_marks(server) }
+            { vote_marks(server, geometry) }
             if let Some(part) = server.snapshot { { snapshot_progress_box(part) } }
             if server.paused {
                 <g class="bars" transform="translate(-32 -28)">
@@ -72,9 +74,9 @@ fn snapshot_progress_box(part: f64) -> Html {
     }
 }
 
-/// One mark for each voter, in an arc above the candidate.
-fn vote_marks(server: &ServerView) -> Html {
-    let marks = server.votes.iter().zip(place_votes(server)).map(|(&(voter, vote), at)| {
+/// One mark for each voter, in an arc around the candidate.
+fn vote_marks(server: &ServerView, geometry: ClusterGeometry) -> Html {
+    let marks = server.votes.iter().zip(place_votes(server, geometry)).map(|(&(voter, vote), at)| {
         let mark = match vote {
             VoteStatus::Granted => html! { <circle class="vote have" r="5.5" /> },
             VoteStatus::Pending => html! { <circle class="vote coming" r="5" /> },
@@ -86,8 +88,13 @@ fn vote_marks(server: &ServerView) -> Html {
 }
 
 /// Returns where the marks for a candidate's votes stand around its disc.
-pub fn place_votes(server: &ServerView) -> impl Iterator<Item = SvgPoint> {
+pub fn place_votes(server: &ServerView, geometry: ClusterGeometry) -> impl Iterator<Item = SvgPoint> {
+    // Close rows leave no room above a server, so the marks go to its left, unless its inbox is there.
+    let is_close =
+        geometry.arrangement == ServerArrangement::Rows && geometry.labels() == ServerLabelPlacement::Corner;
+    let (start, step) =
+        if is_close && !geometry.has_inboxes { (-std::f64::consts::FRAC_PI_2, 0.25) } else { (0.0, 0.31) };
     let middle = (server.votes.len() as f64 - 1.0) / 2.0;
-    let turns = (0..server.votes.len()).map(move |n| (n as f64 - middle) * 0.31);
+    let turns = (0..server.votes.len()).map(move |n| start + (n as f64 - middle) * step);
     turns.map(|turn| SvgPoint { x: 47.0 * f64::sin(turn), y: -47.0 * f64::cos(turn) })
 }

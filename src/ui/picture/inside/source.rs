@@ -5,7 +5,7 @@ use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvCommand, KvStore, Op};
 use crate::raft::{Index, Lease, Payload, Rule, ServerId, ServerSet, Timer};
 use crate::sim::{ClientId, PacketContent, Server, ServerSummary};
-use crate::timeline::Run;
+use crate::timeline::{CONTEXT_EVENTS, Run};
 use crate::ui::labels::{
     LabelledValue, command_text, content_name, kind_label, line, truncate_with_ellipsis,
 };
@@ -15,14 +15,11 @@ use crate::ui::picture::values::{join_values, rank_keys};
 use crate::ui::state::run_store::RunStore;
 use std::rc::Rc;
 
-/// The number of latest events that are searched for a change. Every seek restores that many.
-const EVENTS_MAX: usize = 2000;
 /// The most entries that are applied again to find the state machine's earlier values.
 const REPLAYED_MAX: u64 = 500;
 /// The most entries that are read from the log.
 const ENTRIES_MAX: u64 = 12;
-/// The width of the state machine's values, in em, and the most characters of a key or result.
-const VALUES_WIDTH: f64 = 22.0;
+/// The most characters of a key or result.
 const TEXT_MAX: usize = 24;
 /// What a crashed server's memory holds.
 const NOTHING: &str = "–";
@@ -35,12 +32,16 @@ pub fn find_leader(run_store: &RunStore) -> Option<ServerId> {
     run_store.with_shown(|run| run.world().leader().map(|server| server.node.id()))
 }
 
-pub fn read_shown(run_store: &RunStore, id: ServerId) -> Result<InsideView, LocalizedText> {
-    run_store.with_shown(|run| read_inside(run, id))
+pub fn read_shown(
+    run_store: &RunStore,
+    id: ServerId,
+    values_width: f64,
+) -> Result<InsideView, LocalizedText> {
+    run_store.with_shown(|run| read_inside(run, id, values_width))
 }
 
-/// Returns the inside of a server, or why there is nothing to show.
-pub fn read_inside(run: &Run, id: ServerId) -> Result<InsideView, LocalizedText> {
+/// Returns the inside of a server, or why there is nothing to show. Its values get `values_width` em.
+pub fn read_inside(run: &Run, id: ServerId, values_width: f64) -> Result<InsideView, LocalizedText> {
     let world = run.world();
     let server = world.server(id).ok_or_else(|| say!("panel-no-server"))?;
     if server.retired || world.is_black_box() {
@@ -49,7 +50,7 @@ pub fn read_inside(run: &Run, id: ServerId) -> Result<InsideView, LocalizedText>
 
     let now = server.summary();
     let before = find_earlier_state(run, id);
-    let is_on = |rule| !world.rules().off().any(|off| off == rule);
+    let is_on = |rule| world.rules().is_on(rule);
     let read_memory = |name: LocalizedTextArgument, read: ReadVariable| {
         let value = if now.up { read(&now) } else { NOTHING.into() };
         let change = before.map(read).filter(|old| *old != value).map(Change::Was);
@@ -59,7 +60,7 @@ pub fn read_inside(run: &Run, id: ServerId) -> Result<InsideView, LocalizedText>
         read_memory(say!("inside-role").into(), |it| say!("stage-role", role = role_key(it.role)).into()),
         read_memory("commitIndex".into(), |it| it.commit.to_string()),
         read_memory("lastApplied".into(), |it| it.applied.to_string()),
-        read_machine(server, before, is_on(Rule::Sessions)),
+        read_machine(server, before, is_on(Rule::Sessions), values_width),
     ];
 
     let mut disk = Vec::new();
@@ -127,13 +128,14 @@ fn find_earlier_state(run: &Run, id: ServerId) -> Option<&ServerSummary> {
     let shown = |it: &ServerSummary| {
         (it.up, it.role, it.term, it.voted_for, it.first_index, it.last_index, it.commit, it.applied)
     };
-    let own = run.events().iter().rev().take(EVENTS_MAX).filter(|event| event.server == Some(id));
+    let own =
+        run.events().iter().rev().take(CONTEXT_EVENTS as usize).filter(|event| event.server == Some(id));
     let mut changes = own.filter_map(|event| event.change.as_ref());
     changes.find(|it| it.before.up && shown(&it.before) != shown(&it.after)).map(|it| &*it.before)
 }
 
 /// Lists the state machine's values, and the earlier ones that it no longer has, if they can still be worked out.
-fn read_machine(server: &Server, before: Option<&ServerSummary>, is_once: bool) -> Variable {
+fn read_machine(server: &Server, before: Option<&ServerSummary>, is_once: bool, width: f64) -> Variable {
     let log = server.node.log();
     let now = if server.up { server.store.clone() } else { KvStore::default() };
     let earlier = before.filter(|it| !server.up || it.applied != server.applied);
@@ -144,10 +146,10 @@ fn read_machine(server: &Server, before: Option<&ServerSummary>, is_once: bool) 
                 old.carry_out(&Op::Delete { key: key.into() });
             }
         }
-        join_values(&old, &rank_keys(log, before.applied, &[&old]), VALUES_WIDTH).map(Change::Was)
+        join_values(&old, &rank_keys(log, before.applied, &[&old]), width).map(Change::Was)
     });
 
-    let values = join_values(&now, &rank_keys(log, server.applied, &[&now]), VALUES_WIDTH);
+    let values = join_values(&now, &rank_keys(log, server.applied, &[&now]), width);
     let value =
         values.unwrap_or_else(|| if server.up { say!("inside-no-values").into() } else { NOTHING.into() });
     Variable { name: say!("inside-machine").into(), value, change }

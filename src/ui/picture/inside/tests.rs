@@ -9,7 +9,7 @@ use crate::ui::picture::tests::perform;
 fn play(commands: &str, server: &str) -> InsideView {
     let mut run = Run::new(&Setup::new(3, 1)).unwrap();
     commands.split("; ").for_each(|command| assert!(perform(&mut run, command), "{command}"));
-    read_inside(&run, server.parse().unwrap()).unwrap()
+    read_inside(&run, server.parse().unwrap(), 22.0).unwrap()
 }
 
 fn write(variables: &[Variable]) -> String {

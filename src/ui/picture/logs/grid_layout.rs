@@ -6,7 +6,7 @@ use super::row::NOTE_GAP;
 use super::view_model::{LogRowView, LogViewOptions};
 use crate::layout::figure::{FONT_SIZE_MIN, Label, Tone};
 use crate::ui::picture::geometry::LogRowSize;
-use crate::ui::picture::text_width::{first_fitting, shortened, width};
+use crate::ui::picture::text_width::{cut_end, first_fitting, shortened, width};
 use std::rc::Rc;
 
 /// The space at the sides of the logs' card.
@@ -25,6 +25,9 @@ const LINES_MAX: f64 = 4.0;
 const VALUES_GAP: f64 = 8.0;
 /// The room that a leader's note takes beside its log, where commands can spare it.
 const NOTE: f64 = 150.0;
+
+/// A line of values: its text, font size and tone.
+type Line = (String, f64, Tone);
 
 /// What the grid has besides its columns.
 #[derive(Clone, Copy)]
@@ -115,21 +118,45 @@ impl GridLayout {
         } else {
             0
         };
-        let shown = &row.values[..row.values.len().min(room)];
-
-        let place = |(n, value): (usize, &String)| {
-            let (size, tone) = if n == 0 {
-                (self.value_size, Tone::Plain)
-            } else {
-                ((self.value_size - 2.0).max(FONT_SIZE_MIN), Tone::Soft)
-            };
-            let most = self.values_width / size;
-            let continued =
-                (n + 1 == shown.len() && n + 1 < row.values.len()).then(|| format!("{value}{MORE}"));
-            let text = first_fitting(continued, most).unwrap_or_else(|| shortened(value, most));
-            let y = cell / 2.0 + (n as f64 + 0.5 - shown.len() as f64 / 2.0) * line;
+        let lines =
+            self.break_first_value(row).filter(|_| room >= 2).unwrap_or_else(|| self.list_values(row, room));
+        let count = lines.len() as f64;
+        let place = |(n, (text, size, tone)): (usize, Line)| {
+            let y = cell / 2.0 + (n as f64 + 0.5 - count / 2.0) * line;
             Label { x: self.values_right - width(&text) * size / 2.0, y, size, tone, text }
         };
-        shown.iter().enumerate().map(place).collect()
+        lines.into_iter().enumerate().map(place).collect()
+    }
+
+    /// Gives each value a line, up to `room` of them. Only the first is ever cut.
+    fn list_values(&self, row: &LogRowView, room: usize) -> Vec<Line> {
+        let small = (self.value_size - 2.0).max(FONT_SIZE_MIN);
+        let whole = row.values.iter().skip(1).take_while(|it| self.fit_whole(it, small).is_some());
+        let count = (1 + whole.count()).min(room);
+        let write = |(n, value): (usize, &String)| {
+            let (size, tone) = if n == 0 { (self.value_size, Tone::Plain) } else { (small, Tone::Soft) };
+            (self.fit(value, size, n + 1 == count && count < row.values.len()), size, tone)
+        };
+        row.values.iter().take(count).enumerate().map(write).collect()
+    }
+
+    /// Puts the first value below its key, if one line would cut them.
+    fn break_first_value(&self, row: &LogRowView) -> Option<Vec<Line>> {
+        let size = self.value_size;
+        let (key, value) =
+            row.values.first().filter(|it| self.fit_whole(it, size).is_none())?.split_once(" = ")?;
+        let key = cut_end(key, self.values_width / size - width(" =")) + " =";
+        Some([key, self.fit(value, size, row.values.len() > 1)].map(|text| (text, size, Tone::Plain)).into())
+    }
+
+    fn fit_whole(&self, value: &str, size: f64) -> Option<String> {
+        first_fitting([value.into(), value.replacen(" = ", "=", 1)], self.values_width / size)
+    }
+
+    fn fit(&self, value: &str, size: f64, has_more: bool) -> String {
+        let continued = if has_more { self.fit_whole(&format!("{value}{MORE}"), size) } else { None };
+        continued
+            .or_else(|| self.fit_whole(value, size))
+            .unwrap_or_else(|| shortened(value, self.values_width / size))
     }
 }

@@ -10,7 +10,7 @@ use crate::kv::Op;
 use crate::raft::{Configuration, Index, Log, Payload, Rules, ServerId, ServerSet, Term};
 use crate::sim::{Action, ClientId, EventId, Server, World};
 use crate::timeline::tape::{NotableEventKind, TermHistoryEvent};
-use crate::timeline::{Run, StartState, TimedAction};
+use crate::timeline::{CONTEXT_EVENTS, Run, StartState, TimedAction};
 use crate::ui::labels::command_text;
 use crate::ui::picture::area_layout::{LogEntriesOrigin, VisualizationLayoutInputs};
 use crate::ui::picture::cluster_view::client::source::list_shown_clients;
@@ -28,8 +28,6 @@ use std::rc::Rc;
 const DELETED_VISIBLE_US: u64 = 2_000_000;
 /// The limit on the entries that are shown for one deletion.
 const DELETED_MAX: u64 = 50;
-/// The number of latest events that are searched for entries written since a restart.
-const EVENTS_MAX: usize = 2000;
 
 /// Returns the range of indexes that the logs cover.
 pub fn index_range(run_store: &RunStore) -> LogsIndexRange {
@@ -145,7 +143,12 @@ fn find_entries_before_crash(run: &Run, server: &Server) -> Option<Index> {
         return None;
     }
 
-    let own = run.events().iter().rev().take(EVENTS_MAX).filter(|event| event.server == Some(node.id()));
+    let own = run
+        .events()
+        .iter()
+        .rev()
+        .take(CONTEXT_EVENTS as usize)
+        .filter(|event| event.server == Some(node.id()));
     let since_restart = own.filter_map(|event| event.change.as_ref()).take_while(|change| change.before.up);
     Some(since_restart.filter_map(|change| change.log_from).min().map_or(last, Index::prev))
 }

@@ -9,7 +9,7 @@ use crate::sim::sites::SiteLayout;
 use crate::sim::{Action, ClientId, Setup};
 use crate::story::chart::{ChartOptions, MessageChart};
 use crate::timeline::{Run, StartState};
-use crate::ui::picture::cluster_view::label_layout::{LabelledCluster, measure_message};
+use crate::ui::picture::cluster_view::label_layout::{LabelledCluster, find_space, measure_message};
 use crate::ui::picture::cluster_view::message_position::resting_pose;
 use crate::ui::picture::cluster_view::{self, ClusterPanelProps};
 use crate::ui::picture::geometry::{LogRowSize, PixelSize};
@@ -192,8 +192,10 @@ fn the_labels_of_the_logs_keep_to_their_boxes_and_the_first_conflict_shows() {
                 );
                 areas.push((Rect::new(left, size.top(n), width, size.cell), format!("a box of {}", row.id)));
             }
-            for value in grid.place_values(row) {
-                assert!(value.text.contains('='), "{place}: {value:?}");
+            let values = grid.place_values(row);
+            for (line, value) in values.iter().cloned().enumerate() {
+                let continues = line == 1 && values[0].text.ends_with('=');
+                assert!(value.text.contains('=') || continues, "{place}: {value:?}");
                 areas.push(measure(&Label { y: value.y + size.top(n), ..value }));
             }
         }
@@ -223,6 +225,17 @@ fn more_room_never_shows_fewer_commands() {
         };
         let counts = [(0.0, 0.0), (7.0, 0.0), (7.0, 30.0), (40.0, 30.0), (40.0, 300.0)].map(count);
         assert!(counts.is_sorted(), "{place}: {counts:?}");
+
+        // The same holds for the whole picture, unless the room brings the ring or the sites back.
+        let larger = PixelSize { width: room.width + 40.0, height: room.height + 30.0 };
+        let [(one, fewer), (other, more)] = [room, larger].map(|room| {
+            let cluster = lay_out(run_store, room, RunView::Logs).scene.unwrap().cluster;
+            (
+                cluster.arrangement,
+                lay_out_logs(run_store, room).map(|(rows, grid, _)| list_commands(&rows, &grid).len()),
+            )
+        });
+        assert!(one != other || fewer <= more, "{place}: {fewer:?} > {more:?}");
     });
 }
 
@@ -242,6 +255,18 @@ fn the_type_shrinks_before_a_command_or_a_value_is_cut() {
     assert_eq!(
         Vec::from_iter(grid.place_values(&rows[0]).into_iter().map(|it| it.text)),
         ["test = hello", "status = active", "x = 100"]
+    );
+}
+
+#[test]
+fn a_value_that_is_too_wide_takes_two_lines() {
+    let (rows, _) = play_with_three("put destination Copenhagen; wait 300ms");
+    let options = LogViewOptions { first: 1, last: 1, pinned: [None; 2], by_sides: true, detailed: false };
+    let parts = GridParts { has_names: false, has_values: true, has_progress: false };
+    let grid = GridLayout::new(&rows, &options, LogRowSize::new(3, 260.0), 290.0, parts);
+    assert_eq!(
+        Vec::from_iter(grid.place_values(&rows[0]).into_iter().map(|it| it.text)),
+        ["destination =", "Copenhagen"]
     );
 }
 
@@ -278,10 +303,19 @@ fn no_label_or_resting_message_of_the_cluster_covers_another() {
             };
             let wanted = cluster_view::source::read_cluster(run_store, &props);
             notes.0 += wanted.clients.iter().filter(|client| client.status.is_some()).count();
-            let LabelledCluster { view, servers, clients, wall_labels, repairs } =
+            let LabelledCluster { view, servers, clients, wall_labels, repairs, cut_marks } =
                 LabelledCluster::new(wanted, &props.surroundings, layout.size.width, true);
             notes.1 += clients.iter().filter(|client| client.1.is_some()).count();
             assert!(servers.iter().all(|labels| labels.term.is_some()), "{place}: a term is missing");
+
+            let unit = layout.size.width / view.geometry.width;
+            for (at, radius) in find_space(&view.servers, view.geometry).discs {
+                let core = Rect::centred(at.x * unit, at.y * unit, radius * unit, radius * unit);
+                assert!(
+                    whole.menu.is_none_or(|menu| !menu.overlaps(core)),
+                    "{place}: the menu covers {core:?}"
+                );
+            }
 
             let texts = servers
                 .iter()
@@ -290,6 +324,9 @@ fn no_label_or_resting_message_of_the_cluster_covers_another() {
             let mut areas: Vec<_> =
                 texts.flatten().chain(&wall_labels).map(|it| (it.area, it.lines.concat())).collect();
             areas.extend(clients.iter().map(|it| (it.0, "a client".into())));
+            areas.extend(
+                cut_marks.iter().flatten().map(|at| (Rect::centred(at.x, at.y, 20.0, 20.0), "a cut".into())),
+            );
             areas.extend(repairs.iter().map(|it| (it.area, "a button".into())));
             areas.extend(cluster_view::sites::list_label_areas(&view).map(|area| (area, "a site".into())));
             let name = view.geometry.server_radius() / 2.0;

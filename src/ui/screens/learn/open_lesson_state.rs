@@ -438,6 +438,13 @@ impl OpenLessonState {
         is_generated(&self.progress.lesson)
     }
 
+    /// Whether the learner may choose another view. It could give an answer away, or use words that are yet to be taught.
+    pub fn offers_views(&self) -> bool {
+        let shows_terms =
+            self.step_presentation().layers.as_ref().is_none_or(|layers| layers.contains(&"terms"));
+        shows_terms && !(self.presentation.is_assignment || self.presentation.is_tour || self.is_quiz())
+    }
+
     /// Whether the lesson is a teacher's file rather than built in.
     #[must_use]
     pub fn is_teachers(&self) -> bool {

@@ -49,14 +49,9 @@ fn choose_layers(
         () if is_named("inside") || !inside_parts.is_empty() => RunView::Inside,
         () => RunView::Logs,
     };
-    // Another view could give an answer away, or use words that are yet to be taught.
-    let is_limited = open.presentation.is_assignment
-        || open.is_quiz()
-        || open.presentation.is_tour
-        || !has_layer(open, "terms");
     LessonDisplaySettings {
         view,
-        offers_views: !is_limited,
+        offers_views: open.offers_views(),
         inside: open.step_presentation().inside,
         inside_parts,
         has_caption,

@@ -1,11 +1,11 @@
 //! Reads from the run which clients are drawn, and what each says.
 
-use crate::check::Property;
 use crate::collections::Set;
 use crate::i18n::say;
 use crate::kv::{KvOutput, Op};
+use crate::layout::history::is_reported;
 use crate::raft::ServerId;
-use crate::sim::{Action, Client, ClientId, FinishedRequest, RequestOutcome};
+use crate::sim::{Action, Client, ClientId, RequestOutcome};
 use crate::timeline::Run;
 use crate::ui::picture::cluster_view::view_model::ClientView;
 use crate::ui::state::run_store::{RunStore, SelectedItem, sides};
@@ -90,8 +90,7 @@ pub fn read_clients(run_store: &RunStore, run: &Run) -> Vec<ClientView> {
 
 fn read_client(run: &Run, client: &Client, selected: Option<SelectedItem>) -> ClientView {
     let done = if client.call.is_none() { client.finished.back() } else { None };
-    let is_stale = done
-        .is_some_and(|done| run.checker().stale_read(done).is_some() || violates_linearizability(run, done));
+    let is_stale = done.is_some_and(|done| matches!(done.op, Op::Get { .. }) && is_reported(run, done));
     let status = match (&client.call, client.queue.len()) {
         (Some(call), 0) => Some((call.op.as_typed(), "…".into())),
         (Some(call), queued) => Some((call.op.as_typed(), format!("… +{queued}"))),
@@ -107,14 +106,6 @@ fn read_client(run: &Run, client: &Client, selected: Option<SelectedItem>) -> Cl
         waits: client.call.as_ref().is_some_and(|call| call.asked),
         selected: selected == Some(SelectedItem::Client(client.id)),
     }
-}
-
-/// Returns whether a finished read returned a value that violates linearizability.
-fn violates_linearizability(run: &Run, done: &FinishedRequest) -> bool {
-    matches!(done.op, Op::Get { .. })
-        && run.violations().iter().any(|violation| {
-            violation.property == Property::Linearizability && violation.at_us == done.returned_us
-        })
 }
 
 /// Describes how a request has ended, briefly enough to show beside its client.

@@ -56,7 +56,13 @@ pub fn choose_decision(
     let events: Vec<&Event> = match told {
         Some(event) => vec![event],
         None => {
-            let latest = run.events().iter().rev().take(EVENTS_MAX).map(AsRef::as_ref);
+            let latest = run
+                .events()
+                .iter()
+                .rev()
+                .take(EVENTS_MAX)
+                .take_while(|event| event.id.0 >= start)
+                .map(AsRef::as_ref);
             let important = is_at_rest.then(|| find_most_important_event(run, start)).flatten();
             important
                 .into_iter()
