@@ -139,6 +139,13 @@ test("a step without the menu refuses the command for another view", async (t) =
   await assert.rejects(call(page, "do", "view-messages"), /step/);
 });
 
+test("on a small phone, a question's last answer is in view", async (t) => {
+  const page = await open(t, { query: "?lesson=order&step=2", tools: false, size: { width: 360, height: 640 } });
+  const answer = await page.locator(".choice").last().boundingBox();
+  const body = await page.locator(".lesson-body").boundingBox();
+  assert.ok(answer.y + answer.height <= body.y + body.height);
+});
+
 test("on a small phone, a busy leader's inside gives up its entries before it scrolls", async (t) => {
   const page = await openStaleRead(t, { query: "?seed=11&workload=100&sessions=yes", size: { width: 360, height: 640 } });
   await showView(page, "inside");

@@ -38,7 +38,24 @@ pub fn draw_clients(
 ) -> Html {
     let all =
         view.clients.iter().zip(clients).map(|(client, placed)| draw_client(view, client, placed, on_client));
-    html! { <g class="clients">{ for all }</g> }
+    html! { <g class="clients"><g>{ for view.clients.iter().map(|client| draw_lines(view, client)) }</g><g>{ for all }</g></g> }
+}
+
+/// Draws a client's lines to its own server, and to the one that it has asked. They run behind all notes.
+fn draw_lines(view: &ClusterView, client: &ClientView) -> Html {
+    let own = Endpoint::Client(client.id);
+    let path =
+        |server| view.geometry.link_path(&view.positions, own, Endpoint::Server(server)).svg_path_data();
+    let in_ring = view.geometry.arrangement == ServerArrangement::Ring;
+    // From above the logs, a line would pass another client and seem to begin there.
+    let is_near = view.positions.position_of(own).x <= view.geometry.width;
+    html! {
+        <>
+            // In rows, a local client stands right above its server.
+            if let Some(host) = client.id.local_server().filter(|_| in_ring) { <path class="link" d={path(host)} /> }
+            if client.waits && is_near { <path class="belief" d={path(client.presumed_leader)} /> }
+        </>
+    }
 }
 
 fn draw_client(
@@ -61,7 +78,6 @@ fn draw_client(
         Some((request, outcome)) => format!("{} {outcome}", shortened(request, NOTE_WIDTH)),
         None => say!("stage-client-idle").into(),
     };
-    let in_ring = view.geometry.arrangement == ServerArrangement::Ring;
     let name = name_client(id, view.geometry);
     let label = String::from(match id.local_server() {
         Some(server) => say!("stage-local-client", server, says),
@@ -71,20 +87,9 @@ fn draw_client(
     let half_height = (body.bottom - body.top) / 2.0;
     let note_class = classes!("client-note", (client.is_stale || client.has_given_up).then_some("fault"));
     let number = |number: f64| format!("{number:.1}");
-    let asked = view.geometry.link_path(
-        &view.positions,
-        Endpoint::Client(id),
-        Endpoint::Server(client.presumed_leader),
-    );
-    // In rows, a local client stands right above its server.
-    let host = if in_ring { id.local_server() } else { None };
-    let to_host = host
-        .map(|host| view.geometry.link_path(&view.positions, Endpoint::Client(id), Endpoint::Server(host)));
 
     html! {
         <g key={id.0} class={classes!("client", client.selected.then_some("selected"))}>
-            if let Some(path) = to_host { <path class="link" d={path.svg_path_data()} /> }
-            if client.waits { <path class="belief" d={asked.svg_path_data()} /> }
             <g transform={view.positions.position_of(Endpoint::Client(id)).svg_transform()} tabindex="0" role="button" aria-label={label}
                 aria-pressed={client.selected.to_string()} data-client={id.to_string()} {onclick} {onkeydown}>
                 { note.as_ref().map(|note| draw_target(*body, note.area)) }

@@ -7,6 +7,7 @@ use crate::raft::RoleName;
 use crate::ui::labels;
 use crate::ui::picture::geometry::{BADGED_RADIUS_MIN, ClusterGeometry, ServerLabelPlacement};
 use crate::ui::picture::{role_key, text_width};
+use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::state::run_store::membership::MembershipStatus;
 
 /// The height of a row with room for role, term and remark, in CSS pixels.
@@ -69,8 +70,14 @@ pub fn place_term(
         ServerLabelPlacement::Corner => None,
     };
     spot.and_then(|spot| place(say!("stage-term", term).into(), 0.9, 1.4, &[spot])).or_else(|| {
+        // A badge stays within its row, whose edge may be a site's frame or a partition line.
+        let lowest = match geometry.arrangement {
+            ServerArrangement::Rows => (geometry.rows.pitch / 2.0 - 0.6 * letters - 3.0).max(0.0),
+            ServerArrangement::Ring => radius,
+        };
+        let down = lowest.min(radius * 0.8);
         let spots = [
-            Spot::Rim(at(radius * 0.8, radius * 0.8)),
+            Spot::Rim(at(1.6 * radius - down, down)),
             Spot::RightOf(at(radius + 1.0, 0.0)),
             Spot::LeftOf(at(-radius - 1.0, 0.0)),
         ];

@@ -11,7 +11,7 @@ use crate::collections::Map;
 use crate::i18n::say;
 use crate::kv::KvOutput;
 use crate::raft::{
-    AppendOutcome, Configuration, Entry, MessageBody, Role, RoleName, Rules, ServerId, ServerSet,
+    AppendOutcome, Configuration, Entry, Index, MessageBody, Role, RoleName, Rules, ServerId, ServerSet,
     SnapshotOutcome, Term, Timer,
 };
 use crate::sim::sites::SiteLayout;
@@ -40,8 +40,8 @@ const QUEUE_SPACING: f64 = 0.28;
 /// A held message stays between these fractions of its path, clear of both servers.
 const HELD_MIN: f64 = 0.08;
 const HELD_MAX: f64 = 0.92;
-/// The width of ", …", in em.
-const ELLIPSIS_WIDTH: f64 = 1.6;
+/// The least width in which a command that is cut can still be recognised, in em.
+const CUT_COMMAND_MIN: f64 = 6.0;
 
 /// Reads the cluster view at the current moment. Unless `detailed` is set, disk writes are shown only on
 /// servers with an unusual disk or clock.
@@ -450,7 +450,11 @@ pub(super) fn glyph(content: &PacketContent, width: Option<f64>) -> MessageGlyph
         return MessageGlyph { shape: MessageShape::Arrow, label: MessageLabel::None, term };
     };
 
-    let text = |text: String| MessageLabel::Text(shortened(&text, width).into());
+    let text = |text: String| {
+        MessageLabel::Text(
+            fit_command(&text, width).unwrap_or_else(|| text_width::cut_end(&text, width)).into(),
+        )
+    };
     let (shape, label) = match content {
         PacketContent::Raft(message) => return raft_glyph(&message.body, message.term, width),
         PacketContent::Request { op, .. } => (MessageShape::Client, text(op.as_typed())),
@@ -487,8 +491,8 @@ fn raft_glyph(body: &MessageBody, term: Term, width: f64) -> MessageGlyph {
         MessageBody::RequestVoteReply { granted, .. } | MessageBody::PreVoteReply { granted, .. } => {
             reply(*granted, "yes")
         }
-        MessageBody::AppendEntries { entries, .. } => match entries.split_first() {
-            Some((first, more)) => entry_glyph(first, !more.is_empty(), width),
+        MessageBody::AppendEntries { prev_index, entries, .. } => match entries.split_first() {
+            Some((first, more)) => entry_glyph(first, prev_index.next(), !more.is_empty(), width),
             None => heartbeat(Some(term)),
         },
         MessageBody::AppendEntriesReply { outcome: AppendOutcome::Success, count: 0, .. } => heartbeat(None),
@@ -506,18 +510,23 @@ fn raft_glyph(body: &MessageBody, term: Term, width: f64) -> MessageGlyph {
 }
 
 /// Returns the glyph of an AppendEntries, which looks like the cell of its first entry. An ellipsis shows
-/// that there are `more`.
-fn entry_glyph(entry: &Entry, more: bool, width: f64) -> MessageGlyph {
+/// that there are `more`. Where the command would be unreadable, its index stands for it.
+fn entry_glyph(entry: &Entry, index: Index, more: bool, width: f64) -> MessageGlyph {
     let command = labels::command_text(&entry.payload);
-    let text = if command.is_empty() { entry.term.to_string() } else { shortened(&command, width) };
-    let text = match (more, text_width::width(&text) + ELLIPSIS_WIDTH <= width) {
-        (false, _) => text,
-        (true, true) => format!("{text}, …"),
-        (true, false) => shortened(&format!("{}…", text.replace(' ', "")), width),
+    let command = if command.is_empty() { entry.term.to_string() } else { command };
+    let tail = if more { ", …" } else { "" };
+    let text = match fit_command(&command, width - text_width::width(tail)) {
+        Some(text) => text + tail,
+        None => format!("#{index}{}", if more { "…" } else { "" }),
     };
     MessageGlyph {
         shape: MessageShape::Entry,
         label: MessageLabel::Text(text.into()),
         term: Some(entry.term),
     }
+}
+
+/// Shortens a command to `width` em, unless too little of it would be left.
+fn fit_command(command: &str, width: f64) -> Option<String> {
+    Some(shortened(command, width)).filter(|text| width >= CUT_COMMAND_MIN || !text.contains('…'))
 }

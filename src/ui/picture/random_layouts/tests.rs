@@ -11,6 +11,7 @@ use crate::story::chart::{ChartOptions, MessageChart};
 use crate::timeline::{Run, StartState};
 use crate::ui::picture::cluster_view::label_layout::{LabelledCluster, find_space, measure_message};
 use crate::ui::picture::cluster_view::message_position::resting_pose;
+use crate::ui::picture::cluster_view::view_model::MessageLabel;
 use crate::ui::picture::cluster_view::{self, ClusterPanelProps};
 use crate::ui::picture::geometry::{LogRowSize, PixelSize};
 use crate::ui::picture::logs::grid_layout::{GridLayout, GridParts};
@@ -342,6 +343,9 @@ fn no_label_or_resting_message_of_the_cluster_covers_another() {
             );
             assert_apart(&areas, bounds, place);
             for packet in &view.packets {
+                if let MessageLabel::Text(text) = &packet.glyph.label {
+                    assert!(text.contains(char::is_alphanumeric), "{place}: a message says only {text}");
+                }
                 let way = view.geometry.message_path(&view.positions, packet.name.from, packet.name.to);
                 let Rect { left, top, right, bottom } =
                     measure_message(&packet.glyph, way, view.geometry.message_scale());

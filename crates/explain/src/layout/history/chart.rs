@@ -189,6 +189,10 @@ fn draw_values(
         };
         match spans.last_mut() {
             Some(last) if last.1 == point.x && last.2 == value => last.1 = end,
+            // A read finds the value that was already there.
+            None if values[n][0] == values[n][1] && order.first() == Some(&input.bars[owners[n]].at) => {
+                spans.push((diagram.bars[owners[n]].from, end, value))
+            }
             _ => spans.push((point.x, end, value)),
         }
     }
