@@ -86,6 +86,36 @@ fn a_request_that_waited_for_the_one_before_has_its_label() {
     assert!(read(&MessageChart::new(&run, run.events(), WIDE)).contains("x = 1 ✓, y = 2, "));
 }
 
+#[test]
+fn a_message_from_before_the_chart_that_has_not_arrived_is_counted() {
+    let run = run_of("propose S1 x=1; hold S1 S3; wait 300ms; put y 2; wait 300ms");
+    let is_counted = |width| {
+        let chart = MessageChart::new(&run, run.events(), ChartOptions { width, ..WIDE });
+        chart.figure.labels().any(|it| it.text == "1 earlier message is still on its way")
+    };
+    assert_eq!([400.0, 3000.0].map(is_counted), [true, false]);
+}
+
+#[test]
+fn an_arrow_that_has_not_arrived_ends_clear_of_the_lanes_and_of_arrivals() {
+    let mut count = 0;
+    for seed in 0..seeds(1000) {
+        let run = play(sample(seed, 1_500_000, Rules::ALL_ON), |_, _| {});
+        let figure = MessageChart::new(&run, run.events(), WIDE).figure;
+        let arrows = figure.parts.iter().filter(|part| part.key.is_some() && !part.paths.is_empty());
+        let tips = Vec::from_iter(arrows.map(|part| {
+            let (x, y) = part.paths[0].1.rsplit('L').next().unwrap().split_once(' ').unwrap();
+            (part.about.ends_with("arrives"), x.parse::<f64>().unwrap(), y.parse::<f64>().unwrap())
+        }));
+        for (_, x, y) in tips.iter().filter(|it| !it.0) {
+            assert!(figure.parts[0].labels.iter().all(|lane| (lane.y - y).abs() > 5.0), "seed {seed}");
+            assert!(tips.iter().all(|it| !it.0 || f64::hypot(it.1 - x, it.2 - y) > 14.0), "seed {seed}");
+            count += 1;
+        }
+    }
+    assert!(count > least(1000), "{count}");
+}
+
 /// Asserts that on each lane, the ends of the arrows come in the order of their events.
 fn assert_lanes_keep_their_order(chart: &MessageChart, run: &Run) {
     let mut ends = BTreeMap::new();

@@ -51,6 +51,10 @@ chart-verb = { $what ->
 }
 chart-leads = leader of term { $term }
 chart-from = from { $ms } ms
+chart-undrawn = { $count ->
+    [one] 1 earlier message is still on its way
+   *[other] { $count } earlier messages are still on their way
+}
 chart-log = { $what ->
     [appends] appends
     [stores] stores

@@ -51,6 +51,7 @@ chart-verb = { $what ->
 }
 chart-leads = 任期 { $term } 的领导者
 chart-from = { $ms } ms 起
+chart-undrawn = { $count } 条更早的消息仍在途中
 chart-log = { $what ->
     [appends] 追加
     [stores] 保存

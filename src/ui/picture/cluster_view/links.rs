@@ -62,7 +62,7 @@ pub fn place_cut_marks(view: &ClusterView, space: &mut LabelSpace) -> Vec<Option
         let (way, own) = find_cut_mark(view, link)?;
         let fractions = (0..12).flat_map(|n| [0.04, -0.04].map(|step| own + step * f64::from(n)));
         let mut spots = fractions.filter(|it| (0.0..1.0).contains(it)).map(|it| Spot::Centre(way.at(it)));
-        let free = space.take(2.0 * CUT_MARK, 2.0 * CUT_MARK, &mut spots).map(centre_of);
+        let free = space.take(2.4 * CUT_MARK, 2.4 * CUT_MARK, &mut spots).map(centre_of);
         // Only its mark shows the direction of a one-way cut.
         free.or((link.cut_ab != link.cut_ba).then(|| way.at(own)))
     };

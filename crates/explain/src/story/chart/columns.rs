@@ -32,12 +32,14 @@ pub(super) struct Columns<'a> {
     pub moments: Vec<(&'a Moment<'a>, usize)>,
     pub flights: Vec<Flight<'a>>,
     pub last: usize,
+    /// How many messages were sent before the chart, and are still on their way.
+    pub undrawn: usize,
 }
 
 impl<'a> Columns<'a> {
     /// `moments` has the newest first.
     pub fn new(moments: &'a [Moment<'a>], arrows: &'a [Arrow<'a>]) -> Columns<'a> {
-        let mut columns = Columns { moments: Vec::new(), flights: Vec::new(), last: 0 };
+        let mut columns = Columns { moments: Vec::new(), flights: Vec::new(), last: 0, undrawn: 0 };
         let mut lanes: Map<DiagramRow, (usize, Phase)> = Map::new();
         // Nothing that follows a pause or a heading is drawn before it.
         let mut floor = 1;
@@ -75,6 +77,8 @@ impl<'a> Columns<'a> {
         }
 
         columns.flights = arrows.iter().filter_map(|arrow| columns.place_arrow(arrow)).collect();
+        columns.undrawn =
+            arrows.iter().filter(|it| it.end.is_none() && columns.find(it.sent).is_none()).count();
         columns
     }
 

@@ -9,8 +9,10 @@ use crate::layout::figure::{FONT_SIZE_MIN, Figure, Label, Part, Rect, Stroke, To
 use crate::raft::RoleName;
 use crate::sim::{EventId, EventKind, ServerSummary};
 
-/// The share of its way that is drawn of a message which has not arrived yet.
-const PART_OF_WAY: f64 = 0.6;
+/// How far before its receiver an arrow ends that has not arrived, and how clear it stays of lanes and other such ends.
+const SHORT_BY: f64 = 20.0;
+const LANE_CLEARANCE: f64 = 7.0;
+const TIP_CLEARANCE: f64 = 11.0;
 /// The length of an arrowhead.
 const HEAD: f64 = 9.0;
 
@@ -31,6 +33,7 @@ pub(super) fn draw(columns: &Columns, servers: &[ServerSummary], spacing: &Spaci
         columns.moments.iter().map(|(moment, column)| spacing.place_labels(moment, *column)).collect();
     let areas: Vec<Rect> = labels.iter().flatten().map(Label::bounds).collect();
 
+    let mut tips = Vec::new();
     // An arrow is read just before what its arrival does, or else after its sending.
     for (n, flight) in columns.flights.iter().enumerate().rev() {
         let arrival = flight.to.and(flight.arrow.end).map(|event| event.id);
@@ -39,7 +42,7 @@ pub(super) fn draw(columns: &Columns, servers: &[ServerSummary], spacing: &Spaci
         add(
             key,
             Subject { event, message: Some(flight.arrow.name), entry: None },
-            draw_arrow(flight, spacing, &areas),
+            draw_arrow(flight, spacing, &areas, &mut tips),
         );
     }
 
@@ -106,9 +109,17 @@ fn draw_lanes(columns: &Columns, servers: &[ServerSummary], spacing: &Spacing) -
     part
 }
 
-/// Names the time of each timer, request or action that begins a column, where there is room.
+/// Counts the earlier messages that are still on their way, and names the time of each
+/// timer, request or action that begins a column, where there is room.
 fn draw_times(columns: &Columns, spacing: &Spacing) -> Part {
-    let mut labels: Vec<Label> = Vec::new();
+    let about = if columns.undrawn > 0 {
+        say!("chart-undrawn", count = columns.undrawn).into()
+    } else {
+        String::new()
+    };
+    let place =
+        |x, text| Label::starting_at(x, spacing.height - MARGIN / 2.0, FONT_SIZE_MIN, Tone::Soft, text);
+    let mut labels = Vec::from_iter((columns.undrawn > 0).then(|| place(0.0, about.clone())));
     let mut last = (0, 0);
     for &(moment, column) in &columns.moments {
         let ms = moment.event.at_us / 1000;
@@ -117,19 +128,13 @@ fn draw_times(columns: &Columns, spacing: &Spacing) -> Part {
             continue;
         }
         let text = say!("chart-from", ms = ms.to_string()).into();
-        let label = Label::starting_at(
-            spacing.edges[column].0,
-            spacing.height - MARGIN / 2.0,
-            FONT_SIZE_MIN,
-            Tone::Soft,
-            text,
-        );
+        let label = place(spacing.edges[column].0, text);
         let free = labels.last().map_or(0.0, |it| it.bounds().right + 3.0 * MARGIN);
         if label.bounds().left >= free && label.bounds().right <= spacing.right {
             labels.push(label);
         }
     }
-    Part { labels, ..Part::default() }
+    Part { about, labels, ..Part::default() }
 }
 
 /// Returns the corners of an arrow. One that is long goes around the labels in its way.
@@ -144,23 +149,39 @@ fn route(flight: &Flight, spacing: &Spacing, labels: &[Rect]) -> Vec<(f64, f64)>
     vec![from, (spacing.edges[flight.from + 1].0, y), (spacing.edges[last - 1].1, y), to]
 }
 
-fn draw_arrow(flight: &Flight, spacing: &Spacing, labels: &[Rect]) -> Part {
+/// Chooses where an arrow ends that has not arrived, and adds that to `tips`. On a lane, it would seem delivered.
+fn place_tip(from: (f64, f64), to: (f64, f64), spacing: &Spacing, tips: &mut Vec<(f64, f64)>) -> (f64, f64) {
+    let length = f64::hypot(to.0 - from.0, to.1 - from.1);
+    let back = |share: f64| (to.0 + (from.0 - to.0) * share, to.1 + (from.1 - to.1) * share);
+    let shares =
+        (0..).map(|step| (SHORT_BY + 3.0 * f64::from(step)) / length).take_while(|share| *share < 1.0);
+    let mut places = shares
+        .map(back)
+        .filter(|at| spacing.lanes.iter().all(|lane| (spacing.y(*lane) - at.1).abs() >= LANE_CLEARANCE));
+    let is_free =
+        |at: &(f64, f64)| tips.iter().all(|tip| f64::hypot(tip.0 - at.0, tip.1 - at.1) >= TIP_CLEARANCE);
+    let tip = places.clone().find(is_free).or_else(|| places.next()).unwrap_or(back(0.5));
+    tips.push(tip);
+    tip
+}
+
+fn draw_arrow(flight: &Flight, spacing: &Spacing, labels: &[Rect], tips: &mut Vec<(f64, f64)>) -> Part {
     let mut corners = route(flight, spacing, labels);
     let [.., from, to] = corners[..] else { return Part::default() };
-    let at = |share: f64| (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);
 
     let (tip, fate, mut paths) = match flight.to.and(flight.arrow.end).map(|event| &event.what) {
-        // A faint line shows whom the message is for.
-        None => {
-            let tip = at(PART_OF_WAY);
-            (tip, "travels", vec![(Stroke::Arrowhead, draw_head(from, tip)), (Stroke::Lane, line(tip, to))])
-        }
         Some(EventKind::Dropped { .. }) => {
-            let tip = at(1.0 - HEAD / f64::hypot(to.0 - from.0, to.1 - from.1).max(HEAD));
+            let tip = place_tip(from, to, spacing, tips);
             (tip, "lost", vec![(Stroke::Cross, format!("M{:.1} {:.1}m-4-4 8 8m0-8-8 8", tip.0, tip.1))])
         }
         Some(_) => (to, "arrives", vec![(Stroke::Arrowhead, draw_head(from, to))]),
+        None => {
+            let tip = place_tip(from, to, spacing, tips);
+            (tip, "travels", vec![(Stroke::Arrowhead, draw_head(from, tip))])
+        }
     };
+    // A faint line shows whom the message is for.
+    paths.extend((tip != to).then(|| (Stroke::Lane, line(tip, to))));
 
     corners.pop();
     corners.push(tip);
