@@ -100,6 +100,7 @@ story-read-confirmed = { $server } answers the read: a majority confirms that it
 story-reads = { $client } reads { $read }
 story-reads-stale = { $client } reads { $read }, which is stale: { $newer } is committed
 story-absent = no value for { $key }
+story-opens-session = { $client } asks { $server } to open a session. It will then send { $command }
 story-gets = { $client } gets { $output } for { $command }
 story-erased = { $client } learns that { $command } failed. Another entry was committed in its place
 story-no-value = { $client } gives up on { $command }

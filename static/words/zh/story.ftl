@@ -47,6 +47,7 @@ story-read-confirmed = { $server } 回答读请求：多数派确认它仍是领
 story-reads = { $client } 读到 { $read }
 story-reads-stale = { $client } 读到 { $read }，这是旧值：{ $newer } 已提交
 story-absent = { $key }没有值
+story-opens-session = { $client } 请求 { $server } 打开会话。之后它将发送 { $command }
 story-gets = { $client } 的 { $command } 得到 { $output }
 story-erased = { $client } 得知 { $command } 失败了。另一个条目在它的位置上被提交
 story-no-value = { $client } 放弃 { $command }

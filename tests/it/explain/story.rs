@@ -245,3 +245,11 @@ fn the_suggested_questions_fit_the_partition() {
     let answer = format!("{:?}", why.answer(&run));
     assert!(answer.contains("is committed at that index") && !answer.contains("Erased"), "{answer}");
 }
+
+#[test]
+fn a_request_that_needs_a_session_is_not_said_to_be_sent() {
+    for wait in ["1ms", "1s"] {
+        let run = run_of(&format!("set sessions on\ntimeout S1\nclient S1 x = 1\nwait {wait}"), 3, 1);
+        assert_told_in_order(&run, &["The client at S1 asks S1 to open a session"]);
+    }
+}

@@ -1,11 +1,33 @@
 //! Words for reads, and for what a client learns in the end (§8).
 
+use super::chart::arrow::read_arrival;
 use crate::explain::{EventSentence, SentenceClaim, format_command, format_kv_output};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::{KvOutput, Op};
 use crate::raft::ReadMode;
-use crate::sim::{ClientReply, Event, EventKind, PacketContent, RequestOutcome};
+use crate::sim::{Action, ClientReply, Event, EventKind, PacketContent, RequestOutcome};
 use crate::timeline::Run;
+
+/// Describes a request for which the client has to open a session first (D6.3). Only its message shows that.
+pub(super) fn describe_opening(event: &Event, run: &Run) -> Option<LocalizedText> {
+    let EventKind::Acted { action: Action::Submit { op, .. }, refused: None } = &event.what else {
+        return None;
+    };
+    let name = *event.sent.first()?;
+    let waiting = run.world().network().packets().map(|packet| (packet.name, &packet.content));
+    let later = run.events().range(run.events().partition_point(|it| it.id <= event.id)..);
+    let (_, content) = waiting.chain(later.filter_map(|it| read_arrival(it))).find(|it| it.0 == name)?;
+    let opens =
+        matches!(content, PacketContent::Request { op: sent @ Op::Register { .. }, .. } if sent != op);
+    opens.then(|| {
+        say!(
+            "story-opens-session",
+            client = name.from,
+            server = name.to,
+            command = format_command(op, ReadMode::Log)
+        )
+    })
+}
 
 /// Describes a server's answer to a read that bypasses the log.
 pub(super) fn describe_read(event: &Event, own: &EventSentence) -> Option<LocalizedText> {

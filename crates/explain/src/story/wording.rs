@@ -85,9 +85,9 @@ fn describe(
     let servers = round.servers();
     let count = servers.len();
     match round.topic {
-        Topic::Event => {
-            describe_role(round.last()).or_else(|| replication_words::describe_snapshot(round, run, scene))
-        }
+        Topic::Event => describe_role(round.last())
+            .or_else(|| client_words::describe_opening(round.last(), run))
+            .or_else(|| replication_words::describe_snapshot(round, run, scene)),
         Topic::Drop => (round.events.len() > 1).then(|| say!("story-drops", count = round.events.len())),
         Topic::Link => describe_links(round, run, scene),
         Topic::Vote { candidate, term, is_pre_vote: true, denied_by: None } => {

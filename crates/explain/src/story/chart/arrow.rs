@@ -21,7 +21,7 @@ impl Arrow<'_> {
 }
 
 /// Returns the message that an event delivers or drops.
-pub(super) fn read_arrival(event: &Event) -> Option<(PacketName, &PacketContent)> {
+pub(in crate::story) fn read_arrival(event: &Event) -> Option<(PacketName, &PacketContent)> {
     match &event.what {
         EventKind::Delivered { message, content } | EventKind::Dropped { message, content, .. } => {
             Some((*message, content))

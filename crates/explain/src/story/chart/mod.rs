@@ -3,7 +3,7 @@
 //!
 //! **The x axis shows causal order, not duration.** Each lane keeps the order of its events, and no arrow crosses a label.
 
-mod arrow;
+pub(super) mod arrow;
 mod columns;
 mod drawing;
 mod highlight;
