@@ -146,6 +146,15 @@ test("on a small phone, a question's last answer is in view", async (t) => {
   assert.ok(answer.y + answer.height <= body.y + body.height);
 });
 
+test("on a small phone, the word for deleted entries covers no later ones", async (t) => {
+  const page = await openStaleRead(t, { size: { width: 360, height: 640 } });
+  await call(page, "act", { propose: { server: "S4", op: put("y", "1") } });
+  for (let n = 0; n < 12; n += 1) await call(page, "act", { propose: { server: "S3", op: put("y", String(n)) } });
+  await call(page, "act", "heal");
+  await call(page, "runFor", 400);
+  await assertPictureIsClear(page, "after the repair");
+});
+
 test("on a small phone, a busy leader's inside gives up its entries before it scrolls", async (t) => {
   const page = await openStaleRead(t, { query: "?seed=11&workload=100&sessions=yes", size: { width: 360, height: 640 } });
   await showView(page, "inside");

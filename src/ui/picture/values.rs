@@ -55,8 +55,10 @@ pub fn join_values(store: &KvStore, keys: &[String], most: f64) -> Option<String
     let join = |shown: usize| {
         say!("log-some-values", values = values[..shown].join(", "), more = count - shown).into()
     };
-    first_fitting((1..=values.len()).rev().map(join), most).or_else(|| match count {
-        1 => Some(shortened(values.first()?, most)),
-        _ => Some(shortened(values.first()?, most - 1.6) + ", …"),
-    })
+    let first = values.first()?;
+    let cut = if count == 1 { shortened(first, most) } else { shortened(first, most - 1.6) + ", …" };
+    // A write that has lost a part of both its key and its value says less than a count.
+    let is_legible = cut.trim_end_matches(", …").matches('…').count() < 2;
+    first_fitting((1..=values.len()).rev().map(join), most)
+        .or_else(|| Some(if is_legible { cut } else { say!("log-count-values", count).into() }))
 }

@@ -146,6 +146,10 @@ log-some-values = { $more ->
     [0] { $values }
    *[other] { $values }, { $more } more
 }
+log-count-values = { $count ->
+    [one] 1 value
+   *[other] { $count } values
+}
 log-snapshot-end = { $form ->
     [whole] snapshot · last index { $index }, last term { $term }
     [named] snapshot to { $index }, term { $term }

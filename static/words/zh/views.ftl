@@ -143,6 +143,7 @@ log-some-values = { $more ->
     [0] { $values }
    *[other] { $values }，另有 { $more } 个
 }
+log-count-values = { $count } 个值
 log-snapshot-end = { $form ->
     [whole] 快照 · 最后索引 { $index }，最后任期 { $term }
     [named] 快照到 { $index }，任期 { $term }

@@ -2,9 +2,11 @@
 
 use super::source::read_inside;
 use super::view_model::{Change, InsideView, Variable};
+use crate::kv::{KvStore, Op};
 use crate::sim::Setup;
 use crate::timeline::Run;
 use crate::ui::picture::tests::perform;
+use crate::ui::picture::values::join_values;
 
 fn play(commands: &str, server: &str) -> InsideView {
     let mut run = Run::new(&Setup::new(3, 1)).unwrap();
@@ -59,6 +61,16 @@ fn a_crash_empties_the_memory_and_a_restart_refills_it_from_the_snapshot() {
 fn a_vote_that_a_crash_would_lose_is_drawn_in_memory() {
     let inside = play("rule voteSurvivesCrash off; timeout S1; wait 60ms", "S2");
     assert!(write(&inside.memory).contains("votedFor S1") && !write(&inside.disk).contains("votedFor"));
+}
+
+#[test]
+fn values_without_room_are_counted() {
+    let mut store = KvStore::default();
+    for key in ["status", "x"] {
+        store.carry_out(&Op::put(key, "active"));
+    }
+    let join = |most| join_values(&store, &["status".into(), "x".into()], most).unwrap();
+    assert_eq!([12.0, 9.0, 7.0].map(join), ["status = active, 1 more", "status=active, …", "2 values"]);
 }
 
 #[test]

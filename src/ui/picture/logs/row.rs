@@ -203,7 +203,9 @@ fn draw_deleted_entry(
 }
 
 /// Draws the word “deleted” after the last deleted entry, if it fits.
-fn draw_deleted_label(LogRowProps { columns, size, .. }: &LogRowProps, last: Index) -> Option<Html> {
+fn draw_deleted_label(LogRowProps { row, columns, size, .. }: &LogRowProps, last: Index) -> Option<Html> {
+    // Between close rows, the word would cover the entries that follow.
+    columns.span(last.0).filter(|_| size.gap() >= NOTE_GAP || last >= row.last)?;
     let words = String::from(say!("log-deleted"));
     let left = columns.end_of(last.0) + 2.0;
     let (top, height) = below_cells(*size);
