@@ -180,9 +180,9 @@ async function tape() {
       window.wavetank.play();
     });
     const frames = [await figures("the whole hour in sight, playing at 1×")];
-    await page.locator('[data-do="timeline"]').click();
+    await page.evaluate(() => window.wavetank.do("timeline"));
     frames.push(await figures("the same without the tape"));
-    await page.locator('[data-do="timeline"]').click();
+    await page.evaluate(() => window.wavetank.do("timeline"));
     await page.evaluate(() => window.wavetank.pause());
     await page.locator('[data-do="zoom-whole"]').click();
     for (const zoom of [1, 16, 256]) {

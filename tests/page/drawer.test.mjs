@@ -7,7 +7,7 @@ import { SIZES, call, controls, harness, pauseAt, playUntil, showPanel, showRule
 const { open } = harness();
 
 /** The most controls that may be in view outside the open drawer. The second side of a partition adds one. */
-const CONTROLS_MAX = 23;
+const CONTROLS_MAX = 22;
 
 const control = (page, name) => page.locator(`[data-do=${name}]`);
 const texts = (page, selector) => page.locator(selector).allInnerTexts();
@@ -123,6 +123,7 @@ test("the time bar unfolds into the timeline without the tools, and stays as it 
   const page = await openElected(t);
   const shown = () => Promise.all([".time-bar", ".tape", ".figure", ".tab-list"].map((it) => page.locator(it).isVisible()));
   assert.deepEqual(await shown(), [true, false, false, false]);
+  await page.locator(".clock").click();
   await control(page, "timeline").click();
   assert.deepEqual(await shown(), [false, true, false, false]);
   await call(page, "do", "diagram");

@@ -12,7 +12,7 @@ const { open, reuse } = withReuse(harness());
 const LAPTOP = { width: 1280, height: 720 };
 const SCREENS = [SIZES.wide, LAPTOP, SIZES.phone];
 /** The first screen may never have more. */
-const CONTROLS_MAX = 21;
+const CONTROLS_MAX = 20;
 
 const explore = (t, options) => reuse(t, { tools: false, ...options });
 const openExplore = (t, options) => open(t, { tools: false, ...options });

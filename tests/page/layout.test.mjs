@@ -243,7 +243,7 @@ test("no server flashes more than three times a second, at any speed", async (t)
 test("nothing moves when a leader is elected, a value is committed, time stops or another run can be gone back to", async (t) => {
   const page = await open(t, { query: "?seed=7", size: { width: 1280, height: 720 }, playing: true });
   const places = () =>
-    page.evaluate(() => [".stage-panel", ".caption", ".logs", ".hands", ".time-view", "[data-do=timeline]", ".rail"].map((selector) => {
+    page.evaluate(() => [".stage-panel", ".caption", ".logs", ".hands", ".time-view", "[data-do=reset]", ".rail"].map((selector) => {
       const { left, top, width, height } = document.querySelector(selector).getBoundingClientRect();
       return [selector, ...[left, top, width, height].map(Math.round)].join(" ");
     }));

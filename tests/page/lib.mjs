@@ -186,7 +186,7 @@ async function loadStepped(page, url, { tools = true, playing = false, frameMs =
 /** Opens the drawer and the timeline without moving the focus or the pointer. Only Explore has them. */
 async function openTools(page) {
   const opens = () => {
-    const closed = ["tools", "timeline"].filter((name) => document.querySelector(`#app:has([data-do=explore][aria-current]) :not(.is-unfolded) > [data-do=${name}][aria-pressed=false]`));
+    const closed = ["tools", "timeline"].filter((name) => document.querySelector(`#app:has([data-do=explore][aria-current]) [data-do=${name}][aria-pressed=false]`));
     for (const name of closed) window.wavetank.do(name);
     return closed.length > 0;
   };

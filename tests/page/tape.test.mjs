@@ -265,11 +265,13 @@ test("on a phone the tape stands in its place, a finger moves it, and nothing is
 
 test("a hidden tape stays hidden and comes back, and another theme paints it anew", async (t) => {
   const page = await ran(t, 500, { theme: "dark" });
+  await page.locator(".clock").click();
   await does(page, "timeline").click();
   assert.equal(await tape(page).count(), 0);
   await page.reload();
   await started(page);
   assert.equal(await tape(page).count(), 0);
+  await page.locator(".clock").click();
   await does(page, "timeline").click();
   assert.equal(await tape(page).count(), 1);
   assert.ok(await page.locator(".tape-canvas").evaluate((canvas) => canvas.width > 300));

@@ -60,7 +60,7 @@ test("on a phone, a mixed cluster runs and is partitioned", async (t) => {
   await watchItRun(page, "mixed");
   assert.match(await control(page, "our-servers").textContent(), /S1 and S2/);
   await elected(page, 1);
-  assert.ok((await controls(page)).length <= 21, String(await controls(page)));
+  assert.ok((await controls(page)).length <= 20, String(await controls(page)));
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
   assert.ok(await page.locator(".top nav").evaluate((nav) => nav.scrollWidth <= nav.clientWidth), "the header fits");
   const { id, term } = (await servers(page)).find((it) => it.role === "leader");

@@ -485,8 +485,8 @@ page-live-no-leader = { $index ->
 }
 
 page-controls = Controls
-page-speed = Speed
-page-speed-hint = Simulated time since the start. Choose the speed
+page-speed = Speed and timeline
+page-speed-hint = Simulated time since the start. Choose the speed, or open the timeline
 page-speed-value = { $real ->
     [yes] real time
    *[no] { $speed } ×

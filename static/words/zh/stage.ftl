@@ -426,8 +426,8 @@ page-live-news = { $news }。{ $text }
 page-live-no-leader = 没有领导者。已提交到索引 { $index }。
 
 page-controls = 控制
-page-speed = 速度
-page-speed-hint = 从开始算起的模拟时间。选择速度
+page-speed = 速度和时间轴
+page-speed-hint = 从开始算起的模拟时间。选择速度，或打开时间轴
 page-speed-value = { $real ->
     [yes] 实时
    *[no] { $speed } ×

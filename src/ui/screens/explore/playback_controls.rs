@@ -12,7 +12,7 @@ use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The element id of the menu of speeds.
+/// The element id of the menu with the speeds and the timeline.
 const SPEED_MENU: &str = "speed-menu";
 /// The constant speeds in that menu, in virtual seconds per real second.
 const SPEEDS: [f64; 7] = [0.001, 0.01, 1.0 / 30.0, 0.1, 1.0 / 3.0, 1.0, 10.0];
@@ -36,8 +36,11 @@ pub fn PlaybackControls() -> Html {
             <button type="button" class="button clock" popovertarget={SPEED_MENU} title={say!("page-speed-hint").to_string()}>
                 <VirtualTimeDisplay exact={is_unfolded} />{ " " }<span class="speed-text">{ label }</span>
             </button>
-            <Menu id={SPEED_MENU} label={say!("page-speed").to_string()}>{ for choices.map(|choice| draw_speed_choice(&run_store, choice, speed)) }</Menu>
-            { commands::draw_named("timeline") }{ commands::draw_named("reset") }
+            <Menu id={SPEED_MENU} label={say!("page-speed").to_string()}>
+                { choices.map(|choice| draw_speed_choice(&run_store, choice, speed)).collect::<Html>() }
+                <hr />{ commands::draw_named("timeline") }
+            </Menu>
+            { commands::draw_named("reset") }
         </section>
     }
 }
