@@ -492,7 +492,7 @@ fn raft_glyph(body: &MessageBody, term: Term, width: f64) -> MessageGlyph {
             reply(*granted, "yes")
         }
         MessageBody::AppendEntries { prev_index, entries, .. } => match entries.split_first() {
-            Some((first, more)) => entry_glyph(first, prev_index.next(), !more.is_empty(), width),
+            Some((first, more)) => entry_glyph(first, prev_index.next(), more.len() as u64, width),
             None => heartbeat(Some(term)),
         },
         MessageBody::AppendEntriesReply { outcome: AppendOutcome::Success, count: 0, .. } => heartbeat(None),
@@ -511,13 +511,15 @@ fn raft_glyph(body: &MessageBody, term: Term, width: f64) -> MessageGlyph {
 
 /// Returns the glyph of an AppendEntries, which looks like the cell of its first entry. An ellipsis shows
 /// that there are `more`. Where the command would be unreadable, its index stands for it.
-fn entry_glyph(entry: &Entry, index: Index, more: bool, width: f64) -> MessageGlyph {
+fn entry_glyph(entry: &Entry, index: Index, more: u64, width: f64) -> MessageGlyph {
     let command = labels::command_text(&entry.payload);
     let command = if command.is_empty() { entry.term.to_string() } else { command };
-    let tail = if more { ", …" } else { "" };
+    let tail = if more > 0 { ", …" } else { "" };
     let text = match fit_command(&command, width - text_width::width(tail)) {
         Some(text) => text + tail,
-        None => format!("#{index}{}", if more { "…" } else { "" }),
+        None if more > 0 => text_width::first_fitting([format!("#{index}–{}", index.0 + more)], width)
+            .unwrap_or_else(|| format!("#{index}…")),
+        None => format!("#{index}"),
     };
     MessageGlyph {
         shape: MessageShape::Entry,
