@@ -60,8 +60,8 @@ const TABLE: &[(&str, &[&str])] = &[
     ("run ! --until 0.5us", &["whole microseconds"]),
     ("run ! --until 7200.000001s", &["at most 2 h (7200000000 us)"]),
     ("run ! --until 7200.00000000000000000000001s", &["at most 2 h"]),
-    ("run ! --until .5s", &["not a time"]),
-    ("run ! --until 5.s", &["not a time"]),
+    ("run ! --until .s", &["not a time"]),
+    ("run ! --until 5..s", &["not a time"]),
     ("run ! --until=-5s", &["not a unit of time"]),
     ("run ! --until 3h", &["at most 2 h"]),
     ("run ! --until 99999999999999999999999999999999999999999999999s", &["at most 2 h"]),
@@ -77,7 +77,6 @@ const TABLE: &[(&str, &[&str])] = &[
     ("export @truncated.json --to shiviz", &["This Wavetank run is incomplete"]),
     ("export @missing.json --to history", &["can't be read"]),
     // Fuzzing.
-    ("fuzz", &["--seeds <A..B>"]),
     ("fuzz --seeds 5", &["two numbers such as 0..1000"]),
     ("fuzz --seeds 9..3", &["9..3 is empty", "second number has to be larger"]),
     ("fuzz --seeds 7..7", &["7..7 is empty"]),

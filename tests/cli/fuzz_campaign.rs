@@ -111,7 +111,7 @@ fn a_find_is_one_small_run_that_opens_and_fails_as_the_long_one_does() {
         );
     }
     // Without `--json`, the findings are a table.
-    let out = wavetank(&["merge", folder.to_str().unwrap(), "--replays", "1"]).out;
+    let out = wavetank(&["merge", folder.to_str().unwrap(), "--replays", "1", "--counts"]).out;
     for expected in
         ["1 shard (wavetank ", ": 60 runs, ", "violated", "crashes", "oneVotePerTerm", ".wavetank.json"]
     {

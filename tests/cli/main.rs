@@ -314,7 +314,7 @@ fn judgements_are_printed_as_json_with_the_orders() {
 
 #[test]
 fn fuzzing_finds_nothing_in_raft_and_shows_that_it_was_not_idle() {
-    let out = expect_exit(&["fuzz", "--seeds", "0..6", "--plan", "all", "--length", "10s"], 0);
+    let out = expect_exit(&["fuzz", "--seeds", "0..6", "--plan", "all", "--length", "10s", "--counts"], 0);
     // Each run has 10 s of faults, and 20 s to recover.
     assert!(out.contains("\nSeeds 0..6 (") && out.contains(": 6 runs, 3 simulated minutes.\n"), "{out}");
     for counted in ["crashes", "partitions", "messages lost", "terms with a leader", "entries committed"] {
@@ -322,7 +322,7 @@ fn fuzzing_finds_nothing_in_raft_and_shows_that_it_was_not_idle() {
             out.lines().find(|line| line.ends_with(counted)).unwrap_or_else(|| panic!("{counted}: {out}"));
         assert!(line.trim().split(' ').next().unwrap().parse::<u64>().unwrap() > 0, "{line}");
     }
-    assert!(out.starts_with("All properties held.\n"), "{out}");
+    assert!(out.ends_with("All properties held.\n"), "{out}");
 }
 
 #[test]
@@ -341,7 +341,7 @@ fn what_fuzzing_finds_comes_back_by_its_seed_and_by_its_recording() {
         .lines()
         .find_map(|line| line.strip_prefix("To repeat it: wavetank "))
         .expect("how to do it again");
-    let findings = |out: &str| out[..out.find("\nSeeds ").unwrap()].to_string();
+    let findings = |out: &str| out.split_once("\n\n").unwrap().1.to_string();
     assert_eq!(findings(&expect_exit(&again.split(' ').collect::<Vec<_>>(), 1)), findings(&out));
     let run = expect_exit(&["run", found.to_str().unwrap()], 1);
     let falls = |text: &str| text.lines().find(|line| line.contains(" was violated at ")).map(str::to_string);

@@ -25,7 +25,7 @@ fn every_value_is_the_same_on_any_number_of_threads() {
             fs::write(&path, &out).unwrap();
         }
         assert_eq!((code, out), (0, fs::read_to_string(&path).unwrap()));
-        assert!(err.contains("40 of 40 trials settled on no leader"), "{err}");
+        assert!(err.contains("40 of 40 trials elected no leader"), "{err}");
     }
 }
 

@@ -55,7 +55,7 @@ fn a_seed_is_printed_beside_the_version_in_which_it_names_its_fault_run() {
     let fuzz_args =
         ["fuzz", "--seeds", "3..20", "--length", "5s", "--off", "commitAfterQuorum", "--servers", "3"];
     let out = expect_exit(&fuzz_args, 1);
-    assert!(out.contains(&format!("\nSeeds 3..20 (wavetank {version}, semantics {SEMANTICS}): ")), "{out}");
+    assert!(out.starts_with(&format!("Seeds 3..20 (wavetank {version}): ")), "{out}");
     assert!(out.lines().any(|line| line.starts_with("Seed ") && line.contains(version)), "{out}");
     assert!(out.contains("--out FILE keeps the run itself"), "{out}");
     let line = expect_exit(&[&fuzz_args[..], &["--json"]].concat(), 1);

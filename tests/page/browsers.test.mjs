@@ -118,7 +118,7 @@ function defineJourney(engine) {
   step("an experiment gives its result", async () => {
     await load("?measure=figure-16&limit=1000&vary=election=150-150,150-300&trials=40");
     await shown(".plot-panel[data-complete=true]");
-    assert.match(await page.evaluate(() => document.querySelector(".plot-summary").textContent), /40 of 40 trials settled on no leader/);
+    assert.match(await page.evaluate(() => document.querySelector(".plot-summary").textContent), /40 of 40 trials elected no leader/);
   });
 
   async function assertPasses(language, starterText) {

@@ -35,7 +35,7 @@ test("the page measures what the command line does, and saves it", async (t) => 
   const svg = await save(page, "plot-svg");
   const read = (text) => new DOMParser().parseFromString(text, "image/svg+xml").querySelector("parsererror, .plot-label").textContent;
   assert.equal(await page.evaluate(read, svg), "150–150 ms");
-  assert.match(await page.locator(".plot-summary").textContent(), /40 of 40 trials settled on no leader/);
+  assert.match(await page.locator(".plot-summary").textContent(), /40 of 40 trials elected no leader/);
   assert.match(await point(page), /^150–300 ms, the worst trial/);
   await accessibleInBothThemes(page, "#main");
 });

@@ -24,6 +24,8 @@
 mod compat;
 mod fuzz;
 pub mod measure;
+#[doc(hidden)]
+pub mod rule_needs;
 mod search;
 pub mod sheet;
 

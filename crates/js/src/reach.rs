@@ -1,6 +1,7 @@
 //! Tells JavaScript programs whether Raft can reach a given cluster state: with a run that leads there, or
 //! the reasons why none can.
 
+use crate::explore::rule_needs::add_unsearched;
 use crate::explore::{
     self, SearchBoundKind, SearchBounds, SearchConfig, SearchResult, SearchStep, SearchStepGranularity,
     SearchStopReason, suggest_bounds,
@@ -184,14 +185,15 @@ fn not_found(within: &SearchConfig, found: &SearchResult) -> LocalizedText {
     let fields = format_suggested_limits(within, found);
     let advised = fields.is_some();
     let bounds = fields.unwrap_or_default();
-    match found.ended {
+    let ending = match found.ended {
         SearchStopReason::Exhausted => say!("goal-no-run-within", states, advised, bounds),
         SearchStopReason::Steps => say!("goal-no-run-of-steps", depth, states),
         SearchStopReason::Memory => {
             say!("goal-no-run-in-memory", depth, states, mib = within.bytes_max >> 20, advised, bounds)
         }
         _ => say!("goal-no-run-of-states", depth, states, advised, bounds),
-    }
+    };
+    add_unsearched(ending, within.rules)
 }
 
 /// Formats the suggested bounds as fields of `limits`. Returns `None` if there is no suggestion.

@@ -188,7 +188,10 @@ impl std::str::FromStr for Rule {
 
     fn from_str(name: &str) -> Result<Rule, String> {
         Rule::ALL.iter().copied().find(|rule| rule.name().eq_ignore_ascii_case(name)).ok_or_else(|| {
-            let near = nearest(name, Rule::ALL.iter().map(|rule| rule.name()));
+            let names = Rule::ALL.iter().map(|rule| rule.name());
+            let begins_so =
+                |known: &&str| known.get(..name.len().max(1)).is_some_and(|it| it.eq_ignore_ascii_case(name));
+            let near = names.clone().find(begins_so).or_else(|| nearest(name, names));
             let hint = near.map_or(String::new(), |near| format!("; did you mean ‘{near}’?"));
             format!("there is no rule ‘{name}’{hint}")
         })

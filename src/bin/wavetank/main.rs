@@ -5,6 +5,7 @@ mod campaign;
 mod commands;
 mod exit;
 mod formatting;
+mod fuzz_text;
 mod help;
 mod input_file;
 mod interrupt;
@@ -104,6 +105,7 @@ fn run_command_line() -> CliResult {
     let words: Vec<_> = std::env::args_os().skip(1).collect();
     if let [first, topic] = &words[..]
         && first == "help"
+        && CliArgs::command().find_subcommand(topic).is_none()
         && let Some(page) = help::topic_pages::render_topic(&topic.to_string_lossy())
     {
         return help::topic_pages::print_paged(&page).map(|()| CliOutcome::Success);

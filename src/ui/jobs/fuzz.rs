@@ -3,6 +3,7 @@
 use super::job_update::{FuzzJobFinding, FuzzJobProgress, JobUpdate};
 use crate::explore::{FuzzConfig, FuzzExampleRun, FuzzFeatureSet, fuzz_seeds};
 use crate::i18n::say;
+use crate::raft::Rules;
 use crate::timeline::{Recording, Run};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -29,6 +30,7 @@ pub(super) fn run_fuzzer(request: &FuzzRequest, report: &dyn Fn(JobUpdate)) -> R
     }
 
     let from = run.world().events();
+    let mut totals = FuzzJobProgress { untested: run.world().rules(), ..FuzzJobProgress::default() };
     let config = FuzzConfig {
         plan: request.plan,
         until_us: request.seconds * 1_000_000,
@@ -36,7 +38,6 @@ pub(super) fn run_fuzzer(request: &FuzzRequest, report: &dyn Fn(JobUpdate)) -> R
         ..FuzzConfig::new(0..0)
     };
 
-    let mut totals = FuzzJobProgress::default();
     // Run one seed at a time, to report progress after each and stop at the first violation.
     for seed in 0..request.runs {
         let outcome =
@@ -44,6 +45,9 @@ pub(super) fn run_fuzzer(request: &FuzzRequest, report: &dyn Fn(JobUpdate)) -> R
         totals = FuzzJobProgress {
             runs: totals.runs + 1,
             seconds: totals.seconds + outcome.simulated_us / 1_000_000,
+            untested: Rules::without(&Vec::from_iter(
+                totals.untested.off().filter(|rule| outcome.counts.of(rule.name()) == 0),
+            )),
         };
         if let Some(FuzzExampleRun { violation: Some(violation), recording, .. }) = outcome.first {
             let property = violation.property;

@@ -321,7 +321,7 @@ fn explain_not_found(search: &SearchConfig, found: &explore::SearchResult) -> St
     let bounds: Vec<LocalizedText> =
         explore::suggest_bounds(search, found).into_iter().map(|(bound, _)| bound_label(bound)).collect();
 
-    match (found.ended, bounds.is_empty()) {
+    let ending = match (found.ended, bounds.is_empty()) {
         (SearchStopReason::Found | SearchStopReason::Exhausted, true) => say!("run-search-no", states),
         (SearchStopReason::Found | SearchStopReason::Exhausted, false) => {
             say!("run-search-no-within", states, bounds = all(bounds))
@@ -334,8 +334,8 @@ fn explain_not_found(search: &SearchConfig, found: &explore::SearchResult) -> St
         (SearchStopReason::States | SearchStopReason::Memory, false) => {
             say!("run-search-memory-or", steps, states, bounds = all(bounds))
         }
-    }
-    .into()
+    };
+    explore::rule_needs::add_unsearched(ending, search.rules).into()
 }
 
 /// Returns a bound's label in the search form.

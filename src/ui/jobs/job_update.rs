@@ -149,6 +149,8 @@ pub struct FuzzJobProgress {
     pub runs: u64,
     /// The total length of the runs, in simulated seconds.
     pub seconds: u64,
+    /// The rules that are off, but that no run has broken yet.
+    pub untested: crate::raft::Rules,
 }
 
 /// A run in which a property is violated.

@@ -171,7 +171,7 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
 /// Draws the field that edits the latency of one direction of a link.
 fn latency_field(run_store: &RunStore, from: ServerId, to: ServerId, link: NetworkLinkOptions) -> Html {
     let run_store = run_store.clone();
-    let onchange = move |event: Event| match range(value_of(&event).trim().trim_end_matches("ms")) {
+    let onchange = move |event: Event| match range(&value_of(&event)) {
         Ok(latency) => commands::dispatch_action(
             &run_store,
             Action::SetLink { from: Some(from), to: Some(to), link: NetworkLinkOptions { latency, ..link } },

@@ -2,6 +2,7 @@
 //! violations.
 
 use crate::explore::FuzzFeatureSet;
+use crate::explore::rule_needs::describe_unmet;
 use crate::i18n::say;
 use crate::timeline::Caption;
 use crate::ui::browser::hooks::clone;
@@ -70,7 +71,9 @@ pub fn describe_outcome(task: &BackgroundJobStatus) -> Option<String> {
             say!("panel-hunt-found", property, run = sums.runs, what).into()
         }
         JobUpdate::Hunted(sums, None) => {
-            say!("panel-hunt-none", runs = sums.runs, minutes = sums.seconds / 60).into()
+            let verdict = say!("panel-hunt-none", runs = sums.runs, minutes = sums.seconds / 60);
+            let untested = sums.untested.off().map(describe_unmet);
+            untested.fold(verdict, |first, second| say!("measure-sentences", first, second)).into()
         }
         JobUpdate::Failed(sentence) | JobUpdate::WorkerFailed(sentence) => sentence.clone(),
         _ => return None,

@@ -3,8 +3,8 @@
 ## The plot
 
 measure-title = { $metric ->
-    [failover] Time without a leader after a crash
-    [election] Time to elect a leader
+    [failover] Time from a crash until all agree on a leader
+    [election] Time until all agree on a leader
     [commit] Time from a write to its answer
    *[availability] Share of writes answered within { $within }
 }
@@ -118,7 +118,7 @@ measure-progress = { $done } of { $all } trials
 measure-sentences = { $first } { $second }
 measure-at-slider = With { $setting }: { $text }
 measure-metric = { $name ->
-    [failover] time to elect a leader
+    [failover] time to agree on a leader
     [commit] write time
    *[availability] availability
 }
@@ -147,6 +147,12 @@ measure-same = { $quantity } is about the same with { $settings }: { $range }.
 measure-undecided = { $quantity } is { $range } with { $settings }. With this number of trials, the gap could be chance.
 measure-unfair = { $quantity } is { $range } with { $settings }. Some were spared faults, so they can't be ranked.
 measure-range = { $least } to { $most }
+measure-best-range = { $quantity } is best with the { $parameter } { $ranges }.
+measure-best-span = { $is_one ->
+    [yes] at { $least }
+   *[no] from { $least } to { $most }
+}
+measure-best-for = { $value } ({ $setting })
 
 ## What else decided a result
 
@@ -156,9 +162,27 @@ measure-caveat-others = { $count ->
    *[other] { $count } more settings are affected.
 }
 measure-time-limit = { $count } of { $trials } trials { $metric ->
-    [failover] settled on no leader
+    [failover] elected no leader
    *[commit] got no answer
 } before the limit of { $limit }.
+measure-partial-leader = In { $count } of { $trials } trials, a leader was elected, but not all running servers agreed on it before the limit of { $limit }.
+measure-advise-links = A server can't hear a leader over a link that loses everything.
+measure-advise-failover = The experiment “failover” shows its elections.
+measure-given-leader = The first leader was given. Without it, none of { $count } trials elected one within { $limit }.
+measure-local-majority = The leader's site has a majority, so a write need not wait for another site.
+measure-advise-leader = “leader” puts the leader in another site.
+measure-model = The preset { $name } is only a model. In the real system, { $system ->
+    [etcd] a slow disk on the leader can delay its heartbeats and cause elections, and a paused server does not time out
+    [hashicorp] a follower checks for silence only periodically, so a failover takes longer. A leader keeps sending heartbeats while its disk stalls, and steps down after 500 ms without a majority
+    [raft-rs] the program chooses the length of a tick, which is 100 ms here
+    [ovsdb] a server that has voted for another candidate says so, instead of staying silent
+    [nats] the vote of a server with an empty log counts only if all servers vote, whatever the candidate's log
+    [libraft] a single voter leads without an election, and since version 0.17 new leaders append a no-op
+    [pysyncobj] a leader steps down after 30 s without a majority, and a follower deletes everything after prevLogIndex
+    [openraft] a term can have several leaders, and a follower is sent one message at a time
+   *[little_raft] a server forgets its term and vote in a crash
+}.
+measure-product = The preset { $name } has the defaults of hashicorp/raft. The product's own timings may differ.
 measure-event-limit = The simulator stopped { $count } of { $trials } trials at its limit of { $most } events.
 measure-gave-up = The client gave up in { $count } of { $trials } trials.
 measure-always-late = No write met the deadline of { $within }.
@@ -233,6 +257,8 @@ measure-back = Back to the plot
 ## Errors
 
 measure-no-experiment = There is no experiment “{ $name }”. The experiments are { $metrics }, and the presets are { $presets }.
+measure-is-preset = “{ $name }” sets a cluster's options. Name an experiment such as failover, and add preset={ $name }.
+measure-is-experiment = that is an experiment, whose name comes first, in place of failover, commit or availability
 measure-too-long = An experiment can have at most { $most } characters.
 measure-misspelled = There is no parameter “{ $name }”. Did you mean “{ $near }”?
 measure-unknown = There is no parameter “{ $name }”. Besides a run's options, such as latency and preVote, there are { $known }.
@@ -255,7 +281,7 @@ measure-needs-rules = Experiments run with all of Raft's rules. Turn them on fir
 measure-no-effect = “{ $name }” has no effect on { $metric }. Leave it out.
 measure-twice = “{ $name }” is given twice. Leave one out.
 measure-wrong-value = { $name } cannot be “{ $value }”: { $why }.
-measure-enter-span = enter 1 to { $most } milliseconds
+measure-enter-span = enter a time from 1 ms to { $minutes } minutes
 measure-sentence = This cannot be measured: { $why }.
 measure-trials = trials cannot be “{ $value }”: use 1 to { $most }.
 measure-vary-usage = Name a parameter and its values, as in vary=election=150-155,150-300.

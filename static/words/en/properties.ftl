@@ -265,6 +265,21 @@ goal-no-run-within = { $advised ->
        *[other] all { $states } states
     } explored).
 }
+rule-need = { $what ->
+    [timers] running timers
+    [sending] a leader that sends while it writes
+    [torn] torn writes
+    [disks] lost disks
+    [transfers] leadership transfers
+    [members] membership changes
+    [snapshots] snapshots
+   *[reads] reads that bypass the log
+}
+rule-need-option = the option { $option }
+rule-not-searched = The rule { $rule } was not tested. It needs { $need }, which a search lacks.
+rule-not-fuzzed = The rule { $rule } was not tested. It needs { $need }, which these runs lack.
+rule-not-met = The rule { $rule } was not tested. No run came to a decision that it would have changed.
+rule-needs = It needs { $need }.
 goal-no-run-of-steps = Within the search's bounds, no run of up to { $depth } { $depth ->
     [one] step
    *[other] steps

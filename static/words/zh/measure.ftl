@@ -3,8 +3,8 @@
 ## The plot
 
 measure-title = { $metric ->
-    [failover] 从领导者崩溃到选出新领导者的时间
-    [election] 选出领导者所需的时间
+    [failover] 从崩溃到所有服务器认可新领导者的时间
+    [election] 所有服务器认可领导者所需的时间
     [commit] 从写入到收到答复的时间
    *[availability] 在 { $within } 内得到答复的写入比例
 }
@@ -121,7 +121,7 @@ measure-progress = 已试验 { $done } 次，共 { $all } 次
 measure-sentences = { $first }{ $second }
 measure-at-slider = { $setting }：{ $text }
 measure-metric = { $name ->
-    [failover] 选出领导者所需时间
+    [failover] 就领导者达成一致所需时间
     [commit] 写入时间
    *[availability] 可用性
 }
@@ -150,6 +150,12 @@ measure-same = { $settings } 时，{ $quantity }大致相同：{ $range }。
 measure-undecided = { $settings } 时，{ $quantity }为 { $range }。以这样的试验次数，差距可能出于偶然。
 measure-unfair = { $settings } 时，{ $quantity }为 { $range }。有的设置少经历了故障，因此无法排名。
 measure-range = { $least } 到 { $most }
+measure-best-range = { $parameter }为 { $ranges } 时，{ $quantity }最好。
+measure-best-span = { $is_one ->
+    [yes] { $least }
+   *[no] { $least } 到 { $most }
+}
+measure-best-for = { $value }（{ $setting }）
 
 ## What else decided a result
 
@@ -159,9 +165,27 @@ measure-caveat-others = { $count ->
    *[other] 另有 { $count } 种设置也受影响。
 }
 measure-time-limit = { $trials } 次试验中有 { $count } 次在 { $limit } 的上限之前{ $metric ->
-    [failover] 没有确立领导者
+    [failover] 没有选出领导者
    *[commit] 没有得到答复
 }。
+measure-partial-leader = { $trials } 次试验中有 { $count } 次选出了领导者，但在 { $limit } 的上限之前，并非所有运行中的服务器都认可它。
+measure-advise-links = 链路丢失所有消息时，服务器听不到另一端的领导者。
+measure-advise-failover = 实验“failover”可以显示它的选举。
+measure-given-leader = 第一个领导者是预先给定的。没有它时，{ $count } 次试验都未能在 { $limit } 内选出领导者。
+measure-local-majority = 领导者所在的站点已有多数派，因此写入无需等待其他站点。
+measure-advise-leader = 用“leader”可把领导者放到其他站点。
+measure-model = 预设 { $name } 只是一个模型。在真实系统中，{ $system ->
+    [etcd] 领导者的磁盘过慢会推迟心跳并引发选举，而被暂停的服务器不会超时
+    [hashicorp] 跟随者只是定期检查是否失联，因此故障转移更慢。领导者在磁盘停滞时仍发送心跳，并在失去多数派 500 ms 后退位
+    [raft-rs] tick 的长度由程序决定，这里取 100 ms
+    [ovsdb] 已投票给其他候选人的服务器会明确回复，而不是保持沉默
+    [nats] 无论候选人的日志如何，日志为空的服务器的选票只有在所有服务器都投票时才算数
+    [libraft] 唯一的投票成员无需选举即可成为领导者，并且从 0.17 版起新领导者会追加空操作
+    [pysyncobj] 领导者在失去多数派 30 s 后退位，跟随者会删除 prevLogIndex 之后的所有条目
+    [openraft] 一个任期可以有多个领导者，并且每次只向跟随者发送一条消息
+   *[little_raft] 服务器崩溃时会忘记任期和投票
+}。
+measure-product = 预设 { $name } 使用 hashicorp/raft 的默认值。该产品自己的时间设置可能不同。
 measure-event-limit = { $trials } 次试验中有 { $count } 次因达到 { $most } 个事件的上限而被模拟器停止。
 measure-gave-up = { $trials } 次试验中有 { $count } 次客户端放弃了。
 measure-always-late = 没有写入能在 { $within } 的期限内完成。
@@ -236,6 +260,8 @@ measure-back = 返回图表
 ## Errors
 
 measure-no-experiment = 没有名为“{ $name }”的实验。实验有 { $metrics }，预设有 { $presets }。
+measure-is-preset = “{ $name }”设置的是集群的选项。请先写出实验（例如 failover），再加上 preset={ $name }。
+measure-is-experiment = 这是一个实验，它的名称应写在最前面，代替 failover、commit 或 availability
 measure-too-long = 一个实验最多 { $most } 个字符。
 measure-misspelled = 没有参数“{ $name }”。你是指“{ $near }”吗？
 measure-unknown = 没有参数“{ $name }”。除了 latency、preVote 等运行选项，还有 { $known }。
@@ -258,7 +284,7 @@ measure-needs-rules = 实验在 Raft 的全部规则下运行。请先打开所�
 measure-no-effect = “{ $name }”对 { $metric } 没有影响，请去掉它。
 measure-twice = “{ $name }”出现了两次，请去掉一个。
 measure-wrong-value = { $name } 不能是“{ $value }”：{ $why }。
-measure-enter-span = 请输入 1 到 { $most } 毫秒
+measure-enter-span = 请输入 1 ms 到 { $minutes } 分钟的时间
 measure-sentence = 无法测量：{ $why }。
 measure-trials = trials 不能是“{ $value }”：请使用 1 到 { $most }。
 measure-vary-usage = 请写出参数及其取值，例如 vary=election=150-155,150-300。

@@ -245,6 +245,21 @@ goal-no-run-within = { $advised ->
     [yes] 没有已知的不变式排除此状态，但在搜索的限制内没有运行能到达它（已搜索全部 { $states } 个状态）。有些步骤被限制排除；要继续搜索，请传入 { $bounds }。
    *[no] 没有已知的不变式排除此状态，但在搜索的限制内没有运行能到达它（已搜索全部 { $states } 个状态）。
 }
+rule-need = { $what ->
+    [timers] 运行中的计时器
+    [sending] 边写磁盘边发送的领导者
+    [torn] 不完整的写入
+    [disks] 磁盘丢失
+    [transfers] 领导权转移
+    [members] 成员变更
+    [snapshots] 快照
+   *[reads] 绕过日志的读取
+}
+rule-need-option = 选项 { $option }
+rule-not-searched = 规则 { $rule } 没有得到检验。它需要{ $need }，而搜索中没有。
+rule-not-fuzzed = 规则 { $rule } 没有得到检验。它需要{ $need }，而这些运行中没有。
+rule-not-met = 规则 { $rule } 没有得到检验。没有哪次运行遇到它会改变的决定。
+rule-needs = 它需要{ $need }。
 goal-no-run-of-steps = 在搜索的限制内，不超过 { $depth } 步的运行都无法到达此状态（已搜索 { $states } 个状态）。
 goal-no-run-in-memory = { $advised ->
     [yes] 在搜索的限制内，不超过 { $depth } 步的运行都无法到达此状态。随后内存耗尽（{ $mib } MiB，已搜索 { $states } 个状态）。可能存在更长的运行。限制越严，状态越少；请传入 { $bounds }。

@@ -268,7 +268,7 @@ fn what_makes_no_sense_is_refused_with_its_cause() {
         ("failover at=3", 2, "no slider"),
         ("availability duration=5000", 1, "longer than “every”"),
         ("availability fault=ring servers=3", 1, "at least 4 servers"),
-        ("availability within=0", 2, "enter 1 to 600,000 milliseconds"),
+        ("availability within=0", 2, "enter a time from 1 ms to 10 minutes"),
         ("commit banana=1", 2, "clientLatency and clientLoss."),
         ("commit preset=banana", 2, "etcd"),
         ("commit limit=10days", 2, "limit cannot be “10days”"),

@@ -166,7 +166,7 @@ fn what_else_decided_a_result_is_named_with_the_parameter_to_change() {
         ),
         (
             "failover limit=50 trials=3",
-            "3 of 3 trials settled on no leader before the limit of 50 ms. Raise “limit”.",
+            "3 of 3 trials elected no leader before the limit of 50 ms. Raise “limit”.",
         ),
         ("failover servers=3 election=1000 heartbeat=100 trials=3", "timeout=1000 makes them random"),
         (

@@ -2,5 +2,6 @@
 
 mod measure;
 mod measure_conclusions;
+mod measure_limits;
 mod measure_sites;
 mod sweep_plot;

@@ -40,8 +40,11 @@ impl EventCounts {
         self.0.iter().map(|(what, times)| (*what, *times))
     }
 
-    /// Counts a rule's decision, if it is a notable one.
+    /// Counts a rule's decision, if it is a notable one. One that breaks a rule is counted under that rule's name.
     pub fn decided(&mut self, guard: &Guard) {
+        if guard.broken() {
+            self.count(guard.rule.name(), 1);
+        }
         let what = match guard.rule {
             Rule::Stickiness if guard.refused() => "votes withheld",
             Rule::PreVote if guard.refused() => "asked or refused before standing",

@@ -201,7 +201,7 @@ pub fn heal_and_settle<J: FaultRunObserver>(
 
     let begin_us = world.now_us();
     let until_us = world.now_us() + ENDING_US;
-    let key = || "after the storm".to_string();
+    let key = || "key_for_healing".to_string();
     for at_us in (begin_us + FIRST_REQUEST_US..until_us).step_by(REQUEST_INTERVAL_US) {
         world.run_until(at_us, observer);
         let put = Op::Put { key: key(), value: at_us.to_string() };

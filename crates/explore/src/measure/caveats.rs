@@ -8,13 +8,19 @@ use super::result_focus::ResultFocus;
 use super::running_trial::TRIAL_EVENTS_MAX;
 use super::setting_labels::describe_duration;
 use super::trial_outcome::{TrialOutcome, UnfinishedCause};
+use super::trial_parameters::TrialSetting;
 use super::trial_runner_and_results::{ExperimentResults, SettingTrialResults};
+use crate::collections::Set;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::TimerRange;
 use crate::sim::options::number_parsing_and_formatting::{ms_text, range_text};
+use crate::sim::options::presets::{HASHICORP_PRODUCTS, is_system};
 
 /// The client's round trip is named from this share of a write's time or deadline on.
 const CLIENT_DISTANCE_PERCENT: u64 = 20;
+/// How many trials show whether a cluster can elect a leader, and how many of the longest timeouts each lasts.
+const ELECTION_TRIALS: u64 = 5;
+const ELECTION_TIMEOUTS: u64 = 20;
 
 /// Something besides Raft that has shaped one setting's result.
 struct ResultCaveat {
@@ -26,8 +32,10 @@ struct ResultCaveat {
     weight: u64,
 }
 
-const CAVEAT_FINDERS: [fn(&SettingTrialResults) -> Option<ResultCaveat>; 12] = [
+const CAVEAT_FINDERS: [fn(&SettingTrialResults) -> Option<ResultCaveat>; 15] = [
+    find_given_leader,
     find_time_limit,
+    find_missing_agreement,
     find_event_limit,
     find_abandoned_writes,
     find_missed_deadline,
@@ -39,6 +47,7 @@ const CAVEAT_FINDERS: [fn(&SettingTrialResults) -> Option<ResultCaveat>; 12] = [
     find_slow_retries,
     find_client_distance,
     find_timed_session,
+    find_local_majority,
 ];
 
 impl ExperimentResults {
@@ -67,8 +76,21 @@ impl ExperimentResults {
             sentences.extend((!focus.is_in_lesson).then_some(advice));
             caveats.extend(join_sentences(sentences));
         }
+        let presets = Set::from_iter(begun.iter().filter_map(|curve| curve.setting.preset));
+        caveats.extend(presets.into_iter().filter_map(describe_model));
         caveats
     }
+}
+
+/// Says where a preset differs from the system whose name it has. `docs/systems.md` has the sources.
+fn describe_model(name: &'static str) -> Option<LocalizedText> {
+    if HASHICORP_PRODUCTS.contains(&name) {
+        return join_sentences([
+            say!("measure-model", name, system = "hashicorp"),
+            say!("measure-product", name),
+        ]);
+    }
+    is_system(name).then(|| say!("measure-model", name, system = name.trim_end_matches("-3-4")))
 }
 
 /// Counts a curve's unusual outcomes of one kind. Returns `None` if there are none.
@@ -93,18 +115,78 @@ fn find_time_limit(curve: &SettingTrialResults) -> Option<ResultCaveat> {
         metric = setting.metric.name(),
         limit
     );
+    Some(ResultCaveat { fact, advice: advise_on_limit(setting), weight: count })
+}
 
+fn has_slow_votes(setting: &TrialSetting) -> bool {
+    setting.options.election.min_us < setting.slowest_round_us()
+}
+
+fn has_dead_link(setting: &TrialSetting) -> bool {
+    setting.list_links().any(|(from, to)| setting.link(from, to).loss_ppm == MILLION)
+}
+
+fn advise_on_limit(setting: &TrialSetting) -> LocalizedText {
     let TimerRange { min_us, max_us } = setting.options.election;
-    let advice = if setting.options.link.loss_ppm == MILLION {
+    if setting.options.link.loss_ppm == MILLION {
         say!("measure-advise-loss")
     } else if setting.metric == TrialMetric::Failover && min_us == max_us {
         say!("measure-advise-random", timeout = ms_text(min_us))
-    } else if min_us < setting.slowest_round_us() {
+    } else if has_slow_votes(setting) {
         say!("measure-advise-timeout")
     } else {
         say!("measure-advise-raise", name = "limit")
-    };
+    }
+}
+
+fn find_missing_agreement(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let count = count_outcomes(curve, |it| it.result == Err(UnfinishedCause::NoAgreement))?;
+    let setting = &curve.setting;
+    let fact = say!(
+        "measure-partial-leader",
+        count,
+        trials = curve.values().len(),
+        limit = describe_duration(setting.limit_us)
+    );
+    let advice = if has_dead_link(setting) { say!("measure-advise-links") } else { advise_on_limit(setting) };
     Some(ResultCaveat { fact, advice, weight: count })
+}
+
+/// Finds a result that rests on a first leader whom the cluster could not have elected.
+fn find_given_leader(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let setting = &curve.setting;
+    let TimerRange { min_us, max_us } = setting.options.election;
+    let limit_us = ELECTION_TIMEOUTS * max_us;
+    // A cluster that answers no write has other remarks.
+    let has_answers = curve.values().iter().flatten().any(|value| *value > 0);
+    if setting.metric == TrialMetric::Failover
+        || !has_answers
+        || !(1..=ELECTION_TRIALS).all(|seed| setting.elects_nobody(seed, limit_us))
+    {
+        return None;
+    }
+
+    let advice = match () {
+        () if has_slow_votes(setting) => say!("measure-advise-timeout"),
+        () if min_us == max_us => say!("measure-advise-random", timeout = ms_text(min_us)),
+        () => say!("measure-advise-failover"),
+    };
+    let fact = say!("measure-given-leader", count = ELECTION_TRIALS, limit = describe_duration(limit_us));
+    Some(ResultCaveat { fact, advice, weight: 0 })
+}
+
+fn find_local_majority(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let setting = &curve.setting;
+    let leader = setting
+        .first_leader()
+        .filter(|_| setting.metric == TrialMetric::Commit && setting.leader.is_none())?;
+    let own = setting.sites.as_ref()?.groups().iter().find(|site| site.contains(leader))?;
+    let servers = u32::from(setting.servers);
+    (own.len() < servers && 2 * own.minus(setting.down_servers()).len() > servers).then(|| ResultCaveat {
+        fact: say!("measure-local-majority"),
+        advice: say!("measure-advise-leader"),
+        weight: 0,
+    })
 }
 
 fn find_event_limit(curve: &SettingTrialResults) -> Option<ResultCaveat> {
@@ -136,7 +218,12 @@ fn find_skipped_faults(curve: &SettingTrialResults) -> Option<ResultCaveat> {
     }
     let fault = curve.setting.format_value(TrialParameter::Fault);
     let fact = say!("measure-skipped", count, due, fault);
-    Some(ResultCaveat { fact, advice: say!("measure-advise-skipped"), weight: count })
+    let advice = if has_slow_votes(&curve.setting) {
+        say!("measure-advise-timeout")
+    } else {
+        say!("measure-advise-skipped")
+    };
+    Some(ResultCaveat { fact, advice, weight: count })
 }
 
 fn find_missed_leader(curve: &SettingTrialResults) -> Option<ResultCaveat> {

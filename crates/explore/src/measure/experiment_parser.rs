@@ -4,11 +4,12 @@ use super::experiment_lines::{ExperimentSourceLine, merge_with_preset, split_nam
 use super::metric::TrialMetric;
 use super::parameter::{KEYWORDS, TrialParameter};
 use super::parameter_slider::ParameterSlider;
-use super::presets::{find_preset, preset_names};
-use super::setting_defaults::{DefaultsVersion, GivenValue};
+use super::presets::{DefaultsVersion, find_preset, preset_names};
+use super::setting_defaults::GivenValue;
 use super::trial_parameters::TrialSetting;
 use crate::i18n::{LocalizedText, all, say};
 use crate::sim::Seed;
+use crate::sim::options::presets;
 use crate::spelling::shortened;
 use std::fmt;
 
@@ -145,6 +146,9 @@ impl Experiment {
         let name = typed.to_ascii_lowercase();
         let wanted = find_preset(&name, defaults).next().unwrap_or(&name);
         let Some(metric) = TrialMetric::ALL.into_iter().find(|metric| metric.name() == wanted) else {
+            if presets::list_names().any(|preset| preset == name) {
+                return Err(say!("measure-is-preset", name));
+            }
             let metrics = all(TrialMetric::ALL.map(TrialMetric::name));
             return Err(say!("measure-no-experiment", name = typed, metrics, presets = all(preset_names())));
         };

@@ -10,11 +10,11 @@ use crate::collections::by_key;
 use crate::i18n::{LocalizedText, all, say};
 
 /// The chance that a headline claims a difference between equal settings.
-const SIGNIFICANCE_LEVEL: f64 = 0.01;
+pub(super) const SIGNIFICANCE_LEVEL: f64 = 0.01;
 /// With fewer trials, the 99th percentile is just the worst trial.
 const TRIALS_FOR_P99: usize = 100;
 /// A setting does not win if it skipped this many more of every hundred faults than the other.
-const SPARED_PERCENT: u64 = 5;
+pub(super) const SPARED_PERCENT: u64 = 5;
 
 pub(super) fn join_sentences(sentences: impl IntoIterator<Item = LocalizedText>) -> Option<LocalizedText> {
     sentences.into_iter().reduce(|first, second| say!("measure-sentences", first, second))
@@ -25,13 +25,6 @@ struct MeasuredCurve<'a> {
     index: usize,
     results: &'a SettingTrialResults,
     distribution: TrialDistribution,
-}
-
-impl MeasuredCurve<'_> {
-    fn skipped_percent(&self) -> u64 {
-        let (skipped, due) = self.results.count_skipped_faults();
-        100 * skipped / due.max(1)
-    }
 }
 
 impl ExperimentResults {
@@ -75,16 +68,19 @@ impl ExperimentResults {
 
         let sentences = if medians.curves.len() < 2 {
             let tail = if curves.len() == 1 { tails.curves.first() } else { None };
-            [
+            vec![
                 self.state_values(CurveStatistic::MEDIAN, &Vec::from_iter(curves), &ResultFocus::default()),
                 tail.map(|curve| {
                     say!("measure-p99", metric = metric.name(), value = tails.format_value(curve))
                 }),
             ]
         } else if let Some(difference) = medians.describe_difference(own) {
-            [Some(difference), medians.describe_equal_group()]
+            let equal = medians.find_equal_group();
+            let same =
+                (!equal.is_empty()).then(|| say!("measure-also-same", settings = all(list_labels(equal))));
+            vec![Some(difference), same, tails.among(equal).describe_difference(own)]
         } else {
-            [medians.describe_range(), tails.describe_difference(own)]
+            vec![medians.describe_range(), tails.describe_difference(own)]
         };
         join_sentences(sentences.into_iter().flatten())
     }
@@ -119,7 +115,7 @@ impl ExperimentResults {
     }
 }
 
-fn name_quantity(metric: TrialMetric, statistic: CurveStatistic) -> LocalizedText {
+pub(super) fn name_quantity(metric: TrialMetric, statistic: CurveStatistic) -> LocalizedText {
     say!(
         "measure-quantity",
         statistic = statistic.name(),
@@ -148,8 +144,8 @@ impl<'a> CurveRanking<'a> {
                 // Bonferroni's correction: each pair is tested twice, for the median and for the tail.
                 let level = SIGNIFICANCE_LEVEL / (count * (count - 1)) as f64;
                 let samples = [better, worse].map(|place| &curves[place].distribution);
-                let is_spared =
-                    curves[better].skipped_percent() >= curves[worse].skipped_percent() + SPARED_PERCENT;
+                let is_spared = curves[better].results.skipped_percent()
+                    >= curves[worse].results.skipped_percent() + SPARED_PERCENT;
                 let verdict = if is_spared {
                     ComparisonVerdict::Unfair
                 } else {
@@ -194,11 +190,19 @@ impl<'a> CurveRanking<'a> {
         within.all(|(.., verdict)| *verdict == ComparisonVerdict::AboutSame)
     }
 
-    /// Names the largest group of curves that are about the same.
-    fn describe_equal_group(&self) -> Option<LocalizedText> {
+    /// Returns the largest group of curves that are about the same. It is empty if no two are.
+    fn find_equal_group(&self) -> &[&MeasuredCurve<'a>] {
         let groups = self.pairs.iter().filter(|(first, last, _)| self.are_same(*first, *last));
-        let &(first, last, _) = groups.max_by_key(|(first, last, _)| last - first)?;
-        Some(say!("measure-also-same", settings = all(list_labels(&self.curves[first..=last]))))
+        groups
+            .max_by_key(|(first, last, _)| last - first)
+            .map_or(&[], |&(first, last, _)| &self.curves[first..=last])
+    }
+
+    /// Keeps only the comparisons within a group.
+    fn among(mut self, group: &[&MeasuredCurve]) -> Self {
+        let is_member = |place: &usize| group.iter().any(|curve| curve.index == self.curves[*place].index);
+        self.pairs.retain(|(better, worse, _)| is_member(better) && is_member(worse));
+        self
     }
 
     /// Describes curves of which none can be called better than another.

@@ -7,7 +7,7 @@
 //!
 //! let experiment = Experiment::parse("failover\nvary=timeout=150,300\ntrials=100").expect("it is valid");
 //! let results = ExperimentResults::new(experiment).complete(1, |_| true);
-//! let medians = results.curves().iter().map(|curve| curve.distribution().value(PercentileStatistic::Median));
+//! let medians = results.curves().iter().map(|curve| curve.distribution().value(PercentileStatistic::Median).expect("most finish"));
 //! assert!(medians.is_sorted());
 //! ```
 
@@ -34,10 +34,10 @@ mod setting_checks;
 mod setting_defaults;
 mod setting_labels;
 mod sweep_dots;
+mod sweep_headline;
 mod sweep_plot;
 mod sweep_plot_svg;
 mod sweep_results;
-mod time_units;
 mod trial;
 mod trial_batch;
 mod trial_cluster;

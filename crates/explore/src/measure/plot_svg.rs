@@ -5,7 +5,7 @@ use super::distribution::PercentileStatistic;
 use super::experiment_parser::SETTINGS_MAX;
 use super::plot::{CumulativePlot, CurveLabel, FONT_PX, LABEL_GAP_PX, estimate_width};
 use super::trial_runner_and_results::ExperimentResults;
-use crate::i18n::say;
+use crate::i18n::{LocalizedText, say};
 use crate::layout::escape_xml;
 
 const COLOURS: [&str; SETTINGS_MAX] = ["#7a3b8f", "#8a5a00", "#0b6b4a", "#a8326e", "#445867", "#075a9c"];
@@ -51,10 +51,15 @@ fn wrap_text(text: &str, width: f64) -> Vec<String> {
 }
 
 /// Puts the shapes of a plot into a file, between the texts about its results.
-pub(super) fn draw_file(results: &ExperimentResults, (done, all): (usize, usize), shapes: &str) -> String {
+pub(super) fn draw_file(
+    results: &ExperimentResults,
+    best_range: Option<LocalizedText>,
+    (done, all): (usize, usize),
+    shapes: &str,
+) -> String {
     let (width, plot_height) = FILE_SIZE_PX;
     let partial = (done < all).then(|| say!("measure-progress", done, all).to_string());
-    let above = results.finding().map(String::from).into_iter().chain(partial);
+    let above = best_range.into_iter().chain(results.finding()).map(String::from).chain(partial);
     let above: Vec<String> = above.flat_map(|text| wrap_text(&text, width)).collect();
     let below = wrap_text(&results.conditions(), width);
 
@@ -81,7 +86,7 @@ impl ExperimentResults {
     #[must_use]
     pub fn to_svg(&self) -> String {
         let (width, height) = FILE_SIZE_PX;
-        draw_file(self, self.progress(), &CumulativePlot::new(self, width, height).draw())
+        draw_file(self, None, self.progress(), &CumulativePlot::new(self, width, height).draw())
     }
 }
 

@@ -1,6 +1,13 @@
 //! The predefined experiments, such as `figure-16`.
 
-use super::setting_defaults::DefaultsVersion;
+/// The defaults and presets that the line `defaults=` selects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum DefaultsVersion {
+    /// Those of release 0.3, on which the answers of its lessons rest.
+    First,
+    /// The client's timeout and the limit follow the cluster.
+    Second,
+}
 
 /// The network and disks of §9.3. Its source gives only their sum, a broadcast time of about 15 ms, so the split is our assumption.
 const LAN: &str = "failover latency=0.1-0.3 fsync=1-10 logs=uneven";

@@ -2,6 +2,7 @@
 
 use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
+use super::presets::DefaultsVersion;
 use super::trial_parameters::{TrialFault, TrialSetting};
 use crate::collections::by_key;
 use crate::i18n::LocalizedText;
@@ -15,15 +16,6 @@ const SITE_LATENCY: TimerRange = TimerRange { min_us: 500, max_us: 500 };
 const ROUNDS_IN_LIMIT: u64 = 20;
 /// The shortest client timeout that the simulator allows.
 const CLIENT_TIMEOUT_US_MIN: u64 = 1000;
-
-/// The defaults and presets that the line `defaults=` selects.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum DefaultsVersion {
-    /// Those of release 0.3, on which the answers of its lessons rest.
-    First,
-    /// The client's timeout and the limit follow the cluster.
-    Second,
-}
 
 /// A parameter's value as it was typed, with the number of its line.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -24,6 +24,7 @@ impl SweepResults {
         }
         draw_file(
             self.current(),
+            self.describe_best_range(),
             self.progress(),
             &format!(r#"<g transform="translate({ROW_PX})">{shapes}</g>"#),
         )

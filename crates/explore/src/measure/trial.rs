@@ -58,6 +58,13 @@ impl TrialSetting {
         trial.world.events()
     }
 
+    /// Whether the cluster is still without a leader after `until_us`, if it is given none.
+    pub(super) fn elects_nobody(&self, seed: u64, until_us: u64) -> bool {
+        let leaderless = TrialSetting { has_fresh_timers: true, ..self.clone() };
+        RunningTrial::begin(&leaderless, seed)
+            .is_some_and(|mut trial| trial.run_until(until_us, |world| world.leader().is_some()) == Ok(false))
+    }
+
     pub(super) fn record(&self, seed: u64) -> Option<TrialRun> {
         let mut trial = RunningTrial::begin(self, seed)?;
         let value = trial.run().ok();
@@ -87,7 +94,15 @@ impl RunningTrial<'_> {
             self.mark_start();
             self.act(Action::crash(self.first_leader))?;
         }
-        self.time_until(is_leader_known)
+        let mut has_elected = false;
+        let result = self.time_until(|world| {
+            has_elected = has_elected || world.leader().is_some();
+            has_elected && is_leader_known(world)
+        });
+        match result {
+            Err(UnfinishedCause::TimeLimit) if has_elected => Err(UnfinishedCause::NoAgreement),
+            other => other,
+        }
     }
 
     fn time_commit(&mut self) -> Result<u32, UnfinishedCause> {

@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum UnfinishedCause {
     TimeLimit,
+    /// The time ran out after a leader was elected, but before all running servers agreed on one.
+    NoAgreement,
     EventLimit,
     ClientGaveUp,
     /// The simulator refused a step, or a program has added only the trial's value.

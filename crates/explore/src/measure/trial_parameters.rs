@@ -2,11 +2,11 @@
 
 use super::metric::TrialMetric;
 use super::parameter::{TrialParameter, parse_server};
-use super::time_units::convert_to_ms;
+use super::presets::preset_names;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{ServerId, TimerRange};
 use crate::sim::options::number_parsing_and_formatting::{ms, ms_text, range, whole};
-use crate::sim::options::presets::{PRESETS, preset};
+use crate::sim::options::presets::{list_names, preset};
 use crate::sim::sites::{SiteLayout, site_letter};
 use crate::sim::{Action, Bootstrap, LinkPreset, SPAN_US_MAX, ScheduledFaultKind, Seed, Setup, SimOptions};
 
@@ -14,7 +14,7 @@ use crate::sim::{Action, Bootstrap, LinkPreset, SPAN_US_MAX, ScheduledFaultKind,
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrialSetting {
     pub(super) metric: TrialMetric,
-    preset: Option<&'static str>,
+    pub(super) preset: Option<&'static str>,
     pub(super) servers: u8,
     pub(super) options: SimOptions,
     pub(super) sites: Option<SiteLayout>,
@@ -86,7 +86,7 @@ fn choose<T>(value: &str, choices: impl IntoIterator<Item = (&'static str, T)>) 
 
 fn read_span(value: &str) -> Result<u64, String> {
     let span_us = Some(ms(value)?).filter(|us| (1000..=SPAN_US_MAX).contains(us));
-    span_us.ok_or_else(|| say!("measure-enter-span", most = SPAN_US_MAX / 1000).into())
+    span_us.ok_or_else(|| say!("measure-enter-span", minutes = SPAN_US_MAX / 60_000_000).into())
 }
 
 fn read_count(value: &str) -> Result<u8, String> {
@@ -140,8 +140,7 @@ impl TrialSetting {
 
     /// Parses `typed` as the new value of a parameter.
     pub(super) fn set(&mut self, parameter: TrialParameter, typed: &str) -> Result<(), LocalizedText> {
-        let in_ms = if parameter.is_time() { convert_to_ms(typed) } else { None };
-        self.read(parameter, in_ms.as_deref().unwrap_or(typed.trim_end_matches("ms").trim()))
+        self.read(parameter, typed.trim())
             .map_err(|why| say!("measure-wrong-value", name = parameter.key(), value = typed, why))
     }
 
@@ -182,7 +181,10 @@ impl TrialSetting {
     }
 
     fn read_preset(&mut self, value: &str) -> Result<(), String> {
-        let name = choose(value, PRESETS.map(|name| (name, name)))?;
+        if preset_names().any(|name| name.eq_ignore_ascii_case(value)) {
+            return Err(say!("measure-is-experiment").into());
+        }
+        let name = choose(value, list_names().map(|name| (name, name)))?;
         let options = preset(name, &self.options).unwrap_or_default();
         // A trial brings its own start state, and its own actions.
         self.options = SimOptions { bootstrap: Bootstrap::Empty, paper: false, ..options };

@@ -40,6 +40,11 @@ impl SettingTrialResults {
         (skipped, self.setting.count_due_faults() * self.values.iter().flatten().count() as u64)
     }
 
+    pub(super) fn skipped_percent(&self) -> u64 {
+        let (skipped, due) = self.count_skipped_faults();
+        100 * skipped / due.max(1)
+    }
+
     /// Like [`SettingTrialResults::label`], but it also names the parameter.
     pub(super) fn describe_setting(&self) -> LocalizedText {
         self.setting.describe_value(self.compared)

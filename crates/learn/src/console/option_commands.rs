@@ -6,6 +6,7 @@ use super::tokenizer::{abbreviate, unknown_name_error};
 use crate::explain::option_value;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{ServerId, TimerRange};
+use crate::sim::options::durations::TypedDuration;
 use crate::sim::options::{OptionFieldAccessor, OptionSpec, rows};
 use crate::sim::{Action, Endpoint, SimOptions, World};
 use crate::spelling::nearest;
@@ -242,32 +243,16 @@ pub(super) fn parse_share(text: &str) -> Option<u32> {
     }
 }
 
-/// The number and the unit of a time.
-fn split_unit(text: &str) -> (&str, &str) {
-    let text = text.trim();
-    let cut = text.find(|letter: char| letter.is_alphabetic()).unwrap_or(text.len());
-    let (number, unit) = text.split_at(cut);
-    (number.trim(), unit)
-}
-
 /// Parses "50ms", "1.5s" or "800us" into microseconds. A bare number means milliseconds.
 pub(crate) fn parse_time(text: &str) -> Option<u64> {
-    let (number, unit) = split_unit(text);
-    let us = match unit.to_lowercase().as_str() {
-        "" | "ms" => 1000,
-        "s" => 1_000_000,
-        "us" | "µs" | "μs" => 1,
-        _ => return None,
-    };
-    Some(parse_millionths(number)?.checked_mul(us)? / 1_000_000)
+    TypedDuration::parse(text, "ms").ok()?.floor()
 }
 
 /// Parses "150-300ms", "150ms 300ms", or a single duration for both bounds.
 pub(super) fn parse_range(text: &str) -> Option<TimerRange> {
     let (from, to) = text.trim().split_once(['-', '–', ' ']).unwrap_or((text, text));
-    let from =
-        if split_unit(from).1.is_empty() { format!("{from}{}", split_unit(to).1) } else { from.to_string() };
-    Some(TimerRange { min_us: parse_time(&from)?, max_us: parse_time(to)? })
+    let ends = TypedDuration::parse_all(&[from, to])?;
+    Some(TimerRange { min_us: ends[0].floor()?, max_us: ends[1].floor()? })
 }
 
 #[cfg(test)]
@@ -278,7 +263,7 @@ mod tests {
     fn amounts_are_read_with_their_units_and_nothing_else_is() {
         let times = ["50", "50ms", "1.5s", "800us", "0", " 3 ms"].map(parse_time);
         assert_eq!(times, [50_000, 50_000, 1_500_000, 800, 0, 3000].map(Some));
-        assert_eq!(["", "ms", "5m", "-5", "1.2.3", "1e9", "9999999999999"].map(parse_time), [None; 7]);
+        assert_eq!(["", "ms", "5d", "-5", "1.2.3", "1e9", "9999999999999"].map(parse_time), [None; 7]);
         assert_eq!(
             ["5%", "0.1%", "200ppm", "0", "12.5 %"].map(parse_share),
             [50_000, 1000, 200, 0, 125_000].map(Some)

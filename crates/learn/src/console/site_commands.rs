@@ -3,6 +3,7 @@
 use super::executor::ConsoleActionExecutor;
 use super::output::{ConsoleOutput, refusal_line, text};
 use crate::i18n::{LocalizedText, say};
+use crate::sim::options::durations::split_unit;
 use crate::sim::sites::{SiteLayout, SiteOperation, site_letter};
 use crate::sim::{ActionRefusal, World};
 
@@ -37,7 +38,10 @@ fn arrange(
     rtt: Option<&str>,
 ) -> Result<Vec<ConsoleOutput>, LocalizedText> {
     let world = executor.run.run().world();
-    let layout = SiteLayout::parse(sites, rtt, world.servers().len() as u8)?;
+    // In the commands of released lessons, a bare number means milliseconds even before one with a unit.
+    let add_unit = |time: &str| if split_unit(time).1.is_empty() { format!("{time}ms") } else { time.into() };
+    let rtt = rtt.map(|rtt| rtt.split('/').map(add_unit).collect::<Vec<_>>().join("/"));
+    let layout = SiteLayout::parse(sites, rtt.as_deref(), world.servers().len() as u8)?;
     for action in layout.list_link_actions(world)? {
         executor.act(action).map_err(|refusal| refusal.said())?;
     }

@@ -1,6 +1,8 @@
 //! The simulation's options: their defaults, their validation, and the table by which they are set by name.
 
 #[doc(hidden)]
+pub mod durations;
+#[doc(hidden)]
 pub mod number_parsing_and_formatting;
 #[doc(hidden)]
 pub mod presets;

@@ -191,6 +191,16 @@ impl CampaignShard {
 }
 
 impl CampaignSettings {
+    /// Names the rules that were off, but that no run broke. Shards of other versions may not have counted that.
+    pub fn describe_untested(&self, counts: &BTreeMap<String, u64>) -> String {
+        if self.wavetank != env!("CARGO_PKG_VERSION") {
+            return String::new();
+        }
+        crate::fuzz_text::describe_untested(self.off, self.plan, self.paper, |name| {
+            counts.get(name).copied().unwrap_or(0)
+        })
+    }
+
     /// Describes the first field in which `other` differs, with both values.
     pub fn describe_difference(&self, other: &CampaignSettings) -> Option<String> {
         let fields = |recipe| serde_json::to_value(recipe).unwrap_or_default();

@@ -151,7 +151,7 @@ pub fn describe_shard(path: &Path, shard: &CampaignShard) -> String {
         text.push_str(&format!("{left} left. The same command continues there.\n"));
     }
     text.push_str(&match sums.failed_runs() {
-        0 => "Nothing was found.\n".to_owned(),
+        0 => format!("Nothing was found.\n{}", shard.recipe.describe_untested(&sums.counts)),
         hits => format!("Something was found in {}. `wavetank merge` shows what.\n", pluralise(hits, "run")),
     });
     text

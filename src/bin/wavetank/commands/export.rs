@@ -21,7 +21,7 @@ pub struct ExportArgs {
     #[command(flatten)]
     source: RecordingReplayOptions,
     /// Output format
-    #[arg(long, value_parser = format_parser(), value_name = "FORMAT")]
+    #[arg(long, visible_alias = "format", value_parser = format_parser(), value_name = "FORMAT")]
     to: ExportFormat,
     /// Begin at this time, such as 10s or 1500ms: only for Mermaid and PlantUML
     #[arg(long, value_name = "TIME", value_parser = parse_time_us)]

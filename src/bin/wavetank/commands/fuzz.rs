@@ -10,6 +10,7 @@ use crate::campaign::shard_writer::estimate_progress;
 use crate::commands::run_recording::{collect_violations, format_violation};
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::{json_line, pluralise};
+use crate::fuzz_text::{describe_untested, format_counts};
 use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
@@ -20,6 +21,7 @@ use crate::shared_arguments::value_parsers::{
 };
 use crate::terminal::StyledTerminalText;
 use campaign::{check_canary, run_shard};
+use clap::builder::ArgPredicate;
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -39,7 +41,7 @@ use wavetank::timeline::{RUN_US_MAX, SEMANTICS};
 #[command(after_help = HELP_NOTES)]
 pub struct FuzzArgs {
     /// Seeds, one run each: 0..1000 is a thousand runs, 7..8 is one
-    #[arg(long, value_name = "A..B", value_parser = parse_seeds, required_unless_present = "budget")]
+    #[arg(long, value_name = "A..B", value_parser = parse_seeds, default_value = "0..100", default_value_if("budget", ArgPredicate::IsPresent, None))]
     pub seeds: Option<Range<u64>>,
     /// Run only this part of the seeds, to share them among machines: 2/8 is the second of eight parts
     #[arg(long, value_name = "I/N", value_parser = parse_shard)]
@@ -71,6 +73,9 @@ pub struct FuzzArgs {
     /// Number of threads [default: one per core]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
     pub threads: Option<u16>,
+    /// Also print how often each kind of event happened
+    #[arg(long, conflicts_with = "out_dir")]
+    counts: bool,
     /// Print the result as one line of JSON
     #[arg(long)]
     json: bool,
@@ -277,14 +282,17 @@ fn repeat_command(arguments: &FuzzArgs, seed: u64) -> String {
     text
 }
 
-/// Formats the result as text: the verdict, and then statistics.
+/// Formats the result as text: what was run, and then the verdict.
 fn format_text(config: &FuzzConfig, arguments: &FuzzArgs, result: &FuzzReport) -> StyledTerminalText {
-    let mut text = format_verdict(arguments, result);
+    let mut text = StyledTerminalText::default();
+    if arguments.counts {
+        text.push_str(&format_counts(result.counts.iter()));
+    }
 
     let seeds = &config.seeds;
     let _ = writeln!(
         text,
-        "\nSeeds {}..{} (wavetank {VERSION}, semantics {SEMANTICS}): {}, {}.",
+        "Seeds {}..{} (wavetank {VERSION}): {}, {}.",
         seeds.start,
         seeds.end,
         pluralise(result.runs, "run"),
@@ -298,9 +306,6 @@ fn format_text(config: &FuzzConfig, arguments: &FuzzArgs, result: &FuzzReport) -
             pluralise(seeds.end - seeds.start - result.runs, "seed")
         );
     }
-    for (what, times) in result.counts.iter().filter(|(_, times)| *times > 0) {
-        let _ = writeln!(text, "{times:>12} {what}");
-    }
     if let Some(run) = &result.held
         && arguments.keep.is_some()
     {
@@ -308,16 +313,26 @@ fn format_text(config: &FuzzConfig, arguments: &FuzzArgs, result: &FuzzReport) -
     } else if arguments.keep.is_some() {
         text.push_str("There was no run without a violation, so none is kept.\n");
     }
+    text.push_str("\n");
+    text.append(format_verdict(config, arguments, result));
     text
 }
 
 /// Describes the first violation and how to repeat it, or says that there was none.
-fn format_verdict(arguments: &FuzzArgs, result: &FuzzReport) -> StyledTerminalText {
+fn format_verdict(config: &FuzzConfig, arguments: &FuzzArgs, result: &FuzzReport) -> StyledTerminalText {
     let Some(hit) = &result.first else {
         if result.runs == 0 {
             return StyledTerminalText::verdict(CliOutcome::LimitReached, "No run was finished.\n");
         }
-        return StyledTerminalText::verdict(CliOutcome::Success, "All properties held.\n");
+        let untested =
+            describe_untested(config.off, config.plan, arguments.paper, |name| result.counts.of(name));
+        return match untested.as_str() {
+            "" => StyledTerminalText::verdict(CliOutcome::Success, "All properties held.\n"),
+            _ => StyledTerminalText::verdict(
+                CliOutcome::LimitReached,
+                &format!("No property was violated, but that proves little.\n{untested}"),
+            ),
+        };
     };
 
     let mut text = StyledTerminalText::default();
@@ -349,6 +364,8 @@ struct FuzzResultJson<'a> {
     ending: wavetank::explore::HealingMode,
     servers: Option<u8>,
     off: Rules,
+    /// The rules that were off, but that no run broke.
+    untested: Vec<&'static str>,
     paper: bool,
     runs: u64,
     simulated_us: u64,
@@ -381,6 +398,7 @@ fn format_json(config: &FuzzConfig, arguments: &FuzzArgs, result: &FuzzReport) -
         ending: config.ending,
         servers: arguments.servers,
         off: config.off,
+        untested: config.off.off().map(Rule::name).filter(|name| result.counts.of(name) == 0).collect(),
         paper: arguments.paper,
         runs: result.runs,
         simulated_us: result.simulated_us,

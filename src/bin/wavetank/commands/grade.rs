@@ -28,7 +28,7 @@ pub struct GradeArgs {
     #[arg(long)]
     address: Option<String>,
     /// How to print the result
-    #[arg(long, value_enum, default_value = "table")]
+    #[arg(long, alias = "to", value_enum, default_value = "table")]
     format: GradeFormatArg,
     /// Also write the grades as a workbook for Excel, such as grades.xlsx
     #[arg(long, value_name = "FILE")]

@@ -12,8 +12,8 @@ use clap::{Args, ValueEnum};
 use serde::Serialize;
 use serde_json::Number;
 use wavetank::explore::measure::{
-    Experiment, ExperimentResults, PercentileStatistic, SettingTrialResults, SweepCoverage, SweepResults,
-    TrialDistribution, preset_names,
+    Experiment, ExperimentResults, PercentileStatistic, ResultFocus, SettingTrialResults, SweepCoverage,
+    SweepResults, TrialDistribution, preset_names,
 };
 
 #[derive(Args)]
@@ -27,6 +27,9 @@ pub struct MeasureArgs {
     /// Set a parameter in all settings, as in latency=30-40; can be repeated
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
+    /// Number of servers, 1 to 9 [default: 5, or the preset's]
+    #[arg(long, value_name = "N")]
+    servers: Option<String>,
     /// Trials of each setting, at most 1000000 [default: 1000, or the preset's]
     #[arg(long, value_name = "N")]
     trials: Option<String>,
@@ -71,7 +74,12 @@ fn list_presets() -> String {
 
 impl MeasureArgs {
     fn read_experiment(&self) -> Result<Experiment, CliError> {
-        let flags = [("vary", &self.vary), ("trials", &self.trials), ("seed", &self.seed)];
+        let flags = [
+            ("vary", &self.vary),
+            ("servers", &self.servers),
+            ("trials", &self.trials),
+            ("seed", &self.seed),
+        ];
         let flags = flags.into_iter().filter_map(|(name, value)| Some(format!("{name}={}", value.as_ref()?)));
         let lines: Vec<String> =
             [self.experiment.clone()].into_iter().chain(self.set.clone()).chain(flags).collect();
@@ -104,7 +112,7 @@ pub fn measure(arguments: &MeasureArgs) -> CliResult {
         results.curves().iter().map(SettingTrialResults::distribution).collect();
     let words = match arguments.json {
         true => json_line(&summarise(&results, &distributions)),
-        false => tabulate(&results, &distributions),
+        false => tabulate(&results, sweep.as_ref(), &distributions),
     };
     print_beside(&StyledTerminalText::plain(words), arguments.outputs())?;
 
@@ -128,9 +136,13 @@ fn record_worst(results: &ExperimentResults, distributions: &[TrialDistribution]
     Some(run.to_document(&results.describe(curve, distribution, rank)?.to_string()).to_json() + "\n")
 }
 
-fn tabulate(results: &ExperimentResults, distributions: &[TrialDistribution]) -> String {
+fn tabulate(
+    results: &ExperimentResults,
+    sweep: Option<&SweepResults>,
+    distributions: &[TrialDistribution],
+) -> String {
     let (experiment, metric) = (results.experiment(), results.experiment().metric());
-    let head = ["setting", "mean", "median", "99%", "worst", "its seed", "unfinished"].map(String::from);
+    let head = ["setting", "mean", "median", "99%", "worst", "worst seed", "unfinished"].map(String::from);
     let row = |(curve, it): (&SettingTrialResults, &TrialDistribution)| {
         let worst = it.get(it.rank(PercentileStatistic::Worst))?;
         let mean = it.mean().map_or("unknown".into(), |mean| metric.rounded(mean).into());
@@ -143,9 +155,13 @@ fn tabulate(results: &ExperimentResults, distributions: &[TrialDistribution]) ->
     let rows = [head].into_iter().chain(results.curves().iter().zip(distributions).filter_map(row));
 
     let (done, all) = results.progress();
-    let ending = match results.finding() {
-        Some(finding) if done == all => finding.into(),
-        _ => format!("Stopped by Ctrl-C after {done} of {all} trials."),
+    let ending = if done == all {
+        let focus = ResultFocus::default();
+        let findings =
+            sweep.and_then(SweepResults::describe_best_range).into_iter().chain(results.headline(&focus));
+        findings.chain(results.caveats(&focus)).map(String::from).collect::<Vec<_>>().join("\n")
+    } else {
+        format!("Stopped by Ctrl-C after {done} of {all} trials.")
     };
     format!(
         "{}\n{}\n\n{}\n{ending}\n",

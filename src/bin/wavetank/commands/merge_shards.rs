@@ -7,6 +7,7 @@ use crate::campaign::shard_file::{
 use crate::campaign::watchdog::FuzzRunAbortReason;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error, write_error};
 use crate::formatting::{format_duration, format_table, json_line, pluralise};
+use crate::fuzz_text::format_counts;
 use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::progress::ProgressLine;
@@ -42,6 +43,9 @@ pub struct MergeShardsArgs {
     /// Maximum number of recordings to try for each find
     #[arg(long, value_name = "N", default_value_t = 20_000)]
     replays: u32,
+    /// Also print how often each kind of event happened
+    #[arg(long)]
+    counts: bool,
     /// Print the result as one line of JSON
     #[arg(long)]
     json: bool,
@@ -135,7 +139,7 @@ pub fn merge(arguments: &MergeShardsArgs) -> CliResult {
     if arguments.json {
         print_report(&json_line(&merged))?;
     } else {
-        merged.format_text().print()?;
+        merged.format_text(arguments.counts).print()?;
     }
     Ok(match () {
         () if interrupt::is_requested() => CliOutcome::Interrupted,
@@ -358,7 +362,7 @@ fn describe_fingerprint(like: &ViolationFingerprint) -> [String; 3] {
 
 impl MergedCampaign {
     /// Formats the merged campaign as text.
-    fn format_text(&self) -> StyledTerminalText {
+    fn format_text(&self, shows_counts: bool) -> StyledTerminalText {
         let MergedCampaign { recipe, shards, repeated, runs, simulated_us, .. } = self;
         let mut text = format!(
             "{} (wavetank {}, semantics {}): {}, {} in {} of work.\n",
@@ -384,13 +388,14 @@ impl MergedCampaign {
                 pluralise(*seeds, "seed")
             );
         }
-        for (what, times) in self.counts.iter().filter(|(_, times)| **times > 0) {
-            let _ = writeln!(text, "{times:>12} {what}");
+        if shows_counts {
+            text += &format_counts(self.counts.iter().map(|(what, times)| (what.as_str(), *times)));
         }
 
         let mut text = StyledTerminalText::plain(text);
         if self.finds.is_empty() {
             text.push_verdict(CliOutcome::Success, "Nothing was found.\n");
+            text.push_str(&recipe.describe_untested(&self.counts));
             return text;
         }
         let heads = ["runs", "violated", "rule", "events", "smallest run"].map(String::from);

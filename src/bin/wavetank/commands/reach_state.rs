@@ -6,8 +6,8 @@ use crate::formatting::{json_line, pluralise};
 use crate::output_file::OutputFile;
 use crate::shared_arguments::recording_files::SaveRecordingArgs;
 use crate::shared_arguments::search_limits::{
-    SearchLimitArgs, TERM_AND_LOG_MAX, describe_bounds, describe_explored, format_size, search_outcome,
-    search_with_progress, stop_reason_name, suggest_flags,
+    SearchLimitArgs, TERM_AND_LOG_MAX, describe_bounds, describe_explored, describe_unsearched, format_size,
+    search_outcome, search_with_progress, stop_reason_name, suggest_flags,
 };
 use crate::state_argument::read_state;
 use crate::terminal::{StyledTerminalText, print_diagnostic};
@@ -204,7 +204,7 @@ fn print_result(
 fn describe_not_found(within: &SearchConfig, found: &SearchResult) -> String {
     let steps = pluralise(u64::from(found.progress.depth), "step");
     let (looked, bounds) = (describe_explored(found), describe_bounds(within));
-    match found.ended {
+    let ending = match found.ended {
         SearchStopReason::Exhausted => {
             let looser = suggest_flags(within, found).map_or(String::new(), |flags| flags + ", or ");
             format!(
@@ -227,5 +227,6 @@ fn describe_not_found(within: &SearchConfig, found: &SearchResult) -> String {
                 format_size(within.bytes_max)
             )
         }
-    }
+    };
+    ending + &describe_unsearched(within)
 }

@@ -9,8 +9,8 @@ use crate::overwrite_check::check_outputs;
 use crate::search_start::TypedSearchStart;
 use crate::shared_arguments::recording_files::{SaveRecordingArgs, describe_recording_error, read_recording};
 use crate::shared_arguments::search_limits::{
-    SearchLimitArgs, TERM_AND_LOG_MAX, describe_bounds, describe_explored, format_size, search_outcome,
-    search_with_progress, stop_reason_name, suggest_flags,
+    SearchLimitArgs, TERM_AND_LOG_MAX, describe_bounds, describe_explored, describe_unsearched, format_size,
+    search_outcome, search_with_progress, stop_reason_name, suggest_flags,
 };
 use crate::state_argument::read_state;
 use crate::terminal::{StyledTerminalText, print_diagnostic};
@@ -211,7 +211,7 @@ pub fn replay_and_describe(
 fn describe_not_found(within: &SearchConfig, found: &SearchResult) -> String {
     let steps = pluralise(u64::from(found.progress.depth), "step");
     let (looked, bounds) = (describe_explored(found), describe_bounds(within));
-    match found.ended {
+    let ending = match found.ended {
         SearchStopReason::Exhausted => match suggest_flags(within, found) {
             Some(looser) => format!(
                 "Not found: no run within these limits reaches the goal ({bounds}; {looked}).\nTo search further, \
@@ -235,5 +235,6 @@ fn describe_not_found(within: &SearchConfig, found: &SearchResult) -> String {
                  --memory.\n{tighter}"
             )
         }
-    }
+    };
+    ending + &describe_unsearched(within)
 }

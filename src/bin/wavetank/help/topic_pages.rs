@@ -7,7 +7,7 @@ use std::io::{self, IsTerminal, Write};
 use std::process::{Command, Stdio};
 
 /// The name and the Markdown of each page.
-const TOPICS: [(&str, &str); 12] = [
+const TOPICS: [(&str, &str); 13] = [
     ("command-line", include_str!("../../../../docs/command-line.md")),
     ("goals", include_str!("../../../../docs/goals.md")),
     ("states", include_str!("../../../../docs/states.md")),
@@ -15,6 +15,7 @@ const TOPICS: [(&str, &str); 12] = [
     ("teaching", include_str!("../../../../docs/teaching.md")),
     ("formats", include_str!("../../../../docs/formats.md")),
     ("foreign-files", include_str!("../../../../docs/foreign-files.md")),
+    ("systems", include_str!("../../../../docs/systems.md")),
     ("campaigns", include_str!("../../../../docs/campaigns.md")),
     ("experiments", include_str!("../../../../docs/experiments.md")),
     ("write-your-own", include_str!("../../../../docs/write-your-own.md")),
@@ -26,9 +27,12 @@ pub fn list_topics() -> String {
     TOPICS.map(|(name, _)| name).join(", ")
 }
 
-/// Returns a page as wrapped plain text.
+/// Returns a page as wrapped plain text. Its name may be in the singular.
 pub fn render_topic(name: &str) -> Option<String> {
-    TOPICS.iter().find(|(topic, _)| *topic == name).map(|(_, text)| markdown_to_text::render(text))
+    TOPICS
+        .iter()
+        .find(|(topic, _)| *topic == name || topic.strip_suffix('s') == Some(name))
+        .map(|(_, text)| markdown_to_text::render(text))
 }
 
 /// Prints a text, on a terminal through `$PAGER` or `less`.

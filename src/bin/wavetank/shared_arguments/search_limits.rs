@@ -2,10 +2,12 @@
 
 use crate::exit::CliOutcome;
 use crate::formatting::pluralise;
+use crate::fuzz_text::suggest_fuzzing;
 use crate::interrupt;
 use crate::progress::ProgressLine;
 use crate::shared_arguments::value_parsers::{parse_size, thread_count};
 use clap::{Args, ValueEnum};
+use wavetank::explore::rule_needs::list_unsearched;
 use wavetank::explore::{
     SearchBoundKind, SearchBounds, SearchConfig, SearchResult, SearchStepGranularity as Step,
     SearchStopReason, search, suggest_bounds,
@@ -148,6 +150,13 @@ pub fn describe_bounds(within: &SearchConfig) -> String {
         bounds.push(format!("rules off: {}", all(within.rules.off().map(Rule::name))));
     }
     bounds.join(", ")
+}
+
+/// Returns two lines for each rule that is off, but that plays no part in a search.
+pub fn describe_unsearched(within: &SearchConfig) -> String {
+    list_unsearched(within.rules)
+        .map(|(rule, sentence)| format!("{sentence}\n{}", suggest_fuzzing(rule)))
+        .collect()
 }
 
 /// Suggests other limits as flags, such as `--terms 5`. `None` if no change would help.

@@ -4,6 +4,7 @@ use clap::builder::{PathBufValueParser, TypedValueParser};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
+use wavetank::sim::options::durations::{DurationError, TypedDuration, scale_decimal, split_unit};
 use wavetank::timeline::RUN_US_MAX;
 
 /// Parses a simulated time, such as `10s`, `1500ms` or `0.5s`, into microseconds.
@@ -34,47 +35,16 @@ pub fn parse_deadline(text: &str) -> Result<Instant, String> {
 /// Parses a time into whole microseconds, and whether a fraction of one remains.
 fn parse_microseconds(text: &str) -> Result<(u128, bool), String> {
     const EXAMPLES: &str = "use a time such as 10s, 1500ms or 2m";
-    let (number, unit) = split_unit(text);
-    let us = match unit {
-        "us" | "µs" => 1,
-        "ms" => 1000,
-        "s" => 1_000_000,
-        "m" | "min" => 60_000_000,
-        "h" => 3_600_000_000,
-        "" => return Err(format!("the unit is missing; {EXAMPLES}")),
-        other => return Err(format!("‘{other}’ is not a unit of time; use us, ms, s, m or h")),
-    };
-    scale_decimal(number, us).ok_or_else(|| format!("this is not a time; {EXAMPLES}"))
+    let typed = TypedDuration::parse(text, "").map_err(|why| match why {
+        DurationError::NoUnit => format!("the unit is missing; {EXAMPLES}"),
+        DurationError::UnknownUnit(unit) => format!("‘{unit}’ is not a unit of time; use us, ms, s, m or h"),
+        DurationError::NoNumber => format!("this is not a time; {EXAMPLES}"),
+    })?;
+    Ok((typed.us, typed.has_fraction))
 }
 
 fn too_long_message() -> String {
     format!("a run can last at most {} h ({RUN_US_MAX} us)", RUN_US_MAX / 3_600_000_000)
-}
-
-/// Splits `10ms` into `10` and `ms`.
-fn split_unit(text: &str) -> (&str, &str) {
-    let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-    let (number, unit) = text.split_at(end);
-    (number, unit.trim())
-}
-
-/// How many digits after the point count. Further digits are only checked for being all 0.
-const DIGITS_MAX: usize = 18;
-
-/// Multiplies a decimal number by `unit`. Returns the whole part, and whether a fraction remains. An overflow
-/// saturates, so that callers reject the result as too large.
-fn scale_decimal(number: &str, unit: u64) -> Option<(u128, bool)> {
-    let (whole, part) = number.split_once('.').unwrap_or((number, "0"));
-    let digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    if !digits(whole) || !digits(part) {
-        return None;
-    }
-
-    let (part, finer) = part.split_at(part.len().min(DIGITS_MAX));
-    let one = 10_u128.pow(part.len() as u32);
-    let whole = whole.parse().unwrap_or(u128::MAX).saturating_mul(one);
-    let scaled = whole.saturating_add(part.parse().ok()?).saturating_mul(u128::from(unit));
-    Some((scaled / one, scaled % one > 0 || finer.bytes().any(|digit| digit != b'0')))
 }
 
 /// Parses a simulated time greater than 0 into microseconds.

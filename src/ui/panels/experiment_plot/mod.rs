@@ -54,6 +54,7 @@ pub fn ExperimentPlotPanel(
     let plot = use_memo((plotted.clone(), focus.clone(), *size), |(plotted, focus, size)| {
         PlotLayout::new(plotted, focus, *size)
     });
+    let best_range = use_memo(plotted.clone(), |plotted| plotted.sweep.describe_best_range());
     let summary =
         use_memo((Arc::clone(results), focus.clone()), |(results, focus)| draw_summary(results, focus));
 
@@ -87,7 +88,10 @@ pub fn ExperimentPlotPanel(
             if results.experiment().slider().is_some() {
                 <PlotSlider results={Arc::clone(results)} extent={place_slider(&plot, size.0)} {on_slide} {on_rest} />
             }
-            <div class="plot-summary" role="status" aria-busy={is_busy.to_string()}>{ (*summary).clone() }</div>
+            <div class="plot-summary" role="status" aria-busy={is_busy.to_string()}>
+                { (*summary).clone() }
+                if let Some(text) = (*best_range).clone() { <p class="plot-caveat plot-best">{ text.into_html() }</p> }
+            </div>
             <div class="plot-status">
                 <p id="plot-point" role="status" aria-busy={is_busy.to_string()}>{ for described.and_then(|point| plot.describe(point)) }</p>
                 if done < all {

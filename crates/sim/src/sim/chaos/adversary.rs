@@ -96,7 +96,7 @@ impl Adversary {
         let steps = all.filter(|&step| step == Elect || kinds >> step as u64 & 1 == 0).collect();
 
         let slow = dice.one_in(4);
-        let key = format!("by hand {}", world.events());
+        let key = format!("fuzz_key{}", world.events());
         Adversary {
             rng: dice,
             uses_extensions: more,
@@ -190,7 +190,7 @@ impl Adversary {
     }
 
     fn command(&mut self, world: &World, server: ServerId) {
-        let op = Op::Submit { text: format!("by hand {}", world.events()) };
+        let op = Op::Submit { text: format!("command {}", world.events()) };
         self.act(Action::Propose { server, op });
     }
 

@@ -1,26 +1,29 @@
 //! Parses and formats durations, ranges and percentages.
 
+use super::durations::TypedDuration;
 use crate::i18n::say;
 use crate::raft::TimerRange;
 
-/// Parses decimal milliseconds into microseconds.
+/// Parses a duration into microseconds. A bare number means milliseconds.
 ///
 /// # Errors
 /// A message that describes the expected input.
 pub fn ms(text: &str) -> Result<u64, String> {
-    decimal(text, 1000).ok_or_else(|| say!("panel-enter-time").into())
+    TypedDuration::parse(text, "ms")
+        .ok()
+        .and_then(TypedDuration::round)
+        .ok_or_else(|| say!("panel-enter-time").into())
 }
 
-/// Parses `150-300` or a single `150`, in milliseconds.
+/// Parses `150-300`, `1-2s` or a single `150`.
 ///
 /// # Errors
 /// A message that describes the expected input.
 pub fn range(text: &str) -> Result<TimerRange, String> {
     let (min, max) = text.split_once(['-', '–']).unwrap_or((text, text));
-    match (ms(min), ms(max)) {
-        (Ok(min_us), Ok(max_us)) => Ok(TimerRange { min_us, max_us }),
-        _ => Err(say!("panel-enter-range").into()),
-    }
+    TypedDuration::parse_all(&[min, max])
+        .and_then(|ends| Some(TimerRange { min_us: ends[0].round()?, max_us: ends[1].round()? }))
+        .ok_or_else(|| say!("panel-enter-range").into())
 }
 
 /// Parses a percentage from 0 to 100, with or without `%`, into parts per million.

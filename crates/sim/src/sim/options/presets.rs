@@ -22,6 +22,20 @@ pub const PRESETS: [&str; 14] = [
     "little_raft",
 ];
 
+/// Products that are built on hashicorp/raft, and so are other names for its preset.
+pub const HASHICORP_PRODUCTS: [&str; 2] = ["vault", "consul"];
+
+/// Returns every name that [`preset`] takes.
+pub fn list_names() -> impl Iterator<Item = &'static str> {
+    PRESETS.into_iter().chain(HASHICORP_PRODUCTS)
+}
+
+/// Whether a preset imitates a real system.
+#[must_use]
+pub fn is_system(name: &str) -> bool {
+    system_options(name, SimOptions::default()).is_some()
+}
+
 /// Returns a preset's options. Presets that only switch protocol extensions keep the timings and the network
 /// of `now`.
 #[must_use]
@@ -62,7 +76,9 @@ fn system_options(system: &str, common: SimOptions) -> Option<SimOptions> {
             SimOptions { election: ms(1000, 1900), window: 512, bootstrap: Bootstrap::Members, ..common }
         }
         "etcd-3-4" => SimOptions { pre_vote: false, ..system_options("etcd", common)? },
+        _ if HASHICORP_PRODUCTS.contains(&system) => system_options("hashicorp", common)?,
         "hashicorp" => SimOptions {
+            write_before_send: true,
             backtracking: Backtracking::StepByOne,
             window: 128,
             bootstrap: Bootstrap::Configuration,

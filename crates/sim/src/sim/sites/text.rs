@@ -3,7 +3,8 @@
 use super::layout::{SITES_MAX, SiteLayout, list_pairs, parse_site_letter, site_letter};
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{MAX_SERVERS, ServerId, ServerSet, TimerRange};
-use crate::sim::options::number_parsing_and_formatting::{decimal, ms_text, range_text};
+use crate::sim::options::durations::TypedDuration;
+use crate::sim::options::number_parsing_and_formatting::{ms_text, range_text};
 use crate::sim::range_checks::SPAN_US_MAX;
 use std::iter::repeat_n;
 
@@ -122,7 +123,8 @@ fn parse_letters(text: &str) -> Option<Vec<usize>> {
 
 /// Reads one or three round trips, and returns the one-way latencies of all three pairs.
 fn parse_latencies(text: &str) -> Option<Vec<u64>> {
-    let latencies_us: Vec<u64> = text.split('/').map(parse_latency).collect::<Option<_>>()?;
+    let round_trips = TypedDuration::parse_all(&Vec::from_iter(text.split('/')))?;
+    let latencies_us: Vec<u64> = round_trips.into_iter().map(to_latency).collect::<Option<_>>()?;
     match latencies_us[..] {
         [us] => Some(vec![us; 3]),
         [_, _, _] => Some(latencies_us),
@@ -130,10 +132,7 @@ fn parse_latencies(text: &str) -> Option<Vec<u64>> {
     }
 }
 
-fn parse_latency(round_trip: &str) -> Option<u64> {
-    let text = round_trip.trim();
-    let text = text.strip_suffix("ms").unwrap_or(text);
-    let us =
-        text.strip_suffix('s').map_or_else(|| decimal(text, 1000), |seconds| decimal(seconds, 1_000_000))?;
+fn to_latency(round_trip: TypedDuration) -> Option<u64> {
+    let us = round_trip.round()?;
     (1..=SPAN_US_MAX).contains(&us).then_some(us.div_ceil(2))
 }

@@ -10,7 +10,7 @@ use wavetank::file_type::{DetectedFileType, recognise};
 use wavetank::learn::examples;
 use wavetank::learn::lesson::{self, scenario};
 use wavetank::sim::Setup;
-use wavetank::sim::options::presets::{PRESETS, preset};
+use wavetank::sim::options::presets::{list_names, preset};
 use wavetank::timeline::link::is_link;
 use wavetank::timeline::{Recording, StartState, TEXT_MAX};
 
@@ -27,7 +27,7 @@ pub struct ClusterArgs {
     #[arg(long, value_name = "N")]
     seed: Option<u64>,
     /// For a file of commands: the options of this system
-    #[arg(long, value_name = "NAME", value_parser = PRESETS)]
+    #[arg(long, value_name = "NAME", value_parser = clap::builder::PossibleValuesParser::new(list_names()))]
     preset: Option<String>,
 }
 
