@@ -32,7 +32,7 @@ async function findTarget(selector) {
 /** Runs in the page, and collects its errors from now on. */
 function collectErrors() {
   window.errors = [];
-  addEventListener("error", ({ message }) => window.errors.push(message));
+  addEventListener("error", ({ message, error }) => window.errors.push(`${message}\n${error?.stack}`));
   addEventListener("unhandledrejection", ({ reason }) => window.errors.push(String(reason)));
   addEventListener("securitypolicyviolation", ({ blockedURI }) => window.errors.push(`blocked: ${blockedURI}`));
   console.error = (...values) => window.errors.push(values.join(" "));
