@@ -26,6 +26,7 @@ mod run_story;
 mod state_reachability;
 #[cfg(target_os = "linux")]
 mod terminal;
+mod verdicts;
 mod without_checkout;
 
 use std::fs;

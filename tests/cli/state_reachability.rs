@@ -113,7 +113,7 @@ fn a_search_whose_memory_is_full_says_which_closer_bounds_to_try() {
     let closer = ["--terms", "3", "--logs", "3", "--restarts", "0", "--messages", "0"];
     assert!(out.contains("used all of its memory"), "{out}");
     assert!(out.contains(&format!("try {}.\n\nThe search started", closer.join(" "))), "{out}");
-    assert!(search("24MiB", &closer, 0).starts_with("Found in 6 steps"));
+    assert!(search("24MiB", &closer, 0).starts_with("Found in 7 steps"));
     // No tighter bounds are suggested if they are tight already.
     let out = search("1MiB", &closer, 3);
     assert!(out.contains("used all of its memory") && !out.contains("try "), "{out}");
@@ -131,7 +131,8 @@ fn a_search_says_which_terms_it_assumed_and_whether_they_can_occur() {
 
     let out = expect_exit(&[&search(possible)[..], &["--json"]].concat(), 0);
     let json: serde_json::Value = out.parse().unwrap();
-    let start = serde_json::json!({"state": possible, "notes": [], "canOccur": true, "instead": null});
+    let note = "These votes are assumed, since a term could otherwise get a second leader: S2 for S1.";
+    let start = serde_json::json!({"state": "S1:L3 113 / S2:F3 11 v1 / S3:F2 12", "notes": [note], "canOccur": true, "instead": null});
     assert_eq!(json["start"], start);
     assert_eq!(wavetank(&search("S1: 1 1\nS2: 1\nBob: 1 1")).code, 2);
 }

@@ -253,7 +253,7 @@ fn a_stored_start_keeps_its_reading_and_a_typed_one_gets_the_right_one() {
         ["leader L 1.1", "(a) F 1.2", "(b) F 1"]
     );
     assert_eq!([notation::start_text_with_terms(&start), notation::start_text(&start)], [start.as_str(); 2]);
-    assert_eq!(notation::without_typed(&start), "S1:L3 11 / S2:F2 12 / S3:F3 1");
+    assert_eq!(notation::without_typed(&start), "S1:L3 11 / S2:F2 12 / S3:F3 1 v1");
 }
 
 #[test]

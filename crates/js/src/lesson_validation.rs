@@ -7,7 +7,8 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wavetank_formats::import;
 use wavetank_learn::learn::lesson::{
-    LessonError, TEXT_MAX, describe_slow_check, judge_with_progress, parse_presented, without_solutions,
+    LessonError, TEXT_MAX, describe_slow_check, judge_with_progress, list_warnings, parse_presented,
+    without_solutions,
 };
 use wavetank_learn::learn::page_address::check_experiment_address;
 
@@ -16,6 +17,7 @@ use wavetank_learn::learn::page_address::check_experiment_address;
 #[serde(rename_all = "camelCase")]
 struct LessonValidationResult {
     flaws: Vec<(usize, String)>,
+    warnings: Vec<(usize, String)>,
     text: String,
     has_solutions: bool,
     title: String,
@@ -69,6 +71,7 @@ fn checked(
     let pictures = published.steps.iter().flat_map(|step| &step.pictures);
     Ok(LessonValidationResult {
         flaws: Vec::new(),
+        warnings: list_warnings(&lesson).iter().map(|it| (it.line, it.sentence())).collect(),
         text,
         has_solutions: !published.is_assignment
             && lesson.steps.iter().any(|step| step.question.is_some() || !step.goals.is_empty()),

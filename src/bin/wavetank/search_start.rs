@@ -4,7 +4,7 @@ use crate::exit::CliError;
 use crate::unreachable_state::format_objections;
 use serde::Serialize;
 use wavetank::explore::check_reachability;
-use wavetank::sim::notation::{ClusterStatePattern, ServerShorthand};
+use wavetank::sim::notation::{ClusterStatePattern, ServerShorthand, VotedState, describe_assumed_votes};
 
 /// The `start` of `search --json`.
 #[derive(Serialize)]
@@ -23,9 +23,11 @@ pub struct TypedSearchStart {
 }
 
 impl TypedSearchStart {
-    pub fn of(typed: &ClusterStatePattern) -> Result<TypedSearchStart, CliError> {
+    /// `start` is the stored form of `typed`.
+    pub fn of(typed: &ClusterStatePattern, start: &str) -> Result<TypedSearchStart, CliError> {
         let filled = typed.filled();
-        let state = write_shorthand(&filled);
+        let voted = VotedState::parse(start).map_err(CliError::Message)?;
+        let state = voted.to_string();
         let known = check_reachability(&ClusterStatePattern::parse(&state).map_err(CliError::Message)?);
         let is_impossible = !known.objections.is_empty();
 
@@ -37,12 +39,20 @@ impl TypedSearchStart {
             notes.push(format!("Where a term was left out, the lowest was assumed: {}.", assumed.join(", ")));
         }
 
+        notes.extend(describe_assumed_votes(start).map(String::from));
+
+        // The check for a run to the state knows nothing of votes.
+        let has_typed_votes = typed.servers.iter().any(|server| server.vote.is_some());
         let same_size = typed.of_size(filled.len() as u8).filter(|_| is_impossible);
         let other = same_size.map(|typed| check_reachability(&typed)).filter(|other| other.steps.is_some());
         Ok(TypedSearchStart {
             state,
             notes,
-            can_occur: if is_impossible { Some(false) } else { known.steps.map(|_| true) },
+            can_occur: if is_impossible {
+                Some(false)
+            } else {
+                known.steps.filter(|_| !has_typed_votes).map(|_| true)
+            },
             instead: other.map(|other| write_shorthand(&other.state)),
             warning: is_impossible.then(|| format_objections(&known.objections)),
         })
@@ -61,7 +71,7 @@ impl TypedSearchStart {
             Some(true) => "With all rules on, that state can occur.",
             Some(false) => "With all rules on, that state cannot occur, so neither can a run from it.",
             None => {
-                "It is not known whether that state can occur; `wavetank reach` searches for a run to it."
+                "It is not known whether that state can occur; `wavetank reach` searches for a run to its logs."
             }
         }));
         lines.extend(self.instead.iter().map(|state| format!("With other values it can: --state '{state}'")));

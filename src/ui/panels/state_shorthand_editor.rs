@@ -81,7 +81,11 @@ fn start_run_at(
 /// # Errors
 /// A sentence that says why the text can't be parsed.
 pub fn open(run_store: &RunStore, text: &str) -> Result<String, String> {
-    start_run_at(run_store, ClusterStatePattern::parse_shorthand(text), notation::with_terms(text))
+    start_run_at(
+        run_store,
+        ClusterStatePattern::parse_shorthand(text),
+        notation::with_votes(&notation::with_terms(text)),
+    )
 }
 
 fn open_pasted(run_store: &RunStore, text: &str) -> Result<String, String> {
@@ -133,6 +137,9 @@ pub fn ReachabilityNote() -> Html {
     let Some(text) = (*note).clone() else { return html! {} };
     let objections = objections(&text);
 
+    let assumed = notation::describe_assumed_votes(&text)
+        .map(|it| html! { <p class="faint state-votes">{ it.into_html() }</p> });
+
     let close = move |_: MouseEvent| close_state_note(&run_store);
     let way = match objections.is_empty() {
         true => html! { <ReachStateSearch state={text.clone()} /> },
@@ -143,10 +150,11 @@ pub fn ReachabilityNote() -> Html {
         <section class={classes!("panel", "start-state", (!objections.is_empty()).then_some("impossible"))} aria-label={say!("panel-start-state").to_string()} data-possible={objections.is_empty().to_string()}>
             if has_sheet {
                 <h2>{ say!("sheet-heading").into_html() }</h2>
+                { assumed }
                 <StateAnalysisPanel state={text}>{ way }</StateAnalysisPanel>
             } else {
                 if objections.is_empty() { <p>{ say!("panel-start-state-possible").into_html() }</p> }
-                { draw_objections(&text) }{ way }
+                { assumed }{ draw_objections(&text) }{ way }
             }
             <button type="button" class="button small" onclick={close}>{ say!("panel-close-note").into_html() }</button>
         </section>

@@ -25,6 +25,7 @@ pub fn ViolationPanel() -> Html {
     let run_store = use_run_store();
     let unheeded = use_view(|run_store| run_store.new_violations());
     let Some((violation, others)) = unheeded.split_first() else { return html! {} };
+    let blame = run_store.recording().blame_start(violation);
     let go_on = move |_: MouseEvent| run_store.play();
     html! {
         <section class="panel broken-panel" role="alert" aria-label={say!("panel-violated-alert").to_string()}>
@@ -33,6 +34,7 @@ pub fn ViolationPanel() -> Html {
                 { say!("panel-violated-at", at = LocalizedTextArgument::Moment(violation.at_us), what = violation.sentence.clone()) }
                 if !others.is_empty() { { " " }{ say!("panel-violated-too", properties = all(others.iter().map(|other| other.property.name()))) } }
             </p>
+            if let Some(blame) = blame { <p>{ blame.into_html() }</p> }
             <ViolationButtons violation={violation.clone()} on_done={Callback::noop()}>
                 <button type="button" class="button" onclick={go_on} title={say!("panel-continue-hint").to_string()}>{ say!("panel-continue").into_html() }</button>
             </ViolationButtons>
@@ -80,7 +82,8 @@ pub fn ViolationButtons(props: &ViolationButtonsProps) -> Html {
         .iter()
         .filter(|_| off.len() <= 3)
         .map(|rule| (say!("panel-repair", only = off.len() == 1, rule = rule.name()), vec![*rule]));
-    let all = (off.len() != 1 && is_own).then(|| (say!("panel-repair-all"), Rule::ALL.to_vec()));
+    let all = (off.len() != 1 && is_own && run_store.recording().blame_start(&props.violation).is_none())
+        .then(|| (say!("panel-repair-all"), Rule::ALL.to_vec()));
 
     html! {
         <div class="actions" role="group" aria-label={say!("panel-offers").to_string()}>

@@ -267,7 +267,6 @@ goal-no-run-within = { $advised ->
 }
 rule-need = { $what ->
     [timers] running timers
-    [sending] a leader that sends while it writes
     [torn] torn writes
     [disks] lost disks
     [transfers] leadership transfers

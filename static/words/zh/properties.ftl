@@ -247,7 +247,6 @@ goal-no-run-within = { $advised ->
 }
 rule-need = { $what ->
     [timers] 运行中的计时器
-    [sending] 边写磁盘边发送的领导者
     [torn] 不完整的写入
     [disks] 磁盘丢失
     [transfers] 领导权转移

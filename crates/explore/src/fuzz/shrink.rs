@@ -11,7 +11,7 @@ use crate::i18n::say;
 use crate::json;
 use crate::kv::Op;
 use crate::raft::{Guard, GuardObserver, Rules, ServerSet};
-use crate::sim::notation::{self, ServerShorthand};
+use crate::sim::notation::VotedState;
 use crate::sim::{
     Action, Event, EventSink, NetworkLinkOptions, Seed, SimOptions, StepFactsForChecker, World, WorldObserver,
 };
@@ -422,11 +422,11 @@ fn without_last_server(recording: &mut Recording) -> bool {
     let servers = match &mut recording.start {
         StartState::Empty => recording.setup.servers.saturating_sub(1),
         StartState::State(text) => {
-            let Ok(mut states) = notation::parse(text) else { return false };
-            states.pop();
-            let written: Vec<String> = states.iter().map(ServerShorthand::to_string).collect();
-            *text = written.join(" / ");
-            states.len() as u8
+            let Ok(mut state) = VotedState::parse(text) else { return false };
+            let removed = state.servers.pop().map(|it| it.server);
+            state.votes.iter_mut().for_each(|vote| *vote = vote.filter(|id| Some(*id) != removed));
+            *text = state.to_string();
+            state.servers.len() as u8
         }
     };
 

@@ -49,7 +49,8 @@ export function checkLessons(names) {
       continue;
     }
 
-    const { flaws } = checkLesson(bytes, false, createProgressPrinter(name));
+    const { flaws, warnings } = checkLesson(bytes, false, createProgressPrinter(name));
+    for (const [line, sentence] of warnings) console.log(`${name}:${line}: warning: ${sentence}`);
     console.log(flaws.map(([line, sentence]) => `${name}:${line}: ${sentence}`).join("\n") || `${name}: good`);
     areGood &&= flaws.length === 0;
   }

@@ -49,7 +49,8 @@ impl ExampleSource {
             ExampleSource::State(text) => {
                 let servers = notation::parse(text).ok()?.len() as u8;
                 let mut timeline =
-                    Timeline::new(&Setup::new(servers, SEED), StartState::State((*text).into())).ok()?;
+                    Timeline::new(&Setup::new(servers, SEED), StartState::State(notation::with_votes(text)))
+                        .ok()?;
                 timeline.run_until(ELECTED_US);
                 Some(timeline)
             }

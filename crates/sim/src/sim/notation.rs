@@ -5,6 +5,7 @@
 //!
 //! - `F` is a follower, `C` a candidate and `P` a pre-candidate.
 //! - A server's term defaults to that of its last entry.
+//! - `v1` after a log is a vote for S1 in the server's term.
 //! - Logs with terms above 9 use dots: `9.10.12`, or `10.` for a single entry.
 //! - `/` or a new line separates servers.
 //! - In `[5]224`, a snapshot covers the first five entries.
@@ -17,14 +18,17 @@ mod shorthand_parser;
 mod start_state_completion;
 mod state_pattern;
 mod unreachability_proofs;
+mod votes;
 
 pub use pasted::{LineSkipReason, PastedLine};
 pub use server_pattern::ServerPattern;
-pub use start_state_completion::{parse, with_terms};
 #[doc(hidden)]
-pub use start_state_completion::{start_text, start_text_with_terms, without_typed};
+pub use start_state_completion::{describe_assumed_votes, start_text, start_text_with_terms, with_votes};
+pub use start_state_completion::{parse, with_terms};
 pub use state_pattern::ClusterStatePattern;
 pub use unreachability_proofs::{UnreachableReason, objections, unreachable};
+#[doc(hidden)]
+pub use {pasted::without_typed, votes::VotedState};
 
 use super::setup::Setup;
 use super::world::{DynEventSink, World, WorldObserver};
@@ -168,6 +172,24 @@ impl World {
         states: &[ServerShorthand],
         observer: &mut impl WorldObserver,
     ) -> Result<World, String> {
+        World::in_voted_state(setup, &VotedState { servers: states.into(), votes: Vec::new() }, observer)
+    }
+
+    /// Creates a world at time 0 from the shorthand of a run's start, with its votes.
+    pub(crate) fn from_shorthand(setup: &Setup, text: &str) -> Result<World, String> {
+        World::in_voted_state(
+            setup,
+            &VotedState::parse(text)?,
+            &mut DynEventSink::of(&mut Unobserved, &mut Vec::new()),
+        )
+    }
+
+    fn in_voted_state(
+        setup: &Setup,
+        voted: &VotedState,
+        observer: &mut impl WorldObserver,
+    ) -> Result<World, String> {
+        let states = &voted.servers;
         if states.is_empty() || states.len() > usize::from(MAX_SERVERS) {
             return Err(say!("error-cluster-size", most = u64::from(MAX_SERVERS)).into());
         }
@@ -176,8 +198,7 @@ impl World {
         let configuration = Configuration::of_first(setup.servers);
         let disks = states.iter().map(|state| {
             let mut disk = DurableState::new(configuration);
-            let stands = matches!(state.role, Some(RoleName::Leader | RoleName::Candidate));
-            disk.hard = HardState { term: state.term, voted_for: stands.then_some(state.server) };
+            disk.hard = HardState { term: state.term, voted_for: voted.vote_of(state) };
             for (index, &term) in (1..).zip(&state.entries) {
                 disk.log.push(entry(term, Index(index)));
             }

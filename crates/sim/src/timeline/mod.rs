@@ -21,6 +21,7 @@ mod replay_cursor;
 mod replay_verification;
 mod run_document;
 pub mod saved_run_list;
+mod start_blame;
 mod state_dump;
 pub mod term_history;
 mod time_series;

@@ -3,7 +3,7 @@
 use super::recorded_guest_steps::{self, StartStateKind};
 use super::{EVENTS_MAX, Recording, RecordingError, RunTimestamp, StartState};
 use crate::raft::Guard;
-use crate::sim::{DynEventSink, EventSink, Setup, World, notation};
+use crate::sim::{DynEventSink, EventSink, Setup, World};
 
 /// The result of replaying a recording for an observer.
 #[derive(Debug)]
@@ -103,9 +103,9 @@ impl StartState {
             StartStateKind::WithGuests(text) => {
                 recorded_guest_steps::initial_world(setup, text).map_err(RecordingError::Start)
             }
-            StartStateKind::Shorthand(text) => notation::parse(text)
-                .and_then(|states| World::in_state(setup, &states))
-                .map_err(RecordingError::Start),
+            StartStateKind::Shorthand(text) => {
+                World::from_shorthand(setup, text).map_err(RecordingError::Start)
+            }
         }
     }
 }

@@ -11,8 +11,8 @@ use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
 use wavetank::learn::lesson::{
-    Lesson, LessonError, LessonPresentation, LessonScript, describe_slow_check, judge_with_progress, parse,
-    parse_presented, shorten, without_solutions,
+    Lesson, LessonError, LessonPresentation, LessonScript, describe_slow_check, judge_with_progress,
+    list_warnings, parse, parse_presented, shorten, without_solutions,
 };
 use wavetank::timeline::Run;
 
@@ -134,6 +134,9 @@ fn check(files: &[InputFile], states: bool) -> CliResult {
         let name = path.display();
         for LessonError { line, what } in &errors {
             output.push_verdict(CliOutcome::Negative, &format!("{name}:{line}: {what}\n"));
+        }
+        for LessonError { line, what } in parse(&text).iter().flat_map(list_warnings) {
+            output.push_str(&format!("{name}:{line}: warning: {what}\n"));
         }
         if states && let Ok((lesson, presentation)) = parse_presented(&text) {
             output.push_str(&describe_states(&lesson, &presentation));

@@ -231,6 +231,12 @@ fn format_text(
     if let Some(against) = explain_unreachable_start(&recording.start) {
         let _ = writeln!(text, "Initial state: {against}");
     }
+    let assumed = recording.start.shorthand().and_then(wavetank::sim::notation::describe_assumed_votes);
+    for sentence in
+        assumed.into_iter().chain(checker.violations().first().and_then(|it| recording.blame_start(it)))
+    {
+        let _ = writeln!(text, "{sentence}");
+    }
     let _ = writeln!(
         text,
         "{} in {}.",

@@ -58,7 +58,11 @@ pub fn search_for(arguments: &SearchArgs) -> CliResult {
     check_outputs(&arguments.out, &arguments.from)?;
     let (start, typed) = load_start(arguments)?;
     let within = configure_search(arguments, &start)?;
-    let typed = typed.as_ref().map(TypedSearchStart::of).transpose()?;
+    let typed = typed
+        .as_ref()
+        .zip(start.start().shorthand())
+        .map(|(typed, start)| TypedSearchStart::of(typed, start))
+        .transpose()?;
     if let Some(warning) = typed.as_ref().and_then(TypedSearchStart::warning) {
         print_diagnostic(&format!("--state: {warning}"));
     }
@@ -205,6 +209,9 @@ pub fn replay_and_describe(
     for violation in run.violations() {
         let _ = writeln!(text, "{} was violated: {}", violation.property, violation.sentence);
     }
+    text.extend(
+        run.violations().first().and_then(|it| run.recording().blame_start(it)).map(|it| format!("{it}\n")),
+    );
     Ok(run)
 }
 

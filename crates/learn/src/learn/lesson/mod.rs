@@ -30,6 +30,7 @@ mod solution_search;
 mod student_copy;
 mod tools_for_actions;
 mod validate;
+mod warnings;
 
 pub use answer_key::{AnswerKind, HIDDEN, NUMBER_MAX};
 pub use attempt::{LearnerStuckReason, TaskAttempt};
@@ -59,6 +60,8 @@ pub use tools_for_actions::TOOLS;
 #[doc(hidden)]
 pub use validate::{describe_slow_check, judge_with_progress};
 pub use validate::{judge, judge_presented};
+#[doc(hidden)]
+pub use warnings::list_warnings;
 
 use crate::check::goal::Goal;
 use crate::i18n::{LocalizedText, say};

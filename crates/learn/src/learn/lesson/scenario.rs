@@ -32,7 +32,10 @@ pub fn play(text: &str, setup: &Setup) -> Result<Scenario, LessonError> {
         Ok(ConsoleCommand::Open(state)) => {
             lines.next();
             let servers = notation::parse(&state).map_or(setup.servers, |states| states.len() as u8);
-            Run::from_start(&Setup { servers, ..setup.clone() }, StartState::State(state))
+            Run::from_start(
+                &Setup { servers, ..setup.clone() },
+                StartState::State(notation::with_votes(&state)),
+            )
         }
         _ => Run::new(setup),
     };

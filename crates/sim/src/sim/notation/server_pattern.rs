@@ -20,6 +20,8 @@ pub struct ServerPattern {
     pub entries: Option<Vec<Term>>,
     /// commitIndex.
     pub commit: Option<Index>,
+    /// votedFor, if it was given.
+    pub vote: Option<ServerId>,
     /// The name with its brackets, if it has them.
     pub(super) label: Option<String>,
 }
@@ -28,7 +30,7 @@ impl ServerPattern {
     /// A follower of which nothing else is known.
     pub(super) fn any(server: ServerId) -> ServerPattern {
         let (name, role) = (server.to_string(), Some(RoleName::Follower));
-        ServerPattern { server, name, role, term: None, entries: None, commit: None, label: None }
+        ServerPattern { server, name, role, term: None, entries: None, commit: None, vote: None, label: None }
     }
 
     /// Returns the name as the user typed it, for messages.
@@ -54,6 +56,20 @@ impl ServerPattern {
             return Err(say!("error-state-term-0", server));
         }
         Ok(())
+    }
+
+    /// Checks that this server's vote is possible in a cluster of `servers`.
+    pub(super) fn check_vote(&self, servers: usize) -> Result<(), LocalizedText> {
+        let stands = matches!(self.role, Some(RoleName::Leader | RoleName::Candidate));
+        match self.vote {
+            Some(vote) if vote.slot() >= servers => {
+                Err(say!("error-state-vote-unknown", server = self.server, vote))
+            }
+            Some(vote) if stands && vote != self.server => {
+                Err(say!("error-state-vote-own", server = self.server))
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Whether the server is a leader.

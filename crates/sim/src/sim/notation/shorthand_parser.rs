@@ -44,6 +44,7 @@ pub(super) fn read(text: &str) -> Result<Vec<ServerPattern>, LocalizedText> {
         servers.push(pattern);
     }
 
+    servers.iter().try_for_each(|server| server.check_vote(servers.len()))?;
     if servers.is_empty() { Err(say!("error-state-empty")) } else { Ok(servers) }
 }
 
@@ -77,6 +78,11 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 
 fn commit(word: &str) -> Option<Index> {
     read_number(word.strip_prefix('c')?).map(Index)
+}
+
+/// Reads a vote such as `v1`.
+pub(super) fn read_vote(word: &str) -> Option<ServerId> {
+    ServerId::new(read_number(word.strip_prefix('v')?)?.try_into().ok()?)
 }
 
 pub(super) fn read_server(
@@ -119,7 +125,9 @@ pub(super) fn read_server(
             let index =
                 commit(&word.to_lowercase()).ok_or_else(|| say!("error-state-commit", part, text = word))?;
             pattern.commit = Some(index);
-        } else if pattern.commit.is_some() && !log.is_empty() {
+        } else if let Some(vote) = read_vote(word).filter(|_| pattern.vote.is_none()) {
+            pattern.vote = Some(vote);
+        } else if (pattern.commit.is_some() || pattern.vote.is_some()) && !log.is_empty() {
             return Err(say!("error-state-surplus", part, text = word, server));
         } else {
             log.push(word);

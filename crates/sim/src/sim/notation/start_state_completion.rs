@@ -4,7 +4,9 @@
 //! reader of pasted texts changes, and can be played without that reader.
 
 use super::pasted::TYPED;
+use super::votes::VotedState;
 use super::{ClusterStatePattern, ServerPattern, ServerShorthand, objections, shorthand_parser};
+use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{RoleName, Term};
 
 /// Reads the shorthand of a cluster as the start of a run. See [`ClusterStatePattern::filled`] for what is left out.
@@ -12,23 +14,7 @@ use crate::raft::{RoleName, Term};
 /// # Errors
 /// A sentence that names the unreadable part and what was expected there.
 pub fn parse(text: &str) -> Result<Vec<ServerShorthand>, String> {
-    let servers =
-        shorthand_parser::read(without_typed(text)).map_err(|why| crate::spelling::shortened(why.into()))?;
-    Ok(initial_states(&servers))
-}
-
-/// Returns the shorthand part of a stored start state, without the user's original text.
-#[must_use]
-pub fn without_typed(text: &str) -> &str {
-    text.split_once(TYPED).map_or(text, |(shorthand, _)| shorthand)
-}
-
-fn initial_states(servers: &[ServerPattern]) -> Vec<ServerShorthand> {
-    servers.iter().map(ServerPattern::filled).collect()
-}
-
-fn write(states: &[ServerShorthand]) -> String {
-    states.iter().map(ServerShorthand::to_string).collect::<Vec<_>>().join(" / ")
+    VotedState::parse(text).map(|state| state.servers)
 }
 
 /// Fills in omitted terms, if that is needed and enough to make the state pass the reachability checks:
@@ -38,14 +24,15 @@ pub fn with_terms(text: &str) -> String {
     shorthand_parser::read(text)
         .ok()
         .and_then(|servers| choose_terms(&servers))
-        .map_or(text.into(), |states| write(&states))
+        .map_or(text.into(), |state| state.to_string())
 }
 
-/// The stored form of a typed state. [`parse`] reads the same servers from it as [`ClusterStatePattern::parse`].
+/// The stored form of a typed state, with the votes that it needs.
+/// [`parse`] reads the same servers from it as [`ClusterStatePattern::parse`].
 #[must_use]
 pub fn start_text(text: &str) -> String {
     let pattern = ClusterStatePattern::parse(text).ok().filter(|_| !text.contains(TYPED));
-    pattern.map_or(text.into(), |pattern| starting_in(text, &initial_states(&pattern.servers)))
+    pattern.map_or(text.into(), |pattern| starting_in(text, &VotedState::of(&pattern.servers)))
 }
 
 /// Like [`start_text`], with the terms of [`with_terms`]. The original text is kept, with its names and
@@ -56,15 +43,34 @@ pub fn start_text_with_terms(text: &str) -> String {
     states.map_or_else(|| start_text(text), |states| starting_in(text, &states))
 }
 
-fn starting_in(text: &str, states: &[ServerShorthand]) -> String {
-    if parse(text).is_ok_and(|read| read == states) {
+fn starting_in(text: &str, state: &VotedState) -> String {
+    let state = state.with_assumed_votes();
+    if VotedState::parse(text).is_ok_and(|read| read == state) {
         return text.into();
     }
-    format!("{}{TYPED}{}", write(states), text.split_once(TYPED).map_or(text, |(_, typed)| typed))
+    format!("{state}{TYPED}{}", text.split_once(TYPED).map_or(text, |(_, typed)| typed))
 }
 
-fn choose_terms(servers: &[ServerPattern]) -> Option<Vec<ServerShorthand>> {
-    let mut states = initial_states(servers);
+/// Like [`start_text`], for text in shorthand.
+#[must_use]
+pub fn with_votes(text: &str) -> String {
+    VotedState::parse(text).map_or(text.into(), |state| starting_in(text, &state))
+}
+
+/// Names the votes that a stored start has, but the text that was typed for it has not.
+#[must_use]
+pub fn describe_assumed_votes(start: &str) -> Option<LocalizedText> {
+    let typed = ClusterStatePattern::parse(start).ok()?;
+    let pairs =
+        typed.servers.iter().zip(VotedState::parse(start).ok()?.votes).filter(|(it, _)| it.vote.is_none());
+    let votes = Vec::from_iter(
+        pairs.filter_map(|(it, vote)| Some(say!("state-vote", voter = it.server, vote = vote?))),
+    );
+    (!votes.is_empty()).then(|| say!("state-assumed-votes", votes = all(votes)))
+}
+
+fn choose_terms(servers: &[ServerPattern]) -> Option<VotedState> {
+    let VotedState { servers: mut states, votes } = VotedState::of(servers);
     let last =
         |state: &ServerShorthand| (state.entries.last().copied().unwrap_or_default(), state.entries.len());
     let leader = states.iter().position(|state| state.role == Some(RoleName::Leader));
@@ -85,5 +91,5 @@ fn choose_terms(servers: &[ServerPattern]) -> Option<Vec<ServerShorthand>> {
         }
     }
 
-    objections(&states).is_empty().then_some(states)
+    objections(&states).is_empty().then_some(VotedState { servers: states, votes })
 }

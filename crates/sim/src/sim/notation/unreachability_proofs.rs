@@ -104,7 +104,7 @@ impl ServerShorthand {
     }
 
     /// Returns the entries of terms before `term`.
-    fn entries_before_term(&self, term: Term) -> &[Term] {
+    pub(super) fn entries_before_term(&self, term: Term) -> &[Term] {
         &self.entries[..self.entries.partition_point(|&entry| entry < term)]
     }
 

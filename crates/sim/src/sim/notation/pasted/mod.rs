@@ -29,6 +29,12 @@ use server_text_extraction::PastedClusterRows;
 /// In a recording's start state, separates the shorthand from the text that the user typed.
 pub(super) const TYPED: &str = "\n# typed:\n";
 
+/// Returns the shorthand part of a stored start state, without the user's original text.
+#[must_use]
+pub fn without_typed(text: &str) -> &str {
+    text.split_once(TYPED).map_or(text, |(shorthand, _)| shorthand)
+}
+
 /// What was read from a pasted text.
 pub(super) struct PastedState {
     pub(super) servers: Vec<ServerPattern>,
@@ -69,7 +75,8 @@ fn read_lines(lines: &[(usize, &str)]) -> Result<PastedState, PastedTextError> {
     for (server, row) in ServerId::first(MAX_SERVERS).zip(&rows) {
         check_name(row, server, has_our_names, &servers).map_err(|why| row.refuse(why))?;
         servers.push(read_server(server, row, first_index).map_err(|why| row.refuse(why))?);
-        for text in &row.unused {
+        let is_unknown = servers[server.slot()].entries.is_none();
+        for text in row.unused.iter().filter(|text| !(is_unknown && says_unknown(text))) {
             if server_field_parser::has_state_number(text) {
                 return Err(row.refuse(say!(
                     "error-state-number",
@@ -81,6 +88,12 @@ fn read_lines(lines: &[(usize, &str)]) -> Result<PastedState, PastedTextError> {
         }
     }
 
+    for (server, row) in servers.iter().zip(&rows) {
+        server.check_vote(rows.len()).map_err(|why| row.refuse(why))?;
+    }
+    if servers.iter().any(|server| server.vote.is_some()) {
+        notes.push(say!("state-votes-only-start"));
+    }
     match first_index {
         0 => notes.push(say!("state-from-zero")),
         1 => {}
@@ -89,6 +102,12 @@ fn read_lines(lines: &[(usize, &str)]) -> Result<PastedState, PastedTextError> {
     let lines = account.into_lines();
     notes.extend(line_account::describe_unused(&lines));
     Ok(PastedState { servers, lines, notes })
+}
+
+/// Whether a remark in place of a log says that the log is not known.
+fn says_unknown(remark: &str) -> bool {
+    let remark = remark.to_lowercase();
+    ["unknown", "not known", "not shown", "not given", "未知"].contains(&remark.trim_start_matches("log "))
 }
 
 /// The number in a name such as S2.
@@ -126,6 +145,10 @@ fn read_server(
     pattern.label =
         Some(if own_number(row).is_some() { row.label.to_ascii_uppercase() } else { row.label.clone() });
 
+    if pattern.entries.as_ref().is_some_and(Vec::is_empty) && row.unused.iter().any(|text| says_unknown(text))
+    {
+        pattern.entries = None;
+    }
     if first_index > 1
         && let Some(entries) = &mut pattern.entries
     {

@@ -159,6 +159,8 @@ fn is_field(heading: &str) -> bool {
     let word = first_word(heading);
     !heading.contains(|it: char| it.is_ascii_digit())
         && (server_field_parser::is_field(word)
+            // Below “Last term” or “Last index”, numbers are no entries.
+            || ["last", "length", "最后"].iter().any(|part| heading.to_lowercase().contains(part))
             || ["log", "logs", "entries", "日志"].contains(&word.to_lowercase().as_str()))
 }
 
@@ -169,7 +171,8 @@ fn with_fields(head: &[&str], row: &[&str]) -> String {
     // Cells beyond the header belong to its last column, as the entries of a log without quotes do.
     let headings = head.iter().chain(head.last().into_iter().cycle());
     for (heading, cell) in headings.zip(row).skip(1) {
-        let is_log = ["log", "entr", "日志"].iter().any(|word| heading.to_lowercase().starts_with(word));
+        let is_log = ["log", "entr", "日志"].iter().any(|word| heading.to_lowercase().starts_with(word))
+            && !heading.to_lowercase().contains("length");
         if is_log || heading.contains(|it: char| it.is_ascii_digit()) {
             log.push(if cell.is_empty() { GAP } else { cell });
         } else if !cell.is_empty() {

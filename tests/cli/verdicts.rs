@@ -1,0 +1,93 @@
+//! A verdict comes last, and says what it does not rest on.
+
+use super::{expect_exit, folder, wavetank};
+use std::fs;
+use wavetank::timeline::RunDocument;
+
+fn run(line: &str, code: i32) -> String {
+    expect_exit(&Vec::from_iter(line.split(' ')), code)
+}
+
+#[test]
+fn fuzz_needs_no_seeds_and_prints_its_counters_only_on_request() {
+    let out = run("fuzz --length 100ms --ending never", 0);
+    assert!(
+        out.starts_with("Seeds 0..100 ")
+            && out.ends_with("All properties held.\n")
+            && out.lines().count() == 3,
+        "{out}"
+    );
+    let out = run("fuzz --seeds 0..3 --length 5s --plan all --counts", 0);
+    assert!(out.contains(" writes to disks\n") && !out.contains("hand") && out.ends_with("held.\n"), "{out}");
+}
+
+#[test]
+fn a_rule_that_was_never_used_gets_no_all_clear() {
+    let fuzz = "fuzz --seeds 0..2 --length 2s --off jointPhase";
+    let shards = folder("untested-rule").display().to_string();
+    for out in [
+        run(fuzz, 0),
+        expect_exit(&Vec::from_iter(fuzz.split(' ').chain(["--out-dir", &shards])), 0),
+        expect_exit(&["merge", &shards], 0),
+        run("search --goal violated --terms 1 --logs 1 --off jointPhase", 1),
+    ] {
+        assert!(out.contains("It needs membership changes") && !out.contains("All properties held"), "{out}");
+        assert!(out.ends_with("wavetank fuzz --plan all --off jointPhase\n"), "{out}");
+    }
+    assert!(run(&format!("{fuzz} --json"), 0).contains(r#""untested":["jointPhase"]"#));
+    assert!(
+        run("fuzz --seeds 0..2 --length 2s --servers 1 --off oneVotePerTerm", 0)
+            .contains("No run came to a decision")
+    );
+}
+
+#[test]
+fn a_search_from_a_typed_state_shows_the_votes_that_it_assumed() {
+    let search = |state| wavetank(&["search", "--goal", "violated", "--max", "4", "--state", state]).out;
+    let out = search("S1:L2 12 / S2:F2 1 / S3:F1 1");
+    assert!(out.starts_with("Not found") && out.contains("S2:F2 1 v1") && out.contains("assumed"), "{out}");
+    for state in ["S1:L2 12 / S2:F2 1 v3 / S3:C2 1", "S1:L2 12 / S2:F1 1 / S3:F1 1"] {
+        let out = search(state);
+        assert!(out.contains("The start is to blame") && !out.contains("on, that state can occur"), "{out}");
+    }
+}
+
+#[test]
+fn a_literal_start_keeps_its_violation_and_gets_the_blame() {
+    let path = folder("literal-start").join("a.md").display().to_string();
+    let write = |state: &str| {
+        let text =
+            format!("# A\nminutes: 1\n\nA.\n\n```start\n{state}\nmanual\ntimeout S3\nexchange S3 S2\n```\n");
+        fs::write(&path, &text).unwrap();
+        text
+    };
+    let lesson = wavetank::learn::lesson::parse(&write("S1:L2 12 / S2:F2 1 / S3:F1 1")).unwrap();
+    let out = expect_exit(&["lesson", "check", &path], 0);
+    assert!(out.contains("Election Safety is violated here with all rules on"), "{out}");
+    write(out.lines().next().unwrap().split_once("Write: ").unwrap().1);
+    assert_eq!(expect_exit(&["lesson", "check", &path], 0), format!("{path}: good\n"));
+
+    let link = RunDocument::of(lesson.opening(0).unwrap().recording()).to_link().unwrap();
+    assert!(expect_exit(&["run", &link], 1).contains("The start is to blame, not Raft: term 2"));
+}
+
+#[test]
+fn an_unknown_log_is_not_empty_and_last_indexes_are_no_entries() {
+    let sheet = |text| wavetank(&["sheet", text]);
+    assert_eq!(sheet("S1: 1 1 2\nS2: (unknown)\nS3: 1 1").out, sheet("S1: 1 1 2\nS2: *\nS3: 1 1").out);
+    let table = sheet("| Server | Last term | Last index |\n| S1 | 2 | 3 |\n| S2 | 2 | 4 |\n| S3 | 1 | 5 |");
+    assert!(table.code == 2 && table.err.contains("Last term 2"), "{}", table.err);
+}
+
+#[test]
+fn a_flag_or_a_word_of_one_command_works_in_the_next() {
+    assert_eq!(
+        run("measure failover --servers 3 --trials 5", 0),
+        run("measure failover --set servers=3 --trials 5", 0)
+    );
+    let export = |flag| expect_exit(&["export", &super::file(super::BROKEN), flag, "words"], 0);
+    assert_eq!(export("--format"), export("--to"));
+    assert_eq!(run("help experiment", 0), run("help experiments", 0));
+    assert!(run("help lesson", 0).contains("Usage:") && run("help systems", 0).contains("hashicorp"));
+    assert!(wavetank(&["fuzz", "--off", "onevote"]).err.contains("oneVotePerTerm"));
+}
