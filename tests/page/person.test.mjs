@@ -129,6 +129,14 @@ test("everything that acts is reached by at most forty Tab stops and arrow keys,
     }
   }
   assert.ok(stops > 20 && stops <= 40, `${stops}`);
+  // The timeline's button is in the menu of the clock, which is one of those stops.
+  assert.ok(reached.has((await page.locator(".clock").textContent()).trim()));
+  await page.locator(".clock").press("Enter");
+  for (let left = await page.locator("#speed-menu button").count(); left > 0; left -= 1) {
+    await page.keyboard.press("Tab");
+    await note();
+  }
+  await page.keyboard.press("Escape");
   const names = [...reached];
   for (const expected of [/^S1, /, /^S5, /, /^Play/, /^Step/, /^Partition/, /^Timeline/, /^Present/, /^Events/]) {
     assert.ok(names.some((name) => expected.test(name)), `${expected} is reached: ${names.join(" | ")}`);
