@@ -73,8 +73,10 @@ fn a_literal_start_keeps_its_violation_and_gets_the_blame() {
 
 #[test]
 fn an_unknown_log_is_not_empty_and_last_indexes_are_no_entries() {
+    let answer = |log| expect_exit(&["sheet", &format!("S1: 1 1 2\nS2: {log}\nS3: 1 1")], 0);
+    assert_eq!(answer("(unknown)"), answer("*"));
+    assert_ne!(answer("(unknown)"), answer("(empty)"));
     let sheet = |text| wavetank(&["sheet", text]);
-    assert_eq!(sheet("S1: 1 1 2\nS2: (unknown)\nS3: 1 1").out, sheet("S1: 1 1 2\nS2: *\nS3: 1 1").out);
     let table = sheet("| Server | Last term | Last index |\n| S1 | 2 | 3 |\n| S2 | 2 | 4 |\n| S3 | 1 | 5 |");
     assert!(table.code == 2 && table.err.contains("Last term 2"), "{}", table.err);
 }

@@ -6,7 +6,7 @@ import { call, harness } from "./lib.mjs";
 
 const { open } = harness();
 
-/** Lets S3 stand in term 2, which S1 leads, where only S2 hears it. */
+/** S3 starts an election in term 2, which S1 leads. Only S2 receives its request. */
 async function challenge(t, state) {
   const page = await open(t, { query: `?seed=1&state=${encodeURIComponent(state)}`, tools: false });
   await call(page, "pause");

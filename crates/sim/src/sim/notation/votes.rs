@@ -77,7 +77,8 @@ impl VotedState {
         settled
     }
 
-    /// Returns a term's leader, or else the first server with most of its entries, which can't stand in it again.
+    /// Returns a term's leader, or else the first server with most of its entries.
+    /// That server can't start another election in the term.
     fn find_winner(&self, term: Term) -> Option<&ServerShorthand> {
         let leads = |it: &ServerShorthand| it.term == term && it.role == Some(RoleName::Leader);
         let known = self.servers.iter().rev().filter(|it| leads(it) || it.entries.contains(&term));
