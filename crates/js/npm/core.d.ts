@@ -5,7 +5,7 @@ export function checkLesson(
   bytes: Uint8Array,
   isAssignment: boolean,
   onProgress: (percent: number, notice: string) => void,
-): { flaws: [number, string][]; warnings: [number, string][]; text: string; hasSolutions: boolean; title: string; minutes: number; par: number | null; version: string; pictures: string[] };
+): { flaws: [number, string][]; warnings: [number, string][]; key: string; text: string; isStrict: boolean; links: [number, string][]; hasSolutions: boolean; title: string; minutes: number; par: number | null; version: string; pictures: string[] };
 
 export function checkExperiment(address: string): string | undefined;
 

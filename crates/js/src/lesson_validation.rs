@@ -7,9 +7,9 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wavetank_formats::import;
 use wavetank_learn::learn::lesson::{
-    LessonError, TEXT_MAX, describe_slow_check, judge_with_progress, list_warnings, parse_presented,
-    without_solutions,
+    self, LessonError, TEXT_MAX, describe_slow_check, parse_presented, without_solutions,
 };
+use wavetank_learn::learn::markdown::LinkTarget;
 use wavetank_learn::learn::page_address::check_experiment_address;
 
 /// The result of checking a lesson: its errors, or else its metadata and the text to publish.
@@ -18,13 +18,17 @@ use wavetank_learn::learn::page_address::check_experiment_address;
 struct LessonValidationResult {
     flaws: Vec<(usize, String)>,
     warnings: Vec<(usize, String)>,
+    key: String,
     text: String,
+    is_strict: bool,
     has_solutions: bool,
     title: String,
     minutes: u32,
     par: Option<u32>,
     version: String,
     pictures: Vec<String>,
+    /// The links to files, with their lines in the teacher's text.
+    links: Vec<(usize, String)>,
 }
 
 /// Checks the lesson in a file's bytes. If that is slow, `on_progress` gets the percent done and a sentence.
@@ -35,7 +39,7 @@ pub fn check_lesson(bytes: &[u8], is_assignment: bool, on_progress: &Function) -
         let _ = on_progress.call2(&JsValue::NULL, &percent.into(), &describe_slow_check().to_string().into());
     };
     let refused = |errors: Vec<LessonError>| LessonValidationResult {
-        flaws: errors.iter().map(|error| (error.line, error.sentence())).collect(),
+        flaws: list_sentences(&errors),
         ..LessonValidationResult::default()
     };
     plain(&checked(bytes, is_assignment, &mut report).unwrap_or_else(refused))
@@ -59,19 +63,29 @@ fn checked(
     report: &mut dyn FnMut(u32),
 ) -> Result<LessonValidationResult, Vec<LessonError>> {
     let text = import::text(bytes, TEXT_MAX).map_err(|what| vec![LessonError { line: 1, what }])?;
-    let (lesson, presentation) = parse_presented(&text)?;
-    let errors = judge_with_progress(&lesson, &presentation, report);
-    if !errors.is_empty() {
-        return Err(errors);
+    let check = lesson::check_lesson(&text, is_assignment, report);
+    let result = LessonValidationResult {
+        flaws: list_sentences(&check.errors),
+        warnings: list_sentences(&check.warnings),
+        key: check.key,
+        ..LessonValidationResult::default()
+    };
+    if !result.flaws.is_empty() {
+        return Ok(result);
     }
 
+    let (lesson, presentation) = parse_presented(&text)?;
     let text = if is_assignment { without_solutions(&text)? } else { text };
-    // List the pictures of the published text, since a removed solution may have had some.
+    // List the pictures and links of the published text, since a removed solution may have had some.
     let (_, published) = parse_presented(&text)?;
     let pictures = published.steps.iter().flat_map(|step| &step.pictures);
+    let links = presentation.links.iter().filter(|(_, address)| {
+        LinkTarget::parse(address).is_some_and(|target| target.path().is_some())
+            && published.links.iter().any(|(_, other)| other == address)
+    });
     Ok(LessonValidationResult {
-        flaws: Vec::new(),
-        warnings: list_warnings(&lesson).iter().map(|it| (it.line, it.sentence())).collect(),
+        is_strict: presentation.is_strict(),
+        links: links.cloned().collect(),
         text,
         has_solutions: !published.is_assignment
             && lesson.steps.iter().any(|step| step.question.is_some() || !step.goals.is_empty()),
@@ -80,5 +94,10 @@ fn checked(
         par: lesson.par.map(|par| par.gestures),
         pictures: pictures.map(|picture| picture.address.clone()).collect(),
         version: presentation.version,
+        ..result
     })
+}
+
+fn list_sentences(errors: &[LessonError]) -> Vec<(usize, String)> {
+    errors.iter().map(|error| (error.line, error.sentence())).collect()
 }

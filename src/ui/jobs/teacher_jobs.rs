@@ -5,7 +5,7 @@ use super::log_import::read_range;
 use crate::explore::sheet::AnswerSheet;
 use crate::grading::{ARCHIVE_MAX, ClassGrades, CourseGrader, SubmittedFile, submitted_servers};
 use crate::i18n::{LocalizedText, say};
-use crate::learn::lesson::{judge_with_progress, parse_presented};
+use crate::learn::lesson::{LessonCheck, check_lesson};
 use crate::sim::notation::ClusterStatePattern;
 use std::cell::Cell;
 use web_sys::File;
@@ -21,12 +21,12 @@ pub fn build_answer_sheet(state: &str) -> Result<JobUpdate, String> {
     Ok(JobUpdate::Table(rows.collect(), [vec![sheet.assumptions().into()], steps].concat()))
 }
 
-/// Lists the errors in a lesson.
+/// Lists the errors and warnings of a lesson.
 pub fn list_lesson_errors(text: &str, report: &dyn Fn(JobUpdate)) -> JobUpdate {
     let mut report = |percent| report(JobUpdate::CheckingLesson { percent });
-    let errors = parse_presented(text)
-        .map_or_else(|errors| errors, |(lesson, shown)| judge_with_progress(&lesson, &shown, &mut report));
-    JobUpdate::Lesson(errors.into_iter().map(|error| (error.line, error.sentence())).collect())
+    let LessonCheck { errors, warnings, .. } = check_lesson(text, false, &mut report);
+    let warnings = warnings.iter().map(|it| (it.line, say!("lesson-warning", what = it.sentence()).into()));
+    JobUpdate::Lesson(errors.iter().map(|error| (error.line, error.sentence())).chain(warnings).collect())
 }
 
 /// Grades the files against a lesson.

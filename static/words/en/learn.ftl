@@ -7,8 +7,8 @@ lesson-flaw = line { $line }: { $what }
 lesson-too-long = The lesson is { $bytes } bytes long; the maximum is { $most }. Split it in two.
 lesson-no-title = A lesson begins with its title, such as “# Votes and terms”.
 lesson-no-minutes = The duration is missing. Write a line such as “minutes: 5” below the title.
-lesson-other-format = This version reads “format: 2”, or a lesson without that line, but not format { $found }.
-lesson-needs-format = “{ $word }:” needs the line “format: 2” below the title.
+lesson-other-format = This version reads “format: 3”, “format: 2”, or a lesson without that line, but not format { $found }.
+lesson-needs-format = “{ $word }:” needs the line “format: 3” below the title.
 lesson-control-waits = The commands of a button or slider take no time. End them with “; play” to let time run.
 lesson-play-not-alone = A step with a “play” block has no question, goal or solution. Put “---” between them.
 overlap-given-usage = A “majorities” block needs one line such as “given: copies of 2 of term 3” or “given: votes for S1 in term 2”.
@@ -44,11 +44,72 @@ lesson-kind = { $kind ->
 }
 lesson-empty-step = This step has no text. Write a paragraph, or remove one of the “---” lines.
 lesson-open-mark = A “{ $mark }” opens here and is not closed in the same paragraph.
+lesson-warning = warning: { $what }
+lesson-as-assignment = This can't be an assignment yet. { $what }
+lesson-replaced = This has no effect, since line { $line } replaces it. Join the two, or remove one.
+lesson-empty-line = “{ $word }:” has no text. Write it after the colon.
+lesson-empty-block = This block has no commands. Add some, or remove it.
+lesson-needs-goal = “{ $word }” belongs to a task, and there is none here. { $word ->
+    [solution] Add a line “goal:”, or name the block “play” to let the learner watch it.
+   *[other] Add a line “goal:”, or remove this.
+}
+lesson-needs-cluster = “{ $word }:” has no effect, since this step shows an experiment. Give the step a “start” block to show a cluster.
+lesson-needs-rule = “extra: rule” has no effect. It needs a question with a “then” block, whose “because:” points at a rule.
+lesson-block-order = The “{ $word }” block runs before the “{ $other }” block above it. Move it up, or put “---” between them.
+lesson-block-as-code = This block is shown as code. { $meant ->
+    [majorities] A block “majorities” needs exactly that name, and the lines “given:” and “pick:”.
+   *[other] A block “{ $meant }” needs exactly that name, and “format: 3” below the title.
+} To keep it as code, name it “text”.
+lesson-applies-first = This line applies from the beginning, before the commands above it. { $movable ->
+    [yes] Move it up, or use “format: 3”, where it applies at its place.
+   *[no] Move it up.
+}
+lesson-other-count = This has no effect, since a later line sets the number of servers to { $servers }.
+lesson-idle-command = { $manual ->
+    [yes] No time passes in manual mode, so this has no effect. Write “manual off” above it.
+   *[no] This command changes nothing here. Remove it.
+}
+lesson-no-inserted = In format 3, a step's number is its place on the screen. Remove “inserted:”.
+lesson-point-unknown = “point:” names { $server }, but this step has no such server.
+lesson-wrong-mark = This answer is marked as { $right ->
+    [yes] right, but its condition does not hold
+   *[no] wrong, but its condition holds
+}. The mark is what counts, so correct one of the two.
+lesson-wrapped-line = This line does not continue the one above: it is shown with the step's text, from the beginning. Join the two lines, or use “format: 3”, where a sentence may go on in the next line.
+lesson-text-below-answers = This text would be shown above the question, before that is answered. Move it above “ask:”, join it to “because:”, or put “---” before it.
+lesson-link-in-answer = An answer is a button, so its link can't be followed. Move the link into the question or a reply.
+lesson-title-markup = A title is shown as it is written. Leave out its markup.
+text-not-rendered = “{ $found }” is not rendered. { $kind ->
+    [formula] Formulas are not supported: use plain text, or put it between backticks.
+    [html] HTML stays text: use Markdown, or put it between backticks.
+    [emphasis] Close the emphasis directly after its last word, or put a backslash before the star.
+    [link] Close the link, and write each space in its address as %20.
+    [comment] Close the comment with “-->”, or students will see it.
+    [table] A table needs a second line such as “|---|---|”, with as many cells as its first.
+   *[other] This markup is no part of CommonMark: leave it out, or put it between backticks.
+}
+text-no-link = “{ $found }” does not become a link. Write a web address with https://, one of this page such as ?lesson=votes, or a path from this file such as slides.pdf.
+text-wrong-parameter = The link's parameter “{ $name }” would be ignored: { $why }.
+text-no-picture = The picture “{ $found }” is not shown. It has to stand alone in its line, and lie in this file's folder or below. A lesson also needs a line “format:”.
+text-extra-cell = “{ $found }” is not shown, since this row has more cells than the table's first. Put a backslash before a “|” that is text.
+text-too-deep = This text is shown as it is written, since its markup is nested more than { $most } deep.
+key-item = step { $step }, { $task ->
+    [yes] task
+   *[no] question
+} ({ $points ->
+    [one] 1 point
+   *[other] { $points } points
+}): { $text }
+key-state = step { $step }, { $moment ->
+    [opens] opens
+    [predicted] predicted
+    [solution] solution
+   *[wrong] wrong way
+}: { $state } ({ $ms } ms)
 lesson-like-a-directive = The line “{ $found } …” is shown as text, but looks like a directive. Write it in lower case, as in “goal: S1 leads :: role(S1) = leader” ({ -manual-lessons }), or put a backslash before its colon to keep it as text.
 lesson-rule-idle = “because” names the rule { $rule }, but no server applies it in the “then” block. Name the rule that decides the outcome.
 lesson-no-thing = There is no “{ $found }” on the stage. Write [S1] for a server, [S1>S2] for a link, [S1:3] for an entry, or [oneVotePerTerm] for a rule of Figure 2. To use your own words, write [the leader](S1).
-lesson-too-few-choices = A question needs at least two answers: lines that begin with “- ”.
-lesson-no-reason = The reason for the right answer is missing. Write it below the answers, after “because: ”.
+lesson-too-few-choices = A question needs at least two answers, in lines that begin with “- ”, or a line “number:”. Written answers can't be graded.
 lesson-kind-without-question = “{ $word }:” belongs to a question, and this step has no question above it.
 lesson-number-with-choices = A question with “number:” has no answers to choose from.
 lesson-number-out-of-range = The number of this question is not between 0 and { $most }.

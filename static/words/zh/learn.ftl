@@ -7,8 +7,8 @@ lesson-flaw = 第 { $line } 行：{ $what }
 lesson-too-long = 该课程有 { $bytes } 字节，上限为 { $most }。请把它分成两课。
 lesson-no-title = 课程须以标题开头，例如：# 投票与任期。
 lesson-no-minutes = 缺少时长。请在标题下方写一行，例如“minutes: 5”。
-lesson-other-format = 此版本只能读取“format: 2”或没有这一行的课程，无法读取格式 { $found }。
-lesson-needs-format = “{ $word }:”需要在标题下方写上“format: 2”。
+lesson-other-format = 此版本能读取“format: 3”“format: 2”或没有这一行的课程，但不能读取格式 { $found }。
+lesson-needs-format = “{ $word }:”需要在标题下写上“format: 3”。
 lesson-control-waits = 按钮或滑块的命令不能耗时。要让时间流逝，请以“; play”结尾。
 lesson-play-not-alone = 带有“play”块的步骤不能有问题、目标或解法。请用“---”把它们分开。
 overlap-given-usage = “majorities” 块需要一行 “given: copies of 2 of term 3” 或 “given: votes for S1 in term 2” 这样的内容。
@@ -44,11 +44,69 @@ lesson-kind = { $kind ->
 }
 lesson-empty-step = 此步骤没有文字。请写一段文字，或删去一行“---”。
 lesson-open-mark = 此处的“{ $mark }”在同一段中没有结束。
+lesson-warning = 警告：{ $what }
+lesson-as-assignment = 本课还不能作为作业。{ $what }
+lesson-replaced = 这里不起作用，因为第 { $line } 行取代了它。请合并两者，或删去其一。
+lesson-empty-line = “{ $word }:”没有文字。请写在冒号之后。
+lesson-empty-block = 这个块里没有命令。请添加命令，或删去它。
+lesson-needs-goal = “{ $word }”属于任务，而这里没有任务。{ $word ->
+    [solution] 请添加一行“goal:”，或把块命名为“play”让学习者观看。
+   *[other] 请添加一行“goal:”，或删去它。
+}
+lesson-needs-cluster = “{ $word }:”不起作用，因为这一步显示的是实验。要显示集群，请给这一步加上“start”块。
+lesson-needs-rule = “extra: rule”不起作用。它需要一个带“then”块的问题，且其“because:”指向一条规则。
+lesson-block-order = “{ $word }”块会先于上面的“{ $other }”块运行。请把它上移，或在两者之间加上“---”。
+lesson-block-as-code = 这个块会显示为代码。{ $meant ->
+    [majorities] “majorities”块的名字必须完全一致，并且要有“given:”和“pick:”两行。
+   *[other] “{ $meant }”块的名字必须完全一致，并且标题下要有“format: 3”。
+}若要保留为代码，请命名为“text”。
+lesson-applies-first = 这一行从一开始就生效，先于上面的命令。{ $movable ->
+    [yes] 请把它上移，或使用“format: 3”，让它在所在位置生效。
+   *[no] 请把它上移。
+}
+lesson-other-count = 这里不起作用，因为后面有一行把服务器数量设为 { $servers }。
+lesson-idle-command = { $manual ->
+    [yes] 手动模式下时间不流逝，所以这里不起作用。请在上面写“manual off”。
+   *[no] 这条命令在这里不改变任何东西。请删去它。
+}
+lesson-no-inserted = 在格式 3 中，步骤的编号就是它在屏幕上的位置。请删去“inserted:”。
+lesson-point-unknown = “point:”指定了 { $server }，但这一步没有这台服务器。
+lesson-wrong-mark = 这个答案被标为{ $right ->
+    [yes] 正确，但其条件不成立
+   *[no] 错误，但其条件成立
+}。评分以标记为准，请改正其中之一。
+lesson-wrapped-line = 这一行不会接续上一行，而是从一开始就与步骤的正文一起显示。请合并两行，或使用允许句子换行的“format: 3”。
+lesson-text-below-answers = 这段文字会在作答之前显示在问题上方。请把它移到“ask:”之前、并入“because:”，或在它前面加上“---”。
+lesson-link-in-answer = 答案是按钮，其中的链接无法打开。请把链接移到问题或回应中。
+lesson-title-markup = 标题按原样显示。请去掉其中的标记。
+text-not-rendered = “{ $found }”不会被渲染。{ $kind ->
+    [formula] 不支持公式：请用普通文字，或把它放在反引号之间。
+    [html] HTML 只作为文字显示：请用 Markdown，或把它放在反引号之间。
+    [emphasis] 请紧接最后一个词结束强调，或在星号前加反斜杠。
+    [link] 请闭合链接，并把地址中的空格写成 %20。
+    [comment] 请用“-->”结束注释，否则学生会看到它。
+    [table] 表格的第二行应形如“|---|---|”，且单元格数与第一行相同。
+   *[other] 这种标记不属于 CommonMark：请去掉它，或把它放在反引号之间。
+}
+text-no-link = “{ $found }”不会成为链接。请写以 https:// 开头的网址、本页面的地址（如 ?lesson=votes），或相对于本文件的路径（如 slides.pdf）。
+text-wrong-parameter = 链接的参数“{ $name }”会被忽略：{ $why }。
+text-no-picture = 图片“{ $found }”不会显示。它必须独占一行，并位于本文件所在的文件夹或其下。课程还需要一行“format:”。
+text-extra-cell = “{ $found }”不会显示，因为这一行的单元格比表格第一行多。作为文字的“|”前请加反斜杠。
+text-too-deep = 这段文字按原样显示，因为其标记嵌套超过了 { $most } 层。
+key-item = 第 { $step } 步，{ $task ->
+    [yes] 任务
+   *[no] 问题
+}（{ $points } 分）：{ $text }
+key-state = 第 { $step } 步，{ $moment ->
+    [opens] 开始时
+    [predicted] 预测的事件之后
+    [solution] 解答之后
+   *[wrong] 错误做法之后
+}：{ $state }（{ $ms } ms）
 lesson-like-a-directive = “{ $found } …”这一行会显示为文字，但看起来像一条指令。请用小写字母按“goal: S1 leads :: role(S1) = leader”的形式书写（{ -manual-lessons }）；若要保留为文字，请在冒号前加反斜杠。
 lesson-rule-idle = “because”指向规则 { $rule }，但在“then”块中没有服务器用到它。请指向起决定作用的规则。
 lesson-no-thing = “{ $found }”不是舞台上的对象。请写 [S1]、表示链路的 [S1>S2]、表示条目的 [S1:3]，或表示 Figure 2 规则的 [oneVotePerTerm]；其他文字写在前面：[领导者](S1)。
-lesson-too-few-choices = 问题至少需要两个答案，即以“- ”开头的行。
-lesson-no-reason = 缺少正确答案的理由。请在答案下方的“because: ”之后写出。
+lesson-too-few-choices = 一个问题至少需要两个答案（以“- ”开头的行），或一行“number:”。文字作答无法评分。
 lesson-kind-without-question = “{ $word }:”属于一个问题，但这一步在它上面没有问题。
 lesson-number-with-choices = 带“number:”的问题没有可选答案。
 lesson-number-out-of-range = 这个问题的数不在 0 到 { $most } 之间。

@@ -124,7 +124,11 @@ fn every_lesson_can_be_solved_as_it_says() {
     for name in names() {
         let (lesson, presentation) = parse_presented(&text("en", name)).unwrap();
         assert_eq!(judge_presented(&lesson, &presentation), [], "{name}");
-        assert_eq!(wavetank::learn::lesson::list_warnings(&lesson), [], "{name}");
+        assert_eq!(
+            wavetank::learn::lesson::check_lesson(&text("en", name), false, &mut |_| {}).warnings,
+            [],
+            "{name}"
+        );
     }
 }
 

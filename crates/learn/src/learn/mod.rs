@@ -11,6 +11,8 @@ pub mod grade;
 pub mod lesson;
 pub mod lesson_recorder;
 #[doc(hidden)]
+pub mod markdown;
+#[doc(hidden)]
 pub mod page_address;
 pub mod progress;
 pub mod rule_pairs_report;

@@ -164,16 +164,6 @@ pub fn check_experiment_address(address: &str) -> Result<(), ExperimentError> {
     Experiment::parse_interactive(&text).map(drop)
 }
 
-/// Whether the target of a link in a lesson is the address of the editor or of an experiment.
-#[must_use]
-pub fn is_page_link(target: &str) -> bool {
-    if !target.starts_with('?') {
-        return false;
-    }
-    let address = PageAddress::parse(target);
-    address.get("write").is_some() || address.get("measure").is_some()
-}
-
 /// Splits a query into decoded names and values.
 fn split_query(query: &str) -> Vec<(String, String)> {
     let mut pairs = Vec::new();

@@ -9,12 +9,10 @@ use crate::progress::ProgressLine;
 use crate::shared_arguments::search_limits::{SearchLimitArgs, search_outcome, search_with_progress};
 use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::{Args, Subcommand};
-use std::fmt::Write as _;
 use wavetank::learn::lesson::{
-    Lesson, LessonError, LessonPresentation, LessonScript, describe_slow_check, judge_with_progress,
-    list_warnings, parse, parse_presented, shorten, without_solutions,
+    Lesson, LessonCheck, LessonError, check_lesson, describe_slow_check, describe_states, parse, shorten,
+    without_solutions,
 };
-use wavetank::timeline::Run;
 
 #[derive(Args)]
 pub struct LessonArgs {
@@ -128,18 +126,19 @@ fn check(files: &[InputFile], states: bool) -> CliResult {
             }
             Err(other) => return Err(other),
         };
-        let errors = find_errors(path, &text);
+        let LessonCheck { errors, warnings, key, .. } = check_with_progress(path, &text);
         good &= errors.is_empty();
 
         let name = path.display();
-        for LessonError { line, what } in &errors {
-            output.push_verdict(CliOutcome::Negative, &format!("{name}:{line}: {what}\n"));
+        output.push_str(&key);
+        if states {
+            output.push_str(&describe_states(&text));
         }
-        for LessonError { line, what } in parse(&text).iter().flat_map(list_warnings) {
+        for LessonError { line, what } in &warnings {
             output.push_str(&format!("{name}:{line}: warning: {what}\n"));
         }
-        if states && let Ok((lesson, presentation)) = parse_presented(&text) {
-            output.push_str(&describe_states(&lesson, &presentation));
+        for LessonError { line, what } in &errors {
+            output.push_verdict(CliOutcome::Negative, &format!("{name}:{line}: {what}\n"));
         }
         if errors.is_empty() {
             output.push_verdict(CliOutcome::Success, &format!("{name}: good\n"));
@@ -153,8 +152,7 @@ fn check(files: &[InputFile], states: bool) -> CliResult {
     Ok(if good { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
-/// Returns a lesson's syntax errors, or else the errors found by playing it.
-fn find_errors(path: &InputFile, text: &str) -> Vec<LessonError> {
+fn check_with_progress(path: &InputFile, text: &str) -> LessonCheck {
     let mut progress = ProgressLine::with_bar();
     let mut report = |percent: u32| {
         if percent == 0 {
@@ -162,35 +160,5 @@ fn find_errors(path: &InputFile, text: &str) -> Vec<LessonError> {
         }
         progress.show_fraction(|| (f64::from(percent) / 100.0, format!("{percent}%")));
     };
-    parse_presented(text)
-        .map_or_else(|errors| errors, |(lesson, shown)| judge_with_progress(&lesson, &shown, &mut report))
-}
-
-/// Lists the cluster's state at each step of a lesson, for `--states`.
-fn describe_states(lesson: &Lesson, presentation: &LessonPresentation) -> String {
-    let mut words = String::new();
-    for number in lesson.reading_order() {
-        let step = &lesson.steps[number];
-        let drawn = presentation.steps[number].majorities.as_ref().map(|block| block.create_run());
-        // A step that can't be opened is reported among the lesson's errors.
-        let Ok(mut run) = drawn.unwrap_or_else(|| lesson.opening(number)) else { continue };
-        let mut tell = |what: &str, run: &Run| {
-            let at_ms = run.world().now_us() / 1000;
-            let _ = writeln!(words, "  step {}, {what}: {} ({at_ms} ms)", number + 1, run.shorthand());
-        };
-        tell("opens", &run);
-        if step.question.as_ref().is_some_and(|question| question.then.is_some()) {
-            let _ = step.play_predicted_event(&mut run);
-            tell("predicted", &run);
-        }
-
-        let ways =
-            |name, ways: &[LessonScript]| ways.iter().map(|way| (name, way.clone())).collect::<Vec<_>>();
-        for (name, way) in [ways("solution", &step.solutions), ways("wrong way", &step.wrong_ways)].concat() {
-            let mut run = run.clone();
-            let _ = way.perform(&mut run);
-            tell(name, &run);
-        }
-    }
-    words
+    check_lesson(text, false, &mut report)
 }

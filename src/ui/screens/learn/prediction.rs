@@ -169,7 +169,7 @@ fn draw_explanation(
                 </p>
             }
             if matches!(kind, AnswerKind::Number(_)) && !is_right { <p>{ say!("learn-right-number", number = right.to_string()).into_html() }</p> }
-            <p class="because">{ draw_text(&question.because) }</p>
+            if !question.because.is_empty() { <p class="because">{ draw_text(&question.because) }</p> }
             if let Some(button) = draw_evidence_button(page, open) { <p>{ button }</p> }
         </div>
     }

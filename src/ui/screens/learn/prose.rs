@@ -2,10 +2,11 @@
 //! HTML.
 
 use super::open_lesson_state::{OpenLessonState, is_address};
-use super::source;
+use super::{lesson_progress_store, source};
 use crate::i18n::say;
 use crate::learn::lesson::{InlineReferenceTarget, InlineSpan, Paragraph};
-use crate::learn::page_address::is_page_link;
+pub use crate::learn::markdown::to_plain_text;
+use crate::learn::markdown::{Block, ColumnAlignment, LinkTarget, split_link};
 use crate::ui::browser::fetch;
 use crate::ui::labels::term_class;
 use crate::ui::panels::figure2;
@@ -13,13 +14,85 @@ use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
 use crate::ui::state::page_state::PageDisplayMode;
 use yew::prelude::*;
 
-/// Draws a paragraph's spans.
+/// Draws a paragraph of the open lesson.
 pub fn draw_text(text: &Paragraph) -> Html {
+    draw_spans(text, None)
+}
+
+/// Draws a step's text. A lesson that has no URL shows alternative texts instead of images.
+pub fn paragraphs(open: &OpenLessonState, step: usize, words: fn(&Paragraph) -> Html) -> Html {
+    BlockStyle { folder: folder_of(open), words: &words }.draw(&open.presentation.steps[step].blocks)
+}
+
+/// Draws a text whose links and pictures are relative to `folder`, such as `course/`.
+pub fn draw_blocks(blocks: &[Block], folder: &str) -> Html {
+    BlockStyle { folder: Some(folder), words: &|text| draw_spans(text, Some(folder)) }.draw(blocks)
+}
+
+fn folder_of(open: &OpenLessonState) -> Option<&str> {
+    is_address(open.name()).then(|| open.name().trim_end_matches(|letter| letter != '/'))
+}
+
+struct BlockStyle<'a> {
+    folder: Option<&'a str>,
+    words: &'a dyn Fn(&Paragraph) -> Html,
+}
+
+impl BlockStyle<'_> {
+    fn draw(&self, blocks: &[Block]) -> Html {
+        blocks.iter().map(|block| self.draw_block(block)).collect()
+    }
+
+    fn draw_block(&self, block: &Block) -> Html {
+        match block {
+            Block::Paragraph(text) => html! { <p>{ (self.words)(text) }</p> },
+            Block::Heading(text) => html! { <h3 class="prose">{ (self.words)(text) }</h3> },
+            Block::Quote(blocks) => html! { <blockquote class="prose">{ self.draw(blocks) }</blockquote> },
+            Block::List { start, items } => {
+                let items = items.iter().map(|item| html! { <li>{ self.draw(item) }</li> });
+                match start {
+                    Some(start) => html! { <ol class="prose" start={start.to_string()}>{ for items }</ol> },
+                    None => html! { <ul class="prose">{ for items }</ul> },
+                }
+            }
+            Block::Table { columns, rows } => self.draw_table(columns, rows),
+            Block::Picture { words, address } => match self.folder {
+                Some(folder) => {
+                    html! { <img class="lesson-picture" src={fetch::escape_path(folder) + address} alt={words.clone()} /> }
+                }
+                None => html! { <p>{ words }</p> },
+            },
+            _ => html! { <hr class="prose" /> },
+        }
+    }
+
+    fn draw_table(&self, columns: &[ColumnAlignment], rows: &[Vec<Paragraph>]) -> Html {
+        let draw_row = |(at, cells): (usize, &Vec<Paragraph>)| {
+            let cells = cells.iter().zip(columns).map(|(text, column)| {
+                let class = match column {
+                    ColumnAlignment::Center => Some("to-centre"),
+                    ColumnAlignment::Right => Some("to-right"),
+                    _ => None,
+                };
+                html! { <@{if at == 0 && !text.is_empty() { "th" } else { "td" }} {class}>{ (self.words)(text) }</@> }
+            });
+            html! { <tr>{ for cells }</tr> }
+        };
+        // A wide table scrolls, also by keyboard.
+        html! { <div class="prose-table" tabindex="0"><table>{ for rows.iter().enumerate().map(draw_row) }</table></div> }
+    }
+}
+
+fn draw_spans(text: &Paragraph, folder: Option<&str>) -> Html {
     let mut drawn = Vec::new();
     let mut rest = text.as_slice();
     while let Some((span, after)) = rest.split_first() {
-        if let Some((words, address, after)) = split_page_link(rest) {
-            drawn.push(html! { <a class="address" href={address.to_owned()} target="_blank">{ words }</a> });
+        if let Some((words, address, after)) = split_link(rest)
+            && let Some(target) = LinkTarget::parse(address)
+        {
+            drawn.push(
+                html! { <TextLink words={words.to_owned()} {target} folder={folder.map(String::from)} /> },
+            );
             rest = after;
         } else {
             drawn.push(draw_span(span));
@@ -29,22 +102,16 @@ pub fn draw_text(text: &Paragraph) -> Html {
     drawn.into_iter().collect()
 }
 
-/// Finds a link to another screen at the start of the spans. Returns its words, its address and the spans
-/// after it.
-fn split_page_link(spans: &[InlineSpan]) -> Option<(&str, &str, &[InlineSpan])> {
-    // The parser gives every link as “words (”, its address and “)”.
-    let [InlineSpan::Plain(opening), InlineSpan::Plain(address), InlineSpan::Plain(closing), after @ ..] =
-        spans
-    else {
-        return None;
-    };
-    let words = opening.strip_suffix(" (")?;
-    (closing == ")" && is_page_link(address)).then_some((words, address, after))
-}
-
 fn draw_span(span: &InlineSpan) -> Html {
     match span {
-        InlineSpan::Plain(words) => with_links(words),
+        InlineSpan::Plain(words) if words == "\n" => html! { <br /> },
+        InlineSpan::Plain(words) => match LinkTarget::parse(words) {
+            Some(LinkTarget::Web(address)) if !address.contains(char::is_whitespace) => {
+                draw_web_link(words, &address)
+            }
+            // A line does not break within “x = 5”.
+            _ => html! { { words.replace(" = ", "\u{a0}=\u{a0}") } },
+        },
         InlineSpan::Strong(words) => html! { <strong>{ words }</strong> },
         InlineSpan::Code(lines) if lines.contains('\n') => html! { <code class="lines">{ lines }</code> },
         InlineSpan::Code(words) => html! { <code>{ words }</code> },
@@ -54,40 +121,37 @@ fn draw_span(span: &InlineSpan) -> Html {
     }
 }
 
-/// Draws a step's paragraphs and images. A lesson that has no URL shows alternative texts instead of images.
-pub fn paragraphs(open: &OpenLessonState, step: usize, words: fn(&Paragraph) -> Html) -> Html {
-    let paragraph = |(at, text): (usize, &Paragraph)| {
-        let picture = open.presentation.steps[step].pictures.iter().find(|picture| picture.paragraph == at);
-        match picture.filter(|_| is_address(open.name())) {
-            Some(picture) => {
-                let folder = open.name().trim_end_matches(|letter| letter != '/');
-                html! { <img class="lesson-picture" src={fetch::escape_path(folder) + &picture.address} alt={to_plain_text(text)} /> }
-            }
-            None => html! { <p>{ words(text) }</p> },
+#[derive(PartialEq, Properties)]
+struct TextLinkProps {
+    words: String,
+    target: LinkTarget,
+    /// The text's folder. `None` means that of the open lesson.
+    folder: Option<String>,
+}
+
+/// A link that opens in a new tab, so that the learner keeps the step.
+#[component]
+fn TextLink(TextLinkProps { words, target, folder }: &TextLinkProps) -> Html {
+    let open = lesson_progress_store::lesson(&use_page());
+    let folder = folder.as_deref().or_else(|| folder_of(open.as_ref()?));
+    match (target, target.path(), folder) {
+        (LinkTarget::Web(address), ..) => draw_web_link(words, address),
+        // A lesson from a file or a link has no files beside it.
+        (_, Some(path), None) => html! { { format!("{words} ({path})") } },
+        _ => {
+            html! { <a class="address" href={target.href(folder.unwrap_or_default())} target="_blank">{ words }</a> }
         }
-    };
-    open.lesson.steps[step].prose.iter().enumerate().map(paragraph).collect()
-}
-
-/// Returns a paragraph as plain text.
-pub fn to_plain_text(text: &Paragraph) -> String {
-    let words = |span: &InlineSpan| match span {
-        InlineSpan::Plain(words)
-        | InlineSpan::Strong(words)
-        | InlineSpan::Code(words)
-        | InlineSpan::Thing(words, _) => words.clone(),
-    };
-    text.iter().map(words).collect()
-}
-
-/// A link to the web shows its whole address, so that a lesson from anywhere can't disguise one.
-fn with_links(words: &str) -> Html {
-    let is_address = words.starts_with("https://") || words.starts_with("http://");
-    if !is_address || words.contains(char::is_whitespace) {
-        // A line does not break within “x = 5”.
-        return html! { { words.replace(" = ", "\u{a0}=\u{a0}") } };
     }
-    html! { <a class="address" href={words.to_owned()} target="_blank" rel="noopener noreferrer">{ words }</a> }
+}
+
+/// A link to the web names its host, so that a lesson from anywhere can't disguise one.
+fn draw_web_link(words: &str, address: &str) -> Html {
+    let rest = address.split_once(':').map_or(address, |(_, rest)| rest.trim_start_matches(['/', '\\']));
+    let host = rest.split(['/', '\\', '?', '#']).next().unwrap_or_default();
+    html! { <>
+        <a class="address" href={address.to_owned()} target="_blank" rel="noopener noreferrer">{ words }</a>
+        if words != address && words != host { <small class="link-host">{ format!(" ({host})") }</small> }
+    </> }
 }
 
 #[derive(Clone, PartialEq, Properties)]

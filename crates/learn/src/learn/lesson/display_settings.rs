@@ -1,10 +1,16 @@
 //! How a lesson is shown: what format 2 of a lesson file adds to a [`Lesson`].
 
 use super::corrections::restore_released_version;
+use super::format::LessonFormat;
+use super::line_roles::StepPart;
 use super::tools_for_actions::tools_for_command;
-use super::{AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, MajoritiesBlock, NUMBER_MAX, ScriptCommand};
+use super::{
+    AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, LessonError, MajoritiesBlock, NUMBER_MAX, ScriptCommand,
+};
+use crate::check::goal::Goal;
 use crate::console::ConsoleShell;
 use crate::i18n::{LocalizedText, say};
+use crate::learn::markdown::Block;
 use crate::raft::{Index, ServerId, ServerSet, Term};
 use crate::sim::{Action, Digest};
 use crate::timeline::Run;
@@ -19,7 +25,7 @@ pub struct LessonPresentation {
     /// The version of the students' copy. It omits the right answers, which students could work out from a
     /// digest.
     pub students_version: String,
-    /// Whether the file says `format: 2`.
+    /// Whether the file says `format: 2` or a later format.
     pub is_format_2: bool,
     /// Whether this is the students' copy, which has no right answers and no solutions.
     pub is_assignment: bool,
@@ -31,6 +37,12 @@ pub struct LessonPresentation {
     pub steps: Vec<StepPresentation>,
     /// The numbered lines of prose that contain a colon. Validation searches them for mistyped directives.
     pub(super) colon_lines: Vec<(usize, String)>,
+    pub(super) format: LessonFormat,
+    /// The lines that the parser found not to do what they seem to.
+    pub(super) findings: Vec<LessonError>,
+    /// The line and the address of each link.
+    #[doc(hidden)]
+    pub links: Vec<(usize, String)>,
 }
 
 /// How a step is shown.
@@ -73,6 +85,21 @@ pub struct StepPresentation {
     pub focus: Option<ServerSet>,
     /// For a step that was added after the lesson was handed out, its number from 1.
     pub inserted_as: Option<usize>,
+    /// The step's text with its lists and tables.
+    #[doc(hidden)]
+    pub blocks: Vec<Block>,
+    /// The conditions of answers that also have `[x]` or `[ ]`, by line. The mark counts, and the checker compares.
+    pub(super) marked_conditions: Vec<(usize, Goal)>,
+    /// Whether the question is if the typed state can occur.
+    pub(super) asks_reachability: bool,
+    /// The parts with syntax errors. Only the checker gets a step that has any.
+    pub(super) spoiled: Vec<StepPart>,
+}
+
+impl StepPresentation {
+    pub(super) fn is_intact(&self, part: StepPart) -> bool {
+        !self.spoiled.contains(&part)
+    }
 }
 
 /// A picture among a step's paragraphs.
@@ -102,6 +129,13 @@ pub struct LessonButtonOrSlider {
 }
 
 impl LessonPresentation {
+    /// Whether the checker's findings are errors instead of warnings.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_strict(&self) -> bool {
+        self.format.is_strict()
+    }
+
     /// The right answer to a step's question, in a run in which its event has happened.
     #[must_use]
     pub fn right(&self, lesson: &Lesson, step: usize, run: &Run) -> Option<usize> {
@@ -124,6 +158,7 @@ impl LessonPresentation {
     pub fn plain(lesson: &Lesson) -> LessonPresentation {
         let steps = lesson.steps.iter().map(|step| StepPresentation {
             tools: step.tools.clone(),
+            blocks: step.prose.iter().cloned().map(Block::Paragraph).collect(),
             kept: vec![true; step.goals.len()],
             order: (0..step.question.as_ref().map_or(0, |question| question.choices.len())).collect(),
             ..StepPresentation::default()
@@ -152,9 +187,12 @@ pub(super) fn version(
     with_key: bool,
 ) -> String {
     let lines: Vec<&str> = text.lines().collect();
-    let line = |number: usize| lines.get(number - 1).copied().unwrap_or_default().trim();
+    let format = presentation.format;
+    let line =
+        |number: usize| format.strip_comment(lines.get(number - 1).copied().unwrap_or_default()).trim();
     let mut digest = Digest::default();
     let mut add = |part: &str| digest.bytes(format!("{part}\n").as_bytes());
+    format.version_tag().into_iter().for_each(&mut add);
 
     let steps = lesson.steps.iter().zip(&presentation.steps);
     for (step, shown) in steps.filter(|(_, shown)| shown.inserted_as.is_none()) {
@@ -171,7 +209,7 @@ pub(super) fn version(
         let start = step.opening.iter().flat_map(|opening| opening.line + 1..=lines.len());
         let start =
             start.map(line).take_while(|line| super::markdown_line_parser::fence_name(line).is_none());
-        start.filter(|line| !line.is_empty() && !line.starts_with('#')).for_each(&mut add);
+        start.filter(|line| !line.is_empty()).for_each(&mut add);
         then.iter().flat_map(|script| &script.moves).for_each(|(number, _)| add(line(*number)));
         for choice in question.iter().flat_map(|question| &question.choices) {
             match &choice.right {
@@ -185,8 +223,8 @@ pub(super) fn version(
         if let Some(ExperimentLessonStep { block: (_, block), goals, .. }) = &shown.measure {
             block
                 .lines()
-                .map(str::trim)
-                .filter(|it| !it.is_empty() && !it.starts_with('#'))
+                .map(|line| format.strip_comment(line).trim())
+                .filter(|it| !it.is_empty())
                 .for_each(&mut add);
             goals.iter().for_each(|(_, condition)| add(condition));
         }

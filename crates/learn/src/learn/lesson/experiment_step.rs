@@ -3,6 +3,7 @@
 //! The parser only keeps their lines. So the page needs the code of experiments only when it shows one.
 
 use super::experiment_cache::ExperimentResultsCache;
+use super::format::LessonFormat;
 use super::{ChoiceCorrectnessRule, LessonError, LessonStep};
 use crate::explore::measure::{Experiment, ExperimentResults, MeasuredClaim, ResultFocus};
 use crate::i18n::{LocalizedText, say};
@@ -22,6 +23,7 @@ pub struct ExperimentLessonStep {
     /// The slider positions that must reach the goals, and those that must not.
     pub(super) solutions: Vec<TextWithLineNumber>,
     pub(super) wrong: Vec<TextWithLineNumber>,
+    pub(super) format: LessonFormat,
 }
 
 fn at_line(line: usize) -> impl Fn(LocalizedText) -> LessonError {
@@ -35,8 +37,11 @@ impl ExperimentLessonStep {
     /// What is wrong with the block, and in which line of the lesson.
     pub fn experiment(&self) -> Result<Experiment, LessonError> {
         let (line, text) = &self.block;
-        Experiment::parse_lesson_block(text)
-            .map_err(|why| LessonError { line: line + why.line, what: why.what })
+        let experiment = match self.format.has_current_defaults() {
+            true => Experiment::parse_interactive(text),
+            false => Experiment::parse_lesson_block(text),
+        };
+        experiment.map_err(|why| LessonError { line: line + why.line, what: why.what })
     }
 
     /// Whether both steps show the experiment of one block.
@@ -81,54 +86,82 @@ impl ExperimentLessonStep {
         [experiment.clone()].into_iter().chain(moved).collect()
     }
 
-    /// Runs the experiment. Fails on a wrongly marked answer, a solution that misses the goals, or another
-    /// slider position that reaches them.
-    pub(super) fn validate(
-        &self,
-        step: &LessonStep,
-        cache: &mut ExperimentResultsCache,
-    ) -> Result<(), LessonError> {
-        let experiment = self.experiment()?;
-        let read = |(line, text): &TextWithLineNumber| {
-            MeasuredClaim::parse(text, &experiment).map_err(at_line(*line))
+    /// Runs the experiment. Reports wrongly marked answers, solutions that miss the goals, and other slider
+    /// positions that reach them.
+    pub(super) fn validate(&self, step: &LessonStep, cache: &mut ExperimentResultsCache) -> Vec<LessonError> {
+        let experiment = match self.experiment() {
+            Ok(experiment) => experiment,
+            Err(error) => return vec![error],
         };
-        let moved = |(line, at): &TextWithLineNumber| experiment.with_slider_at(at).map_err(at_line(*line));
 
+        let mut errors = Vec::new();
         for choice in step.question.iter().flat_map(|question| &question.choices) {
-            let Some(answer) = self.answers.iter().find(|(line, _)| *line == choice.line) else { continue };
-            let (claim, right) = (read(answer)?, choice.right == ChoiceCorrectnessRule::Stated(true));
+            let right = choice.right == ChoiceCorrectnessRule::Stated(true);
+            match self.measure_answer(choice.line, cache) {
+                Some(Ok((holds, values))) if holds != right => {
+                    errors.push(at_line(choice.line)(say!("measure-wrong-mark", right, values)));
+                }
+                Some(Err(error)) => errors.push(error),
+                _ => {}
+            }
+        }
+
+        let mut goals = Vec::new();
+        for (line, text) in &self.goals {
+            match MeasuredClaim::parse(text, &experiment) {
+                Ok(goal) => goals.push((*line, goal)),
+                Err(what) => errors.push(at_line(*line)(what)),
+            }
+        }
+        errors.extend(self.validate_positions(&experiment, &goals, cache));
+        errors
+    }
+
+    /// Returns whether the condition of the answer in this line holds, and the condition with its measured values.
+    pub(super) fn measure_answer(
+        &self,
+        line: usize,
+        cache: &mut ExperimentResultsCache,
+    ) -> Option<Result<(bool, String), LessonError>> {
+        let (_, condition) = self.answers.iter().find(|(own, _)| *own == line)?;
+        let experiment = self.experiment().ok()?;
+        Some(MeasuredClaim::parse(condition, &experiment).map_err(at_line(line)).map(|claim| {
             let results = cache.measure(&experiment);
-            if claim.holds(results) != right {
-                return Err(at_line(choice.line)(say!(
-                    "measure-wrong-mark",
-                    right,
-                    values = claim.fill_in(results)
-                )));
-            }
+            (claim.holds(results), claim.fill_in(results))
+        }))
+    }
+
+    fn validate_positions(
+        &self,
+        experiment: &Experiment,
+        goals: &[(usize, MeasuredClaim)],
+        cache: &mut ExperimentResultsCache,
+    ) -> Vec<LessonError> {
+        let Some((first_goal, _)) = goals.first() else { return Vec::new() };
+        let mut errors = Vec::new();
+        if self.is_reached_by(cache.measure(experiment)) {
+            errors.push(at_line(*first_goal)(say!("lesson-goal-from-the-start")));
         }
 
-        let Some((first_goal, _)) = self.goals.first() else { return Ok(()) };
-        let goals = self
-            .goals
-            .iter()
-            .map(|goal| Ok((goal.0, read(goal)?)))
-            .collect::<Result<Vec<_>, LessonError>>()?;
-        if self.is_reached_by(cache.measure(&experiment)) {
-            return Err(at_line(*first_goal)(say!("lesson-goal-from-the-start")));
+        for (line, at) in &self.solutions {
+            let missed = experiment.with_slider_at(at).map(|moved| {
+                let results = cache.measure(&moved);
+                let (line, goal) = goals.iter().find(|(_, goal)| !goal.holds(results))?;
+                Some(say!(
+                    "measure-goal-missed",
+                    at = at.as_str(),
+                    line = line.to_string(),
+                    values = goal.fill_in(results)
+                ))
+            });
+            errors.extend(missed.unwrap_or_else(Some).map(at_line(*line)));
         }
-
-        for solution in &self.solutions {
-            let results = cache.measure(&moved(solution)?);
-            if let Some((line, goal)) = goals.iter().find(|(_, goal)| !goal.holds(results)) {
-                let (at, line, values) = (solution.1.as_str(), line.to_string(), goal.fill_in(results));
-                return Err(at_line(solution.0)(say!("measure-goal-missed", at, line, values)));
-            }
+        for (line, at) in &self.wrong {
+            let reached = experiment.with_slider_at(at).map(|moved| {
+                self.is_reached_by(cache.measure(&moved)).then(|| say!("lesson-wrong-way-leads-there"))
+            });
+            errors.extend(reached.unwrap_or_else(Some).map(at_line(*line)));
         }
-        for wrong in &self.wrong {
-            if self.is_reached_by(cache.measure(&moved(wrong)?)) {
-                return Err(at_line(wrong.0)(say!("lesson-wrong-way-leads-there")));
-            }
-        }
-        Ok(())
+        errors
     }
 }

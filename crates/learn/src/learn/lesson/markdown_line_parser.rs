@@ -40,7 +40,17 @@ pub(super) fn normalised(text: &str) -> String {
         kept.extend(comment.matches('\n'));
         rest = after;
     }
-    (kept + rest).replace(['\u{a0}', '\u{202f}', '\t'], " ")
+    let text: String = (kept + rest).split_inclusive('\n').map(expand_indentation).collect();
+    text.replace(['\u{a0}', '\u{202f}', '\t'], " ")
+}
+
+/// A tab before a list item becomes three spaces, which nest it below a bullet or a number.
+fn expand_indentation(line: &str) -> String {
+    let rest = line.trim_start_matches('\t');
+    match list_item_text(rest).or(numbered_item(rest)) {
+        Some(_) => "   ".repeat(line.len() - rest.len()) + rest,
+        None => line.into(),
+    }
 }
 
 /// Whether a line ends a step: `---`, `***`, `___`, or the dash that a word processor makes of the first.
@@ -68,7 +78,7 @@ pub(super) fn checkbox_item(answer: &str) -> Option<(&str, bool)> {
     marks.into_iter().find_map(|(mark, right)| Some((answer.strip_prefix(mark)?, right)))
 }
 
-/// Parses `![alt](decode_path)` into its two parts. `None` unless the path is below the lesson's folder.
+/// Parses `![alt](path)` into its two parts. `None` unless the path is below the lesson's folder.
 pub(super) fn parse_image(line: &str) -> Option<(&str, &str)> {
     let (words, address) = line.trim().strip_prefix("![")?.strip_suffix(')')?.split_once("](")?;
     let is_below = !address.starts_with('/') && !address.contains([':', '\\']) && !address.contains("..");

@@ -5,15 +5,19 @@
 
 mod answer_key;
 mod attempt;
+mod checker;
 pub(super) mod corrections;
 mod display_settings;
 mod error_list;
 mod experiment_cache;
 mod experiment_step;
 mod fewest_moves;
+mod findings;
+mod format;
 mod goal_tracker;
 mod grading_conditions;
-mod inline_markup;
+mod key_text;
+mod line_roles;
 mod majorities_block;
 mod markdown_line_parser;
 mod missing_rule_lesson_generator;
@@ -30,10 +34,13 @@ mod solution_search;
 mod student_copy;
 mod tools_for_actions;
 mod validate;
-mod warnings;
 
+#[doc(inline)]
+pub use super::markdown::{InlineReferenceTarget, InlineSpan, Paragraph};
 pub use answer_key::{AnswerKind, HIDDEN, NUMBER_MAX};
 pub use attempt::{LearnerStuckReason, TaskAttempt};
+#[doc(hidden)]
+pub use checker::{LessonCheck, check_lesson, describe_slow_check};
 pub use display_settings::{
     LessonButtonOrSlider, LessonImage, LessonPresentation, StepPresentation, unversioned,
 };
@@ -43,7 +50,8 @@ pub use experiment_step::ExperimentLessonStep;
 pub use fewest_moves::{FewestMoves, shorten};
 pub use goal_tracker::GoalTracker;
 pub use grading_conditions::{LessonTask, RunDisqualificationReason};
-pub use inline_markup::{InlineReferenceTarget, InlineSpan, Paragraph};
+#[doc(hidden)]
+pub use key_text::describe_states;
 #[doc(hidden)]
 pub use majorities_block::MajoritiesBlock;
 pub use missing_rule_lesson_generator::experiment;
@@ -57,11 +65,7 @@ pub use script::{InFlightMessageAction, LessonScript, ScriptCommand};
 pub use solution_search::all_of;
 pub use student_copy::without_solutions;
 pub use tools_for_actions::TOOLS;
-#[doc(hidden)]
-pub use validate::{describe_slow_check, judge_with_progress};
 pub use validate::{judge, judge_presented};
-#[doc(hidden)]
-pub use warnings::list_warnings;
 
 use crate::check::goal::Goal;
 use crate::i18n::{LocalizedText, say};
@@ -119,7 +123,7 @@ pub struct Lesson {
 pub struct LessonStep {
     /// The step's first line in the file.
     pub line: usize,
-    /// The step's paragraphs.
+    /// The step's paragraphs. Each item of a list and each row of a table is one.
     pub prose: Vec<Paragraph>,
     /// The step's `start` block. Without one, the previous step's run continues.
     pub opening: Option<LessonStartBlock>,

@@ -1,28 +1,28 @@
 //! Parses a lesson file, collecting all errors.
 
-pub(super) mod experiments;
+mod blocks;
+mod experiments;
+mod idle_lines;
 mod majorities;
 mod presentation_directives;
 mod questions;
+mod text;
 
-use super::display_settings::{self, LessonImage, LessonPresentation, StepPresentation};
+use super::display_settings::{self, LessonPresentation, StepPresentation};
 use super::experiment_step::ExperimentLessonStep;
+use super::format::LessonFormat;
+use super::line_roles::{LineRole, StepPart};
 use super::markdown_line_parser::{
     self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, checkbox_item, fence_name, is_horizontal_rule,
     list_item_text, numbered_item, split_keyword,
 };
-use super::script::{LessonScript, ScriptCommand, goal_error};
+use super::script::goal_error;
 use super::tools_for_actions::TOOLS;
-use super::{
-    AnswerChoice, ChoiceCorrectnessRule, FewestMoves, InlineSpan, LabelledGoal, Lesson, LessonError,
-    LessonStartBlock, LessonStep, Paragraph, PredictionQuestion, inline_markup,
-};
+use super::{FewestMoves, LabelledGoal, Lesson, LessonError, LessonStep, Paragraph, PredictionQuestion};
 use crate::check::goal::Goal;
 use crate::collections::sort_by_key;
-use crate::console::{self, AssignmentKind, ConsoleCommand, OptionAssignment};
 use crate::i18n::{LocalizedText, all, say};
-use crate::raft::MAX_SERVERS;
-use crate::sim::{Seed, Setup, notation};
+use crate::learn::markdown::Document;
 use crate::spelling::nearest;
 use crate::timeline::StartState;
 use std::iter::Peekable;
@@ -31,8 +31,8 @@ use std::str::Lines;
 /// The longest lesson, in bytes.
 pub const TEXT_MAX: usize = 100_000;
 
-/// The names of fenced blocks that hold commands.
-const BLOCKS: [&str; 4] = ["start", "then", "solution", "wrong"];
+/// The directives whose text is a sentence.
+const SENTENCES: [&str; 7] = ["ask", "because", "goal", "kept", "hint", "wrong", "otherwise"];
 
 /// Parses a lesson. `text.parse::<Lesson>()` does the same, with an error that works with `?`.
 ///
@@ -47,86 +47,151 @@ pub fn parse(text: &str) -> Result<Lesson, Vec<LessonError>> {
 /// # Errors
 /// All syntax errors, sorted by line.
 pub fn parse_presented(text: &str) -> Result<(Lesson, LessonPresentation), Vec<LessonError>> {
-    if text.len() > TEXT_MAX {
-        let what = say!("lesson-too-long", bytes = text.len(), most = TEXT_MAX);
-        return Err(vec![LessonError { line: 1, what }]);
-    }
-    let text = markdown_line_parser::normalised(text);
-    // Earlier versions took “Goal: …” for prose. Their lessons still open, and `judge` points at such paragraphs.
-    read(&text, true).or_else(|errors| read(&text, false).map_err(|_| errors))
+    let ParsedLesson { lesson, presentation, errors, .. } =
+        ParsedLesson::of(text).map_err(|error| vec![error])?;
+    if errors.is_empty() { Ok((lesson, presentation)) } else { Err(errors) }
 }
 
-fn read(text: &str, lenient: bool) -> Result<(Lesson, LessonPresentation), Vec<LessonError>> {
-    let (lines, presentation) = (
-        text.lines().peekable(),
-        presentation_directives::is_declared(text).then(LessonPresentation::default),
-    );
-    let mut parser = LessonParser {
-        lines,
-        line: 0,
-        errors: Vec::new(),
-        lenient,
-        presentation,
-        shown: presentation_directives::initial_step_presentation(None),
-        assignment: None,
-        start: StartState::Empty,
-        claims: Vec::new(),
-        measured: ExperimentLessonStep::default(),
-        colon_lines: Vec::new(),
-    };
+/// A lesson as far as it could be read.
+pub(super) struct ParsedLesson {
+    pub(super) lesson: Lesson,
+    pub(super) presentation: LessonPresentation,
+    /// The syntax errors, sorted by line.
+    pub(super) errors: Vec<LessonError>,
+    /// Each line without its HTML comments, and its role.
+    pub(super) lines: Vec<(String, LineRole)>,
+}
 
-    let mut lesson = parser.lesson();
-    sort_by_key(&mut parser.errors, |error| error.line);
-    if !parser.errors.is_empty() {
-        return Err(parser.errors);
+impl ParsedLesson {
+    /// Fails only if the text is too long.
+    pub(super) fn of(text: &str) -> Result<ParsedLesson, LessonError> {
+        if text.len() > TEXT_MAX {
+            return Err(LessonError {
+                line: 1,
+                what: say!("lesson-too-long", bytes = text.len(), most = TEXT_MAX),
+            });
+        }
+        let text = markdown_line_parser::normalised(text);
+        let parsed = LessonParser::new(&text, true).read(&text);
+        if parsed.errors.is_empty() || parsed.presentation.is_strict() {
+            return Ok(parsed);
+        }
+
+        // Earlier versions took “Goal: …” for prose. Their lessons still open, and `judge` points at such paragraphs.
+        let as_before = LessonParser::new(&text, false).read(&text);
+        Ok(if as_before.errors.is_empty() { as_before } else { parsed })
     }
-
-    let mut presentation = match parser.presentation {
-        Some(read) => LessonPresentation { is_format_2: true, ..read },
-        None => LessonPresentation::plain(&lesson),
-    };
-    presentation.colon_lines = parser.colon_lines;
-    presentation.is_assignment = parser.assignment.is_some();
-    let version = |with_key| display_settings::version(&lesson, &presentation, text, with_key);
-    (presentation.version, presentation.students_version) = match parser.assignment {
-        Some(named) => (named.clone(), named),
-        None => (version(true), version(false)),
-    };
-    super::sites::update_links_throughout(&mut lesson, &mut presentation);
-    Ok((lesson, presentation))
 }
 
 struct LessonParser<'a> {
     lines: Peekable<Lines<'a>>,
-    /// The line that was read last, from 1.
+    /// The line that is being parsed, from 1. For a sentence of several lines, it is the first.
     line: usize,
+    /// The role of each line that was read.
+    roles: Vec<LineRole>,
+    /// The part of the step that an error would spoil now.
+    part: StepPart,
     errors: Vec<LessonError>,
     /// Whether to accept syntax that earlier versions read as prose: capitalised directives, and other
     /// bullets and separators.
     lenient: bool,
-    /// In format 2: the steps so far, and the one that is being read.
-    presentation: Option<LessonPresentation>,
+    document: Document,
+    /// The numbered lines of text since the last directive or block.
+    pending_text: Vec<(usize, String)>,
+    /// The directives and blocks of the head or the current step, with their lines.
+    seen: Vec<(String, usize)>,
+    /// The steps so far, and the one that is being read.
+    presentation: LessonPresentation,
     shown: StepPresentation,
     /// In the students' copy of a lesson: the version of that lesson.
     assignment: Option<String>,
     /// The state of the last `start` block.
     start: StartState,
-    /// This step's `reachable` and `impossible` choices: each one's line, and whether it says `reachable`.
-    claims: Vec<(usize, bool)>,
+    /// This step's `reachable` and `impossible` choices.
+    claims: Vec<questions::ReachabilityClaim>,
     /// The current step's lines about an experiment.
     measured: ExperimentLessonStep,
-    colon_lines: Vec<(usize, String)>,
 }
 
 impl<'a> LessonParser<'a> {
+    fn new(text: &'a str, lenient: bool) -> LessonParser<'a> {
+        let format = LessonFormat::of(text);
+        LessonParser {
+            lines: text.lines().peekable(),
+            line: 0,
+            roles: Vec::new(),
+            part: StepPart::Text,
+            errors: Vec::new(),
+            lenient,
+            document: Document::new(text, format.has_presentation()),
+            pending_text: Vec::new(),
+            seen: Vec::new(),
+            presentation: LessonPresentation {
+                format,
+                is_format_2: format.has_presentation(),
+                asks_rule: !format.has_presentation(),
+                ..LessonPresentation::default()
+            },
+            shown: presentation_directives::initial_step_presentation(format, None),
+            assignment: None,
+            start: StartState::Empty,
+            claims: Vec::new(),
+            measured: ExperimentLessonStep::default(),
+        }
+    }
+
+    fn read(mut self, text: &str) -> ParsedLesson {
+        let mut lesson = self.lesson();
+        let LessonParser { mut presentation, mut errors, assignment, roles, .. } = self;
+        sort_by_key(&mut errors, |error| error.line);
+
+        presentation.is_assignment = assignment.is_some();
+        let version = |with_key| display_settings::version(&lesson, &presentation, text, with_key);
+        (presentation.version, presentation.students_version) = match assignment {
+            Some(named) => (named.clone(), named),
+            None => (version(true), version(false)),
+        };
+        super::sites::update_links_throughout(&mut lesson, &mut presentation);
+        ParsedLesson {
+            lesson,
+            presentation,
+            errors,
+            lines: text.lines().map(String::from).zip(roles).collect(),
+        }
+    }
+
+    fn format(&self) -> LessonFormat {
+        self.presentation.format
+    }
+
     fn next(&mut self) -> Option<&'a str> {
         let line = self.lines.next()?;
-        self.line += 1;
+        self.roles.push(LineRole::Public);
+        self.line = self.roles.len();
         Some(line.trim_end())
+    }
+
+    /// Gives a role to all lines from `first` on.
+    fn set_role(&mut self, first: usize, role: LineRole) {
+        self.roles[first - 1..].fill(role);
+    }
+
+    /// Sets what students get in place of the current line and its continuation.
+    fn redact(&mut self, line: String) {
+        self.set_role(self.line, LineRole::Secret);
+        self.roles[self.line - 1] = LineRole::Redacted(line);
     }
 
     fn report(&mut self, line: usize, what: LocalizedText) {
         self.errors.push(LessonError { line, what });
+        if !self.shown.spoiled.contains(&self.part) {
+            self.shown.spoiled.push(self.part);
+        }
+    }
+
+    /// Reports a line that does not do what it seems to. The lesson still opens.
+    fn add_finding(&mut self, line: usize, what: LocalizedText) {
+        self.presentation.findings.push(LessonError { line, what });
     }
 
     /// Returns the value, or reports the error at the current line.
@@ -142,7 +207,9 @@ impl<'a> LessonParser<'a> {
             Some(title) => lesson.title = title.trim_start_matches('#').trim().into(),
             None => self.report(1, say!("lesson-no-title")),
         }
+        self.check_title(&lesson.title);
         self.parse_header(&mut lesson);
+        let head = std::mem::take(&mut self.seen);
 
         let mut step = LessonStep::begin(self.line + 1);
         while let Some(line) = self.next() {
@@ -155,6 +222,7 @@ impl<'a> LessonParser<'a> {
         }
         self.end_step(step, &mut lesson);
         self.number_steps(&mut lesson);
+        self.check_head(&head, &lesson);
         lesson
     }
 
@@ -172,6 +240,7 @@ impl<'a> LessonParser<'a> {
                 split_keyword(line, self.head_words()).or(line.split_once(':')).unwrap_or((line, ""));
             let unit = ["minutes", "mins", "min"].iter().find_map(|unit| value.strip_suffix(unit));
             let (value, number) = (value.trim(), unit.unwrap_or(value).trim().parse::<u32>());
+            self.note_keyword(name, self.line);
             match (name, number) {
                 ("minutes", Ok(number @ 1..)) => (lesson.minutes, minutes) = (number, true),
                 ("par", _) if let Ok(par @ FewestMoves { gestures: 1.., .. }) = value.parse() => {
@@ -186,7 +255,7 @@ impl<'a> LessonParser<'a> {
                 ("minutes" | "par", _) => {
                     self.report(self.line, say!("lesson-no-number", name, found = value))
                 }
-                _ if self.presentation.is_some() => self.head_of_format_2(name, value),
+                _ if self.format().has_presentation() => self.head_of_format_2(name, value),
                 _ => self.unknown("head", name, &HEAD_2[..4]),
             }
         }
@@ -197,7 +266,7 @@ impl<'a> LessonParser<'a> {
     }
 
     fn head_words(&self) -> &'static [&'static str] {
-        if self.presentation.is_some() { &HEAD_2 } else { &HEAD }
+        if self.format().has_presentation() { &HEAD_2 } else { &HEAD }
     }
 
     fn next_of_head(&mut self) -> Option<&'a str> {
@@ -221,101 +290,84 @@ impl<'a> LessonParser<'a> {
 
     /// Checks the finished step, and adds it to the lesson.
     fn end_step(&mut self, mut step: LessonStep, lesson: &mut Lesson) {
+        self.end_text();
+        self.part = StepPart::Run;
         self.end_majorities(&step);
+        self.part = StepPart::Question;
         self.end_question(&mut step);
+        self.part = StepPart::Run;
         self.end_measured(&step);
-        self.end_in_format_2(&mut step);
-        if step.prose.is_empty() {
+
+        self.part = StepPart::Text;
+        self.fill_prose(&mut step);
+        if self.shown.blocks.is_empty() && step.question.is_none() {
             self.report(step.line, say!("lesson-empty-step"));
         }
-        if !step.goals.is_empty() && step.solutions.is_empty() && self.assignment.is_none() {
+        self.part = StepPart::Solution;
+        let needs_solution = self.assignment.is_none() && self.shown.is_intact(StepPart::Solution);
+        if !step.goals.is_empty() && step.solutions.is_empty() && needs_solution {
             self.report(step.goals[0].line, say!("lesson-no-solution"));
         }
+
+        self.check_idle_lines(&step);
+        self.end_presentation(&mut step);
         lesson.steps.push(step);
     }
 
     fn step_line(&mut self, line: &'a str, step: &mut LessonStep) {
+        let line = self.unindent_directive(line);
         if let Some(block) = fence_name(line).filter(|_| self.lenient || line.starts_with("```")) {
+            self.end_text();
             return self.block(block, step);
         }
 
-        let question = step.question.as_mut();
         let is_asking =
-            self.assignment.is_none() && question.as_ref().is_some_and(|it| it.because.is_empty());
+            self.assignment.is_none() && step.question.as_ref().is_some_and(|it| it.because.is_empty());
         let is_marked = |text: &&str| text.contains("::") || checkbox_item(text).is_some();
         let bullet = list_item_text(line)
             .filter(|text| is_asking || is_marked(text))
             .or(numbered_item(line).filter(is_marked));
         if let Some(choice) = bullet.filter(|_| self.lenient || line.starts_with("- ")) {
-            let choice = self.choice(choice);
-            return match (question, choice) {
-                (Some(question), Some(choice)) => question.choices.push(choice),
-                (None, _) => self.report(self.line, say!("lesson-choice-without-question")),
-                _ => {}
-            };
+            self.end_text();
+            return self.parse_choice(choice, step);
         }
 
-        if let Some((question, reply)) = question.zip(line.trim_start().strip_prefix("> ")) {
-            let reply = self.text(reply);
-            return match question.choices.last_mut() {
-                Some(choice) => choice.reply = Some(reply),
-                None => self.report(self.line, say!("lesson-reply-without-choice")),
-            };
+        if let Some((question, reply)) = step.question.as_mut().zip(line.trim_start().strip_prefix("> ")) {
+            return self.parse_reply(reply, question);
         }
 
         match split_keyword(line, &DIRECTIVES).filter(|_| self.lenient).or(lower_case_keyword(line)) {
-            Some((word, rest)) => self.directive(word, rest.trim(), step),
+            Some((word, rest)) => {
+                self.end_text();
+                let rest = if SENTENCES.contains(&word) { self.read_sentence(rest) } else { rest.into() };
+                self.directive(word, rest.trim(), step);
+            }
             None if line.trim().is_empty() => {}
             None => self.parse_paragraph(line, step),
         }
     }
 
-    /// Parses a paragraph, up to a blank line. Each list item and heading is a paragraph of its own.
-    fn parse_paragraph(&mut self, first: &str, step: &mut LessonStep) {
-        if let Some((_, heading)) =
-            first.split_once("# ").filter(|(marks, _)| marks.bytes().all(|mark| mark == b'#'))
-        {
-            return step.prose.push(vec![InlineSpan::Strong(heading.trim().into())]);
+    /// Markdown formatters take a directive below an answer or a reply for its continuation, and indent it.
+    fn unindent_directive<'t>(&self, line: &'t str) -> &'t str {
+        let bare = line.trim_start_matches([' ', '>']);
+        let is_known = |(word, _)| DIRECTIVES.contains(&word) || DIRECTIVES_2.contains(&word);
+        if self.format().has_markdown_layout() && lower_case_keyword(bare).is_some_and(is_known) {
+            bare
+        } else {
+            line
         }
-        if let Some((words, address)) =
-            markdown_line_parser::parse_image(first).filter(|_| self.presentation.is_some())
-        {
-            self.shown.pictures.push(LessonImage { paragraph: step.prose.len(), address: address.into() });
-            return step.prose.push(vec![InlineSpan::Plain(words.into())]);
-        }
-
-        self.note_colon(first);
-        let mut words = list_item_text(first)
-            .map_or_else(|| first.trim_start_matches([' ', '>']).to_owned(), |item| format!("• {item}"));
-        let is_numbered = numbered_item(first).is_some();
-        // A line of a paragraph may well begin with the “8.” of “Figure 8.”
-        let is_next_item =
-            |line: &str| numbered_item(line).is_some() && (is_numbered || line.trim_start().starts_with('1'));
-        while self.lines.peek().is_some_and(|line| continues_paragraph(line) && !is_next_item(line)) {
-            let line = self.next().unwrap_or_default();
-            self.note_colon(line);
-            words.push(' ');
-            words.push_str(line.trim());
-        }
-
-        let text = self.text(&words);
-        step.prose.push(text);
     }
 
-    fn note_colon(&mut self, line: &str) {
-        self.colon_lines.extend(line.contains([':', '：']).then(|| (self.line, line.into())));
-    }
+    fn directive(&mut self, word: &str, rest: &str, step: &mut LessonStep) {
+        let meant = nearest(word, DIRECTIVES.into_iter().chain(DIRECTIVES_2));
+        self.part = StepPart::of(meant.unwrap_or(word));
+        self.note_keyword(word, self.line);
+        if rest.is_empty() && ["ask", "because", "hint", "otherwise"].contains(&word) {
+            self.add_finding(self.line, say!("lesson-empty-line", word));
+        }
 
-    fn text(&mut self, text: &str) -> Paragraph {
-        self.ok_or_report(inline_markup::parse_paragraph(text)).unwrap_or_default()
-    }
-
-    fn directive(&mut self, word: &str, rest: &'a str, step: &mut LessonStep) {
         match word {
-            "tools" if self.presentation.is_some() => {
-                self.shown.tools = (!rest.eq_ignore_ascii_case("all")).then(|| self.tools(rest));
-            }
-            "tools" => step.tools = Some(self.tools(rest)),
+            "tools" => self.shown.tools = (!rest.eq_ignore_ascii_case("all")).then(|| self.tools(rest)),
             "ask" => {
                 let text = self.text(rest);
                 if step.question.is_some() {
@@ -327,25 +379,29 @@ impl<'a> LessonParser<'a> {
             }
             "because" => {
                 let because = self.text(rest);
+                self.set_role(self.line, LineRole::Reason);
                 match &mut step.question {
                     Some(question) => question.because = because,
                     None => self.report(self.line, say!("lesson-reason-without-question")),
                 }
             }
-            _ if DIRECTIVES_2.contains(&word) && self.presentation.is_none() => {
+            _ if DIRECTIVES_2.contains(&word) && !self.format().has_presentation() => {
                 self.report(self.line, say!("lesson-needs-format", word));
             }
             "goal" | "kept" => {
-                let part = match experiments::split_condition(rest).filter(|_| self.presentation.is_some()) {
-                    // No run reaches this goal: only the experiment's results do.
-                    Some((words, condition)) => {
-                        self.measured.goals.push((self.line, condition.trim().into()));
-                        self.labelled_goal(&format!("{words}:: leaders < 0"))
-                    }
-                    None => self.labelled_goal(rest),
-                };
-                step.goals.extend(part);
-                self.shown.kept.push(word == "kept");
+                let part =
+                    match experiments::split_condition(rest).filter(|_| self.format().has_presentation()) {
+                        // No run reaches this goal: only the experiment's results do.
+                        Some((words, condition)) => {
+                            self.measured.goals.push((self.line, condition.trim().into()));
+                            self.labelled_goal(&format!("{words}:: leaders < 0"))
+                        }
+                        None => self.labelled_goal(rest),
+                    };
+                if let Some(part) = part {
+                    step.goals.push(part);
+                    self.shown.kept.push(word == "kept" || !self.format().has_presentation());
+                }
             }
             "show" | "focus" | "point" | "values" | "do" | "slider" | "inserted" => {
                 self.directive_of_format_2(word, rest)
@@ -393,131 +449,6 @@ impl<'a> LessonParser<'a> {
     fn goal(&mut self, text: &str) -> Option<Goal> {
         self.ok_or_report(text.trim().parse::<Goal>().map_err(|why| goal_error(&why)))
     }
-
-    fn choice(&mut self, rest: &str) -> Option<AnswerChoice> {
-        let measured = self.take_measured_answer(rest);
-        let rest = measured.unwrap_or(rest);
-        let (text, right) = match (checkbox_item(rest), rest.rsplit_once("::")) {
-            (Some((text, right)), _) => (text, ChoiceCorrectnessRule::Stated(right)),
-            (None, _) if measured.is_some() => {
-                self.report(self.line, say!("measure-needs-mark"));
-                (rest, ChoiceCorrectnessRule::Stated(false))
-            }
-            (None, Some((text, claim))) if ["reachable", "impossible"].contains(&claim.trim()) => {
-                self.claims.push((self.line, claim.trim() == "reachable"));
-                (text, ChoiceCorrectnessRule::Stated(false))
-            }
-            (None, Some((text, goal))) => (text, ChoiceCorrectnessRule::If(self.goal(goal)?)),
-            (None, None) => {
-                self.report(self.line, say!("lesson-undecided-choice"));
-                return None;
-            }
-        };
-        Some(AnswerChoice { line: self.line, text: self.text(text), right, reply: None })
-    }
-
-    // Commands.
-
-    fn block(&mut self, name: &str, step: &mut LessonStep) {
-        let begin = self.line;
-        let mut lines = Vec::new();
-        loop {
-            match self.next() {
-                None => return self.report(begin, say!("lesson-open-block")),
-                Some(line) if fence_name(line) == Some("") => break,
-                Some(line) => lines.push((self.line, line)),
-            }
-        }
-
-        let name = name.to_lowercase();
-        if self.presentation.is_some() && self.take_measured_block(&name, begin, &lines, step) {
-            return;
-        }
-        let plays = name == "play" && self.presentation.is_some();
-        let is_drawing = majorities::is_block(&name, &lines);
-        if !plays && !is_drawing && is_code_sample(&name, &lines) {
-            let code: Vec<&str> = lines.iter().map(|(_, line)| *line).collect();
-            return step.prose.push(vec![InlineSpan::Code(code.join("\n") + "\n")]);
-        }
-
-        let commands: Vec<(usize, String)> =
-            lines.iter().map(|(number, line)| (*number, uncapitalise_command(line))).collect();
-        let lines = commands.iter().map(|(number, line)| (*number, line.as_str()));
-        let (name, lines): (&str, Vec<_>) =
-            (&name, lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')).collect());
-        if is_drawing {
-            return self.parse_majorities(begin, lines);
-        }
-        if name == "start" {
-            step.opening = Some(self.parse_start_block(begin, lines));
-            return;
-        }
-
-        let script = self.script(begin, &lines);
-        match (name, &mut step.question) {
-            ("then", Some(question)) => question.then = Some(script),
-            ("then", None) => self.report(begin, say!("lesson-event-without-question")),
-            _ if plays => {
-                self.shown.plays = true;
-                step.solutions.push(script);
-            }
-            ("solution", _) => step.solutions.push(script),
-            ("wrong", _) => step.wrong_ways.push(script),
-            _ => {
-                let end = std::mem::replace(&mut self.line, begin);
-                self.unknown("block", name, &BLOCKS);
-                self.line = end;
-            }
-        }
-    }
-
-    fn script(&mut self, line: usize, lines: &[(usize, &str)]) -> LessonScript {
-        let mut moves = Vec::new();
-        for (line, text) in lines {
-            match ScriptCommand::parse(text) {
-                Ok(one) => moves.push((*line, one)),
-                Err(what) => self.report(*line, what),
-            }
-        }
-        LessonScript { line, moves }
-    }
-
-    /// Parses a `start` block. Lines that set the setup or state apply first, and the others become commands.
-    fn parse_start_block(&mut self, begin: usize, lines: Vec<(usize, &str)>) -> LessonStartBlock {
-        let (mut setup, mut start, mut rest) = (Setup::new(5, 1), StartState::Empty, Vec::new());
-        for (line, text) in lines {
-            let (word, value) = text.split_once(' ').unwrap_or((text, ""));
-            let set = match word {
-                "servers" => count(value).map(|servers| setup.servers = servers),
-                "seed" => seed(value).map(|seed| setup.seed = seed),
-                _ if is_state(text) => {
-                    // A state may have a line for each server.
-                    let whole = match &start {
-                        StartState::State(before) if !text.starts_with("S1") => format!("{before} / {text}"),
-                        _ => text.into(),
-                    };
-                    state(&whole).map(|servers| (setup.servers, start) = (servers, StartState::State(whole)))
-                }
-                _ => match console::parse(text) {
-                    Ok(ConsoleCommand::Set(OptionAssignment(AssignmentKind::Run(setting)))) => {
-                        setting.apply(&mut setup.options)
-                    }
-                    Ok(ConsoleCommand::Rule(rule, on)) => {
-                        setup.rules_off = setup.rules_off.set(rule, on);
-                        Ok(())
-                    }
-                    _ => {
-                        rest.push((line, text));
-                        Ok(())
-                    }
-                },
-            };
-            if let Err(what) = set {
-                self.report(line, what);
-            }
-        }
-        LessonStartBlock { line: begin, setup, start, script: self.script(begin, &rest) }
-    }
 }
 
 impl LessonStep {
@@ -540,60 +471,8 @@ impl LessonStep {
     }
 }
 
-/// Whether a line belongs to the paragraph above it.
-pub(super) fn continues_paragraph(line: &str) -> bool {
-    let begins = fence_name(line).or(list_item_text(line)).is_some()
-        || line.trim_start().starts_with("> ")
-        || line.starts_with('#');
-    !begins
-        && !is_directive(line)
-        && markdown_line_parser::parse_image(line).is_none()
-        && !line.trim().is_empty()
-        && !is_horizontal_rule(line)
-}
-
-pub(super) fn is_directive(line: &str) -> bool {
-    split_keyword(line, &DIRECTIVES).or(lower_case_keyword(line)).is_some()
-}
-
 /// Splits off a lowercase word before a colon, even an unknown one. Prose would begin with a capital.
 fn lower_case_keyword(line: &str) -> Option<(&str, &str)> {
     line.split_once(": ")
         .filter(|(word, _)| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase()))
-}
-
-fn is_state(line: &str) -> bool {
-    line.strip_prefix('S').is_some_and(|rest| rest.starts_with(|digit: char| digit.is_ascii_digit()))
-}
-
-/// A line of a block, without the capital that a word processor gives it.
-fn uncapitalise_command(line: &str) -> String {
-    let line = line.trim();
-    let (word, rest) = line.split_at(line.find(' ').unwrap_or(line.len()));
-    if word.bytes().all(|byte| byte.is_ascii_alphabetic()) { word.to_lowercase() + rest } else { line.into() }
-}
-
-/// Whether a fenced block is a code sample to display. One whose name resembles a command block's, or that
-/// holds only commands, is probably a typo instead.
-fn is_code_sample(name: &str, lines: &[(usize, &str)]) -> bool {
-    let is_command =
-        |line: &str| is_state(line) || line.starts_with("servers ") || ScriptCommand::parse(line).is_ok();
-    let all_commands = lines
-        .iter()
-        .map(|(_, line)| uncapitalise_command(line))
-        .all(|line| line.is_empty() || is_command(&line));
-    name == "text" || nearest(name, BLOCKS.into_iter()).is_none() && !all_commands
-}
-
-fn count(text: &str) -> Result<u8, LocalizedText> {
-    let count = text.trim().parse().ok().filter(|count| (1..=MAX_SERVERS).contains(count));
-    count.ok_or_else(|| say!("lesson-no-count", most = u64::from(MAX_SERVERS), found = text))
-}
-
-fn seed(text: &str) -> Result<Seed, LocalizedText> {
-    text.trim().parse().map(Seed).map_err(|_| say!("lesson-no-number", name = "seed", found = text))
-}
-
-fn state(text: &str) -> Result<u8, LocalizedText> {
-    notation::parse(text).map(|states| states.len() as u8).map_err(|why| say!("lesson-no-state", why))
 }

@@ -1,9 +1,9 @@
-//! Makes the links follow new options and servers in a lesson with sites. Other lessons have to record the same
-//! actions as in earlier releases, or work that was handed in would no longer fit them.
+//! Makes the links follow new options and servers in a lesson with sites, and in format 3. Other lessons have to
+//! record the same actions as in earlier releases, or work that was handed in would no longer fit them.
 
 use super::Lesson;
 use super::display_settings::LessonPresentation;
-use super::script::{SITES_COMMAND, ScriptCommand};
+use super::script::{LessonScript, SITES_COMMAND, ScriptCommand};
 
 impl Lesson {
     /// Whether a block of the lesson has the command `sites`.
@@ -19,19 +19,28 @@ impl Lesson {
 
 /// Each block and control runs in a console of its own, so each has to be told of the sites.
 pub(super) fn update_links_throughout(lesson: &mut Lesson, presentation: &mut LessonPresentation) {
-    if !lesson.has_sites() {
+    if !lesson.has_sites() && !presentation.format.updates_links() {
         return;
     }
 
     for step in &mut lesson.steps {
+        if let Some(block) = &mut step.opening
+            && presentation.format.updates_links()
+        {
+            update_links_in(&mut block.script);
+        }
         let then = step.question.iter_mut().flat_map(|question| &mut question.then);
         for script in then.chain(&mut step.solutions).chain(&mut step.wrong_ways) {
             if !script.moves.is_empty() {
-                script.moves.insert(0, (script.line, ScriptCommand::Typed(SITES_COMMAND.into())));
+                update_links_in(script);
             }
         }
     }
     for control in presentation.steps.iter_mut().flat_map(|step| &mut step.controls) {
         control.updates_links = true;
     }
+}
+
+fn update_links_in(script: &mut LessonScript) {
+    script.moves.insert(0, (script.line, ScriptCommand::Typed(SITES_COMMAND.into())));
 }

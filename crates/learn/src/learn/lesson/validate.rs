@@ -1,6 +1,8 @@
 //! Validates a lesson by playing it in the simulator from start to finish.
 
 use super::experiment_cache::ExperimentResultsCache;
+use super::findings::list_findings;
+use super::line_roles::StepPart;
 use super::markdown_line_parser::suspect_directive;
 use super::script::LessonScript;
 use super::tools_for_actions::tools_for_command;
@@ -8,7 +10,7 @@ use super::{
     AnswerChoice, AnswerKind, ChoiceCorrectnessRule, GoalTracker, InlineSpan, Lesson, LessonError,
     LessonPresentation, LessonStep, StepPresentation, TaskAttempt,
 };
-use crate::i18n::{LocalizedText, all, say};
+use crate::i18n::{all, say};
 use crate::raft::ServerSet;
 use crate::sim::Action;
 use crate::timeline::Run;
@@ -39,29 +41,15 @@ pub fn judge(lesson: &Lesson) -> Vec<LessonError> {
 /// results.
 #[must_use]
 pub fn judge_presented(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
-    judge_with_progress(lesson, presentation, &mut |_| {})
-}
-
-/// Like [`judge_presented`]. If the experiments can take minutes, `report` gets 0 before they begin, and then
-/// their progress in percent.
-pub fn judge_with_progress(
-    lesson: &Lesson,
-    presentation: &LessonPresentation,
-    report: &mut dyn FnMut(u32),
-) -> Vec<LessonError> {
-    [validate_runs(lesson, presentation), validate_experiments(lesson, presentation, report)].concat()
-}
-
-/// Returns what to tell the author when [`judge_with_progress`] begins to report.
-#[must_use]
-pub fn describe_slow_check() -> LocalizedText {
-    say!("measure-slow-check")
+    let mut cache = ExperimentResultsCache::default();
+    [validate_runs(lesson, presentation), validate_experiments(lesson, presentation, &mut cache, &mut |_| {})]
+        .concat()
 }
 
 /// Validates everything except the experiments, which can take seconds.
 pub(super) fn validate_runs(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
-    let steps = 0..lesson.steps.len().min(presentation.steps.len());
     let mut errors = presentation.doubtful_lines();
+    let steps = list_playable_steps(lesson, presentation).into_iter();
     for error in
         steps.flat_map(|at| validate_step(lesson, presentation, at).unwrap_or_else(|error| vec![error]))
     {
@@ -70,7 +58,29 @@ pub(super) fn validate_runs(lesson: &Lesson, presentation: &LessonPresentation) 
             errors.push(error);
         }
     }
+
+    if presentation.is_strict() {
+        errors.extend(list_findings(lesson, presentation));
+    }
     errors
+}
+
+/// Returns the steps whose runs depend on no line with a syntax error.
+pub(super) fn list_playable_steps(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<usize> {
+    let steps = lesson.steps.iter().zip(&presentation.steps);
+    // Steps before the first `start` block show that block's state.
+    let first = steps.clone().find(|(step, _)| step.opening.is_some());
+    let mut is_playable = first.is_none_or(|(_, shown)| shown.is_intact(StepPart::Run));
+
+    let mut playable = Vec::new();
+    for (at, (step, shown)) in steps.enumerate() {
+        is_playable = (is_playable || step.opening.is_some()) && shown.is_intact(StepPart::Run);
+        if is_playable {
+            playable.push(at);
+        }
+        is_playable &= shown.is_intact(StepPart::Solution);
+    }
+    playable
 }
 
 impl LessonPresentation {
@@ -102,23 +112,44 @@ fn validate_step(
     }
 
     errors.extend(validate_rule(step, &run, from));
-    errors.extend(validate_question(lesson, presentation, at, &run));
-    if shown.measure.is_some() {
-        return Ok(errors);
+    if shown.is_intact(StepPart::Question) {
+        errors.extend(validate_question(lesson, presentation, at, &run));
     }
+    if shown.measure.is_none() {
+        errors.extend(validate_solutions(lesson, step, shown, &run));
+        errors.extend(validate_wrong_ways(step, shown, &run));
+    }
+    Ok(errors)
+}
 
-    let mut early = track_goals(step, &run);
-    early.follow(&run, u64::MAX);
+fn validate_solutions(
+    lesson: &Lesson,
+    step: &LessonStep,
+    shown: &StepPresentation,
+    run: &Run,
+) -> Vec<LessonError> {
+    let mut errors = Vec::new();
+    let mut early = track_goals(step, run);
+    early.follow(run, u64::MAX);
     for (goal, _) in step.goals.iter().zip(early.holds()).filter(|(_, holds)| **holds) {
         errors.push(LessonError { line: goal.line, what: say!("lesson-goal-from-the-start") });
     }
 
     for (n, solution) in step.solutions.iter().enumerate() {
-        let ScriptOutcome { goals, wrong, moves, is_done } = play(step, shown, &run, solution)?;
-        if shown.plays {
+        if !shown.plays && shown.is_intact(StepPart::Tools) {
+            validate_tools(step, solution, &mut errors);
+        }
+        if !shown.is_intact(StepPart::Solution) {
             continue;
         }
-        validate_tools(step, solution, &mut errors);
+        let ScriptOutcome { goals, wrong, moves, is_done } = match play(step, shown, run, solution) {
+            Ok(outcome) if !shown.plays && shown.is_intact(StepPart::Task) => outcome,
+            other => {
+                errors.extend(other.err());
+                continue;
+            }
+        };
+
         if !is_done && goals.iter().all(|reached| *reached) {
             errors.push(LessonError { line: solution.line, what: say!("lesson-goals-apart") });
         }
@@ -140,10 +171,26 @@ fn validate_step(
             what: say!("lesson-solution-called-wrong", line = solution.line.to_string()),
         }));
     }
+    errors
+}
 
+fn validate_wrong_ways(step: &LessonStep, shown: &StepPresentation, run: &Run) -> Vec<LessonError> {
+    if !shown.is_intact(StepPart::Task) {
+        return Vec::new();
+    }
+
+    let mut errors = Vec::new();
     let mut hit = vec![false; step.wrong.len()];
     for way in &step.wrong_ways {
-        let ScriptOutcome { wrong, is_done, .. } = play(step, shown, &run, way)?;
+        let ScriptOutcome { wrong, is_done, .. } = match play(step, shown, run, way) {
+            Ok(outcome) => outcome,
+            Err(error) => {
+                errors.push(error);
+                // It might have led to any reply.
+                hit.fill(true);
+                continue;
+            }
+        };
         if is_done {
             errors.push(LessonError { line: way.line, what: say!("lesson-wrong-way-leads-there") });
         }
@@ -153,7 +200,7 @@ fn validate_step(
     errors.extend(
         never.map(|(wrong, _)| LessonError { line: wrong.line, what: say!("lesson-reply-never-given") }),
     );
-    Ok(errors)
+    errors
 }
 
 /// Checks that the servers in focus exist, and that the first solution delivers only messages that are drawn.
@@ -258,25 +305,26 @@ fn validate_tools(step: &LessonStep, solution: &LessonScript, errors: &mut Vec<L
 }
 
 /// Runs a lesson's experiments. A students' copy has nothing to compare them with.
-fn validate_experiments(
+pub(super) fn validate_experiments(
     lesson: &Lesson,
     presentation: &LessonPresentation,
+    cache: &mut ExperimentResultsCache,
     report: &mut dyn FnMut(u32),
 ) -> Vec<LessonError> {
-    let mut cache = ExperimentResultsCache::default();
     if !presentation.is_assignment {
         let steps = presentation.steps.iter().filter_map(|shown| shown.measure.as_ref());
         cache
             .measure_if_slow(&Vec::from_iter(steps.flat_map(|step| step.list_checked_experiments())), report);
     }
 
-    let judge =
-        |(step, shown): (&super::LessonStep, &super::StepPresentation)| match shown.measure.as_ref()? {
-            measure if presentation.is_assignment => measure.experiment().err(),
-            measure => measure.validate(step, &mut cache).err(),
-        };
-    let mut errors: Vec<LessonError> =
-        lesson.steps.iter().zip(&presentation.steps).filter_map(judge).collect();
+    let mut errors = Vec::new();
+    for (step, shown) in lesson.steps.iter().zip(&presentation.steps) {
+        match &shown.measure {
+            Some(measure) if presentation.is_assignment => errors.extend(measure.experiment().err()),
+            Some(measure) => errors.extend(measure.validate(step, cache)),
+            None => {}
+        }
+    }
     errors.dedup();
     errors
 }

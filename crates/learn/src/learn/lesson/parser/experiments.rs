@@ -6,22 +6,28 @@ use super::LessonParser;
 use crate::i18n::say;
 
 /// The text before `:: measured`, and the condition after it.
-pub(in super::super) fn split_condition(text: &str) -> Option<(&str, &str)> {
+pub(super) fn split_condition(text: &str) -> Option<(&str, &str)> {
     let (words, condition) = text.rsplit_once("::")?;
     Some((words, condition.trim_start().strip_prefix("measured ")?))
 }
 
 impl LessonParser<'_> {
     /// Keeps the condition of an answer, and returns the rest of it. Format 1 has no experiments.
-    pub(super) fn take_measured_answer<'t>(&mut self, text: &'t str) -> Option<&'t str> {
-        let (words, condition) = split_condition(text).filter(|_| self.presentation.is_some())?;
+    pub(super) fn take_measured_answer<'t>(&mut self, text: &'t str, is_marked: bool) -> Option<&'t str> {
+        let (words, condition) = split_condition(text).filter(|_| self.format().has_presentation())?;
         self.measured.answers.push((self.line, condition.trim().into()));
+        if !is_marked {
+            self.report(self.line, say!("measure-needs-mark"));
+        }
         Some(words)
     }
 
-    /// Parses a `measure` block, or a `solution` or `wrong` block with a slider position. Returns `false` for
-    /// other blocks.
-    pub(super) fn take_measured_block(
+    pub(super) fn take_experiment(&mut self, begin: usize, lines: &[(usize, &str)]) {
+        self.measured.block = (begin, lines.iter().map(|(_, text)| format!("{text}\n")).collect());
+    }
+
+    /// Parses a `solution` or `wrong` block with a slider position. Returns `false` for other blocks.
+    pub(super) fn take_slider_position(
         &mut self,
         name: &str,
         begin: usize,
@@ -32,12 +38,8 @@ impl LessonParser<'_> {
             [(line, text)] => text.trim().strip_prefix("at=").map(|at| (*line, at.into())),
             _ => None,
         };
-        // The students' copy finds these blocks by their scripts.
         let script = LessonScript { line: begin, moves: Vec::new() };
         match (name, at) {
-            ("measure", _) => {
-                self.measured.block = (begin, lines.iter().map(|(_, text)| format!("{text}\n")).collect());
-            }
             ("solution", Some(at)) => {
                 self.measured.solutions.push(at);
                 step.solutions.push(script);
@@ -70,7 +72,7 @@ impl LessonParser<'_> {
             if has_run && first_use.is_none() {
                 return;
             }
-            let mut steps = self.presentation.iter().flat_map(|it| &it.steps);
+            let mut steps = self.presentation.steps.iter();
             let before = steps.rfind(|it| it.inserted_as.is_none()).and_then(|it| it.measure.as_ref());
             match (before, first_use) {
                 (Some(ExperimentLessonStep { block, .. }), _) => own.block = block.clone(),
@@ -84,6 +86,6 @@ impl LessonParser<'_> {
         }
         // An experiment's goals stay ticked once reached.
         self.shown.kept.fill(true);
-        self.shown.measure = Some(own);
+        self.shown.measure = Some(ExperimentLessonStep { format: self.format(), ..own });
     }
 }

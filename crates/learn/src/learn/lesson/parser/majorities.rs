@@ -16,7 +16,7 @@ pub(super) fn is_block(name: &str, lines: &[(usize, &str)]) -> bool {
 
 impl LessonParser<'_> {
     pub(super) fn parse_majorities(&mut self, begin: usize, lines: Vec<(usize, &str)>) {
-        if self.presentation.is_none() {
+        if !self.format().has_presentation() {
             return self.report(begin, say!("lesson-needs-format", word = "majorities"));
         }
 
@@ -68,7 +68,7 @@ impl LessonParser<'_> {
             let is_stated = |choice: &AnswerChoice| matches!(choice.right, ChoiceCorrectnessRule::Stated(_));
             if question.choices.is_empty()
                 || !question.choices.iter().all(is_stated)
-                || !self.claims.is_empty()
+                || self.claims.iter().any(|claim| claim.mark.is_none())
             {
                 self.report(question.line, say!("overlap-stated-answers"));
             }
@@ -83,7 +83,7 @@ impl LessonParser<'_> {
 
     /// Moves inserted steps behind the others, so that every step keeps the number that links and progress use.
     pub(super) fn number_steps(&mut self, lesson: &mut Lesson) {
-        let Some(presentation) = &mut self.presentation else { return };
+        let presentation = &mut self.presentation;
         let ends = [lesson.steps.first(), lesson.steps.last()].map(|step| step.map(|step| step.line));
         let steps = lesson.steps.drain(..).zip(presentation.steps.drain(..));
         (lesson.steps, presentation.steps) =

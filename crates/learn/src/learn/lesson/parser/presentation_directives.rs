@@ -1,24 +1,23 @@
 //! Parses the header lines and directives that format 2 of lesson files adds.
 
 use super::super::display_settings::{LessonButtonOrSlider, StepPresentation};
-use super::super::markdown_line_parser::{HEAD_2, split_keyword};
-use super::super::markdown_line_parser::{INSIDE_PARTS, LAYERS, VIEWS};
+use super::super::format::LessonFormat;
+use super::super::markdown_line_parser::{HEAD_2, INSIDE_PARTS, LAYERS, VIEWS};
 use super::super::{InlineReferenceTarget, LessonStep};
 use super::LessonParser;
 use crate::i18n::say;
 use crate::raft::{Index, ServerSet, Term};
 
-/// Whether the head has a line `format:`. It may come after lines that depend on it.
-pub(super) fn is_declared(text: &str) -> bool {
-    let below_title =
-        text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with("assignment: ")).skip(1);
-    let mut head = below_title.map_while(|line| split_keyword(line, &HEAD_2));
-    head.any(|(word, value)| word == "format" && value.parse::<u32>().is_ok())
-}
-
-/// Returns the initial presentation of a step.
-pub(super) fn initial_step_presentation(layers: Option<Vec<&'static str>>) -> StepPresentation {
-    StepPresentation { layers, tools: Some(Vec::new()), ..StepPresentation::default() }
+/// Returns the initial presentation of a step. In format 1, it offers all tools.
+pub(super) fn initial_step_presentation(
+    format: LessonFormat,
+    layers: Option<Vec<&'static str>>,
+) -> StepPresentation {
+    StepPresentation {
+        layers,
+        tools: format.has_presentation().then(Vec::new),
+        ..StepPresentation::default()
+    }
 }
 
 /// Reads `2 of term 3 is x = 1`.
@@ -30,9 +29,9 @@ fn read_value(item: &str) -> Option<(Index, Term, String)> {
 
 impl LessonParser<'_> {
     pub(super) fn head_of_format_2(&mut self, name: &str, value: &str) {
-        let Some(presentation) = &mut self.presentation else { return };
+        let presentation = &mut self.presentation;
         match (name, value.to_lowercase().as_str()) {
-            ("format", "2") => {}
+            ("format", number) if LessonFormat::parse(number) == Some(presentation.format) => {}
             ("format", _) => self.report(self.line, say!("lesson-other-format", found = value)),
             ("layout", "tour") => presentation.is_tour = true,
             ("layout", _) => self.report(self.line, say!("lesson-move-usage", usage = "layout: tour")),
@@ -54,6 +53,9 @@ impl LessonParser<'_> {
                 let servers = items.map(server).collect::<Option<ServerSet>>().filter(|it| !it.is_empty());
                 let usage = || say!("lesson-move-usage", usage = "focus: S1, S3");
                 self.shown.focus = self.ok_or_report(servers.ok_or_else(usage));
+            }
+            "inserted" if !self.format().has_inserted_steps() => {
+                self.report(self.line, say!("lesson-no-inserted"))
             }
             "inserted" => {
                 let usage = |_| say!("lesson-move-usage", usage = "inserted: 7");
@@ -111,17 +113,19 @@ impl LessonParser<'_> {
         layer
     }
 
-    pub(super) fn end_in_format_2(&mut self, ended: &mut LessonStep) {
-        let next = StepPresentation {
-            inside: self.shown.inside,
-            ..initial_step_presentation(self.shown.layers.clone())
-        };
-        let mut shown = std::mem::replace(&mut self.shown, next);
-        if shown.plays && (ended.question.is_some() || !ended.goals.is_empty() || ended.solutions.len() > 1) {
+    pub(super) fn end_presentation(&mut self, ended: &mut LessonStep) {
+        if self.shown.plays
+            && (ended.question.is_some() || !ended.goals.is_empty() || ended.solutions.len() > 1)
+        {
             self.report(ended.line, say!("lesson-play-not-alone"));
         }
 
-        let Some(presentation) = &mut self.presentation else { return };
+        let next = StepPresentation {
+            inside: self.shown.inside,
+            ..initial_step_presentation(self.format(), self.shown.layers.clone())
+        };
+        let mut shown = std::mem::replace(&mut self.shown, next);
+        let presentation = &mut self.presentation;
         if let Some(before) = presentation.steps.last().filter(|_| ended.opening.is_none()) {
             shown.values.extend_from_slice(&before.values);
         }

@@ -1,9 +1,12 @@
-//! Parses a question's extras: the kind of answer, points, order, and choices about the `start` state.
+//! Parses a question's answers, their kind and order, and its points.
 
 use super::super::answer_key::CHOICES_MAX;
+use super::super::line_roles::{LineRole, StepPart};
+use super::super::markdown_line_parser::checkbox_item;
 use super::super::script::goal_error;
-use super::super::{AnswerKind, ChoiceCorrectnessRule, LessonStep};
+use super::super::{AnswerChoice, AnswerKind, ChoiceCorrectnessRule, LessonStep, PredictionQuestion};
 use super::LessonParser;
+use crate::check::goal::Goal;
 use crate::explore;
 use crate::i18n::say;
 use crate::sim::notation::ClusterStatePattern;
@@ -11,7 +14,92 @@ use crate::sim::notation::ClusterStatePattern;
 /// The most points of a question or a task.
 const POINTS_MAX: u32 = 1000;
 
+/// An answer that ends in `:: reachable` or `:: impossible`.
+pub(super) struct ReachabilityClaim {
+    line: usize,
+    is_reachable: bool,
+    /// Its `[x]` or `[ ]`, if it has one too.
+    pub(super) mark: Option<bool>,
+}
+
 impl LessonParser<'_> {
+    pub(super) fn parse_choice(&mut self, first: &str, step: &mut LessonStep) {
+        self.part = StepPart::Question;
+        self.note_keyword("-", self.line);
+        let line = self.read_sentence(first);
+        let Some(question) = &mut step.question else {
+            return self.report(self.line, say!("lesson-choice-without-question"));
+        };
+
+        let (words, right) = self.split_choice(&line);
+        self.redact(format!("- [ ] {}", words.trim()));
+        let links = self.presentation.links.len();
+        question.choices.push(AnswerChoice { line: self.line, text: self.text(words), right, reply: None });
+        if self.presentation.links.len() > links {
+            self.add_finding(self.line, say!("lesson-link-in-answer"));
+        }
+    }
+
+    /// Returns an answer's words, and what makes it right.
+    fn split_choice<'t>(&mut self, line: &'t str) -> (&'t str, ChoiceCorrectnessRule) {
+        let (line, mark) = checkbox_item(line).map_or((line, None), |(rest, mark)| (rest, Some(mark)));
+        let stated = ChoiceCorrectnessRule::Stated(mark == Some(true));
+        if let Some(words) = self.take_measured_answer(line, mark.is_some()) {
+            return (words, stated);
+        }
+
+        // In a marked answer, `::` may be a part of the words, as in `Role::Leader`.
+        let is_apart = |(words, condition): &(&str, &str)| {
+            (words.ends_with(' ') || condition.starts_with(' ')) && !condition.contains('`')
+        };
+        let Some((words, condition)) =
+            line.rsplit_once("::").filter(|parts| mark.is_none() || is_apart(parts))
+        else {
+            if mark.is_none() {
+                self.report(self.line, say!("lesson-undecided-choice"));
+            }
+            return (line, stated);
+        };
+
+        match (condition.trim(), mark) {
+            (claim @ ("reachable" | "impossible"), _) => {
+                self.claims.push(ReachabilityClaim {
+                    line: self.line,
+                    is_reachable: claim == "reachable",
+                    mark,
+                });
+                (words, stated)
+            }
+            (goal, None) => (words, self.goal(goal).map_or(stated, ChoiceCorrectnessRule::If)),
+            (goal, Some(_)) => match goal.parse::<Goal>() {
+                Ok(goal) => {
+                    self.shown.marked_conditions.push((self.line, goal));
+                    (words, stated)
+                }
+                Err(why) => {
+                    self.add_finding(self.line, goal_error(&why));
+                    (line, stated)
+                }
+            },
+        }
+    }
+
+    pub(super) fn parse_reply(&mut self, first: &str, question: &mut PredictionQuestion) {
+        self.part = StepPart::Text;
+        self.note_keyword(">", self.line);
+        let reply = self.read_continued(first, &[' ', '>']);
+        self.set_role(self.line, LineRole::Secret);
+        let Some(choice) = question.choices.last_mut() else {
+            return self.report(self.line, say!("lesson-reply-without-choice"));
+        };
+
+        if choice.reply.replace(self.text(&reply)).is_some() {
+            self.report_replaced(">");
+        } else if self.roles[choice.line..].contains(&LineRole::Reason) {
+            self.add_finding(self.line, say!("lesson-reply-without-choice"));
+        }
+    }
+
     /// `select:`, `number:`, `order:` or `points:`.
     pub(super) fn about_answer(&mut self, word: &str, rest: &str, step: &LessonStep) {
         let usage = |usage: &str| say!("lesson-move-usage", usage);
@@ -31,6 +119,7 @@ impl LessonParser<'_> {
             _ => {
                 let quantity = self.ok_or_report(rest.parse().map_err(|why| goal_error(&why)));
                 self.shown.answer_kind = AnswerKind::Number(quantity);
+                self.redact("number: ?".into());
             }
         }
     }
@@ -40,10 +129,14 @@ impl LessonParser<'_> {
         let Some(points) = rest.parse().ok().filter(|points| *points <= POINTS_MAX) else {
             return self.report(self.line, say!("lesson-no-points", found = rest, most = POINTS_MAX));
         };
-        match (step.question.as_ref().map(|it| it.line), step.goals.last().map(|it| it.line)) {
-            (None, None) => self.report(self.line, say!("lesson-points-for-nothing")),
-            (question, goal) if question > goal => self.shown.question_points = Some(points),
-            _ => self.shown.goal_points = Some(points),
+        let earned = match (step.question.as_ref().map(|it| it.line), step.goals.last().map(|it| it.line)) {
+            _ if !self.shown.is_intact(StepPart::Task) => return,
+            (None, None) => return self.report(self.line, say!("lesson-points-for-nothing")),
+            (question, goal) if question > goal => &mut self.shown.question_points,
+            _ => &mut self.shown.goal_points,
+        };
+        if earned.replace(points).is_some() {
+            self.report_replaced("points");
         }
     }
 
@@ -73,20 +166,31 @@ impl LessonParser<'_> {
         } else if !has_each_once {
             self.report(line, say!("lesson-wrong-order", choices));
         }
-        if question.because.is_empty() && self.assignment.is_none() {
-            self.report(line, say!("lesson-no-reason"));
-        }
+        self.resolve_claims(question);
+    }
 
+    fn resolve_claims(&mut self, question: &mut PredictionQuestion) {
         let claims = std::mem::take(&mut self.claims);
         if claims.is_empty() {
             return;
         }
+        self.shown.asks_reachability = true;
         let Some(is_reachable) = self.start.shorthand().and_then(is_reachable) else {
-            return self.report(line, say!("lesson-reachability-unknown"));
+            return match claims.iter().all(|claim| claim.mark.is_some()) {
+                true => self.add_finding(question.line, say!("lesson-reachability-unknown")),
+                false => self.report(question.line, say!("lesson-reachability-unknown")),
+            };
         };
+
         for choice in &mut question.choices {
-            if let Some((_, claim)) = claims.iter().find(|(line, _)| *line == choice.line) {
-                choice.right = ChoiceCorrectnessRule::Stated(*claim == is_reachable);
+            let Some(claim) = claims.iter().find(|claim| claim.line == choice.line) else { continue };
+            let holds = claim.is_reachable == is_reachable;
+            match claim.mark {
+                None => choice.right = ChoiceCorrectnessRule::Stated(holds),
+                Some(right) if right != holds => {
+                    self.add_finding(claim.line, say!("lesson-wrong-mark", right))
+                }
+                Some(_) => {}
             }
         }
     }

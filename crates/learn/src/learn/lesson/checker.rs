@@ -1,0 +1,67 @@
+//! Everything that `wavetank lesson check` says of a lesson, for both programs and the page.
+
+use super::experiment_cache::ExperimentResultsCache;
+use super::findings::list_findings;
+use super::key_text::describe_key;
+use super::parser::ParsedLesson;
+use super::student_copy::create_copy;
+use super::validate::{validate_experiments, validate_runs};
+use super::{LessonError, LessonPresentation};
+use crate::collections::sort_by_key;
+use crate::i18n::{LocalizedText, say};
+
+/// The result of checking a lesson.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct LessonCheck {
+    /// What has to be mended, sorted by line.
+    pub errors: Vec<LessonError>,
+    /// What should be mended, sorted by line.
+    pub warnings: Vec<LessonError>,
+    /// The right answers and the tasks, as indented lines.
+    pub key: String,
+}
+
+/// Reads a lesson, and plays all of it that has no syntax error. An assignment also has to work without its
+/// solutions.
+///
+/// If the experiments can take minutes, `report` gets 0 before they begin, and then their progress in percent.
+pub fn check_lesson(text: &str, is_assignment: bool, report: &mut dyn FnMut(u32)) -> LessonCheck {
+    let parsed = match ParsedLesson::of(text) {
+        Ok(parsed) => parsed,
+        Err(error) => return LessonCheck { errors: vec![error], ..LessonCheck::default() },
+    };
+    let ParsedLesson { lesson, presentation, .. } = &parsed;
+
+    let mut cache = ExperimentResultsCache::default();
+    let mut errors = [parsed.errors.clone(), validate_runs(lesson, presentation)].concat();
+    errors.extend(validate_experiments(lesson, presentation, &mut cache, report));
+    let mut warnings =
+        if presentation.is_strict() { Vec::new() } else { list_findings(lesson, presentation) };
+
+    if !presentation.is_assignment && (is_assignment || has_points(presentation)) {
+        for LessonError { line, what } in create_copy(&parsed).1 {
+            if is_assignment {
+                errors.push(LessonError { line, what });
+            } else {
+                warnings.push(LessonError { line, what: say!("lesson-as-assignment", what) });
+            }
+        }
+    }
+
+    sort_by_key(&mut errors, |error| error.line);
+    sort_by_key(&mut warnings, |warning| warning.line);
+    errors.dedup();
+    LessonCheck { errors, warnings, key: describe_key(lesson, presentation, &mut cache) }
+}
+
+/// Returns what to tell the author when [`check_lesson`] begins to report.
+#[must_use]
+pub fn describe_slow_check() -> LocalizedText {
+    say!("measure-slow-check")
+}
+
+/// A lesson with `points:` is probably going to be an assignment.
+fn has_points(presentation: &LessonPresentation) -> bool {
+    presentation.steps.iter().any(|step| step.question_points.or(step.goal_points).is_some())
+}

@@ -1,0 +1,230 @@
+//! Parses a step's fenced blocks.
+
+use super::super::line_roles::{LineRole, StepPart};
+use super::super::markdown_line_parser::fence_name;
+use super::super::script::{LessonScript, ScriptCommand};
+use super::super::{LessonStartBlock, LessonStep};
+use super::{LessonParser, majorities};
+use crate::console::{self, AssignmentKind, ConsoleCommand, OptionAssignment};
+use crate::i18n::{LocalizedText, say};
+use crate::raft::MAX_SERVERS;
+use crate::sim::{Seed, notation};
+use crate::spelling::nearest;
+use crate::timeline::StartState;
+
+/// The names of fenced blocks that hold commands.
+const BLOCKS: [&str; 4] = ["start", "then", "solution", "wrong"];
+/// The blocks that format 2 adds.
+const BLOCKS_2: [&str; 3] = ["play", "measure", "majorities"];
+
+impl LessonParser<'_> {
+    pub(super) fn block(&mut self, name: &str, step: &mut LessonStep) {
+        let begin = self.line;
+        let name = name.to_lowercase();
+        let meant = nearest(&name, BLOCKS.into_iter().chain(BLOCKS_2));
+        self.part = meant.map_or(StepPart::Run, StepPart::of);
+
+        let mut lines = Vec::new();
+        loop {
+            match self.next() {
+                None => return self.report(begin, say!("lesson-open-block")),
+                Some(line) if fence_name(line) == Some("") => break,
+                Some(line) => lines.push((self.line, line)),
+            }
+        }
+
+        let is_of_format_2 = self.format().has_presentation() && ["play", "measure"].contains(&name.as_str());
+        if !is_of_format_2 && !majorities::is_block(&name, &lines) && is_code_sample(&name, &lines) {
+            if let Some(meant) = meant {
+                self.add_finding(begin, say!("lesson-block-as-code", meant));
+            }
+            return self.add_code_sample(begin, &lines, step);
+        }
+
+        self.note_keyword(&name, begin);
+        let commands = self.strip_comments(&name, &lines);
+        if ["solution", "wrong"].contains(&name.as_str()) {
+            self.set_role(begin, LineRole::Secret);
+        }
+        if is_of_format_2 && name == "measure" {
+            return self.take_experiment(begin, &lines);
+        }
+        self.parse_commands(
+            &name,
+            begin,
+            commands.iter().map(|(at, line)| (*at, line.as_str())).collect(),
+            step,
+        );
+    }
+
+    /// Returns a block's commands, and keeps its comments from students.
+    fn strip_comments(&mut self, name: &str, lines: &[(usize, &str)]) -> Vec<(usize, String)> {
+        let mut commands = Vec::new();
+        for &(number, line) in lines.iter().filter(|(_, line)| !line.is_empty()) {
+            let command = match line.split_once('#') {
+                // An experiment has the same comments in every format.
+                Some((parameter, _)) if name == "measure" => parameter.trim_end(),
+                _ => self.format().strip_comment(line),
+            };
+            if command.is_empty() {
+                self.roles[number - 1] = LineRole::Secret;
+                continue;
+            }
+            if command != line {
+                self.roles[number - 1] = LineRole::Redacted(command.into());
+            }
+            commands.push((number, uncapitalise_command(command)));
+        }
+        commands
+    }
+
+    fn parse_commands(&mut self, name: &str, begin: usize, lines: Vec<(usize, &str)>, step: &mut LessonStep) {
+        if lines.is_empty() && !["start", "wrong"].contains(&name) {
+            self.add_finding(begin, say!("lesson-empty-block"));
+        }
+        if self.format().has_presentation() && self.take_slider_position(name, begin, &lines, step) {
+            return;
+        }
+
+        match (name, &mut step.question) {
+            ("majorities", _) => self.parse_majorities(begin, lines),
+            ("start", _) => step.opening = Some(self.parse_start_block(begin, lines)),
+            ("then", Some(question)) => question.then = Some(self.script(begin, &lines)),
+            ("then", None) => self.report(begin, say!("lesson-event-without-question")),
+            ("play", _) if self.format().has_presentation() => {
+                self.shown.plays = true;
+                step.solutions.push(self.script(begin, &lines));
+            }
+            ("solution", _) => step.solutions.push(self.script(begin, &lines)),
+            ("wrong", _) => step.wrong_ways.push(self.script(begin, &lines)),
+            _ if BLOCKS_2.contains(&name) => self.report(begin, say!("lesson-needs-format", word = name)),
+            _ => {
+                self.line = begin;
+                self.unknown("block", name, &[BLOCKS.as_slice(), &BLOCKS_2].concat());
+            }
+        }
+    }
+
+    fn script(&mut self, line: usize, lines: &[(usize, &str)]) -> LessonScript {
+        let mut moves = Vec::new();
+        for (line, text) in lines {
+            match ScriptCommand::parse(text) {
+                Ok(one) => moves.push((*line, one)),
+                Err(what) => self.report(*line, what),
+            }
+        }
+        LessonScript { line, moves }
+    }
+
+    /// Parses a `start` block: the lines that set up the cluster, and the commands that then run.
+    pub(super) fn parse_start_block(&mut self, begin: usize, lines: Vec<(usize, &str)>) -> LessonStartBlock {
+        let mut block = LessonStartBlock { line: begin, ..LessonStartBlock::default_cluster() };
+        let mut commands = Vec::new();
+        let mut settings: Vec<(usize, &str)> = Vec::new();
+        let mut has_begun = false;
+        for (line, text) in lines {
+            let is_command = has_begun && self.format().keeps_command_order() && !is_about_cluster(text);
+            let Some(result) = (!is_command).then(|| set_up(&mut block, text)).flatten() else {
+                // Stopping time changes nothing that a setting could come too late for.
+                has_begun |= ScriptCommand::parse(text) != Ok(ScriptCommand::Manual(true));
+                commands.push((line, text));
+                continue;
+            };
+
+            if let Err(what) = result {
+                self.report(line, what);
+            } else if has_begun {
+                self.add_finding(line, say!("lesson-applies-first", movable = !is_about_cluster(text)));
+            } else if let Some((earlier, _)) =
+                settings.iter().rfind(|(_, it)| subject_of(it) == subject_of(text))
+            {
+                self.add_finding(*earlier, say!("lesson-replaced", line = line.to_string()));
+            }
+            settings.push((line, text));
+        }
+
+        for (line, text) in settings {
+            if text
+                .strip_prefix("servers ")
+                .is_some_and(|it| count(it).is_ok_and(|it| it != block.setup.servers))
+            {
+                self.add_finding(line, say!("lesson-other-count", servers = u64::from(block.setup.servers)));
+            }
+        }
+        LessonStartBlock { script: self.script(begin, &commands), ..block }
+    }
+}
+
+/// Applies a line to the setup or the state. Returns `None` if it is about neither.
+fn set_up(block: &mut LessonStartBlock, text: &str) -> Option<Result<(), LocalizedText>> {
+    let LessonStartBlock { setup, start, .. } = block;
+    Some(match text.split_once(' ').unwrap_or((text, "")) {
+        ("servers", value) => count(value).map(|servers| setup.servers = servers),
+        ("seed", value) => seed(value).map(|seed| setup.seed = seed),
+        _ if is_state(text) => {
+            // A state may have a line for each server.
+            let whole = match &start {
+                StartState::State(before) if !text.starts_with("S1") => format!("{before} / {text}"),
+                _ => text.into(),
+            };
+            state(&whole).map(|servers| (setup.servers, *start) = (servers, StartState::State(whole)))
+        }
+        _ => match console::parse(text).ok()? {
+            ConsoleCommand::Set(OptionAssignment(AssignmentKind::Run(setting))) => {
+                setting.apply(&mut setup.options)
+            }
+            ConsoleCommand::Rule(rule, on) => {
+                setup.rules_off = setup.rules_off.set(rule, on);
+                Ok(())
+            }
+            _ => return None,
+        },
+    })
+}
+
+/// Whether a line sets what no command can change.
+fn is_about_cluster(text: &str) -> bool {
+    is_state(text) || ["servers", "seed"].contains(&subject_of(text))
+}
+
+/// Returns what a line of the setup sets, such as `S1`, `seed` or `loss`.
+fn subject_of(text: &str) -> &str {
+    let mut words = text.split([' ', ':', '=']);
+    words.find(|word| !["", "option", "rule", "set", "on", "off"].contains(word)).unwrap_or(text)
+}
+
+fn is_state(line: &str) -> bool {
+    line.strip_prefix('S').is_some_and(|rest| rest.starts_with(|digit: char| digit.is_ascii_digit()))
+}
+
+/// A line of a block, without the capital that a word processor gives it.
+fn uncapitalise_command(line: &str) -> String {
+    let line = line.trim();
+    let (word, rest) = line.split_at(line.find(' ').unwrap_or(line.len()));
+    if word.bytes().all(|byte| byte.is_ascii_alphabetic()) { word.to_lowercase() + rest } else { line.into() }
+}
+
+/// Whether a fenced block is a code sample to display. One whose name resembles a command block's, or that
+/// holds only commands, is probably a typo instead.
+fn is_code_sample(name: &str, lines: &[(usize, &str)]) -> bool {
+    let is_command =
+        |line: &str| is_state(line) || line.starts_with("servers ") || ScriptCommand::parse(line).is_ok();
+    let all_commands = lines
+        .iter()
+        .map(|(_, line)| uncapitalise_command(line))
+        .all(|line| line.is_empty() || is_command(&line));
+    name == "text" || nearest(name, BLOCKS.into_iter()).is_none() && !all_commands
+}
+
+fn count(text: &str) -> Result<u8, LocalizedText> {
+    let count = text.trim().parse().ok().filter(|count| (1..=MAX_SERVERS).contains(count));
+    count.ok_or_else(|| say!("lesson-no-count", most = u64::from(MAX_SERVERS), found = text))
+}
+
+fn seed(text: &str) -> Result<Seed, LocalizedText> {
+    text.trim().parse().map(Seed).map_err(|_| say!("lesson-no-number", name = "seed", found = text))
+}
+
+fn state(text: &str) -> Result<u8, LocalizedText> {
+    notation::parse(text).map(|states| states.len() as u8).map_err(|why| say!("lesson-no-state", why))
+}

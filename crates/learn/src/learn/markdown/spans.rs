@@ -1,0 +1,78 @@
+//! The pieces of a paragraph.
+
+use crate::learn::figure2::PARTS;
+use crate::raft::{Index, Rule, ServerId};
+
+/// A paragraph.
+pub type Paragraph = Vec<InlineSpan>;
+
+/// A piece of a paragraph.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum InlineSpan {
+    /// Plain text.
+    Plain(String),
+    /// Emphasis: `*words*`.
+    Strong(String),
+    /// Inline code: `` `words` ``.
+    Code(String),
+    /// A reference to a server, link, entry or rule: `[S1]`, or `[the leader](S1)`.
+    Thing(String, InlineReferenceTarget),
+}
+
+/// The target of a reference in a lesson's text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum InlineReferenceTarget {
+    /// `S1`: a server.
+    Server(ServerId),
+    /// `S1>S2`: the link between two servers.
+    Link(ServerId, ServerId),
+    /// `S1:3`: an entry of a log.
+    Entry(ServerId, Index),
+    /// `oneVotePerTerm`: a line of Figure 2.
+    Rule(Rule),
+}
+
+impl InlineReferenceTarget {
+    pub(in crate::learn) fn read(text: &str) -> Option<InlineReferenceTarget> {
+        if let Some(rule) = PARTS.iter().flat_map(|(_, rules)| *rules).find(|rule| rule.name() == text) {
+            return Some(InlineReferenceTarget::Rule(*rule));
+        }
+        let server = |text: &str| text.parse::<ServerId>().ok();
+        if let Some((from, to)) = text.split_once('>') {
+            return Some(InlineReferenceTarget::Link(server(from)?, server(to)?));
+        }
+        match text.split_once(':') {
+            Some((id, index)) => Some(InlineReferenceTarget::Entry(server(id)?, Index(index.parse().ok()?))),
+            None => server(text).map(InlineReferenceTarget::Server),
+        }
+    }
+}
+
+/// Returns a paragraph's words without markup. A link's address follows it in parentheses.
+#[must_use]
+pub fn to_plain_text(text: &Paragraph) -> String {
+    let words = text.iter().map(|span| match span {
+        InlineSpan::Plain(words)
+        | InlineSpan::Strong(words)
+        | InlineSpan::Code(words)
+        | InlineSpan::Thing(words, _) => words.as_str(),
+    });
+    words.collect()
+}
+
+/// Returns the spans of a link. The released [`InlineSpan`] has no variant for one, so it reads “words (address)”.
+pub(super) fn create_link(words: &str, address: &str) -> [InlineSpan; 3] {
+    [format!("{words} ("), address.into(), ")".into()].map(InlineSpan::Plain)
+}
+
+/// Finds a link at the start of the spans. Returns its words, its address and the spans after it.
+#[must_use]
+pub fn split_link(spans: &[InlineSpan]) -> Option<(&str, &str, &[InlineSpan])> {
+    let [InlineSpan::Plain(opening), InlineSpan::Plain(address), InlineSpan::Plain(closing), after @ ..] =
+        spans
+    else {
+        return None;
+    };
+    let words = opening.strip_suffix(" (")?;
+    (closing == ")").then_some((words, address, after))
+}
