@@ -11,7 +11,10 @@ fn elsewhere(arguments: &[&str]) -> CommandOutput {
 #[test]
 fn built_in_lessons_and_the_manual_are_known_by_name() {
     assert!(elsewhere(&["lesson", "list"]).out.contains("\ntour "));
-    assert_eq!(elsewhere(&["lesson", "check", "votes"]).out, "votes: good\n");
+    assert_eq!(
+        super::lesson_check::without_key(&elsewhere(&["lesson", "check", "votes"]).out),
+        "votes: good\n"
+    );
     assert_eq!(
         elsewhere(&["lesson", "export", "votes"]).out,
         include_str!("../../static/lessons/en/votes.md")

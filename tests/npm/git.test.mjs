@@ -23,7 +23,7 @@ test("from a git URL, cargo installs the command line and nothing else", { skip:
   t.after(place.remove);
   place.must(`cargo install --quiet --git ${URL} wavetank --root .`);
   assert.deepEqual(readdirSync(join(place.folder, "bin")), ["wavetank"]);
-  assert.equal(place.must("bin/wavetank lesson check votes"), "votes: good\n");
+  assert.match(place.must("bin/wavetank lesson check votes"), /^( {2}.*\n)+votes: good\n$/);
 });
 
 test("from a git URL, the package builds itself and serves the page", { skip: UNLESS_LONG }, async (t) => {

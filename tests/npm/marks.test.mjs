@@ -91,9 +91,9 @@ test("a marker without effect is refused at its line, and lessons with solutions
 
 test("the package checks, exports and grades, as docs/teaching.md says", () => {
   place.write("p/a.md", quiz(1, "So."));
-  assert.equal(place.must(`${PROGRAM} lesson check p/a.md votes`), "p/a.md: good\nvotes: good\n");
+  assert.match(place.must(`${PROGRAM} lesson check p/a.md votes`), /^( {2}.*\n)+p\/a\.md: good\n( {2}.*\n)+votes: good\n$/);
   const partly = place.run(`${PROGRAM} lesson check p/none.md p/a.md nothing`);
-  assert.deepEqual([partly.status, partly.stdout], [2, "p/a.md: good\n"]);
+  assert.deepEqual([partly.status, partly.stdout.replaceAll(/^ {2}.*\n/gm, "")], [2, "p/a.md: good\n"]);
   assert.match(partly.stderr, /p\/none\.md: .*\nnothing: there is no such file/);
   place.write("p/b.md", quiz(1, "So.\nPoints: 2"));
   assert.equal(place.run(`${PROGRAM} lesson check p/b.md`).status, 1);

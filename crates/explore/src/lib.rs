@@ -54,6 +54,8 @@ pub use search::rule_pair_interactions;
 pub use search::safety_history::SafetyHistory;
 pub use search::step::{RpcToSend, SearchStep, SearchStepGranularity};
 pub use sheet::reachability::{ReachabilityAnswer, check_reachability};
+#[doc(hidden)]
+pub use sheet::run_as_text::replay_as_text;
 pub use sheet::run_to_state::construct_run;
 pub use sheet::state_as_search_goal::{crashed, extent, goal_of, replay_to_state, search_for};
 

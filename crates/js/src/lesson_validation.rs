@@ -45,6 +45,12 @@ pub fn check_lesson(bytes: &[u8], is_assignment: bool, on_progress: &Function) -
     plain(&checked(bytes, is_assignment, &mut report).unwrap_or_else(refused))
 }
 
+/// Lists the cluster's state in each step of a lesson.
+#[wasm_bindgen(js_name = describeStates)]
+pub fn describe_states(text: &str) -> String {
+    lesson::describe_states(text)
+}
+
 /// Returns what is wrong with an experiment's address, if anything is.
 #[wasm_bindgen(js_name = checkExperiment)]
 pub fn check_experiment(address: &str) -> Option<String> {

@@ -22,6 +22,8 @@ mod catalogue;
 pub mod class;
 mod compat;
 #[cfg(feature = "npm")]
+mod lesson_par;
+#[cfg(feature = "npm")]
 mod lesson_validation;
 #[cfg(feature = "npm")]
 mod panic_report;

@@ -165,6 +165,7 @@ lesson-not-par = The par is { $par }, but the first solution takes { $gestures -
     [one] 1 move
    *[other] { $gestures } moves
 }.
+lesson-par-unsolved = No solution reaches the goals. Run “wavetank lesson check”.
 lesson-no-quest = A search can't begin here: { $why }.
 
 ## The page

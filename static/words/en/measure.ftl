@@ -309,6 +309,7 @@ measure-claim-usage = “{ $text }” is no comparison such as median(1) < 400. 
 measure-no-block = This needs a “measure” block, in this step or the one before.
 measure-with-run = A step with an experiment cannot have commands, tools, or goals that are not measured. Its solution is one line, such as at=300.
 measure-needs-mark = Mark this answer with [x] or [ ]. The checker then measures whether the mark is right.
+measure-deserves-mark = This answer's condition holds, so its mark is [x]. Measured: { $values }.
 measure-wrong-mark = This answer is marked as { $right ->
     [yes] right, but its condition does not hold
    *[no] wrong, but its condition holds

@@ -159,6 +159,7 @@ lesson-right-answers = { $count ->
 }
 lesson-tool-missing = 此步骤没有提供任何可用于“{ $command }”的工具：{ $tools }。
 lesson-not-par = 标准步数为 { $par }，而第一个解法用了 { $gestures } 步。
+lesson-par-unsolved = 没有解答能达成目标。请运行“wavetank lesson check”。
 lesson-no-quest = 无法从此处开始搜索：{ $why }。
 
 ## 页面

@@ -312,6 +312,7 @@ measure-claim-usage = “{ $text }”不是 median(1) < 400 这样的比较。�
 measure-no-block = 这需要本步骤或上一步中有“measure”块。
 measure-with-run = 带有实验的步骤不能有命令、工具或不靠测量的目标。它的解答只有一行，例如 at=300。
 measure-needs-mark = 请用 [x] 或 [ ] 标记这个答案。检查器随后会测量标记是否正确。
+measure-deserves-mark = 这个答案的条件成立，所以应标为 [x]。测得：{ $values }。
 measure-wrong-mark = 这个答案被标为{ $right ->
     [yes] 正确，但它的条件不成立
    *[no] 错误，但它的条件成立

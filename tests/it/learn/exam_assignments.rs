@@ -37,7 +37,7 @@ fn a_question_that_cannot_work_is_refused_with_the_cause() {
         ("select: all\n", "", "More than one answer"),
         ("select: all", "select: two", "“select: all”"),
         ("points: 3", "points: many", "whole number from 0 to 1,000"),
-        ("format: 2\n", "", "“select:” needs the line “format: 2”"),
+        ("format: 2\n", "", "“select:” needs the line “format: 3”"),
         ("number: count(i in 1..7: safe(S1, i))", "number: leaders = 1", "column"),
         ("number: count(i in 1..7: safe(S1, i))", "number: 0 - 1", "not between 0 and"),
         ("number: count(i in 1..7: safe(S1, i))", "number: count(s: once(up(s)))", "cannot use ‘once’"),

@@ -128,7 +128,7 @@ fn grading_measures_the_students_number_again() {
 #[test]
 fn the_example_of_the_manual_is_a_good_lesson() {
     let steps = include_str!("../../../docs/experiments.md").split("````").nth(1).unwrap();
-    let text = format!("# Example\nformat: 2\nminutes: 1\n{}", steps.trim_start_matches("markdown"));
+    let text = format!("# Example\nformat: 3\nminutes: 1\n{}", steps.trim_start_matches("markdown"));
     assert_eq!(check(&text), [""; 0]);
 }
 

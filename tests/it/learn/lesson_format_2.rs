@@ -46,8 +46,8 @@ fn values_last_until_the_next_start_and_neither_they_nor_an_order_change_the_ver
 #[test]
 fn a_mistake_is_named_with_what_to_write() {
     let table = [
-        ("", "show: rows\n", "needs the line “format: 2”"),
-        ("format: 3\n", "", "not format 3"),
+        ("", "show: rows\n", "needs the line “format: 3”"),
+        ("format: 4\n", "", "not format 4"),
         ("format: 2\nlayout: wide\n", "", "layout: tour"),
         ("format: 2\n", "show: rows, trms\n", "Did you mean “terms”"),
         ("format: 2\n", "values: x = 1\n", "2 of term 3 is x = 1"),

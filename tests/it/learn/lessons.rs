@@ -217,7 +217,9 @@ fn a_translation_changes_the_words_and_nothing_else() {
 fn the_example_of_the_documentation_is_a_good_lesson() {
     let text = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/lessons.md")).unwrap();
     let example = text.split("````markdown\n").nth(1).and_then(|rest| rest.split("````").next()).unwrap();
-    assert_eq!(lesson_errors(&parse(example).unwrap()), [""; 0]);
+    let check = wavetank::learn::lesson::check_lesson(example, false, &mut |_| {});
+    assert_eq!(check.errors, []);
+    assert!(text.contains(&format!("```text\n{}votes.md: good\n", check.key)), "{}", check.key);
 }
 
 #[test]
@@ -361,5 +363,14 @@ mod slow {
             };
             assert_eq!(found, Some(par.gestures), "{name}");
         }
+    }
+}
+
+#[test]
+fn no_lesson_shows_a_star_of_its_emphasis() {
+    for (language, name) in
+        LANGUAGES.into_iter().flat_map(|it| names().into_iter().map(move |name| (it, name)))
+    {
+        assert!(!format!("{:?}", parse(&text(language, name)).unwrap()).contains('*'), "{language}/{name}");
     }
 }

@@ -7,6 +7,7 @@ mod log_reachability;
 mod log_repair;
 mod model_run_builder;
 pub(crate) mod reachability;
+pub(crate) mod run_as_text;
 pub(crate) mod run_to_state;
 mod state_as_read;
 pub(crate) mod state_as_search_goal;

@@ -1,13 +1,17 @@
-// The commands `lesson check` and `lesson export`.
+// The commands `lesson check`, `list`, `export` and `par`.
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { checkLesson } from "../core.js";
+import { checkLesson, describeStates, findPar, readText } from "../core.js";
 import { Mistake } from "./mistake.js";
 import { createProgressPrinter } from "./progress.js";
 // It loads the simulator.
 // oxlint-disable-next-line import/no-unassigned-import
 import "../node.js";
+
+const TEXT_MAX = 100_000;
+/** The flags of `lesson par`, with the range of each. */
+const LIMITS = { max: [0, 1_000_000], terms: [1, 1000], logs: [0, 1000], restarts: [0, 255], messages: [0, 255] };
 
 /** @param {string} path */
 export const isFile = (path) => existsSync(path) && !statSync(path).isDirectory();
@@ -27,16 +31,59 @@ export function findBuiltIn(name) {
  * @param {string} name
  */
 export function readLesson(name) {
+  if (name === "-") return readFileSync(0);
   const file = isFile(name) ? name : findBuiltIn(name);
-  if (file === undefined) throw new Mistake(`${name}: there is no such file, and no such built-in lesson.`);
+  if (file === undefined) throw new Mistake(`${name}: there is no such file, and no such built-in lesson. \`wavetank lesson list\` names them.`);
   return readFileSync(file);
 }
 
+/** @param {string} name */
+function readLessonText(name) {
+  const text = readText(readLesson(name), TEXT_MAX);
+  if (text === undefined) throw new Mistake(`${name} is no text of at most ${TEXT_MAX} bytes.`);
+  return text;
+}
+
+export function listLessons() {
+  /** @type {{ lesson: string, title: string }[]} */
+  const rows = JSON.parse(readFileSync(new URL("../page/lessons/en/index.json", import.meta.url), "utf8"));
+  const width = Math.max(...rows.map((row) => row.lesson.length));
+  for (const row of rows) console.log(`${row.lesson.padEnd(width)}  ${row.title}`);
+}
+
 /**
- * Prints each lesson's flaws, and returns whether all are good. Then fails if any could not be read.
- * @param {string[]} names
+ * Prints a challenge's shortest solution, and returns the exit code.
+ * @param {string} name
+ * @param {Partial<Record<string, string | boolean | string[]>>} flags
  */
-export function checkLessons(names) {
+export function printPar(name, flags) {
+  /** @type {Record<string, number>} */
+  const limits = {};
+  for (const [flag, [least, most]] of Object.entries(LIMITS).filter(([given]) => given in flags)) {
+    limits[flag] = Number(flags[flag]);
+    if (!/^\d+$/.test(String(flags[flag])) || limits[flag] < least || limits[flag] > most) {
+      throw new Mistake(`--${flag} takes a whole number from ${least} to ${most}, not “${flags[flag]}”.`);
+    }
+  }
+
+  const lesson = readLessonText(name);
+  let found;
+  try {
+    found = findPar(lesson, JSON.stringify(limits));
+  } catch (error) {
+    throw new Mistake(`${name}: ${/** @type {Error} */ (error).message}`);
+  }
+  process.stdout.write(found.text ?? "Not found within these limits.\n");
+  if (found.text) return 0;
+  return found.isExhausted ? 1 : 3;
+}
+
+/**
+ * Prints each lesson's key and flaws, and returns whether all are good. Then fails if any could not be read.
+ * @param {string[]} names
+ * @param {boolean} withStates
+ */
+export function checkLessons(names, withStates) {
   const unreadable = [];
   let areGood = true;
   for (const name of names) {
@@ -49,7 +96,8 @@ export function checkLessons(names) {
       continue;
     }
 
-    const { flaws, warnings } = checkLesson(bytes, false, createProgressPrinter(name));
+    const { flaws, warnings, key } = checkLesson(bytes, false, createProgressPrinter(name));
+    process.stdout.write(key + (withStates ? describeStates(readText(bytes, TEXT_MAX) ?? "") : ""));
     for (const [line, sentence] of warnings) console.log(`${name}:${line}: warning: ${sentence}`);
     console.log(flaws.map(([line, sentence]) => `${name}:${line}: ${sentence}`).join("\n") || `${name}: good`);
     areGood &&= flaws.length === 0;
@@ -64,7 +112,11 @@ export function checkLessons(names) {
  * @param {boolean} isAssignment
  */
 export function exportLesson(name, isAssignment) {
-  const { flaws, text } = checkLesson(readLesson(name), isAssignment, createProgressPrinter(name));
+  if (!isAssignment) {
+    process.stdout.write(readLessonText(name));
+    return;
+  }
+  const { flaws, text } = checkLesson(readLesson(name), true, createProgressPrinter(name));
   if (flaws.length > 0) throw new Mistake(`${name}:${flaws[0][0]}: ${flaws[0][1]}`);
   process.stdout.write(text);
 }

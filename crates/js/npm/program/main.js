@@ -11,7 +11,11 @@ const USAGE = `Usage:
   wavetank [--port N]                serve the page on 127.0.0.1
   wavetank course DIR [--out SITE]   check the lessons in DIR, and make a site of them in SITE (default: site)
   wavetank serve SITE [--port N]     serve such a site on 127.0.0.1
-  wavetank lesson check FILE…        check lessons in the simulator
+  wavetank lesson check FILE… [--states]
+                                     check lessons in the simulator, and print their keys
+  wavetank lesson list               list the built-in lessons
+  wavetank lesson par FILE [--max N] [--terms N] [--logs N] [--restarts N] [--messages N]
+                                     find the fewest moves that solve a challenge
   wavetank lesson export FILE [--no-solutions]
                                      print a lesson, or the students' copy
   wavetank grade FILE… --assignment LESSON [--address ADDRESS] [--format table|csv|json|canvas|moodle] [--xlsx FILE]
@@ -20,7 +24,8 @@ const USAGE = `Usage:
 
 The default port is 8080, or a free one if that is taken. docs/teaching.md in this package explains courses.
 Other commands, such as test and open, belong to the native program of the same name: see docs/command-line.md.
-Exit codes: 0 success, 1 a lesson has flaws or a file got no mark, 2 wrong usage or a file that can't be read or written.`;
+Exit codes: 0 success, 1 a lesson has flaws or a file got no mark, 2 wrong usage or a file that can't be read or written,
+3 a search reached its limit.`;
 
 const PAGE = fileURLToPath(new URL("../page", import.meta.url));
 
@@ -38,6 +43,12 @@ function parse(args) {
         format: { type: "string" },
         xlsx: { type: "string" },
         "no-solutions": { type: "boolean" },
+        states: { type: "boolean" },
+        max: { type: "string" },
+        terms: { type: "string" },
+        logs: { type: "string" },
+        restarts: { type: "string" },
+        messages: { type: "string" },
         help: { type: "boolean", short: "h" },
         version: { type: "boolean" },
       },
@@ -80,9 +91,15 @@ async function main(args) {
     console.log(`Wavetank is at ${await serve(folder ?? PAGE, values.port)} until Ctrl-C.`);
   } else if (command === "course" && folder !== undefined && rest.length === 0 && hasOnly("out")) {
     await course(folder, values.out ?? "site");
-  } else if (command === "lesson" && folder === "check" && rest.length > 0 && hasOnly()) {
+  } else if (command === "lesson" && folder === "check" && rest.length > 0 && hasOnly("states")) {
     const { checkLessons } = await import("./lesson.js");
-    process.exitCode = checkLessons(rest) ? 0 : 1;
+    process.exitCode = checkLessons(rest, values.states === true) ? 0 : 1;
+  } else if (command === "lesson" && folder === "list" && rest.length === 0 && hasOnly()) {
+    const { listLessons } = await import("./lesson.js");
+    listLessons();
+  } else if (command === "lesson" && folder === "par" && rest.length === 1 && hasOnly("max", "terms", "logs", "restarts", "messages")) {
+    const { printPar } = await import("./lesson.js");
+    process.exitCode = printPar(rest[0], values);
   } else if (command === "lesson" && folder === "export" && rest.length === 1 && hasOnly("no-solutions")) {
     const { exportLesson } = await import("./lesson.js");
     exportLesson(rest[0], values["no-solutions"] === true);

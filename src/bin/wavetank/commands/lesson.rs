@@ -10,8 +10,8 @@ use crate::shared_arguments::search_limits::{SearchLimitArgs, search_outcome, se
 use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::{Args, Subcommand};
 use wavetank::learn::lesson::{
-    Lesson, LessonCheck, LessonError, check_lesson, describe_slow_check, describe_states, parse, shorten,
-    without_solutions,
+    LessonCheck, LessonError, check_lesson, describe_shortest_known, describe_slow_check, describe_states,
+    parse, without_solutions,
 };
 
 #[derive(Args)]
@@ -22,7 +22,7 @@ pub struct LessonArgs {
 
 #[derive(Subcommand)]
 enum LessonSubcommand {
-    /// Play lessons in the simulator: do solutions reach the goals, and do predictions come true?
+    /// Play lessons in the simulator: print the right answers, and name every mistake
     Check {
         /// Lesson files (`wavetank help lessons` describes them), or names of built-in lessons
         #[arg(value_name = "FILE", required = true)]
@@ -76,7 +76,8 @@ fn print_fewest_moves(file: &InputFile, limits: &SearchLimitArgs) -> CliResult {
     let text = read_lesson(file)?;
     let lesson = parse(&text).map_err(|errors| file_error(file, errors[0].to_string()))?;
     if lesson.par.is_some_and(|par| !par.proven) {
-        return print_shortest_known(file, &text, &lesson);
+        let shortest = describe_shortest_known(&lesson, &text).map_err(|error| file_error(file, error))?;
+        return print_report(&shortest).map(|()| CliOutcome::Success);
     }
 
     let (start, config) = lesson.solution_search().map_err(|error| file_error(file, error.to_string()))?;
@@ -89,27 +90,6 @@ fn print_fewest_moves(file: &InputFile, limits: &SearchLimitArgs) -> CliResult {
     let mut output = format!("par: {}\n", steps.len());
     replay_and_describe(start, &[], limits.granularity(), steps, &mut output)?;
     print_report(&output)?;
-    Ok(CliOutcome::Success)
-}
-
-/// Shortens the lesson's own solutions, and prints the best one.
-fn print_shortest_known(file: &InputFile, text: &str, lesson: &Lesson) -> CliResult {
-    let step = lesson.first_task();
-    let task = lesson.task(step).map_err(|error| file_error(file, error.to_string()))?;
-    let shortened = lesson.steps[step].solutions.iter().filter_map(|solution| shorten(&task, solution));
-    let best = shortened.min_by_key(|(par, _)| par.gestures);
-    let (par, script) = best.ok_or_else(|| {
-        file_error(file, "no solution reaches the goals. Run `wavetank lesson check`.".to_owned())
-    })?;
-
-    // A command on the block's own line was added by the parser.
-    let commands: Vec<&str> = script
-        .moves
-        .iter()
-        .filter(|(line, _)| *line != script.line)
-        .filter_map(|(line, _)| text.lines().nth(line - 1))
-        .collect();
-    print_report(&format!("par: {par}\n{}\n", commands.join("\n")))?;
     Ok(CliOutcome::Success)
 }
 

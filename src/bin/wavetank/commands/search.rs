@@ -20,10 +20,9 @@ use clap::Args;
 use serde::Serialize;
 use std::fmt::Write as _;
 use wavetank::check::goal::Goal;
-use wavetank::explain::{EventCategory, EventDescriptionContext, sentence};
 use wavetank::explore::{
     ModelState, SearchBounds, SearchConfig, SearchResult, SearchStep, SearchStepGranularity,
-    SearchStopReason, bring_to_rest, new_manual_run, replay_to_state,
+    SearchStopReason, bring_to_rest, new_manual_run, replay_as_text,
 };
 use wavetank::sim::Setup;
 use wavetank::sim::notation::{self, ClusterStatePattern, ServerShorthand};
@@ -186,26 +185,13 @@ pub fn replay_and_describe(
     steps: &[SearchStep],
     text: &mut String,
 ) -> Result<Run, CliError> {
-    let mut next_event = start.world().events();
-    let mut number = 0;
-    let again = replay_to_state(start, states, granularity, steps, |run, step| {
-        number += 1;
-        let _ = writeln!(text, "{number:>3}. {step}.");
-        let scene = EventDescriptionContext::of(run);
-        for event in run.events().iter().filter(|event| event.id.0 >= next_event) {
-            let line = sentence(event, scene);
-            if !matches!(line.kind, EventCategory::Network | EventCategory::Action | EventCategory::Disk) {
-                let _ = writeln!(text, "     {line}");
-            }
-        }
-        next_event = run.world().events();
-    });
-    let run = again.map_err(|why| {
+    let (run, told) = replay_as_text(start, states, granularity, steps).map_err(|why| {
         CliError::Message(format!(
             "the run that was found can't be replayed ({why}). This is a bug in wavetank."
         ))
     })?;
 
+    text.push_str(&told);
     text.extend(explain_source(text));
     for violation in run.violations() {
         let _ = writeln!(text, "{} was violated: {}", violation.property, violation.sentence);

@@ -52,6 +52,7 @@ pub fn check_lesson(text: &str, is_assignment: bool, report: &mut dyn FnMut(u32)
     sort_by_key(&mut errors, |error| error.line);
     sort_by_key(&mut warnings, |warning| warning.line);
     errors.dedup();
+    warnings.retain(|warning| errors.iter().all(|error| error.line != warning.line));
     LessonCheck { errors, warnings, key: describe_key(lesson, presentation, &mut cache) }
 }
 

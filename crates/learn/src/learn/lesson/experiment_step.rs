@@ -20,6 +20,8 @@ pub struct ExperimentLessonStep {
     /// The conditions of its answers and goals.
     pub(super) answers: Vec<TextWithLineNumber>,
     pub(super) goals: Vec<TextWithLineNumber>,
+    /// The lines of the answers that lack `[x]` or `[ ]`.
+    pub(super) unmarked: Vec<usize>,
     /// The slider positions that must reach the goals, and those that must not.
     pub(super) solutions: Vec<TextWithLineNumber>,
     pub(super) wrong: Vec<TextWithLineNumber>,
@@ -98,6 +100,9 @@ impl ExperimentLessonStep {
         for choice in step.question.iter().flat_map(|question| &question.choices) {
             let right = choice.right == ChoiceCorrectnessRule::Stated(true);
             match self.measure_answer(choice.line, cache) {
+                Some(Ok((true, values))) if self.unmarked.contains(&choice.line) => {
+                    errors.push(at_line(choice.line)(say!("measure-deserves-mark", values)));
+                }
                 Some(Ok((holds, values))) if holds != right => {
                     errors.push(at_line(choice.line)(say!("measure-wrong-mark", right, values)));
                 }

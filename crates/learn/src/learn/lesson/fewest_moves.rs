@@ -1,8 +1,10 @@
 //! The fewest moves that solve a challenge (its `par:`), and a greedy shrinker for when exhaustive search
 //! does not apply.
 
-use super::{LessonScript, LessonTask};
+use super::markdown_line_parser::normalised;
+use super::{Lesson, LessonError, LessonScript, LessonTask};
 use crate::console::ConsoleShell;
+use crate::i18n::say;
 use std::fmt;
 use std::num::ParseIntError;
 use std::str::FromStr;
@@ -56,6 +58,25 @@ pub fn shorten(task: &LessonTask, solution: &LessonScript) -> Option<(FewestMove
             return Some((FewestMoves { gestures: moves, proven: false }, best));
         }
     }
+}
+
+/// Shortens the solutions of the lesson that `text` holds. Returns a line `par:`, and the commands of the best.
+///
+/// # Errors
+/// If no solution reaches the goals.
+pub fn describe_shortest_known(lesson: &Lesson, text: &str) -> Result<String, LessonError> {
+    let at = lesson.first_task();
+    let task = lesson.task(at)?;
+    let shortened = lesson.steps[at].solutions.iter().filter_map(|solution| shorten(&task, solution));
+    let Some((par, script)) = shortened.min_by_key(|(par, _)| par.gestures) else {
+        return Err(LessonError { line: lesson.steps[at].line, what: say!("lesson-par-unsolved") });
+    };
+
+    // A command on the block's own line was added by the parser.
+    let lines = script.moves.iter().map(|(line, _)| *line).filter(|line| *line != script.line);
+    let text = normalised(text);
+    let commands: Vec<&str> = lines.filter_map(|line| text.lines().nth(line - 1)).collect();
+    Ok(format!("par: {par}\n{}\n", commands.join("\n")))
 }
 
 /// The script without these commands, and without later ones that depended on them.

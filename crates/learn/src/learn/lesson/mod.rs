@@ -47,6 +47,8 @@ pub use display_settings::{
 pub use error_list::LessonErrors;
 pub(super) use experiment_cache::ExperimentResultsCache;
 pub use experiment_step::ExperimentLessonStep;
+#[doc(hidden)]
+pub use fewest_moves::describe_shortest_known;
 pub use fewest_moves::{FewestMoves, shorten};
 pub use goal_tracker::GoalTracker;
 pub use grading_conditions::{LessonTask, RunDisqualificationReason};

@@ -44,6 +44,8 @@ pub(super) fn create_copy(parsed: &ParsedLesson) -> (String, Vec<LessonError>) {
         match role {
             LineRole::Reason | LineRole::Secret => continue,
             LineRole::Redacted(redacted) => copy += redacted,
+            // Without the hidden lines, this text would continue the sentence above them.
+            LineRole::Text if roles[..at].last() == Some(&LineRole::Secret) => copy += &format!("\n{line}"),
             LineRole::Public | LineRole::Text | LineRole::ListItem => copy += line,
         }
         copy += "\n";

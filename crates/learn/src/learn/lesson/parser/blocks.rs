@@ -11,6 +11,7 @@ use crate::raft::MAX_SERVERS;
 use crate::sim::{Seed, notation};
 use crate::spelling::nearest;
 use crate::timeline::StartState;
+use std::collections::BTreeMap;
 
 /// The names of fenced blocks that hold commands.
 const BLOCKS: [&str; 4] = ["start", "then", "solution", "wrong"];
@@ -120,7 +121,7 @@ impl LessonParser<'_> {
     pub(super) fn parse_start_block(&mut self, begin: usize, lines: Vec<(usize, &str)>) -> LessonStartBlock {
         let mut block = LessonStartBlock { line: begin, ..LessonStartBlock::default_cluster() };
         let mut commands = Vec::new();
-        let mut settings: Vec<(usize, &str)> = Vec::new();
+        let mut settings = BTreeMap::new();
         let mut has_begun = false;
         for (line, text) in lines {
             let is_command = has_begun && self.format().keeps_command_order() && !is_about_cluster(text);
@@ -135,15 +136,12 @@ impl LessonParser<'_> {
                 self.report(line, what);
             } else if has_begun {
                 self.add_finding(line, say!("lesson-applies-first", movable = !is_about_cluster(text)));
-            } else if let Some((earlier, _)) =
-                settings.iter().rfind(|(_, it)| subject_of(it) == subject_of(text))
-            {
-                self.add_finding(*earlier, say!("lesson-replaced", line = line.to_string()));
+            } else if let Some((earlier, _)) = settings.insert(subject_of(text), (line, text)) {
+                self.add_finding(earlier, say!("lesson-replaced", line = line.to_string()));
             }
-            settings.push((line, text));
         }
 
-        for (line, text) in settings {
+        for (line, text) in settings.into_values() {
             if text
                 .strip_prefix("servers ")
                 .is_some_and(|it| count(it).is_ok_and(|it| it != block.setup.servers))
@@ -184,13 +182,13 @@ fn set_up(block: &mut LessonStartBlock, text: &str) -> Option<Result<(), Localiz
 
 /// Whether a line sets what no command can change.
 fn is_about_cluster(text: &str) -> bool {
-    is_state(text) || ["servers", "seed"].contains(&subject_of(text))
+    is_state(text) || matches!(text.split(' ').next(), Some("servers" | "seed"))
 }
 
-/// Returns what a line of the setup sets, such as `S1`, `seed` or `loss`.
-fn subject_of(text: &str) -> &str {
-    let mut words = text.split([' ', ':', '=']);
-    words.find(|word| !["", "option", "rule", "set", "on", "off"].contains(word)).unwrap_or(text)
+/// Returns what a line of the setup sets, such as `S1`, `seed` or `option loss`.
+fn subject_of(text: &str) -> Vec<&str> {
+    let words = text.split([' ', ':', '=']).filter(|word| !word.is_empty());
+    words.take(if is_about_cluster(text) { 1 } else { 2 }).collect()
 }
 
 fn is_state(line: &str) -> bool {

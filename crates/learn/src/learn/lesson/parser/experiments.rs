@@ -17,6 +17,7 @@ impl LessonParser<'_> {
         let (words, condition) = split_condition(text).filter(|_| self.format().has_presentation())?;
         self.measured.answers.push((self.line, condition.trim().into()));
         if !is_marked {
+            self.measured.unmarked.push(self.line);
             self.report(self.line, say!("measure-needs-mark"));
         }
         Some(words)

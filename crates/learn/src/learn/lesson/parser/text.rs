@@ -14,7 +14,7 @@ impl LessonParser<'_> {
     /// Reads the lines of a paragraph, heading, picture or list item.
     pub(super) fn parse_paragraph(&mut self, first: &str, step: &LessonStep) {
         let begin = self.line;
-        self.check_place_of_text(begin, step);
+        self.check_place_of_text(begin, continues_paragraph(first), step);
         let is_numbered = numbered_item(first).is_some();
         // CommonMark has no lists with letters, so each such item is a paragraph.
         if is_numbered && first.trim_start().starts_with(char::is_alphabetic) {
@@ -63,18 +63,18 @@ impl LessonParser<'_> {
     }
 
     pub(super) fn add_code_sample(&mut self, begin: usize, lines: &[(usize, &str)], step: &LessonStep) {
-        self.check_place_of_text(begin, step);
+        self.check_place_of_text(begin, false, step);
         self.set_role(begin, LineRole::Text);
         let code: Vec<&str> = lines.iter().map(|(_, line)| *line).collect();
         self.shown.blocks.push(Block::Paragraph(vec![InlineSpan::Code(code.join("\n") + "\n")]));
     }
 
     /// All text of a step stands above its question and goals, wherever it was written.
-    fn check_place_of_text(&mut self, line: usize, step: &LessonStep) {
+    fn check_place_of_text(&mut self, line: usize, is_plain: bool, step: &LessonStep) {
         let is_below_answers =
             step.question.as_ref().is_some_and(|it| !it.choices.is_empty() || !it.because.is_empty());
         let is_wrapped = self.follows(line, &SENTENCES) || self.follows(line, &["-", ">"]);
-        if is_wrapped && !self.format().has_markdown_layout() && line == self.line {
+        if is_plain && is_wrapped && !self.format().has_markdown_layout() {
             self.add_finding(line, say!("lesson-wrapped-line"));
         } else if is_below_answers && self.pending_text.is_empty() {
             self.add_finding(line, say!("lesson-text-below-answers"));
