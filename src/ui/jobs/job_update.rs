@@ -41,8 +41,8 @@ pub enum JobUpdate {
     Opened(Vec<ClusterLogView>, Vec<String>),
     /// The progress of checking a lesson with slow experiments.
     CheckingLesson { percent: u32 },
-    /// A lesson's errors, with their line numbers.
-    Lesson(Vec<(usize, String)>),
+    /// A lesson's errors and warnings, with their line numbers.
+    Lesson { errors: Vec<(usize, String)>, warnings: Vec<(usize, String)> },
     /// Rows of texts, and remarks on them: an answer sheet.
     Table(Vec<Vec<String>>, Vec<String>),
     /// The grades of a class in one lesson.

@@ -26,7 +26,10 @@ pub fn list_lesson_errors(text: &str, report: &dyn Fn(JobUpdate)) -> JobUpdate {
     let mut report = |percent| report(JobUpdate::CheckingLesson { percent });
     let LessonCheck { errors, warnings, .. } = check_lesson(text, false, &mut report);
     let warnings = warnings.iter().map(|it| (it.line, say!("lesson-warning", what = it.sentence()).into()));
-    JobUpdate::Lesson(errors.iter().map(|error| (error.line, error.sentence())).chain(warnings).collect())
+    JobUpdate::Lesson {
+        errors: errors.iter().map(|error| (error.line, error.sentence())).collect(),
+        warnings: warnings.collect(),
+    }
 }
 
 /// Grades the files against a lesson.

@@ -12,6 +12,7 @@ use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::runs::saved_runs::run_list_operations;
 use crate::ui::screens::import::ImportTask;
 use crate::ui::screens::learn::custom_lesson_library;
+use crate::ui::screens::learn::custom_lesson_library::LessonSource;
 use crate::ui::screens::{self, teach, write_server};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::NoticeKind;
@@ -99,7 +100,7 @@ async fn add_lesson(page: &PageHandle, file: &File) -> Result<(), String> {
     if let Some(error) = lesson::parse(&text).err().iter().flatten().next() {
         return Err(say!("file-lesson-error", line = error.line.to_string(), why = error.sentence()).into());
     }
-    custom_lesson_library::add(page, &file.name(), &text);
+    custom_lesson_library::add(page, &file.name(), &text, LessonSource::File);
     Ok(())
 }
 

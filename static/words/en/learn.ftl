@@ -108,7 +108,7 @@ key-state = step { $step }, { $moment ->
 }: { $state } ({ $ms } ms)
 lesson-like-a-directive = The line “{ $found } …” is shown as text, but looks like a directive. Write it in lower case, as in “goal: S1 leads :: role(S1) = leader” ({ -manual-lessons }), or put a backslash before its colon to keep it as text.
 lesson-rule-idle = “because” names the rule { $rule }, but no server applies it in the “then” block. Name the rule that decides the outcome.
-lesson-no-thing = There is no “{ $found }” on the stage. Write [S1] for a server, [S1>S2] for a link, [S1:3] for an entry, or [oneVotePerTerm] for a rule of Figure 2. To use your own words, write [the leader](S1).
+lesson-no-thing = There is no “{ $found }” in the picture. Write [S1] for a server, [S1>S2] for a link, [S1:3] for an entry, or [oneVotePerTerm] for a rule of Figure 2. To use your own words, write [the leader](S1).
 lesson-too-few-choices = A question needs at least two answers, in lines that begin with “- ”, or a line “number:”. Written answers can't be graded.
 lesson-kind-without-question = “{ $word }:” belongs to a question, and this step has no question above it.
 lesson-number-with-choices = A question with “number:” has no answers to choose from.

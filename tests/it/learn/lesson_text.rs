@@ -107,6 +107,7 @@ fn what_is_not_rendered_stays_text_and_is_reported_at_its_line() {
         ("[a](?wirte)", "does not become a link", "?wirte"),
         ("[a](?lesson=votes&stpe=2)", "stpe", "?lesson"),
         ("![a](https://example.org/a.png)", "is not shown", "a.png"),
+        ("[![a](a.png)](LICENSE)", "is not shown", "LICENSE"),
         ("| a | b |", "A table needs", "| a | b |"),
         ("*[S77]*", "S77", "[S77]"),
     ];

@@ -9,6 +9,7 @@ pub mod fault_presets;
 pub mod figure2;
 pub mod grade;
 pub mod lesson;
+mod lesson_error;
 pub mod lesson_recorder;
 #[doc(hidden)]
 pub mod markdown;

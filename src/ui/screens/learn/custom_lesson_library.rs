@@ -36,11 +36,18 @@ impl Persistable for Vec<CustomLesson> {
     }
 }
 
+/// Where a lesson comes from.
+#[derive(Clone, Copy, PartialEq)]
+pub enum LessonSource {
+    File,
+    Link,
+}
+
 /// The result of adding a lesson file.
 #[derive(Clone)]
 pub enum AddLessonFileOutcome {
     /// The file parsed, but has not been validated yet.
-    Parsed(CustomLesson),
+    Parsed(CustomLesson, LessonSource),
     /// The file has these errors, by line. They are shown until the next navigation.
     Refused { errors: Vec<(usize, String)>, navigation: u32 },
 }
@@ -81,7 +88,7 @@ pub fn lessons(page: &PageHandle) -> Vec<CustomLesson> {
 }
 
 /// Stores a lesson and returns its name, or reports its errors.
-pub fn add(page: &PageHandle, file: &str, text: &str) -> Option<String> {
+pub fn add(page: &PageHandle, file: &str, text: &str, source: LessonSource) -> Option<String> {
     let title = parse(text)
         .map_err(|errors| {
             refuse(page, file, errors.iter().map(|error| (error.line, error.sentence())).collect())
@@ -90,7 +97,7 @@ pub fn add(page: &PageHandle, file: &str, text: &str) -> Option<String> {
         .title;
     let lesson = CustomLesson { name: name_of(text), title, text: text.into() };
     let is_stored = page.store::<CustomLessonLibrary>().update(|library| {
-        library.added = Some((file.into(), AddLessonFileOutcome::Parsed(lesson.clone())));
+        library.added = Some((file.into(), AddLessonFileOutcome::Parsed(lesson.clone(), source)));
         library.insert(lesson.clone())
     });
     if !is_stored {
@@ -112,7 +119,9 @@ pub fn take_file(page: &PageHandle, file: File) {
     spawn_local(async move {
         // The parser has better advice for a lesson that is merely too long.
         match files::read_text(&file, 100 * TEXT_MAX).await {
-            Ok(text) => add(&page, &file.name(), &text).iter().for_each(|name| page.open_lesson(name, 0)),
+            Ok(text) => add(&page, &file.name(), &text, LessonSource::File)
+                .iter()
+                .for_each(|name| page.open_lesson(name, 0)),
             Err(why) => refuse(&page, &file.name(), vec![(1, why.into())]),
         }
     });

@@ -1,6 +1,6 @@
 //! The errors in the lesson file that was added last, as `wavetank lesson check` words them.
 
-use super::custom_lesson_library::{AddLessonFileOutcome, CustomLessonLibrary};
+use super::custom_lesson_library::{AddLessonFileOutcome, CustomLessonLibrary, LessonSource};
 use super::lesson_progress_store;
 use crate::i18n::say;
 use crate::learn::lesson::describe_slow_check;
@@ -23,10 +23,10 @@ pub fn LessonErrors() -> Html {
         {
             draw_errors(&page, &file, &errors, false)
         }
-        Some((file, AddLessonFileOutcome::Parsed(lesson)))
+        Some((file, AddLessonFileOutcome::Parsed(lesson, source)))
             if lesson_progress_store::lesson(&page).is_some_and(|open| open.name() == lesson.name) =>
         {
-            html! { <LessonValidation {file} text={lesson.text} /> }
+            html! { <LessonValidation {file} {source} text={lesson.text} /> }
         }
         _ => Html::default(),
     }
@@ -35,6 +35,7 @@ pub fn LessonErrors() -> Html {
 #[derive(PartialEq, Properties)]
 struct LessonValidationProps {
     file: String,
+    source: LessonSource,
     text: String,
 }
 
@@ -44,7 +45,12 @@ fn LessonValidation(props: &LessonValidationProps) -> Html {
     let page = use_page();
     let (update, retry) = use_job(WorkerJob::Lesson(props.text.clone()), Vec::new());
     match &*update {
-        JobUpdate::Lesson(errors) if !errors.is_empty() => draw_errors(&page, &props.file, errors, true),
+        JobUpdate::Lesson { errors, warnings } => {
+            // Links go to learners, who can't mend a lesson that works.
+            let warnings = if props.source == LessonSource::Link { &[][..] } else { warnings };
+            let all = [errors, warnings].concat();
+            html! { if !all.is_empty() { { draw_errors(&page, &props.file, &all, true) } } }
+        }
         JobUpdate::CheckingLesson { percent } => html! {
             <label class="panel slow-check">
                 <span role="status">{ describe_slow_check().into_html() }</span>

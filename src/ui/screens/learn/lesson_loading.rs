@@ -1,5 +1,6 @@
 //! Loads a lesson by its name: a built-in one, a file on this site, the user's own lesson, an experiment, or a generated question.
 
+use super::custom_lesson_library::LessonSource;
 use super::open_lesson_state::{LoadedLesson, MissingRuleLessonData, QUIZ, SORT, is_address, is_generated};
 use super::{course_index, custom_lesson_library, lesson_progress_store, rule_pair_demo_list};
 use crate::i18n::say;
@@ -44,7 +45,12 @@ pub async fn find(page: &PageHandle, link: &LessonLink) -> Option<LoadedLesson> 
 /// Adds the lesson in a link to the library, and returns its name.
 fn add_linked_lesson(page: &PageHandle, hash: &str) -> Option<String> {
     let text = link::lesson(hash).map_or(Err(say!("own-no-link")), |text| text.map_err(|why| why.said()));
-    custom_lesson_library::add(page, &say!("own-link").to_string(), &text.map_err(|why| page.warn(why)).ok()?)
+    custom_lesson_library::add(
+        page,
+        &say!("own-link").to_string(),
+        &text.map_err(|why| page.warn(why)).ok()?,
+        LessonSource::Link,
+    )
 }
 
 /// Makes the lesson of a question or an experiment.

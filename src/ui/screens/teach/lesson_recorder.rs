@@ -9,6 +9,7 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::jobs::job_manager as work;
 use crate::ui::jobs::job_runner::{StateSearchRequest, WorkerJob};
 use crate::ui::jobs::job_update::JobUpdate;
+use crate::ui::screens::learn::custom_lesson_library::LessonSource;
 use crate::ui::screens::learn::custom_lesson_library::{self, CustomLessonLibrary};
 use crate::ui::screens::learn::lesson_progress_store;
 use crate::ui::state::hooks::{use_page, use_store, use_view};
@@ -164,7 +165,9 @@ fn to_markdown(page: &PageHandle) -> Option<String> {
 fn preview_lesson(page: &PageHandle) {
     let Some(text) = to_markdown(page) else { return };
     let before = read(page).tried;
-    if let Some(name) = custom_lesson_library::add(page, &say!("studio-file").to_string(), &text) {
+    if let Some(name) =
+        custom_lesson_library::add(page, &say!("studio-file").to_string(), &text, LessonSource::File)
+    {
         page.open_lesson(&name, 1);
         if let Some(before) = before.filter(|before| *before != name) {
             page.store::<CustomLessonLibrary>().update(|library| library.remove(before.clone()));

@@ -1,8 +1,8 @@
 //! Finds what a lesson that works does otherwise than it seems to. These are errors in format 3, and else warnings.
 
 use super::line_roles::StepPart;
+use super::playable_steps::list_playable_steps;
 use super::script::is_bounded;
-use super::validate::list_playable_steps;
 use super::{
     ChoiceCorrectnessRule, GoalTracker, Lesson, LessonError, LessonPresentation, LessonScript,
     LessonStartBlock, LessonStep, ScriptCommand, StepPresentation,
@@ -15,14 +15,18 @@ use crate::timeline::Run;
 
 /// Returns the parser's findings, and those that need the simulator.
 pub(super) fn list_findings(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
+    // A students' copy has lost the marks and conditions that findings depend on.
+    if presentation.is_assignment {
+        return Vec::new();
+    }
+
     let mut findings = presentation.findings.clone();
     // A violation stays in the run until a step has a new start.
     let mut is_violation_known = false;
     for at in list_playable_steps(lesson, presentation) {
         let (step, shown) = (&lesson.steps[at], &presentation.steps[at]);
         if let Some(block) = &step.opening {
-            // A students' copy does not tell whether its questions are about an impossible state.
-            is_violation_known = presentation.is_assignment || is_start_in_question(lesson, presentation, at);
+            is_violation_known = is_start_in_question(lesson, presentation, at);
             if !is_violation_known {
                 findings.extend(find_missing_votes(block));
             }

@@ -3,7 +3,7 @@
 use super::experiment_cache::ExperimentResultsCache;
 use super::line_roles::StepPart;
 use super::parser::ParsedLesson;
-use super::validate::list_playable_steps;
+use super::playable_steps::list_playable_steps;
 use super::{AnswerKind, Lesson, LessonPresentation};
 use crate::i18n::say;
 use crate::learn::markdown::to_plain_text;

@@ -24,6 +24,7 @@ mod missing_rule_lesson_generator;
 mod move_count;
 mod ordering_puzzle;
 mod parser;
+mod playable_steps;
 mod quiz_generator;
 mod run_to_script;
 #[doc(hidden)]
@@ -35,6 +36,7 @@ mod student_copy;
 mod tools_for_actions;
 mod validate;
 
+pub use super::lesson_error::LessonError;
 #[doc(inline)]
 pub use super::markdown::{InlineReferenceTarget, InlineSpan, Paragraph};
 pub use answer_key::{AnswerKind, HIDDEN, NUMBER_MAX};
@@ -70,40 +72,12 @@ pub use tools_for_actions::TOOLS;
 pub use validate::{judge, judge_presented};
 
 use crate::check::goal::Goal;
-use crate::i18n::{LocalizedText, say};
 use crate::raft::Rule;
 use crate::sim::Setup;
-use crate::spelling::shortened;
 use crate::timeline::{Run, StartState};
-use std::fmt;
 
 #[doc(hidden)]
 pub use crate::compat::learn_lesson::*;
-
-/// An error in a lesson file.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LessonError {
-    /// The line, from 1.
-    pub line: usize,
-    /// The error and how to fix it, in full sentences.
-    pub what: LocalizedText,
-}
-
-impl LessonError {
-    /// Returns the message, with long quotations shortened.
-    #[must_use]
-    pub fn sentence(&self) -> String {
-        shortened(self.what.to_string())
-    }
-}
-
-impl fmt::Display for LessonError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        say!("lesson-flaw", line = self.line.to_string(), what = self.sentence()).fmt(f)
-    }
-}
-
-impl std::error::Error for LessonError {}
 
 /// A parsed lesson.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,7 +2,8 @@
 
 use super::line_roles::LineRole;
 use super::parser::ParsedLesson;
-use super::validate::{list_playable_steps, validate_runs};
+use super::playable_steps::list_playable_steps;
+use super::validate::validate_runs;
 use super::{Lesson, LessonError, LessonPresentation, LessonStep, parse_presented};
 use crate::i18n::say;
 

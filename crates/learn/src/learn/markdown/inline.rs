@@ -5,7 +5,7 @@ use super::spans::create_link;
 use super::{InlineReferenceTarget, InlineSpan, LinkTarget, Paragraph};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::figure2::PARTS;
-use crate::learn::lesson::LessonError;
+use crate::learn::lesson_error::LessonError;
 use crate::learn::page_address::PageAddress;
 use crate::spelling::nearest;
 use pulldown_cmark::{Event, LinkType, Tag};
@@ -16,7 +16,7 @@ const REFERENCE_MAX: usize = 60;
 
 /// A paragraph that is being read.
 #[derive(Default)]
-pub(super) struct Spans {
+struct Spans {
     spans: Paragraph,
     /// Whether more text may join the last span.
     is_open: bool,
@@ -43,10 +43,6 @@ impl Spans {
         self.spans.push(span);
         self.is_open = false;
     }
-
-    pub(super) fn finish(self) -> Paragraph {
-        self.spans
-    }
 }
 
 impl Reader<'_> {
@@ -60,11 +56,18 @@ impl Reader<'_> {
                 self.read_span(event, range, &mut spans, false);
             }
         }
-        spans.finish()
+        spans.spans
+    }
+
+    /// Reads the rest of an element that holds no blocks.
+    pub(super) fn read_cell(&mut self, is_strong: bool) -> Paragraph {
+        let mut spans = Spans::default();
+        self.read_rest(&mut spans, is_strong);
+        spans.spans
     }
 
     /// Reads through the end of the current element.
-    pub(super) fn read_rest(&mut self, spans: &mut Spans, is_strong: bool) {
+    fn read_rest(&mut self, spans: &mut Spans, is_strong: bool) {
         while let Some((event, range)) = self.events.next().filter(|(event, _)| is_inline(event)) {
             self.read_span(event, range, spans, is_strong);
         }
@@ -76,6 +79,10 @@ impl Reader<'_> {
         while let Some((event, range)) = self.events.next() {
             match event {
                 Event::End(_) => break,
+                Event::Start(Tag::Image { dest_url, .. }) => {
+                    self.warn(range.start, say!("text-no-picture", found = &*dest_url));
+                    words += &self.read_words();
+                }
                 Event::Start(_) => words += &self.read_words(),
                 Event::Text(text) | Event::Code(text) | Event::Html(text) => words += &text,
                 Event::SoftBreak | Event::HardBreak => words.push(' '),
@@ -93,17 +100,15 @@ impl Reader<'_> {
             Event::SoftBreak => spans.push_text(" ", is_strong),
             Event::HardBreak => spans.push(InlineSpan::Plain("\n".into())),
             Event::Start(Tag::Link { link_type: LinkType::Email, dest_url, .. }) => {
-                self.read_link(&format!("mailto:{dest_url}"), range.start, spans, is_strong);
+                self.read_link(&format!("mailto:{dest_url}"), range, spans, is_strong);
             }
-            Event::Start(Tag::Link { dest_url, .. }) => {
-                self.read_link(&dest_url, range.start, spans, is_strong)
-            }
+            Event::Start(Tag::Link { dest_url, .. }) => self.read_link(&dest_url, range, spans, is_strong),
             Event::Start(Tag::Image { dest_url, .. }) => {
                 match InlineReferenceTarget::read(&dest_url) {
                     Some(_) => spans.push_text("!", is_strong),
                     None => self.warn(range.start, say!("text-no-picture", found = &*dest_url)),
                 }
-                self.read_link(&dest_url, range.start, spans, is_strong);
+                self.read_link(&dest_url, range, spans, is_strong);
             }
             Event::Start(_) => self.read_rest(spans, true),
             Event::InlineHtml(_) => {
@@ -149,7 +154,9 @@ impl Reader<'_> {
         spans.push_text(text, is_strong);
     }
 
-    fn read_link(&mut self, address: &str, offset: usize, spans: &mut Spans, is_strong: bool) {
+    fn read_link(&mut self, address: &str, range: Range<usize>, spans: &mut Spans, is_strong: bool) {
+        let offset = range.start;
+        let is_nested = self.source[range].matches('[').count() > 1;
         let words = self.read_words();
         if let Some(target) = InlineReferenceTarget::read(address) {
             return spans.push(InlineSpan::Thing(words, target));
@@ -167,14 +174,14 @@ impl Reader<'_> {
             None if address.contains(['/', '.', '#', '?', ':']) && !is_server(address) => {
                 self.warn(offset, say!("text-no-link", found = address));
             }
-            None => self.refuse(offset, say!("lesson-no-thing", found = address), is_strong),
+            None => self.refuse(offset, say!("lesson-no-thing", found = address), is_strong || is_nested),
         }
         create_link(&words, address).into_iter().for_each(|span| spans.push(span));
     }
 
-    /// Reports brackets that point at nothing. Released lessons may have any brackets in emphasis and headings.
-    fn refuse(&mut self, offset: usize, what: LocalizedText, is_strong: bool) {
-        if is_strong {
+    /// Reports brackets that point at nothing. Released lessons may have any within emphasis, headings and links.
+    fn refuse(&mut self, offset: usize, what: LocalizedText, is_nested: bool) {
+        if is_nested {
             self.warn(offset, what);
         } else {
             self.prose.errors.push(LessonError { line: self.line_at(offset), what });

@@ -13,7 +13,7 @@ pub use links::LinkTarget;
 pub(super) use reader::Document;
 pub use spans::{InlineReferenceTarget, InlineSpan, Paragraph, split_link, to_plain_text};
 
-use super::lesson::LessonError;
+use super::lesson_error::LessonError;
 
 /// A parsed text. Its lines count from 1.
 #[derive(Clone, Debug, Default, PartialEq)]

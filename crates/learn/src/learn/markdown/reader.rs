@@ -1,10 +1,9 @@
 //! Turns the CommonMark parser's events into blocks.
 
-use super::inline::Spans;
 use super::links::is_below_folder;
 use super::{Block, InlineReferenceTarget, InlineSpan, Paragraph, Prose};
 use crate::i18n::{LocalizedText, say};
-use crate::learn::lesson::LessonError;
+use crate::learn::lesson_error::LessonError;
 use pulldown_cmark::{BrokenLink, Event, Options, Parser, Tag};
 use std::collections::BTreeMap;
 use std::iter::Peekable;
@@ -223,13 +222,6 @@ impl Reader<'_> {
             self.warn(row.start, say!("text-extra-cell", found = dropped));
         }
         cells
-    }
-
-    /// Reads the rest of an element that holds no blocks.
-    fn read_cell(&mut self, is_strong: bool) -> Paragraph {
-        let mut spans = Spans::default();
-        self.read_rest(&mut spans, is_strong);
-        spans.finish()
     }
 
     /// HTML is text, so the Markdown between its tags counts.
