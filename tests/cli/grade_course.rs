@@ -1,10 +1,11 @@
 //! `wavetank grade` with a course's folder, and the marks of code.
 
 use super::folder;
-use super::grade_platform_downloads::write;
+use super::grade_platform_downloads::{write, zip};
 use super::new_and_test_server::in_folder;
 use serde_json::{Value, json};
 use std::path::PathBuf;
+use wavetank::grading::{ClassGrades, CourseGrader, LearningPlatform};
 use wavetank::learn::lesson::parse_presented;
 use wavetank::learn::stored_progress::StoredProgress;
 
@@ -104,6 +105,13 @@ fn a_course_that_cannot_be_graded_says_why() {
         ("lost", 1, "gone.md has no column: Its file is not"),
         ("typo", 1, "Line 2 of course.md gives no column"),
         ("c --address course/a/quiz.md", 2, "--address is for one lesson"),
+        ("c --only practice", 2, "Choose from a/quiz.md (“Quiz”), b/quiz.md (“Quiz”) and 1-3 (“Raft"),
+        ("c --only Quiz", 2, "“Quiz” fits several"),
+        ("c --only 1-3", 2, "Code is graded on the page"),
+        ("lost --only quiz", 0, ""),
+        ("lost/quiz.md --only quiz", 2, "Give the course's folder"),
+        ("c --out marks.xlsx", 2, "use --xlsx"),
+        ("c --out a --xlsx a", 2, "two results"),
         ("c --xlsx c/a/quiz.md", 2, "quiz.md"),
     ] {
         let output = in_folder(&folder, &format!("grade in --assignment {more}"));
@@ -124,6 +132,11 @@ fn an_export_names_what_the_platform_would_skip_or_misread() {
         ("Ada_1_assignsubmission_file/w", "moodle", "Participant 1,Ada,0.00,-", 0, "Ada (1) has 0 points"),
         ("Team 1_7_assignsubmission_file/w", "moodle", "Identifier", 1, "“Team 1” looks like a team"),
         ("ada_1_2_w", "canvas", "ada,1,,0", 0, "Canvas takes the 2026 in “Quiz (2026)”"),
+        ("doe_jo101_question_2026_11_7_w", "canvas", "doe_jo,101,,0", 0, "If a name ends in a digit"),
+        ("101_question_555_9001_w", "canvas", "101,101,,0", 0, "uploads to a quiz"),
+        ("s007101_question_555_9001_w", "canvas", "Points", 1, "where the ID begins"),
+        ("s007-101_question_555_9001_w", "canvas", "s007-,101,,0", 0, ""),
+        ("ada_101_9001_question_1_2_w", "canvas", "ada,101,,0", 0, ""),
         ("ada_101_9001_20261234_w", "canvas", "Points", 1, "may be 101 or 9001"),
     ] {
         let work = write(&folder, &format!("{path}.json"), progress(&[("quiz.md", 1)]).to_file());
@@ -134,10 +147,125 @@ fn an_export_names_what_the_platform_would_skip_or_misread() {
     }
 }
 
+#[test]
+fn an_assignment_is_chosen_as_a_teacher_would_type_it() {
+    let outline = "- [Quiz 1: Votes](quiz.md) (assignment)\n- [Quiz 10](b/quiz.md) (assignment)\n\
+                   - b/Übung.md (assignment)\n- [Lab 1](?write&stages=1-3) (assignment)\n- write 4 (assignment)";
+    let paths = ["course.md", "quiz.md", "b/quiz.md", "b/Übung.md"].map(String::from);
+    let read = |at| Ok(if at == 0 { outline.into() } else { quiz("Who's next?").into() });
+    for (names, expected) in [
+        ("quiz.md|quiz 1|QUIZ 1 - votes", "Section,Quiz 1: Votes\n"),
+        ("b/quiz|.\\b\\quiz.md|Quiz 10", "Section,Quiz 10\n"),
+        ("u\u{308}bung|Übung.md|who’s next", "Section,Who's next?\n"),
+        ("lab 1|1-3|Stages 1 to 3|write 1–3|?write&stages=1-3", "Section,Lab 1\n"),
+        ("4|stage 4", "Section,\"Raft, stages 4\"\n"),
+        ("quiz", "fits several"),
+        ("|1-2|Lab 2|x/quiz.md", "is no assignment"),
+    ] {
+        for name in names.split('|') {
+            let course = CourseGrader::new(&paths, &read, &[name.into()], Some(|_, _| Vec::new()));
+            let sheet = course.and_then(|course| course.grade(&[], &read, &|_| ()));
+            let text = sheet.map_or_else(String::from, |it| it.gradebook(LearningPlatform::Canvas).csv);
+            assert!(text.contains(expected), "{name}: {text}");
+        }
+    }
+}
+
+#[test]
+fn a_changed_answer_is_named_and_costs_only_its_own_mark() {
+    let folder = create_course("course-conflict");
+    write(&folder, "in/ada_1_11_a.json", progress(&[("a/quiz.md", 1)]).to_file());
+    write(&folder, "in/ada_1_12_b.json", progress(&[("a/quiz.md", 0), ("b/quiz.md", 0)]).to_file());
+
+    let all = in_folder(&folder, "grade in --assignment c --format canvas");
+    assert!(all.code == 1 && all.out.ends_with("\nada,1,,,1\n"), "{}", all.out);
+    for message in [
+        "whole course",
+        "a.json (0 points) and ada_1_12_b.json (1 point) differ in step 1;",
+        "clears a grade",
+    ] {
+        assert!(all.err.contains(message), "{message}: {}", all.err);
+    }
+    let lesson = in_folder(&folder, "grade in --assignment c/a/quiz.md --format canvas");
+    for message in ["differ in step 1;", "ada (1) is left out: their files have different"] {
+        assert!(lesson.code == 1 && lesson.err.contains(message), "{message}: {}", lesson.err);
+    }
+
+    // The second call replaces the result of the first.
+    for (more, ending) in
+        [("", ",,1,\n"), (" --format canvas", "\"Quiz, b/quiz.md\"\nPoints Possible,,,1\nada,1,,1\n")]
+    {
+        let line =
+            format!("grade in/ada_1_12_b.json --assignment c --only c/b/quiz.zh.md --out c/marks.csv{more}");
+        let one = in_folder(&folder, &line);
+        assert_eq!((one.code, &*one.out, &*one.err), (0, "", ""));
+        assert!(std::fs::read_to_string(folder.join("c/marks.csv")).unwrap().ends_with(ending));
+    }
+}
+
+#[test]
+fn downloads_of_several_moodle_assignments_are_noticed() {
+    let folder = create_course("course-moodle-ids");
+    for student in ["in/a/Ada_1", "in/b/Ada_7", "blind/Participant_1", "blind/Participant_2"] {
+        write(
+            &folder,
+            &format!("{student}_assignsubmission_file/w.json"),
+            progress(&[("a/quiz.md", 0)]).to_file(),
+        );
+    }
+    assert!(in_folder(&folder, "grade in --assignment c").err.contains("Ada has two IDs, 1 and 7"));
+    assert!(!in_folder(&folder, "grade blind --assignment c").err.contains("two IDs"));
+}
+
+#[test]
+fn an_earlier_version_is_graded_as_its_row_says() {
+    let folder = create_course("course-versions");
+    write(&folder, "in/ada_1_2_w.json", progress(&[("a/quiz.md", 0)]).to_file());
+    write(&folder, "c/a/quiz.md", quiz("Quiz").replace("servers 3", "servers 5"));
+    let row = in_folder(&folder, "grade in --assignment c").out;
+    assert!(row.contains("file: give it as the assignment, with the address course/a/quiz.md"), "{row}");
+
+    for earlier in ["quiz.md", "c/old/quiz.md", "c/a/quiz-v1.md"] {
+        write(&folder, earlier, quiz("Quiz"));
+        let line = format!("grade in --assignment {earlier} --address course/a/quiz.md --format canvas");
+        assert!(in_folder(&folder, &line).out.ends_with("\nada,1,,1\n"), "{earlier}");
+    }
+}
+
+#[test]
+fn a_flawed_key_is_named_and_an_experiment_is_no_flaw() {
+    let folder = create_course("course-key");
+    write(&folder, "in/ada_1_2_w.json", progress(&[("a/quiz.md", 1)]).to_file());
+    write(&folder, "c/a/quiz.md", quiz("Quiz").replace("[ ] No", "[x] No"));
+    for assignment in ["c", "c/a/quiz.md"] {
+        let output = in_folder(&folder, &format!("grade in --assignment {assignment}"));
+        assert!(output.code == 0 && output.err.contains("line 11: More than one answer"), "{}", output.err);
+    }
+
+    let with_slider = include_str!("../released/702f7203/data/course/week2/lab.md");
+    assert_eq!(ClassGrades::new("lab.md", with_slider).unwrap().warnings(), [""; 0]);
+}
+
+#[test]
+fn photos_in_a_students_archive_are_no_students() {
+    let folder = create_course("course-photos");
+    let work = progress(&[("a/quiz.md", 0)]).to_file();
+    let files = [
+        ("work.json", work.as_bytes()),
+        ("IMG_20261012_101500_HDR.jpg", b"x"),
+        ("Screenshot_20261013_091200_Chrome.jpg", b"y"),
+    ];
+    write(&folder, "in/ada_101_901_work.zip", zip(&files));
+    for assignment in ["c", "c/a/quiz.md"] {
+        let output = in_folder(&folder, &format!("grade in --assignment {assignment} --format canvas"));
+        assert!(output.code == 0 && output.out.contains("\nada,101,,1"), "{}", output.err);
+    }
+}
+
 #[cfg(feature = "page")]
 #[test]
 fn the_better_server_counts_once_all_are_tested_and_every_file_has_a_result_or_a_reason() {
-    use wavetank::grading::{CourseGrader, LearningPlatform, ServerScore, SubmittedFile, submitted_servers};
+    use wavetank::grading::{ServerScore, SubmittedFile, submitted_servers};
 
     let mut both = StoredProgress::default();
     both.set_server("python", "# later");
@@ -149,7 +277,7 @@ fn the_better_server_counts_once_all_are_tested_and_every_file_has_a_result_or_a
         ("cy_6_7_work.json", StoredProgress::default().to_file()),
     ];
     let outline = |_| Ok("- [Lab](?write&stages=1-3) (assignment)".into());
-    let course = CourseGrader::new(&["course.md".into()], &outline, Some(submitted_servers::find));
+    let course = CourseGrader::new(&["course.md".into()], &outline, &[], Some(submitted_servers::find));
     let listed = files.each_ref().map(|(name, text)| SubmittedFile::dropped(name, text.len() as u64));
     let mut sheet = course.unwrap().grade(&listed, &|at| Ok(files[at].1.clone().into()), &|_| ()).unwrap();
 

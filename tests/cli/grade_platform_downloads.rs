@@ -217,8 +217,11 @@ fn in_the_workbook_names_stay_text_and_marks_are_numbers() {
     let (mut entries, mut xml) = (archive.entries(), String::new());
     while let Some(record) = entries.next_entry().unwrap() {
         let entry = archive.get_entry(record.wayfinder()).unwrap();
-        assert_eq!(rawzip::crc32(entry.data()), record.crc32());
-        xml += str::from_utf8(entry.data()).unwrap();
+        // Streaming readers refuse a stored entry whose size comes after it.
+        assert_eq!(record.compression_method(), CompressionMethod::DEFLATE);
+        let bytes = miniz_oxide::inflate::decompress_to_vec(entry.data()).unwrap();
+        assert_eq!(rawzip::crc32(&bytes), record.crc32());
+        xml += str::from_utf8(&bytes).unwrap();
     }
     for (row, text) in (2..).zip(["=1+2", "00123", "&lt;b&gt;Élève &amp; 学生&lt;/b&gt;"]) {
         let cells = format!(r#">{text}</t></is></c><c r="C{row}"><v>2</v></c><c r="D{row}"><v>1</v></c>"#);

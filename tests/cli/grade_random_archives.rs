@@ -83,8 +83,12 @@ fn grade(files: &[NamedBytes], platform: LearningPlatform) -> (BTreeMap<String, 
     let book = class.marks().gradebook(platform);
 
     let own = ["- quiz.md (assignment)".into(), quiz("Quiz")];
-    let course =
-        CourseGrader::new(&["course.md".into(), "quiz.md".into()], &|at| Ok(own[at].clone().into()), None);
+    let course = CourseGrader::new(
+        &["course.md".into(), "quiz.md".into()],
+        &|at| Ok(own[at].clone().into()),
+        &[],
+        None,
+    );
     assert_eq!(course.unwrap().grade(&listed, &read, &|_| ()).unwrap().gradebook(platform).csv, book.csv);
 
     let lines = book.csv.lines().map(|line| line.split(',').collect::<Vec<_>>());

@@ -127,13 +127,11 @@ fn marks_go_back_to_canvas_and_moodle_and_whoever_is_left_out_is_named() {
     );
     let lines: Vec<&str> = canvas.out.lines().collect();
     assert!(lines[0].starts_with("Student,ID,Section,Week 5"), "{lines:?}");
-    assert_eq!((&lines[1..], canvas.code), (&["Points Possible,,,3", "ada,11,,2", "bob,12,,2"][..], 1));
-    for named in [
-        "cy (13) is left out: their files have different",
-        "dee (14) is left out: none",
-        "team_12_15_907_work is not",
-        "anon_12345_908_work is not",
-    ] {
+    assert_eq!(
+        (&lines[1..], canvas.code),
+        (&["Points Possible,,,3", "ada,11,,2", "bob,12,,2", "cy,13,,2"][..], 1)
+    );
+    for named in ["dee (14) is left out: none", "team_12_15_907_work is not", "anon_12345_908_work is not"] {
         assert!(canvas.err.contains(named), "{named}: {}", canvas.err);
     }
     let moodle = export(

@@ -11,6 +11,7 @@ mod grade;
 mod grade_course;
 mod grade_platform_downloads;
 mod grade_random_archives;
+mod grade_term;
 mod gradebook_export;
 mod help;
 mod input_formats;

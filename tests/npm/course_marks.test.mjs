@@ -9,7 +9,7 @@ import { launch, started } from "../page/lib.mjs";
 import { serve } from "../page/serve.mjs";
 import { SOLUTIONS, control, editor, enter, patch, truncating } from "../page/write.mjs";
 import { pack, workplace } from "./outside.mjs";
-import { zip } from "./zip.mjs";
+import { readSheet, zip } from "./zip.mjs";
 
 const PROGRAM = "node node_modules/wavetank/program/main.js";
 const START = "```start\nservers 3\nmanual\n```";
@@ -40,6 +40,19 @@ async function download(page, name) {
   return readFileSync(await file.path());
 }
 
+/**
+ * Hands in under a name, and checks that the file is named after the assignment.
+ * @param {import("playwright-core").Page} page
+ * @param {string} name
+ * @param {string} assignment
+ */
+async function handIn(page, name, assignment) {
+  await page.locator("[name=student]").fill(name);
+  const [file, bytes] = await Promise.all([page.waitForEvent("download"), download(page, "hand-in")]);
+  assert.equal(file.suggestedFilename(), `wavetank-${name}-${assignment}.json`);
+  return bytes;
+}
+
 async function doCourse(page, { name, choices, number, range, code }) {
   await page.locator('[data-lesson="course/quiz.md"]').click();
   for (const [nth, choice] of choices.entries()) {
@@ -51,6 +64,7 @@ async function doCourse(page, { name, choices, number, range, code }) {
   if (number) await page.locator("[name=answer]").fill(String(number));
   await press(page, "lesson-next");
   await page.locator(`[data-missing="${number ? 0 : 1}"]`).waitFor();
+  await handIn(page, name, "quiz");
 
   await control(page, "show-lessons").click();
   if (range) {
@@ -64,8 +78,7 @@ async function doCourse(page, { name, choices, number, range, code }) {
   await editor(page).waitFor();
   await enter(page, code);
   await page.locator(".write-hand-in summary").click();
-  await page.locator("[name=student]").fill(name);
-  return download(page, "hand-in");
+  return handIn(page, name, "stages-3-4");
 }
 
 test("the exported marks of a course are those that its students earned", async (t) => {
@@ -108,9 +121,21 @@ test("the exported marks of a course are those that its students earned", async 
   const lines = (count) => STUDENTS.map((it) => [it.name, it.id, "", ...expectMarks(it).slice(0, count)].join(",")).join("\n");
   assert.equal(String(await download(page, "grades-platform")), `Student,ID,Section,Quiz,Timeouts,Lab\nPoints Possible,,,3,1,2\n${lines(3)}\n`);
   await page.getByText("bo (102) has not begun Timeouts.").waitFor();
-  assert.match(String(await download(page, "grades-save")), />Lab \(of 2\)</);
+  assert.match(readSheet(await download(page, "grades-save")), />Lab \(of 2\)</);
+
+  await page.getByText("the whole course is graded").waitFor();
+  await page.getByRole("checkbox", { name: "Lab" }).check();
+  await page.getByText("0 of 4 done.").waitFor();
+  await control(page, "grade-servers").click();
+  await page.getByText("Graded: 3 of 3.").waitFor({ timeout: 120_000 });
+  assert.equal(String(await download(page, "grades-platform")), "Student,ID,Section,Lab\nPoints Possible,,,2\nada,101,,1\nbo,102,,1\ncy,103,,2\n");
+  assert.doesNotMatch(readSheet(await download(page, "grades-save")), /Quiz/);
 
   const { status, stdout, stderr } = place.run(`${PROGRAM} grade class.zip --assignment raft --format canvas`);
   assert.deepEqual([status, stdout], [0, `Student,ID,Section,Quiz,Timeouts\nPoints Possible,,,3,1\n${lines(2)}\n`]);
-  assert.match(stderr, /Lab has no column/);
+  assert.match(stderr, /whole course[^]*Lab has no column/);
+
+  const only = place.run(`${PROGRAM} grade class.zip --assignment raft --only raft/quiz.md --only Quiz --format canvas --out quiz.csv`);
+  assert.deepEqual([only.status, only.stdout], [0, ""]);
+  assert.equal(readFileSync(join(place.folder, "quiz.csv"), "utf8"), `Student,ID,Section,Quiz\nPoints Possible,,,3\n${lines(1)}\n`);
 });

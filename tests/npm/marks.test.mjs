@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pack, workplace } from "./outside.mjs";
-import { zip } from "./zip.mjs";
+import { readSheet, zip } from "./zip.mjs";
 
 const PROGRAM = "node node_modules/wavetank/program/main.js";
 const place = workplace();
@@ -100,12 +100,15 @@ test("the package checks, exports and grades, as docs/teaching.md says", () => {
   const version = /assignment: (\w+)/.exec(place.must(`${PROGRAM} lesson export p/a.md --no-solutions`))[1];
   place.write("p/in/ada_7_8_work.json", JSON.stringify({ lessons: [{ lesson: `course/a.md@${version}`, answers: [[0, { chosen: 1, right: 0 }]] }] }));
   assert.match(place.must(`${PROGRAM} grade p/in --assignment p/a.md --format canvas --xlsx p/grades.xlsx`), /\nada,7,,1\n$/);
-  const workbook = String(readFileSync(join(place.folder, "p/grades.xlsx")));
+  const workbook = readSheet(readFileSync(join(place.folder, "p/grades.xlsx")));
   for (const cell of [">Points (of 1)<", ">ada_7_8_work<", '<c r="C2"><v>1</v></c>']) assert.ok(workbook.includes(cell), cell);
   assert.match(place.run(`${PROGRAM} grade p/in --assignment votes`).stdout, /the lesson ‘votes’ was not begun/);
   place.write("p/bob_LATE_9_10_work.zip", zip({ "work.json": readFileSync(join(place.folder, "p/in/ada_7_8_work.json")) }));
   assert.match(place.must(`${PROGRAM} grade p/bob_LATE_9_10_work.zip --assignment p/a.md --format canvas`), /\nbob,9,,1\n$/);
   assert.match(place.run(`${PROGRAM} grade p/in --assignment p/a.md --xlsx p/in/ada_7_8_work.json`).stderr, /would overwrite an input/);
+  for (const [flags, message] of [["--out p/a.md", /overwrite an input/], ["--out x --xlsx ./x", /two results/], ["--only a", /course's folder/]]) {
+    assert.match(place.run(`${PROGRAM} grade p/in --assignment p/a.md ${flags}`).stderr, message);
+  }
   const wrong = place.run(`${PROGRAM} grade p/in --assignment p/a.md --format excel`);
   assert.deepEqual([wrong.status, /--format: unknown variant/.test(wrong.stderr)], [2, true]);
   assert.match(place.run(`${PROGRAM} test`).stderr, /belong to the native program/);

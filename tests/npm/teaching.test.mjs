@@ -12,7 +12,7 @@ import { launch, started, watch } from "../page/lib.mjs";
 import { serve } from "../page/serve.mjs";
 import { read } from "./lib.mjs";
 import { electsAndCommits, pack, workplace } from "./outside.mjs";
-import { zip } from "./zip.mjs";
+import { readSheet, zip } from "./zip.mjs";
 
 const section = read("docs/teaching.md").split("\n## A course of your own\n")[1].split("\n### ")[0].replaceAll(/^ {3}/gm, "");
 const FILES = [...section.matchAll(/`(my-course\/[\w.]+)`:\n\n````markdown\n([^]*?)````/g)].map(([, path, text]) => [path, text]);
@@ -122,7 +122,7 @@ test("a teacher publishes the course of docs/teaching.md, two students do it, an
   assert.deepEqual([first, second], [["Ada_1_assignsubmission_file/work", "=Ada <b>", "3", "1", "1", ""], ["Bob_2_assignsubmission_file/work", "007", "0", "0", "0", ""]]);
   assert.match(third.join("|"), /essay\.md\|{5}not graded: This file contains no lesson progress/);
   await page.getByText("step 1: 1 of 2 right; answer 1 was chosen 1 time").waitFor();
-  assert.match(String(await saved(page, page.locator("[data-do=grades-save]"))), />007<\/t>/);
+  assert.match(readSheet(await saved(page, page.locator("[data-do=grades-save]"))), />007<\/t>/);
 
   assert.match(String(await saved(page, page.getByRole("button", { name: "Save for Moodle" }))), /\nParticipant 1,Ada,3\.00,-\nParticipant 2,Bob,0\.00,-\n$/);
   await page.getByText("Cy (3) is left out").waitFor();

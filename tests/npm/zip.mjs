@@ -1,11 +1,22 @@
-// Writes a zip archive as a learning platform does: with deflated files and names in UTF-8.
+// Writes a zip archive as a learning platform does: with deflated files and names in UTF-8. Also reads a workbook.
 
-import { crc32, deflateRawSync } from "node:zlib";
+import { crc32, deflateRawSync, inflateRawSync } from "node:zlib";
 
 function numbers(bytes, ...values) {
   const buffer = Buffer.alloc(bytes * values.length);
   for (const [at, value] of values.entries()) buffer.writeUIntLE(value, at * bytes, bytes);
   return buffer;
+}
+
+/**
+ * The XML of a workbook's sheet, which is inflated without knowing its size, as a streaming reader does.
+ * @param {Buffer} workbook
+ */
+export function readSheet(workbook) {
+  const path = "xl/worksheets/sheet1.xml";
+  const at = workbook.indexOf(path);
+  const extraLength = workbook.readUInt16LE(at - 2);
+  return String(inflateRawSync(workbook.subarray(at + path.length + extraLength)));
 }
 
 /** `files` has the contents by path. */

@@ -5,6 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
+import { readSheet } from "../npm/zip.mjs";
 import { accessible } from "./axe.mjs";
 import { DIST, SIZES, THEMES, controls, harness, started, withLong } from "./lib.mjs";
 import { SOLUTIONS, control, editor, enter, fromMenu, openWrite, patch, truncating, verdict } from "./write.mjs";
@@ -16,7 +17,8 @@ const shows = (page, code) => page.waitForFunction((text) => document.querySelec
 
 async function download(page, start) {
   const [file] = await Promise.all([page.waitForEvent("download"), start()]);
-  return { name: file.suggestedFilename(), text: readFileSync(await file.path(), "utf8") };
+  const bytes = readFileSync(await file.path());
+  return { name: file.suggestedFilename(), bytes, text: String(bytes) };
 }
 
 test("the editor and the JavaScript runtime weigh at most 50 kB, and Python 6.4 MB", () => {
@@ -209,7 +211,7 @@ test("code travels in the progress file, and grading runs it again", async (t) =
   await control(teacher, "grade-servers").click();
   // The button appears with the first result, while the endless loop still runs.
   const early = await download(teacher, () => control(teacher, "grades-save").click({ timeout: 120_000 }));
-  assert.deepEqual(early.text.match(/(?<=>)[abc]\.\w+(?=<)/g), ["a.json", "b.mjs", "c.json"]);
+  assert.deepEqual(readSheet(early.bytes).match(/(?<=>)[abc]\.\w+(?=<)/g), ["a.json", "b.mjs", "c.json"]);
   await teacher.getByText("2 of 2 done.").waitFor({ timeout: 120_000 });
   const rows = await teacher.locator(".grades tr:has(td)").evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
   assert.deepEqual(rows.map((row) => [row[0], row[2]]), [["a.json", "3"], ["b.mjs", "0"], ["c.json", ""]]);

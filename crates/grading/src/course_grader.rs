@@ -1,15 +1,16 @@
-//! Grades a class in all assignments of a course at once.
+//! Grades a class in the chosen assignments of a course, or in all.
 
-use super::course_outline::{CourseOutline, OUTLINE_FILE, OutlineItem, OutlineItemKind};
+use super::assignments::{
+    Assignment, AssignmentContent, code_title, find_target, read_assignments, read_outline,
+};
 use super::lesson_grades::{ClassGrades, is_progress};
-use super::lesson_path_normalisation::{COURSE, NormalisedLessonPath};
+use super::lesson_path_normalisation::COURSE;
 use super::mark_sheet::{MarkColumn, MarkSheet, MarkedFile, MarkedWork, SubmittedCode};
 use super::stage_range::StageRange;
 use super::submission_paths::{SubmissionPath, SubmittedFile};
 use super::submission_walker::{FileReadResult, walk_class};
 use crate::i18n::{LocalizedText, say};
 use crate::import;
-use crate::learn::lesson::TEXT_MAX;
 use crate::learn::progress::RECORD_MAX;
 use crate::learn::stored_progress::StoredProgress;
 
@@ -25,45 +26,41 @@ pub struct CourseGrader {
     /// `None` where code can't be run.
     find_servers: Option<ServerFinder>,
     remarks: Vec<String>,
-    /// Whether an assignment was left out because of a flaw.
+    /// Whether an assignment was left out because of a flaw, or although it was chosen.
     has_flaws: bool,
+    /// Whether the teacher has said which assignments the files are for.
+    pub(super) is_chosen: bool,
 }
 
 impl CourseGrader {
     /// Reads a course. `paths` are those of its files, below its folder, and `read` takes an index into them.
+    /// `only` has the files, titles or stages of the assignments to grade; if it is empty, all are graded.
     /// Without `find_servers`, code assignments are left out.
     ///
     /// # Errors
-    /// If there is no outline, or no assignment that can be graded.
+    /// If there is no outline, a name in `only` is not that of one assignment, or none can be graded.
     pub fn new(
         paths: &[String],
         read: &dyn Fn(usize) -> FileReadResult,
+        only: &[String],
         find_servers: Option<ServerFinder>,
     ) -> Result<CourseGrader, LocalizedText> {
-        let at =
-            paths.iter().position(|path| path == OUTLINE_FILE).ok_or_else(|| say!("grade-no-outline"))?;
-        let text = read(at).and_then(|bytes| import::text(&bytes, TEXT_MAX));
-        let outline =
-            CourseOutline::parse(&text.map_err(|why| say!("grade-refused", file = OUTLINE_FILE, why))?);
+        let outline = read_outline(paths, read)?;
+        let assignments = read_assignments(&outline, paths, read);
+        let is_chosen = !only.is_empty() && !assignments.is_empty();
 
-        let mut course = CourseGrader { find_servers, ..CourseGrader::default() };
-        for line in &outline.idle_markers {
-            course.add_flaw(say!("grade-idle-marker", line = line.to_string()));
+        let mut course = CourseGrader { find_servers, is_chosen, ..CourseGrader::default() };
+        let mut targets = Vec::new();
+        if is_chosen {
+            targets = only.iter().map(|name| find_target(&assignments, name)).collect::<Result<_, _>>()?;
+        } else {
+            for line in &outline.idle_markers {
+                course.add_flaw(say!("grade-idle-marker", line = line.to_string()));
+            }
         }
-        for item in outline.items.iter().filter(|item| item.is_assignment) {
-            let added = match &item.kind {
-                OutlineItemKind::Lesson => {
-                    read_lesson(item, paths, read).map(|it| course.add_lesson(item, it))
-                }
-                OutlineItemKind::Code { stages } => {
-                    course.add_code(item.title.clone(), *stages);
-                    Ok(())
-                }
-                OutlineItemKind::Invalid { why } => Err(why.clone()),
-                _ => Err(say!("grade-not-gradable").into()),
-            };
-            if let Err(why) = added {
-                course.add_flaw(say!("grade-no-column", title = item.target.as_str(), why));
+        for assignment in assignments.iter().filter(|it| !is_chosen || targets.contains(&&*it.name.target)) {
+            if let Err(why) = course.add(assignment) {
+                course.add_flaw(say!("grade-no-column", title = assignment.name.target.as_str(), why));
             }
         }
 
@@ -81,7 +78,7 @@ impl CourseGrader {
     #[must_use]
     pub fn of_code(find_servers: ServerFinder) -> CourseGrader {
         let mut course = CourseGrader { find_servers: Some(find_servers), ..CourseGrader::default() };
-        course.add_code(None, StageRange::ALL);
+        course.add_code(code_title(StageRange::ALL), StageRange::ALL);
         course
     }
 
@@ -96,32 +93,31 @@ impl CourseGrader {
         self.has_flaws = true;
     }
 
-    fn add_lesson(&mut self, item: &OutlineItem, lesson: ClassGrades) {
-        let file = item.target.as_str();
-        self.remarks.extend(lesson.warnings().into_iter().map(|why| say!("grade-refused", file, why).into()));
-        let title = item.title.clone().unwrap_or_else(|| lesson.title.clone());
-        self.add_column(MarkColumn { title, most: lesson.most_points(), stages: None }, file);
-        self.lessons.push((self.columns.len() - 1, lesson));
+    fn add(&mut self, assignment: &Assignment) -> Result<(), String> {
+        let title = assignment.name.heading.clone();
+        match assignment.content.as_ref()? {
+            AssignmentContent::Lesson { text } => self.add_lesson(title, &assignment.name.target, text)?,
+            AssignmentContent::Code(stages) => self.add_code(title, *stages),
+        }
+        Ok(())
     }
 
-    fn add_code(&mut self, title: Option<String>, stages: StageRange) {
-        let range = stages.to_string();
-        let is_all = stages == StageRange::ALL;
-        let title = title.unwrap_or_else(|| say!("grade-code-title", is_all, stages = range.as_str()).into());
+    fn add_lesson(&mut self, title: String, file: &str, text: &str) -> Result<(), String> {
+        let mut lesson = ClassGrades::new(file, text)?;
+        lesson.set_address(&format!("{COURSE}/{file}"));
+        self.remarks.extend(lesson.warnings().into_iter().map(|why| say!("grade-refused", file, why).into()));
+        self.columns.push(MarkColumn { title, most: lesson.most_points(), stages: None });
+        self.lessons.push((self.columns.len() - 1, lesson));
+        Ok(())
+    }
+
+    fn add_code(&mut self, title: String, stages: StageRange) {
         if self.find_servers.is_none() {
             self.remarks.push(say!("grade-no-column", title, why = say!("grade-code-needs-page")).into());
+            self.has_flaws |= self.is_chosen;
             return;
         }
-        let most = stages.numbers().count() as u32;
-        self.add_column(MarkColumn { title, most, stages: Some(stages) }, &range);
-    }
-
-    /// Adds `detail` to a title that is taken, since Canvas would give both columns the marks of the first.
-    fn add_column(&mut self, mut column: MarkColumn, detail: &str) {
-        if self.columns.iter().any(|other| other.title == column.title) {
-            column.title = format!("{}, {detail}", column.title);
-        }
-        self.columns.push(column);
+        self.columns.push(MarkColumn { title, most: stages.numbers().count() as u32, stages: Some(stages) });
     }
 
     /// Grades the lessons in the files, and finds the servers, which are not run. `read` takes an index into
@@ -135,7 +131,13 @@ impl CourseGrader {
         read: &dyn Fn(usize) -> FileReadResult,
         progress: &dyn Fn(usize),
     ) -> Result<MarkSheet, LocalizedText> {
-        let class = walk_class(files, read, progress, |path, bytes| self.grade_file(path, bytes))?;
+        let class = walk_class(
+            files,
+            read,
+            progress,
+            |file: &MarkedFile| !file.is_unrelated,
+            |path, bytes| self.grade_file(path, bytes),
+        )?;
         Ok(MarkSheet {
             columns: self.columns.clone(),
             files: class
@@ -203,30 +205,13 @@ impl CourseGrader {
             match server {
                 Ok(code) => file.works.extend(columns.iter().map(|&column| MarkedWork {
                     column,
-                    points: None,
-                    stages_passed: None,
                     notes: vec![say!("grade-not-graded", why = say!("grade-waiting")).into()],
                     code: Some(code.clone()),
+                    ..MarkedWork::default()
                 })),
                 Err(why) => file.notes.push(say!("grade-not-graded", why = why.clone()).into()),
             }
         }
         !servers.is_empty()
     }
-}
-
-/// Reads an item's lesson, or else a translation, which has the same answers.
-fn read_lesson(
-    item: &OutlineItem,
-    paths: &[String],
-    read: &dyn Fn(usize) -> FileReadResult,
-) -> Result<ClassGrades, String> {
-    let wanted = NormalisedLessonPath::of(&item.target);
-    let texts = (0..paths.len())
-        .filter(|at| paths[*at].ends_with(".md") && NormalisedLessonPath::of(&paths[*at]) == wanted);
-    let at = texts.min_by_key(|at| paths[*at].len()).ok_or_else(|| say!("grade-lesson-missing"))?;
-
-    let mut lesson = ClassGrades::new(&paths[at], &import::text(&read(at)?, TEXT_MAX)?)?;
-    lesson.set_address(&format!("{COURSE}/{}", item.target));
-    Ok(lesson)
 }

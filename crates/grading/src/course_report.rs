@@ -3,6 +3,7 @@
 use super::csv::{self, escape_formula};
 use super::mark_sheet::{MarkSheet, StudentMarks};
 use super::{CourseGrader, GradeReport, GradeReportFormat, LearningPlatform};
+use crate::i18n::say;
 use serde_json::{Value, json};
 
 impl CourseGrader {
@@ -17,6 +18,9 @@ impl CourseGrader {
             !self.has_flaws() && students.iter().filter(is_related).all(StudentMarks::is_graded);
 
         let mut report = GradeReport { text: None, warnings: sheet.remarks.clone(), is_complete };
+        if !self.is_chosen && sheet.columns.len() > 1 {
+            report.warnings.insert(0, say!("grade-whole-course").into());
+        }
         report.note_system_files(format, sheet.system_files);
         // Gradebooks omit all notes, so those become warnings.
         if !has_work || matches!(format, GradeReportFormat::Canvas | GradeReportFormat::Moodle) {

@@ -1,7 +1,8 @@
 //! A course's marks as a table of texts, with a row for each student.
 
 use super::mark_sheet::{MarkSheet, StudentMark, StudentMarks};
-use crate::i18n::say;
+use crate::collections::by_key;
+use crate::i18n::{LocalizedText, all, say};
 
 impl MarkSheet {
     /// The heads of the columns, and then a line for each student. A missing mark is an empty cell.
@@ -49,13 +50,43 @@ impl MarkSheet {
             }
         }
 
-        for (column, mark) in self.columns.iter().zip(&student.marks) {
-            if *mark == StudentMark::Conflicting {
-                notes.push(say!("grade-marks-differ", title = column.title.as_str()).into());
-            }
-        }
+        notes.extend(self.list_conflicts(student));
         notes
     }
+
+    /// Says in which lessons and steps a student's files disagree.
+    pub(super) fn list_conflicts(&self, student: &StudentMarks) -> Vec<String> {
+        let lessons = self.columns.iter().enumerate().filter(|(_, column)| column.stages.is_none());
+        lessons
+            .filter_map(|(at, column)| explain_conflict(student, at, &column.title))
+            .map(String::from)
+            .collect()
+    }
+}
+
+fn explain_conflict(student: &StudentMarks, column: usize, title: &str) -> Option<LocalizedText> {
+    let attempts = student.fullest_attempts(column);
+    if attempts.len() < 2 {
+        return None;
+    }
+
+    let items = attempts.iter().flat_map(|(_, work)| &work.done);
+    let differing = items.filter(|item| attempts.iter().any(|(_, work)| !work.done.contains(item)));
+    let mut steps = by_key(differing.map(|item| item.step + 1), |step| *step);
+    steps.dedup();
+
+    let files = attempts
+        .iter()
+        .filter_map(|(file, work)| Some(say!("grade-attempt", file = *file, points = work.points?)));
+    let has_mark = student.marks[column] != StudentMark::Conflicting;
+    Some(say!(
+        "grade-marks-differ",
+        title,
+        files = all(files),
+        count = steps.len(),
+        steps = all(steps),
+        has_mark
+    ))
 }
 
 fn prefix(subjects: &[Option<&str>], note: &str) -> String {

@@ -48,7 +48,7 @@ impl Grader {
     }
 }
 
-/// Like [`Grader`], for all assignments of a course.
+/// Like [`Grader`], for the assignments of a course.
 #[wasm_bindgen]
 pub struct WholeCourseGrader(CourseGrader, MarkSheet);
 
@@ -56,9 +56,9 @@ pub struct WholeCourseGrader(CourseGrader, MarkSheet);
 impl WholeCourseGrader {
     /// See [`CourseGrader::new`].
     #[wasm_bindgen(constructor)]
-    pub fn new(paths: Vec<String>, read: &Function) -> Result<WholeCourseGrader, String> {
+    pub fn new(paths: Vec<String>, read: &Function, only: Vec<String>) -> Result<WholeCourseGrader, String> {
         Ok(WholeCourseGrader(
-            CourseGrader::new(&paths, &|at| call_read(read, at), None)?,
+            CourseGrader::new(&paths, &|at| call_read(read, at), &only, None)?,
             MarkSheet::default(),
         ))
     }

@@ -2,14 +2,14 @@
 
 use super::lesson_path_normalisation::NormalisedLessonPath;
 use super::lesson_progress_lookup::{LessonProgressMatcher, MatchedLessonProgress};
-use super::mark_sheet::{MarkColumn, MarkSheet, MarkedFile, MarkedWork};
+use super::mark_sheet::{DoneItem, MarkColumn, MarkSheet, MarkedFile, MarkedWork};
 use super::submission_paths::SubmittedFile;
 use super::submission_walker::{FileReadResult, walk_class};
 use super::submitter::Submitter;
 use crate::i18n::{LocalizedText, all, say};
 use crate::import;
 use crate::learn::grade::{AssignmentGrader, QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
-use crate::learn::lesson::parse_presented;
+use crate::learn::lesson::{Lesson, LessonPresentation, judge_presented, parse_presented};
 use crate::learn::progress::{ProgressFileIntegrity, RECORD_MAX};
 use crate::learn::stored_progress::StoredProgress;
 
@@ -51,7 +51,8 @@ pub struct ClassGrades {
     /// Where students have done a lesson with this file's name and these steps.
     pub addresses: Vec<String>,
     identity: LessonProgressMatcher,
-    archive_remarks: Vec<LocalizedText>,
+    /// The flaws of the lesson, and remarks on the names of the files.
+    remarks: Vec<LocalizedText>,
 }
 
 impl ClassGrades {
@@ -67,6 +68,7 @@ impl ClassGrades {
 
         let identity = LessonProgressMatcher::of(file, text, &lesson, &presentation);
         let title = lesson.title.clone();
+        let remarks = list_flaws(lesson.clone(), presentation.clone());
         let assignment =
             AssignmentGrader::presented(lesson, presentation).map_err(|error| error.to_string())?;
         Ok(ClassGrades {
@@ -76,7 +78,7 @@ impl ClassGrades {
             title,
             addresses: Vec::new(),
             identity,
-            archive_remarks: Vec::new(),
+            remarks,
         })
     }
 
@@ -85,15 +87,12 @@ impl ClassGrades {
         self.identity.set_address(address);
     }
 
-    /// Returns warnings about lines of the lesson that look like mistakes, and about the archives.
+    /// Returns warnings about flaws of the lesson, the names of the files, and files that disagree.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
-        let lines = self.assignment.presentation().doubtful_lines();
-        lines
-            .iter()
-            .map(ToString::to_string)
-            .chain(self.archive_remarks.iter().map(ToString::to_string))
-            .collect()
+        let marks = self.marks();
+        let conflicts = marks.students().into_iter().flat_map(|student| marks.list_conflicts(&student));
+        self.remarks.iter().map(ToString::to_string).chain(conflicts).collect()
     }
 
     /// Grades files, and those in the archives among them. `read` takes an index into `files`, and is called only for files
@@ -107,7 +106,8 @@ impl ClassGrades {
         read: &dyn Fn(usize) -> FileReadResult,
         progress: &dyn Fn(usize),
     ) -> Result<(), LocalizedText> {
-        let mut class = walk_class(files, read, progress, |path, bytes| {
+        let is_work = |row: &GradedFile| !row.is_unrelated;
+        let mut class = walk_class(files, read, progress, is_work, |path, bytes| {
             let file = path.name.strip_suffix(".json").unwrap_or(&path.name).into();
             let mut row =
                 GradedFile { file, is_unrelated: !path.suggests_progress(), ..GradedFile::default() };
@@ -117,7 +117,7 @@ impl ClassGrades {
         })?;
         self.rows.extend(class.files.into_iter().map(|(row, submitter)| GradedFile { submitter, ..row }));
         self.system_files += class.system_files;
-        self.archive_remarks.append(&mut class.remarks);
+        self.remarks.append(&mut class.remarks);
 
         if self.addresses.len() > 1 {
             for row in self.rows.iter_mut().filter(|row| row.is_by_name) {
@@ -134,11 +134,10 @@ impl ClassGrades {
         let mut sheet = MarkSheet::default();
         sheet.columns.push(MarkColumn { title: self.title.clone(), most: self.most_points(), stages: None });
         for row in &self.rows {
-            let points = row.grade.as_ref().map(|grade| self.points(grade).0);
             sheet.files.push(MarkedFile {
                 name: row.file.clone(),
                 submitter: row.submitter.clone(),
-                works: vec![MarkedWork { column: 0, points, ..MarkedWork::default() }],
+                works: vec![row.grade.as_ref().map(|grade| self.mark(grade)).unwrap_or_default()],
                 ..MarkedFile::default()
             });
         }
@@ -147,16 +146,34 @@ impl ClassGrades {
 
     /// Marks a student's work on this lesson as one column of a course. `None` if they have not begun it.
     pub(super) fn mark_work(&self, column: usize, saved: &StoredProgress) -> Option<MarkedWork> {
-        let (points, notes) = match self.identity.find(saved, &self.assignment) {
+        let (work, notes) = match self.identity.find(saved, &self.assignment) {
             Ok(found) => {
                 let grade = self.assignment.grade(&found.progress);
                 let notes = found.uncertainty_note.into_iter().chain(self.explain_tasks(&grade));
-                (Some(self.points(&grade).0), notes.map(String::from).collect())
+                (self.mark(&grade), notes.map(String::from).collect())
             }
-            Err(why) if self.identity.is_begun(saved) => (None, vec![say!("grade-not-graded", why).into()]),
+            Err(why) if self.identity.is_begun(saved) => {
+                (MarkedWork::default(), vec![say!("grade-not-graded", why).into()])
+            }
             Err(_) => return None,
         };
-        Some(MarkedWork { column, points, notes, ..MarkedWork::default() })
+        Some(MarkedWork { column, notes, ..work })
+    }
+
+    fn mark(&self, grade: &StudentGrade) -> MarkedWork {
+        let questions = self.assignment.questions.iter().zip(&grade.answers);
+        let answered = questions.filter_map(|(&(step, right), &answer)| {
+            Some(DoneItem { step, is_task: false, is_right: answer? == right })
+        });
+        let tasks = self.assignment.tasks().zip(&grade.tasks);
+        let solved = tasks
+            .filter(|(_, outcome)| **outcome == TaskGradingOutcome::Reached)
+            .map(|(step, _)| DoneItem { step, is_task: true, is_right: true });
+        MarkedWork {
+            points: Some(self.points(grade).0),
+            done: answered.chain(solved).collect(),
+            ..MarkedWork::default()
+        }
     }
 
     fn grade(&mut self, bytes: &[u8], row: &mut GradedFile) -> Result<(), LocalizedText> {
@@ -206,6 +223,21 @@ impl ClassGrades {
     pub fn question_statistics(&self) -> Vec<QuizQuestionStatistics> {
         self.assignment.items(&self.rows.iter().filter_map(|row| row.grade.clone()).collect::<Vec<_>>())
     }
+}
+
+/// Checks a lesson without its experiments, which can take minutes.
+fn list_flaws(mut lesson: Lesson, mut presentation: LessonPresentation) -> Vec<LocalizedText> {
+    for (step, shown) in lesson.steps.iter_mut().zip(&mut presentation.steps) {
+        if shown.measure.take().is_some() {
+            // These are about the experiment's slider, and mean nothing in a run.
+            step.goals.clear();
+            step.solutions.clear();
+            step.wrong.clear();
+            step.wrong_ways.clear();
+        }
+    }
+    let flaws = judge_presented(&lesson, &presentation);
+    flaws.iter().map(|flaw| say!("grade-flawed-lesson", flaw = flaw.to_string())).collect()
 }
 
 /// Whether a text, or its beginning, looks like a learner's progress.

@@ -31,12 +31,12 @@ impl NormalisedLessonPath {
 
 /// The text in Unicode's form NFC. macOS often has file names in the other form.
 #[cfg(not(target_arch = "wasm32"))]
-fn to_nfc(text: &str) -> String {
+pub(super) fn to_nfc(text: &str) -> String {
     unicode_normalization::UnicodeNormalization::nfc(text).collect()
 }
 
 /// The text in Unicode's form NFC, using JavaScript's built-in tables.
 #[cfg(target_arch = "wasm32")]
-fn to_nfc(text: &str) -> String {
+pub(super) fn to_nfc(text: &str) -> String {
     js_sys::JsString::from(text).normalize("NFC").into()
 }

@@ -176,7 +176,7 @@ impl LessonProgressMatcher {
             merge_by_address(alike.iter().filter(|(likeness, _)| *likeness == best).map(|(_, one)| *one));
         if best == LessonMatchStrength::OtherFolder {
             if self.is_begun(saved) {
-                return Err(say!("grade-other-version", lesson = self.file.stem.as_str()));
+                return Err(self.explain_other_version());
             }
             let names = all(works.iter().map(|work| unversioned(&work.lesson)));
             return Err(say!("grade-other-folder", names, is_published = self.is_published));
@@ -243,6 +243,14 @@ impl LessonProgressMatcher {
         })
     }
 
+    /// Names the address, since a teacher keeps an earlier version in another folder or under another name.
+    fn explain_other_version(&self) -> LocalizedText {
+        let lesson = self.file.stem.as_str();
+        let address =
+            self.file.folders.iter().rfold(format!("{lesson}.md"), |path, folder| format!("{folder}/{path}"));
+        say!("grade-other-version", lesson, is_published = self.is_published, address)
+    }
+
     fn explain_no_match(&self, all: &[LessonProgress]) -> LocalizedText {
         let stored = || all.iter().map(|one| split_version(&one.lesson));
         let is_namesake =
@@ -250,7 +258,7 @@ impl LessonProgressMatcher {
         let lesson = self.file.stem.as_str();
         let twin = stored().find(|(_, version)| self.has_version(*version));
         match twin {
-            _ if stored().any(is_namesake) => say!("grade-other-version", lesson),
+            _ if stored().any(is_namesake) => self.explain_other_version(),
             Some((name, _)) if name.starts_with(OWN) => say!("grade-other-title"),
             Some((name, _)) => say!("grade-other-name", name = lesson_file_stem(name)),
             None if stored().any(|(name, _)| name.starts_with(OWN)) => say!("grade-other-lesson", lesson),

@@ -1,9 +1,10 @@
 //! Grades a whole class: files, folders and archives in, a result or a reason for each file out. The page, the
 //! command line and the npm package share it.
 //!
-//! [`ClassGrades`] grades one lesson in detail, and [`CourseGrader`] all assignments of a course. Both give a
+//! [`ClassGrades`] grades one lesson in detail, and [`CourseGrader`] the assignments of a course. Both give a
 //! [`MarkSheet`], from which the files for learning platforms are written.
 
+mod assignments;
 mod course_grader;
 mod course_outline;
 mod course_report;
@@ -27,6 +28,7 @@ mod submitter;
 mod workbook;
 mod zip_reader;
 
+pub use assignments::{AssignmentName, list_assignments};
 pub use course_grader::{CourseGrader, ServerFinder};
 pub use course_outline::{CourseOutline, OUTLINE_FILE, OutlineItem, OutlineItemKind};
 pub use grade_table::SUMMARY_COLUMNS;

@@ -49,6 +49,24 @@ pub(super) struct MarkedWork {
     pub code: Option<SubmittedCode>,
     /// How many stages the code has passed, with the skipped ones.
     pub stages_passed: Option<u32>,
+    /// What was done in a lesson.
+    pub done: Vec<DoneItem>,
+}
+
+/// An answered question, or a solved task. Which wrong answer was given matters to no mark.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct DoneItem {
+    /// Counted from 0.
+    pub step: usize,
+    pub is_task: bool,
+    pub is_right: bool,
+}
+
+impl MarkedWork {
+    /// Whether this has all of the `other` work on a lesson, and perhaps more.
+    fn includes(&self, other: &MarkedWork) -> bool {
+        other.done.iter().all(|item| self.done.contains(item))
+    }
 }
 
 /// The source code of a student's server.
@@ -105,7 +123,7 @@ pub(super) enum StudentMark {
     Absent,
     /// There is work, which could not be graded.
     Ungraded,
-    /// Their files have different marks for one lesson.
+    /// Their files have different marks for one lesson, and none of them includes the others.
     Conflicting,
 }
 
@@ -137,6 +155,37 @@ impl<'a> StudentMarks<'a> {
 
     pub fn works(&self) -> impl Iterator<Item = &'a MarkedWork> {
         self.files.iter().flat_map(|file| &file.works)
+    }
+
+    /// Lists the graded attempts at a lesson that no other one includes, each with its file's name.
+    pub fn fullest_attempts(&self, column: usize) -> Vec<(&'a str, &'a MarkedWork)> {
+        let mut fullest: Vec<(&str, &MarkedWork)> = Vec::new();
+        for file in &self.files {
+            for work in file.works.iter().filter(|work| work.column == column && work.points.is_some()) {
+                if !fullest.iter().any(|(_, other)| other.includes(work)) {
+                    fullest.retain(|(_, other)| !work.includes(other));
+                    fullest.push((&file.name, work));
+                }
+            }
+        }
+        fullest
+    }
+
+    /// Combines the attempts in the column with the index `at`. The best server counts. A lesson can be
+    /// retaken after seeing it, so the teacher has to choose if changed answers change the mark.
+    fn combine(&self, at: usize, column: &MarkColumn) -> StudentMark {
+        let points: Vec<_> = self.works().filter(|it| it.column == at).map(|it| it.points).collect();
+        let Some(best) = points.iter().copied().max() else { return StudentMark::Absent };
+        let Some(best) = best else { return StudentMark::Ungraded };
+        let is_code = column.stages.is_some();
+
+        if is_code && best < column.most && points.contains(&None) {
+            StudentMark::Ungraded
+        } else if !is_code && self.fullest_attempts(at).iter().any(|(_, work)| work.points != Some(best)) {
+            StudentMark::Conflicting
+        } else {
+            StudentMark::Points(best)
+        }
     }
 }
 
@@ -176,9 +225,7 @@ impl MarkSheet {
 
         for student in &mut students {
             for (at, column) in self.columns.iter().enumerate() {
-                let points: Vec<_> =
-                    student.works().filter(|it| it.column == at).map(|it| it.points).collect();
-                student.marks.push(column.combine(&points));
+                student.marks.push(student.combine(at, column));
             }
         }
         students
@@ -196,23 +243,5 @@ impl MarkSheet {
             files = self.files.len(),
             system = self.system_files
         )
-    }
-}
-
-impl MarkColumn {
-    /// Combines the points of a student's attempts. The best server counts. A lesson can be retaken after
-    /// seeing it, so there the teacher has to choose.
-    fn combine(&self, attempts: &[Option<u32>]) -> StudentMark {
-        let Some(best) = attempts.iter().copied().max() else { return StudentMark::Absent };
-        let Some(best) = best else { return StudentMark::Ungraded };
-        let is_code = self.stages.is_some();
-
-        if is_code && best < self.most && attempts.contains(&None) {
-            StudentMark::Ungraded
-        } else if !is_code && attempts.iter().flatten().any(|points| *points != best) {
-            StudentMark::Conflicting
-        } else {
-            StudentMark::Points(best)
-        }
     }
 }

@@ -29,7 +29,8 @@ pub(super) struct WalkedClass<T> {
 }
 
 /// Hands each file to `examine`, also those in archives. `read` takes an index into `files`, and is called
-/// only for files within the limits. `progress` receives a percentage.
+/// only for files within the limits. `progress` receives a percentage. `is_work` tells a student's work from
+/// other files, such as photos.
 ///
 /// # Errors
 /// When the class exceeds the limits, or its only archive can't be read.
@@ -37,6 +38,7 @@ pub(super) fn walk_class<T>(
     files: &[SubmittedFile],
     read: &dyn Fn(usize) -> FileReadResult,
     progress: &dyn Fn(usize),
+    is_work: fn(&T) -> bool,
     mut examine: impl FnMut(&SubmissionPath, FileReadResult) -> T,
 ) -> Result<WalkedClass<T>, LocalizedText> {
     let mut results = Vec::new();
@@ -51,7 +53,8 @@ pub(super) fn walk_class<T>(
     walker.visit_all(files, read, progress)?;
     let system_files = walker.totals.system_files;
 
-    let (submitters, remarks) = find_submitters(&paths.iter().map(String::as_str).collect::<Vec<_>>());
+    let paths: Vec<_> = paths.iter().map(String::as_str).zip(results.iter().map(is_work)).collect();
+    let (submitters, remarks) = find_submitters(&paths);
     Ok(WalkedClass { files: results.into_iter().zip(submitters).collect(), system_files, remarks })
 }
 

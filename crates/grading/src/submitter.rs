@@ -1,6 +1,7 @@
 //! Finds whose each file is, from the names that Canvas and Moodle give to submissions.
 //!
-//! The names are those of `lib/content_zipper.rb` in Canvas, and of `mod/assign/classes/downloader.php` in Moodle.
+//! The names are those of `ContentZipper` and `QuizSubmissionZipper` in Canvas, and of
+//! `mod/assign/classes/downloader.php` in Moodle.
 
 use super::submission_paths::is_archive;
 use crate::i18n::{LocalizedText, say};
@@ -10,6 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Moodle names a team's folder like a student's, so only such a word tells them apart.
 const TEAM_WORDS: [&str; 10] =
     ["team", "group", "gruppe", "groupe", "grupo", "gruppo", "équipe", "equipo", "小组", "团队"];
+
+/// The name of every student in an anonymous download from Moodle.
+const MOODLE_ANONYMOUS: &str = "Participant";
 
 /// A learning platform.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -41,6 +45,8 @@ pub(super) struct PlatformStudent {
     pub platform: LearningPlatform,
     pub id: String,
     pub name: String,
+    /// Whether nothing separated the ID from the name, so that it may have taken digits of that.
+    is_id_joined: bool,
 }
 
 /// Who handed a file in, according to its path.
@@ -78,15 +84,16 @@ struct NamedPathPart {
     submitter: Submitter,
 }
 
-/// Returns the submitter of each path, and a remark for each archive that is only named like a student's.
+/// Returns the submitter of each path, and remarks on names that may mislead. Each path comes with whether
+/// its file is a student's work, since a photo such as `IMG_20261012_101500_HDR.jpg` has Canvas's form too.
 ///
-/// A teacher may call an archive `hw_1_2_all.zip`, which has Canvas's form. It is known to be the teacher's
-/// by the several students in it, and so are other archives called `hw_…`.
-pub(super) fn find_submitters(paths: &[&str]) -> (Vec<Submitter>, Vec<LocalizedText>) {
-    let named: Vec<Vec<NamedPathPart>> = paths.iter().map(|path| list_named_parts(path)).collect();
+/// So has a teacher's archive `hw_1_2_all.zip`. It is known to be the teacher's by the work of several
+/// students in it, and so are other archives called `hw_…`.
+pub(super) fn find_submitters(paths: &[(&str, bool)]) -> (Vec<Submitter>, Vec<LocalizedText>) {
+    let named: Vec<_> = paths.iter().map(|(path, is_work)| (list_named_parts(path), *is_work)).collect();
 
     let mut contents: BTreeMap<&str, (&PlatformStudent, Vec<&PlatformStudent>)> = BTreeMap::new();
-    for pair in named.iter().flat_map(|parts| parts.windows(2)) {
+    for pair in named.iter().filter(|(_, is_work)| *is_work).flat_map(|(parts, _)| parts.windows(2)) {
         if let (Some(archive), Some(inner)) = (pair[0].submitter.student(), pair[1].submitter.student())
             && archive.platform == LearningPlatform::Canvas
         {
@@ -96,15 +103,38 @@ pub(super) fn find_submitters(paths: &[&str]) -> (Vec<Submitter>, Vec<LocalizedT
     contents.retain(|_, (_, inner)| inner.iter().any(|it| it.id != inner[0].id && it.name != inner[0].name));
     let class_names: BTreeSet<&str> = contents.values().map(|(archive, _)| archive.name.as_str()).collect();
 
-    let submitters = named.iter().map(|parts| {
+    let submitters = named.iter().map(|(parts, is_work)| {
         let last_of_class = parts.iter().rposition(|part| {
             is_archive(&part.path)
                 && part.submitter.student().is_some_and(|it| class_names.contains(&*it.name))
         });
-        agree_on_submitter(&parts[last_of_class.map_or(0, |at| at + 1)..])
+        match &parts[last_of_class.map_or(0, |at| at + 1)..] {
+            [outermost, ..] if !is_work => outermost.submitter.clone(),
+            parts => agree_on_submitter(parts),
+        }
     });
-    let remarks = contents.keys().map(|path| say!("grade-class-archive", file = last_part(path)));
-    (submitters.collect(), remarks.collect())
+    let submitters: Vec<Submitter> = submitters.collect();
+
+    let mut remarks: Vec<_> =
+        contents.keys().map(|path| say!("grade-class-archive", file = last_part(path))).collect();
+    remarks.extend(explain_mixed_downloads(&submitters));
+    if submitters.iter().filter_map(Submitter::student).any(|student| student.is_id_joined) {
+        remarks.push(say!("grade-canvas-quiz"));
+    }
+    (submitters, remarks)
+}
+
+/// Moodle gives a student another ID in each assignment. Rows are not joined by name, which two may share.
+fn explain_mixed_downloads(submitters: &[Submitter]) -> Option<LocalizedText> {
+    let mut ids = BTreeMap::new();
+    let students = submitters.iter().filter_map(Submitter::student);
+    students.filter(|it| it.platform == LearningPlatform::Moodle && it.name != MOODLE_ANONYMOUS).find_map(
+        |student| {
+            let one = *ids.entry(student.name.as_str()).or_insert(student.id.as_str());
+            (one != student.id)
+                .then(|| say!("grade-moodle-ids", name = &*student.name, one, other = &*student.id))
+        },
+    )
 }
 
 /// Whether any part of a path has the form of a platform's name.
@@ -181,6 +211,11 @@ fn parse_canvas_name(file: &str) -> Option<Submitter> {
     let words: Vec<&str> = file.split('_').collect();
     let has_ids = |at: &usize| is_number(words[*at]) && is_number(words[at + 1]);
     let at = (1..words.len().saturating_sub(2)).find(has_ids)?;
+    if words[at - 1] == "question"
+        && let Some(submitter) = parse_quiz_student(&words[..at - 1].join("_"))
+    {
+        return Some(submitter);
+    }
     if is_number(words[0]) || is_date(words[at], words[at + 1]) {
         return None;
     }
@@ -195,7 +230,20 @@ fn parse_canvas_name(file: &str) -> Option<Submitter> {
         let why = say!("grade-id-ambiguous", one = words[at], other = words[at + 1]);
         return Some(Submitter::Unclear(platform, why.into()));
     }
-    Some(Submitter::Student(PlatformStudent { platform, id: words[at].into(), name }))
+    Some(Submitter::Student(PlatformStudent { platform, id: words[at].into(), name, is_id_joined: false }))
+}
+
+/// Parses the beginning of `doe_jane1234_question_555_99_work.json`, an upload to a question of a Canvas quiz.
+fn parse_quiz_student(text: &str) -> Option<Submitter> {
+    let platform = LearningPlatform::Canvas;
+    let (name, id) = text.split_at(text.trim_end_matches(|letter: char| letter.is_ascii_digit()).len());
+    if id.starts_with('0') {
+        return Some(Submitter::Unclear(platform, say!("grade-id-joined", text).into()));
+    }
+    // Canvas keeps only ASCII letters, so nothing may be left of a name.
+    let name = if name.contains(char::is_alphabetic) { name } else { id };
+    let student = PlatformStudent { platform, id: id.into(), name: name.into(), is_id_joined: true };
+    is_number(id).then_some(Submitter::Student(student))
 }
 
 fn parse_moodle_name(part: &str) -> Option<Submitter> {
@@ -207,5 +255,12 @@ fn parse_moodle_name(part: &str) -> Option<Submitter> {
     if lower.split(|letter: char| !letter.is_alphabetic()).any(|word| TEAM_WORDS.contains(&word)) {
         return Some(Submitter::Unclear(platform, say!("grade-id-team", name).into()));
     }
-    is_number(id).then(|| Submitter::Student(PlatformStudent { platform, id: id.into(), name: name.into() }))
+    is_number(id).then(|| {
+        Submitter::Student(PlatformStudent {
+            platform,
+            id: id.into(),
+            name: name.into(),
+            is_id_joined: false,
+        })
+    })
 }

@@ -1,11 +1,12 @@
 //! Writes a table as an Office Open XML workbook (ECMA-376). Unlike CSV, it opens alike in every locale, and its texts stay texts: neither
 //! formulas nor numbers without their leading zeros.
 //!
-//! It is five small files in an uncompressed zip. The XML is our own, because with rust_xlsxwriter the page
+//! It is five small files in a zip. The XML is our own, because with rust_xlsxwriter the page
 //! exceeds its bound of 2.5 MB.
 
-use rawzip::ZipArchiveWriter;
-use std::io::Write;
+use miniz_oxide::deflate::{CompressionLevel, compress_to_vec};
+use rawzip::{CompressionMethod, ZipArchiveWriter};
+use std::io::{self, Write};
 use wavetank_explain::layout::escape_xml;
 
 const SCHEMAS: &str = "http://schemas.openxmlformats.org";
@@ -70,13 +71,18 @@ fn column_name(column: usize) -> String {
     format!("{before}{}", char::from(b'A' + (column % 26) as u8))
 }
 
+/// Deflates each file. Its size is written after it, so a streaming reader could not find a stored file's end.
 fn write_zip(files: &[(&str, String)]) -> Result<Vec<u8>, rawzip::Error> {
     let mut archive = ZipArchiveWriter::new(Vec::new());
     for (name, xml) in files {
-        let (mut entry, config) = archive.new_file(*name).start()?;
-        let mut writer = config.wrap(&mut entry);
-        write!(writer, r#"<?xml version="1.0" encoding="UTF-8" standalone="yes"?>{xml}"#)?;
-        let (_, descriptor) = writer.finish()?;
+        let text = format!(r#"<?xml version="1.0" encoding="UTF-8" standalone="yes"?>{xml}"#);
+        let (mut entry, config) =
+            archive.new_file(*name).compression_method(CompressionMethod::DEFLATE).start()?;
+        entry.write_all(&compress_to_vec(text.as_bytes(), CompressionLevel::DefaultLevel as u8))?;
+
+        let mut checksum = config.wrap(io::sink());
+        checksum.write_all(text.as_bytes())?;
+        let (_, descriptor) = checksum.finish()?;
         entry.finish(descriptor)?;
     }
     archive.finish()

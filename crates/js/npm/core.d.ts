@@ -31,7 +31,7 @@ export class Grader {
 }
 
 export class WholeCourseGrader {
-  constructor(paths: string[], read: (at: number) => Uint8Array | string);
+  constructor(paths: string[], read: (at: number) => Uint8Array | string, only: string[]);
   addFiles: Grader["addFiles"];
   report(format: string): ReturnType<Grader["report"]>;
   workbook(): Uint8Array;

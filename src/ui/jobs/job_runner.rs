@@ -48,8 +48,15 @@ pub enum WorkerJob {
     Sheet(String),
     /// Grades the attached files against a lesson: its name, its text, and its URL if known.
     Grade(String, String, Option<String>),
-    /// Grades a course. These are the paths of its own files, which are attached before those of the class.
-    GradeCourse(Vec<String>),
+    /// Lists a course's assignments. These are the paths of its attached files.
+    ListAssignments(Vec<String>),
+    /// Grades a course.
+    GradeCourse {
+        /// The paths of its own files, which are attached before those of the class.
+        paths: Vec<String>,
+        /// The targets of the assignments to grade, or none for all.
+        only: Vec<String>,
+    },
     /// Extracts the students' server code from the attached files.
     Servers,
 }
@@ -150,7 +157,8 @@ pub fn run(job: WorkerJob, files: &[File], report: &dyn Fn(JobUpdate)) {
         WorkerJob::Open(goal) => import_logs(files, goal.as_deref(), report),
         WorkerJob::Sheet(state) => teacher_jobs::build_answer_sheet(&state),
         WorkerJob::Servers => teacher_jobs::extract_servers(files, report),
-        WorkerJob::GradeCourse(paths) => teacher_jobs::grade_course(&paths, files, report),
+        WorkerJob::ListAssignments(paths) => teacher_jobs::read_assignments(&paths, files),
+        WorkerJob::GradeCourse { paths, only } => teacher_jobs::grade_course(&paths, &only, files, report),
         WorkerJob::Grade(name, lesson, address) => {
             teacher_jobs::grade(&name, &lesson, address.as_deref(), files, report)
         }

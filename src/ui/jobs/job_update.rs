@@ -2,7 +2,7 @@
 
 use crate::check::Property;
 use crate::explore::measure::TrialOutcome;
-use crate::grading::MarkSheet;
+use crate::grading::{AssignmentName, MarkSheet};
 use crate::import::ClusterLogView;
 use crate::timeline::{Caption, Recording};
 use serde::{Deserialize, Serialize};
@@ -49,6 +49,8 @@ pub enum JobUpdate {
     Graded(Box<ClassGradeReport>),
     /// The marks of a class in a course, with the servers that are still to be tested.
     Marked(Box<MarkSheet>),
+    /// The assignments of a course.
+    Assignments(Vec<AssignmentName>),
     /// The outcomes of a batch, from `src/bin/trials.rs`. The worker waits for the next batch.
     Measured(Vec<TrialOutcome>),
     /// The job failed, with this message.

@@ -3,7 +3,9 @@
 use super::job_update::{ClassGradeReport, JobUpdate};
 use super::log_import::read_range;
 use crate::explore::sheet::AnswerSheet;
-use crate::grading::{ARCHIVE_MAX, ClassGrades, CourseGrader, SubmittedFile, submitted_servers};
+use crate::grading::{
+    ARCHIVE_MAX, ClassGrades, CourseGrader, SubmittedFile, list_assignments, submitted_servers,
+};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::{LessonCheck, check_lesson};
 use crate::sim::notation::ClusterStatePattern;
@@ -54,14 +56,20 @@ pub fn grade(
     })))
 }
 
+/// Lists the assignments of the course whose files have these `paths`.
+pub fn read_assignments(paths: &[String], files: &[File]) -> Result<JobUpdate, String> {
+    Ok(JobUpdate::Assignments(list_assignments(paths, &|at| read(&files[at]))?))
+}
+
 /// Grades a course's lessons, and extracts the servers. The first files are the course's, with these `paths`.
 pub fn grade_course(
     paths: &[String],
+    only: &[String],
     files: &[File],
     report: &dyn Fn(JobUpdate),
 ) -> Result<JobUpdate, String> {
     let (own, class) = files.split_at(paths.len());
-    let course = CourseGrader::new(paths, &|at| read(&own[at]), Some(submitted_servers::find))?;
+    let course = CourseGrader::new(paths, &|at| read(&own[at]), only, Some(submitted_servers::find))?;
     mark(&course, class, report)
 }
 

@@ -137,7 +137,10 @@ grade-zip-encrypted = The zip archive has a password. Unpack it, and grade the f
 grade-zip-method = The zip archive uses a rare compression. Unpack it, and grade the folder.
 grade-unread = the progress in this lesson can't be read ({ $why }); a later version may have saved it
 grade-not-begun = the lesson ‘{ $lesson }’ was not begun
-grade-other-version = another version of the lesson ‘{ $lesson }’ was done; grade against that version's file
+grade-other-version = another version of the lesson ‘{ $lesson }’ was done; grade against that version's file{ $is_published ->
+    [yes] : give it as the assignment, with the address { $address }
+   *[no] {""}
+}
 grade-other-lesson = the work is on another lesson than ‘{ $lesson }’, or on another version of it
 grade-other-title = the work is on a lesson with the same steps and another title; grade against that file
 grade-other-name = the work is on ‘{ $name }’, which has the same steps; give the lesson's file that name to grade it
@@ -156,6 +159,7 @@ grade-id-missing = its name does not say whose it is
 grade-id-conflict = its path has the IDs of two students, { $one } and { $other }. Rename the archive or the file that is not theirs
 grade-id-ambiguous = its name has three numbers in a row, so the student's ID may be { $one } or { $other }. If it is the first, put a letter before the third
 grade-id-anonymous = an anonymous download has no usable IDs
+grade-id-joined = the student's name ends in digits, so it is not clear where the ID begins in “{ $text }”. Put a hyphen before the ID
 grade-id-team = “{ $name }” looks like a team, whose ID Moodle would ignore or take for a student's
 grade-class-archive = { $file } is named like one student's archive, but has the files of several. It was read as a part of the class.
 grade-nested-too-deep = This archive lies too deep in other archives. Unpack it, and grade its files.
@@ -170,12 +174,14 @@ grade-absent = { $name } ({ $id }) has not begun { $titles }. { $is_moodle ->
 }
 grade-moodle-zero = { $name } ({ $id }) has 0 points, which recent versions of Moodle skip. Enter that mark by hand.
 grade-moodle-sum = Moodle's worksheet takes one mark, so the file has the sum of all columns, out of { $most }.
+grade-moodle-ids = { $name } has two IDs, { $one } and { $other }, and so two rows. Moodle's IDs belong to one assignment: unless these are two students, grade each download alone, for its own assignment.
+grade-canvas-quiz = In uploads to a quiz, Canvas joins each student's name and ID. If a name ends in a digit, put a hyphen before the ID in that file's name.
 grade-canvas-title = Canvas takes the { $id } in “{ $title }” for the ID of an assignment. If it is not, change that heading.
 grade-system-files = System files left out, such as .DS_Store: { $system }.
 grade-no-outline = This folder has no course.md, which says what the assignments are.
 grade-no-assignments = { $is_empty ->
     [yes] No line of course.md is marked “(assignment)”.
-   *[no] No assignment of this course can be graded. { $reasons }
+   *[no] Nothing can be graded. { $reasons }
 }
 grade-no-column = { $title } has no column: { $why }
 grade-idle-marker = Line { $line } of course.md gives no column: “(assignment)” has to end an item's own line, spelt just so.
@@ -191,7 +197,30 @@ grade-no-work = { $has_lessons ->
     [yes] it has no work on these assignments
    *[no] it holds no server
 }
-grade-marks-differ = { $title }: the files have different marks; remove the one that does not count
+grade-marks-differ = { $title }: { $files } differ in { $count ->
+    [one] step
+   *[other] steps
+} { $steps }{ $has_mark ->
+    [yes] , which does not change the mark
+   *[no] ; keep only the file that counts
+}
+grade-attempt = { $file } ({ $points ->
+    [one] 1 point
+   *[other] { $points } points
+})
+grade-empty-cell = { $name } ({ $id }) has no mark for { $titles }, since their files disagree. The cell is empty, which clears a grade that Canvas already has.
+grade-flawed-lesson = { $flaw } Marks may be wrong until this flaw of the lesson is mended.
+grade-whole-course = The whole course was graded, so these marks can differ from those of an earlier download. To grade only the assignment that this download is for, add --only and its file or title.
+grade-which = Which assignments is this download for?
+grade-which-note = { $is_chosen ->
+    [yes] Only these are graded and saved.
+   *[no] None is chosen, so the whole course is graded. Its marks can differ from those of an earlier download.
+}
+grade-choice = { $name } (“{ $title }”)
+grade-bad-choice = { $is_ambiguous ->
+    [yes] “{ $typed }” fits several assignments.
+   *[no] “{ $typed }” is no assignment of this course.
+} Choose from { $choices }.
 grade-course-column = { $column ->
     [file] Files
     [student] Name or ID

@@ -127,7 +127,10 @@ grade-zip-encrypted = zip 压缩包有密码。请先解压，再对文件夹评
 grade-zip-method = zip 压缩包使用了少见的压缩方式。请先解压，再对文件夹评分。
 grade-unread = 无法读取本课的进度（{ $why }）；它可能是由更新的版本保存的
 grade-not-begun = 没有开始课程“{ $lesson }”
-grade-other-version = 完成的是课程“{ $lesson }”的另一个版本；请用那个版本的文件评分
+grade-other-version = 完成的是课程“{ $lesson }”的另一个版本；请用那个版本的文件评分{ $is_published ->
+    [yes] ：把它指定为作业，地址为 { $address }
+   *[no] {""}
+}
 grade-other-lesson = 完成的不是课程“{ $lesson }”，或者是它的另一个版本
 grade-other-title = 完成的课程步骤相同但标题不同；请用那个文件评分
 grade-other-name = 完成的是步骤相同的“{ $name }”；把课程文件改成这个名字即可评分
@@ -146,6 +149,7 @@ grade-id-missing = 从文件名看不出它属于谁
 grade-id-conflict = 它的路径中有两名学生的 ID（{ $one } 和 { $other }）。请给不属于该学生的压缩包或文件改名
 grade-id-ambiguous = 文件名中有三个连续的数字，学生的 ID 可能是 { $one }，也可能是 { $other }。如果是前者，请在第三个数字前加一个字母
 grade-id-anonymous = 匿名下载没有可用的 ID
+grade-id-joined = 学生姓名以数字结尾，无法确定“{ $text }”中的 ID 从哪里开始。请在 ID 前加一个连字符
 grade-id-team = “{ $name }”像是一个小组，Moodle 会忽略小组的 ID，或把它当成某名学生的 ID
 grade-class-archive = { $file } 的名称像是一名学生的压缩包，但其中有多名学生的文件。已把它当作全班文件的一部分读取。
 grade-nested-too-deep = 此压缩包在其他压缩包中嵌套得太深。请先解压，再对其中的文件评分。
@@ -160,12 +164,14 @@ grade-absent = { $name }（{ $id }）没有开始 { $titles }。{ $is_moodle ->
 }
 grade-moodle-zero = { $name }（{ $id }）得 0 分，较新版本的 Moodle 会跳过 0 分。请手动录入。
 grade-moodle-sum = Moodle 的评分表只接受一个分数，因此文件中是各列的总和，满分 { $most }。
+grade-moodle-ids = { $name } 有 { $one } 和 { $other } 两个 ID，因此占两行。Moodle 的 ID 只属于一项作业：除非这是两名学生，否则请按各自的作业分别为每次下载评分。
+grade-canvas-quiz = 对于上传到测验的文件，Canvas 会把学生的姓名和 ID 连在一起。如果姓名以数字结尾，请在该文件名的 ID 前加一个连字符。
 grade-canvas-title = Canvas 会把“{ $title }”中的 { $id } 当作作业的 ID。如果它不是，请修改这个列标题。
 grade-system-files = 已略过的系统文件（如 .DS_Store）：{ $system } 个。
 grade-no-outline = 此文件夹中没有 course.md，无法知道有哪些作业。
 grade-no-assignments = { $is_empty ->
     [yes] course.md 中没有任何一行标有“(assignment)”。
-   *[no] 此课程中没有可以评分的作业。{ $reasons }
+   *[no] 没有可以评分的作业。{ $reasons }
 }
 grade-no-column = 表中没有 { $title } 这一列：{ $why }
 grade-idle-marker = course.md 第 { $line } 行没有对应的列：“(assignment)”必须照此拼写，并放在条目所在行的末尾。
@@ -181,7 +187,24 @@ grade-no-work = { $has_lessons ->
     [yes] 其中没有这些作业的内容
    *[no] 其中没有服务器代码
 }
-grade-marks-differ = { $title }：各文件的分数不同；请移除不应计分的文件
+grade-marks-differ = { $title }：{ $files } 有 { $count } 步不同（第 { $steps } 步）{ $has_mark ->
+    [yes] ，但不影响分数
+   *[no] ；请只保留应计分的文件
+}
+grade-attempt = { $file }（{ $points } 分）
+grade-empty-cell = { $name }（{ $id }）的多个文件不一致，因此 { $titles } 没有分数。该单元格为空，会清除 Canvas 中已有的成绩。
+grade-flawed-lesson = { $flaw }修正本课的这个错误之前，分数可能不对。
+grade-whole-course = 已对整门课程评分，因此分数可能与之前下载的不同。若只评这次下载对应的作业，请加上 --only 和它的文件名或标题。
+grade-which = 这次下载对应哪些作业？
+grade-which-note = { $is_chosen ->
+    [yes] 只对这些作业评分并保存。
+   *[no] 尚未选择，因此对整门课程评分。分数可能与之前下载的不同。
+}
+grade-choice = { $name }（“{ $title }”）
+grade-bad-choice = { $is_ambiguous ->
+    [yes] “{ $typed }”对应多项作业。
+   *[no] “{ $typed }”不是本课程的作业。
+}请从 { $choices } 中选择。
 grade-course-column = { $column ->
     [file] 文件
     [student] 姓名或学号

@@ -1,13 +1,13 @@
 // The command `grade`: finds the files of a class, and hands them to the grading that the page and the command line use too.
 
 import { existsSync, readFileSync, readdirSync, realpathSync, statSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, parse, relative, resolve, sep } from "node:path";
+import { basename, dirname, extname, join, parse, relative, resolve, sep } from "node:path";
 import { Grader, WholeCourseGrader } from "../core.js";
 import { FOLDER, OUTLINE } from "./course.js";
 import { findBuiltIn, isFile, readLesson } from "./lesson.js";
 import { Mistake } from "./mistake.js";
 
-/** @typedef {{ assignment: string, address?: string, format?: string, xlsx?: string }} GradeOptions */
+/** @typedef {{ assignment: string, only?: string[], address?: string, format?: string, out?: string, xlsx?: string }} GradeOptions */
 
 const FILES_MAX = 5000;
 
@@ -96,7 +96,8 @@ function findCourseFolder(assignment) {
 }
 
 /** @param {GradeOptions} options */
-function createLessonGrader({ assignment, address }) {
+function createLessonGrader({ assignment, address, only }) {
+  if (only) throw new Mistake("--only chooses among a course's assignments. Give the course's folder as --assignment.");
   const file = isFile(assignment) ? resolve(assignment) : undefined;
   return new Grader(file ?? assignment, readLesson(assignment), address ?? (file && findAddress(file)));
 }
@@ -105,34 +106,56 @@ function createLessonGrader({ assignment, address }) {
  * @param {ReturnType<typeof listFiles>} own The course's files.
  * @param {GradeOptions} options
  */
-function createCourseGrader(own, { address }) {
+function createCourseGrader(own, { address, only = [] }) {
   if (address !== undefined) throw new Mistake("--address is for one lesson. A course knows its addresses.");
-  return new WholeCourseGrader(own.map(({ below }) => below ?? ""), (at) => tryToRead(own[at].file));
+  // A shell completes a path from the current folder, which need not be the course's.
+  const names = only.map((name) => (existsSync(name) && own.find(({ file }) => isSameFile(file, name))?.below) || name);
+  return new WholeCourseGrader(own.map(({ below }) => below ?? ""), (at) => tryToRead(own[at].file), names);
 }
 
 /**
- * Prints the grades, and returns whether every file of progress got one.
+ * Refuses outputs that would replace an input, or each other.
+ * @param {string[]} inputs
+ * @param {GradeOptions} options
+ */
+function checkOutputs(inputs, { out, xlsx }) {
+  if (out?.toLowerCase().endsWith(".xlsx")) throw new Mistake("--out writes text. For a workbook, use --xlsx.");
+  if (out && xlsx && (resolve(out) === resolve(xlsx) || isSameFile(out, xlsx))) throw new Mistake(`${out}: two results would be written there.`);
+  for (const output of [out, xlsx]) {
+    if (output && output !== "-" && inputs.some((path) => isSameFile(path, output))) throw new Mistake(`${output} would overwrite an input.`);
+  }
+}
+
+/** @param {GradeOptions} options */
+function chooseFormat({ format, out = "" }) {
+  const extension = extname(out).slice(1).toLowerCase();
+  return format ?? (["csv", "json"].includes(extension) ? extension : "table");
+}
+
+/**
+ * Prints or saves the grades, and returns whether every file of progress got one.
  * @param {string[]} paths
  * @param {GradeOptions} options
  */
 export function grade(paths, options) {
-  const { assignment, format = "table", xlsx } = options;
+  const { assignment, out = "-", xlsx } = options;
   const files = listFiles(paths);
   const folder = findCourseFolder(assignment);
   const own = folder === undefined ? [] : listFiles([folder]);
-  // A workbook in the class's folder is never graded, and may be the result of an earlier call.
-  const graded = [...files, ...own].map(({ file }) => file).filter((file) => !file.endsWith(".xlsx"));
-  if (xlsx && xlsx !== "-" && [assignment, ...paths, ...graded].some((path) => isSameFile(path, xlsx))) throw new Mistake(`${xlsx} would overwrite an input.`);
+  // A workbook, or a CSV file in the course's folder, is never graded, and may be the result of an earlier call.
+  const graded = [...files, ...own.filter(({ file }) => !file.endsWith(".csv"))].map(({ file }) => file).filter((file) => !file.endsWith(".xlsx"));
+  checkOutputs([assignment, ...paths, ...graded], options);
   try {
     const grader = folder === undefined ? createLessonGrader(options) : createCourseGrader(own, options);
     grader.addFiles(JSON.stringify(files), (at) => tryToRead(files[at].file));
-    const { text, warnings, isComplete } = grader.report(format, parse(assignment).name);
+    const { text, warnings, isComplete } = grader.report(chooseFormat(options), parse(assignment).name);
     for (const warning of warnings) console.error(`wavetank: ${printable(warning)}`);
     if (!text) throw new Mistake("no .json file is there. Name the folder with the learners' files.");
     if (xlsx === "-") process.stdout.write(grader.workbook());
     else if (xlsx) writeFileSync(xlsx, grader.workbook());
     const stream = xlsx === "-" ? process.stderr : process.stdout;
-    stream.write(stream.isTTY ? printable(text) : text);
+    if (out === "-") stream.write(stream.isTTY ? printable(text) : text);
+    else writeFileSync(out, text);
     return isComplete;
   } catch (error) {
     throw typeof error === "string" ? new Mistake(error) : error;

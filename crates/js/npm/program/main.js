@@ -18,8 +18,10 @@ const USAGE = `Usage:
                                      find the fewest moves that solve a challenge
   wavetank lesson export FILE [--no-solutions]
                                      print a lesson, or the students' copy
-  wavetank grade FILE… --assignment LESSON [--address ADDRESS] [--format table|csv|json|canvas|moodle] [--xlsx FILE]
-                                     grade files, folders or a zip against a lesson, or a course's folder
+  wavetank grade FILE… --assignment LESSON [--only NAME]… [--address ADDRESS]
+      [--format table|csv|json|canvas|moodle] [--out FILE] [--xlsx FILE]
+                                     grade files, folders or a zip against a lesson, or a course's folder;
+                                     --only names the course's assignment that they are for, by file or title
   wavetank --version
 
 The default port is 8080, or a free one if that is taken. docs/teaching.md in this package explains courses.
@@ -39,6 +41,7 @@ function parse(args) {
         port: { type: "string" },
         out: { type: "string" },
         assignment: { type: "string" },
+        only: { type: "string", multiple: true },
         address: { type: "string" },
         format: { type: "string" },
         xlsx: { type: "string" },
@@ -103,7 +106,7 @@ async function main(args) {
   } else if (command === "lesson" && folder === "export" && rest.length === 1 && hasOnly("no-solutions")) {
     const { exportLesson } = await import("./lesson.js");
     exportLesson(rest[0], values["no-solutions"] === true);
-  } else if (command === "grade" && folder !== undefined && assignment !== undefined && hasOnly("assignment", "address", "format", "xlsx")) {
+  } else if (command === "grade" && folder !== undefined && assignment !== undefined && hasOnly("assignment", "only", "address", "format", "out", "xlsx")) {
     const { grade } = await import("./grade.js");
     process.exitCode = grade([folder, ...rest], { ...values, assignment }) ? 0 : 1;
   } else {

@@ -7,6 +7,7 @@ use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::terminal::{StyledTerminalText, print_diagnostic};
 use clap::{Args, ValueEnum};
+use same_file::is_same_file;
 use std::fs;
 use std::path::{Path, PathBuf};
 use wavetank::grading::{
@@ -24,15 +25,36 @@ pub struct GradeArgs {
     /// What was to be done: a lesson's file, the name of a built-in one, such as votes, or a course's folder
     #[arg(long, value_name = "LESSON")]
     assignment: InputFile,
+    /// The course's assignment that the files are for, by its file or title; can be repeated [default: all]
+    #[arg(long, value_name = "NAME")]
+    only: Vec<String>,
     /// Where students opened the lesson, such as course/week2/quiz.md [default: by its place below a course.md]
     #[arg(long)]
     address: Option<String>,
-    /// How to print the result
-    #[arg(long, alias = "to", value_enum, default_value = "table")]
-    format: GradeFormatArg,
+    /// How to write the result [default: table, or csv or json if --out ends so]
+    #[arg(long, alias = "to", value_enum)]
+    format: Option<GradeFormatArg>,
+    /// Write the result to this file, in UTF-8, instead of printing it
+    #[arg(long, short, value_name = "FILE")]
+    out: Option<OutputFile>,
     /// Also write the grades as a workbook for Excel, such as grades.xlsx
     #[arg(long, value_name = "FILE")]
     xlsx: Option<OutputFile>,
+}
+
+impl GradeArgs {
+    fn is_out_extension(&self, extension: &str) -> bool {
+        self.out.as_ref().and_then(|out| out.extension()).is_some_and(|it| it.eq_ignore_ascii_case(extension))
+    }
+
+    fn format(&self) -> GradeReportFormat {
+        match self.format {
+            Some(format) => format.into(),
+            None if self.is_out_extension("csv") => GradeReportFormat::Csv,
+            None if self.is_out_extension("json") => GradeReportFormat::Json,
+            None => GradeReportFormat::Table,
+        }
+    }
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -76,11 +98,24 @@ impl ListedFiles {
         self.inputs[at].read_bytes(ARCHIVE_MAX).map_err(|why| say!("grade-unreadable", why = why.to_string()))
     }
 
-    /// Refuses a workbook that would replace one of the files. An `.xlsx` file among them is never graded,
-    /// and may be the result of an earlier call.
-    fn check_workbook(&self, arguments: &GradeArgs) -> Result<(), CliError> {
-        let read = self.inputs.iter().filter(|input| input.extension().is_none_or(|it| it != "xlsx"));
-        check_outputs(&arguments.xlsx, read.chain(&arguments.files).chain([&arguments.assignment]))
+    /// Refuses an output that would replace one of the files. Those with the `replaceable` extensions are
+    /// never graded, and may be the results of an earlier call.
+    fn check_outputs(&self, arguments: &GradeArgs, replaceable: &[&str]) -> Result<(), CliError> {
+        let read = self
+            .inputs
+            .iter()
+            .filter(|input| replaceable.iter().all(|it| input.extension() != Some(it.as_ref())));
+        let outputs = arguments.xlsx.iter().chain(&arguments.out);
+        check_outputs(outputs, read.chain(&arguments.files).chain([&arguments.assignment]))
+    }
+
+    /// Returns the path below the listed folder, if `path` leads to one of its files.
+    fn locate(&self, path: &Path) -> Option<String> {
+        // Comparing opens both files, which would block on a named pipe.
+        let at = self.inputs.iter().position(|input| {
+            path.is_file() && input.is_file() && is_same_file(path, &**input).unwrap_or(false)
+        })?;
+        self.files[at].below.clone()
     }
 }
 
@@ -88,6 +123,9 @@ impl ListedFiles {
 type GradingOutput = (GradeReport, Vec<Vec<String>>);
 
 pub fn grade(arguments: &GradeArgs) -> CliResult {
+    if arguments.is_out_extension("xlsx") {
+        return Err(CliError::Message("--out writes text. For a workbook, use --xlsx.".into()));
+    }
     let (report, table) = match find_course_folder(&arguments.assignment) {
         Some(folder) => grade_course(&InputFile::new(folder), arguments)?,
         None => grade_lesson(arguments)?,
@@ -100,7 +138,10 @@ pub fn grade(arguments: &GradeArgs) -> CliResult {
     if let Some(path) = &arguments.xlsx {
         path.write_bytes(&workbook(&table))?;
     }
-    print_beside(&StyledTerminalText::plain(text), &arguments.xlsx)?;
+    match &arguments.out {
+        Some(path) => path.write_text(&text)?,
+        None => print_beside(&StyledTerminalText::plain(text), &arguments.xlsx)?,
+    }
     Ok(if report.is_complete { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
@@ -116,6 +157,10 @@ fn find_course_folder(assignment: &InputFile) -> Option<PathBuf> {
 }
 
 fn grade_lesson(arguments: &GradeArgs) -> Result<GradingOutput, CliError> {
+    if !arguments.only.is_empty() {
+        let why = "--only chooses among a course's assignments. Give the course's folder as --assignment.";
+        return Err(CliError::Message(why.into()));
+    }
     let lesson = &arguments.assignment;
     // The absolute path distinguishes lessons of the same name. A built-in lesson has no path.
     let file = std::path::absolute(&**lesson).ok().filter(|file| file.is_file());
@@ -126,13 +171,13 @@ fn grade_lesson(arguments: &GradeArgs) -> Result<GradingOutput, CliError> {
     }
 
     let work = list_files(&arguments.files)?;
-    work.check_workbook(arguments)?;
+    work.check_outputs(arguments, &["xlsx"])?;
     class
         .add_files(&work.files, &|at| work.read(at), &|_| ())
         .map_err(|why| CliError::Message(why.into()))?;
 
     let name = lesson.file_stem().unwrap_or_default().to_string_lossy();
-    Ok((class.report(arguments.format.into(), &name), class.table()))
+    Ok((class.report(arguments.format(), &name), class.table()))
 }
 
 fn grade_course(folder: &InputFile, arguments: &GradeArgs) -> Result<GradingOutput, CliError> {
@@ -141,15 +186,21 @@ fn grade_course(folder: &InputFile, arguments: &GradeArgs) -> Result<GradingOutp
     }
     let own = list_files(std::slice::from_ref(folder))?;
     let paths: Vec<String> = own.files.iter().map(|file| file.below.clone().unwrap_or_default()).collect();
-    let course = CourseGrader::new(&paths, &|at| own.read(at), None);
+    // A shell completes a path from the current folder, which need not be the course's.
+    let only: Vec<String> = arguments
+        .only
+        .iter()
+        .map(|name| own.locate(Path::new(name)).unwrap_or_else(|| name.clone()))
+        .collect();
+    let course = CourseGrader::new(&paths, &|at| own.read(at), &only, None);
     let course = course.map_err(|why| file_error(&arguments.assignment, why))?;
 
     let work = list_files(&arguments.files)?;
-    own.check_workbook(arguments)?;
-    work.check_workbook(arguments)?;
+    own.check_outputs(arguments, &["xlsx", "csv"])?;
+    work.check_outputs(arguments, &["xlsx"])?;
     let sheet = course.grade(&work.files, &|at| work.read(at), &|_| ());
     let sheet = sheet.map_err(|why| CliError::Message(why.into()))?;
-    Ok((course.report(&sheet, arguments.format.into()), sheet.table()))
+    Ok((course.report(&sheet, arguments.format()), sheet.table()))
 }
 
 /// Where `wavetank course` publishes a lesson, if it lies below a course's outline.

@@ -21,7 +21,7 @@ const EXAMPLES: &[(&str, &str, &str)] = &[
     ("lesson list", "Print names and titles", ""),
     ("lesson export", "Print the students' copy", "week5.md --no-solutions"),
     ("grade", "Grade a folder, and save a workbook", "class --assignment week5.md --xlsx grades.xlsx"),
-    ("grade", "Print marks for Canvas", "class --assignment week5.md --format canvas"),
+    ("grade", "Save marks for Canvas", "class --assignment week5.md --format canvas --out marks.csv"),
     ("open", "Check the files of all servers in a folder", "logs"),
     ("check-history", "Check a history, and draw it", "history.json --svg history.svg"),
     ("run", "Tell the story of an example", "split-vote"),

@@ -1,6 +1,6 @@
 //! The controls that save, load, hand in and remove a student's work, and change the student.
 
-use super::open_lesson_state::OpenLessonState;
+use super::open_lesson_state::{OpenLessonState, is_address};
 use super::{lesson_progress_store, scripted_run_playback, student_profiles};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::progress::RECORD_MAX;
@@ -12,7 +12,7 @@ use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::learner_code::LearnerCodeStore;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::NoticeKind;
-use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
+use crate::ui::state::setup::screen_route::{EditorContent, LessonLink, ScreenRoute};
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::fields::submitted_value;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -21,10 +21,27 @@ use yew::prelude::*;
 
 /// The id of the form that asks for the student's name.
 const NAME_FORM: &str = "student-name-form";
+/// The most characters of an assignment's name that go into a file's name.
+const ASSIGNMENT_NAME_MAX: usize = 40;
 
 /// Saves the student's work in this course as a file, and returns its name.
 fn download(page: &PageHandle) -> Option<String> {
-    download_as(page, &student_profiles::export(page), "")
+    let suffix = name_assignment(page).map(|name| format!("-{name}"));
+    download_as(page, &student_profiles::export(page), &suffix.unwrap_or_default())
+}
+
+/// Names the lesson or the code on the screen. An address is preferred, since weekly quizzes may share a title.
+fn name_assignment(page: &PageHandle) -> Option<String> {
+    let name = match &page.latest().screen {
+        ScreenRoute::Write(EditorContent::Assigned(stages)) => format!("stages-{stages}"),
+        ScreenRoute::Write(_) => "code".into(),
+        ScreenRoute::Lesson(link) if is_address(&link.name) => {
+            link.name.trim_start_matches("course/").trim_end_matches(".md").into()
+        }
+        _ => lesson_progress_store::lesson(page)?.lesson.title.clone(),
+    };
+    let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    Some(words.collect::<Vec<_>>().join("-").chars().take(ASSIGNMENT_NAME_MAX).collect())
 }
 
 /// Saves work as a file that is named after its student and `suffix`, and returns that name.

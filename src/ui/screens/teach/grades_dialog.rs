@@ -1,5 +1,6 @@
 //! Grades a class in a dialog: a lesson or a course, and the students' files in, a table and a workbook out.
 
+use super::assignment_choice::AssignmentChoice;
 use super::course_folder::DroppedCourseFolder;
 use super::course_grades::CourseGrades;
 use super::grade_table::{draw_progress, draw_results};
@@ -116,6 +117,9 @@ pub fn GradesDialog() -> Html {
                     <select class="field" name="grade-lesson" aria-label={say!("learn-lesson").to_string()} {onchange}>{ join(options.into_iter().map(option).collect()) }</select>
                     { file_pickers("grade") }
                 </p>
+                if let Some(Ok(WorkerJob::GradeCourse { paths, only })) = &given.job {
+                    <AssignmentChoice paths={paths.clone()} files={given.course_files.clone()} chosen={only.clone()} />
+                }
                 { result }
                 { for given.left_out.iter().map(|sentence| element("p", sentence)) }
                 { draw_course_files(&given.course_files) }

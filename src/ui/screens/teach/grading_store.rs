@@ -72,8 +72,20 @@ impl<F> GradingStore<F> {
 
     /// Chooses a course. `paths` are those of its `files`, below its folder.
     pub fn choose_course(&mut self, outline: String, paths: Vec<String>, files: Vec<F>) {
-        self.choose(GradedAssignmentKind::Course(outline), Some(WorkerJob::GradeCourse(paths)));
+        self.choose(
+            GradedAssignmentKind::Course(outline),
+            Some(WorkerJob::GradeCourse { paths, only: Vec::new() }),
+        );
         self.course_files = files;
+    }
+
+    /// Adds an assignment to those that the class's files are for, or removes it.
+    pub fn toggle_assignment(&mut self, target: &str) {
+        let Some(Ok(WorkerJob::GradeCourse { only, .. })) = &mut self.job else { return };
+        match only.iter().position(|chosen| chosen == target) {
+            Some(at) => _ = only.remove(at),
+            None => only.push(target.into()),
+        }
     }
 
     /// Stores a downloaded lesson, unless the teacher has chosen another meanwhile.

@@ -1,5 +1,6 @@
 //! A teacher's tools: grading a class, and recording a lesson.
 
+mod assignment_choice;
 mod course_folder;
 mod course_grades;
 mod custom_lessons;

@@ -1,0 +1,183 @@
+//! The assignments of a course, and the names by which a teacher chooses among them.
+
+use super::course_outline::{CourseOutline, OUTLINE_FILE, OutlineItem, OutlineItemKind};
+use super::lesson_path_normalisation::{NormalisedLessonPath, to_nfc};
+use super::stage_range::StageRange;
+use super::submission_walker::FileReadResult;
+use crate::i18n::{LocalizedText, all, say};
+use crate::import;
+use crate::learn::lesson::{TEXT_MAX, parse_presented};
+use serde::{Deserialize, Serialize};
+
+/// How an assignment is shown and chosen.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct AssignmentName {
+    /// Its file or address in the outline, which always chooses it.
+    pub target: String,
+    /// The heading of its column, whichever other assignments are chosen.
+    pub heading: String,
+}
+
+/// An item of the outline that is marked as an assignment.
+pub(super) struct Assignment {
+    pub name: AssignmentName,
+    /// Unlike the heading, another assignment may share this.
+    title: String,
+    /// What is asked for, or why it can't be graded.
+    pub content: Result<AssignmentContent, String>,
+}
+
+pub(super) enum AssignmentContent {
+    Lesson { text: String },
+    Code(StageRange),
+}
+
+/// Lists the assignments of a course. `paths` are those of its files, and `read` takes an index into them.
+///
+/// # Errors
+/// If the outline is missing or can't be read.
+pub fn list_assignments(
+    paths: &[String],
+    read: &dyn Fn(usize) -> FileReadResult,
+) -> Result<Vec<AssignmentName>, LocalizedText> {
+    let outline = read_outline(paths, read)?;
+    Ok(read_assignments(&outline, paths, read).into_iter().map(|it| it.name).collect())
+}
+
+pub(super) fn read_outline(
+    paths: &[String],
+    read: &dyn Fn(usize) -> FileReadResult,
+) -> Result<CourseOutline, LocalizedText> {
+    let at = paths.iter().position(|path| path == OUTLINE_FILE).ok_or_else(|| say!("grade-no-outline"))?;
+    let text = read(at).and_then(|bytes| import::text(&bytes, TEXT_MAX));
+    Ok(CourseOutline::parse(&text.map_err(|why| say!("grade-refused", file = OUTLINE_FILE, why))?))
+}
+
+pub(super) fn read_assignments(
+    outline: &CourseOutline,
+    paths: &[String],
+    read: &dyn Fn(usize) -> FileReadResult,
+) -> Vec<Assignment> {
+    let mut assignments: Vec<Assignment> = Vec::new();
+    for item in outline.items.iter().filter(|item| item.is_assignment) {
+        let mut assignment = Assignment::read(item, paths, read);
+        // Canvas would give two columns with one heading the marks of the first.
+        if assignments.iter().any(|other| other.title == assignment.title) {
+            assignment.name.heading = format!("{}, {}", assignment.title, assignment.short_name());
+        }
+        assignments.push(assignment);
+    }
+    assignments
+}
+
+/// Returns the target of the one assignment that a teacher means by a file, a title or stages.
+pub(super) fn find_target<'a>(assignments: &'a [Assignment], typed: &str) -> Result<&'a str, LocalizedText> {
+    let best = assignments.iter().filter_map(|it| it.match_name(typed)).max();
+    // If none matches, this lists them all.
+    let found: Vec<&Assignment> = assignments.iter().filter(|it| it.match_name(typed) == best).collect();
+    if best.is_some() && found.iter().all(|it| it.name.target == found[0].name.target) {
+        return Ok(&found[0].name.target);
+    }
+
+    let choices = found.iter().map(|it| say!("grade-choice", name = it.short_name(), title = &*it.title));
+    Err(say!("grade-bad-choice", typed, is_ambiguous = best.is_some(), choices = all(choices)))
+}
+
+/// How well a typed name fits an assignment, from worst to best.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum NameMatch {
+    /// The first words of the title.
+    Beginning,
+    /// The title, the stages, or the end of the file's path.
+    Name,
+    Target,
+}
+
+impl Assignment {
+    fn read(item: &OutlineItem, paths: &[String], read: &dyn Fn(usize) -> FileReadResult) -> Assignment {
+        let content = match &item.kind {
+            OutlineItemKind::Lesson => read_lesson(&item.target, paths, read).map_err(String::from),
+            OutlineItemKind::Code { stages } => Ok(AssignmentContent::Code(*stages)),
+            OutlineItemKind::Invalid { why } => Err(why.clone()),
+            _ => Err(say!("grade-not-gradable").into()),
+        };
+        let title = item.title.clone().or_else(|| content.as_ref().ok()?.title());
+        let title = title.unwrap_or_else(|| item.target.clone());
+        let name = AssignmentName { target: item.target.clone(), heading: title.clone() };
+        Assignment { name, title, content }
+    }
+
+    /// Returns the file, or the stages.
+    fn short_name(&self) -> String {
+        match &self.content {
+            Ok(AssignmentContent::Code(stages)) => stages.to_string(),
+            _ => self.name.target.clone(),
+        }
+    }
+
+    fn match_name(&self, typed: &str) -> Option<NameMatch> {
+        if typed == self.name.target {
+            return Some(NameMatch::Target);
+        }
+        let by_content = match &self.content {
+            Ok(AssignmentContent::Code(stages)) => {
+                (parse_stages(typed) == Some(*stages)).then_some(NameMatch::Name)
+            }
+            _ => match_path(&self.name.target, typed),
+        };
+        by_content.max(match_title(&self.title, typed)).max(match_title(&self.name.heading, typed))
+    }
+}
+
+impl AssignmentContent {
+    fn title(&self) -> Option<String> {
+        match self {
+            AssignmentContent::Lesson { text } => Some(parse_presented(text).ok()?.0.title),
+            AssignmentContent::Code(stages) => Some(code_title(*stages)),
+        }
+    }
+}
+
+pub(super) fn code_title(stages: StageRange) -> String {
+    say!("grade-code-title", is_all = stages == StageRange::ALL, stages = stages.to_string()).into()
+}
+
+/// Reads a lesson, or else a translation, which has the same answers.
+fn read_lesson(
+    target: &str,
+    paths: &[String],
+    read: &dyn Fn(usize) -> FileReadResult,
+) -> Result<AssignmentContent, LocalizedText> {
+    let wanted = NormalisedLessonPath::of(target);
+    let texts = (0..paths.len())
+        .filter(|at| paths[*at].ends_with(".md") && NormalisedLessonPath::of(&paths[*at]) == wanted);
+    let at = texts.min_by_key(|at| paths[*at].len()).ok_or_else(|| say!("grade-lesson-missing"))?;
+    Ok(AssignmentContent::Lesson { text: import::text(&read(at)?, TEXT_MAX)? })
+}
+
+/// Parses `1-3`, `stages 1 to 3` or `write 1-3`.
+fn parse_stages(typed: &str) -> Option<StageRange> {
+    let typed = typed.to_lowercase();
+    let range =
+        ["write", "stages", "stage"].iter().fold(&*typed, |rest, word| rest.trim().trim_start_matches(word));
+    StageRange::parse(range).ok()
+}
+
+fn match_path(target: &str, typed: &str) -> Option<NameMatch> {
+    let [target, typed] = [target, typed].map(|path| NormalisedLessonPath::of(&path.trim().to_lowercase()));
+    (typed.stem == target.stem && target.folders.ends_with(&typed.folders)).then_some(NameMatch::Name)
+}
+
+/// Compares whole words, so that “Lab 1” never chooses “Lab 10”.
+fn match_title(title: &str, typed: &str) -> Option<NameMatch> {
+    let [title, typed] = [title, typed].map(split_words);
+    let likeness = if title == typed { NameMatch::Name } else { NameMatch::Beginning };
+    (!typed.is_empty() && title.starts_with(&typed)).then_some(likeness)
+}
+
+fn split_words(text: &str) -> Vec<String> {
+    let text = to_nfc(text).to_lowercase();
+    let words = text.split(|letter: char| !letter.is_alphanumeric());
+    words.filter(|word| !word.is_empty()).map(String::from).collect()
+}
