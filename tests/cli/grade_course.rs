@@ -108,6 +108,7 @@ fn a_course_that_cannot_be_graded_says_why() {
         ("c --only practice", 2, "Choose from a/quiz.md (“Quiz”), b/quiz.md (“Quiz”) and 1-3 (“Raft"),
         ("c --only Quiz", 2, "“Quiz” fits several"),
         ("c --only 1-3", 2, "Code is graded on the page"),
+        ("lost --only Exam", 2, "gone.md (which can't be graded: Its file"),
         ("lost --only quiz", 0, ""),
         ("lost/quiz.md --only quiz", 2, "Give the course's folder"),
         ("c --out marks.xlsx", 2, "use --xlsx"),

@@ -29,7 +29,7 @@ pub(super) struct Assignment {
 }
 
 pub(super) enum AssignmentContent {
-    Lesson { text: String },
+    Lesson { title: String, text: String },
     Code(StageRange),
 }
 
@@ -80,7 +80,10 @@ pub(super) fn find_target<'a>(assignments: &'a [Assignment], typed: &str) -> Res
         return Ok(&found[0].name.target);
     }
 
-    let choices = found.iter().map(|it| say!("grade-choice", name = it.short_name(), title = &*it.title));
+    let choices = found.iter().map(|it| match &it.content {
+        Ok(_) => say!("grade-choice", name = it.short_name(), title = &*it.title),
+        Err(why) => say!("grade-flawed-choice", name = it.short_name(), why = why.as_str()),
+    });
     Err(say!("grade-bad-choice", typed, is_ambiguous = best.is_some(), choices = all(choices)))
 }
 
@@ -97,12 +100,12 @@ enum NameMatch {
 impl Assignment {
     fn read(item: &OutlineItem, paths: &[String], read: &dyn Fn(usize) -> FileReadResult) -> Assignment {
         let content = match &item.kind {
-            OutlineItemKind::Lesson => read_lesson(&item.target, paths, read).map_err(String::from),
+            OutlineItemKind::Lesson => read_lesson(&item.target, paths, read),
             OutlineItemKind::Code { stages } => Ok(AssignmentContent::Code(*stages)),
             OutlineItemKind::Invalid { why } => Err(why.clone()),
             _ => Err(say!("grade-not-gradable").into()),
         };
-        let title = item.title.clone().or_else(|| content.as_ref().ok()?.title());
+        let title = item.title.clone().or_else(|| content.as_ref().ok().map(AssignmentContent::title));
         let title = title.unwrap_or_else(|| item.target.clone());
         let name = AssignmentName { target: item.target.clone(), heading: title.clone() };
         Assignment { name, title, content }
@@ -131,10 +134,10 @@ impl Assignment {
 }
 
 impl AssignmentContent {
-    fn title(&self) -> Option<String> {
+    fn title(&self) -> String {
         match self {
-            AssignmentContent::Lesson { text } => Some(parse_presented(text).ok()?.0.title),
-            AssignmentContent::Code(stages) => Some(code_title(*stages)),
+            AssignmentContent::Lesson { title, .. } => title.clone(),
+            AssignmentContent::Code(stages) => code_title(*stages),
         }
     }
 }
@@ -148,12 +151,15 @@ fn read_lesson(
     target: &str,
     paths: &[String],
     read: &dyn Fn(usize) -> FileReadResult,
-) -> Result<AssignmentContent, LocalizedText> {
+) -> Result<AssignmentContent, String> {
     let wanted = NormalisedLessonPath::of(target);
     let texts = (0..paths.len())
         .filter(|at| paths[*at].ends_with(".md") && NormalisedLessonPath::of(&paths[*at]) == wanted);
     let at = texts.min_by_key(|at| paths[*at].len()).ok_or_else(|| say!("grade-lesson-missing"))?;
-    Ok(AssignmentContent::Lesson { text: import::text(&read(at)?, TEXT_MAX)? })
+
+    let text = import::text(&read(at)?, TEXT_MAX)?;
+    let (lesson, _) = parse_presented(&text).map_err(|errors| errors[0].to_string())?;
+    Ok(AssignmentContent::Lesson { title: lesson.title, text })
 }
 
 /// Parses `1-3`, `stages 1 to 3` or `write 1-3`.

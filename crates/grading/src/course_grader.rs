@@ -96,7 +96,9 @@ impl CourseGrader {
     fn add(&mut self, assignment: &Assignment) -> Result<(), String> {
         let title = assignment.name.heading.clone();
         match assignment.content.as_ref()? {
-            AssignmentContent::Lesson { text } => self.add_lesson(title, &assignment.name.target, text)?,
+            AssignmentContent::Lesson { text, .. } => {
+                self.add_lesson(title, &assignment.name.target, text)?
+            }
             AssignmentContent::Code(stages) => self.add_code(title, *stages),
         }
         Ok(())

@@ -217,6 +217,7 @@ grade-which-note = { $is_chosen ->
    *[no] None is chosen, so the whole course is graded. Its marks can differ from those of an earlier download.
 }
 grade-choice = { $name } (“{ $title }”)
+grade-flawed-choice = { $name } (which can't be graded: { $why })
 grade-bad-choice = { $is_ambiguous ->
     [yes] “{ $typed }” fits several assignments.
    *[no] “{ $typed }” is no assignment of this course.

@@ -201,6 +201,7 @@ grade-which-note = { $is_chosen ->
    *[no] 尚未选择，因此对整门课程评分。分数可能与之前下载的不同。
 }
 grade-choice = { $name }（“{ $title }”）
+grade-flawed-choice = { $name }（无法评分：{ $why }）
 grade-bad-choice = { $is_ambiguous ->
     [yes] “{ $typed }”对应多项作业。
    *[no] “{ $typed }”不是本课程的作业。
