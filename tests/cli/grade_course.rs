@@ -173,17 +173,17 @@ fn an_assignment_is_chosen_as_a_teacher_would_type_it() {
 }
 
 #[test]
-fn a_changed_answer_is_named_and_costs_only_its_own_mark() {
+fn a_changed_answer_is_named_and_clears_no_earlier_grade() {
     let folder = create_course("course-conflict");
     write(&folder, "in/ada_1_11_a.json", progress(&[("a/quiz.md", 1)]).to_file());
     write(&folder, "in/ada_1_12_b.json", progress(&[("a/quiz.md", 0), ("b/quiz.md", 0)]).to_file());
 
     let all = in_folder(&folder, "grade in --assignment c --format canvas");
-    assert!(all.code == 1 && all.out.ends_with("\nada,1,,,1\n"), "{}", all.out);
+    assert!(all.code == 1 && !all.out.contains("ada"), "{}", all.out);
     for message in [
         "whole course",
         "a.json (0 points) and ada_1_12_b.json (1 point) differ in step 1;",
-        "clears a grade",
+        "ada (1) is left out",
     ] {
         assert!(all.err.contains(message), "{message}: {}", all.err);
     }
@@ -242,6 +242,9 @@ fn a_flawed_key_is_named_and_an_experiment_is_no_flaw() {
         let output = in_folder(&folder, &format!("grade in --assignment {assignment}"));
         assert!(output.code == 0 && output.err.contains("line 11: More than one answer"), "{}", output.err);
     }
+
+    let false_key = quiz("Quiz").replace("[ ] No", "[ ] No :: leaders = 0");
+    assert!(ClassGrades::new("a.md", &false_key).unwrap().warnings()[0].contains("its condition holds"));
 
     let with_slider = include_str!("../released/702f7203/data/course/week2/lab.md");
     assert_eq!(ClassGrades::new("lab.md", with_slider).unwrap().warnings(), [""; 0]);

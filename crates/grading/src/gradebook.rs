@@ -1,7 +1,7 @@
 //! Marks as the file that Canvas's gradebook or Moodle's grading worksheet imports.
 //!
 //! The columns are those that `lib/gradebook_importer.rb` in Canvas and `mod/assign/feedback/offline/importgradeslib.php` in Moodle
-//! require. A student whose work was not graded gets no line, because an empty cell would clear the grade that Canvas has.
+//! require. A student without a mark gets no line, because an empty cell would clear the grade that Canvas has.
 
 use super::csv::{self, escape_formula};
 use super::mark_sheet::{MarkSheet, MarkedFile, StudentMark, StudentMarks};
@@ -16,7 +16,7 @@ pub struct GradebookCsv {
     pub csv: String,
     /// The number of students in the file.
     pub students: usize,
-    /// A message for each student, file or mark that was left out.
+    /// A message for each student or file that was left out.
     pub left_out: Vec<LocalizedText>,
     /// A message for each thing in the file that the platform may skip or misread.
     pub cautions: Vec<LocalizedText>,
@@ -42,7 +42,7 @@ impl MarkSheet {
                 continue;
             };
             let PlatformStudent { id, name, .. } = identity;
-            if !has_line(&student, platform) {
+            if !student.is_graded() {
                 book.left_out.push(say!(
                     "grade-no-mark",
                     name = &**name,
@@ -52,14 +52,6 @@ impl MarkSheet {
                 continue;
             }
 
-            if let Some(titles) = self.list_titles(&student.marks, StudentMark::Conflicting) {
-                book.left_out.push(say!(
-                    "grade-empty-cell",
-                    name = &**name,
-                    id = &**id,
-                    titles = all(titles)
-                ));
-            }
             book.cautions.extend(self.list_cautions(identity, &student.marks));
             table.push(write_student(identity, &student.marks));
             book.students += 1;
@@ -95,31 +87,16 @@ impl MarkSheet {
         let is_moodle = student.platform == LearningPlatform::Moodle;
         let mut cautions = Vec::new();
 
-        if let Some(titles) = self.list_titles(marks, StudentMark::Absent) {
-            cautions.push(say!("grade-absent", name, id, titles = all(titles), is_moodle));
+        if marks.contains(&StudentMark::Absent) {
+            let absent = self.columns.iter().zip(marks).filter(|(_, mark)| **mark == StudentMark::Absent);
+            let titles = all(absent.map(|(column, _)| column.title.as_str()));
+            cautions.push(say!("grade-absent", name, id, titles, is_moodle));
         }
         // Recent versions of `mod/assign/feedback/offline/locallib.php` take a zero for an empty cell.
         if is_moodle && sum_points(marks) == 0 {
             cautions.push(say!("grade-moodle-zero", name, id));
         }
         cautions
-    }
-
-    /// Lists the titles of the columns in which a student has this mark, if there are any.
-    fn list_titles(&self, marks: &[StudentMark], wanted: StudentMark) -> Option<Vec<&str>> {
-        let columns = self.columns.iter().zip(marks).filter(|(_, mark)| **mark == wanted);
-        marks.contains(&wanted).then(|| columns.map(|(column, _)| column.title.as_str()).collect())
-    }
-}
-
-/// In Canvas a conflict costs only its own cell. Moodle's sum needs every mark.
-fn has_line(student: &StudentMarks, platform: LearningPlatform) -> bool {
-    match platform {
-        LearningPlatform::Canvas => {
-            student.marks.iter().any(|mark| mark.points().is_some())
-                && !student.marks.contains(&StudentMark::Ungraded)
-        }
-        LearningPlatform::Moodle => student.is_graded(),
     }
 }
 

@@ -9,7 +9,7 @@ use super::submitter::Submitter;
 use crate::i18n::{LocalizedText, all, say};
 use crate::import;
 use crate::learn::grade::{AssignmentGrader, QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
-use crate::learn::lesson::{Lesson, LessonPresentation, judge_presented, parse_presented};
+use crate::learn::lesson::{list_key_flaws, parse_presented};
 use crate::learn::progress::{ProgressFileIntegrity, RECORD_MAX};
 use crate::learn::stored_progress::StoredProgress;
 
@@ -68,7 +68,8 @@ impl ClassGrades {
 
         let identity = LessonProgressMatcher::of(file, text, &lesson, &presentation);
         let title = lesson.title.clone();
-        let remarks = list_flaws(lesson.clone(), presentation.clone());
+        let flaws = list_key_flaws(&lesson, &presentation);
+        let remarks = flaws.iter().map(|flaw| say!("grade-flawed-lesson", flaw = flaw.to_string())).collect();
         let assignment =
             AssignmentGrader::presented(lesson, presentation).map_err(|error| error.to_string())?;
         Ok(ClassGrades {
@@ -223,21 +224,6 @@ impl ClassGrades {
     pub fn question_statistics(&self) -> Vec<QuizQuestionStatistics> {
         self.assignment.items(&self.rows.iter().filter_map(|row| row.grade.clone()).collect::<Vec<_>>())
     }
-}
-
-/// Checks a lesson without its experiments, which can take minutes.
-fn list_flaws(mut lesson: Lesson, mut presentation: LessonPresentation) -> Vec<LocalizedText> {
-    for (step, shown) in lesson.steps.iter_mut().zip(&mut presentation.steps) {
-        if shown.measure.take().is_some() {
-            // These are about the experiment's slider, and mean nothing in a run.
-            step.goals.clear();
-            step.solutions.clear();
-            step.wrong.clear();
-            step.wrong_ways.clear();
-        }
-    }
-    let flaws = judge_presented(&lesson, &presentation);
-    flaws.iter().map(|flaw| say!("grade-flawed-lesson", flaw = flaw.to_string())).collect()
 }
 
 /// Whether a text, or its beginning, looks like a learner's progress.

@@ -208,7 +208,6 @@ grade-attempt = { $file } ({ $points ->
     [one] 1 point
    *[other] { $points } points
 })
-grade-empty-cell = { $name } ({ $id }) has no mark for { $titles }, since their files disagree. The cell is empty, which clears a grade that Canvas already has.
 grade-flawed-lesson = { $flaw } Marks may be wrong until this flaw of the lesson is mended.
 grade-whole-course = The whole course was graded, so these marks can differ from those of an earlier download. To grade only the assignment that this download is for, add --only and its file or title.
 grade-which = Which assignments is this download for?

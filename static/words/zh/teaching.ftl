@@ -192,7 +192,6 @@ grade-marks-differ = { $title }：{ $files } 有 { $count } 步不同（第 { $s
    *[no] ；请只保留应计分的文件
 }
 grade-attempt = { $file }（{ $points } 分）
-grade-empty-cell = { $name }（{ $id }）的多个文件不一致，因此 { $titles } 没有分数。该单元格为空，会清除 Canvas 中已有的成绩。
 grade-flawed-lesson = { $flaw }修正本课的这个错误之前，分数可能不对。
 grade-whole-course = 已对整门课程评分，因此分数可能与之前下载的不同。若只评这次下载对应的作业，请加上 --only 和它的文件名或标题。
 grade-which = 这次下载对应哪些作业？

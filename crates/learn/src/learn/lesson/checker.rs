@@ -6,7 +6,7 @@ use super::key_text::describe_key;
 use super::parser::ParsedLesson;
 use super::student_copy::create_copy;
 use super::validate::{validate_experiments, validate_runs};
-use super::{LessonError, LessonPresentation};
+use super::{Lesson, LessonError, LessonPresentation};
 use crate::collections::sort_by_key;
 use crate::i18n::{LocalizedText, say};
 
@@ -36,8 +36,7 @@ pub fn check_lesson(text: &str, is_assignment: bool, report: &mut dyn FnMut(u32)
     let mut cache = ExperimentResultsCache::default();
     let mut errors = [parsed.errors.clone(), validate_runs(lesson, presentation)].concat();
     errors.extend(validate_experiments(lesson, presentation, &mut cache, report));
-    let mut warnings =
-        if presentation.is_strict() { Vec::new() } else { list_findings(lesson, presentation) };
+    let mut warnings = list_warnings(lesson, presentation);
 
     if !presentation.is_assignment && (is_assignment || has_points(presentation)) {
         for LessonError { line, what } in create_copy(&parsed).1 {
@@ -54,6 +53,20 @@ pub fn check_lesson(text: &str, is_assignment: bool, report: &mut dyn FnMut(u32)
     errors.dedup();
     warnings.retain(|warning| errors.iter().all(|error| error.line != warning.line));
     LessonCheck { errors, warnings, key: describe_key(lesson, presentation, &mut cache) }
+}
+
+/// Returns what may make a lesson's marks wrong: its errors, and the warnings about its answers. Experiments are
+/// not run, since they can take minutes.
+#[must_use]
+pub fn list_key_flaws(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
+    let choices = lesson.steps.iter().flat_map(|step| &step.question).flat_map(|question| &question.choices);
+    let mut warnings = list_warnings(lesson, presentation);
+    warnings.retain(|warning| choices.clone().any(|choice| choice.line == warning.line));
+    [validate_runs(lesson, presentation), warnings].concat()
+}
+
+fn list_warnings(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
+    if presentation.is_strict() { Vec::new() } else { list_findings(lesson, presentation) }
 }
 
 /// Returns what to tell the author when [`check_lesson`] begins to report.

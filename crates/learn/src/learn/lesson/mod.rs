@@ -42,7 +42,7 @@ pub use super::markdown::{InlineReferenceTarget, InlineSpan, Paragraph};
 pub use answer_key::{AnswerKind, HIDDEN, NUMBER_MAX};
 pub use attempt::{LearnerStuckReason, TaskAttempt};
 #[doc(hidden)]
-pub use checker::{LessonCheck, check_lesson, describe_slow_check};
+pub use checker::{LessonCheck, check_lesson, describe_slow_check, list_key_flaws};
 pub use display_settings::{
     LessonButtonOrSlider, LessonImage, LessonPresentation, StepPresentation, unversioned,
 };
