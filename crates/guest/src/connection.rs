@@ -3,7 +3,7 @@
 
 use crate::codec::excerpt;
 use crate::printed_output::PRINTED_MAX;
-use crate::process::{GuestLineTransport, LINE_MAX, LINE_TOO_LONG};
+use crate::process::{GuestLineTransport, LINE_MAX, describe_long_line};
 use crate::program_pool::PooledConnection;
 use crate::server_step_record::GuestHandshake;
 use crate::stages_and_checks::JudgeCheck;
@@ -38,9 +38,9 @@ impl GuestConnection {
         self.stderr = self.program.take_stderr();
         let text = text
             // A process stops reading at this length, but the page's sandbox has no pipe.
-            .and_then(
-                |text| if (text.len() as u64) < LINE_MAX { Ok(text) } else { Err(LINE_TOO_LONG.into()) },
-            )
+            .and_then(|text| {
+                if (text.len() as u64) < LINE_MAX { Ok(text) } else { Err(describe_long_line(LINE_MAX)) }
+            })
             .map_err(|what| (JudgeCheck::HandlerFails, say!("verdict-program", what).into()))?;
         let answer = serde_json::from_str(&text).ok().filter(Value::is_object);
         let answer: Value = answer.ok_or_else(|| (JudgeCheck::Protocol, not_json(&text)))?;

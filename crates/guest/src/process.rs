@@ -11,8 +11,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::thread;
 use std::time::{Duration, Instant};
 
+/// The longest line of the guest protocol, in bytes.
 pub const LINE_MAX: u64 = 1 << 20;
-pub const LINE_TOO_LONG: &str = "wrote a line of more than 1 MiB";
 /// Extra time for the first answer, since an interpreter or a compiler has to start.
 const STARTUP_ALLOWANCE: Duration = Duration::from_secs(10);
 /// How many lines may precede the first answer. Build tools print to standard output before the program runs.
@@ -31,6 +31,13 @@ pub trait GuestLineTransport: Send {
     fn take_stderr(&mut self) -> String {
         String::new()
     }
+
+    /// Sets the length at which reading an answer stops, for a program that speaks another protocol than guests do.
+    fn set_line_max(&mut self, _bytes: u64) {}
+}
+
+pub fn describe_long_line(line_max: u64) -> String {
+    format!("wrote a line of more than {} MiB", line_max >> 20)
 }
 
 /// The command and the limits with which a server under test is started.
@@ -52,6 +59,7 @@ pub struct GuestProcess {
     stderr: StderrCapture,
     watched: Arc<Mutex<SupervisedChild>>,
     limit: Duration,
+    line_max: u64,
     has_answered: bool,
 }
 
@@ -99,6 +107,7 @@ impl GuestLaunchConfig {
             stderr: StderrCapture::start(pipe),
             watched,
             limit: self.limit,
+            line_max: LINE_MAX,
             has_answered: false,
         })
     }
@@ -146,12 +155,12 @@ impl GuestProcess {
     /// Reads the next line of output. `None` if the output has ended.
     fn read_line(&mut self) -> Result<Option<String>, String> {
         let mut line = Vec::new();
-        let length = (&mut self.stdout).take(LINE_MAX).read_until(b'\n', &mut line).unwrap_or(0);
+        let length = (&mut self.stdout).take(self.line_max).read_until(b'\n', &mut line).unwrap_or(0);
         match line.last() {
             Some(b'\n') => {
                 Ok(Some(String::from_utf8_lossy(&line).trim_start_matches('\u{feff}').trim().into()))
             }
-            _ if length as u64 == LINE_MAX => Err(LINE_TOO_LONG.into()),
+            _ if length as u64 == self.line_max => Err(describe_long_line(self.line_max)),
             _ => Ok(None),
         }
     }
@@ -232,5 +241,9 @@ impl GuestLineTransport for GuestProcess {
 
     fn take_stderr(&mut self) -> String {
         self.stderr.take()
+    }
+
+    fn set_line_max(&mut self, bytes: u64) {
+        self.line_max = bytes;
     }
 }

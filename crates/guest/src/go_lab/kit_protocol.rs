@@ -313,7 +313,12 @@ impl PooledConnection for GoKitConnection {
 }
 
 impl GoKitConnection {
-    pub fn new(program: Box<dyn GuestLineTransport>) -> GoKitConnection {
+    /// The longest answer, in bytes. The kit lists all messages of a step in one line, and a correct leader that
+    /// resumes after a long pause sends thousands. So this limit only protects our memory.
+    const LINE_MAX: u64 = 64 << 20;
+
+    pub fn new(mut program: Box<dyn GuestLineTransport>) -> GoKitConnection {
+        program.set_line_max(Self::LINE_MAX);
         GoKitConnection { program, is_broken: false }
     }
 
