@@ -195,6 +195,16 @@ fn the_clients_timeout_is_named_once_if_a_write_can_get_lost() {
 }
 
 #[test]
+fn a_claim_takes_the_units_of_its_metric() {
+    let [commit, availability] = ["commit trials=1", "availability trials=1"].map(measure);
+    let claim = |bound| MeasuredClaim::parse(&format!("p99(1) < {bound}"), commit.experiment()).unwrap();
+    for bound in ["1.5s", "1.5 s", "1500 ms", "1500000us"] {
+        assert_eq!(claim(bound), claim("1500"));
+    }
+    assert!(MeasuredClaim::parse("p99(1) < 1.5s", availability.experiment()).is_err());
+}
+
+#[test]
 fn unfinished_trials_count_in_percentiles_and_prove_nothing() {
     let results = measure("commit loss=30 limit=300 trials=100");
     let distribution = results.curves()[0].distribution();

@@ -1,6 +1,7 @@
 //! The three values that a trial can measure.
 
 use crate::i18n::{LocalizedText, say};
+use crate::sim::options::durations::TypedDuration;
 use crate::sim::options::number_parsing_and_formatting::{decimal, ms_text};
 
 /// An availability of 100%, in parts per million.
@@ -52,6 +53,16 @@ impl TrialMetric {
     /// Parses the output of [`TrialMetric::exact`].
     pub(super) fn parse_exact(self, text: &str) -> Option<u64> {
         decimal(text, if self == TrialMetric::Availability { 10_000 } else { 1000 })
+    }
+
+    /// Parses a value that may have a unit, such as `1.5s` or `99%`.
+    pub(super) fn parse_with_unit(self, text: &str) -> Option<u64> {
+        // Released lessons may have either of these two units with any metric.
+        let plain = self.parse_exact(text.trim_end_matches('%').trim_end_matches("ms").trim_end());
+        match self {
+            TrialMetric::Availability => plain,
+            _ => plain.or_else(|| TypedDuration::parse(text, "").ok()?.floor()),
+        }
     }
 
     /// Rounds a value to about three digits, towards the worse. So 94.99% does not look like 95%, and "within

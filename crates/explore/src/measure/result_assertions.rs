@@ -64,8 +64,7 @@ impl ResultConditionOperand {
         }
 
         let Some((name, curve)) = text.strip_suffix(')').and_then(|call| call.split_once('(')) else {
-            let number = text.trim_end_matches('%').trim_end_matches("ms");
-            return experiment.metric().parse_exact(number).map(ResultConditionOperand::Number);
+            return experiment.metric().parse_with_unit(text).map(ResultConditionOperand::Number);
         };
 
         let curve = curve.trim().parse::<usize>().ok()?.checked_sub(1)?;
