@@ -200,6 +200,25 @@ mod slow {
 
     #[test]
     #[ignore = "slow"]
+    fn a_step_may_send_more_than_fits_in_the_line_of_a_guest() {
+        let outcome = with_suite("verySlowTimeouts", &[], |suite| test(suite, GoLabPart::B, 21..22)).outcome;
+        assert_eq!((outcome.failure.map(|failure| failure.to_terminal_text()), outcome.storms), (None, 1));
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn no_goal_about_a_value_holds_in_a_run_with_guests() {
+        let run = replay(&fail("appliesWrongCommand", GoLabPart::C));
+        let scene = (run.world(), run.checker());
+        for text in ["value(S1, x) = none", "not value(S1, x) = none"] {
+            let goal: wavetank::check::goal::Goal = text.parse().unwrap();
+            assert!(!goal.is_decided(&scene) && !goal.holds(&scene, Default::default()), "{text}");
+            assert!(goal.fits_guests(run.recording().start.has_guests()).is_err());
+        }
+    }
+
+    #[test]
+    #[ignore = "slow"]
     fn a_black_box_still_shows_two_leaders_and_different_commands() {
         for (name, part, run_number, property) in [
             ("voteClearedInTerm", GoLabPart::A, 71, "Election Safety"),

@@ -29,6 +29,12 @@ const typed = (page) => page.locator("#console-input").inputValue();
 /** Waits until a line of the console contains the text. */
 const says = (page, text) => output(page).getByText(text).first().waitFor();
 
+test("the commands of lessons elect a leader by hand", async (t) => {
+  const page = await open(t);
+  await type(page, "state S1:F0 / S2:F0 / S3:F0", "manual", "timeout S1", "exchange S1 S2", "state");
+  await says(page, "S1:L1");
+});
+
 test("the key / goes to the console, which shows help, tables and errors in which axe finds nothing", async (t) => {
   const page = await open(t, { size: SIZES.phone, reducedMotion: true });
   await go(page);

@@ -419,8 +419,10 @@ impl Core {
         let goal: Goal = text
             .parse()
             .map_err(|why: GoalParseError| bad(say!("error-not-a-goal", why = why.to_string()).into()))?;
-        let servers = self.timeline.run().world().servers().len() as u8;
-        goal.fits(servers).map_err(|why| bad(say!("error-goal-does-not-fit", why).into()))?;
+        let world = self.timeline.run().world();
+        goal.fits(world.servers().len() as u8)
+            .and_then(|()| goal.fits_guests(!world.guest_ids().is_empty()))
+            .map_err(|why| bad(say!("error-goal-does-not-fit", why).into()))?;
         Ok(goal)
     }
 }

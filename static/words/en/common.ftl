@@ -32,5 +32,6 @@ noun-local-client = the client at { $server }
 # Pages of the manual. The command line replaces these with its own help.
 -manual-foreign-files = docs/foreign-files.md
 -manual-formats = docs/formats.md
+-manual-commands = docs/commands.md
 -manual-goals = docs/goals.md
 -manual-lessons = docs/lessons.md

@@ -149,6 +149,7 @@ console-aliases = Also called: { $names }.
 console-line-too-long = The line is { $bytes } bytes long; the maximum is { $max }.
 console-open-quote = A closing quote is missing. End the text with { $quote }.
 console-unknown = { $kind ->
+    [blockCommand] There is no command ‘{ $word }’. All commands are listed in { -manual-commands }.
     [command] There is no command ‘{ $word }’. ‘help’ lists all commands.
     [option] There is no option ‘{ $word }’. ‘options’ lists all options.
     [rule] There is no rule ‘{ $word }’. ‘rules’ lists all rules.
@@ -160,6 +161,7 @@ console-unknown-near = { $kind ->
     [rule] There is no rule ‘{ $word }’. Did you mean ‘{ $near }’?
    *[preset] There is no link preset ‘{ $word }’. Did you mean ‘{ $near }’?
 }
+console-meant = { $why } Did you mean ‘{ $near }’?
 console-set-key = { $why } To set a key, write ‘put { $key } { $value }’.
 console-option-without-value = { $option } is an option. Write ‘option { $option } VALUE’ to set it, or use quotes if you mean the text.
 console-wrong-value = { $option } takes { $takes }, not ‘{ $value }’. { $does }
@@ -213,6 +215,22 @@ console-help = { $command ->
     [schedule] Inject a fault repeatedly, with or without a duration; stop one schedule or all; or list them.
     [workload] Make background clients C2 to C6 send requests repeatedly; stop them; or show what they send.
     [send] Make S1 send S2 its next request. With ‘empty’, a leader sends a heartbeat even if entries are waiting.
+    [write] Set a key, as ‘put’ does.
+    [at] Send a request to this server first.
+    [propose] Give a leader a write whose client waits for no answer.
+    [write-here] Set a key through the client at this server.
+    [read-here] Read a key through the client at this server.
+    [read-memory] Read a key from this server's memory, which may be stale.
+    [heartbeat] Make a leader's heartbeat timer expire now.
+    [step-down] Make a leader or a candidate a follower.
+    [send-heartbeat] Make the leader S1 send S2 a heartbeat, even if entries are waiting.
+    [manual] Stop time, so that you deliver the messages yourself; or let it run again.
+    [deliver] Deliver the oldest message from S1 to S2.
+    [exchange] Deliver the oldest message from S1 to S2, and then the oldest one back.
+    [drop] Drop the oldest message from S1 to S2.
+    [hold] Hold back the oldest message from S1 to S2.
+    [release] Release the oldest held message from S1 to S2.
+    [duplicate] Duplicate the oldest message from S1 to S2.
     [heal] Restore all links.
     [config] Show the configuration that each server uses: voters, non-voting members, and the size of a quorum.
     [add] Make a server a voter. A new server is started first, and catches up before it votes if catchUpRounds is set.

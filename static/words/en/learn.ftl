@@ -139,6 +139,7 @@ lesson-no-move = “{ $found }” cannot be used here, because it does not act o
 lesson-no-start = The run cannot start. { $why }
 lesson-no-action = A line that begins with a brace is an action from a saved run, but this is not one: { $why }.
 lesson-too-much = By this point the run has more than { $most } events, so the lesson would take too long to open. Let less time pass, or use fewer clients.
+lesson-only-at-start = “{ $word }” can only be used in the “start” block of a lesson.
 lesson-move-usage = Use the form “{ $usage }”.
 lesson-refused = “{ $command }” failed. { $why }
 lesson-too-late = { $what } The cluster has changed in the pause before this line. Put “{ $command }” above it to leave that pause out.
@@ -349,6 +350,11 @@ assignment-change = Change answer
 assignment-changing = Your saved answer counts until you give another.
 assignment-already-final = Your earlier answer counts. It can no longer be changed.
 assignment-no-number = Type a whole number from 0 to { $most }, or clear the field.
+assignment-points = { $points ->
+    [one] 1 point
+   *[other] { $points } points
+}
+assignment-task-points = This task is worth { $points }.
 assignment-solved = You have solved this task, and your solution is saved.
 assignment-step-waits = This step could give an answer away. It opens when you have answered this question:
 assignment-picture-waits = The picture appears when you have answered step { $step }.

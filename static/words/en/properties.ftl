@@ -227,6 +227,8 @@ goal-kind = { $found ->
     [number] a number
     [server] a server
     [role] a role
+    [value] a key's value
+    [result] a client's result
    *[log] a log
 }
 goal-needs-comparison = a condition is expected here, but this is { $found }; compare it, as in ‘{ $example }’
@@ -236,8 +238,15 @@ goal-wrong-kind = { $wanted ->
     [number] a number is expected here, but this is { $found }
     [server] a server is expected here, but this is { $found }
     [role] a role is expected here, but this is { $found }
+    [value] a value such as 5, "text" or none is expected here, but this is { $found }
    *[log] a log is expected here, but this is { $found }
 }
+goal-open-quote = this quote is never closed
+goal-needs-quotes = text goes in quotes; write "{ $word }"
+goal-no-client = a client is expected here; write C1, or S3 for the client at S3
+goal-no-result = a result is waiting, done, failed, unknown or none; for the value that a client has read, write ‘read(C1) = 5’
+goal-guest-values = ‘value’, ‘result’ and ‘read’ are not known in a run with servers of your own
+goal-search-clients = a search has no keys and no clients, so it cannot use ‘{ $word }(…)’
 goal-search-leader = a search does not track which leader a server follows, so it cannot use ‘leader(…)’
 goal-search-fate = ‘{ $word }(…)’ is about the future, which a search cannot ask about
 goal-number-of-past = a number cannot use ‘once’ or ‘lost’

@@ -28,5 +28,6 @@ noun-local-client = { $server } 处的客户端
 # 手册的页面。
 -manual-foreign-files = docs/foreign-files.md
 -manual-formats = docs/formats.md
+-manual-commands = docs/commands.md
 -manual-goals = docs/goals.md
 -manual-lessons = docs/lessons.md

@@ -125,6 +125,7 @@ console-aliases = 其他名称：{ $names }。
 console-line-too-long = 该行有 { $bytes } 字节。上限为 { $max }。
 console-open-quote = 缺少结尾的引号。请用 { $quote } 结束文本。
 console-unknown = { $kind ->
+    [blockCommand] 没有命令“{ $word }”。所有命令见 { -manual-commands }。
     [command] 没有命令“{ $word }”。“help”列出所有命令。
     [option] 没有选项“{ $word }”。“options”列出所有选项。
     [rule] 没有规则“{ $word }”。“rules”列出所有规则。
@@ -136,6 +137,7 @@ console-unknown-near = { $kind ->
     [rule] 没有规则“{ $word }”。是指“{ $near }”吗？
    *[preset] 没有链路预设“{ $word }”。是指“{ $near }”吗？
 }
+console-meant = { $why }你是指“{ $near }”吗？
 console-set-key = { $why }要设置键，请写“put { $key } { $value }”。
 console-option-without-value = { $option } 是选项。要设置它，请写“option { $option } VALUE”；如果指的是文本，请加引号。
 console-wrong-value = { $option } 的值应为{ $takes }，而不是“{ $value }”。{ $does }
@@ -188,6 +190,22 @@ console-help = { $command ->
     [schedule] 反复注入一种故障，每次持续一段时间或永久；停止一个或所有定时故障；或列出它们。
     [workload] 让后台客户端 C2 到 C6 反复发送请求；停止它们；或显示它们发送的请求。
     [send] 让 S1 向 S2 发送下一个请求。使用 empty 时，即使有条目在等待，领导者也只发送心跳。
+    [write] 设置一个键，与“put”相同。
+    [at] 先把请求发给这台服务器。
+    [propose] 交给领导者一次写入，其客户端不等待应答。
+    [write-here] 通过这台服务器处的客户端设置一个键。
+    [read-here] 通过这台服务器处的客户端读取一个键。
+    [read-memory] 从这台服务器的内存读取一个键，结果可能已过时。
+    [heartbeat] 使领导者的心跳定时器立即到期。
+    [step-down] 使服务器退为跟随者。
+    [send-heartbeat] 让领导者 S1 向 S2 发送心跳，即使有条目在等待。
+    [manual] 停止时间，由你自己投递消息；或让时间继续。
+    [deliver] 投递从 S1 到 S2 最早的消息。
+    [exchange] 投递从 S1 到 S2 最早的消息，再投递反方向最早的消息。
+    [drop] 丢弃从 S1 到 S2 最早的消息。
+    [hold] 扣留从 S1 到 S2 最早的消息。
+    [release] 放行从 S1 到 S2 最早被扣留的消息。
+    [duplicate] 复制从 S1 到 S2 最早的消息。
     [heal] 恢复所有链路。
     [config] 显示每台服务器使用的配置：投票成员、学习者和多数派的大小。
     [add] 使一台服务器成为投票成员。新服务器会先启动；如果设置了 catchUpRounds，则先追上日志再投票。

@@ -217,6 +217,8 @@ goal-kind = { $found ->
     [number] 数字
     [server] 服务器
     [role] 角色
+    [value] 键的值
+    [result] 客户端的结果
    *[log] 日志
 }
 goal-needs-comparison = 这里应为条件，而这是{ $found }；请进行比较，例如“{ $example }”
@@ -226,8 +228,15 @@ goal-wrong-kind = { $wanted ->
     [number] 这里应为数字，而这是{ $found }
     [server] 这里应为服务器，而这是{ $found }
     [role] 这里应为角色，而这是{ $found }
+    [value] 这里应为值，例如 5、"text" 或 none，而这是{ $found }
    *[log] 这里应为日志，而这是{ $found }
 }
+goal-open-quote = 这个引号没有闭合
+goal-needs-quotes = 文本要放在引号中；请写 "{ $word }"
+goal-no-client = 这里应为客户端；请写 C1，或用 S3 表示 S3 处的客户端
+goal-no-result = 结果是 waiting、done、failed、unknown 或 none；要比较客户端读到的值，请写“read(C1) = 5”
+goal-guest-values = 运行中有你自己的服务器时，“value”“result”和“read”是未知的
+goal-search-clients = 搜索中没有键和客户端，因此不能使用“{ $word }(…)”
 goal-search-leader = 搜索不记录服务器追随哪个领导者，因此不能使用“leader(…)”
 goal-search-fate = “{ $word }(…)”涉及未来，搜索无法询问
 goal-number-of-past = 数值中不能使用“once”或“lost”

@@ -55,6 +55,8 @@ fn what_is_unknown_matters_only_where_the_rest_does_not_decide() {
     let table = "
         applied(S1) > 0                   | ? applied
         not applied(S1) > 0               | ? applied
+        value(S1, x) >= 0                 | ? value
+        result = none or 5 != read(S1)    | ? read result
         not once(canWin(S1))              | ? canWin once
         canWin(S1) or term(S1) = 3        | a.db, line 38
         canWin(S1) implies term(S1) = 3   | a.db, line 38

@@ -2,12 +2,15 @@
 //! keeps.
 
 use std::collections::BTreeSet;
-use wavetank::check::goal::{Goal, GoalContext, GoalMemory, GoalMonitor, GoalParseError, words};
+use wavetank::check::goal::{
+    Goal, GoalContext, GoalMemory, GoalMonitor, GoalParseError, NumericGoalExpr, words,
+};
 use wavetank::check::{Property, PropertyChecker};
 use wavetank::kv::Op;
+use wavetank::learn::lesson::LessonScript;
 use wavetank::raft::{Index, Node, Rule, Rules, ServerId, Term};
 use wavetank::sim::{Action, Setup, World, notation};
-use wavetank::timeline::Run;
+use wavetank::timeline::{Run, StartState};
 
 /// Moments of a run, each given by its whole state.
 #[derive(Default)]
@@ -70,6 +73,10 @@ impl GoalContext for StateSequencePrefix<'_> {
     fn violated(&self, property: Property) -> bool {
         self.0.iter().any(|(world, checker)| (world, checker).violated(property))
     }
+
+    fn simulated_world(&self) -> Option<&World> {
+        Some(self.now().0)
+    }
 }
 
 fn goal(text: &str) -> Goal {
@@ -80,17 +87,40 @@ fn error(text: &str) -> GoalParseError {
     text.parse::<Goal>().map_or_else(|why| why, |goal| panic!("‘{text}’ is a goal: {goal}"))
 }
 
+fn run_from(state: &str) -> Run {
+    let setup = Setup::new(state.split('/').count() as u8, 1);
+    Run::from_start(&setup, StartState::State(state.into())).unwrap()
+}
+
+fn perform(run: &mut Run, commands: &str) {
+    LessonScript::read(&Vec::from_iter(commands.split("; ").map(String::from)))
+        .unwrap()
+        .perform(run)
+        .unwrap();
+}
+
 /// Calls `each` for every example in the manual, with its goal, expected result and preceding states.
 fn manual(mut each: impl FnMut(&str, bool, &StateSequence)) {
     let manual = include_str!("../../../docs/goals.md");
     let (mut states, mut inside) = (StateSequence::default(), false);
+    let mut state = "";
+    let mut run = None;
     for line in manual.lines() {
         match line {
             "```goals" => (states, inside) = (StateSequence::default(), true),
             "```" => inside = false,
             _ if !inside => {}
             _ => match line.split_once(' ').expect("an example has several words") {
-                ("state" | "then", state) => states.then(state, Rules::ALL_ON),
+                ("state" | "then", text) => {
+                    states.then(text, Rules::ALL_ON);
+                    state = text;
+                    run = None;
+                }
+                ("do", commands) => {
+                    let run = run.get_or_insert_with(|| run_from(state));
+                    perform(run, commands);
+                    states.0.push((run.world().clone(), run.checker().clone()));
+                }
                 _ => {
                     let (text, answer) = line.rsplit_once(' ').expect("an example ends with its answer");
                     let answer = match answer {
@@ -140,7 +170,15 @@ fn a_goal_is_written_as_it_is_read() {
         let read = goal(text);
         let written = read.to_string();
         assert_eq!(goal(&written), read, "{text} is written {written}");
-        assert_eq!(goal(&text.to_uppercase()), read, "large letters mean the same as small ones");
+        let upper = goal(&text.to_uppercase());
+        if text.contains("value(") {
+            assert!(
+                upper != read && upper.to_string().eq_ignore_ascii_case(&written),
+                "only keys have a case: {text}"
+            );
+        } else {
+            assert_eq!(upper, read, "large letters mean the same as small ones");
+        }
     });
     let table = [
         ("CANWIN(s2)AND(not up(S1))", "canWin(S2) and not up(S1)"),
@@ -154,6 +192,17 @@ fn a_goal_is_written_as_it_is_read() {
         ("10. = log(S1)", "10. = log(S1)"),
         ("(up(S1) implies up(S2)) implies up(S3)", "(up(S1) implies up(S2)) implies up(S3)"),
         ("up(S1) implies (up(S2) implies up(S3))", "up(S1) implies up(S2) implies up(S3)"),
+        ("commitIndex(S1) = lastApplied(S1)", "commit(S1) = applied(S1)"),
+        (
+            "any value, done, read: value = done or up(read)",
+            "any value, done, read: value = done or up(read)",
+        ),
+        (
+            "any commitIndex in 1..2, c1: last(c1) = commitIndex",
+            "any commitindex in 1..2, c1: last(c1) = commitindex",
+        ),
+        ("any result: result(result) = none", "any result: result(result) = none"),
+        ("value(S1, “a b”) = 'say \"hi\"'", "value(S1, \"a b\") = 'say \"hi\"'"),
         ("0012 = last(S1)", "12 = last(S1)"),
     ];
     for (text, written) in table {
@@ -208,6 +257,16 @@ fn what_is_wrong_is_reported_with_its_place_and_what_to_write() {
         ("αβγ leaders", 1, "‘α’ has no meaning"),
         ("leaders = 1 … 2", 13, "‘…’ has no meaning"),
         ("leaders ≥ 2 leaders", 13, "not expected here"),
+        ("comitIndex(S1) = 1", 1, "did you mean ‘commitIndex’?"),
+        ("value(x) = 5", 7, "write value(S1, x)"),
+        ("value(S1, x) = red", 16, "write \"red\""),
+        ("value(S1, x) = \"red", 16, "never closed"),
+        ("value(S1, x) < \"red\"", 1, "order"),
+        ("term(S1) = \"1\"", 12, "a number is expected"),
+        ("result(S1) = 5", 14, "read(C1) = 5"),
+        ("result = ok", 10, "waiting, done, failed"),
+        ("read(x) = 5", 6, "a client is expected"),
+        ("done(C1)", 1, "result(C1) = done"),
         ("not not", 8, "is missing here"),
         ("count s: up(s) = 1", 7, "a ‘(’ is missing"),
         ("2 + up(S1) = 3", 5, "a number is expected here"),
@@ -246,6 +305,24 @@ fn a_goal_says_what_it_has_to_remember_and_whether_it_distinguishes_servers() {
     }
     assert!(goal("up(S3) and up(S2)").fits(3).is_ok());
     assert_eq!(goal("up(S4)").fits(3), Err("there is no S4; the servers are S1 to S3".into()));
+}
+
+#[test]
+fn a_value_is_a_number_only_if_it_is_one() {
+    let mut run = run_from("S1:L1");
+    perform(&mut run, "write x red; increment n; increment n; until result = done");
+    let number = |text: &str| text.parse::<NumericGoalExpr>().unwrap().value(&(run.world(), run.checker()));
+    assert_eq!(
+        ["value(S1, n)", "read", "value(S1, x)", "value(S1, y)"].map(number),
+        [Some(2), Some(2), None, None]
+    );
+}
+
+#[test]
+fn a_search_refuses_values_and_clients() {
+    for text in ["value(S1, x) = none", "not once(result = done)", "read(S1) = 5"] {
+        assert!(goal(text).fits_search().unwrap_err().contains("no keys and no clients"), "{text}");
+    }
 }
 
 #[test]

@@ -93,7 +93,7 @@ pub enum ConsoleCommand {
     Clock(ServerId, i32),
     /// Changes one setting of a server's disk.
     Disk(ServerId, DiskBehaviourChange),
-    /// Sets an option or a link's latency, acts on sites, or submits a request through a local client.
+    /// Sets an option or a link's latency, acts on sites or messages, or submits a request through a local client.
     Set(OptionAssignment),
     /// Continue from here with random faults, in this many runs, until a property is violated.
     Fuzz(FuzzFeatureSet, u64),
@@ -139,37 +139,53 @@ commands! {
     "show_log" ["log"]: "show_log [S1]";
     "set": "set VALUE" | "set x=100" | "set OPTION VALUE";
     "put": "put KEY VALUE";
+    "write" ["ask"]: "write KEY VALUE";
     "get" ["read"]: "get KEY [--mode log|readIndex|lease|local|follower] [--at S2]";
     "delete" ["del"]: "delete KEY";
     "append": "append KEY VALUE";
     "cas": "cas KEY OLD NEW";
     "increment" ["incr"]: "increment KEY";
     "submit": "submit [S1] \"ANY TEXT\"";
+    "at" ["ask-server"]: "at S1 put x 5";
+    "propose": "propose S1 x=5";
     "client": "client S3 put x 1" | "client S3 get x [--mode local]";
+    "write-here": "write-here S3 KEY VALUE";
+    "read-here": "read-here S3 KEY";
+    "read-memory": "read-memory S3 KEY";
     "kill" ["crash", "stop"]: "kill S1 …" | "kill site A";
     "restart" ["start"]: "restart S1 …" | "restart site A";
-    "pause": "pause S1 …";
-    "resume": "resume S1 …";
-    "timeout": "timeout S1 …";
+    "pause" ["pause-server"]: "pause S1 …";
+    "resume" ["resume-server"]: "resume S1 …";
+    "timeout" ["fire"]: "timeout S1 …";
+    "heartbeat": "heartbeat S1";
+    "step-down": "step-down S1";
     "state": "state S1 follower|candidate|leader" | "state S1:L2 12 c1 / S2:F2 12 / S3:x1" | "state";
     "partition": "partition S1 S2 | S3 S4 S5" | "partition site A";
-    "cut": "cut S1 S2";
-    "mend": "mend S1 S2";
+    "cut" ["cut-way"]: "cut S1 S2";
+    "mend" ["mend-way"]: "mend S1 S2";
     "latency": "latency S1 S2 25ms|10-40ms|common [oneway]";
     "sites": "sites 1|2|3|2+2+1|AABBC [60/80/140]" | "sites";
     "links": "links [PRESET]";
     "schedule" ["every"]: "schedule crash|crashLeader|pause|cut|partition|links PRESET|transfer|stallDisk 5s [for 1s]" | "schedule [FAULT] stop" | "schedule";
     "workload" ["load"]: "workload N clients 50ms [reads 50%] [increments 10%] [keys 5] [hot 80%] [mode readIndex]" | "workload stop" | "workload";
     "send": "send S1 S2 [empty]";
+    "send-heartbeat": "send-heartbeat S1 S2";
+    "manual": "manual [off]";
+    "deliver": "deliver S1 S2";
+    "exchange": "exchange S1 S2";
+    "drop": "drop S1 S2";
+    "hold": "hold S1 S2";
+    "release": "release S1 S2";
+    "duplicate": "duplicate S1 S2";
     "heal": "heal";
     "config" ["members"]: "config";
     "add": "add S6";
     "learner": "learner S6";
     "remove": "remove S2";
     "joint": "joint S1 S2 S6 [learners S7] [manual]";
-    "leave": "leave";
+    "leave" ["leave-joint"]: "leave";
     "boot": "boot [S6]";
-    "transfer": "transfer S3";
+    "transfer" ["make-leader"]: "transfer S3";
     "snapshot" ["compact"]: "snapshot S1 …";
     "tear": "tear S2 …";
     "wipe": "wipe S2 …";
@@ -183,6 +199,19 @@ commands! {
     "history": "history";
     "help" ["?"]: "help [COMMAND]";
     "clear" ["cls"]: "clear";
+}
+
+/// The names that the console has taken from lessons. They are not reserved, since released lessons and programs
+/// may use them as keys or begin a text with them.
+#[rustfmt::skip]
+const TOOL_WORDS: [&str; 25] = [
+    "write", "ask", "at", "ask-server", "propose", "write-here", "read-here", "read-memory", "pause-server",
+    "resume-server", "fire", "heartbeat", "step-down", "cut-way", "mend-way", "send-heartbeat", "manual", "deliver",
+    "exchange", "drop", "hold", "release", "duplicate", "leave-joint", "make-leader",
+];
+
+pub(crate) fn is_tool_word(word: &str) -> bool {
+    TOOL_WORDS.iter().any(|known| known.eq_ignore_ascii_case(word))
 }
 
 impl CommandHelp {

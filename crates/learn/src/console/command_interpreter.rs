@@ -147,6 +147,7 @@ impl ConsoleShell {
                     self.updates_links = true;
                     command.execute(executor)
                 }
+                AssignmentKind::Manual(command) => command.execute(executor),
                 AssignmentKind::LocalRequest(action) => {
                     vec![executor.act_and_describe((**action).clone(), 0)]
                 }

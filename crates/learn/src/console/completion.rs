@@ -12,7 +12,7 @@ use crate::sim::{LinkPreset, ScheduledFaultKind};
 use crate::timeline::Run;
 
 /// The most completions offered.
-const OFFERED_MAX: usize = 50;
+const OFFERED_MAX: usize = 100;
 
 /// Returns each line that results from completing the last word of `prefix`.
 #[must_use]
@@ -43,7 +43,9 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
     let Some((name, arguments)) = before.split_first() else {
         let all = command_names().map(ToString::to_string);
         let main: Vec<String> = all.collect();
-        let fits = main.iter().any(|name| name.starts_with(&begun.to_ascii_lowercase()));
+        // A compound such as `read-here` must not hide the alias `read`.
+        let fits =
+            main.iter().any(|name| !name.contains('-') && name.starts_with(&begun.to_ascii_lowercase()));
         return if fits { main } else { CommandHelp::names().map(ToString::to_string).collect() };
     };
 
@@ -59,6 +61,11 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
         ("kill" | "restart" | "pause" | "resume" | "timeout" | "snapshot" | "tear" | "wipe", _) => servers(),
         ("show_log" | "state" | "submit" | "client" | "remove" | "transfer" | "clock" | "disk", 0)
         | ("cut" | "mend" | "send", 0..=1) => servers(),
+        ("at" | "propose" | "write-here" | "read-here" | "read-memory" | "heartbeat" | "step-down", 0)
+        | ("send-heartbeat" | "deliver" | "exchange" | "drop" | "hold" | "release" | "duplicate", 0..=1) => {
+            servers()
+        }
+        ("manual", 0) => own(&["off"]),
         ("send", 2) => own(&["empty"]),
         ("add" | "learner", 0) => with_next(servers(), run),
         ("fuzz", 0..=1) => own(&["all"]),
@@ -95,7 +102,7 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
         ("rule", 0) => Rule::ALL.iter().map(|rule| rule.name().to_string()).collect(),
         ("rule", 1) => own(&["on", "off"]),
         ("help", 0) => command_names().map(ToString::to_string).collect(),
-        ("put" | "get" | "delete" | "append" | "cas" | "increment", 0) => known_store_keys(run),
+        ("write" | "put" | "get" | "delete" | "append" | "cas" | "increment", 0) => known_store_keys(run),
         _ => Vec::new(),
     }
 }

@@ -8,6 +8,7 @@ mod command_interpreter;
 mod completion;
 mod executor;
 mod force_election;
+pub(crate) mod manual_commands;
 mod membership;
 mod option_commands;
 mod output;
@@ -17,6 +18,7 @@ mod tables;
 mod tokenizer;
 mod write_field;
 
+pub(crate) use command::is_tool_word;
 pub use command::{COMMANDS, CommandHelp, ConsoleCommand, RequestedServerRole};
 pub use command_interpreter::ConsoleShell;
 pub use completion::complete;
@@ -26,6 +28,7 @@ pub use option_commands::changed as changed_options;
 pub(crate) use option_commands::{AssignmentKind, format_time, parse_time};
 pub use output::ConsoleOutput;
 pub use parse::{LINE_MAX, ParsedClientRequest, other_meaning, parse, request};
+pub(crate) use tokenizer::unknown_name_error;
 #[doc(hidden)]
 pub use write_field::translate_field_line;
 

@@ -1,5 +1,6 @@
 //! Parses, sets and lists the simulator's options in the console.
 
+use super::manual_commands::ManualCommand;
 use super::output::{self, ConsoleOutput};
 use super::site_commands::SiteCommand;
 use super::tokenizer::{abbreviate, unknown_name_error};
@@ -22,7 +23,7 @@ pub(super) fn value_by_name<T: Copy>(names: &[(&'static str, T)], text: &str) ->
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OptionAssignment(pub(crate) AssignmentKind);
 
-/// Links, sites and local clients are here because `ConsoleCommand` is released, and can get no new variants.
+/// All but the first are here because `ConsoleCommand` is released, and can get no new variants.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum AssignmentKind {
     Run(RunOptionValue),
@@ -32,6 +33,7 @@ pub(crate) enum AssignmentKind {
         latency: Option<TimerRange>,
     },
     Sites(SiteCommand),
+    Manual(ManualCommand),
     /// The action that submits a local client's request.
     LocalRequest(Box<Action>),
 }

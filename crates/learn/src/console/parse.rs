@@ -1,6 +1,10 @@
 //! Parses a console line into a command, or into an error that helps the user.
 
-use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, RequestedServerRole};
+mod tool_commands;
+
+use super::command::{
+    COMMANDS, CommandHelp, ConsoleCommand, DiskBehaviourChange, RequestedServerRole, is_tool_word,
+};
 use super::option_commands::{self, AssignmentKind, OptionAssignment, is_option, parse_share, value_by_name};
 use super::site_commands::SiteCommand;
 use super::tokenizer::{CommandToken, SHOWN_MAX, abbreviate, split, unknown_name_error};
@@ -32,14 +36,29 @@ pub fn parse(line: &str) -> Result<ConsoleCommand, LocalizedText> {
     let words = split(line)?;
     let Some((first, rest)) = words.split_first() else { return Ok(ConsoleCommand::Nothing) };
     // Earlier releases lacked these two commands, so their lessons may use the names as keys.
-    let is_reserved =
-        |key: &str| CommandHelp::of(key).is_some_and(|help| !["sites", "client"].contains(&help.name));
+    let is_reserved = |key: &str| {
+        !is_tool_word(key)
+            && CommandHelp::of(key).is_some_and(|help| !["sites", "client"].contains(&help.name))
+    };
     if let Some(op) = parse_shorthand(line, &words, is_reserved).or_else(|| parse_update(line, &words)) {
         return Ok(ConsoleCommand::Ask(op, None, None));
     }
     let help =
         CommandHelp::of(&first.text).filter(|_| !first.quoted).ok_or_else(|| no_command(first, rest))?;
-    CommandParser { help, words: rest, line }.command()
+    CommandParser { help, words: rest, line }.command().map_err(|why| {
+        let near = match help.name {
+            "set" | "option" | "options" | "rule" | "rules" => meant_rule(first, rest),
+            // `heartbeat` and `duplicate` are options too.
+            name if is_option(name) && !rest.first().is_some_and(looks_like_server) => {
+                meant_option(first, rest)
+            }
+            _ => None,
+        };
+        match near {
+            Some(near) => say!("console-meant", why, near),
+            None => why,
+        }
+    })
 }
 
 /// Parses a short request: `x=1` writes, `x?` reads, and quoted text is replicated verbatim. Option names and
@@ -93,7 +112,8 @@ pub fn request(line: &str) -> Result<ParsedClientRequest, LocalizedText> {
     let Some((first, rest)) = words.split_first() else { return Err(why) };
     // Text such as "client joined" is no command, since it names no server.
     let names_server = rest.first().is_some_and(looks_like_server);
-    let is_command = CommandHelp::of(&first.text).is_some_and(|help| help.name != "client" || names_server);
+    let is_command = CommandHelp::of(&first.text)
+        .is_some_and(|help| names_server || help.name != "client" && !is_tool_word(&first.text));
     if is_command || meant_option(first, rest).is_some() {
         return Err(why);
     }
@@ -112,7 +132,7 @@ fn correct_command_typo(line: &str) -> Option<String> {
     if word.chars().count() < 3 || line.chars().count() < 4 {
         return None;
     }
-    let near = format!("{}{rest}", nearest(word, CommandHelp::names())?);
+    let near = format!("{}{rest}", nearest(word, CommandHelp::names().filter(|name| !is_tool_word(name)))?);
     parse(&near).is_ok().then_some(near)
 }
 
@@ -135,12 +155,41 @@ pub(super) fn parse_server_and_role(server: &str, role: &str) -> Option<(ServerI
 
 /// Returns the error for an unknown command, with a suggestion.
 fn no_command(word: &CommandToken, rest: &[CommandToken]) -> LocalizedText {
-    let option = meant_option(word, rest);
-    unknown_name_error(
-        "command",
-        &word.text,
-        option.as_deref().or_else(|| nearest(&word.text, CommandHelp::names())),
-    )
+    let setting =
+        meant_option(word, rest).or_else(|| meant_rule(word, rest)).or_else(|| meant_switch(word, rest));
+    unknown_name_error("command", &word.text, setting.as_deref().or_else(|| nearest_command(&word.text)))
+}
+
+/// Returns the command that is closest to a word. For a tool's earlier name, that is the command's own.
+fn nearest_command(word: &str) -> Option<&'static str> {
+    let near = nearest(word, CommandHelp::names())?;
+    if is_tool_word(near) { CommandHelp::of(near).map(|help| help.name) } else { Some(near) }
+}
+
+/// The `rule` command that was probably meant by a line that has the name of a rule anywhere.
+fn meant_rule(first: &CommandToken, rest: &[CommandToken]) -> Option<String> {
+    let words = std::iter::once(first).chain(rest).flat_map(|word| word.text.split(['=', ':', ',']));
+    let rule: Rule = words.filter(|word| !is_option(word)).find_map(|word| word.parse().ok())?;
+    Some(format!("rule {} {}", rule.name(), meant_position(first, rest)))
+}
+
+/// The command that was probably meant by a line such as `enable preVote` or `turn off the commit rule`.
+fn meant_switch(first: &CommandToken, rest: &[CommandToken]) -> Option<String> {
+    ["enable", "disable", "turn", "switch", "off", "without", "break"]
+        .iter()
+        .find(|verb| verb.eq_ignore_ascii_case(&first.text))?;
+    let position = meant_position(first, rest);
+    let mut options = rest.iter().filter_map(|word| option_commands::find_option(&word.text));
+    Some(match options.find(|option| option_commands::values_of(option).contains(&position)) {
+        Some(option) => format!("option {option} {position}"),
+        None => format!("rule NAME {position}"),
+    })
+}
+
+fn meant_position(first: &CommandToken, rest: &[CommandToken]) -> &'static str {
+    let is_on =
+        |word: &CommandToken| ["on", "enable", "true", "yes"].contains(&word.text.to_lowercase().as_str());
+    if is_on(first) || rest.iter().any(is_on) { "on" } else { "off" }
 }
 
 /// The `option` command that was probably meant by a line that begins with the name of an option.
@@ -228,7 +277,7 @@ impl CommandParser<'_> {
             "history" => self.without_arguments(ConsoleCommand::History),
             "help" => self.help(),
             "clear" => self.without_arguments(ConsoleCommand::Clear),
-            _ => Err(self.usage_error()),
+            _ => self.tool_command(),
         }
     }
 

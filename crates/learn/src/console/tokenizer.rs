@@ -68,7 +68,7 @@ pub(super) fn abbreviate(word: &str) -> String {
 }
 
 /// Returns the error for an unknown command, option, rule or preset, suggesting `near`.
-pub(super) fn unknown_name_error(kind: &str, word: &str, near: Option<&str>) -> LocalizedText {
+pub(crate) fn unknown_name_error(kind: &str, word: &str, near: Option<&str>) -> LocalizedText {
     let word = abbreviate(word);
     match near {
         Some(near) => say!("console-unknown-near", kind, word, near),

@@ -61,7 +61,10 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
     let large = read_recording(file)?;
     check_outputs(&arguments.out, [file])?;
     let target = match (&arguments.goal, arguments.property) {
-        (Some(goal), _) => SoughtViolationOrGoal::Goal(goal.clone()),
+        (Some(goal), _) => {
+            goal.fits_guests(large.start.has_guests()).map_err(|why| file_error(file, format!("{why}.")))?;
+            SoughtViolationOrGoal::Goal(goal.clone())
+        }
         (None, Some(property)) => SoughtViolationOrGoal::Property(property),
         (None, None) => SoughtViolationOrGoal::Any,
     };

@@ -7,8 +7,9 @@ use std::io::{self, IsTerminal, Write};
 use std::process::{Command, Stdio};
 
 /// The name and the Markdown of each page.
-const TOPICS: [(&str, &str); 13] = [
+const TOPICS: [(&str, &str); 14] = [
     ("command-line", include_str!("../../../../docs/command-line.md")),
+    ("commands", include_str!("../../../../docs/commands.md")),
     ("goals", include_str!("../../../../docs/goals.md")),
     ("states", include_str!("../../../../docs/states.md")),
     ("lessons", include_str!("../../../../docs/lessons.md")),

@@ -17,7 +17,7 @@ use super::markdown_line_parser::{
     list_item_text, numbered_item, split_keyword,
 };
 use super::script::goal_error;
-use super::tools_for_actions::TOOLS;
+use super::tools_for_actions::{find_tools, tool_names};
 use super::{FewestMoves, LabelledGoal, Lesson, LessonError, LessonStep, Paragraph, PredictionQuestion};
 use crate::check::goal::Goal;
 use crate::collections::sort_by_key;
@@ -419,21 +419,20 @@ impl<'a> LessonParser<'a> {
     }
 
     fn tools(&mut self, rest: &str) -> Vec<String> {
-        let spelled = |name: &str| {
-            TOOLS
-                .iter()
-                .find(|(act, _)| act.eq_ignore_ascii_case(name))
-                .map_or(name, |(act, _)| *act)
-                .to_owned()
-        };
-        let names: Vec<String> = rest.split(',').map(str::trim).map(spelled).collect();
-        for name in &names {
-            if !TOOLS.iter().any(|(act, _)| act == name) {
-                let known: Vec<&str> = TOOLS.iter().map(|(act, _)| *act).collect();
-                self.unknown("tool", name, &known);
+        let mut tools = Vec::new();
+        for word in rest.split(',').map(str::trim) {
+            let found = find_tools(word);
+            if found.is_empty() {
+                self.unknown("tool", word, &tool_names());
+            }
+            for tool in found.into_iter().map(String::from) {
+                // Several commands share a tool, as `timeout` and `heartbeat` do.
+                if !tools.contains(&tool) {
+                    tools.push(tool);
+                }
             }
         }
-        names
+        tools
     }
 
     /// Parses `text :: condition`.

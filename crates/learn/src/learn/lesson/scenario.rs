@@ -126,7 +126,9 @@ impl Player {
 fn sets_up(command: &ScriptCommand) -> bool {
     let ScriptCommand::Typed(line) = command else { return matches!(command, ScriptCommand::Manual(_)) };
     match console::parse(line) {
-        Ok(ConsoleCommand::Set(OptionAssignment(AssignmentKind::LocalRequest(_)))) => false,
+        Ok(ConsoleCommand::Set(OptionAssignment(
+            AssignmentKind::LocalRequest(_) | AssignmentKind::Manual(_),
+        ))) => false,
         Ok(ConsoleCommand::Set(_)) => !["kill", "crash", "stop", "partition"].contains(&command.keyword()),
         other => matches!(other, Ok(ConsoleCommand::Rule(..) | ConsoleCommand::Timeout(_))),
     }

@@ -1,13 +1,23 @@
-//! The command language of lessons: console commands, plus commands for messages and time.
+//! The command language of lessons: console commands, plus commands that let time pass.
 
 use super::LessonError;
 use crate::check::goal::{Goal, GoalMonitor};
-use crate::console::{self, ConsoleCommand, ConsoleOutput, ConsoleShell};
-use crate::i18n::{LocalizedText, all, say};
+use crate::console::manual_commands::ManualCommand;
+use crate::console::{
+    self, AssignmentKind, CommandHelp, ConsoleCommand, ConsoleOutput, ConsoleShell, OptionAssignment,
+    unknown_name_error,
+};
+use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
 use crate::raft::{ServerId, Timer};
-use crate::sim::{Action, Endpoint, PacketName};
+use crate::sim::{Action, Endpoint};
+use crate::spelling::nearest;
 use crate::timeline::Run;
+
+pub use crate::console::manual_commands::InFlightMessageAction;
+
+/// The commands that blocks have besides those of the console.
+pub(super) const BLOCK_COMMANDS: [&str; 4] = ["wait", "until", "servers", "seed"];
 
 /// The longest that a goal is waited for, in microseconds.
 const WAIT_US_MAX: u64 = 60_000_000;
@@ -55,30 +65,6 @@ pub enum ScriptCommand {
     Saved(Box<Action>),
 }
 
-/// An action on a message in flight.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum InFlightMessageAction {
-    /// Delivers the message now.
-    Deliver,
-    /// Drops the message.
-    Drop,
-    /// Holds the message back.
-    Hold,
-    /// Releases a held message.
-    Release,
-}
-
-impl InFlightMessageAction {
-    fn action(self, message: PacketName) -> Action {
-        match self {
-            InFlightMessageAction::Deliver => Action::Deliver { message },
-            InFlightMessageAction::Drop => Action::Drop { message },
-            InFlightMessageAction::Hold => Action::Hold { message },
-            InFlightMessageAction::Release => Action::Release { message },
-        }
-    }
-}
-
 impl ScriptCommand {
     /// Parses a command.
     ///
@@ -94,8 +80,6 @@ impl ScriptCommand {
         }
 
         match word {
-            "manual" if rest.is_empty() || rest == "on" => Ok(ScriptCommand::Manual(true)),
-            "manual" if rest == "off" => Ok(ScriptCommand::Manual(false)),
             "wait" if rest.ends_with(" events") => match rest.trim_end_matches(" events").parse::<u64>() {
                 Ok(events) if events <= EVENTS_MAX => Ok(ScriptCommand::Events(events)),
                 Ok(_) => Err(say!("lesson-wait-too-long", most = EVENTS_MAX)),
@@ -109,33 +93,32 @@ impl ScriptCommand {
                 .parse()
                 .map(ScriptCommand::Until)
                 .map_err(|why: crate::check::goal::GoalParseError| goal_error(&why)),
-            "heartbeat" => rest
-                .parse()
-                .map(ScriptCommand::Heartbeat)
-                .map_err(|_| say!("lesson-move-usage", usage = "heartbeat S1")),
-            "deliver" => parse_endpoints(word, rest)
-                .map(|(from, to)| ScriptCommand::Message(InFlightMessageAction::Deliver, from, to)),
-            "drop" => parse_endpoints(word, rest)
-                .map(|(from, to)| ScriptCommand::Message(InFlightMessageAction::Drop, from, to)),
-            "hold" => parse_endpoints(word, rest)
-                .map(|(from, to)| ScriptCommand::Message(InFlightMessageAction::Hold, from, to)),
-            "release" => parse_endpoints(word, rest)
-                .map(|(from, to)| ScriptCommand::Message(InFlightMessageAction::Release, from, to)),
-            "exchange" => parse_endpoints(word, rest).map(|(from, to)| ScriptCommand::Exchange(from, to)),
             "at" => match rest.split_once(' ').map(|(server, line)| (server.parse(), line)) {
                 Some((Ok(server), line)) if matches!(console::parse(line)?, ConsoleCommand::Ask(..)) => {
                     Ok(ScriptCommand::At(server, line.into()))
                 }
                 _ => Err(say!("lesson-move-usage", usage = "at S1 put x 5")),
             },
-            "propose" => propose(rest).ok_or_else(|| say!("lesson-move-usage", usage = "propose S1 x=5")),
-            _ => match console::parse(line)? {
-                ConsoleCommand::Nothing | ConsoleCommand::Clear | ConsoleCommand::Open(_) => {
-                    Err(say!("lesson-no-move", found = line))
-                }
-                _ => Ok(ScriptCommand::Typed(line.into())),
-            },
+            "propose" => propose(rest).map_or_else(|| ScriptCommand::parse_for_console(line), Ok),
+            _ => ScriptCommand::parse_for_console(line).map_err(|why| reword_unknown(word, why)),
         }
+    }
+
+    fn parse_for_console(line: &str) -> Result<ScriptCommand, LocalizedText> {
+        Ok(match console::parse(line)? {
+            ConsoleCommand::Nothing | ConsoleCommand::Clear | ConsoleCommand::Open(_) => {
+                return Err(say!("lesson-no-move", found = line));
+            }
+            ConsoleCommand::Set(OptionAssignment(AssignmentKind::Manual(command))) => match command {
+                ManualCommand::Mode(on) => ScriptCommand::Manual(on),
+                ManualCommand::Heartbeat(server) => ScriptCommand::Heartbeat(server),
+                ManualCommand::Propose(server, op) => ScriptCommand::Propose(server, op),
+                ManualCommand::Message(kind, from, to) => ScriptCommand::Message(kind, from, to),
+                ManualCommand::Exchange(from, to) => ScriptCommand::Exchange(from, to),
+                ManualCommand::Duplicate(..) => ScriptCommand::Typed(line.into()),
+            },
+            _ => ScriptCommand::Typed(line.into()),
+        })
     }
 
     /// Returns the command's first word.
@@ -143,7 +126,15 @@ impl ScriptCommand {
         match self {
             // `client = 5` writes a key, and needs none of the tools for local clients.
             ScriptCommand::Typed(line) if line.starts_with("client ") && console::request(line).is_ok() => "",
-            ScriptCommand::Typed(line) => line.split_whitespace().next().unwrap_or_default(),
+            ScriptCommand::Typed(line) => match line.split_once(char::is_whitespace).unwrap_or((line, "")) {
+                // `fire = 5` writes a key too.
+                (word, rest)
+                    if console::is_tool_word(word) && rest.trim_start().starts_with(['=', '←', '?']) =>
+                {
+                    ""
+                }
+                (word, _) => word,
+            },
             ScriptCommand::Manual(_) => "manual",
             ScriptCommand::Wait(_) | ScriptCommand::Events(_) => "wait",
             ScriptCommand::Until(_) => "until",
@@ -197,14 +188,10 @@ impl ScriptCommand {
             ScriptCommand::Heartbeat(server) => {
                 act(run, Action::Fire { server: *server, timer: Timer::Heartbeat })
             }
-            ScriptCommand::Message(hand, from, to) => {
-                first_in_flight(run, *from, *to, *hand == InFlightMessageAction::Release)
-                    .and_then(|name| act(run, hand.action(name)))
-            }
+            ScriptCommand::Message(hand, from, to) => act(run, hand.on_oldest(run, *from, *to)?),
             ScriptCommand::Exchange(from, to) => {
                 [(*from, *to), (*to, *from)].into_iter().try_for_each(|(from, to)| {
-                    first_in_flight(run, from, to, false)
-                        .and_then(|message| act(run, Action::Deliver { message }))
+                    act(run, InFlightMessageAction::Deliver.on_oldest(run, from, to)?)
                 })
             }
         }
@@ -242,12 +229,16 @@ pub(super) fn goal_error(why: &crate::check::goal::GoalParseError) -> LocalizedT
     say!("lesson-goal", why = why.to_string())
 }
 
-/// Parses a command's sender and receiver.
-fn parse_endpoints(word: &str, rest: &str) -> Result<(Endpoint, Endpoint), LocalizedText> {
-    let mut words = rest.split_whitespace().map(str::parse::<Endpoint>);
-    match (words.next(), words.next(), words.next()) {
-        (Some(Ok(from)), Some(Ok(to)), None) => Ok((from, to)),
-        _ => Err(say!("lesson-move-usage", usage = format!("{word} S1 S2"))),
+/// Adapts the console's error for an unknown first word to a block, which has more commands and no `help`.
+fn reword_unknown(word: &str, why: LocalizedText) -> LocalizedText {
+    match nearest(word, BLOCK_COMMANDS.into_iter().chain(CommandHelp::names())) {
+        _ if ["servers", "seed"].contains(&word) => say!("lesson-only-at-start", word),
+        _ if ["sleep", "run", "advance"].contains(&word) => unknown_name_error("command", word, Some("wait")),
+        Some(near) if BLOCK_COMMANDS.contains(&near) => unknown_name_error("command", word, Some(near)),
+        _ if why == unknown_name_error("command", word, None) => {
+            unknown_name_error("blockCommand", word, None)
+        }
+        _ => why,
     }
 }
 
@@ -279,18 +270,6 @@ pub(super) fn act(run: &mut Run, action: Action) -> Result<(), LocalizedText> {
         run.run_until(run.world().now_us());
     }
     done.map(drop).map_err(|refusal| refusal.said())
-}
-
-/// Returns the oldest message in flight from `from` to `to`. Prefers held messages if `held` is set, and the
-/// others if not.
-fn first_in_flight(run: &Run, from: Endpoint, to: Endpoint, held: bool) -> Result<PacketName, LocalizedText> {
-    let network = run.world().network();
-    let between = network.between(from, to);
-    let first = between.map(|packet| (packet.held != held, packet.name)).min();
-    first.map(|(_, name)| name).ok_or_else(|| {
-        let ways = network.packets().map(|packet| format!("{}>{}", packet.name.from, packet.name.to));
-        say!("lesson-no-message", from, to, count = network.packets().count(), ways = all(ways))
-    })
 }
 
 fn wait_for(run: &mut Run, goal: &Goal) -> Result<(), LocalizedText> {

@@ -46,6 +46,9 @@ impl Lesson {
         let goal: Goal = all_of(step.goals.iter().map(|part| &part.goal))
             .parse()
             .map_err(|why| wrong(super::script::goal_error(&why)))?;
+        if goal.needs_world() {
+            goal.fits_search().map_err(|why| wrong(say!("lesson-no-quest", why)))?;
+        }
         let world = start.world();
         let search = SearchConfig {
             from: ModelState::of(world, start.checker()),

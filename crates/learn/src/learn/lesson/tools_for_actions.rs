@@ -1,5 +1,6 @@
 //! The tools that a step can offer, and the script commands and actions that correspond to each.
 
+use crate::console::CommandHelp;
 use crate::kv::Op;
 use crate::raft::ConfigChange;
 use crate::sim::Action;
@@ -40,9 +41,45 @@ pub const TOOLS: &[(&str, &[&str])] = &[
     ("leave-joint", &["leave"]),
 ];
 
+/// The name of each tool whose page command is called differently. It is also that of its script command.
+const NAMES: [(&str, &str); 10] = [
+    ("ask", "write"),
+    ("ask-server", "at"),
+    ("fire", "timeout"),
+    ("crash", "kill"),
+    ("pause-server", "pause"),
+    ("resume-server", "resume"),
+    ("cut-way", "cut"),
+    ("mend-way", "mend"),
+    ("make-leader", "transfer"),
+    ("leave-joint", "leave"),
+];
+
+/// Returns the name that the manual and all messages use for one of [`TOOLS`].
+pub(super) fn tool_name(tool: &'static str) -> &'static str {
+    NAMES.iter().find(|(known, _)| *known == tool).map_or(tool, |(_, name)| name)
+}
+
+pub(super) fn tool_names() -> Vec<&'static str> {
+    TOOLS.iter().map(|(tool, _)| tool_name(tool)).collect()
+}
+
+/// Returns the tools that a word in `tools:` offers: the one of that name, or else those of that command.
+pub(super) fn find_tools(word: &str) -> Vec<&'static str> {
+    match TOOLS.iter().find(|(tool, _)| tool.eq_ignore_ascii_case(word)) {
+        Some((tool, _)) => vec![tool],
+        None => CommandHelp::of(word).into_iter().flat_map(|help| tools_for_command(help.name)).collect(),
+    }
+}
+
 /// Returns the tools that correspond to a script command. Commands such as `wait` need none.
 pub(super) fn tools_for_command(command: &str) -> impl Iterator<Item = &'static str> {
-    TOOLS.iter().filter(move |(_, commands)| commands.contains(&command)).map(|(act, _)| *act)
+    TOOLS
+        .iter()
+        .filter(move |(tool, commands)| {
+            commands.contains(&command) || [*tool, tool_name(tool)].contains(&command)
+        })
+        .map(|(act, _)| *act)
 }
 
 /// Returns the tools that can produce an action. There are none for settings, and for faults that no step can
@@ -83,3 +120,6 @@ pub(super) fn tools_for_action(action: &Action) -> &'static [&'static str] {
         _ => &[],
     }
 }
+
+#[cfg(test)]
+mod tests;

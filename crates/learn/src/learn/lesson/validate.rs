@@ -6,7 +6,7 @@ use super::line_roles::StepPart;
 use super::markdown_line_parser::suspect_directive;
 use super::playable_steps::list_playable_steps;
 use super::script::LessonScript;
-use super::tools_for_actions::tools_for_command;
+use super::tools_for_actions::{tool_name, tools_for_command};
 use super::{
     AnswerChoice, AnswerKind, ChoiceCorrectnessRule, GoalTracker, InlineSpan, Lesson, LessonError,
     LessonPresentation, LessonStep, StepPresentation, TaskAttempt,
@@ -281,7 +281,11 @@ fn validate_tools(step: &LessonStep, solution: &LessonScript, errors: &mut Vec<L
     for (line, one) in &solution.moves {
         let acts: Vec<&str> = tools_for_command(one.keyword()).collect();
         if !acts.is_empty() && !acts.iter().any(|act| tools.iter().any(|tool| tool == act)) {
-            let what = say!("lesson-tool-missing", command = one.keyword(), tools = all(acts));
+            let what = say!(
+                "lesson-tool-missing",
+                command = one.keyword(),
+                tools = all(acts.into_iter().map(tool_name))
+            );
             errors.push(LessonError { line: *line, what });
         }
     }

@@ -1,5 +1,6 @@
 //! The built-in functions and keywords of the goal language.
 
+use super::client_result::RequestStatus;
 use super::expr_type::GoalExprType;
 
 macro_rules! words {
@@ -59,18 +60,45 @@ words! {
     LeaderOf = "leaderOf" (Number) Server;
     CommittedTerm = "committedTerm" (Number) Number;
     CommittedIn = "committedIn" (Number) Number;
+    Value = "value" (Server, Value) Value;
+    Result = "result" (Client) Result;
+    Read = "read" (Client) Value;
 }
+
+/// The paper's names. A goal is written back with the short ones, so both give a lesson the same version.
+const PAPER_NAMES: [(&str, GoalBuiltin); 10] = [
+    ("currentTerm", GoalBuiltin::Term),
+    ("votedFor", GoalBuiltin::Vote),
+    ("leaderId", GoalBuiltin::Leader),
+    ("lastLogIndex", GoalBuiltin::Last),
+    ("lastLogTerm", GoalBuiltin::LastTerm),
+    ("lastIncludedIndex", GoalBuiltin::Snapshot),
+    ("commitIndex", GoalBuiltin::Commit),
+    ("lastApplied", GoalBuiltin::Applied),
+    ("nextIndex", GoalBuiltin::Next),
+    ("matchIndex", GoalBuiltin::Match),
+];
 
 impl GoalBuiltin {
     /// Looks up a function by name, ignoring case.
     pub(super) fn from_name(name: &str) -> Option<GoalBuiltin> {
-        GoalBuiltin::ALL.iter().copied().find(|word| word.name().eq_ignore_ascii_case(name))
+        let mut names = GoalBuiltin::ALL.iter().map(|word| (word.name(), *word)).chain(PAPER_NAMES);
+        names.find(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, word)| word)
     }
 
-    /// Whether variables may not have this name. Functions added after release 53864b0 are not reserved, so
+    /// Whether the function asks about a store or a client, which only a timed run has.
+    pub(super) fn needs_world(self) -> bool {
+        matches!(self, GoalBuiltin::Value | GoalBuiltin::Result | GoalBuiltin::Read)
+    }
+
+    /// Whether variables may not have this name. Names added after release 53864b0 are not reserved, so
     /// that older goals stay valid.
-    pub(super) fn is_reserved(self) -> bool {
-        !matches!(self, GoalBuiltin::WouldVote | GoalBuiltin::Safe | GoalBuiltin::Open | GoalBuiltin::Doomed)
+    pub(super) fn is_reserved(name: &str) -> bool {
+        use GoalBuiltin::{Doomed, Open, Read, Result, Safe, Value, WouldVote};
+        GoalBuiltin::ALL.iter().any(|word| {
+            word.name().eq_ignore_ascii_case(name)
+                && !matches!(word, WouldVote | Safe | Open | Doomed | Value | Result | Read)
+        })
     }
 }
 
@@ -86,5 +114,11 @@ pub fn words() -> impl Iterator<Item = &'static str> {
     let of_table = GoalBuiltin::ALL.iter().map(|word| word.name());
     // `leader` is both a role and a function, so list it only once.
     let roles = ROLES.into_iter().filter(|role| GoalBuiltin::from_name(role).is_none());
-    of_table.chain(roles).chain(SPECIAL_FORMS).chain(KEYWORDS)
+    let of_paper = PAPER_NAMES.map(|(name, _)| name);
+    of_table
+        .chain(roles)
+        .chain(SPECIAL_FORMS)
+        .chain(KEYWORDS)
+        .chain(of_paper)
+        .chain(RequestStatus::ALL.map(RequestStatus::name))
 }

@@ -1,6 +1,7 @@
 //! Evaluates a goal on a cluster's state, and updates the goal's memory of earlier states.
 
 use super::builtins::GoalBuiltin;
+use super::client_result::{RequestStatus, value_read};
 use super::expr_type::GoalExprType;
 use super::parser::VARIABLES_MAX;
 use super::syntax::{ComparisonOperator, GoalExpr, GoalMemoryBitRange, QuantifiedVariable, QuantifierDomain};
@@ -9,6 +10,7 @@ use crate::check::Property;
 use crate::check::entry_fate::{ElectableLogs, EntryFate};
 use crate::raft::{Configuration, Index, MAX_SERVERS, Node, RoleName, Rules, ServerId, Term, quorum};
 use crate::sim::notation::ServerShorthand;
+use crate::sim::{Client, ClientId};
 use std::cell::OnceCell;
 
 /// The value of an expression in a goal.
@@ -19,6 +21,20 @@ enum GoalValue<'a> {
     Server(Option<ServerId>),
     Role(Option<RoleName>),
     Log(GoalLogOperand<'a>),
+    Text(Option<&'a str>),
+    Status(Option<RequestStatus>),
+    /// What a client has read before any value came back. No comparison with it holds.
+    Undefined,
+}
+
+impl GoalValue<'_> {
+    fn to_number(self) -> Option<i128> {
+        match self {
+            GoalValue::Number(number) => Some(number),
+            GoalValue::Text(text) => text?.parse().ok(),
+            _ => None,
+        }
+    }
 }
 
 /// A log in a comparison: a server's log, or a literal list of terms.
@@ -45,6 +61,9 @@ impl<'a, S> GoalEvaluator<'a, S> {
 }
 
 pub(super) fn is_decided(expr: &GoalExpr, scene: &impl GoalContext) -> bool {
+    if expr.needs_world() && scene.simulated_world().is_none() {
+        return false;
+    }
     !expr.asks_fate()
         || GoalEvaluator::new(scene, 0).electable_logs().is_some_and(|outlook| outlook.is_complete())
 }
@@ -138,10 +157,7 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
 
     /// Evaluates a term or an index. A result out of range becomes `u64::MAX`, which matches no real one.
     fn eval_number(&mut self, expr: &GoalExpr) -> u64 {
-        match self.value(expr) {
-            GoalValue::Number(number) => u64::try_from(number).unwrap_or(u64::MAX),
-            _ => u64::MAX,
-        }
+        self.value(expr).to_number().and_then(|number| u64::try_from(number).ok()).unwrap_or(u64::MAX)
     }
 
     fn server(&mut self, expr: &GoalExpr) -> Option<ServerId> {
@@ -161,12 +177,17 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
             GoalExpr::NoServer => GoalValue::Server(None),
             GoalExpr::Role(role) => GoalValue::Role(Some(*role)),
             GoalExpr::Log(terms) => GoalValue::Log(GoalLogOperand::Typed(terms)),
+            GoalExpr::Text(text) => GoalValue::Text(text.as_deref()),
+            GoalExpr::Status(status) => GoalValue::Status(*status),
             GoalExpr::Variable(variable) => match (variable.domain, self.values[variable.slot]) {
                 (QuantifierDomain::Servers, number) => {
                     GoalValue::Server(u8::try_from(number).ok().and_then(ServerId::new))
                 }
                 (QuantifierDomain::Numbers(..), number) => GoalValue::Number(i128::from(number)),
             },
+            GoalExpr::Word(word, arguments) if word.needs_world() => {
+                self.call_on_world(*word, arguments).unwrap_or(default_result(*word))
+            }
             GoalExpr::Word(word, arguments) => self.call_builtin(*word, arguments),
             GoalExpr::Count(variables, part) => {
                 let mut count = 0;
@@ -226,7 +247,15 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
             (GoalValue::Server(one), GoalValue::Server(other)) => one == other,
             (GoalValue::Role(one), GoalValue::Role(other)) => one == other,
             (GoalValue::Log(one), GoalValue::Log(other)) => self.same_terms(one, other),
-            _ => false,
+            (GoalValue::Status(one), GoalValue::Status(other)) => one == other,
+            (GoalValue::Text(one), GoalValue::Text(other)) if !relation.is_ordering() => one == other,
+            (GoalValue::Undefined, _) | (_, GoalValue::Undefined) => return false,
+            (one, other) => {
+                return match one.to_number().zip(other.to_number()) {
+                    Some((one, other)) => compare_numbers(relation, one, other),
+                    None => relation == ComparisonOperator::Unequal,
+                };
+            }
         };
         equal == (relation == ComparisonOperator::Equal)
     }
@@ -300,6 +329,27 @@ impl<'a, S: GoalContext> GoalEvaluator<'a, S> {
                 None => default_result(word),
             },
         }
+    }
+
+    /// Evaluates `value`, `result` or `read`.
+    fn call_on_world(&mut self, word: GoalBuiltin, arguments: &[GoalExpr]) -> Option<GoalValue<'a>> {
+        Some(match (word, arguments) {
+            (GoalBuiltin::Value, [server, GoalExpr::Text(Some(key))]) => {
+                let id = self.server(server)?;
+                GoalValue::Text(self.context.simulated_world()?.server(id)?.store.get(key))
+            }
+            (GoalBuiltin::Result, [client]) => GoalValue::Status(RequestStatus::of(self.client(client)?)),
+            (GoalBuiltin::Read, [client]) => GoalValue::Text(value_read(self.client(client)?)?),
+            _ => return None,
+        })
+    }
+
+    fn client(&mut self, expr: &GoalExpr) -> Option<&'a Client> {
+        let id = match expr {
+            GoalExpr::Client(id) => *id,
+            server => ClientId::local_to(self.server(server)?),
+        };
+        self.context.simulated_world()?.client(id)
     }
 
     /// Evaluates a built-in function that takes two servers.
@@ -382,7 +432,7 @@ fn role(scene: &impl GoalContext, id: ServerId) -> Option<RoleName> {
     scene.node(id).filter(|_| scene.up(id)).map(|node| node.role().name())
 }
 
-/// Returns the result of a built-in function for a server that does not exist.
+/// Returns the result of a built-in function for a server or client that does not exist.
 fn default_result<'v>(word: GoalBuiltin) -> GoalValue<'v> {
     match word.result() {
         GoalExprType::Truth => GoalValue::Truth(false),
@@ -390,6 +440,8 @@ fn default_result<'v>(word: GoalBuiltin) -> GoalValue<'v> {
         GoalExprType::Server => GoalValue::Server(None),
         GoalExprType::Role => GoalValue::Role(None),
         GoalExprType::Log => GoalValue::Log(GoalLogOperand::Typed(&[])),
+        GoalExprType::Result => GoalValue::Status(None),
+        GoalExprType::Value | GoalExprType::Client => GoalValue::Undefined,
     }
 }
 

@@ -15,6 +15,12 @@ pub(super) enum GoalExprType {
     Role,
     /// The terms of a log.
     Log,
+    /// A key, or its value: a text, or none.
+    Value,
+    /// A client. A server stands for its local client.
+    Client,
+    /// What a client's latest request came to.
+    Result,
 }
 
 /// Lets an error message choose its wording by type.

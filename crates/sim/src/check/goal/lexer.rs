@@ -18,6 +18,8 @@ pub(super) enum GoalTokenKind {
     Digits(String),
     /// A log literal whose terms are separated by dots, as terms above 9 require.
     Dotted(String),
+    /// The text between two quotes.
+    Quoted(String),
     /// An operator or punctuation, in its canonical spelling.
     Symbol(&'static str),
     /// The end of the text.
@@ -45,6 +47,9 @@ const SYMBOLS: [(&str, &str); 18] = [
     (",", ","),
     (":", ":"),
 ];
+
+/// The opening and closing quotes. There are no escapes: a text with one kind of quote goes in another.
+pub(super) const QUOTES: [(char, char); 4] = [('"', '"'), ('\'', '\''), ('“', '”'), ('‘', '’')];
 
 /// Returns the tokens of `text`, ending with [`GoalTokenKind::End`].
 pub(super) fn tokenize(text: &str) -> Result<Vec<GoalToken>, GoalParseError> {
@@ -80,6 +85,11 @@ fn scan_token(text: &str, first: char) -> Result<(GoalTokenKind, usize), Localiz
         let is_letter = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
         let length = text.find(|letter| !is_letter(letter)).unwrap_or(text.len());
         return Ok((GoalTokenKind::Word(text[..length].into()), length));
+    }
+    if let Some((open, close)) = QUOTES.into_iter().find(|(open, _)| *open == first) {
+        let (inside, rest) =
+            text[open.len_utf8()..].split_once(close).ok_or_else(|| say!("goal-open-quote"))?;
+        return Ok((GoalTokenKind::Quoted(inside.into()), text.len() - rest.len()));
     }
 
     match SYMBOLS.iter().find(|(sign, _)| text.starts_with(sign)) {

@@ -9,6 +9,7 @@
 //! of its states in advance.
 
 mod builtins;
+mod client_result;
 mod eval;
 mod expr_type;
 mod hypothetical_election;
@@ -57,6 +58,8 @@ struct GoalMetadata {
     remembers_servers: bool,
     /// The number of memory bits that the goal needs.
     bits: u32,
+    /// See [`Goal::needs_world`].
+    needs_world: bool,
 }
 
 /// A goal's memory of earlier states: one bit for each `once(…)` and each assignment of its variables. Bits
@@ -97,13 +100,18 @@ pub trait GoalContext {
     fn committed(&self, index: Index) -> Option<(Term, Term)>;
     /// Whether `property` has been violated.
     fn violated(&self, property: Property) -> bool;
+    /// Returns the world whose stores and clients `value`, `result` and `read` ask about. Without one, a goal that
+    /// uses them is [not decided](Goal::is_decided), and neither it nor its negation holds.
+    fn simulated_world(&self) -> Option<&World> {
+        None
+    }
 }
 
 impl Goal {
     /// Whether the goal holds in this state. First update `memory` for the state with [`Goal::remember`].
     #[must_use]
     pub fn holds(&self, scene: &impl GoalContext, memory: GoalMemory) -> bool {
-        eval::holds(&self.condition, scene, memory)
+        self.has_world_if_needed(scene) && eval::holds(&self.condition, scene, memory)
     }
 
     /// Returns `memory` updated with this state. Call it for every state in order, including the first,
@@ -114,7 +122,7 @@ impl Goal {
     }
 
     /// Whether the goal can be evaluated exactly in this state. `safe`, `open` and `doomed` can't always be
-    /// decided.
+    /// decided, and `value`, `result` and `read` need a [world](GoalContext::simulated_world).
     #[must_use]
     pub fn is_decided(&self, scene: &impl GoalContext) -> bool {
         eval::is_decided(&self.condition, scene)
@@ -140,8 +148,28 @@ impl Goal {
         self.condition.names_old_terms()
     }
 
+    /// Whether the goal asks for a key's value or a client's result.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn needs_world(&self) -> bool {
+        self.facts.needs_world
+    }
+
+    fn has_world_if_needed(&self, scene: &impl GoalContext) -> bool {
+        !self.needs_world() || scene.simulated_world().is_some()
+    }
+
+    /// Checks that the goal asks for nothing that is unknown in a run with guests, if this is one.
+    ///
+    /// # Errors
+    /// A message that says what is unknown.
+    #[doc(hidden)]
+    pub fn fits_guests(&self, has_guests: bool) -> Result<(), String> {
+        if has_guests && self.needs_world() { Err(say!("goal-guest-values").into()) } else { Ok(()) }
+    }
+
     /// Checks that a state-space search can evaluate the goal. A search tracks only the properties of Figure
-    /// 3, and not which leader a follower knows.
+    /// 3, and neither clients nor which leader a follower knows.
     ///
     /// # Errors
     /// A message that names the unsupported part.
@@ -189,9 +217,12 @@ impl NumericGoalExpr {
         eval::is_decided(&self.0, scene)
     }
 
-    /// Evaluates the expression in this state. Returns `None` if the result is negative.
+    /// Evaluates the expression in this state. Returns `None` if the result is negative, or is no number.
     #[must_use]
     pub fn value(&self, scene: &impl GoalContext) -> Option<u64> {
+        if self.0.needs_world() {
+            scene.simulated_world()?;
+        }
         Some(eval::number(&self.0, scene)).filter(|number| *number != u64::MAX)
     }
 }
@@ -262,5 +293,10 @@ impl GoalContext for (&World, &PropertyChecker) {
 
     fn violated(&self, property: Property) -> bool {
         self.1.violations().iter().any(|violation| violation.property == property)
+    }
+
+    fn simulated_world(&self) -> Option<&World> {
+        // A guest's own state machine and snapshots are not reported.
+        self.0.guest_ids().is_empty().then_some(self.0)
     }
 }

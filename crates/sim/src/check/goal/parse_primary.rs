@@ -1,15 +1,16 @@
 //! Parses the primary expressions of the goal language: literals, variables and function calls.
 
-use super::builtins::{GoalBuiltin, KEYWORDS, ROLES, SPECIAL_FORMS};
+use super::builtins::{GoalBuiltin, words};
+use super::client_result::RequestStatus;
 use super::expr_type::GoalExprType;
-use super::lexer::{GoalToken, GoalTokenKind};
+use super::lexer::GoalTokenKind;
 use super::parser::{GoalParseResult, GoalParser, count_bindings, looks_like_server_id};
 use super::syntax::{GoalExpr, GoalMemoryBitRange, QuantifiedVariable, QuantifierDomain, role_name};
 use super::{GoalParseError, MEMORY_MAX};
 use crate::check::Property;
-use crate::i18n::{all, say};
+use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{MAX_SERVERS, RoleName, ServerId};
-use crate::sim::notation;
+use crate::sim::{ClientId, notation};
 use crate::spelling::nearest;
 
 impl GoalParser {
@@ -34,14 +35,14 @@ impl GoalParser {
                 Ok(inside)
             }
             GoalTokenKind::Word(word) => self.parse_identifier(&word),
+            GoalTokenKind::Quoted(text) => self.consume_as(GoalExpr::Text(Some(text))),
             GoalTokenKind::End => self.fail(say!("goal-no-condition")),
             GoalTokenKind::Symbol(_) => self.fail(say!("goal-unexpected", found = self.describe_token())),
         }
     }
 
     fn parse_identifier(&mut self, word: &str) -> GoalParseResult {
-        let is_call =
-            matches!(self.tokens.get(self.at + 1), Some(GoalToken { kind: GoalTokenKind::Symbol("("), .. }));
+        let is_call = self.is_call();
         if looks_like_server_id(word) {
             let unknown = |_: String| {
                 self.fail(say!(
@@ -56,6 +57,10 @@ impl GoalParser {
             return Ok(GoalExpr::Server(id));
         }
 
+        // A variable may have the name of a function.
+        if is_call && let Some(known) = GoalBuiltin::from_name(word) {
+            return self.parse_call(known);
+        }
         if let Some(variable) = self.scope.iter().find(|known| known.name.eq_ignore_ascii_case(word)) {
             let variable = variable.clone();
             self.advance();
@@ -69,6 +74,13 @@ impl GoalParser {
         {
             self.advance();
             return Ok(GoalExpr::Role(role));
+        }
+        if let Some(status) = RequestStatus::ALL.into_iter().find(|status| status.name() == lower) {
+            return if is_call {
+                self.fail(say!("goal-write", example = format!("result(C1) = {lower}")))
+            } else {
+                self.consume_as(GoalExpr::Status(Some(status)))
+            };
         }
 
         match lower.as_str() {
@@ -95,10 +107,9 @@ impl GoalParser {
     }
 
     fn unknown_name_error(&self, word: &str) -> GoalParseResult {
-        let words = GoalBuiltin::ALL.iter().map(|word| word.name());
-        let words = words.chain(ROLES).chain(SPECIAL_FORMS).chain(KEYWORDS);
-        let words = words.chain(self.scope.iter().map(|variable| variable.name.as_str()));
-        match nearest(word, words) {
+        let mut known: Vec<&str> = words().collect();
+        known.extend(self.scope.iter().map(|variable| variable.name.as_str()));
+        match nearest(word, known.into_iter()) {
             Some(near) if near == word => self.fail(say!("goal-unexpected", found = self.describe_token())),
             Some(near) => self.fail(say!("goal-misspelled", found = self.describe_token(), near)),
             None if word.len() == 1 => self.fail(say!(
@@ -118,8 +129,13 @@ impl GoalParser {
         if kinds.is_empty() {
             return Ok(GoalExpr::Word(word, Vec::new()));
         }
+        if kinds == [GoalExprType::Client] && *self.peek() != GoalTokenKind::Symbol("(") {
+            return Ok(GoalExpr::Word(word, vec![GoalExpr::Client(ClientId::PERSON)]));
+        }
 
         let example = match kinds {
+            [GoalExprType::Client] => "(C1)",
+            [_, GoalExprType::Value] => "(S1, x)",
             [GoalExprType::Server] => "(S1)",
             [GoalExprType::Server, GoalExprType::Server] => "(S1, S2)",
             [GoalExprType::Server, _] => "(S1, 2)",
@@ -133,10 +149,44 @@ impl GoalParser {
             if number > 0 {
                 self.expect_symbol(",", example.clone())?;
             }
-            arguments.push(self.parse_typed(kind, GoalParser::argument)?);
+            arguments.push(match kind {
+                GoalExprType::Value => self.key(&example)?,
+                GoalExprType::Client => self.client()?,
+                _ if word == GoalBuiltin::Value => {
+                    self.parse_typed(kind, GoalParser::argument).or_else(|_| self.fail(example.clone()))?
+                }
+                _ => self.parse_typed(kind, GoalParser::argument)?,
+            });
         }
         self.expect_symbol(")", example)?;
         Ok(GoalExpr::Word(word, arguments))
+    }
+
+    /// Parses a key, which is never a variable or a word of the language.
+    fn key(&mut self, usage: &LocalizedText) -> GoalParseResult {
+        match self.peek().clone() {
+            GoalTokenKind::Word(key) | GoalTokenKind::Digits(key) | GoalTokenKind::Quoted(key) => {
+                self.consume_as(GoalExpr::Text(Some(key)))
+            }
+            _ => self.fail(usage.clone()),
+        }
+    }
+
+    /// Parses a client's name, or the server of a local client.
+    fn client(&mut self) -> GoalParseResult {
+        if let GoalTokenKind::Word(word) = self.peek()
+            && let Ok(id) = word.parse()
+        {
+            return self.consume_as(GoalExpr::Client(id));
+        }
+        let column = self.column();
+        self.parse_typed(GoalExprType::Server, GoalParser::argument).map_err(|error| {
+            if error.column == column {
+                GoalParseError { column, what: say!("goal-no-client") }
+            } else {
+                error
+            }
+        })
     }
 
     fn argument(&mut self) -> GoalParseResult {

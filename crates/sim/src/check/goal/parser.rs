@@ -32,7 +32,11 @@ pub(super) fn parse(text: &str, kind: GoalExprType) -> Result<(GoalExpr, GoalMet
         depth: 0,
         facts: GoalMetadata::default(),
     };
-    let condition = parser.parse_typed(kind, GoalParser::parse_expression)?;
+    let column = parser.column();
+    let condition = parser.parse_expression()?;
+    if kind != GoalExprType::Number || !is_numeric(&condition) {
+        require_type(kind, &condition, column)?;
+    }
 
     match parser.peek() {
         GoalTokenKind::End => {}
@@ -45,6 +49,7 @@ pub(super) fn parse(text: &str, kind: GoalExprType) -> Result<(GoalExpr, GoalMet
     if evaluation_cost(&condition) > COST_MAX {
         return Err(GoalParseError { column: 1, what: say!("goal-too-many-values") });
     }
+    parser.facts.needs_world = condition.needs_world();
     Ok((condition, parser.facts))
 }
 
@@ -106,6 +111,11 @@ impl GoalParser {
         is
     }
 
+    /// Whether a parenthesis follows the current token.
+    pub(super) fn is_call(&self) -> bool {
+        self.tokens.get(self.at + 1).is_some_and(|next| next.kind == GoalTokenKind::Symbol("("))
+    }
+
     fn is_word(&self, word: &str) -> bool {
         matches!(self.peek(), GoalTokenKind::Word(here) if here.eq_ignore_ascii_case(word))
     }
@@ -125,7 +135,10 @@ impl GoalParser {
     /// Describes the current token for an error message.
     pub(super) fn describe_token(&self) -> LocalizedText {
         match self.peek() {
-            GoalTokenKind::Word(text) | GoalTokenKind::Digits(text) | GoalTokenKind::Dotted(text) => {
+            GoalTokenKind::Word(text)
+            | GoalTokenKind::Digits(text)
+            | GoalTokenKind::Dotted(text)
+            | GoalTokenKind::Quoted(text) => {
                 let cut: String = text.chars().take(30).collect();
                 let more = if cut.len() < text.len() { "…" } else { "" };
                 say!("goal-found", text = cut + more)
@@ -239,10 +252,7 @@ impl GoalParser {
         let reserved = || {
             SPECIAL_FORMS.iter().chain(&KEYWORDS).chain(&ROLES).any(|word| word.eq_ignore_ascii_case(&name))
         };
-        if looks_like_server_id(&name)
-            || GoalBuiltin::from_name(&name).is_some_and(GoalBuiltin::is_reserved)
-            || reserved()
-        {
+        if looks_like_server_id(&name) || GoalBuiltin::is_reserved(&name) || reserved() {
             return self.fail(say!("goal-reserved", found = self.describe_token()));
         }
         if self.scope.iter().any(|known| known.name == name) {
@@ -296,15 +306,18 @@ impl GoalParser {
         let left = self.sum()?;
         let Some(relation) = self.take_relation() else { return Ok(left) };
         let right_column = self.column();
-        let right = self.sum()?;
+        let right = self.right_operand(left.kind())?;
 
-        let left = if right.kind() == GoalExprType::Log { self.as_log(left, column)? } else { left };
-        let right = if left.kind() == GoalExprType::Log { self.as_log(right, right_column)? } else { right };
+        let left = convert_literal(left, right.kind(), column)?;
+        let right = convert_literal(right, left.kind(), right_column)?;
         if left.kind() == GoalExprType::Truth {
             return Err(GoalParseError { column, what: say!("goal-condition-compared") });
         }
-        require_type(left.kind(), &right, right_column)?;
-        if relation.is_ordering() && left.kind() != GoalExprType::Number {
+        let are_numeric = is_numeric(&left) && is_numeric(&right);
+        if !are_numeric {
+            require_type(left.kind(), &right, right_column)?;
+        }
+        if relation.is_ordering() && !are_numeric {
             let what = say!("goal-no-order", kind = left.kind());
             return Err(GoalParseError { column, what });
         }
@@ -323,16 +336,18 @@ impl GoalParser {
         Some(relation)
     }
 
-    /// Reinterprets a number that is compared with a log: each digit is the term of an entry.
-    fn as_log(&self, expr: GoalExpr, column: usize) -> GoalParseResult {
-        match expr {
-            GoalExpr::Number(number) => {
-                let terms = notation::read_terms(&number.to_string());
-                let what = say!("goal-number-no-log", number = number.to_string());
-                terms.map(GoalExpr::Log).ok_or(GoalParseError { column, what })
+    /// Parses what an expression of type `kind` is compared with. An unknown word there was meant as a literal.
+    fn right_operand(&mut self, kind: GoalExprType) -> GoalParseResult {
+        let column = self.column();
+        let is_call = self.is_call();
+        self.sum().or_else(|error| match (kind, self.peek()) {
+            _ if is_call || error.column != column => Err(error),
+            (GoalExprType::Value, GoalTokenKind::Word(word)) => {
+                self.fail(say!("goal-needs-quotes", word = word.as_str()))
             }
-            other => Ok(other),
-        }
+            (GoalExprType::Result, _) => self.fail(say!("goal-no-result")),
+            _ => Err(error),
+        })
     }
 
     pub(super) fn sum(&mut self) -> GoalParseResult {
@@ -365,6 +380,25 @@ impl GoalParser {
     }
 }
 
+/// Reinterprets a literal for the type that it is compared with. The digits of a number are the terms of a log.
+fn convert_literal(expr: GoalExpr, kind: GoalExprType, column: usize) -> GoalParseResult {
+    match (expr, kind) {
+        (GoalExpr::Number(number), GoalExprType::Log) => {
+            let terms = notation::read_terms(&number.to_string());
+            let what = say!("goal-number-no-log", number = number.to_string());
+            terms.map(GoalExpr::Log).ok_or(GoalParseError { column, what })
+        }
+        (GoalExpr::NoServer, GoalExprType::Value) => Ok(GoalExpr::Text(None)),
+        (GoalExpr::NoServer, GoalExprType::Result) => Ok(GoalExpr::Status(None)),
+        (other, _) => Ok(other),
+    }
+}
+
+/// Whether an expression can be compared as a number. A key's value may be one.
+fn is_numeric(expr: &GoalExpr) -> bool {
+    matches!(expr.kind(), GoalExprType::Number | GoalExprType::Value) && !matches!(expr, GoalExpr::Text(_))
+}
+
 /// Returns a type error, with a hint if possible, unless `expr` has type `kind`.
 fn require_type(kind: GoalExprType, expr: &GoalExpr, column: usize) -> Result<(), GoalParseError> {
     if expr.kind() == kind {
@@ -376,6 +410,8 @@ fn require_type(kind: GoalExprType, expr: &GoalExpr, column: usize) -> Result<()
         (GoalExprType::Truth, GoalExprType::Role) => Some("role(S1) = leader"),
         (GoalExprType::Truth, GoalExprType::Server) => Some("vote(S2) = S1"),
         (GoalExprType::Truth, GoalExprType::Log) => Some("log(S1) = 1122"),
+        (GoalExprType::Truth, GoalExprType::Value) => Some("value(S1, x) = 5"),
+        (GoalExprType::Truth, GoalExprType::Result) => Some("result(C1) = done"),
         _ => None,
     };
 
@@ -384,6 +420,7 @@ fn require_type(kind: GoalExprType, expr: &GoalExpr, column: usize) -> Result<()
     let what = match help {
         Some(example) => say!("goal-needs-comparison", found, example),
         None if (kind, is) == (GoalExprType::Server, GoalExprType::Number) => say!("goal-number-no-server"),
+        None if kind == GoalExprType::Result => say!("goal-no-result"),
         None => say!("goal-wrong-kind", wanted = kind, found),
     };
     Err(GoalParseError { column, what })

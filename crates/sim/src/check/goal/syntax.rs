@@ -1,11 +1,13 @@
 //! The syntax tree of a goal, and its canonical text form.
 
 use super::builtins::{GoalBuiltin, ROLES};
+use super::client_result::RequestStatus;
 use super::expr_type::GoalExprType;
+use super::lexer::QUOTES;
 use crate::check::Property;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{MAX_SERVERS, RoleName, ServerId, Term};
-use crate::sim::notation;
+use crate::sim::{ClientId, notation};
 use std::fmt;
 
 /// A comparison operator of the goal language.
@@ -84,6 +86,10 @@ pub(super) enum GoalExpr {
     NoServer,
     Role(RoleName),
     Log(Vec<Term>),
+    /// A key or a value.
+    Text(Option<String>),
+    Client(ClientId),
+    Status(Option<RequestStatus>),
     Variable(QuantifiedVariable),
     Word(GoalBuiltin, Vec<GoalExpr>),
     /// `committed(index of term … in term …)`, where both terms are optional.
@@ -119,6 +125,9 @@ impl GoalExpr {
             GoalExpr::Server(_) | GoalExpr::NoServer => GoalExprType::Server,
             GoalExpr::Role(_) => GoalExprType::Role,
             GoalExpr::Log(_) => GoalExprType::Log,
+            GoalExpr::Text(_) => GoalExprType::Value,
+            GoalExpr::Client(_) => GoalExprType::Client,
+            GoalExpr::Status(_) => GoalExprType::Result,
             GoalExpr::Variable(QuantifiedVariable { domain: QuantifierDomain::Servers, .. }) => {
                 GoalExprType::Server
             }
@@ -138,6 +147,9 @@ impl GoalExpr {
             | GoalExpr::NoServer
             | GoalExpr::Role(_)
             | GoalExpr::Log(_)
+            | GoalExpr::Text(_)
+            | GoalExpr::Client(_)
+            | GoalExpr::Status(_)
             | GoalExpr::Variable(_)
             | GoalExpr::Violated(_) => Vec::new(),
             GoalExpr::Word(_, parts) | GoalExpr::And(parts) | GoalExpr::Or(parts) => parts.iter().collect(),
@@ -172,10 +184,19 @@ impl GoalExpr {
             || self.children().into_iter().any(GoalExpr::asks_fate)
     }
 
+    /// See [`super::Goal::needs_world`].
+    pub(super) fn needs_world(&self) -> bool {
+        matches!(self, GoalExpr::Word(word, _) if word.needs_world())
+            || self.children().into_iter().any(GoalExpr::needs_world)
+    }
+
     /// See [`super::Goal::fits_search`].
     pub(super) fn unsupported_in_search(&self) -> Option<LocalizedText> {
         let beyond = match self {
             GoalExpr::Word(GoalBuiltin::Leader, _) => Some(say!("goal-search-leader")),
+            GoalExpr::Word(word, _) if word.needs_world() => {
+                Some(say!("goal-search-clients", word = word.name()))
+            }
             // A search merges states that these functions could distinguish.
             GoalExpr::Word(word @ (GoalBuiltin::Safe | GoalBuiltin::Open | GoalBuiltin::Doomed), _) => {
                 Some(say!("goal-search-fate", word = word.name()))
@@ -215,7 +236,14 @@ impl fmt::Display for GoalExpr {
         match self {
             GoalExpr::Number(number) => number.fmt(f),
             GoalExpr::Server(id) => id.fmt(f),
-            GoalExpr::NoServer => f.write_str("none"),
+            GoalExpr::NoServer | GoalExpr::Text(None) | GoalExpr::Status(None) => f.write_str("none"),
+            GoalExpr::Text(Some(text)) => {
+                let (open, close) =
+                    QUOTES.into_iter().find(|(_, close)| !text.contains(*close)).unwrap_or(QUOTES[0]);
+                write!(f, "{open}{text}{close}")
+            }
+            GoalExpr::Client(id) => id.fmt(f),
+            GoalExpr::Status(Some(status)) => f.write_str(status.name()),
             GoalExpr::Role(role) => f.write_str(role_name(*role)),
             GoalExpr::Log(terms) if terms.is_empty() => f.write_str("empty"),
             GoalExpr::Log(terms) => f.write_str(&notation::write_terms(terms)),

@@ -266,6 +266,19 @@ impl ThreeValuedGoalEvaluator<'_> {
     }
 
     fn compare(&mut self, relation: ComparisonOperator, one: &GoalExpr, other: &GoalExpr) -> ThreeValuedBool {
+        if one.kind() == GoalExprType::Value
+            || matches!(other.kind(), GoalExprType::Value | GoalExprType::Result)
+        {
+            // Logs show neither stores nor clients, and a value need not even be a number.
+            for side in [one, other] {
+                if let GoalExpr::Word(word, _) = side
+                    && word.needs_world()
+                {
+                    self.missing.insert(word.name());
+                }
+            }
+            return None;
+        }
         match relation {
             ComparisonOperator::Equal => self.equal(one, other),
             ComparisonOperator::Unequal => not(self.equal(one, other)),
@@ -287,7 +300,7 @@ impl ThreeValuedGoalEvaluator<'_> {
                 let ends = [NumberInterval::of(self.length(other)), self.common_prefix(one, other)];
                 self.record_if_unknown("log", all(ends.map(|end| end.equals(length))))
             }
-            GoalExprType::Truth => None,
+            GoalExprType::Truth | GoalExprType::Value | GoalExprType::Client | GoalExprType::Result => None,
         }
     }
 }

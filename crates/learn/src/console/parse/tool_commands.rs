@@ -1,0 +1,102 @@
+//! Parses the commands that are named after the tools of lessons.
+
+use super::super::command::{CommandHelp, ConsoleCommand, RequestedServerRole};
+use super::super::manual_commands::{InFlightMessageAction, ManualCommand};
+use super::super::option_commands::{AssignmentKind, OptionAssignment, value_by_name};
+use super::{CommandParser, looks_like_server, parse};
+use crate::i18n::LocalizedText;
+use crate::kv::Op;
+use crate::raft::{ReadMode, ServerId};
+use crate::sim::{Action, ClientId, Endpoint};
+
+impl CommandParser<'_> {
+    pub(super) fn tool_command(&self) -> Result<ConsoleCommand, LocalizedText> {
+        Ok(match self.help.name {
+            "write" => ConsoleCommand::Ask(self.write()?, None, None),
+            "at" => self.request_to_server()?,
+            "write-here" | "read-here" | "read-memory" => self.request_here()?,
+            "step-down" => ConsoleCommand::State(self.one_server()?, RequestedServerRole::Follower),
+            "send-heartbeat" => self.two_servers().map(|(from, to)| ConsoleCommand::Send(from, to, true))?,
+            _ => ConsoleCommand::Set(OptionAssignment(AssignmentKind::Manual(self.manual_command()?))),
+        })
+    }
+
+    fn manual_command(&self) -> Result<ManualCommand, LocalizedText> {
+        let on_message = |kind| self.endpoints().map(|(from, to)| ManualCommand::Message(kind, from, to));
+        match (self.help.name, self.words) {
+            ("manual", []) => Ok(ManualCommand::Mode(true)),
+            ("manual", [word]) => value_by_name(&[("on", true), ("off", false)], &word.text)
+                .map(ManualCommand::Mode)
+                .ok_or_else(|| self.usage_error()),
+            ("heartbeat", [word]) => {
+                word.text.parse().map(ManualCommand::Heartbeat).map_err(|_| self.usage_error())
+            }
+            ("propose", _) => {
+                let (server, rest) = self.split_server()?;
+                Ok(ManualCommand::Propose(server, rest.write()?))
+            }
+            ("deliver", _) => on_message(InFlightMessageAction::Deliver),
+            ("drop", _) => on_message(InFlightMessageAction::Drop),
+            ("hold", _) => on_message(InFlightMessageAction::Hold),
+            ("release", _) => on_message(InFlightMessageAction::Release),
+            ("duplicate", _) => self.endpoints().map(|(from, to)| ManualCommand::Duplicate(from, to)),
+            ("exchange", _) => self.endpoints().map(|(from, to)| ManualCommand::Exchange(from, to)),
+            _ => Err(self.usage_error()),
+        }
+    }
+
+    /// Parses a message's sender and receiver.
+    fn endpoints(&self) -> Result<(Endpoint, Endpoint), LocalizedText> {
+        let [from, to] = self.words else { return Err(self.usage_error()) };
+        from.text.parse().ok().zip(to.text.parse().ok()).ok_or_else(|| self.usage_error())
+    }
+
+    /// Returns the server that the first argument names, and a parser for the others.
+    fn split_server(&self) -> Result<(ServerId, Self), LocalizedText> {
+        match self.words {
+            [server, words @ ..] if looks_like_server(server) => {
+                let line = self.line.split_once(server.text.as_str()).map_or("", |(_, rest)| rest);
+                Ok((self.server(server)?, CommandParser { help: self.help, words, line }))
+            }
+            _ => Err(self.usage_error()),
+        }
+    }
+
+    /// Parses `x 5`, `x=5` or `x = 5`.
+    fn write(&self) -> Result<Op, LocalizedText> {
+        let pair = match self.words {
+            // `write S1 x=5` is not meant to set the key S1.
+            [first, ..] if looks_like_server(first) => None,
+            [one] => one.text.split_once('=').filter(|(key, _)| !key.is_empty()),
+            [key, value] => Some((key.text.as_str(), value.text.as_str())),
+            [key, sign, value] if sign.text == "=" => Some((key.text.as_str(), value.text.as_str())),
+            _ => None,
+        };
+        pair.map(|(key, value)| Op::put(key, value)).ok_or_else(|| self.usage_of_text())
+    }
+
+    fn request_to_server(&self) -> Result<ConsoleCommand, LocalizedText> {
+        let (server, rest) = self.split_server()?;
+        // Parsing a further route would recurse as deep as the line is long.
+        let next = rest.words.first().and_then(|word| CommandHelp::of(&word.text));
+        if next.is_some_and(|help| ["at", "client"].contains(&help.name)) {
+            return Err(self.usage_error());
+        }
+        match parse(rest.line)? {
+            ConsoleCommand::Ask(op, _, mode) => Ok(ConsoleCommand::Ask(op, Some(server), mode)),
+            _ => Err(self.usage_error()),
+        }
+    }
+
+    fn request_here(&self) -> Result<ConsoleCommand, LocalizedText> {
+        let (server, rest) = self.split_server()?;
+        let (op, mode) = match (self.help.name, rest.words) {
+            ("write-here", _) => (rest.write()?, None),
+            ("read-here", [key]) => (Op::get(&key.text), None),
+            ("read-memory", [key]) => (Op::get(&key.text), Some(ReadMode::Local)),
+            _ => return Err(self.usage_of_text()),
+        };
+        let action = Action::Submit { op, to: None, mode, client: Some(ClientId::local_to(server)) };
+        Ok(ConsoleCommand::Set(OptionAssignment(AssignmentKind::LocalRequest(Box::new(action)))))
+    }
+}
