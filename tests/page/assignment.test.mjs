@@ -33,6 +33,20 @@ async function saveAnswers(page, name) {
   return JSON.parse(readFileSync(await file.path(), "utf8")).lessons.flatMap(({ answers }) => answers.map(([step, answer]) => [step, answer.chosen]));
 }
 
+test("questions and tasks show their points, and a last task's goals follow its buttons", async (t) => {
+  const question = "Think.\n\n```start\nservers 3\nmanual\n```\nask: How many lead?\nnumber: ?\n";
+  const task = "Act.\n\ntools: timeout\ngoal: S1 runs :: currentTerm(S1) = 1\npoints: 3\n";
+  const page = await openAssignment(t, `# Quiz\nformat: 2\nminutes: 1\n\n${question}\n---\n\n${task}`);
+  assert.deepEqual(await page.locator(".worth").allTextContents(), ["1 point"]);
+  await press(page, "lesson-next");
+  assert.deepEqual(await page.locator(".worth").allTextContents(), ["This task is worth 3 points."]);
+
+  const parts = card(page).locator(".toolbox, .lesson-state, .assignment-summary, .hand-in");
+  assert.deepEqual(await parts.evaluateAll((all) => all.map((it) => it.className)), ["toolbox", "lesson-state", "assignment-summary", "hand-in"]);
+  await page.locator("[data-target=S1]").click();
+  await page.locator("[data-reached=true]").waitFor();
+});
+
 test("a student finds what is missing, changes an answer, hands in, and removes the work of two courses", async (t) => {
   const page = await openAssignment(t, QUIZ);
   for (const number of [1, 2]) await choice(page, number).click();

@@ -63,9 +63,13 @@ pub fn draw_prediction(
         }
     };
 
+    let points = open.step_presentation().question_points.unwrap_or(1);
     html! {
         <div class="prediction" role="group" aria-label={say!("learn-question").to_string()}>
-            <p id="lesson-question"><strong>{ draw_text(&question.text) }</strong>if is_several { { " " }{ say!("learn-select-all").into_html() } }</p>
+            <p id="lesson-question">
+                <strong>{ draw_text(&question.text) }</strong>if is_several { { " " }{ say!("learn-select-all").into_html() } }
+                if open.presentation.is_assignment { { " " }<span class="par worth">{ say!("assignment-points", points).into_html() }</span> }
+            </p>
             <ul class="plain">{ for open.step_presentation().order.iter().map(|&n| choice((n, &question.choices[n]))) }</ul>
             if *kind != AnswerKind::One { { draw_form(page, open) } }
             <div role="status">

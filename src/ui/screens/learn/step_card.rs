@@ -53,6 +53,7 @@ pub fn StepCard() -> Html {
         && open.pending_question().is_none()
         && page.layout != PageDisplayMode::Present;
     let assignment = open.assignment();
+    let has_hand_in = assignment.is_some() && open.is_last();
     let was_solved =
         is_task && !open.is_solved() && assignment.is_some_and(|it| it.has_solved(open.progress.step));
 
@@ -75,6 +76,8 @@ pub fn StepCard() -> Html {
                     if has_tools { <LessonToolbox open={open.clone()} /> }
                 }
                 if is_task { { goal_status_and_hints::draw_hints(open) } }
+                // The goals stay next to their tools, above what belongs to the whole lesson.
+                if is_task && has_hand_in { { goal_status_and_hints::draw_status(&page, open) } }
                 if open.is_quiz() { { draw_tally(lesson_progress_store::get(&page).read().record()) } }
                 if let Some(assignment) = assignment {
                     if open.is_last() {
@@ -90,7 +93,7 @@ pub fn StepCard() -> Html {
                     </p>
                 }
             </div>
-            if is_task { { goal_status_and_hints::draw_status(&page, open) } }
+            if is_task && !has_hand_in { { goal_status_and_hints::draw_status(&page, open) } }
             { draw_navigation(&page, open, is_task, watching, predicted) }
         </section>
     }
