@@ -34,6 +34,8 @@ mod sites;
 mod solution_search;
 mod student_copy;
 mod tools_for_actions;
+#[cfg(test)]
+mod tools_manual_tests;
 mod validate;
 
 pub use super::lesson_error::LessonError;

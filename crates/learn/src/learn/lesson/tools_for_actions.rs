@@ -120,6 +120,3 @@ pub(super) fn tools_for_action(action: &Action) -> &'static [&'static str] {
         _ => &[],
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -1,12 +1,12 @@
 //! Checks `docs/commands.md` against the tables of tools and commands.
 
-use super::super::script::{BLOCK_COMMANDS, ScriptCommand};
-use super::{find_tools, tool_names, tools_for_command};
+use super::script::{BLOCK_COMMANDS, ScriptCommand};
+use super::tools_for_actions::{find_tools, tool_names, tools_for_command};
+use super::{TOOLS, parse};
 use crate::console::{self, COMMANDS, CommandHelp};
-use crate::learn::lesson::{TOOLS, parse};
 use std::collections::BTreeSet;
 
-const MANUAL: &str = include_str!("../../../../../../docs/commands.md");
+const MANUAL: &str = include_str!("../../../../../docs/commands.md");
 
 /// Returns the pieces of code in each cell, for all table rows with this many cells.
 fn rows<const CELLS: usize>() -> impl Iterator<Item = [Vec<String>; CELLS]> {
