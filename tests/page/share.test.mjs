@@ -280,3 +280,15 @@ test("the dialog can be read by a machine, fits a phone, and has large enough ta
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
   assert.ok(await page.evaluate(() => document.querySelector("dialog[open]").scrollWidth <= document.querySelector("dialog[open]").clientWidth));
 });
+
+test("?run= opens a saved run of this site, at a step, and says why it does not open another", async (t) => {
+  const page = await open(t, { query: "?run=broken/oneVotePerTerm.json" });
+  assert.deepEqual((await call(page, "recording")).setup.rulesOff, ["oneVotePerTerm"]);
+  const early = await open(t, { query: "?run=broken/oneVotePerTerm.json&step=1" });
+  assert.ok((await shownEvents(early)) < (await shownEvents(page)));
+
+  const table = [["none.json", /Could not fetch none\.json/], ["broken/index.json", /could not be opened/], [`${(await server()).url}a.json`, /same site/]];
+  for (const [path, words] of table) {
+    await notices(await open(t, { query: `?run=${path}`, expected: [/404|none\.json/] })).getByText(words).waitFor();
+  }
+});

@@ -22,6 +22,13 @@ pub fn report_missing() {
     }
 }
 
+/// Whether a path from an address would lead to another site.
+#[must_use]
+pub fn leaves_site(path: &str) -> bool {
+    // Browsers drop tabs and line breaks from a URL, which could join two slashes.
+    path.contains([':', '\\']) || path.starts_with("//") || path.contains(char::is_control)
+}
+
 /// Escapes the characters of a file path that have a meaning in a URL. The browser encodes the rest.
 #[must_use]
 pub fn escape_path(path: &str) -> String {

@@ -72,7 +72,13 @@ async fn resume_or_create_run(session: Option<String>) -> Option<(RunStore, Opti
 
     let wanted = new_run::read_url_query();
     TimeoutFuture::new(0).await;
+    let named_run = address_bar::fetch_named_run().await;
     let run_store = create_run(&wanted)?;
+    match named_run {
+        Some(Ok(text)) => _ = address_bar::open_document(&run_store, &text),
+        Some(Err(why)) => run_store.notify(NoticeKind::Error, why),
+        None => {}
+    }
 
     if let Some(why) = resume_error {
         run_store.notify(NoticeKind::Error, why);

@@ -2,8 +2,10 @@
 //! takes precedence.
 
 use crate::i18n::say;
+use crate::learn::page_address::PageAddress;
 use crate::timeline::RunDocument;
 use crate::timeline::link::{NOTE, is_link};
+use crate::ui::browser::fetch;
 use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::state::setup::url_query;
@@ -19,10 +21,23 @@ pub fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// Whether the URL's fragment holds a run.
+/// Whether the URL holds a run in its fragment, or names the file of one.
 #[must_use]
 pub fn has_run() -> bool {
-    is_link(&hash())
+    is_link(&hash()) || PageAddress::parse(&query()).get("run").is_some()
+}
+
+/// Fetches the file that `?run=` names, unless the fragment holds a run. An error is a message for the user.
+pub async fn fetch_named_run() -> Option<Result<String, String>> {
+    if is_link(&hash()) {
+        return None;
+    }
+    let address = PageAddress::parse(&query());
+    let path = address.get("run")?;
+    if fetch::leaves_site(path) {
+        return Some(Err(say!("run-other-site").into()));
+    }
+    Some(fetch::text(&fetch::escape_path(path)).await)
 }
 
 /// Opens the run in the URL's fragment, if there is one.
@@ -33,9 +48,9 @@ pub fn open_linked_run(run_store: &RunStore) {
     }
 }
 
-/// Opens the run in a link, and returns whether that worked. An invalid link shows an error, and leaves the
-/// URL and the current run unchanged.
-pub fn open_link(run_store: &RunStore, text: &str) -> bool {
+/// Opens the run in a link or a file's text, and returns whether that worked. An invalid one shows an error, and
+/// leaves the URL and the current run unchanged.
+pub fn open_document(run_store: &RunStore, text: &str) -> bool {
     let opened = RunDocument::from_text(text)
         .map_err(|why| why.to_string())
         .and_then(|document| run_store.open_document(&document).map_err(|why| why.to_string()));
@@ -45,6 +60,14 @@ pub fn open_link(run_store: &RunStore, text: &str) -> bool {
     }
 
     run_store.notify(NoticeKind::Note, say!("run-from-link"));
+    true
+}
+
+/// Like [`open_document`], and also shows the sender's note.
+pub fn open_link(run_store: &RunStore, text: &str) -> bool {
+    if !open_document(run_store, text) {
+        return false;
+    }
     if let Some((_, encoded)) = text.split_once(NOTE) {
         let note = truncate_with_ellipsis(url_query::decode(encoded).trim(), NOTE_MAX);
         run_store.notify(NoticeKind::Sender, say!("run-link-note", note));

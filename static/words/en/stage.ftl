@@ -572,6 +572,7 @@ run-repair-refused-nothing = { $held ->
 
 run-from-link = Shared run. Your changes stay on this computer.
 run-link-note = The sender wrote: ‘{ $note }’
+run-other-site = A run has to be on the same site as this page. Download it, and drop the file here.
 run-link-not-opened = The link could not be opened. { $why }
 run-cannot-pack = This browser is too old to pack a run into a link. Save the run as a file instead.
 run-not-saved = The browser did not save the file. Allow downloads and try again.

@@ -508,6 +508,7 @@ run-repair-refused-nothing = { $held ->
 
 run-from-link = 这是分享的运行。你的更改只保留在这台电脑上。
 run-link-note = 发送者留言：“{ $note }”
+run-other-site = 运行必须与本页面位于同一网站。请下载文件并拖到这里。
 run-link-not-opened = 无法打开链接。{ $why }
 run-cannot-pack = 此浏览器太旧，无法把运行打包成链接。请改为保存到文件。
 run-not-saved = 浏览器没有保存文件。请允许下载，然后重试。

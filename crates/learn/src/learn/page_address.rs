@@ -95,7 +95,9 @@ impl PageAddress {
         let mut errors = Vec::new();
         let mut foreign = Vec::new();
         for (name, value) in pairs {
-            if is_among(&name, names.iter().copied()) || is_experiment && measure::is_link_or_disk(&name) {
+            let is_ours =
+                if is_experiment { measure::is_link_or_disk(&name) } else { is_saved_run(&name, &value) };
+            if is_ours || is_among(&name, names.iter().copied()) {
                 parameters.push((name, value));
             } else if let Some(why) = explain_unknown(&name, &names) {
                 errors.push(QueryParameterError::new(&name, &value, why));
@@ -184,6 +186,11 @@ fn split_query(query: &str) -> Vec<(String, String)> {
     split.map(|(name, value)| (decode(name), decode(value))).collect()
 }
 
+/// Other programs add a `run` of their own, so it is ours only with the path of a JSON file.
+fn is_saved_run(name: &str, value: &str) -> bool {
+    name.eq_ignore_ascii_case("run") && value.trim().to_ascii_lowercase().ends_with(".json")
+}
+
 fn run_names() -> impl Iterator<Item = &'static str> {
     RUN_NAMES.into_iter().chain(options::rows().flat_map(|row| [options::short(row.name), row.name]))
 }
@@ -242,6 +249,16 @@ mod tests {
             assert_eq!(PageAddress::parse(&address).experiment(), Some(experiment.text()));
         }
         assert_eq!(PageAddress::parse("?measure").experiment().unwrap(), "figure-16");
+    }
+
+    #[test]
+    fn run_is_foreign_unless_it_names_a_json_file() {
+        assert_eq!(PageAddress::parse("?run=a/b+c.json&run=7").get("run"), Some("a/b c.json"));
+        for query in ["?run", "?run=7", "?run=a.json.txt", "?runs=a.json"] {
+            let address = PageAddress::parse(query);
+            assert!(address.parameters.is_empty() && address.errors.is_empty(), "{query}");
+        }
+        assert_eq!(PageAddress::parse("?measure=wan&run=a.json").experiment().unwrap(), "wan");
     }
 
     #[test]

@@ -103,7 +103,7 @@ pub async fn load_text(page: &PageHandle, name: &str) -> Result<String, String> 
         return lesson.map(|lesson| lesson.text).ok_or_else(|| say!("own-gone").into());
     }
     if is_address(name) {
-        if name.contains([':', '\\']) || name.starts_with("//") {
+        if fetch::leaves_site(name) {
             return Err(say!("learn-other-site").into());
         }
         let rows = course_index::rows(page).await.unwrap_or_default();
