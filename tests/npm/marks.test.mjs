@@ -78,7 +78,7 @@ test("a marker without effect is refused at its line, and lessons with solutions
   };
   for (const [line, outline] of [
     [2, "# C\n## Homework (assignment)\n- a.md\n"],
-    [3, "# C\n- [Quiz](a.md)\n  (assignment)\n"],
+    [3, "# C\n- [Quiz](a.md)\n(assignment)\n"],
     [3, "# C\n- a.md\n  [Assignment]\n"],
     [2, "# C\n- [Quiz (assigment)](a.md)\n"],
     [2, "# C\n- a.md （assignment）\n"],

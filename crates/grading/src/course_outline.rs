@@ -1,14 +1,22 @@
 //! Reads `course.md`: the title of a course, its chapters, and the order of its items. Publishing and grading
 //! share this reader, so both see the same assignments.
 
+mod lines;
+#[cfg(feature = "npm")]
+mod links;
+mod markers;
+
 use super::stage_range::StageRange;
 use crate::i18n::say;
-use crate::learn::page_address::PageAddress;
+use crate::learn::page_address::{PageAddress, decode};
+use lines::LineKind;
+use markers::MARKER;
 use serde::Serialize;
 
 /// The outline's name in a course's folder.
 pub const OUTLINE_FILE: &str = "course.md";
-const MARKER: &str = "(assignment)";
+/// Where a site has the teacher's files.
+pub const COURSE_FOLDER: &str = "course/";
 
 /// The content of `course.md`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -17,12 +25,28 @@ const MARKER: &str = "(assignment)";
 pub struct CourseOutline {
     /// The first heading with a single `#`.
     pub title: Option<String>,
-    /// All plain lines, joined.
-    pub about: String,
+    /// The text before all chapters and items.
+    pub about: Option<OutlineText>,
+    /// The other texts, in order.
+    pub texts: Vec<OutlineText>,
     /// The list items, in order.
     pub items: Vec<OutlineItem>,
     /// The numbers of the lines that say “(assignment)”, or nearly, where it has no effect.
     pub idle_markers: Vec<usize>,
+    /// The numbers of the lines with a sentence that may be meant to mark its chapter's lessons.
+    pub doubtful_markers: Vec<usize>,
+}
+
+/// The text between two headings or items.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct OutlineText {
+    /// Its first line, counted from 1.
+    pub line: usize,
+    /// The heading above the text, or empty.
+    pub chapter: String,
+    /// Markdown, followed by the link definitions that it uses.
+    pub text: String,
 }
 
 /// One list item of the outline.
@@ -32,7 +56,7 @@ pub struct CourseOutline {
 pub struct OutlineItem {
     /// Its line, counted from 1.
     pub line: usize,
-    /// A file, the name of a built-in lesson, or an address of the page from its `?` on.
+    /// A file, the name of a built-in lesson, or an address.
     pub target: String,
     /// What the target is.
     #[serde(flatten)]
@@ -63,6 +87,8 @@ pub enum OutlineItemKind {
     },
     /// An address with `measure`.
     Experiment,
+    /// The address of anything else: a web page, a file, an example or a setup.
+    Link,
     /// Something that no course can list.
     Invalid {
         /// The reason, as a sentence.
@@ -70,74 +96,108 @@ pub enum OutlineItemKind {
     },
 }
 
+impl OutlineItem {
+    /// Whether it could be an assignment, but is none.
+    fn is_unmarked(&self) -> bool {
+        !self.is_assignment && matches!(self.kind, OutlineItemKind::Lesson | OutlineItemKind::Code { .. })
+    }
+}
+
 impl CourseOutline {
-    /// Reads an outline. A line that is no heading and no list item is a part of the introduction.
+    /// Reads an outline. A line that is no heading and no list item is text.
     #[must_use]
     pub fn parse(text: &str) -> CourseOutline {
+        let (lines, definitions) = lines::split(text);
         let mut outline = CourseOutline::default();
         let mut chapter = "";
-        let text = remove_comments(text);
-        for (number, line) in (1..).zip(text.split('\n').map(str::trim)) {
-            let item = strip_bullet(line).map(|item| parse_item(item, number, chapter));
-            if !item.as_ref().is_some_and(|item| item.is_assignment) && resembles_marker(line) {
-                outline.idle_markers.push(number);
+        for run in lines.chunk_by(|one, next| one.kind == LineKind::Text && next.kind == LineKind::Text) {
+            let first = &run[0];
+            match first.kind {
+                LineKind::Heading(1) if outline.title.is_none() => outline.title = Some(first.plain.clone()),
+                LineKind::Heading(_) => chapter = &first.plain,
+                LineKind::Item => outline.items.push(parse_item(&first.plain, first.number, chapter)),
+                LineKind::Text => outline.add_text(run, chapter, &definitions),
             }
+        }
 
-            let heading = line.trim_start_matches('#');
-            let level = line.len() - heading.len();
-            if level == 1 && outline.title.is_none() {
-                outline.title = Some(heading.trim().into());
-            } else if level > 0 {
-                chapter = heading.trim();
-            } else if let Some(item) = item {
-                outline.items.push(item);
-            } else if !line.is_empty() {
-                if !outline.about.is_empty() {
-                    outline.about.push(' ');
-                }
-                outline.about += line;
-            }
+        for section in lines.chunk_by(|_, next| !matches!(next.kind, LineKind::Heading(_))) {
+            outline.check_markers(section);
         }
         outline
     }
-}
 
-/// Removes HTML comments, but keeps their line breaks, so that line numbers stay true.
-fn remove_comments(mut text: &str) -> String {
-    let mut kept = String::new();
-    while let Some((before, rest)) = text.split_once("<!--")
-        && let Some((comment, after)) = rest.split_once("-->")
-    {
-        kept += before;
-        kept.extend(comment.matches('\n'));
-        text = after;
+    fn add_text(&mut self, lines: &[lines::Line], chapter: &str, definitions: &str) {
+        let Some(first) = lines.iter().find(|line| !line.source.is_empty()) else { return };
+        let sources: Vec<&str> = lines.iter().map(|line| line.source.as_str()).collect();
+        let mut text = sources.join("\n").trim().to_owned();
+        for definition in definitions.lines() {
+            if lines::count_labels(&text, definition) > 0 {
+                text += &format!("\n\n{definition}");
+            }
+        }
+
+        let text = OutlineText { line: first.number, chapter: chapter.into(), text };
+        if chapter.is_empty() && self.items.is_empty() && self.about.is_none() {
+            self.about = Some(text);
+        } else {
+            self.texts.push(text);
+        }
     }
-    kept + text
+
+    /// Finds the lines of a section that look like a marker, and are none. Brackets with further words count
+    /// only where a marker is missing, so that “(assignment due Friday)” can stand above a marked lesson.
+    fn check_markers(&mut self, section: &[lines::Line]) {
+        let item_at = |line: &lines::Line| self.items.iter().find(|item| item.line == line.number);
+        let mut items = section.iter().filter_map(item_at);
+        let lacks_marker =
+            !items.clone().any(|item| item.is_assignment) && items.any(OutlineItem::is_unmarked);
+        let mut follows_unmarked = false;
+        for line in section {
+            let text = &line.plain;
+            let is_label = lacks_marker && line.kind == LineKind::Text && markers::is_word(text);
+            let is_suspect = is_label || (lacks_marker || follows_unmarked) && markers::has_remark(text);
+            let is_idle = match item_at(line) {
+                Some(item) => {
+                    follows_unmarked = item.is_unmarked();
+                    has_idle_marker(item, text)
+                }
+                None if line.kind == LineKind::Text => {
+                    markers::is_bare_marker(text)
+                        || markers::has_marker(text)
+                        || is_suspect && text.starts_with(markers::OPENING)
+                }
+                None => markers::has_marker(text) || is_suspect,
+            };
+            if is_idle {
+                self.idle_markers.push(line.number);
+            } else if is_suspect && line.kind == LineKind::Text {
+                self.doubtful_markers.push(line.number);
+            }
+        }
+    }
 }
 
-/// Returns what follows the bullet or number of a list item.
-fn strip_bullet(line: &str) -> Option<&str> {
-    let after_digits = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
-    let rest = if after_digits.len() < line.len() {
-        after_digits.strip_prefix(['.', ')'])?
-    } else {
-        line.strip_prefix(['-', '*', '+', '•', '–', '—'])?
-    };
-    rest.starts_with(char::is_whitespace).then(|| rest.trim_start())
+fn has_idle_marker(item: &OutlineItem, text: &str) -> bool {
+    if item.is_assignment {
+        return false;
+    }
+    let is_unreadable = matches!(item.kind, OutlineItemKind::BuiltIn | OutlineItemKind::Invalid { .. });
+    markers::has_marker(text)
+        || is_unreadable && markers::has_word(text.rsplit("](").next().unwrap_or(text))
+        || item.is_unmarked() && item.title.as_deref().is_some_and(markers::has_remark)
 }
 
 fn parse_item(text: &str, line: usize, chapter: &str) -> OutlineItem {
     let lower = text.to_ascii_lowercase();
     let text = text[..lower.strip_suffix(MARKER).unwrap_or(&lower).len()].trim_end();
-    let link = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(')')?.rsplit_once("]("));
-    let written = match link {
-        Some((_, address)) => address.trim_start_matches('<').trim_end_matches('>').replace("%20", " "),
-        None => text.into(),
+    let link = split_link(text);
+    let (mut target, kind) = match link {
+        Some((_, address)) => classify(address.trim_start_matches('<').trim_end_matches('>'), true),
+        None if text.contains("](") => {
+            (text.into(), OutlineItemKind::Invalid { why: say!("grade-words-beside-link").into() })
+        }
+        None => classify(text, false),
     };
-
-    let written = written.replace('`', "").replace('\\', "/");
-    let mut target = written.strip_prefix("./").unwrap_or(&written).to_owned();
-    let kind = classify(&target);
     if let OutlineItemKind::Code { stages } = kind {
         target = format!("?write&stages={stages}");
     }
@@ -151,17 +211,43 @@ fn parse_item(text: &str, line: usize, chapter: &str) -> OutlineItem {
     }
 }
 
-fn classify(target: &str) -> OutlineItemKind {
-    if let Some(query) = target.strip_prefix('?') {
-        return classify_address(query);
+/// Returns the text and the address, if the item is a link and nothing else. The address may have spaces.
+fn split_link(item: &str) -> Option<(&str, &str)> {
+    let (title, address) = item.strip_prefix('[')?.strip_suffix(')')?.rsplit_once("](")?;
+    let has_remark = address.rfind('(') > address.rfind(')') && address.contains(')');
+    let has_other_link = title.split_once("](").is_some_and(|(_, rest)| rest.contains('['));
+    (!has_remark && !has_other_link).then_some((title, address))
+}
+
+/// Returns an item's target and kind. Only a link's address has percent escapes.
+fn classify(written: &str, is_link: bool) -> (String, OutlineItemKind) {
+    let written = written.replace('`', "").replace('\\', "/");
+    let address = written.strip_prefix("./").unwrap_or(&written);
+    if let Some(query) = address.strip_prefix('?') {
+        return (address.into(), classify_address(query));
     }
+    if (address.contains("://") || address.starts_with("mailto:")) && (is_link || !address.contains(' ')) {
+        return (address.into(), OutlineItemKind::Link);
+    }
+
+    let path = if is_link { decode(&address.replace('+', "%2B")) } else { address.into() };
+    match classify_path(&path) {
+        OutlineItemKind::Link => (address.into(), OutlineItemKind::Link),
+        kind => (path, kind),
+    }
+}
+
+fn classify_path(target: &str) -> OutlineItemKind {
     if target.starts_with('/') || target.contains(':') || target.split('/').any(|it| it.starts_with('.')) {
         return OutlineItemKind::Invalid { why: say!("grade-outside-course", target).into() };
     }
 
+    let has_extension =
+        target.rsplit_once('.').is_some_and(|(_, it)| !it.is_empty() && !it.contains([' ', '(', '[']));
     match target.split_once(' ').unwrap_or((target, "")) {
         _ if target.ends_with(".md") => OutlineItemKind::Lesson,
         _ if target.ends_with(".json") => OutlineItemKind::Run,
+        _ if has_extension || target.ends_with('/') => OutlineItemKind::Link,
         ("write", "") => OutlineItemKind::Code { stages: StageRange::ALL },
         ("write", stages) => classify_stages(stages.trim_start_matches("stage").trim_start_matches('s')),
         _ => OutlineItemKind::BuiltIn,
@@ -176,8 +262,10 @@ fn classify_address(query: &str) -> OutlineItemKind {
         address.get("stages").map_or(OutlineItemKind::Code { stages: StageRange::ALL }, classify_stages)
     } else if address.get("measure").is_some() {
         OutlineItemKind::Experiment
-    } else {
+    } else if address.get("write").or(address.get("stages")).is_some() || !address.foreign.is_empty() {
         OutlineItemKind::Invalid { why: say!("grade-bad-course-address", query).into() }
+    } else {
+        OutlineItemKind::Link
     }
 }
 
@@ -188,26 +276,6 @@ fn classify_stages(text: &str) -> OutlineItemKind {
     }
 }
 
-/// Whether a line has the word “assignment” alone, or in any brackets and perhaps misspelt. A link's text does
-/// not count.
-fn resembles_marker(line: &str) -> bool {
-    let line = line.to_lowercase();
-    if !line.starts_with('#') && line.trim_matches(|it: char| !it.is_ascii_alphanumeric()) == "assignment" {
-        return true;
-    }
-
-    line.match_indices(['(', '[', '{', '（', '【']).any(|(at, bracket)| {
-        let rest = &line[at + bracket.len()..];
-        let (word, after) = rest.split_once([')', ']', '}', '）', '】']).unwrap_or((rest, ""));
-        resembles_marker_word(word.trim()) && !after.starts_with('(')
-    })
-}
-
-fn resembles_marker_word(word: &str) -> bool {
-    let middle = word.strip_prefix("as").and_then(|rest| rest.trim_end_matches('s').strip_suffix("ment"));
-    word == "作业" || middle.is_some_and(|it| it.contains('i') && it.chars().all(|it| "signe".contains(it)))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -216,7 +284,9 @@ mod tests {
     fn an_outline_has_a_title_an_introduction_and_items_in_chapters() {
         let text = "# Raft\r\nRead\n\nfirst. <!-- a\n- b.md -->\n## One\n1. `./a b.md` (Assignment)\n• [A](B](<c%20d.json>)\n-not an item";
         let outline = CourseOutline::parse(text);
-        assert_eq!((outline.title.as_deref(), &*outline.about), (Some("Raft"), "Read first. -not an item"));
+        assert_eq!(outline.title.as_deref(), Some("Raft"));
+        let texts = outline.about.iter().chain(&outline.texts).map(|it| (it.line, &*it.chapter, &*it.text));
+        assert!(texts.eq([(2, "", "Read\n\nfirst."), (9, "One", "-not an item")]));
         let items = outline.items.iter().map(|it| {
             format!(
                 "{} {} {:?} {} {} {:?}",
@@ -235,6 +305,17 @@ mod tests {
             ("[Lab](?write&stages=4-6) (assignment)", "?write&stages=4-6 code"),
             ("write up.md", "write up.md lesson"),
             ("[Plot](?measure=figure-16)", "?measure=figure-16 experiment"),
+            ("[Slides](./week%201.pdf#page=2)", "week%201.pdf#page=2 link"),
+            ("[Slides](slides/)", "slides/ link"),
+            ("[Raft](https://example.org/Raft_(algorithm))", "https://example.org/Raft_(algorithm) link"),
+            ("<https://example.org/a.md>", "https://example.org/a.md link"),
+            ("?servers=7", "?servers=7 link"),
+            ("[A](%C3%9Cbung+1%2Emd)", "Übung+1.md lesson"),
+            ("[A](week 1 (b).md)", "week 1 (b).md lesson"),
+            ("week1\\quiz.md", "week1/quiz.md lesson"),
+            ("[A](https://example.org) (part 1)", "[A](https://example.org) (part 1) invalid"),
+            ("[A](a.pdf), [B](b.pdf)", "[A](a.pdf), [B](b.pdf) invalid"),
+            ("[A](%2e%2e/a.pdf)", "../a.pdf invalid"),
             ("votes", "votes builtIn"),
             ("write 1-9", "write 1-9 invalid"),
             ("?write&stage=1", "?write&stage=1 invalid"),
@@ -252,5 +333,74 @@ mod tests {
         assert_eq!(CourseOutline::parse(idle).idle_markers, [1, 2, 3, 4, 5, 6]);
         let harmless = "## Assignment\n- [Assignment](a.md)\n- b.md (assignment)\nAn (assessment) follows.";
         assert!(CourseOutline::parse(harmless).idle_markers.is_empty());
+    }
+
+    #[test]
+    fn whatever_resembles_a_marker_beside_an_unmarked_lesson_is_found() {
+        for marker in [
+            "(asignment)",
+            "(assignmnet)",
+            "[assignment]",
+            "\\[assignment\\]",
+            "(Assignment, due Friday)",
+            "(graded assignment)",
+        ] {
+            for form in
+                ["- a.md @", "- [A](a.md) @", "- [A @](a.md)", "- a.md\n  @", "## A @\n- a.md", "- write 1 @"]
+            {
+                let text = form.replace('@', marker);
+                assert_eq!(CourseOutline::parse(&text).idle_markers.len(), 1, "{text}");
+            }
+        }
+        for text in ["- a.md assignment", "- [A](a.md): assignment", "- [A](a.md \"assignment\")"] {
+            assert_eq!(CourseOutline::parse(text).idle_markers, [1], "{text}");
+        }
+
+        let sentence = CourseOutline::parse("Do this (the assignment is due Friday).\nAssignments:\n- a.md");
+        assert_eq!((sentence.idle_markers, sentence.doubtful_markers), (vec![], vec![1, 2]));
+        let harmless = CourseOutline::parse(
+            "## A (assignment due Friday)\n- a.md\nAssignments:\n- b.md (assignment)\nDo the\nassignment.\n## B (alignment)\nSee [it](assignment.pdf).\n- [Assignment 1](assignment.md)",
+        );
+        assert_eq!((harmless.idle_markers, harmless.doubtful_markers), (vec![], vec![]));
+    }
+
+    #[test]
+    fn an_outline_means_the_same_after_an_editor_has_rewritten_it() {
+        let read = |text: &str| {
+            let outline = CourseOutline::parse(text);
+            let items: Vec<_> = outline.items.into_iter().map(|it| OutlineItem { line: 0, ..it }).collect();
+            let texts: Vec<_> = outline.texts.into_iter().map(|it| it.text).collect();
+            (outline.title, outline.about, items, texts, outline.idle_markers)
+        };
+        let text = "# Q & A\n## Week 1\n- quiz_1.md (assignment)\nDue soon.\n- [The *first* lab](?write&stages=1) (assignment)\n";
+        for (from, to) in [
+            ("\n", "\r\n"),
+            ("\n", "\r"),
+            ("\n", "  \n\n"),
+            ("\n", "\n    "),
+            (" ", "\u{a0}"),
+            ("- ", "*\t"),
+            ("- ", "1.  "),
+            ("_", "\\_"),
+            ("*", "_"),
+            ("&", "\\&"),
+            ("&", "&amp;"),
+            ("# Q", "\u{feff}# Q"),
+            ("# Q", "---\neditor: visual\n---\n# Q"),
+            ("# Q & A\n## Week 1", "Q & A\n=====\n\nWeek 1\n------"),
+            ("Week 1", "Week 1 ##"),
+            (" lab", "\n  lab"),
+            (" (assignment)", "\n  (assignment)"),
+            ("(?write&stages=1) (assignment)", "[1] (assignment)\n\n[1]: ?write&stages=1"),
+        ] {
+            assert_eq!(read(&text.replace(from, to)), read(text), "{to:?}");
+        }
+    }
+
+    #[test]
+    fn a_fence_holds_code_unless_it_has_items() {
+        let code = "```sh\n# Test it\n  go test\n```\n\n* * *";
+        assert_eq!(CourseOutline::parse(code).about.unwrap().text, code);
+        assert_eq!(CourseOutline::parse("```markdown\n# A\n- a.md\n```").items.len(), 1);
     }
 }

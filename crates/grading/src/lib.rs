@@ -30,7 +30,9 @@ mod zip_reader;
 
 pub use assignments::{AssignmentName, list_assignments};
 pub use course_grader::{CourseGrader, ServerFinder};
-pub use course_outline::{CourseOutline, OUTLINE_FILE, OutlineItem, OutlineItemKind};
+pub use course_outline::{
+    COURSE_FOLDER, CourseOutline, OUTLINE_FILE, OutlineItem, OutlineItemKind, OutlineText,
+};
 pub use grade_table::SUMMARY_COLUMNS;
 pub use gradebook::GradebookCsv;
 pub use lesson_grades::{ClassGrades, GradedFile, is_progress};

@@ -16,12 +16,20 @@ export function checkExperiment(address: string): string | undefined;
 export function readText(bytes: Uint8Array, bytesMax: number): string | undefined;
 
 export type OutlineItem = { line: number; target: string; title: string | null; chapter: string; isAssignment: boolean } & (
-  | { kind: "lesson" | "run" | "builtIn" | "experiment" }
+  | { kind: "lesson" | "run" | "builtIn" | "experiment" | "link" }
   | { kind: "code"; stages: string }
   | { kind: "invalid"; why: string }
 );
 
-export function readOutline(text: string): { title: string | null; about: string; items: OutlineItem[]; idleMarkers: number[] };
+export type OutlineText = { line: number; chapter: string; text: string };
+
+export function readOutline(text: string): { title: string | null; about: OutlineText | null; texts: OutlineText[]; items: OutlineItem[]; idleMarkers: number[]; doubtfulMarkers: number[] };
+
+export function readProse(text: string): { links: [number, string][]; warnings: [number, string][] };
+
+export type CourseLink = { href: string } & ({ needs: "nothing" } | { needs: "mending"; why: string } | { needs: "builtIn" | "lesson" | "run" | "file"; path: string });
+
+export function readLink(address: string, source: string): CourseLink;
 
 export class Grader {
   constructor(file: string, lesson: Uint8Array, address: string | undefined);

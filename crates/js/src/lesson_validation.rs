@@ -9,7 +9,6 @@ use wavetank_formats::import;
 use wavetank_learn::learn::lesson::{
     self, LessonError, TEXT_MAX, describe_slow_check, parse_presented, without_solutions,
 };
-use wavetank_learn::learn::markdown::LinkTarget;
 use wavetank_learn::learn::page_address::check_experiment_address;
 
 /// The result of checking a lesson: its errors, or else its metadata and the text to publish.
@@ -27,7 +26,7 @@ struct LessonValidationResult {
     par: Option<u32>,
     version: String,
     pictures: Vec<String>,
-    /// The links to files, with their lines in the teacher's text.
+    /// The links, with their lines in the teacher's text.
     links: Vec<(usize, String)>,
 }
 
@@ -85,10 +84,10 @@ fn checked(
     // List the pictures and links of the published text, since a removed solution may have had some.
     let (_, published) = parse_presented(&text)?;
     let pictures = published.steps.iter().flat_map(|step| &step.pictures);
-    let links = presentation.links.iter().filter(|(_, address)| {
-        LinkTarget::parse(address).is_some_and(|target| target.path().is_some())
-            && published.links.iter().any(|(_, other)| other == address)
-    });
+    let links = presentation
+        .links
+        .iter()
+        .filter(|(_, address)| published.links.iter().any(|(_, other)| other == address));
     Ok(LessonValidationResult {
         is_strict: presentation.is_strict(),
         links: links.cloned().collect(),

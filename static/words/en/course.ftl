@@ -50,6 +50,10 @@ course-passed = { $stage ->
 
 course-item-assignment = Assignment
 course-item-experiment = An experiment
+course-item-example = An example
+course-item-setup = A cluster to try out
+course-item-link = A link
+course-item-file = A file
 course-item-code = Code to write
 course-item-stages = { $count ->
     [one] Code, stage { $first }

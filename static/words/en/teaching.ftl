@@ -114,7 +114,11 @@ hand-in-saved = Saved as { $file }. Give this file to your teacher.
 
 grade-bad-stages = “{ $text }” is not a range of stages. Write one such as 1-3, within 1 to { $most }.
 grade-outside-course = { $target } is not a file within the course's folder.
-grade-bad-course-address = A course can't list “?{ $query }”. It can list addresses such as ?write&stages=1-3 and ?measure=figure-16.
+grade-link-outside-course = The link { $address } leads to no file within the course's folder. Write a path from this file, such as quiz.md.
+grade-bad-course-address = The page does not understand “?{ $query }”. Its addresses look like ?write&stages=1-3, ?measure=figure-16, ?show=figure-8 and ?servers=7.
+grade-bad-course-parameter = ‘{ $name }={ $value }’ in this address has no effect ({ $why }).
+grade-no-such-example = There is no example “{ $name }”. There are: { $names }.
+grade-words-beside-link = An item is one link, and perhaps “(assignment)”. Put other words into the link's text, or on the next line.
 grade-title = Grade a class
 grade-about = Drop the lesson or your course's folder, and the folder or zip from Moodle or Canvas here, or choose them. Nothing leaves this computer.
 grade-choose = Choose the lesson …

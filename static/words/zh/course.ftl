@@ -50,6 +50,10 @@ course-passed = { $stage ->
 
 course-item-assignment = 作业
 course-item-experiment = 实验
+course-item-example = 示例
+course-item-setup = 可试验的集群
+course-item-link = 链接
+course-item-file = 文件
 course-item-code = 编写代码
 course-item-stages = { $count ->
     [1] 代码，第 { $first } 阶段

@@ -104,7 +104,11 @@ hand-in-saved = 已保存为 { $file }。请把此文件交给老师。
 
 grade-bad-stages = “{ $text }”不是阶段范围。请写成 1-3 这样的形式，且在 1 到 { $most } 之间。
 grade-outside-course = { $target } 不是课程文件夹中的文件。
-grade-bad-course-address = 课程不能列出“?{ $query }”。可以列出的地址形如 ?write&stages=1-3 和 ?measure=figure-16。
+grade-link-outside-course = 链接 { $address } 没有指向课程文件夹中的文件。请写相对于本文件的路径，例如 quiz.md。
+grade-bad-course-address = 页面无法理解“?{ $query }”。页面地址形如 ?write&stages=1-3、?measure=figure-16、?show=figure-8 和 ?servers=7。
+grade-bad-course-parameter = 此地址中的“{ $name }={ $value }”不起作用（{ $why }）。
+grade-no-such-example = 没有示例“{ $name }”。现有示例：{ $names }。
+grade-words-beside-link = 每一项只能是一个链接，后面可以加“(assignment)”。请把其他文字写进链接文本，或另起一行。
 grade-title = 为全班评分
 grade-about = 把一课的文件或整门课程的文件夹，连同 Moodle 或 Canvas 给出的文件夹或 zip 拖到这里，或者选择它们。任何内容都不会离开这台电脑。
 grade-choose = 选择课程……

@@ -1,10 +1,10 @@
 // Reads a teacher's folder, checks all that its course names, and says what is to be published.
 
-import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { basename, join, posix, resolve } from "node:path";
 import { deflateSync } from "node:zlib";
-import { checkExperiment, checkLesson, readOutline, readText } from "../core.js";
+import { checkExperiment, checkLesson, readLink, readOutline, readProse, readText } from "../core.js";
 import { Simulation } from "../node.js";
+import { Attachments, hasSolutions } from "./attachments.js";
 import { Mistake } from "./mistake.js";
 import { createProgressPrinter } from "./progress.js";
 
@@ -20,46 +20,95 @@ export const OUTLINE = "course.md";
 const PICTURE = /\.(png|jpe?g|gif|webp|svg)$/i;
 const LESSON = /\.md$/;
 const ALL_STAGES = "1-7";
+const IDLE_MARKER = "This marker has no effect here. Put “(assignment)” at the end of each lesson's own line, as in “- week1.md (assignment)”.";
 const TEXT_MAX = 16_000_000;
+
+/**
+ * @param {string} path
+ * @param {Buffer} bytes
+ * @param {boolean} isAssignment
+ */
+export const checkFile = (path, bytes, isAssignment) => checkLesson(bytes, isAssignment, createProgressPrinter(path));
+
+/** @param {string} text */
+const packRun = (text) => `w1.${deflateSync(text).toString("base64url")}`;
+
+/**
+ * The page's own lessons, by language.
+ * @param {import("./site_folder.js").Files} page
+ * @returns {Map<string, Row[]>}
+ */
+function readBuiltIn(page) {
+  const indexes = [...page].filter(([path]) => /^lessons\/[^/]+\/index\.json$/.test(path));
+  return new Map(indexes.map(([path, content]) => [path.split("/")[1], JSON.parse(String(content))]));
+}
 
 export class Course {
   /** @type {string[]} What has to be mended, as `file:line: sentence`. */
   flaws = [];
   /** @type {string[]} */
   notes = [];
-  /** @type {Map<string, string | Buffer>} The files to publish, by their paths in the teacher's folder. */
+  /** @type {Map<string, string | Buffer>} The lessons, pictures and runs to publish, by their paths in the teacher's folder. */
   files = new Map();
   /** @type {string[]} The teacher's lessons that are published with keys or solutions. */
   withSolutions = [];
   #folder;
+  #page;
   #builtIn;
+  #checkFile;
+  #items;
 
   /**
-   * @param {string} folder
-   * @param {Map<string, Row[]>} builtIn The page's own lessons, by language.
+   * @param {import("./course_folder.js").CourseFolder} folder
+   * @param {import("./site_folder.js").Files} page The built page.
+   * @param {typeof checkFile} check
    */
-  constructor(folder, builtIn) {
-    if (!existsSync(folder) || !statSync(folder).isDirectory()) throw new Mistake(`${folder} is no folder.`);
+  constructor(folder, page, check = checkFile) {
     this.#folder = folder;
-    this.#builtIn = builtIn;
-    // Without its outline, a course would publish every file with its solutions.
-    const misnamed = readdirSync(folder).find((name) => name !== OUTLINE && /^course\.(md|markdown|txt)\b(?!~)/i.test(name));
-    if (misnamed && !this.#has(OUTLINE)) throw new Mistake(`rename ${join(folder, misnamed)} to ${OUTLINE}.`);
-    const outline = this.#has(OUTLINE) ? readOutline(this.#text(OUTLINE)) : { title: undefined, about: "", items: this.#everything(), idleMarkers: [] };
-    this.title = outline.title || basename(resolve(folder));
-    this.about = outline.about;
-    for (const line of outline.idleMarkers) {
-      this.#flaw(OUTLINE, line, "This marker has no effect here. Put “(assignment)” at the end of each lesson's own line, as in “- week1.md (assignment)”.");
-    }
+    this.#page = page;
+    this.#builtIn = readBuiltIn(page);
+    this.#checkFile = check;
+    this.languages = [...this.#builtIn.keys()];
+    this.attachments = new Attachments(folder);
+
+    const outline = this.#readOutline();
+    this.#items = outline.items;
+    this.title = outline.title || basename(resolve(folder.root));
+    this.about = outline.about?.text ?? "";
+    this.texts = outline.texts;
+    for (const line of outline.idleMarkers) this.#flaw(OUTLINE, line, IDLE_MARKER);
+    for (const line of outline.doubtfulMarkers) this.#warn(OUTLINE, line, IDLE_MARKER);
+    for (const text of outline.about ? [outline.about, ...outline.texts] : outline.texts) this.#checkText(text);
+
     this.entries = outline.items.flatMap((item) => {
-      const isRepeated = outline.items.find((other) => this.#isSame(other.target, item.target)) !== item;
+      const isRepeated = item.kind !== "link" && outline.items.find((other) => this.#isSame(other.target, item.target)) !== item;
       const rows = isRepeated ? this.#refuse(item, `${item.target} is listed twice.`) : this.#take(item);
       return rows ? [{ item, rows }] : [];
     });
     if (outline.items.length === 0) this.#flaw(OUTLINE, 1, "The course has no lessons. List them in lines such as “- week1.md”.");
-    const unlisted = this.#everything().filter(({ target }) => !outline.items.some((item) => this.#isSame(item.target, target)));
-    this.notes.push(...unlisted.map(({ target }) => `${join(folder, target)}: left out, since ${OUTLINE} does not list it.`));
+    this.#noteLeftOut();
     this.#noteNamesakes();
+  }
+
+  /** @returns {ReturnType<typeof readOutline>} */
+  #readOutline() {
+    if (this.#folder.has(OUTLINE)) return readOutline(this.#text(OUTLINE));
+    // Without its outline, a course would publish every file with its solutions.
+    const misnamed = this.#folder.list("").find((name) => name !== OUTLINE && /^course\.(md|markdown|txt)\b(?!~)/i.test(name));
+    if (misnamed) throw new Mistake(`rename ${join(this.#folder.root, misnamed)} to ${OUTLINE}.`);
+    return { ...readOutline(""), items: this.#everything() };
+  }
+
+  #noteLeftOut() {
+    for (const { target } of this.#everything()) {
+      const isUsed = this.files.has(target) || this.#items.some((item) => this.#isSame(item.target, target));
+      if (!isUsed) this.notes.push(`${join(this.#folder.root, target)}: left out, since ${OUTLINE} does not list it.`);
+    }
+    for (const path of this.attachments.files.keys()) {
+      const missing = this.attachments.listResources(path).filter((file) => !this.files.has(file) && !this.attachments.files.has(file));
+      if (missing.length === 0) continue;
+      this.#warn(path, 1, `It uses files that are not published: ${missing.join(", ")}. Make it the index.html of a folder that has them, and link to that folder.`);
+    }
   }
 
   /** A file that is dropped onto the page has no folder, so grading has to ask which of these it is. */
@@ -67,7 +116,7 @@ export class Course {
     const lessons = this.entries.filter(({ item }) => item.kind === "lesson").map(({ item }) => item.target);
     for (const lesson of lessons) {
       const first = lessons.find((other) => this.#isSame(basename(other), basename(lesson)));
-      if (first !== lesson) this.notes.push(`${join(this.#folder, lesson)} has the name of ${first}. When you grade it, keep it in its folder, or give its address.`);
+      if (first !== lesson) this.notes.push(`${join(this.#folder.root, lesson)} has the name of ${first}. When you grade it, keep it in its folder, or give its address.`);
     }
   }
 
@@ -85,7 +134,7 @@ export class Course {
    * @returns {Item[]}
    */
   #everything() {
-    const names = readdirSync(this.#folder).filter((name) => /^[^.].*\.(md|wavetank\.json)$/.test(name) && !/^(course|readme|license)\.md$/i.test(name));
+    const names = this.#folder.list("").filter((name) => /^[^.].*\.(md|wavetank\.json)$/.test(name) && !/^(course|readme|license)\.md$/i.test(name));
     const targets = [...new Set(names.map((name) => this.#plain(name)))].toSorted((one, other) => one.localeCompare(other, "en", { numeric: true }));
     return targets.map((target) => ({ line: 1, target, kind: LESSON.test(target) ? "lesson" : "run", title: null, chapter: "", isAssignment: false }));
   }
@@ -98,35 +147,10 @@ export class Course {
     return path.replace(/\.(\w+)\.md$/, (ending, language) => (this.#builtIn.has(language) ? ".md" : ending));
   }
 
-  /**
-   * The file with that path, in exactly this letter case, as a web server needs it, and in either Unicode form.
-   * @param {string} path
-   */
-  #find(path) {
-    let found = this.#folder;
-    for (const part of path.split("/").filter(Boolean)) {
-      const names = statSync(found, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(found) : [];
-      const name = names.includes(part) ? part : names.find((other) => other.normalize() === part.normalize());
-      if (name === undefined) return undefined;
-      found = join(found, name);
-    }
-    return statSync(found, { throwIfNoEntry: false })?.isFile() ? found : undefined;
-  }
-
-  /** @param {string} path */
-  #has(path) {
-    return this.#find(path) !== undefined;
-  }
-
-  /** @param {string} path */
-  #bytes(path) {
-    return readFileSync(this.#find(path) ?? join(this.#folder, path));
-  }
-
   /** @param {string} path */
   #text(path) {
-    const text = readText(this.#bytes(path), TEXT_MAX);
-    if (text === undefined) throw new Mistake(`${join(this.#folder, path)} is no text of at most ${TEXT_MAX / 1e6} MB.`);
+    const text = readText(this.#folder.read(path), TEXT_MAX);
+    if (text === undefined) throw new Mistake(`${join(this.#folder.root, path)} is no text of at most ${TEXT_MAX / 1e6} MB.`);
     return text;
   }
 
@@ -136,7 +160,16 @@ export class Course {
    * @param {string} sentence
    */
   #flaw(path, line, sentence) {
-    this.flaws.push(`${join(this.#folder, path)}:${line}: ${sentence}`);
+    this.flaws.push(`${join(this.#folder.root, path)}:${line}: ${sentence}`);
+  }
+
+  /**
+   * @param {string} path
+   * @param {number} line
+   * @param {string} sentence
+   */
+  #warn(path, line, sentence) {
+    this.notes.push(`${join(this.#folder.root, path)}:${line}: warning: ${sentence}`);
   }
 
   /**
@@ -160,12 +193,13 @@ export class Course {
     if (item.kind === "experiment") return this.#experiment(item);
     if (item.isAssignment) return this.#refuse(item, "Only a lesson of your own, or code, can be an assignment.");
     if (item.kind === "run") return this.#run(item);
+    if (item.kind === "link") return this.#link(item);
     /** @param {string} language */
     const find = (language) => this.#builtIn.get(language)?.find((row) => row.lesson === item.target);
     const english = find("en");
     if (english) return (language) => find(language) ?? english;
     const names = this.#builtIn.get("en")?.map((row) => row.lesson);
-    return this.#refuse(item, `“${item.target}” is no lesson (.md), run (.json), address (?write, ?measure=…) or built-in lesson. Built in are: ${names?.join(", ")}.`);
+    return this.#refuse(item, `“${item.target}” is no lesson (.md), file, address or built-in lesson. Text needs a line without a bullet. Built in are: ${names?.join(", ")}.`);
   }
 
   /**
@@ -194,16 +228,79 @@ export class Course {
    * @returns {Rows | undefined}
    */
   #run(item) {
-    if (!this.#has(item.target)) return this.#refuse(item, `There is no file ${item.target}.`);
-    const text = this.#text(item.target);
-    const link = `w1.${deflateSync(text).toString("base64url")}`;
+    const why = this.#addRun(item.target);
+    if (why) return this.#refuse(item, why);
+    const href = `?step=0#${packRun(this.#text(item.target))}`;
+    return () => ({ lesson: item.target, title: basename(item.target).replace(/(\.wavetank)?\.json$/, ""), minutes: 0, href });
+  }
+
+  /**
+   * @param {string} path
+   * @returns {string | undefined} Why it is not published.
+   */
+  #addRun(path) {
+    if (!this.#folder.has(path)) return `There is no file ${path}.`;
     try {
-      Simulation.from(link).free();
+      const text = this.#text(path);
+      Simulation.from(packRun(text)).free();
+      this.files.set(path, text);
+      return undefined;
     } catch (error) {
-      return this.#refuse(item, `${item.target}: ${/** @type {Error} */ (error).message}`);
+      return `${path}: ${/** @type {Error} */ (error).message}`;
     }
-    this.files.set(item.target, text);
-    return () => ({ lesson: item.target, title: basename(item.target).replace(/(\.wavetank)?\.json$/, ""), minutes: 0, href: `?step=0#${link}` });
+  }
+
+  /**
+   * Slides, a reading, an example or a setup.
+   * @param {Item} item
+   * @returns {Rows | undefined}
+   */
+  #link(item) {
+    const link = readLink(item.target, OUTLINE);
+    const why = this.#follow(link);
+    if (why) return this.#refuse(item, why);
+    // The line tells apart two items with one address.
+    return () => ({ lesson: `link:${item.line}`, title: item.target, minutes: 0, href: link.href });
+  }
+
+  /**
+   * Publishes what a link needs.
+   * @param {import("../core.js").CourseLink} link
+   * @returns {string | undefined} Why the link would not work.
+   */
+  #follow(link) {
+    if (link.needs === "nothing") return undefined;
+    if (link.needs === "mending") return link.why;
+    if (link.needs === "builtIn") return this.#page.has(link.path) ? undefined : `Wavetank has no lesson or example at ${link.href}.`;
+    if (link.needs === "file") return this.attachments.add(link.path);
+    if (link.needs === "lesson") return this.#explainUnlisted(link.path);
+    const isOutside = this.#folder.has(link.path) && !this.#folder.resolve(link.path);
+    return isOutside ? `${link.path} is not a file within the course's folder.` : this.#addRun(link.path);
+  }
+
+  /**
+   * A link has to spell a lesson as the map does, since students' work is stored under that address.
+   * @param {string} path
+   */
+  #explainUnlisted(path) {
+    const listed = this.#items.filter(({ kind }) => kind === "lesson").map(({ target }) => this.#plain(target));
+    if (listed.includes(path)) return undefined;
+    const meant = listed.find((other) => this.#isSame(other.toLowerCase(), path.toLowerCase()));
+    if (meant) return `The course has ${path} as ${meant}. Link to that.`;
+    return this.#folder.has(path) ? `${path} is not published, since ${OUTLINE} does not list it as a lesson.` : `There is no file ${path}.`;
+  }
+
+  /**
+   * The outline may have any text, so nothing in it stops a course.
+   * @param {import("../core.js").OutlineText} text
+   */
+  #checkText({ line: first, text }) {
+    const { links, warnings } = readProse(text);
+    for (const [line, sentence] of warnings) this.#warn(OUTLINE, first + line - 1, sentence);
+    for (const [line, address] of links) {
+      const why = this.#follow(readLink(address, OUTLINE));
+      if (why) this.#warn(OUTLINE, first + line - 1, why);
+    }
   }
 
   /**
@@ -215,10 +312,10 @@ export class Course {
     const plain = this.#plain(item.target);
     /** @param {string} language */
     const translation = (language) => plain.replace(LESSON, `.${language}.md`);
-    const paths = [plain, ...[...this.#builtIn.keys()].map((language) => translation(language))].filter((path) => this.#has(path));
+    const paths = [plain, ...this.languages.map((language) => translation(language))].filter((path) => this.#folder.has(path));
     if (paths.length === 0) return this.#refuse(item, `There is no file ${item.target}.`);
     const texts = paths.map((path) => ({ path, checked: this.#check(path, item.isAssignment) }));
-    if (texts.some(({ checked }) => checked.flaws.length > 0)) return undefined;
+    if (texts.some(({ checked }) => checked.text === "")) return undefined;
     for (const { path } of texts.filter(({ checked }) => checked.version !== texts[0].checked.version)) {
       this.#flaw(path, 1, `Its steps, commands, conditions or right answers differ from those of ${paths[0]}. Translate only the words.`);
     }
@@ -233,14 +330,22 @@ export class Course {
    * @param {boolean} isAssignment
    */
   #check(path, isAssignment) {
-    const checked = checkLesson(this.#bytes(path), isAssignment, createProgressPrinter(path));
+    const checked = this.#checkFile(path, this.#folder.read(path), isAssignment);
     for (const [line, sentence] of checked.flaws) this.#flaw(path, line, sentence);
+    for (const [line, sentence] of checked.warnings) this.#warn(path, line, sentence);
+    if (checked.text === "") return checked;
+
     this.files.set(path, checked.text);
     if (checked.hasSolutions) this.withSolutions.push(path);
+    for (const [line, address] of checked.links) {
+      const why = this.#follow(readLink(address, path));
+      if (why && checked.isStrict) this.#flaw(path, line, why);
+      else if (why) this.#warn(path, line, why);
+    }
     for (const address of checked.pictures) {
       const picture = posix.join(posix.dirname(path), address.replaceAll("%20", " "));
-      if (PICTURE.test(picture) && this.#has(picture)) {
-        this.files.set(picture, this.#bytes(picture));
+      if (PICTURE.test(picture) && this.#folder.has(picture) && !hasSolutions(this.#folder.read(picture))) {
+        this.files.set(picture, this.#folder.read(picture));
       } else {
         const line = this.#text(path).split("\n").findIndex((each) => each.includes(`](${address})`)) + 1;
         this.#flaw(path, line, `There is no picture ${address}. It has to be a PNG, JPEG, GIF, WebP or SVG file.`);

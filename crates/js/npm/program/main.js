@@ -9,6 +9,7 @@ import { serve } from "./serve.js";
 
 const USAGE = `Usage:
   wavetank [--port N]                serve the page on 127.0.0.1
+  wavetank serve DIR [--port N]      preview the course in DIR, with each change that you save
   wavetank course DIR [--out SITE]   check the lessons in DIR, and make a site of them in SITE (default: site)
   wavetank serve SITE [--port N]     serve such a site on 127.0.0.1
   wavetank lesson check FILE… [--states]
@@ -68,13 +69,14 @@ function parse(args) {
 async function course(folder, out) {
   // Serving needs no simulator, so that is loaded only here.
   const { makeSite } = await import("./site.js");
-  const { flaws, notes, summary, withSolutions } = makeSite(folder, PAGE, out);
+  const { flaws, notes, summary, withSolutions, linked } = makeSite(folder, PAGE, out);
   for (const line of [...notes, ...flaws]) console.error(line);
   if (flaws.length > 0) {
     console.error(`wavetank: nothing was written to ${out}.`);
     process.exitCode = 1;
     return;
   }
+  if (linked.length > 0) console.log(`Published since they are linked: ${linked.join(", ")}.`);
   if (withSolutions.length > 0) console.log(`Published with their solutions: ${withSolutions.join(", ")}.`);
   console.log(`${summary} The site is in ${out}. Look at it with: npx wavetank serve ${out}`);
 }
@@ -91,7 +93,7 @@ async function main(args) {
   } else if (values.version) {
     console.log(`wavetank ${JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version}`);
   } else if (command === "serve" && rest.length === 0 && hasOnly("port")) {
-    console.log(`Wavetank is at ${await serve(folder ?? PAGE, values.port)} until Ctrl-C.`);
+    console.log(`Wavetank is at ${await serve(folder ?? PAGE, PAGE, values.port)} until Ctrl-C.`);
   } else if (command === "course" && folder !== undefined && rest.length === 0 && hasOnly("out")) {
     await course(folder, values.out ?? "site");
   } else if (command === "lesson" && folder === "check" && rest.length > 0 && hasOnly("states")) {

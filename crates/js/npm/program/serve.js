@@ -26,29 +26,66 @@ const TYPES = {
   ".jpeg": "image/jpeg",
   ".gif": "image/gif",
   ".webp": "image/webp",
+  ".htm": "text/html; charset=utf-8",
+  ".pdf": "application/pdf",
+  ".mp4": "video/mp4",
+  ".webm": "video/webm",
 };
+
+/** @typedef {(path: string) => Promise<string | Buffer | undefined>} Reader Reads a file by its path in the site. */
+
+/**
+ * @param {string} folder
+ * @returns {Reader}
+ */
+const createFolderReader = (folder) => (path) => readFile(join(folder, path));
 
 /**
  * The file that a request asks for. No name in its path may begin with a dot, so it is neither hidden nor outside the folder.
- * @param {string} folder
+ * @param {Reader} read
  * @param {string} url
  */
-async function find(folder, url) {
-  const path = decodeURIComponent(url.split("?")[0]);
-  if (/[/\\]\.|:/.test(path)) throw new Mistake("not served");
-  const file = join(folder, path.endsWith("/") ? `${path}index.html` : path);
-  return { type: TYPES[extname(file).toLowerCase()] ?? "text/plain; charset=utf-8", body: await readFile(file) };
+async function find(read, url) {
+  const path = decodeURIComponent(url.split("?")[0]).replace(/\/$/, "/index.html");
+  const body = /^[^/]|[/\\]\.|:/.test(path) ? undefined : await read(path.slice(1));
+  if (body === undefined) return undefined;
+  return { type: TYPES[extname(path).toLowerCase()] ?? (body.includes("\0") ? "application/octet-stream" : "text/plain; charset=utf-8"), body };
 }
 
 /**
- * The response to a request for a file. The page's tests use it too.
+ * @param {Reader} read
+ * @param {string} url
+ */
+async function answer(read, url) {
+  const file = await find(read, url).catch(() => undefined);
+  const headers = { "content-type": file?.type ?? "text/plain", "cache-control": "no-cache", "x-content-type-options": "nosniff" };
+  return { status: file ? 200 : 404, headers, body: file?.body ?? Buffer.from("Not found.\n") };
+}
+
+/**
+ * The response to a request for a file, for the page's tests.
  * @param {string} folder
  * @param {string} url
  */
-export async function answerRequest(folder, url) {
-  const file = await find(folder, url).catch(() => null);
-  const headers = { "content-type": file?.type ?? "text/plain", "cache-control": "no-cache", "x-content-type-options": "nosniff" };
-  return { status: file ? 200 : 404, headers, body: file?.body ?? Buffer.from("Not found.\n") };
+export const answerRequest = (folder, url) => answer(createFolderReader(folder), url);
+
+/**
+ * @param {string} folder A site, or a course's folder.
+ * @param {string} page The built page.
+ * @returns {Promise<Reader>}
+ */
+async function open(folder, page) {
+  /** @param {string} name */
+  const has = (name) => existsSync(join(folder, name));
+  // A course may have an index.html of its own, but only a site has the service worker.
+  if (has("course.md") && !has("offline.js")) {
+    // A site needs no simulator, so that is loaded only here.
+    const { Preview } = await import("./preview.js");
+    const preview = new Preview(folder, page);
+    return async (path) => preview.read(path);
+  }
+  if (!has("index.html")) throw new Mistake(`${folder} has no index.html and no course.md. Give a site, or a course's folder with its course.md.`);
+  return createFolderReader(folder);
 }
 
 /**
@@ -67,15 +104,16 @@ async function listen(server, port) {
 }
 
 /**
- * @param {string} folder
+ * @param {string} folder A site, or a course's folder.
+ * @param {string} page The built page.
  * @param {string | undefined} port As it was typed; 0 takes any free one.
  * @returns {Promise<string>} The address.
  */
-export async function serve(folder, port) {
+export async function serve(folder, page, port) {
   if (port !== undefined && !(/^\d+$/.test(port) && Number(port) < 65_536)) throw new Mistake(`\`${port}\` is no port. Give a number up to 65535.`);
-  if (!existsSync(join(folder, "index.html"))) throw new Mistake(`${folder} has no index.html. \`wavetank course DIR\` makes a site.`);
+  const read = await open(folder, page);
   const server = createServer(async (request, response) => {
-    const { status, headers, body } = await answerRequest(folder, request.url ?? "/");
+    const { status, headers, body } = await answer(read, request.url ?? "/");
     response.writeHead(status, headers).end(body);
   });
   const listens = (await listen(server, Number(port ?? PORT))) || (port === undefined && (await listen(server, 0)));

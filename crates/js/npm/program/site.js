@@ -1,120 +1,126 @@
-// Writes a course as a static site: the built page, the teacher's files, and a map of their lessons in the place of ours.
+// Makes a course into a static site: the built page, the teacher's files, and a map of their lessons in the place of ours.
 
 import { createHash } from "node:crypto";
-import { appendFileSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve, sep } from "node:path";
+import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { join, sep } from "node:path";
 import { Course, FOLDER } from "./course.js";
+import { CourseFolder } from "./course_folder.js";
 import { Mistake } from "./mistake.js";
+import { listFiles, writeSite } from "./site_folder.js";
 
-/** Lists what this program has put into a folder, and may therefore replace. A CNAME or a .git beside that stays. */
-const MARK = ".wavetank-site";
+/** @typedef {import("./site_folder.js").Files} Files */
 
 /** @param {string} text */
-const escaped = (text) => text.replaceAll(/[&<>"]/g, (sign) => `&#${sign.codePointAt(0)};`);
+const escaped = (text) => text.replaceAll(/[&<>"\n]/g, (sign) => `&#${sign.codePointAt(0)};`);
 
 /**
- * @param {string} file
- * @param {string | Buffer} content
- */
-function write(file, content) {
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, content);
-}
-
-/**
- * Copies file by file, because on Windows the recursive `cpSync` of Node 22 and 24 fails silently if a path is not ASCII.
- * @param {string} from
- * @param {string} to
- */
-function copyFolder(from, to) {
-  for (const entry of readdirSync(from, { withFileTypes: true })) {
-    const source = join(from, entry.name);
-    const target = join(to, entry.name);
-    if (entry.isDirectory()) copyFolder(source, target);
-    else write(target, readFileSync(source));
-  }
-}
-
-/**
- * @param {string} file
+ * @param {Files} files
+ * @param {string} path
  * @param {RegExp} pattern
  * @param {(found: string) => string} replacement
  */
-function edit(file, pattern, replacement) {
-  const text = readFileSync(file, "utf8");
-  if (!pattern.test(text)) throw new Error(`${file} has no ${pattern}.`);
-  writeFileSync(file, text.replace(pattern, replacement));
+export function edit(files, path, pattern, replacement) {
+  const text = String(files.get(path));
+  if (!pattern.test(text)) throw new Error(`${path} has no ${pattern}.`);
+  files.set(path, text.replace(pattern, replacement));
 }
 
 /**
- * @param {string} out
- * @param {string} folder The teacher's.
- * @param {string[]} names What is going to be written.
+ * @param {string} folder The built page.
+ * @returns {Files}
  */
-function clear(out, folder, names) {
-  if ((resolve(folder) + sep).startsWith(resolve(out) + sep)) throw new Mistake(`${out} holds the course itself. Choose another folder with --out.`);
-  if (existsSync(out) && readdirSync(out).length > 0 && !existsSync(join(out, MARK))) {
-    throw new Mistake(`${out} has files that this program did not make. Remove it, or choose another folder with --out.`);
-  }
-  const made = existsSync(join(out, MARK)) ? readFileSync(join(out, MARK), "utf8").split(/\r?\n/) : [];
-  const old = existsSync(out) ? readdirSync(out).filter((name) => made.includes(name)) : [];
-  for (const name of old) rmSync(join(out, name), { recursive: true });
-  write(join(out, MARK), names.join("\n"));
+export const readPage = (folder) => new Map(listFiles(folder).map((path) => [path, readFileSync(join(folder, path))]));
+
+/** @param {Files} files */
+export function digestFiles(files) {
+  const hash = createHash("sha256");
+  for (const [path, content] of files) hash.update(path).update(content);
+  return hash.digest("hex");
 }
 
 /**
+ * The items and the texts between them, in the outline's order.
  * @param {Course} course
  * @param {string} language
  */
 function map(course, language) {
-  const chapters = course.entries.map(({ item }) => item.chapter);
-  return course.entries.map(({ item, rows }, at) => {
+  const items = course.entries.map(({ item, rows }) => {
     const row = rows(language);
-    // A chapter is known by where it begins, since two may have one title.
-    const group = String(chapters.findLastIndex((chapter, before) => before < at && chapter !== item.chapter) + 1);
-    return { ...row, title: item.title ?? row.title, group, chapter: item.chapter, assignment: item.isAssignment };
+    return { line: item.line, row: { ...row, title: item.title ?? row.title, chapter: item.chapter, assignment: item.isAssignment } };
   });
+  const texts = course.texts.map(({ line, chapter, text }) => ({ line, row: { chapter, text } }));
+  const rows = [...items, ...texts].toSorted((one, other) => one.line - other.line).map(({ row }) => row);
+  // A chapter is known by where it begins, since two may have one title.
+  return rows.map((row, at) => ({ ...row, group: String(rows.findLastIndex(({ chapter }, before) => before < at && chapter !== row.chapter) + 1) }));
 }
 
 /**
- * Adds the course to the files that the service worker keeps. Browsers renew those only when the worker's own text changes, so
- * it also gets a digest of everything that depends on the course.
- * @param {string} out
- * @param {string[]} added The paths of the teacher's files in the site.
- * @param {string[]} changed The paths of the page's files that were rewritten.
+ * The files that a course adds to the page, or changes in it.
+ * @param {Course} course
+ * @param {Files} page
  */
-function updateServiceWorker(out, added, changed) {
-  const worker = join(out, "offline.js");
-  const addresses = added.map((path) => new URL(path.replaceAll(/[%#?]/g, encodeURIComponent), "file:///").pathname.slice(1));
-  edit(worker, /FILES ?= ?\[/, (start) => start + addresses.map((address) => `${JSON.stringify(address)},`).join(""));
-  const hash = createHash("sha256");
-  for (const path of [...added, ...changed]) hash.update(path).update(readFileSync(join(out, path)));
-  // A statement, because a host that minifies scripts would drop a comment.
-  appendFileSync(worker, `\nself.courseDigest = "${hash.digest("hex")}";\n`);
+export function renderCourse(course, page) {
+  /** @type {Files} */
+  const files = new Map([...page].filter(([path]) => path === "index.html" || path === "offline.js"));
+  for (const [path, content] of [...course.attachments.files, ...course.files]) files.set(`${FOLDER}/${path}`, content);
+  for (const code of course.languages) files.set(`lessons/${code}/index.json`, JSON.stringify(map(course, code)));
+
+  const title = escaped(course.title);
+  const head = `<title>${title}</title><meta name="course-title" content="${title}"><meta name="course-about" content="${escaped(course.about)}">`;
+  edit(files, "index.html", /<title>[^<]*<\/title>/, () => head);
+
+  // Attachments are not kept offline, since every visitor would download all slides and videos.
+  const addresses = [...course.files.keys()].map((path) => new URL(`${FOLDER}/${path.replaceAll(/[%#?]/g, encodeURIComponent)}`, "file:///").pathname.slice(1));
+  edit(files, "offline.js", /FILES ?= ?\[/, (start) => start + addresses.map((address) => `${JSON.stringify(address)},`).join(""));
+  // Browsers renew their copy only when the worker's text changes. A host that minifies scripts would drop a comment.
+  edit(files, "offline.js", /$/, () => `\nself.courseDigest = "${digestFiles(files)}";\n`);
+  return files;
+}
+
+/** @param {string | Buffer} lesson A students' copy names its version, and any other lesson none. */
+const readVersion = (lesson) => /^assignment: *(\w+)/m.exec(String(lesson))?.[1];
+
+/**
+ * Warns of each assignment that the site has in another version.
+ * @param {Course} course
+ * @param {string} folder
+ * @param {string} out
+ */
+function compareVersions(course, folder, out) {
+  return course.entries.filter(({ item }) => item.kind === "lesson").flatMap(({ rows }) => {
+    const { lesson, file = lesson } = rows("en");
+    const path = file.slice(FOLDER.length + 1);
+    const before = existsSync(join(out, file)) ? readVersion(readFileSync(join(out, file))) : undefined;
+    const now = readVersion(course.files.get(path) ?? "");
+    if (!before || !now || before === now) return [];
+    return [
+      `${join(folder, path)}: warning: This assignment's version changed from ${before} to ${now}. Students begin it anew, and their earlier work does not count for this file. ` +
+        `To grade that work, get the earlier file from your backup or version control, keep it outside ${out}, and run: ` +
+        `npx wavetank grade HANDED-IN --assignment EARLIER.md --address "${lesson}"`,
+    ];
+  });
 }
 
 /**
  * Makes the site, unless the course has flaws.
  * @param {string} folder The teacher's.
- * @param {string} page The built page.
+ * @param {string} pageFolder The built page.
  * @param {string} out
  */
-export function makeSite(folder, page, out) {
-  const languages = readdirSync(join(page, "lessons")).filter((name) => existsSync(join(page, "lessons", name, "index.json")));
-  const builtIn = new Map(languages.map((code) => [code, JSON.parse(readFileSync(join(page, "lessons", code, "index.json"), "utf8"))]));
-  const course = new Course(folder, builtIn);
-  const { flaws, notes, entries, files, withSolutions } = course;
+export function makeSite(folder, pageFolder, out) {
+  if (!existsSync(folder) || !statSync(folder).isDirectory()) throw new Mistake(`${folder} is no folder.`);
+  const page = readPage(pageFolder);
+  const course = new Course(new CourseFolder(folder), page);
+  const { flaws, notes, entries, withSolutions } = course;
+  if (flaws.length === 0) {
+    if (existsSync(out) && join(realpathSync.native(folder), sep).startsWith(join(realpathSync.native(out), sep))) {
+      throw new Mistake(`${out} holds the course itself. Choose another folder with --out.`);
+    }
+    notes.push(...compareVersions(course, folder, out));
+    notes.push(...writeSite(out, new Map([...page, ...renderCourse(course, page)])));
+  }
+
   const assignments = entries.filter(({ item }) => item.isAssignment && item.kind === "lesson").length;
   const summary = `“${course.title}”: ${entries.length} on the map, ${assignments} without solutions.`;
-  if (flaws.length > 0) return { flaws, notes, summary, withSolutions };
-  clear(out, folder, [FOLDER, ...readdirSync(page)]);
-  copyFolder(page, out);
-  for (const [path, content] of files) write(join(out, FOLDER, path), content);
-  for (const code of languages) write(join(out, "lessons", code, "index.json"), JSON.stringify(map(course, code)));
-  const [title, about] = [escaped(course.title), escaped(course.about)];
-  const head = `<title>${title}</title><meta name="course-title" content="${title}"><meta name="course-about" content="${about}">`;
-  edit(join(out, "index.html"), /<title>[^<]*<\/title>/, () => head);
-  const added = [...files.keys()].map((path) => `${FOLDER}/${path}`);
-  updateServiceWorker(out, added, ["index.html", ...languages.map((code) => `lessons/${code}/index.json`)]);
-  return { flaws, notes, summary, withSolutions };
+  return { flaws, notes, summary, withSolutions, linked: [...course.attachments.linked] };
 }

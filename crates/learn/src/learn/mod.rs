@@ -18,6 +18,8 @@ pub mod page_address;
 pub mod progress;
 pub mod rule_pairs_report;
 pub mod stored_progress;
+#[doc(hidden)]
+pub mod url_query;
 
 #[doc(hidden)]
 pub use crate::compat::learn::*;

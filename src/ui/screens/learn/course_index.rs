@@ -43,7 +43,7 @@ pub struct CourseIndexEntry {
     pub chapter: Option<String>,
     /// The file in this language, if that is not `lesson`.
     pub file: Option<String>,
-    /// For a run, code or an experiment: its URL, from the `?` on.
+    /// For anything but a lesson: its URL, which may be relative to the page.
     pub href: Option<String>,
     /// Whether the teacher wants it handed in.
     #[serde(default)]
@@ -66,7 +66,7 @@ impl CourseIndexEntry {
 
     /// The editor or the experiment that this entry opens.
     pub fn screen(&self) -> Option<ScreenRoute> {
-        let screen = ScreenRoute::parse(self.href.as_ref()?, false);
+        let screen = ScreenRoute::parse(self.href.as_ref().filter(|href| href.starts_with('?'))?, false);
         matches!(screen, ScreenRoute::Write(_) | ScreenRoute::Measure(_)).then_some(screen)
     }
 
@@ -102,9 +102,47 @@ impl CourseIndexEntry {
     }
 }
 
-/// The index, once it has been fetched, and its language.
+/// A teacher's text between the entries of a chapter.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+pub struct ChapterText {
+    group: String,
+    chapter: String,
+    /// Markdown.
+    pub text: String,
+}
+
+/// An element of `index.json`.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(untagged)]
+pub enum MapPart {
+    Entry(CourseIndexEntry),
+    Text(ChapterText),
+}
+
+impl MapPart {
+    pub fn entry(&self) -> Option<&CourseIndexEntry> {
+        match self {
+            MapPart::Entry(entry) => Some(entry),
+            MapPart::Text(_) => None,
+        }
+    }
+
+    /// The id of its chapter, and the title if a teacher gave one.
+    pub fn chapter(&self) -> (&str, Option<&str>) {
+        match self {
+            MapPart::Entry(entry) => (&entry.group, entry.chapter.as_deref()),
+            MapPart::Text(text) => (&text.group, Some(&text.chapter)),
+        }
+    }
+}
+
+/// The index, once it has been fetched.
 #[derive(Default)]
-struct LessonListCache(&'static str, Rc<Vec<CourseIndexEntry>>);
+struct LessonListCache {
+    language: &'static str,
+    parts: Rc<Vec<MapPart>>,
+    entries: Rc<Vec<CourseIndexEntry>>,
+}
 
 impl PerScreenStore for LessonListCache {
     fn load(_: NamespacedStorage) -> LessonListCache {
@@ -116,12 +154,18 @@ impl PerScreenStore for LessonListCache {
 pub async fn rows(page: &PageHandle) -> Result<Rc<Vec<CourseIndexEntry>>, String> {
     let language = PageLanguage::current().code;
     let index = page.store::<LessonListCache>();
-    if index.read().0 != language {
-        let rows = serde_json::from_str(&fetch_lesson_file("index.json").await?);
-        let rows = rows.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).to_string())?;
-        index.update(|index| *index = LessonListCache(language, Rc::new(rows)));
+    if index.read().language != language {
+        let parts = serde_json::from_str::<Vec<MapPart>>(&fetch_lesson_file("index.json").await?);
+        let parts = parts.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).to_string())?;
+        let entries = Rc::new(parts.iter().filter_map(MapPart::entry).cloned().collect());
+        index.update(|index| *index = LessonListCache { language, parts: Rc::new(parts), entries });
     }
-    Ok(Rc::clone(&index.read().1))
+    Ok(Rc::clone(&index.read().entries))
+}
+
+/// The entries together with the texts between them. It is empty until [`rows`] has loaded them.
+pub fn map_parts(page: &PageHandle) -> Rc<Vec<MapPart>> {
+    Rc::clone(&page.store::<LessonListCache>().read().parts)
 }
 
 /// Opens the upcoming entry. After the last one, the lessons begin again.
@@ -161,7 +205,7 @@ pub fn course_title() -> Option<String> {
     read_meta("course-title")
 }
 
-/// Returns the introduction above the course map.
+/// Returns the introduction above the course map, as Markdown.
 pub fn introduction() -> String {
     read_meta("course-about").unwrap_or_else(|| say!("learn-course-about").into())
 }

@@ -1,11 +1,14 @@
 //! The course map: chapters and lessons, with their durations and the learner's progress.
 
-use super::course_index::{self, CourseIndexEntry, STUDY};
+use super::course_index::{self, CourseIndexEntry, MapPart, STUDY};
 use super::hand_in::StudentWorkControls;
 use super::missing_rule_lesson_list::MissingRuleLab;
-use super::{lesson_progress_store, open_lesson_state, user_study_score_comparison};
+use super::{lesson_progress_store, open_lesson_state, prose, user_study_score_comparison};
 use crate::explore::measure::preset_names;
+use crate::grading::COURSE_FOLDER;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
+use crate::learn::markdown;
+use crate::learn::page_address::PageAddress;
 use crate::learn::progress::CourseProgress;
 use crate::ui::browser::hooks::clone;
 use crate::ui::state::hooks::{use_page, use_store};
@@ -15,6 +18,7 @@ use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::Notices;
+use std::rc::Rc;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
@@ -37,19 +41,29 @@ pub fn CourseMap(props: &ChildrenProps) -> Html {
     let rows = course_index::use_rows(&page);
     let record = use_store(lesson_progress_store::get(&page)).read().record().clone();
     let code = use_store(page.store::<LearnerCodeStore>());
-    let chapter = |own: &[CourseIndexEntry]| {
-        let group = own[0].group.as_str();
-        let title = own[0].chapter.clone().unwrap_or_else(|| say!("learn-group", group).into());
+    let parts = if rows.is_empty() { Rc::default() } else { course_index::map_parts(&page) };
+    let text_or_list = |parts: &[MapPart]| {
+        if let [MapPart::Text(text)] = parts {
+            return html! { <div class="course-text">{ draw_text(&text.text) }</div> };
+        }
+        let (group, _) = parts[0].chapter();
+        html! {
+            <ul class="plain">
+                { parts.iter().filter_map(MapPart::entry).map(|row| draw_row(&page, &rows, row, &record, &code.read())).collect::<Html>() }
+                // Each kind of practice follows the chapter whose rules it needs.
+                if group == "log" { { draw_practice(&page, open_lesson_state::SORT, say!("sort-begin")) } }
+                if group == "safety" { { draw_practice(&page, open_lesson_state::QUIZ, say!("quiz-title")) } }
+                if group == "measure" { { draw_experiments(&page) } }
+            </ul>
+        }
+    };
+    let chapter = |own: &[MapPart]| {
+        let (group, title) = own[0].chapter();
+        let title: String = title.map_or_else(|| say!("learn-group", group).into(), String::from);
         html! {
             <section key={group} class="chapter">
                 if !title.is_empty() { <h3>{ title }</h3> }
-                <ul class="plain">
-                    { own.iter().map(|row| draw_row(&page, &rows, row, &record, &code.read())).collect::<Html>() }
-                    // Each kind of practice follows the chapter whose rules it needs.
-                    if group == "log" { { draw_practice(&page, open_lesson_state::SORT, say!("sort-begin")) } }
-                    if group == "safety" { { draw_practice(&page, open_lesson_state::QUIZ, say!("quiz-title")) } }
-                    if group == "measure" { { draw_experiments(&page) } }
-                </ul>
+                { for own.chunk_by(|one, other| one.entry().is_some() && other.entry().is_some()).map(text_or_list) }
                 if group == STUDY { { user_study_score_comparison::results(&record) } }
             </section>
         }
@@ -57,12 +71,41 @@ pub fn CourseMap(props: &ChildrenProps) -> Html {
 
     html! {
         <div class="course-map">
-            <p class="course-about">{ course_index::introduction() }</p>
+            <div class="course-about course-text">{ draw_text(&course_index::introduction()) }</div>
             { for course_index::find_upcoming(&rows, &record, &code.read()).map(|row| draw_continue(&page, &rows, row)) }
-            <div class="chapters">{ for rows.chunk_by(|one, other| one.group == other.group).map(chapter) }</div>
+            <div class="chapters">{ for parts.chunk_by(|one, other| one.chapter() == other.chapter()).map(chapter) }</div>
             <div class="chapters"><MissingRuleLab />{ props.children.clone() }</div>
             <StudentWorkControls />
         </div>
+    }
+}
+
+fn draw_text(text: &str) -> Html {
+    prose::draw_blocks(&markdown::parse_blocks(text).blocks, COURSE_FOLDER)
+}
+
+fn draw_link(row: &CourseIndexEntry, href: &str) -> Html {
+    html! {
+        <li key={row.lesson.clone()}>
+            <a class="course-entry optional" href={href.to_owned()} rel="noreferrer">
+                <span class="course-mark" /><b>{ &row.title }</b><span class="course-facts">{ describe_link(href).into_html() }</span>
+            </a>
+        </li>
+    }
+}
+
+fn describe_link(href: &str) -> LocalizedText {
+    let address = PageAddress::parse(href);
+    if href.starts_with(COURSE_FOLDER) {
+        say!("course-item-file")
+    } else if !href.starts_with('?') || ScreenRoute::parse(href, true) != ScreenRoute::Explore {
+        say!("course-item-link")
+    } else if address.get("show").is_some() {
+        say!("course-item-example")
+    } else if address.get("run").is_some() || !address.fragment.is_empty() {
+        say!("learn-run")
+    } else {
+        say!("course-item-setup")
     }
 }
 
@@ -74,12 +117,8 @@ fn draw_row(
     code: &LearnerCodeStore,
 ) -> Html {
     let screen = row.screen();
-    if let Some(href) = row.href.clone().filter(|href| screen.is_none() && href.starts_with('?')) {
-        return html! {
-            <li key={row.lesson.clone()}>
-                <a class="course-entry optional" {href}><span class="course-mark" /><b>{ &row.title }</b><span class="course-facts">{ say!("learn-run").into_html() }</span></a>
-            </li>
-        };
+    if let (Some(href), None) = (&row.href, &screen) {
+        return draw_link(row, href);
     }
 
     let has_progress = course_index::progress_in_all_versions(record, &row.lesson).next().is_some();

@@ -78,7 +78,8 @@ fn join(folder: &str, path: &str) -> String {
         }
     }
     let root = if folder.starts_with('/') { "/" } else { "" };
-    root.to_owned() + &parts.join("/")
+    let end = if path.ends_with('/') && !parts.is_empty() { "/" } else { "" };
+    root.to_owned() + &parts.join("/") + end
 }
 
 /// Whether a picture's path stays in the text's folder or below.

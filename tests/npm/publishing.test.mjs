@@ -1,0 +1,127 @@
+// What `wavetank course` publishes, replaces and leaves alone.
+
+import assert from "node:assert/strict";
+import { existsSync, readFileSync, readdirSync, rmSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { PACKAGE, read } from "./lib.mjs";
+import { workplace } from "./outside.mjs";
+
+const LESSON = read("tests/released/8aef54b2/page/data/course/week1.md");
+const PROGRAM = `node "${join(PACKAGE, "program/main.js")}"`;
+const prose = (format, text) => `# Notes\nformat: ${format}\nminutes: 1\n\n${text}\n\n\`\`\`start\nservers 3\n\`\`\`\n`;
+
+/** A place for the course `c`. `publish` writes some files first, and expects an exit code. */
+function createCourse(t) {
+  const place = workplace();
+  t.after(place.remove);
+  const at = (path) => join(place.folder, path);
+  const publish = (files, expected = 0) => {
+    for (const [path, content] of Object.entries(files)) place.write(path, content);
+    const { status, stdout, stderr } = place.run(`${PROGRAM} course c`);
+    assert.equal(status, expected, stderr);
+    return stdout + stderr;
+  };
+  return { place, at, publish, text: (path) => readFileSync(at(path), "utf8"), published: () => readdirSync(at("site/course"), { recursive: true }).toSorted() };
+}
+
+for (const isLegacy of [false, true]) {
+  test(`publishing again removes only its own files${isLegacy ? ", also from the site of an earlier release" : ""}`, (t) => {
+    const { place, publish, text, published } = createCourse(t);
+    publish({ "c/course.md": "- old/Übung [1].md\n", "c/old/Übung [1].md": LESSON });
+    if (isLegacy) place.write("site/.wavetank-site", ["course", ...readdirSync(join(PACKAGE, "page"))].join("\r\n"));
+    publish({ "c/course.md": "- tour\n", "site/figures/mine.png": "mine", "site/course/handout.pdf": "mine" });
+    assert.deepEqual([published(), text("site/figures/mine.png")], [["handout.pdf"], "mine"]);
+  });
+}
+
+test("no file of the teacher's is overwritten without a word", (t) => {
+  const { at, publish, text, published } = createCourse(t);
+  const files = { "c/course.md": "- a.pdf\n- b.pdf\n- c.pdf\n", "c/a.pdf": "a", "c/b.pdf": "b", "c/c.pdf": "c", "site/CNAME": "mine" };
+  assert.match(publish({ ...files, "site/course/a.pdf": "mine" }, 2), /did not make: course\/a\.pdf\./);
+  assert.deepEqual([text("site/course/a.pdf"), existsSync(at("site/index.html"))], ["mine", false]);
+
+  publish({ "c/a.pdf": "mine" });
+  const said = publish({ "c/course.md": "- b.pdf\n", "site/course/b.pdf": "edited", "site/course/c.pdf": "edited", "site/formats.md": text("site/formats.md").replaceAll("\n", "\r\n") });
+  assert.match(said, /b\.pdf: warning: .*replaced\.\n.*c\.pdf: warning: .*It stays/);
+  assert.doesNotMatch(said, /formats\.md/);
+  assert.deepEqual([published(), text("site/CNAME")], [["a.pdf", "b.pdf", "c.pdf"], "mine"]);
+
+  rmSync(at("site/course"), { recursive: true });
+  symlinkSync(at("c"), at("site/course"));
+  assert.match(publish({}, 2), /did not make: course\./);
+  publish({ "c/course.md": "- tour\n", "site/.wavetank-site": text("site/.wavetank-site").replace(/^(\w+ )course\/b\.pdf$/m, "$&\n$1../c/b.pdf") });
+  assert.equal(text("c/b.pdf"), "b");
+});
+
+test("a new version of an assignment gets a warning, whose command grades the earlier work", (t) => {
+  const { place, publish, text } = createCourse(t);
+  publish({ "c/course.md": "- quiz.md (assignment)\n", "c/quiz.md": LESSON, "EARLIER.md": LESSON });
+  const [, version] = /^assignment: (\w+)/m.exec(text("site/course/quiz.md"));
+  place.write("HANDED-IN/ada.json", JSON.stringify({ lessons: [{ lesson: `course/quiz.md@${version}`, answers: [[0, { chosen: 3, right: 0 }]] }] }));
+  assert.doesNotMatch(publish({ "c/quiz.md": LESSON.replace("longest log", "most entries") }), /version/);
+
+  const said = publish({ "c/quiz.md": LESSON.replace("1222 ", "12222 ") });
+  assert.match(said, new RegExp(`quiz\\.md: warning: .*version changed from ${version}`));
+  assert.match(place.must(`${PROGRAM} ${/npx wavetank (grade .*)/.exec(said)[1]}`), /ada +1 of 1/);
+});
+
+test("links publish their files, and those that lead nowhere stop only a lesson of format 3", (t) => {
+  const { publish, published } = createCourse(t);
+  const links = "[a](a%20b.pdf#page=2) [r](run.wavetank.json) [q](../quiz.md)\n\n[u](unlisted.md)\n\n[m](missing.pdf)";
+  const said = publish({
+    "c/course.md": "# C\nSee [the plan][p].\n## W\n- w/notes.md\n- quiz.md (assignment)\n- [Slides](slides/)\n- votes.md\n\nA [gap](gap.pdf).\n\n[p]: plan.html\n",
+    "c/w/notes.md": prose(2, links),
+    "c/quiz.md": LESSON.replace("because: ", "because: See [the key](key.pdf). "),
+    "c/votes.md": prose(2, "S1 leads.").replace("servers 3", "S1:L2 12 / S2:F2 1 / S3:F1 1"),
+    "c/w/unlisted.md": LESSON,
+    "c/w/run.wavetank.json": read("static/broken/oneVotePerTerm.json"),
+    "c/plan.html": '<img src="plan.png">',
+    ...Object.fromEntries(["w/a b.pdf", "key.pdf", "plan.png", "slides/index.html", "slides/a.css", "slides/.notes"].map((path) => [`c/${path}`, "x"])),
+  });
+  assert.deepEqual(published(), ["plan.html", "quiz.md", "slides", "slides/a.css", "slides/index.html", "votes.md", "w", "w/a b.pdf", "w/notes.md", "w/run.wavetank.json"]);
+  const warnings = [/notes\.md:7: warning: w\/unlisted\.md is not published/, /notes\.md:9: warning: There is no file w\/missing\.pdf/, /course\.md:9: warning: There is no file gap\.pdf/, /votes\.md:\d+: warning: .*v1/, /plan\.html:1: warning: .*plan\.png/];
+  for (const pattern of warnings) assert.match(said, pattern);
+  assert.doesNotMatch(said, /notes\.md:5:/);
+  assert.match(publish({ "c/w/notes.md": prose(3, links) }, 1), /notes\.md:9: There is no file/);
+});
+
+test("no link publishes a lesson's solutions, or a file outside the folder", (t) => {
+  const { place, at, publish, text, published } = createCourse(t);
+  const copies = ["quiz.txt", "quiz.md.bak", "quiz.md~", "copy.MD", "copy.json", "copy.wavetank.json", "copy.svg", "deck/key.txt"];
+  for (const name of ["quiz.md", "quiz.zh.md", ...copies]) place.write(`c/${name}`, LESSON);
+  place.write("c/wide.txt", Buffer.from(`\u{FEFF}${LESSON}`, "utf16le"));
+  place.write("c/draft.txt", LESSON.slice(LESSON.indexOf("ask:")));
+  for (const path of ["marks.csv", "c/.private", "c/deck/index.html", "c/loop/index.html", "c/index.html"]) place.write(path, "private");
+  const symlinks = { "alias.pdf": "c/quiz.md", "outside.csv": "marks.csv", "shown.txt": "c/.private", up: ".", "loop/again": "c/loop" };
+  for (const [name, target] of Object.entries(symlinks)) symlinkSync(at(target), at(`c/${name}`));
+
+  const others = ["QUIZ.md", "quiz.zh.md", "quiz.md/", "course.md", "wide.txt", "draft.txt", "alias.pdf", "outside.csv", "shown.txt", ".private", "up/marks.csv", "../marks.csv", "%2e%2e%2fmarks.csv", "deck/", "loop/", "./"];
+  const refused = [...copies, ...others];
+  const links = [...refused, "quiz.md", "./quiz.md", "qui%7A%2Emd", "?lesson=course/quiz.md"].map((address) => `[a](${address})\n`).join("");
+  const said = publish({ "c/course.md": `${links}- quiz.md (assignment)\n` });
+  const warned = new Set([...said.matchAll(/course\.md:(\d+): warning/g)].map(([, line]) => refused[line - 1] ?? line));
+  assert.deepEqual(warned, new Set(refused), said);
+  assert.deepEqual(published(), ["quiz.md", "quiz.zh.md"]);
+  for (const name of published()) assert.doesNotMatch(text(`site/course/${name}`), /canWin|solution|because/);
+
+  assert.match(publish({ "c/course.md": "- [Key](quiz.txt)\n- a.md\n", "c/a.md": prose(2, "![Key](copy.svg)\n\nLook.") }, 1), /:1: quiz\.txt is not published.*\n.*no picture copy\.svg/);
+});
+
+test("the address of each item is checked", (t) => {
+  const items = [
+    ["[A](?show=figure-88)", /no example “figure-88”/],
+    ["[A](?show=oneVotePerTerm.none)", /no lesson or example/],
+    ["[A](?servers=70)", /servers=70/],
+    ["[A](?server=7)", /servers/],
+    ["[A](?colour=red)", /does not understand/],
+    ["[A](?lesson=vote)", /no lesson or example/],
+    ["[A](?run=course/none.json)", /no file none\.json/],
+    ["[A](?step=1#w1.cut)", /link/i],
+    ["[A](javascript://%0Aalert(1))", /javascript/],
+    ["[A](https://example.org), part 1", /An item is one link/],
+    ["[A](?servers=7) (assignment)", /Only a lesson/],
+  ];
+  const lines = createCourse(t).publish({ "c/course.md": items.map(([item]) => `- ${item}\n`).join("") }, 1).split("\n");
+  for (const [at, [item, pattern]] of items.entries()) assert.match(lines.find((line) => line.includes(`course.md:${at + 1}:`)) ?? "", pattern, item);
+});
