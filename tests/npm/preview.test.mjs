@@ -75,6 +75,10 @@ test("each saved change shows at the same step, also where a published site has 
   await messages.getByText(/notes\.md:8: /).waitFor();
   await card(page).getByText("Saved in place.").waitFor();
 
+  place.write("c/notes.md", notes("Half done.\n\nask: Which?\n- [ ] a\n- [ ] b"));
+  await card(page).getByText("Half done.").waitFor();
+  await messages.getByText(/No answer to this question is right/).waitFor();
+
   rename("c/course.md", "c/course.md~");
   await messages.getByText(/There is no file .*course\.md/).waitFor();
   assert.match(await (await fetch(`${url}course/quiz.md`)).text(), /^assignment: /m);

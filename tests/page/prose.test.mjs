@@ -10,7 +10,7 @@ import { SIZES, harness } from "./lib.mjs";
 
 const { open } = harness();
 
-const body = readFileSync(new URL("data/prose.md", import.meta.url), "utf8");
+const body = readFileSync(new URL("data/prose.txt", import.meta.url), "utf8");
 const prepare = (_, context) => context.route("**/course/week1/a.md", (route) => route.fulfill({ body }));
 
 test("a lesson of format 3 shows tables, lists and links, and HTML as text", async (t) => {

@@ -6,12 +6,10 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wavetank_formats::import;
-use wavetank_learn::learn::lesson::{
-    self, LessonError, TEXT_MAX, describe_slow_check, parse_presented, without_solutions,
-};
+use wavetank_learn::learn::lesson::{self, LessonError, TEXT_MAX, describe_slow_check, parse_presented};
 use wavetank_learn::learn::page_address::check_experiment_address;
 
-/// The result of checking a lesson: its errors, or else its metadata and the text to publish.
+/// The result of checking a lesson: its errors, and if it can be read, its metadata and the text to publish.
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct LessonValidationResult {
@@ -75,12 +73,9 @@ fn checked(
         key: check.key,
         ..LessonValidationResult::default()
     };
-    if !result.flaws.is_empty() {
-        return Ok(result);
-    }
+    let Ok((lesson, presentation)) = parse_presented(&text) else { return Ok(result) };
 
-    let (lesson, presentation) = parse_presented(&text)?;
-    let text = if is_assignment { without_solutions(&text)? } else { text };
+    let text = check.copy.unwrap_or(text);
     // List the pictures and links of the published text, since a removed solution may have had some.
     let (_, published) = parse_presented(&text)?;
     let pictures = published.steps.iter().flat_map(|step| &step.pictures);

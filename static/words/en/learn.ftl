@@ -70,6 +70,8 @@ lesson-idle-command = { $manual ->
    *[no] This command changes nothing here. Remove it.
 }
 lesson-no-inserted = In format 3, a step's number is its place on the screen. Remove “inserted:”.
+lesson-spaces-in-key = The spaces around “=” become part of the key and the value. Write “{ $command }”.
+lesson-no-search-hint = “hint: search” has no effect with this goal: { $why }.
 lesson-point-unknown = “point:” names { $server }, but this step has no such server.
 lesson-wrong-mark = This answer is marked as { $right ->
     [yes] right, but its condition does not hold

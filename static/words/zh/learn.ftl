@@ -70,6 +70,8 @@ lesson-idle-command = { $manual ->
    *[no] 这条命令在这里不改变任何东西。请删去它。
 }
 lesson-no-inserted = 在格式 3 中，步骤的编号就是它在屏幕上的位置。请删去“inserted:”。
+lesson-spaces-in-key = “=”两侧的空格会成为键和值的一部分。请写“{ $command }”。
+lesson-no-search-hint = 对这个目标，“hint: search”不起作用：{ $why }。
 lesson-point-unknown = “point:”指定了 { $server }，但这一步没有这台服务器。
 lesson-wrong-mark = 这个答案被标为{ $right ->
     [yes] 正确，但其条件不成立

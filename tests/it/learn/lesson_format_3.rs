@@ -47,6 +47,11 @@ fn a_line_without_its_effect_is_a_warning_in_format_2_and_an_error_in_format_3()
         ("START tools: drop\nTASK ", "tools: drop", "replaces it"),
         ("START TASK hint:", "hint:", "has no text"),
         ("tools: crash\n```solution\nkill S1\n```", "```solution", "“play”"),
+        (
+            "START tools: write\ngoal: A :: result = waiting\nhint: search\n```solution\nwrite x 1\n```",
+            "goal: A :: result = waiting",
+            "no clients",
+        ),
         ("START START ", "```start", "replaces it"),
         ("START point: S5:1", "", "no such server"),
         ("START ```play\nwait 1s\n```", "wait 1s", "manual off"),
@@ -109,6 +114,20 @@ fn an_option_reaches_a_link_with_its_own_delay_only_in_format_3() {
     );
     let [old, new] = [2, 3].map(|format| check(&file(format, &body)));
     assert!(old.key.ends_with("= 1\n") && new.key.ends_with("= 0\n"), "{old:?}{new:?}");
+}
+
+#[test]
+fn the_spaces_of_a_proposal_are_ignored_only_in_format_3() {
+    let body = "```start\nS1:L1\npropose S1 x = 5\nwait 1s\n```\ndo: A :: heal; propose S1 y = 1\n\
+                ask: A?\n- a :: value(S1, x) = 5\n- b :: value(S1, x) = none";
+    let [old, new] = [2, 3].map(|format| check(&file(format, body)));
+    assert!(old.key.contains("[x] b") && new.key.contains("[x] a"), "{old:?}{new:?}");
+    assert_eq!((old.warnings.len(), new.errors), (2, vec![]));
+}
+
+#[test]
+fn a_history_in_a_block_without_a_name_stays_code() {
+    assert_eq!(parse_presented(&file(2, "```\nwrite x 1\nread x\n```")).unwrap().0.steps[0].prose.len(), 2);
 }
 
 #[test]

@@ -67,7 +67,7 @@ export class Preview {
   }
 
   /**
-   * Checks a lesson only if it has changed. A flawed one keeps its last good text.
+   * Checks a lesson only if it has changed. One that can't be read keeps its last text.
    * @param {string} path
    * @param {Buffer} bytes
    * @param {boolean} isAssignment
@@ -78,7 +78,7 @@ export class Preview {
     if (before?.bytes.equals(bytes)) return before.checked;
 
     const now = checkFile(path, bytes, isAssignment);
-    const checked = before && now.flaws.length > 0 ? { ...before.checked, flaws: now.flaws, warnings: now.warnings } : now;
+    const checked = before && now.text === "" ? { ...before.checked, flaws: now.flaws, warnings: now.warnings } : now;
     this.#lessons.set(key, { bytes, checked });
     return checked;
   }

@@ -24,7 +24,7 @@ function show(flaws, notes) {
   if (messages.join("\n") === shown) return;
   shown = messages.join("\n");
 
-  const title = flaws.length > 0 ? `Errors: ${flaws.length}. Lessons are shown as they last passed.` : `Warnings: ${notes.length}`;
+  const title = flaws.length > 0 ? `Errors: ${flaws.length}. A lesson that can't be read is shown as it was.` : `Warnings: ${notes.length}`;
   panel.replaceChildren(createElement("summary", title), ...messages.map((message) => createElement("p", message)));
   panel.classList.toggle("has-flaws", flaws.length > 0);
   panel.hidden = messages.length === 0;

@@ -20,6 +20,8 @@ pub struct LessonCheck {
     pub warnings: Vec<LessonError>,
     /// The right answers and the tasks, as indented lines.
     pub key: String,
+    /// The students' copy of an assignment. With errors, it is fit only for its author's eyes.
+    pub copy: Option<String>,
 }
 
 /// Reads a lesson, and plays all of it that has no syntax error. An assignment also has to work without its
@@ -38,8 +40,11 @@ pub fn check_lesson(text: &str, is_assignment: bool, report: &mut dyn FnMut(u32)
     errors.extend(validate_experiments(lesson, presentation, &mut cache, report));
     let mut warnings = list_warnings(lesson, presentation);
 
+    let mut copy = None;
     if !presentation.is_assignment && (is_assignment || has_points(presentation)) {
-        for LessonError { line, what } in create_copy(&parsed).1 {
+        let (text, flaws) = create_copy(&parsed);
+        copy = is_assignment.then_some(text);
+        for LessonError { line, what } in flaws {
             if is_assignment {
                 errors.push(LessonError { line, what });
             } else {
@@ -52,7 +57,7 @@ pub fn check_lesson(text: &str, is_assignment: bool, report: &mut dyn FnMut(u32)
     sort_by_key(&mut warnings, |warning| warning.line);
     errors.dedup();
     warnings.retain(|warning| errors.iter().all(|error| error.line != warning.line));
-    LessonCheck { errors, warnings, key: describe_key(lesson, presentation, &mut cache) }
+    LessonCheck { errors, warnings, copy, key: describe_key(lesson, presentation, &mut cache) }
 }
 
 /// Returns what may make a lesson's marks wrong: its errors, and the warnings about its answers. Experiments are

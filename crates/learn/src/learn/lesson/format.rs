@@ -60,6 +60,11 @@ impl LessonFormat {
         self >= LessonFormat::Three
     }
 
+    /// Whether `propose S1 x = 5` writes the key `x`, instead of one that ends in a space.
+    pub(super) fn trims_proposals(self) -> bool {
+        self >= LessonFormat::Three
+    }
+
     /// Whether `inserted:` may give a step a number that is not its place on the screen.
     pub(super) fn has_inserted_steps(self) -> bool {
         self == LessonFormat::Two

@@ -109,12 +109,27 @@ impl LessonParser<'_> {
     fn script(&mut self, line: usize, lines: &[(usize, &str)]) -> LessonScript {
         let mut moves = Vec::new();
         for (line, text) in lines {
-            match ScriptCommand::parse(text) {
+            match ScriptCommand::parse(&self.trim_proposal(*line, text)) {
                 Ok(one) => moves.push((*line, one)),
                 Err(what) => self.report(*line, what),
             }
         }
         LessonScript { line, moves }
+    }
+
+    /// Removes the spaces around the `=` of `propose S1 x = 5`, or reports that they count.
+    pub(super) fn trim_proposal(&mut self, line: usize, command: &str) -> String {
+        let trimmed = match command.split_once('=') {
+            Some((key, value)) if key.trim_start().starts_with("propose ") => {
+                format!("{}={}", key.trim_end(), value.trim_start())
+            }
+            _ => command.into(),
+        };
+        if trimmed == command || self.format().trims_proposals() {
+            return trimmed;
+        }
+        self.add_finding(line, say!("lesson-spaces-in-key", command = trimmed.trim()));
+        command.into()
     }
 
     /// Parses a `start` block: the lines that set up the cluster, and the commands that then run.
@@ -205,8 +220,11 @@ fn uncapitalise_command(line: &str) -> String {
 /// Whether a fenced block is a code sample to display. One whose name resembles a command block's, or that
 /// holds only commands, is probably a typo instead.
 fn is_code_sample(name: &str, lines: &[(usize, &str)]) -> bool {
-    let is_command =
-        |line: &str| is_state(line) || line.starts_with("servers ") || ScriptCommand::parse(line).is_ok();
+    let is_command = |line: &str| match ScriptCommand::parse(line) {
+        // Released lessons may show a history such as “write x 1”, which was no command then.
+        Ok(command @ ScriptCommand::Typed(_)) => !console::is_tool_word(command.keyword()),
+        other => other.is_ok() || is_state(line) || line.starts_with("servers "),
+    };
     let all_commands = lines
         .iter()
         .map(|(_, line)| uncapitalise_command(line))

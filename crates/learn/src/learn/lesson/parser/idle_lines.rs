@@ -54,6 +54,12 @@ impl LessonParser<'_> {
     }
 
     pub(super) fn check_idle_lines(&mut self, step: &LessonStep) {
+        for goal in step.goals.iter().filter(|_| step.searchable) {
+            if let Err(why) = goal.goal.fits_search() {
+                self.add_finding(goal.line, say!("lesson-no-search-hint", why));
+            }
+        }
+
         let lacks_goal = step.goals.is_empty() && self.shown.is_intact(StepPart::Task);
         let mut latest_block = 0;
         for (word, line) in std::mem::take(&mut self.seen) {

@@ -72,7 +72,9 @@ impl LessonParser<'_> {
                 }
             }),
             _ => {
-                let control = self.ok_or_report(LessonButtonOrSlider::parse(rest, word == "slider"));
+                let parts = rest.split_inclusive([':', ';']);
+                let rest: String = parts.map(|part| self.trim_proposal(self.line, part)).collect();
+                let control = self.ok_or_report(LessonButtonOrSlider::parse(&rest, word == "slider"));
                 self.shown.controls.extend(control);
             }
         }
