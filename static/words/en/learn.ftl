@@ -72,7 +72,7 @@ lesson-idle-command = { $manual ->
 lesson-no-inserted = In format 3, a step's number is its place on the screen. Remove “inserted:”.
 lesson-spaces-in-key = The spaces around “=” become part of the key and the value. Write “{ $command }”.
 lesson-no-search-hint = “hint: search” has no effect with this goal: { $why }.
-lesson-point-unknown = “point:” names { $server }, but this step has no such server.
+lesson-point-unknown = “point:” or a button names { $server }, but this step has no such server.
 lesson-wrong-mark = This answer is marked as { $right ->
     [yes] right, but its condition does not hold
    *[no] wrong, but its condition holds
@@ -86,11 +86,16 @@ text-not-rendered = “{ $found }” is not rendered. { $kind ->
     [html] HTML stays text: use Markdown, or put it between backticks.
     [emphasis] Close the emphasis directly after its last word, or put a backslash before the star.
     [link] Close the link, and write each space in its address as %20.
-    [comment] Close the comment with “-->”, or students will see it.
+    [comment] Put a comment between “<!--” and “-->”, or students will see it.
     [table] A table needs a second line such as “|---|---|”, with as many cells as its first.
    *[other] This markup is no part of CommonMark: leave it out, or put it between backticks.
 }
 text-no-link = “{ $found }” does not become a link. Write a web address with https://, one of this page such as ?lesson=votes, or a path from this file such as slides.pdf.
+text-other-rule = The rule { $rule } has no line in Figure 2 to point at. Link to a run that fails without it, as in [words](?show={ $rule }), or leave out the link.
+lesson-stray-mark = The words of this line, or of those that continue it, have a mark or a “::”, which students would see. Begin each answer with “- ” and each goal with “goal: ”, or put such text between backticks.
+lesson-commands-as-code = This block is shown to students as code, but holds only commands. Name it “start”, “then”, “play”, “solution” or “wrong”, or “text” to keep it as code.
+lesson-or-text = { $what } If this line is text, put a backslash before its colon.
+lesson-idle-value = “values:” has no effect for entry { $index } of term { $term }, since no server gets that entry.
 text-wrong-parameter = The link's parameter “{ $name }” would be ignored: { $why }.
 text-no-picture = The picture “{ $found }” is not shown. It has to stand alone in its line, and lie in this file's folder or below. A lesson also needs a line “format:”.
 text-extra-cell = “{ $found }” is not shown, since this row has more cells than the table's first. Put a backslash before a “|” that is text.

@@ -72,7 +72,7 @@ lesson-idle-command = { $manual ->
 lesson-no-inserted = 在格式 3 中，步骤的编号就是它在屏幕上的位置。请删去“inserted:”。
 lesson-spaces-in-key = “=”两侧的空格会成为键和值的一部分。请写“{ $command }”。
 lesson-no-search-hint = 对这个目标，“hint: search”不起作用：{ $why }。
-lesson-point-unknown = “point:”指定了 { $server }，但这一步没有这台服务器。
+lesson-point-unknown = “point:”或按钮指定了 { $server }，但这一步没有这台服务器。
 lesson-wrong-mark = 这个答案被标为{ $right ->
     [yes] 正确，但其条件不成立
    *[no] 错误，但其条件成立
@@ -86,11 +86,16 @@ text-not-rendered = “{ $found }”不会被渲染。{ $kind ->
     [html] HTML 只作为文字显示：请用 Markdown，或把它放在反引号之间。
     [emphasis] 请紧接最后一个词结束强调，或在星号前加反斜杠。
     [link] 请闭合链接，并把地址中的空格写成 %20。
-    [comment] 请用“-->”结束注释，否则学生会看到它。
+    [comment] 请把注释放在“<!--”和“-->”之间，否则学生会看到它。
     [table] 表格的第二行应形如“|---|---|”，且单元格数与第一行相同。
    *[other] 这种标记不属于 CommonMark：请去掉它，或把它放在反引号之间。
 }
 text-no-link = “{ $found }”不会成为链接。请写以 https:// 开头的网址、本页面的地址（如 ?lesson=votes），或相对于本文件的路径（如 slides.pdf）。
+text-other-rule = 规则 { $rule } 在 Figure 2 中没有对应的行。请链接到缺少它就会出错的运行，如 [文字](?show={ $rule })，或去掉链接。
+lesson-stray-mark = 这一行或其续行的文字里有标记或“::”，学生会看到。每个答案请以“- ”开头，每个目标以“goal: ”开头；或把这类文字放在反引号之间。
+lesson-commands-as-code = 这个块会作为代码显示给学生，但其中只有命令。请命名为“start”“then”“play”“solution”或“wrong”；若要保留为代码，请命名为“text”。
+lesson-or-text = { $what }如果这一行是正文，请在冒号前加反斜杠。
+lesson-idle-value = “values:”对任期 { $term } 的条目 { $index } 不起作用，因为没有服务器得到这个条目。
 text-wrong-parameter = 链接的参数“{ $name }”会被忽略：{ $why }。
 text-no-picture = 图片“{ $found }”不会显示。它必须独占一行，并位于本文件所在的文件夹或其下。课程还需要一行“format:”。
 text-extra-cell = “{ $found }”不会显示，因为这一行的单元格比表格第一行多。作为文字的“|”前请加反斜杠。

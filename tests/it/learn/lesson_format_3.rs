@@ -52,6 +52,12 @@ fn a_line_without_its_effect_is_a_warning_in_format_2_and_an_error_in_format_3()
             "goal: A :: result = waiting",
             "no clients",
         ),
+        ("ask: N?\nnumber: 2\n\nIt is two.", "It is two.", "above the question"),
+        ("START ask: A?\n- [x] Yes::leaders = 1\n- [ ] No", "- [x] Yes::leaders = 1", "does not hold"),
+        ("ask: A?\n- [x] Yes :: `leaders = 1`\n- [ ] No", "- [x] Yes :: `leaders = 1`", "can't be read"),
+        ("```setup\n# Three\nservers 3\nseed 5\n```", "```setup", "only commands"),
+        ("START do: Crash :: kill S7", "", "no such server"),
+        ("START values: 7 of term 9 is x = 1", "", "no server gets"),
         ("START START ", "```start", "replaces it"),
         ("START point: S5:1", "", "no such server"),
         ("START ```play\nwait 1s\n```", "wait 1s", "manual off"),
@@ -175,6 +181,39 @@ fn a_sentence_goes_on_in_the_next_line_only_in_format_3() {
 
     let old = file(2, "QUESTION And so.");
     assert!(check(&old).warnings[0].sentence().contains("does not continue"));
+}
+
+#[test]
+fn a_sentence_swallows_no_mistyped_answer_goal_or_reason() {
+    for body in [
+        "ask: A?\n- a :: leaders = 1\n-b :: leaders = 0\n- c :: leaders = 2",
+        "ask: A?\n- [x] a\n- [ ] b\n  D. [x] d",
+        "ask: A?\n- [x] a\n- [ ] b\nExplanation: it is a.",
+        "START TASK hint: Now.\nGoal 2: Up :: up(S2)",
+    ] {
+        assert!(without_solutions(&file(3, body)).is_err(), "{body}");
+    }
+    assert!(without_solutions(&file(2, "ask: A?\n- [x] a\n- [ ] b\nbecause it is a.")).is_err());
+}
+
+#[test]
+fn no_part_of_a_reply_or_reason_reaches_the_students() {
+    for (format, body) in [
+        (3, "ask: A?\n- [x] a\n  >secret\n- [ ] b"),
+        (3, "START ask: A?\n- [x] a\n  > hint: secret\n- [ ] b\nTASK "),
+        (2, "ask: A?\n- [x] a\n  > So:\n  1. secret\n  2. secret\n- [ ] b\nbecause: So."),
+        (2, "---\nSTART ask: A?\n\nLook.\n- [x] a\n- [ ] b\nbecause: It is\nsecret."),
+        (3, "ask: [A][p]?\n- [x] a\n- [ ] b\nbecause: [So][k].\n\n[p]: paper.pdf\n[k]: secret.pdf"),
+    ] {
+        let copy = without_solutions(&file(format, body)).unwrap();
+        assert!(!copy.contains("secret"), "{copy}");
+        assert_eq!(parse_presented(&copy).unwrap().1.links.len(), usize::from(body.contains("paper")));
+    }
+}
+
+#[test]
+fn a_line_of_text_that_looks_like_a_keyword_is_told_its_escape() {
+    assert!(check(&file(3, "There is one\nrule: vote once.")).errors[0].sentence().contains("backslash"));
 }
 
 #[test]

@@ -51,6 +51,8 @@ fn markdown_is_rendered_in_old_and_new_formats() {
         ("[S1]: leader\n\n[S1]: follower", "thing(S1): leader ¶ thing(S1): follower"),
         ("Sizes:\n| n | most |\n|---|--:|\n| 3 | *2* |\n| 5 |", "Sizes: ¶ table(n, most; 3, b(2); 5, )"),
         ("2. a\n3. b\n   - c\n\t- d", "list2(a; b ¶ list0(c; d))"),
+        ("nextIndex[S2], log[prevLogIndex]", "nextIndex[S2], log[prevLogIndex]"),
+        ("*部分。*S1", "b(部分。)S1"),
         ("• a\n• b", "list0(a; b)"),
         ("a) one\nb) two", "a) one ¶ b) two"),
         ("## On [S1]\n> So\n> it is.", "h(b(On )thing(S1)) ¶ quote(So it is.)"),
@@ -98,8 +100,12 @@ fn what_is_not_rendered_stays_text_and_is_reported_at_its_line() {
         ("So \\(f\\).", "Formulas", "(f)"),
         ("A <b>b</b>", "HTML stays text", "<b>b</b>"),
         ("<script>alert(1)</script>", "HTML stays text", "<script>alert(1)</script>"),
-        ("<!-- a note", "Close the comment", "<!-- a note"),
+        ("<!-- a note", "Put a comment", "<!-- a note"),
         ("A ~~b~~", "no part of CommonMark", "~~b~~"),
+        ("[//]: # (a note)", "Put a comment", "a note"),
+        ("So \\[ f \\]", "Formulas", "[ f ]"),
+        ("So $ f $", "Formulas", "$ f $"),
+        ("2*3 = 3*2", "Formulas", "3 = 3"),
         ("A[^1]", "no part of CommonMark", "[^1]"),
         ("A **b ** c", "Close the emphasis", "**b **"),
         ("[a](my slides.pdf)", "%20", "(my slides.pdf)"),
@@ -127,8 +133,12 @@ fn what_is_not_rendered_stays_text_and_is_reported_at_its_line() {
 
 #[test]
 fn brackets_that_point_at_nothing_are_errors() {
-    for (text, expected) in [("a [S1 b", "is not closed"), ("see [S77]", "S77"), ("[it](oneVote)", "oneVote")]
-    {
+    for (text, expected) in [
+        ("a [S1 b", "is not closed"),
+        ("see [S77]", "S77"),
+        ("[it](sessions)", "?show=sessions"),
+        ("[it](oneVote)", "oneVote"),
+    ] {
         assert!(parse_blocks(text).errors[0].sentence().contains(expected), "{text}");
     }
 }

@@ -280,6 +280,12 @@ impl LessonButtonOrSlider {
         self.commands.iter().map(|command| ScriptCommand::parse(&filled(command))).collect()
     }
 
+    /// Returns the servers that the control's commands name.
+    pub(super) fn servers(&self) -> impl Iterator<Item = ServerId> {
+        let words = self.commands.iter().flat_map(|command| command.split(' '));
+        words.filter(|word| word.starts_with('S')).filter_map(|word| word.parse().ok())
+    }
+
     /// Returns the tools that correspond to the control's commands.
     pub(super) fn tools(&self) -> Vec<String> {
         let moves = self.moves(self.first_value()).unwrap_or_default();

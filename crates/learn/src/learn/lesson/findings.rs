@@ -10,8 +10,10 @@ use super::{
 use crate::check::Property;
 use crate::console::ConsoleShell;
 use crate::i18n::say;
+use crate::raft::{Index, Term};
 use crate::sim::notation::VotedState;
 use crate::timeline::Run;
+use std::collections::BTreeMap;
 
 /// Returns the parser's findings, and those that need the simulator.
 pub(super) fn list_findings(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
@@ -23,9 +25,13 @@ pub(super) fn list_findings(lesson: &Lesson, presentation: &LessonPresentation) 
     let mut findings = presentation.findings.clone();
     // A violation stays in the run until a step has a new start.
     let mut is_violation_known = false;
+    // For each entry in `values:` since a `start` block: its step's line, and whether a run has had it.
+    let mut values = BTreeMap::new();
+    let mut start = 0;
     for at in list_playable_steps(lesson, presentation) {
         let (step, shown) = (&lesson.steps[at], &presentation.steps[at]);
         if let Some(block) = &step.opening {
+            start = at;
             is_violation_known = is_start_in_question(lesson, presentation, at);
             if !is_violation_known {
                 findings.extend(find_missing_votes(block));
@@ -36,6 +42,10 @@ pub(super) fn list_findings(lesson: &Lesson, presentation: &LessonPresentation) 
         }
 
         let Some(runs) = play_step(lesson, at, shown, &mut findings) else { continue };
+        for (index, term, _) in &shown.values {
+            let (_, is_drawn) = values.entry((start, *index, *term)).or_insert((step.line, false));
+            *is_drawn = *is_drawn || runs.iter().any(|(_, run)| has_had_entry(run, *index, *term));
+        }
         findings.extend(find_wrong_marks(step, shown, &runs[0].1));
         findings.extend(find_missing_server(step, shown, &runs));
         if !is_violation_known
@@ -44,6 +54,10 @@ pub(super) fn list_findings(lesson: &Lesson, presentation: &LessonPresentation) 
             findings.push(finding);
             is_violation_known = true;
         }
+    }
+
+    for ((_, index, term), (line, _)) in values.into_iter().filter(|(_, (_, is_drawn))| !is_drawn) {
+        findings.push(LessonError { line, what: say!("lesson-idle-value", index, term) });
     }
     findings
 }
@@ -127,9 +141,20 @@ fn find_missing_server(
     shown: &StepPresentation,
     runs: &[(usize, Run)],
 ) -> Option<LessonError> {
-    let mut servers = shown.cells.iter().map(|(server, _)| *server);
+    // A button that works may name a server that it adds.
+    let disabled = shown.controls.iter().filter(|it| it.actions(&runs[0].1, it.first_value()).is_err());
+    let mut servers =
+        shown.cells.iter().map(|(server, _)| *server).chain(disabled.flat_map(|it| it.servers()));
     let server = servers.find(|id| runs.iter().all(|(_, run)| run.world().server(*id).is_none()))?;
     Some(LessonError { line: step.line, what: say!("lesson-point-unknown", server) })
+}
+
+/// Whether a server has had this entry at any time of the run.
+fn has_had_entry(run: &Run, index: Index, term: Term) -> bool {
+    let goal = format!("once(any s: termAt(s, {}) = {})", index.0, term.0).parse();
+    let mut watch = GoalTracker::new(run, goal.into_iter().collect());
+    watch.follow(run, u64::MAX);
+    watch.holds().contains(&true)
 }
 
 /// A lesson's start stays as it was written, so only its author can add the votes.

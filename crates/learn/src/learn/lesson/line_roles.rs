@@ -9,6 +9,8 @@ pub(super) enum LineRole {
     Text,
     /// The first line of an item in a list.
     ListItem,
+    /// A line such as `[paper]: https://…`, which students get if they get a link that uses it.
+    LinkDefinition,
     /// The line `because:`, with its continuation.
     Reason,
     /// A reply, a solution or a comment.

@@ -27,6 +27,7 @@ use crate::spelling::nearest;
 use crate::timeline::StartState;
 use std::iter::Peekable;
 use std::str::Lines;
+use text::Wrapping;
 
 /// The longest lesson, in bytes.
 pub const TEXT_MAX: usize = 100_000;
@@ -87,6 +88,8 @@ struct LessonParser<'a> {
     lines: Peekable<Lines<'a>>,
     /// The line that is being parsed, from 1. For a sentence of several lines, it is the first.
     line: usize,
+    /// The last two lines that were read.
+    last_lines: [&'a str; 2],
     /// The role of each line that was read.
     roles: Vec<LineRole>,
     /// The part of the step that an error would spoil now.
@@ -119,6 +122,7 @@ impl<'a> LessonParser<'a> {
         LessonParser {
             lines: text.lines().peekable(),
             line: 0,
+            last_lines: [""; 2],
             roles: Vec::new(),
             part: StepPart::Text,
             errors: Vec::new(),
@@ -166,6 +170,7 @@ impl<'a> LessonParser<'a> {
 
     fn next(&mut self) -> Option<&'a str> {
         let line = self.lines.next()?;
+        self.last_lines = [self.last_lines[1], line];
         self.roles.push(LineRole::Public);
         self.line = self.roles.len();
         Some(line.trim_end())
@@ -280,12 +285,7 @@ impl<'a> LessonParser<'a> {
     }
 
     fn unknown(&mut self, kind: &str, found: &str, known: &[&str]) {
-        let kind = say!("lesson-kind", kind);
-        let what = match nearest(found, known.iter().copied()) {
-            Some(near) => say!("lesson-misspelled", kind, found, near),
-            None => say!("lesson-unknown", kind, found, known = all(known.iter().copied())),
-        };
-        self.report(self.line, what);
+        self.report(self.line, explain_unknown(kind, found, known));
     }
 
     /// Checks the finished step, and adds it to the lesson.
@@ -315,7 +315,7 @@ impl<'a> LessonParser<'a> {
     }
 
     fn step_line(&mut self, line: &'a str, step: &mut LessonStep) {
-        let line = self.unindent_directive(line);
+        let line = self.unindent_directive(line, self.last_lines[0]);
         if let Some(block) = fence_name(line).filter(|_| self.lenient || line.starts_with("```")) {
             self.end_text();
             return self.block(block, step);
@@ -332,14 +332,19 @@ impl<'a> LessonParser<'a> {
             return self.parse_choice(choice, step);
         }
 
-        if let Some((question, reply)) = step.question.as_mut().zip(line.trim_start().strip_prefix("> ")) {
+        let quote = if self.format().has_markdown_layout() { ">" } else { "> " };
+        if let Some((question, reply)) = step.question.as_mut().zip(line.trim_start().strip_prefix(quote)) {
             return self.parse_reply(reply, question);
         }
 
         match split_keyword(line, &DIRECTIVES).filter(|_| self.lenient).or(lower_case_keyword(line)) {
             Some((word, rest)) => {
                 self.end_text();
-                let rest = if SENTENCES.contains(&word) { self.read_sentence(rest) } else { rest.into() };
+                let rest = if SENTENCES.contains(&word) {
+                    self.read_sentence(rest, Wrapping::Plain)
+                } else {
+                    rest.into()
+                };
                 self.directive(word, rest.trim(), step);
             }
             None if line.trim().is_empty() => {}
@@ -348,8 +353,9 @@ impl<'a> LessonParser<'a> {
     }
 
     /// Markdown formatters take a directive below an answer or a reply for its continuation, and indent it.
-    fn unindent_directive<'t>(&self, line: &'t str) -> &'t str {
-        let bare = line.trim_start_matches([' ', '>']);
+    fn unindent_directive<'t>(&self, line: &'t str, above: &str) -> &'t str {
+        let margin: &[char] = if above.trim_start().starts_with('>') { &[' ', '>'] } else { &[' '] };
+        let bare = line.trim_start_matches(margin);
         let is_known = |(word, _)| DIRECTIVES.contains(&word) || DIRECTIVES_2.contains(&word);
         if self.format().has_markdown_layout() && lower_case_keyword(bare).is_some_and(is_known) {
             bare
@@ -414,7 +420,11 @@ impl<'a> LessonParser<'a> {
                 step.hints.push(hint);
             }
             "otherwise" => step.otherwise = Some(self.text(rest)),
-            _ => self.unknown("directive", word, &[DIRECTIVES.as_slice(), &DIRECTIVES_2].concat()),
+            _ => {
+                let what =
+                    explain_unknown("directive", word, &[DIRECTIVES.as_slice(), &DIRECTIVES_2].concat());
+                self.report(self.line, if meant.is_some() { what } else { say!("lesson-or-text", what) });
+            }
         }
     }
 
@@ -474,4 +484,12 @@ impl LessonStep {
 fn lower_case_keyword(line: &str) -> Option<(&str, &str)> {
     line.split_once(": ")
         .filter(|(word, _)| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase()))
+}
+
+fn explain_unknown(kind: &str, found: &str, known: &[&str]) -> LocalizedText {
+    let kind = say!("lesson-kind", kind);
+    match nearest(found, known.iter().copied()) {
+        Some(near) => say!("lesson-misspelled", kind, found, near),
+        None => say!("lesson-unknown", kind, found, known = all(known.iter().copied())),
+    }
 }

@@ -43,7 +43,7 @@ pub(super) fn create_copy(parsed: &ParsedLesson) -> (String, Vec<LessonError>) {
     let title = lines.iter().position(|(line, _)| !line.trim().is_empty());
     for (at, ((line, _), role)) in lines.iter().zip(&roles).enumerate() {
         match role {
-            LineRole::Reason | LineRole::Secret => continue,
+            LineRole::Reason | LineRole::Secret | LineRole::LinkDefinition => continue,
             LineRole::Redacted(redacted) => copy += redacted,
             // Without the hidden lines, this text would continue the sentence above them.
             LineRole::Text if roles[..at].last() == Some(&LineRole::Secret) => copy += &format!("\n{line}"),
@@ -52,6 +52,13 @@ pub(super) fn create_copy(parsed: &ParsedLesson) -> (String, Vec<LessonError>) {
         copy += "\n";
         if Some(at) == title {
             copy += &format!("assignment: {}\n", presentation.students_version);
+        }
+    }
+
+    let kept = copy.to_lowercase();
+    for (line, _) in lines.iter().filter(|(_, role)| *role == LineRole::LinkDefinition) {
+        if line.split_inclusive(']').next().is_some_and(|label| kept.contains(&label.to_lowercase())) {
+            copy += &format!("\n{line}\n");
         }
     }
 
@@ -71,12 +78,17 @@ pub(super) fn create_copy(parsed: &ParsedLesson) -> (String, Vec<LessonError>) {
 /// If a paragraph there may be the step's task or its only text, so that neither keeping nor hiding it is safe.
 fn hide_explanation(step: &LessonStep, end: usize, roles: &mut [LineRole]) -> Result<(), LessonError> {
     let Some(question) = &step.question else { return Ok(()) };
+    let is_text = |role: &LineRole| matches!(role, LineRole::Text | LineRole::ListItem);
     let Some(reason) = (question.line..end).find(|line| roles[line - 1] == LineRole::Reason) else {
-        return Ok(());
+        // Text below the answers may be a reason that lacks its keyword.
+        let mut below =
+            (question.line..end).skip_while(|line| !matches!(roles[line - 1], LineRole::Redacted(_)));
+        let text = below.find(|line| is_text(&roles[line - 1]));
+        return text
+            .map_or(Ok(()), |line| Err(LessonError { line, what: say!("lesson-text-below-answers") }));
     };
     let goal = step.goals.iter().map(|goal| goal.line).find(|line| *line > reason);
-    let is_text = |role: &LineRole| matches!(role, LineRole::Text | LineRole::ListItem);
-    let has_text = roles[step.line - 1..question.line].iter().any(is_text);
+    let has_text = (step.line..reason).chain(goal.unwrap_or(end)..end).any(|line| is_text(&roles[line - 1]));
 
     let mut is_apart = false;
     for line in reason + 1..goal.unwrap_or(end) {

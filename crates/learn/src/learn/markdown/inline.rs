@@ -7,6 +7,7 @@ use crate::i18n::{LocalizedText, say};
 use crate::learn::figure2::PARTS;
 use crate::learn::lesson_error::LessonError;
 use crate::learn::page_address::PageAddress;
+use crate::raft::Rule;
 use crate::spelling::nearest;
 use pulldown_cmark::{Event, LinkType, Tag};
 use std::ops::Range;
@@ -110,7 +111,15 @@ impl Reader<'_> {
                 }
                 self.read_link(&dest_url, range, spans, is_strong);
             }
-            Event::Start(_) => self.read_rest(spans, true),
+            Event::Start(_) => {
+                let is_operand = |sign: char| sign.is_ascii_alphanumeric();
+                if self.source[..range.start].ends_with(is_operand)
+                    && self.source[range.end..].starts_with(is_operand)
+                {
+                    self.warn(range.start, say!("text-not-rendered", kind = "formula", found = typed));
+                }
+                self.read_rest(spans, true);
+            }
             Event::InlineHtml(_) => {
                 if is_meant_as_html(typed) {
                     self.warn(range.start, say!("text-not-rendered", kind = "html", found = typed));
@@ -131,8 +140,9 @@ impl Reader<'_> {
             self.warn(range.start, say!("text-not-rendered", kind, found));
         }
 
-        // The parser gives each bracket that begins no link as a text of its own.
-        if !is_escaped && matches!(&self.source[range.clone()], "[" | "![") {
+        // The parser gives each bracket that begins no link as a text of its own. Those of nextIndex[S2] stay.
+        let is_subscript = text == "[" && before.ends_with(|sign: char| sign.is_ascii_alphabetic());
+        if !is_escaped && !is_subscript && matches!(&self.source[range.clone()], "[" | "![") {
             match parse_reference(after) {
                 Ok(Some((words, target))) => {
                     spans.push_text(text.trim_end_matches('['), is_strong);
@@ -174,7 +184,13 @@ impl Reader<'_> {
             None if address.contains(['/', '.', '#', '?', ':']) && !is_server(address) => {
                 self.warn(offset, say!("text-no-link", found = address));
             }
-            None => self.refuse(offset, say!("lesson-no-thing", found = address), is_strong || is_nested),
+            None => {
+                let what = match address.parse::<Rule>() {
+                    Ok(rule) if rule.name() == address => say!("text-other-rule", rule = address),
+                    _ => say!("lesson-no-thing", found = address),
+                };
+                self.refuse(offset, what, is_strong || is_nested);
+            }
         }
         create_link(&words, address).into_iter().for_each(|span| spans.push(span));
     }
@@ -231,7 +247,10 @@ fn is_meant_as_html(tag: &str) -> bool {
 /// Finds what is left of markup that the parser did not accept. Returns its kind, and its signs.
 fn find_stray_markup(before: &str, text: &str, after: &str) -> Option<(&'static str, &'static str)> {
     if before.ends_with('\\') {
-        return text.starts_with('(').then_some(("formula", "\\("));
+        return ["\\(", "\\[ "]
+            .into_iter()
+            .find(|it| text.starts_with(&it[1..]))
+            .map(|it| ("formula", it.trim_end()));
     }
 
     // A star between spaces or between letters multiplies.
@@ -242,6 +261,10 @@ fn find_stray_markup(before: &str, text: &str, after: &str) -> Option<(&'static 
         "]" if after.starts_with('(') => Some(("link", "](")),
         "[" if after.starts_with('^') => Some(("other", "[^")),
         "[" if after.starts_with('!') && before.ends_with("> ") => Some(("other", "[!")),
+        "[" if after.starts_with("//]") || after.starts_with("comment]") => Some(("comment", "[…]: #")),
+        "$" if after.starts_with(' ') && !before.ends_with(|sign: char| !sign.is_whitespace()) => {
+            Some(("formula", "$"))
+        }
         "<" if after.starts_with("!--") => Some(("comment", "<!--")),
         _ if text.contains("~~") => Some(("other", "~~")),
         _ if text.contains("$$") => Some(("formula", "$$")),

@@ -118,8 +118,12 @@ impl Document {
 
 /// In CommonMark, emphasis that ends in punctuation needs a space after it. Chinese has none: `**注意：**这是`.
 fn allow_emphasis_without_spaces(text: &str) -> String {
-    let is_letter = |sign: char| !sign.is_ascii() && sign.is_alphabetic();
-    let is_punctuation = |sign: char| !sign.is_alphanumeric() && !sign.is_whitespace() && sign != '\\';
+    let needs_joiner = |inner: Option<char>, outer: Option<char>| {
+        inner.zip(outer).is_some_and(|(inner, outer)| {
+            let is_punctuation = !inner.is_alphanumeric() && !inner.is_whitespace() && inner != '\\';
+            is_punctuation && outer.is_alphanumeric() && !(inner.is_ascii() && outer.is_ascii())
+        })
+    };
 
     let mut joined = String::new();
     let mut rest = text;
@@ -127,9 +131,9 @@ fn allow_emphasis_without_spaces(text: &str) -> String {
         let before = &rest[..at];
         let after = rest[at..].trim_start_matches('*');
         joined += before;
-        joined.extend((before.ends_with(is_punctuation) && after.starts_with(is_letter)).then_some(JOINER));
+        joined.extend(needs_joiner(before.chars().next_back(), after.chars().next()).then_some(JOINER));
         joined += &rest[at..rest.len() - after.len()];
-        joined.extend((before.ends_with(is_letter) && after.starts_with(is_punctuation)).then_some(JOINER));
+        joined.extend(needs_joiner(after.chars().next(), before.chars().next_back()).then_some(JOINER));
         rest = after;
     }
     joined + rest

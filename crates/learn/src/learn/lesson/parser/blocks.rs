@@ -38,8 +38,10 @@ impl LessonParser<'_> {
         if !is_of_format_2 && !majorities::is_block(&name, &lines) && is_code_sample(&name, &lines) {
             if let Some(meant) = meant {
                 self.add_finding(begin, say!("lesson-block-as-code", meant));
+            } else if name != "text" && has_only_commands(&lines) {
+                self.add_finding(begin, say!("lesson-commands-as-code"));
             }
-            return self.add_code_sample(begin, &lines, step);
+            return self.add_code_sample(begin, &lines);
         }
 
         self.note_keyword(&name, begin);
@@ -230,6 +232,14 @@ fn is_code_sample(name: &str, lines: &[(usize, &str)]) -> bool {
         .map(|(_, line)| uncapitalise_command(line))
         .all(|line| line.is_empty() || is_command(&line));
     name == "text" || nearest(name, BLOCKS.into_iter()).is_none() && !all_commands
+}
+
+/// Like the test in [`is_code_sample`], but it also knows comments and the lines that released lessons show as code.
+fn has_only_commands(lines: &[(usize, &str)]) -> bool {
+    let uncommented =
+        lines.iter().map(|(_, line)| uncapitalise_command(line.split('#').next().unwrap_or(line)));
+    let mut lines = uncommented.filter(|line| !line.is_empty()).peekable();
+    lines.peek().is_some() && lines.all(|line| is_about_cluster(&line) || ScriptCommand::parse(&line).is_ok())
 }
 
 fn count(text: &str) -> Result<u8, LocalizedText> {

@@ -6,6 +6,7 @@ use super::super::markdown_line_parser::checkbox_item;
 use super::super::script::goal_error;
 use super::super::{AnswerChoice, AnswerKind, ChoiceCorrectnessRule, LessonStep, PredictionQuestion};
 use super::LessonParser;
+use super::text::Wrapping;
 use crate::check::goal::Goal;
 use crate::explore;
 use crate::i18n::say;
@@ -26,7 +27,7 @@ impl LessonParser<'_> {
     pub(super) fn parse_choice(&mut self, first: &str, step: &mut LessonStep) {
         self.part = StepPart::Question;
         self.note_keyword("-", self.line);
-        let line = self.read_sentence(first);
+        let line = self.read_sentence(first, Wrapping::Indented);
         let Some(question) = &mut step.question else {
             return self.report(self.line, say!("lesson-choice-without-question"));
         };
@@ -49,11 +50,12 @@ impl LessonParser<'_> {
         }
 
         // In a marked answer, `::` may be a part of the words, as in `Role::Leader`.
-        let is_apart = |(words, condition): &(&str, &str)| {
-            (words.ends_with(' ') || condition.starts_with(' ')) && !condition.contains('`')
+        let is_condition = |(words, condition): &(&str, &str)| {
+            let is_apart = words.ends_with(' ') || condition.starts_with(' ');
+            words.matches('`').count() % 2 == 0 && (is_apart || condition.parse::<Goal>().is_ok())
         };
         let Some((words, condition)) =
-            line.rsplit_once("::").filter(|parts| mark.is_none() || is_apart(parts))
+            line.rsplit_once("::").filter(|parts| mark.is_none() || is_condition(parts))
         else {
             if mark.is_none() {
                 self.report(self.line, say!("lesson-undecided-choice"));
@@ -87,7 +89,7 @@ impl LessonParser<'_> {
     pub(super) fn parse_reply(&mut self, first: &str, question: &mut PredictionQuestion) {
         self.part = StepPart::Text;
         self.note_keyword(">", self.line);
-        let reply = self.read_continued(first, &[' ', '>']);
+        let reply = self.read_sentence(first, Wrapping::Quoted);
         self.set_role(self.line, LineRole::Secret);
         let Some(choice) = question.choices.last_mut() else {
             return self.report(self.line, say!("lesson-reply-without-choice"));

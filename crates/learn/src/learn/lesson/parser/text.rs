@@ -10,11 +10,42 @@ use super::{LessonParser, SENTENCES, lower_case_keyword};
 use crate::i18n::say;
 use crate::learn::markdown::{Block, Prose};
 
+/// How the lines begin that continue a sentence.
+#[derive(Clone, Copy)]
+pub(super) enum Wrapping {
+    Plain,
+    /// An answer's are indented, so that it swallows no mistyped answer or reason.
+    Indented,
+    /// A reply's may begin with `>`.
+    Quoted,
+}
+
+impl Wrapping {
+    /// Returns the words of a line, if it continues the sentence.
+    fn continuation(self, line: &str) -> Option<&str> {
+        let words = match self {
+            Wrapping::Plain => line.trim_start(),
+            Wrapping::Indented => line.strip_prefix(' ')?.trim_start(),
+            Wrapping::Quoted => line.trim_start_matches([' ', '>']),
+        };
+        let is_answer = numbered_item(words).is_some_and(|it| it.contains("::") || it.starts_with('['));
+        let begins_block = words.starts_with(['|', '>']) || words.starts_with("1. ");
+        (continues_paragraph(words) && !is_answer && !begins_block).then_some(words)
+    }
+}
+
 impl LessonParser<'_> {
     /// Reads the lines of a paragraph, heading, picture or list item.
     pub(super) fn parse_paragraph(&mut self, first: &str, step: &LessonStep) {
         let begin = self.line;
-        self.check_place_of_text(begin, continues_paragraph(first), step);
+        // The document has the addresses of links already.
+        if first.starts_with('[') && self.document.parse_blocks(first, begin).blocks.is_empty() {
+            return self.set_role(begin, LineRole::LinkDefinition);
+        }
+
+        let follows_reply = self.follows(begin, &[">"])
+            || !self.pending_text.is_empty() && self.roles[begin - 2] == LineRole::Secret;
+        self.check_place_of_text(begin, continues_paragraph(first));
         let is_numbered = numbered_item(first).is_some();
         // CommonMark has no lists with letters, so each such item is a paragraph.
         if is_numbered && first.trim_start().starts_with(char::is_alphabetic) {
@@ -38,7 +69,7 @@ impl LessonParser<'_> {
         }
 
         // Before format 3, the rest of a wrapped reply is text. Students must not get it.
-        let is_reply = self.follows(begin, &[">"]) && continues_paragraph(first)
+        let is_reply = follows_reply && continues_paragraph(first)
             || step.question.is_some() && first.trim_start().starts_with('>');
         self.set_role(begin, if is_reply { LineRole::Secret } else { LineRole::Text });
         if !is_reply && (is_numbered || list_item_text(first).is_some()) {
@@ -62,17 +93,17 @@ impl LessonParser<'_> {
         self.pending_text.push((self.line, line));
     }
 
-    pub(super) fn add_code_sample(&mut self, begin: usize, lines: &[(usize, &str)], step: &LessonStep) {
-        self.check_place_of_text(begin, false, step);
+    pub(super) fn add_code_sample(&mut self, begin: usize, lines: &[(usize, &str)]) {
+        self.check_place_of_text(begin, false);
         self.set_role(begin, LineRole::Text);
         let code: Vec<&str> = lines.iter().map(|(_, line)| *line).collect();
         self.shown.blocks.push(Block::Paragraph(vec![InlineSpan::Code(code.join("\n") + "\n")]));
     }
 
     /// All text of a step stands above its question and goals, wherever it was written.
-    fn check_place_of_text(&mut self, line: usize, is_plain: bool, step: &LessonStep) {
+    fn check_place_of_text(&mut self, line: usize, is_plain: bool) {
         let is_below_answers =
-            step.question.as_ref().is_some_and(|it| !it.choices.is_empty() || !it.because.is_empty());
+            self.seen.iter().any(|(word, _)| ["-", "number", "because"].contains(&word.as_str()));
         let is_wrapped = self.follows(line, &SENTENCES) || self.follows(line, &["-", ">"]);
         if is_plain && is_wrapped && !self.format().has_markdown_layout() {
             self.add_finding(line, say!("lesson-wrapped-line"));
@@ -88,25 +119,17 @@ impl LessonParser<'_> {
 
     fn peek(&mut self) -> Option<&str> {
         let line = *self.lines.peek()?;
-        Some(self.unindent_directive(line))
+        Some(self.unindent_directive(line, self.last_lines[1]))
     }
 
     /// Returns a sentence with the lines that continue it.
-    pub(super) fn read_sentence(&mut self, first: &str) -> String {
-        self.read_continued(first, &[' '])
-    }
-
-    /// Returns a text with the lines that continue it, each of which may begin with the signs of `margin`.
-    pub(super) fn read_continued(&mut self, first: &str, margin: &[char]) -> String {
+    pub(super) fn read_sentence(&mut self, first: &str, wrapping: Wrapping) -> String {
         let begin = self.line;
         let mut text = first.trim().to_owned();
-        let continues = |line: &str| {
-            let line = line.trim_start_matches(margin);
-            let is_item = numbered_item(line).is_some_and(|it| it.contains("::") || it.starts_with('['));
-            continues_paragraph(line) && !is_item && !line.starts_with('|') && !line.starts_with("1. ")
-        };
-        while self.format().has_markdown_layout() && self.peek().is_some_and(continues) {
-            let line = self.next().unwrap_or_default().trim_start_matches(margin);
+        while self.format().has_markdown_layout()
+            && self.peek().and_then(|it| wrapping.continuation(it)).is_some()
+        {
+            let line = self.next().and_then(|it| wrapping.continuation(it)).unwrap_or_default();
             if line.contains([':', '：']) && !line.contains("::") {
                 self.presentation.colon_lines.push((self.line, line.into()));
             }
@@ -121,6 +144,14 @@ impl LessonParser<'_> {
     pub(super) fn text(&mut self, text: &str) -> Paragraph {
         let (spans, prose) = self.document.parse_inline(text, self.line);
         self.add_prose(prose);
+        let has_mark =
+            |words: &str| [" :: ", " [x] ", " [X] ", " [ ] ", "-[x]"].iter().any(|mark| words.contains(mark));
+        let is_reported = self.presentation.findings.last().is_some_and(|it| it.line == self.line);
+        if !is_reported
+            && spans.iter().any(|span| matches!(span, InlineSpan::Plain(words) if has_mark(words)))
+        {
+            self.add_finding(self.line, say!("lesson-stray-mark"));
+        }
         spans
     }
 
