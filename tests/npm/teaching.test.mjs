@@ -230,7 +230,7 @@ test("every flaw of a course is named with its line, and nothing of the teacher'
   place.write("good/Course.md", "- [B (assignment)](b.md)");
   assert.match(place.run("npx wavetank course good --out good-site").stderr, /rename .*Course\.md to course\.md/);
   renameSync(inPlace("good/Course.md"), inPlace("good/course.md"));
-  assert.match(place.must("npx wavetank course good --out good-site"), /1 on the map, 1 without solutions/);
+  assert.match(place.must("npx wavetank course good --out good-site"), /1 item on the map, 1 without solutions/);
   assert.deepEqual(["CNAME", "course/a.md"].map((path) => existsSync(inPlace(`good-site/${path}`))), [true, false]);
 });
 

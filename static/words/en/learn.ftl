@@ -107,6 +107,10 @@ key-item = step { $step }, { $task ->
     [one] 1 point
    *[other] { $points } points
 }): { $text }
+key-measured = { $holds ->
+    [yes] (true: { $values })
+   *[no] (false: { $values })
+}
 key-state = step { $step }, { $moment ->
     [opens] opens
     [predicted] predicted

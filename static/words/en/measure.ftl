@@ -302,7 +302,7 @@ measure-no-crash = The leader that crashes counts as down, so down must be at le
 measure-no-stable-leader = The heartbeat must be shorter than the least election timeout, or there is no lasting leader to crash.
 measure-too-short = The duration must be longer than “every” and “within”.
 measure-fault-needs = This fault needs at least { $least } servers.
-measure-claim-usage = “{ $text }” is no comparison such as median(1) < 400. Use best, median, p99, worst, mean or unfinished, with a curve from 1 to { $curves }.
+measure-claim-usage = “{ $text }” is no comparison such as median(1) < 400 or p99(1) > 2 * median(1). Use best, median, p99, worst, mean or unfinished, with a curve from 1 to { $curves }.
 
 ## In lessons
 

@@ -104,6 +104,10 @@ key-item = 第 { $step } 步，{ $task ->
     [yes] 任务
    *[no] 问题
 }（{ $points } 分）：{ $text }
+key-measured = { $holds ->
+    [yes] （成立：{ $values }）
+   *[no] （不成立：{ $values }）
+}
 key-state = 第 { $step } 步，{ $moment ->
     [opens] 开始时
     [predicted] 预测的事件之后

@@ -305,7 +305,7 @@ measure-no-crash = 崩溃的领导者也算宕机，所以 down 至少为 1。�
 measure-no-stable-leader = 心跳间隔必须短于最短的选举超时，否则没有稳定的领导者可供崩溃。
 measure-too-short = duration 必须长于“every”和“within”。
 measure-fault-needs = 这种故障至少需要 { $least } 台服务器。
-measure-claim-usage = “{ $text }”不是 median(1) < 400 这样的比较。请使用 best、median、p99、worst、mean 或 unfinished，曲线编号为 1 到 { $curves }。
+measure-claim-usage = “{ $text }”不是 median(1) < 400 或 p99(1) > 2 * median(1) 这样的比较。请使用 best、median、p99、worst、mean 或 unfinished，曲线编号为 1 到 { $curves }。
 
 ## In lessons
 

@@ -264,6 +264,17 @@ fn an_unmarked_measured_answer_is_told_its_mark() {
 }
 
 #[test]
+fn a_measured_value_may_have_a_factor_and_the_key_shows_it() {
+    let body = "PLOT ask: E?\n- [x] a :: measured median(1) < 1.5 * median(1)\n- [ ] b :: measured median(1) * 0.5 >= median(1)";
+    let LessonCheck { errors, key, .. } = check(&file(3, body));
+    assert!(
+        errors.is_empty() && key.contains("[x] a (true: ") && key.contains("[ ] b (false: "),
+        "{errors:?}{key}"
+    );
+    assert_eq!(wavetank::learn::lesson::describe_states(&file(3, body)), "");
+}
+
+#[test]
 fn a_lesson_with_points_is_checked_as_an_assignment_too() {
     let text = file(3, "START TASK ---\nask: How many run?\nnumber: count(s: up(s))");
     assert_eq!(check(&text).warnings, []);

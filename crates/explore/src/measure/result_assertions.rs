@@ -4,12 +4,16 @@ use super::distribution::{PercentileStatistic, TrialDistribution};
 use super::experiment_parser::Experiment;
 use super::trial_runner_and_results::ExperimentResults;
 use crate::i18n::{LocalizedText, say};
+use crate::sim::options::number_parsing_and_formatting::decimal;
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 use std::ops::RangeInclusive;
 
 /// The comparison operators. Longer ones come first, so that `<=` is not read as `<`.
 const OPERATORS: [(&str, &[Ordering]); 5] =
     [("<=", &[Less, Equal]), (">=", &[Greater, Equal]), ("<", &[Less]), (">", &[Greater]), ("=", &[Equal])];
+
+/// Factors are counted in thousandths.
+const FACTOR_UNIT: u64 = 1000;
 
 /// Comparisons that all have to hold, such as `median(2) < 400 and p99(2) < p99(1)`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,6 +58,8 @@ enum ResultConditionOperand {
     Number(u64),
     /// A statistic of the curve with this index, from 0.
     Measured(CurveStatistic, usize),
+    /// The same, times a factor in [`FACTOR_UNIT`]s.
+    Multiple(CurveStatistic, usize, u64),
     Slider,
 }
 
@@ -61,6 +67,14 @@ impl ResultConditionOperand {
     fn parse(text: &str, experiment: &Experiment) -> Option<ResultConditionOperand> {
         if text == "slider" {
             return experiment.slider().map(|_| ResultConditionOperand::Slider);
+        }
+
+        if let [one, other] = text.split('*').collect::<Vec<_>>()[..] {
+            let (factor, measured) = if one.contains('(') { (other, one) } else { (one, other) };
+            let Self::Measured(statistic, curve) = Self::parse(measured.trim(), experiment)? else {
+                return None;
+            };
+            return Some(Self::Multiple(statistic, curve, decimal(factor, FACTOR_UNIT)?));
         }
 
         let Some((name, curve)) = text.strip_suffix(')').and_then(|call| call.split_once('(')) else {
@@ -82,6 +96,9 @@ impl ResultConditionOperand {
             ResultConditionOperand::Measured(statistic, curve) => {
                 let value = u64::from(statistic.evaluate(&results.curves().get(curve)?.distribution())?);
                 Some(if statistic == CurveStatistic::Unfinished { value * one } else { value })
+            }
+            ResultConditionOperand::Multiple(statistic, curve, factor) => {
+                Some(Self::Measured(statistic, curve).evaluate(results)?.saturating_mul(factor) / FACTOR_UNIT)
             }
             ResultConditionOperand::Slider => Some(u64::from(results.experiment().slider()?.at) * one),
         }
@@ -126,7 +143,8 @@ impl MeasuredClaim {
     /// Returns the statistics that the claim compares, each with the index of its curve.
     pub(super) fn list_statistics(&self) -> impl Iterator<Item = (CurveStatistic, usize)> {
         self.0.iter().flat_map(|(left, _, right)| [*left, *right]).filter_map(|operand| match operand {
-            ResultConditionOperand::Measured(statistic, curve) => Some((statistic, curve)),
+            ResultConditionOperand::Measured(statistic, curve)
+            | ResultConditionOperand::Multiple(statistic, curve, _) => Some((statistic, curve)),
             _ => None,
         })
     }

@@ -121,6 +121,6 @@ export function makeSite(folder, pageFolder, out) {
   }
 
   const assignments = entries.filter(({ item }) => item.isAssignment && item.kind === "lesson").length;
-  const summary = `“${course.title}”: ${entries.length} on the map, ${assignments} without solutions.`;
+  const summary = `“${course.title}”: ${entries.length} ${entries.length === 1 ? "item" : "items"} on the map, ${assignments} without solutions.`;
   return { flaws, notes, summary, withSolutions, linked: [...course.attachments.linked] };
 }

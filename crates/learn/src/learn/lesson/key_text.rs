@@ -61,7 +61,9 @@ fn describe_question(
     for (number, choice) in question.choices.iter().enumerate() {
         let mark = if right.contains(&number) { 'x' } else { ' ' };
         let measured = shown.measure.as_ref().and_then(|it| it.measure_answer(choice.line, cache)?.ok());
-        let values = measured.map(|(_, values)| format!(" ({values})")).unwrap_or_default();
+        let values = measured
+            .map(|(holds, values)| format!(" {}", say!("key-measured", holds, values)))
+            .unwrap_or_default();
         lines.push(format!("  [{mark}] {}{values}", to_plain_text(&choice.text)));
     }
     Some(lines)
@@ -74,6 +76,9 @@ pub fn describe_states(text: &str) -> String {
     let playable = list_playable_steps(&lesson, &presentation);
     let mut lines = String::new();
     for (position, at) in (1_usize..).zip(lesson.reading_order()).filter(|(_, at)| playable.contains(at)) {
+        if presentation.steps[at].measure.is_some() {
+            continue;
+        }
         let step = &lesson.steps[at];
         let drawn = presentation.steps[at].majorities.as_ref().map(|block| block.create_run());
         // What can't be played is among the lesson's errors. The state shows how far it got.
