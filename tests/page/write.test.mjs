@@ -157,7 +157,7 @@ test("code outlasts a crashed tab, and two tabs share it", async (t) => {
 test("a file is downloaded as it is, and opened as editors save it", async (t) => {
   const code = '// é 中 <b>\nconsole.log("a");\n';
   const page = await openEditor(t, { code });
-  assert.deepEqual(await download(page, () => fromMenu(page, "code-download")), { name: "server.mjs", text: code });
+  assert.deepEqual(await download(page, () => fromMenu(page, "code-download")), { name: "server.mjs", bytes: Buffer.from(code), text: code });
   const windows = `\uFEFF${code.replaceAll("\n", "\r\n")}`;
   for (const bytes of [Buffer.from(windows), Buffer.from(windows, "utf16le")]) {
     await enter(page, "");
