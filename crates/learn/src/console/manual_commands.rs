@@ -1,4 +1,4 @@
-//! The commands that move a run by hand: they stop time, send heartbeats, and act on single messages.
+//! The commands for manual mode: they stop time, send heartbeats, and act on single messages.
 
 use super::executor::ConsoleActionExecutor;
 use super::output::{ConsoleOutput, error};

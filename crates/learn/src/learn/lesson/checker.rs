@@ -20,7 +20,7 @@ pub struct LessonCheck {
     pub warnings: Vec<LessonError>,
     /// The right answers and the tasks, as indented lines.
     pub key: String,
-    /// The students' copy of an assignment. With errors, it is fit only for its author's eyes.
+    /// The students' copy of an assignment. It must not be published if there are errors.
     pub copy: Option<String>,
 }
 

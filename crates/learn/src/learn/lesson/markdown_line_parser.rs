@@ -3,6 +3,7 @@
 use super::LessonError;
 use crate::check::goal::NumericGoalExpr;
 use crate::i18n::say;
+use crate::learn::markdown::is_below_folder;
 use crate::spelling::nearest;
 
 /// The parts of the picture that `show:` can name.
@@ -81,8 +82,7 @@ pub(super) fn checkbox_item(answer: &str) -> Option<(&str, bool)> {
 /// Parses `![alt](path)` into its two parts. `None` unless the path is below the lesson's folder.
 pub(super) fn parse_image(line: &str) -> Option<(&str, &str)> {
     let (words, address) = line.trim().strip_prefix("![")?.strip_suffix(')')?.split_once("](")?;
-    let is_below = !address.starts_with('/') && !address.contains([':', '\\']) && !address.contains("..");
-    is_below.then_some((words, address))
+    is_below_folder(address).then_some((words, address))
 }
 
 /// The name of the block that a line opens; empty for the line that closes one.

@@ -83,6 +83,6 @@ fn join(folder: &str, path: &str) -> String {
 }
 
 /// Whether a picture's path stays in the text's folder or below.
-pub(super) fn is_below_folder(address: &str) -> bool {
+pub(in crate::learn) fn is_below_folder(address: &str) -> bool {
     !address.starts_with('/') && !address.contains([':', '\\']) && !address.contains("..")
 }

@@ -10,6 +10,7 @@ mod spans;
 
 pub use blocks::{Block, ColumnAlignment};
 pub use links::LinkTarget;
+pub(super) use links::is_below_folder;
 pub(super) use reader::Document;
 pub use spans::{InlineReferenceTarget, InlineSpan, Paragraph, split_link, to_plain_text};
 

@@ -10,13 +10,13 @@ use super::{LessonParser, SENTENCES, lower_case_keyword};
 use crate::i18n::say;
 use crate::learn::markdown::{Block, Prose};
 
-/// How the lines begin that continue a sentence.
+/// The prefix that a continuation line has.
 #[derive(Clone, Copy)]
 pub(super) enum Wrapping {
     Plain,
-    /// An answer's are indented, so that it swallows no mistyped answer or reason.
+    /// An answer continues only in indented lines, so that a mistyped answer or reason does not join it.
     Indented,
-    /// A reply's may begin with `>`.
+    /// A reply's lines may begin with `>`.
     Quoted,
 }
 
