@@ -170,3 +170,14 @@ test("a lesson's step can offer the sides", async (t) => {
   await playUntil(page, () => /✓/.test(document.querySelector("[data-client=C12]").textContent));
   assert.equal(await note(page, "C11"), "x = 2 (no answer)");
 });
+
+test("a step's own buttons show the client on each side, and play past a violation to the goals", async (t) => {
+  const page = await open(t, { size: LAPTOP, tools: false, query: "?lesson=faults&step=4", frameMs: 0 });
+  await button(page, "Write x = 1 at S1").waitFor();
+  await drawn(page);
+  assert.deepEqual(await page.locator("[data-client]").evaluateAll((all) => all.map((it) => it.dataset.client)), ["C11", "C13"]);
+  await button(page, "Write x = 1 at S1").click();
+  await button(page, "Write x = 2 at S3").click();
+  await playUntil(page, () => document.querySelector(".lesson [data-solved=true]"));
+  assert.deepEqual([await note(page, "C11"), await note(page, "C13")], ["x = 1 ✓", "x = 2 ✓"]);
+});

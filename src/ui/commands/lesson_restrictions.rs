@@ -12,6 +12,8 @@ pub struct LessonAllowedCommands {
     pub commands: Vec<String>,
     /// The step's task, which can forbid individual actions from any control.
     pub task: Option<Rc<LessonTask>>,
+    /// Whether a button of the step sends a request from the client at a server.
+    pub uses_local_clients: bool,
 }
 
 /// Sets the restrictions, or lifts them with `None`.
@@ -41,6 +43,13 @@ pub fn set_offers_views(run_store: &RunStore, on: bool) {
 
 pub(super) fn has_fixed_view(run_store: &RunStore) -> bool {
     run_store.panel_store::<HasFixedView>().read().0
+}
+
+/// Whether the buttons of a lesson's step need a client on each side of a partition.
+#[must_use]
+pub fn step_uses_local_clients(run_store: &RunStore) -> bool {
+    let offer = run_store.panel_store::<Option<LessonAllowedCommands>>();
+    offer.read().as_ref().is_some_and(|offer| offer.uses_local_clients)
 }
 
 /// Whether a lesson restricts the commands.

@@ -26,7 +26,9 @@ pub use client_requests::{
     RequestRoute, default_request, find_write_field, is_console_command, offers_sides, submit_request,
 };
 pub use dispatch::{dispatch_action, execute_console_line, refusal_reason, try_dispatch, try_dispatch_raw};
-pub use lesson_restrictions::{LessonAllowedCommands, restrict, set_offers_views, set_updates_links};
+pub use lesson_restrictions::{
+    LessonAllowedCommands, restrict, set_offers_views, set_updates_links, step_uses_local_clients,
+};
 pub use page::FILES_ID;
 pub use sites::arrange_sites;
 

@@ -76,6 +76,8 @@ struct RunStoreState {
     dismissed_violations: Cell<usize>,
     /// Whether a new violation pauses the run.
     stops_at_violations: Cell<bool>,
+    /// Whether a lesson plays the run until its goals are reached, even past a violation.
+    plays_to_goals: Cell<bool>,
     /// Whether the latest undismissed violation is shown, rather than the first.
     shows_latest_violation: Cell<bool>,
     view_us: Cell<f64>,
@@ -168,6 +170,7 @@ impl RunStore {
             divergence_notice: Cell::new(None),
             dismissed_violations: Cell::new(0),
             stops_at_violations: Cell::new(stops),
+            plays_to_goals: Cell::new(false),
             shows_latest_violation: Cell::new(false),
             view_us: Cell::new(0.0),
             animation: RefCell::default(),

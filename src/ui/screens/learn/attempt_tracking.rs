@@ -102,7 +102,14 @@ pub fn offer_tools(run_store: &RunStore, open: &OpenLessonState) {
     }
     set_offers_views(run_store, open.offers_views());
     set_updates_links(run_store, open.lesson.has_sites());
-    restrict(run_store, acts.map(|acts| LessonAllowedCommands { commands: acts, task: open.task() }));
+
+    let controls = &open.step_presentation().controls;
+    run_store.set_plays_to_goals(!open.step().goals.is_empty() && controls.iter().any(|it| it.plays));
+    let uses_local_clients = controls.iter().any(|it| it.uses_local_client());
+    restrict(
+        run_store,
+        acts.map(|commands| LessonAllowedCommands { commands, task: open.task(), uses_local_clients }),
+    );
 }
 
 /// Whether the displayed run is the one that the attempt tracks.

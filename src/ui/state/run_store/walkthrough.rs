@@ -102,6 +102,7 @@ impl RunStore {
         let passes = self.0.walkthrough.borrow().as_ref().is_some_and(|it| it.passes_violations);
         self.0.stops_at_violations.get()
             && !passes
+            && !self.0.plays_to_goals.get()
             && run.violations().len() > self.0.dismissed_violations.get()
     }
 
@@ -114,6 +115,11 @@ impl RunStore {
         if let Some(walkthrough) = self.0.walkthrough.borrow_mut().as_mut() {
             walkthrough.passes_violations = true;
         }
+    }
+
+    /// Sets whether the run plays on after a violation, because a lesson will pause it at its goals.
+    pub fn set_plays_to_goals(&self, plays: bool) {
+        self.0.plays_to_goals.set(plays);
     }
 
     /// Returns the violations that the user has not dismissed.

@@ -292,6 +292,13 @@ impl LessonButtonOrSlider {
         moves.iter().flat_map(|one| tools_for_command(one.keyword())).map(String::from).collect()
     }
 
+    /// Whether the control sends a request from the client at a server.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn uses_local_client(&self) -> bool {
+        self.tools().iter().any(|tool| tools_for_command("client").any(|local| local == tool))
+    }
+
     /// Returns the actions that the control would perform, with its slider at `value`.
     ///
     /// # Errors

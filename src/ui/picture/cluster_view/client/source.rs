@@ -22,9 +22,9 @@ const VALUE_CHARS: usize = RESULT_CHARS - 2;
 
 /// Returns the clients to draw, in the order of their ids.
 pub fn list_shown_clients(run_store: &RunStore, run: &Run) -> Vec<ClientId> {
+    let can_send = commands::offers_sides(run_store) || commands::step_uses_local_clients(run_store);
     // Hide idle clients in manual mode and in walkthroughs, where they would clutter the picture.
-    let invites =
-        commands::offers_sides(run_store) && !run.world().is_manual() && !run_store.has_walkthrough();
+    let invites = can_send && !run.world().is_manual() && !run_store.has_walkthrough();
     let hosts = if invites {
         run_store.with_timeline(|it| sides::list_hosts(run, it.term_history()))
     } else {
