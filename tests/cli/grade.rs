@@ -14,7 +14,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
         ..CourseProgress::default()
     };
     let write = |name: &str, text: &str| fs::write(folder.join(name), text).unwrap();
-    let text = fs::read_to_string(file("static/lessons/en/votes.md")).unwrap();
+    let text = fs::read_to_string(file("static/earlier-lessons/en/votes.md")).unwrap();
     let votes = &parse_presented(&text).unwrap().1.progress_name("votes");
     write("dan.json", &begun("votes").to_file());
     write("ada.json", &begun(votes).to_file());
@@ -25,7 +25,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
     write("eve.json", &begun(&name_of(&text)).to_file());
     write("notes.txt", "no progress");
     let path = folder.to_str().unwrap();
-    let votes = file("static/lessons/en/votes.md");
+    let votes = file("static/earlier-lessons/en/votes.md");
     let output = wavetank(&["grade", path, "--assignment", &votes]);
     assert_eq!(output.code, 1, "{}", output.err);
     for line in [
@@ -55,7 +55,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
 #[test]
 fn work_on_a_copy_of_a_challenge_counts_under_its_new_title() {
     let folder = folder("grade-retitled");
-    let text = fs::read_to_string(file("static/lessons/en/two-kings.md")).unwrap();
+    let text = fs::read_to_string(file("static/earlier-lessons/en/two-kings.md")).unwrap();
     for (student, title) in [("ada", "Two kings"), ("bao", "两个国王"), ("cyd", "Two queens")] {
         let copy = format!("# {title}\n{}", text.split_once('\n').unwrap().1);
         let (lesson, presentation) = parse_presented(&copy).unwrap();
@@ -65,7 +65,7 @@ fn work_on_a_copy_of_a_challenge_counts_under_its_new_title() {
         fs::write(folder.join(format!("{student}.json")), saved).unwrap();
     }
 
-    let assignment = file("static/lessons/en/two-kings.md");
+    let assignment = file("static/earlier-lessons/en/two-kings.md");
     let output = wavetank(&["grade", folder.to_str().unwrap(), "--assignment", &assignment]).out;
     let is_graded = |student| output.lines().any(|line| line.starts_with(student) && line.contains("0 of 1"));
     assert_eq!(["ada", "bao", "cyd"].map(is_graded), [true, true, false], "{output}");

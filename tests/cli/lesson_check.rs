@@ -3,7 +3,7 @@
 use super::{expect_exit, file, folder, wavetank};
 use std::fs;
 
-const LESSON: &str = "static/lessons/en/majority.md";
+const LESSON: &str = "static/earlier-lessons/en/majority.md";
 
 /// Leaves out the key, whose lines are indented.
 pub fn without_key(out: &str) -> String {

@@ -17,7 +17,7 @@ fn built_in_lessons_and_the_manual_are_known_by_name() {
     );
     assert_eq!(
         elsewhere(&["lesson", "export", "votes"]).out,
-        include_str!("../../static/lessons/en/votes.md")
+        include_str!("../../static/earlier-lessons/en/votes.md")
     );
     assert!(elsewhere(&["lesson", "check", "vote"]).err.contains("`wavetank lesson list`"));
     assert!(

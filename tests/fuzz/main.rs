@@ -414,7 +414,7 @@ fn handed_in(name: &str, lesson: &Lesson) -> String {
 
 #[test]
 fn nothing_that_is_handed_in_panics() {
-    let lesson = parse(include_str!("../../static/lessons/en/votes.md")).unwrap();
+    let lesson = parse(include_str!("../../static/earlier-lessons/en/votes.md")).unwrap();
     let text = handed_in("votes", &lesson);
     let assignment = AssignmentGrader::new(lesson).unwrap();
     let inputs = prop_oneof![9 => mutated_texts(vec![text]), 1 => noise()];

@@ -23,7 +23,7 @@ use rand::{RngExt, SeedableRng};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-const LESSON: &str = include_str!("../../../static/lessons/en/votes.md");
+const LESSON: &str = include_str!("../../../static/earlier-lessons/en/votes.md");
 
 #[derive(Default)]
 pub struct InMemoryBrowserHistory(RefCell<Vec<String>>);

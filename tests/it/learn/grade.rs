@@ -8,7 +8,7 @@ use wavetank::learn::progress::{
 };
 use wavetank::timeline::{Recording, Run};
 
-const VOTES: &str = include_str!("../../../static/lessons/en/votes.md");
+const VOTES: &str = include_str!("../../../static/earlier-lessons/en/votes.md");
 
 /// Returns the progress of a learner who plays each first solution, and answers as `choose` says.
 fn done(text: &str, choose: impl Fn(usize, usize) -> usize) -> LessonProgress {
@@ -210,7 +210,7 @@ fn the_docs_show_what_a_class_looks_like() {
     write("bob", done(VOTES, wrong), &|text| text.replacen("\"asked\":0", "\"asked\":9", 1));
     write("carl", LessonProgress { lesson: "commit".into(), ..LessonProgress::default() }, &|text| text);
     let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_wavetank"));
-    let votes = concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en/votes.md");
+    let votes = concat!(env!("CARGO_MANIFEST_DIR"), "/static/earlier-lessons/en/votes.md");
     let output = command.arg("grade").arg(&folder).args(["--assignment", votes]).output().unwrap();
     let printed = String::from_utf8(output.stdout).unwrap();
     assert!(

@@ -43,7 +43,7 @@ fn a_refusal_passes_through_the_question_mark_with_its_sentence() {
 #[test]
 fn all_errors_of_a_lesson_pass_through_the_question_mark() {
     let read = |text: &str| -> Result<Lesson, Failure> { Ok(text.parse()?) };
-    let good = include_str!("../../../static/lessons/en/votes.md");
+    let good = include_str!("../../../static/earlier-lessons/en/votes.md");
     assert_eq!(read(good).ok(), Some(lesson::parse(good).unwrap()));
 
     let bad = "# Title\nminutes: soon\n\nText.\n\n```start\nkil S1\n```\n";
