@@ -113,7 +113,7 @@ fn draw_screen(page: &PageHandle) -> Html {
         }
         _ if !is_whole => html! { <PresentationScreen /> },
         ScreenRoute::Explore | ScreenRoute::Import => html! { <ExploreScreen /> },
-        ScreenRoute::Course | ScreenRoute::Teach => {
+        ScreenRoute::Course | ScreenRoute::Teach | ScreenRoute::Summary => {
             html! { <CourseScreen>{ draw_course_map() }</CourseScreen> }
         }
         ScreenRoute::Write(_) => html! { <WriteYourOwn /> },

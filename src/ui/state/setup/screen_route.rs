@@ -14,6 +14,8 @@ pub enum ScreenRoute {
     /// The map of the course.
     Course,
     Lesson(LessonLink),
+    /// *Raft on one page*. The address's fragment may name a section.
+    Summary,
     /// *Write your own*.
     Write(EditorContent),
     /// The grading dialog, over the map of the course.
@@ -93,6 +95,8 @@ impl ScreenRoute {
             ScreenRoute::Lesson(LessonLink { name: name.into(), step, hash: String::new() })
         } else if let Some(text) = address.experiment() {
             ScreenRoute::Measure(text)
+        } else if address.get("summary").is_some() {
+            ScreenRoute::Summary
         } else if address.get("learn").is_some() || is_course_site && is_bare {
             ScreenRoute::Course
         } else if address.get("grade").is_some() {
@@ -109,6 +113,7 @@ impl ScreenRoute {
         match self {
             ScreenRoute::Explore => if is_course_site { "?explore" } else { "" }.into(),
             ScreenRoute::Course => "?learn".into(),
+            ScreenRoute::Summary => "?summary".into(),
             ScreenRoute::Lesson(LessonLink { name, step, hash }) => {
                 format!("?lesson={}&step={step}{hash}", encode(name))
             }

@@ -55,6 +55,7 @@ fn every_screen_is_read_back_from_its_address() {
     let screens = [
         ScreenRoute::Explore,
         ScreenRoute::Course,
+        ScreenRoute::Summary,
         ScreenRoute::Teach,
         ScreenRoute::Import,
         ScreenRoute::Write(EditorContent::Own),
