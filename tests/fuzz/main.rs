@@ -335,8 +335,10 @@ fn no_shorthand_panics_and_what_is_none_says_where() {
 
 /// The lessons of the page, in all languages.
 fn lessons() -> Vec<String> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("static/lessons");
-    let files = ["en", "zh"].into_iter().flat_map(|language| fs::read_dir(folder.join(language)).unwrap());
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("static");
+    let files = ["lessons/en", "lessons/zh", "earlier-lessons/en", "earlier-lessons/zh"]
+        .into_iter()
+        .flat_map(|path| fs::read_dir(folder.join(path)).unwrap());
     let files =
         files.map(|file| file.unwrap().path()).filter(|path| path.extension().is_some_and(|it| it == "md"));
     let texts: Vec<String> = files.map(|path| fs::read_to_string(path).unwrap()).collect();

@@ -18,6 +18,7 @@ test("the commands print what those of the native program do", () => {
 
 test("a listed lesson is exported, and checked from standard input", () => {
   assert.match(run("lesson list").stdout, /^tour {2,}\S/m);
+  assert.match(run("lesson list").stdout, /^votes .+ \(earlier; see elections\)$/m);
   assert.match(run("lesson check -", run("lesson export tour").stdout).stdout, /\n-: good\n$/);
 });
 

@@ -179,6 +179,16 @@ test("a course has pictures, runs and translations, and its lessons open by thei
   assert.deepEqual([await frame.locator(".choice.right").count(), await frame.locator(".choice.wrong").count()], [2, 1]);
 });
 
+test("a course that lists an earlier lesson numbers it, and leads only to its own lessons", async (t) => {
+  place.write("mixed/course.md", "# Mixed\n- votes\n- three-kings\n- faults\n");
+  place.must("npx wavetank course mixed --out mixed-site");
+  const page = await (await published(t, "mixed-site"))("?lesson=votes&step=7");
+  await card(page).getByText("Lesson 1 of 2").waitFor();
+  assert.equal(await page.locator("[data-do=lesson-successor]").count(), 0);
+  await press(page, "next-lesson");
+  await page.waitForURL(/lesson=faults&/);
+});
+
 test("a course lists code and experiments, and names the line of one that it cannot publish", async (t) => {
   place.write("lab/course.md", "- write 1-9\n- ?measure=commit&lost=5\n- [Plot](?measure=wan) (assignment)\n");
   const { status, stderr } = place.run("npx wavetank course lab --out lab-site");

@@ -5,17 +5,27 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { call, playUntil } from "./lib.mjs";
 
-const read = (file, language = "en") => readFileSync(new URL(`../../static/lessons/${language}/${file}`, import.meta.url), "utf8");
+const read = (path) => readFileSync(new URL(`../../static/${path}`, import.meta.url), "utf8");
 
-/** The rows of the course's index. */
-export const LESSONS = JSON.parse(read("index.json"));
+/** The rows of the course's index, without the earlier lessons. */
+export const LESSONS = JSON.parse(read("lessons/en/index.json")).filter(({ track }) => track !== "earlier");
+
+const folderOf = (name) => (LESSONS.some(({ lesson }) => lesson === name) ? "lessons" : "earlier-lessons");
+
+/**
+ * Stores progress in a page that has none. The map lists an earlier lesson only then.
+ * @param {object[]} lessons
+ * @returns {(page: import("playwright-core").Page) => Promise<unknown>} The option `prepare` of `open`.
+ */
+export const withProgress = (...lessons) => (page) =>
+  page.addInitScript((text) => window === top && location.host && (localStorage["wavetank.lessons"] ??= text), JSON.stringify({ lessons }));
 
 /** The commands of each block of a kind. */
 const blocks = (text, kind) => [...text.matchAll(new RegExp("^```" + kind + "\n([^]*?)^```", "gm"))].map(([, block]) => block.trim().split("\n"));
 
 /** The steps of a lesson in the order of its file: each one's number, what it asks and offers, and its ways. */
 export const stepsInOrder = (lesson, language = "en") =>
-  read(`${lesson}.md`, language)
+  read(`${folderOf(lesson)}/${language}/${lesson}.md`)
     .split(/^---$/m)
     .map((text, at, all) => ({
       number: Number(/^inserted: (\d+)/m.exec(text)?.[1] ?? all.slice(0, at + 1).filter((it) => !/^inserted: /m.test(it)).length),

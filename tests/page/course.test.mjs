@@ -9,12 +9,14 @@ import { assertPictureIsClear } from "./picture.mjs";
 const { open } = harness();
 
 const ALL = LESSONS.map(({ lesson }) => lesson);
+const PATH = LESSONS.filter(({ track }) => track !== "optional");
+const OPTIONAL = LESSONS.filter(({ track }) => track === "optional").map(({ lesson }) => lesson);
 
 /** Lessons that are also solved with animations, chosen for their kinds of controls. `--long` takes all lessons. */
 const WAYS = [
   { input: "pointer", size: SIZES.wide, language: "en", lessons: ["lost-write", "disruption"] },
   { input: "touch", size: SIZES.phone, language: "en", lessons: ["same-index"] },
-  { input: "keyboard", size: SIZES.phone, language: "zh", lessons: ["lost-write", "commit", "reads", "continent"] },
+  { input: "keyboard", size: SIZES.phone, language: "zh", lessons: ["lost-write", "replication", "read-index", "continent"] },
 ];
 
 async function checkPicture(page) {
@@ -36,9 +38,13 @@ async function checkOpening(page) {
   assert.deepEqual({ caption, hasFocus }, { caption: "", hasFocus: true }, page.url());
 }
 
-/** Solves the open lesson. Each hook gets the page: as a step opens, when the picture rests, and before each move. */
+/**
+ * Solves the open lesson, and gives the first answer to each question. Returns the questions that this missed.
+ * Each hook gets the page: as a step opens, when the picture rests, and before each move.
+ */
 async function solveLesson(page, lesson, language, { onOpen, onRest, onMove }) {
   const all = stepsInOrder(lesson, language);
+  const missed = [];
   for (const [n, step] of all.entries()) {
     await atStep(page, step.number);
     await onOpen?.(page);
@@ -48,6 +54,8 @@ async function solveLesson(page, lesson, language, { onOpen, onRest, onMove }) {
       assert.equal(await card(page).locator(".goals").count(), 0, "the goals wait for the prediction");
       await onMove?.(page);
       await answer(page, 1);
+      const right = await card(page).locator(".choice.right").getAttribute("data-choice");
+      if (right !== "1") missed.push({ lesson, step: step.number, right });
       // The card has scrolled to its tools, and a resize would undo that.
       await (step.goals ? checkPicture(page) : onRest(page));
     }
@@ -61,8 +69,12 @@ async function solveLesson(page, lesson, language, { onOpen, onRest, onMove }) {
     if (n + 1 < all.length) await press(page, "lesson-next");
   }
   await card(page).locator("[data-do=next-lesson]").waitFor();
+  return missed;
+}
+
+async function assertDone(page, ...lessons) {
   await page.locator("[data-do=show-lessons]").click();
-  await page.locator(`[data-lesson="${lesson}"][data-state=done]`).waitFor();
+  for (const lesson of lessons) await page.locator(`[data-lesson="${lesson}"][data-state=done]`).waitFor();
 }
 
 async function checkAt(size, check, page) {
@@ -82,10 +94,54 @@ const AT_ALL_SIZES = {
   },
 };
 
-for (const lesson of ALL) {
+const pressMain = (page) => page.locator("#main .button.primary").last().click();
+const arriveAt = (page, lesson, step = 1) => page.waitForURL((url) => url.search === `?lesson=${lesson}&step=${step}`);
+
+async function review(page, { lesson, step, right }) {
+  await arriveAt(page, `review:${lesson}`, step);
+  await atStep(page, step);
+  await checkPicture(page);
+  await answer(page, right);
+  await card(page).locator("[data-right=true]").waitFor();
+  await pressMain(page);
+}
+
+test("the main button leads from the tour to the score, and each step fits all screens", async (t) => {
+  const page = await open(t, { touch: true, tools: false, reducedMotion: true, query: "?learn", frameMs: 0 });
+  await page.locator(".course-continue .primary").click();
+  let reviewed = 0;
+  for (const chapter of new Set(PATH.slice(0, -1).map(({ group }) => group))) {
+    const missed = [];
+    for (const { lesson } of PATH.filter(({ group }) => group === chapter)) {
+      await arriveAt(page, lesson);
+      missed.push(...(await solveLesson(page, lesson, "en", AT_ALL_SIZES)));
+      await pressMain(page);
+    }
+    if (chapter === "tour") continue;
+    for (const question of missed) await review(page, question);
+    reviewed += missed.length;
+  }
+  assert.ok(reviewed > 0);
+
+  await page.waitForURL(/\?summary$/);
+  await pressMain(page);
+  await arriveAt(page, "final-quiz");
+  const missed = await solveLesson(page, "final-quiz", "en", AT_ALL_SIZES);
+  const count = stepsInOrder("final-quiz").filter(({ asks }) => asks).length;
+  assert.deepEqual(await card(page).locator("h3").allTextContents(), [`${count - missed.length} of ${count} right`]);
+  assert.equal(await page.locator(".quiz-score a").count(), missed.length);
+
+  await assertDone(page, ...PATH.map(({ lesson }) => lesson));
+  assert.equal(await page.locator(".course-missed").count(), 0);
+  assert.equal(await page.locator(".course-continue b").innerText(), "Write your own");
+});
+
+// The test above has solved the others.
+for (const lesson of UNLESS_LONG ? OPTIONAL : ALL) {
   test(`${lesson} is solved, and fits a desktop, a laptop, a projector and a phone`, async (t) => {
     const page = await open(t, { touch: true, tools: false, reducedMotion: true, query: `?lesson=${lesson}`, frameMs: 0 });
     await solveLesson(page, lesson, "en", AT_ALL_SIZES);
+    await assertDone(page, lesson);
   });
 }
 
@@ -96,6 +152,7 @@ for (const { input, size, language, lessons } of WAYS) {
       const page = await open(t, { size, touch, tools: false, query: `?lesson=${lesson}&lang=${language}`, frameMs: 0 });
       if (input === "keyboard") useKeyboard(page);
       await solveLesson(page, lesson, language, { onRest: checkPicture, onMove: touch ? assertTaskInView : undefined });
+      await assertDone(page, lesson);
     });
   }
 }

@@ -19,8 +19,8 @@ const openLesson = (t, name) => open(t, { query: `?lesson=${name}`, tools: false
 /** Opens a lesson from the list. */
 async function begin(page, lesson) {
   await showMap(page);
-  assert.equal(await page.locator(".course-screen > h2").innerText(), "Lessons");
-  if (lesson.includes(":")) await page.locator(".laboratory summary").click();
+  assert.match(await page.locator(".course-screen > h2").innerText(), /one reliable machine$/);
+  if (lesson.startsWith("pair:")) await page.locator(".laboratory summary").click();
   await page.locator(`[data-lesson="${lesson}"]`).click();
   await sheet(page).waitFor();
 }
@@ -44,7 +44,7 @@ async function type(page, line) {
 
 test("a lesson is where it was left after a reload, and the record goes out and in as a file", async (t) => {
   const page = await open(t);
-  await begin(page, "votes");
+  await begin(page, "elections");
   await press(page, "lesson-next");
   await page.locator('.lesson[data-step="2"]').waitFor();
   await page.reload();
@@ -52,7 +52,7 @@ test("a lesson is where it was left after a reload, and the record goes out and 
   await showMap(page);
   const [download] = await Promise.all([page.waitForEvent("download"), page.locator("[data-do=lessons-save]").click()]);
   const record = JSON.parse(readFileSync(await download.path(), "utf8"));
-  assert.match(record.lessons[0].lesson, /^votes@\w{8}$/);
+  assert.match(record.lessons[0].lesson, /^elections@\w{8}$/);
   record.lessons.push({ lesson: "commit", step: 5, done: true });
   const file = { name: "progress.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(record)) };
   await page.locator(".learn-record [type=file]").setInputFiles(file);
@@ -77,10 +77,12 @@ test("an experiment names only the property; with the rule on, the run is refuse
   const page = await open(t, { tools: false, reducedMotion: true });
   await begin(page, "lab:oneVotePerTerm.json");
   assert.doesNotMatch(await sheet(page).innerText(), /votes for/);
+  assert.doesNotMatch(page.url(), /vote/i);
   await showSolution(page);
   await sheet(page).getByText("This is one solution").waitFor();
   await press(page, "lesson-next");
   await sheet(page).getByText("a server votes for at most one candidate per term").waitFor();
+  assert.match(await page.evaluate(() => localStorage["wavetank.lessons"]), /"lab:oneVotePerTerm.json"/);
   await press(page, "lesson-repair");
   await page.locator(".caption").getByText("denies").first().waitFor();
 });

@@ -77,14 +77,14 @@ test("a kept tick survives Start over", async (t) => {
   assert.deepEqual(await ticks(page), [true, false]);
 });
 
-test("a challenge ends with moves against par, and leads to the next lesson", async (t) => {
+test("a challenge ends with moves against par, and an earlier one leads to its successor", async (t) => {
   const [page, [step]] = [await lesson(t, "two-kings", 1), steps("two-kings")];
   await solve(page, step, ["timeout S3", "drop S3 S2", ...step.solution]);
   await solved(page);
   await press(page, "lesson-next");
   await card(page).getByText("Your moves: 5 · Par: 4").waitFor();
   await press(page, "next-lesson");
-  await page.waitForURL(/lesson=split&step=1$/);
+  await page.waitForURL(/lesson=elections&step=1$/);
 });
 
 test("the address follows the step, the browser's Back works, and Share links to the step", async (t) => {
@@ -114,17 +114,6 @@ test("a lesson that was done in release 53864b0 stays done, and its answers stay
   assert.deepEqual(now.answers, [[2, { chosen: 0, right: 1 }]]);
   await page.locator("[data-do=show-lessons]").click();
   await page.locator("[data-lesson=votes][data-state=done]").waitFor();
-});
-
-test("the map numbers its lessons, and the laboratory offers one next experiment", async (t) => {
-  const page = await open(t, { tools: false });
-  await page.locator("[data-do=show-lessons]").click();
-  assert.match(await page.locator(".upcoming").innerText(), /^1\s+How does Raft work\?\s+3 min$/);
-  await page.locator("[data-do=next-experiment]", { hasText: "Break Election Safety" }).waitFor();
-  assert.equal(await page.locator(".laboratory button").filter({ visible: true }).count(), 1);
-  await accessible(page, ".course-map");
-  await page.locator("[data-do=next-experiment]").click();
-  await card(page).locator("[data-tool=fire]").waitFor();
 });
 
 test("in present mode the hall sees the question before the answer, even after a rehearsal", async (t) => {

@@ -102,8 +102,8 @@ test("a challenge shows the newest messages, keeps its buttons in place, and res
   await press(page, "lesson-next");
   await press(page, "lesson-back");
   assert.deepEqual(await readTerms(page), [1, 2, 0]);
-  await choose(page, "two-kings");
-  await solve(page, steps("two-kings")[0], ["timeout S3"]);
+  await choose(page, "three-kings");
+  await solve(page, steps("three-kings")[0], ["timeout S3"]);
   await choose(page, "honest-loss");
   assert.deepEqual(await readTerms(page), [1, 2, 0]);
   await press(page, "lesson-undo");
@@ -114,21 +114,4 @@ test("a challenge shows the newest messages, keeps its buttons in place, and res
   await other.goto(page.url());
   await started(other);
   await card(other).getByText("Moves: 3").waitFor();
-});
-
-test("the map leads with Continue and the optional quiz, and folds away what is not the learner's", async (t) => {
-  const page = await open(t, { tools: false, frameMs: 0, reducedMotion: true });
-  await page.locator("[data-do=show-lessons]").click();
-  await page.locator("[data-lesson=tour]").waitFor();
-  const buttons = page.locator(".course-map button");
-  assert.deepEqual([await buttons.nth(0).innerText(), await buttons.nth(1).getAttribute("data-lesson")], ["Start", "study-before"]);
-  assert.equal(await page.locator(".study, [data-do=grades], [data-do=studio]").filter({ visible: true }).count(), 0);
-
-  await buttons.nth(1).click();
-  await press(page, "lesson-next");
-  await answer(page, 1);
-  await page.locator("[data-do=show-lessons]").click();
-  await page.locator(".study").waitFor();
-  await page.getByRole("button", { name: "Continue", exact: true }).click();
-  await page.waitForURL(/lesson=tour&step=1$/);
 });

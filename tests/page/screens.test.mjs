@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { answer, atStep, card, press } from "./course.mjs";
+import { answer, atStep, card, press, withProgress } from "./course.mjs";
 import { SIZES, call, controls, drawn, harness, pauseAt, playUntil, skipTime } from "./lib.mjs";
 
 const { open } = harness();
@@ -39,7 +39,7 @@ async function openLesson(page, name) {
 }
 
 test("lessons leave Explore's run alone, and add one to Runs only when it is continued", async (t) => {
-  const page = await open(t, { tools: false });
+  const page = await open(t, { tools: false, prepare: withProgress({ lesson: "votes" }) });
   await pauseAt(page, 700);
   await click(page, "ask");
   const own = await call(page, "digest");
@@ -94,11 +94,11 @@ test("a lesson that arrives after the user has moved on stays closed", async (t)
   const page = await open(t, { tools: false });
   let release;
   const released = new Promise((resolve) => (release = resolve));
-  await page.route(/votes\.md/, (route) => released.then(() => route.continue()));
+  await page.route(/elections\.md/, (route) => released.then(() => route.continue()));
   await click(page, "show-lessons");
-  await page.locator("[data-lesson=votes]").click();
+  await page.locator("[data-lesson=elections]").click();
   await click(page, "explore");
-  const arrived = page.waitForEvent("requestfinished", (request) => request.url().endsWith("votes.md"));
+  const arrived = page.waitForEvent("requestfinished", (request) => request.url().endsWith("elections.md"));
   release();
   await arrived;
   await drawn(page);

@@ -50,10 +50,10 @@ const MOVES = {
     return mark;
   },
   async answer(page) {
-    await askForLesson(page, "study-before");
+    await askForLesson(page, "final-quiz");
     await click(page, "lesson-next");
     await page.locator("[data-choice]").first().click();
-    return `study-before:${await page.locator(".lesson").getAttribute("data-step")};`;
+    return `final-quiz:${await page.locator(".lesson").getAttribute("data-step")};`;
   },
   async code(page, mark) {
     await click(page, "write");
@@ -84,8 +84,8 @@ const MOVES = {
     return answered;
   },
   async failDownload(page) {
-    await askForLesson(page, "commit");
-    await page.locator(".notice", { hasText: "commit.md" }).waitFor();
+    await askForLesson(page, "replication");
+    await page.locator(".notice", { hasText: "replication.md" }).waitFor();
   },
   async goBack(page) {
     if (await page.evaluate(() => navigation.canGoBack)) await page.goBack();
@@ -97,8 +97,8 @@ const MOVES = {
 
 for (let seed = 1; seed <= SEEDS; seed++) {
   test(`walk ${seed} loses no run, answer or code, and leaks no mode`, async (t) => {
-    const prepare = (_, context) => Promise.all([context.addInitScript(installQuota), context.route(/commit\.md/, (route) => route.abort())]);
-    const first = await open(t, { tools: seed % 2 === 0, newTab: true, realClock: true, prepare, expected: [/commit\.md/, /Failed to load resource/] });
+    const prepare = (_, context) => Promise.all([context.addInitScript(installQuota), context.route(/replication\.md/, (route) => route.abort())]);
+    const first = await open(t, { tools: seed % 2 === 0, newTab: true, realClock: true, prepare, expected: [/replication\.md/, /Failed to load resource/] });
     // Otherwise each visit to the editor after a reload starts Python.
     await first.evaluate(() => localStorage.setItem("wavetank.write.language", "javascript"));
     const second = await first.context().newPage();

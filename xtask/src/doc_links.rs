@@ -13,7 +13,9 @@ pub fn check() -> TaskResult {
     let mut dead = 0;
     // Skip lessons: their links refer to servers and rules, and the lesson parser checks those.
     let is_lesson = |file: &str| {
-        file.starts_with("static/lessons/") || file.starts_with("tests/released/") && file.contains("/data/")
+        file.starts_with("static/lessons/")
+            || file.starts_with("static/earlier-lessons/")
+            || file.starts_with("tests/released/") && file.contains("/data/")
     };
     for file in listed.lines().filter(|file| !is_lesson(file)) {
         // Skip a file that was just deleted.

@@ -7,6 +7,7 @@ use serde::Deserialize;
 use wavetank::learn::lesson::TEXT_MAX;
 
 static LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/lessons/en");
+static EARLIER_LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/earlier-lessons/en");
 
 /// The text of a lesson's file, or else of the built-in lesson with that name.
 pub fn read_lesson(path: &InputFile) -> Result<String, CliError> {
@@ -14,7 +15,11 @@ pub fn read_lesson(path: &InputFile) -> Result<String, CliError> {
     if path.is_file() || !is_name {
         return path.read_text(TEXT_MAX as u64);
     }
-    let builtin = LESSONS.get_file(path.with_extension("md")).and_then(|file| file.contents_utf8());
+    let name = path.with_extension("md");
+    let builtin = LESSONS
+        .get_file(&name)
+        .or_else(|| EARLIER_LESSONS.get_file(&name))
+        .and_then(|file| file.contents_utf8());
     let unknown = || {
         file_error(
             path,
@@ -24,14 +29,19 @@ pub fn read_lesson(path: &InputFile) -> Result<String, CliError> {
     builtin.map(String::from).ok_or_else(unknown)
 }
 
-/// The name and the title of each built-in lesson, in the order of the course.
+/// The name and the title of each built-in lesson, in the order of the course. Earlier lessons come last.
 pub fn list_lessons() -> Vec<(String, String)> {
     #[derive(Deserialize)]
     struct LessonIndexRow {
         lesson: String,
         title: String,
+        successor: Option<String>,
     }
     let index = LESSONS.get_file("index.json").and_then(|file| file.contents_utf8()).unwrap_or_default();
     let rows: Vec<LessonIndexRow> = serde_json::from_str(index).unwrap_or_default();
-    rows.into_iter().map(|row| (row.lesson, row.title)).collect()
+    let describe = |row: LessonIndexRow| match row.successor {
+        Some(successor) => (row.lesson, format!("{} (earlier; see {successor})", row.title)),
+        None => (row.lesson, row.title),
+    };
+    rows.into_iter().map(describe).collect()
 }

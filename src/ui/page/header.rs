@@ -59,7 +59,7 @@ fn Navigation() -> Html {
                 <GuestServersBadge />
             } else if !in_lesson && !writes && !shows_map {
                 if explores { <RulesOffButton /> }
-                { page_button(&page, "start-course", say!("page-course", begun), "primary course", learn::course_index::continue_course) }
+                { page_button(&page, "start-course", say!("page-course", begun), "primary course", learn::course_path::continue_course) }
             }
         </>
     }

@@ -4,6 +4,7 @@ use crate::check::Property;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::broken_rules::costs_only_availability;
 use crate::raft::Rule;
+use crate::sim::Digest;
 use crate::timeline::Recording;
 use crate::ui::browser::fetch;
 use crate::ui::state::run_store::RunStore;
@@ -67,6 +68,18 @@ impl BrokenRuleRecordingEntry {
         let file = self.recording.as_deref().and_then(|file| file.strip_suffix(".json"));
         say!("recording-without-rule", recording = file.unwrap_or(self.rule.name()).replace('.', "-"))
     }
+}
+
+/// Returns a name for a recording's file that does not give its rule away.
+pub fn alias(file: &str) -> String {
+    let mut digest = Digest::default();
+    digest.bytes(file.as_bytes());
+    digest.to_string()
+}
+
+/// Whether `name` is a recording's file or its [`alias`].
+pub fn is_named(file: &str, name: &str) -> bool {
+    name == file || name == alias(file)
 }
 
 /// Fetches the index of recordings for disabled rules.

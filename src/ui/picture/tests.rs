@@ -21,7 +21,9 @@ use rand::{RngExt, SeedableRng};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn read_lessons() -> Vec<(Lesson, LessonPresentation)> {
-    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en")).unwrap();
+    let folder = ["static/lessons/en", "static/earlier-lessons/en"]
+        .into_iter()
+        .flat_map(|it| std::fs::read_dir(it).unwrap());
     let paths = folder.map(|file| file.unwrap().path()).filter(|path| path.extension().unwrap() == "md");
     paths.map(|path| parse_presented(&std::fs::read_to_string(path).unwrap()).unwrap()).collect()
 }

@@ -185,7 +185,7 @@ lesson-no-quest = A search can't begin here: { $why }.
 act-not-in-lesson = this step of the lesson does not need it
 
 learn-lesson = Lesson
-learn-map-title = Lessons
+learn-map-title = Unreliable servers can act as one reliable machine
 learn-place = Step { $step } of { $steps }
 learn-close-mark = ✕
 learn-question = Predict
@@ -206,7 +206,6 @@ learn-answer = Answer
 learn-right-number = The answer is { $number }.
 learn-done = Done.
 learn-learned = What you learned
-learn-next-lesson = Next lesson
 learn-keep = Keep exploring
 learn-undo = Undo
 learn-tap = Tap a message to deliver it.
@@ -253,8 +252,41 @@ learn-rating = { $rating ->
 learn-unsolved = You have not solved this challenge yet.
 learn-what-counts = What counts as a move?
 learn-move = A move is a timeout, a request and its reply, a write, a membership change, or a fault and its repair. A message that you keep for later counts twice.
-learn-course = Back to lessons
-learn-course-about = Short lessons on a running cluster. Take them in order; challenges and practice are optional.
+learn-onward = { $kind ->
+    [lesson] Next lesson
+    [challenge] Next: challenge
+    [review] Next: review
+    [question] Next question
+    [skip] Skip
+    [summary] Next: summary
+    [write] Write your own
+    [successor] Newer lesson
+   *[map] Back to lessons
+}
+learn-destination = { $kind ->
+    [review] Missed questions
+    [summary] Raft on one page
+   *[write] Write your own
+}
+learn-destination-about = { $kind ->
+    [review] Try them again
+    [summary] To read, search and print
+   *[write] In Python or JavaScript
+}
+learn-course-about = Thirteen short lessons show why, each on a running cluster. Take them in order: each builds on those before it.
+learn-map-optional = Optional chapters
+learn-missed = { $missed } to review
+learn-review = Review: you missed this question before
+learn-successor = There is a newer lesson on this
+learn-earlier-title = { $title } (earlier lesson)
+score-total = { $right } of { $count } right
+score-first = Your first answers: { $first } of { $count } right.
+score-again = Take it again
+score-misses = These lessons explain what you missed:
+score-miss = { $answered ->
+    [yes] Question { $number }: { $text }
+   *[no] Question { $number }, skipped: { $text }
+}
 learn-map-quiz = Optional quiz
 learn-map-continue = { $begun ->
     [yes] Continue
@@ -316,13 +348,30 @@ learn-no-experiment = There is no such experiment.
 learn-no-lesson = There is no such lesson. The “Learn” tab lists them all.
 learn-other-site = A lesson has to be on the same site as this page. Download it, and drop the file here.
 learn-group = { $group ->
-    [basics] Leaders and majorities
-    [log] The log
-    [safety] Safety
-    [clients] Clients and reads
-    [cluster] Running a cluster
-    [measure] What usually happens
-   *[study] How much do you know?
+    [tour] The tour
+    [leader] I. One leader
+    [log] II. One log
+    [safety] III. Never undone
+    [machine] IV. One machine
+    [end] The end
+    [changing] Changing
+    [available] Staying available
+    [speed] Speed
+    [puzzles] Puzzles
+   *[earlier] Earlier lessons
+}
+learn-group-claim = { $group ->
+    [tour] A confirmed write outlives its leader.
+    [leader] Any two majorities overlap, so an election has at most one winner.
+    [log] That leader makes every log a copy of its own.
+    [safety] What one leader commits, every later leader keeps.
+    [machine] So clients can use the cluster as if it were one server.
+    [end] See it whole, test yourself, then build it.
+    [changing] Shorten the log, and replace servers while they run.
+    [available] Keep working on a bad network.
+    [speed] Find out what makes a cluster fast or slow.
+    [puzzles] Put the rules to the test.
+   *[earlier] Newer lessons have taken their place. Your work in them is kept.
 }
 learn-kept = Your progress stays in this browser, which may delete it after a long absence.
 learn-save = Save as file
@@ -385,8 +434,19 @@ assignment-hand-in = Hand in
 
 lab-name = The laboratory
 lab-about = Each experiment turns off one or two rules of Raft and tells you only what is at risk: a property, or availability. Break it, then find out which rule would have stopped you.
-lab-next = Next experiment
-lab-all = All experiments ({ $done } of { $count } done)
+lab-featured = { $number ->
+    [1] Elect two leaders in one term
+    [2] Make use of a late message
+    [3] Fool the leader
+    [4] Make two logs disagree
+    [5] Make a follower lose an entry
+    [6] Elect the wrong server
+    [7] Make use of a restart
+    [8] Apply the wrong command
+    [9] Apply a command twice
+   *[10] Read an old value
+}
+lab-more = More experiments ({ $done } of { $count } done)
 lab-experiment = { $rules ->
     [single] Break { $property }, method { $number }
    *[pair] Break { $property } with two rules off, method { $number }

@@ -179,7 +179,7 @@ lesson-no-quest = 无法从此处开始搜索：{ $why }。
 act-not-in-lesson = 课程的这一步不需要它
 
 learn-lesson = 课程
-learn-map-title = 课程
+learn-map-title = 不可靠的服务器可以像一台可靠的机器那样工作
 learn-place = 第 { $step } 步，共 { $steps } 步
 learn-close-mark = ✕
 learn-question = 预测
@@ -200,7 +200,6 @@ learn-answer = 作答
 learn-right-number = 答案是 { $number }。
 learn-done = 完成。
 learn-learned = 你学到了
-learn-next-lesson = 下一课
 learn-keep = 继续探索
 learn-undo = 撤销
 learn-tap = 点一条消息即可投递它。
@@ -247,8 +246,41 @@ learn-rating = { $rating ->
 learn-unsolved = 你还没有完成这个挑战。
 learn-what-counts = 怎样算一步？
 learn-move = 一步是指：一次超时、一个请求及其回复、一次写入、一次成员变更，或一次故障及其修复。留到以后再投递的消息算两步。
-learn-course = 返回课程列表
-learn-course-about = 在运行中的集群上学习的短课程。请按顺序学习；挑战和练习可以选做。
+learn-onward = { $kind ->
+    [lesson] 下一课
+    [challenge] 下一步：挑战
+    [review] 下一步：复习
+    [question] 下一题
+    [skip] 跳过
+    [summary] 下一步：总结
+    [write] 自己动手写
+    [successor] 新版课程
+   *[map] 返回课程列表
+}
+learn-destination = { $kind ->
+    [review] 答错的题
+    [summary] 一页读懂 Raft
+   *[write] 自己动手写
+}
+learn-destination-about = { $kind ->
+    [review] 再试一次
+    [summary] 可阅读、搜索和打印
+   *[write] 使用 Python 或 JavaScript
+}
+learn-course-about = 十三节短课在运行中的集群上说明其中的道理。请按顺序学习：每一课都以前面的课为基础。
+learn-map-optional = 选学章节
+learn-missed = { $missed } 题待复习
+learn-review = 复习：这道题你之前答错了
+learn-successor = 这个主题有新版课程
+learn-earlier-title = { $title }（旧版课程）
+score-total = 答对 { $right } 题，共 { $count } 题
+score-first = 首次作答：答对 { $first } 题，共 { $count } 题。
+score-again = 再测一次
+score-misses = 这些课讲解了你没答对的内容：
+score-miss = { $answered ->
+    [yes] 第 { $number } 题：{ $text }
+   *[no] 第 { $number } 题（已跳过）：{ $text }
+}
 learn-map-quiz = 可选测验
 learn-map-continue = { $begun ->
     [yes] 继续
@@ -307,13 +339,30 @@ learn-no-experiment = 没有这个实验。
 learn-no-lesson = 没有这一课。“学习”标签页列出了所有课程。
 learn-other-site = 课程必须与本页面位于同一网站。请下载文件并拖到这里。
 learn-group = { $group ->
-    [basics] 领导者与多数
-    [log] 日志
-    [safety] 安全性
-    [clients] 客户端与读取
-    [cluster] 运行集群
-    [measure] 通常会发生什么
-   *[study] 你掌握了多少？
+    [tour] 导览
+    [leader] 一、一个领导者
+    [log] 二、一份日志
+    [safety] 三、永不撤销
+    [machine] 四、一台机器
+    [end] 结尾
+    [changing] 变更
+    [available] 保持可用
+    [speed] 速度
+    [puzzles] 谜题
+   *[earlier] 旧版课程
+}
+learn-group-claim = { $group ->
+    [tour] 已确认的写入不会随领导者消失。
+    [leader] 任意两个多数都有交集，所以一次选举最多有一个胜者。
+    [log] 这个领导者让每份日志都成为自己日志的副本。
+    [safety] 一个领导者提交的内容，之后的领导者都会保留。
+    [machine] 因此客户端可以把集群当作一台服务器来用。
+    [end] 纵览全貌，检验自己，再动手实现。
+    [changing] 缩短日志，并在运行中更换服务器。
+    [available] 在糟糕的网络中继续工作。
+    [speed] 找出是什么决定了集群的快慢。
+    [puzzles] 考验这些规则。
+   *[earlier] 它们已由新版课程取代。你的进度仍然保留。
 }
 learn-kept = 你的进度只保存在此浏览器中，长时间不访问可能会被删除。
 learn-save = 保存为文件
@@ -370,8 +419,19 @@ assignment-hand-in = 提交
 
 lab-name = 实验室
 lab-about = 每个实验都会关闭 Raft 的一条或两条规则，只告诉你什么受到威胁：某个性质，或可用性。请破坏它，然后找出哪条规则本可以阻止你。
-lab-next = 下一个实验
-lab-all = 全部实验（已完成 { $done } / { $count }）
+lab-featured = { $number ->
+    [1] 在一个任期选出两个领导者
+    [2] 利用迟到的消息
+    [3] 骗过领导者
+    [4] 让两份日志不一致
+    [5] 让跟随者丢失条目
+    [6] 选出错误的服务器
+    [7] 利用一次重启
+    [8] 应用错误的命令
+    [9] 把一条命令应用两次
+   *[10] 读到旧值
+}
+lab-more = 更多实验（已完成 { $done } / { $count }）
 lab-experiment = { $rules ->
     [single] 破坏 { $property }，第 { $number } 种方式
    *[pair] 关闭两条规则，破坏 { $property }，第 { $number } 种方式

@@ -1,7 +1,7 @@
 //! Tests the course as a whole: terms are introduced before use, steps need no menu, and practice questions
 //! explain each case.
 
-use super::lessons::{names, text};
+use super::lessons::{EARLIER, course_names, names, text};
 use wavetank::learn::lesson::{AnswerKind, InlineSpan, LEVEL_MAX, parse_presented, question};
 
 /// Returns a lesson's prose in lowercase.
@@ -17,17 +17,17 @@ fn prose(name: &str) -> String {
 #[test]
 fn no_lesson_uses_a_word_before_the_one_that_teaches_it() {
     let taught = [
-        ("term", "votes"),
-        ("heartbeat", "commit"),
-        ("commitindex", "commit"),
-        ("nextindex", "consistency"),
-        ("matchindex", "consistency"),
-        ("prevlogterm", "consistency"),
-        ("lastlogterm", "winners"),
-        ("session", "once"),
+        ("term", "elections"),
+        ("heartbeat", "elections"),
+        ("commitindex", "replication"),
+        ("nextindex", "log-matching"),
+        ("matchindex", "log-matching"),
+        ("prevlogterm", "log-matching"),
+        ("lastlogterm", "election-restriction"),
+        ("session", "sessions"),
         ("prevote", "disruption"),
-        ("snapshot", "snapshots"),
-        ("configuration", "membership"),
+        ("snapshot", "compaction"),
+        ("configuration", "reconfiguration"),
     ];
     for (word, lesson) in taught {
         let uses = |name: &&str| {
@@ -35,8 +35,7 @@ fn no_lesson_uses_a_word_before_the_one_that_teaches_it() {
                 .split(|it: char| !it.is_alphabetic())
                 .any(|it| it.strip_suffix('s').unwrap_or(it) == word)
         };
-        // The opening quiz asks about what is yet to be taught.
-        assert_eq!(names().filter(|name| *name != "study-before").find(uses), Some(lesson), "{word}");
+        assert_eq!(course_names().find(uses), Some(lesson), "{word}");
     }
 }
 
@@ -169,7 +168,11 @@ fn no_position_and_no_length_gives_the_answer_away() {
 /// migration.
 #[test]
 fn every_lesson_has_the_version_and_steps_that_were_released() {
-    for line in include_str!("../../golden/lesson_versions.txt").lines() {
+    let released = include_str!("../../golden/lesson_versions.txt");
+    for (name, _) in EARLIER {
+        assert!(released.lines().any(|line| line.starts_with(&format!("{name} "))), "{name}");
+    }
+    for line in released.lines() {
         let name = line.split(' ').next().unwrap();
         let (_, presentation) = parse_presented(&text("en", name)).unwrap();
         let steps = presentation.steps.iter().take_while(|step| step.inserted_as.is_none()).count();

@@ -57,7 +57,9 @@ fn honest_work_is_graded_by_what_it_does() {
 /// Every solution of every lesson is handed in as it is, and then tampered with in each of these ways.
 #[test]
 fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
-    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en")).unwrap();
+    let files = ["static/lessons/en", "static/earlier-lessons/en"]
+        .into_iter()
+        .flat_map(|it| std::fs::read_dir(it).unwrap());
     let mut exports = 0;
     for path in files.map(|file| file.unwrap().path()).filter(|path| !path.ends_with("index.json")) {
         let (lesson, presentation) = parse_presented(&std::fs::read_to_string(&path).unwrap()).unwrap();

@@ -13,45 +13,45 @@ use wavetank::raft::Rules;
 use wavetank::sim::notation::{self, ServerShorthand};
 use wavetank::timeline::{Run, StartState};
 
-/// The course: its parts, and their lessons in order.
-const COURSE: &[(&str, &[&str])] = &[
-    (
-        "basics",
-        &[QUIZZES[0], TOUR, "order", "majority", "votes", "two-kings", "split", "deadlock", "three-kings"],
-    ),
-    ("log", &["commit", "consistency", "repair", "missing-and-extra", "honest-loss"]),
-    (
-        "safety",
-        &[
-            "winners",
-            "only-one",
-            "lost-write",
-            "safe",
-            "figure-8",
-            "replaced",
-            "late-justice",
-            "same-index",
-            "decree",
-            "disk",
-        ],
-    ),
-    ("clients", &["once", "twice", "reads", "stale-read"]),
-    (
-        "cluster",
-        &[
-            "disruption",
-            "sabotage",
-            "snapshots",
-            "membership",
-            "old-bug",
-            "transfer",
-            "pipelining",
-            "figure-7",
-        ],
-    ),
-    ("measure", &["timeouts", "more-servers", "sites", TUNING]),
-    ("study", &[QUIZZES[1]]),
+/// The chapters of the course, each with its track, its id and its lessons in order.
+const COURSE: &[(&str, &str, &[&str])] = &[
+    ("tour", "tour", &[TOUR]),
+    ("core", "leader", &["consensus", "faults", "elections", "split-votes", "three-kings"]),
+    ("core", "log", &["replication", "log-matching", "partitions", "missing-and-extra"]),
+    ("core", "safety", &["election-restriction", "figure-8", "persistence", "safety", "replaced"]),
+    ("core", "machine", &["sessions", "read-index", "stale-read"]),
+    ("end", "end", &[FINAL_QUIZ]),
+    ("optional", "changing", &["compaction", "reconfiguration", "transfer", "old-bug"]),
+    ("optional", "available", &["disruption", "sites", "more-servers", "sabotage"]),
+    ("optional", "speed", &["timeouts", "pipelining", "leases", TUNING]),
+    ("optional", "puzzles", &["lost-write", "same-index", "decree", "figure-7"]),
 ];
+/// The released lessons that have left the course, each with its successor.
+pub(super) const EARLIER: &[(&str, &str)] = &[
+    ("study-before", FINAL_QUIZ),
+    ("order", "consensus"),
+    ("majority", "faults"),
+    ("votes", "elections"),
+    ("two-kings", "elections"),
+    ("split", "split-votes"),
+    ("deadlock", "split-votes"),
+    ("commit", "replication"),
+    ("consistency", "log-matching"),
+    ("repair", "partitions"),
+    ("honest-loss", "partitions"),
+    ("winners", "election-restriction"),
+    ("only-one", "election-restriction"),
+    ("safe", "safety"),
+    ("late-justice", "figure-8"),
+    ("disk", "persistence"),
+    ("once", "sessions"),
+    ("twice", "sessions"),
+    ("reads", "read-index"),
+    ("snapshots", "compaction"),
+    ("membership", "reconfiguration"),
+    ("study-after", FINAL_QUIZ),
+];
+const FINAL_QUIZ: &str = "final-quiz";
 /// The challenge that is not scored by moves.
 const TUNING: &str = "continent";
 /// The introductory tour, which has one way through each step.
@@ -60,12 +60,19 @@ const TOUR: &str = "tour";
 const QUIZZES: [&str; 2] = ["study-before", "study-after"];
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 
-fn folder(language: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("static/lessons").join(language)
+const COURSE_FOLDER: &str = "static/lessons";
+const EARLIER_FOLDER: &str = "static/earlier-lessons";
+
+fn folder(root: &str, language: &str) -> PathBuf {
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(root).join(language)
+}
+
+fn folder_of(name: &str) -> &'static str {
+    if course_names().any(|other| other == name) { COURSE_FOLDER } else { EARLIER_FOLDER }
 }
 
 pub(super) fn text(language: &str, name: &str) -> String {
-    fs::read_to_string(folder(language).join(format!("{name}.md"))).expect(name)
+    fs::read_to_string(folder(folder_of(name), language).join(format!("{name}.md"))).expect(name)
 }
 
 fn lesson(language: &str, name: &str) -> Lesson {
@@ -110,8 +117,13 @@ fn language_independent_parts(text: &str) -> Vec<&str> {
     bones
 }
 
+pub(super) fn course_names() -> impl Iterator<Item = &'static str> {
+    COURSE.iter().flat_map(|(.., lessons)| lessons.iter().copied())
+}
+
+/// The lessons of the course, and then the earlier ones.
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
-    COURSE.iter().flat_map(|(_, lessons)| lessons.iter().copied())
+    course_names().chain(EARLIER.iter().map(|(name, _)| *name))
 }
 
 /// What is wrong with a lesson, a line each.
@@ -134,7 +146,7 @@ fn every_lesson_can_be_solved_as_it_says() {
 
 #[test]
 fn every_lesson_takes_other_good_ways_and_refuses_wrong_ones() {
-    for name in names().filter(|name| *name != TOUR && !QUIZZES.contains(name)) {
+    for name in names().filter(|name| ![TOUR, FINAL_QUIZ].contains(name) && !QUIZZES.contains(name)) {
         let lesson = lesson("en", name);
         let count = |ways: fn(&wavetank::learn::lesson::LessonStep) -> usize| {
             lesson.steps.iter().map(ways).sum::<usize>()
@@ -225,26 +237,36 @@ fn the_example_of_the_documentation_is_a_good_lesson() {
 #[test]
 fn the_index_lists_every_lesson() {
     for language in LANGUAGES {
-        let mut files: Vec<String> = fs::read_dir(folder(language))
-            .unwrap()
-            .filter_map(|file| Some(file.unwrap().file_name().to_str()?.strip_suffix(".md")?.to_owned()))
-            .collect();
-        files.sort();
-        let mut known: Vec<&str> = names().collect();
-        known.sort_unstable();
-        assert_eq!(files, known, "{language}");
-        let row = |group: &str, name: &str| {
+        for root in [COURSE_FOLDER, EARLIER_FOLDER] {
+            let mut files: Vec<String> = fs::read_dir(folder(root, language))
+                .unwrap()
+                .filter_map(|file| Some(file.unwrap().file_name().to_str()?.strip_suffix(".md")?.to_owned()))
+                .collect();
+            files.sort();
+            let mut known: Vec<&str> = names().filter(|name| folder_of(name) == root).collect();
+            known.sort_unstable();
+            assert_eq!(files, known, "{root}/{language}");
+        }
+
+        let row = |track: &str, group: &str, name: &str| {
             let Lesson { title, minutes, source, par, .. } = lesson(language, name);
-            let mut row = serde_json::json!({ "lesson": name, "group": group, "title": title, "minutes": minutes, "source": source, "par": par.map(|par| par.gestures) });
+            let mut row = serde_json::json!({ "lesson": name, "track": track, "group": group, "title": title, "minutes": minutes, "source": source, "par": par.map(|par| par.gestures) });
             if name == TUNING {
                 row["challenge"] = true.into();
             }
+            if let Some((_, successor)) = EARLIER.iter().find(|(earlier, _)| *earlier == name) {
+                assert_eq!(folder_of(successor), COURSE_FOLDER, "{name}");
+                row["successor"] = (*successor).into();
+            }
             row
         };
-        let rows = COURSE.iter().flat_map(|(group, names)| names.iter().map(move |name| row(group, name)));
+        let rows = COURSE
+            .iter()
+            .flat_map(|(track, group, names)| names.iter().map(move |name| row(track, group, name)));
+        let rows = rows.chain(EARLIER.iter().map(|(name, _)| row("earlier", "earlier", name)));
         let rows: Vec<String> = rows.map(|row| row.to_string()).collect();
         let index = format!("[\n{}\n]\n", rows.join(",\n"));
-        let path = folder(language).join("index.json");
+        let path = folder(COURSE_FOLDER, language).join("index.json");
         if std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write") {
             fs::write(&path, &index).unwrap();
         }

@@ -134,8 +134,7 @@ Most mistakes about Raft are not gaps but beliefs. For each there is a predictio
 ";
 
 fn lesson(name: &str) -> Lesson {
-    let path = format!("{}/static/lessons/en/{name}.md", env!("CARGO_MANIFEST_DIR"));
-    parse(&std::fs::read_to_string(&path).unwrap_or_else(|why| panic!("{path}: {why}"))).unwrap()
+    parse(&super::lessons::text("en", name)).unwrap()
 }
 
 fn plain(text: &Paragraph) -> String {

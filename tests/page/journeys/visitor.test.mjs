@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { accessible } from "../axe.mjs";
-import { solve } from "../course.mjs";
+import { solve, steps } from "../course.mjs";
 import { SIZES, file, harness, showPanel, started } from "../lib.mjs";
 import { button, control, digest, pauseAfterElection, reaches, server, state, write } from "./common.mjs";
 
@@ -31,14 +31,13 @@ test("examples and lessons: Figure 8 is stepped through, and a challenge is solv
   assert.deepEqual(terms, Array(5).fill("13"));
 
   await page.locator("[data-do=show-lessons]").click();
-  await page.locator("[data-lesson=two-kings]").click();
+  await page.locator("[data-lesson=three-kings]").click();
   const lesson = page.locator(".lesson");
   await lesson.waitFor();
-  for (const [candidate, voter] of [["S1", "S2"], ["S2", "S3"]]) {
-    await solve(page, { buttons: [] }, [`timeout ${candidate}`, `exchange ${candidate} ${voter}`]);
-  }
-  await lesson.getByText("Your moves: 4").waitFor();
-  assert.deepEqual((await state(page)).leaders.toSorted(), ["S1", "S2"]);
+  const [task] = steps("three-kings");
+  await solve(page, task, task.solution);
+  await lesson.getByText("Your moves: 9").waitFor();
+  assert.deepEqual((await state(page)).leaders.toSorted(), ["S1", "S2", "S3"]);
 });
 
 test("share: a link opens the same run where nothing is stored", async (t) => {

@@ -45,10 +45,10 @@ function readLessonText(name) {
 }
 
 export function listLessons() {
-  /** @type {{ lesson: string, title: string }[]} */
+  /** @type {{ lesson: string, title: string, successor?: string }[]} */
   const rows = JSON.parse(readFileSync(new URL("../page/lessons/en/index.json", import.meta.url), "utf8"));
   const width = Math.max(...rows.map((row) => row.lesson.length));
-  for (const row of rows) console.log(`${row.lesson.padEnd(width)}  ${row.title}`);
+  for (const row of rows) console.log(`${row.lesson.padEnd(width)}  ${row.title}${row.successor ? ` (earlier; see ${row.successor})` : ""}`);
 }
 
 /**

@@ -45,7 +45,8 @@ export function digestFiles(files) {
  */
 function map(course, language) {
   const items = course.entries.map(({ item, rows }) => {
-    const row = rows(language);
+    // A built-in lesson leaves its place in our course behind, so that it leads only where the teacher does.
+    const row = { ...rows(language), track: undefined, successor: undefined };
     return { line: item.line, row: { ...row, title: item.title ?? row.title, chapter: item.chapter, assignment: item.isAssignment } };
   });
   const texts = course.texts.map(({ line, chapter, text }) => ({ line, row: { chapter, text } }));

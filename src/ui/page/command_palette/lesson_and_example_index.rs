@@ -111,13 +111,14 @@ pub async fn fetch_corpus(page: PageHandle) {
     let rows = course_index::rows(&page).await;
     let mut is_incomplete = rows.is_err();
     let rows = rows.unwrap_or_default();
-    let lessons = join_all(rows.iter().filter(|row| row.href.is_none()).map(|row| async {
-        Some((
-            row.lesson.clone(),
-            parse_presented(&lesson_loading::load_text(&page, &row.lesson).await.ok()?).ok()?.0,
-        ))
-    }))
-    .await;
+    let lessons =
+        join_all(rows.iter().filter(|row| row.href.is_none() && row.successor.is_none()).map(|row| async {
+            Some((
+                row.lesson.clone(),
+                parse_presented(&lesson_loading::load_text(&page, &row.lesson).await.ok()?).ok()?.0,
+            ))
+        }))
+        .await;
     is_incomplete |= lessons.iter().any(Option::is_none);
 
     let mut word_files = Vec::new();

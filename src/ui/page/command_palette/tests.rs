@@ -24,7 +24,10 @@ fn read_corpus(language: &str) -> PaletteSearchCorpus {
     };
     let mut files = vec![read("search/en.txt"), read(&format!("search/{language}.txt"))];
     files.dedup();
-    PaletteSearchCorpus::new(&rows.iter().map(lesson).collect::<Vec<_>>(), &files)
+    PaletteSearchCorpus::new(
+        &rows.iter().filter(|row| row.successor.is_none()).map(lesson).collect::<Vec<_>>(),
+        &files,
+    )
 }
 
 /// What the palette lists in a cluster that has a leader.

@@ -1,6 +1,5 @@
 //! The order of the course, from the index beside its lessons.
 
-use super::lesson_progress_store;
 use super::open_lesson_state::CoursePosition;
 use crate::i18n::say;
 use crate::learn::lesson::unversioned;
@@ -15,14 +14,28 @@ use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use serde::Deserialize;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use wavetank_guest::CourseStage;
 use yew::prelude::*;
 
-/// The chapter of the closing quiz, where both quizzes are compared.
-pub const STUDY: &str = "study";
-/// The quizzes that open and close the course. They are optional, and not numbered.
-pub const QUIZZES: [&str; 2] = ["study-before", "study-after"];
+/// The quizzes on the topics of the Raft user study. In a teacher's course they are optional, and not numbered.
+pub const STUDY_QUIZZES: [&str; 2] = ["study-before", "study-after"];
+/// The lesson that ends with a score.
+pub const FINAL_QUIZ: &str = "final-quiz";
+
+/// The part of the built-in course that an entry belongs to.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Track {
+    /// None: the entry is in a teacher's course.
+    #[default]
+    Teacher,
+    Tour,
+    Core,
+    End,
+    Optional,
+    /// A released lesson that has left the course.
+    Earlier,
+}
 
 /// An entry of the course's `index.json`. A test checks it against the lesson files.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -31,6 +44,10 @@ pub struct CourseIndexEntry {
     pub lesson: String,
     /// The id of the lesson's chapter.
     pub group: String,
+    #[serde(default)]
+    pub track: Track,
+    /// For an earlier lesson, the one that took its place.
+    pub successor: Option<String>,
     /// Empty for code or an experiment that the teacher has not named.
     pub title: String,
     pub minutes: u32,
@@ -52,16 +69,28 @@ pub struct CourseIndexEntry {
 
 impl CourseIndexEntry {
     pub fn is_numbered(&self) -> bool {
-        self.par.is_none() && !self.challenge && self.href.is_none() && !self.is_quiz()
+        matches!(self.track, Track::Teacher | Track::Core)
+            && !self.is_challenge()
+            && self.href.is_none()
+            && !self.is_study_quiz()
     }
 
-    pub fn is_quiz(&self) -> bool {
-        QUIZZES.contains(&self.lesson.as_str())
+    pub fn is_challenge(&self) -> bool {
+        self.par.is_some() || self.challenge
     }
 
-    /// Whether the course leads through this entry. The others are optional.
+    pub fn is_study_quiz(&self) -> bool {
+        STUDY_QUIZZES.contains(&self.lesson.as_str())
+    }
+
+    /// Whether *Continue* returns to this entry until it is done.
     pub fn is_required(&self) -> bool {
-        self.is_numbered() || self.assignment
+        self.is_numbered() || self.assignment || self.track == Track::End
+    }
+
+    /// Whether its missed questions are asked again.
+    pub fn is_reviewed(&self) -> bool {
+        matches!(self.track, Track::Core | Track::Optional)
     }
 
     /// The editor or the experiment that this entry opens.
@@ -168,26 +197,13 @@ pub fn map_parts(page: &PageHandle) -> Rc<Vec<MapPart>> {
     Rc::clone(&page.store::<LessonListCache>().read().parts)
 }
 
-/// Opens the upcoming entry. After the last one, the lessons begin again.
-pub fn continue_course(page: &PageHandle) {
-    let page = page.latest();
-    spawn_local(async move {
-        let rows = match rows(&page).await {
-            Ok(rows) => rows,
-            Err(why) => return page.warn(why),
-        };
-        if page.latest().navigations != page.navigations {
-            return;
-        }
+/// The entries. There are none until [`rows`] has loaded them.
+pub fn loaded_rows(page: &PageHandle) -> Rc<Vec<CourseIndexEntry>> {
+    Rc::clone(&page.store::<LessonListCache>().read().entries)
+}
 
-        let progress = lesson_progress_store::get(&page);
-        let upcoming =
-            find_upcoming(&rows, progress.read().record(), &page.store::<LearnerCodeStore>().read());
-        match upcoming.or(rows.iter().find(|row| row.href.is_none() && !row.is_quiz())) {
-            Some(row) => row.open(&page),
-            None => page.show(ScreenRoute::Course),
-        }
-    });
+pub fn is_built_in(rows: &[CourseIndexEntry]) -> bool {
+    rows.iter().any(|row| row.track != Track::Teacher)
 }
 
 /// Returns the course index, which is empty until it has loaded.
@@ -210,19 +226,13 @@ pub fn introduction() -> String {
     read_meta("course-about").unwrap_or_else(|| say!("learn-course-about").into())
 }
 
-/// Returns a lesson's number and successor in the course. It has no successor if code is due next, so that it
-/// leads to the map instead of past that assignment.
 pub fn position_of(rows: &[CourseIndexEntry], name: &str) -> CoursePosition {
     let Some(at) = rows.iter().position(|row| row.lesson == name) else { return CoursePosition::default() };
     let count = |rows: &[CourseIndexEntry]| rows.iter().filter(|row| row.is_numbered()).count();
     CoursePosition {
         is_challenge: rows[at].challenge,
         number: rows[at].is_numbered().then(|| (count(&rows[..=at]), count(rows))),
-        next: rows[at + 1..]
-            .iter()
-            .find(|row| row.is_required())
-            .filter(|row| row.href.is_none())
-            .map(|row| (row.lesson.clone(), row.title.clone())),
+        successor: rows[at].successor.clone(),
     }
 }
 
@@ -234,15 +244,6 @@ pub fn progress_in_all_versions<'a>(
     record.lessons.iter().filter(move |one| unversioned(&one.lesson) == name)
 }
 
-/// Returns the first required entry that is not done.
-pub fn find_upcoming<'a>(
-    rows: &'a [CourseIndexEntry],
-    record: &CourseProgress,
-    code: &LearnerCodeStore,
-) -> Option<&'a CourseIndexEntry> {
-    rows.iter().find(|row| row.is_required() && !row.is_done(record, code))
-}
-
 /// A file of the lessons, in the language of the page, or else in one that has it.
 pub async fn fetch_lesson_file(name: &str) -> Result<String, String> {
     let spoken = PageLanguage::current().code;
@@ -252,47 +253,4 @@ pub async fn fetch_lesson_file(name: &str) -> Result<String, String> {
         text = fetch::text(&format!("lessons/{}/{name}", LANGUAGES[0].code)).await.or(text);
     }
     text
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::ui::state::store::namespaced_storage::MemoryStorage;
-
-    /// Rows without `assignment` are as earlier releases published them.
-    const INDEX: &str = r#"[
-        {"lesson": "course/run.json", "href": "?step=0#w1.ab", "group": "0", "title": "", "minutes": 0},
-        {"lesson": "?write&stages=1-2", "href": "?write&stages=1-2", "assignment": true, "group": "0", "title": "", "minutes": 0},
-        {"lesson": "votes", "group": "0", "title": "", "minutes": 5},
-        {"lesson": "?measure=wan", "href": "?measure=wan", "group": "0", "title": "", "minutes": 0},
-        {"lesson": "course/quiz.md", "assignment": true, "group": "0", "title": "Quiz", "minutes": 5},
-        {"lesson": "?write&stages=3", "href": "?write&stages=3", "assignment": true, "group": "0", "title": "", "minutes": 0},
-        {"lesson": "split", "group": "0", "title": "", "minutes": 5}
-    ]"#;
-
-    #[test]
-    fn only_lessons_have_numbers_and_none_leads_past_an_assignment() {
-        let rows: Vec<CourseIndexEntry> = serde_json::from_str(INDEX).unwrap();
-        let first = position_of(&rows, "votes");
-        assert_eq!(
-            (first.number, first.next),
-            (Some((1, 3)), Some(("course/quiz.md".into(), "Quiz".into())))
-        );
-        let quiz = position_of(&rows, "course/quiz.md");
-        assert_eq!((quiz.number, quiz.next), (Some((2, 3)), None));
-    }
-
-    #[test]
-    fn code_is_upcoming_until_its_stages_pass_in_one_language() {
-        let rows: Vec<CourseIndexEntry> = serde_json::from_str(INDEX).unwrap();
-        let record = CourseProgress::default();
-        let mut code = LearnerCodeStore::load(NamespacedStorage::new(Rc::new(MemoryStorage::default())));
-        let [python, javascript] = wavetank_guest::LANGUAGES;
-
-        code.set_passed(python, CourseStage::Vote, true);
-        code.set_passed(javascript, CourseStage::Win, true);
-        assert_eq!(find_upcoming(&rows, &record, &code), Some(&rows[1]));
-        code.set_passed(javascript, CourseStage::Vote, true);
-        assert_eq!(find_upcoming(&rows, &record, &code), Some(&rows[2]));
-    }
 }

@@ -1,7 +1,9 @@
 //! The course map: chapters and lessons, with their durations and the learner's progress.
 
-use super::course_index::{self, CourseIndexEntry, MapPart, STUDY};
+use super::course_index::{self, CourseIndexEntry, MapPart, STUDY_QUIZZES, Track};
+use super::course_path::{CoursePath, Destination};
 use super::hand_in::StudentWorkControls;
+use super::map_entry::MapEntry;
 use super::missing_rule_lesson_list::MissingRuleLab;
 use super::{lesson_progress_store, open_lesson_state, prose, user_study_score_comparison};
 use crate::explore::measure::preset_names;
@@ -39,42 +41,18 @@ pub fn CourseScreen(props: &ChildrenProps) -> Html {
 pub fn CourseMap(props: &ChildrenProps) -> Html {
     let page = use_page();
     let rows = course_index::use_rows(&page);
-    let record = use_store(lesson_progress_store::get(&page)).read().record().clone();
+    let progress = use_store(lesson_progress_store::get(&page));
     let code = use_store(page.store::<LearnerCodeStore>());
-    let parts = if rows.is_empty() { Rc::default() } else { course_index::map_parts(&page) };
-    let text_or_list = |parts: &[MapPart]| {
-        if let [MapPart::Text(text)] = parts {
-            return html! { <div class="course-text">{ draw_text(&text.text) }</div> };
-        }
-        let (group, _) = parts[0].chapter();
-        html! {
-            <ul class="plain">
-                { parts.iter().filter_map(MapPart::entry).map(|row| draw_row(&page, &rows, row, &record, &code.read())).collect::<Html>() }
-                // Each kind of practice follows the chapter whose rules it needs.
-                if group == "log" { { draw_practice(&page, open_lesson_state::SORT, say!("sort-begin")) } }
-                if group == "safety" { { draw_practice(&page, open_lesson_state::QUIZ, say!("quiz-title")) } }
-                if group == "measure" { { draw_experiments(&page) } }
-            </ul>
-        }
-    };
-    let chapter = |own: &[MapPart]| {
-        let (group, title) = own[0].chapter();
-        let title: String = title.map_or_else(|| say!("learn-group", group).into(), String::from);
-        html! {
-            <section key={group} class="chapter">
-                if !title.is_empty() { <h3>{ title }</h3> }
-                { for own.chunk_by(|one, other| one.entry().is_some() && other.entry().is_some()).map(text_or_list) }
-                if group == STUDY { { user_study_score_comparison::results(&record) } }
-            </section>
-        }
-    };
+    let path = CoursePath { rows: &rows, progress: &progress.read() };
+    let map = MapView { page: &page, path, code: &code.read(), upcoming: path.upcoming(&code.read()) };
 
     html! {
         <div class="course-map">
             <div class="course-about course-text">{ draw_text(&course_index::introduction()) }</div>
-            { for course_index::find_upcoming(&rows, &record, &code.read()).map(|row| draw_continue(&page, &rows, row)) }
-            <div class="chapters">{ for parts.chunk_by(|one, other| one.chapter() == other.chapter()).map(chapter) }</div>
-            <div class="chapters"><MissingRuleLab />{ props.children.clone() }</div>
+            { map.draw_continue() }
+            { if course_index::is_built_in(&rows) { map.draw_built_in() } else { map.draw_teachers() } }
+            <MissingRuleLab />
+            <div class="chapters">{ props.children.clone() }</div>
             <StudentWorkControls />
         </div>
     }
@@ -86,7 +64,7 @@ fn draw_text(text: &str) -> Html {
 
 fn draw_link(row: &CourseIndexEntry, href: &str) -> Html {
     html! {
-        <li key={row.lesson.clone()}>
+        <li>
             <a class="course-entry optional" href={href.to_owned()} rel="noreferrer">
                 <span class="course-mark" /><b>{ &row.title }</b><span class="course-facts">{ describe_link(href).into_html() }</span>
             </a>
@@ -109,68 +87,184 @@ fn describe_link(href: &str) -> LocalizedText {
     }
 }
 
-fn draw_row(
-    page: &PageHandle,
-    rows: &[CourseIndexEntry],
-    row: &CourseIndexEntry,
-    record: &CourseProgress,
-    code: &LearnerCodeStore,
-) -> Html {
-    let screen = row.screen();
-    if let (Some(href), None) = (&row.href, &screen) {
-        return draw_link(row, href);
+/// What the map is drawn from.
+struct MapView<'a> {
+    page: &'a PageHandle,
+    path: CoursePath<'a>,
+    code: &'a LearnerCodeStore,
+    upcoming: Option<Destination>,
+}
+
+impl MapView<'_> {
+    fn draw_teachers(&self) -> Html {
+        let parts =
+            if self.path.rows.is_empty() { Rc::default() } else { course_index::map_parts(self.page) };
+        let text_or_list = |parts: &[MapPart]| match parts {
+            [MapPart::Text(text)] => html! { <div class="course-text">{ draw_text(&text.text) }</div> },
+            _ => draw_list(parts.iter().filter_map(MapPart::entry).map(|row| self.draw_row(row)).collect()),
+        };
+        let chapter = |own: &[MapPart]| {
+            let (group, title) = own[0].chapter();
+            let ends_study = own.iter().filter_map(MapPart::entry).any(|row| row.lesson == STUDY_QUIZZES[1]);
+            html! {
+                <section key={group} class="chapter">
+                    if let Some(title) = title.filter(|title| !title.is_empty()) { <h3>{ title }</h3> }
+                    { for own.chunk_by(|one, other| one.entry().is_some() && other.entry().is_some()).map(text_or_list) }
+                    if ends_study { { user_study_score_comparison::results(self.path.progress.record()) } }
+                </section>
+            }
+        };
+        html! { <div class="chapters">{ for parts.chunk_by(|one, other| one.chapter() == other.chapter()).map(chapter) }</div> }
     }
 
-    let has_progress = course_index::progress_in_all_versions(record, &row.lesson).next().is_some();
-    let state = if row.is_done(record, code) {
-        "done"
-    } else if has_progress || row.count_passed_stages(code) > 0 {
-        "begun"
-    } else {
-        "new"
-    };
+    fn draw_built_in(&self) -> Html {
+        let chapters = |tracks: &[Track]| -> Html {
+            let all = self.path.rows.chunk_by(|one, other| one.group == other.group);
+            all.filter(|rows| tracks.contains(&rows[0].track)).map(|rows| self.draw_chapter(rows)).collect()
+        };
+        html! {
+            <>
+                <div class="course-grid course-core">{ chapters(&[Track::Tour, Track::Core, Track::End]) }</div>
+                { chapters(&[Track::Earlier]) }
+                <h2>{ say!("learn-map-optional").into_html() }</h2>
+                <div class="course-grid">{ chapters(&[Track::Optional]) }</div>
+            </>
+        }
+    }
 
-    let (action, about) = match &screen {
-        Some(ScreenRoute::Write(_)) => (Some("course-code"), describe_code(row, code)),
-        Some(_) => (Some("course-experiment"), say!("course-item-experiment").into()),
-        None => (None, describe_lesson(row, record, state)),
-    };
-    let title = name_row(row);
+    fn draw_chapter(&self, rows: &[CourseIndexEntry]) -> Html {
+        let group = rows[0].group.as_str();
+        let entries = self.list_entries(rows);
+        html! {
+            if !entries.is_empty() {
+                <section class="chapter" data-chapter={group.to_owned()}>
+                    <h3>{ say!("learn-group", group).into_html() }</h3>
+                    <p>{ say!("learn-group-claim", group).into_html() }</p>
+                    { draw_list(entries) }
+                    if rows[0].track == Track::Earlier { { user_study_score_comparison::results(self.path.progress.record()) } }
+                </section>
+            }
+        }
+    }
 
-    let mark = course_index::position_of(rows, &row.lesson).number.map(|(number, _)| number.to_string());
-    let is_upcoming = course_index::find_upcoming(rows, record, code) == Some(row);
-    let class = classes!(
-        "course-entry",
-        (!row.is_required()).then_some("optional"),
-        is_upcoming.then_some("upcoming")
-    );
-    let onclick = clone!([page, row], move |_: MouseEvent| row.open(&page));
-    html! {
-        <li key={row.lesson.clone()}>
-            <button type="button" {class} data-do={action} data-lesson={row.lesson.clone()} data-state={state} {onclick}>
-                <span class="course-mark">{ mark }</span><b>{ title }</b>
-                <span class="course-facts">
-                    if row.assignment { <span class="course-assignment">{ say!("course-item-assignment").into_html() }</span>{ " · " } }
-                    { about }
+    /// Draws a built-in chapter's lessons, its review, and the screens that belong to it.
+    fn list_entries(&self, rows: &[CourseIndexEntry]) -> Vec<Html> {
+        // Whoever has begun one of the study's quizzes needs the other for the comparison.
+        let is_in_study = rows.iter().any(|row| row.is_study_quiz() && self.path.has_begun(row));
+        let is_listed = |row: &&CourseIndexEntry| {
+            row.track != Track::Earlier || self.path.has_begun(row) || row.is_study_quiz() && is_in_study
+        };
+        let mut entries: Vec<Html> = rows.iter().filter(is_listed).map(|row| self.draw_row(row)).collect();
+
+        let group = rows[0].group.as_str();
+        entries.extend(self.path.first_missed(group).map(|review| self.draw_destination(review)));
+        match group {
+            "end" => {
+                entries.insert(0, self.draw_destination(Destination::Summary));
+                entries.push(self.draw_destination(Destination::Write));
+            }
+            "speed" => entries.push(draw_experiments(self.page)),
+            "puzzles" => {
+                entries.push(draw_practice(self.page, open_lesson_state::SORT, say!("sort-begin")));
+                entries.push(draw_practice(self.page, open_lesson_state::QUIZ, say!("quiz-title")));
+            }
+            _ => {}
+        }
+        entries
+    }
+
+    /// Returns an entry with the title of a destination, which it opens.
+    fn entry_for(&self, destination: Destination, class: Option<&'static str>) -> MapEntry {
+        let page = self.page.clone();
+        MapEntry {
+            title: name_destination(&destination),
+            class: classes!(class, (self.upcoming.as_ref() == Some(&destination)).then_some("upcoming")),
+            onclick: Callback::from(move |_| destination.open(&page)),
+            ..MapEntry::default()
+        }
+    }
+
+    fn draw_destination(&self, destination: Destination) -> Html {
+        let action = match destination {
+            Destination::Summary => "course-summary",
+            Destination::Write => "course-code",
+            _ => "course-review",
+        };
+        let facts = say!("learn-destination-about", kind = destination.kind()).into_html();
+        MapEntry { facts, action: Some(action), ..self.entry_for(destination, None) }.draw()
+    }
+
+    fn draw_row(&self, row: &CourseIndexEntry) -> Html {
+        let screen = row.screen();
+        if let (Some(href), None) = (&row.href, &screen) {
+            return draw_link(row, href);
+        }
+
+        let record = self.path.progress.record();
+        let state = if row.is_done(record, self.code) {
+            "done"
+        } else if self.path.has_begun(row) || row.count_passed_stages(self.code) > 0 {
+            "begun"
+        } else {
+            "new"
+        };
+
+        let (action, about) = match &screen {
+            Some(ScreenRoute::Write(_)) => (Some("course-code"), describe_code(row, self.code)),
+            Some(_) => (Some("course-experiment"), say!("course-item-experiment").into()),
+            None => (None, describe_lesson(row, record, state)),
+        };
+        let missed = self.path.missed(row).len();
+        let facts = html! {
+            <>
+                if row.assignment { <span class="course-assignment">{ say!("course-item-assignment").into_html() }</span>{ " · " } }
+                { about }
+                if missed > 0 { { " · " }<span class="course-missed">{ say!("learn-missed", missed).into_html() }</span> }
+            </>
+        };
+
+        let number = course_index::position_of(self.path.rows, &row.lesson).number;
+        let is_optional = !row.is_required() && row.track != Track::Tour;
+        MapEntry {
+            facts,
+            mark: number.map(|(number, _)| number.to_string()).unwrap_or_default(),
+            action,
+            lesson: Some(row.lesson.clone()),
+            state: Some(state),
+            ..self.entry_for(Destination::Entry(row.clone()), is_optional.then_some("optional"))
+        }
+        .draw()
+    }
+
+    /// Draws the button that opens what is upcoming.
+    fn draw_continue(&self) -> Html {
+        let Some(upcoming) = self.upcoming.clone() else { return Html::default() };
+        let begun = lesson_progress_store::has_begun(self.page, self.page.student);
+        let title = name_destination(&upcoming);
+        let number = match &upcoming {
+            Destination::Entry(row) => course_index::position_of(self.path.rows, &row.lesson).number,
+            _ => None,
+        };
+        html! {
+            <p class="course-continue">
+                { page_button(self.page, "start-course", say!("learn-map-continue", begun), "primary", move |page| upcoming.open(page)) }
+                <span>
+                    <b>{ title }</b>
+                    if let Some((number, lessons)) = number { <span class="course-facts">{ say!("learn-number", number, lessons).into_html() }</span> }
                 </span>
-            </button>
-        </li>
+            </p>
+        }
     }
 }
 
-/// Draws the button that opens the first entry that is not done.
-fn draw_continue(page: &PageHandle, rows: &[CourseIndexEntry], row: &CourseIndexEntry) -> Html {
-    let begun = lesson_progress_store::has_begun(page, page.student);
-    let number = course_index::position_of(rows, &row.lesson).number;
-    let open = clone!([row], move |page: &PageHandle| row.open(page));
-    html! {
-        <p class="course-continue">
-            { page_button(page, "start-course", say!("learn-map-continue", begun), "primary", open) }
-            <span>
-                <b>{ name_row(row) }</b>
-                if let Some((number, lessons)) = number { <span class="course-facts">{ say!("learn-number", number, lessons).into_html() }</span> }
-            </span>
-        </p>
+fn draw_list(entries: Vec<Html>) -> Html {
+    html! { <ul class="plain">{ for entries }</ul> }
+}
+
+fn name_destination(destination: &Destination) -> String {
+    match destination {
+        Destination::Entry(row) => name_row(row),
+        other => say!("learn-destination", kind = other.kind()).into(),
     }
 }
 
@@ -210,7 +304,7 @@ fn describe_lesson(row: &CourseIndexEntry, record: &CourseProgress, state: &'sta
         format!("{} · {about} · {}", say!("learn-challenge"), say!("learn-par", par, best))
     } else if row.challenge {
         format!("{} · {about}", say!("learn-challenge"))
-    } else if row.is_quiz() {
+    } else if row.is_study_quiz() {
         format!("{} · {about}", say!("learn-map-quiz"))
     } else {
         about.into()
@@ -218,23 +312,26 @@ fn describe_lesson(row: &CourseIndexEntry, record: &CourseProgress, state: &'sta
 }
 
 fn draw_practice(page: &PageHandle, name: &'static str, title: LocalizedText) -> Html {
-    let onclick = clone!([page], move |_: MouseEvent| page.open_lesson(name, 0));
-    html! {
-        <li key={name}>
-            <button type="button" class="course-entry optional" data-lesson={name} data-state="new" {onclick}>
-                <span class="course-mark" /><b>{ title.to_string() }</b><span class="course-facts">{ say!("learn-practice").into_html() }</span>
-            </button>
-        </li>
+    MapEntry {
+        title: title.into(),
+        facts: say!("learn-practice").into_html(),
+        class: "optional".into(),
+        lesson: Some(name.into()),
+        state: Some("new"),
+        onclick: clone!([page], move |_: MouseEvent| page.open_lesson(name, 0)).into(),
+        ..MapEntry::default()
     }
+    .draw()
 }
 
 fn draw_experiments(page: &PageHandle) -> Html {
-    let page = page.clone();
-    html! {
-        <li>
-            <button type="button" class="course-entry optional" data-do="experiments" onclick={move |_: MouseEvent| page.show(ScreenRoute::first_experiment())}>
-                <span class="course-mark" /><b>{ say!("measure-heading").into_html() }</b><span class="course-facts">{ say!("measure-about").into_html() }</span>
-            </button>
-        </li>
+    MapEntry {
+        title: say!("measure-heading").into(),
+        facts: say!("measure-about").into_html(),
+        class: "optional".into(),
+        action: Some("experiments"),
+        onclick: clone!([page], move |_: MouseEvent| page.show(ScreenRoute::first_experiment())).into(),
+        ..MapEntry::default()
     }
+    .draw()
 }

@@ -1,7 +1,9 @@
 //! Loads a lesson by its name: a built-in one, a file on this site, the user's own lesson, an experiment, or a generated question.
 
 use super::custom_lesson_library::LessonSource;
-use super::open_lesson_state::{LoadedLesson, MissingRuleLessonData, QUIZ, SORT, is_address, is_generated};
+use super::open_lesson_state::{
+    LoadedLesson, MissingRuleLessonData, QUIZ, REVIEW, SORT, is_address, is_generated,
+};
 use super::{course_index, custom_lesson_library, lesson_progress_store, rule_pair_demo_list};
 use crate::i18n::say;
 use crate::learn::custom_lesson_ids::{OWN, version_of};
@@ -11,13 +13,13 @@ use crate::learn::lesson::{
 use crate::learn::progress::CourseProgress;
 use crate::timeline::link;
 use crate::ui::browser::fetch;
-use crate::ui::panels::rule_recordings;
+use crate::ui::panels::rule_recordings::{self, is_named};
 use crate::ui::runs::new_run::fresh_seed;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::{LessonLink, SHARED};
 use std::collections::BTreeMap;
 
-/// The prefix of an experiment's name. The file name of its recording follows.
+/// The prefix of an experiment's name. The file name of its recording follows, or the alias of that.
 pub const LAB: &str = "lab:";
 /// The prefix for an experiment with two rules off.
 pub const PAIR: &str = "pair:";
@@ -36,10 +38,20 @@ pub async fn find(page: &PageHandle, link: &LessonLink) -> Option<LoadedLesson> 
         read(page, &add_linked_lesson(page, &link.hash)?).await
     } else if is_generated(name) || name.starts_with(PAIR) || name.starts_with(LAB) {
         generate(page, name).await
+    } else if let Some(name) = name.strip_prefix(REVIEW) {
+        read_for_review(page, name).await
     } else {
         read(page, name).await
     };
     found.map_err(|why| page.warn(why)).ok()
+}
+
+/// Loads a lesson without its progress. A teacher's lesson has no review, which would reveal its answers.
+async fn read_for_review(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
+    if !course_index::rows(page).await?.iter().any(|row| row.lesson == name && row.is_reviewed()) {
+        return Err(say!("learn-no-lesson").into());
+    }
+    Ok(LoadedLesson { versioned_name: None, ..read(page, name).await? })
 }
 
 /// Adds the lesson in a link to the library, and returns its name.
@@ -73,13 +85,16 @@ async fn generate(page: &PageHandle, name: &str) -> Result<LoadedLesson, String>
         let par = FewestMoves { gestures: pair.par, proven: true };
         let lesson = experiment(&recording, &pair.rules, pair.property, None, Some(par));
         let experiment = Some(MissingRuleLessonData { rules: pair.rules, recording });
-        return Ok(LoadedLesson { experiment, ..lesson.into() });
+        let versioned_name = Some(format!("{PAIR}{}", pair.recording));
+        return Ok(LoadedLesson { experiment, versioned_name, ..lesson.into() });
     }
 
-    let recorded = name.strip_prefix(LAB).unwrap_or(name);
+    let wanted = name.strip_prefix(LAB).unwrap_or(name);
     let rows = rule_recordings::fetch_index().await?;
-    let row = rows.iter().find(|row| row.recording.as_deref() == Some(recorded));
-    let Some((row, property)) = row.and_then(|row| Some((row, row.property?))) else {
+    let row = rows.iter().find(|row| row.recording.as_deref().is_some_and(|file| is_named(file, wanted)));
+    let Some((row, recorded, property)) =
+        row.and_then(|row| Some((row, row.recording.as_ref()?, row.property?)))
+    else {
         return Err(say!("learn-no-experiment").into());
     };
     let recording = rule_recordings::fetch_recording(recorded).await?;
@@ -92,6 +107,7 @@ async fn generate(page: &PageHandle, name: &str) -> Result<LoadedLesson, String>
     );
     Ok(LoadedLesson {
         experiment: Some(MissingRuleLessonData { rules: vec![row.rule], recording }),
+        versioned_name: Some(format!("{LAB}{recorded}")),
         ..lesson.into()
     })
 }

@@ -5,6 +5,7 @@
 //! they stay there, and each course starts from a copy.
 
 use super::open_lesson_state::{OpenLessonState, is_address};
+use super::repeated_answers::{QuestionResult, RepeatedAnswers};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::unversioned;
 use crate::learn::progress::{CourseProgress, LessonProgress};
@@ -49,6 +50,7 @@ pub struct LessonProgressStore {
     /// The two records as one. It is rebuilt after each change to them.
     combined: StoredProgress,
     seen: PersistedValue<SeenAssignmentSteps>,
+    repeated: PersistedValue<RepeatedAnswers>,
     /// The lesson that was opened last.
     pub lesson: Option<OpenLessonState>,
 }
@@ -61,13 +63,15 @@ impl PerScreenStore for LessonProgressStore {
         let course = PersistedValue::load(storage.for_course());
         let combined = combine(shared.get(), course.get());
         let seen = PersistedValue::load(storage.for_course());
-        LessonProgressStore { storage, shared, course, combined, seen, lesson: None }
+        let repeated = PersistedValue::load(storage.clone());
+        LessonProgressStore { storage, shared, course, combined, seen, repeated, lesson: None }
     }
 
     fn refresh(&mut self) {
         self.shared.refresh();
         self.course.refresh();
         self.seen.refresh();
+        self.repeated.refresh();
         self.rebuild();
     }
 }
@@ -114,6 +118,19 @@ impl LessonProgressStore {
     /// The steps of an assignment that have revealed an answer by opening.
     pub fn seen_steps(&self, lesson: &str) -> Vec<usize> {
         self.seen.get().0.iter().filter(|(name, _)| name == lesson).map(|(_, step)| *step).collect()
+    }
+
+    /// How the learner did at each answered question of a built-in lesson.
+    pub fn results(&self, lesson: &str) -> Vec<QuestionResult> {
+        self.repeated.get().results(self.record(), lesson)
+    }
+
+    /// Replaces the latest result at a question, if that has a first answer. `None` leaves the question open.
+    pub fn repeat_answer(&mut self, lesson: &str, step: usize, is_right: Option<bool>) {
+        if self.results(lesson).iter().any(|result| result.step == step) {
+            let lesson = lesson.to_owned();
+            self.repeated.edit(move |answers| answers.set(&lesson, step, is_right));
+        }
     }
 
     /// Whether all changes are in the storage.
@@ -172,7 +189,10 @@ impl LessonProgressStore {
         }
 
         let is_assignment = lesson.presentation.is_assignment;
-        let changed = self.lesson.replace(lesson).filter(|old| old.progress != after && !old.is_quiz());
+        let changed = self
+            .lesson
+            .replace(lesson)
+            .filter(|old| old.progress != after && !old.is_quiz() && !old.is_review());
         let Some(OpenLessonState { progress: before, .. }) = changed else { return };
         let record = if belongs_to_course(&after.lesson) { &mut self.course } else { &mut self.shared };
         record.edit(move |saved| {

@@ -20,6 +20,8 @@ use std::rc::Rc;
 pub const QUIZ: &str = "quiz";
 /// The lesson name that opens a newly generated ordering puzzle.
 pub const SORT: &str = "sort";
+/// Before a lesson's name, this opens only one step, to ask its question again.
+pub const REVIEW: &str = "review:";
 
 /// The extra data of a laboratory lesson, in which rules are off.
 pub struct MissingRuleLessonData {
@@ -38,7 +40,7 @@ pub fn is_generated(name: &str) -> bool {
 pub struct LoadedLesson {
     pub lesson: Lesson,
     pub presentation: LessonPresentation,
-    /// The name under which progress is stored, if that includes a version.
+    /// The name under which progress is stored, if that differs from the name in the address.
     pub versioned_name: Option<String>,
     /// The position in the course. `None` for custom and generated lessons.
     pub course_position: Option<CoursePosition>,
@@ -74,8 +76,8 @@ pub fn is_address(name: &str) -> bool {
 pub struct CoursePosition {
     /// The lesson's number, and the total of numbered lessons. `None` for challenges and tests.
     pub number: Option<(usize, usize)>,
-    /// The name and title of the next required lesson.
-    pub next: Option<(String, String)>,
+    /// For an earlier lesson, the one that took its place.
+    pub successor: Option<String>,
     pub is_challenge: bool,
 }
 
@@ -222,6 +224,17 @@ impl OpenLessonState {
         unversioned(&self.progress.lesson)
     }
 
+    /// In a review, returns the name of the lesson whose question is asked again.
+    #[must_use]
+    pub fn reviewed_lesson(&self) -> Option<&str> {
+        self.name().strip_prefix(REVIEW)
+    }
+
+    #[must_use]
+    pub fn is_review(&self) -> bool {
+        self.reviewed_lesson().is_some()
+    }
+
     /// Moves to a step, by its number from 0, or to the last one.
     pub fn enter_step(&mut self, step: usize) {
         self.progress.step = clamp_step(&self.lesson, step);
@@ -354,7 +367,12 @@ impl OpenLessonState {
 
     #[must_use]
     pub fn is_last(&self) -> bool {
-        self.find_neighbour(1).is_none()
+        self.find_neighbour(1).is_none() || self.is_review()
+    }
+
+    #[must_use]
+    pub fn can_go_back(&self) -> bool {
+        self.progress.step > 0 && !self.is_review()
     }
 
     /// Whether a goal was reached in any attempt.

@@ -5,6 +5,7 @@ use crate::i18n::say;
 use crate::raft::Rule;
 use crate::timeline::Recording;
 use crate::ui::browser::fetch;
+use crate::ui::panels::rule_recordings::is_named;
 use serde::Deserialize;
 
 /// An entry of `together/index.json`. A test checks it against the search results.
@@ -29,12 +30,12 @@ pub async fn all() -> Result<Vec<RulePairDemo>, String> {
     pairs.map_err(|why| say!("learn-list-unreadable", why = why.to_string()).into())
 }
 
-/// Fetches an experiment and its recording, by the recording's file name.
+/// Fetches an experiment and its recording, by the recording's file name or its alias.
 ///
 /// # Errors
 /// A sentence, if there is no such experiment, or it cannot be fetched or parsed.
 pub async fn find(recorded: &str) -> Result<(RulePairDemo, Recording), String> {
-    let pair = all().await?.into_iter().find(|pair| pair.recording == recorded);
+    let pair = all().await?.into_iter().find(|pair| is_named(&pair.recording, recorded));
     let pair = pair.ok_or_else(|| say!("learn-no-experiment").to_string())?;
     let text = fetch::text(&format!("together/{}", pair.recording)).await?;
     Ok((pair, Recording::from_json(&text).map_err(|error| error.to_string())?))

@@ -43,6 +43,10 @@ pub fn submit_answer(page: &PageHandle, chosen: Option<usize>) {
 
     if let Some(chosen) = chosen.filter(|_| open.is_quiz()) {
         lesson_progress_store::count_answer(page, chosen == right);
+    } else if chosen.is_some() && !open.is_teachers() {
+        let lesson = open.reviewed_lesson().unwrap_or(open.name());
+        lesson_progress_store::get(page)
+            .update(|store| store.repeat_answer(lesson, open.progress.step, Some(chosen == Some(right))));
     }
     if question.then.is_some() {
         play_clip(run_store, clip);

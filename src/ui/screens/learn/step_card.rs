@@ -1,11 +1,14 @@
 //! The card of the open step: its text, question, tools and navigation buttons.
 
+use super::course_index::{self, FINAL_QUIZ};
+use super::course_path::{CoursePath, Destination};
 use super::hand_in::{self, HandInForm, StudentNameForm};
 use super::lesson_step_controls::LessonToolbox;
 use super::open_lesson_state::OpenLessonState;
 use super::ordering_puzzle::OrderingPuzzleList;
 use super::prediction::draw_prediction;
 use super::prose::{draw_text, paragraphs};
+use super::quiz_score::draw_score;
 use super::source::is_playing_clip;
 use super::{
     assignment_summary, attempt_tracking, distance_hint, goal_status_and_hints, lesson_progress_store,
@@ -18,7 +21,6 @@ use crate::ui::state::hooks::{use_page, use_store, use_view};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageDisplayMode;
 use crate::ui::state::run_store::RunAuthor;
-use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
@@ -58,17 +60,22 @@ pub fn StepCard() -> Html {
         is_task && !open.is_solved() && assignment.is_some_and(|it| it.has_solved(open.progress.step));
 
     let key = format!("{:p} {}", open.loaded, open.progress.step);
-    let class = classes!("panel", "lesson", open.presentation.is_tour.then_some("tour"));
+    let class = classes!(
+        "panel",
+        "lesson",
+        open.presentation.is_tour.then_some("tour"),
+        open.is_review().then_some("review")
+    );
     html! {
         <section {class} data-happens={predicted.to_string()} data-watching={watching.to_string()} aria-label={say!("learn-lesson").to_string()}
             data-step={(open.progress.step + 1).to_string()}>
-            { draw_header(open) }
+            { draw_header(&page, open) }
             <div {key} class="lesson-body" tabindex="0" role="group" aria-labelledby="lesson-place" aria-describedby="lesson-text lesson-question">
                 if let Some((assignment, question)) = assignment.zip(open.awaited_question()) {
                     // The last step's summary leads to the question already.
                     if !open.is_last() { <div id="lesson-text">{ assignment_summary::draw_waiting(&page, assignment, question) }</div> }
                 } else {
-                    if is_end { { draw_ending(open) } }
+                    if is_end { { draw_ending(&page, open) } }
                     <div id="lesson-text">{ paragraphs(open, open.progress.step, draw_text) }</div>
                     if let Some(question) = &step.question { { draw_prediction(&page, open, question, watching) } }
                     if let Some(sorting) = open.ordering_puzzle.clone() { <OrderingPuzzleList {sorting} /> }
@@ -112,9 +119,10 @@ fn use_focus(open: Option<&OpenLessonState>) {
     use_effect_with(is_met, move |is_met| _ = is_met.then(|| focus("[data-do=lesson-next]")));
 }
 
-fn draw_header(open: &OpenLessonState) -> Html {
+fn draw_header(page: &PageHandle, open: &OpenLessonState) -> Html {
     let (step, steps) = (open.lesson.position_of(open.progress.step), open.lesson.steps.len());
     let kind = match open.course_position.as_ref().and_then(|place| place.number) {
+        _ if open.is_review() => Some(say!("learn-review")),
         Some((number, lessons)) => Some(say!("learn-number", number, lessons)),
         None => {
             let is_challenge =
@@ -132,20 +140,33 @@ fn draw_header(open: &OpenLessonState) -> Html {
     html! {
         <header>
             if let Some(kind) = kind { <span class="lesson-kind">{ kind.into_html() }</span> }
+            { for draw_successor(page, open) }
             <h2>{ &open.lesson.title }</h2>
             <span id="lesson-place" class="unseen">{ say!("learn-place", step, steps).into_html() }</span>
-            if steps > 1 {
+            if steps > 1 && !open.is_review() {
                 <span class="lesson-steps" aria-hidden="true">{ for (1..).zip(open.lesson.reading_order()).map(mark) }</span>
             }
         </header>
     }
 }
 
+/// Draws an earlier lesson's pointer to its successor. A lecture or an embedding page has chosen its lesson.
+fn draw_successor(page: &PageHandle, open: &OpenLessonState) -> Option<Html> {
+    let name = open.course_position.as_ref()?.successor.clone()?;
+    let opener = page.clone();
+    let onclick = move |_: MouseEvent| opener.open_lesson(&name, 0);
+    (page.layout == PageDisplayMode::Workbench).then(|| html! {
+        <button type="button" class="text-button" data-do="lesson-successor" {onclick}>{ say!("learn-successor").into_html() }</button>
+    })
+}
+
 /// Draws the score or heading above the last step's text.
-fn draw_ending(open: &OpenLessonState) -> Html {
+fn draw_ending(page: &PageHandle, open: &OpenLessonState) -> Html {
     html! {
         if open.lesson.par.is_some() {
             { goal_status_and_hints::draw_result(open) }
+        } else if open.name() == FINAL_QUIZ {
+            { draw_score(page, open) }
         } else if open.presentation.is_format_2 && !open.presentation.is_tour && !open.presentation.is_assignment {
             <h3 class={classes!("lesson-learned", open.progress.done.then_some("is-right"))}>{ say!("learn-learned").into_html() }</h3>
         }
@@ -166,7 +187,7 @@ fn draw_navigation(
 ) -> Html {
     let (visit, is_tour) = (&open.step_state, open.presentation.is_tour);
     let needs_help = is_task && !open.is_solved() && !is_tour;
-    let is_ready = open.is_done() && !watching;
+    let is_ready = (open.is_done() || open.is_review() && open.pending_question().is_none()) && !watching;
     let is_changing =
         open.presentation.is_assignment && open.pending_question().is_some() && open.saved_answer().is_some();
     let label = match () {
@@ -192,7 +213,7 @@ fn draw_navigation(
 
     html! {
         <div class="actions" role="group" aria-label={say!("learn-ways").to_string()}>
-            if open.progress.step > 0 { { page_button(page, "lesson-back", say!("learn-back"), "quiet", step_navigation::back) } }
+            if open.can_go_back() { { page_button(page, "lesson-back", say!("learn-back"), "quiet", step_navigation::back) } }
             if has_next && is_skip { { next() } }
             // These keep their places during a task, so that no other button moves under the pointer.
             if needs_help { { draw_button_if(can_undo, page, "lesson-undo", say!("learn-undo"), attempt_tracking::undo) } }
@@ -225,24 +246,41 @@ fn draw_button_if(
     html! { <button type="button" class="button quiet" data-do={name} disabled={!is_possible} onclick={move |_: MouseEvent| action(&page.latest())}>{ label.into_html() }</button> }
 }
 
+fn find_destination(page: &PageHandle, open: &OpenLessonState) -> Destination {
+    let progress = lesson_progress_store::get(page);
+    let path = CoursePath { rows: &course_index::loaded_rows(page), progress: &progress.read() };
+    match open.reviewed_lesson() {
+        Some(lesson) => path.after_review(lesson, open.link.step.saturating_sub(1)),
+        None => path.after_lesson(open.name()),
+    }
+}
+
 /// Draws the last step's buttons that leave the lesson, which an embedded one lacks, and an assignment's *Hand in*.
 fn draw_exits(page: &PageHandle, open: &OpenLessonState, is_ready: bool) -> Html {
-    let next = open.course_position.as_ref().and_then(|place| place.next.clone());
-    let label = if next.is_some() { say!("learn-next-lesson") } else { say!("learn-course") };
-    let title = next.as_ref().map(|(_, title)| title.clone());
-    let opener = page.clone();
-    let onclick = move |_: MouseEvent| match &next {
-        Some((name, _)) => opener.open_lesson(name, 0),
-        None => opener.show(ScreenRoute::Course),
+    let next = find_destination(page, open);
+    let kind = match next {
+        _ if open.is_review() && !is_ready => "skip",
+        Destination::Review { .. } if open.is_review() => "question",
+        _ if open.course_position.as_ref().is_some_and(|it| it.successor.is_some())
+            && next != Destination::Map =>
+        {
+            "successor"
+        }
+        _ => next.kind(),
     };
+    let is_lesson = matches!(next, Destination::Entry(_) | Destination::Review { .. });
+    let title = if let Destination::Entry(row) = &next { Some(row.title.clone()) } else { None };
+    let opener = page.clone();
+    let onclick = move |_: MouseEvent| next.open(&opener);
+
     let is_assignment = open.presentation.is_assignment;
     let class = classes!("button", if is_ready && !is_assignment { "primary" } else { "quiet" });
     html! {
         <>
             if page.layout != PageDisplayMode::Embed {
-                if !is_assignment { { page_button(page, "lesson-keep", say!("learn-keep"), "quiet", |page| page.continue_in_explore(RunAuthor::User)) } }
-                if title.is_some() || page.layout == PageDisplayMode::Workbench {
-                    <button type="button" {class} data-do="next-lesson" {title} {onclick}>{ label.into_html() }</button>
+                if !is_assignment && !open.is_review() && open.name() != FINAL_QUIZ { { page_button(page, "lesson-keep", say!("learn-keep"), "quiet", |page| page.continue_in_explore(RunAuthor::User)) } }
+                if is_lesson || page.layout == PageDisplayMode::Workbench {
+                    <button type="button" {class} data-do="next-lesson" {title} {onclick}>{ say!("learn-onward", kind).into_html() }</button>
                 }
             }
             if is_assignment { { hand_in::draw_submit_button() } }

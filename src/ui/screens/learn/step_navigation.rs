@@ -1,5 +1,6 @@
 //! Opens a loaded lesson and moves through its steps.
 
+use super::course_index::FINAL_QUIZ;
 use super::experiment_state::find_reviewed_step;
 use super::lesson_progress_store::{self, lesson, update_lesson};
 use super::open_lesson_state::{LoadedLesson, OpenLessonState};
@@ -30,7 +31,9 @@ pub fn open_loaded(page: &PageHandle, found: Option<LoadedLesson>) {
         .unwrap_or_else(|| LessonProgress { lesson: name, ..LessonProgress::default() });
     let mut open = OpenLessonState::new(found, progress, link.clone());
     open.seen_steps = store.read().seen_steps(&open.progress.lesson);
-    let step = link.step.checked_sub(1).unwrap_or(if open.is_last() { 0 } else { open.progress.step });
+    // A finished lesson begins again, but the final quiz shows its score.
+    let begins_again = open.is_last() && open.name() != FINAL_QUIZ;
+    let step = link.step.checked_sub(1).unwrap_or(if begins_again { 0 } else { open.progress.step });
     // A question is asked anew, unless Reload, Back or another language returns to the step that the address names.
     let is_return = page.addressed_screen() == ScreenRoute::Lesson(link);
     let asks_anew = !is_return
@@ -163,7 +166,7 @@ pub fn move_as_presenter(page: &PageHandle, forward: bool) -> bool {
     match forward {
         true if open.can_reveal() => scripted_run_playback::reveal_answer(page),
         true if !open.is_last() || open.is_quiz() => next(page),
-        false if open.progress.step > 0 => back(page),
+        false if open.can_go_back() => back(page),
         _ => return false,
     }
     true

@@ -22,7 +22,7 @@ const TOPICS: [(&str, u32); 8] = [
 
 /// The results, topic by topic, once the learner has answered a question of either quiz.
 pub fn results(record: &CourseProgress) -> Html {
-    let [before, after] = course_index::QUIZZES;
+    let [before, after] = course_index::STUDY_QUIZZES;
     let has_answers =
         |quiz| course_index::progress_in_all_versions(record, quiz).any(|one| !one.answers.is_empty());
     if !has_answers(before) && !has_answers(after) {

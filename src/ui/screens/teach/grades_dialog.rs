@@ -77,8 +77,10 @@ pub fn GradesDialog() -> Html {
         .iter()
         .map(|own| (own.name.clone(), own.title.clone()))
         .collect::<Vec<_>>();
-    let of_course =
-        rows.iter().filter(|row| row.href.is_none()).map(|row| (row.lesson.clone(), row.title.clone()));
+    let of_course = rows.iter().filter(|row| row.href.is_none()).map(|row| match row.successor {
+        Some(_) => (row.lesson.clone(), say!("learn-earlier-title", title = row.title.as_str()).into()),
+        None => (row.lesson.clone(), row.title.clone()),
+    });
     let mut options: Vec<(String, String)> = known.into_iter().chain(of_course).collect();
     options.push((GradedAssignmentKind::Servers.value().into(), say!("grade-servers").into()));
     if options.iter().all(|(name, _)| Some(name.as_str()) != chosen) {

@@ -13,7 +13,8 @@ use wavetank_guest::{CourseStage, FieldNaming};
 use yew::prelude::*;
 
 /// The lesson that teaches each stage.
-const LESSONS: [&str; 7] = ["votes", "split", "majority", "repair", "commit", "disk", "figure-8"];
+const LESSONS: [&str; 7] =
+    ["elections", "split-votes", "faults", "log-matching", "replication", "persistence", "figure-8"];
 
 /// Draws a text, with the parts between backticks as code.
 pub fn draw_inline_code(text: &str) -> Html {

@@ -1,6 +1,7 @@
 //! Tests of what a student sees and stores, in tabs that share a storage in memory.
 
 mod assignment_answers;
+mod course_path;
 mod stored_work;
 
 use super::open_lesson_state::{LoadedLesson, OpenLessonState};
