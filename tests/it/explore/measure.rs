@@ -305,6 +305,17 @@ fn what_makes_no_sense_is_refused_with_its_cause() {
 }
 
 #[test]
+fn values_grow_to_the_right_also_where_more_is_better() {
+    for words in ["commit trials=8", "availability duration=6000 every=2500 trials=8"] {
+        let plot = CumulativePlot::new(&measure(words), 800.0, 400.0);
+        let values = [0, 7].map(|rank| plot.distributions()[0].get(rank).unwrap().value);
+        let places = [0, 7].map(|rank| plot.locate(PlotPoint::new(0, rank)).unwrap().0);
+        assert_ne!(values[0], values[1], "{words}");
+        assert_eq!(values[0] < values[1], places[0] < places[1], "{words}");
+    }
+}
+
+#[test]
 fn every_point_of_every_preset_lies_within_the_plot_and_every_curve_has_a_label() {
     let extremes =
         ["commit latency=0 fsync=0", "availability fault=none duration=1000", "commit loss=100 limit=100"];

@@ -109,7 +109,9 @@ impl CumulativePlot {
     }
 
     pub(super) fn x(&self, cost: u64) -> f64 {
-        self.left + (self.right - self.left) * self.axis.position_of(cost)
+        let distance = (self.right - self.left) * self.axis.position_of(cost);
+        // Values grow to the right, also where more is better.
+        if self.metric == TrialMetric::Availability { self.right - distance } else { self.left + distance }
     }
 
     pub(super) fn y(&self, share: f64) -> f64 {

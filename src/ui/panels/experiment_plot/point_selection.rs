@@ -28,7 +28,9 @@ fn find_worst_on_curve(plot: &CumulativePlot, curve: Option<usize>) -> Option<Pl
 pub fn move_by_key(plot: &PlotLayout, from: PlotPoint, key: &str, is_fine: bool) -> Option<PlotPoint> {
     match plot {
         PlotLayout::Sweep(plot) => move_among_dots(plot, from, key),
-        PlotLayout::Cumulative(plot, _) => move_along_curves(plot, from, key, is_fine),
+        PlotLayout::Cumulative(plot, results) => {
+            move_along_curves(plot, results.experiment().metric(), from, key, is_fine)
+        }
     }
 }
 
@@ -51,13 +53,20 @@ fn move_among_dots(plot: &SweepPlot, from: PlotPoint, key: &str) -> Option<PlotP
 }
 
 /// Left and right move by a hundredth of the trials, or by one with Shift.
-fn move_along_curves(plot: &CumulativePlot, from: PlotPoint, key: &str, is_fine: bool) -> Option<PlotPoint> {
+fn move_along_curves(
+    plot: &CumulativePlot,
+    metric: TrialMetric,
+    from: PlotPoint,
+    key: &str,
+    is_fine: bool,
+) -> Option<PlotPoint> {
     let counts: Vec<usize> = plot.distributions().iter().map(|it| it.count()).collect();
     let (PlotPoint { curve, rank, .. }, curves) = (from, counts.len());
     let step = if is_fine { 1 } else { (counts[curve] / 100).max(1) };
+    let to_better = if metric == TrialMetric::Availability { "ArrowRight" } else { "ArrowLeft" };
     let (curve, rank) = match key {
-        "ArrowLeft" => (curve, rank.saturating_sub(step)),
-        "ArrowRight" => (curve, rank + step),
+        _ if key == to_better => (curve, rank.saturating_sub(step)),
+        "ArrowLeft" | "ArrowRight" => (curve, rank + step),
         "Home" => (curve, 0),
         "End" => (curve, usize::MAX),
         "ArrowUp" => ((curve + curves - 1) % curves, rank),
