@@ -6,7 +6,7 @@ use crate::ui::state::page_state::DialogKind;
 use crate::ui::widgets::dialog::page_dialog;
 use crate::ui::widgets::glossary_tooltip::{definition, name};
 use crate::ui::widgets::localized_html::IntoHtml;
-use crate::why_questions::TERMS;
+use crate::why_questions::glossary_terms;
 use yew::prelude::*;
 
 /// The list of all terms.
@@ -17,8 +17,8 @@ pub fn GlossaryDialog() -> Html {
         <>
             <p class="faint">{ say!("term-glossary-about").into_html() }</p>
             <dl class="glossary">
-                { for TERMS.iter().map(|term| html! {
-                    <div key={*term}><dt>{ name(term).into_html() }</dt><dd>{ definition(term) }</dd></div>
+                { for glossary_terms().map(|term| html! {
+                    <div key={term}><dt>{ name(term).into_html() }</dt><dd>{ definition(term) }</dd></div>
                 }) }
             </dl>
         </>

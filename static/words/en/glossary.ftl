@@ -6,6 +6,8 @@ term-glossary-about = Terms with a dotted underline show their definitions when 
 
 # As it stands in texts. Two names of one thing have a slash between them.
 term-name = { $term ->
+    [consensus] consensus
+    [state-machine-safety] State Machine Safety
     [term] term
     [leader] leader
     [follower] follower
@@ -35,6 +37,8 @@ term-name = { $term ->
 }
 
 term-sentence = { $term ->
+    [consensus] Agreement among servers that holds despite crashes and lost messages. In Raft, they agree on the order of the commands in the log.
+    [state-machine-safety] No two servers ever apply different commands at the same index. The other safety properties of Raft serve this one.
     [term] A period of time with at most one leader. Terms are numbered, and a server that sees a higher number knows that its own information is out of date.
     [leader] The server that accepts commands from clients and replicates them to the others. A term has at most one.
     [follower] A server that only answers requests from leaders and candidates. Every server starts as one.
@@ -77,12 +81,14 @@ term-sentence = { $term ->
     [InstallSnapshot] The leader's request to install a snapshot, for a follower that needs entries that the leader no longer has.
     [PreVote] Before a server starts an election, it asks whether a majority would vote for it. Asking does not increment any server's term.
     [CheckQuorum] A leader that does not hear from a majority for an election timeout steps down.
-    [ReadIndex] A way to answer reads without a new log entry: the leader notes its commitIndex, confirms with a majority that it still leads, and answers once it has applied the log that far.
+    [ReadIndex] A way to answer reads without a new log entry. The leader must first have committed an entry of its own term. It then notes its commitIndex, has a majority acknowledge heartbeats sent after the read arrived, and answers once it has applied the log that far.
    *[TimeoutNow] The message a leader sends to ask another server to start an election at once.
 }
 
 # Where Figure 2 has it and what it says there; of what is not in it, where else to look.
 term-source = { $term ->
+    [consensus] Not in Figure 2: §2 of the paper.
+    [state-machine-safety] Not in Figure 2: §5.4.3 of the paper, Figure 3.
     [term] Figure 2, Rules for Servers: a server that sees a higher term adopts it and becomes a follower (§5.1).
     [leader] Figure 2, Rules for Servers: sends heartbeats, appends commands, and advances commitIndex (§5.3).
     [follower] Figure 2, Rules for Servers: answers requests, and becomes a candidate after an election timeout (§5.2).

@@ -5,6 +5,8 @@ term-glossary-hint = 查阅 Raft 的术语
 term-glossary-about = 带点状下划线的术语会自行解释：用鼠标指向、点按，或用 Tab 移到它上面即可。
 
 term-name = { $term ->
+    [consensus] 共识
+    [state-machine-safety] 状态机安全性
     [term] 任期
     [leader] 领导者
     [follower] 跟随者
@@ -34,6 +36,8 @@ term-name = { $term ->
 }
 
 term-sentence = { $term ->
+    [consensus] 服务器之间即使发生崩溃和消息丢失也能保持的一致意见。在 Raft 中，它们就日志里命令的顺序达成一致。
+    [state-machine-safety] 任何两台服务器都不会在同一索引处应用不同的命令。Raft 的其他安全性质都为它服务。
     [term] 最多只有一个领导者的一段时期。任期依次编号；服务器看到更大的任期号，就知道自己的信息已经过时。
     [leader] 接受客户端命令并将其复制到其他服务器的服务器。每个任期最多有一个。
     [follower] 只响应领导者和候选人请求的服务器。每台服务器启动时都是跟随者。
@@ -76,11 +80,13 @@ term-sentence = { $term ->
     [InstallSnapshot] 领导者要求安装快照的请求，用于跟随者所需的条目领导者已不再拥有的情况。
     [PreVote] 服务器在发起选举之前，先询问多数派是否会投票给它。任何服务器都不会因此改变任期。
     [CheckQuorum] 领导者在一个选举超时时间内收不到多数派的消息，就会退位。
-    [ReadIndex] 不追加日志条目就能回答读请求的方法：领导者记下 commitIndex，向多数派确认自己仍是领导者，应用到该处之后再回答。
+    [ReadIndex] 不追加日志条目就能回答读请求的方法。领导者必须先提交过一个本任期的条目；然后记下 commitIndex，等多数派确认读请求到达之后发出的心跳，应用到该处之后再回答。
    *[TimeoutNow] 领导者请求另一台服务器立即发起选举的消息。
 }
 
 term-source = { $term ->
+    [consensus] 不在 Figure 2 中：见论文 §2。
+    [state-machine-safety] 不在 Figure 2 中：见论文 §5.4.3、Figure 3。
     [term] Figure 2，服务器规则：看到更高任期的服务器采用该任期，并变为跟随者（§5.1）。
     [leader] Figure 2，服务器规则：发送心跳、追加命令，并推进 commitIndex（§5.3）。
     [follower] Figure 2，服务器规则：响应请求；选举超时后成为候选人（§5.2）。

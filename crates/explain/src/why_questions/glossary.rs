@@ -3,7 +3,13 @@
 use super::answer::QuestionAnswer;
 use crate::i18n::{LocalizedText, say};
 
-/// The catalogue selectors of all glossary entries: first concepts, then Raft's identifiers, which are not
+/// Returns the catalogue selectors of all glossary entries. The length of [`TERMS`] is part of a released type.
+#[doc(hidden)]
+pub fn glossary_terms() -> impl Iterator<Item = &'static str> {
+    ["consensus", "state-machine-safety"].into_iter().chain(TERMS)
+}
+
+/// The catalogue selectors of glossary entries: first concepts, then Raft's identifiers, which are not
 /// translated.
 pub const TERMS: [&str; 44] = [
     "term",

@@ -33,7 +33,7 @@ pub use entries::{EntryOriginAndReplicas, entry_before, entry_history};
 pub use fault_model_compliance::is_harmless_deletion;
 pub(crate) use fault_model_compliance::voids_guarantees;
 pub use fuzzy_search::{QuestionSearchMatch, find};
-pub use glossary::TERMS;
+pub use glossary::{TERMS, glossary_terms};
 pub use last_occurrence::AskableEventKind;
 pub use rule_to_figure2_line::Figure2Line;
 pub use run_headline::RunHeadline;
@@ -140,7 +140,7 @@ pub enum RunQuestion {
     Event(EventId),
     /// Why did this happen the last time, if it ever has?
     Last(AskableEventKind),
-    /// What does this word mean? One of [`TERMS`].
+    /// What does this word mean? An entry of the glossary, such as one of [`TERMS`].
     Meaning(&'static str),
 }
 
