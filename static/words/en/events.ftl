@@ -54,16 +54,10 @@ event-two-leaders = { $same ->
 
 ## Election timers, candidates
 
-event-election-timeout = { $manual ->
-    [yes] { $server } times out early
-   *[no] { $server } times out
-}
-event-starts-election = { $manual ->
-    [yes] { $server } times out early and becomes a candidate in term { $term }
-   *[no] { $again ->
-        [yes] { $server } times out again and becomes a candidate in term { $term }
-       *[no] { $server } times out and becomes a candidate in term { $term }
-    }
+event-election-timeout = { $server } times out
+event-starts-election = { $again ->
+    [yes] { $server } times out again and becomes a candidate in term { $term }
+   *[no] { $server } times out and becomes a candidate in term { $term }
 }
 # The next seven follow a timeout or a request to start an election; "it" is the server.
 event-becomes-candidate = { $again ->

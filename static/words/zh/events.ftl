@@ -41,16 +41,10 @@ event-two-leaders = { $same ->
 
 ## 选举定时器和候选人
 
-event-election-timeout = { $manual ->
-    [yes] { $server } 提前超时
-   *[no] { $server } 超时
-}
-event-starts-election = { $manual ->
-    [yes] { $server } 提前超时，成为任期 { $term } 的候选人
-   *[no] { $again ->
-        [yes] { $server } 再次超时，成为任期 { $term } 的候选人
-       *[no] { $server } 超时，成为任期 { $term } 的候选人
-    }
+event-election-timeout = { $server } 超时
+event-starts-election = { $again ->
+    [yes] { $server } 再次超时，成为任期 { $term } 的候选人
+   *[no] { $server } 超时，成为任期 { $term } 的候选人
 }
 event-becomes-candidate = { $again ->
     [yes] 它再次成为候选人，任期为 { $term }

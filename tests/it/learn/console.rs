@@ -292,7 +292,7 @@ fn a_timeout_starts_an_election() {
     let leader = leader(&run).unwrap();
     let other = run.world().ids().find(|&id| id != leader).unwrap();
     let text = answer(&mut run, &format!("timeout {other}")).unwrap();
-    assert!(text.starts_with(&format!("{other} times out early and becomes a candidate in term")), "{text}");
+    assert!(text.starts_with(&format!("{other} times out and becomes a candidate in term")), "{text}");
     assert_eq!(role(&run, other), RoleName::Candidate);
     let why = answer(&mut run, &format!("timeout {leader}")).unwrap_err();
     assert!(why.contains("leaders have none"), "{why}");

@@ -60,14 +60,13 @@ fn catch_up_timeout(event: &Event, leader: ServerId) -> EventSentenceBuilder {
 
 fn election_timeout(event: &Event, server: ServerId, scene: EventDescriptionContext) -> EventSentenceBuilder {
     let (before, now) = change_of(event);
-    let manual = is_manual(event);
     if now.term > before.term {
         let again = before.role == RoleName::Candidate;
-        let text = say!("event-starts-election", server, term = now.term, manual, again);
+        let text = say!("event-starts-election", server, term = now.term, again);
         return begin_sentence(EventCategory::Election, &["§5.2"], text).starts_election(event, scene);
     }
 
-    let expired = say!("event-election-timeout", server, manual);
+    let expired = say!("event-election-timeout", server);
     let draft = |sections| begin_sentence(EventCategory::Election, sections, expired);
     if find_refused(event, Rule::Stickiness).is_some() {
         return draft(&["D6.4.1"]).and(say!("event-keeps-waiting", heard = heard_leader(event, scene)));

@@ -74,7 +74,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             later(run, 100);
         },
         expected: &[
-            "S2 times out early. It asks for PreVotes before it starts an election for term 3 (§5.2, D9.6).",
+            "S2 times out. It asks for PreVotes before it starts an election for term 3 (§5.2, D9.6).",
             "S3 denies S2 a PreVote for term 3: it has recently heard from a leader (D9.6).",
             "S1 denies S2 a PreVote for term 3: it is the leader itself (D9.6).",
             "S2 learns that S3 denied its PreVote request for term 3 (D9.6).",
@@ -87,7 +87,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
         off: &[Rule::PreVote],
         script: |run| act(run, Action::Fire { server: s(2), timer: Timer::Election }),
         expected: &[
-            "S2 times out early and becomes a candidate in term 3. A rule is off here: a server starts an election only after learning that a majority",
+            "S2 times out and becomes a candidate in term 3. A rule is off here: a server starts an election only after learning that a majority",
         ],
     },
     ExpectedSentencesCase {
@@ -218,7 +218,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             later(run, 400);
         },
         expected: &[
-            "S4 times out early. It does not belong to a cluster yet and waits to be added (D4.2.1).",
+            "S4 times out. It does not belong to a cluster yet and waits to be added (D4.2.1).",
             "S1 appends the configuration S1, S2 and S3 (non-voting: S4) as entry 4 and sends it to S2, S3 and S4. It takes effect immediately. S4 receives the log and becomes a voter once it has caught up (D4.2.1).",
             "S4 did not catch up with S1 in time, so another round follows (D4.2.1).",
             "S4 caught up and can now vote: S1 adopts the configuration S1, S2, S3 and S4 at once",
@@ -339,7 +339,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             act(run, Action::Fire { server: s(3), timer: Timer::Election });
         },
         expected: &[
-            "S3 times out early. It does not start an election: it has recently heard from a leader, which may still hold a lease (D6.4.1).",
+            "S3 times out. It does not start an election: it has recently heard from a leader, which may still hold a lease (D6.4.1).",
             "C1 sends ‘get x’ (by ReadIndex) to S1 (D6.4).",
             "C1 sends ‘get x’ (under the leader's lease) to S1 (D6.4).",
             "C1's request ‘get x’ (by ReadIndex) waits until S1 has committed an entry of its own term (D6.4).",

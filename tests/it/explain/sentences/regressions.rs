@@ -167,7 +167,7 @@ fn who_has_just_started_has_heard_from_no_leader() {
     settle(&mut run);
     let text = event_text(&run, run.events().back().expect("it fires"));
     assert!(
-        text.starts_with("S2 times out early. It does not start an election: it has only just started"),
+        text.starts_with("S2 times out. It does not start an election: it has only just started"),
         "{text}"
     );
 }
