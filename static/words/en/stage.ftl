@@ -163,6 +163,10 @@ inbox-named-entry = { $short ->
     [yes] #{ $index } term { $term }
    *[no] { $field } { $index }, term { $term }
 }
+inbox-leader-commit = { $short ->
+    [yes] commit { $index }
+   *[no] leaderCommit { $index }
+}
 inbox-named-fields = { $field }Index { $index }, { $field }Term { $term }
 inbox-entry = entry { $index }
 inbox-entries = { $short ->

@@ -145,6 +145,10 @@ inbox-named-entry = { $short ->
     [yes] #{ $index } 任期 { $term }
    *[no] { $field } { $index }，任期 { $term }
 }
+inbox-leader-commit = { $short ->
+    [yes] 提交至 { $index }
+   *[no] leaderCommit { $index }
+}
 inbox-named-fields = { $field }Index { $index }，{ $field }Term { $term }
 inbox-entry = 条目 { $index }
 inbox-entries = { $short ->

@@ -52,7 +52,8 @@ pub fn describe(card: &MessageCard) -> String {
     let fields = card
         .named_entry
         .map(|NamedLogEntry { field, index, term }| say!("inbox-named-fields", field, index, term));
-    crate::ui::picture::join_clauses(message.into(), fields)
+    let commit = card.leader_commit.map(|index| say!("inbox-leader-commit", index, short = false));
+    crate::ui::picture::join_clauses(message.into(), fields.into_iter().chain(commit))
 }
 
 pub fn style_slot(MessageCardSlot { middle, size, .. }: MessageCardSlot) -> String {
@@ -73,9 +74,11 @@ pub fn draw_face(card: &MessageCard, PixelSize { width, height }: PixelSize) -> 
         None => say!("inbox-origin", from),
     };
 
-    let named = card.named_entry.filter(|_| height >= TOUCH_TARGET);
-    let named = named
+    let named = card
+        .named_entry
         .map(|NamedLogEntry { field, index, term }| say!("inbox-named-entry", field, index, term, short));
+    let commit = card.leader_commit.map(|index| say!("inbox-leader-commit", index, short));
+    let named = commit.or(named).filter(|_| height >= TOUCH_TARGET);
     let room = width - 20.0;
     let largest = if named.is_some() { (height - 38.0).max(12.0) } else { 17.0 };
     let letters = (room / text_width::width(words)).clamp(12.0, largest).floor();

@@ -8,6 +8,7 @@ use crate::ui::labels::{command_text, content_name, kind_label};
 use crate::ui::picture::cluster_view::source::glyph;
 use crate::ui::picture::cluster_view::view_model::MessageLabel;
 use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
+use crate::ui::picture::logs::decision::source::find_new_commit;
 use crate::ui::state::run_store::RunStore;
 
 /// The entry that a request names, for its receiver to compare with its own log.
@@ -32,6 +33,8 @@ pub struct MessageCard {
     pub short_text: String,
     /// `None` if the entry is the empty log's, or the lesson hides logs or terms.
     pub named_entry: Option<NamedLogEntry>,
+    /// leaderCommit, if it matters more than the named entry.
+    pub leader_commit: Option<Index>,
     /// The message's kind, for a screen reader.
     pub kind: String,
     pub is_held: bool,
@@ -105,6 +108,7 @@ pub fn read_card(
         text,
         short_text,
         named_entry: message.filter(|_| shows_entries).and_then(|message| find_named_entry(&message.body)),
+        leader_commit: message.filter(|_| shows_entries).and_then(|message| find_new_commit(world, message)),
         kind: kind_label(content_name(&packet.content)).into(),
         is_held: packet.held,
         is_cut_off: world.network().is_cut(packet.name.from, packet.name.to),
@@ -172,12 +176,29 @@ mod tests {
     use super::*;
     use crate::learn::lesson::parse;
 
-    fn list_texts(start: &str) -> Vec<String> {
+    fn list_waiting(start: &str) -> Vec<MessageCard> {
         let lesson = parse(&format!("# A\nminutes: 1\n\nA.\n\n```start\n{start}\n```\n")).unwrap();
         let run = lesson.opening(0).unwrap();
         let packets = by_key(run.world().network().packets(), |packet| packet.name);
-        let cards = packets.into_iter().map(|packet| read_card(run.world(), packet, None, false));
+        packets.into_iter().map(|packet| read_card(run.world(), packet, None, false)).collect()
+    }
+
+    fn list_texts(start: &str) -> Vec<String> {
+        let cards = list_waiting(start).into_iter();
         cards.map(|card| if card.is_folded { format!("({})", card.text) } else { card.text }).collect()
+    }
+
+    #[test]
+    fn a_heartbeat_shows_a_new_leader_commit_unless_its_check_is_in_doubt() {
+        let list_commits = |moves: &str| {
+            let start = format!("S1:L1 1 / S2:F1 1 / S3:F1\nmanual\nexchange S1 S2\n{moves}");
+            list_waiting(&start)
+                .iter()
+                .filter_map(|it| Some((it.name.to.to_string(), it.leader_commit?)))
+                .collect::<Vec<_>>()
+        };
+        assert_eq!(list_commits("heartbeat S1"), [("S2".into(), Index(1))]);
+        assert_eq!(list_commits("heartbeat S1\nexchange S1 S2\nheartbeat S1"), []);
     }
 
     #[test]

@@ -161,9 +161,23 @@ fn read_waiting_request(world: &World, focus: ServerSet) -> Option<ServerDecisio
     let waiting = world.network().packets().filter(|_| world.is_manual()).filter_map(|packet| {
         let PacketContent::Raft(message) = &packet.content else { return None };
         let is_between = focus.contains(message.from) && focus.contains(message.to);
-        Some(((packet.cause, packet.name), read_request(message).filter(|_| is_between)?))
+        let request = read_request(message).filter(|_| is_between)?;
+        let leader_commit = find_new_commit(world, message);
+        Some(((packet.cause, packet.name), AppendEntriesView { leader_commit, ..request }))
     });
     waiting.min_by_key(|(order, _)| *order).map(|(_, request)| ServerDecisionView::Append(request))
+}
+
+/// Returns a waiting request's leaderCommit if it is news to the follower, and the consistency check is routine:
+/// there is no previous entry, or a heartbeat follows acknowledged ones. The follower's log is not read, since
+/// that would give away its answer.
+pub fn find_new_commit(world: &World, message: &Message) -> Option<Index> {
+    let MessageBody::AppendEntries { prev_index, leader_commit, ref entries, .. } = message.body else {
+        return None;
+    };
+    let progress = world.server(message.from)?.node.progress(message.to);
+    let is_routine = if entries.is_empty() { progress?.matched >= prev_index } else { prev_index.0 == 0 };
+    (is_routine && leader_commit > world.server(message.to)?.node.commit()).then_some(leader_commit)
 }
 
 /// Returns the server that decided in an event and its decision, for a standalone figure.

@@ -20,7 +20,7 @@ pub struct AppendEntriesView {
     pub prev_index: Index,
     pub prev_term: Term,
     pub entries: Vec<LogCellView>,
-    /// leaderCommit, if it has advanced the follower's commitIndex.
+    /// leaderCommit, if it is news to the follower.
     pub leader_commit: Option<Index>,
     /// `None` while the request is on its way.
     pub check: Option<ConsistencyCheckView>,
