@@ -6,6 +6,7 @@ mod common;
 mod digests;
 mod fluent_conformance;
 mod plurals;
+mod summary;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 

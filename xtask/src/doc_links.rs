@@ -11,9 +11,11 @@ pub fn check() -> TaskResult {
     let listed =
         listed.filter(|list| !list.is_empty()).ok_or("`git ls-files` has not listed the documents.")?;
     let mut dead = 0;
-    // Skip lessons: their links refer to servers and rules, and the lesson parser checks those.
+    // Skip lessons and the summary: their links refer to servers, rules and screens, and have their own checks.
     let is_lesson = |file: &str| {
-        file.starts_with("static/lessons/") || file.starts_with("tests/released/") && file.contains("/data/")
+        file.starts_with("static/lessons/")
+            || file.starts_with("static/summary/")
+            || file.starts_with("tests/released/") && file.contains("/data/")
     };
     for file in listed.lines().filter(|file| !is_lesson(file)) {
         // Skip a file that was just deleted.

@@ -22,6 +22,7 @@ use crate::ui::panels::state_shorthand_editor::use_paste;
 use crate::ui::runs::address_bar;
 use crate::ui::screens::explore::ExploreScreen;
 use crate::ui::screens::import::ImportDialog;
+use crate::ui::screens::learn::summary::SummaryScreen;
 use crate::ui::screens::learn::{CourseScreen, LessonErrors, LessonScreen};
 use crate::ui::screens::measure::MeasureScreen;
 use crate::ui::screens::teach::{GradesDialog, draw_course_map};
@@ -113,7 +114,8 @@ fn draw_screen(page: &PageHandle) -> Html {
         }
         _ if !is_whole => html! { <PresentationScreen /> },
         ScreenRoute::Explore | ScreenRoute::Import => html! { <ExploreScreen /> },
-        ScreenRoute::Course | ScreenRoute::Teach | ScreenRoute::Summary => {
+        ScreenRoute::Summary => html! { <SummaryScreen /> },
+        ScreenRoute::Course | ScreenRoute::Teach => {
             html! { <CourseScreen>{ draw_course_map() }</CourseScreen> }
         }
         ScreenRoute::Write(_) => html! { <WriteYourOwn /> },

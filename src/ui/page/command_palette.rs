@@ -1,5 +1,5 @@
-//! The command palette (Ctrl K), which searches questions, commands, lessons, examples, panels and glossary
-//! terms.
+//! The command palette (Ctrl K), which searches questions, commands, lessons, the summary, examples, panels
+//! and glossary terms.
 
 mod drawer_index;
 mod lesson_and_example_index;
@@ -14,6 +14,7 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::browser::scrolling::scroll_into_view;
 use crate::ui::commands::{CommandButtonLocation, CommandContext};
 use crate::ui::panels::{examples, search_panel};
+use crate::ui::screens::learn::summary;
 use crate::ui::state::drawer::{DrawerTab, SidebarList};
 use crate::ui::state::hooks::{use_page, use_run_store, use_store};
 use crate::ui::state::page_handle::PageHandle;
@@ -24,7 +25,7 @@ use crate::ui::widgets::dialog::{page_dialog, use_paused};
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
 use lesson_and_example_index::{PaletteSearchCorpus, fetch_corpus};
-use source::{CommandPaletteResult, CommandPaletteTarget, find_results};
+use source::{CommandPaletteResult, CommandPaletteTarget, find_results, is_about_course};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
@@ -41,7 +42,7 @@ fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarg
         }
         CommandPaletteTarget::Command(act, on) => {
             // The map of the course would hide what happens to the run.
-            if matches!(page.screen, ScreenRoute::Course | ScreenRoute::Measure(_))
+            if matches!(page.screen, ScreenRoute::Course | ScreenRoute::Summary | ScreenRoute::Measure(_))
                 && !matches!(act.location, CommandButtonLocation::Header | CommandButtonLocation::Drawer)
             {
                 page.show(ScreenRoute::Explore);
@@ -50,6 +51,7 @@ fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarg
         }
         CommandPaletteTarget::Example(name) => examples::show(&page.enter_explore(), name, 0),
         CommandPaletteTarget::Lesson(link) => page.open_link(link),
+        CommandPaletteTarget::Summary(anchor) => summary::open_section(page, &anchor),
         CommandPaletteTarget::Drawer(place) => page.dispatch(PageStateChange::Drawer(place)),
         CommandPaletteTarget::Legend => page.dispatch(PageStateChange::List(Some(SidebarList::Legend))),
         CommandPaletteTarget::Search(at) => {
@@ -94,6 +96,9 @@ fn PaletteCombobox() -> Html {
     let status =
         if corpus.is_loading { say!("palette-loading") } else { say!("palette-count", count = found.len()) };
 
+    let example =
+        if is_about_course(&page.screen) { say!("palette-course-example") } else { say!("palette-example") };
+
     let oninput = clone!([typed, chosen], move |event: InputEvent| {
         typed.set(value_of(&event));
         chosen.set(0);
@@ -121,7 +126,7 @@ fn PaletteCombobox() -> Html {
             <input class="field" type="text" role="combobox" autofocus=true autocomplete="off" autocapitalize="off" spellcheck="false"
                 aria-label={say!("palette").to_string()} aria-expanded="true" aria-autocomplete="list" aria-controls="palette-list"
                 aria-activedescendant={(!found.is_empty()).then(|| format!("palette-{}", *chosen))}
-                placeholder={say!("palette-example").to_string()} value={(*typed).clone()} {oninput} {onkeydown} />
+                placeholder={example.to_string()} value={(*typed).clone()} {oninput} {onkeydown} />
             <ul ref={list} id="palette-list" class="plain" role="listbox" aria-label={say!("palette-found").to_string()}>
                 { for found.iter().enumerate().map(|(at, find)| option(at, find, *chosen == at, &go)) }
             </ul>

@@ -64,6 +64,8 @@ pub struct LessonDisplaySettings {
     pub has_caption: bool,
     /// The parts of the picture that the lesson hides.
     pub hidden: Vec<HideablePictureLayer>,
+    /// Whether the lesson comes before the rule that a leader counts copies only in its own term.
+    pub precedes_own_term_rule: bool,
     /// The servers to which the picture is limited, if it is.
     pub focus: Option<ServerSet>,
     /// The log entries that are highlighted.

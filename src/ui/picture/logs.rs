@@ -92,9 +92,13 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
         if let Some(layers) = layers {
             rows.retain(|row| layers.focus.is_none_or(|focus| focus.contains(row.id)));
             view_model::fill_values(&mut rows, layers);
-            if layers.focus.is_some() {
-                // The note counts servers that are not shown.
-                rows.iter_mut().for_each(|row| Rc::make_mut(row).commit_blocker = None);
+            for row in &mut rows {
+                let is_untaught = layers.precedes_own_term_rule
+                    && row.commit_blocker == Some(view_model::CommitBlocker::OwnEntry);
+                // With a focus, the note would count servers that are not shown.
+                if is_untaught || layers.focus.is_some() {
+                    Rc::make_mut(row).commit_blocker = None;
+                }
             }
         }
         rows

@@ -281,6 +281,24 @@ learn-distance-searching = Searching for a solution from here …
 learn-distance-unknown = The search found no solution from here within its limits. Undo some steps, or start over.
 learn-distance-failed = The search could not run. { $why }
 learn-which-rule = Extra: which rule of Figure 2 decided that?
+learn-read-on = Read more: { $source }
+learn-citation = { $kind ->
+    [section] Section { $number } of the Raft paper
+    [figure] Figure { $number } of the Raft paper
+   *[dissertation] Section { $number } of Diego Ongaro's dissertation on Raft
+}
+summary-contents = Contents
+summary-print = Print
+summary-next = Take the final quiz
+# The arrows between the roles. A slash begins a new line.
+summary-transition = { $name ->
+    [start] starts or restarts
+    [timeout] times out, and / begins a new term
+    [retry] times out / again
+    [win] gets the votes / of a majority
+    [yield] hears from its / term's leader, or / of a higher term
+   *[depose] hears of a / higher term
+}
 learn-select-rule = Show this rule in Figure 2
 learn-evidence = See it in a run
 learn-ways = Steps of the lesson

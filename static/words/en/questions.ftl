@@ -493,6 +493,7 @@ act-palette = Ask or find
 act-palette-hint = Find questions, lessons, commands, examples, settings and explanations
 palette = Search or ask a question
 palette-example = why is entry 2 not committed
+palette-course-example = what is Paxos
 palette-found = Results
 palette-count = { $count ->
     [0] Nothing found. Try other words, such as ‘why S2 not leader’.
@@ -505,6 +506,7 @@ palette-kind = { $kind ->
     [act] command
     [example] example
     [lesson] lesson
+    [summary] summary
    *[panel] panel
 }
 palette-step = Step { $step } of “{ $title }”

@@ -272,6 +272,23 @@ learn-distance-searching = 正在搜索从这里出发的路径…
 learn-distance-unknown = 搜索在其限度内没有找到从这里出发的路径。请撤销几步，或者重做。
 learn-distance-failed = 搜索无法进行。{ $why }
 learn-which-rule = 附加题：是图 2 的哪条规则决定的？
+learn-read-on = 延伸阅读：{ $source }
+learn-citation = { $kind ->
+    [section] Raft 论文第 { $number } 节
+    [figure] Raft 论文的 Figure { $number }
+   *[dissertation] Diego Ongaro 关于 Raft 的博士论文，章节 { $number }
+}
+summary-contents = 目录
+summary-print = 打印
+summary-next = 参加结课测验
+summary-transition = { $name ->
+    [start] 启动或重启
+    [timeout] 超时， / 开始新的任期
+    [retry] 再次 / 超时
+    [win] 获得多数派 / 的选票
+    [yield] 收到本任期领导者 / 的消息，或看到 / 更高的任期
+   *[depose] 看到 / 更高的任期
+}
 learn-select-rule = 在 Figure 2 中显示这条规则
 learn-evidence = 在运行中查看
 learn-ways = 课程的步骤

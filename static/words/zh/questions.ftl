@@ -457,6 +457,7 @@ act-palette = 提问或查找
 act-palette-hint = 查找问题、课程、命令、示例、设置和解释
 palette = 查找或提问
 palette-example = 为什么条目 2 没有提交
+palette-course-example = 什么是 Paxos
 palette-found = 结果
 palette-count = { $count ->
     [0] 没有找到。请换几个词试试，例如“为什么 S2 不是领导者”。
@@ -468,6 +469,7 @@ palette-kind = { $kind ->
     [act] 命令
     [example] 示例
     [lesson] 课程
+    [summary] 总结
    *[panel] 面板
 }
 palette-step = “{ $title }”第 { $step } 步

@@ -1,13 +1,16 @@
-//! The search index of lessons and examples. `static/lessons/search` adds synonyms and everyday questions.
+//! The search index of lessons, the summary and examples. `static/lessons/search` adds synonyms and everyday
+//! questions.
 
 use super::ranking::FullTextIndex;
 use super::tokenizer::SearchThesaurus;
 use crate::i18n::say;
 use crate::learn::lesson::{Lesson, parse_presented};
+use crate::learn::markdown::{Block, InlineSpan};
 use crate::ui::browser::fetch;
 use crate::ui::browser::language::{LANGUAGES, PageLanguage};
 use crate::ui::panels::examples;
 use crate::ui::screens::learn::open_lesson_state::is_address;
+use crate::ui::screens::learn::summary::sections::{SummarySection, fetch_sections};
 use crate::ui::screens::learn::{course_index, lesson_loading, prose::to_plain_text};
 use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
 use crate::ui::state::store::namespaced_storage::NamespacedStorage;
@@ -16,17 +19,20 @@ use futures_util::future::join_all;
 /// How many times the words of a title or an everyday question count.
 const HEADING_WEIGHT: f64 = 2.0;
 
-/// The example or lesson step that an indexed passage belongs to. Steps count from 1, and their labels never
-/// reveal an answer.
+/// The example, section or lesson step that an indexed passage belongs to. Steps count from 1, and their labels
+/// never reveal an answer.
 #[derive(Clone)]
 pub enum PalettePassageSource {
     Example(&'static str),
+    Summary { anchor: String, title: String },
     Step { lesson: String, title: String, step: usize, position: usize, label: String },
 }
 
 #[derive(Default)]
 pub struct PaletteSearchCorpus {
     pub thesaurus: SearchThesaurus,
+    /// The summary's sections whose titles are questions.
+    pub common_questions: Vec<PalettePassageSource>,
     pub is_loading: bool,
     pub is_incomplete: bool,
     language: &'static str,
@@ -47,9 +53,25 @@ fn list_questions<'a>(file: &'a str, key: &str) -> impl Iterator<Item = &'a str>
     line.into_iter().flat_map(|line| line.split(" | "))
 }
 
+/// Returns a text's words, without the addresses of its links to this page.
+fn collect_words(blocks: &[Block]) -> String {
+    let mut words = String::new();
+    for (mut text, _) in blocks.iter().flat_map(Block::flatten) {
+        text.retain(
+            |span| !matches!(span, InlineSpan::Plain(it) if it.starts_with('?') && !it.contains(' ')),
+        );
+        words += &(to_plain_text(&text) + " ");
+    }
+    words
+}
+
 impl PaletteSearchCorpus {
-    /// Indexes named lessons and all examples. The last of the `word_files` is in the page's language.
-    pub fn new(lessons: &[(String, Lesson)], word_files: &[String]) -> PaletteSearchCorpus {
+    /// Indexes named lessons, the summary and all examples. The last of the `word_files` is in the page's language.
+    pub fn new(
+        lessons: &[(String, Lesson)],
+        summary: &[SummarySection],
+        word_files: &[String],
+    ) -> PaletteSearchCorpus {
         let mut corpus = PaletteSearchCorpus::default();
         word_files.iter().for_each(|file| corpus.thesaurus.add_file(file));
         let mut add = |document, entry: PalettePassageSource, key: &str, title: Option<&str>, text: &str| {
@@ -83,7 +105,15 @@ impl PaletteSearchCorpus {
             }
         }
 
-        for (document, name) in (lessons.len()..).zip(examples::names()) {
+        for (document, SummarySection { anchor, title, blocks, .. }) in (lessons.len()..).zip(summary) {
+            let entry = PalettePassageSource::Summary { anchor: anchor.clone(), title: title.clone() };
+            if title.ends_with(['?', '？']) {
+                corpus.common_questions.push(entry.clone());
+            }
+            add(document, entry, &format!("#{anchor}"), Some(title), &collect_words(blocks));
+        }
+
+        for (document, name) in (lessons.len() + summary.len()..).zip(examples::names()) {
             let title = say!("panel-example", name).to_string();
             let about = say!("panel-example-about", name).to_string();
             add(document, PalettePassageSource::Example(name), name, Some(&title), &about);
@@ -91,7 +121,7 @@ impl PaletteSearchCorpus {
         corpus
     }
 
-    /// The matching examples, and the best step of each matching lesson, best first.
+    /// The matching examples and sections, and the best step of each matching lesson, best first.
     pub fn search(&self, query: &str) -> impl Iterator<Item = &PalettePassageSource> {
         self.index.search(&self.thesaurus.analyze(query)).into_iter().map(|passage| &self.entries[passage])
     }
@@ -120,6 +150,9 @@ pub async fn fetch_corpus(page: PageHandle) {
     .await;
     is_incomplete |= lessons.iter().any(Option::is_none);
 
+    let summary = fetch_sections().await;
+    is_incomplete |= summary.is_err();
+
     let mut word_files = Vec::new();
     // People use English terms in every language.
     for code in [LANGUAGES[0].code].into_iter().filter(|code| *code != language).chain([language]) {
@@ -131,8 +164,11 @@ pub async fn fetch_corpus(page: PageHandle) {
     // If the language changed during the downloads, the files are a mix of two.
     is_incomplete |= PageLanguage::current().code != language;
     if store.read().language == language {
-        let loaded =
-            PaletteSearchCorpus::new(&lessons.into_iter().flatten().collect::<Vec<_>>(), &word_files);
+        let loaded = PaletteSearchCorpus::new(
+            &lessons.into_iter().flatten().collect::<Vec<_>>(),
+            &summary.unwrap_or_default(),
+            &word_files,
+        );
         store.update(|corpus| *corpus = PaletteSearchCorpus { language, is_incomplete, ..loaded });
     }
 }

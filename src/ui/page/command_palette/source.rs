@@ -12,7 +12,7 @@ use crate::ui::commands::{
 use crate::ui::panels::{examples, search_panel};
 use crate::ui::state::drawer::DrawerPlace;
 use crate::ui::state::run_store::RunStore;
-use crate::ui::state::setup::screen_route::LessonLink;
+use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
 use crate::why_questions::{self, QuestionAtEvent, QuestionSearchMatch};
 
 /// The most results shown.
@@ -34,6 +34,8 @@ pub enum CommandPaletteTarget {
     Command(&'static PageCommand, CommandTarget),
     Example(&'static str),
     Lesson(LessonLink),
+    /// The anchor of a section of the summary.
+    Summary(String),
     Drawer(DrawerPlace),
     Legend,
     /// A question that is answered by searching all runs.
@@ -89,6 +91,9 @@ impl CommandPaletteResult {
                 say!("panel-example", name),
                 say!("panel-example-about", name),
             ),
+            PalettePassageSource::Summary { anchor, title } => {
+                CommandPaletteResult::new(CommandPaletteTarget::Summary(anchor), title, "")
+            }
             PalettePassageSource::Step { lesson, title, step, position, label } => {
                 let goal =
                     CommandPaletteTarget::Lesson(LessonLink { name: lesson, step, hash: String::new() });
@@ -139,11 +144,17 @@ impl CommandPaletteResult {
             CommandPaletteTarget::Command(..) => "act",
             CommandPaletteTarget::Example(_) => "example",
             CommandPaletteTarget::Lesson(_) => "lesson",
+            CommandPaletteTarget::Summary(_) => "summary",
             CommandPaletteTarget::Drawer(place) => return say!("page-tab", name = place.tab.name()),
             CommandPaletteTarget::Legend => "panel",
         };
         say!("palette-kind", kind)
     }
+}
+
+/// Whether a user on this screen asks about Raft rather than about a run.
+pub fn is_about_course(screen: &ScreenRoute) -> bool {
+    matches!(screen, ScreenRoute::Course | ScreenRoute::Summary)
 }
 
 /// Returns the results for a query, or suggestions for the current state if it is empty.
@@ -154,6 +165,9 @@ pub fn find_results(
 ) -> Vec<CommandPaletteResult> {
     let run_store = context.run_store;
     if typed.trim().is_empty() {
+        if is_about_course(&context.page.screen) {
+            return corpus.common_questions.iter().map(CommandPaletteResult::from_entry).collect();
+        }
         let asked = run_store
             .with_run(why_questions::now)
             .into_iter()

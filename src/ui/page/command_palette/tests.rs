@@ -8,13 +8,18 @@ use crate::timeline::StartState;
 use crate::ui::commands::CommandContext;
 use crate::ui::page::random_navigation_tests::open_page;
 use crate::ui::screens::learn::course_index::CourseIndexEntry;
-
+use crate::ui::screens::learn::summary::sections::{SummarySection, split_sections};
 use crate::ui::state::run_store::{NoAutosave, RunStore};
 use std::fs;
 use std::rc::Rc;
 
 fn read(path: &str) -> String {
     fs::read_to_string(format!("static/lessons/{path}")).unwrap()
+}
+
+fn read_summary(language: &str) -> Vec<SummarySection> {
+    let read = |language| fs::read_to_string(format!("static/summary/{language}.md"));
+    split_sections(&read(language).or_else(|_| read("en")).unwrap())
 }
 
 fn read_corpus(language: &str) -> PaletteSearchCorpus {
@@ -24,7 +29,7 @@ fn read_corpus(language: &str) -> PaletteSearchCorpus {
     };
     let mut files = vec![read("search/en.txt"), read(&format!("search/{language}.txt"))];
     files.dedup();
-    PaletteSearchCorpus::new(&rows.iter().map(lesson).collect::<Vec<_>>(), &files)
+    PaletteSearchCorpus::new(&rows.iter().map(lesson).collect::<Vec<_>>(), &read_summary(language), &files)
 }
 
 /// What the palette lists in a cluster that has a leader.
@@ -41,11 +46,12 @@ fn search(corpus: &PaletteSearchCorpus, typed: &str) -> Vec<CommandPaletteResult
     )
 }
 
-fn name_of(find: &CommandPaletteResult) -> &str {
+fn name_of(find: &CommandPaletteResult) -> String {
     match &find.target {
-        CommandPaletteTarget::Lesson(link) => &link.name,
-        CommandPaletteTarget::Example(name) => name,
-        _ => &find.label,
+        CommandPaletteTarget::Lesson(link) => link.name.clone(),
+        CommandPaletteTarget::Summary(anchor) => format!("#{anchor}"),
+        CommandPaletteTarget::Example(name) => name.to_string(),
+        _ => find.label.clone(),
     }
 }
 
@@ -63,8 +69,8 @@ fn questions_have_an_answer_among_the_first_three_results() {
         for line in &lines {
             let fields: Vec<&str> = line.split(" | ").collect();
             let found = search(&corpus, fields[0]);
-            let first: Vec<&str> = found.iter().take(3).map(name_of).collect();
-            if fields[1].split([' ', ',']).any(|accepted| first.contains(&accepted)) {
+            let first: Vec<String> = found.iter().take(3).map(name_of).collect();
+            if fields[1].split([' ', ',']).any(|accepted| first.iter().any(|name| name == accepted)) {
                 hits += 1;
             } else {
                 println!("{line}\n    found {first:?}");
@@ -90,19 +96,21 @@ fn good_matches_about_the_run_acts_and_terms_stay_first() {
 #[test]
 fn a_teachers_question_is_found_but_not_by_its_answer() {
     let text = "# Zoo\nminutes: 1\n\nLook.\n\n---\n\nGuess.\n\nask: Which animal?\n- [x] Zebra\n- [ ] Okapi\nbecause: Zebra.";
-    let corpus = PaletteSearchCorpus::new(&[("zoo.md".into(), parse(text).unwrap())], &[]);
+    let corpus = PaletteSearchCorpus::new(&[("zoo.md".into(), parse(text).unwrap())], &[], &[]);
     assert_eq!(search(&corpus, "animals")[0].label, "Which animal?");
     assert!(search(&corpus, "zebra").is_empty());
 }
 
 #[test]
-fn everyday_questions_name_steps_and_examples_that_exist() {
+fn everyday_questions_name_places_that_exist() {
     let text = read("search/en.txt") + &read("search/zh.txt");
+    let sections: Vec<_> = ["en", "zh"].into_iter().flat_map(read_summary).collect();
     for (key, _) in text.lines().filter_map(|line| line.split_once(": ")) {
         let exists = match key.split_once(' ') {
             Some((name, step)) => {
                 parse(&read(&format!("en/{name}.md"))).unwrap().steps.len() >= step.parse().unwrap()
             }
+            None if key.starts_with('#') => sections.iter().any(|section| section.anchor == key[1..]),
             None => super::examples::names().any(|name| name == key),
         };
         assert!(exists, "{key}");

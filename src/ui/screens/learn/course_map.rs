@@ -72,6 +72,7 @@ pub fn CourseMap(props: &ChildrenProps) -> Html {
     html! {
         <div class="course-map">
             <div class="course-about course-text">{ draw_text(&course_index::introduction()) }</div>
+            <super::search_field::SearchField />
             { for course_index::find_upcoming(&rows, &record, &code.read()).map(|row| draw_continue(&page, &rows, row)) }
             <div class="chapters">{ for parts.chunk_by(|one, other| one.chapter() == other.chapter()).map(chapter) }</div>
             <div class="chapters"><MissingRuleLab />{ props.children.clone() }</div>

@@ -4,6 +4,7 @@
 mod assignment;
 mod assignment_summary;
 pub mod attempt_tracking;
+mod citations;
 pub mod course_index;
 mod course_map;
 pub mod custom_lesson_library;
@@ -26,10 +27,12 @@ pub mod prose;
 mod rule_pair_demo_list;
 mod screen;
 pub mod scripted_run_playback;
+mod search_field;
 mod source;
 mod step_card;
 pub mod step_navigation;
 pub mod student_profiles;
+pub mod summary;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod user_study_score_comparison;

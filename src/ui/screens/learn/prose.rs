@@ -1,6 +1,7 @@
 //! Renders a lesson's text, with its references to servers, entries and rules. The text is never treated as
 //! HTML.
 
+use super::citations::draw_cited;
 use super::open_lesson_state::{OpenLessonState, is_address};
 use super::{lesson_progress_store, source};
 use crate::i18n::say;
@@ -68,13 +69,13 @@ impl BlockStyle<'_> {
 
     fn draw_table(&self, columns: &[ColumnAlignment], rows: &[Vec<Paragraph>]) -> Html {
         let draw_row = |(at, cells): (usize, &Vec<Paragraph>)| {
-            let cells = cells.iter().zip(columns).map(|(text, column)| {
+            let cells = cells.iter().zip(columns).zip(&rows[0]).map(|((text, column), heading)| {
                 let class = match column {
                     ColumnAlignment::Center => Some("to-centre"),
                     ColumnAlignment::Right => Some("to-right"),
                     _ => None,
                 };
-                html! { <@{if at == 0 && !text.is_empty() { "th" } else { "td" }} {class}>{ (self.words)(text) }</@> }
+                html! { <@{if at == 0 && !text.is_empty() { "th" } else { "td" }} {class} data-column={to_plain_text(heading)}>{ (self.words)(text) }</@> }
             });
             html! { <tr>{ for cells }</tr> }
         };
@@ -110,7 +111,7 @@ fn draw_span(span: &InlineSpan) -> Html {
                 draw_web_link(words, &address)
             }
             // A line does not break within “x = 5”.
-            _ => html! { { words.replace(" = ", "\u{a0}=\u{a0}") } },
+            _ => draw_cited(&words.replace(" = ", "\u{a0}=\u{a0}")),
         },
         InlineSpan::Strong(words) => html! { <strong>{ words }</strong> },
         InlineSpan::Code(lines) if lines.contains('\n') => html! { <code class="lines">{ lines }</code> },

@@ -1,5 +1,6 @@
 //! The lesson screen: the step's card beside the cluster or plot.
 
+use super::citations::ends_before;
 use super::experiment_plot::LessonPlot;
 use super::open_lesson_state::OpenLessonState;
 use super::printout::LessonPrintout;
@@ -63,6 +64,7 @@ fn choose_layers(
                 !has_layer(open, layer.name()) || open.is_quiz() && *layer == HideablePictureLayer::Client
             })
             .collect(),
+        precedes_own_term_rule: !open.is_teachers() && ends_before(&open.lesson.source, "5.4.2"),
         focus,
         highlighted_entries: open.step_presentation().cells.clone(),
         values: open.step_presentation().values.clone(),

@@ -73,6 +73,7 @@ pub fn StepCard() -> Html {
                     if let Some(question) = &step.question { { draw_prediction(&page, open, question, watching) } }
                     if let Some(sorting) = open.ordering_puzzle.clone() { <OrderingPuzzleList {sorting} /> }
                     if was_solved { <p class="par">{ say!("assignment-solved").into_html() }</p> }
+                    if is_end { { super::citations::draw_source(open) } }
                     if has_tools { <LessonToolbox open={open.clone()} /> }
                 }
                 if is_task { { goal_status_and_hints::draw_hints(open) } }

@@ -1,0 +1,98 @@
+//! *Raft on one page*: the text of `static/summary`, to read, search and print.
+
+mod roles_diagram;
+pub mod sections;
+
+use super::prose::draw_blocks;
+use super::search_field::SearchField;
+use crate::i18n::say;
+use crate::learn::markdown::Block;
+use crate::learn::page_address::{PageAddress, decode};
+use crate::ui::browser::dom;
+use crate::ui::browser::hooks::use_async;
+use crate::ui::state::hooks::use_page;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::widgets::button::{button, page_button};
+use crate::ui::widgets::notices::Notices;
+use crate::ui::widgets::retry::draw_retry;
+use sections::{SummarySection, fetch_sections};
+use yew::prelude::*;
+
+/// The picture that the page draws itself, in its theme and language.
+const ROLES_PICTURE: &str = "roles.svg";
+const NEXT_LESSON: &str = "final-quiz";
+/// The level of the headings that the contents list.
+const CHAPTER_LEVEL: usize = 2;
+
+/// Opens the summary at a section.
+pub fn open_section(page: &PageHandle, anchor: &str) {
+    let address = ScreenRoute::Summary.address(page.platform().is_course_site);
+    page.platform().address_bar.set_address(&format!("{address}#{anchor}"), true);
+    page.show(ScreenRoute::Summary);
+}
+
+#[component]
+pub fn SummaryScreen() -> Html {
+    let page = use_page();
+    let attempts = use_state(|| 0_usize);
+    let loaded = use_async(*attempts, async { Some(fetch_sections().await) });
+
+    // The text arrives too late for the browser to find the fragment.
+    let fragment = PageAddress::parse(&page.platform().address_bar.address()).fragment;
+    let anchor = decode(fragment.trim_start_matches('#'));
+    let is_shown = matches!(*loaded, Some(Ok(_))) && page.loading.is_none();
+    use_effect_with((is_shown, page.navigations), move |&(is_shown, _)| {
+        if is_shown && let Some(heading) = dom::query(".summary .is-addressed").or(dom::query(".summary h2"))
+        {
+            heading.scroll_into_view();
+            dom::focus(Some(heading));
+        }
+    });
+
+    let content = match &*loaded {
+        Some(Ok(sections)) => draw_summary(&page, sections, &anchor),
+        Some(Err(why)) => draw_retry(why, Callback::from(move |()| attempts.set(*attempts + 1))),
+        None => Html::default(),
+    };
+    html! { <main class="summary-screen" id="main"><div class="summary">{ content }</div><Notices /></main> }
+}
+
+fn draw_summary(page: &PageHandle, sections: &[SummarySection], anchor: &str) -> Html {
+    let mut drawn = sections.iter().map(|section| draw_section(section, section.anchor == anchor));
+    let introduction = drawn.next();
+    let chapters = sections.iter().filter(|section| section.level == CHAPTER_LEVEL);
+    html! {
+        <>
+            { introduction }
+            <div class="summary-tools">
+                <SearchField />
+                { button("print-summary", say!("summary-print"), "", || _ = gloo_utils::window().print()) }
+                <nav aria-label={say!("summary-contents").to_string()}>{ for chapters.map(draw_link) }</nav>
+            </div>
+            <article>
+                { for drawn }
+                { page_button(page, "lesson-next", say!("summary-next"), "primary", |page| page.open_lesson(NEXT_LESSON, 0)) }
+            </article>
+        </>
+    }
+}
+
+fn draw_link(section: &SummarySection) -> Html {
+    html! { <a href={format!("#{}", section.anchor)}>{ &section.title }</a> }
+}
+
+fn draw_section(section: &SummarySection, is_addressed: bool) -> Html {
+    let draw_block = |block: &Block| match block {
+        Block::Picture { words, address } if address == ROLES_PICTURE => roles_diagram::draw_roles(words),
+        _ => draw_blocks(std::slice::from_ref(block), "summary/"),
+    };
+    // The page's name is its only `h1`.
+    let tag = format!("h{}", section.level + 1);
+    html! {
+        <section>
+            <@{tag} id={section.anchor.clone()} class={is_addressed.then_some("is-addressed")} tabindex="-1">{ draw_link(section) }</@>
+            { for section.blocks.iter().map(draw_block) }
+        </section>
+    }
+}
