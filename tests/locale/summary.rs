@@ -61,3 +61,13 @@ fn each_rule_has_a_lesson_and_says_what_happens_without_it() {
         assert_eq!(harmless_rows, TABLE.iter().filter(|demo| demo.falls.is_none()).count());
     });
 }
+
+/// The page gives a translated section the address of the English one in its place.
+#[test]
+fn a_translation_has_the_same_headings() {
+    let list_levels = |text: &str| -> Vec<_> {
+        text.lines().filter(|line| line.starts_with('#')).map(|line| line.find(' ')).collect()
+    };
+    let english = list_levels(&fs::read_to_string("static/summary/en.md").unwrap());
+    check_summaries(|text, _| assert_eq!(list_levels(text), english));
+}

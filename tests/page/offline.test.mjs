@@ -82,6 +82,8 @@ test("after a 503 or without a network the page opens, with a lesson, an example
   await running(page);
   await page.goto(`${server.url}?measure=commit&trials=5`);
   await page.locator(".plot-panel[data-complete=true]").waitFor();
+  await page.goto(`${server.url}?summary`);
+  await page.locator(".roles-diagram").waitFor();
   await page.goto(`${server.url}?state=${encodeURIComponent("S1:L1 1 / S2:F1 1 / S3:F1")}`);
   await page.locator(".answer-sheet").waitFor();
   await page.goto(`${server.url}?lesson=votes&lang=zh`);

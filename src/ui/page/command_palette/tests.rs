@@ -8,7 +8,7 @@ use crate::timeline::StartState;
 use crate::ui::commands::CommandContext;
 use crate::ui::page::random_navigation_tests::open_page;
 use crate::ui::screens::learn::course_index::CourseIndexEntry;
-use crate::ui::screens::learn::summary::sections::{SummarySection, split_sections};
+use crate::ui::screens::learn::summary::sections::{SummarySection, read_sections};
 use crate::ui::state::run_store::{NoAutosave, RunStore};
 use std::fs;
 use std::rc::Rc;
@@ -19,7 +19,7 @@ fn read(path: &str) -> String {
 
 fn read_summary(language: &str) -> Vec<SummarySection> {
     let read = |language| fs::read_to_string(format!("static/summary/{language}.md"));
-    split_sections(&read(language).or_else(|_| read("en")).unwrap())
+    read_sections(&read("en").unwrap(), read(language).ok().as_deref())
 }
 
 fn read_corpus(language: &str) -> PaletteSearchCorpus {
@@ -104,7 +104,7 @@ fn a_teachers_question_is_found_but_not_by_its_answer() {
 #[test]
 fn everyday_questions_name_places_that_exist() {
     let text = read("search/en.txt") + &read("search/zh.txt");
-    let sections: Vec<_> = ["en", "zh"].into_iter().flat_map(read_summary).collect();
+    let sections = read_summary("en");
     for (key, _) in text.lines().filter_map(|line| line.split_once(": ")) {
         let exists = match key.split_once(' ') {
             Some((name, step)) => {

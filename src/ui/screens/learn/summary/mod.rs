@@ -7,7 +7,7 @@ use super::prose::draw_blocks;
 use super::search_field::SearchField;
 use crate::i18n::say;
 use crate::learn::markdown::Block;
-use crate::learn::page_address::{PageAddress, decode};
+use crate::learn::page_address::PageAddress;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::use_async;
 use crate::ui::state::hooks::use_page;
@@ -40,7 +40,7 @@ pub fn SummaryScreen() -> Html {
 
     // The text arrives too late for the browser to find the fragment.
     let fragment = PageAddress::parse(&page.platform().address_bar.address()).fragment;
-    let anchor = decode(fragment.trim_start_matches('#'));
+    let anchor = fragment.trim_start_matches('#');
     let is_shown = matches!(*loaded, Some(Ok(_))) && page.loading.is_none();
     use_effect_with((is_shown, page.navigations), move |&(is_shown, _)| {
         if is_shown && let Some(heading) = dom::query(".summary .is-addressed").or(dom::query(".summary h2"))
@@ -51,7 +51,7 @@ pub fn SummaryScreen() -> Html {
     });
 
     let content = match &*loaded {
-        Some(Ok(sections)) => draw_summary(&page, sections, &anchor),
+        Some(Ok(sections)) => draw_summary(&page, sections, anchor),
         Some(Err(why)) => draw_retry(why, Callback::from(move |()| attempts.set(*attempts + 1))),
         None => Html::default(),
     };
