@@ -8,13 +8,18 @@ use crate::timeline::StartState;
 use crate::ui::commands::CommandContext;
 use crate::ui::page::random_navigation_tests::open_page;
 use crate::ui::screens::learn::course_index::CourseIndexEntry;
-
+use crate::ui::screens::learn::summary::sections::{SummarySection, read_sections};
 use crate::ui::state::run_store::{NoAutosave, RunStore};
 use std::fs;
 use std::rc::Rc;
 
 fn read(path: &str) -> String {
     fs::read_to_string(format!("static/lessons/{path}")).unwrap()
+}
+
+fn read_summary(language: &str) -> Vec<SummarySection> {
+    let read = |language| fs::read_to_string(format!("static/summary/{language}.md"));
+    read_sections(&read("en").unwrap(), read(language).ok().as_deref())
 }
 
 fn read_corpus(language: &str) -> PaletteSearchCorpus {
@@ -26,6 +31,7 @@ fn read_corpus(language: &str) -> PaletteSearchCorpus {
     files.dedup();
     PaletteSearchCorpus::new(
         &rows.iter().filter(|row| row.successor.is_none()).map(lesson).collect::<Vec<_>>(),
+        &read_summary(language),
         &files,
     )
 }
@@ -44,11 +50,12 @@ fn search(corpus: &PaletteSearchCorpus, typed: &str) -> Vec<CommandPaletteResult
     )
 }
 
-fn name_of(find: &CommandPaletteResult) -> &str {
+fn name_of(find: &CommandPaletteResult) -> String {
     match &find.target {
-        CommandPaletteTarget::Lesson(link) => &link.name,
-        CommandPaletteTarget::Example(name) => name,
-        _ => &find.label,
+        CommandPaletteTarget::Lesson(link) => link.name.clone(),
+        CommandPaletteTarget::Summary(anchor) => format!("#{anchor}"),
+        CommandPaletteTarget::Example(name) => name.to_string(),
+        _ => find.label.clone(),
     }
 }
 
@@ -66,8 +73,8 @@ fn questions_have_an_answer_among_the_first_three_results() {
         for line in &lines {
             let fields: Vec<&str> = line.split(" | ").collect();
             let found = search(&corpus, fields[0]);
-            let first: Vec<&str> = found.iter().take(3).map(name_of).collect();
-            if fields[1].split([' ', ',']).any(|accepted| first.contains(&accepted)) {
+            let first: Vec<String> = found.iter().take(3).map(name_of).collect();
+            if fields[1].split([' ', ',']).any(|accepted| first.iter().any(|name| name == accepted)) {
                 hits += 1;
             } else {
                 println!("{line}\n    found {first:?}");
@@ -93,19 +100,21 @@ fn good_matches_about_the_run_acts_and_terms_stay_first() {
 #[test]
 fn a_teachers_question_is_found_but_not_by_its_answer() {
     let text = "# Zoo\nminutes: 1\n\nLook.\n\n---\n\nGuess.\n\nask: Which animal?\n- [x] Zebra\n- [ ] Okapi\nbecause: Zebra.";
-    let corpus = PaletteSearchCorpus::new(&[("zoo.md".into(), parse(text).unwrap())], &[]);
+    let corpus = PaletteSearchCorpus::new(&[("zoo.md".into(), parse(text).unwrap())], &[], &[]);
     assert_eq!(search(&corpus, "animals")[0].label, "Which animal?");
     assert!(search(&corpus, "zebra").is_empty());
 }
 
 #[test]
-fn everyday_questions_name_steps_and_examples_that_exist() {
+fn everyday_questions_name_places_that_exist() {
     let text = read("search/en.txt") + &read("search/zh.txt");
+    let sections = read_summary("en");
     for (key, _) in text.lines().filter_map(|line| line.split_once(": ")) {
         let exists = match key.split_once(' ') {
             Some((name, step)) => {
                 parse(&read(&format!("en/{name}.md"))).unwrap().steps.len() >= step.parse().unwrap()
             }
+            None if key.starts_with('#') => sections.iter().any(|section| section.anchor == key[1..]),
             None => super::examples::names().any(|name| name == key),
         };
         assert!(exists, "{key}");

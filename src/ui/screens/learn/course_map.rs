@@ -49,6 +49,7 @@ pub fn CourseMap(props: &ChildrenProps) -> Html {
     html! {
         <div class="course-map">
             <div class="course-about course-text">{ draw_text(&course_index::introduction()) }</div>
+            <super::search_field::SearchField />
             { map.draw_continue() }
             { if course_index::is_built_in(&rows) { map.draw_built_in() } else { map.draw_teachers() } }
             <MissingRuleLab />
