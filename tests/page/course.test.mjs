@@ -27,7 +27,8 @@ async function checkPicture(page) {
 
 /** A step opens with few controls, an empty caption, and the focus. */
 async function checkOpening(page) {
-  const shown = (await controls(page)).filter((name) => !name.startsWith("choice"));
+  // Answers and the score's misses are lists to read.
+  const shown = (await controls(page)).filter((name) => !/^(choice|missing-item)/.test(name));
   const { caption, hasFocus, isTour, inHeader } = await page.evaluate(() => ({
     caption: document.querySelector("body:has(.lesson[data-happens=false]) .caption")?.textContent ?? "",
     hasFocus: document.activeElement.matches(".lesson-body"),
