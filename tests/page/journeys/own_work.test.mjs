@@ -34,16 +34,16 @@ test("progress: a second tab keeps the work of the first, and a record of a late
   for (const page of [second, first]) {
     await page.bringToFront();
     await page.locator("[data-do=show-lessons]").click();
-    await page.locator("[data-lesson=tour]").waitFor();
+    await page.locator("[data-lesson=consensus]").waitFor();
   }
-  await beginLesson(first, "tour");
+  await beginLesson(first, "consensus");
   await first.locator(".notices", { hasText: "cannot be read by this version" }).waitFor();
   await first.locator(".lesson").getByRole("button", { name: "Next" }).click();
   await first.waitForFunction(() => localStorage.getItem("wavetank.lessons").includes('"step":1'));
   await second.bringToFront();
   await beginLesson(second, "three-kings");
-  const [unread, tour] = await stored(second);
-  assert.deepEqual([unread, tour.lesson.split("@")[0], tour.step], [later, "tour", 1]);
+  const [unread, consensus] = await stored(second);
+  assert.deepEqual([unread, consensus.lesson.split("@")[0], consensus.step], [later, "consensus", 1]);
   await second.close();
 });
 
