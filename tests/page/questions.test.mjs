@@ -266,13 +266,13 @@ async function openSearch(page) {
   return page.locator(".palette input");
 }
 
-for (const [language, text] of withLong([["zh", "为什么节点数要是奇数"]], [["en", "why an odd number of servers"]])) {
+for (const [language, text] of withLong([["zh", "为什么需要第三个数据中心"]], [["en", "why a third data center"]])) {
   test(`ordinary words find a lesson's step, and from there an example: ${language}`, async (t) => {
     const page = await open(t, { query: `?seed=7&lang=${language}`, tools: false });
     await (await openSearch(page)).fill(text);
     await page.keyboard.press("Enter");
-    await page.locator('.lesson[data-step="2"]').waitFor();
-    assert.match(page.url(), /lesson=majority/);
+    await page.locator('.lesson[data-step="4"]').waitFor();
+    assert.match(page.url(), /lesson=sites/);
     await (await openSearch(page)).fill("corrupted disk");
     await finds(page).filter({ hasText: "ArcadeDB" }).click();
     await page.locator(".lesson").waitFor({ state: "detached" });
@@ -291,7 +291,7 @@ test("a teacher's lesson is searched, and fetched again after a failed download"
   const json = ["zoo.md", "reads"].map((lesson) => ({ lesson, group: "basics", title: lesson, minutes: 1 }));
   const prepare = (page) => page.route("**/lessons/en/index.json", (route) => route.fulfill({ json }));
   const page = await open(t, { newTab: true, prepare, expected: [/404|zoo\.md/] });
-  await (await openSearch(page)).fill("can a follower answer reads");
+  await (await openSearch(page)).fill("can a leader answer reads from memory");
   await page.getByText("Some lessons could not be loaded").waitFor();
   await finds(page).filter({ hasText: "Can a leader answer a read from memory?" }).waitFor();
   await page.keyboard.press("Escape");
