@@ -262,3 +262,13 @@ test("a step that is watched continues the learner's own run", async (t) => {
   await watch(page);
   assert.deepEqual((await call(page, "state")).servers.map((it) => it.up), [true, true, false, true, false]);
 });
+
+test("a solution's frame goes when its caption tells the next move", async (t) => {
+  const body = "# A\nformat: 3\nminutes: 1\n\nA.\n\n```start\nS1:L4 12 / S2:F4 12 / S3:F4 1\nmanual\n```\ngoal: G :: commit(S1) = 2\n```solution\ndeliver S1 S2\ndeliver S2 S1\n```\n";
+  const page = await openLesson(t, "course/a.md", 1, { prepare: (_, context) => context.route("**/course/a.md", (route) => route.fulfill({ body })) });
+  await press(page, "lesson-show");
+  await playUntil(page, () => document.querySelector(".append"));
+  await playUntil(page, () => document.querySelector(".caption").textContent.includes("commits nothing"));
+  await settle(page);
+  assert.equal(await page.locator(".append").count(), 0);
+});

@@ -62,6 +62,8 @@ pub struct LessonDisplaySettings {
     pub inside_parts: Vec<InsidePart>,
     /// Whether the story's caption is shown below the picture.
     pub has_caption: bool,
+    /// Whether a solution plays, with a caption for each of its moves.
+    pub plays_solution: bool,
     /// The parts of the picture that the lesson hides.
     pub hidden: Vec<HideablePictureLayer>,
     /// Whether the lesson comes before the rule that a leader counts copies only in its own term.

@@ -33,7 +33,7 @@ fn choose_layers(
     columns: u64,
     focus: Option<ServerSet>,
     needed: &[PacketName],
-    has_caption: bool,
+    plays_solution: bool,
 ) -> LessonDisplaySettings {
     let is_for_messages = |tool: &String| {
         commands::find_by_name(tool).is_some_and(|act| act.target_kind == CommandTargetKind::Message)
@@ -55,7 +55,8 @@ fn choose_layers(
         offers_views: open.offers_views(),
         inside: open.step_presentation().inside,
         inside_parts,
-        has_caption,
+        has_caption: has_layer(open, "captions") && !plays_solution,
+        plays_solution,
         arrangement: named.map(|(_, arrangement)| arrangement),
         hidden: LessonDisplaySettings::OPTIONAL
             .into_iter()
@@ -153,7 +154,7 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
                             <p class="picture-withheld">{ say!("assignment-picture-waits", step = open.lesson.position_of(question)).into_html() }</p>
                         }
                     </div>
-                    if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns, focus, &needed, has_layer(&open, "captions") && !has_captions))} /></div> }
+                    if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns, focus, &needed, has_captions))} /></div> }
                     if has_cluster && has_layer(&open, "captions") { <CaptionPanel since={(!has_captions).then_some(open.step_state.since)} explains=false /> }
                     <Notices />
                 </div>

@@ -30,7 +30,12 @@ pub fn read_current(
 ) -> Option<ServerDecisionView> {
     let is_manual = run_store.is_manual();
     let is_whole_step = layers.is_some() && (!is_manual || run_store.walkthrough().is_some());
-    let start = if is_whole_step { Some(0) } else { run_store.move_start() };
+    let start = match run_store.walkthrough().filter(|_| layers.is_some_and(|it| it.plays_solution)) {
+        // The caption tells the last move, which begins where the one before ends.
+        Some(view) => Some(view.steps.iter().take(view.done).nth_back(1).map_or(0, |step| step.until)),
+        None if is_whole_step => Some(0),
+        None => run_store.move_start(),
+    };
     let start = start.filter(|_| is_manual || !run_store.is_playing());
     let start = start.map(|start| start.max(layers.map_or(0, |layers| layers.since)));
     let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
