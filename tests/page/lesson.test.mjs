@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { accessible, accessibleInBothThemes } from "./axe.mjs";
+import { accessibleInBothThemes } from "./axe.mjs";
 import { answer, atStep, card, playUntilShown, press, settle, solve, solved, steps } from "./course.mjs";
 import { SIZES, call, harness, withLong } from "./lib.mjs";
 
