@@ -8,7 +8,6 @@ use crate::ui::labels::{command_text, content_name, kind_label};
 use crate::ui::picture::cluster_view::source::glyph;
 use crate::ui::picture::cluster_view::view_model::MessageLabel;
 use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
-use crate::ui::picture::logs::decision::source::find_new_commit;
 use crate::ui::state::run_store::RunStore;
 
 /// The entry that a request names, for its receiver to compare with its own log.
@@ -127,6 +126,18 @@ fn find_named_entry(body: &MessageBody) -> Option<NamedLogEntry> {
         _ => return None,
     };
     (index.0 > 0).then_some(NamedLogEntry { field, index, term })
+}
+
+/// Returns a waiting request's leaderCommit if it is news to the follower, and the consistency check is routine:
+/// there is no previous entry, or a heartbeat follows acknowledged ones. The follower's log is not read, since
+/// that would give away its answer.
+pub fn find_new_commit(world: &World, message: &Message) -> Option<Index> {
+    let MessageBody::AppendEntries { prev_index, leader_commit, ref entries, .. } = message.body else {
+        return None;
+    };
+    let progress = world.server(message.from)?.node.progress(message.to);
+    let is_routine = if entries.is_empty() { progress?.matched >= prev_index } else { prev_index.0 == 0 };
+    (is_routine && leader_commit > world.server(message.to)?.node.commit()).then_some(leader_commit)
 }
 
 /// Labels an AppendEntries with its command or its indexes.

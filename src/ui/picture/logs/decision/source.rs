@@ -11,6 +11,7 @@ use crate::raft::{
 use crate::sim::{Event, EventId, EventKind, PacketContent, World};
 use crate::timeline::Run;
 use crate::ui::labels::{command_text, content_name};
+use crate::ui::picture::cluster_view::inbox::source::find_new_commit;
 use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use crate::ui::picture::logs::view_model::LogCellView;
 use crate::ui::state::run_store::RunStore;
@@ -171,18 +172,6 @@ fn read_waiting_request(world: &World, focus: ServerSet) -> Option<ServerDecisio
         Some(((packet.cause, packet.name), AppendEntriesView { leader_commit, ..request }))
     });
     waiting.min_by_key(|(order, _)| *order).map(|(_, request)| ServerDecisionView::Append(request))
-}
-
-/// Returns a waiting request's leaderCommit if it is news to the follower, and the consistency check is routine:
-/// there is no previous entry, or a heartbeat follows acknowledged ones. The follower's log is not read, since
-/// that would give away its answer.
-pub fn find_new_commit(world: &World, message: &Message) -> Option<Index> {
-    let MessageBody::AppendEntries { prev_index, leader_commit, ref entries, .. } = message.body else {
-        return None;
-    };
-    let progress = world.server(message.from)?.node.progress(message.to);
-    let is_routine = if entries.is_empty() { progress?.matched >= prev_index } else { prev_index.0 == 0 };
-    (is_routine && leader_commit > world.server(message.to)?.node.commit()).then_some(leader_commit)
 }
 
 /// Returns the server that decided in an event and its decision, for a standalone figure.
