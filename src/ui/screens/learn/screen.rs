@@ -1,5 +1,6 @@
 //! The lesson screen: the step's card beside the cluster or plot.
 
+use super::citations::ends_before;
 use super::experiment_plot::LessonPlot;
 use super::open_lesson_state::OpenLessonState;
 use super::printout::LessonPrintout;
@@ -32,7 +33,7 @@ fn choose_layers(
     columns: u64,
     focus: Option<ServerSet>,
     needed: &[PacketName],
-    has_caption: bool,
+    plays_solution: bool,
 ) -> LessonDisplaySettings {
     let is_for_messages = |tool: &String| {
         commands::find_by_name(tool).is_some_and(|act| act.target_kind == CommandTargetKind::Message)
@@ -54,7 +55,8 @@ fn choose_layers(
         offers_views: open.offers_views(),
         inside: open.step_presentation().inside,
         inside_parts,
-        has_caption,
+        has_caption: has_layer(open, "captions") && !plays_solution,
+        plays_solution,
         arrangement: named.map(|(_, arrangement)| arrangement),
         hidden: LessonDisplaySettings::OPTIONAL
             .into_iter()
@@ -63,6 +65,7 @@ fn choose_layers(
                 !has_layer(open, layer.name()) || open.is_quiz() && *layer == HideablePictureLayer::Client
             })
             .collect(),
+        precedes_own_term_rule: !open.is_teachers() && ends_before(&open.lesson.source, "5.4.2"),
         focus,
         highlighted_entries: open.step_presentation().cells.clone(),
         values: open.step_presentation().values.clone(),
@@ -151,7 +154,7 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
                             <p class="picture-withheld">{ say!("assignment-picture-waits", step = open.lesson.position_of(question)).into_html() }</p>
                         }
                     </div>
-                    if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns, focus, &needed, has_layer(&open, "captions") && !has_captions))} /></div> }
+                    if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns, focus, &needed, has_captions))} /></div> }
                     if has_cluster && has_layer(&open, "captions") { <CaptionPanel since={(!has_captions).then_some(open.step_state.since)} explains=false /> }
                     <Notices />
                 </div>

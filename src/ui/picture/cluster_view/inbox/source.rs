@@ -32,6 +32,8 @@ pub struct MessageCard {
     pub short_text: String,
     /// `None` if the entry is the empty log's, or the lesson hides logs or terms.
     pub named_entry: Option<NamedLogEntry>,
+    /// leaderCommit, if it matters more than the named entry.
+    pub leader_commit: Option<Index>,
     /// The message's kind, for a screen reader.
     pub kind: String,
     pub is_held: bool,
@@ -105,6 +107,7 @@ pub fn read_card(
         text,
         short_text,
         named_entry: message.filter(|_| shows_entries).and_then(|message| find_named_entry(&message.body)),
+        leader_commit: message.filter(|_| shows_entries).and_then(|message| find_new_commit(world, message)),
         kind: kind_label(content_name(&packet.content)).into(),
         is_held: packet.held,
         is_cut_off: world.network().is_cut(packet.name.from, packet.name.to),
@@ -123,6 +126,18 @@ fn find_named_entry(body: &MessageBody) -> Option<NamedLogEntry> {
         _ => return None,
     };
     (index.0 > 0).then_some(NamedLogEntry { field, index, term })
+}
+
+/// Returns a waiting request's leaderCommit if it is news to the follower, and the consistency check is routine:
+/// there is no previous entry, or a heartbeat follows acknowledged ones. The follower's log is not read, since
+/// that would give away its answer.
+pub fn find_new_commit(world: &World, message: &Message) -> Option<Index> {
+    let MessageBody::AppendEntries { prev_index, leader_commit, ref entries, .. } = message.body else {
+        return None;
+    };
+    let progress = world.server(message.from)?.node.progress(message.to);
+    let is_routine = if entries.is_empty() { progress?.matched >= prev_index } else { prev_index.0 == 0 };
+    (is_routine && leader_commit > world.server(message.to)?.node.commit()).then_some(leader_commit)
 }
 
 /// Labels an AppendEntries with its command or its indexes.
@@ -172,12 +187,29 @@ mod tests {
     use super::*;
     use crate::learn::lesson::parse;
 
-    fn list_texts(start: &str) -> Vec<String> {
+    fn list_waiting(start: &str) -> Vec<MessageCard> {
         let lesson = parse(&format!("# A\nminutes: 1\n\nA.\n\n```start\n{start}\n```\n")).unwrap();
         let run = lesson.opening(0).unwrap();
         let packets = by_key(run.world().network().packets(), |packet| packet.name);
-        let cards = packets.into_iter().map(|packet| read_card(run.world(), packet, None, false));
+        packets.into_iter().map(|packet| read_card(run.world(), packet, None, false)).collect()
+    }
+
+    fn list_texts(start: &str) -> Vec<String> {
+        let cards = list_waiting(start).into_iter();
         cards.map(|card| if card.is_folded { format!("({})", card.text) } else { card.text }).collect()
+    }
+
+    #[test]
+    fn a_heartbeat_shows_a_new_leader_commit_unless_its_check_is_in_doubt() {
+        let list_commits = |moves: &str| {
+            let start = format!("S1:L1 1 / S2:F1 1 / S3:F1\nmanual\nexchange S1 S2\n{moves}");
+            list_waiting(&start)
+                .iter()
+                .filter_map(|it| Some((it.name.to.to_string(), it.leader_commit?)))
+                .collect::<Vec<_>>()
+        };
+        assert_eq!(list_commits("heartbeat S1"), [("S2".into(), Index(1))]);
+        assert_eq!(list_commits("heartbeat S1\nexchange S1 S2\nheartbeat S1"), []);
     }
 
     #[test]

@@ -11,6 +11,7 @@ use crate::raft::{
 use crate::sim::{Event, EventId, EventKind, PacketContent, World};
 use crate::timeline::Run;
 use crate::ui::labels::{command_text, content_name};
+use crate::ui::picture::cluster_view::inbox::source::find_new_commit;
 use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use crate::ui::picture::logs::view_model::LogCellView;
 use crate::ui::state::run_store::RunStore;
@@ -30,7 +31,12 @@ pub fn read_current(
 ) -> Option<ServerDecisionView> {
     let is_manual = run_store.is_manual();
     let is_whole_step = layers.is_some() && (!is_manual || run_store.walkthrough().is_some());
-    let start = if is_whole_step { Some(0) } else { run_store.move_start() };
+    let start = match run_store.walkthrough().filter(|_| layers.is_some_and(|it| it.plays_solution)) {
+        // The caption tells the last move, which begins where the one before ends.
+        Some(view) => Some(view.steps.iter().take(view.done).nth_back(1).map_or(0, |step| step.until)),
+        None if is_whole_step => Some(0),
+        None => run_store.move_start(),
+    };
     let start = start.filter(|_| is_manual || !run_store.is_playing());
     let start = start.map(|start| start.max(layers.map_or(0, |layers| layers.since)));
     let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
@@ -161,7 +167,9 @@ fn read_waiting_request(world: &World, focus: ServerSet) -> Option<ServerDecisio
     let waiting = world.network().packets().filter(|_| world.is_manual()).filter_map(|packet| {
         let PacketContent::Raft(message) = &packet.content else { return None };
         let is_between = focus.contains(message.from) && focus.contains(message.to);
-        Some(((packet.cause, packet.name), read_request(message).filter(|_| is_between)?))
+        let request = read_request(message).filter(|_| is_between)?;
+        let leader_commit = find_new_commit(world, message);
+        Some(((packet.cause, packet.name), AppendEntriesView { leader_commit, ..request }))
     });
     waiting.min_by_key(|(order, _)| *order).map(|(_, request)| ServerDecisionView::Append(request))
 }
