@@ -395,11 +395,8 @@ impl Node {
             && !step.guard(Rule::Stickiness, !has_leader || transfer, has_leader, transfer)
     }
 
-    /// Resets the election timer on a request from the current leader (§5.2), and remembers the contact if an
-    /// option needs it.
+    /// Remembers a request from the current leader, if an option needs it.
     pub(super) fn record_leader_contact<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
-        self.set_election_timer(step);
-
         let Options { pre_vote, stickiness, lease, .. } = self.options;
         if pre_vote || stickiness || lease {
             self.withhold_vote(step);

@@ -46,21 +46,17 @@ impl Node {
         leadership.heard = leadership.heard.or(new.all_voters().minus(old.all_voters()));
     }
 
-    /// Returns the highest index that a majority of the voters has stored; during joint consensus, both
-    /// majorities (§6). `own_match` serves as the leader's own matchIndex.
-    pub(super) fn majority_match_index<O: GuardObserver>(
+    /// Returns `stored`, the highest index on a majority of the voters, unless a rule is off.
+    ///
+    /// Copies on servers without a vote must not count: a leader that is being removed (§6), and learners
+    /// (D4.2.1), unless they still vote in the old configuration.
+    pub(super) fn ignore_non_voters<O: GuardObserver>(
         &self,
-        own_match: Index,
+        mut stored: Index,
+        match_index: impl Fn(ServerId) -> Index + Copy,
         step: &mut StepContext<O>,
     ) -> Index {
-        let Some(leadership) = self.leadership() else { return Index(0) };
         let configuration = &self.configuration;
-        let match_index =
-            |id: ServerId| if id == self.id { own_match } else { leadership.progress[id.slot()].matched };
-        let mut stored = quorum::majority_index(configuration, match_index);
-
-        // Copies on servers without a vote must not count: a leader that is being removed (§6), and learners
-        // (D4.2.1), unless they still vote in the old configuration.
         let voters = configuration.all_voters();
         let mut wrongly_counted = ServerSet::EMPTY;
         for (rule, non_voters) in [

@@ -241,24 +241,14 @@ impl Node {
         self.confirm_rounds(step);
     }
 
-    /// Records a follower's reply for CheckQuorum and for reads. Returns false if the reply must be dropped,
-    /// because this server is not the leader of the request's term (§5.1).
-    pub(super) fn accept_reply<O: GuardObserver>(
+    /// Records a follower's reply for CheckQuorum and for reads.
+    pub(super) fn record_reply<O: GuardObserver>(
         &mut self,
         from: ServerId,
-        request_term: Term,
         round: HeartbeatRound,
         step: &mut StepContext<O>,
-    ) -> bool {
-        let Role::Leader(leadership) = &mut self.role else { return false };
-        if !step.guard(
-            Rule::DropStaleReplies,
-            request_term == self.current_term,
-            request_term,
-            self.current_term,
-        ) {
-            return false;
-        }
+    ) {
+        let Role::Leader(leadership) = &mut self.role else { return };
 
         // Even a refusal proves that the sender followed this leader after `round` began.
         leadership.heard.insert(from);
@@ -267,7 +257,6 @@ impl Node {
             *known = round;
             self.confirm_rounds(step);
         }
-        true
     }
 
     /// Confirms all heartbeat rounds up to the latest that a majority has answered.

@@ -7,6 +7,7 @@ use super::interface::{Effect, RefusalReason};
 use super::message::{AppendOutcome, ConflictHint, MessageBody};
 use super::node::{Node, StepContext};
 use super::options::Backtracking;
+use super::quorum;
 use super::role::{FollowerProgress, LeaderState, ReplicationMode, Role};
 use super::rules::{GuardObserver, Rule};
 use super::types::{HeartbeatRound, Index, ServerId, Term};
@@ -62,6 +63,7 @@ impl Node {
 
         // There is a leader, so no election is needed, even if step 2 refuses the request (§5.2).
         self.recognise_leader(leader, step);
+        self.set_election_timer(step);
         self.record_leader_contact(step);
 
         // 2. Refuse unless the entry at prevLogIndex has prevLogTerm (§5.3).
@@ -152,42 +154,81 @@ impl Node {
         let last_matching = self.last_matching_index(prev_index, entries);
         let conflict = last_matching < last_new && last_matching < last_index;
 
-        // Without a conflict, delete nothing: the request may be a delayed one, and the log longer by now.
-        let mut last_kept = if conflict { last_matching } else { last_index };
-        last_kept = step.choose(Rule::TruncateOnlyOnConflict, last_kept, prev_index);
-        last_kept = last_kept.max(self.log.base_index());
+        // 3. Find what stays: a conflicting entry goes, with all that follow it.
+        let last_kept = self.last_index_to_keep(prev_index, conflict.then_some(last_matching), step);
         if last_matching == last_new && last_kept == last_index {
             return last_new;
         }
 
-        // 3. Delete from the conflict to the end of the log, even beyond the last new entry.
-        let mut old_tail = Entries::default();
-        if conflict {
-            last_kept = step.choose(Rule::DeleteConflicts, last_kept, last_index);
-            if last_kept < last_index {
-                old_tail = self.log.slice(last_new.next(), u64::MAX);
-            }
-        }
-        let wrongly_kept = step.choose(Rule::NewTailReplacesSuffix, 0, old_tail.len() as u32);
-        self.log.truncate_after(last_kept);
-
-        // 4. Append the entries that the log lacks.
+        // 4. Continue the log from there with the entries that it lacks.
         let already_stored = (last_kept.0 - prev_index.0) as usize;
-        self.log.extend(entries.get(already_stored..).unwrap_or(&[]));
-        self.log.extend(&old_tail[..wrongly_kept as usize]);
+        self.replace_tail(last_kept, entries.get(already_stored..).unwrap_or(&[]), conflict, step);
 
-        // Schedule the disk write. If all entries are new, it shares them with the request.
-        if last_kept == prev_index {
+        // If all entries are new, the disk write shares them with the request.
+        if already_stored == 0 {
             step.shared_entries = (prev_index.next(), entries.clone());
         }
-        let truncated = last_kept < last_index;
-        if truncated {
+        last_new
+    }
+
+    /// Step 3 of AppendEntries (§5.3): returns the index of the last entry that is not deleted.
+    fn last_index_to_keep<O: GuardObserver>(
+        &self,
+        prev_index: Index,
+        before_conflict: Option<Index>,
+        step: &mut StepContext<O>,
+    ) -> Index {
+        // Without a conflict, delete nothing: the request may be a delayed one, and the log longer by now.
+        let last_index = self.log.last_index();
+        let last_kept = before_conflict.unwrap_or(last_index);
+        let last_kept = step.choose(Rule::TruncateOnlyOnConflict, last_kept, prev_index);
+
+        // What a snapshot covers can't be deleted (§7).
+        let last_kept = last_kept.max(self.log.base_index());
+        match before_conflict {
+            Some(_) => step.choose(Rule::DeleteConflicts, last_kept, last_index),
+            None => last_kept,
+        }
+    }
+
+    /// Replaces all entries after `last_kept` with `new`, and schedules the disk write.
+    fn replace_tail<O: GuardObserver>(
+        &mut self,
+        last_kept: Index,
+        new: &[Entry],
+        conflict: bool,
+        step: &mut StepContext<O>,
+    ) {
+        let truncates = last_kept < self.log.last_index();
+        self.write_tail(last_kept, new, conflict, step);
+
+        if truncates {
             self.mark_log_truncated();
         }
-        if truncated || self.log.last_index() > last_kept {
+        if truncates || !new.is_empty() {
             self.mark_log_changed(last_kept.next(), step);
         }
-        last_new
+    }
+
+    /// Makes the log end with `new`. After a conflict, old entries go even beyond the last new one (§5.3).
+    fn write_tail<O: GuardObserver>(
+        &mut self,
+        last_kept: Index,
+        new: &[Entry],
+        conflict: bool,
+        step: &mut StepContext<O>,
+    ) {
+        let mut beyond = Entries::default();
+        if conflict && last_kept < self.log.last_index() {
+            beyond = self.log.slice(Index(last_kept.0 + new.len() as u64).next(), u64::MAX);
+        }
+
+        self.log.truncate_after(last_kept);
+        self.log.extend(new);
+
+        // The mistake is to overwrite entries in place, which leaves those beyond the new ones.
+        let left = step.choose(Rule::NewTailReplacesSuffix, 0, beyond.len() as u32);
+        self.log.extend(&beyond[..left as usize]);
     }
 
     /// Returns the index up to which the log or its snapshot already holds `entries`, which follow `prev_index`.
@@ -279,6 +320,25 @@ impl Node {
             leader_commit: self.commit_index,
             round: leadership.round,
         }
+    }
+
+    /// Accepts a follower's reply only if this server leads the term in which the request was sent (§5.1). An
+    /// older reply is about a log that may have changed since.
+    pub(super) fn accept_reply<O: GuardObserver>(
+        &mut self,
+        follower: ServerId,
+        request_term: Term,
+        round: HeartbeatRound,
+        step: &mut StepContext<O>,
+    ) -> bool {
+        let term = self.current_term;
+        if !self.is_leader() || !step.guard(Rule::DropStaleReplies, request_term == term, request_term, term)
+        {
+            return false;
+        }
+
+        self.record_reply(follower, round, step);
+        true
     }
 
     /// Handles the reply to an AppendEntries that carried `count` entries after `prev_index`.
@@ -418,6 +478,17 @@ impl Node {
             self.commit_index = n;
             self.advance_membership_change(step);
         }
+    }
+
+    /// Returns the highest index that a majority of the voters has stored; during joint consensus, both
+    /// majorities (§6). `own_match` serves as the leader's own matchIndex.
+    fn majority_match_index<O: GuardObserver>(&self, own_match: Index, step: &mut StepContext<O>) -> Index {
+        let Some(leadership) = self.leadership() else { return Index(0) };
+        let match_index =
+            |id: ServerId| if id == self.id { own_match } else { leadership.progress[id.slot()].matched };
+
+        let stored = quorum::majority_index(&self.configuration, match_index);
+        self.ignore_non_voters(stored, match_index, step)
     }
 }
 

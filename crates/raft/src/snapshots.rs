@@ -204,6 +204,7 @@ impl Node {
             return;
         }
         self.recognise_leader(leader, step);
+        self.set_election_timer(step);
         self.record_leader_contact(step);
 
         // Everything up to commitIndex is here already, in the log or in a snapshot.
