@@ -98,6 +98,8 @@ lesson-or-text = { $what } If this line is text, put a backslash before its colo
 lesson-idle-value = “values:” has no effect for entry { $index } of term { $term }, since no server gets that entry.
 text-wrong-parameter = The link's parameter “{ $name }” would be ignored: { $why }.
 text-no-picture = The picture “{ $found }” is not shown. It has to stand alone in its line, and lie in this file's folder or below. A lesson also needs a line “format:”.
+text-second-definition = The label “{ $label }” already stands for { $address }. Give this address another label.
+text-lost-suffix = “{ $found }” has no effect: a link to a lesson or a run opens the whole file. Leave it out.
 text-extra-cell = “{ $found }” is not shown, since this row has more cells than the table's first. Put a backslash before a “|” that is text.
 text-too-deep = This text is shown as it is written, since its markup is nested more than { $most } deep.
 key-item = step { $step }, { $task ->
@@ -211,6 +213,7 @@ learn-keep = Keep exploring
 learn-undo = Undo
 learn-tap = Tap a message to deliver it.
 learn-replay = Replay
+learn-lost = From here, every way leads to a dead end.
 learn-no-move = There are no moves left, so the goal can no longer be reached.
 learn-tools = What you can do
 learn-more-tools = More
@@ -278,7 +281,7 @@ learn-distance = { $count ->
    *[other] You can reach the goal from here in { $count } moves.
 }
 learn-distance-searching = Searching for a solution from here …
-learn-distance-unknown = The search found no solution from here within its limits. Undo some steps, or start over.
+learn-distance-unknown = The search found no solution within its limits, but there may be one. You can go on, undo some moves, or start over.
 learn-distance-failed = The search could not run. { $why }
 learn-which-rule = Extra: which rule of Figure 2 decided that?
 learn-select-rule = Show this rule in Figure 2
@@ -431,6 +434,11 @@ lab-repair-hint = { $count ->
 ## Figure 2
 
 figure2-title = Figure 2, live
+figure2-rule-title = A rule of Raft
+figure2-place = Figure 2, { $part } ({ $section })
+figure2-without = Without this rule, { $what }
+figure2-code = Show the code
+figure2-all = Show all rules of Figure 2
 figure2-note = The rules of the paper's Figure 2, in our words. A rule lights up when it has just decided something. Click one to see its latest decisions and its code.
 figure2-ask = Which rule decided?
 figure2-question = { $what }. Which rule decided that? Click it.
@@ -478,6 +486,11 @@ quiz-next-entries = { $count ->
     [0] Only heartbeats
     [one] Entry { $last }
    *[other] Entries { $first }–{ $last }
+}
+quiz-next-done = { $follower } accepts the request of round trip { $trips }, and then has all of { $leader }'s entries. nextIndex is { $next } again, past the end of the log, so { $leader } sends only heartbeats.
+quiz-next-rejected = { $follower } has no matching entry at index { $first }, and has accepted nothing so far. So nextIndex has fallen from { $next } to { $first }, and { $leader } sends { $count ->
+    [one] entry { $last }.
+   *[other] entries { $first }–{ $last }.
 }
 quiz-next-why = A leader lowers nextIndex until the consistency check passes, and sends every entry from nextIndex on (§5.3).
 quiz-exists = Suppose that { $follower }'s log were `{ $log }`, written as the term of each entry, and everything else were as you see it. Could Raft reach that state?

@@ -98,6 +98,8 @@ lesson-or-text = { $what }如果这一行是正文，请在冒号前加反斜杠
 lesson-idle-value = “values:”对任期 { $term } 的条目 { $index } 不起作用，因为没有服务器得到这个条目。
 text-wrong-parameter = 链接的参数“{ $name }”会被忽略：{ $why }。
 text-no-picture = 图片“{ $found }”不会显示。它必须独占一行，并位于本文件所在的文件夹或其下。课程还需要一行“format:”。
+text-second-definition = 标签“{ $label }”已经代表 { $address }。请给这个地址换一个标签。
+text-lost-suffix = “{ $found }”不起作用：指向课程或运行的链接会打开整个文件。请去掉它。
 text-extra-cell = “{ $found }”不会显示，因为这一行的单元格比表格第一行多。作为文字的“|”前请加反斜杠。
 text-too-deep = 这段文字按原样显示，因为其标记嵌套超过了 { $most } 层。
 key-item = 第 { $step } 步，{ $task ->
@@ -205,6 +207,7 @@ learn-keep = 继续探索
 learn-undo = 撤销
 learn-tap = 点一条消息即可投递它。
 learn-replay = 重播
+learn-lost = 从这里出发，每条路都是死路。
 learn-no-move = 已经无步可走，目标无法达成了。
 learn-tools = 你可以做的事
 learn-more-tools = 更多
@@ -269,7 +272,7 @@ learn-shown = 这是其中一种解法。点“重做”即可自己尝试。
 learn-looked = 你已经看过解法，之后的尝试不再计入最佳成绩。
 learn-distance = 从这里出发，{ $count } 步可以达成目标。
 learn-distance-searching = 正在搜索从这里出发的路径…
-learn-distance-unknown = 搜索在其限度内没有找到从这里出发的路径。请撤销几步，或者重做。
+learn-distance-unknown = 搜索在其限度内没有找到解法，但解法仍可能存在。你可以继续、撤销几步，或者重做。
 learn-distance-failed = 搜索无法进行。{ $why }
 learn-which-rule = 附加题：是图 2 的哪条规则决定的？
 learn-select-rule = 在 Figure 2 中显示这条规则
@@ -407,6 +410,11 @@ lab-repair-hint = 在打开规则的情况下重放你的运行，直到它拒�
 ## Figure 2
 
 figure2-title = 实时的 Figure 2
+figure2-rule-title = Raft 的一条规则
+figure2-place = Figure 2，{ $part }（{ $section }）
+figure2-without = 如果没有这条规则：{ $what }
+figure2-code = 显示代码
+figure2-all = 显示 Figure 2 的所有规则
 figure2-note = 论文 Figure 2 的规则（转述）。某条规则刚刚作出决定时会亮起。点按规则可查看它最近的决定和代码。
 figure2-ask = 哪条规则决定的？
 figure2-question = { $what }。这是由哪条规则决定的？请点按它。
@@ -450,6 +458,11 @@ quiz-next-entries = { $count ->
     [0] 只有心跳
     [1] 条目 { $last }
    *[other] 条目 { $first }–{ $last }
+}
+quiz-next-done = { $follower } 在第 { $trips } 次往返时接受请求，此后存有 { $leader } 的全部条目。nextIndex 回到 { $next }，已在日志末尾之后，所以 { $leader } 只发送心跳。
+quiz-next-rejected = { $follower } 在索引 { $first } 处没有匹配的条目，至今没有接受任何请求。所以 nextIndex 已从 { $next } 降到 { $first }，{ $leader } 发送{ $count ->
+    [1] 条目 { $last }。
+   *[other] 条目 { $first }–{ $last }。
 }
 quiz-next-why = 领导者不断调低 nextIndex，直到通过一致性检查，然后发送从 nextIndex 开始的所有条目（§5.3）。
 quiz-exists = 假设 { $follower } 的日志中各条目的任期为 `{ $log }`，其余一切如你所见。Raft 能到达这个状态吗？

@@ -52,6 +52,7 @@ fn markdown_is_rendered_in_old_and_new_formats() {
         ("Sizes:\n| n | most |\n|---|--:|\n| 3 | *2* |\n| 5 |", "Sizes: ¶ table(n, most; 3, b(2); 5, )"),
         ("2. a\n3. b\n   - c\n\t- d", "list2(a; b ¶ list0(c; d))"),
         ("nextIndex[S2], log[prevLogIndex]", "nextIndex[S2], log[prevLogIndex]"),
+        ("un*commit*ted", "unb(commit)ted"),
         ("*部分。*S1", "b(部分。)S1"),
         ("• a\n• b", "list0(a; b)"),
         ("a) one\nb) two", "a) one ¶ b) two"),
@@ -168,4 +169,18 @@ fn a_link_leads_to_the_web_the_page_or_a_file_and_never_to_a_script() {
     ] {
         assert_eq!(href(address), None, "{address}");
     }
+}
+
+#[test]
+fn a_link_that_would_lead_elsewhere_than_written_is_reported() {
+    let list_errors = |text: &str| {
+        let (lesson, shown) = parse_presented(&lesson(3, text)).unwrap();
+        let errors = wavetank::learn::lesson::judge_presented(&lesson, &shown);
+        errors.iter().map(|error| format!("{}: {}", error.line, error.what)).collect::<String>()
+    };
+    let first = "See [it][p].\n\n[p]: https://example.org/a\n";
+    assert!(list_errors(&format!("{first}[P]: https://example.org/b")).starts_with("8: The label “P”"));
+    assert_eq!(list_errors(&format!("{first}[p]: https://example.org/a")), "");
+    assert_eq!(list_errors(&format!("{first}\n```text\n[p]: https://example.org/b\n```")), "");
+    assert!(list_errors("[q](quiz.md?step=2)").starts_with("5: “?step=2” has no effect"));
 }

@@ -112,10 +112,7 @@ impl Reader<'_> {
                 self.read_link(&dest_url, range, spans, is_strong);
             }
             Event::Start(_) => {
-                let is_operand = |sign: char| sign.is_ascii_alphanumeric();
-                if self.source[..range.start].ends_with(is_operand)
-                    && self.source[range.end..].starts_with(is_operand)
-                {
+                if is_product(&self.source[..range.start], typed, &self.source[range.end..]) {
                     self.warn(range.start, say!("text-not-rendered", kind = "formula", found = typed));
                 }
                 self.read_rest(spans, true);
@@ -175,6 +172,11 @@ impl Reader<'_> {
         match LinkTarget::parse(address) {
             Some(target) => {
                 self.prose.links.push((self.line_at(offset), address.into()));
+                if let (LinkTarget::Lesson(_) | LinkTarget::Run(_), Some(at)) =
+                    (&target, address.find(['?', '#']))
+                {
+                    self.warn(offset, say!("text-lost-suffix", found = &address[at..]));
+                }
                 if let LinkTarget::Page(address) = target
                     && let Some(error) = PageAddress::parse(&address).errors.pop()
                 {
@@ -213,6 +215,14 @@ fn is_inline(event: &Event) -> bool {
         Event::End(_) | Event::Rule => false,
         _ => true,
     }
+}
+
+/// Whether emphasis was meant as multiplication, as in `2*f*n`, and not for a part of a word, as in `un*commit*ted`.
+fn is_product(before: &str, emphasis: &str, after: &str) -> bool {
+    let lies_between = |is: fn(char) -> bool| before.ends_with(is) && after.starts_with(is);
+    let inner = emphasis.trim_matches('*');
+    let is_syllable = inner.len() > 1 && inner.chars().all(char::is_alphabetic);
+    lies_between(|sign| sign.is_ascii_alphanumeric()) && !(is_syllable && lies_between(char::is_alphabetic))
 }
 
 fn is_server(text: &str) -> bool {

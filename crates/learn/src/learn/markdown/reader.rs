@@ -56,13 +56,14 @@ impl Document {
             };
         }
 
+        let warnings = self.find_second_definitions(&source, &events, first_line);
         let mut reader = Reader {
             document: self,
             source: &source,
             first_line,
             line_ends: source.match_indices('\n').map(|(at, _)| at).collect(),
             events: events.into_iter().peekable(),
-            prose: Prose::default(),
+            prose: Prose { warnings, ..Prose::default() },
         };
         let blocks = reader.read_blocks();
         Prose { blocks, ..reader.prose }
@@ -96,6 +97,32 @@ impl Document {
         let unused = definitions.filter(|(label, _)| !self.definitions.contains_key(&label.to_lowercase()));
         let unused = unused.map(|(_, definition)| definition.span.start).collect();
         (events.collect(), unused)
+    }
+
+    /// Reports each line that gives a label another address than the file's first definition does.
+    fn find_second_definitions(&self, source: &str, events: &Events, first_line: usize) -> Vec<LessonError> {
+        let mut found = Vec::new();
+        let mut end = 0;
+        for (line, text) in (first_line..).zip(source.split_inclusive('\n')) {
+            let start = end;
+            end += text.len();
+            let Some((label, _)) = text.trim_start().strip_prefix('[').and_then(|it| it.split_once("]:"))
+            else {
+                continue;
+            };
+            let Some(address) = self.definitions.get(&label.to_lowercase()) else { continue };
+
+            let alone = Document::new(&format!("{text}\n\n[{label}]"), false);
+            let differs = alone.definitions.values().any(|own| own != address);
+            // In a paragraph or a block of code, the line defines nothing.
+            if differs && !events.iter().any(|(_, range)| range.contains(&start)) {
+                found.push(LessonError {
+                    line,
+                    what: say!("text-second-definition", label, address = address.as_str()),
+                });
+            }
+        }
+        found
     }
 
     /// Keeps a line such as “[S1]: leader” as text. CommonMark would take it for a definition, and hide it.

@@ -39,7 +39,11 @@ impl LessonParser<'_> {
     pub(super) fn parse_paragraph(&mut self, first: &str, step: &LessonStep) {
         let begin = self.line;
         // The document has the addresses of links already.
-        if first.starts_with('[') && self.document.parse_blocks(first, begin).blocks.is_empty() {
+        if first.starts_with('[')
+            && let prose = self.document.parse_blocks(first, begin)
+            && prose.blocks.is_empty()
+        {
+            self.add_prose(prose);
             return self.set_role(begin, LineRole::LinkDefinition);
         }
 
