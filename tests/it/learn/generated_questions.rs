@@ -15,7 +15,7 @@ use wavetank::learn::lesson::{
 use wavetank::learn::progress::CourseProgress;
 use wavetank::raft::{AppendOutcome, Index, Input, Message, MessageBody, Rules, ServerId, Term, Timer};
 use wavetank::sim::notation::{self, ServerShorthand};
-use wavetank::sim::{Action, Event, EventKind};
+use wavetank::sim::{Action, Event, EventKind, PacketContent};
 use wavetank::timeline::Run;
 
 fn long() -> bool {
@@ -169,7 +169,8 @@ fn right(quiz: &GeneratedQuizQuestion, run: &Run) -> Vec<usize> {
             let [leader, follower] = [from, to].map(|end| servers[end.server().unwrap().slot()].node.log());
             let last = leader.last_index().0;
             let matches = |prev: u64| leader.term_at(Index(prev)) == follower.term_at(Index(prev));
-            let expected = match trips.len() as u64 {
+            let trips = trips.iter().filter(|one| matches!(one, ScriptCommand::Exchange(..)));
+            let expected = match trips.count() as u64 {
                 count if (0..count).any(|back| matches(last - back)) => "Only heartbeats".into(),
                 1 => format!("Entry {last}"),
                 count => format!("Entries {}–{last}", last + 1 - count),
@@ -209,6 +210,63 @@ fn the_right_answer_is_the_one_that_trying_everything_finds() {
         asked += 1;
     }
     assert!(seed <= wanted + wanted / 100, "{asked} questions from {seed} seeds");
+}
+
+#[test]
+fn a_leader_in_a_question_has_the_votes_and_the_progress_that_its_log_implies() {
+    let mut leaders = 0;
+    for seed in 0..seeds(600) {
+        let run = question(seed, seed as u32 / 3 % (LEVEL_MAX + 1)).unwrap().lesson.opening(0).unwrap();
+        for leader in run.world().leaders().into_iter().map(|server| &server.node) {
+            // Only a reply moves nextIndex past an entry of the leader's own term, or commits one.
+            let has_reply = run.world().ids().filter_map(|id| leader.progress(id)).any(|it| it.matched.0 > 0);
+            assert!(has_reply || leader.log().last_term() < leader.term(), "{seed}: {}", run.shorthand());
+
+            let nodes = run.world().servers().iter().map(|server| &server.node);
+            let voters = nodes.filter(|it| it.term() > leader.term() || it.voted_for() == Some(leader.id()));
+            assert!(voters.count() >= 3, "{seed}: {}", run.shorthand());
+            leaders += 1;
+        }
+    }
+    assert!(leaders > 30, "{leaders}");
+}
+
+#[test]
+fn the_request_in_question_is_explained_and_arrives_last() {
+    let mut sizes = HashSet::new();
+    for seed in (0..seeds(400)).map(|n| 3 * n + 2) {
+        let lesson = question(seed, 0).unwrap().lesson;
+        let asked = lesson.steps[0].question.as_ref().unwrap();
+        let mut run = lesson.opening(0).unwrap();
+        lesson.steps[0].play_predicted_event(&mut run).unwrap();
+        let answer = text(&asked.choices[asked.right(&run).unwrap()].text).to_lowercase();
+        assert!(
+            text(&asked.because[..1]).ends_with(&format!("sends {answer}. ")),
+            "{seed}: {:?}",
+            asked.because
+        );
+
+        let mut before = run.recording();
+        let last = before.actions.pop().unwrap();
+        before.end = last.when;
+        let Action::Deliver { message } = last.action else { panic!("{last:?}") };
+        let content =
+            Run::replay(&before).unwrap().world().network().packet(message).unwrap().content.clone();
+        let PacketContent::Raft(Message {
+            body: MessageBody::AppendEntries { prev_index, entries, .. }, ..
+        }) = content
+        else {
+            panic!("{content:?}")
+        };
+        let sent = match entries.len() as u64 {
+            0 => "only heartbeats".into(),
+            1 => format!("entry {}", prev_index.next()),
+            count => format!("entries {}–{}", prev_index.next(), prev_index.0 + count),
+        };
+        assert_eq!(sent, answer, "{seed}");
+        sizes.insert(entries.len());
+    }
+    assert!(sizes.contains(&0) && sizes.len() > 2, "{sizes:?}");
 }
 
 #[test]

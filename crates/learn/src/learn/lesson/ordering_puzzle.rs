@@ -98,7 +98,7 @@ pub fn sorting(seed: u64) -> Option<OrderingPuzzle> {
     (0..TRIES).find_map(|n| {
         let drawn = seed.wrapping_mul(TRIES).wrapping_add(n);
         try_generate(
-            quiz_generator::random_state(drawn, SERVERS)?,
+            quiz_generator::random_run(drawn, SERVERS)?.shorthand(),
             &mut PuzzleRng(Xoshiro256PlusPlus::seed_from_u64(drawn)),
         )
     })

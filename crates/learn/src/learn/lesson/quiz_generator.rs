@@ -9,7 +9,7 @@ use crate::explain::{EventDescriptionContext, sentence};
 use crate::explore::{self, FuzzFeatureSet, SearchStepGranularity};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::raft::{Index, RoleName, Rules, ServerId, Term, Timer};
-use crate::sim::{Action, Endpoint, Server, Setup, notation};
+use crate::sim::{Action, Endpoint, Server, Setup, SimOptions, notation};
 use crate::timeline::{Recording, Run, StartState};
 use crate::why_questions::{self, LogEntryRef, QuestionAtEvent};
 
@@ -103,7 +103,7 @@ pub const LEVEL_MAX: u32 = (KINDS.len() - MIXED) as u32;
 pub fn question(seed: u64, level: u32) -> Option<GeneratedQuizQuestion> {
     let kind = KINDS[level.min(LEVEL_MAX) as usize + (seed % MIXED as u64) as usize];
     (0..TRIES).find_map(|n| {
-        let state = random_state(seed.wrapping_mul(TRIES).wrapping_add(n), SERVERS)?;
+        let state = random_state(seed.wrapping_mul(TRIES).wrapping_add(n))?;
         let mut run = Run::from_start(&Setup::new(SERVERS, 1), StartState::State(state.clone())).ok()?;
         act(&mut run, Action::Manual { on: true }).ok()?;
 
@@ -127,8 +127,8 @@ pub fn question(seed: u64, level: u32) -> Option<GeneratedQuizQuestion> {
     })
 }
 
-/// Returns the final state of a run with random faults, if its logs are short and differ in length.
-pub(super) fn random_state(seed: u64, servers: u8) -> Option<String> {
+/// Plays a run with random faults. Returns it if its logs end up short, and differ in length.
+pub(super) fn random_run(seed: u64, servers: u8) -> Option<Run> {
     let (setup, actions) = FuzzFeatureSet::Figure2.sample(seed, servers, RUN_US, Rules::ALL_ON, |_| {});
     let mut run = Run::new(&setup).ok()?;
     run.keep_events(0);
@@ -143,7 +143,35 @@ pub(super) fn random_state(seed: u64, servers: u8) -> Option<String> {
     let readable = logs().all(|log| log.last_index().0 <= ENTRIES_MAX);
     let first = logs().next()?.last_index();
     let differ = logs().any(|log| log.last_index() != first);
-    (readable && differ).then(|| run.shorthand())
+    (readable && differ).then_some(run)
+}
+
+/// Returns a state of a random run, with its votes.
+///
+/// Shorthand has no nextIndex or matchIndex, so it describes a leader truly only at the moment of its election.
+/// Any leader therefore steps down, and the run goes on until the next one is elected.
+fn random_state(seed: u64) -> Option<String> {
+    let mut run = random_run(seed, SERVERS)?;
+    if run.world().options().noop {
+        // nextIndex would point at the no-op, and not past the end of the log.
+        let options = SimOptions { noop: false, ..run.world().options().clone() };
+        run.act(Action::SetOptions { options: options.into() }).ok()?;
+    }
+
+    let leaders: Vec<ServerId> = run.world().leaders().into_iter().map(id).collect();
+    for &server in &leaders {
+        run.act(Action::StepDown { server }).ok()?;
+    }
+    while !leaders.is_empty() && run.world().leader().is_none() && run.world().now_us() < 2 * RUN_US {
+        run.step()?;
+    }
+
+    let states = notation::of_world(run.world()).into_iter().zip(run.world().servers());
+    let written = states.map(|(state, server)| match server.node.voted_for() {
+        Some(vote) => format!("{state} v{}", vote.number()),
+        None => state.to_string(),
+    });
+    Some(written.collect::<Vec<_>>().join(" / "))
 }
 
 impl QuizQuestionDraft {
@@ -311,19 +339,32 @@ fn next_request_question(run: &Run, seed: u64) -> Option<QuizQuestionDraft> {
     let last = own.last_index().0;
     let differs = (1..=last).find(|at| own.term_at(Index(*at)) != other.term_at(Index(*at)))?;
     // At most up to the request that succeeds.
-    let trips = pick(1..=last - differs + 2, seed / 5)?;
+    let trips_max = last - differs + 2;
+    let trips = pick(1..=trips_max, seed / 5)?;
 
     let (leader, follower) = (id(leader), id(follower));
-    let plausible = [1, differs, last + 1 - trips, last, last + 1];
+    let next = last + 1;
+    let first = next - trips;
+    let mut then = vec![format!("exchange {leader} {follower}"); trips as usize];
+    let case = if trips == trips_max {
+        then.push(format!("send {leader} {follower}"));
+        say!("quiz-next-done", leader, follower, trips, next)
+    } else {
+        say!("quiz-next-rejected", leader, follower, next, first, last, count = trips)
+    };
+    // The picture frames the request that arrived last, which has to be the one in question.
+    then.push(format!("deliver {leader} {follower}"));
+
+    let plausible = [1, differs, first, last, next];
     let choice = |first: u64| {
         let text = say!("quiz-next-entries", count = last + 1 - first, first, last);
         right_if(text, format!("next({leader}, {follower}) = {first}"))
     };
     Some(QuizQuestionDraft {
-        ask: say!("quiz-next", leader, follower, trips, next = last + 1),
+        ask: say!("quiz-next", leader, follower, trips, next),
         choices: (1..=last + 1).filter(|first| plausible.contains(first)).map(choice).collect(),
-        then: vec![format!("exchange {leader} {follower}"); trips as usize].join("\n"),
-        case: last_receipt(follower),
+        then: then.join("\n"),
+        case: Box::new(move |_| case.to_string()),
         because: say!("quiz-next-why"),
         evidence: Vec::new(),
     })
