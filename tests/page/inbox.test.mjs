@@ -237,7 +237,7 @@ test("Why? draws the copies that a commit counted, and a majority that shares on
   await call(page, "play");
   await playUntil(page, () => /commits/.test(document.querySelector(".caption-text").textContent));
   await page.locator("[data-do=why]").click();
-  assert.match(await page.locator(".answer-figure .overlap-label.given").textContent(), /entry 1 of term 1.*3 of 5/);
+  assert.match(await page.locator(".answer-figure .overlap-label.given").textContent(), /^3 of 5 .*have entry 1 of term 1$/);
   assert.match(await page.locator(".answer-figure .overlap-result").textContent(), /^S\d is in both groups/);
 });
 

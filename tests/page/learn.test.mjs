@@ -227,6 +227,20 @@ test("after the written hints, a search says how many gestures away the goal is"
   await sheet(page).getByText("from here in one move").waitFor();
 });
 
+test("a distant goal gets its hint from the worker's search", async (t) => {
+  const page = await openLesson(t, "three-kings");
+  for (let hint = 0; hint < 3; hint += 1) await press(page, "lesson-hint");
+  await sheet(page).getByText("from here in 9 moves").waitFor();
+});
+
+test("a lost attempt says so unasked, and its hint promises nothing", async (t) => {
+  const page = await openLesson(t, "disk&step=3");
+  await solveStep(page, steps("disk")[2], ["timeout S3", "exchange S3 S2"]);
+  await sheet(page).locator(".dead-end", { hasText: "every way leads to a dead end" }).waitFor();
+  for (let hint = 0; hint < 3; hint += 1) await press(page, "lesson-hint");
+  await sheet(page).locator(".reply", { hasText: "every way leads to a dead end" }).waitFor();
+});
+
 test("a difficult question has a run that settles the answer", async (t) => {
   const prepare = (page) => page.addInitScript(() => localStorage.setItem("wavetank.lessons", '{"level":3}'));
   const page = await open(t, { prepare });
@@ -294,7 +308,12 @@ test("after the explanation the learner may pick the deciding rule, and the reas
   await sheet(page).locator("[data-reason=commitOnlyCurrentTerm]").click();
   await sheet(page).getByText("Yes, this one.").waitFor();
   await sheet(page).getByRole("button", { name: "Figure 2, Leaders" }).click();
-  assert.match(await page.locator("body:has(.lesson) dialog .figure2 .rust mark").innerText(), /Rule::CommitOnlyCurrentTerm/);
+  const dialog = page.locator("body:has(.lesson) dialog");
+  await dialog.locator(".rust mark").waitFor({ state: "attached" });
+  assert.match(await dialog.innerText(), /Without this rule/);
+  assert.doesNotMatch(await dialog.innerText(), /self\./);
+  await dialog.getByText("Show the code").click();
+  assert.match(await dialog.locator(".rust mark").innerText(), /Rule::CommitOnlyCurrentTerm/);
   await accessible(page, "dialog");
 });
 

@@ -31,6 +31,13 @@ test("every majority that would elect a server without the entry includes one th
       return servers.filter((it) => isInside(it.getBoundingClientRect())).map((it) => it.dataset.pick);
     }, group);
   assert.deepEqual([await listInside("given"), await listInside("picked")], [["S1", "S2", "S3"], ["S1", "S4", "S5"]]);
+  assert.equal(await page.locator(".overlap-label.given").textContent(), "3 of 5 have entry 2 of term 2");
+
+  for (const server of ["S1", "S2", "S2"]) await findServer(page, server).click();
+  assert.match(await card(page).innerText(), /Try to pick/);
+  await findServer(page, "S3").click();
+  await card(page).getByText("It can't be done. S1, S2 and S3 would not vote for S5").waitFor();
+  assert.doesNotMatch(await card(page).innerText(), /Try to pick/);
   await accessibleInBothThemes(page, "main");
 });
 

@@ -5,13 +5,14 @@ mod source;
 
 use crate::explain::{decides, describe_guard};
 use crate::i18n::say;
-use crate::learn::figure2::{PARTS, RaftSourceExcerpt, SOURCES, excerpts};
+use crate::learn::figure2::{PARTS, RaftSourceExcerpt, SOURCES, excerpts, part_of};
 use crate::raft::{Rule, Rules};
 use crate::sim::{Action, Event};
 use crate::ui::browser::fetch;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::scrolling::scroll_into_view;
 use crate::ui::commands;
+use crate::ui::labels::clause_to_sentence;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::{DialogKind, PageStateChange};
@@ -28,7 +29,7 @@ pub fn set_rules(run_store: &RunStore, off: Rules) {
     commands::dispatch_action(run_store, Action::SetRules { off });
 }
 
-/// Shows a rule in the figure, without leaving the screen.
+/// Shows a rule in plain words, without leaving the screen.
 pub fn open_rule_dialog(page: &PageHandle, rule: Rule) {
     page.dispatch(PageStateChange::Open(DialogKind::Rule(rule)));
 }
@@ -38,14 +39,24 @@ pub fn open_rule_dialog(page: &PageHandle, rule: Rule) {
 pub fn RuleDialog() -> Html {
     let page = use_page();
     let Some(DialogKind::Rule(rule)) = page.open else { return html! {} };
-    page_dialog(&page, DialogKind::Rule(rule), say!("figure2-title"), html! { <Figure2Panel {rule} /> })
+    let body = html! {
+        <div class="plain-rule">
+            <p><b>{ clause_to_sentence(rule.title()) }</b></p>
+            <p>{ say!("figure2-without", what = rule.off()).into_html() }</p>
+            if let Some((part, _)) = part_of(rule) {
+                <p>{ say!("figure2-place", part = say!("figure2-part", part), section = rule.section()).into_html() }</p>
+            }
+            <details><summary>{ say!("figure2-code").into_html() }</summary><RuleSourceCode {rule} /></details>
+            <details><summary>{ say!("figure2-all").into_html() }</summary><Figure2Panel in_dialog=true /></details>
+        </div>
+    };
+    page_dialog(&page, DialogKind::Rule(rule), say!("figure2-rule-title"), body)
 }
 
 #[derive(PartialEq, Properties)]
 pub struct Figure2PanelProps {
-    /// In a dialog, the rule that is open at first.
     #[prop_or_default]
-    pub rule: Option<Rule>,
+    pub in_dialog: bool,
 }
 
 /// The user's selection in the figure.
@@ -60,8 +71,8 @@ struct Figure2Selection {
 #[component]
 pub fn Figure2Panel(props: &Figure2PanelProps) -> Html {
     let run_store = use_run_store();
-    let clicked = use_state(|| Figure2Selection { is_quiz_active: false, rule: props.rule });
-    let in_dialog = props.rule.is_some();
+    let clicked = use_state(Figure2Selection::default);
+    let in_dialog = props.in_dialog;
     let known = use_mut_ref(source::RuleDecisionCounts::default);
     let view = use_view(move |run_store| {
         (source::count_decisions(run_store, &mut known.borrow_mut()), run_store.rules())

@@ -18,15 +18,32 @@ pub struct MajorityDrawingProps {
     /// Whether to show the votes, and what follows from the pick.
     #[prop_or(true)]
     pub is_judged: bool,
+    /// Called once the picks have shown that the task can be done, or that it can't.
+    #[prop_or_default]
+    pub on_conclusion: Option<Callback<LocalizedText>>,
 }
 
 #[component]
 pub fn MajorityDrawing(
-    &MajorityDrawingProps { ref overlap, shows_terms, is_judged }: &MajorityDrawingProps,
+    &MajorityDrawingProps { ref overlap, shows_terms, is_judged, ref on_conclusion }: &MajorityDrawingProps,
 ) -> Html {
     let root = use_styles();
     let picked = use_state(|| overlap.initial_pick());
     let given = overlap.given;
+
+    let tried = use_mut_ref(Vec::new);
+    if !tried.borrow().contains(&*picked) {
+        tried.borrow_mut().push(*picked);
+    }
+    let listener = on_conclusion.clone().filter(|_| is_judged);
+    let conclusion = listener.as_ref().and_then(|_| overlap.conclude(&tried.borrow()));
+    // An incomplete pick gets an instruction, which a finished task does not need.
+    let has_result = is_judged && (conclusion.is_none() || overlap.is_complete(*picked));
+    use_effect_with(conclusion.is_some(), move |_| {
+        if let Some((listener, conclusion)) = listener.zip(conclusion) {
+            listener.emit(conclusion);
+        }
+    });
 
     let draw_server = |(column, server): (usize, &OverlapServer)| {
         let id = server.id;
@@ -50,21 +67,23 @@ pub fn MajorityDrawing(
 
     let (sentence, reason) = overlap.judge(*picked);
     let name = match given.criterion {
-        GroupCriterion::Stores { index, .. } if !shows_terms => say!("overlap-stores-index", index),
+        GroupCriterion::Stores { index, .. } if !shows_terms => {
+            say!("overlap-stores-index", count = given.servers.len(), index)
+        }
         _ => given.name(),
     };
     let stop = say!("full-stop");
     html! {
         <section ref={root} class={classes!("overlap", (!shows_terms).then_some("without-terms"))} aria-label={say!("overlap-title").to_string()}>
             <div class="overlap-sets" data-style={format!("--servers:{}", overlap.servers.len())}>
-                { draw_label("given", name, given.servers, &given.configuration) }
+                <p class="overlap-label given"><span>{ draw_counts(given.servers, &given.configuration) }{ format!(" {name}") }</span></p>
                 <>{ for draw_outlines(overlap, "given", given.servers) }</>
                 <>{ for draw_outlines(overlap, "picked", *picked) }</>
                 <>{ for (1..).zip(&overlap.servers).map(draw_server) }</>
-                { draw_label("picked", overlap.name_pick(), *picked, &overlap.configuration) }
+                <p class="overlap-label picked"><span>{ format!("{} ", overlap.name_pick()) }{ draw_counts(*picked, &overlap.configuration) }</span></p>
             </div>
             <div class="overlap-result" role="status">
-                if is_judged {
+                if has_result {
                     <p>{ sentence.to_string() }</p>
                     <p>if !reason.is_empty() { { format!("{reason}{stop}") } }</p>
                 }
@@ -97,24 +116,15 @@ fn draw_face(server: &OverlapServer, is_picked: bool, is_given: bool, is_judged:
     }
 }
 
-/// Draws a group's name, and its count in each half of the configuration.
-fn draw_label(
-    group: &'static str,
-    name: LocalizedText,
-    servers: ServerSet,
-    configuration: &Configuration,
-) -> Html {
-    let draw_count = |(half, voters): (Option<&str>, ServerSet)| {
+/// Draws a group's count in each half of the configuration.
+fn draw_counts(servers: ServerSet, configuration: &Configuration) -> Html {
+    let draw_count = |(at, (half, voters)): (usize, (Option<&str>, ServerSet))| {
         let count = MajorityCount::new(servers, voters);
         let verdict = if count.have >= count.needs() { "majority" } else { "minority" };
         let half = half.map(|half| format!("{} ", say!("decision-half", half))).unwrap_or_default();
-        html! { <b class={verdict}>{ half }{ say!("decision-count", have = count.have, of = count.of).to_string() }</b> }
+        html! { <b class={verdict}>if at > 0 { { " · " } }{ half }{ say!("decision-count", have = count.have, of = count.of).to_string() }</b> }
     };
-    html! {
-        <p class={classes!("overlap-label", group)}>
-            <span>{ name.to_string() }</span>{ for MajorityCount::list_halves(configuration).into_iter().map(draw_count) }
-        </p>
-    }
+    MajorityCount::list_halves(configuration).into_iter().enumerate().map(draw_count).collect()
 }
 
 /// Draws an outline around each run of neighbouring servers in a group.

@@ -211,13 +211,26 @@ decision-half = { $half ->
    *[new] new
 }
 overlap-title = Two groups of servers
-overlap-stores = Have entry { $index } of term { $term }
-overlap-stores-index = Have entry { $index }
-overlap-acknowledged = Known to have entry { $index } of term { $term }
-overlap-voted = Voted for { $candidate } in term { $term }
-overlap-voters = Asked to vote for { $candidate }
-overlap-survivors = Survivors
-overlap-other = Another majority
+overlap-stores = { $count ->
+    [one] has entry { $index } of term { $term }
+   *[other] have entry { $index } of term { $term }
+}
+overlap-stores-index = { $count ->
+    [one] has entry { $index }
+   *[other] have entry { $index }
+}
+overlap-acknowledged = { $count ->
+    [one] is known to have entry { $index } of term { $term }
+   *[other] are known to have entry { $index } of term { $term }
+}
+overlap-voted = voted for { $candidate } in term { $term }
+overlap-voters = Asked to vote for { $candidate }:
+overlap-survivors = Survivors:
+overlap-other = Another majority:
+overlap-can-elect = It can be done: the votes of { $servers } would elect { $candidate }.
+overlap-can-avoid = It can be done: your majority, { $servers }, has no server of the first group.
+overlap-cannot-elect = It can't be done. { $servers } would not vote for { $candidate }, and too few servers are left for a majority.
+overlap-cannot-avoid = It can't be done. Without { $servers }, too few servers are left for a majority. So every majority includes a server of the first group.
 overlap-in-given = in the first group
 overlap-in-both = in both
 overlap-vote = { $grants ->

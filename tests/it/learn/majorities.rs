@@ -1,6 +1,7 @@
 //! The lines and the block with which a lesson draws two majorities, or only some of its servers.
 
 use wavetank::learn::lesson::{judge_presented, parse_presented, without_solutions};
+use wavetank::raft::{ServerId, ServerSet};
 
 const BLOCK: &str = "```majorities\nS1:L2 12 c2 / S2:F2 12 / S3:F2 1\ngiven: copies of 2 of term 2\npick: voters for S3\n```\n";
 const QUESTION: &str = "Text.\n\nask: Well?\n- [x] Yes\n- [ ] No\nbecause: So.\n";
@@ -108,4 +109,29 @@ fn a_mistake_is_named_with_its_line() {
     }
     let at_end = list_errors(&file(&["First.\n", &format!("Text.\n\ninserted: 2\n{BLOCK}")]));
     assert!(at_end.contains("between two others"), "{at_end}");
+}
+
+#[test]
+fn a_picking_task_concludes_after_a_success_or_enough_tries() {
+    let five = "S1:L1 1 c1 / S2:F1 1 / S3:F1 1 / S4:F1 / S5:F1";
+    let three = "S1:L1 1 c1 / S2:F1 1 / S3:F1";
+    let one_copy = "S1:L1 1 / S2:F1 / S3:F1";
+    for (state, pick, tries, expected) in [
+        (five, "survivors", "4 45 345 245 145", "It can't be done. Without S1, S2 and S3,"),
+        (five, "voters for S5", "123 345 245 145", "It can't be done. S1, S2 and S3 would not vote for S5"),
+        (three, "voters for S3", "13 23", "It can't be done. S1 and S2 would not"),
+        (one_copy, "survivors", "12 13 123 23", "It can be done: your majority, S2 and S3,"),
+        (one_copy, "voters for S3", "13 123", "It can be done: the votes of S2 and S3"),
+    ] {
+        let step =
+            format!("Try.\n\n```majorities\n{state}\ngiven: copies of 1 of term 1\npick: {pick}\n```\n");
+        let (_, shown) = parse_presented(&file(&[&step])).unwrap();
+        let overlap = shown.steps[0].majorities.as_ref().unwrap().compare().unwrap();
+        let read = |digits: &str| digits.bytes().filter_map(|digit| ServerId::new(digit - b'0')).collect();
+        let tried: Vec<ServerSet> = tries.split(' ').map(read).collect();
+
+        assert_eq!(overlap.conclude(&tried[..tried.len() - 1]), None, "{tries}");
+        let conclusion = overlap.conclude(&tried).unwrap().to_string();
+        assert!(conclusion.starts_with(expected), "{conclusion}");
+    }
 }

@@ -19,6 +19,7 @@ mod lesson_recorder;
 mod lesson_text;
 mod lessons;
 mod local_clients;
+mod lookahead;
 mod majorities;
 mod misconceptions;
 mod random_goal_attempts;

@@ -10,6 +10,8 @@ use crate::sim::{Server, World};
 
 /// How many of each log's last entries are listed.
 const ENTRIES_MAX: u64 = 3;
+/// How many majorities the reader tries before being told that none works.
+const TRIES_MAX: usize = 3;
 
 /// What the servers of the given group have in common.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,12 +99,13 @@ impl CountedGroup {
         Some(CountedGroup { criterion, servers, configuration: *world.server(counter)?.node.configuration() })
     }
 
-    /// Names the group, as in “voted for S1 in term 2”.
+    /// Returns the words that follow the group's count, as in “3 of 5 voted for S1 in term 2”.
     #[must_use]
     pub fn name(&self) -> LocalizedText {
+        let count = self.servers.len();
         match self.criterion {
-            GroupCriterion::Stores { index, term } => say!("overlap-stores", index, term),
-            GroupCriterion::Acknowledged { index, term } => say!("overlap-acknowledged", index, term),
+            GroupCriterion::Stores { index, term } => say!("overlap-stores", count, index, term),
+            GroupCriterion::Acknowledged { index, term } => say!("overlap-acknowledged", count, index, term),
             GroupCriterion::VotedFor { candidate, term } => say!("overlap-voted", candidate, term),
         }
     }
@@ -220,6 +223,55 @@ impl MajorityOverlap {
             }
             _ => (say!("overlap-shared", servers = shared, count), reason),
         }
+    }
+
+    /// Says what the reader has shown by trying these different groups: that a majority can elect the candidate or
+    /// avoid the given group, or that none can. `None` while there is more to try.
+    #[must_use]
+    pub fn conclude(&self, tried: &[ServerSet]) -> Option<LocalizedText> {
+        let is_obstacle = |server: &&OverlapServer| match &server.vote {
+            Some((grants, _)) => !grants,
+            None => self.given.servers.contains(server.id),
+        };
+        let obstacles: ServerSet = self.servers.iter().filter(is_obstacle).map(|server| server.id).collect();
+        let helpers = self.configuration.all_voters().minus(obstacles);
+
+        let mut tried = tried.iter().filter(|picked| self.is_complete(**picked));
+        if is_quorum(&self.configuration, helpers) {
+            return tried.find_map(|picked| match self.role {
+                PickedGroupRole::Voters(candidate) => {
+                    let servers = picked.minus(obstacles);
+                    self.is_complete(servers).then(|| say!("overlap-can-elect", servers, candidate))
+                }
+                _ => self.shared(*picked).is_empty().then(|| say!("overlap-can-avoid", servers = *picked)),
+            });
+        }
+
+        (tried.count() >= self.count_smallest_picks().clamp(1, TRIES_MAX)).then(|| match self.role {
+            PickedGroupRole::Voters(candidate) => {
+                say!("overlap-cannot-elect", servers = obstacles, candidate)
+            }
+            _ => say!("overlap-cannot-avoid", servers = obstacles),
+        })
+    }
+
+    /// Whether these servers are a majority, with the candidate if there is one.
+    #[must_use]
+    pub fn is_complete(&self, picked: ServerSet) -> bool {
+        is_quorum(&self.configuration, picked)
+            && !matches!(self.role, PickedGroupRole::Voters(candidate) if !picked.contains(candidate))
+    }
+
+    /// Counts the complete picks that have no server to spare.
+    fn count_smallest_picks(&self) -> usize {
+        let picks = (0..1_u32 << self.servers.len()).map(|bits| {
+            let picked = self.servers.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
+            picked.map(|(_, server)| server.id).collect::<ServerSet>()
+        });
+        let has_spare = |picked: ServerSet| {
+            picked.iter().any(|id| self.is_complete(picked.minus(ServerSet::from_iter([id]))))
+        };
+        picks.filter(|picked| self.is_complete(*picked) && !has_spare(*picked)).count()
     }
 
     fn judge_election(&self, candidate: ServerId, picked: ServerSet) -> (LocalizedText, String) {

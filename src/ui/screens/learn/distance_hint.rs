@@ -1,16 +1,28 @@
-//! The last hint of a challenge: the number of moves to its goals, found by a search in the worker.
+//! The last hint of a step: the number of moves in which its own tools reach its goals.
 
 use super::lesson_progress_store;
+use super::open_lesson_state::OpenLessonState;
 use crate::i18n::{LocalizedText, say};
-use crate::learn::lesson::all_of;
+use crate::learn::lesson::{LearnerStuckReason, Lookahead, all_of};
+use crate::timeline::Recording;
 use crate::ui::browser::scrolling::ScrollIntoView;
 use crate::ui::jobs::job_manager;
 use crate::ui::jobs::job_runner::{StateSearchRequest, WorkerJob};
 use crate::ui::jobs::job_update::JobUpdate;
-use crate::ui::state::hooks::use_view;
+use crate::ui::state::hooks::use_page_view;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::RunStore;
+use std::cell::OnceCell;
+use std::rc::Rc;
 use yew::prelude::*;
+
+/// A hint that the learner has asked for.
+#[derive(PartialEq)]
+pub struct DistanceRequest {
+    from: Recording,
+    /// Empty while the worker searches.
+    answer: OnceCell<LocalizedText>,
+}
 
 /// Shows the next hint. After the written ones, it searches from the current moment for the goals that are left.
 pub fn show_hint(page: &PageHandle) {
@@ -19,32 +31,58 @@ pub fn show_hint(page: &PageHandle) {
     if open.step_state.hints < step.hints.len() {
         return lesson_progress_store::update_lesson(page, |open| open.step_state.hints += 1);
     }
-    let left = (0..step.goals.len()).filter(|goal| !open.is_ticked(*goal));
-    let goal = all_of(left.map(|goal| &step.goals[goal].goal));
+
     let run_store = page.run_store();
     run_store.pause();
-    job_manager::start(
-        &run_store,
-        WorkerJob::Search(StateSearchRequest::fewest_moves(run_store.recording(), goal)),
-    );
+    let from = run_store.recording();
+    let answer = match open.step_state.status.stuck {
+        Some(LearnerStuckReason::Lost | LearnerStuckReason::NoMove) => Some(say!("learn-lost")),
+        _ => describe_distance(&open, &|ahead| ahead.find_distance()),
+    };
+    if answer.is_none() {
+        let left = (0..step.goals.len()).filter(|goal| !open.is_ticked(*goal));
+        let goal = all_of(left.map(|goal| &step.goals[goal].goal));
+        job_manager::start(
+            &run_store,
+            WorkerJob::Search(StateSearchRequest::fewest_moves(from.clone(), goal)),
+        );
+    }
+
+    let request = DistanceRequest { from, answer: answer.map(OnceCell::from).unwrap_or_default() };
+    lesson_progress_store::update_lesson(page, |open| open.step_state.distance = Some(Rc::new(request)));
+    run_store.request_update();
+}
+
+fn describe_distance(
+    open: &OpenLessonState,
+    find: &dyn Fn(Lookahead) -> Option<u32>,
+) -> Option<LocalizedText> {
+    let tracker = open.tracker.borrow();
+    let ahead = tracker.as_ref()?.attempt.look_ahead(open.step_presentation(), &|goal| open.is_reached(goal));
+    find(ahead).map(|count| say!("learn-distance", count))
 }
 
 /// Returns the search's status or result. `None` once the run has moved on.
-fn result(run_store: &RunStore) -> Option<LocalizedText> {
-    let task = job_manager::job_status(run_store)?;
-    let WorkerJob::Search(wanted) = &*task.job else { return None };
-    (wanted.from == Some(run_store.recording())).then(|| match task.result.as_deref() {
-        None => say!("learn-distance-searching"),
-        Some(JobUpdate::Found(found)) => say!("learn-distance", count = found.marks.len()),
-        Some(JobUpdate::Failed(why) | JobUpdate::WorkerFailed(why)) => {
-            say!("learn-distance-failed", why = why.as_str())
+fn result(run_store: &RunStore, page: &PageHandle) -> Option<LocalizedText> {
+    let open = lesson_progress_store::lesson(page)?;
+    let request = open.step_state.distance.as_ref().filter(|it| it.from == run_store.recording())?;
+    if let Some(answer) = request.answer.get() {
+        return Some(answer.clone());
+    }
+
+    let answer = match job_manager::job_status(run_store)?.result.as_deref() {
+        None => return Some(say!("learn-distance-searching")),
+        Some(JobUpdate::Found(found)) => {
+            describe_distance(&open, &|ahead| ahead.follow_plan(&found.recording))
         }
-        Some(_) => say!("learn-distance-unknown"),
-    })
+        Some(JobUpdate::WorkerFailed(why)) => Some(say!("learn-distance-failed", why = why.as_str())),
+        Some(_) => None,
+    };
+    Some(request.answer.get_or_init(|| answer.unwrap_or_else(|| say!("learn-distance-unknown"))).clone())
 }
 
 #[component]
 pub fn DistanceHint() -> Html {
-    let result = use_view(result);
+    let result = use_page_view(result);
     html! { <div role="status">if let Some(text) = &*result { <ScrollIntoView key={text.to_string()}><p class="reply">{ text.to_string() }</p></ScrollIntoView> }</div> }
 }

@@ -63,9 +63,14 @@ fn draw_stuck_reply(open: &OpenLessonState, stuck: LearnerStuckReason) -> Html {
     } else {
         step.otherwise.as_ref()
     };
+    let verdict = match stuck {
+        LearnerStuckReason::NoMove => Some(say!("learn-no-move")),
+        LearnerStuckReason::Lost => Some(say!("learn-lost")),
+        _ => own.is_none().then(|| say!("learn-otherwise")),
+    };
     html! {
         <>
-            if stuck == LearnerStuckReason::NoMove { { say!("learn-no-move") }{ " " } } else if own.is_none() { { say!("learn-otherwise") } }
+            if let Some(verdict) = verdict { { verdict }{ " " } }
             { for own.map(draw_text) }
         </>
     }

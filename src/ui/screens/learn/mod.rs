@@ -20,6 +20,7 @@ mod lesson_step_controls;
 mod missing_rule_lesson_list;
 pub mod open_lesson_state;
 mod ordering_puzzle;
+mod picking_task;
 mod prediction;
 mod printout;
 pub mod prose;

@@ -1,6 +1,7 @@
 //! The state of an open lesson: its step, and what the learner has done there.
 
 use super::assignment::AssignmentProgress;
+use super::distance_hint::DistanceRequest;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::custom_lesson_ids::OWN;
 use crate::learn::lesson::{
@@ -139,6 +140,10 @@ pub struct LessonStepState {
     pub is_outdated: bool,
     /// How many hints are shown.
     pub hints: usize,
+    /// The latest hint from the search.
+    pub distance: Option<Rc<DistanceRequest>>,
+    /// What the step's picking task has shown, once it has ended.
+    pub conclusion: Option<LocalizedText>,
     /// Whether the solution is playing. Goals reached meanwhile do not count.
     pub shows_solution: bool,
     /// The number of events when the step opened. The caption describes only later events.

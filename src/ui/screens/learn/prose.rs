@@ -21,7 +21,12 @@ pub fn draw_text(text: &Paragraph) -> Html {
 
 /// Draws a step's text. A lesson that has no URL shows alternative texts instead of images.
 pub fn paragraphs(open: &OpenLessonState, step: usize, words: fn(&Paragraph) -> Html) -> Html {
-    BlockStyle { folder: folder_of(open), words: &words }.draw(&open.presentation.steps[step].blocks)
+    draw_step_blocks(open, &open.presentation.steps[step].blocks, words)
+}
+
+/// Like [`paragraphs`], for a changed copy of a step's text.
+pub fn draw_step_blocks(open: &OpenLessonState, blocks: &[Block], words: fn(&Paragraph) -> Html) -> Html {
+    BlockStyle { folder: folder_of(open), words: &words }.draw(blocks)
 }
 
 /// Draws a text whose links and pictures are relative to `folder`, such as `course/`.

@@ -134,6 +134,10 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
     let has_cluster = !is_withheld && overlap.is_none() && (!has_plot || open.step_state.watched.is_some());
     // The votes would answer an assignment's question.
     let is_examined = open.presentation.is_assignment && open.step().question.is_some();
+    let concluded = page.clone();
+    let on_conclusion = Callback::from(move |text| {
+        lesson_progress_store::update_lesson(&concluded, |open| open.step_state.conclusion = Some(text));
+    });
     // Room for the entries that are still to come would hint at the answer.
     let columns =
         if open.presentation.is_assignment && open.pending_question().is_some() { 0 } else { columns };
@@ -146,7 +150,7 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
                         if has_plot {
                             <LessonPlot />
                         } else if let Some(overlap) = overlap {
-                            <MajorityDrawing key={format!("{:p} {}", open.loaded, open.progress.step)} {overlap} is_judged={!is_examined} shows_terms={has_layer(&open, "terms")} />
+                            <MajorityDrawing key={format!("{:p} {}", open.loaded, open.progress.step)} {overlap} {on_conclusion} is_judged={!is_examined} shows_terms={has_layer(&open, "terms")} />
                         } else if let Some(question) = open.awaited_question() {
                             <p class="picture-withheld">{ say!("assignment-picture-waits", step = open.lesson.position_of(question)).into_html() }</p>
                         }

@@ -4,6 +4,7 @@ use super::hand_in::{self, HandInForm, StudentNameForm};
 use super::lesson_step_controls::LessonToolbox;
 use super::open_lesson_state::OpenLessonState;
 use super::ordering_puzzle::OrderingPuzzleList;
+use super::picking_task::draw_concluded;
 use super::prediction::draw_prediction;
 use super::prose::{draw_text, paragraphs};
 use super::source::is_playing_clip;
@@ -69,7 +70,9 @@ pub fn StepCard() -> Html {
                     if !open.is_last() { <div id="lesson-text">{ assignment_summary::draw_waiting(&page, assignment, question) }</div> }
                 } else {
                     if is_end { { draw_ending(open) } }
-                    <div id="lesson-text">{ paragraphs(open, open.progress.step, draw_text) }</div>
+                    <div id="lesson-text">
+                        if let Some(conclusion) = &open.step_state.conclusion { { draw_concluded(open, conclusion) } } else { { paragraphs(open, open.progress.step, draw_text) } }
+                    </div>
                     if let Some(question) = &step.question { { draw_prediction(&page, open, question, watching) } }
                     if let Some(sorting) = open.ordering_puzzle.clone() { <OrderingPuzzleList {sorting} /> }
                     if was_solved { <p class="par">{ say!("assignment-solved").into_html() }</p> }

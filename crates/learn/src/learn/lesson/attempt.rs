@@ -1,8 +1,9 @@
 //! A learner's attempt at the goals of a step: which of them hold, whether it is done, and whether it is stuck.
 
-use super::{GoalTracker, LessonStep, StepPresentation};
+use super::{GoalTracker, LessonStep, Lookahead, StepPresentation};
 use crate::sim::Action;
 use crate::timeline::{Recording, Run};
+use std::sync::OnceLock;
 
 /// An attempt counts as too long after twice the longest solution's actions, plus this many.
 const SPARE_ACTIONS: usize = 2;
@@ -22,6 +23,8 @@ pub struct TaskAttempt {
     given: (usize, u64, u64),
     actions_max: usize,
     patience_us: u64,
+    /// Whether the attempt is known to be lost at the tracker's moment. Finding out takes a search.
+    is_lost: OnceLock<bool>,
 }
 
 /// Why the learner should undo or restart an attempt.
@@ -34,6 +37,8 @@ pub enum LearnerStuckReason {
     NoMove,
     /// The attempt has taken far more actions or time than the solutions.
     TooLong,
+    /// Moves are left, but none of them leads to the goals without meeting a `wrong:` condition.
+    Lost,
 }
 
 impl TaskAttempt {
@@ -57,6 +62,7 @@ impl TaskAttempt {
             actions_max: longest.map_or(usize::MAX, |moves| 2 * moves + SPARE_ACTIONS),
             patience_us: longest
                 .map_or(u64::MAX, |_| 2 * (solved.world().now_us() - world.now_us()) + SPARE_US),
+            is_lost: OnceLock::new(),
         }
     }
 
@@ -64,8 +70,23 @@ impl TaskAttempt {
     pub fn follow(&mut self, run: &Run, steps: u64) -> bool {
         if self.tracker.is_of(run) && !self.tracker.leads_to(run) {
             self.tracker = self.unstarted.clone();
+            self.is_lost.take();
+        }
+        if self.tracker.events() != run.world().events() {
+            self.is_lost.take();
         }
         self.tracker.follow(run, steps)
+    }
+
+    /// Prepares a search from the moment that was followed last. `is_reached` says which `kept:` goals are done.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn look_ahead<'a>(
+        &'a self,
+        shown: &'a StepPresentation,
+        is_reached: &dyn Fn(usize) -> bool,
+    ) -> Lookahead<'a> {
+        Lookahead::new(&self.tracker, shown, (0..self.goals).map(is_reached).collect())
     }
 
     /// Returns the tracker of the attempt's goals.
@@ -101,6 +122,10 @@ impl TaskAttempt {
         }
         if !has_move(run, shown) {
             return Some(LearnerStuckReason::NoMove);
+        }
+        let is_open = self.actions(run) > 0 && self.solution().is_none() && run.world().is_manual();
+        if is_open && *self.is_lost.get_or_init(|| self.look_ahead(shown, &|_| false).is_lost()) {
+            return Some(LearnerStuckReason::Lost);
         }
 
         let acted_us = run.actions().last().map_or(0, |last| last.when.at_us).max(self.given.2);

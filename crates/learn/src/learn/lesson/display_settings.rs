@@ -292,6 +292,14 @@ impl LessonButtonOrSlider {
         moves.iter().flat_map(|one| tools_for_command(one.keyword())).map(String::from).collect()
     }
 
+    /// Whether a command may act on a message in flight.
+    pub(super) fn picks_messages(&self) -> bool {
+        self.moves(self.first_value()).unwrap_or_default().iter().any(|one| {
+            matches!(one, ScriptCommand::Message(..) | ScriptCommand::Exchange(..) | ScriptCommand::Saved(_))
+                || one.keyword().eq_ignore_ascii_case("duplicate")
+        })
+    }
+
     /// Returns the actions that the control would perform, with its slider at `value`.
     ///
     /// # Errors

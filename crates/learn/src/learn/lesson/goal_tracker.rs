@@ -4,7 +4,7 @@
 //! whatever the learner undoes.
 
 use super::move_count::move_cost;
-use crate::check::goal::{Goal, GoalMonitor};
+use crate::check::goal::{Goal, GoalMemory};
 use crate::timeline::{Recording, ReplayCursor, Run};
 
 /// Evaluates goals after every step of a run.
@@ -12,7 +12,7 @@ use crate::timeline::{Recording, ReplayCursor, Run};
 pub struct GoalTracker {
     goals: Vec<Goal>,
     run: Run,
-    monitors: Vec<GoalMonitor>,
+    memories: Vec<GoalMemory>,
     holds: Vec<bool>,
     reached: Vec<bool>,
     /// Goals count as reached only from this event on.
@@ -34,7 +34,7 @@ impl GoalTracker {
     pub fn new(run: &Run, goals: Vec<Goal>) -> GoalTracker {
         let mut watch = GoalTracker {
             run: initial_run(run),
-            monitors: Vec::new(),
+            memories: Vec::new(),
             holds: vec![false; goals.len()],
             reached: vec![false; goals.len()],
             from: run.world().events(),
@@ -52,6 +52,20 @@ impl GoalTracker {
     /// Also records the first moment at which the goals with these indexes hold at once.
     pub(super) fn with_together(self, together: Vec<usize>) -> GoalTracker {
         GoalTracker { simultaneous_goals: together, ..self }
+    }
+
+    pub(super) fn goals(&self) -> &[Goal] {
+        &self.goals
+    }
+
+    /// Returns the run as far as it was followed, and what each goal remembers of it.
+    pub(super) fn copy_state(&self) -> (Run, Vec<GoalMemory>) {
+        (self.run.clone(), self.memories.clone())
+    }
+
+    /// Returns the number of events followed so far.
+    pub(super) fn events(&self) -> u64 {
+        self.run.world().events()
     }
 
     pub(super) fn met(&self) -> Option<&Recording> {
@@ -130,7 +144,7 @@ impl GoalTracker {
 
     fn begin(&mut self) {
         self.moves = 0;
-        self.monitors = self.goals.iter().cloned().map(GoalMonitor::new).collect();
+        self.memories = vec![GoalMemory::default(); self.goals.len()];
         self.evaluate_goals();
     }
 
@@ -142,8 +156,9 @@ impl GoalTracker {
         }
 
         let scene = (self.run.world(), self.run.checker());
-        for (n, monitor) in self.monitors.iter_mut().enumerate() {
-            self.holds[n] = monitor.observe(&scene);
+        for (n, goal) in self.goals.iter().enumerate() {
+            self.memories[n] = goal.remember(&scene, self.memories[n]);
+            self.holds[n] = goal.holds(&scene, self.memories[n]);
             self.reached[n] |= self.holds[n] && events >= self.from;
         }
 

@@ -18,6 +18,7 @@ mod goal_tracker;
 mod grading_conditions;
 mod key_text;
 mod line_roles;
+mod lookahead;
 mod majorities_block;
 mod markdown_line_parser;
 mod missing_rule_lesson_generator;
@@ -58,6 +59,8 @@ pub use goal_tracker::GoalTracker;
 pub use grading_conditions::{LessonTask, RunDisqualificationReason};
 #[doc(hidden)]
 pub use key_text::describe_states;
+#[doc(hidden)]
+pub use lookahead::Lookahead;
 #[doc(hidden)]
 pub use majorities_block::MajoritiesBlock;
 pub use missing_rule_lesson_generator::experiment;
