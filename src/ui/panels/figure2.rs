@@ -41,7 +41,7 @@ pub fn RuleDialog() -> Html {
     let Some(DialogKind::Rule(rule)) = page.open else { return html! {} };
     let body = html! {
         <div class="plain-rule">
-            <p><b>{ clause_to_sentence(rule.title()) }</b></p>
+            <p><b>{ state_rule(rule) }</b></p>
             <p>{ say!("figure2-without", what = rule.off()).into_html() }</p>
             if let Some((part, _)) = part_of(rule) {
                 <p>{ say!("figure2-place", part = say!("figure2-part", part), section = rule.section()).into_html() }</p>
@@ -51,6 +51,13 @@ pub fn RuleDialog() -> Html {
         </div>
     };
     page_dialog(&page, DialogKind::Rule(rule), say!("figure2-rule-title"), body)
+}
+
+/// Returns the rule as a sentence. A name such as votedFor keeps its small first letter.
+fn state_rule(rule: Rule) -> String {
+    let title = rule.title().to_string();
+    let begins_with_name = title.split(' ').next().is_some_and(|word| word.contains(char::is_uppercase));
+    if begins_with_name { format!("{title}{}", say!("full-stop")) } else { clause_to_sentence(title) }
 }
 
 #[derive(PartialEq, Properties)]

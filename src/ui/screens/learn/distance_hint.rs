@@ -1,10 +1,9 @@
 //! The last hint of a step: the number of moves in which its own tools reach its goals.
 
 use super::lesson_progress_store;
-use super::open_lesson_state::OpenLessonState;
+use super::open_lesson_state::{DistanceRequest, OpenLessonState};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::{LearnerStuckReason, Lookahead, all_of};
-use crate::timeline::Recording;
 use crate::ui::browser::scrolling::ScrollIntoView;
 use crate::ui::jobs::job_manager;
 use crate::ui::jobs::job_runner::{StateSearchRequest, WorkerJob};
@@ -15,14 +14,6 @@ use crate::ui::state::run_store::RunStore;
 use std::cell::OnceCell;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// A hint that the learner has asked for.
-#[derive(PartialEq)]
-pub struct DistanceRequest {
-    from: Recording,
-    /// Empty while the worker searches.
-    answer: OnceCell<LocalizedText>,
-}
 
 /// Shows the next hint. After the written ones, it searches from the current moment for the goals that are left.
 pub fn show_hint(page: &PageHandle) {

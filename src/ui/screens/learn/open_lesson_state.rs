@@ -1,7 +1,6 @@
 //! The state of an open lesson: its step, and what the learner has done there.
 
 use super::assignment::AssignmentProgress;
-use super::distance_hint::DistanceRequest;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::custom_lesson_ids::OWN;
 use crate::learn::lesson::{
@@ -153,6 +152,14 @@ pub struct LessonStepState {
     pub slider_at: Option<String>,
     /// The label of the experiment's trial that is playing.
     pub watched: Option<LocalizedText>,
+}
+
+/// A hint from the search that the learner has asked for.
+#[derive(PartialEq)]
+pub struct DistanceRequest {
+    pub from: Recording,
+    /// Empty while the worker searches.
+    pub answer: OnceCell<LocalizedText>,
 }
 
 /// The chosen and the right answer to a question.

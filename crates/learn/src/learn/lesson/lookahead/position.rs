@@ -1,10 +1,9 @@
 //! A possible future of an attempt, and how actions and time change it.
 
 use super::Lookahead;
-use super::visited::is_comparable_after;
 use crate::check::goal::GoalMemory;
 use crate::learn::lesson::move_count::move_cost;
-use crate::sim::Action;
+use crate::sim::{Action, Endpoint, World};
 use crate::timeline::Run;
 
 /// How many events pass in one wait.
@@ -93,4 +92,29 @@ impl Lookahead<'_> {
         }
         position.is_solved |= !position.ticks.contains(&false);
     }
+}
+
+/// Whether a fingerprint shows all effects of this action. It has nothing of clients, options, time or chance.
+fn is_comparable_after(action: &Action, world: &World) -> bool {
+    let is_simple = match action {
+        Action::Deliver { message } => message.from.server().and(message.to.server()).is_some(),
+        Action::Drop { .. }
+        | Action::Fire { .. }
+        | Action::Send { .. }
+        | Action::Crash { .. }
+        | Action::Restart { .. }
+        | Action::Cut { .. }
+        | Action::Mend { .. }
+        | Action::Partition { .. }
+        | Action::Heal => true,
+        _ => false,
+    };
+    let is_reliable = |from, to| {
+        let link = world.network().link(Endpoint::Server(from), Endpoint::Server(to));
+        link.loss_ppm == 0 && link.duplicate_ppm == 0
+    };
+    is_simple
+        && world.is_manual()
+        && world.servers().iter().all(|server| !server.paused && !server.disk.lies)
+        && world.ids().all(|from| world.ids().all(|to| is_reliable(from, to)))
 }

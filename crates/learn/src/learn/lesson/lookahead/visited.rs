@@ -6,7 +6,7 @@
 use super::position::Position;
 use crate::collections::{self, Map};
 use crate::raft::Index;
-use crate::sim::{Action, Endpoint, Packet, World};
+use crate::sim::{Action, Packet, World};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 /// The number of equal messages that stands for any number.
@@ -48,31 +48,6 @@ impl Visited {
         let copies = world.network().packet(message).map(|it| count(&hash_messages(world), hash_message(it)));
         self.is_ordered || copies != Some(MANY) || position.run.act(Action::Duplicate { message }).is_ok()
     }
-}
-
-/// Whether a fingerprint shows all effects of this action. It has nothing of clients, options, time or chance.
-pub(super) fn is_comparable_after(action: &Action, world: &World) -> bool {
-    let is_simple = match action {
-        Action::Deliver { message } => message.from.server().and(message.to.server()).is_some(),
-        Action::Drop { .. }
-        | Action::Fire { .. }
-        | Action::Send { .. }
-        | Action::Crash { .. }
-        | Action::Restart { .. }
-        | Action::Cut { .. }
-        | Action::Mend { .. }
-        | Action::Partition { .. }
-        | Action::Heal => true,
-        _ => false,
-    };
-    let is_reliable = |from, to| {
-        let link = world.network().link(Endpoint::Server(from), Endpoint::Server(to));
-        link.loss_ppm == 0 && link.duplicate_ppm == 0
-    };
-    is_simple
-        && world.is_manual()
-        && world.servers().iter().all(|server| !server.paused && !server.disk.lies)
-        && world.ids().all(|from| world.ids().all(|to| is_reliable(from, to)))
 }
 
 /// Hashes the servers, and what goals can know of the past.
