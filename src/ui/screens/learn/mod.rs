@@ -23,6 +23,7 @@ mod map_entry;
 mod missing_rule_lesson_list;
 pub mod open_lesson_state;
 mod ordering_puzzle;
+mod picking_task;
 mod prediction;
 mod printout;
 pub mod prose;

@@ -141,6 +141,10 @@ pub struct LessonStepState {
     pub is_outdated: bool,
     /// How many hints are shown.
     pub hints: usize,
+    /// The latest hint from the search.
+    pub distance: Option<Rc<DistanceRequest>>,
+    /// What the step's picking task has shown, once it has ended.
+    pub conclusion: Option<LocalizedText>,
     /// Whether the solution is playing. Goals reached meanwhile do not count.
     pub shows_solution: bool,
     /// The number of events when the step opened. The caption describes only later events.
@@ -150,6 +154,14 @@ pub struct LessonStepState {
     pub slider_at: Option<String>,
     /// The label of the experiment's trial that is playing.
     pub watched: Option<LocalizedText>,
+}
+
+/// A hint from the search that the learner has asked for.
+#[derive(PartialEq)]
+pub struct DistanceRequest {
+    pub from: Recording,
+    /// Empty while the worker searches.
+    pub answer: OnceCell<LocalizedText>,
 }
 
 /// The chosen and the right answer to a question.
