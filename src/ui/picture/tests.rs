@@ -319,10 +319,15 @@ fn every_pick_in_every_drawing_is_judged_as_a_real_election_goes() {
         winnable.iter().map(|(source, step, wins)| (source.as_str(), *step, *wins)).collect();
     let figure = "§5.4.2, Figure 8";
     let expected = [
+        ("§2, §5.1", 5, false),
+        ("§5.1, §5.2", 4, false),
         ("§5.2, §5.4", 7, false),
+        ("§5.4.1", 5, false),
         ("§5.4.1", 6, false),
         (figure, 10, true),
         (figure, 11, false),
+        ("§6, D4", 3, false),
+        ("§6, D4", 4, false),
         ("§6, D4", 4, false),
         ("§6, D4", 9, true),
         ("§6, D4", 10, false),

@@ -162,6 +162,7 @@ fn every_start_state_is_reached_by_a_recording_from_the_empty_cluster() {
     let files = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lesson_starts")).unwrap();
     let texts = files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap());
     let written: Vec<Run> = texts.map(|text| parse(&text).unwrap().opening(0).unwrap()).collect();
+    let mut unreached = Vec::new();
     for name in names() {
         for LessonStartBlock { setup, start, line, .. } in
             lesson("en", name).steps.into_iter().filter_map(|step| step.opening)
@@ -177,9 +178,12 @@ fn every_start_state_is_reached_by_a_recording_from_the_empty_cluster() {
                 *run.start() == StartState::Empty
                     && Run::replay(&run.recording()).unwrap().shorthand() == wanted
             };
-            assert!(constructed.iter().chain(&written).any(reaches), "{name}:{line}: {wanted}");
+            if !constructed.iter().chain(&written).any(reaches) {
+                unreached.push(format!("{name}:{line}: {wanted}"));
+            }
         }
     }
+    assert_eq!(unreached, [""; 0]);
 }
 
 /// The page shows the answers beside the published results, topic by topic.
