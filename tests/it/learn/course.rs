@@ -45,7 +45,8 @@ fn every_variable_and_field_of_figure_2_is_named_in_both_languages() {
         AppendEntries term leaderId prevLogIndex prevLogTerm entries leaderCommit success \
         RequestVote candidateId lastLogIndex lastLogTerm voteGranted";
     for language in ["en", "zh"] {
-        let all: String = names().map(|name| text(language, name)).collect();
+        let summary = std::fs::read_to_string(format!("static/summary/{language}.md")).unwrap();
+        let all: String = course_names().map(|name| text(language, name)).chain([summary]).collect();
         for name in names_of_figure_2.split(' ') {
             assert!(all.contains(&format!("*{name}*")), "{language}: {name}");
         }

@@ -133,10 +133,16 @@ fn an_attempt_without_a_move_left_is_reported() {
 
 #[test]
 fn an_attempt_that_waits_in_vain_is_reported() {
-    let (lesson, presentation) = parse_presented(&text("en", "twice")).unwrap();
-    let (mut run, shown) = (lesson.opening(0).unwrap(), &presentation.steps[0]);
-    let mut attempt = TaskAttempt::new(&run, &lesson.steps[0], shown);
-    run.run_until(run.world().now_us() + 3_000_000);
-    attempt.follow(&run, u64::MAX);
-    assert_eq!(attempt.stuck(&run, shown), Some(LearnerStuckReason::TooLong));
+    // In `twice`, the attempt is lost as soon as the client has its answer.
+    for (name, wait_us, reason) in [
+        ("stale-read", 3_000_000, LearnerStuckReason::TooLong),
+        ("twice", 20_000, LearnerStuckReason::Wrong(0)),
+    ] {
+        let (lesson, presentation) = parse_presented(&text("en", name)).unwrap();
+        let (mut run, shown) = (lesson.opening(0).unwrap(), &presentation.steps[0]);
+        let mut attempt = TaskAttempt::new(&run, &lesson.steps[0], shown);
+        run.run_until(run.world().now_us() + wait_us);
+        attempt.follow(&run, u64::MAX);
+        assert_eq!(attempt.stuck(&run, shown), Some(reason), "{name}");
+    }
 }
