@@ -90,4 +90,10 @@ test("an earlier lesson points to its successor, and is on the map once it is be
   const earlier = page.locator("[data-chapter=earlier] [data-lesson]");
   await earlier.first().waitFor();
   assert.deepEqual(await earlier.evaluateAll((all) => all.map((it) => it.dataset.lesson)), ["study-before", "votes", "study-after"]);
+
+  await earlier.first().click();
+  await press(page, "lesson-next");
+  await answer(page, 1);
+  await showMap(page);
+  await page.locator(".study").waitFor();
 });

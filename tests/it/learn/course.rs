@@ -103,7 +103,7 @@ fn a_generated_question_explains_its_own_case_and_claims_no_fresh_election() {
 /// the right one.
 fn list_questions(language: &str) -> Vec<(Vec<usize>, usize)> {
     let mut questions = Vec::new();
-    for name in names() {
+    for name in course_names() {
         let text = text(language, name);
         let lines: Vec<&str> = text.lines().collect();
         let (lesson, presentation) = parse_presented(&text).unwrap();
