@@ -320,7 +320,7 @@ test("a lesson of one's own says when it cannot be stored, solved, linked or jud
   await choose(page, "alone.md", lesson(`Go on.\n\n${noise(1000)}`));
   await notice(page, "This browser could not store the lesson, so it will be gone when you reload.");
   await button(page, "Hint").click();
-  await shows(page, "The search found no solution from here within its limits.");
+  await shows(page, "The search found no solution within its limits, but there may be one.");
   await page.route(/worker-\w+\.js/, (route) => route.fulfill({ contentType: "text/javascript", body: 'postMessage("damaged")' }));
   await button(page, "Hint").click();
   await shows(page, /^The search could not run\. The worker's answer could not be read: /);

@@ -299,7 +299,8 @@ fn line(event: &Event, run: &Run) -> String {
 
 /// Returns every manual action on a run's servers and messages.
 fn manual_actions(run: &Run) -> Vec<Action> {
-    let op = Op::Put { key: "y".into(), value: "2".into() };
+    // The puzzle's own command, since the sentence for a commit names it.
+    let op = Op::put("x", "1");
     let fire = run.world().ids().map(|server| Action::Fire { server, timer: Timer::Election });
     let ask = run.world().ids().map(|server| Action::Propose { server, op: op.clone() });
     let deliver = run.world().network().packets().map(|packet| Action::Deliver { message: packet.name });
