@@ -350,7 +350,7 @@ fn a_reason_must_point_at_a_rule_that_is_applied() {
     assert!(with("deleteConflicts").contains("no server applies it"));
 }
 
-/// The search knows neither a step's tools nor the messages in flight, so its hint is right only for some steps.
+/// The exhaustive search knows neither a step's tools nor the messages in flight, so its plan may not fit a step.
 #[test]
 fn a_hint_from_the_search_agrees_with_the_shortest_solution() {
     let mut hints = 0;

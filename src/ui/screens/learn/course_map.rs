@@ -5,6 +5,7 @@ use super::course_path::{CoursePath, Destination};
 use super::hand_in::StudentWorkControls;
 use super::map_entry::MapEntry;
 use super::missing_rule_lesson_list::MissingRuleLab;
+use super::search_field::SearchField;
 use super::{lesson_progress_store, open_lesson_state, prose, user_study_score_comparison};
 use crate::explore::measure::preset_names;
 use crate::grading::COURSE_FOLDER;
@@ -49,7 +50,7 @@ pub fn CourseMap(props: &ChildrenProps) -> Html {
     html! {
         <div class="course-map">
             <div class="course-about course-text">{ draw_text(&course_index::introduction()) }</div>
-            <super::search_field::SearchField />
+            <SearchField />
             { map.draw_continue() }
             { if course_index::is_built_in(&rows) { map.draw_built_in() } else { map.draw_teachers() } }
             <MissingRuleLab />

@@ -1,5 +1,6 @@
 //! The card of the open step: its text, question, tools and navigation buttons.
 
+use super::citations::draw_source;
 use super::course_index::{self, FINAL_QUIZ};
 use super::course_path::{CoursePath, Destination};
 use super::hand_in::{self, HandInForm, StudentNameForm};
@@ -83,7 +84,7 @@ pub fn StepCard() -> Html {
                     if let Some(question) = &step.question { { draw_prediction(&page, open, question, watching) } }
                     if let Some(sorting) = open.ordering_puzzle.clone() { <OrderingPuzzleList {sorting} /> }
                     if was_solved { <p class="par">{ say!("assignment-solved").into_html() }</p> }
-                    if is_end { { super::citations::draw_source(open) } }
+                    if is_end { { draw_source(open) } }
                     if has_tools { <LessonToolbox open={open.clone()} /> }
                 }
                 if is_task { { goal_status_and_hints::draw_hints(open) } }

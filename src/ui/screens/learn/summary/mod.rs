@@ -3,6 +3,7 @@
 mod roles_diagram;
 pub mod sections;
 
+use super::course_index::FINAL_QUIZ;
 use super::prose::draw_blocks;
 use super::search_field::SearchField;
 use crate::i18n::say;
@@ -21,7 +22,6 @@ use yew::prelude::*;
 
 /// The picture that the page draws itself, in its theme and language.
 const ROLES_PICTURE: &str = "roles.svg";
-const NEXT_LESSON: &str = "final-quiz";
 /// The level of the headings that the contents list.
 const CHAPTER_LEVEL: usize = 2;
 
@@ -72,7 +72,7 @@ fn draw_summary(page: &PageHandle, sections: &[SummarySection], anchor: &str) ->
             </div>
             <article>
                 { for drawn }
-                { page_button(page, "lesson-next", say!("summary-next"), "primary", |page| page.open_lesson(NEXT_LESSON, 0)) }
+                { page_button(page, "lesson-next", say!("summary-next"), "primary", |page| page.open_lesson(FINAL_QUIZ, 0)) }
             </article>
         </>
     }
