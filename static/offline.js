@@ -17,13 +17,19 @@ const PATHS = ["", ...FILES];
 const STEMS = new Set(PATHS.map((path) => path.replace(HASH, "")));
 
 /** The path within the scope, without what an address asks of the page: a seed, a lesson. */
-const pathOf = (url) => url.slice(scope.length).split(/[?#]/)[0].replace(/^index\.html$/, "");
+const pathOf = (url) => url.slice(scope.length).split(/[?#]/)[0].replace(/^index\.html$/, "").replace(/^manual\/$/, "$&index.html");
 
 /** Whether a file belongs to this copy of Wavetank, in this build or another. */
 const isOwn = (url) => url.startsWith(scope) && STEMS.has(pathOf(url).replace(HASH, ""));
 
-/** Write your own is kept once it was used, and its large Python files once that language was. */
-const groupOf = (path) => (/^write[-/]/.test(path) ? (/\/python[^/]*$/.test(path) ? "python" : "write") : "page");
+/** The manual and Write your own are each kept once they were used, and the large Python files once that language was. */
+const groupOf = (path) => {
+  if (path.startsWith("manual/")) return "manual";
+  if (!/^write[-/]/.test(path)) return "page";
+  return /\/python[^/]*$/.test(path) ? "python" : "write";
+};
+
+const listKept = async () => (await (await caches.open(CACHE)).keys()).map(({ url }) => pathOf(url));
 
 const add = async (paths) => {
   const requests = paths.map((path) => new Request(scope + path, { cache: HASH.test(path) ? "default" : "no-cache" }));
@@ -32,9 +38,14 @@ const add = async (paths) => {
 
 /** Keeps this build, all or nothing. The files of an earlier one stay as long as a tab shows it. */
 const keep = async () => {
-  const kept = await (await caches.open(CACHE)).keys();
-  const used = new Set(["page", ...kept.map(({ url }) => groupOf(pathOf(url)))]);
+  const used = new Set(["page", ...(await listKept()).map(groupOf)]);
   await add(PATHS.filter((path) => used.has(groupOf(path))));
+};
+
+/** Fetches only what is missing, since each page of the manual asks for its group again. */
+const keepGroup = async (group) => {
+  const kept = await listKept();
+  await add(PATHS.filter((path) => groupOf(path) === group && !kept.includes(path)));
 };
 
 /** Deletes the entries whose address `goes`, and the cache if none is left. */
@@ -74,7 +85,7 @@ const answer = async (request) => {
 
 addEventListener("install", (event) => event.waitUntil(keep()));
 addEventListener("activate", (event) => event.waitUntil(tidy()));
-addEventListener("message", (event) => event.waitUntil(add(PATHS.filter((path) => groupOf(path) === event.data))));
+addEventListener("message", (event) => event.waitUntil(keepGroup(event.data)));
 addEventListener("fetch", (event) => {
   const { method, url } = event.request;
   if (method === "GET" && isOwn(url)) event.respondWith(answer(event.request));

@@ -74,7 +74,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends ${{ inputs.packages }}
-      # For prebuilt Trunk and wasm-opt, and the outside programs of the long tests.
+      # For prebuilt Trunk, mdBook and wasm-opt, and the outside programs of the long tests.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

@@ -69,6 +69,7 @@ for (const [size, language, sentence] of [[SIZES.wide, "en", /majority/], [SIZES
     const paths = answers.map(({ path }) => path.replace(base, "./"));
     assert.deepEqual(paths, [...new Set(paths)]);
     assert.deepEqual(paths.filter((path) => path.endsWith(".ftl")), [await readMeta(page, `words-${language}`)]);
+    assert.deepEqual(paths.filter((path) => path.startsWith("./manual/")), []);
     const bytes = answers.reduce((sum, answer) => sum + answer.bytes, 0);
     t.diagnostic(`${bytes} bytes until input works`);
     assert.ok(bytes <= BYTES_MAX, `${bytes} bytes`);
@@ -76,7 +77,7 @@ for (const [size, language, sentence] of [[SIZES.wide, "en", /majority/], [SIZES
 }
 
 test("every script, style and module has a hash in its path, except those that others know by name", async () => {
-  const code = (await listFiles(DIST)).filter((name) => /\.(js|css|wasm|ftl|html)$/.test(name));
+  const code = (await listFiles(DIST)).filter((name) => /\.(js|css|wasm|ftl|html)$/.test(name) && !/^manual\/([^/]+\.html$|examples\/)/.test(name));
   assert.deepEqual(code.filter((name) => !/-[0-9a-f]{16}[./]/.test(name)).toSorted(), ["index.html", "offline.js", "wavetank-run.js"]);
 });
 

@@ -49,17 +49,27 @@ const cached = (page) =>
 /** Redirects `x.html` to `x`, as Cloudflare Pages does. */
 async function dropHtmlEnding(path, _, response) {
   if (path.endsWith(".html")) response.writeHead(308, { location: path.replace(/(index)?\.html$/, "") }).end();
-  if (path.endsWith("/guest")) response.writeHead(200, { "content-type": "text/html" }).end(await readFile(join(DIST, `${path}.html`)));
+  if (/\/(guest|manual\/[\w-]+)$/.test(path)) response.writeHead(200, { "content-type": "text/html" }).end(await readFile(join(DIST, `${path}.html`)));
 }
 
-test("after one look at Write your own on a host that redirects .html, every file is there without a network", async (t) => {
+test("after one look at Write your own and the manual on a host that redirects .html, every file is there without a network", async (t) => {
   const { server, page } = await keptPage(t, "/", { intercept: dropHtmlEnding });
   assert.deepEqual(Object.values(await cached(page)).flat().filter((path) => /write\/|judge/.test(path)), []);
   await page.locator("[data-do=write]").click();
   const isKept = async (name) => Object.values(await cached(page)).flat().some((path) => path.endsWith(`/write/${name}`));
   await eventually(async () => (await isKept("python.wasm")) && isKept("javascript.js"), "the runtimes are kept");
-  await disconnect(page, server);
+
   const files = (await listFiles(DIST)).filter((name) => name !== "offline.js");
+  const countManual = (paths) => paths.filter((path) => path.includes("manual/")).length;
+  assert.equal(countManual(server.answers.map(({ path }) => path)), 0);
+  const reader = await page.context().newPage();
+  await reader.goto(`${server.url}manual/page.html`);
+  await eventually(async () => countManual(Object.values(await cached(page)).flat()) === countManual(files), "the manual is kept");
+
+  await disconnect(page, server);
+  await reader.goto(`${server.url}manual/?search=snapshot`);
+  await reader.getByRole("search").getByRole("link").first().waitFor();
+  await reader.close();
   const length = (names) => Promise.all(names.map((name) => fetch(name).then(async (it) => (await it.arrayBuffer()).byteLength, () => name)));
   assert.deepEqual(await page.evaluate(length, files), files.map((name) => statSync(join(DIST, name)).size));
   await page.reload();

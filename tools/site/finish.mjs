@@ -4,15 +4,17 @@
 import { transformSync } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { readFileSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join, parse } from "node:path";
+import { readSourceAddress } from "./source.mjs";
 
 const { TRUNK_STAGING_DIR: site, TRUNK_PUBLIC_URL: base, TRUNK_PROFILE: profile } = process.env;
 if (!site) throw new Error("This script is a hook: run `trunk build`.");
 
 const inSite = (/** @type {string} */ path) => join(site, path);
 const minify = (/** @type {string} */ file) => transformSync(readFileSync(file), { minify: true }).code;
-const writeMeta = (/** @type {string} */ name, /** @type {string | number} */ content) => `<meta name="${name}" content="${content}">`;
+const escapeAttribute = (/** @type {string} */ text) => text.replaceAll("&", "&amp;").replaceAll('"', "&quot;");
+const writeMeta = (/** @type {string} */ name, /** @type {string | number} */ content) => `<meta name="${name}" content="${escapeAttribute(String(content))}">`;
 
 /**
  * The files at or below a path of the site, sorted.
@@ -49,7 +51,8 @@ function addHash(path, stem = parse(path).name) {
 function linkAssets() {
   const script = base + addHash("page.js");
   const wasm = addHash("page_bg.wasm", "page");
-  const catalogues = listFiles("").filter((file) => file.endsWith(".ftl"));
+  const catalogues = readdirSync(inSite("")).toSorted().filter((file) => file.endsWith(".ftl"));
+  const source = readSourceAddress(process.env);
   return [
     `<link rel="stylesheet" href="${base}${addHash("page.css")}">`,
     `<script src="${base}${addHash("boot.js")}" defer></script>`,
@@ -63,9 +66,21 @@ function linkAssets() {
     writeMeta("page-trials-module", base + addHash("trials.js")),
     writeMeta("page-trials-wasm", base + addHash("trials_bg.wasm", "trials")),
     writeMeta("page-write", `${addHash("sandbox", "write")}/write`),
+    ...(source ? [writeMeta("page-source", source)] : []),
     ...catalogues.map((file) => writeMeta(parse(file).name, base + addHash(file, "words"))),
     `<link rel="icon" href="${base}${addHash("icon.svg")}" type="image/svg+xml">`,
   ].join("\n");
+}
+
+/** Listing takes a second, so a development build reuses the last list until the dependencies or the generator change. */
+function writeLicences() {
+  const list = "target/LICENSES.txt";
+  const inputs = ["Cargo.lock", "package-lock.json", "tools/licences.mjs", ...readdirSync("tools/licences").map((name) => `tools/licences/${name}`)];
+  const listedMs = statSync(list, { throwIfNoEntry: false })?.mtimeMs ?? -Infinity;
+  if (profile === "release" || inputs.some((input) => statSync(input).mtimeMs > listedMs)) {
+    execFileSync(process.execPath, ["tools/licences.mjs", "site", list], { stdio: "inherit" });
+  }
+  copyFileSync(list, inSite("LICENSES.txt"));
 }
 
 /** A browser renews its offline copy only when this script changes, so it has a hash of the whole site. */
@@ -77,8 +92,8 @@ function writeServiceWorker() {
 
 if (profile === "release") {
   for (const glue of ["page.js", "jobs.js", "trials.js", "sandbox/judge.js"].map(inSite)) writeFileSync(glue, minify(glue));
-  execFileSync(process.execPath, ["tools/licences.mjs", "site", inSite("LICENSES.txt")], { stdio: "inherit" });
 }
+writeLicences();
 const html = readFileSync(inSite("index.html"), "utf8").replaceAll(/\s*<!--.*?-->/g, "");
 writeFileSync(inSite("index.html"), html.replace(/\s*<\/head>/, () => `\n${linkAssets()}\n</head>`));
 writeServiceWorker();

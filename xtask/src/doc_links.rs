@@ -16,6 +16,7 @@ pub fn check() -> TaskResult {
         file.starts_with("static/lessons/")
             || file.starts_with("static/earlier-lessons/")
             || file.starts_with("static/summary/")
+            || file.starts_with("docs/examples/")
             || file.starts_with("tests/released/") && file.contains("/data/")
     };
     for file in listed.lines().filter(|file| !is_lesson(file)) {
@@ -51,6 +52,10 @@ fn links_in(text: &str) -> impl Iterator<Item = (usize, String)> {
 }
 
 fn target_exists(from: &str, link: &str) -> bool {
+    // The manual is published one folder below the page. tests/page/manual.test.mjs opens these addresses.
+    if link.starts_with("../?") || link.starts_with("../#") {
+        return Path::new(from).parent() == Some(Path::new("docs"));
+    }
     let (path, place) = link.split_once('#').map_or((link, None), |(path, place)| (path, Some(place)));
     let path = match path {
         "" => Path::new(from).to_path_buf(),
@@ -92,6 +97,10 @@ mod tests {
             ("crates/raft/README.md", "../../ARCHITECTURE.md", true),
             ("crates/raft/README.md", "ARCHITECTURE.md", false),
             ("README.md", "#nothing", false),
+            ("docs/page.md", "../", true),
+            ("docs/page.md", "../?show=figure-8", true),
+            ("docs/page.md", "?show=figure-8", false),
+            ("README.md", "../?show=figure-8", false),
         ];
         for (from, link, leads) in table {
             assert_eq!(target_exists(from, link), leads, "{from}: {link}");

@@ -15,6 +15,7 @@ mod import_cycles;
 mod imports;
 mod layer_check;
 mod local_path_lint;
+mod manual;
 mod message_catalogue;
 mod npm;
 mod options;
@@ -52,6 +53,7 @@ Usage: cargo xtask <command>
   words --unsaid FILE                     the messages that no test wrote (docs/languages.md)
   dist [--public-url URL]                 the optimised page in dist/, with its sizes
   scripts                                 bundle styles, scripts and messages: Trunk's hook
+  manual [--out SITE]                     only the manual, into a built site: Trunk's hook
   weigh                                   the sizes of the files in dist/
   npm [--out DIR]                         the npm package, with the optimised page in it
   bench                                   measurements: native, in the browser, against peers
@@ -105,6 +107,7 @@ fn dispatch(arguments: &[String]) -> TaskResult {
             bench::bench(&TaskArguments::parse(rest, &["--lighthouse"], &values)?)
         }
         "scripts" => TaskArguments::parse(rest, &[], &[]).and_then(|_| trunk::prepare_assets()),
+        "manual" => manual::build(&TaskArguments::parse(rest, &[], &["--out"])?),
         "weigh" => TaskArguments::parse(rest, &[], &[]).and_then(|_| trunk::print_sizes()),
         "shots" => TaskArguments::parse(rest, &[], &[]).and_then(|_| screenshots::take_screenshots()),
         "help" | "--help" | "-h" => {

@@ -155,14 +155,15 @@ pub fn node_modules(name: &str) -> TaskResult {
     })
 }
 
-/// Returns a tool's version: the first word of its `--version` output that starts with a digit.
+/// Returns a tool's version: the first word of its `--version` output that starts with a digit, after any `v`.
 pub fn tool_version(program: &Path) -> Option<String> {
     let program = on_path(program)?;
     version_in(&output(command(program).arg("--version"))?)
 }
 
 fn version_in(text: &str) -> Option<String> {
-    text.split_whitespace().find(|word| word.starts_with(|c: char| c.is_ascii_digit())).map(str::to_string)
+    let mut words = text.split_whitespace().map(|word| word.trim_start_matches('v'));
+    words.find(|word| word.starts_with(|c: char| c.is_ascii_digit())).map(str::to_string)
 }
 
 /// The full path of a program: itself if it has a folder, else the first on PATH.
@@ -258,6 +259,7 @@ mod tests {
             ("Chromium 156.0.8078.79 built on Debian", Some("156.0.8078.79")),
             ("wasm-bindgen 0.2.130", Some("0.2.130")),
             ("wasm-opt version 132 (version_132)", Some("132")),
+            ("mdbook v0.5.2", Some("0.5.2")),
             ("no version here", None),
         ];
         for (text, expected) in cases {

@@ -9,6 +9,9 @@ use std::path::{Path, PathBuf};
 /// Trunk 0.22 needs a newer Rust than ours.
 const TRUNK_VERSION: &str = "0.21.14";
 
+/// After an upgrade, compare static/manual/index.hbs and tools/licences/mdbook.mjs with its search scripts.
+const MDBOOK_VERSION: &str = "0.5.2";
+
 /// Where installers put programs: cargo and conda, conda on Windows, and npm.
 const PROGRAM_FOLDERS: [&str; 3] = ["bin", "Library/bin", "node_modules/.bin"];
 
@@ -19,6 +22,7 @@ pub enum BuildTool {
     /// It comes with wasm-bindgen, except in Trunk's download.
     TestRunner,
     WasmOpt,
+    MdBook,
 }
 
 impl BuildTool {
@@ -28,6 +32,7 @@ impl BuildTool {
             BuildTool::WasmBindgen => "wasm-bindgen",
             BuildTool::TestRunner => "wasm-bindgen-test-runner",
             BuildTool::WasmOpt => "wasm-opt",
+            BuildTool::MdBook => "mdbook",
         }
     }
 
@@ -44,6 +49,7 @@ impl BuildTool {
             BuildTool::Trunk => TRUNK_VERSION.into(),
             BuildTool::WasmBindgen | BuildTool::TestRunner => wasm_tool_versions::read()?.wasm_bindgen,
             BuildTool::WasmOpt => wasm_tool_versions::read()?.wasm_opt,
+            BuildTool::MdBook => MDBOOK_VERSION.into(),
         })
     }
 
@@ -54,6 +60,7 @@ impl BuildTool {
             BuildTool::WasmBindgen => &[TrunkDownload, Binstall("wasm-bindgen-cli"), BINDGEN_SOURCE],
             BuildTool::TestRunner => &[Binstall("wasm-bindgen-cli"), BINDGEN_SOURCE],
             BuildTool::WasmOpt => &[TrunkDownload, Conda("binaryen"), Npm("binaryen")],
+            BuildTool::MdBook => &[Conda("mdbook"), Binstall("mdbook"), MDBOOK_SOURCE],
         }
     }
 
@@ -134,6 +141,9 @@ use ToolInstallMethod::{Binstall, Cargo, Conda, Npm, TrunkDownload};
 /// Without rustls, Trunk could download nothing.
 const TRUNK_SOURCE: ToolInstallMethod =
     Cargo { package: "trunk", about: "5 minutes", flags: &["--locked", "--features=rustls"] };
+
+const MDBOOK_SOURCE: ToolInstallMethod =
+    Cargo { package: "mdbook", about: "2 minutes", flags: &["--locked", "--features=search"] };
 
 /// Builds wasm-bindgen from source. It is not `--locked`, because its lock file names crates that some
 /// registries have dropped. It runs after every edit of Rust code, so the crates that read and write WebAssembly are optimised.

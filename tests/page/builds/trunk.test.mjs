@@ -84,6 +84,16 @@ test("only a changed file starts another build, and the page then reloads", asyn
   await page.waitForFunction(() => getComputedStyle(document.documentElement).getPropertyValue("--edited") === "yes");
 });
 
+test("an edit in docs/ reaches the manual, and the licences are there", async (t) => {
+  const page = await open(t, { query: "?seed=7" });
+  const reloaded = page.waitForEvent("load");
+  appendFileSync(join(checkout.cwd, "docs/README.md"), "\nAn edited sentence.\n");
+  await reloaded;
+  await started(page);
+  assert.match(await (await fetch(`${url}manual/`)).text(), /An edited sentence/);
+  assert.match(await (await fetch(`${url}LICENSES.txt`)).text(), /mdBook/);
+});
+
 test("a reworded message shows without compiling Rust", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   const logged = log.length;

@@ -1,0 +1,93 @@
+// Builds docs/ with mdBook and the theme in static/manual, into SITE/manual: node manual.mjs MDBOOK SITE
+
+import { buildSync } from "esbuild";
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { MDBOOK_SCRIPTS } from "../licences/mdbook.mjs";
+import { finishPage } from "./manual/html.mjs";
+import { APPENDICES, findChapter, readRebased } from "./manual/links.mjs";
+import { readSourceAddress } from "./source.mjs";
+
+/** Stands for the site's root while mdBook runs. In a link without a scheme, it would turn even `?lesson=a.md` into `a.html`. */
+const ROOT = "site:";
+
+const [mdbook, site] = process.argv.slice(2);
+const manual = join(site, "manual");
+const book = mkdtempSync(join(tmpdir(), "wavetank-manual-"));
+
+const readBuilt = (/** @type {string} */ file) => readFileSync(join(book, "book", file), "utf8");
+const bundle = (/** @type {string} */ file) => buildSync({ entryPoints: [file], bundle: true, minify: true, external: ["*.woff2"], write: false }).outputFiles[0].text;
+
+/** Pictures, examples and schemas are published as they are. */
+function copyAttachments() {
+  for (const name of readdirSync("docs").filter((name) => !/^\.|\.md$/.test(name))) {
+    cpSync(join("docs", name), join(manual, name), { recursive: true, filter: (path) => !/[/\\]\.[^/\\]*$/.test(path) });
+  }
+}
+
+/** Writes mdBook's sources, and copies the files that they link to into the site. */
+function writeChapters() {
+  const pages = readdirSync("docs").filter((name) => /^\w.*\.md$/.test(name) && name !== "SUMMARY.md");
+  mkdirSync(join(book, "src"));
+  for (const file of [...pages.map((name) => `docs/${name}`), ...APPENDICES.map(({ file }) => file)]) {
+    const { text, copies } = readRebased(file, ROOT);
+    writeFileSync(join(book, "src", `${findChapter(file)}.md`), text, { flag: "wx" });
+    for (const [address, copy] of copies) cpSync(copy, join(site, address));
+  }
+
+  const contents = readFileSync("docs/SUMMARY.md", "utf8").replace("(README.md)", "(index.md)");
+  const appendices = APPENDICES.map(({ name, title }) => `- [${title}](${name}.md)\n`);
+  writeFileSync(join(book, "src/SUMMARY.md"), `${contents}\n# Appendices\n\n${appendices.join("")}`);
+}
+
+/** @param {string | undefined} source */
+function runMdBook(source) {
+  cpSync("static/manual/book.toml", join(book, "book.toml"));
+  cpSync("static/manual/index.hbs", join(book, "theme/index.hbs"));
+  const env = { ...process.env, MDBOOK_LOG: "warn", MDBOOK_OUTPUT__HTML__GIT_REPOSITORY_URL: source };
+  execFileSync(mdbook, ["build", book], { env, stdio: "inherit" });
+}
+
+/** Writes the files that the template names, each with a hash as static/offline.js expects. Returns their old and new names. */
+function writeAssets() {
+  const assets = {
+    "icon.svg": readFileSync("static/icon.svg", "utf8"),
+    "manual.css": bundle("static/manual/manual.css").replace("fonts/", "../fonts/"),
+    "manual.js": bundle("static/manual/manual.js"),
+    "search.js": MDBOOK_SCRIPTS.map(({ file }) => readBuilt(file)).join(";\n"),
+    "searchindex.js": readBuilt("searchindex.js"),
+  };
+  return Object.entries(assets).map(([name, content]) => {
+    const hashed = name.replace(".", `-${createHash("sha256").update(content).digest("hex").slice(0, 16)}.`);
+    writeFileSync(join(manual, hashed), content);
+    return [name, hashed];
+  });
+}
+
+/** @param {string[][]} assets */
+function writePages(assets) {
+  for (const file of readdirSync(join(book, "book")).filter((name) => name.endsWith(".html") && name !== "toc.html")) {
+    let html = readBuilt(file).replaceAll(`="${ROOT}manual/`, '="').replaceAll(`="${ROOT}./`, '="../').replaceAll(`="${ROOT}`, '="../');
+    for (const [name, hashed] of assets) html = html.replace(`="${name}"`, `="${hashed}"`);
+    writeFileSync(join(manual, file), finishPage(html, file));
+  }
+}
+
+try {
+  const source = readSourceAddress(process.env);
+  rmSync(manual, { recursive: true, force: true });
+  copyAttachments();
+  writeChapters();
+  runMdBook(source);
+  writePages(writeAssets());
+  // Earlier releases have published this address.
+  writeFileSync(join(site, "formats.md"), readRebased("docs/formats.md", "").text);
+} catch (error) {
+  console.error(`manual: ${error instanceof Error ? error.message : error}`);
+  process.exitCode = 1;
+} finally {
+  rmSync(book, { recursive: true });
+}
