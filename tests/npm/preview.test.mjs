@@ -62,6 +62,9 @@ test("each saved change shows at the same step, also where a published site has 
   await press(page, "lesson-next");
   await page.waitForFunction(() => navigator.serviceWorker.controller, null, { timeout: 120_000 });
   await site.stop();
+  // A browser does not replace a worker while it is busy, as with a slow download.
+  await page.context().serviceWorkers()[0].evaluate(() => addEventListener("message", (event) => event.waitUntil(new Promise(() => {}))));
+  await page.evaluate(() => navigator.serviceWorker.controller.postMessage("stay busy", []));
 
   const { url, stop } = await serve(t, "c", new URL(site.url).port);
   await page.reload();
@@ -110,7 +113,7 @@ test("a lesson that is broken from the start opens once it is mended", async (t)
 });
 
 test("the map has the week of docs/teaching.md, with its texts in place and its links", async (t) => {
-  place.write("week/course.md", /### A week in `course.md`\n+```markdown\n([^]*?)```/.exec(read("docs/teaching.md"))[1]);
+  place.write("week/course.md", /## A week in `course.md`\n+```markdown\n([^]*?)```/.exec(read("docs/teaching.md"))[1]);
   place.write("week/quiz.md", QUIZ);
   place.write("week/partition.wavetank.json", read("static/broken/oneVotePerTerm.json"));
   for (const name of ["syllabus.pdf", "slides.pdf"]) place.write(`week/${name}`, name);

@@ -9,8 +9,6 @@ import { digestFiles, edit, readPage, renderCourse } from "./site.js";
 
 /** Polling also sees files that are saved by renaming, behind symbolic links or on a network drive, unlike `fs.watch`. */
 const POLL_MS = 150;
-/** Replaces the service worker of a site that was served at this port before, so that nothing comes from its cache. */
-const RETIRING_WORKER = 'addEventListener("install", () => skipWaiting());\naddEventListener("activate", () => registration.unregister());\n';
 const CLIENT_FILES = ["preview_client.js", "preview_client.css"];
 
 export class Preview {
@@ -46,7 +44,9 @@ export class Preview {
     const status = JSON.stringify({ digest, flaws, notes });
     if (status === this.#served.get("preview.json")) return;
 
-    this.#served = new Map([...this.#page, ...this.#rendered, ["preview.json", status], ["offline.js", RETIRING_WORKER]]);
+    this.#served = new Map([...this.#page, ...this.#rendered, ["preview.json", status]]);
+    // A preview keeps no offline copy.
+    this.#served.delete("offline.js");
     const client = `<link rel="stylesheet" href="preview_client.css"><script type="module" src="preview_client.js?${digest}"></script>`;
     edit(this.#served, "index.html", /<\/title>/, (end) => end + client);
     console.error([...notes, ...flaws, `${this.#folder.root}: ${flaws.length > 0 ? "cannot be published yet" : "good"}`].join("\n"));

@@ -44,3 +44,7 @@ async function poll() {
 // A run inside the teacher's slides has no room for messages.
 if (window.parent === window) document.body.prepend(panel);
 await poll();
+
+// A site that was served at this port before has left its service worker, which could answer from its cache.
+const registration = await navigator.serviceWorker?.getRegistration();
+await registration?.unregister();
