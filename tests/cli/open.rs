@@ -133,6 +133,22 @@ fn properties_that_cannot_be_judged_take_one_line() {
 }
 
 #[test]
+fn a_leader_that_has_stepped_down_does_not_lead_again_by_asking_for_pre_votes() {
+    let path = folder("open-stepped-down").join("a.log").display().to_string();
+    let lines = [
+        "a1 became leader at term 3",
+        "a1 became follower at term 3",
+        "raft.node: a1 lost leader a1 at term 3",
+        "a1 became pre-candidate at term 3",
+    ];
+    fs::write(&path, lines.map(|line| format!("2026-03-09 09:00:01.000000 I | raft: {line}\n")).concat())
+        .unwrap();
+    let out = expect_exit(&["open", &path], 0);
+    assert!(out.contains("a1: term 3, pre-candidate"), "{out}");
+    assert!(out.contains("a1 steps down") && !out.contains("no longer has a1"), "{out}");
+}
+
+#[test]
 fn an_excerpt_says_why_a_vote_was_refused_and_guesses_no_earlier_role() {
     let path = folder("open-refusal").join("a.log").display().to_string();
     let tell = |index: u32| {

@@ -92,6 +92,10 @@ impl KnownElectionCause {
         self.1 == "term"
     }
 
+    pub(super) fn is_lost_leader(&self) -> bool {
+        self.1 == "lost"
+    }
+
     /// Describes the cause as a clause, naming the peer that the log message `words` mentions.
     pub(super) fn describe(&self, cluster_log: &ImportedClusterLog, words: &str) -> LocalizedText {
         let after = [" from ", " lost leader ", ": peer=", "peer {Voter "];

@@ -187,6 +187,11 @@ impl<'a> KeyEventCollector<'a> {
             {
                 return;
             }
+            // A leader of etcd that has stepped down also logs that it has lost itself as the leader.
+            let has_led = state.leader == Some((state.term, server));
+            if known.is_lost_leader() && has_led {
+                return;
+            }
             let cause = known.describe(self.cluster_log, words);
             self.line(number, say!("foreign-states-cause", server = name, cause = cause.clone()));
             // etcd's followers log a higher term too, so a server of unknown role may not be stepping down.

@@ -98,7 +98,7 @@ pub(super) struct ReconstructedServer {
     pub(super) log_end: Option<u64>,
     vote: Option<(u64, ServerIndex)>,
     pub(super) role: Option<ImportedRole>,
-    leader: Option<(u64, ServerIndex)>,
+    pub(super) leader: Option<(u64, ServerIndex)>,
     sources: StateFieldSourceFacts,
     /// Whether the server has crashed or left the cluster, and has not started since.
     pub(super) down: bool,
@@ -367,7 +367,7 @@ impl<'a> ClusterLogReplay<'a> {
             }
             Some(leader) if leader.server != server => Some(leader.server),
             // The leader's own file may end before its victory, or have lost that line to a compaction.
-            Some(_) if role != Some(ImportedRole::Follower) && !has_restarted => Some(server),
+            Some(_) if matches!(role, None | Some(ImportedRole::Candidate)) && !has_restarted => Some(server),
             _ => None,
         };
 
