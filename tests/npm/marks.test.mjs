@@ -89,7 +89,7 @@ test("a marker without effect is refused at its line, and lessons with solutions
   assert.match(course("# C\n## Assignment\n- [Assignment](a.md)\n").stdout, /Published with their solutions: a\.md\./);
 });
 
-test("the package checks, exports and grades, as docs/teaching.md says", () => {
+test("the package checks, exports and grades, as docs/grading.md says", () => {
   place.write("p/a.md", quiz(1, "So."));
   assert.match(place.must(`${PROGRAM} lesson check p/a.md votes`), /^( {2}.*\n)+p\/a\.md: good\n( {2}.*\n)+votes: good\n$/);
   const partly = place.run(`${PROGRAM} lesson check p/none.md p/a.md nothing`);

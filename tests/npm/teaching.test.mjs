@@ -1,4 +1,4 @@
-// The packed package, outside the checkout and without Rust: it serves the page, and docs/teaching.md works to the letter.
+// The packed package, outside the checkout and without Rust: it serves the page, and docs/first-course.md works to the letter.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -8,15 +8,18 @@ import { get } from "node:http";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { atStep, card, press } from "../page/course.mjs";
+import { assertShows, readBlocks } from "../page/guide.mjs";
 import { launch, started, watch } from "../page/lib.mjs";
 import { serve } from "../page/serve.mjs";
 import { read } from "./lib.mjs";
 import { electsAndCommits, pack, workplace } from "./outside.mjs";
 import { readSheet, zip } from "./zip.mjs";
 
-const section = read("docs/teaching.md").split("\n## A course of your own\n")[1].split("\n### ")[0].replaceAll(/^ {3}/gm, "");
-const FILES = [...section.matchAll(/`(my-course\/[\w.]+)`:\n\n````markdown\n([^]*?)````/g)].map(([, path, text]) => [path, text]);
-const [INSTALL, MAKE] = /```sh\n([^]*?)```/.exec(section)[1].trim().split("\n");
+const GUIDE = readBlocks("first-course");
+const ofLanguage = (wanted) => GUIDE.filter(({ language }) => language === wanted).map(({ text }) => text.trim());
+const FILES = GUIDE.filter(({ file }) => file).map(({ file, text }) => [file, text]);
+const [INSTALL, MAKE, SERVE, GRADE] = ofLanguage("sh").flatMap((text) => text.split("\n"));
+const [MADE, GRADED] = ofLanguage("text");
 const LESSON = FILES[0][1];
 
 const place = workplace();
@@ -103,10 +106,10 @@ test("the package has the documents that its README links to", () => {
   assert.deepEqual(links.filter((path) => !existsSync(inPlace(`node_modules/wavetank/${path}`))), []);
 });
 
-test("a teacher publishes the course of docs/teaching.md, two students do it, and their zip is graded on the page", async (t) => {
+test("a teacher publishes the course of docs/first-course.md, two students do it, and their zip is graded on the page", async (t) => {
   for (const [path, text] of FILES) place.write(path, text);
   const begun = performance.now();
-  place.must(MAKE);
+  assertShows(place.must(MAKE), MADE);
   t.diagnostic(`making the site: ${Math.round(performance.now() - begun)} ms`);
   assert.doesNotMatch(readFileSync(inPlace("site/course/week1.md"), "utf8"), /canWin|solution|because/);
   const visit = await published(t, "site");
@@ -143,6 +146,17 @@ test("a teacher publishes the course of docs/teaching.md, two students do it, an
   t.diagnostic(`grading 500 students: ${Math.round(performance.now() - dropped)} ms`);
   await drop(page, { "cut.zip": many.subarray(0, 5000) });
   await page.getByText("cut.zip: The zip archive is damaged").waitFor();
+});
+
+test("the teacher takes the quiz of the guide, and grades that file", async (t) => {
+  for (const [path, text] of FILES) place.write(path, text);
+  place.must(MAKE);
+  const page = await browser.newPage({ serviceWorkers: "block" });
+  t.after(() => page.close());
+  await page.goto(await place.start(t, `${SERVE} --port 0`));
+  const [download, work] = await Promise.all([page.waitForEvent("download", { timeout: 120_000 }), doLesson(page, { name: "me", choices: [1, 2], elects: true })]);
+  place.write(download.suggestedFilename(), work);
+  assertShows(place.must(GRADE), GRADED);
 });
 
 test("a course has pictures, runs and translations, and its lessons open by their address and in the element", async (t) => {

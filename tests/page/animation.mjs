@@ -1,48 +1,73 @@
-// Records the README's animation: a log is repaired, one tap after another.
+// Records the README's animation: a partition, a write on each side, and the repair.
 // node animation.mjs DIST FILE
 
 import { stat } from "node:fs/promises";
 // Browsers can't write an animated picture.
 import sharp from "sharp";
 import { installClock } from "./clock.mjs";
-import { SIZES, drawAfterInput, drawn, launch } from "./lib.mjs";
+import { call, drawAfterInput, launch, pauseAt, started } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 
-const FRAME_MS = 50;
-const PAUSE_MS = 1300;
+const FRAME_MS = 70;
+const PAUSE_MS = 2200;
+const FRAMES_MAX = 150;
 const BYTES_MAX = 1_000_000;
 
 const [dist, file] = process.argv.slice(2);
 const server = await serve(dist);
 const browser = await launch();
-const page = await browser.newPage({ viewport: { ...SIZES.wide, height: 720 }, colorScheme: "light" });
+const page = await browser.newPage({ viewport: { width: 1200, height: 620 }, colorScheme: "light" });
 drawAfterInput(page);
 await page.addInitScript(`(${installClock})(0)`);
-await page.goto(`${server.url}?lesson=repair&step=3`);
-await page.locator(".mail").first().waitFor();
-await drawn(page);
+await page.goto(`${server.url}?seed=7`);
+await started(page);
 
 const frames = [];
 const delays = [];
-const shoot = async (delayMs) => {
-  frames.push(await sharp(await page.screenshot({ animations: "disabled" })).resize(1200).toBuffer());
-  delays.push(delayMs);
-};
-await shoot(PAUSE_MS);
-for (const way of ["S1>S3", "S3>S1", "S1>S3"]) {
-  await page.locator(`.mail[data-message^="${way}@"] .mail-card`).click();
+
+async function shoot(delayMs) {
   await page.mouse.move(0, 0);
-  while (await page.locator(".inboxes[data-moving=true]").count()) {
-    await page.evaluate((ms) => window.testClock.step(ms), FRAME_MS);
+  await page.evaluate(() => window.testClock.skip(100));
+  frames.push(await sharp(await page.screenshot({ animations: "disabled" })).resize(1000).toBuffer());
+  delays.push(delayMs);
+}
+
+/** Films until the caption matches, with this much simulated time in each frame, and then leaves time to read it. */
+async function filmUntil(caption, stepMs) {
+  while (!caption.test(await page.locator(".caption-text").innerText())) {
+    if (frames.length > FRAMES_MAX) throw new Error(`no caption matched ${caption}`);
+    await call(page, "runFor", stepMs);
     await shoot(FRAME_MS);
   }
   await shoot(PAUSE_MS);
 }
+
+async function write(text, button) {
+  await page.locator(".ask input").fill(text);
+  await button.click();
+}
+
+const send = page.getByRole("button", { name: /^Send/ });
+await pauseAt(page, 1000);
+await write("x = 1", send);
+await call(page, "runFor", 300);
+await shoot(PAUSE_MS / 2);
+
+await call(page, "act", { partition: [["S2"], ["S1", "S3", "S4", "S5"]] });
+for (let frame = 0; frame < 6; frame++) await shoot(FRAME_MS);
+await shoot(PAUSE_MS / 2);
+await write("x = 2", send.filter({ hasText: "S2" }));
+await filmUntil(/cannot commit x = 2/, 4);
+await filmUntil(/becomes leader/, 8);
+await write("x = 3", send.filter({ hasNotText: "S2" }));
+await filmUntil(/x = 3 is committed/, 6);
+await call(page, "do", "heal");
+await filmUntil(/overwrites? x = 2/, 2);
 await shoot(PAUSE_MS);
 await browser.close();
 await server.close();
 
-await sharp(frames, { join: { animated: true } }).webp({ quality: 80, delay: delays, loop: 0 }).toFile(file);
+await sharp(frames, { join: { animated: true } }).webp({ quality: 65, delay: delays, loop: 0 }).toFile(file);
 const { size } = await stat(file);
 console.log(`${file}: ${frames.length} frames, ${size} bytes`);
 if (size > BYTES_MAX) throw new Error(`the animation has more than ${BYTES_MAX} bytes`);

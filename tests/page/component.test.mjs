@@ -1,4 +1,4 @@
-// <wavetank-run> in pages of other people: the examples of docs/teaching.md, as they stand there.
+// <wavetank-run> in pages of other people: the examples of docs/slides.md, as they stand there.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -13,7 +13,7 @@ import { serve } from "./serve.mjs";
 const { open, server } = harness();
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
-const blocks = (language) => [...read("../../docs/teaching.md").matchAll(new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\`$`, "gm"))].map(([, text]) => text);
+const blocks = (language) => [...read("../../docs/slides.md").matchAll(new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\`$`, "gm"))].map(([, text]) => text);
 const EXAMPLES = blocks("html");
 const TYPES = { css: "text/css", html: "text/html", js: "text/javascript", json: "application/json" };
 

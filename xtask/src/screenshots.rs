@@ -1,14 +1,22 @@
-//! `cargo xtask shots`: takes screenshots of the page for visual review.
+//! `cargo xtask shots`: takes the manual's pictures, and screenshots of the page for visual review.
 
 use crate::setup;
 use crate::subprocess::{TaskResult, command, run};
-use crate::{browser_setup, trunk};
+use crate::{browser_setup, npm, trunk};
 
-/// Builds the page and takes the pictures that tests/page/moments.mjs lists, and the README's animation.
+/// Builds the page and the package, and takes the pictures.
 pub fn take_screenshots() -> TaskResult {
     setup::node_modules("tests/page")?;
     let chrome = browser_setup::ensure_chrome()?;
-    trunk::build_release(None)?;
-    run(command("node").args(["tests/page/shots.mjs", "dist", "shots"]).env("CHROME", &chrome))?;
-    run(command("node").args(["tests/page/animation.mjs", "dist", "docs/repair.webp"]).env("CHROME", chrome))
+    setup::ensure_python()?;
+    let package = npm::build(&trunk::build_release(None)?)?;
+
+    let script = |name: &str| {
+        let mut node = command("node");
+        node.arg(format!("tests/page/{name}.mjs")).env("CHROME", &chrome);
+        node
+    };
+    run(script("pictures").arg(package).arg("docs/pictures"))?;
+    run(script("animation").args(["dist", "docs/pictures/partition-scene.webp"]))?;
+    run(script("shots").args(["dist", "shots"]))
 }

@@ -1,4 +1,4 @@
-# 简体中文。英文以 static/words/en 为准；术语表和约定见 docs/languages.md。
+# 简体中文。英文以 static/words/en 为准；术语表见 static/README.md，约定见 docs/languages.md。
 #
 # 论文 Figure 2 的字段名（commitIndex、votedFor…）、RPC 名、命令名和选项名保持原文。
 

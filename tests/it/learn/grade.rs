@@ -196,7 +196,7 @@ fn a_question_distinguishes_the_strong_from_the_weak() {
     assert!(assignment.items(&class(true))[0].tells.unwrap() < -0.99);
 }
 
-/// The example of docs/teaching.md is what the command prints.
+/// The example of docs/grading.md is what the command prints.
 #[cfg(feature = "cli")]
 #[test]
 fn the_docs_show_what_a_class_looks_like() {
@@ -216,7 +216,7 @@ fn the_docs_show_what_a_class_looks_like() {
     let output = command.arg("grade").arg(&folder).args(["--assignment", votes]).output().unwrap();
     let printed = String::from_utf8(output.stdout).unwrap();
     assert!(
-        include_str!("../../../docs/teaching.md").contains(&format!("```text\n{printed}```")),
+        include_str!("../../../docs/grading.md").contains(&format!("```text\n{printed}```")),
         "{printed}"
     );
 }

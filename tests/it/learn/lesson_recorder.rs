@@ -171,10 +171,8 @@ fn a_shorter_way_takes_the_place_of_the_authors() {
 }
 
 #[test]
-fn the_documentation_shows_a_recorded_lesson_as_it_is_written() {
-    let text = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/teaching.md")).unwrap();
-    let example = text.split("\n````markdown\n").nth(1).and_then(|rest| rest.split("````").next()).unwrap();
-    assert_eq!(example, draft().to_markdown().unwrap());
+fn a_recorded_lesson_is_written_as_plain_markdown() {
+    assert_eq!(include_str!("../../golden/recorded_lesson.md"), draft().to_markdown().unwrap());
 }
 
 #[test]

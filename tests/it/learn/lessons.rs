@@ -231,8 +231,10 @@ fn a_translation_changes_the_words_and_nothing_else() {
 
 #[test]
 fn the_example_of_the_documentation_is_a_good_lesson() {
-    let text = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/lessons.md")).unwrap();
+    let text = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/first-lesson.md")).unwrap();
     let example = text.split("````markdown\n").nth(1).and_then(|rest| rest.split("````").next()).unwrap();
+    assert_eq!(example, include_str!("../../../docs/examples/votes.md"), "the guide links to this copy");
+
     let check = wavetank::learn::lesson::check_lesson(example, false, &mut |_| {});
     assert_eq!(check.errors, []);
     assert!(text.contains(&format!("```text\n{}votes.md: good\n", check.key)), "{}", check.key);

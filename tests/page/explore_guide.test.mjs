@@ -1,20 +1,19 @@
-// Follows the README's "What to try" as it is written, and checks what each step promises.
+// Follows docs/explore.md as it is written, and checks what each step promises.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { readGuide } from "./guide.mjs";
 import { call, harness, playUntil, skipTime } from "./lib.mjs";
 
 const { open } = harness();
 
-const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
-const written = readme.split("## What to try")[1].split("\n## ")[0].match(/^\d\. .+/gm);
+const written = readGuide("explore").split("\n## ").slice(1, -1);
 
 const state = (page) => call(page, "state");
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 const sentence = (page) => page.locator(".caption").innerText();
 
-/** Each step: the keys, texts and buttons that the README names, and a function that uses them. */
+/** Each step: the keys, texts and buttons that the guide names, and a function that uses them. */
 const STEPS = [
   [["Space", "Step", "Back", "Start over"], async (page, [pause, step, back, again]) => {
     await playUntil(page, () => window.wavetank.state().servers.some(({ role }) => role === "candidate"));
@@ -95,13 +94,13 @@ const STEPS = [
   }],
 ];
 
-test("the steps of this test name what those of the README name", () => {
-  const named = written.map((step) => [...step.replace(/\*\*.+?\*\*/, "").matchAll(/[*`](.+?)[*`]/g)].map((match) => match[1]));
+test("the steps of this test name what those of the guide name", () => {
+  const named = written.map((step) => [...step.matchAll(/[*`](.+?)[*`]/g)].map((match) => match[1]));
   assert.deepEqual(named, STEPS.map(([names]) => names));
 });
 
 for (const seed of [7, 590, 2024]) {
-  test(`the README's steps keep their promises in order, with seed ${seed}`, async (t) => {
+  test(`the guide's steps keep their promises in order, with seed ${seed}`, async (t) => {
     const page = await open(t, { query: `?seed=${seed}`, size: { width: 1366, height: 650 }, tools: false, playing: true, frameMs: 0, reducedMotion: true });
     for (const [names, follow] of STEPS) await follow(page, names);
   });
