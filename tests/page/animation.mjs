@@ -9,7 +9,9 @@ import { call, drawAfterInput, launch, pauseAt, started } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 
 const FRAME_MS = 70;
-const PAUSE_MS = 2200;
+const PAUSE_MS = 1400;
+/** The least time for which a caption stays. */
+const GLANCE_MS = 700;
 const FRAMES_MAX = 150;
 const BYTES_MAX = 1_000_000;
 
@@ -24,6 +26,7 @@ await started(page);
 
 const frames = [];
 const delays = [];
+const readCaption = () => page.locator(".caption-text").innerText();
 
 async function shoot(delayMs) {
   await page.mouse.move(0, 0);
@@ -34,10 +37,13 @@ async function shoot(delayMs) {
 
 /** Films until the caption matches, with this much simulated time in each frame, and then leaves time to read it. */
 async function filmUntil(caption, stepMs) {
-  while (!caption.test(await page.locator(".caption-text").innerText())) {
+  let text = await readCaption();
+  while (!caption.test(text)) {
     if (frames.length > FRAMES_MAX) throw new Error(`no caption matched ${caption}`);
     await call(page, "runFor", stepMs);
-    await shoot(FRAME_MS);
+    const before = text;
+    text = await readCaption();
+    await shoot(text === before ? FRAME_MS : GLANCE_MS);
   }
   await shoot(PAUSE_MS);
 }
@@ -63,11 +69,12 @@ await write("x = 3", send.filter({ hasNotText: "S2" }));
 await filmUntil(/x = 3 is committed/, 6);
 await call(page, "do", "heal");
 await filmUntil(/overwrites? x = 2/, 2);
+await filmUntil(/x = 2 failed/, 4);
 await shoot(PAUSE_MS);
 await browser.close();
 await server.close();
 
-await sharp(frames, { join: { animated: true } }).webp({ quality: 65, delay: delays, loop: 0 }).toFile(file);
+await sharp(frames, { join: { animated: true } }).webp({ quality: 90, delay: delays, loop: 0 }).toFile(file);
 const { size } = await stat(file);
 console.log(`${file}: ${frames.length} frames, ${size} bytes`);
 if (size > BYTES_MAX) throw new Error(`the animation has more than ${BYTES_MAX} bytes`);

@@ -87,7 +87,7 @@ const PICTURES = {
     query: "?seed=7",
     height: 580,
     prepare: fillInbox,
-    labels: [["[data-inbox=S1] .mail-card", "left"], ["[data-inbox=S3] .mail-more", "left"], ["text=Undo", "right"]],
+    labels: [["[data-inbox=S1] .mail-card", "left"], ["[data-inbox=S3] .mail-more", "left"], ["text=Undo", "end"]],
   },
   experiment: {
     query: "?measure=figure-16",
