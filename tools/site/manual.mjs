@@ -34,7 +34,9 @@ function writeChapters() {
   mkdirSync(join(book, "src"));
   for (const file of [...pages.map((name) => `docs/${name}`), ...APPENDICES.map(({ file }) => file)]) {
     const { text, copies } = readRebased(file, ROOT);
-    writeFileSync(join(book, "src", `${findChapter(file)}.md`), text, { flag: "wx" });
+    // The parts of the contents have headings of the first level, which a page keeps for its title.
+    const chapter = file === "docs/SUMMARY.md" ? text.replaceAll("\n# ", "\n## ") : text;
+    writeFileSync(join(book, "src", `${findChapter(file)}.md`), chapter, { flag: "wx" });
     for (const [address, copy] of copies) cpSync(copy, join(site, address));
   }
 

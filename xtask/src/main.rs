@@ -50,7 +50,7 @@ Usage: cargo xtask <command>
   kit                                     join the modules of the Python kit into wavetank.py
   pars                                    the fewest gestures of every challenge, by search, into its lesson
   words LANGUAGE                          what a language lacks, to be translated (docs/languages.md)
-  words --unsaid FILE                     the messages that no test wrote (docs/languages.md)
+  words --unsaid FILE                     the messages that no test wrote (static/README.md)
   dist [--public-url URL]                 the optimised page in dist/, with its sizes
   scripts                                 bundle styles, scripts and messages: Trunk's hook
   manual [--out SITE]                     only the manual, into a built site: Trunk's hook

@@ -143,7 +143,7 @@ const TRUNK_SOURCE: ToolInstallMethod =
     Cargo { package: "trunk", about: "5 minutes", flags: &["--locked", "--features=rustls"] };
 
 const MDBOOK_SOURCE: ToolInstallMethod =
-    Cargo { package: "mdbook", about: "2 minutes", flags: &["--locked", "--features=search"] };
+    Cargo { package: "mdbook", about: "a minute", flags: &["--locked", "--features=search"] };
 
 /// Builds wasm-bindgen from source. It is not `--locked`, because its lock file names crates that some
 /// registries have dropped. It runs after every edit of Rust code, so the crates that read and write WebAssembly are optimised.

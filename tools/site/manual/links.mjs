@@ -3,11 +3,12 @@
 import { readFileSync, statSync } from "node:fs";
 import { posix } from "node:path";
 
-/** Chapters from outside docs/. */
+/** The chapters that docs/SUMMARY.md does not list. */
 export const APPENDICES = [
   { file: "README.md", name: "about", title: "About Wavetank" },
   { file: "crates/sim/src/check/README.md", name: "properties", title: "The checks" },
   { file: "CHANGELOG.md", name: "changelog", title: "Changelog" },
+  { file: "docs/SUMMARY.md", name: "contents", title: "All pages" },
 ];
 
 /** The folders that index.html copies into the site. */
@@ -21,8 +22,8 @@ const CODE_OR_TARGET = /(?<![`\\])(`+)(?!`)[^]*?(?<!`)\1(?!`)|(?<=\]\()([^\s)]+)
  * @param {string} file
  */
 export function findChapter(file) {
-  if (/^docs(\/(README\.md|SUMMARY\.md)?)?$/.test(file)) return "index";
-  return /^docs\/([^/]+)\.md$/.exec(file)?.[1] ?? APPENDICES.find((appendix) => appendix.file === file)?.name;
+  if (/^docs(\/(README\.md)?)?$/.test(file)) return "index";
+  return APPENDICES.find((appendix) => appendix.file === file)?.name ?? /^docs\/([^/]+)\.md$/.exec(file)?.[1];
 }
 
 /**
