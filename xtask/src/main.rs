@@ -52,8 +52,8 @@ Usage: cargo xtask <command>
   words LANGUAGE                          what a language lacks, to be translated (docs/languages.md)
   words --unsaid FILE                     the messages that no test wrote (static/README.md)
   dist [--public-url URL]                 the optimised page in dist/, with its sizes
-  scripts                                 bundle styles, scripts and messages: Trunk's hook
-  manual [--out SITE]                     only the manual, into a built site: Trunk's hook
+  scripts                                 styles, scripts, messages and the manual: Trunk's hook
+  manual [--out SITE]                     only the manual, into a built site; by default target/site
   weigh                                   the sizes of the files in dist/
   npm [--out DIR]                         the npm package, with the optimised page in it
   bench                                   measurements: native, in the browser, against peers
@@ -107,7 +107,7 @@ fn dispatch(arguments: &[String]) -> TaskResult {
             bench::bench(&TaskArguments::parse(rest, &["--lighthouse"], &values)?)
         }
         "scripts" => TaskArguments::parse(rest, &[], &[]).and_then(|_| trunk::prepare_assets()),
-        "manual" => manual::build(&TaskArguments::parse(rest, &[], &["--out"])?),
+        "manual" => manual::rebuild(&TaskArguments::parse(rest, &[], &["--out"])?),
         "weigh" => TaskArguments::parse(rest, &[], &[]).and_then(|_| trunk::print_sizes()),
         "shots" => TaskArguments::parse(rest, &[], &[]).and_then(|_| screenshots::take_screenshots()),
         "help" | "--help" | "-h" => {

@@ -7,13 +7,17 @@ use crate::{repo_files, setup};
 
 const WORDS_MAX: usize = 37_000;
 
-/// `cargo xtask manual`: writes manual/ and formats.md into a site, or into the folder that index.html copies.
-pub fn build(options: &TaskArguments) -> TaskResult {
-    let site = match options.value("--out") {
-        None => "target/manual",
-        Some(folder) if is_site(folder) => folder,
-        Some(folder) => return Err(format!("{folder} is no built site: give one, such as target/site.")),
-    };
+/// `cargo xtask manual`: replaces the manual of a built site.
+pub fn rebuild(options: &TaskArguments) -> TaskResult {
+    let site = options.value("--out").unwrap_or("target/site");
+    if !is_site(site) {
+        return Err(format!("{site} is no built site: name one, as in `--out dist`."));
+    }
+    build(site)
+}
+
+/// Writes manual/ and formats.md into a folder.
+pub fn build(site: &str) -> TaskResult {
     setup::node_modules(".")?;
     let mdbook = BuildTool::MdBook.find_or_install()?;
     run(command("node").arg("tools/site/manual.mjs").arg(mdbook).arg(site))

@@ -3,7 +3,7 @@
 use crate::options::TaskArguments;
 use crate::subprocess::{TaskResult, command, exec, run, run_timed_step};
 use crate::wasm_build_tools::{self, BuildTool};
-use crate::{bindgen_shim, message_catalogue, repo_files, setup, trunk_cache};
+use crate::{bindgen_shim, manual, message_catalogue, repo_files, setup, trunk_cache};
 use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::Command;
@@ -49,7 +49,7 @@ pub fn prepare_assets() -> TaskResult {
         let file = repo_files::root().join(format!("target/assets/words-{code}.ftl"));
         repo_files::write(&file, &message_catalogue::read_language(&code)?.concat())?;
     }
-    Ok(())
+    manual::build("target/assets")
 }
 
 /// Builds dist/ and returns its path. Without `public_url`, all paths are relative, so the folder works anywhere.
