@@ -10,8 +10,8 @@ function applyTheme() {
 }
 
 /** If the simulator is kept for use without a network, its service worker now keeps the manual too. */
-function keepOffline() {
-  const worker = navigator.serviceWorker?.controller;
+async function keepOffline() {
+  const worker = (await navigator.serviceWorker?.ready)?.active;
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- A worker takes no origin.
   if (worker?.scriptURL === new URL("../offline.js", location.href).href) worker.postMessage("manual");
 }
@@ -41,6 +41,11 @@ function addCopyButton(code) {
   listing.append(code, button);
 }
 
+/** mdBook gives each excerpt a label, which ARIA forbids there, and which a screen reader may say instead of the text. */
+function unlabelExcerpts() {
+  for (const excerpt of document.querySelectorAll(".teaser")) excerpt.removeAttribute("aria-label");
+}
+
 // mdBook's search reads these globals. It listens only for keys, and would miss pasted or dictated text.
 Object.assign(window, { path_to_root: "", path_to_searchindex_js: document.currentScript?.dataset.index });
 addEventListener("input", ({ target }) => target?.dispatchEvent(new KeyboardEvent("keyup")));
@@ -51,5 +56,7 @@ addEventListener("load", keepOffline);
 addEventListener("DOMContentLoaded", () => {
   const contents = document.getElementById("manual-contents");
   if (contents) setUpContents(contents);
+  const results = document.getElementById("mdbook-searchresults");
+  if (results) new MutationObserver(unlabelExcerpts).observe(results, { childList: true });
   if (navigator.clipboard) document.querySelectorAll("pre").forEach(addCopyButton);
 });

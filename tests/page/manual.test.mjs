@@ -84,6 +84,8 @@ for (const [name, size, theme] of [["laptop", SIZES.lowLaptop, "dark"], ["phone"
   test(`on a ${name}, search finds a page and marks the word, and axe finds nothing`, async (t) => {
     const page = await openManual(t, "", { size });
     await searchManual(page, "snapshot");
+    // axe objects to such a label only if the excerpt happens to be empty.
+    assert.equal(await page.locator(".teaser[aria-label]").count(), 0);
     await page.keyboard.press("ArrowDown");
     assert.equal(await measureOverflow(page), 0);
     await accessibleInBothThemes(page);
