@@ -14,11 +14,11 @@ fn recording_rows(heading: &str) -> Vec<Vec<String>> {
     rows.map(|row| row.split(" | ").map(String::from).collect()).collect()
 }
 
-/// The rule that a row's first cell names, and the path of the recording that it links to.
+/// The rule that a row's first cell names, and the path of the recording that its link plays.
 fn parse_link(cell: &str) -> (&str, String) {
-    let (name, rest) = cell.split_once("](").unwrap();
+    let (name, rest) = cell.split_once("](../?show=").unwrap();
     let rule = name.trim_matches('`').split('.').next().unwrap();
-    (rule, file(&format!("docs/{}", rest.split_once(')').unwrap().0)))
+    (rule, file(&format!("static/broken/{}.json", rest.split_once(')').unwrap().0)))
 }
 
 #[test]

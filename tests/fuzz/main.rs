@@ -171,10 +171,10 @@ fn mutated_texts(texts: Vec<String>) -> impl Strategy<Value = String> {
         .prop_map(|(text, changes)| apply_mutations(&text, &changes))
 }
 
-/// The goals of the manual.
+/// The goals of the language's test cases.
 fn goals() -> Vec<String> {
-    let manual = include_str!("../../docs/goals.md");
-    let examples = manual.lines().filter(|line| line.ends_with(" yes") || line.ends_with(" no"));
+    let cases = include_str!("../it/sim/goal_cases.md");
+    let examples = cases.lines().filter(|line| line.ends_with(" yes") || line.ends_with(" no"));
     let goals = examples.filter_map(|line| line.rsplit_once(' ')).map(|(text, _)| text.trim().to_string());
     let goals: Vec<String> = goals.filter(|text| text.parse::<Goal>().is_ok()).collect();
     assert!(goals.len() > 80);

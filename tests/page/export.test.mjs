@@ -13,7 +13,7 @@ const DOCS = await readFile(new URL("../../docs/formats.md", import.meta.url), "
 
 /** An example of docs/formats.md, which a native test writes. */
 function example(name) {
-  const block = DOCS.split(`<!-- example: ${name} -->\n`)[1];
+  const block = DOCS.split(`<!-- generated: ${name} -->\n\n`)[1];
   return block.slice(block.indexOf("\n") + 1, block.indexOf("\n```", 4) + 1);
 }
 
@@ -262,8 +262,8 @@ test("trace, history and ShiViz log are byte by byte what is written natively", 
   const trace = await saved(page, "Trace");
   assert.match(trace.name, /^wavetank-seed4-600ms-trace\.ndjson$/);
   const lines = trace.text.split("\n");
-  for (const name of ["header", "fired", "vote", "append", "crash"]) {
-    assert.ok(lines.includes(example(`trace ${name}`).trim()), `the line of ${name}`);
+  for (const line of (example("trace header") + example("trace events")).trim().split("\n")) {
+    assert.ok(lines.includes(line), line);
   }
   assert.equal(lines.length, 2 + (await page.evaluate(() => window.wavetank.state().events)), "a line an event");
   assert.equal((await saved(page, "Client history")).text, example("history"));

@@ -53,7 +53,7 @@ test("every run in this repository is as the schema says", () => {
     .map((name) => [name, file(`static/broken/${name}`)]);
   assert.ok(runs.length > 50);
   runs.push(["run.json", file("tests/golden/run.json")]);
-  const examples = [...file("docs/formats.md").matchAll(/<!-- example: (recording|document) -->\n```json\n([^]*?)\n```/g)];
+  const examples = [...file("docs/formats.md").matchAll(/<!-- generated: (recording|document) -->\n\n```json\n([^]*?)\n```/g)];
   assert.deepEqual(examples.map((match) => match[1]), ["recording", "document"]);
   runs.push(...examples.map((match) => [`docs/formats.md, ${match[1]}`, match[2]]));
   for (const [name, text] of runs) {

@@ -192,9 +192,9 @@ console-help = { $command ->
     [client] Send a request from the client at this server, which shares the server's side of a partition.
     [status] Show every server: its role, term, status, last contact and leader.
     [show_log] Show all logs side by side, or one server's log, entry by entry.
-    [set] Set the unnamed key, a named key or an option.
+    [set] Set a key or an option. A value alone is stored under a key without a name.
     [put] Set a key.
-    [get] Read a key. --mode says how the read is served, and --at says which server is asked first.
+    [get] Read a key. ‘--mode’ says how the read is served, and ‘--at’ says which server is asked first.
     [delete] Delete a key.
     [append] Append text to a key's value.
     [cas] Set a key to NEW if its value is OLD. Write - as OLD if the key should not exist.
@@ -205,19 +205,19 @@ console-help = { $command ->
     [pause] Pause servers. Incoming messages are queued.
     [resume] Resume paused servers.
     [timeout] Make election timers expire now.
-    [state] Make a server a follower, candidate or leader by legal steps; load a cluster state as a new run; or show the current state.
+    [state] Make a server a follower, candidate or leader by steps that Raft allows. With the state of a whole cluster, start a new run from it. Alone, show the current state.
     [partition] Partition the network into groups. If you name one group, the other servers form the second.
     [cut] Cut the link from S1 to S2. The other direction is not affected.
     [mend] Restore the link from S1 to S2.
     [latency] Set the delay of the link between two servers. For all links, use `option latency`.
     [sites] Put the servers into sites, with the round trips A–B, A–C and B–C in ms; or list the sites. `sites 1` removes them.
     [links] Cut links in a pattern such as bridge, or list the patterns.
-    [schedule] Inject a fault repeatedly, with or without a duration; stop one schedule or all; or list them.
-    [workload] Make background clients C2 to C6 send requests repeatedly; stop them; or show what they send.
-    [send] Make S1 send S2 its next request. With ‘empty’, a leader sends a heartbeat even if entries are waiting.
+    [schedule] Inject a fault at an interval. With ‘for’, each fault ends after that time. ‘stop’ ends one schedule or all. Alone, list the schedules.
+    [workload] Make up to five background clients, C2 to C6, send requests at an interval. Alone, show what they send.
+    [send] Make the candidate or leader S1 send S2 its RequestVote or AppendEntries now. With ‘empty’, a leader sends a heartbeat even if entries are waiting.
     [write] Set a key, as ‘put’ does.
     [at] Send a request to this server first.
-    [propose] Give a leader a write whose client waits for no answer.
+    [propose] Append a write directly to a leader's log. No client waits for an answer.
     [write-here] Set a key through the client at this server.
     [read-here] Read a key through the client at this server.
     [read-memory] Read a key from this server's memory, which may be stale.
@@ -242,9 +242,9 @@ console-help = { $command ->
     [transfer] Transfer leadership to a server.
     [snapshot] Make servers take a snapshot and drop the entries that it covers.
     [tear] Crash servers in the middle of writing entries.
-    [wipe] Erase servers' disks. A new, empty server starts under a new name for each; with the rule freshIdentity off, the old one comes back empty.
+    [wipe] Erase servers' disks. Each is replaced by an empty server with a new name, or with the same name if the rule freshIdentity is off.
     [clock] Make a server's clock run fast or slow.
-    [disk] Set how long each write to a disk takes (common: as set by the option fsync); make the disk stall; or make it lie about its writes, which is outside Raft's fault model, or be honest again.
+    [disk] Set how long a disk's writes take, or stall the disk. ‘common’ returns to the option fsync. A disk that ‘lies’ confirms writes before they are durable, which is outside Raft's fault model.
     [option] Set an option, for example preVote on.
     [options] List all options with their values.
     [fuzz] Continue from here with random faults, in 1000 runs or as many as you specify, until a property is violated. With ‘all’, more kinds of faults occur.

@@ -180,7 +180,7 @@ option-about = { $name ->
     [handOverOnRemoval] A leader that has been removed transfers leadership before it steps down, so the cluster does not have to wait for an election timeout.
     [snapshotEvery] Take a snapshot after this many applied entries (§7 counts bytes). 0: only on request.
     [snapshotChunk] The maximum number of snapshot bytes in one message. 0: the whole snapshot.
-    [reads] The mode used for reads that do not specify one.
+    [reads] How a read is served, unless the request names a mode.
     [lease] Once a majority has replied, a leader may answer reads on its own for some time. Needs stickiness.
     [drift] The clock drift that leases allow for. Leases are shortened accordingly.
     [sessions] Clients open sessions, so that a command that is sent twice is applied only once.
@@ -190,11 +190,11 @@ option-about = { $name ->
     [workloadEvery] How often client C2 writes while no workload is set. 0: never.
     [latency] How long a message takes to arrive, one way. If delays differ, messages can overtake each other.
     [shape] How latencies are distributed over their range. With a long tail, most are short and a few are long, as in real networks.
-    [loss] Raft must stay safe no matter how many messages are lost.
-    [duplicate] Raft must stay safe when a message arrives twice.
+    [loss] The share of messages that are lost. Raft must stay safe however many are.
+    [duplicate] The share of messages that arrive twice. Raft must stay safe when they do.
     [fsync] How long a write takes to reach the disk. Replies wait for it.
     [unanimousStart] A candidate whose log is empty needs every vote, as in NATS.
-    [bootstrap] Entries of term 1 that every log begins with, as in etcd and hashicorp/raft. Only for new runs.
+    [bootstrap] The entries of term 1 that every log of a new run begins with: none, one configuration (as in hashicorp/raft), or one for each member (as in etcd).
    *[other] ?
 }
 # The values of options that are chosen from a list.

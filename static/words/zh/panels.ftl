@@ -182,11 +182,11 @@ option-about = { $name ->
     [workloadEvery] 没有设置负载时，客户端 C2 多久写入一次。0：从不。
     [latency] 一条消息在途中的时间。如果延迟不同，后发的消息可能先到。
     [shape] 延迟在其范围内如何分布。长尾分布时，大多数延迟较短，少数较长，与真实网络相同。
-    [loss] 无论丢失多少消息，Raft 都必须保持安全。
-    [duplicate] 消息重复到达时，Raft 也必须保持安全。
+    [loss] 丢失的消息所占的比例。无论丢失多少消息，Raft 都必须保持安全。
+    [duplicate] 重复到达的消息所占的比例。消息重复到达时，Raft 也必须保持安全。
     [fsync] 一次写入需要多久才能落盘。回复会等待写入完成。
     [unanimousStart] 日志为空的候选人需要全部选票，与 NATS 相同。
-    [bootstrap] 每份日志开头的任期 1 的条目，与 etcd 和 hashicorp/raft 相同。只适用于新的运行。
+    [bootstrap] 新的运行中每份日志开头的任期 1 的条目：没有、一条配置（同 hashicorp/raft），或每个成员一条（同 etcd）。
    *[other] ?
 }
 option-choice = { $name ->

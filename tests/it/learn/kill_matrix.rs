@@ -3,7 +3,7 @@
 //! `WAVETANK_GOLDEN=write cargo test --test it learn::kill_matrix::` writes `static/broken/index.json` and the generated parts of
 //! `docs/broken-rules.md`.
 
-use crate::common::broken_rule_replays;
+use crate::common::{broken_rule_replays, generated};
 
 use broken_rule_replays::{
     BrokenRuleResult, PropertyViolation, RECORDINGS, judge_all, list_violations, recording, replay,
@@ -18,7 +18,6 @@ use wavetank::raft::{Rule, Rules};
 use wavetank::sim::SimOptions;
 
 const INDEX: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/static/broken/index.json");
-const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/broken-rules.md");
 
 /// All recordings, judged once.
 fn judged() -> &'static [BrokenRuleResult] {
@@ -137,19 +136,15 @@ fn every_recording_that_ships_is_in_the_table() {
 
 #[test]
 fn the_index_is_what_was_found() {
-    compare(INDEX, &broken_rule_replays::index(judged()));
+    generated::check_file(INDEX, &broken_rule_replays::index(judged()));
 }
 
 #[test]
 fn the_page_is_what_was_found() {
-    let mut page = std::fs::read_to_string(PAGE).unwrap();
-    for (name, part) in [("rules", rule_table()), ("pairs", pair_tables())] {
-        let mark = format!("<!-- generated: {name} -->\n");
-        let begin = page.find(&mark).expect(name) + mark.len();
-        let end = begin + page[begin..].find("<!-- end -->").expect(name);
-        page.replace_range(begin..end, &format!("\n{part}\n"));
-    }
-    compare(PAGE, &page);
+    generated::check_page(
+        "broken-rules.md",
+        &[("properties", property_table()), ("rules", rule_table()), ("pairs", pair_tables())],
+    );
 }
 
 #[test]
@@ -165,16 +160,9 @@ fn an_experiment_names_a_property_only_if_its_recording_violates_it() {
     }
 }
 
-#[track_caller]
-fn compare(file: &str, now: &str) {
-    if std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write") {
-        std::fs::write(file, now).expect("the file can be written");
-    }
-    let golden = std::fs::read_to_string(file).unwrap_or_default();
-    for (line, (golden, now)) in (1..).zip(golden.lines().zip(now.lines())) {
-        assert_eq!(golden, now, "{file}:{line}");
-    }
-    assert!(golden == now, "{file} ends too early or too late");
+fn property_table() -> String {
+    let rows = Property::ALL.map(|property| format!("| {property} | {} |\n", property.sentence()));
+    format!("| property | what Wavetank checks |\n|---|---|\n{}", rows.concat())
 }
 
 fn rule_table() -> String {
@@ -199,7 +187,7 @@ fn rule_row(BrokenRuleResult { row, falls, .. }: &BrokenRuleResult) -> String {
         violated.join(", ")
     };
     let besides: String = row.besides.iter().map(|rule| format!(", with `{rule}` off")).collect();
-    format!("| [`{name}`](../static/broken/{name}.json){besides} | {statement} | {violated} |\n")
+    format!("| [`{name}`](../?show={name}){besides} | {statement} | {violated} |\n")
 }
 
 /// The report of `wavetank together`, with its headings one level down.

@@ -4,3 +4,4 @@ mod architecture;
 mod colour_accessibility;
 mod library;
 mod npm_types;
+mod reference_tables;

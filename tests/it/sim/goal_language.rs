@@ -12,6 +12,9 @@ use wavetank::raft::{Index, Node, Rule, Rules, ServerId, Term};
 use wavetank::sim::{Action, Setup, World, notation};
 use wavetank::timeline::{Run, StartState};
 
+const MANUAL: &str = include_str!("../../../docs/goals.md");
+const CASES: &str = include_str!("goal_cases.md");
+
 /// Moments of a run, each given by its whole state.
 #[derive(Default)]
 struct StateSequence(Vec<(World, PropertyChecker)>);
@@ -99,13 +102,12 @@ fn perform(run: &mut Run, commands: &str) {
         .unwrap();
 }
 
-/// Calls `each` for every example in the manual, with its goal, expected result and preceding states.
-fn manual(mut each: impl FnMut(&str, bool, &StateSequence)) {
-    let manual = include_str!("../../../docs/goals.md");
+/// Calls `each` for every example and test case, with its goal, expected result and preceding states.
+fn for_each_example(mut each: impl FnMut(&str, bool, &StateSequence)) {
     let (mut states, mut inside) = (StateSequence::default(), false);
     let mut state = "";
     let mut run = None;
-    for line in manual.lines() {
+    for line in MANUAL.lines().chain(CASES.lines()) {
         match line {
             "```goals" => (states, inside) = (StateSequence::default(), true),
             "```" => inside = false,
@@ -139,7 +141,7 @@ fn manual(mut each: impl FnMut(&str, bool, &StateSequence)) {
 fn every_example_of_the_manual_says_what_the_manual_says() {
     let mut count = 0;
     let mut wrong = Vec::new();
-    manual(|text, answer, states| {
+    for_each_example(|text, answer, states| {
         count += 1;
         if states.says(&goal(text)) != answer {
             wrong.push(format!("{text}: not {answer}"));
@@ -152,21 +154,38 @@ fn every_example_of_the_manual_says_what_the_manual_says() {
 #[test]
 fn every_word_has_an_example() {
     let mut used = BTreeSet::new();
-    manual(|text, _, _| used.extend(text.split(|c: char| !c.is_alphanumeric()).map(str::to_string)));
+    for_each_example(|text, _, _| {
+        used.extend(text.split(|c: char| !c.is_alphanumeric()).map(str::to_string))
+    });
     let unused: Vec<&str> = words().filter(|&word| !used.contains(word)).collect();
-    assert_eq!(unused, [] as [&str; 0], "words without an example in docs/goals.md");
+    assert_eq!(unused, [] as [&str; 0], "words without an example in goal_cases.md");
     assert!(words().count() > 35);
-    let manual = include_str!("../../../docs/goals.md");
     for property in Property::ALL {
         let name = property.word();
-        assert!(manual.contains(&format!("`{name}`")), "{name} is not in the manual");
+        assert!(MANUAL.contains(&format!("`{name}`")), "{name} is not in the manual");
         goal(&format!("violated({name})"));
     }
 }
 
 #[test]
+fn the_manual_names_every_word() {
+    let code = MANUAL.split('`').skip(1).step_by(2);
+    let named = BTreeSet::from_iter(code.flat_map(|text| text.split(|c: char| !c.is_alphanumeric())));
+    assert_eq!(words().find(|word| !named.contains(word)), None);
+}
+
+#[test]
+fn each_goal_worth_trying_is_a_test_case() {
+    let list = MANUAL.split_once("## Goals worth trying").unwrap().1;
+    let mut untested = BTreeSet::from_iter(list.split('`').skip(1).step_by(2));
+    assert!(!untested.is_empty());
+    for_each_example(|text, _, _| _ = untested.remove(text));
+    assert_eq!(untested, BTreeSet::new());
+}
+
+#[test]
 fn a_goal_is_written_as_it_is_read() {
-    manual(|text, _, _| {
+    for_each_example(|text, _, _| {
         let read = goal(text);
         let written = read.to_string();
         assert_eq!(goal(&written), read, "{text} is written {written}");

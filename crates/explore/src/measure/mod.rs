@@ -21,6 +21,8 @@ mod experiment_parser;
 mod headline;
 mod metric;
 mod parameter;
+#[doc(hidden)]
+pub mod parameter_help;
 mod parameter_slider;
 mod plot;
 mod plot_axis;

@@ -9,7 +9,7 @@ use crate::spelling::nearest;
 /// The lines of an experiment that set no parameter of its trials.
 pub(super) const KEYWORDS: [&str; 6] = ["vary", "slider", "at", "trials", "seed", "defaults"];
 /// Other names, and the parameters that they stand for. The last two are etcd's flags.
-const ALIASES: [(&str, &str); 3] =
+pub(super) const ALIASES: [(&str, &str); 3] =
     [("disk", "fsync"), ("election-timeout", "timeout"), ("heartbeat-interval", "heartbeat")];
 /// The options that can be set for a single link.
 pub(super) const LINK_OPTIONS: [&str; 4] = ["latency", "shape", "loss", "duplicate"];

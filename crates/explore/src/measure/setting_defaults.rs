@@ -11,9 +11,9 @@ use crate::sim::SPAN_US_MAX;
 use crate::sim::sites::SiteLayout;
 
 /// The one-way latency within a site.
-const SITE_LATENCY: TimerRange = TimerRange { min_us: 500, max_us: 500 };
+pub(super) const SITE_LATENCY: TimerRange = TimerRange { min_us: 500, max_us: 500 };
 /// The default limit leaves time for this many elections, or writes.
-const ROUNDS_IN_LIMIT: u64 = 20;
+pub(super) const ROUNDS_IN_LIMIT: u64 = 20;
 /// The shortest client timeout that the simulator allows.
 const CLIENT_TIMEOUT_US_MIN: u64 = 1000;
 

@@ -65,7 +65,7 @@ pub(super) enum TrialFault {
     CutSite,
 }
 
-fn list_faults() -> impl Iterator<Item = (&'static str, Option<TrialFault>)> {
+pub(super) fn list_faults() -> impl Iterator<Item = (&'static str, Option<TrialFault>)> {
     let plain = ScheduledFaultKind::PLAIN.map(|fault| (fault.name(), fault));
     let links = LinkPreset::ALL.map(|preset| (preset.name(), ScheduledFaultKind::Links(preset)));
     let scheduled = plain.into_iter().chain(links).map(|(name, it)| (name, Some(TrialFault::Scheduled(it))));

@@ -121,84 +121,94 @@ pub struct CommandHelp {
     /// Other names for the command.
     pub aliases: &'static [&'static str],
     /// The accepted forms of the command.
-    forms: &'static [&'static str],
+    pub(crate) forms: &'static [&'static str],
 }
 
+/// A row is `name [aliases]: forms => group [examples];`.
 macro_rules! commands {
-    ($($name:literal $([$($alias:literal),+])?: $($form:literal)|+;)+) => {
+    ($($name:literal $([$($alias:literal),+])?: $($form:literal)|+ => $group:ident $examples:expr;)+) => {
         /// All commands, in the order of `help`.
         pub const COMMANDS: &[CommandHelp] = &[$(
             CommandHelp { name: $name, aliases: &[$($($alias),+)?], forms: &[$($form),+] },
         )+];
+
+        /// The manual's group and examples for each of [`COMMANDS`]. They are apart, so that the page's
+        /// download does not contain them.
+        pub(crate) const COMMAND_EXAMPLES: &[(&str, &[&str])] = &[$((stringify!($group), &$examples)),+];
     };
 }
 
 #[rustfmt::skip]
 commands! {
-    "status": "status";
-    "show_log" ["log"]: "show_log [S1]";
-    "set": "set VALUE" | "set x=100" | "set OPTION VALUE";
-    "put": "put KEY VALUE";
-    "write" ["ask"]: "write KEY VALUE";
-    "get" ["read"]: "get KEY [--mode log|readIndex|lease|local|follower] [--at S2]";
-    "delete" ["del"]: "delete KEY";
-    "append": "append KEY VALUE";
-    "cas": "cas KEY OLD NEW";
-    "increment" ["incr"]: "increment KEY";
-    "submit": "submit [S1] \"ANY TEXT\"";
-    "at" ["ask-server"]: "at S1 put x 5";
-    "propose": "propose S1 x=5";
-    "client": "client S3 put x 1" | "client S3 get x [--mode local]";
-    "write-here": "write-here S3 KEY VALUE";
-    "read-here": "read-here S3 KEY";
-    "read-memory": "read-memory S3 KEY";
-    "kill" ["crash", "stop"]: "kill S1 …" | "kill site A";
-    "restart" ["start"]: "restart S1 …" | "restart site A";
-    "pause" ["pause-server"]: "pause S1 …";
-    "resume" ["resume-server"]: "resume S1 …";
-    "timeout" ["fire"]: "timeout S1 …";
-    "heartbeat": "heartbeat S1";
-    "step-down": "step-down S1";
-    "state": "state S1 follower|candidate|leader" | "state S1:L2 12 c1 / S2:F2 12 / S3:x1" | "state";
-    "partition": "partition S1 S2 | S3 S4 S5" | "partition site A";
-    "cut" ["cut-way"]: "cut S1 S2";
-    "mend" ["mend-way"]: "mend S1 S2";
-    "latency": "latency S1 S2 25ms|10-40ms|common [oneway]";
-    "sites": "sites 1|2|3|2+2+1|AABBC [60/80/140]" | "sites";
-    "links": "links [PRESET]";
-    "schedule" ["every"]: "schedule crash|crashLeader|pause|cut|partition|links PRESET|transfer|stallDisk 5s [for 1s]" | "schedule [FAULT] stop" | "schedule";
-    "workload" ["load"]: "workload N clients 50ms [reads 50%] [increments 10%] [keys 5] [hot 80%] [mode readIndex]" | "workload stop" | "workload";
-    "send": "send S1 S2 [empty]";
-    "send-heartbeat": "send-heartbeat S1 S2";
-    "manual": "manual [off]";
-    "deliver": "deliver S1 S2";
-    "exchange": "exchange S1 S2";
-    "drop": "drop S1 S2";
-    "hold": "hold S1 S2";
-    "release": "release S1 S2";
-    "duplicate": "duplicate S1 S2";
-    "heal": "heal";
-    "config" ["members"]: "config";
-    "add": "add S6";
-    "learner": "learner S6";
-    "remove": "remove S2";
-    "joint": "joint S1 S2 S6 [learners S7] [manual]";
-    "leave" ["leave-joint"]: "leave";
-    "boot": "boot [S6]";
-    "transfer" ["make-leader"]: "transfer S3";
-    "snapshot" ["compact"]: "snapshot S1 …";
-    "tear": "tear S2 …";
-    "wipe": "wipe S2 …";
-    "clock": "clock S2 +10%|-10%|0";
-    "disk": "disk S2 3s|1-5ms|common|stall 2s|lies|honest";
-    "option": "option NAME VALUE";
-    "options": "options";
-    "fuzz" ["hunt"]: "fuzz [RUNS] [all]";
-    "rule": "rule NAME on|off";
-    "rules": "rules";
-    "history": "history";
-    "help" ["?"]: "help [COMMAND]";
-    "clear" ["cls"]: "clear";
+    "status": "status" => console ["status"];
+    "show_log" ["log"]: "show_log [S1]" => console ["show_log", "show_log S1"];
+    "set": "set VALUE" | "set x=100" | "set OPTION VALUE" => requests ["set x=5"];
+    "put": "put KEY VALUE" => requests ["put x 5"];
+    "write" ["ask"]: "write KEY VALUE" => requests ["write x 5"];
+    "get" ["read"]: "get KEY [--mode log|readIndex|lease|local|follower] [--at S2]"
+        => requests ["get x", "get x --mode readIndex --at S2"];
+    "delete" ["del"]: "delete KEY" => requests ["delete x"];
+    "append": "append KEY VALUE" => requests ["append x \"and more\""];
+    "cas": "cas KEY OLD NEW" => requests ["cas x 5 6", "cas x - 1"];
+    "increment" ["incr"]: "increment KEY" => requests ["increment n"];
+    "submit": "submit [S1] \"ANY TEXT\"" => requests ["submit \"any text\""];
+    "at" ["ask-server"]: "at S1 put x 5" => requests ["at S1 write x 5"];
+    "propose": "propose S1 x=5" => requests ["propose S1 x=5"];
+    "client": "client S3 put x 1" | "client S3 get x [--mode local]" => requests ["client S3 increment n"];
+    "write-here": "write-here S3 KEY VALUE" => requests ["write-here S3 x 5"];
+    "read-here": "read-here S3 KEY" => requests ["read-here S3 x"];
+    "read-memory": "read-memory S3 KEY" => requests ["read-memory S3 x"];
+    "kill" ["crash", "stop"]: "kill S1 …" | "kill site A" => servers ["kill S2", "kill site A"];
+    "restart" ["start"]: "restart S1 …" | "restart site A" => servers ["restart S2", "restart site A"];
+    "pause" ["pause-server"]: "pause S1 …" => servers ["pause S2"];
+    "resume" ["resume-server"]: "resume S1 …" => servers ["resume S2"];
+    "timeout" ["fire"]: "timeout S1 …" => servers ["timeout S2"];
+    "heartbeat": "heartbeat S1" => servers ["heartbeat S1"];
+    "step-down": "step-down S1" => servers ["step-down S1"];
+    "state": "state S1 follower|candidate|leader" | "state S1:L2 12 c1 / S2:F2 12 / S3:x1" | "state"
+        => servers ["state S2 leader"];
+    "partition": "partition S1 S2 | S3 S4 S5" | "partition site A"
+        => network ["partition S1", "partition S1 S2 | S3 S4 S5", "partition site A"];
+    "cut" ["cut-way"]: "cut S1 S2" => network ["cut S1 S2"];
+    "mend" ["mend-way"]: "mend S1 S2" => network ["mend S1 S2"];
+    "latency": "latency S1 S2 25ms|10-40ms|common [oneway]" => network ["latency S1 S2 25ms"];
+    "sites": "sites 1|2|3|2+2+1|AABBC [60/80/140]" | "sites" => network ["sites 2+2+1 60/80/140"];
+    "links": "links [PRESET]" => network ["links bridge"];
+    "schedule" ["every"]: "schedule crash|crashLeader|pause|cut|partition|links PRESET|transfer|stallDisk 5s [for 1s]" | "schedule [FAULT] stop" | "schedule"
+        => repeated ["schedule crash 5s for 1s", "schedule stop"];
+    "workload" ["load"]: "workload N clients 50ms [reads 50%] [increments 10%] [keys 5] [hot 80%] [mode readIndex]" | "workload stop" | "workload"
+        => repeated ["workload 3 clients 50ms reads 50%", "workload stop"];
+    "send": "send S1 S2 [empty]" => messages ["send S1 S2"];
+    "send-heartbeat": "send-heartbeat S1 S2" => messages ["send-heartbeat S1 S2"];
+    "manual": "manual [off]" => messages ["manual", "manual off"];
+    "deliver": "deliver S1 S2" => messages ["deliver S1 S2"];
+    "exchange": "exchange S1 S2" => messages ["exchange S1 S2"];
+    "drop": "drop S1 S2" => messages ["drop S1 S2", "drop S1 C1"];
+    "hold": "hold S1 S2" => messages ["hold S1 S2"];
+    "release": "release S1 S2" => messages ["release S1 S2"];
+    "duplicate": "duplicate S1 S2" => messages ["duplicate S1 S2"];
+    "heal": "heal" => network ["heal"];
+    "config" ["members"]: "config" => console ["config"];
+    "add": "add S6" => membership ["add S6"];
+    "learner": "learner S6" => membership ["learner S6"];
+    "remove": "remove S2" => membership ["remove S2"];
+    "joint": "joint S1 S2 S6 [learners S7] [manual]" => membership ["joint S1 S2 S6"];
+    "leave" ["leave-joint"]: "leave" => membership ["leave"];
+    "boot": "boot [S6]" => membership ["boot S6"];
+    "transfer" ["make-leader"]: "transfer S3" => membership ["transfer S3"];
+    "snapshot" ["compact"]: "snapshot S1 …" => servers ["snapshot S1"];
+    "tear": "tear S2 …" => servers ["tear S2"];
+    "wipe": "wipe S2 …" => servers ["wipe S2"];
+    "clock": "clock S2 +10%|-10%|0" => servers ["clock S2 +10%"];
+    "disk": "disk S2 3s|1-5ms|common|stall 2s|lies|honest" => servers ["disk S2 50ms", "disk S2 stall 2s"];
+    "option": "option NAME VALUE" => settings ["option preVote on", "option election 150-600ms"];
+    "options": "options" => settings ["options"];
+    "fuzz" ["hunt"]: "fuzz [RUNS] [all]" => console ["fuzz 1000"];
+    "rule": "rule NAME on|off" => settings ["rule oneVotePerTerm off"];
+    "rules": "rules" => settings ["rules"];
+    "history": "history" => console ["history"];
+    "help" ["?"]: "help [COMMAND]" => console ["help", "help schedule"];
+    "clear" ["cls"]: "clear" => console ["clear"];
 }
 
 /// The names that the console has taken from lessons. They are not reserved, since released lessons and programs

@@ -18,7 +18,7 @@ mod tables;
 mod tokenizer;
 mod write_field;
 
-pub(crate) use command::is_tool_word;
+pub(crate) use command::{COMMAND_EXAMPLES, is_tool_word};
 pub use command::{COMMANDS, CommandHelp, ConsoleCommand, RequestedServerRole};
 pub use command_interpreter::ConsoleShell;
 pub use completion::complete;

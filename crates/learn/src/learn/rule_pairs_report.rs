@@ -28,11 +28,12 @@ pub fn document(facts: &[RulePairSearchResult]) -> String {
 
 const HEAD: &str = "# Rules that need each other
 
-One rule can cover for another. These tables come from an exhaustive search of all runs within the bounds below. They
-count moves: one timeout, one request with its reply, one command, one restart, or one message held or released.
+One rule can hide that another is missing. To find such pairs, a search turned off two rules at a time, and tried every
+run within the bounds below. The tables give the length of a run in moves. A move is one timeout, one request with its
+reply, one command, one restart, or one message that is held back or released.
 
-Only rules of Figure 2 are searched. The model has no clocks, configurations, snapshots, reads or sessions, and its
-writes reach the disk at once.
+The search covers only the rules of Figure 2. Its model has no clocks, configurations, snapshots, reads or sessions, and
+its writes reach the disk at once.
 ";
 
 /// For each kind of pair: a title, a description, and the sentence that replaces both if there is no such pair.
@@ -53,7 +54,8 @@ const SECTIONS: [(RuleDependencyKind, &str, &str, &str); 3] = [
     (
         RuleDependencyKind::Besides,
         "Each violates something, and together they violate something else",
-        "Each rule alone violates some property, but neither violates this one.",
+        "Turning off either rule of a row violates some property. The property in the row is violated only with \
+         both rules off.",
         "Within these bounds, no two harmful omissions violate a further property together.",
     ),
 ];
@@ -66,8 +68,9 @@ fn write_scope(text: &mut String, facts: &[RulePairSearchResult]) {
     let (pairs, rest) = (worth.len(), rest.len());
     let _ = write!(
         text,
-        "\n{SERVERS} servers, {} rules, {} pairs. In {rest} pairs, each rule alone violates a property and the two \
-         cover all four, so nothing is left to find. The other {pairs} were searched within these \
+        "\nThere are {SERVERS} servers and {} rules, which make {} pairs. The search checks the four properties of the last table. \
+         It skips {rest} pairs, since turning off their rules one at a time already violates all four, and each \
+         of the two rules at least one. The other {pairs} pairs were searched within these \
          bounds:\n\n",
         RULES.len(),
         pairs + rest,
@@ -103,7 +106,8 @@ fn write_table(text: &mut String, facts: &[RulePairSearchResult], rows: &[&Inter
 /// Writes the table of fewest moves to each violation with a single rule off.
 fn write_single_rules(text: &mut String, facts: &[RulePairSearchResult]) {
     text.push_str(
-        "\n## Each rule alone\n\nFewest moves to each property, within the same bounds. With three servers, counting a vote twice \
+        "\n## Each rule alone\n\nEach cell has the fewest moves that violate a property with one rule off. It is \
+         empty if no run within the bounds does so. With three servers, counting a vote twice \
          makes no new majority, so the row of `countVotesOnce` is empty.\n\n| off |",
     );
     PROPERTIES.iter().for_each(|property| {

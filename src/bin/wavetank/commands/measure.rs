@@ -13,7 +13,7 @@ use serde::Serialize;
 use serde_json::Number;
 use wavetank::explore::measure::{
     Experiment, ExperimentResults, PercentileStatistic, ResultFocus, SettingTrialResults, SweepCoverage,
-    SweepResults, TrialDistribution, preset_names,
+    SweepResults, TrialDistribution, parameter_help, preset_names,
 };
 
 const UNTRIED: &str = "Only these settings were tried. `--svg FILE --plot dots` tries the slider's whole range, and names the best.";
@@ -27,7 +27,7 @@ pub struct MeasureArgs {
     #[arg(long, value_name = "NAME=VALUES")]
     vary: Option<String>,
     /// Set a parameter in all settings, as in latency=30-40; can be repeated
-    #[arg(long, value_name = "NAME=VALUE")]
+    #[arg(long, value_name = "NAME=VALUE", long_help = describe_parameters())]
     set: Vec<String>,
     /// Number of servers, 1 to 9 [default: 5, or the experiment's]
     #[arg(long, value_name = "N")]
@@ -66,10 +66,23 @@ enum SvgPlotView {
     Dots,
 }
 
+fn describe_parameters() -> String {
+    let mut text = String::from(
+        "Set a parameter in all settings; can be repeated. It takes the options of a run, as in latency=30-40, and these:",
+    );
+    for help in parameter_help::parameters() {
+        text += &format!("\n\n{}\n  {}", help.example, help.about);
+        if !help.default.is_empty() {
+            text += &format!(" [default: {}]", help.default);
+        }
+    }
+    text
+}
+
 fn list_presets() -> String {
     let presets: Vec<&str> = preset_names().collect();
     format!(
-        "Ready-made experiments: {}\n\nTimes take a unit, as in limit=10s; bare numbers are milliseconds. `wavetank help experiments` lists the parameters.",
+        "Ready-made experiments: {}\n\nTimes take a unit, as in limit=10s; bare numbers are milliseconds. `wavetank help options` lists the parameters and options.",
         presets.join(", ")
     )
 }

@@ -3,8 +3,9 @@
 //!
 //! `WAVETANK_GOLDEN=write cargo test --test it formats::export::` writes the examples and the shape anew.
 
+use crate::common::generated;
 use serde_json::Value;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use wavetank::export::history::ClientHistoryExporter;
 use wavetank::export::replay_into;
 use wavetank::export::shiviz::ShivizExporter;
@@ -16,6 +17,7 @@ use wavetank::sim::{Action, Setup};
 use wavetank::timeline::{BranchData, Caption, DigestMark, InitialPlayback, Recording, Run, RunDocument};
 
 const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/formats.md");
+const SCHEMA: &str = include_str!("../../../../docs/wavetank.schema.json");
 const SHAPE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/trace_shape.txt");
 
 fn writes() -> bool {
@@ -86,7 +88,7 @@ fn fold_json(pretty: &str, depth: usize) -> String {
 }
 
 /// Returns the expected example blocks of the docs, by their marker names.
-fn examples() -> BTreeMap<&'static str, String> {
+fn examples() -> Vec<(&'static str, String)> {
     let recording = example();
     let mut trace = Vec::new();
     replay_into(&recording, &mut TraceExporter::new(&mut trace)).unwrap();
@@ -113,38 +115,27 @@ fn examples() -> BTreeMap<&'static str, String> {
     let mut words = Vec::new();
     replay_into(&recording, &mut TextExporter::new(&mut words, |_| true)).unwrap();
     let words = String::from_utf8(words).unwrap();
-    BTreeMap::from([
-        ("recording", fold_json(&recording.to_json(), 2)),
-        ("document", fold_json(&example_document().to_json(), 3)),
-        ("trace header", first(&|_| true)),
-        ("trace fired", first(&|line| line["kind"] == "fired")),
-        ("trace vote", first(&|line| message(line, "requestVote"))),
-        ("trace append", first(&|line| message(line, "appendEntries") && entries(line) > 0)),
-        ("trace crash", first(&|line| line["action"].get("crash").is_some())),
-        ("history", String::from_utf8(history).unwrap()),
-        ("shiviz", beginning(&shiviz, 8)),
-        ("words", beginning(&words, 5)),
-    ])
+    let events = [
+        first(&|line| line["kind"] == "fired"),
+        first(&|line| message(line, "requestVote")),
+        first(&|line| message(line, "appendEntries") && entries(line) > 0),
+        first(&|line| line["action"].get("crash").is_some()),
+    ];
+    let blocks = [
+        ("recording", "json", fold_json(&recording.to_json(), 2)),
+        ("document", "json", fold_json(&example_document().to_json(), 3)),
+        ("trace header", "json", first(&|_| true)),
+        ("trace events", "json", events.concat()),
+        ("history", "json", String::from_utf8(history).unwrap()),
+        ("shiviz", "text", beginning(&shiviz, 8)),
+        ("words", "text", beginning(&words, 5)),
+    ];
+    blocks.map(|(name, language, text)| (name, format!("```{language}\n{text}```\n"))).into()
 }
 
 #[test]
 fn the_examples_in_the_docs_are_what_is_written() {
-    let mut docs = std::fs::read_to_string(DOCS).expect("the docs are there");
-    for (name, example) in examples() {
-        let mark = format!("<!-- example: {name} -->\n");
-        let begin = docs.find(&mark).unwrap_or_else(|| panic!("the docs have no example of {name}"));
-        let fence = docs[begin..].find("```").unwrap() + begin;
-        let begin = docs[fence..].find('\n').unwrap() + fence + 1;
-        let end = docs[begin..].find("```").unwrap() + begin;
-        if writes() {
-            docs.replace_range(begin..end, &example);
-        } else {
-            assert_eq!(docs[begin..end], example, "{name}");
-        }
-    }
-    if writes() {
-        std::fs::write(DOCS, docs).unwrap();
-    }
+    generated::check_page("formats.md", &examples());
 }
 
 /// Collects a line for each field's path and type. Names of servers, keys and rules count as data, not as
@@ -236,11 +227,17 @@ fn the_shape_of_a_trace_is_what_it_was_and_the_docs_name_every_field() {
     let docs = std::fs::read_to_string(DOCS).unwrap();
     for line in &shapes {
         let path = line.rsplit_once(": ").unwrap().0;
+        // The page refers to the schema for the parts that a trace shares with a recording.
+        let is_shared = ["action.", "header.setup."].iter().any(|part| path.starts_with(part));
         // The first name is that of the line, of a message or of an action.
         for name in
             path.split('.').skip(1).map(|part| part.trim_end_matches("[]")).filter(|name| *name != "S…")
         {
-            assert!(docs.contains(&format!("`{name}`")), "the docs don't name `{name}` of {path}");
+            let is_in_schema = is_shared && SCHEMA.contains(&format!("\"{name}\": {{"));
+            assert!(
+                is_in_schema || docs.contains(&format!("`{name}`")),
+                "the docs don't name `{name}` of {path}"
+            );
         }
     }
 }

@@ -27,6 +27,8 @@ mod ordering_puzzle;
 mod parser;
 mod playable_steps;
 mod quiz_generator;
+#[doc(hidden)]
+pub mod reference;
 mod run_to_script;
 #[doc(hidden)]
 pub mod scenario;
@@ -35,8 +37,6 @@ mod sites;
 mod solution_search;
 mod student_copy;
 mod tools_for_actions;
-#[cfg(test)]
-mod tools_manual_tests;
 mod validate;
 
 pub use super::lesson_error::LessonError;

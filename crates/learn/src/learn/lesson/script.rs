@@ -19,6 +19,29 @@ pub use crate::console::manual_commands::InFlightMessageAction;
 /// The commands that blocks have besides those of the console.
 pub(super) const BLOCK_COMMANDS: [&str; 4] = ["wait", "until", "servers", "seed"];
 
+/// Returns examples and a description of one of [`BLOCK_COMMANDS`], for the manual.
+pub(super) fn describe_block_command(name: &str) -> (&'static [&'static str], String) {
+    let seconds = WAIT_US_MAX / 1_000_000;
+    match name {
+        "wait" => (
+            &["wait 300ms", "wait 3 events"],
+            format!("Let up to {seconds} s of simulated time pass, or let a number of events happen."),
+        ),
+        "until" => (
+            &["until leaders = 1"],
+            format!("Let time pass until a [goal](goals.md) holds. The command fails after {seconds} s."),
+        ),
+        "servers" => {
+            (&["servers 3"], "Set the size of a new cluster. Only a lesson's `start` block takes it.".into())
+        }
+        "seed" => (
+            &["seed 5"],
+            "Set the seed of the random timeouts and delays. Only a lesson's `start` block takes it.".into(),
+        ),
+        _ => (&[], String::new()),
+    }
+}
+
 /// The longest that a goal is waited for, in microseconds.
 const WAIT_US_MAX: u64 = 60_000_000;
 /// The most events that one command waits for.

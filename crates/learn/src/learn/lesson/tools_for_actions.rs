@@ -60,6 +60,48 @@ pub(super) fn tool_name(tool: &'static str) -> &'static str {
     NAMES.iter().find(|(known, _)| *known == tool).map_or(tool, |(_, name)| name)
 }
 
+/// Returns what one of [`TOOLS`] gives the learner, for the manual.
+pub(super) fn describe_tool(tool: &'static str) -> &'static str {
+    match tool_name(tool) {
+        "write" => "A field for writes, reads and other requests.",
+        "at" => "A button that sends a write to a chosen server first.",
+        "propose" => "A button that appends a write to a leader's log.",
+        "write-here" => {
+            "A button that writes a new value to the key that was used last, through the client at a server. \
+             If the step also offers `write`, the field for requests gets a button for each side of a \
+             partition."
+        }
+        "read-here" => "A button that reads through the client at a server.",
+        "read-memory" => "A button that reads a server's memory.",
+        "timeout" => "A button that makes a server time out, or a leader send heartbeats.",
+        "kill" => "A button that crashes a server.",
+        "restart" => "A button that restarts a server.",
+        "pause" => "A button that pauses a server.",
+        "resume" => "A button that resumes a server.",
+        "step-down" => "A button that makes a server a follower.",
+        "snapshot" => "A button that makes a server take a snapshot.",
+        "wipe" => "A button that erases a disk.",
+        "tear" => "A button that crashes a server during a write.",
+        "deliver" => "The learner can deliver a message in the picture of the cluster.",
+        "drop" => "The learner can drop a message in the picture of the cluster.",
+        "hold" => "The learner can hold back a message in the picture of the cluster.",
+        "release" => "The learner can release a held message in the picture of the cluster.",
+        "duplicate" => "The learner can duplicate a message in the picture of the cluster.",
+        "send" => "A button that makes a candidate or leader send its request to one server again.",
+        "send-heartbeat" => "A button that sends one follower a heartbeat.",
+        "cut" => "A button that cuts a link in one direction.",
+        "mend" => "A button that restores a link in one direction.",
+        "partition" => "A button that cuts off a server.",
+        "heal" => "A button that restores all links.",
+        "manual" => "A button that stops time, or lets it run.",
+        "add" => "A button that adds a server.",
+        "remove" => "A button that removes a server.",
+        "transfer" => "A button that transfers leadership.",
+        "leave" => "A button that leaves a joint configuration.",
+        _ => "",
+    }
+}
+
 pub(super) fn tool_names() -> Vec<&'static str> {
     TOOLS.iter().map(|(tool, _)| tool_name(tool)).collect()
 }
