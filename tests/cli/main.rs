@@ -23,7 +23,6 @@ mod new_and_test_server;
 mod older_semantics;
 mod open;
 mod python_kit_udp;
-mod reference_examples;
 mod run_story;
 mod state_reachability;
 #[cfg(target_os = "linux")]

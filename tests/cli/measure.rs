@@ -114,3 +114,8 @@ fn checking_a_slow_lesson_says_so_before_its_trials() {
     assert!(!child.wait().unwrap().success(), "it was still at work");
     assert!(first_line.unwrap().unwrap().contains("can take minutes"));
 }
+
+#[test]
+fn the_help_of_measure_describes_the_parameters() {
+    assert!(expect_exit(&["measure", "--help"], 0).contains("`down=2` starts with two followers crashed."));
+}

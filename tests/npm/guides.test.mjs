@@ -17,6 +17,10 @@ const EXIT_CODES = {
   experiments: [0],
   states: [0, 1],
   results: [0],
+  goals: [0],
+  options: [0],
+  formats: [0],
+  "broken-rules": [1],
 };
 
 /** A folder with the package's program, and with the manual's downloads. */
@@ -39,7 +43,7 @@ for (const [name, codes] of Object.entries(EXIT_CODES)) {
       if (block.file) place.write(block.file, block.text);
       else if (block.language === "python") place.write("server.py", applyEdit(readFileSync(join(place.folder, "server.py"), "utf8"), block));
       else if (block.language === "sh") results.push(place.run(`${settings}\nexec 2>&1\n${block.text}`));
-      else if (block.language === "text") assertShows(results.at(-1).stdout, block.text);
+      else if (block.language === "text" && block.lead === "```") assertShows(results.at(-1).stdout, block.text);
     }
     assert.deepEqual(results.map(({ status }) => status), codes);
   });

@@ -1,4 +1,4 @@
-//! Triggers, with real inputs, the messages that no other test produces. `docs/languages.md` says how to find
+//! Triggers, with real inputs, the messages that no other test produces. `static/README.md` says how to find
 //! them.
 
 mod files;

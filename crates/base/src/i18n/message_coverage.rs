@@ -1,4 +1,4 @@
-//! Records which messages the tests write, in builds with `WAVETANK_SAID` (`docs/languages.md`). Other builds have none of this code.
+//! Records which messages the tests write, in builds with `WAVETANK_SAID` (`static/README.md`). Other builds have none of this code.
 
 use std::sync::{Mutex, OnceLock, PoisonError};
 
