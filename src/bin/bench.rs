@@ -243,7 +243,7 @@ fn bench_searches() {
     println!("| search, three servers | states | distinct states per second |\n|---|---:|---:|");
     let goal: Goal = "violated".parse().expect("it is a goal");
     for (name, granularity) in
-        [("gestures", SearchStepGranularity::Gesture), ("single messages", SearchStepGranularity::Message)]
+        [("moves", SearchStepGranularity::Gesture), ("single messages", SearchStepGranularity::Message)]
     {
         for (names, symmetry) in [("every state", false), ("states up to names", true)] {
             let cores = threads();

@@ -72,3 +72,42 @@ fn common_mistakes_get_the_right_command() {
         assert!(output.code == 2 && output.err.contains(hint), "{}", output.err);
     }
 }
+
+/// Returns the topic of each page that a part of `docs/SUMMARY.md` lists.
+fn list_pages(contents: &str) -> Vec<&str> {
+    let pages = contents.lines().filter_map(|line| line.split_once("](")?.1.strip_suffix(".md)"));
+    pages.map(|page| if page == "README" { "manual" } else { page }).collect()
+}
+
+#[test]
+fn the_topics_are_the_pages_of_the_manual_and_the_guides_are_named() {
+    let contents = fs::read_to_string(file("docs/SUMMARY.md")).unwrap();
+    let help = expect_exit(&["--help"], 0);
+    let topics = help.split_once("a part of the manual:").unwrap().1.trim_end().trim_end_matches('.');
+    assert_eq!(Vec::from_iter(topics.split(',').map(str::trim)), list_pages(&contents));
+
+    for topic in list_pages(&contents) {
+        let page =
+            fs::read_to_string(file(&format!("docs/{}.md", topic.replace("manual", "README")))).unwrap();
+        let title = page.lines().find_map(|line| line.strip_prefix("# "));
+        assert_eq!(expect_exit(&["help", topic], 0).lines().next(), title);
+    }
+    for guide in list_pages(contents.split("\n# ").find(|part| part.starts_with("Guides")).unwrap()) {
+        assert!(help.contains(&format!("\n  wavetank help {guide} ")), "{help}");
+    }
+}
+
+#[test]
+fn no_message_or_help_says_tape_or_gesture_or_cites_a_file_of_the_manual() {
+    let help = expect_exit(&["--help"], 0);
+    let helps = list_commands(&help).into_iter().map(|name| expect_exit(&[name, "--help"], 0));
+    let catalogues = fs::read_dir(file("static/words/en")).unwrap();
+    for text in helps.chain(catalogues.map(|entry| fs::read_to_string(entry.unwrap().path()).unwrap())) {
+        for line in text.to_lowercase().lines().filter(|line| !line.starts_with('#')) {
+            // Users don't see the names of messages and variables.
+            let mut words = line.split(|letter: char| !letter.is_alphabetic() && !"-$".contains(letter));
+            assert!(!words.any(|word| ["tape", "gesture"].contains(&word.trim_end_matches('s'))), "{line}");
+            assert!(!line.contains("docs/"), "{line}");
+        }
+    }
+}

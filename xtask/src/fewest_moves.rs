@@ -42,7 +42,7 @@ pub fn update_lessons() -> TaskResult {
     }
     if changed > 0 {
         println!(
-            "The first solution of a challenge takes as many gestures as its par: see `wavetank lesson check`."
+            "The first solution of a challenge takes as many moves as its par: see `wavetank lesson check`."
         );
         println!("`WAVETANK_GOLDEN=write cargo test --test it learn::lessons::` renews the index.");
     }

@@ -47,7 +47,7 @@ Usage: cargo xtask <command>
        [--only PHASE,…] [--shard K/N]     some phases, of any tier; a part of the page's test files
   check [--only WHAT]                     formatting, lints, types, layers, words, links, versions, docs
   kit                                     join the modules of the Python kit into wavetank.py
-  pars                                    the fewest gestures of every challenge, by search, into its lesson
+  pars                                    the fewest moves of every challenge, by search, into its lesson
   words LANGUAGE                          what a language lacks, to be translated (docs/languages.md)
   words --unsaid FILE                     the messages that no test wrote (docs/languages.md)
   dist [--public-url URL]                 the optimised page in dist/, with its sizes

@@ -3,7 +3,7 @@
  * promises. The same setup and the same actions give the same run, on every machine.
  *
  * Times are in milliseconds where a name says `Ms`, and in whole microseconds of simulated time where it
- * says `Us`, as in recordings (docs/formats.md in the repository).
+ * says `Us`, as in recordings (see `npx wavetank help formats`).
  */
 export class Simulation {
   /**
@@ -63,7 +63,7 @@ export class Simulation {
 
   /**
    * Goes on, event by event, until the goal holds (it may hold already), or so much time has gone by. Gives
-   * whether it holds. A goal is a text (docs/goals.md in the repository), such as `"leaders = 1"` or
+   * whether it holds. A goal is a text (see `npx wavetank help goals`), such as `"leaders = 1"` or
    * `"violated"`, or a function, which is asked after every event; what it throws comes through.
    *
    * @throws {WavetankError} `BAD_ARGUMENT`, `REFUSED`

@@ -160,3 +160,9 @@ export class Simulation {
     this.free();
   }
 }
+
+/**
+ * Makes a catalogue cite the manual as `npx wavetank help TOPIC`. It is no part of the package's interface.
+ * @param {string} words
+ */
+export const citeAsCommands = (words) => words.replaceAll(/^-manual-(\S+) = .*/gm, "-manual-$1 = `npx wavetank help $1`");

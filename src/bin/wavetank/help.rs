@@ -18,6 +18,13 @@ const GROUPS: [(&str, &[&str]); 7] = [
     ("Other commands", &["completions", "help"]),
 ];
 
+const GUIDES: &str = "
+  wavetank help explore       Explore a cluster
+  wavetank help first-server  Write your own Raft
+  wavetank help first-lesson  Write a lesson
+  wavetank help first-course  Run a course
+  wavetank help real-cluster  Ask about a real cluster";
+
 const EXIT_CODES: &str = "
   0    success: all properties held, or what you asked for was found or done
   1    a property was violated, a test failed, or nothing was found
@@ -25,7 +32,7 @@ const EXIT_CODES: &str = "
   3    a limit such as --memory or --max was reached
   130  stopped by Ctrl-C";
 
-/// Adds the groups, examples and exit codes to the program's help.
+/// Adds the groups, examples, guides and exit codes to the program's help.
 pub fn extend(program: Command) -> Command {
     let header = *program.get_styles().get_header();
     let literal = *program.get_styles().get_literal();
@@ -45,7 +52,8 @@ pub fn extend(program: Command) -> Command {
 
     let topics = topic_pages::list_topics();
     let footer = format!(
-        "{header}Exit codes:{header:#}{EXIT_CODES}\n\n\
+        "{header}Guides:{header:#}{GUIDES}\n\n\
+         {header}Exit codes:{header:#}{EXIT_CODES}\n\n\
          FILE can be `-` for standard input or output.\n\n\
          `wavetank help TOPIC` prints a part of the manual: {topics}."
     );

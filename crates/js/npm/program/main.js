@@ -4,6 +4,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { renderTopic } from "./help.js";
 import { Mistake } from "./mistake.js";
 import { serve } from "./serve.js";
 
@@ -23,10 +24,12 @@ const USAGE = `Usage:
       [--format table|csv|json|canvas|moodle] [--out FILE] [--xlsx FILE]
                                      grade files, folders or a zip against a lesson, or a course's folder;
                                      --only names the course's assignment that they are for, by file or title
+  wavetank help TOPIC                print a page of the manual; the topic manual lists them
   wavetank --version
 
-The default port is 8080, or a free one if that is taken. docs/teaching.md in this package explains courses.
-Other commands, such as test and open, belong to the native program of the same name: see docs/command-line.md.
+The default port is 8080, or a free one if that is taken.
+To begin, read \`npx wavetank help first-lesson\` or \`npx wavetank help first-course\`.
+Other commands, such as test and open, belong to the native program of the same name: see \`npx wavetank help command-line\`.
 Exit codes: 0 success, 1 a lesson has flaws or a file got no mark, 2 wrong usage or a file that can't be read or written,
 3 a search reached its limit.`;
 
@@ -81,6 +84,13 @@ async function course(folder, out) {
   console.log(`${summary} The site is in ${out}. Look at it with: npx wavetank serve ${out}`);
 }
 
+/** @param {string} name A command, or a page of the manual. */
+function help(name = "help") {
+  // This is the name of both.
+  if (name === "course") return `${USAGE}\n\nThe manual has a page of the same name:\n\n${renderTopic(name)}`;
+  return ["serve", "lesson", "grade", "help"].includes(name) ? USAGE : renderTopic(name);
+}
+
 /** @param {string[]} args */
 async function main(args) {
   const { values, positionals } = parse(args);
@@ -89,7 +99,7 @@ async function main(args) {
   /** @param {string[]} allowed */
   const hasOnly = (...allowed) => Object.keys(values).every((option) => allowed.includes(option));
   if (values.help || command === "help") {
-    console.log(USAGE);
+    console.log(help(command === "help" ? folder : undefined));
   } else if (values.version) {
     console.log(`wavetank ${JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version}`);
   } else if (command === "serve" && rest.length === 0 && hasOnly("port")) {

@@ -23,8 +23,8 @@ struct MarkdownToTextRenderer {
     lists: Vec<Option<u64>>,
     /// The bullet or number that the next paragraph begins with.
     marker: String,
-    /// The address of the current link, if it leads out of the manual.
-    url: Option<String>,
+    /// What follows the words of the current link.
+    destination: Option<String>,
     cells: Vec<String>,
     rows: Vec<Vec<String>>,
 }
@@ -35,16 +35,18 @@ impl MarkdownToTextRenderer {
             Event::Text(text) => self.block += &text,
             Event::Code(code) => self.block += &format!("`{code}`"),
             Event::SoftBreak | Event::HardBreak => self.block.push(' '),
-            Event::Start(Tag::Link { dest_url, .. }) if dest_url.contains("://") => {
-                self.url = Some(dest_url.to_string())
-            }
-            Event::End(TagEnd::Link) => self.block.extend(self.url.take().map(|url| format!(" <{url}>"))),
+            Event::Start(Tag::Link { dest_url, .. }) => self.destination = describe_link(&dest_url),
+            Event::End(TagEnd::Link) => self.block.extend(self.destination.take()),
+            Event::Start(Tag::Image { .. }) => self.block += "[Picture: ",
+            Event::End(TagEnd::Image) => self.block.push(']'),
+            Event::InlineHtml(tag) if tag.starts_with("<br") => self.block.push(' '),
 
             Event::End(TagEnd::Paragraph | TagEnd::Item) | Event::Start(Tag::CodeBlock(_)) => {
                 self.end_paragraph()
             }
             Event::End(TagEnd::CodeBlock) => {
-                self.output += &(textwrap::indent(&take(&mut self.block), INDENT) + "\n")
+                let indent = INDENT.repeat(self.lists.len() + 1);
+                self.output += &(textwrap::indent(&take(&mut self.block), &indent) + "\n");
             }
             Event::End(TagEnd::Heading(level)) => {
                 let title = take(&mut self.block);
@@ -84,6 +86,20 @@ impl MarkdownToTextRenderer {
     }
 }
 
+/// Says where a link leads, unless that is on the same page or only in the repository.
+fn describe_link(address: &str) -> Option<String> {
+    if let Some(query) = address.strip_prefix("../?") {
+        Some(format!(" (on the page: ?{query})"))
+    } else if address.starts_with("examples/") {
+        Some(format!(" (on the page: manual/{address})"))
+    } else if address.contains("://") {
+        Some(format!(" <{address}>"))
+    } else {
+        let page = address.split('#').next()?.strip_suffix(".md").filter(|page| !page.contains('/'))?;
+        Some(format!(" (`wavetank help {}`)", if page == "README" { "manual" } else { page }))
+    }
+}
+
 /// Lays a table out in columns if they fit. Otherwise each row's first cell heads a list of its other cells.
 fn render_table(rows: &[Vec<String>]) -> String {
     let columns = format_table(rows, []);
@@ -110,4 +126,16 @@ fn wrap(text: &str, first_indent: &str, indent: &str) -> String {
         .word_splitter(WordSplitter::NoHyphenation)
         .break_words(false);
     textwrap::fill(text, options) + "\n"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn links_pictures_comments_and_blocks_become_plain_text() {
+        let markdown = include_str!("../../../../tests/golden/help_markup.txt");
+        let (markdown, text) = markdown.split_once("→\n").unwrap();
+        assert_eq!(render(markdown), text);
+    }
 }

@@ -6,29 +6,46 @@ use crate::terminal::{is_dumb, print_report};
 use std::io::{self, IsTerminal, Write};
 use std::process::{Command, Stdio};
 
-/// The name and the Markdown of each page.
-const TOPICS: [(&str, &str); 14] = [
-    ("command-line", include_str!("../../../../docs/command-line.md")),
+/// The name and the Markdown of each page, in the order of `docs/SUMMARY.md`.
+const TOPICS: [(&str, &str); 31] = [
+    ("manual", include_str!("../../../../docs/README.md")),
+    ("explore", include_str!("../../../../docs/explore.md")),
+    ("first-server", include_str!("../../../../docs/first-server.md")),
+    ("first-lesson", include_str!("../../../../docs/first-lesson.md")),
+    ("first-course", include_str!("../../../../docs/first-course.md")),
+    ("real-cluster", include_str!("../../../../docs/real-cluster.md")),
+    ("page", include_str!("../../../../docs/page.md")),
+    ("course", include_str!("../../../../docs/course.md")),
     ("commands", include_str!("../../../../docs/commands.md")),
-    ("goals", include_str!("../../../../docs/goals.md")),
+    ("options", include_str!("../../../../docs/options.md")),
+    ("broken-rules", include_str!("../../../../docs/broken-rules.md")),
     ("states", include_str!("../../../../docs/states.md")),
-    ("lessons", include_str!("../../../../docs/lessons.md")),
-    ("teaching", include_str!("../../../../docs/teaching.md")),
-    ("formats", include_str!("../../../../docs/formats.md")),
-    ("foreign-files", include_str!("../../../../docs/foreign-files.md")),
-    ("systems", include_str!("../../../../docs/systems.md")),
-    ("campaigns", include_str!("../../../../docs/campaigns.md")),
     ("experiments", include_str!("../../../../docs/experiments.md")),
     ("write-your-own", include_str!("../../../../docs/write-your-own.md")),
     ("go-lab", include_str!("../../../../docs/go-lab.md")),
+    ("lessons", include_str!("../../../../docs/lessons.md")),
+    ("goals", include_str!("../../../../docs/goals.md")),
+    ("teaching", include_str!("../../../../docs/teaching.md")),
+    ("grading", include_str!("../../../../docs/grading.md")),
+    ("slides", include_str!("../../../../docs/slides.md")),
+    ("languages", include_str!("../../../../docs/languages.md")),
+    ("command-line", include_str!("../../../../docs/command-line.md")),
+    ("foreign-files", include_str!("../../../../docs/foreign-files.md")),
+    ("systems", include_str!("../../../../docs/systems.md")),
+    ("campaigns", include_str!("../../../../docs/campaigns.md")),
     ("protocol", include_str!("../../../../docs/protocol.md")),
+    ("npm", include_str!("../../../../docs/npm.md")),
+    ("page-api", include_str!("../../../../docs/page-api.md")),
+    ("formats", include_str!("../../../../docs/formats.md")),
+    ("results", include_str!("../../../../docs/results.md")),
+    ("performance", include_str!("../../../../docs/performance.md")),
 ];
 
 pub fn list_topics() -> String {
     TOPICS.map(|(name, _)| name).join(", ")
 }
 
-/// Makes messages cite `wavetank help TOPIC`, since an installed program has no folder `docs`.
+/// Makes messages cite `wavetank help TOPIC`, since a terminal has no links.
 pub fn cite_as_commands() {
     wavetank::i18n::add(
         &TOPICS.map(|(name, _)| format!("-manual-{name} = `wavetank help {name}`\n")).concat(),

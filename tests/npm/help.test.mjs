@@ -1,0 +1,42 @@
+// The package prints the pages of the manual, and its messages name them.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { test } from "node:test";
+import { PACKAGE, load, read } from "./lib.mjs";
+
+const run = (command, input) => spawnSync(process.execPath, [join(PACKAGE, "program/main.js"), ...command.split(" ")], { encoding: "utf8", input });
+
+test("every page of the manual is a topic", async () => {
+  const { renderTopic } = await load("program/help.js");
+  for (const [, name] of read("docs/SUMMARY.md").matchAll(/\((.+)\.md\)/g)) {
+    assert.equal(renderTopic(name.replace("README", "manual")).split("\n")[0], read(`docs/${name}.md`).split("\n")[0]);
+  }
+});
+
+test("the usage names topics, a command keeps its help, and another name gets the list", () => {
+  const usage = run("help").stdout;
+  const topics = [...usage.matchAll(/`npx wavetank (help \S+)`/g)];
+  assert.deepEqual(topics.map(([, command]) => run(command).stdout[0]), ["#", "#", "#"]);
+  assert.equal(run("help lesson").stdout, usage);
+  const both = run("help course").stdout;
+  assert.ok(both.startsWith(usage) && both.includes("\n# The built-in course"), both);
+
+  const { status, stderr } = run("help ../README");
+  assert.equal(status, 2);
+  assert.match(stderr, /The topics are manual, explore, /);
+});
+
+test("links, pictures, comments and blocks read as in the native program", async () => {
+  const { simplifyMarkdown } = await load("program/help.js");
+  const [markdown, text] = read("tests/golden/help_markup.txt").split("→\n");
+  assert.equal(simplifyMarkdown(markdown).replaceAll("npx ", ""), text);
+});
+
+test("errors of the program and of the library name their topic", async () => {
+  const { stdout, stderr } = run("lesson check -", "# Votes\n\n## Elect\n\nElect S1.\n\ngoal: S1 leads\n");
+  assert.match(stdout + stderr, /see `npx wavetank help goals`/);
+  const { Simulation } = await load("node.js");
+  assert.throws(() => new Simulation().runUntil(5), /see `npx wavetank help goals`/);
+});
