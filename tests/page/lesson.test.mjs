@@ -92,6 +92,7 @@ test("the address follows the step, the browser's Back works, and Share links to
   await page.locator("[data-do=start-course]").click();
   await press(page, "lesson-next");
   await page.waitForURL(/\?lesson=tour&step=2$/);
+  await page.locator("[data-do=keys]").click();
   await page.locator("[data-do=share]").click();
   assert.equal(await page.locator(".share-link input").inputValue(), page.url());
   await page.keyboard.press("Escape");

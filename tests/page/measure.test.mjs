@@ -69,6 +69,7 @@ test("the slider changes its curve and the address, which a reload and another l
   await page.getByRole("slider").fill("30");
   await cell(page, "latency=30", "median").getByText("120 ms").waitFor();
   await page.waitForURL(/at=30$/);
+  await page.locator("[data-do=keys]").click();
   await page.locator("[data-do=language]").click();
   await page.getByText("单向延迟", { exact: true }).waitFor();
   await page.reload();

@@ -48,7 +48,7 @@ async function resetPage(recording) {
     document.querySelector(selector)?.click();
     return testClock.step(0);
   };
-  await click("dialog[open] > header button");
+  await click("dialog[open] > header button.icon");
   document.querySelector(".menu:popover-open")?.hidePopover();
   wavetank.do("close");
   await click(".picture:not([data-view=logs]) [data-do=view-logs]");

@@ -35,8 +35,8 @@ async function take(moment, size, viewport, theme) {
     await moment.prepare(page);
     const shoot = (language) => page.screenshot({ path: join(folder, `${name}-${language}.png`), fullPage: moment.fullPage ?? false });
     await shoot("en");
-    // Moments find their buttons by English names, so the language is switched afterwards. A dialog may cover the switch.
-    await page.locator("[data-do=language]").dispatchEvent("click");
+    // Moments find their buttons by English names, so the language is switched afterwards.
+    await page.evaluate(() => window.wavetank.do("language"));
     await page.locator("html:lang(zh)").waitFor();
     await settled(page);
     await shoot("zh");

@@ -503,8 +503,8 @@ test("the export dialog offers the reference of its formats, also under a sub-pa
   const page = await open(t, { query: "?seed=7", base: "/wavetank/" });
   await page.keyboard.press("Alt+o");
   await page.locator("[name=export-what][value=trace]").check();
-  const address = await page.getByRole("link", { name: /format reference/ }).evaluate((link) => link.href);
-  assert.match(await (await fetch(address)).text(), /^## Trace$/m);
+  const address = await page.getByRole("link", { name: "“Formats” in the manual" }).evaluate((link) => link.href);
+  assert.match(await (await fetch(address)).text(), /<h2 id="trace"/);
 });
 
 test("caption and story tell of an election that lies a minute of heartbeats back", async (t) => {

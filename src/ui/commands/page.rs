@@ -244,7 +244,7 @@ pub const COMMANDS: &[PageCommand] = &[
         label: Computed(|context, _| say!("act-language", name = context.page.language.next().name)),
         hint: Computed(|context, _| say!("act-language-hint", next = context.page.language.next().code)),
         effect: Callback(switch_language),
-        ..HEADER
+        ..DRAWER
     },
     PageCommand {
         name: "keys",
@@ -253,7 +253,7 @@ pub const COMMANDS: &[PageCommand] = &[
         hint: Fixed(|| say!("act-keys-hint")),
         key_help: Some(|| say!("act-keys-key")),
         effect: Change(|_| PageStateChange::Open(DialogKind::Keys)),
-        ..DRAWER
+        ..HEADER
     },
     PageCommand {
         name: "present",

@@ -7,6 +7,7 @@ use crate::i18n::{LocalizedText, say};
 use crate::ui::state::run_store::RunStore;
 use crate::ui::widgets::fields::bind;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::manual_links::draw_see_manual;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -37,7 +38,7 @@ pub fn ExportFields(props: &ExportFieldsProps) -> Html {
             if choice.subject.is_picture() {
                 { of_picture(props) }
             } else {
-                <a class="export-reference" href="formats.md" download="wavetank-formats.md">{ say!("export-reference").into_html() }</a>
+                { draw_see_manual("formats") }
             }
             if !choice.subject.is_picture() && props.follows {
                 { check(props, say!("export-whole"), choice.includes_whole_run, |choice, on| choice.includes_whole_run = on) }

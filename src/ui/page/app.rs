@@ -2,6 +2,7 @@
 
 use super::command_palette::CommandPalette;
 use super::file_drop::use_drop;
+use super::help_dialog::HelpDialog;
 use super::router::use_lesson_loader;
 use crate::i18n::say;
 use crate::ui::browser::dom;
@@ -10,7 +11,7 @@ use crate::ui::export::ExportDialog;
 use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::page::header::Header;
 use crate::ui::page::hover_highlight::HoverHighlight;
-use crate::ui::page::keyboard::{ShortcutsDialog, use_keys};
+use crate::ui::page::keyboard::use_keys;
 use crate::ui::page::presentation_screen::{self, PresentationScreen};
 use crate::ui::page::toolbar_focus::ToolbarFocus;
 use crate::ui::panels::examples;
@@ -33,6 +34,7 @@ use crate::ui::state::page_state::{DialogKind, PageDisplayMode};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::state::setup::url_query::UrlQuery;
+use crate::ui::widgets::html_builders::{join, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
@@ -86,7 +88,7 @@ fn use_language(page: &PageHandle) -> &'static str {
 
 fn dialog(open: DialogKind) -> Html {
     match open {
-        DialogKind::Keys => html! { <ShortcutsDialog /> },
+        DialogKind::Keys => html! { <HelpDialog /> },
         DialogKind::Export => html! { <ExportDialog /> },
         DialogKind::Share => html! { <ShareDialog /> },
         DialogKind::Glossary => html! { <GlossaryDialog /> },
@@ -122,13 +124,15 @@ fn draw_screen(page: &PageHandle) -> Html {
     }
 }
 
-fn draw_dialog(page: &PageHandle) -> Html {
-    match (page.open, &page.screen) {
-        (Some(open), _) => dialog(open),
-        (_, ScreenRoute::Teach) => html! { <GradesDialog /> },
-        (_, ScreenRoute::Import) => html! { <ImportDialog /> },
+/// A screen that is a dialog stays mounted below another dialog, and so keeps its files.
+fn draw_dialogs(page: &PageHandle) -> Html {
+    let screen = match page.screen {
+        ScreenRoute::Teach => html! { <GradesDialog /> },
+        ScreenRoute::Import => html! { <ImportDialog /> },
         _ => Html::default(),
-    }
+    };
+    let slots = [screen, page.open.map(dialog).unwrap_or_default()];
+    join(slots.map(|dialog| wrap_in_element("div", "dialog-slot", dialog)).into())
 }
 
 /// The root component.
@@ -155,7 +159,7 @@ pub fn App(props: &AppProps) -> Html {
             { draw_screen(&page) }
             // An empty component remembers its next sibling until it renders again, and Yew panics if it inserts before one that
             // has gone. So the screen is followed by an element that stays, and another layout has another key.
-            <div class="dialog-slot">if is_whole { { draw_dialog(&page) } }</div>
+            <div class="dialog-slot">if is_whole { { draw_dialogs(&page) } }</div>
             <HoverHighlight /><ToolbarFocus />
             if is_whole { <PrintedLink /> }
             if dropping { <div class="drop-cover" aria-hidden="true">{ say!("page-drop").into_html() }</div> }

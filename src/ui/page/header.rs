@@ -49,11 +49,14 @@ fn Navigation() -> Html {
                 { place("show-lessons", say!("page-learn").into_html(), !explores && !writes, |page| page.show(ScreenRoute::Course)) }
                 { place("explore", say!("page-explore").into_html(), explores, |page| page.dispatch(PageStateChange::List(None))) }
                 { place("write", join(vec![write("long", false), write("short", true)]), writes, |page| page.show(ScreenRoute::Write(EditorContent::Own))) }
-                if in_lesson {
-                    <div class="top-acts in-lesson">{ commands::draw_named("share") }</div>
-                } else if !writes {
-                    <div class="top-acts">{ commands::draw_at(CommandButtonLocation::Header) }</div>
-                }
+                <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>
+                    if shows_map { { commands::draw_named("language") } }
+                    if in_lesson || writes {
+                        { commands::draw_named("keys") }
+                    } else {
+                        { commands::draw_at(CommandButtonLocation::Header) }
+                    }
+                </div>
             </nav>
             if explores && has_guests {
                 <GuestServersBadge />

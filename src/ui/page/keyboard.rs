@@ -1,4 +1,4 @@
-//! Keyboard shortcuts, and the dialog that lists them and can turn single-key shortcuts off.
+//! Keyboard shortcuts, and their list in *Help*.
 
 use crate::i18n::say;
 use crate::raft::ServerId;
@@ -7,14 +7,10 @@ use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandContext};
 use crate::ui::screens::learn;
-use crate::ui::state::drawer::SidebarList;
-use crate::ui::state::hooks::{use_page, use_run_store};
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::page_state::{BASIC_KEYS, DialogKind, PageDisplayMode, PageStateChange};
+use crate::ui::state::page_state::{BASIC_KEYS, PageDisplayMode, PageStateChange};
 use crate::ui::state::run_store::{NoticeKind, SelectedItem};
 use crate::ui::state::setup::screen_route::ScreenRoute;
-use crate::ui::widgets::button::page_button;
-use crate::ui::widgets::dialog::page_dialog;
 use crate::ui::widgets::localized_html::IntoHtml;
 use gloo_utils::document;
 use std::cell::Cell;
@@ -110,7 +106,7 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
     let is_letter = commands::needs_alt(&name);
     let modified = event.ctrl_key() || event.meta_key() || event.alt_key() && !is_letter;
 
-    if matches!(page.screen, ScreenRoute::Write(_))
+    if matches!(page.screen, ScreenRoute::Write(_)) && name != "?"
         || modified && !chord
         || event.is_composing()
         || is_taken(event, opens_palette, has_tabbed)
@@ -120,7 +116,7 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
 
     if matches!(page.screen, ScreenRoute::Measure(_))
         && !opens_palette
-        && !["I", "Esc"].contains(&name.as_str())
+        && !["I", "Esc", "?"].contains(&name.as_str())
     {
         // The arrow keys stay with the plot and its slider.
         return page.layout == PageDisplayMode::Embed && forward_to_parent_page(page, &event.key());
@@ -214,27 +210,12 @@ pub fn use_keys(page: &PageHandle) {
     });
 }
 
-fn leave_help(page: &PageHandle) -> &PageHandle {
-    page.dispatch(PageStateChange::Close(DialogKind::Keys));
-    page
-}
-
-/// The help dialog, with the list of shortcuts.
-#[component]
-pub fn ShortcutsDialog() -> Html {
-    let run_store = use_run_store();
-    let page = use_page();
+/// Draws the list of shortcuts, with the switch that turns single keys off.
+pub fn draw_shortcuts(page: &PageHandle) -> Html {
     let toggle = clone!([page], move |_: Event| page.dispatch(PageStateChange::Shortcuts(!page.shortcuts)));
-    let rows = list_shortcuts(&CommandContext { run_store: &run_store, page: &page });
-    let body = html! {
+    let rows = list_shortcuts(&CommandContext { run_store: &page.run_store(), page });
+    html! {
         <>
-            <p>{ say!("page-help").into_html() }</p>
-            <p class="faint">{ say!("page-help-sources").into_html() }</p>
-            <div class="actions">
-                { page_button(&page, "help-learn", say!("page-help-learn"), "", |page| leave_help(page).show(ScreenRoute::Course)) }
-                { page_button(&page, "help-legend", say!("page-help-legend"), "", |page| leave_help(page).dispatch(PageStateChange::List(Some(SidebarList::Legend)))) }
-                { commands::draw_named("glossary") }
-            </div>
             <h3>{ say!("page-keys-list").into_html() }</h3>
             <label class="check"><input type="checkbox" checked={page.shortcuts} onchange={toggle} />{ say!("page-keys-single") }</label>
             <dl class="keys">
@@ -245,6 +226,5 @@ pub fn ShortcutsDialog() -> Html {
             <p class="faint">{ say!("page-keys-about").into_html() }</p>
             <p class="faint">{ say!("page-keys-raftscope").into_html() }</p>
         </>
-    };
-    page_dialog(&page, DialogKind::Keys, say!("page-keys"), body)
+    }
 }

@@ -8,6 +8,7 @@ mod file_opening;
 mod file_report;
 mod file_routing;
 pub mod header;
+mod help_dialog;
 pub mod hover_highlight;
 pub mod keyboard;
 pub mod live_region;

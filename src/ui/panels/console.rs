@@ -14,6 +14,7 @@ use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::state::store::StoreRef;
 use crate::ui::widgets::fields::on_submit;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::manual_links::{see_manual, with_manual_links};
 use crate::ui::widgets::popover;
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -87,6 +88,9 @@ impl ConsoleStore {
                 answer => answer,
             };
             self.add(ConsoleEntry::Answer(answer));
+        }
+        if matches!(parse(line), Ok(ConsoleCommand::Help(None))) {
+            self.add(ConsoleEntry::Answer(ConsoleOutput::Text(see_manual("commands").into())));
         }
     }
 
@@ -328,8 +332,12 @@ struct ConsoleEntryRowProps {
 fn ConsoleEntryRow(props: &ConsoleEntryRowProps) -> Html {
     match &*props.spoken {
         ConsoleEntry::Typed(line) => html! { <p class="console-typed">{ line }</p> },
-        ConsoleEntry::Answer(ConsoleOutput::Text(text)) => html! { <p class="console-text">{ text }</p> },
-        ConsoleEntry::Answer(ConsoleOutput::Error(text)) => html! { <p class="console-error">{ text }</p> },
+        ConsoleEntry::Answer(ConsoleOutput::Text(text)) => {
+            html! { <p class="console-text">{ with_manual_links(text) }</p> }
+        }
+        ConsoleEntry::Answer(ConsoleOutput::Error(text)) => {
+            html! { <p class="console-error">{ with_manual_links(text) }</p> }
+        }
         ConsoleEntry::Answer(ConsoleOutput::Table { head, rows }) => table(head, rows),
         ConsoleEntry::Answer(ConsoleOutput::Clear | ConsoleOutput::Begin(_) | ConsoleOutput::Hunt(..)) => {
             Html::default()

@@ -14,6 +14,7 @@ use crate::ui::state::hooks::{use_run_store, use_store, use_view};
 use crate::ui::state::run_store::RunStore;
 use crate::ui::widgets::fields::{NumberField, bind, on_submit};
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::manual_links::draw_see_manual;
 use crate::ui::widgets::notices::report_error;
 use yew::prelude::*;
 
@@ -240,6 +241,7 @@ fn draw_goal_error(goal: &str, error: &GoalParseError) -> Html {
         <>
             <p class="trouble">{ error.to_string() }</p>
             <p class="goal-place" aria-hidden="true">{ before }<mark>{ marked }</mark>{ after }</p>
+            { draw_see_manual("goals") }
         </>
     }
 }

@@ -248,7 +248,7 @@ impl PageState {
             ScreenRoute::Explore => is_basic || self.partition.is_some() && key.parse::<u8>().is_ok(),
             // A lesson has no menu from which to present it.
             ScreenRoute::Lesson(_) => is_basic || key == "I",
-            ScreenRoute::Measure(_) => key == "I",
+            ScreenRoute::Measure(_) => key == "I" || key == "?",
             _ => key == "?",
         }
     }

@@ -12,6 +12,9 @@ use yew::prelude::*;
 pub struct DialogProps {
     pub title: AttrValue,
     pub on_close: Callback<()>,
+    /// The button *Help*, for a screen that covers the page's header.
+    #[prop_or_default]
+    pub help: Html,
     pub children: Html,
 }
 
@@ -31,6 +34,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
         <dialog ref={place} class="dialog" aria-label={props.title.clone()} {onclose}>
             <header class="panel-head">
                 <h2>{ &props.title }</h2>
+                { props.help.clone() }
                 <button type="button" class="button icon" onclick={close} aria-label={say!("page-close").to_string()}>{ "✕" }</button>
             </header>
             { props.children.clone() }

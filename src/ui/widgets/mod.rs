@@ -7,6 +7,7 @@ pub mod file_picker;
 pub mod glossary_tooltip;
 pub mod html_builders;
 pub mod localized_html;
+pub mod manual_links;
 pub mod menu;
 pub mod notices;
 pub mod nowrap_durations;

@@ -4,6 +4,7 @@
 use crate::i18n::say;
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::widgets::manual_links::with_manual_links;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -36,7 +37,7 @@ pub fn Notices() -> Html {
                 };
                 html! {
                     <div key={id} class={classes!("notice", tone)}>
-                        <span>{ notice.text.to_string() }</span>
+                        <span>{ with_manual_links(&notice.text.to_string()) }</span>
                         <button type="button" class="button icon" aria-label={say!("page-dismiss").to_string()} onclick={move |_: MouseEvent| run_store.dismiss_notice(id)}>{ "✕" }</button>
                     </div>
                 }

@@ -4,6 +4,7 @@ use super::localized_html::IntoHtml;
 use crate::i18n::{LocalizedText, say};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
+use crate::ui::widgets::manual_links::with_manual_links;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -35,7 +36,9 @@ pub fn ShareLinkField(props: &ShareLinkFieldProps) -> Html {
     let field = use_node_ref();
     let ShareLinkStatus::Link(link) = &props.made else {
         return match &props.made {
-            ShareLinkStatus::Error(why) => html! { <p class="trouble" role="alert">{ why }</p> },
+            ShareLinkStatus::Error(why) => {
+                html! { <p class="trouble" role="alert">{ with_manual_links(why) }</p> }
+            }
             _ => html! { <p class="faint" role="status">{ say!("panel-share-packing").into_html() }</p> },
         };
     };

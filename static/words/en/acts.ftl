@@ -251,8 +251,8 @@ act-theme-hint = { $next ->
     [contrast] Switch to high contrast
    *[system] Use your system's theme
 }
-act-keys-hint = Show all keyboard shortcuts
-act-keys-key = Show this list
+act-keys-hint = The manual for this screen, and the keyboard shortcuts
+act-keys-key = Show this help
 act-close-key = Cancel, or clear the selection
 
 ## Why something cannot be done now

@@ -29,9 +29,39 @@ quoted = ‘{ $text }’
 # A message whose name begins with "noun-" gets a capital letter at the start of a sentence.
 noun-local-client = the client at { $server }
 
-# Pages of the manual. The command line replaces these with its own help.
--manual-foreign-files = docs/foreign-files.md
--manual-formats = docs/formats.md
--manual-commands = docs/commands.md
--manual-goals = docs/goals.md
--manual-lessons = docs/lessons.md
+# Pages of the manual. The page makes these words links, and the programs replace them with their own help.
+-manual-commands = “Commands and tools” in the manual
+-manual-foreign-files = “Logs of real clusters” in the manual
+-manual-formats = “Formats” in the manual
+-manual-go-lab = “MIT's Go lab” in the manual
+-manual-goals = “Goals” in the manual
+-manual-lessons = “Lessons” in the manual
+-manual-protocol = “The guest protocol” in the manual
+-manual-write-your-own = “Testing your server” in the manual
+manual-citation = { $page ->
+    [commands] { -manual-commands }
+    [foreign-files] { -manual-foreign-files }
+    [formats] { -manual-formats }
+    [go-lab] { -manual-go-lab }
+    [goals] { -manual-goals }
+    [lessons] { -manual-lessons }
+    [protocol] { -manual-protocol }
+   *[write-your-own] { -manual-write-your-own }
+}
+manual-see = See { $citation }.
+manual-title = { $page ->
+    [explore] Guide: Explore a cluster
+    [first-server] Guide: Write your own Raft
+    [first-lesson] Guide: Write a lesson
+    [first-course] Guide: Run a course
+    [real-cluster] Guide: Ask about a real cluster
+    [page] The page
+    [course] The built-in course
+    [commands] Commands and tools
+    [experiments] Experiments
+    [write-your-own] Testing your server
+    [lessons] Lessons
+    [grading] Grading
+    [foreign-files] Logs of real clusters
+   *[index] The whole manual
+}

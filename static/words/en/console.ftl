@@ -149,7 +149,7 @@ console-aliases = Also called: { $names }.
 console-line-too-long = The line is { $bytes } bytes long; the maximum is { $max }.
 console-open-quote = A closing quote is missing. End the text with { $quote }.
 console-unknown = { $kind ->
-    [blockCommand] There is no command ‘{ $word }’. All commands are listed in { -manual-commands }.
+    [blockCommand] There is no command ‘{ $word }’. { -manual-commands } lists all commands.
     [command] There is no command ‘{ $word }’. ‘help’ lists all commands.
     [option] There is no option ‘{ $word }’. ‘options’ lists all options.
     [rule] There is no rule ‘{ $word }’. ‘rules’ lists all rules.

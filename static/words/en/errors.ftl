@@ -425,7 +425,7 @@ error-number = { $name } must be a number from { $least } to { $most }.
 error-not-a-state = A state is a string such as "S1:L2 112 c1 / S2:F2 11 / S3:x1 1".
 error-run-too-far = A run can last at most { $most } ms, and this one has reached { $ms } ms.
 error-run-full = This run has exceeded the limit of { $most } events.
-error-goal-type = A goal is a string such as "leaders = 1" ({ -manual-goals }), or a function.
+error-goal-type = A goal is a string such as "leaders = 1" (see { -manual-goals }), or a function.
 error-not-a-goal = This is not a goal ({ $why }).
 error-goal-does-not-fit = The goal does not fit this cluster: { $why }.
 error-state-unreadable = The state cannot be read: { $why }.

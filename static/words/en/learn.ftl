@@ -119,7 +119,7 @@ key-state = step { $step }, { $moment ->
     [solution] solution
    *[wrong] wrong way
 }: { $state } ({ $ms } ms)
-lesson-like-a-directive = The line “{ $found } …” is shown as text, but looks like a directive. Write it in lower case, as in “goal: S1 leads :: role(S1) = leader” ({ -manual-lessons }), or put a backslash before its colon to keep it as text.
+lesson-like-a-directive = The line “{ $found } …” is shown as text, but looks like a directive. Write it in lower case, as in “goal: S1 leads :: role(S1) = leader” (see { -manual-lessons }), or put a backslash before its colon to keep it as text.
 lesson-rule-idle = “because” names the rule { $rule }, but no server applies it in the “then” block. Name the rule that decides the outcome.
 lesson-no-thing = There is no “{ $found }” in the picture. Write [S1] for a server, [S1>S2] for a link, [S1:3] for an entry, or [oneVotePerTerm] for a rule of Figure 2. To use your own words, write [the leader](S1).
 lesson-too-few-choices = A question needs at least two answers, in lines that begin with “- ”, or a line “number:”. Written answers can't be graded.
@@ -141,7 +141,7 @@ lesson-reply-without-choice = Put a reply below the answer that it belongs to.
 lesson-reason-without-question = “because: ” belongs to a question, and this step has no question above it.
 lesson-event-without-question = “then” is the event that a question is about, and this step has no question above it.
 lesson-undecided-choice = Is this answer right? Write “- [x] ” or “- [ ] ” before it, or add “::” and the condition that makes it right.
-lesson-no-condition = The condition is missing: write “::” and a goal after the sentence, as in “S1 leads :: role(S1) = leader” ({ -manual-goals }).
+lesson-no-condition = The condition is missing: write “::” and a goal after the sentence, as in “S1 leads :: role(S1) = leader” (see { -manual-goals }).
 lesson-goal = The condition can't be read at { $why }
 lesson-no-solution = This goal has no solution. Add a “solution” block with the commands that reach it.
 lesson-open-block = This block of commands is not closed. End it with a line of three backticks.

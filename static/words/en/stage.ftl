@@ -520,8 +520,14 @@ page-send-at-about = { $is_default ->
 page-divider = Width of the tools
 page-keys = Help
 page-keys-list = Keys
-page-help = Several servers keep copies of the same data. They elect a leader, which puts all writes in a single order, and they keep working as long as a majority of them are up and connected. This is the Raft consensus algorithm, and you are watching a real run of it.
+page-help = Several servers keep copies of the same data. They elect a leader, which puts all writes in a single order, and they keep working as long as a majority of them are up and connected. This is the Raft consensus algorithm, and Wavetank shows real runs of it.
 page-help-sources = §5.2 is a section of the Raft paper by Diego Ongaro and John Ousterhout, and D3.4 is a section of Ongaro's dissertation.
+page-help-manual = In the manual
+page-help-link = { $to ->
+    [paper] The Raft paper
+    [licences] Licences
+   *[source] Source code
+}
 page-help-learn = Lessons
 page-help-legend = What the symbols mean
 page-keys-single = Single-key shortcuts
@@ -730,7 +736,6 @@ export-about = { $what ->
    *[recording] Everything needed to replay the run, on this page or on the command line.
 }
 export-preview = Export preview: { $what }
-export-reference = Download the format reference (Markdown)
 export-whole = Include the rest of the run
 export-filtered = Only events that match the filter
 export-caption = Caption under the picture (optional)

@@ -397,13 +397,13 @@ verdict-source = { $source ->
     [Snapshot5] Figure 13, step 5; §7
     [Snapshot6] Figure 13, step 6
     [Snapshot7] Figure 13, step 7
-    [Lab] `wavetank help go-lab`
+    [Lab] { -manual-go-lab }
     [Figure3] Figure 3
     [AppendOnly] Figure 3, Leader Append-Only
     [Figure4] Figure 4
     [StartRole] Figure 4; §5.2
-    [Protocol] `wavetank help protocol`
-    [WriteYourOwn] `wavetank help write-your-own`
+    [Protocol] { -manual-protocol }
+    [WriteYourOwn] { -manual-write-your-own }
     [Basics] §5.1
     [Replication] §5.1, §5.3
     [Election] §5.2

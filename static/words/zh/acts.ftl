@@ -247,8 +247,8 @@ act-theme-hint = { $next ->
     [contrast] 切换到高对比度主题
    *[system] 使用系统的主题
 }
-act-keys-hint = 显示所有键盘快捷键
-act-keys-key = 显示此列表
+act-keys-hint = 当前页面的手册（英文）和键盘快捷键
+act-keys-key = 显示此帮助
 act-close-key = 取消，或清除选择
 
 ## 操作为何不可用：不带句号的分句

@@ -26,8 +26,38 @@ quoted = “{ $text }”
 noun-local-client = { $server } 处的客户端
 
 # 手册的页面。
--manual-foreign-files = docs/foreign-files.md
--manual-formats = docs/formats.md
--manual-commands = docs/commands.md
--manual-goals = docs/goals.md
--manual-lessons = docs/lessons.md
+-manual-commands = 英文手册的“Commands and tools”
+-manual-foreign-files = 英文手册的“Logs of real clusters”
+-manual-formats = 英文手册的“Formats”
+-manual-go-lab = 英文手册的“MIT's Go lab”
+-manual-goals = 英文手册的“Goals”
+-manual-lessons = 英文手册的“Lessons”
+-manual-protocol = 英文手册的“The guest protocol”
+-manual-write-your-own = 英文手册的“Testing your server”
+manual-citation = { $page ->
+    [commands] { -manual-commands }
+    [foreign-files] { -manual-foreign-files }
+    [formats] { -manual-formats }
+    [go-lab] { -manual-go-lab }
+    [goals] { -manual-goals }
+    [lessons] { -manual-lessons }
+    [protocol] { -manual-protocol }
+   *[write-your-own] { -manual-write-your-own }
+}
+manual-see = 详见{ $citation }。
+manual-title = { $page ->
+    [explore] 英文指南：探索集群
+    [first-server] 英文指南：动手写 Raft
+    [first-lesson] 英文指南：编写一课
+    [first-course] 英文指南：开设课程
+    [real-cluster] 英文指南：分析真实集群
+    [page] 页面说明
+    [course] 内置课程
+    [commands] 命令与工具
+    [experiments] 实验
+    [write-your-own] 测试你的服务器
+    [lessons] 课程文件
+    [grading] 评分
+    [foreign-files] 真实集群的日志
+   *[index] 完整手册
+}

@@ -125,7 +125,7 @@ console-aliases = 其他名称：{ $names }。
 console-line-too-long = 该行有 { $bytes } 字节。上限为 { $max }。
 console-open-quote = 缺少结尾的引号。请用 { $quote } 结束文本。
 console-unknown = { $kind ->
-    [blockCommand] 没有命令“{ $word }”。所有命令见 { -manual-commands }。
+    [blockCommand] 没有命令“{ $word }”。所有命令见{ -manual-commands }。
     [command] 没有命令“{ $word }”。“help”列出所有命令。
     [option] 没有选项“{ $word }”。“options”列出所有选项。
     [rule] 没有规则“{ $word }”。“rules”列出所有规则。

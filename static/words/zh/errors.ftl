@@ -304,7 +304,7 @@ error-instead-of-history = { $kind ->
     [Trace] `wavetank export FILE --to history` 可从录制中提取运行的历史。
     [Words] `wavetank export FILE --to history` 可从录制中提取运行的历史。
     [Shiviz] `wavetank export FILE --to history` 可从录制中提取运行的历史。
-   *[other] 历史的格式见 { -manual-formats }。这是正确的文件吗？
+   *[other] 历史的格式见{ -manual-formats }。这是正确的文件吗？
 }
 
 # 无法打开的运行和录制。
@@ -397,7 +397,7 @@ error-number = { $name } 必须是 { $least } 到 { $most } 的数字。
 error-not-a-state = 状态是字符串，例如 "S1:L2 112 c1 / S2:F2 11 / S3:x1 1"。
 error-run-too-far = 一次运行最长 { $most } ms，而本次运行已到 { $ms } ms。
 error-run-full = 本次运行的事件超过 { $most } 个，即达到上限。
-error-goal-type = 目标是字符串，例如 "leaders = 1"（{ -manual-goals }），或函数。
+error-goal-type = 目标是字符串，例如 "leaders = 1"（见{ -manual-goals }），或函数。
 error-not-a-goal = 这不是目标（{ $why }）。
 error-goal-does-not-fit = 目标不适合此集群：{ $why }。
 error-state-unreadable = 无法读取状态：{ $why }。

@@ -50,14 +50,14 @@ foreign-not-read = { $kind ->
     [History] 这是{ $what }。`wavetank check-history` 可以检查它是否线性一致。
     [Porcupine] 这是{ $what }。`wavetank check-history` 可以检查它是否线性一致。
     [Jepsen] 这是{ $what }。`wavetank check-history` 可以检查历史是否线性一致。
-   *[other] 这是{ $what }，不是 Wavetank 能读取的 Raft 日志。可读取的文件见 { -manual-foreign-files }。
+   *[other] 这是{ $what }，不是 Wavetank 能读取的 Raft 日志。可读取的文件见{ -manual-foreign-files }。
 }
 foreign-several-runs = 此文件含有多次运行，每行一次。请在页面的“运行”中添加它，或把其中一行交给 `wavetank run`。
 foreign-other-log = { $system ->
     [ovsdb] 这是 OVSDB 的文本日志，Wavetank 不读取它。请改为打开各服务器的数据库文件。
-    [kafka] 这是 Kafka 的日志，Wavetank 不读取 KRaft。支持的格式见 { -manual-foreign-files }。
-    [groups] 这似乎是 Dgraph、CockroachDB 或其他运行多个 etcd Raft 组的程序的日志。Wavetank 不读取它，否则会把所有的组当成一个集群。支持的格式见 { -manual-foreign-files }。
-   *[tikv] 这似乎是 raft-rs 或 TiKV 的日志，Wavetank 不读取它。支持的格式见 { -manual-foreign-files }。
+    [kafka] 这是 Kafka 的日志，Wavetank 不读取 KRaft。支持的格式见{ -manual-foreign-files }。
+    [groups] 这似乎是 Dgraph、CockroachDB 或其他运行多个 etcd Raft 组的程序的日志。Wavetank 不读取它，否则会把所有的组当成一个集群。支持的格式见{ -manual-foreign-files }。
+   *[tikv] 这似乎是 raft-rs 或 TiKV 的日志，Wavetank 不读取它。支持的格式见{ -manual-foreign-files }。
 }
 foreign-several-writers = 这份 hashicorp/raft 日志似乎混有多台服务器的行（从第 { $line } 行起），而这些行没有注明主机。请为每台服务器提供单独的文件，或保留日志收集器的前缀。
 foreign-document-too-large = 整体为一个 JSON 值的文件最多 { $megabytes } MB、{ $values } 个值，此文件超出了限制。请减少导出的状态或变量。
@@ -69,7 +69,7 @@ foreign-nothing-read = 没有从 { $files }（{ $kind }）中读到任期、投�
     [Hashicorp] 只有候选人会记录任期，需要 INFO 级别（rqlite：-raft-log-level INFO）和 hashicorp/raft 1.0 及以上。请加上其他服务器在选举期间的日志。
     [EtcdLog] etcd 在 info 级别记录选举。请提供包含启动或选举的那部分日志。
     [Tlc] Wavetank 读取反例中的状态，其中须有变量 `currentTerm`。
-   *[other] 这类文件须包含的内容见 { -manual-foreign-files }。
+   *[other] 这类文件须包含的内容见{ -manual-foreign-files }。
 }
 foreign-record-too-long = 有一条记录超过 256 MB。文件是否已损坏？
 foreign-gzip-damaged = 此 gzip 文件已损坏。请重新复制。

@@ -116,7 +116,7 @@ key-state = 第 { $step } 步，{ $moment ->
     [solution] 解答之后
    *[wrong] 错误做法之后
 }：{ $state }（{ $ms } ms）
-lesson-like-a-directive = “{ $found } …”这一行会显示为文字，但看起来像一条指令。请用小写字母按“goal: S1 leads :: role(S1) = leader”的形式书写（{ -manual-lessons }）；若要保留为文字，请在冒号前加反斜杠。
+lesson-like-a-directive = “{ $found } …”这一行会显示为文字，但看起来像一条指令。请用小写字母按“goal: S1 leads :: role(S1) = leader”的形式书写（见{ -manual-lessons }）；若要保留为文字，请在冒号前加反斜杠。
 lesson-rule-idle = “because”指向规则 { $rule }，但在“then”块中没有服务器用到它。请指向起决定作用的规则。
 lesson-no-thing = “{ $found }”不是舞台上的对象。请写 [S1]、表示链路的 [S1>S2]、表示条目的 [S1:3]，或表示 Figure 2 规则的 [oneVotePerTerm]；其他文字写在前面：[领导者](S1)。
 lesson-too-few-choices = 一个问题至少需要两个答案（以“- ”开头的行），或一行“number:”。文字作答无法评分。
@@ -138,7 +138,7 @@ lesson-reply-without-choice = 答复须写在对应的答案下方。
 lesson-reason-without-question = “because: ”属于问题，而此步骤中它的上方没有问题。
 lesson-event-without-question = “then”是问题所涉及的事件，而此步骤上方没有问题。
 lesson-undecided-choice = 此答案是否正确？请在前面写“- [x] ”或“- [ ] ”，或在“::”之后写出使其正确的条件。
-lesson-no-condition = 缺少条件：请在句子之后写“::”和目标，例如“S1 是领导者 :: role(S1) = leader”（{ -manual-goals }）。
+lesson-no-condition = 缺少条件：请在句子之后写“::”和目标，例如“S1 是领导者 :: role(S1) = leader”（见{ -manual-goals }）。
 lesson-goal = 无法解析该条件：{ $why }
 lesson-no-solution = 此目标没有解法。请添加“solution”代码块，写出达到目标的命令。
 lesson-open-block = 此代码块没有结束。请以三个反引号的一行结尾。

@@ -452,8 +452,14 @@ page-send-at-about = { $is_default ->
 page-divider = 工具的宽度
 page-keys = 帮助
 page-keys-list = 按键
-page-help = 多台服务器保存同一份数据的副本。它们选出一位领导者，由它把所有写入排成同一个顺序；只要多数服务器正常运行并能互相通信，集群就能继续工作。这就是共识算法 Raft，你看到的是它的一次真实运行。
+page-help = 多台服务器保存同一份数据的副本。它们选出一位领导者，由它把所有写入排成同一个顺序；只要多数服务器正常运行并能互相通信，集群就能继续工作。这就是共识算法 Raft，Wavetank 展示的是它的真实运行。
 page-help-sources = §5.2 指 Diego Ongaro 和 John Ousterhout 的 Raft 论文中的章节，D3.4 指 Ongaro 博士论文中的章节。
+page-help-manual = 手册（仅有英文版）
+page-help-link = { $to ->
+    [paper] Raft 论文
+    [licences] 许可证
+   *[source] 源代码
+}
 page-help-learn = 课程
 page-help-legend = 图例
 page-keys-single = 单键快捷键
@@ -626,7 +632,6 @@ export-about = { $what ->
    *[recording] 在本页或命令行中重放本次运行所需的一切。
 }
 export-preview = 导出后的效果：{ $what }
-export-reference = 下载格式参考（Markdown，英文）
 export-whole = 包括此刻之后的内容
 export-filtered = 只导出事件筛选器显示的内容
 export-caption = 图片下方的说明（可选）

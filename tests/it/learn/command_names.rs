@@ -108,7 +108,7 @@ fn a_guess_in_a_block_gets_the_right_form() {
         ("fier S1", "‘timeout’"),
         ("write S1 x=5", "write KEY VALUE"),
         ("servers 3", "“start” block"),
-        ("frobnicate", "docs/commands.md"),
+        ("frobnicate", "“Commands and tools” in the manual"),
     ] {
         let why = LessonScript::read(&[guess.into()]).unwrap_err().to_string();
         assert!(why.contains(expected), "{guess}: {why}");

@@ -7,6 +7,7 @@ use crate::import::view::goal_names;
 use crate::ui::browser::hooks::clone;
 use crate::ui::widgets::fields::{on_submit, value_of};
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::manual_links::draw_see_manual;
 use yew::prelude::*;
 
 /// The goal that the field begins with.
@@ -42,7 +43,8 @@ pub fn LogGoalSearch(props: &LogGoalSearchProps) -> Html {
         let asked = text.parse::<Goal>().map(|_| seek.emit((*text).clone()));
         wrong.set(asked.err().map(|why| why.to_string()));
     }));
-    let trouble = wrong.as_ref().map(|why| html! { <p class="trouble">{ why }</p> });
+    let trouble =
+        wrong.as_ref().map(|why| html! { <><p class="trouble">{ why }</p>{ draw_see_manual("goals") }</> });
     html! {
         <>
             <h3>{ say!("foreign-goal").into_html() }</h3>

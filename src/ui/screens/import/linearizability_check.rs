@@ -10,6 +10,7 @@ use crate::ui::state::hooks::use_run_store;
 use crate::ui::state::run_store::NoticeKind;
 use crate::ui::widgets::fields::submitted_value;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::manual_links::with_manual_links;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -35,7 +36,7 @@ pub fn LinearizabilityCheckPanel(props: &LinearizabilityCheckPanelProps) -> Html
             html! { <LinearizabilityVerdictPanel judged={(**judged).clone()} name={props.name.clone()} /> }
         }
         Some(JobUpdate::Failed(why) | JobUpdate::WorkerFailed(why)) => {
-            html! { <p class="trouble" role="alert">{ why }</p> }
+            html! { <p class="trouble" role="alert">{ with_manual_links(why) }</p> }
         }
         update => {
             let LinearizabilityJobProgress { judged, keys, steps } =

@@ -14,6 +14,7 @@ use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::resize_observer::ResizeListener;
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::manual_links::with_manual_links;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -118,7 +119,7 @@ pub fn ClusterLogViewer(props: &ClusterLogViewerProps) -> Html {
                     <p>{ say!("foreign-page-empty").into_html() }</p>
                 }
                 <h3>{ say!("foreign-page-files").into_html() }</h3>
-                <ul class="plain foreign-files">{ for view.notes.iter().chain(&view.files).enumerate().map(|(n, text)| html! { <li key={n}>{ text }</li> }) }</ul>
+                <ul class="plain foreign-files">{ for view.notes.iter().chain(&view.files).enumerate().map(|(n, text)| html! { <li key={n}>{ with_manual_links(text) }</li> }) }</ul>
             </section>
             <section class="foreign-side">
                 <ImportedVerdicts ..part.clone() />

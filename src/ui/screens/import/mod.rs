@@ -18,6 +18,7 @@ pub use store::ImportTask;
 
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
+use crate::ui::commands;
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::jobs::worker::WorkerHandle;
 use crate::ui::state::hooks::{use_page, use_store};
@@ -28,6 +29,7 @@ use crate::ui::state::store::StoreRef;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::file_picker::file_pickers;
 use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
+use crate::ui::widgets::manual_links::with_manual_links;
 use crate::ui::widgets::retry::draw_retry;
 use linearizability_check::LinearizabilityCheckPanel;
 use log_viewer::ClusterLogViewer;
@@ -101,20 +103,20 @@ pub fn ImportDialog() -> Html {
         count if count == state.tasks.len() => say!("history-title", count),
         _ => say!("foreign-page-title-mixed"),
     };
-    html! { <Dialog title={title.to_string()} {on_close}>{ draw_messages(&state) }{ join(parts) }</Dialog> }
+    html! { <Dialog title={title.to_string()} help={commands::draw_named("keys")} {on_close}>{ draw_messages(&state) }{ join(parts) }</Dialog> }
 }
 
 /// Says what became of the files that are not on this screen.
 fn draw_messages(store: &ImportScreenStore<File>) -> Html {
     let mut lines = Vec::new();
     let unread = store.tasks.iter().flat_map(|task| &task.unread);
-    lines.extend(unread.map(|text| html! { <p class="trouble">{ text }</p> }));
+    lines.extend(unread.map(|text| html! { <p class="trouble">{ with_manual_links(text) }</p> }));
     if !lines.is_empty() {
         lines.push(html! { <p class="trouble">{ say!("foreign-page-incomplete").to_string() }</p> });
     }
     for (kind, text) in store.messages.iter().rev() {
         lines.push(
-            html! { <p class={classes!((*kind == NoticeKind::Error).then_some("trouble"))}>{ text }</p> },
+            html! { <p class={classes!((*kind == NoticeKind::Error).then_some("trouble"))}>{ with_manual_links(text) }</p> },
         );
     }
 
@@ -171,7 +173,9 @@ fn draw_status(update: &JobUpdate, retry: Callback<()>) -> Html {
                 <progress max="100" value={percent.to_string()}></progress>
             </p>
         },
-        JobUpdate::Failed(why) => html! { <p class="trouble foreign-failure" role="status">{ why }</p> },
+        JobUpdate::Failed(why) => {
+            html! { <p class="trouble foreign-failure" role="status">{ with_manual_links(why) }</p> }
+        }
         JobUpdate::WorkerFailed(why) => draw_retry(why, retry),
         _ => Html::default(),
     }

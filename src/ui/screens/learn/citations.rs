@@ -7,7 +7,7 @@ use crate::ui::state::hooks::use_page;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use yew::prelude::*;
 
-const PAPER: &str = "https://raft.github.io/raft.pdf";
+pub const PAPER: &str = "https://raft.github.io/raft.pdf";
 /// The page that offers the dissertation, and lists its errata.
 const DISSERTATION: &str = "https://github.com/ongardie/dissertation#readme";
 

@@ -10,6 +10,7 @@ use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::manual_links::with_manual_links;
 use crate::ui::widgets::retry::draw_retry;
 use yew::prelude::*;
 
@@ -76,7 +77,7 @@ fn draw_errors(page: &PageHandle, file: &str, errors: &[(usize, String)], opened
                 <button type="button" class="button small" {onclick} aria-label={say!("own-flaws-close").to_string()}>{ say!("learn-close-mark").into_html() }</button>
             </header>
             <ul class="plain">
-                { for errors.iter().map(|(line, what)| html! { <li><code>{ format!("{file}:{line}:") }</code>{ " " }{ what }</li> }) }
+                { for errors.iter().map(|(line, what)| html! { <li><code>{ format!("{file}:{line}:") }</code>{ " " }{ with_manual_links(what) }</li> }) }
             </ul>
         </section>
     }

@@ -42,6 +42,7 @@ pub mod summary;
 mod tests;
 mod user_study_score_comparison;
 
+pub use citations::PAPER;
 pub use course_index::course_title;
 pub use course_map::{CourseMap, CourseScreen};
 pub use hand_in::HandInForm;

@@ -13,6 +13,7 @@ use crate::ui::labels::term_class;
 use crate::ui::panels::figure2;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
 use crate::ui::state::page_state::PageDisplayMode;
+use crate::ui::widgets::manual_links::link_in_new_tab;
 use yew::prelude::*;
 
 /// Draws a paragraph of the open lesson.
@@ -155,7 +156,7 @@ fn draw_web_link(words: &str, address: &str) -> Html {
     let rest = address.split_once(':').map_or(address, |(_, rest)| rest.trim_start_matches(['/', '\\']));
     let host = rest.split(['/', '\\', '?', '#']).next().unwrap_or_default();
     html! { <>
-        <a class="address" href={address.to_owned()} target="_blank" rel="noopener noreferrer">{ words }</a>
+        { link_in_new_tab(address, words) }
         if words != address && words != host { <small class="link-host">{ format!(" ({host})") }</small> }
     </> }
 }

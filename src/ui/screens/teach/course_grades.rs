@@ -1,6 +1,6 @@
 //! Shows the marks of a whole course. Its servers run one by one in sandboxes, once the teacher asks for it.
 
-use super::grade_table::{draw_progress, draw_results};
+use super::grade_table::{draw_progress, draw_remarks, draw_results};
 use crate::grading::submitted_servers::ProgrammingLanguage;
 use crate::grading::{MarkSheet, ServerScore, StageRange, SubmittedCode};
 use crate::i18n::say;
@@ -10,7 +10,6 @@ use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::jobs::sandbox::{CodeSandbox, SandboxError};
 use crate::ui::state::setup::screen_route::EditorContent;
-use crate::ui::widgets::html_builders::list;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
@@ -135,7 +134,7 @@ fn CourseMarks(props: &CourseMarksProps) -> Html {
             if done > 0 || all == 0 {
                 { draw_results(&table, table[0].len(), &sheet, &sheet.remarks) }
             } else {
-                { list("ul", &sheet.remarks) }
+                { draw_remarks(&sheet.remarks) }
             }
         </>
     }

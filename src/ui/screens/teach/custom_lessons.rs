@@ -14,6 +14,7 @@ use crate::ui::state::page_state::PageStateChange;
 use crate::ui::state::setup::screen_route::{SHARED, ScreenRoute};
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::manual_links::manual_link;
 use crate::ui::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};
 use yew::prelude::*;
 
@@ -64,6 +65,7 @@ pub fn CustomLessonList() -> Html {
             <details>
                 <summary data-do="for-teachers">{ say!("own-title").into_html() }</summary>
                 <p>{ say!("own-about").into_html() }</p>
+                <p class="manual-links">{ manual_link("first-lesson") }{ manual_link("first-course") }</p>
                 <p class="group">
                     <label class="button small">{ say!("own-open") }<input type="file" class="unseen" multiple=true accept=".md,.markdown,.txt,text/markdown,text/plain" data-opens="" /></label>
                     { page_button(&page, "studio", say!("own-record"), "small", |page| page.dispatch(PageStateChange::Record(true))) }

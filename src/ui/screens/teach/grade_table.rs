@@ -5,7 +5,8 @@ use crate::i18n::say;
 use crate::ui::browser::files;
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::html_builders::{join, list, table, wrap_in_element};
+use crate::ui::widgets::html_builders::{join, table, wrap_in_element};
+use crate::ui::widgets::manual_links::with_manual_links;
 use crate::ui::widgets::retry::draw_retry;
 use js_sys::Uint8Array;
 use yew::prelude::*;
@@ -22,10 +23,15 @@ pub fn draw_progress(update: &JobUpdate, retry: Callback<()>) -> Html {
             let label = say!("grade-working").to_string();
             html! { <progress max="100" value={percent.to_string()} aria-label={label} /> }
         }
-        JobUpdate::Failed(why) => wrap_in_element("p", "trouble", why.clone().into()),
+        JobUpdate::Failed(why) => wrap_in_element("p", "trouble", with_manual_links(why)),
         JobUpdate::WorkerFailed(why) => draw_retry(why, retry),
         _ => Html::default(),
     }
+}
+
+pub fn draw_remarks(remarks: &[String]) -> Html {
+    let items = remarks.iter().map(|remark| wrap_in_element("li", "", with_manual_links(remark)));
+    wrap_in_element("ul", "", join(items.collect()))
 }
 
 /// Draws the save buttons, the remarks, and the first `shown_columns` of the rows. The workbook has all.
@@ -55,7 +61,7 @@ pub fn draw_results(
     html! {
         <>
             { wrap_in_element("p", "group", join(buttons)) }
-            { list("ul", &messages) }
+            { draw_remarks(&messages) }
             <div class="grades-table" tabindex="0" role="group" aria-label={say!("grade-title").to_string()}>{ table(rows, shown_columns) }</div>
         </>
     }

@@ -11,6 +11,7 @@ use crate::i18n::say;
 use crate::learn::custom_lesson_ids::is_lesson;
 use crate::learn::lesson::TEXT_MAX;
 use crate::ui::browser::files;
+use crate::ui::commands;
 use crate::ui::jobs::job_hook::use_job;
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::jobs::job_update::{ClassGradeReport, JobUpdate};
@@ -22,6 +23,7 @@ use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::file_picker::file_pickers;
 use crate::ui::widgets::html_builders::{element, join, list, wrap_in_element};
+use crate::ui::widgets::manual_links::with_manual_links;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -97,7 +99,7 @@ pub fn GradesDialog() -> Html {
 
     let files = given.files.clone();
     let result = match &given.job {
-        Some(Err(why)) => wrap_in_element("p", "trouble", why.clone().into()),
+        Some(Err(why)) => wrap_in_element("p", "trouble", with_manual_links(why)),
         Some(Ok(job @ WorkerJob::Grade(..))) if !files.is_empty() => {
             html! { <LessonGrades job={job.clone()} {files} /> }
         }
@@ -112,7 +114,7 @@ pub fn GradesDialog() -> Html {
 
     let on_close = Callback::from(move |()| page.show(ScreenRoute::Course));
     html! {
-        <Dialog title={say!("grade-title").to_string()} {on_close}>
+        <Dialog title={say!("grade-title").to_string()} help={commands::draw_named("keys")} {on_close}>
             <div class="grades">
                 { element("p", &say!("grade-about").to_string()) }
                 <p class="group">

@@ -9,6 +9,7 @@ use crate::ui::jobs::editor_bindings;
 use crate::ui::state::run_store::NoticeKind;
 use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::manual_links::with_manual_links;
 use wavetank_guest::{CourseStage, FieldNaming};
 use yew::prelude::*;
 
@@ -19,7 +20,7 @@ const LESSONS: [&str; 7] =
 /// Draws a text, with the parts between backticks as code.
 pub fn draw_inline_code(text: &str) -> Html {
     let part =
-        |(at, part): (usize, &str)| if at % 2 == 1 { element("code", part) } else { part.to_owned().into() };
+        |(at, part): (usize, &str)| if at % 2 == 1 { element("code", part) } else { with_manual_links(part) };
     join(text.split('`').enumerate().map(part).collect())
 }
 
