@@ -6,13 +6,13 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
 import { DIST, call, harness, resize, showPanel } from "./lib.mjs";
-import { SOLUTIONS, control, openWrite, patch, verdict } from "./write.mjs";
+import { SOLUTIONS, control, editor, openWrite, patch, verdict } from "./write.mjs";
 
 const { open } = harness();
 
 const NARROW = { width: 320, height: 640 };
 const CONTENTS = readFileSync(new URL("../../docs/SUMMARY.md", import.meta.url), "utf8");
-const NO_CONDITION = "# Votes\n\n## Elect\n\n```start\nservers 3\n```\n\nElect S1.\n\ngoal: S1 leads\n";
+const NO_CONDITION = "# Votes\nminutes: 1\n\n## Elect\n\n```start\nservers 3\n```\n\nElect S1.\n\ngoal: S1 leads\n";
 
 const help = (page) => page.getByRole("dialog", { name: /^(Help|帮助)$/ });
 const choose = (page, name, text, input = "#open-files") => page.locator(input).setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
@@ -81,7 +81,9 @@ test("Write your own has Help and its key, and a verdict links to its source", a
   await verdict(page);
   await assertLinks(page.locator(".write-result .rule"), ["write-your-own"]);
   await page.keyboard.press("?");
-  await help(page).waitFor();
+  await control(page, "language").click();
+  await page.locator("html:lang(zh)").waitFor();
+  assert.equal(await editor(page).inputValue(), code);
 });
 
 test("under a path, the keyboard opens the guide in a new tab, and the source is linked only if it is known", async (t) => {

@@ -72,7 +72,8 @@ fn draw_errors(page: &PageHandle, file: &str, errors: &[(usize, String)], opened
     let onclick = move |_: MouseEvent| library.update(|library| library.added = None);
     html! {
         <section class="panel flaws" role="alert" aria-label={say!("own-flaws").to_string()}>
-            <header>
+            // In an alert, this would count as a second banner of the page.
+            <header role="none">
                 <h2>{ say!("own-flaws-title", file, opened).into_html() }</h2>
                 <button type="button" class="button small" {onclick} aria-label={say!("own-flaws-close").to_string()}>{ say!("learn-close-mark").into_html() }</button>
             </header>
