@@ -81,7 +81,7 @@ test("Write your own has Help and its key, and a verdict links to its source", a
   await verdict(page);
   await assertLinks(page.locator(".write-result .rule"), ["write-your-own"]);
   await page.keyboard.press("?");
-  await control(page, "language").click();
+  await control(help(page), "language").click();
   await page.locator("html:lang(zh)").waitFor();
   assert.equal(await editor(page).inputValue(), code);
 });
@@ -122,7 +122,7 @@ test("on phones Help covers nothing, and the header keeps its two rows", async (
 test("Help switches to Chinese, which says that the manual is English, in messages too", async (t) => {
   const page = await open(t, { tools: false });
   await control(page, "keys").click();
-  await control(page, "language").click();
+  await control(help(page), "language").click();
   await help(page).getByRole("heading", { name: "手册（仅有英文版）" }).waitFor();
   await page.keyboard.press("Escape");
   await choose(page, "votes.md", NO_CONDITION);
@@ -130,7 +130,7 @@ test("Help switches to Chinese, which says that the manual is English, in messag
   assert.equal(await page.locator(".flaws a").innerText(), "英文手册的“Goals”");
 });
 
-test("the console, a wrong goal, a lesson's error and an unknown file link to the manual, and users' text stays text", async (t) => {
+test("the console, a wrong goal, a lesson's error and Kafka's log link to the manual, and users' text stays text", async (t) => {
   const page = await open(t);
   await showPanel(page, "Console");
   for (const line of ["[a](manual/npm.html)", "docs/goals.md", "help"]) {
@@ -147,7 +147,14 @@ test("the console, a wrong goal, a lesson's error and an unknown file link to th
   await assertLinks(page.locator(".flaws"), ["goals"]);
   await accessibleInBothThemes(page, ".flaws");
 
-  await choose(page, "<a href=x>.log", "milk");
+  await choose(page, "<a href=x>.log", "org.apache.kafka");
   const message = page.locator(".trouble", { hasText: "<a href=x>.log" });
   await assertLinks(message, ["foreign-files"]);
+});
+
+test("the notice about a published lesson with an error has a link that can be clicked", async (t) => {
+  const prepare = (page) => page.route("**/course/votes.md", (route) => route.fulfill({ body: NO_CONDITION }));
+  const page = await open(t, { query: "?lesson=course%2Fvotes.md", prepare });
+  await assertLinks(page.locator(".notice"), ["goals"]);
+  await page.locator(".notice a").click({ trial: true });
 });

@@ -29,7 +29,7 @@ pub fn see_manual(page: &'static str) -> LocalizedText {
 
 /// Draws a paragraph that links to a page.
 pub fn draw_see_manual(page: &'static str) -> Html {
-    wrap_in_element("p", "faint", with_manual_links(&see_manual(page).to_string()))
+    wrap_in_element("p", "faint see-manual", with_manual_links(&see_manual(page).to_string()))
 }
 
 /// Draws a message, with each citation of the manual as a link.

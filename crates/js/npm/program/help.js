@@ -9,6 +9,10 @@ const readPage = (name) => readFileSync(new URL(`../docs/${name}.md`, import.met
 /** @param {string} page */
 const topicOf = (page) => (page === "README" ? "manual" : page);
 
+const listPages = () => [...readPage("SUMMARY").matchAll(/\]\(([\w-]+)\.md\)/g)].map(([, page]) => page);
+
+export const listTopics = () => listPages().map(topicOf).join(", ");
+
 /** A fenced block, inline code, a comment, or a link or picture. Code comes first, since it may hold the others. */
 const MARKUP = /^ *(?<fence>`{3,})[^`\n]*\n(?<block>[^]*?)^ *\k<fence>$|(?<ticks>`+).+?\k<ticks>|<!--[^]*?-->\n*|(?<picture>!?)\[(?<words>(?:[^[\]]|\[[^[\]]*\])*)\]\((?<address>[^)\s]+)\)/gm;
 
@@ -17,6 +21,7 @@ const MARKUP = /^ *(?<fence>`{3,})[^`\n]*\n(?<block>[^]*?)^ *\k<fence>$|(?<ticks
  * @param {string} address
  */
 function describeLink(address) {
+  if (address === "SUMMARY.md") return " (`npx wavetank --help`)";
   const page = /^([\w-]+)\.md(#|$)/.exec(address)?.[1];
   if (page !== undefined) return ` (\`npx wavetank help ${topicOf(page)}\`)`;
   if (address.startsWith("../?")) return ` (on the page: ${address.slice("../".length)})`;
@@ -44,10 +49,9 @@ export function simplifyMarkdown(markdown) {
  * @param {string} name
  */
 export function renderTopic(name) {
-  const pages = [...readPage("SUMMARY").matchAll(/\]\(([\w-]+)\.md\)/g)].map(([, page]) => page);
-  const page = pages.find((one) => [name, `${name}s`].includes(topicOf(one)));
+  const page = listPages().find((one) => [name, `${name}s`].includes(topicOf(one)));
   if (page === undefined) {
-    throw new Mistake(`there is no command or topic ‘${name}’. The topics are ${pages.map(topicOf).join(", ")}. \`npx wavetank --help\` lists the commands.`);
+    throw new Mistake(`there is no command or topic ‘${name}’. The topics are ${listTopics()}. \`npx wavetank --help\` lists the commands.`);
   }
   return simplifyMarkdown(readPage(page)).trimEnd();
 }

@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { renderTopic } from "./help.js";
+import { listTopics, renderTopic } from "./help.js";
 import { Mistake } from "./mistake.js";
 import { serve } from "./serve.js";
 
@@ -24,7 +24,7 @@ const USAGE = `Usage:
       [--format table|csv|json|canvas|moodle] [--out FILE] [--xlsx FILE]
                                      grade files, folders or a zip against a lesson, or a course's folder;
                                      --only names the course's assignment that they are for, by file or title
-  wavetank help TOPIC                print a page of the manual; the topic manual lists them
+  wavetank help TOPIC                print a page of the manual
   wavetank --version
 
 The default port is 8080, or a free one if that is taken.
@@ -86,9 +86,10 @@ async function course(folder, out) {
 
 /** @param {string} name A command, or a page of the manual. */
 function help(name = "help") {
+  const usage = `${USAGE}\n\nThe topics are ${listTopics()}.`;
   // This is the name of both.
-  if (name === "course") return `${USAGE}\n\nThe manual has a page of the same name:\n\n${renderTopic(name)}`;
-  return ["serve", "lesson", "grade", "help"].includes(name) ? USAGE : renderTopic(name);
+  if (name === "course") return `${usage}\n\nThe manual has a page of the same name:\n\n${renderTopic(name)}`;
+  return ["serve", "lesson", "grade", "help"].includes(name) ? usage : renderTopic(name);
 }
 
 /** @param {string[]} args */

@@ -92,6 +92,8 @@ fn describe_link(address: &str) -> Option<String> {
         Some(format!(" (on the page: ?{query})"))
     } else if address.starts_with("examples/") {
         Some(format!(" (on the page: manual/{address})"))
+    } else if address == "SUMMARY.md" {
+        Some(" (`wavetank --help`)".into())
     } else if address.contains("://") {
         Some(format!(" <{address}>"))
     } else {
