@@ -144,7 +144,7 @@ fn a_leader_that_has_stepped_down_does_not_lead_again_by_asking_for_pre_votes() 
     fs::write(&path, lines.map(|line| format!("2026-03-09 09:00:01.000000 I | raft: {line}\n")).concat())
         .unwrap();
     let out = expect_exit(&["open", &path], 0);
-    assert!(out.contains("a1: term 3, pre-candidate"), "{out}");
+    assert!(out.contains("a1: term 3, precandidate"), "{out}");
     assert!(out.contains("a1 steps down") && !out.contains("no longer has a1"), "{out}");
 }
 

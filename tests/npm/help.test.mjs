@@ -23,9 +23,10 @@ test("the usage names topics, a command keeps its help, and another name gets th
   const both = run("help course").stdout;
   assert.ok(both.startsWith(usage) && both.includes("\n# The built-in course"), both);
 
-  const { status, stderr } = run("help ../README");
-  assert.equal(status, 2);
-  assert.match(stderr, /The topics are manual, explore, /);
+  const { status, stdout, stderr } = run("help ../README");
+  assert.equal(status, 0);
+  assert.match(stderr, /there is no command or topic/);
+  assert.match(stdout, /The topics are manual, explore, /);
 });
 
 test("links, pictures, comments and blocks read as in the native program", async () => {

@@ -108,6 +108,8 @@ test("a lesson that is broken from the start opens once it is mended", async (t)
   const page = await open(t, `${url}?lesson=course/w/notes.md&step=2`);
   await page.getByText(/notes\.md:8: /).waitFor();
   await page.getByText(/Could not fetch/).first().waitFor();
+  place.write("new/w/notes.md", notes("Elect S1.\n\ngoal: S1 leads"));
+  assert.equal(await page.locator(".preview-messages a").getAttribute("href"), "manual/goals.html");
   place.write("new/w/notes.md", notes("Mended."));
   await card(page).getByText("Mended.").waitFor();
 });

@@ -46,7 +46,7 @@ for (const [query, shown, names] of [
   ["lesson=sort", ".lesson", ["course", "page"]],
   ["summary", ".summary", ["course", "page"]],
   ["import", "dialog", ["real-cluster", "foreign-files"]],
-  ["measure=commit&trials=1", ".plot-panel", ["real-cluster", "experiments"]],
+  ["measure=commit&trials=1", ".plot-panel", ["experiments", "real-cluster"]],
 ]) {
   test(`on a narrow phone, Help at ?${query} leads to ${names[0]}`, async (t) => {
     const page = await open(t, { query: `?${query}`, size: NARROW, tools: false });

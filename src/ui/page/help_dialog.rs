@@ -27,7 +27,7 @@ fn choose_pages(page: &PageHandle) -> &'static [&'static str] {
         ScreenRoute::Write(_) => &["first-server", "write-your-own"],
         ScreenRoute::Teach => &["first-course", "grading"],
         ScreenRoute::Import => &["real-cluster", "foreign-files"],
-        ScreenRoute::Measure(_) => &["real-cluster", "experiments"],
+        ScreenRoute::Measure(_) => &["experiments", "real-cluster"],
     }
 }
 

@@ -1,7 +1,6 @@
 // `wavetank help TOPIC`: the pages of the manual, which the package has in docs/.
 
 import { readFileSync } from "node:fs";
-import { Mistake } from "./mistake.js";
 
 /** @param {string} name */
 const readPage = (name) => readFileSync(new URL(`../docs/${name}.md`, import.meta.url), "utf8");
@@ -45,13 +44,10 @@ export function simplifyMarkdown(markdown) {
 }
 
 /**
- * Returns a page as text. Its name may be in the singular.
+ * Returns a page as text, if there is one. Its name may be in the singular.
  * @param {string} name
  */
 export function renderTopic(name) {
   const page = listPages().find((one) => [name, `${name}s`].includes(topicOf(one)));
-  if (page === undefined) {
-    throw new Mistake(`there is no command or topic ‘${name}’. The topics are ${listTopics()}. \`npx wavetank --help\` lists the commands.`);
-  }
-  return simplifyMarkdown(readPage(page)).trimEnd();
+  return page && simplifyMarkdown(readPage(page)).trimEnd();
 }

@@ -89,7 +89,12 @@ function help(name = "help") {
   const usage = `${USAGE}\n\nThe topics are ${listTopics()}.`;
   // This is the name of both.
   if (name === "course") return `${usage}\n\nThe manual has a page of the same name:\n\n${renderTopic(name)}`;
-  return ["serve", "lesson", "grade", "help"].includes(name) ? usage : renderTopic(name);
+  if (["serve", "lesson", "grade", "help"].includes(name)) return usage;
+
+  const page = renderTopic(name);
+  // In released versions, `help` succeeds with any name.
+  if (page === undefined) console.error(`wavetank: there is no command or topic ‘${name}’.`);
+  return page ?? usage;
 }
 
 /** @param {string[]} args */

@@ -15,6 +15,19 @@ let shown = "";
  */
 const createElement = (tag, textContent) => Object.assign(document.createElement(tag), { textContent });
 
+/** @param {string} topic */
+const linkToManual = (topic) => Object.assign(createElement("a", "the manual"), { className: "address", href: `manual/${topic}.html`, target: "_blank" });
+
+/**
+ * The messages are written for a terminal, so they cite the manual as a command.
+ * @param {string} message
+ */
+function drawMessage(message) {
+  const paragraph = document.createElement("p");
+  paragraph.append(...message.split(/`npx wavetank help ([a-z-]+)`/).map((part, at) => (at % 2 === 1 ? linkToManual(part) : part)));
+  return paragraph;
+}
+
 /**
  * @param {string[]} flaws
  * @param {string[]} notes
@@ -25,7 +38,7 @@ function show(flaws, notes) {
   shown = messages.join("\n");
 
   const title = flaws.length > 0 ? `Errors: ${flaws.length}. A lesson that can't be read is shown as it was.` : `Warnings: ${notes.length}`;
-  panel.replaceChildren(createElement("summary", title), ...messages.map((message) => createElement("p", message)));
+  panel.replaceChildren(createElement("summary", title), ...messages.map(drawMessage));
   panel.classList.toggle("has-flaws", flaws.length > 0);
   panel.hidden = messages.length === 0;
   panel.open = true;
