@@ -30,6 +30,15 @@
     return keyboard && (keyboardCondition === "focused" ? Reveal.isFocused() : keyboardCondition?.(event) !== false);
   }
 
+  /**
+   * A browser's own error names neither the file nor a remedy.
+   * @param {URL} file
+   */
+  const fetchFile = (file) =>
+    fetch(file).catch(() => {
+      throw new Error(`${file.pathname} cannot be fetched. Open this page through a web server that also has that file.`);
+    });
+
   /** A saved run (`w1`) or a lesson (`l1`) as a link: docs/formats.md. */
   async function linkOf(kind, response) {
     if (!response.ok) throw new Error(`${response.url} cannot be read: ${response.status} ${response.statusText}.`);
@@ -148,7 +157,7 @@
         const isBeside = isLesson && file.origin === PAGE.origin;
         const path = () => decodeURIComponent(file.pathname.slice(file.href.startsWith(PAGE.href) ? PAGE.pathname.length : 0));
         if (isLesson) address.search += `&${new URLSearchParams({ lesson: isBeside ? path() : "shared" })}`;
-        if (file && !isBeside) address.hash = await linkOf(isLesson ? "l1" : "w1", await fetch(file));
+        if (file && !isBeside) address.hash = await linkOf(isLesson ? "l1" : "w1", await fetchFile(file));
         // Another one may have been asked for meanwhile.
         if (asked === this.#asked) this.#frame.src = address;
       } catch ({ message }) {

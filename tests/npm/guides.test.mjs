@@ -16,6 +16,7 @@ const EXIT_CODES = {
   "real-cluster": [0, 1, 0],
   experiments: [0],
   states: [0, 1],
+  "command-line": [1, 0, 1],
   results: [0],
   goals: [0],
   options: [0],
@@ -39,7 +40,8 @@ for (const [name, codes] of Object.entries(EXIT_CODES)) {
     const place = prepare(t);
     const settings = `export npm_config_offline=true PATH="${dirname(resolve(process.env.WAVETANK_PROGRAM))}:$PATH"`;
     const results = [];
-    for (const block of readBlocks(name)) {
+    // Other tests install the programs.
+    for (const block of readBlocks(name).filter(({ text }) => !/^(cargo|npm) install/.test(text))) {
       if (block.file) place.write(block.file, block.text);
       else if (block.language === "python") place.write("server.py", applyEdit(readFileSync(join(place.folder, "server.py"), "utf8"), block));
       else if (block.language === "sh") results.push(place.run(`${settings}\nexec 2>&1\n${block.text}`));

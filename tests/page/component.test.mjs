@@ -84,6 +84,11 @@ test("a saved run is shown inside another page, with a step for each action", as
 test("a saved run that is not there is named in a sentence", async (t) => {
   const { page } = await foreign(t, EXAMPLES[1]);
   await page.getByText("/my-run.wavetank.json cannot be read: 404").waitFor();
+
+  // This also happens to a page that is opened as a file.
+  await page.route("**/my-run.wavetank.json", (route) => route.abort());
+  await page.reload();
+  await page.getByText("/my-run.wavetank.json cannot be fetched. Open this page through a web server").waitFor();
 });
 
 const onSlide = (page, index) => page.waitForFunction((h) => Reveal.getIndices().h === h, index);

@@ -49,6 +49,11 @@ test("code is shown as it is written, and can be copied", async (t) => {
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), written[0]);
 });
 
+test("a guide opens its run in another tab", async (t) => {
+  const page = await openManual(t, "explore.html");
+  assert.equal(await page.getByRole("link", { name: "a new cluster" }).getAttribute("target"), "_blank");
+});
+
 /** What shows that the page has fetched and read what a parameter names. */
 const LOADED = { lesson: ".lesson", show: ".playback, .show-title", state: ".answer-sheet", measure: ".plot-panel", summary: ".roles-diagram", write: ".prism-code-editor" };
 const TROUBLE = ".trouble:not(:empty), .flaws, #load-notice, #boot-failure, .notice:has-text('address')";

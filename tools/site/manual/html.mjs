@@ -17,6 +17,12 @@ const unescapeText = (html) => html.replaceAll("&lt;", "<").replaceAll("&gt;", "
 /** @param {string} html */
 const unwrapEmptyLinks = (html) => html.replaceAll(/<a href="">([^]*?)<\/a>/g, "$1");
 
+/**
+ * A reader follows a guide beside its run.
+ * @param {string} html
+ */
+const openRunsInNewTab = (html) => html.replaceAll(/<a (?=href="\.\.\/[?"])/g, '<a target="_blank" ');
+
 /** @param {string} html */
 function highlightCode(html) {
   return html.replaceAll(/(<code class="language-(\w+)">)([^<]*)/g, (whole, tag, language, code) =>
@@ -61,7 +67,7 @@ function expandContents(html, file) {
  * @param {string} file Its name in manual/.
  */
 export function finishPage(html, file) {
-  const text = linkPictures(unwrapEmptyLinks(highlightCode(html)));
+  const text = linkPictures(openRunsInNewTab(unwrapEmptyLinks(highlightCode(html))));
   const page = expandContents(text, file).replaceAll(/<table>[^]*?<\/table>/g, labelCells);
   // An empty corner is no heading, and keys can scroll only what takes the focus.
   return page.replaceAll(/<th\b[^>]*><\/th>/g, "<td></td>").replaceAll(/<pre\b|<div class="table-wrapper"/g, '$& tabindex="0"');
