@@ -136,6 +136,9 @@ fn properties_that_cannot_be_judged_take_one_line() {
 fn a_leader_that_has_stepped_down_does_not_lead_again_by_asking_for_pre_votes() {
     let path = folder("open-stepped-down").join("a.log").display().to_string();
     let lines = [
+        "a1 became leader at term 1",
+        "a1 became follower at term 2",
+        "raft.node: a1 lost leader a1 at term 2",
         "a1 became leader at term 3",
         "a1 became follower at term 3",
         "raft.node: a1 lost leader a1 at term 3",

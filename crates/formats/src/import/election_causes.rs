@@ -92,10 +92,6 @@ impl KnownElectionCause {
         self.1 == "term"
     }
 
-    pub(super) fn is_lost_leader(&self) -> bool {
-        self.1 == "lost"
-    }
-
     /// Describes the cause as a clause, naming the peer that the log message `words` mentions.
     pub(super) fn describe(&self, cluster_log: &ImportedClusterLog, words: &str) -> LocalizedText {
         let after = [" from ", " lost leader ", ": peer=", "peer {Voter "];
@@ -112,6 +108,12 @@ impl KnownElectionCause {
             peer = crate::spelling::printable(name).as_ref()
         )
     }
+}
+
+/// Whether a leader of etcd logs that it has lost itself as the leader, which it does after stepping down.
+pub(super) fn has_lost_itself(words: &str) -> bool {
+    let halves = words.split_once(" lost leader ");
+    halves.is_some_and(|(before, after)| before.rsplit(' ').next() == after.split(' ').next())
 }
 
 /// Returns the text of a remark that a server logged. Returns `None` for a tester's remarks and for other

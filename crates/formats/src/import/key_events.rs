@@ -7,7 +7,7 @@ use super::cluster_log::{
 };
 use super::election_causes::{
     ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, ExpectedEventAfterCause, KnownElectionCause,
-    server_remark,
+    has_lost_itself, server_remark,
 };
 use super::rollbacks::find_rollbacks;
 use super::server_state_reconstruction::{ReconstructedServer, replay};
@@ -180,16 +180,13 @@ impl<'a> KeyEventCollector<'a> {
         } else if words == ENTERING_FOLLOWER {
             let Some(sentence) = self.follows_again(server) else { return };
             sentence
+        } else if has_lost_itself(words) {
+            return;
         } else if let Some(known) = KnownElectionCause::from_log_message(words) {
             if known.is_higher_term()
                 && state.role == Some(ImportedRole::Follower)
                 && !self.campaigning.contains(&server)
             {
-                return;
-            }
-            // A leader of etcd that has stepped down also logs that it has lost itself as the leader.
-            let has_led = state.leader == Some((state.term, server));
-            if known.is_lost_leader() && has_led {
                 return;
             }
             let cause = known.describe(self.cluster_log, words);

@@ -98,7 +98,7 @@ pub(super) struct ReconstructedServer {
     pub(super) log_end: Option<u64>,
     vote: Option<(u64, ServerIndex)>,
     pub(super) role: Option<ImportedRole>,
-    pub(super) leader: Option<(u64, ServerIndex)>,
+    leader: Option<(u64, ServerIndex)>,
     sources: StateFieldSourceFacts,
     /// Whether the server has crashed or left the cluster, and has not started since.
     pub(super) down: bool,

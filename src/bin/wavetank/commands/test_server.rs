@@ -82,7 +82,7 @@ const PAGE_HINT: &str =
 
 const HELP_NOTES: &str = "\
 Ends with 0 if the stages pass, 1 if one fails, and 2 if the program can't be started or the lab can't be built. \
-`wavetank new python` writes a starter. `wavetank help write-your-own` is the guide, and `wavetank help protocol` is for \
+`wavetank new python` writes a starter. `wavetank help first-server` is the guide, `wavetank help write-your-own` the reference, and `wavetank help protocol` is for \
 other languages. `wavetank help go-lab` describes --lab.";
 
 #[derive(Serialize)]
