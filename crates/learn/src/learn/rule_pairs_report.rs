@@ -71,7 +71,7 @@ fn write_scope(text: &mut String, facts: &[RulePairSearchResult]) {
         "\nThere are {SERVERS} servers and {} rules, which make {} pairs. The search checks the four properties of the last table. \
          It skips {rest} pairs, since turning off their rules one at a time already violates all four, and each \
          of the two rules at least one. The other {pairs} pairs were searched within these \
-         bounds:\n\n",
+         bounds. The third set of bounds is only for pairs in which one rule alone violates nothing:\n\n",
         RULES.len(),
         pairs + rest,
     );
@@ -82,7 +82,7 @@ fn write_scope(text: &mut String, facts: &[RulePairSearchResult]) {
             of_pairs.partition(|fact| fact.whole);
         let asked = worth.iter().filter(|pair| extents(facts, pair).contains(&within)).count();
         let missing = asked - whole.len() - ended.len();
-        let _ = write!(text, "- {within}: {} pairs exhausted", whole.len());
+        let _ = write!(text, "- {within}: every run was tried for {} pairs", whole.len());
         let _ = match (ended.len(), missing) {
             (0, 0) => writeln!(text, "."),
             (ended, missing) => writeln!(text, ", {ended} ended by memory, {missing} not tried."),
