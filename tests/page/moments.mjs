@@ -105,7 +105,7 @@ export const moments = [
   moment("overwritten", "?seed=7", async (page) => {
     await minorityLeader(page);
     await act(page, "heal");
-    await runUntil(page, () => document.querySelectorAll(".ghost").length > 1);
+    await runUntil(page, () => window.wavetank.state().servers.every((server) => server.lastIndex === 3));
     await page.waitForTimeout(1200);
   }),
   moment("figure-8", "?show=figure-8&step=3", (page) => page.locator(".cell").first().waitFor()),
@@ -146,14 +146,14 @@ export const moments = [
     await act(page, { crash: { server: "S1" } });
     await runFor(page, 900);
     await tools(page);
-    await page.getByRole("slider", { name: "Position in the run" }).first().focus();
+    await page.locator(".transport input").focus();
     for (let n = 0; n < 40; n += 1) await page.keyboard.press("ArrowLeft");
   }),
   moment("branched", "?seed=7", async (page) => {
     await elected(page);
     await runFor(page, 600);
     await tools(page);
-    await page.getByRole("slider", { name: "Position in the run" }).first().focus();
+    await page.locator(".transport input").focus();
     await page.keyboard.press("Home");
     await act(page, { crash: { server: "S1" } });
     await runFor(page, 700);
@@ -182,18 +182,9 @@ export const moments = [
   moment("promise", "?seed=7&off=oneVotePerTerm", async (page) => {
     await twoLeaders(page);
     await lamps(page);
-    await page.getByRole("button", { name: "Election Safety is violated" }).click();
+    await page.getByRole("button", { name: "One Vote is violated" }).click();
   }),
-  moment("rules", "?seed=7", async (page) => {
-    await elected(page);
-    await showPanel(page, "Rules");
-    await page.getByRole("checkbox", { name: /commits by counting only/ }).uncheck();
-  }),
-  moment("shown", "?seed=7", async (page) => {
-    await showPanel(page, "Rules");
-    await page.getByRole("button", { name: "Show me commitOnlyCurrentTerm" }).click();
-    for (let n = 0; n < 40; n += 1) await page.getByRole("button", { name: "Next step" }).click();
-  }),
+  moment("shown", "?show=commitOnlyCurrentTerm&step=20", (page) => page.locator(".playback").waitFor()),
   moment("search", "?seed=7&off=oneVotePerTerm", async (page) => {
     await elected(page);
     await showPanel(page, "Search");
