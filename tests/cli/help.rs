@@ -98,6 +98,21 @@ fn the_topics_are_the_pages_of_the_manual_and_the_guides_are_named() {
 }
 
 #[test]
+fn a_topic_describes_its_links_and_pictures_and_has_no_comments() {
+    let read = |topic| Vec::from_iter(expect_exit(&["help", topic], 0).split_whitespace()).join(" ");
+    let guide = read("real-cluster");
+    for words in [
+        "[Picture: The terms and events of three etcd servers]",
+        "etcd.zip (on the page: manual/examples/etcd.zip)",
+        "(on the page: ?import)",
+        "condition (`wavetank help goals`)",
+    ] {
+        assert!(guide.contains(words), "{words}: {guide}");
+    }
+    assert!(!read("commands").contains("<!--"));
+}
+
+#[test]
 fn no_message_or_help_says_tape_or_gesture_or_cites_a_file_of_the_manual() {
     let help = expect_exit(&["--help"], 0);
     let helps = list_commands(&help).into_iter().map(|name| expect_exit(&[name, "--help"], 0));

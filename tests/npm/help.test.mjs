@@ -29,7 +29,7 @@ test("the usage names topics, a command keeps its help, and another name gets th
   assert.match(stdout, /The topics are manual, explore, /);
 });
 
-test("links, pictures, comments and blocks read as in the native program", async () => {
+test("links, pictures, comments and blocks become plain text", async () => {
   const { simplifyMarkdown } = await load("program/help.js");
   const [markdown, text] = read("tests/golden/help_markup.txt").split("→\n");
   assert.equal(simplifyMarkdown(markdown).replaceAll("npx ", ""), text);

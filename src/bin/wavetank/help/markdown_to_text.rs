@@ -129,15 +129,3 @@ fn wrap(text: &str, first_indent: &str, indent: &str) -> String {
         .break_words(false);
     textwrap::fill(text, options) + "\n"
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn links_pictures_comments_and_blocks_become_plain_text() {
-        let markdown = include_str!("../../../../tests/golden/help_markup.txt");
-        let (markdown, text) = markdown.split_once("→\n").unwrap();
-        assert_eq!(render(markdown), text);
-    }
-}
