@@ -168,6 +168,12 @@ fn every_word_has_an_example() {
 }
 
 #[test]
+fn an_error_shortens_a_long_word_that_lacks_its_quotes() {
+    let error = format!("value(S1, x) = {}", "a".repeat(1000)).parse::<Goal>().unwrap_err().to_string();
+    assert!(error.contains("goes in quotes") && error.len() < 200, "{error}");
+}
+
+#[test]
 fn the_manual_names_every_word() {
     let code = MANUAL.split('`').skip(1).step_by(2);
     let named = BTreeSet::from_iter(code.flat_map(|text| text.split(|c: char| !c.is_alphanumeric())));

@@ -8,6 +8,7 @@ use super::{GoalMetadata, GoalParseError};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::MAX_SERVERS;
 use crate::sim::notation;
+use crate::spelling::shortened_to;
 
 /// The maximum nesting depth of expressions.
 const DEPTH_MAX: u32 = 32;
@@ -343,7 +344,7 @@ impl GoalParser {
         self.sum().or_else(|error| match (kind, self.peek()) {
             _ if is_call || error.column != column => Err(error),
             (GoalExprType::Value, GoalTokenKind::Word(word)) => {
-                self.fail(say!("goal-needs-quotes", word = word.as_str()))
+                self.fail(say!("goal-needs-quotes", word = shortened_to(60, word.clone())))
             }
             (GoalExprType::Result, _) => self.fail(say!("goal-no-result")),
             _ => Err(error),
