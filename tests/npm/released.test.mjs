@@ -25,6 +25,10 @@ function assertPasses(interpreter, client, checks) {
   assert.equal(status, 0, stderr);
 }
 
+test("the frozen client of release 3549bc26 passes with the command line and the package", () => {
+  assertPasses("python3", "3549bc26/check", 21);
+});
+
 test("the frozen client of release a6c231f0 passes with the command line and the package", () => {
   assertPasses("python3", "a6c231f0/check", 26);
 });

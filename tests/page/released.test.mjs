@@ -31,6 +31,8 @@ async function assertPasses(t, client, checks) {
   assert.ifError(error);
 }
 
+test("the stored work, the addresses and the commands of release 3549bc26 open whole", (t) => assertPasses(t, "3549bc26/page.mjs", 8));
+
 test("the courses' storage, the links and the marks of release a6c231f0 open whole", (t) => assertPasses(t, "a6c231f0/page.mjs", 8));
 
 test("the students' storage, the links and the runs of release 702f7203 open whole", (t) => assertPasses(t, "702f7203/page.mjs", 8));
