@@ -3,9 +3,9 @@
 import { buildSync } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { MDBOOK_SCRIPTS } from "../licences/mdbook.mjs";
 import { finishPage } from "./manual/html.mjs";
 import { APPENDICES, findChapter, readRebased } from "./manual/links.mjs";
@@ -18,13 +18,28 @@ const [mdbook, site] = process.argv.slice(2);
 const manual = join(site, "manual");
 const book = mkdtempSync(join(tmpdir(), "wavetank-manual-"));
 
+const listVisible = (/** @type {string} */ folder) => readdirSync(folder).filter((name) => !name.startsWith("."));
 const readBuilt = (/** @type {string} */ file) => readFileSync(join(book, "book", file), "utf8");
 const bundle = (/** @type {string} */ file) => buildSync({ entryPoints: [file], bundle: true, minify: true, external: ["*.woff2"], write: false }).outputFiles[0].text;
 
+/**
+ * Copies a file, or a folder without its hidden files. On Windows, Node's `cpSync` fails in paths that are not ASCII.
+ * @param {string} from
+ * @param {string} to
+ */
+function copy(from, to) {
+  if (statSync(from).isDirectory()) {
+    for (const name of listVisible(from)) copy(join(from, name), join(to, name));
+  } else {
+    mkdirSync(dirname(to), { recursive: true });
+    writeFileSync(to, readFileSync(from));
+  }
+}
+
 /** Pictures, examples and schemas are published as they are. */
 function copyAttachments() {
-  for (const name of readdirSync("docs").filter((name) => !/^\.|\.md$/.test(name))) {
-    cpSync(join("docs", name), join(manual, name), { recursive: true, filter: (path) => !/[/\\]\.[^/\\]*$/.test(path) });
+  for (const name of listVisible("docs").filter((name) => !name.endsWith(".md"))) {
+    copy(join("docs", name), join(manual, name));
   }
 }
 
@@ -37,7 +52,7 @@ function writeChapters() {
     // The parts of the contents have headings of the first level, which a page keeps for its title.
     const chapter = file === "docs/SUMMARY.md" ? text.replaceAll("\n# ", "\n## ") : text;
     writeFileSync(join(book, "src", `${findChapter(file)}.md`), chapter, { flag: "wx" });
-    for (const [address, copy] of copies) cpSync(copy, join(site, address));
+    for (const [address, linked] of copies) copy(linked, join(site, address));
   }
 
   const contents = readFileSync("docs/SUMMARY.md", "utf8").replace("(README.md)", "(index.md)");
@@ -47,8 +62,8 @@ function writeChapters() {
 
 /** @param {string | undefined} source */
 function runMdBook(source) {
-  cpSync("static/manual/book.toml", join(book, "book.toml"));
-  cpSync("static/manual/index.hbs", join(book, "theme/index.hbs"));
+  copy("static/manual/book.toml", join(book, "book.toml"));
+  copy("static/manual/index.hbs", join(book, "theme/index.hbs"));
   const env = { ...process.env, MDBOOK_LOG: "warn", MDBOOK_OUTPUT__HTML__GIT_REPOSITORY_URL: source };
   execFileSync(mdbook, ["build", book], { env, stdio: "inherit" });
 }
@@ -71,7 +86,7 @@ function writeAssets() {
 
 /** @param {string[][]} assets */
 function writePages(assets) {
-  for (const file of readdirSync(join(book, "book")).filter((name) => name.endsWith(".html") && name !== "toc.html")) {
+  for (const file of listVisible(join(book, "book")).filter((name) => name.endsWith(".html") && name !== "toc.html")) {
     let html = readBuilt(file).replaceAll(`="${ROOT}manual/`, '="').replaceAll(`="${ROOT}./`, '="../').replaceAll(`="${ROOT}`, '="../');
     for (const [name, hashed] of assets) html = html.replace(`="${name}"`, `="${hashed}"`);
     writeFileSync(join(manual, file), finishPage(html, file));
