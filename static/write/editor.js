@@ -11,12 +11,19 @@ import "./editor.css";
 /** @import { PrismEditor } from "prism-code-editor" */
 
 /**
+ * @typedef {object} UndoHistory
+ * @property {ReturnType<typeof editHistory>} extension
+ * @property {string} [value] the text with which the last editor closed
+ */
+
+/**
  * @typedef {object} EditorOptions
  * @property {"python" | "javascript"} language
  * @property {string} value
  * @property {string} label
  * @property {string} [describedBy] the id of the element that explains the keys
  * @property {boolean} [readOnly]
+ * @property {UndoHistory} [history] of earlier editors, which this one continues
  * @property {(value: string) => void} [onChange] called after each edit by the user
  * @property {() => void} [onTest] called for Ctrl+Enter and Cmd+Enter
  */
@@ -30,14 +37,21 @@ const MODIFIER_KEYS = new Set(["Shift", "Control", "Alt", "Meta"]);
 /** How many lines stay visible above a line that is scrolled to. */
 const CONTEXT_LINES = 2;
 
+/** @returns {UndoHistory} */
+export const createHistory = () => ({ extension: editHistory() });
+
 /**
  * Adds an editor to `parent`. Lines count from 1.
  * @param {HTMLElement} parent
  * @param {EditorOptions} options
  */
-export function createEditor(parent, { language, value, label, describedBy, readOnly = false, onChange, onTest }) {
+export function createEditor(parent, { language, value, label, describedBy, readOnly = false, history = createHistory(), onChange, onTest }) {
   const { size, opener } = INDENTATION[language];
-  const editor = createPrismEditor(parent, { language, value, readOnly, tabSize: size }, editHistory());
+  const editor = createPrismEditor(parent, { language, value: history.value ?? value, readOnly, tabSize: size });
+  // Given to the constructor, the history would be cleared by the first value.
+  editor.addExtensions(history.extension);
+  // A file or another tab may have changed the code since the last editor closed.
+  replaceValue(editor, value);
   const { container, lines, textarea } = editor;
   let isSettingValue = false;
 
@@ -84,7 +98,7 @@ export function createEditor(parent, { language, value, label, describedBy, read
     /** @param {string} text */
     setValue(text) {
       isSettingValue = true;
-      replaceValue(editor, text.replace(/\r\n?/g, "\n"));
+      replaceValue(editor, text);
       isSettingValue = false;
     },
     /** @param {number | null} line */
@@ -97,7 +111,10 @@ export function createEditor(parent, { language, value, label, describedBy, read
     },
     showLine,
     focus: () => textarea.focus({ preventScroll: true }),
-    remove: () => editor.remove(),
+    remove() {
+      history.value = editor.value;
+      editor.remove();
+    },
   };
 }
 
@@ -105,9 +122,10 @@ export function createEditor(parent, { language, value, label, describedBy, read
  * Replaces the text as one step of the undo history. The library's `insertText` would take the focus, and its
  * `setOptions` would clear the history.
  * @param {PrismEditor} editor
- * @param {string} text
+ * @param {string} source
  */
-function replaceValue(editor, text) {
+function replaceValue(editor, source) {
+  const text = source.replace(/\r\n?/g, "\n");
   const { textarea, value } = editor;
   if (text === value) return;
   /** @param {number} position */

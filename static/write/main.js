@@ -4,7 +4,7 @@
 import javascriptStarter from "../../crates/guest/kits/server.mjs" with { type: "text" };
 // @ts-expect-error -- The bundler imports this file as text.
 import pythonStarter from "../../crates/guest/kits/server.py";
-import { createEditor } from "./editor.js";
+import { createEditor, createHistory } from "./editor.js";
 import { keepOffline } from "./files.js";
 import "./screen.css";
 import { takenParts, takePart } from "./parts.js";
@@ -23,4 +23,4 @@ function starter(language) {
 
 keepOffline("write");
 
-Object.assign(window, { wavetankWrite: { checkIsolation, createEditor, createPool, starter, takePart, takenParts, watchPython } });
+Object.assign(window, { wavetankWrite: { checkIsolation, createEditor, createHistory, createPool, starter, takePart, takenParts, watchPython } });

@@ -102,6 +102,51 @@ test("our part passes a stage, and the learner's code comes back", async (t) => 
   await page.locator('[data-stage="1"]:not(.passed)').waitFor();
 });
 
+test("after a slip and a reload, the code that passed is offered by its stage", async (t) => {
+  const page = await openEditor(t, { code: SOLUTIONS.javascript });
+  assert.doesNotMatch(await verdict(page), /changed the code/);
+  await editor(page).press("ControlOrMeta+A");
+  await page.keyboard.type("c");
+  await page.getByText("You have changed the code since this result.").waitFor();
+
+  await page.reload();
+  await shows(page, "c");
+  await control(page, "code-menu").click();
+  await page.getByText("Bring back what passed stage 1: Vote").click();
+  await shows(page, SOLUTIONS.javascript);
+  await fromMenu(page, "code-earlier");
+  await shows(page, "c");
+});
+
+test("Undo survives a change of screen, and reaches no other student's code", async (t) => {
+  const page = await openEditor(t, { code: "// Mine" });
+  const storeElsewhere = (key, value) =>
+    page.evaluate((entry) => {
+      localStorage.setItem(entry.key, entry.value);
+      dispatchEvent(new StorageEvent("storage", { key: entry.key, storageArea: localStorage }));
+    }, { key: `wavetank.${key}`, value });
+  await editor(page).press("ControlOrMeta+A");
+  await page.keyboard.type("c");
+  await control(page, "explore").click();
+  await storeElsewhere("server.javascript", "// From another tab");
+  await control(page, "write").click();
+  await shows(page, "// From another tab");
+  for (const [keys, code] of [["Z", "c"], ["Z", "// Mine"], ["Shift+Z", "c"]]) {
+    await editor(page).press(`ControlOrMeta+${keys}`);
+    await shows(page, code);
+    assert.equal(await page.evaluate(() => localStorage["wavetank.server.javascript"]), code);
+  }
+
+  await storeElsewhere("student", "1");
+  await page.locator(".course-map").waitFor();
+  await control(page, "write").click();
+  await fromMenu(page, "code-language");
+  const starter = await page.evaluate(() => window.wavetankWrite.starter("javascript"));
+  await shows(page, starter);
+  await editor(page).press("ControlOrMeta+Z");
+  assert.equal(await editor(page).inputValue(), starter);
+});
+
 test("asked stages have no Skip, and handing in names those that earn nothing", async (t) => {
   const page = await openEditor(t);
   const says = (kind) => page.locator(`.write-hand-in [data-stages=${kind}]`).textContent();

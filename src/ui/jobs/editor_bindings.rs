@@ -34,7 +34,13 @@ extern "C" {
     #[wasm_bindgen(js_namespace = wavetankWrite, js_name = watchPython)]
     pub fn watch_python(listener: JsValue);
 
+    pub type UndoHistory;
+    #[wasm_bindgen(js_namespace = wavetankWrite, js_name = createHistory)]
+    pub fn create_history() -> UndoHistory;
+
     pub type EditorOptions;
+    #[wasm_bindgen(method, setter = history)]
+    pub fn set_history(this: &EditorOptions, history: &UndoHistory);
     #[wasm_bindgen(method, setter = onChange)]
     pub fn set_on_change(this: &EditorOptions, handler: JsValue);
     #[wasm_bindgen(method, setter = onTest)]

@@ -1,5 +1,5 @@
 //! Stores the server code that a learner writes. Each edit is saved at once. Code that is replaced as a whole
-//! is kept as an earlier version, and never deleted.
+//! is kept as an earlier version, and never deleted. Each stage also keeps the code that last passed it.
 
 use super::page_handle::PerScreenStore;
 use crate::ui::state::store::namespaced_storage::NamespacedStorage;
@@ -12,6 +12,8 @@ struct LearnerCodeAndProgress {
     /// Earlier versions. A restored one stays in this list, so a write that fails halfway cannot lose it.
     earlier: Vec<String>,
     passed: Vec<CourseStage>,
+    /// For each stage, the code that last passed it. It stays when other code fails the stage.
+    passing_code: [Option<String>; CourseStage::ALL.len()],
 }
 
 impl LearnerCodeAndProgress {
@@ -35,6 +37,14 @@ fn to_digit(stage: &CourseStage) -> char {
     char::from(b'0' + *stage as u8)
 }
 
+fn to_index(stage: CourseStage) -> usize {
+    stage as usize - 1
+}
+
+fn passing_code_key(stage: CourseStage) -> String {
+    format!(".stage{}", to_digit(&stage))
+}
+
 impl TabSyncedServerCode {
     /// Takes the changes of other tabs. If they conflict with unsaved code, that becomes an earlier version.
     fn read(&mut self, storage: &NamespacedStorage, language: ProgrammingLanguage) {
@@ -44,6 +54,7 @@ impl TabSyncedServerCode {
             code: get(""),
             earlier: get(".earlier").and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default(),
             passed: CourseStage::ALL.into_iter().filter(|stage| digits.contains(to_digit(stage))).collect(),
+            passing_code: CourseStage::ALL.map(|stage| get(&passing_code_key(stage))),
         };
 
         let TabSyncedServerCode { own, stored } = self;
@@ -60,6 +71,11 @@ impl TabSyncedServerCode {
 
         if new.passed != stored.passed {
             own.passed.clone_from(&new.passed);
+        }
+        for (index, code) in new.passing_code.iter().enumerate() {
+            if *code != stored.passing_code[index] {
+                own.passing_code[index].clone_from(code);
+            }
         }
         *stored = new;
     }
@@ -82,6 +98,13 @@ impl TabSyncedServerCode {
         if own.passed != stored.passed {
             set(".passed", &own.passed.iter().map(to_digit).collect::<String>())?;
             stored.passed.clone_from(&own.passed);
+        }
+        // These come last, so that a copy that does not fit never keeps an edit from being stored.
+        for (index, stage) in CourseStage::ALL.into_iter().enumerate().rev() {
+            if own.passing_code[index] != stored.passing_code[index] {
+                set(&passing_code_key(stage), own.passing_code[index].as_ref()?)?;
+                stored.passing_code[index].clone_from(&own.passing_code[index]);
+            }
         }
         Some(())
     }
@@ -135,6 +158,18 @@ impl LearnerCodeStore {
         self.slots[find_slot(language)].own.passed.contains(&stage)
     }
 
+    /// The stages whose passing code is not the current code, latest first. Code that passed several stages
+    /// goes by the latest.
+    pub fn restorable_stages(&self, language: ProgrammingLanguage) -> Vec<CourseStage> {
+        let own = &self.slots[find_slot(language)].own;
+        let stages = CourseStage::ALL.into_iter().rev().filter(|stage| {
+            let index = to_index(*stage);
+            let code = &own.passing_code[index];
+            code.is_some() && *code != own.code && !own.passing_code[index + 1..].contains(code)
+        });
+        stages.collect()
+    }
+
     fn change(&mut self, language: ProgrammingLanguage, change: impl FnOnce(&mut LearnerCodeAndProgress)) {
         self.refresh();
         let slot = &mut self.slots[find_slot(language)];
@@ -178,6 +213,24 @@ impl LearnerCodeStore {
             own.earlier.extend(own.code.take());
             own.code = own.earlier.first().cloned();
         });
+    }
+
+    /// Brings back the code that passed a stage, and marks the stages that it passed.
+    pub fn restore_passing(&mut self, language: ProgrammingLanguage, stage: CourseStage) {
+        self.change(language, |own| {
+            let Some(code) = own.passing_code[to_index(stage)].clone() else { return };
+            own.replace(Some(code));
+            own.passed = CourseStage::ALL
+                .into_iter()
+                .filter(|other| own.passed.contains(other) || own.passing_code[to_index(*other)] == own.code)
+                .collect();
+        });
+    }
+
+    /// Marks a stage as passed, and keeps the code that passed it.
+    pub fn record_pass(&mut self, language: ProgrammingLanguage, stage: CourseStage, code: &str) {
+        self.set_passed(language, stage, true);
+        self.change(language, |own| own.passing_code[to_index(stage)] = Some(code.into()));
     }
 
     pub fn set_passed(&mut self, language: ProgrammingLanguage, stage: CourseStage, has_passed: bool) {

@@ -102,21 +102,23 @@ impl ServerEditorController {
         self.spare.take();
     }
 
-    fn show(&self, outcome: LearnerCodeTestOutcome) {
-        self.store.update(|store| store.show_outcome(outcome));
+    fn show(&self, outcome: LearnerCodeTestOutcome, code: String) {
+        self.store.update(|store| store.show_verdict(outcome, code));
     }
 
-    /// Starts a job in place of the running one. `finish` is not called if it fails to run or is cancelled.
+    /// Starts a job in place of the running one. `finish` also gets the code that ran. It is not called if the
+    /// job fails to run or is cancelled.
     fn start(
         &self,
         activity: SandboxJobKind,
         job: &SandboxTestJob,
-        finish: impl FnOnce(&Self, SandboxTestResult, CodeSandbox) + 'static,
+        finish: impl FnOnce(&Self, SandboxTestResult, String, CodeSandbox) + 'static,
     ) {
         let sandbox = self.take_spare();
         let store = Rc::clone(&self.store);
         store.update(|store| store.progress = Some((activity, (store.stage, 0))));
-        let reply = sandbox.start_job(&self.shown_code(), job, move |done| {
+        let code = self.shown_code();
+        let reply = sandbox.start_job(&code, job, move |done| {
             store.update(|store| store.progress = store.progress.and(Some((activity, done))));
         });
         self.busy.set(Some(sandbox));
@@ -128,10 +130,12 @@ impl ServerEditorController {
                 Ok(reply) => {
                     let Some(sandbox) = screen.busy.take() else { return };
                     screen.cancel();
-                    finish(&screen, reply, sandbox);
+                    finish(&screen, reply, code, sandbox);
                 }
-                Err(SandboxError::Code(why, line)) => screen.show(LearnerCodeTestOutcome::Stopped(why, line)),
-                Err(SandboxError::Page(why)) => screen.show(LearnerCodeTestOutcome::Stopped(why, None)),
+                Err(SandboxError::Code(why, line)) => {
+                    screen.show(LearnerCodeTestOutcome::Stopped(why, line), code)
+                }
+                Err(SandboxError::Page(why)) => screen.show(LearnerCodeTestOutcome::Stopped(why, None), code),
                 Err(SandboxError::Closed) => {}
             }
         });
@@ -139,8 +143,8 @@ impl ServerEditorController {
 
     pub fn test(&self) {
         let job = SandboxTestJob::Test(self.store.read().stages_to_test());
-        self.start(SandboxJobKind::Test, &job, |screen, reply, _| {
-            screen.store.update(|store| screen.code.update(|code| store.finish_test(reply, code)));
+        self.start(SandboxJobKind::Test, &job, |screen, reply, tested, _| {
+            screen.store.update(|store| screen.code.update(|code| store.finish_test(reply, tested, code)));
         });
     }
 
@@ -170,7 +174,7 @@ impl ServerEditorController {
     pub fn show_cost(&self, report: &PageFailureReport) {
         let example = report.example;
         let job = SandboxTestJob::Cost(report.stage, report.verdict.check.clone());
-        self.start(SandboxJobKind::Cost, &job, move |screen, reply, _| {
+        self.start(SandboxJobKind::Cost, &job, move |screen, reply, _, _| {
             let own = if let SandboxTestResult::Failed(disaster) = reply { disaster.run } else { None };
             let note = if let Some(run) = own {
                 screen.show_run(&run);
@@ -195,14 +199,15 @@ impl ServerEditorController {
             until_us: 0,
         };
 
-        let code = self.shown_code();
         let job = SandboxTestJob::Watch(Box::new(watch.clone()));
-        self.start(SandboxJobKind::Watch, &job, |screen, reply, sandbox| match reply {
+        self.start(SandboxJobKind::Watch, &job, |screen, reply, code, sandbox| match reply {
             SandboxTestResult::Watched(watched) => match watched.error.clone() {
-                Some(why) => screen.show(LearnerCodeTestOutcome::Stopped(why, watched.line)),
+                Some(why) => screen.show(LearnerCodeTestOutcome::Stopped(why, watched.line), code),
                 None => guest_lookahead::begin(&screen.page.enter_explore(), &watched, sandbox, code, watch),
             },
-            SandboxTestResult::Failed(report) => screen.show(LearnerCodeTestOutcome::Failed(report.into())),
+            SandboxTestResult::Failed(report) => {
+                screen.show(LearnerCodeTestOutcome::Failed(report.into()), code)
+            }
             SandboxTestResult::Passed(_) => {}
         });
     }

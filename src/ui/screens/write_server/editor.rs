@@ -3,11 +3,33 @@
 use super::code_run_controller::ServerEditorController;
 use super::store::LearnerCodeTestOutcome;
 use crate::i18n::say;
-use crate::ui::jobs::editor_bindings::{CodeEditor, EditorOptions, create_editor};
+use crate::ui::jobs::editor_bindings::{
+    CodeEditor, EditorOptions, UndoHistory, create_editor, create_history,
+};
+use crate::ui::state::page_handle::PerScreenStore;
+use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
+use wavetank_guest::{LANGUAGES, ProgrammingLanguage};
 use yew::prelude::*;
+
+/// A student's undo history in each language. It outlives the editor, so Undo survives a change of screen.
+struct UndoStore([(ProgrammingLanguage, UndoHistory); LANGUAGES.len()]);
+
+impl PerScreenStore for UndoStore {
+    const IS_PER_STUDENT: bool = true;
+
+    fn load(_: NamespacedStorage) -> UndoStore {
+        UndoStore(LANGUAGES.map(|language| (language, create_history())))
+    }
+}
+
+impl UndoStore {
+    fn history(&self, language: ProgrammingLanguage) -> Option<&UndoHistory> {
+        self.0.iter().find(|(other, _)| *other == language).map(|(_, history)| history)
+    }
+}
 
 /// The number of the line on which a method is defined.
 fn find_method_line(code: &str, method: &str) -> Option<u32> {
@@ -26,14 +48,18 @@ fn create(
 ) -> Option<CodeEditor> {
     let language = screen.language();
     shown.replace(screen.shown_code());
+    let is_linked = screen.store.read().linked.is_some();
     let options = serde_json::json!({
         "language": language.name,
         "value": *shown.borrow(),
         "label": say!("write-editor", file = language.file).to_string(),
         "describedBy": "editor-keys",
-        "readOnly": screen.store.read().linked.is_some(),
+        "readOnly": is_linked,
     });
     let options: EditorOptions = js_sys::JSON::parse(&options.to_string()).ok()?.unchecked_into();
+    if !is_linked {
+        options.set_history(screen.page.store::<UndoStore>().read().history(language)?);
+    }
 
     let code = Rc::clone(&screen.code);
     let edit =

@@ -1,6 +1,7 @@
 //! The editor's file menu: opens, downloads and shares the learner's code, and restores earlier versions.
 
 use super::code_run_controller::ServerEditorController;
+use super::store::stage_number;
 use crate::grading::submitted_servers::{CODE_MAX, normalise_code};
 use crate::i18n::{LocalizedText, say};
 use crate::ui::browser::{files, link_compression};
@@ -14,7 +15,7 @@ use crate::ui::widgets::menu::Menu;
 use crate::ui::widgets::share_link_field::copy_to_clipboard;
 
 use wasm_bindgen_futures::spawn_local;
-use wavetank_guest::{LANGUAGES, ProgrammingLanguage};
+use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
 use web_sys::File;
 use yew::prelude::*;
 
@@ -87,6 +88,16 @@ fn copy_link(screen: &ServerEditorController) {
     });
 }
 
+/// The button that brings back the code that passed a stage.
+fn draw_restore_button(screen: &ServerEditorController, stage: CourseStage) -> Html {
+    let name = say!("course-name", stage = stage_number(stage));
+    screen.button("code-passed", say!("write-restore", stage = stage_number(stage), name), move |screen| {
+        let language = screen.language();
+        screen.code.update(|code| code.restore_passing(language, stage));
+        show_replaced(screen, language);
+    })
+}
+
 /// The button with the file's name, and its menu.
 pub fn menu(screen: &ServerEditorController) -> Html {
     let language = screen.language();
@@ -102,6 +113,7 @@ pub fn menu(screen: &ServerEditorController) -> Html {
         screen.code.update(|code| code.restore_earlier(language));
         open_own_code(screen, language);
     };
+    let restorable = screen.code.read().restorable_stages(language);
     html! {
         <>
             <button type="button" class="button write-file" popovertarget={MENU} data-do="code-menu"><span>{ format!("{} · ", language.title) }</span>{ format!("{file} ▾") }</button>
@@ -112,6 +124,7 @@ pub fn menu(screen: &ServerEditorController) -> Html {
                 { screen.button("code-link", say!("write-link"), copy_link) }
                 { screen.button("code-reset", say!("write-reset"), move |screen| replace_own_code(screen, language, &editor_bindings::starter(language.name))) }
                 if !screen.code.read().earlier_versions(language).is_empty() { { screen.button("code-earlier", say!("write-earlier"), bring_back) } }
+                { for restorable.into_iter().map(|stage| draw_restore_button(screen, stage)) }
                 { for commands::find_by_name("language").map(|act| html! { <CommandButton {act} on={CommandTarget::All} /> }) }
             </Menu>
             <input id={PICKER} type="file" class="unseen" accept=".py,.mjs,.js,.txt" tabindex="-1" aria-hidden="true" {onchange} />

@@ -142,6 +142,9 @@ fn ServerEditorLayout(props: &ServerEditorLayoutProps) -> Html {
                         { test_result::job_progress_bar(activity, done) }
                     }
                     <div role="status">if store.progress.is_none() { { test_result::draw_summary(store) } }</div>
+                    if store.progress.is_none() && store.is_outdated(&screen.shown_code()) {
+                        <p class="faint">{ say!("write-outdated").into_html() }</p>
+                    }
                 </div>
                 if store.progress.is_none() { { test_result::draw_details(&screen, store) } }
                 if store.linked.is_none() && !matches!(store.outcome, LearnerCodeTestOutcome::Passed(..)) { { draw_guide(&screen, store.stage, &assigned) } }

@@ -41,6 +41,8 @@ pub struct WriteServerStore {
     pub linked: Option<(ProgrammingLanguage, String)>,
     pub stage: CourseStage,
     pub outcome: LearnerCodeTestOutcome,
+    /// The code that the outcome is about, if it is about any.
+    judged_code: Option<String>,
     /// Whether the fold with steps and prints is open. It stays so from test to test.
     pub is_fold_open: bool,
     /// The running job. Clearing this cancels it.
@@ -76,6 +78,7 @@ impl PerScreenStore for WriteServerStore {
                 .find(|stage| stage_number(*stage) == stored)
                 .unwrap_or(CourseStage::Vote),
             outcome: LearnerCodeTestOutcome::Untested,
+            judged_code: None,
             is_fold_open: false,
             progress: None,
             python_loaded: None,
@@ -92,7 +95,19 @@ impl WriteServerStore {
     /// Shows an outcome, and ends the running job.
     pub fn show_outcome(&mut self, outcome: LearnerCodeTestOutcome) {
         self.outcome = outcome;
+        self.judged_code = None;
         self.progress = None;
+    }
+
+    /// Shows the outcome of running `code`.
+    pub fn show_verdict(&mut self, outcome: LearnerCodeTestOutcome, code: String) {
+        self.show_outcome(outcome);
+        self.judged_code = Some(code);
+    }
+
+    /// Whether the outcome is about other code than this.
+    pub fn is_outdated(&self, code: &str) -> bool {
+        self.judged_code.as_ref().is_some_and(|judged| judged != code)
     }
 
     pub fn open_stage(&mut self, stage: CourseStage) {
@@ -146,8 +161,9 @@ impl WriteServerStore {
         }
     }
 
-    /// Shows a test's result, and records the passed stages unless the code came from a link.
-    pub fn finish_test(&mut self, reply: SandboxTestResult, code: &mut LearnerCodeStore) {
+    /// Shows a test's result, and records the passed stages unless the code came from a link. The learner may
+    /// have typed on since the code was `tested`.
+    pub fn finish_test(&mut self, reply: SandboxTestResult, tested: String, code: &mut LearnerCodeStore) {
         let stages = self.stages_to_test();
         let (failed, outcome) = match reply {
             SandboxTestResult::Failed(report) => {
@@ -162,9 +178,13 @@ impl WriteServerStore {
         let counts =
             |stage: &CourseStage| self.linked.is_none() && failed.is_none_or(|failed| *stage <= failed);
         for stage in stages.into_iter().filter(counts) {
-            code.set_passed(self.own_language, stage, Some(stage) != failed);
+            if Some(stage) == failed {
+                code.set_passed(self.own_language, stage, false);
+            } else {
+                code.record_pass(self.own_language, stage, &tested);
+            }
         }
-        self.show_outcome(outcome);
+        self.show_verdict(outcome, tested);
     }
 
     /// Returns the name of the method that the learner should edit first in the open stage.

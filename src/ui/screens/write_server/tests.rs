@@ -23,6 +23,49 @@ fn list_versions(code: &LearnerCodeStore) -> Vec<String> {
     code.written(PYTHON).into_iter().chain(code.earlier_versions(PYTHON)).collect()
 }
 
+fn pass(store: &mut WriteServerStore, tested: &str, code: &mut LearnerCodeStore) {
+    store.finish_test(SandboxTestResult::Passed(PagePassReport::default()), tested.into(), code);
+}
+
+#[test]
+fn the_code_that_passed_a_stage_outlasts_edits_failures_and_other_tabs() {
+    let storage = Rc::default();
+    let [mut code, mut other]: [LearnerCodeStore; 2] = [open_tab(&storage), open_tab(&storage)];
+    let mut store: WriteServerStore = open_tab(&storage);
+    code.edit(PYTHON, "", "typed during the test");
+    pass(&mut store, "votes", &mut code);
+    assert!(store.is_outdated("typed during the test") && !store.is_outdated("votes"));
+
+    store.open_stage(CourseStage::Win);
+    assert!(!store.is_outdated("wins"));
+    pass(&mut store, "wins", &mut other);
+    code.edit(PYTHON, "typed during the test", "c");
+    code.set_passed(PYTHON, CourseStage::Vote, false);
+
+    let mut code: LearnerCodeStore = open_tab(&storage);
+    assert_eq!(code.restorable_stages(PYTHON), [CourseStage::Win, CourseStage::Vote]);
+    assert!(code.restorable_stages(LANGUAGES[1]).is_empty());
+    code.restore_passing(PYTHON, CourseStage::Vote);
+    assert_eq!(list_versions(&code), ["votes", "c"]);
+    assert!(code.has_passed(PYTHON, CourseStage::Vote));
+    assert_eq!(code.restorable_stages(PYTHON), [CourseStage::Win]);
+}
+
+#[test]
+fn code_that_passed_all_stages_is_offered_once_and_waits_for_room_in_the_storage() {
+    let storage = Rc::default();
+    let mut code: LearnerCodeStore = open_tab(&storage);
+    let mut store: WriteServerStore = open_tab(&storage);
+    store.open_stage(CourseStage::Storm);
+    storage.is_full.set(true);
+    pass(&mut store, "all", &mut code);
+    assert!(!code.is_saved());
+
+    storage.is_full.set(false);
+    code.replace_with_imported(PYTHON, "starter");
+    assert_eq!(open_tab::<LearnerCodeStore>(&storage).restorable_stages(PYTHON), [CourseStage::Storm]);
+}
+
 #[test]
 fn versions_outlast_conflicts_files_and_resets_and_come_back_in_turn() {
     let storage = Rc::default();
@@ -73,12 +116,13 @@ fn a_link_cancels_the_job_and_passes_no_stage_for_the_learner() {
         hash: "#c1.eJwryUjNLCoGAAjsApA".into(),
     }));
     assert_eq!((&store.linked, store.progress), (&Some((LANGUAGES[1], "theirs".into())), None));
-    store.finish_test(SandboxTestResult::Passed(PagePassReport::default()), &mut code);
+    pass(&mut store, "tested", &mut code);
     store.follow_link(None);
-    store.finish_test(SandboxTestResult::Passed(PagePassReport::default()), &mut code);
+    pass(&mut store, "tested", &mut code);
     store.follow_link(None);
     assert_eq!(store.outcome, LearnerCodeTestOutcome::Passed(CourseStage::Win, PagePassReport::default()));
     assert_eq!(storage.get("server.python.passed").as_deref(), Some("2"));
+    assert_eq!(code.restorable_stages(PYTHON), [CourseStage::Win]);
     assert_eq!(open_tab::<WriteServerStore>(&storage).stage, CourseStage::Win);
 }
 
@@ -100,7 +144,7 @@ fn an_assignment_opens_at_its_first_stage_that_is_not_passed() {
         assert_eq!(store.stage, opened);
     }
 
-    store.finish_test(SandboxTestResult::Passed(PagePassReport::default()), &mut code);
+    pass(&mut store, "tested", &mut code);
     store.follow_address(&assigned, &code);
     assert_eq!(store.outcome, LearnerCodeTestOutcome::Passed(CourseStage::Follow, PagePassReport::default()));
 }
