@@ -2,7 +2,7 @@
 // A file of its own, because the content security policy allows no inline script.
 
 import "./kept.js";
-import { loadPage, registerServiceWorker } from "./loader.js";
+import { loadPage, registerServiceWorker, unregisterServiceWorker, watchForNewVersion } from "./loader.js";
 
 (() => {
   /** The languages that there are (src/ui/browser/language.rs), by their codes. */
@@ -80,6 +80,9 @@ import { loadPage, registerServiceWorker } from "./loader.js";
   if (!isSupported()) say(TOO_OLD[code] ?? TOO_OLD.en);
   else if (typeof WebAssembly !== "object") say("Wavetank needs WebAssembly, which this browser does not support or does not allow. Try a current browser.");
   else if (location.protocol === "file:") say("Wavetank could not be loaded. Serve its folder, as with: npx wavetank serve site");
-  else if (isUnderTrunk) loadPage();
-  else loadPage().then(registerServiceWorker);
+  else if (isUnderTrunk) loadPage().then(unregisterServiceWorker);
+  else {
+    loadPage().then(registerServiceWorker);
+    watchForNewVersion();
+  }
 })();

@@ -1,5 +1,7 @@
 // Downloads and starts the page's module, shows the progress, and reports a failure or a new version.
 
+import { unpack } from "./unpack.js";
+
 /** The catalogues can't supply these, because they are part of the download. The English introduction is in index.html. */
 const TEXTS = {
   en: {
@@ -7,12 +9,14 @@ const TEXTS = {
     retry: "Try again",
     replaced: "A new version of Wavetank has been published. Reload the page to use it; your run is kept.",
     reload: "Reload",
+    later: "Later",
   },
   zh: {
     failed: "Wavetank 未能加载。请检查网络连接。",
     retry: "重试",
     replaced: "Wavetank 已发布新版本。请重新加载页面；你的运行已保存。",
     reload: "重新加载",
+    later: "稍后",
     loading: "正在加载模拟器……",
     headline: "Raft 让每台服务器保存相同的日志。",
     first: "首先，服务器选出一个领导者。",
@@ -54,14 +58,24 @@ async function compile(response) {
   return WebAssembly.compile(await response.arrayBuffer());
 }
 
+/** @param {Response} response */
+async function loadModule(response) {
+  const path = readMeta("page-wasm");
+  const [download, module] = await Promise.allSettled([showProgress(response.clone()), compile(unpack(path, response))]);
+  if (download.status === "rejected") throw download.reason;
+  if (module.status === "fulfilled") return module.value;
+  // A browser reports the decoder's error as one of the network.
+  throw module.reason instanceof WebAssembly.CompileError ? module.reason : new Error(`${path} may be damaged: ${module.reason}`);
+}
+
 /** @param {RequestInit} options */
 async function downloadAndStart(options) {
   const script = new URL(readMeta("page-module"), document.baseURI);
   // A browser remembers a failed import by its address.
   if (options.cache === "reload") script.hash = String(Date.now());
-  const [{ default: init }, [, module], words] = await Promise.all([
+  const [{ default: init }, module, words] = await Promise.all([
     import(script.href),
-    fetchAsset("page-wasm", options).then((response) => Promise.all([showProgress(response.clone()), compile(response)])),
+    fetchAsset("page-wasm", options).then(loadModule),
     fetchAsset(`words-${document.documentElement.lang}`, options).then((response) => response.text()),
   ]);
   // For src/ui/browser/language.rs.
@@ -69,36 +83,47 @@ async function downloadAndStart(options) {
   await init({ module_or_path: module });
 }
 
-/** Whether the host now has a build with other files. */
+/** Whether the host now has another build. */
 async function isReplaced() {
   try {
     const html = await (await fetch(".", { cache: "no-store" })).text();
-    const own = document.querySelectorAll("meta[name^=page-], meta[name^=words-]");
-    return html.includes("page-wasm") && [...own].some((meta) => !html.includes(meta.getAttribute("content") ?? ""));
+    return html.includes("page-wasm") && !html.includes(readMeta("page-build"));
   } catch {
     return false;
   }
 }
 
 /**
- * Shows a sentence at the foot of the page, until its button is pressed.
+ * Shows a sentence at the foot of the page until one of its buttons is pressed, and returns that one's label.
+ * @param {"failure" | "offer"} className
  * @param {string} text
- * @param {string} label
+ * @param {string[]} labels
+ * @returns {Promise<string>}
  */
-async function showNotice(text, label) {
-  const button = Object.assign(document.createElement("button"), { className: "button", textContent: label });
-  const notice = Object.assign(document.createElement("div"), { id: "load-notice", role: "alert" });
-  notice.append(text, " ", button);
+function showNotice(className, text, ...labels) {
+  const notice = Object.assign(document.createElement("div"), { id: "load-notice", className, role: "alert", textContent: text });
   document.getElementById(notice.id)?.remove();
   document.body.append(notice);
-  await new Promise((resolve) => button.addEventListener("click", resolve));
-  notice.remove();
+  return new Promise((resolve) => {
+    for (const label of labels) {
+      const button = Object.assign(document.createElement("button"), { className: "button", textContent: label });
+      button.addEventListener("click", () => resolve(label));
+      notice.append(" ", button);
+    }
+  }).finally(() => notice.remove());
 }
 
 async function offerNewVersion() {
-  if (!(await isReplaced())) return;
-  await showNotice(chooseTexts().replaced, chooseTexts().reload);
-  location.reload();
+  const { replaced, reload, later } = chooseTexts();
+  if ((await showNotice("offer", replaced, reload, later)) === reload) location.reload();
+}
+
+/** A service worker tells all tabs of its origin when it has stored a build. A run on a slide has no room for the offer. */
+export function watchForNewVersion() {
+  if (parent !== window) return;
+  navigator.serviceWorker?.addEventListener("message", ({ data }) => {
+    if (data?.scope === new URL(".", document.baseURI).href && data.build !== readMeta("page-build")) offerNewVersion();
+  });
 }
 
 /** @param {RequestCache} cache */
@@ -108,7 +133,7 @@ async function loadUntilStarted(cache) {
     await downloadAndStart({ cache, signal: downloads.signal });
   } catch (error) {
     downloads.abort();
-    await showNotice(`${chooseTexts().failed} (${error})`, chooseTexts().retry);
+    await showNotice("failure", `${chooseTexts().failed} (${error})`, chooseTexts().retry);
     if (await isReplaced()) location.reload();
     // The cached copy may be what was wrong.
     else await loadUntilStarted("reload");
@@ -119,8 +144,14 @@ async function loadUntilStarted(cache) {
 export async function loadPage() {
   for (const [name, text] of Object.entries(chooseTexts())) document.querySelector(`[data-text=${name}]`)?.replaceChildren(text);
   // The page sends this when a file does not arrive (src/ui/browser/fetch.rs).
-  addEventListener("wavetank-missing", offerNewVersion);
+  addEventListener("wavetank-missing", async () => (await isReplaced()) && offerNewVersion());
   await loadUntilStarted("default");
+}
+
+/** Chromium looks for a new build only once a page is idle, which a playing cluster never is. */
+async function updateOfflineCopy() {
+  // Without a network this fails, and the copy stays.
+  if (navigator.serviceWorker.controller) await (await navigator.serviceWorker.ready).update().catch(() => {});
 }
 
 /** Storing the site costs frames on a slow machine, so it waits for the first election to pass, or for the first input. */
@@ -131,8 +162,15 @@ export async function registerServiceWorker() {
   });
   try {
     await navigator.serviceWorker.register("offline.js");
+    updateOfflineCopy();
+    addEventListener("online", updateOfflineCopy);
   } catch {
     // Some browsers and frames allow none. The page then needs a network, but its first job need not wait for it.
     await Promise.allSettled(["page-worker", "page-jobs-module", "page-jobs-wasm"].map(async (name) => (await fetchAsset(name, {})).blob()));
   }
+}
+
+/** A site that was served at this port before would answer in place of a slow development build. */
+export async function unregisterServiceWorker() {
+  await (await navigator.serviceWorker?.getRegistration())?.unregister();
 }

@@ -32,12 +32,24 @@ function listRust(target, feature) {
   return [own, ...listStandardLibrary(target), ...listCrates(ROOT, target, feature)];
 }
 
+/**
+ * Its package has no licence file, so the notices come from the head of its script.
+ * @returns {Component}
+ */
+function describeDecoder() {
+  const { name, version, license, author, main } = JSON.parse(read("node_modules/xz-decompress/package.json"));
+  const [head] = read(`node_modules/${name}/${main}`).split("*/");
+  const notices = head.match(/(?<=^ \* ).+/gm) ?? [];
+  return { name: `${name} ${version}`, licence: license, notes: [`By ${author}.`, ...notices], texts: [readSpdx(license)] };
+}
+
 /** @returns {Component[]} */
 function listSiteAssets() {
   const { name, version, license } = JSON.parse(read("node_modules/prism-code-editor/package.json"));
   return [
     { name: "The font Inter", licence: "OFL-1.1", notes: [], texts: [read("static/fonts/LICENSE.txt")] },
     { name: `${name} ${version}`, licence: license, notes: [], texts: [read(`node_modules/${name}/LICENSE`)] },
+    describeDecoder(),
     ...listMdBook(readSpdx),
     ...listPyodide(readSpdx),
   ];

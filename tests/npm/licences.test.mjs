@@ -63,6 +63,7 @@ const PRODUCTS = {
       slab: MIT,
       "The font Inter": /SIL OPEN FONT LICENSE/,
       "prism-code-editor": MIT,
+      "xz-decompress": MIT,
       mdBook: /Source: [^]*Mozilla Public License/,
       elasticlunr: MIT,
       "mark.js": MIT,

@@ -57,7 +57,7 @@ test("a student who only visits the map online gets a mended lesson offline", as
 
   publish("week1.md", MENDED_LESSON);
   await page.goto(server.url);
-  await poll(page, async () => (await (await caches.match("course/week1.md"))?.text())?.includes("12222"));
+  await poll(page, async () => Boolean((await navigator.serviceWorker.ready).waiting));
 
   await server.close();
   // The browser's own cache would answer in place of the server.

@@ -10,7 +10,7 @@ function watchForField() {
   look();
 }
 
-async function visit(context, url, [megabits, latency]) {
+async function visit(context, url, [megabits, latency], { keepsCopy = false } = {}) {
   const page = await context.newPage();
   const session = await context.newCDPSession(page);
   await session.send("Network.enable");
@@ -19,6 +19,11 @@ async function visit(context, url, [megabits, latency]) {
   await page.goto(url);
   await page.waitForFunction(() => window.inputMs, null, { polling: 200 });
   const times = await page.evaluate(() => [performance.getEntriesByName("first-contentful-paint")[0].startTime, window.inputMs]);
+  if (keepsCopy) {
+    await page.evaluate(() => window.wavetank.pause());
+    await page.keyboard.press("Shift");
+    await page.waitForFunction(() => navigator.serviceWorker.controller, null, { polling: 200, timeout: 120_000 });
+  }
   await page.close();
   return times;
 }
@@ -30,12 +35,12 @@ export async function measureLoading(browser, url, spread) {
   for (const line of LINES) {
     const runs = [];
     for (let run = 0; run < RUNS; run += 1) {
-      const context = await browser.newContext({ serviceWorkers: "block" });
-      runs.push([...(await visit(context, url, line)), ...(await visit(context, url, line))]);
+      const context = await browser.newContext();
+      runs.push([...(await visit(context, url, line, { keepsCopy: true })), ...(await visit(context, url, line))]);
       await context.close();
     }
     const [picture, input, , repeat] = runs[0].map((_, n) => spread(runs.map((times) => times[n]), 0));
-    lines.push(`${line[0]} Mbit/s: first picture ${picture} ms, input ${input} ms, on a repeat visit ${repeat} ms`);
+    lines.push(`${line[0]} Mbit/s: first picture ${picture} ms, input ${input} ms, with the offline copy ${repeat} ms`);
   }
   return lines;
 }

@@ -41,9 +41,10 @@ function collectErrors() {
 function defineJourney(engine) {
   let site;
   let page;
+  let isStalled = false;
   // Unlike `before`, this starts no browser when a filter skips all its tests.
   beforeEach(async () => {
-    site ??= await serve(DIST, { base: "/wavetank/", compress: false });
+    site ??= await serve(DIST, { base: "/wavetank/", compress: false, intercept: () => isStalled && new Promise(() => {}) });
     page ??= await engine.open();
   });
   after(() => Promise.all([engine.close(), site?.close()]));
@@ -135,6 +136,18 @@ function defineJourney(engine) {
     await click("[data-do=code-language]");
     await assertPasses("javascript", "onRequestVote");
     assert.equal(await page.evaluate(() => document.querySelectorAll("[role=alert]").length), 0);
+  });
+
+  step("the offline copy has the module unpacked, and opens when the host stalls", async () => {
+    await load("?seed=9");
+    await click(".ask input");
+    await until(() => navigator.serviceWorker.controller !== null);
+    const readMagic = async () => (await (await caches.match(document.querySelector("meta[name=page-wasm]").content)).blob()).slice(1, 4).text();
+    assert.equal(await page.evaluate(readMagic), "asm");
+
+    isStalled = true;
+    await load("?lesson=elections");
+    await shown(".lesson h2");
   });
 }
 

@@ -3,8 +3,16 @@
 import { cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import xz from "xz-decompress";
 import { DIST } from "./lib.mjs";
 import { serve } from "./serve.mjs";
+
+/** A file of the published page, unpacked if it is packed. */
+export async function readUnpacked(name) {
+  const bytes = await readFile(join(DIST, name));
+  if (!name.endsWith(".xz")) return bytes;
+  return Buffer.from(await new Response(new xz.XzReadableStream(new Blob([bytes]).stream())).arrayBuffer());
+}
 
 /** A copy of the page in a folder of its own, at a sub-path, as GitHub Pages serves it. */
 export async function deployed(t, base = "/wavetank/", options = {}) {
@@ -21,7 +29,7 @@ export async function deployed(t, base = "/wavetank/", options = {}) {
 /** An empty tab, for such a copy. `open` is the harness's. */
 export async function emptyTab(open, t, options) {
   // The harness opens its own copy of the page, on another origin, which must not take the processor.
-  const first = await open(t, { ready: false, expected: [/./], prepare: (page) => page.route("**/*.wasm", () => {}), ...options });
+  const first = await open(t, { ready: false, expected: [/./], prepare: (page) => page.route("**/*.{wasm,xz}", () => {}), ...options });
   return first.context().newPage();
 }
 
@@ -29,11 +37,10 @@ export async function emptyTab(open, t, options) {
 export async function publishAgain(folder) {
   let html = await readFile(join(folder, "index.html"), "utf8");
   const hashed = (await readdir(folder)).filter((name) => /-[0-9a-f]{16}(\.\w+)?$/.test(name));
-  const renamed = new Map(hashed.map((name) => [name, name.replace(/-[0-9a-f]{16}/, (hash) => `-${hash.slice(1, 17).split("").toReversed().join("")}`)]));
-  for (const [old, name] of renamed) {
-    await rename(join(folder, old), join(folder, name));
-    html = html.replaceAll(old, name);
-  }
+  const [build] = /build-[0-9a-f]{16}/.exec(html);
+  const renamed = new Map([build, ...hashed].map((name) => [name, name.replace(/-([0-9a-f])([0-9a-f]{15})/, "-$2$1")]));
+  for (const name of hashed) await rename(join(folder, name), join(folder, renamed.get(name)));
+  for (const [old, name] of renamed) html = html.replaceAll(old, name);
   for (const name of [...renamed.values(), "offline.js"]) {
     if (!name.endsWith(".js")) continue;
     let script = await readFile(join(folder, name), "utf8");

@@ -6,15 +6,15 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { deployed, publishAgain } from "./deployed.mjs";
+import { deployed, publishAgain, readUnpacked } from "./deployed.mjs";
 import { DIST, SIZES, call, harness, showPanel, started } from "./lib.mjs";
 import { listFiles } from "./sizes.mjs";
 
 const { open, server: serverAt } = harness({ newTabs: true });
 
 /** The most that a visitor downloads, compressed, until input works. */
-const BYTES_MAX = 2_350_000;
-const MODULE = "**/page-*.wasm";
+const BYTES_MAX = 2_050_000;
+const MODULE = "**/page-*.xz";
 
 const notice = (page) => page.locator("#load-notice");
 const readMeta = (page, name) => page.locator(`meta[name=${name}]`).getAttribute("content");
@@ -37,8 +37,8 @@ for (const [size, language, sentence] of [[SIZES.wide, "en", /majority/], [SIZES
     let resume;
     const resumed = new Promise((resolve) => (resume = resolve));
     const intercept = async (path, body, response) => {
-      if (!path.endsWith(".wasm")) return;
-      response.writeHead(200, { "content-type": "application/wasm" }).write(body.subarray(0, body.length >> 1));
+      if (!path.endsWith(".xz")) return;
+      response.writeHead(200, { "content-type": "application/x-xz" }).write(body.subarray(0, body.length >> 1));
       await resumed;
       response.end(body.subarray(body.length >> 1));
     };
@@ -77,15 +77,15 @@ for (const [size, language, sentence] of [[SIZES.wide, "en", /majority/], [SIZES
 }
 
 test("every script, style and module has a hash in its path, except those that others know by name", async () => {
-  const code = (await listFiles(DIST)).filter((name) => /\.(js|css|wasm|ftl|html)$/.test(name) && !/^manual\/([^/]+\.html$|examples\/)/.test(name));
+  const code = (await listFiles(DIST)).filter((name) => /\.(js|css|wasm|xz|ftl|html)$/.test(name) && !/^manual\/([^/]+\.html$|examples\/)/.test(name));
   assert.deepEqual(code.filter((name) => !/-[0-9a-f]{16}[./]/.test(name)).toSorted(), ["index.html", "offline.js", "wavetank-run.js"]);
 });
 
 test("our modules have no messages, and no path of the builder's machine", async () => {
-  const modules = (await listFiles(DIST)).filter((name) => /(^page-\w+|^jobs-\w+|^trials-\w+|judge_bg)\.wasm$/.test(name));
+  const modules = (await listFiles(DIST)).filter((name) => /(^page-\w+|^jobs-\w+|^trials-\w+|judge_bg)\.(wasm|xz)$/.test(name));
   assert.equal(modules.length, 4);
   for (const name of modules) {
-    const bytes = await readFile(join(DIST, name));
+    const bytes = await readUnpacked(name);
     assert.ok(!bytes.includes("page-title = "), `${name} has a catalogue`);
     for (const path of [join(homedir(), ".rustup"), join("registry", "src")]) assert.ok(!bytes.includes(path), `${name} has ${path}`);
   }
@@ -93,10 +93,13 @@ test("our modules have no messages, and no path of the builder's machine", async
 
 test("each kind of failed download names its cause and offers to try again, until the page starts", async (t) => {
   const page = await openTab(t);
+  const packed = await readFile(join(DIST, (await listFiles(DIST)).find((name) => name.endsWith(".xz"))));
   const failures = [
     ["**/page-*.js", (route) => route.abort(), /imported module/],
     [MODULE, (route) => route.abort(), /Failed to fetch/],
     [MODULE, (route) => route.fulfill({ body: "\0asm", contentType: "application/wasm" }), /CompileError/],
+    [MODULE, (route) => route.fulfill({ body: packed.subarray(0, 100_000) }), /damaged/],
+    [MODULE, (route) => route.fulfill({ body: Buffer.from(packed).fill(0, 50_000, 50_010) }), /damaged/],
     ["**/*.ftl", (route) => route.fulfill({ status: 404 }), /HTTP 404/],
     ["**/*.ftl", (route) => route.fulfill({ body: "<p>Log in</p>", contentType: "text/html" }), /text\/html/],
   ];

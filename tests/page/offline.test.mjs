@@ -1,12 +1,12 @@
-// The service worker (static/offline.js): what works without a network, and what it leaves alone.
+// The service worker (static/offline): what works without a network, and what it leaves alone.
 
 import assert from "node:assert/strict";
-import { statSync } from "node:fs";
 import { cp, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { deployed, emptyTab, publishAgain } from "./deployed.mjs";
-import { DIST, call, eventually, harness, poll, running, started } from "./lib.mjs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { deployed, emptyTab, publishAgain, readUnpacked } from "./deployed.mjs";
+import { DIST, eventually, harness, poll, running, started } from "./lib.mjs";
 import { listFiles } from "./sizes.mjs";
 import { editor, verdict } from "./write.mjs";
 
@@ -71,7 +71,7 @@ test("after one look at Write your own and the manual on a host that redirects .
   await reader.getByRole("search").getByRole("link").first().waitFor();
   await reader.close();
   const length = (names) => Promise.all(names.map((name) => fetch(name).then(async (it) => (await it.arrayBuffer()).byteLength, () => name)));
-  assert.deepEqual(await page.evaluate(length, files), files.map((name) => statSync(join(DIST, name)).size));
+  assert.deepEqual(await page.evaluate(length, files), await Promise.all(files.map(async (name) => (await readUnpacked(name)).length)));
   await page.reload();
   await editor(page).waitFor();
   const sentence = await verdict(page);
@@ -103,23 +103,117 @@ test("after a 503 or without a network the page opens, with a lesson, an example
   await page.getByRole("option", { name: "为什么服务器的数量通常是奇数？" }).waitFor();
 });
 
-test("with a network a new version is shown at once, and nothing of the old one is kept", async (t) => {
+const LESSON = "lessons/en/elections.md";
+const OLD_TITLE = "Can there be two leaders?";
+const offer = (page) => page.getByRole("alert").filter({ hasText: "A new version" });
+const readBuild = (page) => page.locator("meta[name=page-build]").getAttribute("content");
+
+async function retitleLesson(folder, title) {
+  await writeFile(join(folder, LESSON), (await readFile(join(DIST, LESSON), "utf8")).replace(OLD_TITLE, title));
+}
+
+/** Opens the lesson without loading the page again, and returns its title. */
+async function readLessonTitle(page) {
+  await started(page);
+  await page.evaluate(() => {
+    history.pushState(null, "", "?lesson=elections");
+    dispatchEvent(new PopStateEvent("popstate"));
+  });
+  return page.locator(".lesson h2").first().textContent();
+}
+
+/** A host that leaves requests unanswered while `stalls` matches their path. */
+function createStallingHost(t) {
+  const host = {
+    stalls: null,
+    stalled: new Set(),
+    async intercept(path) {
+      const isStalled = () => host.stalls?.test(path);
+      while (isStalled()) {
+        host.stalled.add(path);
+        await sleep(50);
+      }
+    },
+  };
+  t.after(() => (host.stalls = null));
+  return host;
+}
+
+/** Lets the host win, however busy this machine is. */
+const removeDeadline = (page) => page.context().serviceWorkers()[0].evaluate(() => void (globalThis.setTimeout = () => {}));
+
+test("a stalled host leaves the copy to open, and its new build is offered once it has arrived, without mixing the two", async (t) => {
+  const host = createStallingHost(t);
+  const { folder, server, page } = await keptPage(t, "/wavetank/", host);
+  const old = await readBuild(page);
+  await retitleLesson(folder, "New title");
+  await publishAgain(folder);
+  await clearHttpCache(page);
+
+  // First nothing arrives, and then all but the module.
+  const tab = await page.context().newPage();
+  for (host.stalls of [/./, /\.xz$/]) {
+    await tab.goto(`${server.url}?seed=8`);
+    assert.deepEqual([await readLessonTitle(tab), await readBuild(tab), await offer(tab).count()], [OLD_TITLE, old, 0]);
+  }
+
+  host.stalls = null;
+  await offer(page).getByRole("button", { name: "Later" }).click();
+  assert.deepEqual([await readLessonTitle(page), await offer(page).count()], [OLD_TITLE, 0]);
+
+  await disconnect(tab, server);
+  await Promise.all([tab.waitForEvent("load"), offer(tab).getByRole("button", { name: "Reload" }).click()]);
+  assert.equal(await readLessonTitle(tab), "New title");
+  assert.notEqual(await readBuild(tab), old);
+});
+
+test("a build that is replaced while it is being stored leaves the copy as it was", async (t) => {
+  const host = createStallingHost(t);
+  const { folder, server, page } = await keptPage(t, "/wavetank/", host);
+  const old = await readBuild(page);
+  await publishAgain(folder);
+  host.stalls = /elections\.md$/;
+  await page.evaluate(async () => void (window.next = (await (await navigator.serviceWorker.ready).update()).installing));
+  await eventually(() => host.stalled.size > 0, "the lessons are being fetched");
+
+  await publishAgain(folder);
+  host.stalls = null;
+  await page.waitForFunction(() => window.next.state !== "installing");
+  assert.equal(await page.evaluate(() => window.next.state), "redundant");
+  await disconnect(page, server);
+  await page.reload();
+  assert.deepEqual([await readLessonTitle(page), await readBuild(page)], [OLD_TITLE, old]);
+});
+
+test("a lesson that is edited on the host reaches the copy", async (t) => {
+  const { folder, page } = await keptPage(t);
+  await retitleLesson(folder, "Edited");
+  await readLessonTitle(page);
+  await poll(page, async (path) => (await (await caches.match(path, { ignoreSearch: true })).text()).includes("Edited"), LESSON);
+  await page.reload();
+  assert.equal(await readLessonTitle(page), "Edited");
+});
+
+test("with a quick network a new version is shown at once, and nothing of the old one is kept", async (t) => {
   const { folder, server, page } = await keptPage(t);
+  await removeDeadline(page);
+  await retitleLesson(folder, "New title");
   await publishAgain(folder);
   await page.goto(`${server.url}?seed=8`);
   await started(page);
   const wasm = await page.locator("meta[name=page-wasm]").getAttribute("content");
   assert.ok((await readdir(folder)).includes(wasm.replace("./", "")), "the new one");
-  // Chromium looks for a new service worker only once the page is idle.
-  await call(page, "pause");
+  assert.equal(await readLessonTitle(page), "New title");
+  await page.keyboard.press("Shift");
   await poll(page, async () => Boolean((await navigator.serviceWorker.ready).waiting));
+  assert.equal(await offer(page).count(), 0);
   // The old version goes when no tab shows it any more. A tab that opened the page too early would keep it in use.
   const again = await page.context().newPage();
   await again.goto(new URL("/", server.url).href);
   await page.close();
   const published = await readdir(folder);
   const tidy = async ([url, published]) => {
-    const keys = await (await caches.open(`wavetank ${url}`)).keys();
+    const keys = await (await caches.open(`wavetank builds ${url}`)).keys();
     const names = keys.map(({ url }) => url.split("/").pop()).filter((name) => /-[0-9a-f]{16}\./.test(name));
     return names.length > 5 && names.every((name) => published.includes(name));
   };
@@ -150,8 +244,11 @@ test("files of other projects are neither removed from the cache that earlier ve
   await page.goto(new URL("/", server.url).href);
   await page.evaluate(async (paths) => {
     for (const path of paths) await (await caches.open("wavetank")).put(path, new Response("old"));
+    await (await caches.open(`wavetank ${location.origin}/wavetank/`)).put("/wavetank/manual/page.html", new Response("old"));
   }, [...own, ...others]);
   await visit(page, server.url);
+  assert.deepEqual(Object.keys(await cached(page)), ["wavetank", `wavetank builds ${server.url}`]);
+  assert.ok(Object.values(await cached(page))[1].includes("/wavetank/manual/page.html"), "a manual that release 0.5 kept is kept again");
   assert.deepEqual((await cached(page)).wavetank, others);
 
   const before = await cached(page);

@@ -1,11 +1,11 @@
-// Trunk's hook after a build: names files by their content, lists the licences, and writes the service worker.
+// Trunk's hook after a build: packs the module, names files by their content, lists the licences, and writes the service worker.
 // Trunk hashes neither workers nor copied files, so an open tab could mix two deployments.
 
-import { transformSync } from "esbuild";
+import { buildSync, transformSync } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { copyFileSync, readFileSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
-import { join, parse } from "node:path";
+import { copyFileSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { basename, join, parse } from "node:path";
 import { readSourceAddress } from "./source.mjs";
 
 const { TRUNK_STAGING_DIR: site, TRUNK_PUBLIC_URL: base, TRUNK_PROFILE: profile } = process.env;
@@ -27,7 +27,7 @@ function listFiles(path) {
 }
 
 /**
- * Sixteen digits, as `HASH` in static/offline.js expects.
+ * Sixteen digits, as `HASH` in static/offline/copy.js expects.
  * @param {string} path a file or folder
  */
 function hashContent(path) {
@@ -47,10 +47,28 @@ function addHash(path, stem = parse(path).name) {
   return name;
 }
 
+/** Trunk copies whole folders, with what a file manager left in them. Many hosts would not serve such a file. */
+function removeHiddenFiles() {
+  const hidden = readdirSync(inSite(""), { recursive: true, encoding: "utf8" }).filter((path) => basename(path).startsWith("."));
+  for (const path of hidden) rmSync(inSite(path), { recursive: true, force: true });
+}
+
+/**
+ * Replaces a module with its packed form, and returns the new name.
+ * @param {string} path
+ */
+function pack(path) {
+  const name = `${parse(path).name}.xz`;
+  const input = readFileSync(inSite(path));
+  writeFileSync(inSite(name), execFileSync("cargo", ["run", "--quiet", "--release", "--package", "pack"], { input, maxBuffer: Infinity }));
+  rmSync(inSite(path));
+  return name;
+}
+
 /** Hashes the code, styles and messages, and returns the elements that name them. */
 function linkAssets() {
   const script = base + addHash("page.js");
-  const wasm = addHash("page_bg.wasm", "page");
+  const wasm = addHash(profile === "release" ? pack("page_bg.wasm") : "page_bg.wasm", "page");
   const catalogues = readdirSync(inSite("")).toSorted().filter((file) => file.endsWith(".ftl"));
   const source = readSourceAddress(process.env);
   return [
@@ -83,17 +101,25 @@ function writeLicences() {
   copyFileSync(list, inSite("LICENSES.txt"));
 }
 
-/** A browser renews its offline copy only when this script changes, so it has a hash of the whole site. */
-function writeServiceWorker() {
+/**
+ * A browser renews its offline copy only when this script changes, as it does with each build.
+ * @param {string} build
+ */
+function writeServiceWorker(build) {
   const files = listFiles("").filter((file) => file !== "index.html");
-  const head = `const FILES = ${JSON.stringify(files)};\nself.siteDigest = "${hashContent("")}";\n`;
-  writeFileSync(inSite("offline.js"), head + minify("static/offline.js"));
+  const banner = { js: `self.FILES = ${JSON.stringify(files)};\nself.BUILD = "${build}";` };
+  buildSync({ entryPoints: ["static/offline/worker.js"], outfile: inSite("offline.js"), banner, bundle: true, minify: true });
 }
 
+removeHiddenFiles();
 if (profile === "release") {
   for (const glue of ["page.js", "jobs.js", "trials.js", "sandbox/judge.js"].map(inSite)) writeFileSync(glue, minify(glue));
 }
 writeLicences();
 const html = readFileSync(inSite("index.html"), "utf8").replaceAll(/\s*<!--.*?-->/g, "");
-writeFileSync(inSite("index.html"), html.replace(/\s*<\/head>/, () => `\n${linkAssets()}\n</head>`));
-writeServiceWorker();
+const linked = html.replace(/\s*<\/head>/, () => `\n${linkAssets()}\n</head>`);
+// The build's name is a hash of the whole site, with these links.
+writeFileSync(inSite("index.html"), linked);
+const build = `build-${hashContent("")}`;
+writeFileSync(inSite("index.html"), linked.replace("</head>", `${writeMeta("page-build", build)}\n</head>`));
+writeServiceWorker(build);

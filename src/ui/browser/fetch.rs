@@ -1,9 +1,10 @@
 //! Fetches the site's static files on demand.
 
+use super::dom;
 use crate::i18n::say;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::Response;
+use web_sys::{Request, Response};
 
 /// Fetches a text file, by its path relative to the page. An error is a message for the user.
 pub async fn text(path: &str) -> Result<String, String> {
@@ -37,7 +38,13 @@ pub fn escape_path(path: &str) -> String {
 
 async fn fetch_text(path: &str) -> Result<String, JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
-    let response: Response = JsFuture::from(window.fetch_with_str(path)).await?.dyn_into()?;
+    let request = Request::new_with_str(path)?;
+    // The offline copy may hold a newer build too (static/offline/worker.js).
+    if let Some(build) = dom::read_meta("page-build") {
+        request.headers().set("wavetank-build", &build)?;
+    }
+
+    let response: Response = JsFuture::from(window.fetch_with_request(&request)).await?.dyn_into()?;
     if !response.ok() {
         return Err(say!("page-status-code", code = response.status().to_string()).to_string().into());
     }

@@ -73,8 +73,9 @@ export function renderCourse(course, page) {
   // Attachments are not kept offline, since every visitor would download all slides and videos.
   const addresses = [...course.files.keys()].map((path) => new URL(`${FOLDER}/${path.replaceAll(/[%#?]/g, encodeURIComponent)}`, "file:///").pathname.slice(1));
   edit(files, "offline.js", /FILES ?= ?\[/, (start) => start + addresses.map((address) => `${JSON.stringify(address)},`).join(""));
-  // Browsers renew their copy only when the worker's text changes. A host that minifies scripts would drop a comment.
-  edit(files, "offline.js", /$/, () => `\nself.courseDigest = "${digestFiles(files)}";\n`);
+  // Each state of a course is a build of its own, so browsers renew their offline copy.
+  const build = `build-${digestFiles(files).slice(0, 16)}`;
+  for (const path of ["index.html", "offline.js"]) files.set(path, String(files.get(path)).replace(/build-[0-9a-f]{16}/, build));
   return files;
 }
 
