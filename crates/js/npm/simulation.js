@@ -39,6 +39,15 @@ function guarded(work) {
   }
 }
 
+/**
+ * @param {string} method
+ * @param {object} ignored The options that the method does not know.
+ * @param {string} known
+ */
+function warnOfKeys(method, ignored, known) {
+  for (const key of Object.keys(ignored)) console.warn(`wavetank: \`${method}\` ignores the key \`${key}\`. It takes ${known}.`);
+}
+
 export class Simulation {
   #core;
   #failure;
@@ -93,7 +102,8 @@ export class Simulation {
     return this.#do((core) => core.runFor(ms));
   }
 
-  runUntil(goal, { withinMs = 60_000 } = {}) {
+  runUntil(goal, { withinMs = 60_000, ...ignored } = {}) {
+    warnOfKeys("runUntil", ignored, "`withinMs`");
     if (typeof goal !== "function") return this.#do((core) => core.runUntil(goal, withinMs));
     const untilMs = this.#do((core) => core.after(withinMs));
     while (!goal(this)) {
@@ -110,7 +120,8 @@ export class Simulation {
     return this.#do((core) => core.state());
   }
 
-  events({ from = 0, limit } = {}) {
+  events({ from = 0, limit, ...ignored } = {}) {
+    warnOfKeys("events", ignored, "`from` and `limit`");
     return this.#do((core) => core.events(from, limit));
   }
 

@@ -1,7 +1,7 @@
 //! Converts values, arguments and errors between Rust and JavaScript, for both `window.wavetank` and the npm
 //! package.
 
-use super::args;
+use super::{args, unknown_keys};
 use crate::i18n::say;
 use crate::json;
 use crate::sim::{Action, Event, SimOptions};
@@ -10,6 +10,7 @@ use js_sys::{BigInt, Error, JSON, Reflect};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
 #[doc(hidden)]
@@ -29,6 +30,12 @@ pub const EVENTS_MAX: usize = 1000;
 
 /// The result of an API call: a value, or an error with a `code`.
 pub type JsResult = Result<JsValue, JsValue>;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = console, js_name = warn)]
+    fn console_warn(message: &str);
+}
 
 /// Creates a JavaScript `WavetankError` with a `code` and a `message`.
 #[must_use]
@@ -75,12 +82,27 @@ pub fn json(value: &JsValue) -> String {
     text.ok().and_then(|text| JsValue::from(text).as_string()).unwrap_or_default()
 }
 
+/// Like [`json()`], for an argument that may hold options. Warns of keys that will be ignored, and fails with
+/// `code` if a range has no others.
+pub(crate) fn checked_json(value: &JsValue, code: &str) -> Result<String, JsValue> {
+    let text = json(value);
+    for warning in unknown_keys::check(&text).map_err(|why| error(code, &why))? {
+        console_warn(&format!("wavetank: {warning}"));
+    }
+    Ok(text)
+}
+
+/// Returns the text of a stored run as it is, or serialises the object that a program has built.
+pub(crate) fn run_text(value: &JsValue) -> Result<String, JsValue> {
+    value.as_string().map_or_else(|| checked_json(value, "BAD_RECORDING"), Ok)
+}
+
 /// Parses an action, in any form that [`args::action`] accepts.
 ///
 /// # Errors
 /// `BAD_ARGUMENT`.
 pub fn action(value: &JsValue, options: &SimOptions) -> Result<Action, JsValue> {
-    args::action(&json(value), options).map_err(|why| error("BAD_ARGUMENT", &why))
+    args::action(&checked_json(value, "BAD_ARGUMENT")?, options).map_err(|why| error("BAD_ARGUMENT", &why))
 }
 
 /// Parses a recording, given as an object or as JSON text.
@@ -88,8 +110,7 @@ pub fn action(value: &JsValue, options: &SimOptions) -> Result<Action, JsValue> 
 /// # Errors
 /// `BAD_RECORDING`.
 pub fn recording(value: &JsValue) -> Result<Recording, JsValue> {
-    let text = value.as_string().unwrap_or_else(|| json(value));
-    Recording::from_json(&text).map_err(bad_recording)
+    Recording::from_json(&run_text(value)?).map_err(bad_recording)
 }
 
 /// Parses a seek target, in any form that [`args::target`] accepts.

@@ -28,6 +28,8 @@ mod lesson_validation;
 #[cfg(feature = "npm")]
 mod panic_report;
 pub mod reach;
+#[cfg(feature = "js")]
+mod unknown_keys;
 
 use wavetank_base::{i18n, json, spelling};
 use wavetank_explore as explore;

@@ -416,6 +416,8 @@ error-no-event-to-seek = There is no event { $event } yet. Events so far: { $kno
 error-no-event = There is no event { $event } yet. Events so far: { $known }, numbered from 0.
 error-run-ends = The run ends at { $ms } ms. Use runFor to continue.
 error-not-a-setup = This is not a setup: { $why }. A setup looks like { "{" }servers: 5, seed: 7n{ "}" }; see the documentation.
+error-range-key = `{ $name }` has no key `{ $key }`. A range takes `minUs` and `maxUs`, in microseconds.
+error-range-key-ignored = `{ $name }` ignores the key `{ $key }`. A range takes `minUs` and `maxUs`, in microseconds.
 error-servers-differ = The initial state has { $start } { $start ->
     [one] server
    *[other] servers
