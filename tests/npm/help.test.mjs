@@ -41,3 +41,17 @@ test("errors of the program and of the library name their topic", async () => {
   const { Simulation } = await load("node.js");
   assert.throws(() => new Simulation().runUntil(5), /see `npx wavetank help goals`/);
 });
+
+test("paragraphs, items and wide tables are wrapped, but no code", async () => {
+  const { wrapBlocks } = await load("program/help.js");
+  const long = "x".repeat(76);
+  for (const [text, expected = text] of [
+    [`${long} one two\nthree\n\nfour`, `${long} one\ntwo three\n\nfour`],
+    [`- ${long} one\n  two\n- three`, `- ${long}\n  one two\n- three`],
+    [`| a | b | c |\n|---|---|---|\n| ${long} | | 1 \\| 2 |`, `${long}\n    c: 1 | 2`],
+    ["| a | b |\n|---|---|\n| 1 | 2 |"],
+    [`Code:\n    ${long} one\n    two`],
+  ]) {
+    assert.equal(wrapBlocks(text), expected);
+  }
+});
