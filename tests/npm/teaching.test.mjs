@@ -263,7 +263,7 @@ test("checking a slow lesson says so before its trials", async (t) => {
   const child = spawn(process.execPath, ["node_modules/.bin/wavetank", "lesson", "check", "slow.md"], { cwd: place.folder });
   t.after(() => child.kill("SIGKILL"));
   const [printed] = await Promise.race([once(child.stderr, "data"), once(child, "close")]);
-  assert.match(String(printed), /^slow\.md: .*can take minutes/);
+  assert.match(String(printed), /^wavetank: slow\.md: .*can take minutes/);
 });
 
 test("checking a lesson warns of missing votes, and prints the line to paste", () => {

@@ -1,11 +1,12 @@
 // The command `grade`: finds the files of a class, and hands them to the grading that the page and the command line use too.
 
-import { existsSync, readFileSync, readdirSync, realpathSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, extname, join, parse, relative, resolve, sep } from "node:path";
 import { Grader, WholeCourseGrader } from "../core.js";
 import { FOLDER, OUTLINE } from "./course.js";
 import { findBuiltIn, isFile, readLesson } from "./lesson.js";
 import { Mistake } from "./mistake.js";
+import { isSameFile, isSameOutput, writeOutput } from "./output_file.js";
 
 /** @typedef {{ assignment: string, only?: string[], address?: string, format?: string, out?: string, xlsx?: string }} GradeOptions */
 
@@ -54,7 +55,7 @@ function walk(folder, files) {
  */
 function listFiles(paths) {
   const files = paths.flatMap((path) =>
-    (statSync(path).isDirectory() ? walk(path, []) : [path]).map((file) => ({
+    (path !== "-" && statSync(path).isDirectory() ? walk(path, []) : [path]).map((file) => ({
       file,
       argument: withSlashes(path),
       below: file === path ? null : withSlashes(relative(path, file)),
@@ -65,20 +66,10 @@ function listFiles(paths) {
   return files.toSorted((one, other) => (one.file < other.file ? -1 : 1));
 }
 
-/**
- * Whether two paths lead to one existing file, also through links.
- * @param {string} one
- * @param {string} other
- */
-function isSameFile(one, other) {
-  const [first, second] = [one, other].map((path) => statSync(path, { bigint: true, throwIfNoEntry: false }));
-  return first !== undefined && second !== undefined && first.dev === second.dev && first.ino === second.ino;
-}
-
 /** @param {string} file */
 function tryToRead(file) {
   try {
-    return readFileSync(file);
+    return readFileSync(file === "-" ? 0 : file);
   } catch (error) {
     return /** @type {Error} */ (error).message;
   }
@@ -99,7 +90,11 @@ function findCourseFolder(assignment) {
 function createLessonGrader({ assignment, address, only }) {
   if (only) throw new Mistake("--only chooses among a course's assignments. Give the course's folder as --assignment.");
   const file = isFile(assignment) ? resolve(assignment) : undefined;
-  return new Grader(file ?? assignment, readLesson(assignment), address ?? (file && findAddress(file)));
+  try {
+    return new Grader(file ?? assignment, readLesson(assignment), address ?? (file && findAddress(file)));
+  } catch (error) {
+    throw typeof error === "string" ? new Mistake(`${assignment}: ${error}`) : error;
+  }
 }
 
 /**
@@ -120,7 +115,7 @@ function createCourseGrader(own, { address, only = [] }) {
  */
 function checkOutputs(inputs, { out, xlsx }) {
   if (out?.toLowerCase().endsWith(".xlsx")) throw new Mistake("--out writes text. For a workbook, use --xlsx.");
-  if (out && xlsx && (resolve(out) === resolve(xlsx) || isSameFile(out, xlsx))) throw new Mistake(`${out}: two results would be written there.`);
+  if (out && xlsx && isSameOutput(out, xlsx)) throw new Mistake(`${out}: two results would be written there.`);
   for (const output of [out, xlsx]) {
     if (output && output !== "-" && inputs.some((path) => isSameFile(path, output))) throw new Mistake(`${output} would overwrite an input.`);
   }
@@ -151,11 +146,9 @@ export function grade(paths, options) {
     const { text, warnings, isComplete } = grader.report(chooseFormat(options), parse(assignment).name);
     for (const warning of warnings) console.error(`wavetank: ${printable(warning)}`);
     if (!text) throw new Mistake("no .json file is there. Name the folder with the learners' files.");
-    if (xlsx === "-") process.stdout.write(grader.workbook());
-    else if (xlsx) writeFileSync(xlsx, grader.workbook());
-    const stream = xlsx === "-" ? process.stderr : process.stdout;
-    if (out === "-") stream.write(stream.isTTY ? printable(text) : text);
-    else writeFileSync(out, text);
+    if (xlsx) writeOutput(xlsx, grader.workbook());
+    if (xlsx === "-" && out === "-") process.stderr.write(process.stderr.isTTY ? printable(text) : text);
+    else writeOutput(out, out === "-" && process.stdout.isTTY ? printable(text) : text);
     return isComplete;
   } catch (error) {
     throw typeof error === "string" ? new Mistake(error) : error;

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { checkLesson, describeStates, findPar, readText } from "../core.js";
 import { Mistake } from "./mistake.js";
 import { createProgressPrinter } from "./progress.js";
+import { print, printLine } from "./terminal.js";
 // It loads the simulator.
 // oxlint-disable-next-line import/no-unassigned-import
 import "../node.js";
@@ -48,7 +49,7 @@ export function listLessons() {
   /** @type {{ lesson: string, title: string, successor?: string }[]} */
   const rows = JSON.parse(readFileSync(new URL("../page/lessons/en/index.json", import.meta.url), "utf8"));
   const width = Math.max(...rows.map((row) => row.lesson.length));
-  for (const row of rows) console.log(`${row.lesson.padEnd(width)}  ${row.title}${row.successor ? ` (earlier; see ${row.successor})` : ""}`);
+  for (const row of rows) printLine(`${row.lesson.padEnd(width)}  ${row.title}${row.successor ? ` (earlier; see ${row.successor})` : ""}`);
 }
 
 /**
@@ -73,7 +74,7 @@ export function printPar(name, flags) {
   } catch (error) {
     throw new Mistake(`${name}: ${/** @type {Error} */ (error).message}`);
   }
-  process.stdout.write(found.text ?? "Not found within these limits.\n");
+  print(found.text ?? "Not found within these limits.\n");
   if (found.text) return 0;
   return found.isExhausted ? 1 : 3;
 }
@@ -97,9 +98,9 @@ export function checkLessons(names, withStates) {
     }
 
     const { flaws, warnings, key } = checkLesson(bytes, false, createProgressPrinter(name));
-    process.stdout.write(key + (withStates ? describeStates(readText(bytes, TEXT_MAX) ?? "") : ""));
-    for (const [line, sentence] of warnings) console.log(`${name}:${line}: warning: ${sentence}`);
-    console.log(flaws.map(([line, sentence]) => `${name}:${line}: ${sentence}`).join("\n") || `${name}: good`);
+    print(key + (withStates ? describeStates(readText(bytes, TEXT_MAX) ?? "") : ""));
+    for (const [line, sentence] of warnings) printLine(`${name}:${line}: warning: ${sentence}`);
+    printLine(flaws.map(([line, sentence]) => `${name}:${line}: ${sentence}`).join("\n") || `${name}: good`);
     areGood &&= flaws.length === 0;
   }
 
@@ -113,10 +114,10 @@ export function checkLessons(names, withStates) {
  */
 export function exportLesson(name, isAssignment) {
   if (!isAssignment) {
-    process.stdout.write(readLessonText(name));
+    print(readLessonText(name));
     return;
   }
   const { flaws, text } = checkLesson(readLesson(name), true, createProgressPrinter(name));
   if (flaws.length > 0) throw new Mistake(`${name}:${flaws[0][0]}: ${flaws[0][1]}`);
-  process.stdout.write(text);
+  print(text);
 }

@@ -3,67 +3,13 @@
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { parseArgs } from "node:util";
-import { listTopics, renderTopic } from "./help.js";
+import { USAGE, parseCommand, parseOptions, usageError } from "./arguments.js";
+import { listTopics, renderTopic, wrap } from "./help.js";
 import { Mistake } from "./mistake.js";
 import { serve } from "./serve.js";
-
-const USAGE = `Usage:
-  wavetank [--port N]                serve the page on 127.0.0.1
-  wavetank serve DIR [--port N]      preview the course in DIR, with each change that you save
-  wavetank course DIR [--out SITE]   check the lessons in DIR, and make a site of them in SITE (default: site)
-  wavetank serve SITE [--port N]     serve such a site on 127.0.0.1
-  wavetank lesson check FILE… [--states]
-                                     check lessons in the simulator, and print their keys
-  wavetank lesson list               list the built-in lessons
-  wavetank lesson par FILE [--max N] [--terms N] [--logs N] [--restarts N] [--messages N]
-                                     find the fewest moves that solve a challenge
-  wavetank lesson export FILE [--no-solutions]
-                                     print a lesson, or the students' copy
-  wavetank grade FILE… --assignment LESSON [--only NAME]… [--address ADDRESS]
-      [--format table|csv|json|canvas|moodle] [--out FILE] [--xlsx FILE]
-                                     grade files, folders or a zip against a lesson, or a course's folder;
-                                     --only names the course's assignment that they are for, by file or title
-  wavetank help TOPIC                print a page of the manual
-  wavetank --version
-
-The default port is 8080, or a free one if that is taken.
-To begin, read \`npx wavetank help first-lesson\` or \`npx wavetank help first-course\`.
-Other commands, such as test and open, belong to the native program of the same name: see \`npx wavetank help command-line\`.
-Exit codes: 0 success, 1 a lesson has flaws or a file got no mark, 2 wrong usage or a file that can't be read or written,
-3 a search reached its limit.`;
+import { handleStreamErrors, printLine, reportError } from "./terminal.js";
 
 const PAGE = fileURLToPath(new URL("../page", import.meta.url));
-
-/** @param {string[]} args */
-function parse(args) {
-  try {
-    return parseArgs({
-      args,
-      allowPositionals: true,
-      options: {
-        port: { type: "string" },
-        out: { type: "string" },
-        assignment: { type: "string" },
-        only: { type: "string", multiple: true },
-        address: { type: "string" },
-        format: { type: "string" },
-        xlsx: { type: "string" },
-        "no-solutions": { type: "boolean" },
-        states: { type: "boolean" },
-        max: { type: "string" },
-        terms: { type: "string" },
-        logs: { type: "string" },
-        restarts: { type: "string" },
-        messages: { type: "string" },
-        help: { type: "boolean", short: "h" },
-        version: { type: "boolean" },
-      },
-    });
-  } catch (error) {
-    throw new Mistake(`${/** @type {Error} */ (error).message.split(". ")[0]}.\n\n${USAGE}`);
-  }
-}
 
 /**
  * @param {string} folder
@@ -79,14 +25,14 @@ async function course(folder, out) {
     process.exitCode = 1;
     return;
   }
-  if (linked.length > 0) console.log(`Published since they are linked: ${linked.join(", ")}.`);
-  if (withSolutions.length > 0) console.log(`Published with their solutions: ${withSolutions.join(", ")}.`);
-  console.log(`${summary} The site is in ${out}. Look at it with: npx wavetank serve ${out}`);
+  if (linked.length > 0) printLine(`Published since they are linked: ${linked.join(", ")}.`);
+  if (withSolutions.length > 0) printLine(`Published with their solutions: ${withSolutions.join(", ")}.`);
+  printLine(`${summary} The site is in ${out}. Look at it with: npx wavetank serve ${out}`);
 }
 
 /** @param {string} name A command, or a page of the manual. */
 function help(name = "help") {
-  const usage = `${USAGE}\n\nThe topics are ${listTopics()}.`;
+  const usage = `${USAGE}\n\n${wrap(`The topics are ${listTopics()}.`)}`;
   // This is the name of both.
   if (name === "course") return `${usage}\n\nThe manual has a page of the same name:\n\n${renderTopic(name)}`;
   if (["serve", "lesson", "grade", "help"].includes(name)) return usage;
@@ -97,46 +43,47 @@ function help(name = "help") {
   return page ?? usage;
 }
 
-/** @param {string[]} args */
-async function main(args) {
-  const { values, positionals } = parse(args);
-  const [command = "serve", folder, ...rest] = positionals;
-  const { assignment } = values;
-  /** @param {string[]} allowed */
-  const hasOnly = (...allowed) => Object.keys(values).every((option) => allowed.includes(option));
-  if (values.help || command === "help") {
-    console.log(help(command === "help" ? folder : undefined));
-  } else if (values.version) {
-    console.log(`wavetank ${JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version}`);
-  } else if (command === "serve" && rest.length === 0 && hasOnly("port")) {
-    console.log(`Wavetank is at ${await serve(folder ?? PAGE, PAGE, values.port)} until Ctrl-C.`);
-  } else if (command === "course" && folder !== undefined && rest.length === 0 && hasOnly("out")) {
-    await course(folder, values.out ?? "site");
-  } else if (command === "lesson" && folder === "check" && rest.length > 0 && hasOnly("states")) {
-    const { checkLessons } = await import("./lesson.js");
-    process.exitCode = checkLessons(rest, values.states === true) ? 0 : 1;
-  } else if (command === "lesson" && folder === "list" && rest.length === 0 && hasOnly()) {
-    const { listLessons } = await import("./lesson.js");
-    listLessons();
-  } else if (command === "lesson" && folder === "par" && rest.length === 1 && hasOnly("max", "terms", "logs", "restarts", "messages")) {
-    const { printPar } = await import("./lesson.js");
-    process.exitCode = printPar(rest[0], values);
-  } else if (command === "lesson" && folder === "export" && rest.length === 1 && hasOnly("no-solutions")) {
-    const { exportLesson } = await import("./lesson.js");
-    exportLesson(rest[0], values["no-solutions"] === true);
-  } else if (command === "grade" && folder !== undefined && assignment !== undefined && hasOnly("assignment", "only", "address", "format", "out", "xlsx")) {
+/**
+ * @param {ReturnType<typeof parseCommand>} parsed
+ * @param {ReturnType<typeof parseOptions>["values"]} values
+ */
+async function run({ command, paths }, values) {
+  if (command === "serve") {
+    printLine(`Wavetank is at ${await serve(paths[0] ?? PAGE, PAGE, values.port)} until Ctrl-C.`);
+  } else if (command === "course") {
+    await course(paths[0], values.out ?? "site");
+  } else if (command === "grade") {
+    const { assignment } = values;
+    if (assignment === undefined) throw usageError("`grade` needs --assignment, with a lesson or a course's folder");
     const { grade } = await import("./grade.js");
-    process.exitCode = grade([folder, ...rest], { ...values, assignment }) ? 0 : 1;
+    process.exitCode = grade(paths, { ...values, assignment }) ? 0 : 1;
   } else {
-    throw new Mistake(`\`${args.join(" ")}\` is no command of this program.\n\n${USAGE}`);
+    const { checkLessons, exportLesson, listLessons, printPar } = await import("./lesson.js");
+    if (command === "lesson check") process.exitCode = checkLessons(paths, values.states === true) ? 0 : 1;
+    if (command === "lesson list") listLessons();
+    if (command === "lesson par") process.exitCode = printPar(paths[0], values);
+    if (command === "lesson export") exportLesson(paths[0], values["no-solutions"] === true);
   }
 }
 
+/** @param {string[]} args */
+async function main(args) {
+  const parsed = parseOptions(args);
+  const [first, topic] = parsed.positionals;
+  if (parsed.values.help || first === "help") {
+    printLine(help(first === "help" ? topic : undefined));
+  } else if (parsed.values.version) {
+    printLine(`wavetank ${JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version}`);
+  } else {
+    await run(parseCommand(parsed), parsed.values);
+  }
+}
+
+handleStreamErrors();
 try {
   await main(process.argv.slice(2));
 } catch (error) {
   // An error of the system names its file and its cause. Any other is a bug, and keeps its stack.
   if (!(error instanceof Mistake || (error instanceof Error && "syscall" in error))) throw error;
-  console.error(`error: ${error.message}`);
-  process.exitCode = 2;
+  reportError(error);
 }

@@ -8,9 +8,9 @@
 export function createProgressPrinter(name) {
   let printed = 0;
   return (percent, notice) => {
-    if (percent === 0) console.error(`${name}: ${notice}`);
+    if (percent === 0) console.error(`wavetank: ${name}: ${notice}`);
     if (percent < printed + 10) return;
     printed = percent;
-    console.error(`${name}: ${percent}%`);
+    console.error(`wavetank: ${name}: ${percent}%`);
   };
 }
