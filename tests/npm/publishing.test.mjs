@@ -125,3 +125,38 @@ test("the address of each item is checked", (t) => {
   const lines = createCourse(t).publish({ "c/course.md": items.map(([item]) => `- ${item}\n`).join("") }, 1).split("\n");
   for (const [at, [item, pattern]] of items.entries()) assert.match(lines.find((line) => line.includes(`course.md:${at + 1}:`)) ?? "", pattern, item);
 });
+
+test("a full disk leaves the earlier site whole", (t) => {
+  const { place, at, publish, text } = createCourse(t);
+  publish({ "c/course.md": "- a.pdf\n- b.pdf\n", "c/a.pdf": "a", "c/b.pdf": "b" });
+  const look = () => [readdirSync(at("site"), { recursive: true }).toSorted(), ...[".wavetank-site", "index.html", "course/a.pdf"].map((path) => text(`site/${path}`))];
+  const before = look();
+
+  place.write("c/course.md", "# New\n- a.pdf\n");
+  place.write("c/a.pdf", "new");
+  // Small files still fit.
+  const { status, stderr } = place.run(`ulimit -f 500; ${PROGRAM} course c --out site`);
+  assert.deepEqual([status, look()], [2, before]);
+  assert.match(stderr, /^error: site: can't be written/);
+});
+
+test("a site and a preview redirect a folder without its slash", async (t) => {
+  const { place, publish } = createCourse(t);
+  publish({ "c/course.md": "- [Slides](Übung/)\n", "c/Übung/index.html": "Slides" });
+  for (const folder of ["site", "c"]) {
+    const address = await place.start(t, `${PROGRAM} serve ${folder} --port 0`);
+    const response = await fetch(`${address}course/Übung?from=a/b`);
+    assert.deepEqual([response.url, await response.text()], [`${address}course/%C3%9Cbung/?from=a/b`, "Slides"]);
+    for (const [path, status] of Object.entries({ manual: 301, "manual/": 200, course: 404, none: 404 })) {
+      assert.equal((await fetch(address + path, { method: "HEAD", redirect: "manual" })).status, status, path);
+    }
+  }
+});
+
+test("Ctrl-C while a site is written lets it finish, and leaves no temporary file", (t) => {
+  const { place, at } = createCourse(t);
+  place.write("c/course.md", "- tour\n");
+  place.write("interrupt.cjs", 'require("node:fs").fsyncSync = () => process.kill(process.pid, "SIGINT");');
+  place.must(`NODE_OPTIONS="--require ./interrupt.cjs" ${PROGRAM} course c`);
+  assert.deepEqual(readdirSync(at("site")).filter((name) => name.startsWith(".")), [".wavetank-site"]);
+});

@@ -53,13 +53,28 @@ async function find(read, url) {
 }
 
 /**
+ * Where to redirect a request for a folder without its slash. The address is relative, so it stays on this host.
+ * @param {Reader} read
+ * @param {string} url
+ */
+async function findRedirect(read, url) {
+  const [path] = url.split("?");
+  const index = await find(read, `${path}/`).catch(() => undefined);
+  return index && `./${path.split("/").at(-1)}/${url.slice(path.length)}`;
+}
+
+/**
  * @param {Reader} read
  * @param {string} url
  */
 async function answer(read, url) {
   const file = await find(read, url).catch(() => undefined);
   const headers = { "content-type": file?.type ?? "text/plain", "cache-control": "no-cache", "x-content-type-options": "nosniff" };
-  return { status: file ? 200 : 404, headers, body: file?.body ?? Buffer.from("Not found.\n") };
+  if (file) return { status: 200, headers, body: file.body };
+
+  const location = await findRedirect(read, url);
+  if (location) return { status: 301, headers: { ...headers, location }, body: Buffer.from("Moved.\n") };
+  return { status: 404, headers, body: Buffer.from("Not found.\n") };
 }
 
 /**

@@ -1,11 +1,12 @@
 // Writes a site into a folder that may also hold the teacher's own files. It replaces and removes only files that it made.
 
 import { createHash } from "node:crypto";
-import { existsSync, lstatSync, mkdirSync, readFileSync, readdirSync, realpathSync, rmSync, rmdirSync, writeFileSync } from "node:fs";
+import { existsSync, lstatSync, mkdirSync, readFileSync, readdirSync, realpathSync, rmdirSync, unlinkSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { unescape } from "node:querystring";
 import { hasSolutions } from "./attachments.js";
-import { Mistake } from "./mistake.js";
+import { Mistake, writeError } from "./mistake.js";
+import { replaceFiles } from "./output_file.js";
 
 /** @typedef {Map<string, string | Buffer>} Files Contents by path, with `/` between folders. */
 
@@ -126,9 +127,29 @@ function selectWritable(out, files, made) {
  * @param {string} path
  */
 function remove(out, path) {
-  rmSync(join(out, path));
+  unlinkSync(join(out, path));
   for (let folder = dirname(path); folder !== "." && readdirSync(join(out, folder)).length === 0; folder = dirname(folder)) {
     rmdirSync(join(out, folder));
+  }
+}
+
+/**
+ * Changes nothing until all new files are complete, so that a full disk leaves the earlier site whole.
+ * @param {string} out
+ * @param {Files} files
+ * @param {string[]} obsolete
+ */
+function replaceSite(out, files, obsolete) {
+  const manifest = [...files].map(([path, content]) => `${digest(content)} ${path}\n`).join("");
+  // The manifest comes first, so that an interrupted run leaves no file that seems to be the teacher's.
+  const all = new Map([[MANIFEST, manifest], ...files]);
+  try {
+    replaceFiles(out, [...all].map(([path, content]) => [join(out, path), content]), () => {
+      for (const path of obsolete) remove(out, path);
+      for (const path of files.keys()) mkdirSync(dirname(join(out, path)), { recursive: true });
+    });
+  } catch (error) {
+    throw writeError(out, error);
   }
 }
 
@@ -144,19 +165,15 @@ export function writeSite(out, files) {
   const writable = selectWritable(out, files, [...made.keys()]);
 
   const warnings = [];
+  const obsolete = [];
   for (const [path, hash] of made) {
     const file = join(out, path);
     const isEdited = hash !== undefined && hash !== digest(readFileSync(file));
     const outcome = files.has(path) ? "has been replaced" : "stays, although the course no longer has it";
     if (isEdited) warnings.push(`${file}: warning: This file was changed after it was published. It ${outcome}.`);
-    if (!isEdited || files.has(path)) remove(out, path);
+    if (!isEdited && !files.has(path)) obsolete.push(path);
   }
 
-  // The manifest comes first, so that an interrupted run leaves no file that seems to be the teacher's.
-  writeFileSync(join(out, MANIFEST), [...writable].map(([path, content]) => `${digest(content)} ${path}\n`).join(""));
-  for (const [path, content] of writable) {
-    mkdirSync(dirname(join(out, path)), { recursive: true });
-    writeFileSync(join(out, path), content);
-  }
+  replaceSite(out, writable, obsolete);
   return warnings;
 }
