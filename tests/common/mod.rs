@@ -4,6 +4,7 @@
 
 pub mod broken_rule_replays;
 pub mod cluster_scenarios;
+pub mod folders;
 pub mod generated;
 pub mod golden_fault_runs;
 pub mod golden_links;

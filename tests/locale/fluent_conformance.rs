@@ -1,5 +1,6 @@
 //! Tests that `fluent-bundle` parses every catalogue file, and formats every message as our own reader does.
 
+use crate::common::folders::read_visible;
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement, VariantKey};
 use fluent_syntax::parser;
@@ -16,13 +17,13 @@ type MessagePatterns<'a> = BTreeMap<&'a str, Pattern<&'a str>>;
 /// Returns the path and the text of each catalogue file of a language.
 fn files(language: &str) -> Vec<(String, String)> {
     let folder = format!("{}/static/words/{language}", env!("CARGO_MANIFEST_DIR"));
-    let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
+    let files = read_visible(folder).map(|file| file.path());
     files.map(|path| (path.display().to_string(), fs::read_to_string(&path).unwrap())).collect()
 }
 
 fn languages() -> Vec<String> {
     let folder = format!("{}/static/words", env!("CARGO_MANIFEST_DIR"));
-    let folders = fs::read_dir(folder).unwrap().map(|folder| folder.unwrap().file_name());
+    let folders = read_visible(folder).map(|folder| folder.file_name());
     folders.map(|name| name.into_string().unwrap()).collect()
 }
 

@@ -1,5 +1,6 @@
 //! The summary's links are true in each of its languages.
 
+use crate::common::folders::read_visible;
 use std::fs;
 use std::path::Path;
 use wavetank::i18n::set_catalogue;
@@ -13,8 +14,8 @@ const LANGUAGES: [(&str, &[&str], [&str; 2]); 2] =
 /// Checks each summary, with the catalogue of its language.
 fn check_summaries(check: impl Fn(&str, [&str; 2])) {
     let _catalogue = crate::lock_catalog();
-    for file in fs::read_dir("static/summary").unwrap() {
-        let path = file.unwrap().path();
+    for file in read_visible("static/summary") {
+        let path = file.path();
         let (_, catalogue, words) = LANGUAGES.iter().find(|it| path.file_stem().unwrap() == it.0).unwrap();
         set_catalogue(&catalogue.join("\n"));
         check(&fs::read_to_string(path).unwrap(), *words);

@@ -1,6 +1,7 @@
 //! Tests the table of rules that need each other: its stored results match a new search, and every pair has a
 //! recording.
 
+use crate::common::folders::read_visible;
 use std::collections::BTreeSet;
 use wavetank::check::Property;
 use wavetank::explore::rule_pair_interactions::{
@@ -50,9 +51,8 @@ fn every_row_has_a_run_and_needs_both_rules_off() {
             assert!(!violates(&recording, &[rule], row.property), "{}: {rule} alone", row.name());
         }
     }
-    let kept = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/together")).unwrap();
-    let mut kept: BTreeSet<String> =
-        kept.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
+    let kept = read_visible(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/together"));
+    let mut kept: BTreeSet<String> = kept.map(|entry| entry.file_name().into_string().unwrap()).collect();
     assert!(kept.remove("index.json"));
     assert_eq!(kept, rows.iter().map(|row| format!("{}.json", row.name())).collect());
 }

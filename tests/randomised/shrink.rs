@@ -1,5 +1,6 @@
 //! Tests that a shrunk recording still shows its violation, and that none of its actions can be removed.
 
+use crate::common::folders::read_visible;
 use wavetank::check::Property;
 use wavetank::check::goal::GoalMonitor;
 use wavetank::explore::{
@@ -199,7 +200,7 @@ fn what_does_not_happen_can_not_be_shrunk() {
 #[test]
 fn every_recording_of_a_broken_rule_shrinks_to_one_in_which_the_same_property_is_violated() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/broken");
-    let files = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
+    let files = read_visible(folder).map(|file| file.path());
     let mut paths: Vec<_> = files.filter(|path| !path.ends_with("index.json")).collect();
     paths.sort();
     let (mut shrunk, mut actions) = (0, (0, 0));

@@ -70,7 +70,7 @@ fn build(name: &str, checkout: &Path) -> TaskResult<PathBuf> {
     let folder = repo_files::target_dir().join("builds").join(name);
     let source = repo_files::root().join("peers/version_benchmark/src/main.rs");
     // Here the checkout's crates are dependencies, which would be built for size.
-    let crates = fs::read_dir(checkout.join("crates")).into_iter().flatten().flatten();
+    let crates = repo_files::read_visible(&checkout.join("crates")).into_iter().flatten();
     let crates = crates.map(|folder| format!("wavetank-{}", folder.file_name().display()));
     let fast: String = crates
         .chain(["wavetank".into()])

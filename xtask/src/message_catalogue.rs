@@ -9,10 +9,10 @@ const FOLDER: &str = "static/words";
 
 /// Returns the codes of all languages that have a catalogue.
 pub fn languages() -> TaskResult<Vec<String>> {
-    let folders = std::fs::read_dir(repo_files::root().join(FOLDER))
+    let folders = repo_files::read_visible(&repo_files::root().join(FOLDER))
         .map_err(|error| format!("{FOLDER} cannot be read: {error}."))?;
     let mut codes: Vec<String> =
-        folders.filter_map(|folder| folder.ok()?.file_name().into_string().ok()).collect();
+        folders.iter().filter_map(|folder| folder.file_name().into_string().ok()).collect();
     codes.sort();
     Ok(codes)
 }

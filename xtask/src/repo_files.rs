@@ -1,7 +1,8 @@
 //! The repository's paths, and helpers that read, write and list its files.
 
 use crate::subprocess::TaskResult;
-use std::fs;
+use std::fs::{self, DirEntry};
+use std::io;
 use std::path::{Path, PathBuf};
 
 /// Returns the repository's root. Cargo's variable at run time is preferred, since this program may have been
@@ -35,15 +36,14 @@ pub fn write(path: &Path, text: &str) -> TaskResult {
         .map_err(|error| format!("{} cannot be written: {error}.", path.display()))
 }
 
-/// Copies a file, or a folder with all that is in it.
+/// Copies a file, or a folder without its hidden files.
 pub fn copy(from: &Path, to: &Path) -> TaskResult {
     let cannot = |error| format!("{} cannot be copied: {error}.", from.display());
     if !from.is_dir() {
         return fs::copy(from, to).map(drop).map_err(cannot);
     }
     fs::create_dir_all(to).map_err(cannot)?;
-    for entry in fs::read_dir(from).map_err(cannot)? {
-        let entry = entry.map_err(cannot)?;
+    for entry in read_visible(from).map_err(cannot)? {
         copy(&entry.path(), &to.join(entry.file_name()))?;
     }
     Ok(())
@@ -84,14 +84,36 @@ pub fn files_in(folder: &Path, ending: &str) -> Vec<PathBuf> {
     found
 }
 
-/// Lists a folder's entries. Empty if the folder does not exist.
+/// Lists a folder's visible entries. Empty if the folder does not exist.
 pub fn entries(folder: &Path) -> Vec<PathBuf> {
-    fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).collect()
+    read_visible(folder).unwrap_or_default().iter().map(DirEntry::path).collect()
+}
+
+/// Reads a folder without its hidden files, such as the `.DS_Store` and `._NAME` that macOS leaves.
+pub fn read_visible(folder: &Path) -> io::Result<Vec<DirEntry>> {
+    let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
+    entries.retain(|entry| !entry.file_name().as_encoded_bytes().starts_with(b"."));
+    Ok(entries)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn hidden_files_are_neither_listed_nor_copied() {
+        let folder = std::env::temp_dir().join(format!("wavetank-hidden-{}", std::process::id()));
+        let words = folder.join("words");
+        for name in [".DS_Store", "en/._a.ftl", "en/a.ftl"] {
+            write(&words.join(name), "").unwrap();
+        }
+        assert_eq!(entries(&words), [words.join("en")]);
+        assert_eq!(files(&words, ".ftl"), [words.join("en/a.ftl")]);
+
+        copy(&words, &folder.join("copy")).unwrap();
+        assert_eq!(fs::read_dir(folder.join("copy/en")).unwrap().count(), 1);
+        fs::remove_dir_all(folder).unwrap();
+    }
 
     #[test]
     fn a_folder_without_sources_is_an_error() {

@@ -66,6 +66,8 @@ fn setup(workload_every_us: u64, seed: u64) -> Setup {
 fn recordings(folder: &str) -> Vec<(String, Recording)> {
     let entries = std::fs::read_dir(folder).expect("there is such a folder");
     let mut paths: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
+    // Skip the hidden files that macOS leaves.
+    paths.retain(|path| path.file_name().is_some_and(|name| !name.as_encoded_bytes().starts_with(b".")));
     paths.sort();
     let read = |path: &PathBuf| {
         let text = std::fs::read_to_string(path).expect("a recording is a text");

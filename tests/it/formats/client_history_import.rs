@@ -3,6 +3,7 @@
 
 // These tests use only part of the helpers for fault runs.
 #[allow(dead_code)]
+use crate::common::folders::read_visible;
 use crate::common::seeded_fault_runs as storms;
 
 use rand::rngs::Xoshiro256PlusPlus;
@@ -188,8 +189,8 @@ fn what_cannot_be_judged_is_refused_and_the_place_is_named() {
 
 /// Returns runs with random faults, which are linearizable, and runs with a rule off, some of which are not.
 fn recordings() -> Vec<Recording> {
-    let broken = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/broken")).unwrap();
-    let broken = broken.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
+    let broken = read_visible(concat!(env!("CARGO_MANIFEST_DIR"), "/static/broken"));
+    let broken = broken.map(|file| std::fs::read_to_string(file.path()).unwrap());
     // One of the files lists the others.
     let broken =
         broken.filter_map(|text| RunDocument::from_text(&text).ok()).flat_map(|document| document.branches);

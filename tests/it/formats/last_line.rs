@@ -2,6 +2,7 @@
 //! histories.
 
 use super::real_systems::{import_cluster, opened};
+use crate::common::folders::read_visible;
 use crate::common::seeds;
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
@@ -31,7 +32,7 @@ struct ReaderOutcome {
 }
 
 fn paths_in(folder: &Path) -> Vec<PathBuf> {
-    let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let paths = read_visible(folder).map(|entry| entry.path());
     paths.flat_map(|path| if path.is_dir() { paths_in(&path) } else { vec![path] }).collect()
 }
 

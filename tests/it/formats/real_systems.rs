@@ -1,6 +1,7 @@
 //! Imports files of real systems (`tests/foreign/README.md`), and compares the result with those systems' own
 //! status. Faults planted in the files must be found, with no false alarms.
 
+use crate::common::folders::read_visible;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -20,7 +21,7 @@ fn folder(name: &str) -> PathBuf {
 
 /// Reads the files of a folder that have one of these suffixes, sorted by name.
 pub(super) fn files(name: &str, ends: &[&str]) -> NamedFiles {
-    let entries = fs::read_dir(folder(name)).unwrap().map(|entry| entry.unwrap().path());
+    let entries = read_visible(folder(name)).map(|entry| entry.path());
     let name = |path: &Path| path.file_name().unwrap().to_str().unwrap().to_owned();
     let mut files: NamedFiles = entries
         .filter(|path| ends.iter().any(|end| name(path).ends_with(end)))

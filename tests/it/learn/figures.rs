@@ -4,6 +4,7 @@
 //! `WAVETANK_GOLDEN=write cargo test --test it learn::figures::` regenerates them.
 
 use crate::common;
+use crate::common::folders::read_visible;
 
 use common::{
     crash, drop_all, elect_by, log, manual_state, propose, replicate, restart, s, settle, term, time_out,
@@ -374,8 +375,8 @@ fn no_noop() -> RunDocument {
 
 #[test]
 fn each_figure_is_what_its_script_comes_to() {
-    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/told")).unwrap();
-    let lessons = files.map(|file| from_lesson(&file.unwrap().path()));
+    let files = read_visible(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/told"));
+    let lessons = files.map(|file| from_lesson(&file.path()));
     let systems = [bootstrap(), unanimous_start(), silent_refusal(), stand_after_loss(), no_noop()];
     for document in
         [figure_7(), figure_8(), split_vote(), two_leaders()].into_iter().chain(systems).chain(lessons)

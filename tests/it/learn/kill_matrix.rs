@@ -3,6 +3,7 @@
 //! `WAVETANK_GOLDEN=write cargo test --test it learn::kill_matrix::` writes `static/broken/index.json` and the generated parts of
 //! `docs/broken-rules.md`.
 
+use crate::common::folders::read_visible;
 use crate::common::{broken_rule_replays, generated};
 
 use broken_rule_replays::{
@@ -124,10 +125,8 @@ fn what_is_off_besides_breaks_nothing_by_itself_and_hides_the_rest() {
 fn every_recording_that_ships_is_in_the_table() {
     let listed: BTreeSet<String> = RECORDINGS.iter().map(|(name, _)| format!("{name}.json")).collect();
     let folder = std::path::Path::new(INDEX).parent().unwrap();
-    let mut there: BTreeSet<String> = std::fs::read_dir(folder)
-        .unwrap()
-        .map(|file| file.unwrap().file_name().into_string().unwrap())
-        .collect();
+    let mut there: BTreeSet<String> =
+        read_visible(folder).map(|file| file.file_name().into_string().unwrap()).collect();
     assert!(there.remove("index.json"));
     assert_eq!(there, listed);
     let table = TABLE.iter().filter(|row| row.falls.is_some());

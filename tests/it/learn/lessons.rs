@@ -1,5 +1,6 @@
 //! Every lesson does what it says, in every language, and the index lists them all. `WAVETANK_GOLDEN=write` writes the index.
 
+use crate::common::folders::read_visible;
 use std::fs;
 use std::path::PathBuf;
 use wavetank::check::goal::GoalMonitor;
@@ -159,8 +160,8 @@ fn every_lesson_takes_other_good_ways_and_refuses_wrong_ones() {
 /// Roles, terms, logs and commit indexes are compared. `tests/lesson_starts` has the runs that can't be constructed.
 #[test]
 fn every_start_state_is_reached_by_a_recording_from_the_empty_cluster() {
-    let files = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lesson_starts")).unwrap();
-    let texts = files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap());
+    let files = read_visible(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lesson_starts"));
+    let texts = files.map(|file| fs::read_to_string(file.path()).unwrap());
     let written: Vec<Run> = texts.map(|text| parse(&text).unwrap().opening(0).unwrap()).collect();
     let mut unreached = Vec::new();
     for name in names() {
@@ -244,9 +245,8 @@ fn the_example_of_the_documentation_is_a_good_lesson() {
 fn the_index_lists_every_lesson() {
     for language in LANGUAGES {
         for root in [COURSE_FOLDER, EARLIER_FOLDER] {
-            let mut files: Vec<String> = fs::read_dir(folder(root, language))
-                .unwrap()
-                .filter_map(|file| Some(file.unwrap().file_name().to_str()?.strip_suffix(".md")?.to_owned()))
+            let mut files: Vec<String> = read_visible(folder(root, language))
+                .filter_map(|file| Some(file.file_name().to_str()?.strip_suffix(".md")?.to_owned()))
                 .collect();
             files.sort();
             let mut known: Vec<&str> = names().filter(|name| folder_of(name) == root).collect();

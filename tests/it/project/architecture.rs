@@ -1,10 +1,11 @@
 //! Checks the documentation's claims about the source code.
 
+use crate::common::folders::read_visible;
 use std::path::{Path, PathBuf};
 
 /// Every Rust file below a folder.
 fn sources(folder: &Path) -> Vec<PathBuf> {
-    let entries = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let entries = read_visible(folder).map(|entry| entry.path());
     let files = entries.flat_map(|path| if path.is_dir() { sources(&path) } else { vec![path] });
     files.filter(|path| path.extension().is_some_and(|extension| extension == "rs")).collect()
 }

@@ -1,5 +1,6 @@
 //! What a user of the Rust library expects of it as a whole.
 
+use crate::common::folders::read_visible;
 use std::error::Error;
 use wavetank::learn::lesson::{self, Lesson};
 use wavetank::raft::ServerId;
@@ -55,8 +56,8 @@ fn all_errors_of_a_lesson_pass_through_the_question_mark() {
 
 #[test]
 fn every_chinese_file_is_built_in() {
-    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static/words/zh")).unwrap();
-    for file in folder.map(|entry| entry.unwrap().path()) {
+    let folder = read_visible(concat!(env!("CARGO_MANIFEST_DIR"), "/static/words/zh"));
+    for file in folder.map(|entry| entry.path()) {
         let text = std::fs::read_to_string(&file).unwrap();
         assert!(i18n::CHINESE.contains(&text.as_str()), "src/chinese.rs lacks {}", file.display());
     }

@@ -3,6 +3,7 @@
 //!
 //! Regenerate it with `WAVETANK_GOLDEN=write cargo test --test it sim::broken_digests::`.
 
+use crate::common::folders::read_visible;
 use std::fs;
 use std::path::Path;
 use wavetank::timeline::{Recording, Run};
@@ -12,9 +13,8 @@ const GOLDEN: &str = "tests/golden/broken_digests.txt";
 #[test]
 fn the_recordings_of_broken_rules_have_the_digests_that_are_kept() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut names: Vec<String> = fs::read_dir(root.join("static/broken"))
-        .expect("the recordings are there")
-        .filter_map(|entry| entry.ok()?.file_name().to_str()?.strip_suffix(".json").map(str::to_string))
+    let mut names: Vec<String> = read_visible(root.join("static/broken"))
+        .filter_map(|entry| entry.file_name().to_str()?.strip_suffix(".json").map(str::to_string))
         .filter(|name| name != "index")
         .collect();
     names.sort();

@@ -31,6 +31,8 @@ fn read_folder(folder: &str) -> std::io::Result<String> {
         paths.insert(entry?.path());
     }
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "ftl"));
+    // On some disks, macOS keeps the attributes of `a.ftl` in `._a.ftl`.
+    paths.retain(|path| path.file_name().is_some_and(|name| !name.as_encoded_bytes().starts_with(b".")));
 
     let texts: std::io::Result<Vec<String>> = paths.iter().map(std::fs::read_to_string).collect();
     Ok(texts?.join("\n"))
@@ -46,5 +48,17 @@ mod tests {
         let files = read_folder(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/words/en")).unwrap();
         let built_in = crate::i18n::english_catalogue::ENGLISH.join("\n");
         assert!(built_in == files, "english_catalogue.rs has to list all files of static/words/en, in order");
+    }
+
+    #[test]
+    fn hidden_files_are_not_read() {
+        let folder = std::env::temp_dir().join(format!("wavetank-words-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).unwrap();
+        std::fs::write(folder.join("a.ftl"), "vote = Vote").unwrap();
+        std::fs::write(folder.join("._a.ftl"), b"\xff").unwrap();
+
+        let text = read_folder(folder.to_str().unwrap());
+        std::fs::remove_dir_all(folder).unwrap();
+        assert_eq!(text.unwrap(), "vote = Vote");
     }
 }
