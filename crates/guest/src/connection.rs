@@ -57,7 +57,7 @@ impl GuestConnection {
 /// Describes the `error` field of an answer. The error's own text comes first, since it matters most to the
 /// learner.
 pub fn describe_error(error: &Value, handler: &str, input: String) -> String {
-    let text = error["text"].as_str().map_or_else(|| error.to_string(), String::from);
+    let text = error["text"].as_str().map_or_else(|| error.to_string(), |text| text.replace("\r\n", "\n"));
     let mut text: String = text.trim_end().chars().take(PRINTED_MAX).collect();
     text.extend((!text.ends_with(['.', '?', '!'])).then_some('.'));
     let place = error["file"].as_str().zip(error["line"].as_u64());

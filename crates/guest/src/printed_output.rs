@@ -26,11 +26,13 @@ pub fn read_prints(answer: &Value, stderr: &str) -> String {
     cut(&text)
 }
 
+/// Also drops the carriage returns of Windows, which a report would show as escapes.
 fn cut(text: &str) -> String {
-    match text.char_indices().nth(PRINTED_MAX) {
+    let kept = match text.char_indices().nth(PRINTED_MAX) {
         Some((end, _)) => with_mark(&text[..end], &say!("verdict-output-cut", limit = PRINTED_MAX)),
         None => text.into(),
-    }
+    };
+    kept.replace("\r\n", "\n")
 }
 
 /// Appends a line that says why the output ends here.

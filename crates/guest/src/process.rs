@@ -85,6 +85,8 @@ impl GuestLaunchConfig {
         command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped());
         // Otherwise a Python set of names has another order in each process.
         command.env("PYTHONHASHSEED", "0");
+        // On Windows, Python would write to pipes in a code page that lacks most characters.
+        command.env("PYTHONUTF8", "1").env_remove("PYTHONIOENCODING");
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
 

@@ -44,8 +44,9 @@ impl StderrCapture {
         String::from_utf8_lossy(&std::mem::take(&mut self.shared.lock().unread)).into()
     }
 
+    /// Returns the end of all output, with the same line ends on every system.
     pub fn tail(&self) -> String {
-        String::from_utf8_lossy(&self.shared.lock().tail).into()
+        String::from_utf8_lossy(&self.shared.lock().tail).replace("\r\n", "\n")
     }
 
     pub fn is_closed(&self) -> bool {

@@ -5,6 +5,8 @@ Write `class Server` with the methods of `RaftServer`, and end the file with `ru
     wavetank test -- python3 server.py    tests it against Figure 2 of the Raft paper
     python3 server.py --udp S1            runs it as a member of a real cluster
 
+On Windows, write `python` for `python3`.
+
 The classes at the top are all that a server needs. The rest speaks Wavetank's guest protocol.
 """
 

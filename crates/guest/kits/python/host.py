@@ -7,6 +7,7 @@ import difflib
 import random
 import signal
 import sys
+import threading
 import time
 import traceback
 import types
@@ -45,8 +46,9 @@ def _find_misspelling(server_class: _ServerClass) -> str | None:
     return None
 
 
-# Windows has no such signal, and in a browser it could not interrupt a handler.
-_HAS_ALARM = hasattr(signal, "setitimer") and sys.platform != "emscripten"
+# A browser has no threads, and no signal can interrupt a handler there.
+_IS_BROWSER = sys.platform == "emscripten"
+_HAS_ALARM = hasattr(signal, "setitimer") and not _IS_BROWSER
 
 
 class _Watchdog:
@@ -57,20 +59,35 @@ class _Watchdog:
         self.clock = time.monotonic
         self.limit_s = 0.0
         self.started_s: float | None = None
+        self.disabled = threading.Event()
 
     def enable(self, limit_ms: float) -> None:
         self.limit_s = 0.8 * limit_ms / 1000
+        interval_s = min(max(self.limit_s / 20, 0.001), 1)
         if _HAS_ALARM:
-            interval_s = min(max(self.limit_s / 20, 0.001), 1)
             signal.signal(signal.SIGALRM, self.check)
             signal.setitimer(signal.ITIMER_REAL, interval_s, interval_s)
+        elif not _IS_BROWSER:
+            # Windows has no alarm. It never sends SIGTERM, so a thread can use that signal instead.
+            signal.signal(signal.SIGTERM, self.check)
+            threading.Thread(target=self.poll, args=(interval_s,), daemon=True).start()
 
     def disable(self) -> None:
+        self.disabled.set()
         if _HAS_ALARM:
             signal.setitimer(signal.ITIMER_REAL, 0)
 
+    def poll(self, interval_s: float) -> None:
+        while not self.disabled.wait(interval_s):
+            if self.is_overdue():
+                signal.raise_signal(signal.SIGTERM)
+
+    def is_overdue(self) -> bool:
+        started_s = self.started_s  # Read once, since the main thread may end the step meanwhile.
+        return started_s is not None and self.clock() - started_s >= self.limit_s
+
     def check(self, _signal: int, _frame: object) -> None:
-        if self.started_s is not None and self.clock() - self.started_s >= self.limit_s:
+        if self.is_overdue():
             raise _Timeout
 
     def trace(self, frame: types.FrameType, _event: str, _argument: object) -> Any:

@@ -27,9 +27,10 @@ def run(server_class: _ServerClass) -> None:
 
 def _parse_options() -> argparse.Namespace:
     program = os.path.basename(sys.argv[0])
+    python = "python" if os.name == "nt" else "python3"
     usage = (
-        f"To test this server:   wavetank test -- python3 {program}\n"
-        f"To run a real cluster: python3 {program} --udp S1   (and S2 and S3, each in its own terminal)"
+        f"To test this server:   wavetank test -- {python} {program}\n"
+        f"To run a real cluster: {python} {program} --udp S1   (and S2 and S3, each in its own terminal)"
     )
     parser = argparse.ArgumentParser(description=usage, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--udp", metavar="NAME", help="run as this member of a cluster on 127.0.0.1")
