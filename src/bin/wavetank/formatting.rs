@@ -2,6 +2,7 @@
 
 use comfy_table::{CellAlignment, Row, Table, presets};
 use serde::Serialize;
+use std::path::is_separator;
 use std::time::Duration;
 use textwrap::core::display_width;
 
@@ -41,16 +42,30 @@ pub fn json_line(result: &impl Serialize) -> String {
     serde_json::to_string(result).map_or_else(|why| why.to_string(), |line| line + "\n")
 }
 
-/// Quotes a word for the user's shell.
-pub fn quote_for_shell(word: &str) -> String {
-    if !cfg!(windows) {
-        // Only a NUL can't be quoted, and no argument contains one.
-        return shlex::try_quote(word).unwrap_or_default().into_owned();
-    }
+/// The command that starts Python. On Windows, `python3` is usually missing, or only opens the Store.
+pub const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
 
-    // shlex knows only POSIX shells, and cmd.exe has no single quotes.
-    let is_plain = word.chars().all(|letter| letter.is_alphanumeric() || "-_./=:,+@\\".contains(letter));
-    if is_plain && !word.is_empty() { word.into() } else { format!("\"{word}\"") }
+/// Quotes a word for the user's shell. It prefers double quotes, which all shells have.
+pub fn quote_for_shell(word: &str) -> String {
+    let is_plain =
+        |letter: char| letter.is_alphanumeric() || is_separator(letter) || "-_.=:+@".contains(letter);
+    if !word.is_empty() && word.chars().all(is_plain) {
+        word.into()
+    } else if cfg!(windows) {
+        quote_for_windows(word)
+    } else if word.contains(['"', '$', '`', '\\', '!']) {
+        // Only a NUL can't be quoted, and no argument contains one.
+        shlex::try_quote(word).unwrap_or_default().into_owned()
+    } else {
+        format!("\"{word}\"")
+    }
+}
+
+/// On Windows, backslashes are escapes only before a quote, so only those are doubled.
+fn quote_for_windows(word: &str) -> String {
+    let double_last_backslashes = |part: &str| [part, &part[part.trim_end_matches('\\').len()..]].concat();
+    let parts: Vec<String> = word.split('"').map(double_last_backslashes).collect();
+    format!("\"{}\"", parts.join("\\\""))
 }
 
 /// Formats rows as columns without borders. `right_aligned` lists columns, counted from 0.

@@ -103,8 +103,8 @@ fn main() -> ExitCode {
 }
 
 fn run_command_line() -> CliResult {
-    let words: Vec<_> = std::env::args_os().skip(1).collect();
-    if let [first, topic] = &words[..]
+    let words: Vec<_> = wild::args_os().collect();
+    if let [_, first, topic] = &words[..]
         && first == "help"
         && CliArgs::command().find_subcommand(topic).is_none()
         && topic != "help"
@@ -112,13 +112,13 @@ fn run_command_line() -> CliResult {
         let page = help::topic_pages::render_topic(&topic.to_string_lossy())?;
         return help::topic_pages::print_paged(&page).map(|()| CliOutcome::Success);
     }
-    if let Some(name @ ("serve" | "course")) = words.first().and_then(|word| word.to_str()) {
+    if let Some(name @ ("serve" | "course")) = words.get(1).and_then(|word| word.to_str()) {
         return Err(CliError::Message(format!(
             "`{name}` belongs to the npm package, which contains the page. Use `npx wavetank {name}`."
         )));
     }
 
-    let matches = help::extend(CliArgs::command()).get_matches();
+    let matches = help::extend(CliArgs::command()).get_matches_from(words);
     let cli = CliArgs::from_arg_matches(&matches).unwrap_or_else(|why| why.exit());
     match cli.command {
         CliCommand::Run(arguments) => run_recording::run(&arguments),

@@ -65,7 +65,7 @@ impl TypedSearchStart {
 
     /// Returns the paragraph that follows the result of the search.
     pub fn describe(&self) -> String {
-        let mut lines = vec![format!("The search started from '{}'.", self.state)];
+        let mut lines = vec![format!("The search started from \"{}\".", self.state)];
         lines.extend(self.notes.iter().cloned());
         lines.push(String::from(match self.can_occur {
             Some(true) => "With all rules on, that state can occur.",
@@ -74,7 +74,9 @@ impl TypedSearchStart {
                 "It is not known whether that state can occur; `wavetank reach` searches for a run to its logs."
             }
         }));
-        lines.extend(self.instead.iter().map(|state| format!("With other values it can: --state '{state}'")));
+        lines.extend(
+            self.instead.iter().map(|state| format!("With other values it can: --state \"{state}\"")),
+        );
         format!("\n{}\n", lines.join("\n"))
     }
 }

@@ -12,7 +12,7 @@ use wavetank::sim::notation::ClusterStatePattern;
 
 #[derive(Args)]
 pub struct AnswerSheetArgs {
-    /// The logs, such as 'S1:L4 1122224 / S2 1113 / S3 11222' (`wavetank help states`), or a file with them; `-` is standard input
+    /// The logs, such as "S1:L4 1122224 / S2 1113 / S3 11222" (`wavetank help states`), or a file with them; `-` is standard input
     #[arg(value_name = "STATE")]
     state: String,
     /// The size of the cluster; servers that were not typed may have any log [default: as typed, or larger if only that works]

@@ -1,7 +1,7 @@
 //! `wavetank new`: writes starter code for a user's own Raft server, and the library that it imports.
 
 use crate::exit::{CliOutcome, CliResult, file_error, write_error};
-use crate::formatting::quote_for_shell;
+use crate::formatting::{PYTHON, quote_for_shell};
 use crate::output_file::OutputFile;
 use crate::shared_arguments::value_parsers::output_folder;
 use crate::terminal::print_report;
@@ -28,7 +28,7 @@ enum StarterLanguage {
 
 pub fn new(NewServerArgs { language, folder }: &NewServerArgs) -> CliResult {
     let (files, interpreter) = match language {
-        StarterLanguage::Python => (wavetank_guest::PYTHON, if cfg!(windows) { "python" } else { "python3" }),
+        StarterLanguage::Python => (wavetank_guest::PYTHON, PYTHON),
         StarterLanguage::Javascript => (wavetank_guest::JAVASCRIPT, "node"),
     };
     let [starter, kit] = files.map(|(name, _)| folder.join(name));

@@ -24,7 +24,7 @@ use wavetank::timeline::Recording;
 
 #[derive(Args)]
 pub struct ReachStateArgs {
-    /// The state, such as 'S1:L2 112 c1 / S2:F2 11 / S3:x1 1' or 'S1: 5 6 7 / S2: 5 8 / S3: *', or a file with it; what is left out is chosen. `-` is standard input
+    /// The state, such as "S1:L2 112 c1 / S2:F2 11 / S3:x1 1" or "S1: 5 6 7 / S2: 5 8 / S3: *", or a file with it; what is left out is chosen. `-` is standard input
     #[arg(value_name = "STATE")]
     state: String,
     /// The size of the cluster; servers that were not typed may have any log [default: as typed, or larger if only that works]

@@ -30,13 +30,13 @@ use wavetank::timeline::{Recording, Run, StartState};
 
 #[derive(Args)]
 pub struct SearchArgs {
-    /// The goal, such as 'leaders >= 2' or 'violated(ElectionSafety)'; see `wavetank help goals`
+    /// The goal, such as "leaders >= 2" or "violated(ElectionSafety)"; see `wavetank help goals`
     #[arg(long, value_name = "GOAL", value_parser = parse_goal)]
     goal: Goal,
     /// Number of servers, 1 to 9, in a fresh cluster
     #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u8).range(1..=9))]
     servers: u8,
-    /// Start from this state instead, such as 'S1:L2 112 c1 / S2 11 / S3:x 1', or from a file with it
+    /// Start from this state instead, such as "S1:L2 112 c1 / S2 11 / S3:x 1", or from a file with it
     #[arg(long, value_name = "STATE", conflicts_with_all = ["servers", "from"])]
     state: Option<String>,
     /// Start from the end of this recording instead

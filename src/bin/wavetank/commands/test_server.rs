@@ -8,7 +8,7 @@ mod server_files;
 mod whole_run_file;
 
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
-use crate::formatting::{json_line, pluralise, quote_for_shell};
+use crate::formatting::{PYTHON, json_line, pluralise, quote_for_shell};
 use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
@@ -69,7 +69,7 @@ pub struct TestServerArgs {
     /// The campaign's folder, for `wavetank merge`
     #[arg(long, value_name = "DIR", requires = "seeds", value_parser = output_folder())]
     out_dir: Option<PathBuf>,
-    /// Your server, such as: python3 server.py
+    #[arg(help = format!("Your server, such as: {PYTHON} server.py"))]
     #[arg(value_name = "PROGRAM", required_unless_present = "lab", trailing_var_arg = true)]
     program: Vec<OsString>,
     #[command(flatten)]

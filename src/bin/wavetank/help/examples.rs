@@ -1,10 +1,12 @@
 //! The examples in each command's help. `tests/cli/help.rs` runs them all, so they have to be quick.
 
-/// The command, the example's purpose, and its arguments.
+use crate::formatting::PYTHON;
+
+/// The command, the example's purpose, and its arguments. Quotes are double, since cmd.exe has no others.
 const EXAMPLES: &[(&str, &str, &str)] = &[
-    ("sheet", "Who can win, and which entries are safe?", "'S1:L4 1122224 / S2 1113 / S3 11222'"),
-    ("reach", "How can these logs arise?", "'S1:F3 1 / S2:F2 112 / S3:F3 113' -o reached.json"),
-    ("search", "Elect two leaders in one term", "--goal 'violated(ElectionSafety)' --off oneVotePerTerm"),
+    ("sheet", "Who can win, and which entries are safe?", r#""S1:L4 1122224 / S2 1113 / S3 11222""#),
+    ("reach", "How can these logs arise?", r#""S1:F3 1 / S2:F2 112 / S3:F3 113" -o reached.json"#),
+    ("search", "Elect two leaders in one term", r#"--goal "violated(ElectionSafety)" --off oneVotePerTerm"#),
     ("measure", "Compare cluster sizes", "commit --vary servers=3,5,9 --trials 20"),
     (
         "measure",
@@ -13,8 +15,8 @@ const EXAMPLES: &[(&str, &str, &str)] = &[
     ),
     ("rules", "List the names that --off and --on take", ""),
     ("new", "Write server.py and its library into a new folder", "python my-raft"),
-    ("test", "Test the first stage", "--stage 1 -- python3 server.py"),
-    ("test", "Test until a stage fails, with a report for CI", "--junit report.xml -- python3 server.py"),
+    ("test", "Test the first stage", "--stage 1 -- {python} server.py"),
+    ("test", "Test until a stage fails, with a report for CI", "--junit report.xml -- {python} server.py"),
     ("lesson", "List the built-in lessons", "list"),
     ("lesson check", "Check a lesson of your own", "week5.md"),
     ("lesson par", "Solve a built-in challenge in the fewest moves", "two-kings"),
@@ -43,5 +45,5 @@ pub fn format_examples(command: &str) -> String {
     for (_, purpose, arguments) in EXAMPLES.iter().filter(|(name, ..)| *name == command) {
         text += format!("\n  # {purpose}\n  wavetank {command} {arguments}").trim_end();
     }
-    text
+    text.replace("{python}", PYTHON)
 }

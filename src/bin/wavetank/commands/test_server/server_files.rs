@@ -1,6 +1,6 @@
 //! Recognises the files of the server under test.
 
-use crate::formatting::quote_for_shell;
+use crate::formatting::{PYTHON, quote_for_shell};
 use crate::input_file::InputFile;
 use crate::output_file::OutputFile;
 use crate::overwrite_check::overwrites;
@@ -51,8 +51,7 @@ pub fn suggest_command(program: &[OsString]) -> Option<String> {
         return None;
     }
     let prefix = match file.extension().and_then(|it| it.to_str()) {
-        Some("py") if cfg!(windows) => "python ",
-        Some("py") => "python3 ",
+        Some("py") => &format!("{PYTHON} "),
         Some("js" | "mjs" | "cjs") => "node ",
         _ if file.components().count() == 1 => "./",
         _ => return None,
