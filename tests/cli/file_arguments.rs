@@ -39,8 +39,8 @@ fn a_dash_writes_only_the_file_to_standard_output() {
         "shrink run.json -o @",
     ] {
         let code = in_folder(&folder, &line.replace('@', "out")).code;
-        let words: Vec<&str> = line.split(' ').map(|word| if word == "@" { "-" } else { word }).collect();
-        let output = command(&words).current_dir(&folder).output().unwrap();
+        let piped = line.replace('@', "-").replace("python3", crate::interpreter::PYTHON);
+        let output = command(&Vec::from_iter(piped.split(' '))).current_dir(&folder).output().unwrap();
         let written = fs::read(folder.join("out")).expect(line);
         assert!(output.stdout.trim_ascii_end() == written.trim_ascii_end(), "{line}");
         assert_eq!(output.status.code(), Some(code), "{line}");

@@ -3,6 +3,8 @@
 use super::file_arguments::create_inputs;
 use super::new_and_test_server::in_folder;
 use super::{command, decode_output, expect_exit, file};
+use crate::folders::read_visible;
+use crate::interpreter::PYTHON;
 use std::fs;
 
 /// Returns the commands that a help lists, in its order.
@@ -43,6 +45,8 @@ fn every_help_is_wrapped_and_its_examples_run() {
     for name in names {
         let help = in_folder(&folder, &format!("{name} --help")).out;
         assert!(help.lines().all(|line| line.chars().count() <= 80), "{help}");
+        // clap's own note on `-h` is no example.
+        assert!(!help.replace("'-h'", "").contains(" '"), "cmd.exe has no single quotes: {help}");
         let section = help.split_once("Examples:\n").expect(&name).1.split("\n\n").next().unwrap();
         assert!(section.contains(&format!("  wavetank {name}")), "{help}");
 
@@ -65,9 +69,10 @@ fn every_help_is_wrapped_and_its_examples_run() {
 #[test]
 fn common_mistakes_get_the_right_command() {
     let folder = create_inputs("hints");
-    for (line, hint) in
-        [("serve", "`npx wavetank serve`"), ("test server.py", "wavetank test -- python3 server.py")]
-    {
+    for (line, hint) in [
+        ("serve", "`npx wavetank serve`"),
+        ("test server.py", &format!("wavetank test -- {PYTHON} server.py")),
+    ] {
         let output = in_folder(&folder, line);
         assert!(output.code == 2 && output.err.contains(hint), "{}", output.err);
     }
@@ -116,8 +121,8 @@ fn a_topic_describes_its_links_and_pictures_and_has_no_comments() {
 fn no_message_or_help_says_tape_or_gesture_or_cites_a_file_of_the_manual() {
     let help = expect_exit(&["--help"], 0);
     let helps = list_commands(&help).into_iter().map(|name| expect_exit(&[name, "--help"], 0));
-    let catalogues = fs::read_dir(file("static/words/en")).unwrap();
-    for text in helps.chain(catalogues.map(|entry| fs::read_to_string(entry.unwrap().path()).unwrap())) {
+    let catalogues = read_visible(file("static/words/en"));
+    for text in helps.chain(catalogues.map(|entry| fs::read_to_string(entry.path()).unwrap())) {
         for line in text.to_lowercase().lines().filter(|line| !line.starts_with('#')) {
             // Users don't see the names of messages and variables.
             let mut words = line.split(|letter: char| !letter.is_alphabetic() && !"-$".contains(letter));

@@ -4,6 +4,8 @@ mod atomic_writes;
 mod bad_input;
 mod broken_rules_doc;
 mod file_arguments;
+#[path = "../common/folders.rs"]
+mod folders;
 mod fuzz_campaign;
 mod fuzzer_detection_time;
 mod go_lab;
@@ -15,6 +17,8 @@ mod grade_term;
 mod gradebook_export;
 mod help;
 mod input_formats;
+#[path = "../common/interpreter.rs"]
+mod interpreter;
 #[cfg(target_os = "linux")]
 mod interrupts;
 mod lesson_check;
@@ -29,6 +33,7 @@ mod state_reachability;
 mod terminal;
 mod verdicts;
 mod vocabulary;
+mod windows;
 mod without_checkout;
 
 use std::fs;

@@ -1,6 +1,7 @@
 //! `wavetank new` and `wavetank test`, as a learner and a grader use them.
 
 use super::{CommandOutput, command, decode_output, file, folder};
+use crate::interpreter::PYTHON;
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,8 +11,10 @@ use std::time::{Duration, Instant};
 pub const SOLUTION: &str = include_str!("../guest/solution.py");
 const HANDLER: &str = "    def on_request_vote(self, candidate: str, m: RequestVote) -> None:\n";
 
+/// Runs a command line, in which `python3` stands for this system's Python.
 pub fn in_folder(folder: &Path, words: &str) -> CommandOutput {
-    decode_output(command(&words.split(' ').collect::<Vec<_>>()).current_dir(folder).output().unwrap())
+    let words: Vec<_> = words.split(' ').map(|word| if word == "python3" { PYTHON } else { word }).collect();
+    decode_output(command(&words).current_dir(folder).output().unwrap())
 }
 
 /// A folder with the kit, and this as server.py.
@@ -23,7 +26,7 @@ pub fn python(name: &str, source: &str) -> PathBuf {
 }
 
 /// The solution, whose RequestVote handler begins with these lines, and the number of the first.
-fn handler_with(lines: &str) -> (String, usize) {
+pub fn handler_with(lines: &str) -> (String, usize) {
     let (before, after) = SOLUTION.split_once(HANDLER).unwrap();
     let lines = lines.lines().fold(String::new(), |all, line| all + "        " + line + "\n");
     (format!("{before}{HANDLER}{lines}{after}"), before.lines().count() + 2)
@@ -85,7 +88,7 @@ fn a_failure_is_the_same_every_time_and_goes_to_json_junit_and_a_run() {
 
     let read = "import xml.etree.ElementTree as x; s = x.parse('report.xml').find('testsuite'); \
                 f = s.find('testcase/failure'); print(s.get('tests'), s.get('skipped'), f.get('type'), '<&' in f.text)";
-    let parsed = Command::new("python3").args(["-c", read]).current_dir(&folder).output().unwrap();
+    let parsed = Command::new(PYTHON).args(["-c", read]).current_dir(&folder).output().unwrap();
     assert_eq!(decode_output(parsed).out, "7 6 oneVotePerTerm True\n");
 
     fs::write(folder.join("notes.txt"), "mine").unwrap();
@@ -175,7 +178,7 @@ fn a_javascript_failure_has_its_frames_prints_and_fields() {
 }
 
 /// A guest without a kit, which says hello and then runs `code`.
-fn bare(name: &str, code: &str) -> PathBuf {
+pub fn bare(name: &str, code: &str) -> PathBuf {
     let source = format!(
         "import sys, os, subprocess\ninput()\nprint('Compiling')\nprint('{{\"protocol\":1}}', flush=True)\ninput()\n{code}\n"
     );
@@ -224,7 +227,7 @@ fn no_process_is_left_behind() {
                 os.rename('pids.tmp', 'pids')\nwhile True: pass";
     for (signal, limit, exit) in [("", "1s", 1), ("-INT", "600s", 130), ("-TERM", "600s", 130)] {
         let folder = bare(&format!("left{signal}"), code);
-        let words = ["test", "--threads", "1", "--step-limit", limit, "--", "python3", "server.py"];
+        let words = ["test", "--threads", "1", "--step-limit", limit, "--", PYTHON, "server.py"];
         let test = command(&words)
             .current_dir(&folder)
             .stdout(Stdio::piped())

@@ -1,6 +1,7 @@
 //! The Python kit's `--udp`: real processes on 127.0.0.1.
 
 use super::new_and_test_server::{SOLUTION, assert_says, python, wait_until};
+use crate::interpreter::PYTHON;
 use std::io::{BufRead, BufReader, Write};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
@@ -10,7 +11,7 @@ struct ServerProcess(Child, BufReader<std::process::ChildStdout>);
 
 impl ServerProcess {
     fn start(folder: &Path, name: &str, port: u16) -> ServerProcess {
-        let mut python = Command::new("python3");
+        let mut python = Command::new(PYTHON);
         python.args(["server.py", "--udp", name, "--port", &port.to_string()]).current_dir(folder);
         let mut child = python.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let out = BufReader::new(child.stdout.take().unwrap());
@@ -73,7 +74,7 @@ fn a_packet_that_lacks_a_part_is_lost_as_a_whole() {
 one, other = _split_packet(b'a' * 20_000, 1), _split_packet(b'b' * 20_000, 2)
 joined = lambda parts: [len(it) for it in map(_Assembler().add, parts) if it]
 print(joined(one), joined(one[::-1]), joined(one[1:] * 2), joined(one[:2] + other[2:]), joined([one[0], b'{}', *one[1:]]))";
-    let output = Command::new("python3").args(["-c", script]).current_dir(python("udp-parts", "")).output();
+    let output = Command::new(PYTHON).args(["-c", script]).current_dir(python("udp-parts", "")).output();
     assert_eq!(super::decode_output(output.unwrap()).out.trim(), "[20000] [20000] [] [] [2, 20000]");
 }
 

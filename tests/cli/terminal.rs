@@ -1,6 +1,7 @@
 //! Colour, progress and the pager appear on a capable terminal, and nowhere else.
 
 use super::file_arguments::create_inputs;
+use crate::interpreter::PYTHON;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
@@ -9,7 +10,7 @@ const RED: &str = "\x1b[31m";
 
 /// Runs a command on a pseudo-terminal, and returns all that it printed.
 fn run_on_terminal(folder: &Path, line: &str, variables: &[(&str, &str)]) -> String {
-    let mut python = Command::new("python3");
+    let mut python = Command::new(PYTHON);
     python.args(["-c", "import pty, sys; pty.spawn(sys.argv[1:])", env!("CARGO_BIN_EXE_wavetank")]);
     for name in ["NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE"] {
         python.env_remove(name);

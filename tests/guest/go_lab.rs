@@ -2,6 +2,7 @@
 //! Needs Go on the PATH.
 
 mod slow {
+    use crate::folders::read_visible;
     use crate::{ProgramLauncher, is_long, process};
     use std::collections::BTreeMap;
     use std::ffi::OsString;
@@ -31,8 +32,7 @@ mod slow {
         let copy = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{name}-lab/raft"));
         std::fs::create_dir_all(&copy).unwrap();
         std::fs::write(copy.join("go.mod"), "module 6.5840\n\ngo 1.22\n").unwrap();
-        for file in std::fs::read_dir(Path::new(ROOT).join("tests/lab/src/raft")).unwrap().map(Result::unwrap)
-        {
+        for file in read_visible(Path::new(ROOT).join("tests/lab/src/raft")) {
             let text = std::fs::read_to_string(file.path()).unwrap();
             let text = edits.iter().fold(text, |text, (old, new)| text.replace(old, new));
             std::fs::write(copy.join(file.file_name()), text).unwrap();
@@ -110,8 +110,7 @@ mod slow {
     }
 
     fn find_marked_line(variant: &str) -> Option<String> {
-        std::fs::read_dir(Path::new(ROOT).join("tests/lab/src/raft")).unwrap().find_map(|file| {
-            let file = file.unwrap();
+        read_visible(Path::new(ROOT).join("tests/lab/src/raft")).find_map(|file| {
             let text = std::fs::read_to_string(file.path()).unwrap();
             let line = text.lines().position(|line| line.ends_with(&format!("// variant: {variant}")))?;
             Some(format!("{}:{}", file.file_name().display(), line + 1))

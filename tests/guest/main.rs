@@ -4,7 +4,12 @@ mod builtin_server_as_guest;
 mod debugging;
 mod failure_recordings;
 #[cfg(unix)]
+#[path = "../common/folders.rs"]
+mod folders;
+#[cfg(unix)]
 mod go_lab;
+#[path = "../common/interpreter.rs"]
+mod interpreter;
 mod lookahead_run;
 mod planted_mistakes;
 mod protocol_slips;

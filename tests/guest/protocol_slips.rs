@@ -1,5 +1,6 @@
 //! Tests that a slip in the use of the protocol or a kit is not reported as only a mistake in Raft.
 
+use crate::interpreter::PYTHON;
 use crate::unusual_servers::{assert_says, failure};
 use crate::{failure_in, process};
 use wavetank_guest::{CourseStage, GuestTestFailure};
@@ -10,7 +11,7 @@ fn test(stage: CourseStage, edits: &[(&str, &str)]) -> Option<GuestTestFailure> 
         assert!(source.contains(old), "{old}");
         source.replace(old, new)
     });
-    failure_in(&process(&["python3".into(), "-c".into(), source.into()]), stage, 0)
+    failure_in(&process(&[PYTHON.into(), "-c".into(), source.into()]), stage, 0)
 }
 
 /// Returns the lines below the finding.

@@ -9,7 +9,8 @@ use wavetank_guest::CourseStage;
 
 /// The interpreter itself. `python3` may be a version manager's script, which takes longer to start than most servers run.
 static PYTHON: LazyLock<OsString> = LazyLock::new(|| {
-    let output = Command::new("python3").args(["-c", "import sys; print(sys.executable)"]).output();
+    let output =
+        Command::new(crate::interpreter::PYTHON).args(["-c", "import sys; print(sys.executable)"]).output();
     String::from_utf8(output.expect("Python is on the PATH").stdout).unwrap().trim_end().into()
 });
 

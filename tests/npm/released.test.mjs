@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
+import { PYTHON } from "../page/guide.mjs";
 import { PACKAGE, ROOT, load, read } from "./lib.mjs";
 
 const { Simulation } = await load("node.js");
@@ -26,19 +27,19 @@ function assertPasses(interpreter, client, checks) {
 }
 
 test("the frozen client of release 3549bc26 passes with the command line and the package", () => {
-  assertPasses("python3", "3549bc26/check", 21);
+  assertPasses(PYTHON, "3549bc26/check", 21);
 });
 
 test("the frozen client of release a6c231f0 passes with the command line and the package", () => {
-  assertPasses("python3", "a6c231f0/check", 26);
+  assertPasses(PYTHON, "a6c231f0/check", 26);
 });
 
 test("the frozen client of release 702f7203 passes with the command line and the package", () => {
-  assertPasses("python3", "702f7203/check", 30);
+  assertPasses(PYTHON, "702f7203/check", 30);
 });
 
 test("the frozen client of release 8aef54b2 passes with the command line", () => {
-  assertPasses("python3", "8aef54b2/check", 20);
+  assertPasses(PYTHON, "8aef54b2/check", 20);
 });
 
 test("the frozen client of release 8aef54b2 passes with the package's program", () => {

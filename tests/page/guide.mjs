@@ -3,6 +3,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
+/** The command that starts Python. On Windows, `python3` is usually missing, or only opens the Store. */
+export const PYTHON = process.platform === "win32" ? "python" : "python3";
+
 export const readGuide = (name) => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), "utf8").replaceAll("\r\n", "\n");
 
 /** The fenced blocks of a page. `lead` is the line that introduces a block, and `file` the name under which it says to save it. */

@@ -6,7 +6,7 @@ import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import sharp from "sharp";
 import { workplace } from "../npm/outside.mjs";
-import { applyEdit, readBlocks } from "./guide.mjs";
+import { PYTHON, applyEdit, readBlocks } from "./guide.mjs";
 import { call, drawAfterInput, drawn, launch, pauseAt, showView, started } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 import { editor, enter, verdict } from "./write.mjs";
@@ -54,7 +54,7 @@ async function answerLesson(page) {
 }
 
 async function openLogs(page) {
-  execFileSync("python3", ["-m", "zipfile", "-e", "docs/examples/etcd.zip", place.folder]);
+  execFileSync(PYTHON, ["-m", "zipfile", "-e", "docs/examples/etcd.zip", place.folder]);
   const logs = join(place.folder, "etcd");
   await page.locator("#open-files").setInputFiles(readdirSync(logs).map((name) => join(logs, name)));
   await page.locator(".foreign-story").getByText("n2 steps down").click();

@@ -99,6 +99,16 @@ fn check_port(text: &str) -> TaskResult {
 mod tests {
     use super::*;
 
+    /// On Windows, Node 22's `cpSync` fails below a folder such as `José`.
+    #[test]
+    fn no_script_of_the_build_calls_cp_sync() {
+        for folder in ["tools", "static"] {
+            for script in repo_files::files(&repo_files::root().join(folder), ".mjs") {
+                assert!(!repo_files::read(&script).unwrap().contains("cpSync("), "{}", script.display());
+            }
+        }
+    }
+
     #[test]
     fn a_port_has_to_be_a_number_and_free() {
         for text in ["", "http", "0", "65536", "-1"] {
