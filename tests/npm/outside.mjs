@@ -9,14 +9,22 @@ import { dirname, join } from "node:path";
 import { started } from "../page/lib.mjs";
 import { PACKAGE } from "./lib.mjs";
 
-/** An empty folder, and what runs commands in it. `remove` deletes it. */
-export function workplace({ withRust = false } = {}) {
-  const root = mkdtempSync(join(tmpdir(), "wavetank-outside-"));
-  const [folder, bin] = ["work", "bin"].map((name) => join(root, name));
-  for (const each of [folder, bin]) mkdirSync(each);
+/** An environment whose PATH has only Node's programs and a shell. It needs Unix. */
+function isolate(home) {
+  const bin = join(home, "bin");
+  mkdirSync(bin);
   for (const name of ["node", "npm", "npx", "sh"]) symlinkSync(execFileSync("sh", ["-c", `command -v ${name}`], { encoding: "utf8" }).trim(), join(bin, name));
-  const env = withRust ? process.env : { PATH: bin, HOME: root, npm_config_offline: "true", npm_config_audit: "false" };
-  const run = (line) => spawnSync("/bin/sh", ["-ec", line], { cwd: folder, env, encoding: "utf8" });
+  return { PATH: bin, HOME: home, npm_config_offline: "true", npm_config_audit: "false" };
+}
+
+/** An empty folder, and what runs commands in it: sh, or cmd.exe on Windows. `remove` deletes it. */
+export function workplace({ withRust = false, name = "work" } = {}) {
+  const root = mkdtempSync(join(tmpdir(), "wavetank-outside-"));
+  const folder = join(root, name);
+  mkdirSync(folder);
+  const env = withRust ? process.env : isolate(root);
+  const options = { cwd: folder, env, encoding: "utf8" };
+  const run = (line) => (process.platform === "win32" ? spawnSync(line, { ...options, shell: true }) : spawnSync("/bin/sh", ["-ec", line], options));
   return {
     folder,
     run,
