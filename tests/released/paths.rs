@@ -152,6 +152,7 @@ fn every_public_path_exists() {
     { let _ = wavetank::import::final_states; }
     { let _ = wavetank::import::find_goal; }
     { let _ = wavetank::import::first_and_last_key_events; }
+    { let _ = wavetank::import::has_server_remarks; }
     { let _ = wavetank::import::history::is_history; }
     { let _ = wavetank::import::history::read; }
     { let _ = wavetank::import::history::read_from; }
@@ -313,6 +314,7 @@ fn every_public_path_exists() {
     { let _ = wavetank::why_questions::arrival; }
     { let _ = wavetank::why_questions::entry_before; }
     { let _ = wavetank::why_questions::entry_history; }
+    { let _ = wavetank::why_questions::glossary_terms; }
     { let _ = wavetank::why_questions::harmless_leaders; }
     { let _ = wavetank::why_questions::is_harmless_deletion; }
     { let _ = wavetank::why_questions::latest; }
@@ -984,13 +986,16 @@ fn every_public_path_exists() {
     { use wavetank::learn::lesson::InlineSpan as T; let _ = |value: &T| match value { T::Plain(_) | T::Strong(_) | T::Code(_) | T::Thing(_, _) => () }; }
     { use wavetank::learn::lesson::LEVEL_MAX; }
     { use wavetank::learn::lesson::LabelledGoal as T; let _ = |value: &T| match value { T { line: _, text: _, goal: _ } => () }; }
+    { use wavetank::learn::lesson::LearnerStuckReason as T; let _ = |value: &T| match value { T::Wrong(_) | T::NoMove { .. } | T::TooLong { .. } | T::Lost { .. } | _ => () }; }
     { use wavetank::learn::lesson::LearnerStuckReason as T; let _ = |value: &T| match value { T::Wrong(_) | T::NoMove { .. } | T::TooLong { .. } | _ => () }; }
     { use wavetank::learn::lesson::Lesson as T; let _ = |value: &T| match value { T { title: _, minutes: _, source: _, par: _, steps: _ } => () }; let _ = T::first_task; let _ = T::quest; let _ = T::quest_of; let _ = T::task; let _ = T::opening; }
     { use wavetank::learn::lesson::Lesson as T; let _ = |value: &T| match value { T { title: _, minutes: _, source: _, par: _, steps: _ } => () }; let _ = T::quest; let _ = T::quest_of; let _ = T::task; let _ = T::has_sites; let _ = T::first_task; let _ = T::solution_search; let _ = T::solution_search_of; let _ = T::reading_order; let _ = T::position_of; let _ = T::opening; }
     { use wavetank::learn::lesson::LessonButtonOrSlider as T; let _ = |value: &T| match value { T { label: _, range: _, plays: _, .. } => () }; let _ = T::first_value; let _ = T::actions; }
     { use wavetank::learn::lesson::LessonError as T; let _ = |value: &T| match value { T { line: _, what: _ } => () }; let _ = T::sentence; }
+    { use wavetank::learn::lesson::LessonErrors as T; let _ = |value: &T| match value { T { errors: _, .. } => () }; }
     { use wavetank::learn::lesson::LessonImage as T; let _ = |value: &T| match value { T { paragraph: _, address: _, .. } => () }; }
     { use wavetank::learn::lesson::LessonPresentation as T; let _ = |value: &T| match value { T { version: _, students_version: _, is_format_2: _, is_assignment: _, is_tour: _, asks_rule: _, steps: _, .. } => () }; let _ = T::right; let _ = T::plain; let _ = T::progress_name; let _ = T::doubtful_lines; }
+    { use wavetank::learn::lesson::LessonPresentation as T; let _ = |value: &T| match value { T { version: _, students_version: _, is_format_2: _, is_assignment: _, is_tour: _, asks_rule: _, steps: _, links: _, .. } => () }; let _ = T::right; let _ = T::plain; let _ = T::progress_name; let _ = T::doubtful_lines; }
     { use wavetank::learn::lesson::LessonScript as T; let _ = |value: &T| match value { T { moves: _, line: _ } => () }; let _ = T::read; let _ = T::perform; }
     { use wavetank::learn::lesson::LessonStartBlock as T; let _ = |value: &T| match value { T { line: _, setup: _, start: _, script: _ } => () }; }
     { use wavetank::learn::lesson::LessonStep as T; let _ = |value: &T| match value { T { line: _, prose: _, opening: _, tools: _, question: _, goals: _, missing: _, hints: _, searchable: _, wrong: _, otherwise: _, solutions: _, wrong_ways: _ } => () }; let _ = T::happen; let _ = T::play_predicted_event; }
@@ -1023,6 +1028,7 @@ fn every_public_path_exists() {
     { use wavetank::learn::lesson::StepPresentation as T; let _ = |value: &T| match value { T { layers: _, cells: _, tools: _, controls: _, kept: _, plays: _, answer_kind: _, question_points: _, goal_points: _, pictures: _, .. } => () }; }
     { use wavetank::learn::lesson::StepPresentation as T; let _ = |value: &T| match value { T { layers: _, cells: _, values: _, order: _, tools: _, controls: _, kept: _, plays: _, answer_kind: _, question_points: _, goal_points: _, pictures: _, measure: _, .. } => () }; }
     { use wavetank::learn::lesson::StepPresentation as T; let _ = |value: &T| match value { T { layers: _, cells: _, values: _, order: _, tools: _, controls: _, kept: _, plays: _, answer_kind: _, question_points: _, goal_points: _, pictures: _, measure: _, majorities: _, focus: _, inserted_as: _, .. } => () }; }
+    { use wavetank::learn::lesson::StepPresentation as T; let _ = |value: &T| match value { T { layers: _, inside: _, cells: _, values: _, order: _, tools: _, controls: _, kept: _, plays: _, answer_kind: _, question_points: _, goal_points: _, pictures: _, measure: _, majorities: _, focus: _, inserted_as: _, blocks: _, .. } => () }; }
     { use wavetank::learn::lesson::Stuck as T; let _ = |value: &T| match value { T::Wrong(_) | T::NoMove { .. } | T::TooLong { .. } | _ => () }; }
     { use wavetank::learn::lesson::TEXT_MAX; }
     { use wavetank::learn::lesson::TOOLS; }
@@ -1310,6 +1316,7 @@ fn every_public_path_exists() {
     { use wavetank::sim::Change as T; let _ = |value: &T| match value { T { before: _, after: _, log_from: _ } => () }; }
     { use wavetank::sim::Client as T; let _ = |value: &T| match value { T { id: _, target: _, serial: _, call: _, queue: _, has_session: _, finished: _, tick_us: _ } => () }; let _ = T::hear; let _ = T::new; let _ = T::begin; let _ = T::on_answer; let _ = T::wake; let _ = T::follower; }
     { use wavetank::sim::Client as T; let _ = |value: &T| match value { T { id: _, target: _, serial: _, call: _, queue: _, has_session: _, finished: _, tick_us: _ } => () }; let _ = T::new; let _ = T::begin; let _ = T::hear; let _ = T::wake; let _ = T::follower; }
+    { use wavetank::sim::ClientId as T; let _ = |value: &T| match value { T(_) => () }; let _ = T::PERSON; let _ = T::SECOND; let _ = T::local_to; let _ = T::local_server; let _ = T::is_local; }
     { use wavetank::sim::ClientId as T; let _ = |value: &T| match value { T(_) => () }; let _ = T::PERSON; let _ = T::SECOND; }
     { use wavetank::sim::ClientReply as T; let _ = |value: &T| match value { T::Done(_) | T::NotLeader(_) | T::Erased { .. } => () }; }
     { use wavetank::sim::Content as T; let _ = |value: &T| match value { T::Raft(_) | T::Request { serial: _, op: _, session: _, mode: _ } | T::Response { serial: _, answer: _ } => () }; }
@@ -1400,6 +1407,7 @@ fn every_public_path_exists() {
     { use wavetank::sim::notation::Pattern as T; let _ = |value: &T| match value { T { servers: _, may_be_part: _, .. } => () }; let _ = T::parse; let _ = T::parse_lenient; let _ = T::notes; let _ = T::is_well_formed; let _ = T::with_labels; let _ = T::of_size; let _ = T::filled; let _ = T::fits; let _ = T::highest_term; let _ = T::with_leader_terms; let _ = T::objections; let _ = T::objections_at_any_size; }
     { use wavetank::sim::notation::ServerPattern as T; let _ = |value: &T| match value { T { server: _, name: _, role: _, term: _, entries: _, commit: _, .. } => () }; let _ = T::label; let _ = T::leads; }
     { use wavetank::sim::notation::ServerPattern as T; let _ = |value: &T| match value { T { server: _, name: _, role: _, term: _, entries: _, commit: _, .. } => () }; let _ = T::leads; }
+    { use wavetank::sim::notation::ServerPattern as T; let _ = |value: &T| match value { T { server: _, name: _, role: _, term: _, entries: _, last_entry: _, commit: _, vote: _, .. } => () }; let _ = T::label; let _ = T::leads; }
     { use wavetank::sim::notation::ServerShorthand as T; let _ = |value: &T| match value { T { server: _, role: _, term: _, covered: _, entries: _, commit: _ } => () }; }
     { use wavetank::sim::notation::Shorthand as T; let _ = |value: &T| match value { T { server: _, role: _, term: _, covered: _, entries: _, commit: _ } => () }; }
     { use wavetank::sim::notation::UnreachableReason as T; let _ = |value: &T| match value { T { why: _, section: _ } => () }; }
