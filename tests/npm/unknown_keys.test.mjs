@@ -91,3 +91,13 @@ test("a stored run with an unknown key opens as a file, a link and an object", (
   }
   assert.equal(warnings.length, 1);
 });
+
+test("a stored run still opens if a range has only unknown keys", (t) => {
+  const warnings = collectWarnings(t);
+  const run = new Simulation();
+  run.runFor(1000);
+  const stored = run.recording();
+  stored.setup.options.election = { minMs: 1000 };
+  for (const source of [JSON.stringify(stored), stored]) assert.equal(Simulation.from(source).digest(), run.digest());
+  assert.match(warnings.join(), /ignores the key `minMs`/);
+});

@@ -92,6 +92,7 @@ test("what can't be done is an error with a code and a sentence, and changes not
     ["act", [{ explode: {} }], "BAD_ARGUMENT", /not an action/],
     ["act", [{ crash: { server: "<b>" } }], "BAD_ARGUMENT", /not a server/],
     ["act", [null], "BAD_ARGUMENT", /not an action/],
+    ["act", [{ setOptions: { election: { minMs: 1 } } }], "BAD_ARGUMENT", /minUs/],
     ["runFor", [-1], "BAD_ARGUMENT", /number from 0/],
     ["runFor", ["x"], "BAD_ARGUMENT", /number from 0/],
     ["speed", [1e9], "BAD_ARGUMENT", /number from/],

@@ -1,7 +1,8 @@
 //! Converts values, arguments and errors between Rust and JavaScript, for both `window.wavetank` and the npm
 //! package.
 
-use super::{args, unknown_keys};
+use super::args;
+use super::unknown_keys::UnknownKeys;
 use crate::i18n::say;
 use crate::json;
 use crate::sim::{Action, Event, SimOptions};
@@ -82,19 +83,31 @@ pub fn json(value: &JsValue) -> String {
     text.ok().and_then(|text| JsValue::from(text).as_string()).unwrap_or_default()
 }
 
-/// Like [`json()`], for an argument that may hold options. Warns of keys that will be ignored, and fails with
-/// `code` if a range has no others.
-pub(crate) fn checked_json(value: &JsValue, code: &str) -> Result<String, JsValue> {
-    let text = json(value);
-    for warning in unknown_keys::check(&text).map_err(|why| error(code, &why))? {
+fn warn_of(unknown: &UnknownKeys) {
+    for warning in &unknown.warnings {
         console_warn(&format!("wavetank: {warning}"));
     }
+}
+
+/// Like [`json()`], for an argument that may hold options. Warns of keys that will be ignored, and fails if a
+/// range has no others.
+pub(crate) fn checked_json(value: &JsValue) -> Result<String, JsValue> {
+    let text = json(value);
+    let unknown = UnknownKeys::find(&text);
+    if let Some(why) = unknown.error {
+        return Err(error("BAD_ARGUMENT", &why));
+    }
+    warn_of(&unknown);
     Ok(text)
 }
 
-/// Returns the text of a stored run as it is, or serialises the object that a program has built.
-pub(crate) fn run_text(value: &JsValue) -> Result<String, JsValue> {
-    value.as_string().map_or_else(|| checked_json(value, "BAD_RECORDING"), Ok)
+/// Returns the text of a run. An object may be a stored file that was parsed, so its keys get only warnings.
+pub(crate) fn run_text(value: &JsValue) -> String {
+    value.as_string().unwrap_or_else(|| {
+        let text = json(value);
+        warn_of(&UnknownKeys::find(&text));
+        text
+    })
 }
 
 /// Parses an action, in any form that [`args::action`] accepts.
@@ -102,7 +115,7 @@ pub(crate) fn run_text(value: &JsValue) -> Result<String, JsValue> {
 /// # Errors
 /// `BAD_ARGUMENT`.
 pub fn action(value: &JsValue, options: &SimOptions) -> Result<Action, JsValue> {
-    args::action(&checked_json(value, "BAD_ARGUMENT")?, options).map_err(|why| error("BAD_ARGUMENT", &why))
+    args::action(&checked_json(value)?, options).map_err(|why| error("BAD_ARGUMENT", &why))
 }
 
 /// Parses a recording, given as an object or as JSON text.
@@ -110,7 +123,7 @@ pub fn action(value: &JsValue, options: &SimOptions) -> Result<Action, JsValue> 
 /// # Errors
 /// `BAD_RECORDING`.
 pub fn recording(value: &JsValue) -> Result<Recording, JsValue> {
-    Recording::from_json(&run_text(value)?).map_err(bad_recording)
+    Recording::from_json(&run_text(value)).map_err(bad_recording)
 }
 
 /// Parses a seek target, in any form that [`args::target`] accepts.

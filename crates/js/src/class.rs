@@ -82,7 +82,7 @@ impl Core {
     #[wasm_bindgen(constructor)]
     pub fn new(setup: &JsValue) -> Result<Core, JsValue> {
         let bad = |why: String| error("BAD_ARGUMENT", &why);
-        let text = bridge::checked_json(setup, "BAD_ARGUMENT")?;
+        let text = bridge::checked_json(setup)?;
         let RunArguments { setup, start } = args::run_arguments(&text).map_err(bad)?;
         Timeline::new(&setup, start).map(Core::of).map_err(|why| bad(why.to_string()))
     }
@@ -92,7 +92,7 @@ impl Core {
     /// # Errors
     /// `BAD_RECORDING`.
     pub fn from(source: &JsValue) -> Result<Core, JsValue> {
-        let text = bridge::run_text(source)?;
+        let text = bridge::run_text(source);
         let bad = |why: String| error("BAD_RECORDING", &why);
         let document = RunDocument::from_text(&text).map_err(|why| bad(why.to_string()))?;
         let mut timeline = Timeline::open(&document).map_err(bad_recording)?;

@@ -12,33 +12,40 @@ use serde_json::{Map, Value};
 const RANGES: [&str; 3] = ["election", "fsync", "latency"];
 const RANGE_KEYS: [&str; 2] = ["minUs", "maxUs"];
 
-/// Returns a warning for each unknown key in a JSON text. Invalid JSON is left for its parser to report.
-///
-/// # Errors
-/// When a range has only unknown keys, so that all of it would be ignored.
-pub fn check(text: &str) -> Result<Vec<String>, String> {
-    let mut warnings = Vec::new();
-    visit("", &serde_json::from_str(text).unwrap_or_default(), &mut warnings)?;
-    Ok(warnings)
+/// The messages about an argument's unknown keys.
+#[derive(Default)]
+pub struct UnknownKeys {
+    /// One for each key.
+    pub warnings: Vec<String>,
+    /// For the first range with only unknown keys, all of which would be ignored.
+    pub error: Option<String>,
 }
 
-fn visit(name: &str, value: &Value, warnings: &mut Vec<String>) -> Result<(), String> {
-    match value {
-        Value::Object(range) if RANGES.contains(&name) => check_range(name, range, warnings),
-        Value::Object(fields) => fields.iter().try_for_each(|(name, field)| visit(name, field, warnings)),
-        Value::Array(items) => items.iter().try_for_each(|item| visit("", item, warnings)),
-        _ => Ok(()),
+impl UnknownKeys {
+    /// Invalid JSON is left for its parser to report.
+    pub fn find(json: &str) -> UnknownKeys {
+        let mut found = UnknownKeys::default();
+        found.visit("", &serde_json::from_str(json).unwrap_or_default());
+        found
     }
-}
 
-fn check_range(name: &str, range: &Map<String, Value>, warnings: &mut Vec<String>) -> Result<(), String> {
-    let has_known_key = RANGE_KEYS.iter().any(|key| range.contains_key(*key));
-    for key in range.keys().filter(|key| !RANGE_KEYS.contains(&key.as_str())) {
-        let key = shortened(key.clone());
-        if !has_known_key {
-            return Err(say!("error-range-key", name, key).into());
+    fn visit(&mut self, name: &str, value: &Value) {
+        match value {
+            Value::Object(range) if RANGES.contains(&name) => self.check_range(name, range),
+            Value::Object(fields) => fields.iter().for_each(|(name, field)| self.visit(name, field)),
+            Value::Array(items) => items.iter().for_each(|item| self.visit("", item)),
+            _ => {}
         }
-        warnings.push(say!("error-range-key-ignored", name, key).into());
     }
-    Ok(())
+
+    fn check_range(&mut self, name: &str, range: &Map<String, Value>) {
+        let has_known_key = RANGE_KEYS.iter().any(|key| range.contains_key(*key));
+        for key in range.keys().filter(|key| !RANGE_KEYS.contains(&key.as_str())) {
+            let key = shortened(key.clone());
+            if !has_known_key && self.error.is_none() {
+                self.error = Some(say!("error-range-key", name, key = key.clone()).into());
+            }
+            self.warnings.push(say!("error-range-key-ignored", name, key).into());
+        }
+    }
 }
