@@ -32,7 +32,7 @@ const MARKS = /ada/;
 /** Opens descriptor 4 as a pipe whose reader has gone. */
 const CLOSED = "mkfifo pipe; exec 3<>pipe 4>pipe 3<&-;";
 /** Makes writing fail beyond so many blocks, as on a full disk. */
-const full = (blocks) => `trap '' XFSZ; ulimit -f ${blocks};`;
+const full = (blocks) => `ulimit -f ${blocks};`;
 /** Makes root respect permissions. */
 const AS_USER = process.getuid() === 0 ? "setpriv --bounding-set -dac_override" : "";
 
@@ -86,6 +86,7 @@ const CASES = [
   ["marks into a closed pipe", `${CLOSED} ${GRADE} >&4`, 0, { stderr: /^$/ }],
   ["a workbook into a closed pipe", `${CLOSED} ${GRADE} --xlsx - >&4`, 0],
   ["a known result outlives a closed pipe", `${CLOSED} wavetank lesson par two-kings --max 2 >&4`, 3, { stderr: /^$/ }],
+  ["a closed pipe costs no other result", `${CLOSED} ${GRADE} idle.json --xlsx - -o new.csv >&4`, 1, { files: { "new.csv": MARKS } }],
   ["closed standard error", `${CLOSED} ${GRADE} --xlsx - 2>&4`, 0, { stdout: /^PK/ }],
   ["a full device as standard output", "wavetank lesson list >/dev/full", 2, { error: /standard output: can't be written/ }],
   ["standard output that fills up", `${full(1)} wavetank lesson export tour >tour.md`, 2, { error: /standard output: can't be written/ }],

@@ -31,6 +31,10 @@ pub fn install_handlers() {
 
     #[cfg(unix)]
     let _ = SigSet::from(Signal::SIGINT).thread_unblock();
+
+    // At a limit on file sizes, let the write fail. The signal would leave a temporary file behind.
+    #[cfg(unix)]
+    let _ = register(signal_hook::consts::SIGXFSZ, Arc::default());
 }
 
 /// Makes the next Ctrl-C set the returned flag instead of ending the program. The caller has to poll the

@@ -62,10 +62,14 @@ impl OutputFile {
         if self.is_stdout() { print_report(text) } else { self.write_bytes(text.as_bytes()) }
     }
 
+    /// A closed pipe is no error, so that the command writes its other results and keeps its exit code.
     pub fn write_bytes(&self, bytes: &[u8]) -> Result<(), CliError> {
         let mut writer = self.create()?;
-        writer.out.write_all(bytes).map_err(|why| writer.write_error(&why))?;
-        writer.finish()
+        let written = writer.out.write_all(bytes).map_err(|why| writer.write_error(&why));
+        match written.and_then(|()| writer.finish()) {
+            Err(CliError::PipeClosed) => Ok(()),
+            result => result,
+        }
     }
 }
 
