@@ -103,15 +103,20 @@ test("our part passes a stage, and the learner's code comes back", async (t) => 
 });
 
 test("after a slip and a reload, the code that passed is offered by its stage", async (t) => {
-  const page = await openEditor(t, { code: SOLUTIONS.javascript });
+  const size = { width: 360, height: 520 };
+  const page = await openEditor(t, { code: SOLUTIONS.javascript, size });
   assert.doesNotMatch(await verdict(page), /changed the code/);
   await editor(page).press("ControlOrMeta+A");
   await page.keyboard.type("c");
   await page.getByText("You have changed the code since this result.").waitFor();
 
+  // The longest menu, on a small phone.
+  await page.evaluate(() => [..."234567"].forEach((stage) => localStorage.setItem(`wavetank.server.javascript.stage${stage}`, stage)));
   await page.reload();
   await shows(page, "c");
   await control(page, "code-menu").click();
+  const { x, y, width, height } = await page.locator("#code-menu").boundingBox();
+  assert.ok(x >= 0 && y >= 0 && width > 250 && x + width <= size.width + 1 && y + height <= size.height + 1, String([x, y, width, height]));
   await page.getByText("Bring back what passed stage 1: Vote").click();
   await shows(page, SOLUTIONS.javascript);
   await fromMenu(page, "code-earlier");
