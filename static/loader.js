@@ -1,20 +1,20 @@
 // Downloads and starts the page's module, shows the progress, and reports a failure or a new version.
 
-import { unpack } from "./unpack.js";
+import { isPacked, unpack } from "./unpack.js";
 
 /** The catalogues can't supply these, because they are part of the download. The English introduction is in index.html. */
 const TEXTS = {
   en: {
     failed: "Wavetank could not be loaded. Check the connection.",
     retry: "Try again",
-    replaced: "A new version of Wavetank has been published. Reload the page to use it; your run is kept.",
+    replaced: "A new version is ready. Your work is kept.",
     reload: "Reload",
     later: "Later",
   },
   zh: {
     failed: "Wavetank 未能加载。请检查网络连接。",
     retry: "重试",
-    replaced: "Wavetank 已发布新版本。请重新加载页面；你的运行已保存。",
+    replaced: "新版本已就绪。你的进度会保留。",
     reload: "重新加载",
     later: "稍后",
     loading: "正在加载模拟器……",
@@ -61,7 +61,10 @@ async function compile(response) {
 /** @param {Response} response */
 async function loadModule(response) {
   const path = readMeta("page-wasm");
-  const [download, module] = await Promise.allSettled([showProgress(response.clone()), compile(unpack(path, response))]);
+  // The offline copy and a development build are on this computer, where counting their bytes would only cost time.
+  if (!isPacked(path, response)) return compile(response);
+
+  const [download, module] = await Promise.allSettled([showProgress(response.clone()), compile(unpack(response))]);
   if (download.status === "rejected") throw download.reason;
   if (module.status === "fulfilled") return module.value;
   // A browser reports the decoder's error as one of the network.
@@ -95,7 +98,7 @@ async function isReplaced() {
 
 /**
  * Shows a sentence at the foot of the page until one of its buttons is pressed, and returns that one's label.
- * @param {"failure" | "offer"} className
+ * @param {"load-failure" | "load-offer"} className
  * @param {string} text
  * @param {string[]} labels
  * @returns {Promise<string>}
@@ -115,7 +118,7 @@ function showNotice(className, text, ...labels) {
 
 async function offerNewVersion() {
   const { replaced, reload, later } = chooseTexts();
-  if ((await showNotice("offer", replaced, reload, later)) === reload) location.reload();
+  if ((await showNotice("load-offer", replaced, reload, later)) === reload) location.reload();
 }
 
 /** A service worker tells all tabs of its origin when it has stored a build. A run on a slide has no room for the offer. */
@@ -133,7 +136,7 @@ async function loadUntilStarted(cache) {
     await downloadAndStart({ cache, signal: downloads.signal });
   } catch (error) {
     downloads.abort();
-    await showNotice("failure", `${chooseTexts().failed} (${error})`, chooseTexts().retry);
+    await showNotice("load-failure", `${chooseTexts().failed} (${error})`, chooseTexts().retry);
     if (await isReplaced()) location.reload();
     // The cached copy may be what was wrong.
     else await loadUntilStarted("reload");

@@ -6,11 +6,11 @@ import { XzReadableStream } from "xz-decompress";
 const WASM = "application/wasm";
 
 /**
- * Unpacks the module. Any other file is returned as it is, and so is the module from the offline copy.
+ * The offline copy has the module under the same path, but unpacked.
  * @param {string} path
  * @param {Response} response
  */
-export function unpack(path, response) {
-  if (!path.endsWith(".xz") || !response.body || response.headers.get("content-type") === WASM) return response;
-  return new Response(new XzReadableStream(response.body), { headers: { "content-type": WASM } });
-}
+export const isPacked = (path, response) => path.endsWith(".xz") && response.headers.get("content-type") !== WASM;
+
+/** @param {Response} response */
+export const unpack = ({ body }) => new Response(body && new XzReadableStream(body), { headers: { "content-type": WASM } });

@@ -3,7 +3,7 @@
 // A file with a hash in its path is stored under that path, and any other under its path and its build. The page is stored
 // last, so it always names a complete build. An older worker reads what a newer one stores: another layout needs another cache.
 
-import { unpack } from "../unpack.js";
+import { isPacked, unpack } from "../unpack.js";
 
 export const worker = /** @type {ServiceWorkerGlobalScope & { BUILD: string, FILES: string[] }} */ (/** @type {unknown} */ (self));
 export const { scope } = worker.registration;
@@ -32,14 +32,25 @@ export const pathOf = (url) => url.slice(scope.length).split(/[?#]/)[0].replace(
  */
 export const isOwn = (path) => STEMS.has(path.replace(HASH, ""));
 
+/** @param {Response} response */
+const buffer = async (response) => new Response(await response.arrayBuffer(), response);
+
 /** @type {(path: string, build?: string) => string} */
 const keyOf = (path, build) => (path === "" || HASH.test(path) ? scope + path : `${scope}${path}?${build}`);
 
 /** @type {(path: string, build?: string) => Promise<Response | undefined>} */
 export const read = (path, build) => caches.match(keyOf(path, build), { cacheName: CACHE, ignoreVary: true });
 
-/** @type {(path: string, response: Response, build?: string) => Promise<void>} */
-export const write = async (path, response, build) => (await caches.open(CACHE)).put(keyOf(path, build), unpack(path, response));
+/**
+ * @param {string} path
+ * @param {Response} response
+ * @param {string} [build]
+ */
+export async function write(path, response, build) {
+  // If a full storage dropped the stream halfway, the decoder would stay locked.
+  const file = isPacked(path, response) ? await buffer(unpack(response)) : response;
+  await (await caches.open(CACHE)).put(keyOf(path, build), file);
+}
 
 /** @param {Response | undefined} page */
 export const buildOf = async (page) => page && /build-[0-9a-f]{16}/.exec(await page.clone().text())?.[0];
@@ -60,7 +71,7 @@ export async function download(path) {
   const response = await fetch(scope + path, { cache: HASH.test(path) ? "default" : "no-cache" });
   if (!isFile(path, response)) throw new Error(`The host does not have ${scope}${path}.`);
   // Some hosts redirect `x.html` to `x`, and a browser refuses to navigate to a stored response that was redirected.
-  return new Response(await response.arrayBuffer(), response);
+  return buffer(response);
 }
 
 /**

@@ -14,15 +14,18 @@ const BUILD_HEADER = "wavetank-build";
 
 const { clients, registration } = worker;
 
+/** The newest build that is stored completely. */
+const readNewestBuild = async () => buildOf(await read(""));
+
 /**
  * The host's page, once all that it needs to start has arrived.
  * @param {Request} request
  */
 async function fetchPage(request) {
-  const response = await fetch(request);
+  const [response, keptBuild] = await Promise.all([fetch(request), readNewestBuild()]);
   if (response.status >= 500) throw new Error(`HTTP ${response.status}`);
   const build = await buildOf(response);
-  if (!build || build === (await buildOf(await read("")))) return response;
+  if (!build || build === keptBuild) return response;
 
   // The first answer may be an older page from the browser's own cache.
   const page = await download("");
@@ -83,7 +86,7 @@ async function revalidate(path, build, kept) {
  */
 async function answerUnhashed(event, path) {
   const build = event.request.headers.get(BUILD_HEADER);
-  const kept = await read(path, build ?? (await buildOf(await read(""))));
+  const kept = await read(path, build ?? (await readNewestBuild()));
   if (!kept) return fetch(event.request, { cache: "no-cache" });
   // Without a network, there is nothing to learn.
   if (build) event.waitUntil(revalidate(path, build, kept.clone()).catch(() => {}));
@@ -98,7 +101,7 @@ async function install() {
 
 async function activate() {
   // If a newer build is arriving already, its worker tidies up.
-  if (!registration.installing && (await buildOf(await read(""))) === BUILD) await deleteOtherBuilds();
+  if (!registration.installing && (await readNewestBuild()) === BUILD) await deleteOtherBuilds();
   await clients.claim();
 }
 

@@ -64,6 +64,8 @@ test("each saved change shows at the same step, also where a published site has 
   await site.stop();
   // A browser does not replace a worker while it is busy, as with a slow download.
   await page.context().serviceWorkers()[0].evaluate(() => addEventListener("message", (event) => event.waitUntil(new Promise(() => {}))));
+  // However busy this machine is, the worker waits for the preview.
+  await page.context().serviceWorkers()[0].evaluate(() => void (globalThis.setTimeout = () => {}));
   await page.evaluate(() => navigator.serviceWorker.controller.postMessage("stay busy", []));
 
   const { url, stop } = await serve(t, "c", new URL(site.url).port);

@@ -185,6 +185,19 @@ test("a build that is replaced while it is being stored leaves the copy as it wa
   assert.deepEqual([await readLessonTitle(page), await readBuild(page)], [OLD_TITLE, old]);
 });
 
+test("a full storage does not hold a visitor at the old build", async (t) => {
+  const { folder, server, page } = await keptPage(t);
+  const old = await readBuild(page);
+  await removeDeadline(page);
+  await page.context().serviceWorkers()[0].evaluate(() => {
+    Cache.prototype.put = () => Promise.reject(new DOMException("full", "QuotaExceededError"));
+  });
+  await publishAgain(folder);
+  await page.goto(`${server.url}?seed=8`);
+  await started(page);
+  assert.notEqual(await readBuild(page), old);
+});
+
 test("a lesson that is edited on the host reaches the copy", async (t) => {
   const { folder, page } = await keptPage(t);
   await retitleLesson(folder, "Edited");

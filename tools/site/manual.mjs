@@ -68,7 +68,7 @@ function runMdBook(source) {
   execFileSync(mdbook, ["build", book], { env, stdio: "inherit" });
 }
 
-/** Writes the files that the template names, each with a hash as static/offline.js expects. Returns their old and new names. */
+/** Writes the files that the template names, each with a hash as static/offline/copy.js expects. Returns their old and new names. */
 function writeAssets() {
   const assets = {
     "icon.svg": readFileSync("static/icon.svg", "utf8"),

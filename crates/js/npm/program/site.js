@@ -75,7 +75,7 @@ export function renderCourse(course, page) {
   edit(files, "offline.js", /FILES ?= ?\[/, (start) => start + addresses.map((address) => `${JSON.stringify(address)},`).join(""));
   // Each state of a course is a build of its own, so browsers renew their offline copy.
   const build = `build-${digestFiles(files).slice(0, 16)}`;
-  for (const path of ["index.html", "offline.js"]) files.set(path, String(files.get(path)).replace(/build-[0-9a-f]{16}/, build));
+  for (const path of ["index.html", "offline.js"]) edit(files, path, /build-[0-9a-f]{16}/, () => build);
   return files;
 }
 
