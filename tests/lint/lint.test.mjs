@@ -47,6 +47,15 @@ test("a lint error is refused in a new file, also in a test, but not in an exemp
   assertPassed(check("lint", files, ["tests/page/a.test.mjs"]));
 });
 
+test("a new shell script is linted, whether its name or its first line says what it is", () => {
+  const unquoted = "#!/usr/bin/env bash\nrm $1\n";
+  for (const name of ["tools/new.sh", "tools/new"]) {
+    const files = { "good.sh": '#!/bin/sh\nrm "$1"\n', "notes.md": `An example:\n${unquoted}`, [name]: unquoted };
+    assertRefused(check("shell", files), /tools\/new.*SC2086/);
+    assertPassed(check("shell", files, [name]));
+  }
+});
+
 test("a new source file without types is refused", () => {
   assertRefused(check("types", { "static/new.js": UNTYPED }), /new\.js\(1,.*implicitly has an 'any' type/);
 });

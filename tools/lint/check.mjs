@@ -1,10 +1,10 @@
-// Checks the repository's JavaScript: node check.mjs lint|types [ROOT]
+// Checks the repository's JavaScript and shell scripts: node check.mjs lint|types|shell [ROOT]
 //
 // Every file is checked unless exempt.json names it. `legacy` is for files that predate these checks and may only shrink;
 // `frozen` is for clients of releases, which never change.
 
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -21,12 +21,21 @@ function fail(message) {
   process.exit(1);
 }
 
-/** The scripts that git tracks or would add, relative to the root. */
-function listScripts() {
+/** The files that git tracks or would add, relative to the root. */
+function listFiles() {
   const args = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
   const files = execFileSync("git", args, { cwd: root, encoding: "utf8" }).split("\0");
-  return files.filter((file) => /\.[cm]?[jt]sx?$/.test(file) && existsSync(join(root, file)));
+  return files.filter((file) => statSync(join(root, file), { throwIfNoEntry: false })?.isFile());
 }
+
+/** @param {string} file */
+const isJavaScript = (file) => /\.[cm]?[jt]sx?$/.test(file);
+
+/** @param {string} file */
+const isShell = (file) => /\.(ba)?sh$/.test(file) || /^#!.*\b(ba|da)?sh\b/.test(readFileSync(join(root, file), "latin1"));
+
+/** @param {string} file */
+const isServiceWorker = (file) => file.startsWith("static/offline/");
 
 /**
  * Runs a program of node_modules through Node, which also works on Windows.
@@ -55,13 +64,15 @@ function oxlint(config, files) {
 /**
  * @param {string[]} files
  * @param {string[]} exempt
+ * @param {string[]} libraries options that replace the globals of a page
  * @returns {string[]} the errors
  */
-function tsc(files, exempt) {
+function tsc(files, exempt, libraries = []) {
   const options = [
     ["--allowJs", "--checkJs", "--strict", "--noEmit", "--skipLibCheck", "--pretty", "false"],
     ["--target", "es2023", "--module", "preserve", "--moduleDetection", "force"],
     ["--types", "node", "--typeRoots", join(HERE, "node_modules/@types")],
+    libraries,
   ];
   const { passed, output } = run("typescript/bin/tsc", options.flat(), files);
   // tsc also reports on exempt files that a checked file imports. Further lines of an error are indented.
@@ -69,17 +80,39 @@ function tsc(files, exempt) {
   return passed ? [] : errors.filter((error) => !exempt.some((file) => error.startsWith(`${file}(`)));
 }
 
-if (task !== "lint" && task !== "types") fail("Usage: node check.mjs lint|types [ROOT]");
+/**
+ * @param {string[]} files
+ * @param {string[]} exempt
+ */
+function checkTypes(files, exempt) {
+  const worker = files.filter(isServiceWorker);
+  const errors = tsc(files.filter((file) => !isServiceWorker(file)), exempt);
+  return worker.length === 0 ? errors : [...errors, ...tsc(worker, exempt, ["--lib", "es2023,webworker"])];
+}
+
+/**
+ * @param {string[]} files
+ * @returns {string[]} the report, or nothing if the files pass
+ */
+function shellcheck(files) {
+  const program = process.env.SHELLCHECK ?? "shellcheck";
+  const { error, status, stdout, stderr } = spawnSync(program, ["--format=gcc", "--external-sources", ...files], { cwd: root, encoding: "utf8" });
+  if (error) fail(`${program} could not be run: ${error.message}`);
+  return status === 0 ? [] : [stdout + stderr];
+}
+
+if (!["lint", "types", "shell"].includes(task)) fail("Usage: node check.mjs lint|types|shell [ROOT]");
 
 /** @type {Record<string, string[]>} */
 const groups = JSON.parse(readFileSync(join(root, EXEMPT), "utf8"));
 const exempt = Object.values(groups).flat();
-const scripts = listScripts();
-const checked = scripts.filter((file) => !exempt.includes(file) && (task === "lint" || !file.startsWith("tests/")));
+const all = listFiles();
+const scripts = all.filter(task === "shell" ? isShell : isJavaScript);
+const checked = scripts.filter((file) => !exempt.includes(file) && (task !== "types" || !file.startsWith("tests/")));
 
-const problems = [
-  ...exempt.filter((file) => !scripts.includes(file)).map((file) => `${EXEMPT} names ${file}, which does not exist.\n`),
-  ...(task === "lint" ? [...oxlint("rules.jsonc", checked), ...oxlint("rules-for-all.jsonc", scripts)] : tsc(checked, exempt)),
-];
+const problems = exempt.filter((file) => !all.includes(file)).map((file) => `${EXEMPT} names ${file}, which does not exist.\n`);
+if (task === "lint") problems.push(...oxlint("rules.jsonc", checked), ...oxlint("rules-for-all.jsonc", scripts));
+if (task === "types") problems.push(...checkTypes(checked, exempt));
+if (task === "shell") problems.push(...shellcheck(checked));
 if (problems.length > 0) fail(problems.join(""));
 console.log(`${task}: ${checked.length} files passed.`);

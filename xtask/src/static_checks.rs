@@ -16,7 +16,7 @@ pub fn check(options: &TaskArguments) -> TaskResult {
         setup::ensure_rustup_components()?;
         setup::wasm_target()?;
     }
-    let checks: [NamedSubtask; 19] = [
+    let checks: [NamedSubtask; 21] = [
         ("versions agree", || wasm_tool_versions::read().map(drop)),
         ("lock files", check_lockfiles),
         ("layers", layer_check::check),
@@ -33,8 +33,10 @@ pub fn check(options: &TaskArguments) -> TaskResult {
         ("python lint", python_lint),
         ("python types", python_types),
         ("go lint", go_lint),
+        ("shell lint", shell_lint),
         ("clippy, native", clippy_native),
         ("clippy, wasm32", clippy_wasm),
+        ("clippy, peers", clippy_peers),
         ("docs", docs),
     ];
     // Accept the names that checks had in earlier releases.
@@ -112,6 +114,13 @@ fn go_lint() -> TaskResult {
     }
 }
 
+fn shell_lint() -> TaskResult {
+    setup::require_node()?;
+    run(command("node")
+        .args(["tools/lint/check.mjs", "shell"])
+        .env("SHELLCHECK", setup::ensure_shellcheck()?))
+}
+
 /// Runs a script of tools/lint.
 fn run_lint_script(script: &str) -> TaskResult {
     setup::node_modules("tools/lint")?;
@@ -134,6 +143,17 @@ fn clippy_wasm() -> TaskResult {
         "--lib", "--bin", "page", "--bin", "jobs", "--bin", "judge", "--bin", "trials", "--test", "browser",
         "--", "-D", "warnings",
     ]))
+}
+
+/// Runs clippy on the workspaces in `peers`. With one folder and one profile, they share their dependencies.
+fn clippy_peers() -> TaskResult {
+    ["peers/Cargo.toml", "peers/guests/Cargo.toml"].into_iter().try_for_each(|manifest| {
+        let mut clippy = cargo();
+        clippy.args(["clippy", "--locked", "--all-targets", "--manifest-path", manifest]);
+        clippy.arg("--target-dir").arg(repo_files::target_dir().join("peers"));
+        clippy.envs([("CARGO_PROFILE_DEV_DEBUG", "false"), ("CARGO_PROFILE_DEV_OPT_LEVEL", "0")]);
+        run(clippy.args(["--", "-D", "warnings"]))
+    })
 }
 
 /// Runs rustdoc with the features of the page and the npm package, so that it covers every module.

@@ -26,7 +26,7 @@ const RUNS_ALONE: &str = "browsers.test.mjs";
 pub type NodeTestEnvVars = Vec<(&'static str, OsString)>;
 
 /// Tests the npm package in Node and in a browser, its types, the frozen clients of releases, and the
-/// JavaScript linter.
+/// linter of scripts.
 pub fn test_npm_package(selection: TestSelection) -> TaskResult<TestCounts> {
     let files = filter_files(selection, [files("tests/npm")?, files("tests/lint")?].concat());
     if files.is_empty() {
@@ -40,6 +40,7 @@ pub fn test_npm_package(selection: TestSelection) -> TaskResult<TestCounts> {
     let environment = vec![
         ("CHROME", browser_setup::ensure_chrome()?.into()),
         ("PATH", setup::add_go_to_path()?),
+        ("SHELLCHECK", setup::ensure_shellcheck()?.into()),
         ("WAVETANK_PACKAGE", package.into()),
         ("WAVETANK_PROGRAM", rust::build_cli()?.into()),
     ];
