@@ -36,6 +36,7 @@ jobs:
       arguments: test --long --only ${{ matrix.only }}
       all-browsers: ${{ matrix.only == 'page' }}
       packages: ${{ matrix.packages || '' }}
+      seed: ${{ github.run_id }}
       minutes: 360
 
   build:

@@ -28,6 +28,10 @@ on:
         description: Upload dist/ and the npm package, packed, as the artifact `package`
         type: boolean
         default: false
+      seed:
+        description: The seed of property and fuzz tests, in place of the fixed one
+        type: string
+        default: ""
       minutes:
         description: Time limit
         type: number
@@ -78,6 +82,9 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+      - name: Vary the seed
+        if: inputs.seed != ''
+        run: echo "PROPTEST_RNG_SEED=${{ inputs.seed }}" | tee -a "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
       - run: cargo xtask ${{ inputs.arguments }}
       # The tests have just driven this very folder. All its paths are relative, so it works under any sub-path.
       - name: Keep the page

@@ -5,8 +5,12 @@
 //! a million lessons and a million submissions.
 
 mod documents_and_links;
+#[path = "../common/folders.rs"]
+mod folders;
 
+use folders::read_visible;
 use proptest::prelude::*;
+use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, TestRunner};
 use std::cell::Cell;
 use std::fs;
@@ -51,6 +55,12 @@ fn try_so_many<T: std::fmt::Debug>(
     println!("{cases} inputs: {} read, {} refused", good.get(), bad.get());
     assert!(good.get() * 200 > u64::from(cases), "hardly any makes sense: {}", good.get());
     assert!(bad.get() * 10 > u64::from(cases), "hardly any makes no sense: {}", bad.get());
+}
+
+#[test]
+fn each_run_draws_the_same_inputs() {
+    let [one, other] = [(); 2].map(|()| any::<u128>().new_tree(&mut TestRunner::default()).unwrap());
+    assert_eq!(one.current(), other.current());
 }
 
 /// Generates unexpected characters and tokens to insert into a text.
@@ -338,9 +348,8 @@ fn lessons() -> Vec<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("static");
     let files = ["lessons/en", "lessons/zh", "earlier-lessons/en", "earlier-lessons/zh"]
         .into_iter()
-        .flat_map(|path| fs::read_dir(folder.join(path)).unwrap());
-    let files =
-        files.map(|file| file.unwrap().path()).filter(|path| path.extension().is_some_and(|it| it == "md"));
+        .flat_map(|path| read_visible(folder.join(path)));
+    let files = files.map(|file| file.path()).filter(|path| path.extension().is_some_and(|it| it == "md"));
     let texts: Vec<String> = files.map(|path| fs::read_to_string(path).unwrap()).collect();
     assert!(texts.len() > 60);
     texts
