@@ -33,17 +33,23 @@ jobs:
       name: wasm-journeys
       arguments: test --full --only wasm,journeys
 
-  # Not in shards, so that every test runs on the folder that is published.
   page:
     uses: ./.github/workflows/xtask.yml
     with:
       name: package-page
       arguments: test --full --only package,page
       all-browsers: true
+
+  # Publishing waits only for this job, so that a fork has its page soon. The others report on their own.
+  site:
+    uses: ./.github/workflows/xtask.yml
+    with:
+      name: site
+      arguments: test --full --only page journeys/
       keep-page: ${{ github.ref == 'refs/heads/main' && github.event_name != 'pull_request' }}
 
   publish:
-    needs: [check, native, wasm, page]
+    needs: site
     if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
     runs-on: ubuntu-24.04
     permissions:
