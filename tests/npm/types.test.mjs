@@ -73,7 +73,7 @@ test("events, claims, states, violations and recordings are as the types say", (
       run.seek("end");
     }
   };
-  const names = readdirSync(join(ROOT, "static/broken")).filter((name) => name !== "index.json");
+  const names = readdirSync(join(ROOT, "static/broken")).filter((name) => name !== "index.json" && !name.startsWith("."));
   for (const name of names) look(Simulation.from(read(`static/broken/${name}`)));
   look(everything());
   assert.ok(claims.size > 20, `${claims.size}`);

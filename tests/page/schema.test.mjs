@@ -49,7 +49,7 @@ test("the schema takes what the program takes, and refuses what it refuses", () 
 
 test("every run in this repository is as the schema says", () => {
   const runs = readdirSync(new URL("../../static/broken", import.meta.url))
-    .filter((name) => name !== "index.json")
+    .filter((name) => name !== "index.json" && !name.startsWith("."))
     .map((name) => [name, file(`static/broken/${name}`)]);
   assert.ok(runs.length > 50);
   runs.push(["run.json", file("tests/golden/run.json")]);

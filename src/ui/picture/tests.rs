@@ -24,7 +24,9 @@ fn read_lessons() -> Vec<(Lesson, LessonPresentation)> {
     let folder = ["static/lessons/en", "static/earlier-lessons/en"]
         .into_iter()
         .flat_map(|it| std::fs::read_dir(it).unwrap());
-    let paths = folder.map(|file| file.unwrap().path()).filter(|path| path.extension().unwrap() == "md");
+    let visible =
+        folder.map(Result::unwrap).filter(|file| !file.file_name().to_string_lossy().starts_with('.'));
+    let paths = visible.map(|file| file.path()).filter(|path| path.extension().unwrap() == "md");
     paths.map(|path| parse_presented(&std::fs::read_to_string(path).unwrap()).unwrap()).collect()
 }
 

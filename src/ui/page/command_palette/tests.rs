@@ -65,6 +65,9 @@ fn questions_have_an_answer_among_the_first_three_results() {
     let mut failed = Vec::new();
     for file in fs::read_dir("tests/questions/search").unwrap().map(Result::unwrap) {
         let name = file.file_name().into_string().unwrap();
+        if name.starts_with('.') {
+            continue;
+        }
         let corpus = read_corpus(name.split('.').nth(1).unwrap());
         let text = fs::read_to_string(file.path()).unwrap();
         let lines: Vec<&str> =
