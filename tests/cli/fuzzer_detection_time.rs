@@ -22,3 +22,17 @@ fn a_program_that_is_no_wavetank_is_reported() {
         assert!(err.contains(path) && err.contains(expected), "{err}");
     }
 }
+
+/// A change to the fuzzer gives each seed another run. The whole table takes minutes, so this samples it.
+#[test]
+fn the_manual_has_the_figures_of_this_fuzzer() {
+    let manual = std::fs::read_to_string(super::file("docs/broken-rules.md")).unwrap();
+    let table = expect_exit(&["power", "--rule", "lengthBreaksTies", "--rule", "prevLogTerm"], 0);
+    for row in table.lines().filter(|row| !row.contains("median")) {
+        assert!(manual.contains(row), "copy the table of `wavetank power` into docs/broken-rules.md: {row}");
+    }
+
+    let (before, _) = manual.split_once("` finds a violation").unwrap();
+    let (_, command) = before.rsplit_once("`wavetank ").unwrap();
+    expect_exit(&Vec::from_iter(command.split(' ')), 1);
+}

@@ -1,5 +1,6 @@
 //! Tests the grading of honest and tampered submissions.
 
+use crate::common::folders::read_visible;
 use std::sync::Arc;
 use wavetank::learn::grade::{AssignmentGrader, StudentGrade, TaskGradingOutcome};
 use wavetank::learn::lesson::{LessonScript, parse, parse_presented};
@@ -57,11 +58,9 @@ fn honest_work_is_graded_by_what_it_does() {
 /// Every solution of every lesson is handed in as it is, and then tampered with in each of these ways.
 #[test]
 fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
-    let files = ["static/lessons/en", "static/earlier-lessons/en"]
-        .into_iter()
-        .flat_map(|it| std::fs::read_dir(it).unwrap());
+    let files = ["static/lessons/en", "static/earlier-lessons/en"].into_iter().flat_map(read_visible);
     let mut exports = 0;
-    for path in files.map(|file| file.unwrap().path()).filter(|path| !path.ends_with("index.json")) {
+    for path in files.map(|file| file.path()).filter(|path| !path.ends_with("index.json")) {
         let (lesson, presentation) = parse_presented(&std::fs::read_to_string(&path).unwrap()).unwrap();
         let assignment = AssignmentGrader::presented(lesson.clone(), presentation).unwrap();
         for (place, number) in assignment.tasks().enumerate() {
@@ -207,13 +206,16 @@ fn the_docs_show_what_a_class_looks_like() {
         let record = CourseProgress { lessons: vec![progress], ..CourseProgress::default() };
         std::fs::write(folder.join(format!("{name}.json")), edit(record.to_file())).unwrap();
     };
-    let wrong = |step, right| if step == 3 { right } else { usize::from(right == 0) };
-    write("ada", done(VOTES, |_, right| right), &|text| text);
-    write("bob", done(VOTES, wrong), &|text| text.replacen("\"asked\":0", "\"asked\":9", 1));
+    let elections = include_str!("../../../static/lessons/en/elections.md");
+    let lesson = parse_presented(elections).unwrap().1.progress_name("elections");
+    let wrong = |step, right| if step == 1 { right } else { usize::from(right == 0) };
+    let ada = LessonProgress { lesson: lesson.clone(), ..done(elections, |_, right| right) };
+    let bob = LessonProgress { lesson, ..done(elections, wrong) };
+    write("ada", ada, &|text| text);
+    write("bob", bob, &|text| text.replacen("\"asked\":0", "\"asked\":9", 1));
     write("carl", LessonProgress { lesson: "commit".into(), ..LessonProgress::default() }, &|text| text);
     let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_wavetank"));
-    let votes = concat!(env!("CARGO_MANIFEST_DIR"), "/static/earlier-lessons/en/votes.md");
-    let output = command.arg("grade").arg(&folder).args(["--assignment", votes]).output().unwrap();
+    let output = command.arg("grade").arg(&folder).args(["--assignment", "elections"]).output().unwrap();
     let printed = String::from_utf8(output.stdout).unwrap();
     assert!(
         include_str!("../../../docs/grading.md").contains(&format!("```text\n{printed}```")),
