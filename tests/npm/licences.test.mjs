@@ -63,7 +63,7 @@ const PRODUCTS = {
       slab: MIT,
       "The font Inter": /SIL OPEN FONT LICENSE/,
       "prism-code-editor": MIT,
-      "xz-decompress": MIT,
+      "xz-decompress": /Steve Sanderson[^]*Igalia[^]*Permission is hereby granted/,
       mdBook: /Source: [^]*Mozilla Public License/,
       elasticlunr: MIT,
       "mark.js": MIT,
