@@ -236,6 +236,15 @@ test("with a quick network a new version is shown at once, and nothing of the ol
   assert.ok(await again.evaluate(tidy, [server.url, published]));
 });
 
+test("under trunk serve, the worker of a site that had the port before is removed", async (t) => {
+  let timing = "host";
+  const { page } = await keptPage(t, "/", { intercept: (_path, _body, response) => response.setHeader("server-timing", timing) });
+  await removeDeadline(page);
+  timing = "trunk";
+  await page.reload();
+  await poll(page, async () => !(await navigator.serviceWorker.getRegistration()));
+});
+
 test("two builds on one origin both open without a network", async (t) => {
   const { folder, server } = await deployed(t, "/");
   for (const name of ["a", "b"]) await cp(DIST, join(folder, name), { recursive: true });

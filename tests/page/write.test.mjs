@@ -236,6 +236,15 @@ test("code from a link is text until Run, and leaves the reader's own alone", as
   assert.equal(await verdict(page), "Line 1: Error: <b>it ran</b>");
   await control(page, "code-own").click();
   await shows(page, "// Mine");
+
+  // Back shows the link's code in the open screen. Undo must not make it the reader's.
+  await page.goBack();
+  await shows(page, code);
+  await control(page, "code-own").click();
+  await shows(page, "// Mine");
+  await editor(page).press("ControlOrMeta+Z");
+  assert.equal(await editor(page).inputValue(), "// Mine");
+
   await page.goto(link.slice(0, -12));
   await page.getByText("The code in this link can't be opened").waitFor();
   await shows(page, "// Mine");

@@ -93,7 +93,9 @@ pub fn use_editor(screen: &ServerEditorController) -> NodeRef {
     let screen = screen.clone();
     use_effect(move || {
         let code = screen.shown_code();
-        if shown.replace(code.clone()) != code {
+        // An earlier effect may have opened a link, whose code must not enter this editor's undo history.
+        let is_same_kind = (screen.language(), screen.store.read().linked.is_some()) == kind;
+        if is_same_kind && shown.replace(code.clone()) != code {
             set_value(&|editor| editor.set_value(&code));
         }
     });
