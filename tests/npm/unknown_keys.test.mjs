@@ -92,12 +92,12 @@ test("a stored run with an unknown key opens as a file, a link and an object", (
   assert.equal(warnings.length, 1);
 });
 
-test("a stored run still opens if a range has only unknown keys", (t) => {
+test("a recording with an incomplete range is refused as a recording, and gets no default", (t) => {
   const warnings = collectWarnings(t);
-  const run = new Simulation();
-  run.runFor(1000);
-  const stored = run.recording();
+  const stored = new Simulation().recording();
   stored.setup.options.election = { minMs: 1000 };
-  for (const source of [JSON.stringify(stored), stored]) assert.equal(Simulation.from(source).digest(), run.digest());
+  for (const source of [JSON.stringify(stored), stored]) {
+    assert.throws(() => Simulation.from(source), { code: "BAD_RECORDING", message: /missing field `minUs`/ });
+  }
   assert.match(warnings.join(), /ignores the key `minMs`/);
 });
