@@ -7,14 +7,16 @@ const TEXTS = {
   en: {
     failed: "Wavetank could not be loaded. Check the connection.",
     retry: "Try again",
-    replaced: "A new version is ready. Your work is kept.",
+    replaced: "A new version is ready.",
+    loses: "Reloading clears Undo, and may restart a lesson's step.",
     reload: "Reload",
     later: "Later",
   },
   zh: {
     failed: "Wavetank 未能加载。请检查网络连接。",
     retry: "重试",
-    replaced: "新版本已就绪。你的进度会保留。",
+    replaced: "新版本已就绪。",
+    loses: "重新加载会清空撤销记录，课程的当前步骤可能会重新开始。",
     reload: "重新加载",
     later: "稍后",
     loading: "正在加载模拟器……",
@@ -116,16 +118,24 @@ function showNotice(className, text, ...labels) {
   }).finally(() => notice.remove());
 }
 
-async function offerNewVersion() {
-  const { replaced, reload, later } = chooseTexts();
-  if ((await showNotice("load-offer", replaced, reload, later)) === reload) location.reload();
+async function offerNewVersion(isStorageFull = false) {
+  const { replaced, loses, reload, later } = chooseTexts();
+  // A page that failed to load has nothing to lose, and nothing to go on with.
+  const choice = document.querySelector(".load-failure")
+    ? await showNotice("load-failure", replaced, reload)
+    : await showNotice("load-offer", `${replaced} ${loses}`, reload, later);
+  if (choice !== reload) return;
+
+  // On a slow line, the old copy would open again. It stays if the host is out of reach.
+  if (isStorageFull && (await isReplaced())) await unregisterServiceWorker();
+  location.reload();
 }
 
-/** A service worker tells all tabs of its origin when it has stored a build. A run on a slide has no room for the offer. */
+/** A service worker tells all tabs of its origin when a build has arrived. A run on a slide has no room for the offer. */
 export function watchForNewVersion() {
   if (parent !== window) return;
   navigator.serviceWorker?.addEventListener("message", ({ data }) => {
-    if (data?.scope === new URL(".", document.baseURI).href && data.build !== readMeta("page-build")) offerNewVersion();
+    if (data?.scope === new URL(".", document.baseURI).href && data.build !== readMeta("page-build")) offerNewVersion(data.isStorageFull);
   });
 }
 
@@ -173,7 +183,7 @@ export async function registerServiceWorker() {
   }
 }
 
-/** A site that was served at this port before would answer in place of a slow development build. */
+/** Keeps an earlier copy from answering in place of a slow host, such as a development server. */
 export async function unregisterServiceWorker() {
   await (await navigator.serviceWorker?.getRegistration())?.unregister();
 }

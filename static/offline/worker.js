@@ -34,12 +34,15 @@ async function fetchPage(request) {
   return page;
 }
 
+/** @param {Error} error */
+const isQuotaError = (error) => error.name === "QuotaExceededError";
+
 /**
  * A full storage must not hold a visitor at an old build.
  * @param {Error} error
  */
 function ignoreFullStorage(error) {
-  if (error.name !== "QuotaExceededError") throw error;
+  if (!isQuotaError(error)) throw error;
 }
 
 /** @param {FetchEvent} event */
@@ -93,10 +96,20 @@ async function answerUnhashed(event, path) {
   return kept;
 }
 
+/**
+ * Makes each tab with another build offer this one (static/loader.js).
+ * @param {{ isStorageFull: boolean }} outcome
+ */
+async function announceBuild(outcome) {
+  for (const tab of await clients.matchAll({ includeUncontrolled: true })) tab.postMessage({ scope, build: BUILD, ...outcome }, []);
+}
+
 async function install() {
-  await keepBuild();
-  // A tab with another build now offers this one (static/loader.js).
-  for (const tab of await clients.matchAll({ includeUncontrolled: true })) tab.postMessage({ scope, build: BUILD }, []);
+  await keepBuild().catch(async (error) => {
+    if (isQuotaError(error)) await announceBuild({ isStorageFull: true });
+    throw error;
+  });
+  await announceBuild({ isStorageFull: false });
 }
 
 async function activate() {

@@ -106,6 +106,7 @@ test("after a 503 or without a network the page opens, with a lesson, an example
 const LESSON = "lessons/en/elections.md";
 const OLD_TITLE = "Can there be two leaders?";
 const offer = (page) => page.getByRole("alert").filter({ hasText: "A new version" });
+const lookForUpdate = (page) => page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
 const readBuild = (page) => page.locator("meta[name=page-build]").getAttribute("content");
 
 async function retitleLesson(folder, title) {
@@ -196,6 +197,57 @@ test("a full storage does not hold a visitor at the old build", async (t) => {
   await page.goto(`${server.url}?seed=8`);
   await started(page);
   assert.notEqual(await readBuild(page), old);
+});
+
+test("a build that finds no room is offered too, and opens although the line is slow", async (t) => {
+  let delayMs = 0;
+  const { folder, server, page } = await keptPage(t, "/", { intercept: (path) => path.endsWith(".xz") && sleep(delayMs) });
+  const old = await readBuild(page);
+  const session = await page.context().newCDPSession(page);
+  await session.send("Storage.overrideQuotaForOrigin", { origin: new URL(server.url).origin, quotaSize: 1 });
+  await publishAgain(folder);
+  await lookForUpdate(page);
+  await offer(page).waitFor();
+
+  // Longer than the worker waits for the host.
+  delayMs = 2500;
+  await clearHttpCache(page);
+  await Promise.all([page.waitForEvent("load"), offer(page).getByRole("button", { name: "Reload" }).click()]);
+  await started(page);
+  assert.notEqual(await readBuild(page), old);
+});
+
+test("the offer says what a reload loses, and is not made inside a frame", async (t) => {
+  const { folder, server, page } = await keptPage(t);
+  await writeFile(join(folder, "slide.html"), '<iframe src="./?seed=8" width="900" height="600"></iframe>');
+  const slide = await page.context().newPage();
+  await slide.goto(`${server.url}slide.html`);
+  const [frame] = slide.mainFrame().childFrames();
+  await frame.locator(".server").first().waitFor();
+  await frame.evaluate(() => navigator.serviceWorker.addEventListener("message", () => (window.isTold = true)));
+
+  await publishAgain(folder);
+  await lookForUpdate(page);
+  await frame.waitForFunction(() => window.isTold);
+  assert.equal(await offer(frame).count(), 0);
+  assert.match(await offer(page).textContent(), /clears Undo, and may restart a lesson's step/);
+});
+
+test("a page that could not be loaded gets an offer that can't be put off", async (t) => {
+  const { folder, page } = await keptPage(t);
+  await page.addInitScript(() => {
+    if (!sessionStorage.isMended) WebAssembly.compileStreaming = () => Promise.reject(new Error("damaged"));
+  });
+  await page.reload();
+  await page.getByRole("button", { name: "Try again" }).waitFor();
+  await publishAgain(folder);
+  await lookForUpdate(page);
+  await offer(page).waitFor();
+  assert.deepEqual(await offer(page).getByRole("button").allTextContents(), ["Reload"]);
+
+  await page.evaluate(() => (sessionStorage.isMended = true));
+  await offer(page).getByRole("button").click();
+  await started(page);
 });
 
 test("a lesson that is edited on the host reaches the copy", async (t) => {
