@@ -63,7 +63,7 @@ for (const [device, options, press] of [
     const page = await led(t, options);
     await press(page, button(page, "Send"));
     await pass(page, 300);
-    assert.deepEqual([await note(page, "C1"), await findHidden(page)], ["x = 1 ✓", []]);
+    assert.deepEqual([await note(page, "C14"), await findHidden(page)], ["x = 1 ✓", []]);
 
     await press(page, button(page, "Partition"));
     for (const id of ["S4", "S2"]) await press(page, server(page, id));
@@ -113,6 +113,19 @@ test("Enter sends on the side used last, and a server's buttons send what the fi
   assert.equal(await page.locator(".ask input").inputValue(), "e?");
 });
 
+test("the field's client follows the leader, and leaves one copy of a write that no majority stores", async (t) => {
+  const page = await led(t);
+  const enter = (line) => page.keyboard.type(`${line}\n`).then(() => pass(page, 4000));
+  for (const line of ["x = 1", "kill S4", "x = 2"]) await enter(line);
+  const [leader] = (await call(page, "state")).leaders;
+  const shown = await page.locator(".client-name").allTextContents();
+
+  await enter(`kill ${["S1", "S2", "S3", "S5"].filter((id) => id !== leader).join(" ")}`);
+  await enter("increment n");
+  const { lastIndex, commit } = (await call(page, "state")).servers.find(({ up }) => up);
+  assert.deepEqual([shown, commit, lastIndex], [[`client at ${leader}`], 2, 3]);
+});
+
 test("three sides fit a phone", async (t) => {
   const page = await led(t, { size: PHONE });
   await call(page, "act", { partition: { groups: [["S1", "S2"], ["S3"], ["S4", "S5"]] } });
@@ -128,7 +141,7 @@ test("with the tools open, letters are typed, and the lines of students' program
     await page.keyboard.press("Enter");
     await page.keyboard.type(`${line}\n`);
   }
-  const put = (value) => ({ submit: { op: { put: { key: "x", value } } } });
+  const put = (value) => ({ submit: { client: "C14", op: { put: { key: "x", value } } } });
   assert.deepEqual(await actions(page), [put("5"), put("101"), { fire: { server: "S2", timer: "election" } }]);
   assert.match(await page.locator(".command-answer .console-error").innerText(), /S9/);
 });
@@ -169,6 +182,17 @@ test("a lesson's step can offer the sides", async (t) => {
   await button(page, "Send at S2").click();
   await playUntil(page, () => /✓/.test(document.querySelector("[data-client=C12]").textContent));
   assert.equal(await note(page, "C11"), "x = 2 (no answer)");
+});
+
+test("in a lesson the field sends through C1, which its goals are about", async (t) => {
+  const page = await led(t);
+  const text = readFileSync(new URL("sides-lesson.md", import.meta.url), "utf8");
+  const buffer = Buffer.from(text.replace("tools: ask", "tools: heal, ask"));
+  await page.locator("input[type=file]").first().setInputFiles({ name: "sides.md", mimeType: "text/markdown", buffer });
+  await button(page, "Send at S2").waitFor();
+  await call(page, "do", "heal");
+  await button(page, "Send").click();
+  assert.deepEqual(Object.keys((await actions(page)).at(-1).submit), ["op"]);
 });
 
 test("a step's own buttons show the client on each side, and play past a violation to the goals", async (t) => {

@@ -440,18 +440,18 @@ test("a request that waits for the one before says so", async (t) => {
   };
   await ask("x=1");
   await ask("y=2");
-  await page.locator(".notice").getByText(/^C1 will send y = 2 after its current request\.$/).waitFor();
+  await page.locator(".notice").getByText(/^The client at S\d will send y = 2 as soon as it can\.$/).waitFor();
   const [story, notice] = await Promise.all([".tab-panel", ".notice"].map((it) => page.locator(it).boundingBox()));
   assert.ok(story.y + story.height <= notice.y, "the notice covers none of the story");
 });
 
-test("a request to another server does not wait: the second client sends it", async (t) => {
+test("a request to another server does not wait: the client there sends it", async (t) => {
   const page = await reuse(t);
   for (const text of ['submit S1 "one"', 'submit S5 "two"']) {
     await page.locator(".ask input").fill(text);
     await page.keyboard.press("Enter");
   }
-  await caption(page).getByText(/^C2 sends ‘two’ to S5/).waitFor();
+  await caption(page).getByText(/^The client at S5 sends ‘two’ to S5/).waitFor();
 });
 
 test("a rule that is turned off points to its example, and is named in words", async (t) => {

@@ -1,8 +1,14 @@
 //! Submits the client requests of the write field, and of a selected server's buttons.
+//!
+//! Outside lessons, both send through local clients. C1 repeats a request that gets no answer, and any fault, even a
+//! later one, would make it fill the logs with copies.
+
+#[cfg(test)]
+mod tests;
 
 use super::CommandEffect::Callback;
 use super::CommandLabelSource::Fixed;
-use super::lesson_restrictions::{is_offered, is_restricted};
+use super::lesson_restrictions::{is_lesson, is_offered, is_restricted};
 use super::{CommandButtonLocation, CommandContext, CommandTarget, CommandTargetKind, DEFAULTS, PageCommand};
 use crate::console::{
     ConsoleCommand, ParsedClientRequest, other_meaning, parse, request, translate_field_line,
@@ -11,7 +17,8 @@ use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::say;
 use crate::kv::Op;
 use crate::raft::{ReadMode, ServerId};
-use crate::sim::{Action, ClientId};
+use crate::sim::{Action, ClientId, Server};
+use crate::timeline::Run;
 use crate::ui::browser::dom;
 use crate::ui::labels;
 use crate::ui::state::run_store::{NoticeKind, RunStore, sides};
@@ -21,6 +28,8 @@ use web_sys::HtmlInputElement;
 /// Who sends a request, and where.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestRoute {
+    /// The local client of [`choose_field_host`] asks, or C1 in a lesson.
+    Field,
     /// C1 asks the server that it takes for the leader.
     Leader,
     /// C1 asks this server first.
@@ -117,8 +126,8 @@ pub fn offers_sides(run_store: &RunStore) -> bool {
     is_offered(run_store, "write-here")
 }
 
-/// Returns the request for an empty field, whose value is new each time. C1 writes x, y and z in turn. A local client
-/// keeps to the last key, so that the sides of a partition compete for it.
+/// Returns the request for an empty field, whose value is new each time. It writes x, y and z in turn. At a chosen
+/// server it keeps to the last key, so that the sides of a partition compete for it.
 #[must_use]
 pub fn default_request(run_store: &RunStore, route: RequestRoute) -> Op {
     run_store.with_run(|run| {
@@ -157,9 +166,50 @@ pub fn submit_request(run_store: &RunStore, text: &str, route: RequestRoute) -> 
     }
 }
 
+/// Returns the server whose client sends the field's next request, or `None` in a lesson, whose goals are about C1.
+#[must_use]
+pub fn choose_field_host(run_store: &RunStore, op: &Op, mode: Option<ReadMode>) -> Option<ServerId> {
+    if is_lesson(run_store) {
+        return None;
+    }
+    run_store.with_run(|run| {
+        let mode = mode.unwrap_or(run.world().options().reads);
+        choose_host(run, matches!(op, Op::Get { .. }) && mode == ReadMode::Follower)
+    })
+}
+
+fn choose_host(run: &Run, wants_follower: bool) -> Option<ServerId> {
+    let world = run.world();
+    let leader = world.leader().map(|server| server.node.id());
+    // Only a single client keeps requests in order, so the next one queues behind one that is under way.
+    let busy = sides::last_sender(run).filter(|id| world.client(*id).is_some_and(|it| it.call.is_some()));
+    // A removed server may not know that it is out, and never hears of a leader again.
+    let best_informed = world.servers().iter().max_by_key(|server| server.node.commit())?;
+    let members = best_informed.node.configuration().members();
+
+    // The gravest drawback comes first.
+    let list_drawbacks = |server: &&Server| {
+        let id = server.node.id();
+        [
+            server.retired,
+            !server.is_active(),
+            busy != Some(ClientId::local_to(id)),
+            (leader == Some(id)) == wants_follower,
+            !members.contains(id),
+        ]
+    };
+    world.servers().iter().min_by_key(list_drawbacks).map(|server| server.node.id())
+}
+
 fn send(run_store: &RunStore, (op, to, mode): ParsedClientRequest, route: RequestRoute) -> bool {
-    // A request that names its server, as `get x --at S2` does, goes there from no side.
-    let (to, client) = match to.map_or(route, RequestRoute::Server) {
+    // A request may name its server, as `get x --at S2` does.
+    let route = match to {
+        Some(server) if is_lesson(run_store) => RequestRoute::Server(server),
+        Some(server) => RequestRoute::Local(server),
+        None => route,
+    };
+    let (to, client) = match route {
+        RequestRoute::Field => (None, choose_field_host(run_store, &op, mode).map(ClientId::local_to)),
         RequestRoute::Leader => (None, None),
         // The steps of a lesson count on the order of requests, which only a single client keeps.
         RequestRoute::Server(to) if is_restricted(run_store) => (Some(to), None),

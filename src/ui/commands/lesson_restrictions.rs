@@ -21,6 +21,19 @@ pub fn restrict(run_store: &RunStore, offer: Option<LessonAllowedCommands>) {
     run_store.panel_store().update(|current| *current = offer);
 }
 
+/// Whether the run belongs to a lesson, even if its step restricts nothing.
+#[derive(Default)]
+struct IsLesson(bool);
+
+pub fn mark_as_lesson(run_store: &RunStore) {
+    run_store.panel_store().update(|is_lesson| *is_lesson = IsLesson(true));
+}
+
+#[must_use]
+pub fn is_lesson(run_store: &RunStore) -> bool {
+    run_store.panel_store::<IsLesson>().read().0
+}
+
 /// Whether actions leave the links that they affect as they are, as a lesson without sites expects.
 #[derive(Default)]
 struct SkipsLinkUpdates(bool);

@@ -23,11 +23,13 @@ mod sites;
 
 pub use button::{ActionButton, CommandButton, button_group, draw_at, draw_named};
 pub use client_requests::{
-    RequestRoute, default_request, find_write_field, is_console_command, offers_sides, submit_request,
+    RequestRoute, choose_field_host, default_request, find_write_field, is_console_command, offers_sides,
+    submit_request,
 };
 pub use dispatch::{dispatch_action, execute_console_line, refusal_reason, try_dispatch, try_dispatch_raw};
 pub use lesson_restrictions::{
-    LessonAllowedCommands, restrict, set_offers_views, set_updates_links, step_uses_local_clients,
+    LessonAllowedCommands, is_lesson, mark_as_lesson, restrict, set_offers_views, set_updates_links,
+    step_uses_local_clients,
 };
 pub use page::FILES_ID;
 pub use sites::arrange_sites;

@@ -58,7 +58,7 @@ pub fn RequestField(props: &RequestFieldProps) -> Html {
             <input ref={field} class="field" type="text" aria-label={say!("page-request").to_string()} maxlength="4000"
                 placeholder={view.placeholder.clone()} autocomplete="off" spellcheck="false" />
             if view.hosts.is_empty() {
-                <button type="submit" class="button" data-do="ask" title={say!("page-send-about", leader = view.presumed_leader.as_str()).to_string()}>
+                <button type="submit" class="button" data-do="ask" title={view.send_hint.clone()}>
                     { say!("page-send").into_html() }
                 </button>
             } else {

@@ -511,6 +511,7 @@ page-speed-value = { $real ->
 page-request = Client request: x=1 writes, x? reads
 page-send = Send
 page-send-about = Client C1 sends this to { $leader }, its best guess for the leader
+page-send-local-about = The client at { $server } sends this to the leader
 page-send-at = Send at { $server }
 page-send-at-about = { $is_default ->
     [yes] The client at { $server } sends this on its side of the partition (Enter)

@@ -443,6 +443,7 @@ page-speed-value = { $real ->
 page-request = 客户端请求：x=1 写，x? 读
 page-send = 发送
 page-send-about = 客户端 C1 把请求发送给 { $leader }，它猜测对方是领导者
+page-send-local-about = { $server } 处的客户端把请求发送给领导者
 page-send-at = 在 { $server } 发送
 page-send-at-about = { $is_default ->
     [yes] { $server } 处的客户端在它所在的一侧发送（回车键）

@@ -77,7 +77,7 @@ test("messages: an entry is followed from the request to every server", async (t
   await page.keyboard.press("Alt+w");
   await page.locator(".figure text", { hasText: "commits x = 1" }).click();
   const steps = (await page.locator(".figure g:not(.faded) > title").allTextContents()).join("\n");
-  assert.match(steps, /C1: x = 1 ✓/);
+  assert.match(steps, /at S2: x = 1 ✓/);
   assert.doesNotMatch(steps, /votes/);
   assert.equal(new Set(steps.match(/S\d: (applies|commits) x = 1/g)).size, 5);
 });

@@ -1,5 +1,7 @@
 //! Reads from the run where the request field can send.
 
+use crate::i18n::say;
+use crate::kv::Op;
 use crate::raft::ServerId;
 use crate::sim::World;
 use crate::sim::sites::SiteLayout;
@@ -11,8 +13,8 @@ use crate::ui::state::run_store::{RunStore, sides};
 pub struct RequestFieldView {
     /// The request that an empty field sends.
     pub placeholder: String,
-    /// The server that C1 will ask first.
-    pub presumed_leader: String,
+    /// The tooltip of *Send*, which says who will send.
+    pub send_hint: String,
     /// During a partition, a server of each side.
     pub hosts: Vec<ServerId>,
     pub default_route: RequestRoute,
@@ -37,14 +39,23 @@ fn order_as_drawn(world: &World, hosts: Vec<ServerId>) -> Vec<ServerId> {
 
 /// Returns where Enter sends.
 pub fn default_route(run_store: &RunStore) -> RequestRoute {
-    list_hosts(run_store).first().map_or(RequestRoute::Leader, |host| RequestRoute::Local(*host))
+    list_hosts(run_store).first().map_or(RequestRoute::Field, |host| RequestRoute::Local(*host))
+}
+
+fn describe_sender(run_store: &RunStore, world: &World, request: &Op) -> String {
+    if let Some(server) = commands::choose_field_host(run_store, request, None) {
+        return say!("page-send-local-about", server).into();
+    }
+    let leader = world.clients().first().map(|it| it.target.to_string()).unwrap_or_default();
+    say!("page-send-about", leader).into()
 }
 
 pub fn read(run_store: &RunStore) -> RequestFieldView {
     let default_route = default_route(run_store);
+    let request = commands::default_request(run_store, default_route);
     run_store.with_run(|run| RequestFieldView {
-        placeholder: commands::default_request(run_store, default_route).as_typed(),
-        presumed_leader: run.world().clients().first().map(|it| it.target.to_string()).unwrap_or_default(),
+        placeholder: request.as_typed(),
+        send_hint: describe_sender(run_store, run.world(), &request),
         hosts: order_as_drawn(run.world(), list_hosts(run_store)),
         default_route,
     })

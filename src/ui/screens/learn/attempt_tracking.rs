@@ -5,7 +5,9 @@ use super::open_lesson_state::{GoalAttemptStatus, GoalAttemptTracker, OpenLesson
 use super::source::{self, AttemptStart};
 use crate::learn::progress::SubmittedSolution;
 use crate::timeline::Recording;
-use crate::ui::commands::{LessonAllowedCommands, restrict, set_offers_views, set_updates_links};
+use crate::ui::commands::{
+    LessonAllowedCommands, mark_as_lesson, restrict, set_offers_views, set_updates_links,
+};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageDisplayMode;
 use crate::ui::state::run_store::RunStore;
@@ -100,6 +102,7 @@ pub fn offer_tools(run_store: &RunStore, open: &OpenLessonState) {
     if let Some(acts) = acts.as_mut().filter(|acts| acts.iter().any(|act| act == "partition")) {
         acts.extend(["cut-off", "reconnect"].map(String::from));
     }
+    mark_as_lesson(run_store);
     set_offers_views(run_store, open.offers_views());
     set_updates_links(run_store, open.lesson.has_sites());
 

@@ -58,12 +58,20 @@ pub fn cuts_links(action: &Action) -> bool {
 
 /// Returns the client of each request since the user last cut links, newest first.
 pub fn list_recent_senders(run: &Run) -> impl Iterator<Item = ClientId> {
-    list_recent_actions(run).take_while(|done| !cuts_links(&done.action)).filter_map(|done| {
-        match done.action {
-            Action::Submit { client, .. } => Some(client.unwrap_or(ClientId::PERSON)),
-            _ => None,
-        }
-    })
+    list_recent_actions(run).take_while(|done| !cuts_links(&done.action)).filter_map(sender_of)
+}
+
+/// Returns the client of the user's latest request.
+#[must_use]
+pub fn last_sender(run: &Run) -> Option<ClientId> {
+    list_recent_actions(run).find_map(sender_of)
+}
+
+fn sender_of(done: &TimedAction) -> Option<ClientId> {
+    match done.action {
+        Action::Submit { client, .. } => Some(client.unwrap_or(ClientId::PERSON)),
+        _ => None,
+    }
 }
 
 /// Returns the key that the user wrote last.

@@ -30,7 +30,14 @@ pub fn list_shown_clients(run_store: &RunStore, run: &Run) -> Vec<ClientId> {
     } else {
         Vec::new()
     };
-    let local = list_local_clients(run, hosts);
+    // The write field moves on with the leader, and must not leave a trail of clients behind.
+    let follows_field = invites && hosts.is_empty() && !commands::is_lesson(run_store);
+    let used: Vec<ClientId> = if follows_field && !was_last_request_during_cut(run) {
+        sides::last_sender(run).into_iter().collect()
+    } else {
+        sides::list_recent_senders(run).collect()
+    };
+    let local = list_local_clients(run, used, hosts);
 
     let is_shown = |client: &&Client| match client.id {
         id if id.is_local() => false,
@@ -43,8 +50,17 @@ pub fn list_shown_clients(run_store: &RunStore, run: &Run) -> Vec<ClientId> {
     others.chain(local.iter().copied()).collect()
 }
 
-/// Returns the local clients that were used last or are busy, and those of `hosts`.
-fn list_local_clients(run: &Run, hosts: Vec<ServerId>) -> Set<ClientId> {
+/// Whether the user sent the latest request after cutting links, and before mending any.
+fn was_last_request_during_cut(run: &Run) -> bool {
+    let actions = sides::list_recent_actions(run).map(|done| &done.action);
+    actions
+        .skip_while(|action| !matches!(action, Action::Submit { .. }))
+        .take_while(|action| !matches!(action, Action::Heal | Action::Mend { .. }))
+        .any(sides::cuts_links)
+}
+
+/// Returns the first local clients of `used`, those that are busy, and those of `hosts`.
+fn list_local_clients(run: &Run, used: Vec<ClientId>, hosts: Vec<ServerId>) -> Set<ClientId> {
     let world = run.world();
     let mut shown = Set::default();
     let mut show_up_to = |count, clients: &mut dyn Iterator<Item = ClientId>| {
@@ -55,7 +71,7 @@ fn list_local_clients(run: &Run, hosts: Vec<ServerId>) -> Set<ClientId> {
         }
     };
 
-    let used = sides::list_recent_senders(run).take_while(|id| id.is_local());
+    let used = used.into_iter().take_while(|id| id.is_local());
     show_up_to(
         if hosts.is_empty() { LINGERING_MAX } else { 1 },
         &mut used.filter(|id| world.client(*id).is_some()),
