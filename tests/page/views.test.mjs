@@ -82,7 +82,7 @@ test("the messages are read by keys, highlight a cause, show heartbeats on reque
 
   const latest = await texts(page, ".figure text");
   await page.locator("[data-do=view-earlier]").click();
-  assert.ok(!latest.includes("partition") && (await texts(page, ".figure text")).includes("partition"));
+  assert.ok(!latest.includes("leader of term 1") && (await texts(page, ".figure text")).includes("leader of term 1"));
   await page.locator("[data-do=view-later]").click();
   assert.deepEqual(await texts(page, ".figure text"), latest);
   await page.locator("[data-do=view-heartbeats]").click();

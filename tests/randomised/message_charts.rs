@@ -4,16 +4,44 @@ use crate::common::{least, seeds};
 use crate::story::{play, sample};
 use std::collections::BTreeMap;
 use wavetank::kv::KvCommand;
+use wavetank::layout::figure::Stroke;
 use wavetank::learn::lesson::parse;
-use wavetank::raft::{Index, Node, Payload, Rules, Term};
+use wavetank::raft::{Index, Node, Payload, Rules, ServerSet, Term};
+use wavetank::sim::{Action, EventKind, PacketName};
 use wavetank::story::chart::{ChartOptions, MessageChart};
 use wavetank::timeline::Run;
 
-const WIDE: ChartOptions =
-    ChartOptions { width: 3000.0, height: 600.0, before: None, shows_heartbeats: false, is_exercise: false };
+const WIDE: ChartOptions = ChartOptions {
+    width: 3000.0,
+    height: 600.0,
+    before: None,
+    shown: None,
+    earlier_cuts: [ServerSet::EMPTY; 9],
+    shows_heartbeats: false,
+    is_exercise: false,
+};
+
+/// The chart in a window of 1280×720.
+const LAPTOP: ChartOptions = ChartOptions { width: 1196.0, height: 389.0, ..WIDE };
+/// The README's scene, up to the healing.
+const SCENE: &str =
+    "x = 1; wait 300ms; partition S2; client S2 x = 2; wait 400ms; client S1 x = 3; wait 200ms";
 
 fn run_of(commands: &str) -> Run {
-    let start = format!("servers 3; timeout S1; wait 200ms; {commands}").replace("; ", "\n");
+    run_script(&format!("servers 3; timeout S1; wait 200ms; {commands}"))
+}
+
+/// S2 leads.
+fn run_of_five(commands: &str) -> Run {
+    run_script(&format!("servers 5; seed 7; wait 1s; {commands}"))
+}
+
+fn draw(run: &Run, options: ChartOptions) -> MessageChart {
+    MessageChart::new(run, run.events(), options)
+}
+
+fn run_script(script: &str) -> Run {
+    let start = script.replace("; ", "\n");
     parse(&format!("# A\nminutes: 1\n\nA.\n\n```start\n{start}\n```\n")).unwrap().opening(0).unwrap()
 }
 
@@ -193,4 +221,154 @@ fn the_pages_together_show_every_election_won_and_their_words_are_true() {
         assert_eq!(elected, wins.count(), "seed {seed}");
     }
     assert!(judged > least(5000), "{judged}");
+}
+
+fn read_points(path: &str) -> Vec<(f64, f64)> {
+    let pairs = path.split(['M', 'L']).filter_map(|it| it.split_once(' '));
+    pairs.map(|(x, y)| (x.parse().unwrap(), y.parse().unwrap())).collect()
+}
+
+fn list_walls(chart: &MessageChart) -> Vec<Vec<(f64, f64)>> {
+    let paths = chart.figure.parts.iter().flat_map(|part| &part.paths);
+    paths.filter(|it| it.0 == Stroke::Wall).map(|it| read_points(&it.1)).collect()
+}
+
+/// Returns the names of the lanes from the top, with a bar for each wall.
+fn read_lanes(chart: &MessageChart) -> String {
+    let mut lanes =
+        BTreeMap::from_iter(chart.figure.parts[0].labels.iter().map(|it| (it.y as u32, &*it.text)));
+    lanes.extend(list_walls(chart).iter().map(|wall| (wall[0].1 as u32, "|")));
+    Vec::from_iter(lanes.into_values()).join(" ")
+}
+
+fn list_shafts(chart: &MessageChart) -> BTreeMap<PacketName, Vec<(f64, f64)>> {
+    let parts = chart.figure.parts.iter();
+    parts.filter_map(|it| Some((chart.subject(it.key?)?.message?, read_points(&it.paths[0].1)))).collect()
+}
+
+#[test]
+fn lanes_are_grouped_by_side_each_with_its_client() {
+    for (commands, lanes) in [
+        ("cut S1 S2", "client S1 S2 S3 S4 S5"),
+        ("partition S2 S4", "client S1 S3 S5 | S2 S4 client"),
+        (SCENE, "C1 at S1 S1 S3 S4 S5 | S2 at S2"),
+        ("partition S1 S5 | S2 | S3 S4; client S2 x = 1", "client S1 S5 | at S2 S2 | S3 S4 client"),
+        ("partition S2; wait 1s; partition S3", "client S1 S2 S4 S5 | S3 client"),
+    ] {
+        assert_eq!(read_lanes(&draw(&run_of_five(commands), WIDE)), lanes, "{commands}");
+    }
+}
+
+#[test]
+fn the_wall_stands_from_the_partition_to_the_healing_and_stops_messages() {
+    let chart = draw(&run_of_five(&format!("{SCENE}; heal; wait 300ms")), WIDE);
+    let [(start, y), (end, _)] = list_walls(&chart).concat()[..] else { panic!("not one wall") };
+    for (heading, x) in [("partition", start), ("healed", end)] {
+        assert!(chart.figure.labels().any(|it| it.text == heading && (it.x - x).abs() < 0.1), "{heading}");
+    }
+
+    let lost = Vec::from_iter(chart.figure.parts.iter().filter(|it| it.about.ends_with("is lost")));
+    assert!(lost.len() > 4 && lost.iter().all(|it| read_points(&it.paths[0].1)[1].1 == y));
+}
+
+#[test]
+fn a_partition_from_before_the_chart_or_the_trace_has_its_wall() {
+    let run = run_of_five(SCENE);
+    let later = run.events().iter().skip_while(|it| it.cuts.is_none()).skip(1).cloned().collect();
+    let earlier_cuts = *run.world().network().cuts();
+    for chart in [
+        draw(&run, ChartOptions { width: 400.0, ..WIDE }),
+        MessageChart::new(&run, &later, ChartOptions { earlier_cuts, ..WIDE }),
+        MessageChart::new(&run, &[].into(), ChartOptions { earlier_cuts, ..WIDE }),
+    ] {
+        assert!(read_lanes(&chart).contains("S5 | S2") && !read(&chart).contains("partition"));
+        assert!(chart.figure.labels().any(|it| it.text == "partition"));
+    }
+}
+
+#[test]
+fn repeats_are_drawn_once_and_counted() {
+    let run = run_of_five("partition S3; wait 400ms; client S2 x = 1; wait 3s");
+    let timers = run
+        .events()
+        .iter()
+        .filter(|it| it.server == "S3".parse().ok() && matches!(it.what, EventKind::Fired { .. }));
+    let resent = timers.clone().filter(|it| !it.sent.is_empty()).count();
+    let expected =
+        format!("times out, ×{}, RequestVote, RequestVote, ×{resent}, x = 1", timers.count() - resent);
+    let text = read(&draw(&run, LAPTOP));
+    assert!(text.contains(&expected), "{text}");
+
+    for options in
+        [ChartOptions { shows_heartbeats: true, ..WIDE }, ChartOptions { is_exercise: true, ..WIDE }]
+    {
+        assert!(!read(&draw(&run, options)).contains('×'));
+    }
+}
+
+#[test]
+fn a_count_ends_with_anything_else_on_its_lane() {
+    let text = read(&draw(&run_of_five("partition S3; wait 1s; kill S3; restart S3; wait 1s"), WIDE));
+    assert_eq!(Vec::from_iter(text.split("crashes").map(|it| it.matches("times out, ×").count())), [1, 1]);
+}
+
+/// Replays a run, and returns the chart that a viewer sees after each event.
+fn watch(run: &Run) -> Vec<MessageChart> {
+    let mut actions = Vec::from_iter(run.actions().iter().map(|it| (it.when.at_us, it.action.clone())));
+    // Playing ends with the last action, and this one is refused.
+    actions.push((run.world().now_us(), Action::Calm));
+    let mut charts: Vec<MessageChart> = Vec::new();
+    play((run.world().setup().clone(), actions), |run, _| {
+        charts.push(draw(run, ChartOptions { shown: charts.last().and_then(|it| it.span), ..LAPTOP }));
+    });
+    charts
+}
+
+#[test]
+fn the_readmes_scene_fits_a_laptop_whether_it_is_watched_or_opened_at_its_end() {
+    let run = run_of_five(&format!("{SCENE}; heal; wait 300ms"));
+    for chart in [draw(&run, LAPTOP), watch(&run).pop().unwrap()] {
+        let text = read(&chart);
+        for part in ["partition", "appends x = 2", "leader of term 2", "x = 3 ✓", "healed", "overwrites"] {
+            assert!(text.contains(part), "{part}: {text}");
+        }
+        assert!(chart.figure.height <= LAPTOP.height);
+    }
+}
+
+#[test]
+fn arrows_stay_where_they_were_drawn_until_the_page_is_full() {
+    // The chart changes its scale once, regroups at a partition, and turns its page. After the healing, it also makes
+    // room for a heartbeat that was hidden until it was rejected.
+    for (commands, most) in [
+        ("x = 1; wait 300ms".into(), 0),
+        (["x = 1; wait 300ms"; 6].join("; "), 3),
+        ("partition S3; wait 400ms; client S2 x = 1; wait 2s".into(), 1),
+        (format!("{SCENE}; heal; wait 300ms"), 3),
+    ] {
+        let shafts = Vec::from_iter(watch(&run_of_five(&commands)).iter().map(list_shafts));
+        let moves = shafts.windows(2).filter(|pair| {
+            pair[0].iter().any(|(name, shaft)| {
+                // An arrow on its way still grows.
+                pair[1].get(name).is_none_or(|later| later[0] != shaft[0] || later.last() < shaft.last())
+            })
+        });
+        let count = moves.count();
+        assert!(count <= most, "{commands}: {count}");
+    }
+}
+
+#[test]
+fn a_late_acknowledgement_arrives_where_it_was_heading() {
+    let mut aims = BTreeMap::new();
+    for chart in watch(&run_of_five("x = 1; wait 300ms")) {
+        for part in chart.figure.parts.iter().filter(|it| it.about.starts_with("reply")) {
+            let name = chart.subject(part.key.unwrap()).unwrap().message.unwrap();
+            // Until a message arrives, a faint line leads on to its receiver.
+            let way = part.paths.iter().rfind(|it| matches!(it.0, Stroke::Reply | Stroke::Lane)).unwrap();
+            let aim = read_points(&way.1).pop();
+            assert_eq!(*aims.entry(name).or_insert(aim), aim, "{name}");
+        }
+    }
+    assert_eq!(aims.len(), 10);
 }

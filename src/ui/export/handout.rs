@@ -7,13 +7,14 @@ use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::layout::figure::Figure;
 use crate::sim::{Event, Server};
 use crate::story::chart::{ChartOptions, MessageChart};
-use crate::timeline::{Recording, Run, RunTimestamp};
+use crate::timeline::{Recording, Run, RunTimestamp, TermHistory};
 use crate::ui::browser::hooks::clone;
 use crate::ui::labels::command_text;
 use crate::ui::picture::figure_view::draw_figure;
 use crate::ui::picture::role_key;
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::RunStore;
+use crate::ui::state::run_store::sides::cuts_before;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::dialog::use_paused;
 use crate::ui::widgets::fields::value_of;
@@ -154,14 +155,25 @@ fn after_actions(run: &Run, count: usize, end: RunTimestamp) -> Option<Run> {
 }
 
 /// Draws all of these events, in as many charts as they need.
-fn draw_charts(run: &Run, events: &VecDeque<Arc<Event>>) -> Vec<Figure> {
+fn draw_charts(run: &Run, events: &VecDeque<Arc<Event>>, history: &TermHistory) -> Vec<Figure> {
+    let earlier_cuts = cuts_before(history, events.front().map(|it| it.id));
     let height = ROW * (run.world().servers().len() as f64 + 1.5);
-    let options = ChartOptions { width: WIDTH, height, is_exercise: true, ..ChartOptions::default() };
+    let options =
+        ChartOptions { width: WIDTH, height, earlier_cuts, is_exercise: true, ..ChartOptions::default() };
     let shows_heartbeats =
         run.world().is_manual() || MessageChart::new(run, events, options).subjects.is_empty();
-    let draw = |before| MessageChart::new(run, events, ChartOptions { before, shows_heartbeats, ..options });
-    let charts = std::iter::successors(Some(draw(None)), |later| later.cut_at.map(|cut| draw(Some(cut))));
-    let mut figures: Vec<Figure> = charts.map(|chart| chart.figure).collect();
+
+    // Rust 1.95 crashes on `..options` in a closure, so this is a loop.
+    let mut figures = Vec::new();
+    let mut before = None;
+    loop {
+        let chart = MessageChart::new(run, events, ChartOptions { before, shows_heartbeats, ..options });
+        figures.push(chart.figure);
+        before = chart.cut_at;
+        if before.is_none() {
+            break;
+        }
+    }
     figures.reverse();
     figures
 }
@@ -176,7 +188,7 @@ impl HandoutContent {
         };
         let after = run_store.with_run(HandoutLogRow::all);
         let steps = exercise_text::describe_actions(&events, is_manual);
-        let charts = run_store.with_run(|run| draw_charts(run, &events.into()));
+        let charts = run_store.with_timeline(|it| draw_charts(it.run(), &events.into(), it.term_history()));
 
         let givens = before.as_ref().map(exercise_text::describe_given_state).unwrap_or_default();
         let before = before.as_ref().map(HandoutLogRow::all).unwrap_or_default();

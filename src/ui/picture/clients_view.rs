@@ -65,7 +65,7 @@ pub fn ClientsView(&ClientsViewProps { card }: &ClientsViewProps) -> Html {
     draw_card(
         RunView::Clients,
         controls,
-        draw_selectable(&chart.figure, say!("view-clients-keys").into(), None, select),
+        draw_selectable(&chart.figure, say!("view-clients-keys").into(), None, select, Html::default()),
         foot,
     )
 }

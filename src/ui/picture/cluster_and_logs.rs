@@ -119,8 +119,8 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
             </div>
             <div>if let Some((area, decision)) = (*decision).clone() { <DecisionBand {area} width={card.and(stage).map_or(room.width, |it| it.size.width)} {decision} /> }</div>
             // The details have the same buttons.
-            if let Some(layout) = scene.filter(|_| !has_details) {
-                <SelectionToolbar offers_details={layers.is_none() && page.layout == PageDisplayMode::Workbench} {layout} />
+            if !has_details && (scene.is_some() || view == RunView::Messages) {
+                <SelectionToolbar offers_details={layers.is_none() && page.layout == PageDisplayMode::Workbench} layout={*division} />
             }
             <div>if let Some(area) = card { <ViewSlot {view} {area} layers={layers.clone()} /> }</div>
         </div>

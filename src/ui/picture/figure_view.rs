@@ -9,20 +9,27 @@ use yew::prelude::*;
 
 /// Draws a figure that is only looked at.
 pub fn draw_figure(figure: &Figure, name: String) -> Html {
-    draw(figure, name, None, None)
+    draw(figure, name, None, None, Html::default())
 }
 
-/// Draws a figure whose parts can be selected by their keys.
+/// Draws a figure whose parts can be selected by their keys. `overlay` goes on top of it.
 pub fn draw_selectable(
     figure: &Figure,
     name: String,
     selected: Option<u64>,
     select: Callback<Option<u64>>,
+    overlay: Html,
 ) -> Html {
-    draw(figure, name, selected, Some(select))
+    draw(figure, name, selected, Some(select), overlay)
 }
 
-fn draw(figure: &Figure, name: String, selected: Option<u64>, select: Option<Callback<Option<u64>>>) -> Html {
+fn draw(
+    figure: &Figure,
+    name: String,
+    selected: Option<u64>,
+    select: Option<Callback<Option<u64>>>,
+    overlay: Html,
+) -> Html {
     let role = if select.is_some() { "button" } else { "img" };
     let select = select.unwrap_or_default();
     let onkeydown = clone!([select], move |event: KeyboardEvent| {
@@ -41,7 +48,8 @@ fn draw(figure: &Figure, name: String, selected: Option<u64>, select: Option<Cal
     html! {
         <svg class="figure" width={format!("{width:.0}")} height={format!("{height:.0}")} viewBox={format!("0 0 {width:.0} {height:.0}")}
             role="group" tabindex="0" aria-label={name} {onkeydown} {onclick}>
-            { for parts.iter().enumerate().map(|(place, part)| draw_part(part, place, role, selected)) }
+            <>{ for parts.iter().enumerate().map(|(place, part)| draw_part(part, place, role, selected)) }</>
+            { overlay }
         </svg>
     }
 }
@@ -73,6 +81,7 @@ fn draw_path((stroke, path): &(Stroke, String)) -> Html {
         Stroke::OpenBar => classes!("as-bar", "is-open"),
         Stroke::MarkedBar => classes!("as-bar", "is-marked"),
         Stroke::Dot => classes!("as-dot"),
+        Stroke::Wall => classes!("as-wall"),
         Stroke::Band => classes!("as-band"),
     };
     html! {

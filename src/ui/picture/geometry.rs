@@ -12,7 +12,7 @@ mod sizes;
 #[cfg(test)]
 mod tests;
 
-pub use crate::ui::state::run_store::sides::groups;
+pub use crate::layout::sides::groups;
 pub use client_positions::has_note;
 pub use dimensions::{ClusterGeometry, ClusterLayout, ServerLabelPlacement};
 pub use log_rows::{

@@ -1,6 +1,6 @@
 //! The floating toolbar next to the selected server, site, message or log entry.
 
-use super::area_layout::ClusterAndLogsLayout;
+use super::view_layout::ViewLayout;
 use crate::i18n::say;
 use crate::layout::figure::Rect;
 use crate::ui::browser::dom;
@@ -65,13 +65,14 @@ fn move_to_selection(row: &HtmlElement) -> Option<()> {
     let own = measure(row);
     let stage = measure(&picture);
     let corner = Rect { right: stage.left, top: stage.bottom, ..stage };
-    let selected = rects(":is(.server, .site-name, .packet, .mail, .mail-more, .cell).selected")
-        .first()
-        .copied()
-        .unwrap_or(corner);
+    let selected =
+        rects(":is(.server, .lane-button, .site-name, .packet, .mail, .mail-more, .cell).selected")
+            .first()
+            .copied()
+            .unwrap_or(corner);
 
     let taken = rects(
-        ".server, .site-name, .repair, .packet, .mail, .cell, .client > g, .log-note, .view-title, .view-card",
+        ".server, .lane-button, .site-name, .repair, .packet, .mail, .cell, .client > g, .log-note, .view-title, .view-card",
     );
     let at = choose_position((own.right - own.left, own.bottom - own.top), selected, stage, &taken)?;
     let scale = dom::scale_of(&picture);
@@ -84,7 +85,7 @@ pub struct SelectionToolbarProps {
     /// Whether the toolbar may have a button that opens the details panel.
     pub offers_details: bool,
     /// Another layout moves the selection, so the toolbar has to render again and follow it.
-    pub layout: ClusterAndLogsLayout,
+    pub layout: ViewLayout,
 }
 
 /// The toolbar with the actions for the current selection.
@@ -108,6 +109,8 @@ pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
 
     let (kind, on) = match selected.filter(|_| page.partition.is_none()) {
         Some(SelectedItem::Server(id)) => (CommandTargetKind::Server, CommandTarget::Server(id)),
+        // The messages have only servers to point at.
+        _ if props.layout.scene.is_none() => return html! {},
         Some(SelectedItem::Site(site)) => (CommandTargetKind::Site, CommandTarget::Site(site)),
         Some(SelectedItem::Message(name)) => (CommandTargetKind::Message, CommandTarget::Message(name)),
         Some(SelectedItem::Entry(..)) if props.offers_details => (CommandTargetKind::All, CommandTarget::All),
@@ -118,7 +121,7 @@ pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
     let onclick = move |event: MouseEvent| {
         // After a key press, the focus returns to where it came from.
         if event.detail() == 0 {
-            dom::focus(dom::query(".stage :is(.server, .site-name).selected"));
+            dom::focus(dom::query(".picture :is(.server, .lane-button, .site-name).selected"));
         }
         run_store.select(None);
     };
@@ -142,7 +145,9 @@ pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
 /// Moves the focus to the toolbar if the server, site or entry was selected with the keyboard.
 fn focus_if_chosen_by_key(row: Option<Element>) -> Option<()> {
     let row = row?;
-    row.parent_element()?.query_selector(":is(.server, .site-name, .cell):focus-visible").ok()??;
+    row.parent_element()?
+        .query_selector(":is(.server, .lane-button, .site-name, .cell):focus-visible")
+        .ok()??;
     dom::find::<HtmlElement>(&row, "button")?.focus().ok()
 }
 

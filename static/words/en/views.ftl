@@ -91,6 +91,8 @@ view-order = { $verdict ->
    *[all] One order explains all answers for { $key }.
 }
 view-other-keys = { $verdict } Select a request to check its key.
+chart-side = One side of the partition: { $servers }.
+chart-client = client
 chart-client-at = at { $server }
 chart-no-client = no client
 chart-no-value = nothing

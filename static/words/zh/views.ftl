@@ -88,6 +88,8 @@ view-order = { $verdict ->
    *[all] 有一种顺序能解释 { $key } 的所有回复。
 }
 view-other-keys = { $verdict }选择一个请求可检查它的键。
+chart-side = 分区的一侧：{ $servers }。
+chart-client = 客户端
 chart-client-at = { $server } 处
 chart-no-client = 无客户端
 chart-no-value = 无值

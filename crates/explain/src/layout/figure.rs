@@ -89,6 +89,8 @@ pub enum Stroke {
     Dot,
     /// A filled background.
     Band,
+    /// The border between two sides of a partition.
+    Wall,
 }
 
 /// The look of a label.

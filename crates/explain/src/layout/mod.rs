@@ -5,6 +5,8 @@ pub mod diagram;
 #[doc(hidden)]
 pub mod figure;
 pub mod history;
+#[doc(hidden)]
+pub mod sides;
 mod svg_helpers;
 pub mod term_history;
 #[doc(hidden)]

@@ -5,11 +5,11 @@ use super::log_rows::{ClientLines, ROWS_HEAD};
 use super::partition::row_order;
 use super::shapes::{BezierPath, SvgPoint};
 use super::sizes::CLIENT_HEIGHTS;
+use crate::layout::sides::groups;
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::ClientId;
 use crate::timeline::tape::RecordedCutLinks;
 use crate::ui::state::page_state::ServerArrangement;
-use crate::ui::state::run_store::sides::groups;
 
 /// The horizontal distance between clients that are drawn in a row, with a note and without, in CSS pixels.
 const PITCHES: (f64, f64) = (184.0, 38.0);

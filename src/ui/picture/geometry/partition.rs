@@ -4,10 +4,10 @@
 use super::dimensions::{BOTTOM_MARGIN, ClusterGeometry, SIDE_MARGIN, TOP_MARGIN};
 use super::shapes::{BezierPath, SvgPoint};
 use crate::collections::by_key;
+use crate::layout::sides::groups;
 use crate::raft::{ServerId, ServerSet};
 use crate::timeline::tape::RecordedCutLinks;
 use crate::ui::state::page_state::ServerArrangement;
-use crate::ui::state::run_store::sides::groups;
 
 /// The minimum distance between two servers' centres, so that neither covers the other's term.
 pub(super) const SERVER_DISTANCE_MIN: f64 = 104.0;

@@ -2,8 +2,10 @@
 
 use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::say;
-use crate::raft::{Index, Term};
+use crate::raft::{Index, ServerId, Term};
+use crate::sim::EventId;
 use crate::story::chart::{ChartOptions, MessageChart};
+use crate::ui::state::run_store::sides::cuts_before;
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use crate::why_questions::RunHeadline;
 
@@ -13,6 +15,10 @@ pub fn find_selected_entry(run_store: &RunStore) -> Option<(Index, Term)> {
     run_store.with_shown(|run| Some((index, run.world().server(id)?.node.log().term_at(index)?)))
 }
 
+pub fn find_selected_server(run_store: &RunStore) -> Option<ServerId> {
+    if let Some(SelectedItem::Server(id)) = run_store.selected() { Some(id) } else { None }
+}
+
 /// Returns the chart, highlighted for the part with the key `selected`, and a sentence about that highlight.
 pub fn read_chart(
     run_store: &RunStore,
@@ -20,6 +26,11 @@ pub fn read_chart(
     selected: Option<u64>,
 ) -> (MessageChart, Option<String>) {
     let selected_entry = find_selected_entry(run_store);
+    let first =
+        run_store.with_shown(|run| run.events().front().map_or(EventId(run.world().events()), |it| it.id));
+    let earlier_cuts = run_store.with_timeline(|it| cuts_before(it.term_history(), Some(first)));
+    let options = ChartOptions { earlier_cuts, ..options };
+
     run_store.with_shown(|run| {
         let mut chart = MessageChart::new(run, run.events(), options);
         let subject = selected.and_then(|key| chart.subject(key));

@@ -22,7 +22,11 @@ pub fn ClusterControls(props: &ChildrenProps) -> Html {
         clone!([was_pressed], move |event: MouseEvent| _ = was_pressed.replace(event.detail() == 0));
     use_effect_with((is_partitioning, relevant.clone()), move |_| {
         if was_pressed.take() && dom::query(":focus").is_none() {
-            dom::focus(dom::query(if is_partitioning { ".stage .server" } else { ".ask input" }));
+            dom::focus(dom::query(if is_partitioning {
+                ".stage .server, .lane-button"
+            } else {
+                ".ask input"
+            }));
         }
     });
 

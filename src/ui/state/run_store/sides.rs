@@ -2,31 +2,19 @@
 //! the run, so it follows seeks, branches and reloads.
 
 use crate::kv::Op;
+use crate::layout::sides::groups;
 use crate::raft::{RoleName, ServerId, ServerSet};
-use crate::sim::{Action, ClientId, Server, World};
+use crate::sim::{Action, ClientId, EventId, Server, World};
 use crate::timeline::tape::RecordedCutLinks;
 use crate::timeline::{Run, TermHistory, TimedAction};
 
 /// The most actions that are searched for the user's latest requests.
 const LOOK_BACK: usize = 200;
 
-/// The groups of servers between which no message passes in either direction, in the order of their first servers.
+/// Returns the links that were cut just before an event.
 #[must_use]
-pub fn groups(servers: u8, cuts: &RecordedCutLinks) -> Vec<ServerSet> {
-    let linked = |a: ServerId, b: ServerId| !cuts[a.slot()].contains(b) || !cuts[b.slot()].contains(a);
-    let mut rest = ServerSet::first(servers);
-    let mut groups = Vec::new();
-    while !rest.is_empty() {
-        let mut group = ServerSet::EMPTY;
-        while let Some(next) =
-            rest.iter().find(|id| group.is_empty() || group.iter().any(|member| linked(member, *id)))
-        {
-            group.insert(next);
-            rest.remove(next);
-        }
-        groups.push(group);
-    }
-    groups
+pub fn cuts_before(history: &TermHistory, event: Option<EventId>) -> RecordedCutLinks {
+    event.and_then(|id| history.cuts().at(id.0)).map(|it| it.what).unwrap_or_default()
 }
 
 /// Returns the sides of the partition, or nothing if there is none. Servers that are gone for good form no side.

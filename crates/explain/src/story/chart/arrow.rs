@@ -12,6 +12,15 @@ pub(super) struct Arrow<'a> {
 }
 
 impl Arrow<'_> {
+    pub fn is_delivered(&self) -> bool {
+        self.end.is_some_and(|event| matches!(event.what, EventKind::Delivered { .. }))
+    }
+
+    /// Whether the message is on its way just before an event.
+    pub fn is_under_way_at(&self, event: EventId) -> bool {
+        self.sent < Some(event) && self.end.is_none_or(|end| end.id >= event)
+    }
+
     pub fn is_request(&self) -> bool {
         match self.content {
             PacketContent::Raft(message) => message.is_request(),

@@ -1,67 +1,81 @@
 //! Draws the lanes, arrows and labels of the placed events.
 
-use super::columns::{Columns, Flight};
-use super::spacing::{MARGIN, Spacing, name_lane};
+use super::lanes::{Lane, Lanes, MARGIN, name_lane};
+use super::moments::Excerpt;
+use super::placement::{Flight, Placement};
 use super::{MessageChart, Subject, words};
 use crate::i18n::say;
 use crate::layout::diagram::{DiagramRow, event_endpoint};
 use crate::layout::figure::{FONT_SIZE_MIN, Figure, Label, Part, Rect, Stroke, Tone, line};
-use crate::raft::RoleName;
+use crate::layout::text_width::width;
+use crate::raft::{RoleName, ServerId};
 use crate::sim::{EventId, EventKind, ServerSummary};
 
-/// How far before its receiver an arrow ends that has not arrived, and how clear it stays of lanes and other such ends.
-const SHORT_BY: f64 = 20.0;
-const LANE_CLEARANCE: f64 = 7.0;
-const TIP_CLEARANCE: f64 = 11.0;
 /// The length of an arrowhead.
 const HEAD: f64 = 9.0;
+/// The space before a server's name, for the button around it.
+const NAME_INDENT: f64 = 7.0;
 
 /// Returns the key of an event's `n`-th part.
 fn key_of(event: EventId, n: usize) -> u64 {
     event.0 << 16 | n as u64
 }
 
-/// Draws a chart. `servers` has their states at its end.
-pub(super) fn draw(columns: &Columns, servers: &[ServerSummary], spacing: &Spacing) -> MessageChart {
-    let mut parts = vec![draw_lanes(columns, servers, spacing), draw_times(columns, spacing)];
+pub(super) fn draw(page: &Placement, excerpt: &Excerpt) -> MessageChart {
+    let first = page.marks.first().map(|it| it.moment.event.id);
+    let last = page.marks.last().map(|it| it.moment.event.id);
+    let is_earlier = |sent: Option<EventId>| first.is_none() || sent < first;
+    let undrawn = excerpt.arrows.iter().filter(|it| it.end.is_none() && is_earlier(it.sent)).count();
+
+    let mut parts =
+        vec![draw_lanes(page, &excerpt.servers), draw_walls(page, excerpt), draw_times(page, undrawn)];
     let mut subjects = Vec::new();
     let mut add = |key, subject, part| {
         subjects.push((key, subject));
         parts.push(Part { key: Some(key), ..part });
     };
-    let labels: Vec<Vec<Label>> =
-        columns.moments.iter().map(|(moment, column)| spacing.place_labels(moment, *column)).collect();
-    let areas: Vec<Rect> = labels.iter().flatten().map(Label::bounds).collect();
 
-    let mut tips = Vec::new();
     // An arrow is read just before what its arrival does, or else after its sending.
-    for (n, flight) in columns.flights.iter().enumerate().rev() {
-        let arrival = flight.to.and(flight.arrow.end).map(|event| event.id);
-        let Some(event) = arrival.or(flight.arrow.sent) else { continue };
-        let key = key_of(event, if arrival.is_some() { 0 } else { 2 + n });
+    for (n, flight) in page.flights.iter().rev() {
+        let (event, n) = match (flight.end, flight.arrow.sent) {
+            (Some(end), _) => (end.id, 0),
+            (None, Some(sent)) if !is_earlier(Some(sent)) => (sent, 2 + n),
+            (None, _) => continue,
+        };
         add(
-            key,
+            key_of(event, n),
             Subject { event, message: Some(flight.arrow.name), entry: None },
-            draw_arrow(flight, spacing, &areas, &mut tips),
+            draw_arrow(flight),
         );
     }
 
-    for ((moment, _), labels) in columns.moments.iter().zip(labels).filter(|(_, labels)| !labels.is_empty()) {
-        let lane = event_endpoint(moment.event).map(name_lane);
+    for mark in page.marks.iter().filter(|it| !it.labels.is_empty()) {
+        let event = mark.moment.event;
+        let lane = event_endpoint(event).map(|it| name_lane(Some(it)));
         let about =
-            lane.into_iter().chain(labels.iter().map(|it| it.text.clone())).collect::<Vec<_>>().join(": ");
-        let subject = Subject {
-            event: moment.event.id,
-            message: None,
-            entry: moment.note.as_ref().and_then(|it| it.entry),
-        };
-        add(key_of(moment.event.id, 1), subject, Part { about, labels, ..Part::default() });
+            Vec::from_iter(lane.into_iter().chain(mark.labels.iter().map(|it| it.text.clone()))).join(": ");
+        let entry = mark.moment.note.as_ref().and_then(|it| it.entry);
+        let part = Part { about, labels: mark.labels.clone(), ..Part::default() };
+        add(key_of(event.id, 1), Subject { event: event.id, message: None, entry }, part);
     }
+
+    let is_whole = excerpt.is_whole && page.marks.len() == excerpt.moments.len();
     MessageChart {
-        figure: Figure { width: spacing.right, height: spacing.height, parts },
+        figure: Figure { width: page.lanes.right, height: page.lanes.height, parts },
         subjects,
-        cut_at: None,
+        cut_at: if is_whole { None } else { first },
+        span: first.zip(last),
+        servers: frame_servers(&page.lanes),
     }
+}
+
+fn frame_servers(lanes: &Lanes) -> Vec<(ServerId, Rect)> {
+    let frames = lanes.all.iter().filter_map(|lane| {
+        let DiagramRow::Server(id) = lane.owner? else { return None };
+        let across = width(&name_lane(lane.owner)) * lanes.font_size + 2.0 * NAME_INDENT;
+        Some((id, Rect::centred(across / 2.0, lane.y, across - 2.0, across.min(lanes.pitch) - 2.0)))
+    });
+    frames.collect()
 }
 
 fn choose_stroke(server: &ServerSummary) -> Stroke {
@@ -73,112 +87,124 @@ fn choose_stroke(server: &ServerSummary) -> Stroke {
     }
 }
 
-/// Draws each lane in the colours of its terms, and a line across them where the network changes.
-fn draw_lanes(columns: &Columns, servers: &[ServerSummary], spacing: &Spacing) -> Part {
+/// Draws each lane in the colours of its terms, and a line across them where the network changes. `servers` has
+/// their states at the chart's end.
+fn draw_lanes(page: &Placement, servers: &[ServerSummary]) -> Part {
+    let lanes = &page.lanes;
     let mut part = Part::default();
-    let placed = columns.moments.iter().rev().map(|(moment, column)| (moment, spacing.edges[*column]));
-    for &lane in &spacing.lanes {
-        let y = spacing.y(lane);
-        let server = if let DiagramRow::Server(id) = lane { servers.get(id.slot()) } else { None };
-        let mut stroke = server.map_or(Stroke::Lane, choose_stroke);
-        let mut end = spacing.right;
-        for (moment, (x, _)) in
-            placed.clone().filter(|(it, _)| it.event.server.map(DiagramRow::Server) == Some(lane))
-        {
-            let earlier = moment.event.change.as_ref().map_or(stroke, |it| choose_stroke(&it.before));
+    for &Lane { owner, y, .. } in &lanes.all {
+        let id = if let Some(DiagramRow::Server(id)) = owner { Some(id) } else { None };
+        let mut stroke = id.and_then(|id| servers.get(id.slot())).map_or(Stroke::Lane, choose_stroke);
+        let tone = match owner {
+            None => Tone::Soft,
+            Some(_) if stroke == Stroke::Fault => Tone::Fault,
+            Some(_) => Tone::Plain,
+        };
+        let indent = if id.is_some() { NAME_INDENT } else { 0.0 };
+        part.labels.push(Label::starting_at(indent, y, lanes.font_size, tone, name_lane(owner)));
+
+        let mut end = lanes.right;
+        for mark in page.marks.iter().rev().filter(|it| id.is_some() && it.moment.event.server == id) {
+            let earlier = mark.moment.event.change.as_ref().map_or(stroke, |it| choose_stroke(&it.before));
             if earlier != stroke {
-                part.paths.push((stroke, line((x, y), (end, y))));
+                // The terms of repeats take no room.
+                part.paths.extend((mark.x < end).then(|| (stroke, line((mark.x, y), (end, y)))));
                 stroke = earlier;
-                end = x;
+                end = mark.x;
             }
         }
-        part.paths.push((stroke, line((spacing.left, y), (end, y))));
-
-        let tone = if stroke == Stroke::Fault { Tone::Fault } else { Tone::Plain };
-        part.labels.push(Label::starting_at(0.0, y, spacing.font_size, tone, name_lane(lane)));
+        part.paths.push((stroke, line((lanes.left, y), (end, y))));
     }
 
-    for (moment, (start, end)) in placed.filter(|(moment, _)| moment.divides_chart()) {
-        let is_fault = moment.heading.as_ref().is_some_and(|it| it.tone == Tone::Fault);
-        let x = f64::midpoint(start, end);
+    for mark in page.marks.iter().filter(|it| it.moment.divides_chart()) {
+        let is_fault = mark.moment.heading.as_ref().is_some_and(|it| it.tone == Tone::Fault);
         part.paths.push((
             if is_fault { Stroke::Fault } else { Stroke::Lane },
-            line((x, MARGIN + 2.0), (x, spacing.height - MARGIN)),
+            line((mark.x, MARGIN + 2.0), (mark.x, lanes.height - MARGIN)),
         ));
     }
     part
 }
 
-/// Counts the earlier messages that are still on their way, and names the time of each
-/// timer, request or action that begins a column, where there is room.
-fn draw_times(columns: &Columns, spacing: &Spacing) -> Part {
-    let about = if columns.undrawn > 0 {
-        say!("chart-undrawn", count = columns.undrawn).into()
-    } else {
-        String::new()
-    };
+/// Draws the walls between the sides, for as long as they stand.
+fn draw_walls(page: &Placement, excerpt: &Excerpt) -> Part {
+    let lanes = &page.lanes;
+    let first = page.marks.first().map(|it| it.moment);
+    // A partition that began before the chart has no heading, so its walls are named instead.
+    let is_older = first.is_none_or(|it| it.is_split() && !it.divides_chart());
+    let mut since = is_older.then_some(lanes.left);
+    let mut spans = Vec::new();
+    for mark in &page.marks {
+        if mark.moment.is_split() {
+            since = since.or(Some(mark.x));
+        } else {
+            spans.extend(since.take().map(|start| (start, mark.x)));
+        }
+    }
+    spans.extend(since.map(|start| (start, lanes.right)));
+
+    let mut part = Part::default();
+    for y in lanes.list_walls() {
+        part.paths.extend(spans.iter().map(|(start, end)| (Stroke::Wall, line((*start, y), (*end, y)))));
+        if is_older {
+            part.labels.push(Label::starting_at(
+                0.0,
+                y,
+                FONT_SIZE_MIN,
+                Tone::Fault,
+                say!("stage-partition").into(),
+            ));
+        }
+    }
+    if !part.paths.is_empty() {
+        let sides =
+            page.marks.iter().find(|it| it.moment.is_split()).map_or(&excerpt.sides, |it| &it.moment.sides);
+        part.about =
+            Vec::from_iter(sides.iter().map(|it| say!("chart-side", servers = *it).to_string())).join(" ");
+    }
+    part
+}
+
+/// Counts the earlier messages that are still on their way, and names the time of each timer, request or action,
+/// where there is room.
+fn draw_times(page: &Placement, undrawn: usize) -> Part {
+    let about = if undrawn > 0 { say!("chart-undrawn", count = undrawn).into() } else { String::new() };
     let place =
-        |x, text| Label::starting_at(x, spacing.height - MARGIN / 2.0, FONT_SIZE_MIN, Tone::Soft, text);
-    let mut labels = Vec::from_iter((columns.undrawn > 0).then(|| place(0.0, about.clone())));
-    let mut last = (0, 0);
-    for &(moment, column) in &columns.moments {
-        let ms = moment.event.at_us / 1000;
-        let is_new = column > last.0 && std::mem::replace(&mut last, (column, ms)).1 != ms;
-        if !is_new || moment.arrival.is_some() {
+        |x, text| Label::starting_at(x, page.lanes.height - MARGIN / 2.0, FONT_SIZE_MIN, Tone::Soft, text);
+    let mut labels = Vec::from_iter((undrawn > 0).then(|| place(0.0, about.clone())));
+    let mut last_ms = 0;
+    let mut front = 0.0_f64;
+    for mark in page.marks.iter().filter(|it| it.count > 0) {
+        // A time holds for all that is to its right, also on another side.
+        front = front.max(mark.x);
+        if mark.x < front || !mark.moment.begins_exchange() {
             continue;
         }
-        let text = say!("chart-from", ms = ms.to_string()).into();
-        let label = place(spacing.edges[column].0, text);
+        let ms = mark.moment.event.at_us / 1000;
         let free = labels.last().map_or(0.0, |it| it.bounds().right + 3.0 * MARGIN);
-        if label.bounds().left >= free && label.bounds().right <= spacing.right {
+        if std::mem::replace(&mut last_ms, ms) == ms || mark.x < free {
+            continue;
+        }
+        let label = place(mark.x, say!("chart-from", ms = ms.to_string()).into());
+        if label.bounds().right <= page.lanes.right {
             labels.push(label);
         }
     }
     Part { about, labels, ..Part::default() }
 }
 
-/// Returns the corners of an arrow. One that is long goes around the labels in its way.
-fn route(flight: &Flight, spacing: &Spacing, labels: &[Rect]) -> Vec<(f64, f64)> {
-    let last = flight.to.unwrap_or(flight.from + 1);
-    let from = (spacing.edges[flight.from].1, spacing.y(flight.arrow.name.from.into()));
-    let to = (spacing.edges[last].0, spacing.y(flight.arrow.name.to.into()));
-    if last == flight.from + 1 || !labels.iter().any(|area| area.is_crossed(from, to)) {
-        return vec![from, to];
-    }
-    let y = spacing.find_passage(to.1, from.1 > to.1);
-    vec![from, (spacing.edges[flight.from + 1].0, y), (spacing.edges[last - 1].1, y), to]
-}
-
-/// Chooses where an arrow ends that has not arrived, and adds that to `tips`. On a lane, it would seem delivered.
-fn place_tip(from: (f64, f64), to: (f64, f64), spacing: &Spacing, tips: &mut Vec<(f64, f64)>) -> (f64, f64) {
-    let length = f64::hypot(to.0 - from.0, to.1 - from.1);
-    let back = |share: f64| (to.0 + (from.0 - to.0) * share, to.1 + (from.1 - to.1) * share);
-    let shares =
-        (0..).map(|step| (SHORT_BY + 3.0 * f64::from(step)) / length).take_while(|share| *share < 1.0);
-    let mut places = shares
-        .map(back)
-        .filter(|at| spacing.lanes.iter().all(|lane| (spacing.y(*lane) - at.1).abs() >= LANE_CLEARANCE));
-    let is_free =
-        |at: &(f64, f64)| tips.iter().all(|tip| f64::hypot(tip.0 - at.0, tip.1 - at.1) >= TIP_CLEARANCE);
-    let tip = places.clone().find(is_free).or_else(|| places.next()).unwrap_or(back(0.5));
-    tips.push(tip);
-    tip
-}
-
-fn draw_arrow(flight: &Flight, spacing: &Spacing, labels: &[Rect], tips: &mut Vec<(f64, f64)>) -> Part {
-    let mut corners = route(flight, spacing, labels);
+fn draw_arrow(flight: &Flight) -> Part {
+    let mut corners = flight.corners.clone();
     let [.., from, to] = corners[..] else { return Part::default() };
+    let tip = flight.tip;
 
-    let (tip, fate, mut paths) = match flight.to.and(flight.arrow.end).map(|event| &event.what) {
+    let head = (Stroke::Arrowhead, draw_head(from, tip));
+    let (fate, mut paths) = match flight.end.map(|event| &event.what) {
         Some(EventKind::Dropped { .. }) => {
-            let tip = place_tip(from, to, spacing, tips);
-            (tip, "lost", vec![(Stroke::Cross, format!("M{:.1} {:.1}m-4-4 8 8m0-8-8 8", tip.0, tip.1))])
+            ("lost", vec![(Stroke::Cross, format!("M{:.1} {:.1}m-4-4 8 8m0-8-8 8", tip.0, tip.1))])
         }
-        Some(_) => (to, "arrives", vec![(Stroke::Arrowhead, draw_head(from, to))]),
-        None => {
-            let tip = place_tip(from, to, spacing, tips);
-            (tip, "travels", vec![(Stroke::Arrowhead, draw_head(from, tip))])
-        }
+        Some(_) => ("arrives", vec![head]),
+        None => ("travels", vec![head]),
     };
     // A faint line shows whom the message is for.
     paths.extend((tip != to).then(|| (Stroke::Lane, line(tip, to))));

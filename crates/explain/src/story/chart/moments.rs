@@ -3,38 +3,51 @@
 use super::ChartOptions;
 use super::arrow::{Arrow, read_arrival};
 use super::words::{self, Note};
-use crate::collections::Set;
-use crate::raft::{AppendOutcome, Guard, MessageBody, Rule};
-use crate::sim::{DropReason, Event, EventId, EventKind, PacketContent, PacketName, Server, ServerSummary};
+use crate::collections::{Map, Set, by_key};
+use crate::layout::sides::groups;
+use crate::raft::{AppendOutcome, Guard, MessageBody, RoleName, Rule, ServerSet};
+use crate::sim::{
+    CutLinks, Event, EventId, EventKind, PacketContent, PacketName, Server, ServerSummary, World,
+};
 use crate::timeline::Run;
 use std::collections::VecDeque;
+use std::rc::Rc;
 use std::sync::Arc;
 
-/// More events than this fit no screen.
-pub(super) const MOMENTS_MAX: usize = 160;
+/// More moments than this fit no screen, unless they are repeats.
+const MOMENTS_MAX: usize = 240;
+const UNIQUE_MOMENTS_MAX: usize = 100;
+/// The most moments that are read, with repeats.
+const FOLDED_MOMENTS_MAX: usize = 2000;
 /// How many events of one microsecond are searched for a message's sender.
 const SEARCHED_MAX: usize = 500;
 
 /// An event that is drawn.
 pub(super) struct Moment<'a> {
     pub event: &'a Event,
-    /// The arrow that ends here, and whether any begins.
+    /// The arrow that ends here, and those that begin.
     pub arrival: Option<usize>,
-    pub sends: bool,
+    pub sent: Vec<usize>,
     /// The words on the event's lane.
     pub note: Option<Note>,
     /// The name of the requests that it sends.
     pub broadcast: Option<String>,
     /// The words above all lanes.
     pub heading: Option<Note>,
+    /// The sides of the partition after the event, if there is one.
+    pub sides: Rc<[ServerSet]>,
 }
 
 pub(super) struct Excerpt<'a> {
-    /// The newest comes first.
+    /// The oldest comes first.
     pub moments: Vec<Moment<'a>>,
     pub arrows: Vec<Arrow<'a>>,
     /// The servers at the chart's end.
     pub servers: Vec<ServerSummary>,
+    /// The sides of the partition at the chart's end, if there is one.
+    pub sides: Rc<[ServerSet]>,
+    /// Whether the trace has no earlier moments.
+    pub is_whole: bool,
 }
 
 impl Moment<'_> {
@@ -42,8 +55,16 @@ impl Moment<'_> {
         matches!(self.event.what, EventKind::Synced { .. })
     }
 
-    pub fn is_lost_to_crash(&self) -> bool {
-        matches!(self.event.what, EventKind::Dropped { reason: DropReason::Down, .. })
+    pub fn is_timer(&self) -> bool {
+        matches!(self.event.what, EventKind::Fired { .. } | EventKind::Woke { .. })
+    }
+
+    pub fn is_split(&self) -> bool {
+        !self.sides.is_empty()
+    }
+
+    pub fn begins_exchange(&self) -> bool {
+        self.arrival.is_none() && !self.is_disk_write()
     }
 
     /// Whether the event changes the network, and so has a line across all lanes.
@@ -53,9 +74,16 @@ impl Moment<'_> {
 }
 
 impl Excerpt<'_> {
-    /// Whether a chart of the latest `count` moments would show a broadcast reaching only some of its receivers.
-    pub fn splits_broadcast(&self, count: usize) -> bool {
-        let (shown, earlier) = self.moments.split_at(count);
+    /// Whether a chart that begins with this moment would show effects without their causes.
+    pub fn splits_exchange(&self, start: usize) -> bool {
+        let first = &self.moments[start];
+        let is_cut_through = |it: &Arrow| it.is_delivered() && it.is_under_way_at(first.event.id);
+        !first.begins_exchange() || !first.divides_chart() && self.arrows.iter().any(is_cut_through)
+    }
+
+    /// Whether a chart that begins with this moment would show a broadcast reaching only some of its receivers.
+    pub fn splits_broadcast(&self, start: usize) -> bool {
+        let (earlier, shown) = self.moments.split_at(start);
         let sender = |moment: &Moment| self.arrows[moment.arrival?].sent;
         let earlier: Set<EventId> = earlier.iter().filter_map(sender).collect();
         shown.iter().filter_map(sender).any(|it| earlier.contains(&it))
@@ -82,11 +110,29 @@ pub(super) fn read_excerpt<'a>(
     let mut servers: Vec<ServerSummary> = world.servers().iter().map(Server::summary).collect();
     let mut moments = Vec::new();
     let is_numbered = options.is_exercise && world.is_manual();
+    let moments_max = if options.folds_repeats() { FOLDED_MOMENTS_MAX } else { MOMENTS_MAX };
+    let mut unique = 0;
+    let mut is_whole = true;
+    // The arrows whose sending has not been reached yet, by that event.
+    let mut unsent: Map<Option<EventId>, Vec<usize>> = Map::new();
+    for (place, arrow) in arrows.iter().enumerate() {
+        unsent.get_or_insert(arrow.sent, Vec::new()).push(place);
+    }
+
+    let sides_before = |place: usize| {
+        let cuts = trace.range(..place).rev().find_map(|it| it.cuts.as_deref());
+        list_sides(world, cuts.unwrap_or(&options.earlier_cuts))
+    };
+    let last_sides = sides_before(trace.partition_point(|it| !is_later(it.id)));
+    let mut sides = Rc::clone(&last_sides);
 
     for (place, event) in trace.iter().enumerate().rev() {
         let arrow = read_arrival(event).and_then(|(name, content)| read_arrow(name, content, Some(event)));
         let arrival = arrow.is_some().then_some(arrows.len());
-        arrows.extend(arrow);
+        if let Some(arrow) = arrow {
+            unsent.get_or_insert(arrow.sent, Vec::new()).push(arrows.len());
+            arrows.push(arrow);
+        }
         if is_later(event.id) {
             if let (Some(id), Some(change)) = (event.server, &event.change) {
                 servers[id.slot()] = ServerSummary::clone(&change.before);
@@ -94,7 +140,9 @@ pub(super) fn read_excerpt<'a>(
             continue;
         }
 
-        let sent: Vec<&Arrow> = arrows.iter().filter(|arrow| arrow.sent == Some(event.id)).collect();
+        let leaving =
+            unsent.remove(&Some(event.id)).map_or_else(Vec::new, |all| by_key(all, |it| arrows[*it].name));
+        let sent: Vec<&Arrow> = leaving.iter().map(|it| &arrows[*it]).collect();
         let note =
             words::describe_event(run, event, &sent).filter(|it| !(options.is_exercise && it.is_about_log));
         let heading = match is_numbered && is_action(event) {
@@ -102,20 +150,44 @@ pub(super) fn read_excerpt<'a>(
             false => words::describe_network_action(event),
         };
         if arrival.is_some() || !sent.is_empty() || note.is_some() || heading.is_some() {
+            unique += usize::from(is_unique(event));
             moments.push(Moment {
                 event,
                 arrival,
-                sends: !sent.is_empty(),
+                sent: leaving,
                 note,
                 broadcast: words::name_broadcast(&sent).or_else(|| words::name_next_request(event, &sent)),
                 heading,
+                sides: Rc::clone(&sides),
             });
         }
-        if moments.len() == MOMENTS_MAX {
+        if event.cuts.is_some() {
+            sides = sides_before(place);
+        }
+        if moments.len() == moments_max || unique == UNIQUE_MOMENTS_MAX {
+            is_whole = false;
             break;
         }
     }
-    Excerpt { moments, arrows, servers }
+    moments.reverse();
+    Excerpt { moments, arrows, servers, sides: last_sides, is_whole }
+}
+
+/// Whether an event cannot be a repeat, since it is about a particular request, entry or leader.
+pub(super) fn is_unique(event: &Event) -> bool {
+    let progress = |it: &ServerSummary| (it.role == RoleName::Leader, it.first_index, it.commit, it.applied);
+    event.finished.is_some()
+        || event.change.as_ref().is_some_and(|it| {
+            let finds_leader = it.after.leader.is_some() && it.after.leader != it.before.leader;
+            finds_leader || it.log_from.is_some() || progress(&it.before) != progress(&it.after)
+        })
+}
+
+/// Returns the sides that these cuts make, if any. Servers that are gone for good make no partition.
+fn list_sides(world: &World, cuts: &CutLinks) -> Rc<[ServerSet]> {
+    let sides = groups(world.servers().len() as u8, cuts);
+    let is_used = |side: &&ServerSet| side.iter().any(|id| world.server(id).is_some_and(|it| !it.retired));
+    if sides.iter().filter(is_used).count() > 1 { sides.into() } else { Rc::default() }
 }
 
 fn is_action(event: &Event) -> bool {

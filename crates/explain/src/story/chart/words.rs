@@ -202,6 +202,11 @@ fn name_request(arrow: &Arrow) -> Option<(u8, String)> {
     Some((2, name.into()))
 }
 
+/// Says how often an exchange took place, in at most three characters.
+pub(super) fn name_count(count: usize) -> String {
+    if count < 100 { format!("×{count}") } else { "99+".into() }
+}
+
 /// Describes a message for a screen reader.
 pub(super) fn describe_arrow(arrow: &Arrow, fate: &'static str) -> String {
     let kind = match arrow.content {
