@@ -14,6 +14,7 @@ mod lookahead_run;
 mod planted_mistakes;
 mod protocol_slips;
 mod solution_patches;
+mod story;
 mod third_party;
 mod unusual_servers;
 

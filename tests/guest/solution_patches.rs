@@ -32,6 +32,7 @@ pub const OTHER_STYLES: [ServerTimerStyle; 5] = [
     ServerTimerStyle { factor: 16.0, polls: true },
 ];
 
+#[derive(Default)]
 pub struct SolutionPatch {
     pub name: String,
     /// The checks that are accepted as a diagnosis of the planted mistake.

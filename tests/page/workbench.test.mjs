@@ -98,6 +98,17 @@ test("a tip leads from one thing to the next, and the last one is gone for good"
   await call(page, "act", { partition: { groups: [leaders, others] } });
   await offer("leaders");
   await call(page, "runFor", 1500);
+  for (const [tip, write] of [["write-old", "x = 2"], ["write-new", "x = 3"]]) {
+    await offer(tip);
+    const [server] = (await page.locator(".tip").innerText()).match(/S\d/);
+    await page.getByRole("textbox", { name: /^Client request/ }).fill(`client ${server} ${write}`);
+    await page.keyboard.press("Enter");
+    await call(page, "runFor", 1000);
+  }
+  await offer("heal");
+  await call(page, "do", "heal");
+  await call(page, "runFor", 500);
+  await caption(page).getByText("up to date again").waitFor();
   await offer("back");
   await call(page, "seek", { ms: 500 });
   await offer("why");

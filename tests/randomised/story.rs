@@ -1,19 +1,44 @@
-//! Tests the story of runs with random faults and local clients. The English text is read back, and held against the
-//! servers' own logs, so the check shares nothing with the narrator.
+//! Tests the story of runs with random faults and local clients. Each sentence is held against the servers' own
+//! logs, so the check shares nothing with the narrator. A sentence or reason that it does not know fails.
+
+mod endings;
+mod judge;
 
 use crate::common::seeds;
+use judge::{Judge, first_change};
 use std::collections::{BTreeMap, BTreeSet};
 use wavetank::explore::FuzzFeatureSet;
-use wavetank::kv::{KvCommand, KvOutput, Op};
-use wavetank::raft::{Index, Node, Payload, ReadMode, Rule, Rules, ServerId};
-use wavetank::sim::{Action, ClientId, Endpoint, Event, EventId, EventKind, RequestOutcome, Setup};
+use wavetank::kv::Op;
+use wavetank::learn::lesson::scenario;
+use wavetank::raft::{Node, ReadMode, Rule, Rules, ServerId};
+use wavetank::sim::{Action, ClientId, Event, EventId, RequestOutcome, Setup};
 use wavetank::story::{CaptionScope, Narrator, caption, story};
 use wavetank::timeline::{Run, SeekTarget, Timeline};
 
 const UNTIL_US: u64 = 6_000_000;
 
-/// Words of a headline, and whether they are true, given the text after them.
-type Phrase<'a> = (&'static str, &'a dyn Fn(&str) -> bool);
+/// Scenes for the messages that random faults seldom lead to. Each has three servers, and begins with a write under S1.
+const RARE_SCENES: [&str; 14] = [
+    "remove S3; y = 2; remove S1",
+    "learner S4; add S4; joint S1 S2 S5; transfer S2",
+    "option preVote on; cut S1 S3; y = 2; heal; kill S1",
+    "disk S2 3s; disk S3 3s; client S1 x = 2; wait 4s",
+    "partition S1; client S1 x = 2; client S2 x = 3; client S1 get x --mode local; snapshot S2 S3; heal",
+    "partition S1; client S1 x = 2; heal; kill S1 S2 S3; restart S1; client S1 y = 1; client S1 get x; restart S2 S3",
+    "propose S1 y=1; wait 18ms; kill S1; get z; get x --mode readIndex",
+    "increment n; until last(S2) = 2; kill S1; wait 2s",
+    "x = 2; wait 1ms; partition S1; heal; option sessions on; client S1 y = 1",
+    "kill S3; y = 2; snapshot S1; restart S3; kill S2 S3; client S1 z = 1",
+    "propose S1 y=1; wait 1ms; drop S1 S2; wait 0ms; drop S1 S3; sites 2+1 20; latency S1 S2 5ms",
+    "add S4; wait 18ms; kill S1; y = 2",
+    "partition S1; client S2 x = 3; client S1 x = 2; wait 100ms; heal",
+    "cut S2 S1; cut S3 S1; heal; option checkQuorum on; timeout S2; partition S2",
+];
+
+/// The messages of guests, which `tests/guest/story.rs` judges, and those of captions that tell no round, which
+/// `tests/it/explain/story.rs` does.
+const JUDGED_ELSEWHERE: [&str; 5] =
+    ["story-guest-role", "story-no-vote", "story-differs", "story-slow-disk", "story-idle"];
 
 /// Samples a plan of faults, in which most requests come from local clients.
 pub fn sample(seed: u64, until_us: u64, off: Rules) -> (Setup, Vec<(u64, Action)>) {
@@ -53,132 +78,6 @@ pub fn play((setup, actions): (Setup, Vec<(u64, Action)>), mut look: impl FnMut(
     run
 }
 
-fn servers_in(text: &str) -> Vec<ServerId> {
-    text.split(|it: char| !it.is_ascii_alphanumeric())
-        .filter(|it| it.starts_with('S'))
-        .filter_map(|it| it.parse().ok())
-        .collect()
-}
-
-/// Returns the first index at which a step has replaced or added an entry.
-fn first_change(before: &Node, after: &Node) -> u64 {
-    let from = before.log().first_index().max(after.log().first_index()).0;
-    (from..)
-        .find(|it| before.log().get(Index(*it)).is_none_or(|old| Some(old) != after.log().get(Index(*it))))
-        .unwrap()
-}
-
-/// Whether `text` names these entries of a log, by their indexes or by what they hold.
-fn names(text: &str, node: &Node, from: u64, to: u64) -> bool {
-    let holds = |index| match node.log().get(Index(index)).map(|entry| &entry.payload) {
-        Some(Payload::Noop) => text.contains("no-op"),
-        Some(Payload::Configuration(_)) => text.contains("configuration"),
-        Some(Payload::Command(bytes)) => match KvCommand::decode(bytes).unwrap().op {
-            Op::Register { .. } => text.contains("session"),
-            op => text.contains(&String::from_iter(op.as_typed().chars().take(40))),
-        },
-        None => false,
-    };
-    let range = if from == to { format!("entry {from}") } else { format!("entries {from}–{to}") };
-    from <= to && (text.replace(',', "").contains(&range) || (from..=to).all(holds))
-}
-
-/// Whether `holds` stays true of a server for a second, or until a schedule acts.
-fn stays(run: &Run, id: ServerId, holds: impl Fn(&Node) -> bool) -> bool {
-    let mut copy = run.clone();
-    while copy.world().now_us() < run.world().now_us() + 1_000_000 && copy.step().is_some() {
-        if matches!(copy.events().back().unwrap().what, EventKind::Acted { .. }) {
-            break;
-        }
-        if !holds(&copy.world().server(id).unwrap().node) {
-            return false;
-        }
-    }
-    true
-}
-
-/// Judges each phrase of a headline that speaks of a server's step.
-fn judge_server(text: &str, run: &Run, before: &Node, now: &Node) -> Vec<(&'static str, bool)> {
-    let id = now.id();
-    let from = first_change(before, now);
-    let last = now.log().last_index().0;
-    let leaders = || BTreeSet::from_iter(run.world().leaders().iter().map(|it| it.node.id()));
-    let phrases: [Phrase; 15] = [
-        (" vote for", &|rest| text.contains("would") || now.voted_for() == Some(servers_in(rest)[0])),
-        (" deny their", &|_| now.voted_for().is_none() || now.voted_for() == before.voted_for()),
-        (" store", &|rest| from > before.log().last_index().0 && names(rest, now, from, last)),
-        (" catch", &|rest| run.checker().committed().0 >= from && names(rest, now, from, last)),
-        (" overwrite", &|rest| {
-            let (old, new) = rest.split_once(" with ").unwrap();
-            names(old, before, from, before.log().last_index().0) && names(new, now, from, last)
-        }),
-        (" learn", &|rest| names(rest, now, before.commit().0 + 1, now.commit().0)),
-        (" and follow", &|rest| now.leader() == Some(servers_in(rest)[0])),
-        (" becomes a candidate", &|rest| {
-            now.voted_for() == Some(id) && rest.ends_with(&format!("term {}", now.term()))
-        }),
-        (" has no vote", &|_| !now.is_leader() && !now.configuration().all_voters().contains(id)),
-        (" down and", &|_| before.is_leader() && !now.is_leader()),
-        ("'s message: term ", &|rest| rest.split(' ').next().unwrap().parse::<u64>().unwrap() < now.term().0),
-        (" cannot commit ", &|rest| {
-            let stuck = (now.commit().0 + 1..=last).rev().find(|index| names(rest, now, *index, *index));
-            let is_named = stuck.is_some() || rest.starts_with("new writes");
-            is_named
-                && now.is_leader()
-                && stays(run, id, |later| {
-                    later.term() != now.term() || later.commit().0 < stuck.unwrap_or(last + 1)
-                })
-        }),
-        (" cannot win", &|_| stays(run, id, |later| later.term() != now.term() || !later.is_leader())),
-        (" two leaders", &|rest| BTreeSet::from_iter(servers_in(rest)) == leaders()),
-        (" is split", &|_| {
-            run.world()
-                .ids()
-                .all(|id| stays(run, id, |later| later.term() != now.term() || !later.is_leader()))
-        }),
-    ];
-    phrases
-        .into_iter()
-        .filter_map(|(phrase, holds)| Some((phrase, holds(text.split_once(phrase)?.1))))
-        .collect()
-}
-
-/// Judges each phrase of a headline that speaks of a client.
-fn judge_client(text: &str, run: &Run, event: &Event) -> Vec<(&'static str, bool)> {
-    let outcome = || &event.finished.as_ref().unwrap().outcome;
-    let phrases: [Phrase; 6] = [
-        (" reads ", &|rest| match outcome() {
-            RequestOutcome::Done(KvOutput::Value(Some(value))) => {
-                rest.contains(&String::from_iter(value.chars().take(20)))
-            }
-            other => *other == RequestOutcome::Done(KvOutput::Value(None)) && rest.starts_with("no value"),
-        }),
-        (" is stale", &|_| {
-            // The cause of the answer's arrival is the step in which the server gave it.
-            let answered = run.event(event.causes[0].unwrap()).unwrap();
-            answered.change.as_ref().unwrap().after.applied < run.checker().committed()
-                || !run.violations().is_empty()
-        }),
-        (" gives up", &|_| !matches!(outcome(), RequestOutcome::Done(_))),
-        (" is unknown", &|_| *outcome() == RequestOutcome::Unknown),
-        (" failed", &|_| *outcome() == RequestOutcome::Failed),
-        (" crosses", &|rest| {
-            let mut sent = run
-                .events()
-                .iter()
-                .rev()
-                .flat_map(|it| it.sent.iter())
-                .filter(|it| it.from == event.sent[0].from);
-            let [to, from] = [(); 2].map(|()| sent.next().unwrap().to);
-            to == Endpoint::Server(servers_in(rest)[0]) && run.world().network().is_cut(from, to)
-        }),
-    ];
-    phrases
-        .into_iter()
-        .filter_map(|(phrase, holds)| Some((phrase, holds(text.split_once(phrase)?.1))))
-        .collect()
-}
-
 /// Whether the last step has changed a role, committed or overwritten an entry, or ended a request.
 fn must_be_told(run: &Run, event: &Event, before: &[Node]) -> bool {
     let changes = |(before, now): (&Node, &Node)| {
@@ -190,13 +89,23 @@ fn must_be_told(run: &Run, event: &Event, before: &[Node]) -> bool {
         || before.iter().zip(run.world().servers().iter().map(|it| &it.node)).any(changes)
 }
 
-/// Checks one run's story, and returns the phrases that were judged.
-fn check(seed: u64, off: Rules) -> BTreeSet<&'static str> {
+/// Turns a script into a plan, which ends with an action that changes nothing.
+fn script_plan(script: &str) -> (Setup, Vec<(u64, Action)>) {
+    let setup = Setup::new(3, 1);
+    let text = format!("timeout S1; x = 1; {script}").replace("; ", "\n");
+    let run = scenario::play(&text, &setup).unwrap_or_else(|why| panic!("{script}: {}", why.what)).run;
+    let actions = run.actions().iter().map(|done| (done.when.at_us, done.action.clone()));
+    (setup, actions.chain([(run.world().now_us(), Action::Calm)]).collect())
+}
+
+/// Checks one run's story, and returns the messages that were judged.
+fn check(plan: (Setup, Vec<(u64, Action)>), faults: &mut Vec<String>) -> BTreeSet<&'static str> {
+    let place = format!("seed {}, {:?}", plan.0.seed, plan.0.rules_off);
     let mut narrator = Narrator::default();
     let mut judged = BTreeSet::new();
     let mut due = Vec::new();
     let mut said: BTreeMap<EventId, String> = BTreeMap::new();
-    let run = play(sample(seed, UNTIL_US, off), |run, before| {
+    let run = play(plan, |run, before| {
         let event = run.events().back().unwrap();
         due.extend(must_be_told(run, event, before).then_some(event.id));
         narrator.follow_from(run, 0);
@@ -206,52 +115,60 @@ fn check(seed: u64, off: Rules) -> BTreeSet<&'static str> {
         said.insert(event.id, text.clone());
 
         // `sentence_claims.rs` checks the sentences of single events.
-        let own = wavetank::explain::sentence(event, wavetank::explain::EventDescriptionContext::of(run));
-        if line.sentence.text == own.text || own.acted {
-            return;
+        let scene = wavetank::explain::EventDescriptionContext::of(run);
+        let own = Vec::from_iter(round.events().iter().map(|it| wavetank::explain::sentence(it, scene).text));
+        if line.words.is_empty() && own != [line.sentence.text.clone()] {
+            faults.push(format!("{place}: several events have the sentence of one: {text}"));
         }
-        let verdicts = match event.server {
-            Some(id) => judge_server(&text, run, &before[id.slot()], &run.world().server(id).unwrap().node),
-            None => judge_client(&text, run, event),
-        };
-        assert!(
-            verdicts.iter().all(|(_, holds)| *holds),
-            "seed {seed}, {off:?}, {:?}: {text} {verdicts:?}",
-            event.id
-        );
-        judged.extend(verdicts.into_iter().map(|(phrase, _)| phrase));
-
-        let actors = Vec::from_iter(BTreeSet::from_iter(round.events().iter().filter_map(|it| it.server)));
-        assert!(!text.starts_with('S') || servers_in(&text).starts_with(&actors), "seed {seed}: {text}");
+        let judge = Judge { run, round, before };
+        for message in line.words.iter().filter(|it| !own.contains(it)) {
+            if let Err(name) = judge.check(message, &mut judged) {
+                faults.push(format!(
+                    "{place}, {:?}: {name} is untrue: {message} in {}",
+                    event.id,
+                    run.shorthand()
+                ));
+            }
+        }
     });
 
     let mut told = BTreeSet::new();
     for line in story(&run) {
-        assert!(line.events.iter().all(|event| told.insert(*event)), "seed {seed}: told twice: {line:?}");
-        // Knowing the rest of the run changes no headline.
-        if let Some(then) = said.get(line.events.last().unwrap()) {
-            assert_eq!(*then, line.headline(&run).text, "seed {seed}");
+        assert!(line.events.iter().all(|event| told.insert(*event)), "{place}: told twice: {line:?}");
+        // Knowing the rest of the run changes no headline, except that only the present shows the sites.
+        let now = line.headline(&run).text;
+        if let Some(then) =
+            said.get(line.events.last().unwrap()).filter(|it| **it != now && !it.contains("sites"))
+        {
+            faults.push(format!("{place}: ‘{then}’ becomes ‘{now}’"));
         }
     }
-    assert_eq!(
-        due.iter().find(|event| !told.contains(event)).map(|it| run.event(*it)),
-        None,
-        "seed {seed}, {off:?}"
-    );
+    let untold = due.iter().filter(|event| !told.contains(event));
+    faults.extend(untold.map(|it| format!("{place}: not told: {:?}", run.event(*it))));
     judged
 }
 
 #[test]
-fn each_change_belongs_to_one_line_whose_claims_are_true() {
-    let judged: BTreeSet<_> = (0..seeds(1000)).flat_map(|seed| check(seed, Rules::ALL_ON)).collect();
-    assert_eq!(judged.len(), 21, "{judged:?}");
+fn each_change_belongs_to_one_line_whose_sentences_are_true() {
+    let stormy = (0..seeds(1000)).map(|seed| sample(seed, UNTIL_US, Rules::ALL_ON));
+    let plans = stormy.chain((0..seeds(500)).map(endings::sample)).chain(RARE_SCENES.map(script_plan));
+    let mut faults = Vec::new();
+    let judged: BTreeSet<_> =
+        plans.flat_map(|plan| check(plan, &mut faults)).chain(JUDGED_ELSEWHERE).collect();
+    let names = wavetank::i18n::names().into_iter().filter(|name| name.starts_with("story-"));
+    faults.extend(
+        names.filter(|name| !judged.contains(name.as_str())).map(|name| format!("never said: {name}")),
+    );
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
 #[test]
 fn that_holds_with_a_rule_off_too() {
+    let mut faults = Vec::new();
     for (seed, rule) in (0..seeds(500)).zip(Rule::ALL.iter().cycle()) {
-        check(seed, Rules::ALL_ON.set(*rule, false));
+        check(sample(seed, UNTIL_US, Rules::ALL_ON.set(*rule, false)), &mut faults);
     }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use std::path::Path;
 const LAYERS: [(&str, &str); 6] = [
     ("base", "collections i18n json spelling file_type"),
     ("sim", "kv sim check timeline"),
-    ("explain", "layout explain why_questions story"),
+    ("explain", "account layout explain why_questions story"),
     ("formats", "import export"),
     ("learn", "console learn"),
     (PAGE, "browser labels state runs jobs widgets commands picture panels export screens page"),

@@ -11,6 +11,7 @@
 //! assert!(story.any(|line| line.contains("leader")));
 //! ```
 
+mod account;
 mod compat;
 pub mod explain;
 pub mod layout;

@@ -2,8 +2,10 @@
 
 mod source;
 
-use crate::i18n::say;
+use crate::i18n::{all, say};
+use crate::raft::ServerId;
 use crate::sim::Action;
+use crate::story::Advice;
 use crate::ui::browser::user_preferences;
 use crate::ui::state::hooks::use_view;
 use crate::ui::state::run_store::{RunStore, SelectedItem};
@@ -62,6 +64,17 @@ fn skip_completed(run_store: &RunStore, tried: &mut usize) -> usize {
     *tried
 }
 
+/// Returns the tip's name in the catalogue, and the server that it speaks of.
+fn name_advice(advice: Advice) -> (&'static str, Option<ServerId>) {
+    match advice {
+        Advice::WriteAtOld(server) => ("write-old", Some(server)),
+        Advice::WriteAtNew(server) => ("write-new", Some(server)),
+        Advice::Write => ("write-again", None),
+        Advice::Heal => ("heal", None),
+        Advice::Restart => ("restart", None),
+    }
+}
+
 /// Shows the first tip that the visitor has not followed yet, and can follow now.
 #[component]
 pub fn OnboardingTip() -> Html {
@@ -74,13 +87,19 @@ pub fn OnboardingTip() -> Html {
         if busy || at > 0 && source::is_electing(run_store) {
             return None;
         }
+        // A scene that the visitor has begun is led to its end first.
+        if at < STEPS.len()
+            && let Some(advice) = source::advice(run_store)
+        {
+            return (!source::awaits_reply(run_store)).then_some(name_advice(advice));
+        }
         // A tip that does not fit gives way to a later one, and comes back when it does.
         STEPS
             .iter()
             .skip(at)
             .find(|step| (step.fits)(run_store) && !(step.tried)(run_store))
-            .map(|step| step.name)
+            .map(|step| (step.name, None))
     });
-    let Some(tip) = *name else { return html! {} };
-    html! { <p class="tip" data-tip={tip}>{ say!("page-tip", tip).into_html() }</p> }
+    let Some((tip, server)) = *name else { return html! {} };
+    html! { <p class="tip" data-tip={tip}>{ say!("page-tip", tip, server = all(server)).into_html() }</p> }
 }

@@ -15,7 +15,6 @@ use crate::sim::{Action, PacketContent, Setup};
 use crate::story::{CaptionScope, Narrator, caption};
 use crate::timeline::{Run, StartState};
 use crate::ui::state::run_store::membership::{MembershipStatus, displayed_configuration, membership_status};
-use crate::why_questions::move_headline::find_most_important;
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 use std::collections::{BTreeMap, BTreeSet};
@@ -79,7 +78,8 @@ impl PictureChecker {
             }
         }
 
-        let caption = find_most_important(run, starts[0]).map(|it| it.text).unwrap_or_default();
+        let scope = CaptionScope::Lesson { since: starts[0], move_start: Some(starts[0]) };
+        let caption = caption(&mut Narrator::default(), run, scope).map(|it| it.text).unwrap_or_default();
         for id in run.world().ids().filter(|id| caption.starts_with(&format!("{id} becomes leader"))) {
             assert!(is_up(run, id) && node(run, id).is_leader(), "{place}: {caption} in {}", run.shorthand());
         }

@@ -121,14 +121,14 @@ deed-options = { $by ->
     [done] The options change
    *[ask] change the options
 }
-deed-options-set = The options change. Now { $options }
+deed-options-set = The options change: now { $options }
 deed-option-value = ‘{ $option }’ is { $value }
 deed-rules-on = { $by ->
     [done] All rules are on again
    *[ask] turn all rules on
 }
 deed-rules = { $by ->
-    [done] The rules change. Now off: { $rules }
+    [done] From now on, Raft runs without { $rules }
    *[ask] run with only { $rules } turned off
 }
 deed-manual = { $by ->
@@ -235,7 +235,7 @@ deed-lost = { $one ->
 deed-lost-vote = Its latest term or vote was not on disk yet and is lost
 deed-led = It was the leader of term { $term }
 # `state` lists what it has: term, vote, entries.
-deed-restarted = From its disk it recovers { $state }
+deed-restarted = It is a follower, and from its disk it recovers { $state }
 deed-state-term = term { $term }
 deed-state-vote = { $itself ->
     [yes] its vote for itself
@@ -370,6 +370,8 @@ deed-command = { $kind ->
     [follower] { $op } (follower read)
    *[log] { $op }
 }
+# Stands for $client after the name of that client's own server.
+deed-own-client = its client
 deed-submitted = { $client } sends { $command } to { $server }
 deed-submitted-later = { $client } will send { $command } after its current request
 deed-submitted-later-to = { $client } will send { $command } to { $server } after its current request

@@ -407,7 +407,8 @@ situation-leaders-allowed = Raft allows this: { $old } has not heard of term { $
 situation-client-waits = { $client } is waiting for { $server }, which has crashed
 situation-client-timeout = It has to time out before it can try another server
 situation-client-misses = { $leader } is the leader now, but { $client } has to time out before it can try again
-situation-split = The vote is split: no candidate can win term { $term }. The next timeout starts a new election
+situation-split = The vote is split: no candidate can win term { $term }
+situation-next-election = The next timeout starts a new election
 situation-never-committed = { $count ->
     [one] It was never committed, so Raft allows this
    *[other] They were never committed, so Raft allows this

@@ -215,6 +215,7 @@ answer-silence = { $why ->
     [down] { $leader } went down at { $at }, so no more heartbeats came.
     [paused] { $leader } was paused at { $at }, so no more heartbeats came.
     [stepped-down] { $leader } stopped being leader at { $at }, so no more heartbeats came.
+    [removed] { $leader } removed { $server } from the cluster at { $at }, so no more heartbeats came.
     [cut] { $leader }'s messages did not get through, because the link to { $server } was cut. The last one was lost at { $at }.
     [by-hand] A message from { $leader } was dropped manually at { $at }.
    *[lost] The network lost a message from { $leader } at { $at }.

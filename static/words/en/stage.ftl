@@ -817,10 +817,15 @@ page-slow-motion = { $slow ->
 }
 page-speed-automatic = Slow motion, skipping idle time
 page-tip = { $tip ->
-    [write] Type x = 1 and press Enter. Which server gets it first?
+    [write] Type x = 1 and press Enter. When is it committed?
     [crash] Now crash the leader. Can the others elect a new one?
     [partition] Drag the leader away from the others. Which side can still commit?
     [leaders] Keep the leader cut off, and wait. Can there be two leaders?
+    [write-old] Send a write on { $server }'s side. Can the old leader commit it?
+    [write-new] Now send a write on { $server }'s side. Does that one commit?
+    [write-again] Send another write. What happens to the entries that wait?
+    [heal] Now press ‘Heal’. What happens to the logs?
+    [restart] Select a crashed server, and restart it. How many does Raft need?
     [back] Drag the bar below to go back in time.
    *[why] Press ‘Why?’ to see the reason for a decision.
 }

@@ -1,34 +1,61 @@
 # The story of a run: one line for each round of messages. Lines about a single event are in events.ftl and deeds.ftl.
-# The first sentence is the headline, and has to stand alone: a lasting condition takes the place of the second.
+# Each message is one sentence at most. A headline has to stand alone, since what lasts may take the place of its detail.
 # $count is the number of $servers.
+
+## Timeouts, and their causes
+
+story-misses-heartbeats = { $server } gets no heartbeat, times out and becomes a candidate in term { $term }
+story-asks-pre-votes = { $silent ->
+    [yes] { $server } gets no heartbeat, times out and asks for PreVotes
+   *[no] { $server } times out, and asks for PreVotes
+}
+story-keeps-term = { $server } keeps its term until a majority would vote for it, so it deposes no leader
+story-silence = { $why ->
+    [down] Its leader, { $leader }, has crashed
+    [paused] Its leader, { $leader }, is paused
+    [stepped-down] { $leader } is no longer leader
+    [removed] { $leader } has removed { $server } from the cluster, and sends it nothing
+    [cut] { $leader } still leads, but a cut link has stopped its heartbeats
+    [by-hand] { $leader } still leads, but its last heartbeat to { $server } was dropped
+    [lost] { $leader } still leads, but its heartbeats to { $server } were lost
+   *[late] { $leader } still leads, but its next heartbeat has not come in time
+}
+story-is-removed = The newest configuration leaves { $server } out, but { $server } goes on starting elections
+story-knew-no-leader = It knows no leader, and no heartbeat has come to restart its timer
+story-no-majority = Its last attempt did not win a majority in time
 
 ## Elections
 
+# A clause, which follows the names of the servers.
 story-votes = { $count ->
-    [one] { $servers } votes
-   *[other] { $servers } vote
-} for { $candidate }. { $yielding ->
+    [one] votes
+   *[other] vote
+} for { $candidate }
+story-one-vote = { $yielding ->
     [0] Each server has one vote in term { $term }
     [one] { $rivals } gives up its own candidacy, since term { $term } has begun
    *[other] { $rivals } give up their own candidacies, since term { $term } has begun
 }
+story-newer-term = Term { $term } has begun, and a leader gives way to any newer term
 story-pre-votes = { $servers } would vote for { $candidate } in term { $term }
 story-denials = { $pre ->
     [yes] { $servers } deny { $candidate } a PreVote
-   *[no] { $servers } deny their votes to { $candidate }
+   *[no] { $servers } deny { $candidate } a vote in term { $term }
 }: { $why ->
     [voted] they have already voted
     [log] its log is out of date
-    [leader] a leader may still be active
+    [leader] they still have a leader
+    [wait] a leader may still be active
    *[term] its term is too old
 }
 story-cannot-win = { $alone ->
     [yes] { $server } cannot win: it is in touch with no other server
    *[no] { $server } cannot win: it is in touch with only { $share }
 }
-story-asks-pre-votes = { $server } times out, and asks for PreVotes. It keeps its term until a majority would vote for it
 story-has-pre-votes = { $server } has enough PreVotes, and becomes a candidate in term { $term }
 story-takes-over = { $server } is told to take over, and becomes a candidate in term { $term }
+story-check-quorum = The CheckQuorum extension demands this, whereas in basic Raft it would stay leader
+story-still-heard = Its heartbeats still arrive, which keeps the others from replacing it
 story-removes-itself = { $server } commits a configuration in which it has no vote, and steps down
 story-old-leader = { $count ->
     [one] { $servers } rejects
@@ -77,7 +104,23 @@ story-yields = { $count ->
        *[other] { $servers } stop asking for PreVotes
     }
 } and { $does }
-story-snapshot-erases = { $server } installs { $leader }'s snapshot, and loses { $old }
+# Two more clauses.
+story-installs = installs { $leader }'s snapshot, which covers the log up to entry { $upto }
+story-snapshot-erases = installs { $leader }'s snapshot, and loses { $old }
+story-installs-why = A leader sends its snapshot in place of entries that it has discarded
+story-compacts = { $count ->
+    [one] { $servers } replaces its log
+   *[other] { $servers } replace their logs
+} up to entry { $upto } with a snapshot
+story-snapshot-holds = A snapshot holds the values that those entries have produced
+story-counted = It counted acknowledgements from { $share }: { $on }
+story-commits-older = An entry of term { $term } is on a majority, and that commits all entries before it
+story-includes = That includes { $entry }
+story-moves-on = { $count ->
+    [0] { $leader } goes on to append { $entry }
+    [one] { $ready } has caught up, so { $leader } appends { $entry }
+   *[other] { $ready } have caught up, so { $leader } appends { $entry }
+}
 story-also-learns = { $leader }'s message also says that { $entries } { $one ->
     [yes] is
    *[no] are
@@ -86,32 +129,156 @@ story-never-committed = { $count ->
     [one] The old entry was never committed, so Raft allows this
    *[other] The old entries were never committed, so Raft allows this
 }
-story-configuration = The configuration { $members } applies at once
+story-resends = { $leader } resends entries with each heartbeat until they are acknowledged
+story-configuration = { $joint ->
+    [yes] From now on, each decision needs a majority of both the old and the new voters
+   *[no] The configuration { $members } applies at once
+}
 # Names of entries.
 story-no-op = a no-op
-story-new-configuration = a new configuration
+story-change = { $kind ->
+    [voter] the addition of { $servers }
+    [promotion] the promotion of { $servers } to the voters
+    [learner] the addition of { $servers } as non-voting
+    [demotion] the demotion of { $servers } to non-voting
+   *[removal] the removal of { $servers }
+}
+story-members = { $joint ->
+    [yes] the joint configuration
+   *[no] the configuration
+} { $members }
 story-older = the old { $entries }
 
 ## Clients. $read is "x = 1", or story-absent.
 
-story-crosses = { $client } crosses the partition, and asks { $to }. Unlike the client at a server, it is on no side
-story-reads-memory = { $server } answers { $command } from its own memory. It asks no other server, so the value may be stale
+story-crosses = { $client } crosses the partition, and asks { $to }
+story-no-side = Unlike the client at a server, it is on no side
+story-reads-memory = { $server } answers { $command } from its own memory
+story-may-be-stale = It asks no other server, so the value may be stale
 story-read-confirmed = { $server } answers the read: a majority confirms that it still leads
-story-reads = { $client } reads { $read }
-story-reads-stale = { $client } reads { $read }, which is stale: { $newer } is committed
+story-reads = { $past ->
+    [yes] { $client } has read { $read }
+   *[no] { $client } reads { $read }
+}
+story-reads-stale = { $reads }, which is stale: { $newer } is committed
 story-absent = no value for { $key }
-story-opens-session = { $client } asks { $server } to open a session. It will then send { $command }
+story-opens-session = { $client } asks { $server } to open a session
+story-sends-next = It will then send { $command }
 story-gets = { $client } gets { $output } for { $command }
-story-erased = { $client } learns that { $command } failed. Another entry was committed in its place
+story-erased = { $client } learns that { $command } failed
+story-erased-why = Another entry was committed in its place
 story-no-value = { $client } gives up on { $command }
+story-no-value-why = No leader with a majority has answered, and any other server's value may be stale
 story-failed = { $client } gives up on { $command }: it did not take effect
-story-unknown = { $client } gives up on { $command }: the outcome is unknown. Without an answer, a client cannot tell whether its write takes effect
+story-unknown = { $client } gives up on { $command }: the outcome is unknown
+story-unknown-why = Without an answer, a client cannot tell whether its write takes effect
+
+## Endings: what a scene has achieved
+
+story-applied = { $all ->
+    [yes] Every server
+   *[no] Every running server
+} has applied { $entry }
+story-lasts = The entry is committed, so every later leader will have it
+story-misses-entry = { $count ->
+    [one] { $servers } lacks it, and catches up if it returns
+   *[other] { $servers } lack it, and catch up if they return
+}
+story-new-members = The cluster now consists of { $members }
+story-repaired = { $all ->
+    [yes] All servers
+   *[no] All running servers
+} are up to date again, and have the same values
+story-leads = { $how ->
+    [alone] { $leader } leads term { $term }, and is a majority on its own
+    [guest] { $leader } leads term { $term }, and nothing is left to replicate
+   *[heartbeats] { $leader } leads term { $term }, and keeps sending heartbeats
+}
+story-heartbeats = Each heartbeat restarts a follower's timer, so no election begins while they arrive
+story-leads-without = { $leader } leads term { $term } without replies from { $absent }: { $share } are enough
+story-can-commit = { $any ->
+    [yes] It has every committed entry, and a majority to commit more
+   *[no] It has a majority, so it can commit writes
+}
+story-duplicate = { $session ->
+    [yes] The log has { $command } { $copies } times, but a duplicate is skipped
+   *[no] One request, { $command }, has taken effect { $copies ->
+        [2] twice
+       *[other] { $copies } times
+    }
+}
+story-duplicate-why = { $session ->
+    [yes] The client's session remembers which request was applied last
+   *[no] The request arrived again, and only a client session can tell that from a new one
+}
+
+## Endings: what is open, each followed by what would resolve it
+
+story-no-leader = No current leader repairs the logs or says what is committed
+story-needs-election = An election needs a majority of servers that run and reach each other
+story-stranded = { $leader } still cannot commit { $entry }: it hears from no majority
+story-needs-majority = The entry waits until enough servers run and reach each other again
+story-unapplied = { $forgot ->
+    [yes] No server has { $entry } applied: a crash keeps the log, but not commitIndex
+   *[no] { $leader } has { $entry } in its log, but does not know that it is committed
+}
+story-needs-commit = { $forgot ->
+    [yes] Nothing is lost: the values return when { $leader } commits the next write
+   *[no] A new leader finds that out by committing an entry of its own term, such as the next write
+}
+story-old-term = { $leader } cannot commit { $entry } yet: the entry is from an older term
+story-needs-own-term = { $leader } first needs an entry of its own term { $term }, so the next write commits both
+story-cut-off = { $leader } has committed { $entry }, but { $servers } { $count ->
+    [one] is
+   *[other] are
+} cut off from the leader
+story-needs-links = { $count ->
+    [one] That server catches up
+   *[other] They catch up
+} once the network heals
+story-needs-repair = Once the network heals, { $entry } will be overwritten
+story-surplus = { $count ->
+    [one] { $servers } still has
+   *[other] { $servers } still have
+} the uncommitted { $entry }, which the leader { $leader } lacks
+story-needs-overwrite = { $cut ->
+    [yes] A write at { $leader } will overwrite it, once the network heals
+   *[no] Only a conflict removes an entry, so it stays until the next write
+}
+story-outside = { $count ->
+    [one] { $servers } is not a member of the cluster, so it gets
+   *[other] { $servers } are not members of the cluster, so they get
+} no new entries
+story-delayed = { $count ->
+    [0] { $leader } is still waiting for acknowledgements
+    [one] { $servers } is behind { $leader }
+   *[other] { $servers } are behind { $leader }
+}: messages or disks are held up
+story-needs-time = { $leader } keeps sending what is missing until it is acknowledged
+
+## Servers whose code is somebody else's. Their reasons are unknown.
+
+story-guest-role = { $role ->
+    [leader] { $server } becomes leader in term { $term }
+    [candidate] { $server } becomes a candidate in term { $term }
+    [deposed] { $server } steps down, and is in term { $term }
+   *[follower] { $server } becomes a follower in term { $term }
+}
+story-no-vote = { $count ->
+    [one] { $servers } does
+   *[other] { $servers } do
+} not vote for { $candidate } in term { $term }
+story-differs = { $count ->
+    [0] { $leader } has entries that it has not committed or applied
+    [one] { $servers } differs from { $leader } in its log, or lacks a committed value
+   *[other] { $servers } differ from { $leader } in their logs, or lack a committed value
+}
 
 ## The rest
 
+story-disk-speed = Each write to { $server }'s disk now takes { $time }
 story-sites = The links between the { $count } sites are set
 story-links = { $count } links get new settings
 story-drops = { $count } messages are dropped
 story-slow-disk = { $server }'s disk is slow enough to make elections time out
 story-idle = Nothing has changed for a while
-story-idle-leader = { $leader } leads term { $term }. Nothing has changed for a while

@@ -126,7 +126,7 @@ deed-rules-on = { $by ->
    *[ask] 启用所有规则
 }
 deed-rules = { $by ->
-    [done] 规则已更改。从现在起停用：{ $rules }
+    [done] 从现在起停用：{ $rules }
    *[ask] 只停用 { $rules }
 }
 deed-manual = { $by ->
@@ -228,7 +228,7 @@ deed-lost = { $one ->
 }
 deed-lost-vote = 它最新的任期或投票尚未落盘，因此丢失
 deed-led = 它原是任期 { $term } 的领导者
-deed-restarted = 它从磁盘恢复{ $state }
+deed-restarted = 它是跟随者，从磁盘恢复{ $state }
 deed-state-term = 任期 { $term }
 deed-state-vote = { $itself ->
     [yes] 投给自己的选票
@@ -361,6 +361,7 @@ deed-command = { $kind ->
     [follower] { $op }（跟随者读）
    *[log] { $op }
 }
+deed-own-client = 它的客户端
 deed-submitted = { $client } 向 { $server } 发送 { $command }
 deed-submitted-later = { $client } 将在当前请求之后发送 { $command }
 deed-submitted-later-to = { $client } 将在当前请求之后向 { $server } 发送 { $command }

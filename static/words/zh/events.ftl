@@ -365,7 +365,8 @@ situation-leaders-allowed = Raft 允许这种情况：{ $old } 还不知道任�
 situation-client-waits = { $client } 在等待已崩溃的 { $server }
 situation-client-timeout = 它要等到超时才能尝试其他服务器
 situation-client-misses = 现在的领导者是 { $leader }，但 { $client } 要等到超时才能重试
-situation-split = 选票被瓜分：没有候选人能赢得任期 { $term }。下一次超时会发起新的选举
+situation-split = 选票被瓜分：没有候选人能赢得任期 { $term }
+situation-next-election = 下一次超时会发起新的选举
 situation-never-committed = 被丢弃的内容从未提交，所以 Raft 允许这样做
 situation-violated = { $property }被违反。{ $what }
 

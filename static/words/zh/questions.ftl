@@ -194,6 +194,7 @@ answer-silence = { $why ->
     [down] { $leader } 于 { $at } 停机，因此不再有心跳到达。
     [paused] { $leader } 于 { $at } 暂停，因此不再有心跳到达。
     [stepped-down] { $leader } 于 { $at } 不再是领导者，因此不再有心跳到达。
+    [removed] { $leader } 于 { $at } 把 { $server } 移出集群，因此不再有心跳到达。
     [cut] { $leader } 的消息无法到达，因为到 { $server } 的链路已切断。最近一条消息于 { $at } 丢失。
     [by-hand] { $leader } 的一条消息于 { $at } 被手动丢弃。
    *[lost] { $leader } 的一条消息于 { $at } 在网络中丢失。

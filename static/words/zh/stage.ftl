@@ -709,10 +709,15 @@ page-slow-motion = { $slow ->
 }
 page-speed-automatic = 慢动作，并跳过等待
 page-tip = { $tip ->
-    [write] 输入 x = 1 并按回车键。哪台服务器最先收到它？
+    [write] 输入 x = 1 并按回车键。它什么时候被提交？
     [crash] 现在让领导者崩溃。其余服务器能选出新的领导者吗？
     [partition] 把领导者拖离其他服务器。哪一侧仍能提交？
     [leaders] 保持领导者被隔离，然后等一等。会同时有两位领导者吗？
+    [write-old] 在 { $server } 一侧发送一次写入。旧领导者能提交它吗？
+    [write-new] 现在在 { $server } 一侧发送一次写入。这一次能提交吗？
+    [write-again] 再发送一次写入。已有的条目会怎样？
+    [heal] 现在恢复网络。日志会怎样变化？
+    [restart] 选中一台崩溃的服务器并重启它。Raft 需要多少台？
     [back] 拖动下方的进度条，回到过去。
    *[why] 点击“为什么？”，查看一个决定的理由。
 }

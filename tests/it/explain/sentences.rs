@@ -175,7 +175,7 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 3, 2);
         },
         guard_description: "the vote on disk is for S1, so the server is still bound by it",
-        text_with_rule_on: "S3 restarts. From its disk it recovers term 2, its vote for S1 and 1 log entry",
+        text_with_rule_on: "S3 restarts. It is a follower, and from its disk it recovers term 2, its vote for S1 and 1 log entry",
         violated_property: Some(Property::ElectionSafety),
     },
 ];

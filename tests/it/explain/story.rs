@@ -4,7 +4,7 @@ use crate::common::{s, server};
 use wavetank::kv::KvOutput;
 use wavetank::learn::lesson::scenario::play;
 use wavetank::sim::{ClientId, RequestOutcome, Setup};
-use wavetank::story::{CaptionScope, Narrator, caption, story};
+use wavetank::story::{Advice, CaptionScope, Narrator, advise, caption, story};
 use wavetank::timeline::{Run, SeekTarget, Timeline};
 use wavetank::why_questions::{RunQuestion, now};
 
@@ -104,7 +104,7 @@ fn check_textbook_scene(servers: u8, seed: u64, old: u8, minority: &[u8], pause:
             "{commands}"
         );
     }
-    assert!(read_caption(&split).1.starts_with(&format!("S{old} cannot commit x = 2")));
+    assert!(read_caption(&split).1.contains("has committed x = 3, but"));
 
     let run = run_of(&format!("{commands}\nheal"), servers, seed);
     assert!(
@@ -135,7 +135,7 @@ fn check_textbook_scene(servers: u8, seed: u64, old: u8, minority: &[u8], pause:
             &format!("S{old} steps down"),
         ],
     );
-    for once in ["appends x = 2", "cannot commit x = 2", "two leaders"] {
+    for once in ["appends x = 2", &format!("S{old} cannot commit x = 2"), "two leaders"] {
         assert_eq!(
             headlines(&run).iter().filter(|line| line.contains(once)).count(),
             1,
@@ -190,7 +190,7 @@ fn a_minority_without_a_leader_is_told_once_that_it_cannot_win() {
 
 #[test]
 fn a_condition_stays_on_the_second_line_through_other_faults() {
-    let run = run_of("timeout S1\npartition S1\nwait 1ms\nclient S1 x = 2\nkill S5", 5, 1);
+    let run = run_of("timeout S1\npartition S1\nwait 1ms\nclient S1 x = 2\nkill S5\nwait 0ms", 5, 1);
     assert_eq!(
         read_caption(&run),
         ("S5 crashes".into(), "S1 cannot commit x = 2: it cannot reach any other server".into())
@@ -226,11 +226,18 @@ fn the_headlines_have_the_news_of_rafts_extensions() {
 
 #[test]
 fn a_long_wait_leaves_the_caption_true() {
-    assert_eq!(read_caption(&run_of("timeout S1\nwait 60s", 5, 1)).0, "S1 leads term 1");
+    assert_eq!(
+        read_caption(&run_of("timeout S1\nwait 60s", 5, 1)).0,
+        "S1 leads term 1, and keeps sending heartbeats"
+    );
+    assert_eq!(
+        read_caption(&run_of("rule logUpToDate off\ntimeout S1\nwait 60s", 5, 1)).0,
+        "Nothing has changed for a while"
+    );
     let cut = "timeout S1\npartition S1\nclient S1 x = 2\nclient S2 x = 3\nwait 60s";
     let (headline, detail) = read_caption(&run_of(cut, 5, 1));
-    assert!(format!("{headline} {detail}").contains("cannot commit"), "{headline} {detail}");
-    let (headline, detail) = read_caption(&run_of(&format!("{cut}\nheal"), 5, 1));
+    assert!(format!("{headline} {detail}").contains("x = 2 will be overwritten"), "{headline} {detail}");
+    let (headline, detail) = read_caption(&run_of(&format!("{cut}\nheal\nuntil commit(S1) = 1"), 5, 1));
     assert!(
         headline.ends_with("overwrites x = 2 with x = 3") && detail.contains("never committed"),
         "{headline} {detail}"
@@ -252,4 +259,76 @@ fn a_request_that_needs_a_session_is_not_said_to_be_sent() {
         let run = run_of(&format!("set sessions on\ntimeout S1\nclient S1 x = 1\nwait {wait}"), 3, 1);
         assert_told_in_order(&run, &["The client at S1 asks S1 to open a session"]);
     }
+}
+
+#[test]
+fn the_caption_closes_a_scene() {
+    let retried = "increment n; until last(S2) > commit(S2); kill S1; wait 2s";
+    for (commands, headline, detail) in [
+        ("", "Every server has applied x = 1", "every later leader"),
+        ("x?", "C1 has read x = 1", ""),
+        ("kill S3", "S1 leads term 1 without replies from S3", "every committed entry"),
+        ("partition S1; client S1 x = 2; heal", "S1 still has the uncommitted x = 2", "until the next write"),
+        ("x?; kill S1 S2 S3; restart S1 S2 S3", "No server has x = 1 applied", "the next write"),
+        ("propose S1 y=1; wait 18ms; kill S1", "cannot commit y = 1 yet", "its own term 2"),
+        (retried, "‘increment n’, has taken effect twice", "client session"),
+        (&format!("option sessions on; y = 1; {retried}"), "a duplicate is skipped", "session"),
+        ("add S4", "consists of S1, S2, S3 and S4", ""),
+        ("kill S3; y = 1; restart S3", "All servers are up to date again", "heartbeat"),
+        ("disk S2 3s; disk S3 3s; kill S1", "", "disk is slow enough to make elections time out"),
+    ] {
+        let told = read_caption(&run_of(&format!("timeout S1; x = 1; {commands}").replace("; ", "\n"), 3, 1));
+        assert!(told.0.contains(headline) && told.1.contains(detail), "{commands}: {told:?}");
+    }
+}
+
+#[test]
+fn each_headline_has_its_reason_or_its_news() {
+    for (servers, seed, commands, part) in [
+        (3, 1, "option preVote on; timeout S1; cut S1 S3", "deny S3 a PreVote: they still have a leader"),
+        (5, 3, "timeout S1; partition S1 S2", "The vote is split"),
+        (3, 1, "timeout S1; kill S2; wait 0ms; timeout S3", "S1 steps down and votes for S3"),
+        (3, 13, "timeout S1; option loss 40%; wait 6s", "gets no heartbeat"),
+        (
+            3,
+            1,
+            "option snapshotEvery 2; timeout S1; a = 1; b = 2",
+            "S2 and S3 replace their logs up to entry 2",
+        ),
+        (3, 1, "timeout S1; x = 1; remove S3", "S1 commits the removal of S3"),
+        (3, 1, "timeout S1; option loss 5%", "‘loss’ is 5%"),
+        (3, 1, "timeout S1; client S1 x = 1", "S1 tells its client"),
+        (3, 1, "timeout S1; who = It’s Dr. Who", "appends ‘who = It’s Dr. Who’ to its log"),
+    ] {
+        assert_told_in_order(&run_of(&commands.replace("; ", "\n"), servers, seed), &[part]);
+    }
+}
+
+#[test]
+fn advice_alone_leads_from_a_partition_to_the_overwrite() {
+    for (servers, seed) in [3, 5, 7].into_iter().flat_map(|servers| (1..=10).map(move |seed| (servers, seed)))
+    {
+        let mut commands = "timeout S1\nx = 1\npartition S1\nwait 3s".to_owned();
+        for value in 2..5 {
+            commands += &match advise(&run_of(&commands, servers, seed)) {
+                Some(Advice::WriteAtOld(id) | Advice::WriteAtNew(id)) => format!("\nclient {id} x = {value}"),
+                Some(Advice::Heal) => "\nheal".into(),
+                other => panic!("{other:?} after {commands}"),
+            };
+        }
+        let run = run_of(&commands, servers, seed);
+        assert_told_in_order(
+            &run,
+            &["cannot commit x = 2", "overwrites x = 2 with x = 3", "up to date again"],
+        );
+        assert_eq!(advise(&run), None);
+    }
+}
+
+#[test]
+fn a_move_is_told_by_its_overwrite_and_not_by_the_replies_after_it() {
+    let moves = "state S1:L3 13 c1 / S2:F3 13 c1 / S3:F3 12 c1\nmanual\nexchange S1 S3\nexchange S1 S3\nexchange S1 S2";
+    let scope = CaptionScope::Lesson { since: 0, move_start: Some(0) };
+    let told = caption(&mut Narrator::default(), &run_of(moves, 3, 1), scope).unwrap();
+    assert!(told.text.starts_with("S3 ") && told.detail.contains("never committed"), "{told:?}");
 }

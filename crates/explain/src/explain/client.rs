@@ -8,7 +8,7 @@ use super::sentence_builder::{EventSentenceBuilder, begin_sentence, fallback_sen
 use super::sentence_claims::{LogEntriesChange, SentenceClaim};
 use super::term_comparison_sentences::describe_higher_term;
 use super::trace_context::{EventDescriptionContext, change_of};
-use crate::i18n::{LocalizedText, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvOutput, Op};
 use crate::raft::{Index, Message, ReadMode, RoleName, Rule, ServerSet, Term};
 use crate::sim::{
@@ -87,10 +87,16 @@ pub(super) fn describe_request(
                 leader
             )
         }
-        Some(leader) => say!("deed-redirects", server, client, leader, command),
-        None => say!("deed-turns-away", server, client, command),
+        Some(leader) => say!("deed-redirects", server, client = name_client(client, server), leader, command),
+        None => say!("deed-turns-away", server, client = name_client(client, server), command),
     };
     begin_sentence(EventCategory::Client, &["§8"], text)
+}
+
+/// Names a client in a sentence whose subject is `server`.
+fn name_client(client: Endpoint, server: Endpoint) -> LocalizedTextArgument {
+    let is_own = server.server().is_some_and(|id| client == Endpoint::Client(ClientId::local_to(id)));
+    if is_own { say!("deed-own-client").into() } else { client.into() }
 }
 
 /// Whether the event sent a message to `to`.
@@ -274,7 +280,14 @@ fn describe_final_response(
     begin_sentence(
         EventCategory::Client,
         &["§8"],
-        say!("deed-answered", how, server, client, command, output),
+        say!(
+            "deed-answered",
+            how,
+            server,
+            client = name_client(Endpoint::Client(client), server),
+            command,
+            output
+        ),
     )
 }
 

@@ -1,11 +1,12 @@
 //! Formats the parts of sentences: lists, ranges, requests, configurations and guards' values.
 
-use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
+use crate::i18n::{LocalizedText, LocalizedTextArgument, NameSpellingStyle, all, say};
 use crate::kv::{KvOutput, Op};
 use crate::raft::{
     Configuration, GuardValue, HeartbeatRound, Index, ReadMode, Rules, ServerSet, TimerRange, WriteToken,
 };
 use crate::sim::options::EnumOption;
+use std::cell::RefCell;
 use std::fmt::Display;
 
 /// The most characters of a user's text that a sentence quotes.
@@ -88,8 +89,36 @@ pub(super) fn abbreviate(text: &str) -> String {
     }
 }
 
-/// Splits a text into its first sentence, without the full stop, and the rest. An event's description begins
-/// with the main point, so its first sentence works as a headline.
+/// Leaves a gap for each name or user's text in a message, and keeps what belongs there.
+#[derive(Default)]
+struct Gaps(RefCell<Vec<String>>);
+
+/// Unicode's object replacement character, which no catalogue contains.
+const GAP: char = '\u{fffc}';
+
+impl NameSpellingStyle for Gaps {
+    fn spell_argument(&self, name: &str, _: bool) -> Option<String> {
+        self.0.borrow_mut().push(name.into());
+        Some(GAP.into())
+    }
+}
+
+/// Returns a message's first sentences, without full stops. The catalogue's words are divided before the arguments
+/// are filled in, so a user's text never ends a sentence.
+pub(crate) fn list_sentences<const N: usize>(message: &LocalizedText) -> [String; N] {
+    let gaps = Gaps::default();
+    let words = message.format_with(&gaps);
+    let mut names = gaps.0.into_inner().into_iter();
+    let mut rest = words.as_str();
+    std::array::from_fn(|_| {
+        let sentence;
+        (sentence, rest) = split_headline(rest);
+        let parts = sentence.split(GAP).map(String::from);
+        parts.reduce(|text, part| text + &names.next().unwrap_or_default() + &part).unwrap_or_default()
+    })
+}
+
+/// Splits a text, such as an author's caption, into its first sentence, without the full stop, and the rest.
 #[must_use]
 pub fn split_headline(text: &str) -> (&str, &str) {
     let between = say!("event-more", first = "", next = "").to_string();

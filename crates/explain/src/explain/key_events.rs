@@ -1,15 +1,14 @@
-//! Selects the key events of a run: elections, refused votes, commits, lost entries, faults, and users'
-//! actions and requests. Heartbeats, granted votes and acknowledgements are not key events.
+//! The library's tests of single events and sentences, for programs that keep their own list of key events. Our own
+//! list, like the caption, is made of the rounds of an [`Account`](crate::account::Account).
 
 use super::event_category::EventCategory;
 use super::sentence::{EventSentence, sentence};
 use super::sentence_claims::{LogEntriesChange, SentenceClaim};
 use super::trace_context::EventDescriptionContext;
+use crate::account::Deed;
 use crate::kv::Op;
 use crate::raft::{MessageBody, RoleName, ServerId, Term, Timer};
-use crate::sim::{
-    Event, EventId, EventKind, FinishedRequest, PacketContent, RequestOutcome, ServerStateChange,
-};
+use crate::sim::{Event, EventId, EventKind, PacketContent, RequestOutcome};
 use crate::timeline::Run;
 
 /// The most events that [`headline`] describes before it gives up. Routine events do not count.
@@ -32,10 +31,11 @@ pub fn is_routine(event: &Event) -> bool {
         }
         _ => false,
     };
-
-    let same = |change: &ServerStateChange| change.log_from.is_none() && change.before == change.after;
     // During a transfer, any reply may be the one that sets off TimeoutNow (D3.10).
-    usual && event.change.as_ref().is_none_or(|change| same(change) && change.after.transferring.is_none())
+    usual
+        && event.change.as_ref().is_none_or(|it| {
+            it.log_from.is_none() && it.before == it.after && it.after.transferring.is_none()
+        })
 }
 
 /// Whether a voter only refuses again what it has refused before: a candidate repeats its RequestVote until a reply arrives.
@@ -103,27 +103,19 @@ pub fn is_key_event(sentence: &EventSentence) -> bool {
 /// refused a vote or steps down, and the response to a committed write.
 #[must_use]
 pub fn is_headline(event: &Event, sentence: &EventSentence, run: &Run) -> bool {
-    let is_late = |claim: &SentenceClaim| matches!(claim, SentenceClaim::Vote { asked, .. } if run.checker().leader_of(*asked).is_some());
-    let mut key_claims = sentence.claims.iter().filter(|claim| is_notable(claim)).peekable();
-    let only_late_refusal = key_claims.peek().is_some() && key_claims.all(is_late);
-    is_key_event(sentence) && !only_late_refusal && !abandons_candidacy(event) && !confirms_write(event)
-}
-
-/// Whether a client learns that its write has been done.
-fn confirms_write(event: &Event) -> bool {
-    let confirms = |over: &FinishedRequest| {
-        matches!(over.outcome, RequestOutcome::Done(_)) && !matches!(over.op, Op::Get { .. })
+    let roles = event.change.as_ref().map(|it| (it.before.role, it.after.role));
+    let is_aside = match (Deed::of(event), roles) {
+        (_, Some((RoleName::Candidate | RoleName::PreCandidate, RoleName::Follower))) => {
+            matches!(event.what, EventKind::Delivered { .. })
+        }
+        (Some(Deed::Votes(ballot)), _) => {
+            !ballot.steps_down && run.checker().leader_of(ballot.term).is_some()
+        }
+        _ => event.finished.as_ref().is_some_and(|it| {
+            matches!(it.outcome, RequestOutcome::Done(_)) && !matches!(it.op, Op::Get { .. })
+        }),
     };
-    event.finished.as_deref().is_some_and(confirms)
-}
-
-/// Whether a message makes a candidate a follower.
-fn abandons_candidacy(event: &Event) -> bool {
-    let stood = |change: &ServerStateChange| {
-        let (before, after) = (change.before.role, change.after.role);
-        matches!(before, RoleName::Candidate | RoleName::PreCandidate) && after == RoleName::Follower
-    };
-    event.change.as_ref().is_some_and(stood) && matches!(event.what, EventKind::Delivered { .. })
+    is_key_event(sentence) && !is_aside
 }
 
 /// Whether a claim makes its event a key event.

@@ -42,19 +42,19 @@ mod vote_and_commit_reasons;
 mod vote_and_replica_counts;
 mod votes;
 
+pub use crate::account::ClusterProgressObstacle;
 pub use action_and_message_phrases::{action_message, option_value, phrase};
 pub use actions::describe_workload;
-pub use cluster_problem_detection::{ClusterProgressObstacle, situation};
+pub use cluster_problem_detection::situation;
 #[doc(hidden)]
 pub use cluster_problem_detection::{can_reach, reached};
-pub(crate) use cluster_problem_detection::{describe_needed_quorum, describe_short_reach};
 pub(crate) use disk::is_slow;
 pub use election_forecast::{ElectionForecast, VoteForecast, forecast_election, would_vote};
 pub use election_groups::{KeyEventGroup, election_of, fold_elections};
 pub use event_category::EventCategory;
 pub use event_filter::EventFilter;
 pub use formatting::{duration, list, members, rules_off, span, split_headline};
-pub(crate) use formatting::{format_command, format_entry_range, format_kv_output};
+pub(crate) use formatting::{format_command, format_entry_range, format_kv_output, list_sentences};
 pub use guards::{decided_by, decides, describe_guard, reason};
 pub use key_events::{
     HeadlineLookupResult, headline, is_headline, is_key_event, is_repeated_refusal, is_routine,

@@ -1,9 +1,9 @@
 //! Split votes (§5.2), recognised from the servers' states: now, or as the trace shows them before an election.
 
 use super::trace_context::{EventDescriptionContext, change_of};
-use crate::raft::{ServerId, ServerSet, Term, quorum};
+use crate::account::is_split;
+use crate::raft::{ServerId, ServerSet, Term};
 use crate::sim::{DropReason, Event, EventKind, ServerSummary};
-use std::cmp::Ordering;
 
 /// The most events that are searched for the servers' states.
 const LOOK_BACK: usize = 2000;
@@ -12,31 +12,8 @@ const LOOK_BACK: usize = 2000;
 /// servers. `servers` may omit a crashed server that has not voted in that term.
 #[must_use]
 pub fn split_term(servers: &[(ServerId, ServerSummary)]) -> Option<Term> {
-    let states = || servers.iter().map(|(_, state)| state);
-    let term = states().filter(|state| state.up).map(|state| state.term).max()?;
-    let in_term = || states().filter(|state| state.term == term);
-    if in_term().any(|state| state.leader.is_some()) {
-        return None;
-    }
-
-    let those = |counts: &dyn Fn(&ServerSummary) -> bool| -> ServerSet {
-        servers.iter().filter(|(_, state)| counts(state)).map(|(id, _)| *id).collect()
-    };
-    let may_vote = |voter: &ServerSummary, id: ServerId| match voter.term.cmp(&term) {
-        Ordering::Less => voter.up,
-        Ordering::Equal => voter.voted_for.map_or(voter.up, |choice| choice == id),
-        // A crashed server in a later term no longer shows how it voted in this one.
-        Ordering::Greater => true,
-    };
-
-    // Every server that has a vote counts as a candidate, since a winner may have crashed.
-    let mut votes = in_term().filter_map(|state| Some((state.voted_for?, &state.configuration))).peekable();
-    // Without a running majority, the election fails for another reason.
-    let is_blocked = |(candidate, configuration)| {
-        quorum::is_quorum(configuration, those(&|voter| voter.up))
-            && !quorum::is_quorum(configuration, those(&|voter| may_vote(voter, candidate)))
-    };
-    (votes.peek().is_some() && votes.all(is_blocked)).then_some(term)
+    let term = servers.iter().filter(|(_, state)| state.up).map(|(_, state)| state.term).max()?;
+    is_split(servers, term, &|_, _| true).then_some(term)
 }
 
 /// Whether the votes were split in the term that a server leaves in this event. The answer is no unless recent events show every voter.

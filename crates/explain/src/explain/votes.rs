@@ -9,6 +9,7 @@ use super::split_vote::follows_split_vote;
 use super::term_comparison_sentences::{describe_higher_term, describe_stale_reply};
 use super::trace_context::{EventDescriptionContext, change_of};
 use super::vote_and_replica_counts::{self, CountedVotes, describe_share};
+use crate::account::Denial;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{Guard, GuardValue, Index, Message, MessageBody, RoleName, Rule, ServerId, Term, quorum};
 use crate::sim::{Action, Event, EventKind, PacketContent, vote_refused};
@@ -21,17 +22,18 @@ fn refusal_reason(
     scene: EventDescriptionContext,
 ) -> LocalizedText {
     let (before, after) = change_of(event);
-    match (guard.rule, guard.left, guard.right) {
-        (Rule::Stickiness | Rule::PreVote, ..) if before.role == RoleName::Leader => say!("event-is-leader"),
-        (Rule::Stickiness | Rule::PreVote, ..) if heard_leader(event, scene) => say!("event-heard-leader"),
-        (Rule::Stickiness | Rule::PreVote, ..) => say!("event-just-started"),
-        (Rule::OneVotePerTerm, GuardValue::Server(Some(other)), _) => {
+    match (Denial::of(event).unwrap_or(Denial::Unknown), guard.left, guard.right) {
+        (Denial::HasLeader, ..) if before.role == RoleName::Leader => say!("event-is-leader"),
+        (Denial::MayHaveLeader, ..) if !heard_leader(event, scene) => say!("event-just-started"),
+        (Denial::HasLeader | Denial::MayHaveLeader, ..) => say!("event-heard-leader"),
+        (Denial::OldTerm, ..) => say!("event-is-in-term", term = after.term),
+        (Denial::HasVoted, GuardValue::Server(Some(other)), _) => {
             say!("event-voted-already", other, itself = event.server == Some(other))
         }
-        (_, GuardValue::End(term, last), GuardValue::End(own_term, own_last)) => {
+        (Denial::OldLog, GuardValue::End(term, last), GuardValue::End(own_term, own_last)) => {
             describe_outdated_log(candidate, event.server, (term, last), (own_term, own_last))
         }
-        _ => say!("event-is-in-term", term = after.term),
+        (Denial::HasVoted | Denial::OldLog | Denial::Unknown, ..) => guard.rule.title(),
     }
 }
 

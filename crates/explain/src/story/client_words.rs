@@ -5,11 +5,11 @@ use crate::explain::{EventSentence, SentenceClaim, format_command, format_kv_out
 use crate::i18n::{LocalizedText, say};
 use crate::kv::{KvOutput, Op};
 use crate::raft::ReadMode;
-use crate::sim::{Action, ClientReply, Event, EventKind, PacketContent, RequestOutcome};
+use crate::sim::{Action, ClientReply, Event, EventKind, FinishedRequest, PacketContent, RequestOutcome};
 use crate::timeline::Run;
 
 /// Describes a request for which the client has to open a session first (D6.3). Only its message shows that.
-pub(super) fn describe_opening(event: &Event, run: &Run) -> Option<LocalizedText> {
+pub(super) fn describe_opening(event: &Event, run: &Run) -> Option<Vec<LocalizedText>> {
     let EventKind::Acted { action: Action::Submit { op, .. }, refused: None } = &event.what else {
         return None;
     };
@@ -20,57 +20,62 @@ pub(super) fn describe_opening(event: &Event, run: &Run) -> Option<LocalizedText
     let opens =
         matches!(content, PacketContent::Request { op: sent @ Op::Register { .. }, .. } if sent != op);
     opens.then(|| {
-        say!(
-            "story-opens-session",
-            client = name.from,
-            server = name.to,
-            command = format_command(op, ReadMode::Log)
-        )
+        vec![
+            say!("story-opens-session", client = name.from, server = name.to),
+            say!("story-sends-next", command = format_command(op, ReadMode::Log)),
+        ]
     })
 }
 
 /// Describes a server's answer to a read that bypasses the log.
-pub(super) fn describe_read(event: &Event, own: &EventSentence) -> Option<LocalizedText> {
+pub(super) fn describe_read(event: &Event, own: &EventSentence) -> Option<Vec<LocalizedText>> {
     if let EventKind::Delivered { content: PacketContent::Request { op, .. }, .. } = &event.what {
-        return Some(say!(
-            "story-reads-memory",
-            server = event.server?,
-            command = format_command(op, ReadMode::Log)
-        ));
+        let command = format_command(op, ReadMode::Log);
+        return Some(vec![
+            say!("story-reads-memory", server = event.server?, command),
+            say!("story-may-be-stale"),
+        ]);
     }
     own.claims.iter().find_map(|claim| match *claim {
-        SentenceClaim::Read { server, confirmed: true, .. } => Some(say!("story-read-confirmed", server)),
+        SentenceClaim::Read { server, confirmed: true, .. } => {
+            Some(vec![say!("story-read-confirmed", server)])
+        }
         _ => None,
     })
 }
 
-pub(super) fn describe_result(event: &Event, run: &Run) -> Option<LocalizedText> {
+pub(super) fn describe_result(event: &Event, run: &Run) -> Option<Vec<LocalizedText>> {
     let done = event.finished.as_deref()?;
     let client = done.client;
     let command = format_command(&done.op, ReadMode::Log);
     Some(match (&done.op, &done.outcome) {
-        (Op::Get { key }, RequestOutcome::Done(KvOutput::Value(value))) => {
-            let read = name_value(key, value.as_deref());
-            match run.checker().stale_read(done) {
-                Some(stale) => {
-                    let newer = stale
-                        .committed
-                        .as_ref()
-                        .map_or(Op::Delete { key: key.clone() }, |value| Op::put(key, value));
-                    say!("story-reads-stale", client, read, newer = format_command(&newer, ReadMode::Log))
-                }
-                None => say!("story-reads", client, read),
-            }
+        (Op::Get { .. }, RequestOutcome::Done(KvOutput::Value(_))) => {
+            vec![describe_answer(done, false, run)?]
         }
         (_, RequestOutcome::Done(KvOutput::Done)) => return None,
         (_, RequestOutcome::Done(output)) => {
-            say!("story-gets", client, command, output = format_kv_output(output))
+            vec![say!("story-gets", client, command, output = format_kv_output(output))]
         }
-        (_, RequestOutcome::Failed) if is_erased(event) => say!("story-erased", client, command),
-        (Op::Get { .. }, _) => say!("story-no-value", client, command),
-        (_, RequestOutcome::Failed) => say!("story-failed", client, command),
-        (_, RequestOutcome::Unknown) => say!("story-unknown", client, command),
+        (_, RequestOutcome::Failed) if is_erased(event) => {
+            vec![say!("story-erased", client, command), say!("story-erased-why")]
+        }
+        (Op::Get { .. }, _) => vec![say!("story-no-value", client, command), say!("story-no-value-why")],
+        (_, RequestOutcome::Failed) => vec![say!("story-failed", client, command)],
+        (_, RequestOutcome::Unknown) => {
+            vec![say!("story-unknown", client, command), say!("story-unknown-why")]
+        }
     })
+}
+
+/// Says what a client reads, or has read in the `past`.
+pub(super) fn describe_answer(done: &FinishedRequest, past: bool, run: &Run) -> Option<LocalizedText> {
+    let (Op::Get { key }, RequestOutcome::Done(KvOutput::Value(value))) = (&done.op, &done.outcome) else {
+        return None;
+    };
+    let reads = say!("story-reads", past, client = done.client, read = name_value(key, value.as_deref()));
+    let Some(stale) = run.checker().stale_read(done) else { return Some(reads) };
+    let newer = stale.committed.as_ref().map_or(Op::Delete { key: key.clone() }, |value| Op::put(key, value));
+    Some(say!("story-reads-stale", reads, newer = format_command(&newer, ReadMode::Log)))
 }
 
 fn name_value(key: &str, value: Option<&str>) -> LocalizedText {

@@ -4,19 +4,21 @@
 //! **Each change of role, commit, overwrite and client's result belongs to exactly one line, which speaks only of
 //! what has happened by its last event** (`tests/randomised/story.rs`).
 
+mod advice;
 mod caption;
 pub mod chart;
 mod client_words;
-mod conditions;
+mod election_words;
+mod ending_words;
+mod entry_names;
 mod narrator;
 mod replication_words;
-mod round;
-mod selection;
 mod wording;
 
-pub use caption::{CaptionScope, caption};
+pub use crate::account::{Importance, Round, Subject, find_turning_point};
+pub use advice::{Advice, advise};
+pub use caption::{CaptionScope, caption, marked_caption};
 pub use narrator::{Narrator, Outlook};
-pub use round::Round;
 pub use wording::StoryLine;
 
 use crate::timeline::Run;

@@ -1,43 +1,37 @@
-//! Words for followers that store, overwrite and commit entries (§5.3).
+//! Words for servers that append, store, overwrite and commit entries (§5.3).
 
-use super::round::{Replication, Round, Span};
+use super::entry_names::{EntryNames, name_command};
+use crate::account::{Replication, Round, Span};
 use crate::explain::{
-    EventDescriptionContext, EventSentence, command_before, format_command, format_entry_range, is_slow,
-    join_sentences, members, op_of, sentence,
+    EventSentence, SentenceClaim, command_before, describe_share, format_entry_range, is_slow, members,
+    op_of, written_entry,
 };
-use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
-use crate::raft::{Entry, Index, MessageBody, Payload, ReadMode, RoleName, Term};
-use crate::sim::{Event, EventKind, PacketContent, ServerStateChange};
-use crate::timeline::Run;
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{Index, Payload, RoleName, ServerId};
+use crate::sim::{EventKind, ServerImplementationKind, ServerStateChange};
 use crate::why_questions::discards_uncommitted;
-
-/// More entries than this are named by their indexes.
-const NAMED_MAX: u64 = 2;
-/// The most events that are searched for an overwritten entry.
-const LOOK_BACK: usize = 2000;
 
 pub(super) fn describe(
     replication: Replication,
     round: &Round,
-    first: &EventSentence,
-    run: &Run,
-    scene: EventDescriptionContext,
-) -> LocalizedText {
+    own: &EventSentence,
+    names: EntryNames,
+) -> Vec<LocalizedText> {
     let Replication { leader, lost_role, deleted, stored, is_late, learned } = replication;
-    let event = round.last();
     let servers = round.servers();
     let count = servers.len();
 
-    let new = stored.map(|span| name_entries(span, |index| name_entry(find_carried(event, index)?)));
-    let committed = learned.map(|span| (name_committed(span, round, run), span.0 == span.1));
-    let does = match (deleted, new) {
+    let committed = learned.map(|span| (names.committed(span), span.0 == span.1));
+    let does = match (deleted, stored.map(|span| names.carried(span))) {
         (Some((span, term)), Some(new)) => {
-            say!("story-replaces", count, old = name_deleted(span, term, round, scene), new)
+            say!("story-replaces", count, old = names.deleted(span, term), new)
         }
         (None, Some(entries)) if is_late && lost_role.is_none() => {
             say!("story-catches-up", count, entries, leader)
         }
-        (None, Some(entries)) if round.events.iter().all(|it| it.waiting > 0 && is_slow(it, scene)) => {
+        (None, Some(entries))
+            if round.events().iter().all(|it| it.waiting > 0 && is_slow(it, names.scene)) =>
+        {
             say!("story-writes-slowly", count, entries)
         }
         (None, Some(entries)) => say!("story-stores", count, entries),
@@ -46,108 +40,121 @@ pub(super) fn describe(
             None => say!("story-follows", count, leader),
         },
     };
-    let role = lost_role.map(|role| match role {
-        RoleName::Leader => "leader",
-        RoleName::Candidate => "candidate",
-        _ => "other",
-    });
-    let mut text = match role {
-        Some(role) => say!("story-yields", role, count, servers, does),
-        None => say!("event-does", server = servers, does),
-    };
+    let mut words = vec![join_role(lost_role, round, does)];
 
-    if let Some(count) = discards_uncommitted(run, first) {
-        text = join_sentences(text, say!("story-never-committed", count));
+    if let Some(count) = discards_uncommitted(names.run, own) {
+        words.push(say!("story-never-committed", count));
     }
-    if let Some(change) = event.change.as_ref().filter(|it| it.before.configuration != it.after.configuration)
-    {
-        text =
-            join_sentences(text, say!("story-configuration", members = members(&change.after.configuration)));
-    }
-    if let (Some((entries, one)), Some(_)) = (committed, stored) {
-        text = join_sentences(text, say!("story-also-learns", leader, entries, one));
-    }
-    text
-}
-
-/// Describes a snapshot that takes the place of a conflicting last entry (§7).
-pub(super) fn describe_snapshot(
-    round: &Round,
-    run: &Run,
-    scene: EventDescriptionContext,
-) -> Option<LocalizedText> {
-    let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &round.last().what else {
-        return None;
-    };
-    let ServerStateChange { before, after, .. } = round.last().change.as_ref()?;
-    let last = before.last_index;
-    let is_covered = matches!(message.body, MessageBody::InstallSnapshot { .. })
-        && before.commit < last
-        && last <= after.commit;
-    if !round.is_sound || !is_covered || run.checker().committed_at(last)?.0 == before.last_term {
-        return None;
-    }
-
-    let old = command_before(round.last(), last, scene)
-        .map_or(format_entry_range(last, last), |(_, command)| command);
-    let text = say!("story-snapshot-erases", server = message.to, leader = message.from, old);
-    Some(join_sentences(text, sentence(round.last(), scene).text))
-}
-
-/// Names a few entries by what they hold. If there are many, or `name` does not know one, gives their indexes.
-fn name_entries((from, to): Span, name: impl Fn(Index) -> Option<LocalizedText>) -> LocalizedTextArgument {
-    let is_short = to.0 - from.0 < NAMED_MAX;
-    let names: Option<Vec<_>> =
-        if is_short { (from.0..=to.0).map(|index| name(Index(index))).collect() } else { None };
-    names.map_or_else(|| format_entry_range(from, to).into(), all)
-}
-
-fn name_entry(entry: &Entry) -> Option<LocalizedText> {
-    match &entry.payload {
-        Payload::Noop => Some(say!("story-no-op")),
-        Payload::Configuration(_) => Some(say!("story-new-configuration")),
-        command => {
-            op_of(command).filter(|op| !op.is_placeholder()).map(|op| format_command(&op, ReadMode::Log))
+    if let Some(ServerStateChange { before, after, .. }) = &round.last().change {
+        if lost_role == Some(RoleName::Leader) && before.term < after.term {
+            words.push(say!("story-newer-term", term = after.term));
+        }
+        if before.configuration != after.configuration {
+            let joint = after.configuration.is_joint();
+            words.push(say!("story-configuration", joint, members = members(&after.configuration)));
         }
     }
+    let sender = round.last().causes[0].and_then(|id| names.scene.event(id));
+    let is_resent = sender.is_some_and(|it| {
+        matches!(it.what, EventKind::Fired { .. }) && it.source() == ServerImplementationKind::BuiltIn
+    });
+    if stored.is_some() && is_resent {
+        words.push(say!("story-resends", leader));
+    }
+    if let (Some((entries, one)), Some(_)) = (committed, stored) {
+        words.push(say!("story-also-learns", leader, entries, one));
+    }
+    words
 }
 
-fn name_committed(span: Span, round: &Round, run: &Run) -> LocalizedTextArgument {
-    name_entries(span, |index| {
-        if round.is_sound { name_entry(&run.checker().entry_committed_at(index)?.0) } else { None }
-    })
-}
-
-/// Names overwritten entries, of which the last had this term.
-fn name_deleted(
-    (from, to): Span,
-    term: Term,
-    round: &Round,
-    scene: EventDescriptionContext,
-) -> LocalizedTextArgument {
-    let event = round.last();
-    let name = |index| {
-        let written = command_before(event, index, scene).map(|(_, command)| command);
-        // A leader that is cut off keeps resending its entries, long after they were written.
-        let mut resent = scene
-            .before(event.id)
-            .take(LOOK_BACK)
-            .filter(|other| find_carried(other, to).is_some_and(|last| last.term == term));
-        written.or_else(|| name_entry(resent.find_map(|other| find_carried(other, index))?))
+/// Says that the round's servers do something, and give up a role for it.
+fn join_role(lost_role: Option<RoleName>, round: &Round, does: LocalizedText) -> LocalizedText {
+    let servers = round.servers();
+    let role = match lost_role {
+        None | Some(RoleName::Follower) => return say!("event-does", server = servers, does),
+        Some(RoleName::Leader) => "leader",
+        Some(RoleName::Candidate) => "candidate",
+        Some(RoleName::PreCandidate) => "other",
     };
-
-    let old = name_entries((from, to), |index| if round.is_sound { name(index) } else { None });
-    // A resent command may replace its own first attempt.
-    let new = name_entries((from, to), |index| name_entry(find_carried(event, index)?));
-    if old == new { say!("story-older", entries = old).into() } else { old }
+    say!("story-yields", role, count = servers.len(), servers, does)
 }
 
-/// Returns the entry at `index` in the AppendEntries that arrives or is lost in this event.
-fn find_carried(event: &Event, index: Index) -> Option<&Entry> {
-    let (EventKind::Delivered { content, .. } | EventKind::Dropped { content, .. }) = &event.what else {
+/// Describes a guest's new entry, or the next step of a membership change.
+pub(super) fn describe_append((from, index): Span, names: EntryNames) -> Option<Vec<LocalizedText>> {
+    if names.event.source() == ServerImplementationKind::BuiltIn {
+        return Some(vec![describe_next_configuration(names)?]);
+    }
+    let command = name_command(written_entry(names.event, index)?.1?)?;
+    let server = names.event.server?;
+    (from == index).then(|| vec![say!("deed-appended", sent = false, server, command, index, to = "")])
+}
+
+/// Describes a configuration that a leader appends of its own accord (§6, D4.2.1).
+fn describe_next_configuration(names: EntryNames) -> Option<LocalizedText> {
+    let ServerStateChange { before, after, .. } = names.event.change.as_ref()?;
+    if before.configuration == after.configuration {
         return None;
+    }
+    let ready = after.configuration.voters.and(before.configuration.learners);
+    let entry = names.configuration(&after.configuration);
+    Some(say!("story-moves-on", leader = names.event.server?, count = ready.len(), ready, entry))
+}
+
+pub(super) fn describe_commit(
+    (from, to): Span,
+    own: &EventSentence,
+    names: EntryNames,
+) -> Option<Vec<LocalizedText>> {
+    let leader = names.event.server?;
+    let ServerStateChange { before, after, .. } = names.event.change.as_ref()?;
+    let first = names.find_committed(from);
+    let command = first.as_ref().filter(|_| from == to).and_then(|it| name_command(op_of(&it.payload)?));
+    if names.event.source() != ServerImplementationKind::BuiltIn {
+        let entries = command.map_or(names.committed((from, to)), |command| {
+            say!("event-command-at", command, index = to).into()
+        });
+        return Some(vec![say!("event-commits-somehow", leader, entries)]);
+    }
+    if after.role != RoleName::Leader {
+        return Some(vec![say!("story-removes-itself", server = leader)]);
+    }
+    let first = first.filter(|_| command.is_none())?;
+
+    let mut words = vec![say!("event-commits-somehow", leader, entries = names.committed((from, to)))];
+    words.extend(describe_next_configuration(names));
+    if first.term < after.term {
+        words.push(say!("story-commits-older", term = after.term));
+    }
+    // Among many entries, the headline gives only the index of a configuration.
+    let mut payloads = (from.0..=to.0).rev().filter_map(|index| names.find_committed(Index(index)));
+    if from < to
+        && let Some(entry) = payloads.find(|it| matches!(it.payload, Payload::Configuration(_)))
+    {
+        words.extend(names.name(&entry).map(|entry| say!("story-includes", entry)));
+    }
+    words.extend(own.claims.iter().find_map(|claim| {
+        let SentenceClaim::Copies { on, majority: true, .. } = *claim else { return None };
+        Some(say!("story-counted", on, share = describe_share(&before.configuration, on)))
+    }));
+    Some(words)
+}
+
+/// Describes a leader's snapshot, which may take the place of a conflicting last entry (§7).
+pub(super) fn describe_install(
+    leader: ServerId,
+    round: &Round,
+    names: EntryNames,
+) -> Option<Vec<LocalizedText>> {
+    let ServerStateChange { before, after, .. } = names.event.change.as_ref()?;
+    let last = before.last_index;
+    let is_covered = before.commit < last && last <= after.commit;
+    let does = if is_covered && names.find_committed(last).is_some_and(|it| it.term != before.last_term) {
+        let old = command_before(names.event, last, names.scene)
+            .map_or(format_entry_range(last, last), |(_, command)| command);
+        say!("story-snapshot-erases", leader, old)
+    } else {
+        say!("story-installs", leader, upto = after.first_index.prev())
     };
-    let PacketContent::Raft(message) = content else { return None };
-    let MessageBody::AppendEntries { prev_index, entries, .. } = &message.body else { return None };
-    entries.get(usize::try_from(index.0.checked_sub(prev_index.0 + 1)?).ok()?)
+    let lost_role = (before.role != after.role).then_some(before.role);
+    Some(vec![join_role(lost_role, round, does), say!("story-installs-why")])
 }

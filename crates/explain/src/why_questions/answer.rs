@@ -2,7 +2,8 @@
 
 use super::rule_to_figure2_line::Figure2Line;
 use super::{QuestionAtEvent, RunQuestion};
-use crate::explain::{EventDescriptionContext, decided_by, is_key_event, sentence};
+use crate::account::{Account, Importance};
+use crate::explain::{EventDescriptionContext, decided_by, sentence};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Guard, Rule};
 use crate::sim::{Event, EventId};
@@ -44,17 +45,15 @@ impl AnswerDemonstrationRun {
     /// Records `run`, with captions for the key events after the first `from` events.
     pub(super) fn record_since(run: &Run, from: u64) -> AnswerDemonstrationRun {
         let scene = EventDescriptionContext::of(run);
-        let mut marks: Vec<Caption> = Vec::new();
-        for event in run.events().iter().filter(|event| event.id.0 >= from) {
-            let event_sentence = sentence(event, scene);
-            if is_key_event(&event_sentence) {
-                marks.push(Caption {
-                    until: event.id.0 + 1,
-                    text: format!("{}{}", event_sentence.text, say!("full-stop")),
-                });
-            }
-        }
-        AnswerDemonstrationRun { recording: run.recording(), marks, from }
+        let account = Account::of(run);
+        let rounds = account.rounds.iter().filter(|round| {
+            round.last().id.0 >= from && round.importance() >= Importance::Normal && !round.topic.is_state()
+        });
+        let marks = rounds.map(|round| Caption {
+            until: round.last().id.0 + 1,
+            text: format!("{}{}", sentence(round.last(), scene).text, say!("full-stop")),
+        });
+        AnswerDemonstrationRun { recording: run.recording(), marks: marks.collect(), from }
     }
 }
 

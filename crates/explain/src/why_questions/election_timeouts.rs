@@ -5,9 +5,10 @@ use super::context::QuestionContext;
 use super::rule_to_figure2_line::Figure2Line;
 use super::servers;
 use super::{RunQuestion, ServerWhyQuestion};
-use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
+use crate::account::{Silence, find_silence};
+use crate::i18n::{LocalizedTextArgument, say};
 use crate::raft::{MessageBody, RoleName, ServerId, Timer};
-use crate::sim::{DropReason, Event, EventId, EventKind, PacketContent, RunningTimer, ServerSummary};
+use crate::sim::{Event, EventId, EventKind, PacketContent, RunningTimer, ServerSummary};
 use crate::timeline::Run;
 
 impl ServerWhyQuestion {
@@ -141,56 +142,31 @@ fn explain_silent_leader(
     since_us: u64,
 ) -> QuestionAnswer {
     let last = view.server_history(leader).next().map(|(_, _, after)| after);
-    let change = |was: fn(&ServerSummary) -> bool| {
-        view.server_history(leader).find(|(_, before, after)| was(before) && !was(after))
+    let waited = view.events().take_while(|event| event.at_us >= since_us);
+    let (silence, loss) = find_silence(leader, last.as_ref(), server, waited);
+    let end_of = |holds: &dyn Fn(&ServerSummary) -> bool| {
+        view.server_history(leader)
+            .find(|(_, before, after)| holds(before) && !holds(after))
+            .map(|(event, ..)| event)
     };
-    let why = |why: &'static str, event: &Event| -> LocalizedText {
-        say!("answer-silence", why, leader, server, at = LocalizedTextArgument::Moment(event.at_us))
-    };
-    let (name, event) = match last {
-        Some(after) if !after.up => ("down", change(|it| it.up).map(|(event, ..)| event)),
-        Some(after) if after.paused => ("paused", change(|it| !it.paused).map(|(event, ..)| event)),
-        Some(after) if after.role != RoleName::Leader => {
-            ("stepped-down", change(|it| it.role == RoleName::Leader).map(|(event, ..)| event))
-        }
-        _ => last_dropped(view, leader, server, since_us).unwrap_or(("late", None)),
+    let event = match silence {
+        Silence::Down => end_of(&|it| it.up),
+        Silence::Paused => end_of(&|it| !it.paused),
+        Silence::SteppedDown => end_of(&|it| it.role == RoleName::Leader),
+        Silence::Removed => end_of(&|it| it.configuration.members().contains(server)),
+        Silence::Cut | Silence::DroppedByHand | Silence::Lost | Silence::Late => loss,
     };
 
     let Some(event) = event else {
         let interval = LocalizedTextArgument::Time(view.world().options().heartbeat_us);
         return answer.and(say!("answer-late-heartbeat", leader, interval));
     };
-    let answer = answer.and(why(name, event)).with_events([event.id]);
-    match name {
-        "stepped-down" => {
-            answer.follow_up_at(RunQuestion::Server(ServerWhyQuestion::STEPPED_DOWN, leader), event.id)
-        }
-        _ => answer.follow_up_at(RunQuestion::Event(event.id), event.id),
-    }
-}
-
-/// The last message of the leader that did not arrive, and why it did not.
-fn last_dropped(
-    view: QuestionContext<'_>,
-    leader: ServerId,
-    server: ServerId,
-    since_us: u64,
-) -> Option<(&'static str, Option<&Event>)> {
-    let since = view.events().take_while(|event| event.at_us >= since_us);
-    let mut lost = since.filter_map(|event| match &event.what {
-        EventKind::Dropped { message, reason, .. }
-            if message.from.server() == Some(leader) && message.to.server() == Some(server) =>
-        {
-            Some((*reason, event))
-        }
-        _ => None,
-    });
-
-    let (reason, event) = lost.next()?;
-    let why = match reason {
-        DropReason::Cut => "cut",
-        DropReason::ByHand => "by-hand",
-        DropReason::Lost | DropReason::Down => "lost",
+    let at = LocalizedTextArgument::Moment(event.at_us);
+    let answer =
+        answer.and(say!("answer-silence", why = silence.name(), leader, server, at)).with_events([event.id]);
+    let next = match silence {
+        Silence::SteppedDown => RunQuestion::Server(ServerWhyQuestion::STEPPED_DOWN, leader),
+        _ => RunQuestion::Event(event.id),
     };
-    Some((why, Some(event)))
+    answer.follow_up_at(next, event.id)
 }

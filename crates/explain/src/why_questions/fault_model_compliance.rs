@@ -1,8 +1,9 @@
 //! Whether a run keeps to Raft's rules and fault model, on which all of its guarantees rest.
 
+use crate::account::voids_guarantees;
 use crate::explain::{EventSentence, LogEntriesChange, SentenceClaim};
 use crate::raft::{Rules, ServerSet};
-use crate::sim::{Action, World};
+use crate::sim::World;
 use crate::timeline::Run;
 
 /// Whether Raft's guarantees apply now: every rule is on, and no disk lies.
@@ -14,14 +15,6 @@ pub(super) fn is_sound(world: &World) -> bool {
 pub(super) fn was_always_sound(run: &Run) -> bool {
     run.world().setup().rules_off == Rules::ALL_ON
         && !run.actions().iter().any(|done| voids_guarantees(&done.action))
-}
-
-/// Whether an action turns a rule off, or is a fault that Raft does not tolerate.
-pub(crate) fn voids_guarantees(action: &Action) -> bool {
-    match action {
-        Action::SetRules { off } => *off != Rules::ALL_ON,
-        _ => action.is_outside_fault_model(Rules::ALL_ON),
-    }
 }
 
 /// Whether a sentence describes a deletion of entries that Raft allows, since they cannot have been

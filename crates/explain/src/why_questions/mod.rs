@@ -16,8 +16,6 @@ mod fault_model_compliance;
 mod fuzzy_search;
 mod glossary;
 mod last_occurrence;
-#[doc(hidden)]
-pub mod move_headline;
 mod replication;
 mod rule_to_figure2_line;
 mod run_headline;
@@ -31,13 +29,12 @@ pub use election_timeouts::reset_by;
 pub use elections::split_vote;
 pub use entries::{EntryOriginAndReplicas, entry_before, entry_history};
 pub use fault_model_compliance::is_harmless_deletion;
-pub(crate) use fault_model_compliance::voids_guarantees;
 pub use fuzzy_search::{QuestionSearchMatch, find};
 pub use glossary::{TERMS, glossary_terms};
 pub use last_occurrence::AskableEventKind;
 pub use rule_to_figure2_line::Figure2Line;
 pub use run_headline::RunHeadline;
-pub(crate) use run_headline::discards_uncommitted;
+pub(crate) use run_headline::{ask_about, discards_uncommitted};
 pub use servers::harmless_leaders;
 pub use suggestions::{
     about_client, about_entry, about_event, about_message, about_server, latest, now, why,

@@ -5,10 +5,10 @@ use super::suggestions::why;
 use super::{LogEntryRef, QuestionAtEvent, RunQuestion};
 use crate::check::Violation;
 use crate::explain::{
-    ClusterProgressObstacle, EventSentence, LogEntriesChange, SentenceClaim, split_headline, written_entry,
+    ClusterProgressObstacle, EventSentence, LogEntriesChange, SentenceClaim, list_sentences, written_entry,
 };
-use crate::i18n::say;
-use crate::sim::ClientId;
+use crate::i18n::{LocalizedText, say};
+use crate::sim::{ClientId, EventId};
 use crate::timeline::Run;
 
 /// A headline and a second line, both without their full stops.
@@ -23,16 +23,28 @@ pub struct RunHeadline {
 }
 
 impl RunHeadline {
-    pub(crate) fn new(text: &str, question: RunQuestion) -> RunHeadline {
-        let (headline, rest) = split_headline(text);
-        RunHeadline { text: headline.into(), detail: split_headline(rest).0.into(), question }
+    pub(crate) fn new(
+        headline: &LocalizedText,
+        detail: Option<&LocalizedText>,
+        question: RunQuestion,
+    ) -> RunHeadline {
+        RunHeadline {
+            text: headline.to_string(),
+            detail: detail.map(ToString::to_string).unwrap_or_default(),
+            question,
+        }
+    }
+
+    /// Builds the caption from a message that may have several sentences.
+    fn of_message(message: &LocalizedText, event: EventId) -> RunHeadline {
+        let [text, detail] = list_sentences(message);
+        RunHeadline { text, detail, question: RunQuestion::Event(event) }
     }
 
     /// Builds the caption from the first two sentences of an event's description.
     #[must_use]
     pub fn of_event(run: &Run, sentence: &EventSentence) -> RunHeadline {
-        let mut status =
-            RunHeadline::new(&sentence.text.to_string(), RunQuestion::Event(sentence.about.event));
+        let mut status = RunHeadline::of_message(&sentence.text, sentence.about.event);
         if let Some(count) = discards_uncommitted(run, sentence) {
             status.detail = say!("situation-never-committed", count).into();
         }
@@ -42,22 +54,14 @@ impl RunHeadline {
     /// Builds the caption for an ongoing problem of the cluster.
     #[must_use]
     pub fn of_situation(run: &Run, situation: ClusterProgressObstacle) -> RunHeadline {
-        let question = match situation {
-            ClusterProgressObstacle::StuckWrite { leader, index, .. } => {
-                RunQuestion::Committed(LogEntryRef { index, log: Some(leader) })
-            }
-            ClusterProgressObstacle::TwoLeaders { .. } => RunQuestion::Believes,
-            ClusterProgressObstacle::ClientWaits { .. } => RunQuestion::Client(ClientId::PERSON),
-            ClusterProgressObstacle::SplitVote { term } => RunQuestion::Term(term),
-            _ => RunQuestion::Progress,
-        };
-        RunHeadline::new(&situation.said(run.world()).to_string(), question)
+        let (headline, detail) = situation.describe_in(run.world());
+        RunHeadline::new(&headline, detail.as_ref(), ask_about(situation))
     }
 
     /// Returns the event that the headline tells, unless it tells a condition.
     #[doc(hidden)]
     #[must_use]
-    pub fn event(&self) -> Option<crate::sim::EventId> {
+    pub fn event(&self) -> Option<EventId> {
         if let RunQuestion::Event(event) = self.question { Some(event) } else { None }
     }
 
@@ -65,10 +69,7 @@ impl RunHeadline {
     #[must_use]
     pub fn of_violation(violation: &Violation) -> RunHeadline {
         let (property, what) = (violation.property.name(), violation.sentence.clone());
-        RunHeadline::new(
-            &say!("situation-violated", property, what).to_string(),
-            RunQuestion::Event(violation.event),
-        )
+        RunHeadline::of_message(&say!("situation-violated", property, what), violation.event)
     }
 
     /// The question whose answer explains the headline.
@@ -78,6 +79,19 @@ impl RunHeadline {
             RunQuestion::Event(event) => why(run, event),
             question => question.into(),
         }
+    }
+}
+
+/// Returns the question that explains an ongoing problem.
+pub(crate) fn ask_about(situation: ClusterProgressObstacle) -> RunQuestion {
+    match situation {
+        ClusterProgressObstacle::StuckWrite { leader, index, .. } => {
+            RunQuestion::Committed(LogEntryRef { index, log: Some(leader) })
+        }
+        ClusterProgressObstacle::TwoLeaders { .. } => RunQuestion::Believes,
+        ClusterProgressObstacle::ClientWaits { .. } => RunQuestion::Client(ClientId::PERSON),
+        ClusterProgressObstacle::SplitVote { term } => RunQuestion::Term(term),
+        _ => RunQuestion::Progress,
     }
 }
 

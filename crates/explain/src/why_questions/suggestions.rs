@@ -9,6 +9,7 @@ use super::{
     AskableEventKind, LogEntryRef, QuestionAtEvent, RunQuestion, ServerWhyQuestion, WhatIfDelivery,
     glossary_terms,
 };
+use crate::account::{Deed, Replication};
 use crate::explain::{HeadlineLookupResult, headline, why_vote};
 use crate::raft::{Index, RoleName, Rule, ServerId, Term, Timer};
 use crate::sim::{Client, ClientId, Event, EventId, EventKind, PacketName, Server};
@@ -23,30 +24,28 @@ const VOTES_MAX: usize = 48;
 pub fn about_event(run: &Run, event: &Event) -> Option<QuestionAtEvent> {
     let as_of = |question| Some(QuestionAtEvent::at(question, event.id));
     if let Some((server, change)) = event.server.zip(event.change.as_ref()) {
-        let (before, after) = (*change.before, *change.after);
-        let deletes = |rule| event.guards.iter().any(|guard| guard.rule == rule && !guard.held && guard.on);
-        if let Some(index) = change.log_from.filter(|_| deletes(Rule::DeleteConflicts)) {
-            return as_of(RunQuestion::Erased(LogEntryRef { index, log: Some(server) }));
-        }
-        match (before.role == RoleName::Leader, after.role == RoleName::Leader && after.up) {
-            (false, true) => return as_of(RunQuestion::Server(ServerWhyQuestion::ELECTED, server)),
-            (true, false) if before.up => {
-                return as_of(RunQuestion::Server(ServerWhyQuestion::STEPPED_DOWN, server));
+        let about = |question| as_of(RunQuestion::Server(question, server));
+        let led = change.before.up && change.before.role == RoleName::Leader;
+        let leads = change.after.up && change.after.role == RoleName::Leader;
+        let has_conflict = event.guards.iter().any(|it| it.rule == Rule::DeleteConflicts && it.refused());
+        return match Deed::of(event) {
+            Some(Deed::Replicates(Replication { deleted: Some(((index, _), _)), .. })) if has_conflict => {
+                as_of(RunQuestion::Erased(LogEntryRef { index, log: Some(server) }))
             }
-            _ => {}
-        }
-        if matches!(event.what, EventKind::Fired { timer: Timer::Election }) {
-            return as_of(RunQuestion::Server(ServerWhyQuestion::TIMED_OUT, server));
-        }
-        if let Some(vote) = why_vote(event) {
-            return as_of(RunQuestion::Vote { voter: vote.voter, candidate: vote.candidate });
-        }
-        if rejecting_guard(event).is_some() {
-            return as_of(RunQuestion::Server(ServerWhyQuestion::REJECTED, server));
-        }
-        if before.role == RoleName::Leader && after.commit > before.commit {
-            return as_of(RunQuestion::Committed(LogEntryRef { index: after.commit, log: None }));
-        }
+            Some(Deed::Wins) => about(ServerWhyQuestion::ELECTED),
+            _ if led && !leads => about(ServerWhyQuestion::STEPPED_DOWN),
+            _ if matches!(event.what, EventKind::Fired { timer: Timer::Election }) => {
+                about(ServerWhyQuestion::TIMED_OUT)
+            }
+            Some(Deed::Votes(ballot)) => {
+                as_of(RunQuestion::Vote { voter: server, candidate: ballot.candidate })
+            }
+            _ if rejecting_guard(event).is_some() => about(ServerWhyQuestion::REJECTED),
+            Some(Deed::Commits((_, index))) => {
+                as_of(RunQuestion::Committed(LogEntryRef { index, log: None }))
+            }
+            _ => None,
+        };
     }
 
     let finished = event.finished.as_ref()?;

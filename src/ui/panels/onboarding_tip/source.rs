@@ -3,7 +3,19 @@
 use crate::explain::reached;
 use crate::raft::quorum::is_quorum;
 use crate::sim::{Action, Server, World};
+use crate::story::{Advice, advise};
 use crate::ui::state::run_store::RunStore;
+
+/// Returns the action that follows from what the story has left open.
+pub fn advice(run_store: &RunStore) -> Option<Advice> {
+    run_store.with_run(advise)
+}
+
+/// Whether a request of the visitor has not ended yet.
+pub fn awaits_reply(run_store: &RunStore) -> bool {
+    run_store
+        .with_run(|run| run.world().clients().iter().any(|it| !it.id.is_background() && it.call.is_some()))
+}
 
 /// Whether any entry is committed.
 pub fn has_committed(run_store: &RunStore) -> bool {

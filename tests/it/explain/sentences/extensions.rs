@@ -348,7 +348,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             "S1 answers C1's read at once. It holds a lease, so it need not check that it still leads (D6.4.1).",
             "S1 answers C1's request ‘get x’ (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
             "S1's lease, or its attempt to get one, has expired. Without a lease, S1 answers reads with ReadIndex (D6.4.1).",
-            "S2 restarts. From its disk it recovers term 2 and 3 log entries. Since a leader may still hold a lease, it will deny vote requests for one minimum election timeout (D3.8, D6.4.1).",
+            "S2 restarts. It is a follower, and from its disk it recovers term 2 and 3 log entries. Since a leader may still hold a lease, it will deny vote requests for one minimum election timeout (D3.8, D6.4.1).",
         ],
     },
     ExpectedSentencesCase {

@@ -360,8 +360,8 @@ fn a_change_of_options_names_those_that_changed_and_their_values() {
         (80_000, 125_000, 1000);
     assert_eq!(
         set(&options),
-        "The options change. Now ‘latency’ is 10 ms to 80 ms, ‘loss’ is 12.5% and ‘duplicate’ is 0.1%."
+        "The options change: now ‘latency’ is 10 ms to 80 ms, ‘loss’ is 12.5% and ‘duplicate’ is 0.1%."
     );
     (options.noop, options.link.loss_ppm) = (false, 0);
-    assert_eq!(set(&options), "The options change. Now ‘noop’ is off and ‘loss’ is 0%.");
+    assert_eq!(set(&options), "The options change: now ‘noop’ is off and ‘loss’ is 0%.");
 }

@@ -3,9 +3,10 @@
 use super::ChartOptions;
 use super::arrow::{Arrow, read_arrival};
 use super::words::{self, Note};
+use crate::account::Deed;
 use crate::collections::{Map, Set, by_key};
 use crate::layout::sides::groups;
-use crate::raft::{AppendOutcome, Guard, MessageBody, RoleName, Rule, ServerSet};
+use crate::raft::{AppendOutcome, MessageBody, RoleName, ServerSet};
 use crate::sim::{
     CutLinks, Event, EventId, EventKind, PacketContent, PacketName, Server, ServerSummary, World,
 };
@@ -213,19 +214,19 @@ fn is_routine(
     end: Option<&Event>,
 ) -> bool {
     let PacketContent::Raft(message) = content else { return false };
-    if end.is_some_and(changes_state) {
+    if end.is_some_and(has_deed) {
         return false;
     }
 
     match message.body {
-        MessageBody::AppendEntries { .. } => sender.is_none_or(is_tick) && !end.is_some_and(rejects_append),
+        MessageBody::AppendEntries { .. } => sender.is_none_or(is_tick),
         MessageBody::InstallSnapshot { .. } => {
             sender.is_none_or(is_tick)
                 && !end.is_some_and(|it| matches!(it.what, EventKind::Delivered { .. }))
         }
         MessageBody::AppendEntriesReply { outcome: AppendOutcome::Success, count, .. } => {
             let origin = sender.and_then(|it| find_sender(trace, read_arrival(it)?.0, sender));
-            let is_repeat = origin.is_some_and(is_tick) && !sender.is_some_and(changes_state);
+            let is_repeat = origin.is_some_and(is_tick) && !sender.is_some_and(has_deed);
             let is_awaited = origin.is_some_and(asks_for_read) || end.is_some_and(|it| !it.sent.is_empty());
             (count == 0 || is_repeat) && !is_awaited
         }
@@ -234,7 +235,7 @@ fn is_routine(
 }
 
 fn is_tick(event: &Event) -> bool {
-    matches!(event.what, EventKind::Fired { .. }) && !changes_state(event)
+    matches!(event.what, EventKind::Fired { .. }) && !has_deed(event)
 }
 
 /// Whether a leader's heartbeats in this event are there to confirm a read (D6.4).
@@ -246,11 +247,6 @@ fn asks_for_read(event: &Event) -> bool {
     }
 }
 
-fn changes_state(event: &Event) -> bool {
-    event.change.as_ref().is_some_and(|it| it.log_from.is_some() || it.before != it.after)
-}
-
-fn rejects_append(event: &Event) -> bool {
-    let checks = [Rule::RefuseStaleAppend, Rule::PrevLogIndex, Rule::PrevLogTerm];
-    event.guards.iter().filter(|guard| checks.contains(&guard.rule)).any(Guard::refused)
+fn has_deed(event: &Event) -> bool {
+    Deed::of(event).is_some()
 }

@@ -1,14 +1,16 @@
 //! The chart's words: the verbs of the story, without the names that the lanes already give.
 
 use super::arrow::{Arrow, read_arrival};
+use crate::account::{Ballot, Deed, Importance, Prompt, Replication, Span};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
 use crate::layout::figure::Tone;
 use crate::layout::history::labels::{label_finished, label_request};
 use crate::layout::text_width::shortened;
-use crate::raft::{AppendOutcome, Index, MessageBody, RoleName, Term, Timer};
+use crate::raft::{AppendOutcome, Index, MessageBody, RoleName, Term};
 use crate::sim::{
-    Action, ClientReply, Event, EventId, EventKind, PacketContent, RequestOutcome, ServerStateChange,
+    Action, ClientReply, Event, EventId, EventKind, FinishedRequest, PacketContent, RequestOutcome,
+    ServerStateChange,
 };
 use crate::timeline::Run;
 use crate::why_questions::entry_before;
@@ -39,79 +41,76 @@ fn verb(what: &'static str) -> LocalizedText {
 
 /// Says in a few words what an event does at its server or client. `sent` has the messages that it sends.
 pub(super) fn describe_event(run: &Run, event: &Event, sent: &[&Arrow]) -> Option<Note> {
-    if let Some(done) = event.finished.as_deref() {
-        let text = label_finished(&done.op, &done.outcome);
-        return Some(match done.outcome {
-            _ if run.checker().stale_read(done).is_some() => {
-                Note::fault(say!("stage-client-misled", says = text))
-            }
-            RequestOutcome::Done(_) => Note::plain(text),
-            _ => Note::fault(text),
-        });
+    let note = Deed::of(event).and_then(|deed| describe_deed(run, event, deed));
+    let reply = || sent.iter().find_map(|arrow| describe_sending(event, arrow.content));
+    // A guest's rejection shows only in its reply.
+    match Deed::of(event).map(Deed::importance) {
+        Some(Importance::Routine) => reply().or(note),
+        _ => note.or_else(reply),
     }
-
-    let change = event.change.as_ref();
-    change
-        .and_then(|it| describe_role(event, it).or_else(|| describe_log(run, event, it)))
-        .or_else(|| sent.iter().find_map(|arrow| describe_sending(event, arrow.content)))
-        .or_else(|| describe_news(change?))
 }
 
-fn describe_role(
-    event: &Event,
-    ServerStateChange { before, after, log_from }: &ServerStateChange,
-) -> Option<Note> {
-    let times_out = matches!(
-        event.what,
-        EventKind::Fired { timer: Timer::Election }
-            | EventKind::Acted { action: Action::Fire { timer: Timer::Election, .. }, refused: None }
-    );
-    let is_new = (before.role, before.term) != (after.role, after.term);
-    let has_voted =
-        after.voted_for.is_some() && (before.term, before.voted_for) != (after.term, after.voted_for);
-
-    Some(match after.role {
-        _ if before.up && !after.up => Note::fault(verb("crashes")),
-        _ if !before.up && after.up => Note::plain(verb("starts")),
-        _ if before.paused != after.paused => {
-            Note::plain(verb(if after.paused { "pauses" } else { "resumes" }))
+fn describe_deed(run: &Run, event: &Event, deed: Deed) -> Option<Note> {
+    Some(Note::plain(match deed {
+        Deed::Finishes => return Some(describe_result(run, event.finished.as_ref()?)),
+        Deed::Crashes => return Some(Note::fault(verb("crashes"))),
+        Deed::Starts => verb("starts"),
+        Deed::Pauses => verb("pauses"),
+        Deed::Resumes => verb("resumes"),
+        Deed::Campaigns(Prompt::Timeout) => verb("timesOut"),
+        Deed::Campaigns(_) => say!("stage-role", role = "candidate"),
+        Deed::Wins => say!("chart-leads", term = event.change.as_ref()?.after.term),
+        Deed::Votes(Ballot { denial: None, is_pre_vote: false, .. }) => verb("votes"),
+        Deed::Yields(RoleName::Leader)
+        | Deed::Replicates(Replication { lost_role: Some(RoleName::Leader), stored: None, .. }) => {
+            verb("stepsDown")
         }
-        RoleName::Leader if is_new => Note::plain(say!("chart-leads", term = after.term)),
-        RoleName::Candidate | RoleName::PreCandidate if times_out => Note::plain(verb("timesOut")),
-        RoleName::Candidate if is_new => Note::plain(say!("stage-role", role = "candidate")),
-        RoleName::Follower if has_voted => Note::plain(verb("votes")),
-        RoleName::Follower if before.role == RoleName::Leader && log_from.is_none() => {
-            Note::plain(verb("stepsDown"))
+        Deed::Appends(span) => return describe_entries(run, event, "appends", span),
+        Deed::Commits(span) => return describe_entries(run, event, "commits", span),
+        Deed::Replicates(Replication { stored: Some(span), deleted, .. }) => {
+            return describe_entries(
+                run,
+                event,
+                if deleted.is_some() { "overwrites" } else { "stores" },
+                span,
+            );
         }
-        _ => return None,
-    })
+        Deed::Applies(_) | Deed::Replicates(Replication { learned: Some(_), .. }) => {
+            let ServerStateChange { before, after, .. } = event.change.as_ref()?;
+            let span = (after.applied > before.applied).then_some((before.applied.next(), after.applied))?;
+            return describe_entries(run, event, "applies", span);
+        }
+        Deed::Replicates(Replication { leader, .. }) | Deed::Follows(leader) => {
+            say!("story-follows", count = 1_u64, leader)
+        }
+        Deed::Installs(_) => return Some(Note { is_about_log: true, ..Note::plain(verb("installs")) }),
+        Deed::Compacts(_) => verb("snapshot"),
+        Deed::Yields(_) | Deed::AdoptsTerm(_) => say!("stage-term", term = event.change.as_ref()?.after.term),
+        // These have their words where the reply leaves, which may have to wait for the disk.
+        Deed::Votes(_) | Deed::RejectsTerm { .. } | Deed::RejectsLog { .. } => {
+            let ServerStateChange { before, after, .. } = event.change.as_ref()?;
+            if before.role == RoleName::Leader && after.role != RoleName::Leader {
+                verb("stepsDown")
+            } else {
+                return None;
+            }
+        }
+        Deed::Changes => return None,
+    }))
 }
 
-fn describe_log(
-    run: &Run,
-    event: &Event,
-    ServerStateChange { before, after, log_from }: &ServerStateChange,
-) -> Option<Note> {
-    let leads = after.role == RoleName::Leader;
-    // A black box shows only what it applies.
-    let is_known = !run.world().is_black_box();
-    let (what, from, to) = match *log_from {
-        _ if !after.up => return None,
-        _ if after.first_index > before.first_index && after.first_index.prev() > before.last_index => {
-            return Some(Note { is_about_log: true, ..Note::plain(verb("installs")) });
+fn describe_result(run: &Run, done: &FinishedRequest) -> Note {
+    let text = label_finished(&done.op, &done.outcome);
+    match done.outcome {
+        _ if run.checker().stale_read(done).is_some() => {
+            Note::fault(say!("stage-client-misled", says = text))
         }
-        _ if is_known && leads && after.commit > before.commit => {
-            ("commits", before.commit.next(), after.commit)
-        }
-        Some(from) if is_known && from <= after.last_index => {
-            let stores = if leads { "appends" } else { "stores" };
-            (if from <= before.last_index { "overwrites" } else { stores }, from, after.last_index)
-        }
-        _ if after.applied > before.applied => ("applies", before.applied.next(), after.applied),
-        _ if after.first_index > before.first_index => return Some(Note::plain(verb("snapshot"))),
-        _ => return None,
-    };
+        RequestOutcome::Done(_) => Note::plain(text),
+        _ => Note::fault(text),
+    }
+}
 
+fn describe_entries(run: &Run, event: &Event, what: &'static str, (from, to): Span) -> Option<Note> {
     let entry = entry_before(run, event.server?, to, EventId(event.id.0 + 1));
     let entries = match &entry {
         Some((_, command)) if from == to && has_words(command) => shortened(command, COMMAND_WIDTH),
@@ -145,15 +144,6 @@ fn describe_sending(event: &Event, content: &PacketContent) -> Option<Note> {
             _ => None,
         },
         _ => None,
-    }
-}
-
-fn describe_news(ServerStateChange { before, after, .. }: &ServerStateChange) -> Option<Note> {
-    match after.leader {
-        Some(leader) if before.leader != after.leader => {
-            Some(Note::plain(say!("story-follows", count = 1_u64, leader)))
-        }
-        _ => (before.term != after.term).then(|| Note::plain(say!("stage-term", term = after.term))),
     }
 }
 

@@ -50,7 +50,12 @@ pub fn format(run: &Run, answers: &[(u64, ConsoleOutput)]) -> String {
             {
                 text += &format_answer(answer);
             }
-            let _ = writeln!(text, "{:width$} ms  {}.", line.at_us / 1000, line.headline(run).text);
+            let told = line.headline(run);
+            let _ = writeln!(text, "{:width$} ms  {}.", line.at_us / 1000, told.text);
+            let details = [told.detail].into_iter().chain(line.words.iter().skip(2).map(ToString::to_string));
+            for detail in details.filter(|detail| !detail.is_empty() && !line.is_routine) {
+                let _ = writeln!(text, "{:width$}       {detail}.", "");
+            }
         }
         if shown < lines.len() {
             let _ = writeln!(

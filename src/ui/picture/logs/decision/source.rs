@@ -9,6 +9,7 @@ use crate::raft::{
     Entry, Guard, GuardValue, Index, Message, MessageBody, Node, Role, RoleName, Rule, ServerId, ServerSet,
 };
 use crate::sim::{Event, EventId, EventKind, PacketContent, World};
+use crate::story::find_turning_point;
 use crate::timeline::Run;
 use crate::ui::labels::{command_text, content_name};
 use crate::ui::picture::cluster_view::inbox::source::find_new_commit;
@@ -16,7 +17,6 @@ use crate::ui::picture::lesson_display_settings::{HideablePictureLayer, LessonDi
 use crate::ui::picture::logs::view_model::LogCellView;
 use crate::ui::state::run_store::RunStore;
 use crate::why_questions::entry_before;
-use crate::why_questions::move_headline::find_most_important_event;
 
 /// The number of latest events that are searched for a decision.
 const EVENTS_MAX: usize = 200;
@@ -69,7 +69,7 @@ pub fn choose_decision(
                 .take(EVENTS_MAX)
                 .take_while(|event| event.id.0 >= start)
                 .map(AsRef::as_ref);
-            let important = is_at_rest.then(|| find_most_important_event(run, start)).flatten();
+            let important = is_at_rest.then(|| find_turning_point(run, start)).flatten();
             important
                 .into_iter()
                 .chain(latest.filter(|event| world.is_manual() || !is_routine(event)))

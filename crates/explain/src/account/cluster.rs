@@ -1,0 +1,196 @@
+//! The servers and links at one moment. The world of a past event is gone, so they can be followed through the trace.
+
+use crate::raft::quorum::is_quorum;
+use crate::raft::{Configuration, Index, RoleName, ServerId, ServerSet, Term};
+use crate::sim::{Action, Event, EventId, EventKind, Server, ServerSummary, World};
+use crate::timeline::Run;
+use crate::timeline::term_history::RecordedCutLinks;
+
+/// The servers and links at one moment.
+#[derive(Clone, Debug, Default)]
+pub struct Cluster {
+    servers: Vec<ServerSummary>,
+    /// `None` until the first change, if the trace does not show what was cut before it.
+    cuts: Option<RecordedCutLinks>,
+    /// At least this much is committed, even if all servers have forgotten it.
+    pub committed: Index,
+    /// The longest election timeout.
+    pub(super) timeout_us: u64,
+}
+
+impl Cluster {
+    pub fn of(world: &World) -> Cluster {
+        let servers: Vec<_> = world.servers().iter().map(Server::summary).collect();
+        Cluster {
+            committed: highest_commit(&servers),
+            servers,
+            cuts: Some(*world.network().cuts()),
+            timeout_us: world.options().election.max_us,
+        }
+    }
+
+    /// Returns a run's present cluster, with all that was ever committed.
+    pub fn of_run(run: &Run) -> Cluster {
+        Cluster { committed: run.checker().committed(), ..Cluster::of(run.world()) }
+    }
+
+    /// Returns the cluster before `events`, given the world after them.
+    pub(super) fn before<'a>(events: impl DoubleEndedIterator<Item = &'a Event>, world: &World) -> Cluster {
+        let mut cluster = Cluster::of(world);
+        for event in events.rev() {
+            if let Some((id, change)) = event.server.zip(event.change.as_ref()) {
+                cluster.servers[id.slot()] = *change.before;
+            }
+            if boots_server(event) {
+                cluster.servers.pop();
+            }
+            if let Some(options) = &event.old_options {
+                cluster.timeout_us = options.election.max_us;
+            }
+            if event.id == EventId(0) {
+                cluster.cuts = Some(RecordedCutLinks::default());
+            } else if event.cuts.is_some() {
+                cluster.cuts = None;
+            }
+        }
+        Cluster { committed: highest_commit(&cluster.servers), ..cluster }
+    }
+
+    /// Applies an event. Returns whether it changes who can reach whom.
+    pub(super) fn observe(&mut self, event: &Event) -> bool {
+        if let Some(cuts) = &event.cuts {
+            self.cuts = Some(**cuts);
+        }
+        if let EventKind::Acted { action: Action::SetOptions { options }, refused: None } = &event.what {
+            self.timeout_us = options.election.max_us;
+        }
+        let boots = boots_server(event);
+        if boots {
+            self.servers.push(NEW_SERVER);
+        }
+
+        let mut is_fault = boots || event.cuts.is_some();
+        if let Some((id, change)) = event.server.zip(event.change.as_ref()) {
+            let (before, after) = (&change.before, &change.after);
+            is_fault |=
+                is_running(before) != is_running(after) || before.configuration != after.configuration;
+            self.servers[id.slot()] = **after;
+            self.committed = self.committed.max(after.commit);
+        }
+        is_fault
+    }
+
+    /// Returns a server's state. One that does not exist yet is down.
+    pub fn state(&self, id: ServerId) -> &ServerSummary {
+        self.servers.get(id.slot()).unwrap_or(&ServerSummary { up: false, ..NEW_SERVER })
+    }
+
+    pub fn states(&self) -> impl Iterator<Item = (ServerId, &ServerSummary)> {
+        ServerId::first(self.servers.len() as u8).zip(&self.servers)
+    }
+
+    /// Returns the servers whose state passes a test.
+    pub fn select(&self, passes: impl Fn(&ServerSummary) -> bool) -> ServerSet {
+        self.states().filter(|(_, state)| passes(state)).map(|(id, _)| id).collect()
+    }
+
+    /// The servers that are neither down nor paused.
+    pub fn running(&self) -> ServerSet {
+        self.select(is_running)
+    }
+
+    /// The servers that think they lead, the newest term first.
+    pub fn leaders(&self) -> Vec<ServerId> {
+        let leaders = self.select(|it| it.up && it.role == RoleName::Leader);
+        let mut leaders = crate::collections::by_key(leaders.iter(), |id| self.state(*id).term);
+        leaders.reverse();
+        leaders
+    }
+
+    /// The running leader with the newest term.
+    pub fn leader(&self) -> Option<ServerId> {
+        self.select(|it| is_running(it) && it.role == RoleName::Leader)
+            .iter()
+            .max_by_key(|id| self.state(*id).term)
+    }
+
+    /// Whether a server still has this role in this term.
+    pub(super) fn has_role(&self, id: ServerId, role: RoleName, term: Term) -> bool {
+        let state = self.state(id);
+        state.up && state.role == role && state.term == term
+    }
+
+    /// Whether some server knows a leader of this term.
+    pub(super) fn is_decided(&self, term: Term) -> bool {
+        self.servers.iter().any(|it| it.term == term && (it.leader.is_some() || it.role == RoleName::Leader))
+    }
+
+    /// Whether the most up-to-date log has a configuration without this server.
+    pub(super) fn is_removed(&self, id: ServerId) -> bool {
+        let newest = self.servers.iter().max_by_key(|it| (it.last_term, it.last_index));
+        newest.is_some_and(|it| it.last_index > Index(0) && !it.configuration.members().contains(id))
+    }
+
+    pub(super) fn knows_links(&self) -> bool {
+        self.cuts.is_some()
+    }
+
+    /// Whether a link is cut, or a server does not run.
+    pub(super) fn is_impaired(&self) -> bool {
+        self.cuts.iter().flatten().any(|to| !to.is_empty()) || !self.servers.iter().all(is_running)
+    }
+
+    pub(super) fn is_cut(&self, from: ServerId, to: ServerId) -> bool {
+        from != to && self.cuts.as_ref().is_some_and(|cuts| cuts[from.slot()].contains(to))
+    }
+
+    /// The running servers that get this one's messages, itself included.
+    pub fn listeners(&self, id: ServerId) -> ServerSet {
+        self.running().iter().filter(|other| !self.is_cut(id, *other)).collect()
+    }
+
+    /// The running servers that exchange messages with this one in both directions, itself included.
+    pub fn reached(&self, id: ServerId) -> ServerSet {
+        self.listeners(id).iter().filter(|other| !self.is_cut(*other, id)).collect()
+    }
+
+    pub fn reaches_majority(&self, id: ServerId) -> bool {
+        is_quorum(&self.state(id).configuration, self.reached(id))
+    }
+}
+
+const NEW_SERVER: ServerSummary = ServerSummary {
+    up: true,
+    paused: false,
+    role: RoleName::Follower,
+    term: Term(0),
+    voted_for: None,
+    leader: None,
+    last_index: Index(0),
+    last_term: Term(0),
+    durable_index: Index(0),
+    commit: Index(0),
+    applied: Index(0),
+    first_index: Index(1),
+    configuration: Configuration::NOBODY,
+    transferring: None,
+};
+
+/// Whether an event adds a server. One whose disk is wiped stays down, and gets a successor.
+fn boots_server(event: &Event) -> bool {
+    match event.what {
+        EventKind::Acted { action: Action::Boot { .. }, refused: None } => true,
+        EventKind::Acted { action: Action::Wipe { .. }, refused: None } => {
+            event.change.as_ref().is_some_and(|it| !it.after.up)
+        }
+        _ => false,
+    }
+}
+
+fn is_running(state: &ServerSummary) -> bool {
+    state.up && !state.paused
+}
+
+fn highest_commit(servers: &[ServerSummary]) -> Index {
+    servers.iter().map(|state| state.commit).max().unwrap_or_default()
+}

@@ -1,0 +1,471 @@
+//! Decides, event by event, what is news: not what repeats itself, nor the steps of background clients.
+
+use super::cluster::Cluster;
+use super::conditions::{ClusterProgressObstacle, list_conditions};
+use super::deed::{Ballot, Deed, Prompt, Replication, Span, find_message};
+use super::evidence::SinceFault;
+use super::reasons::{TimeoutCause, find_silence};
+use super::requests::{find_committed, find_request, identify_entry, identify_request};
+use super::round::Topic;
+use super::scene::Scene;
+use super::soundness::voids_guarantees;
+use crate::collections::{Map, Set};
+use crate::raft::{Guard, Index, MessageBody, Payload, ReadMode, RoleName, ServerId, ServerSet, Term, Timer};
+use crate::sim::{
+    Action, ClientId, ClientReply, Endpoint, Event, EventId, EventKind, PacketContent, PacketName,
+    ServerImplementationKind, ServerStateChange,
+};
+use crate::timeline::Run;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// An event's topic, and whether it is routine.
+pub(super) type News = (Topic, bool);
+
+/// Something that tends to happen again and again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Recurring {
+    Timeout(ServerId),
+    /// A voter answers a candidate, in any term.
+    Vote(ServerId, ServerId),
+    /// A voter answers a candidate in one term, with a pre-vote or not, and grants it or not.
+    Ballot(ServerId, ServerId, Term, [bool; 2]),
+    /// A follower rejects an AppendEntries of a term, with this prevLogIndex.
+    Rejection(ServerId, Term, Index),
+    Mismatch(ServerId),
+    CatchUp(ServerId),
+    Snapshot(ServerId),
+    /// A server stores a client's command with this serial number.
+    Store(ServerId, ClientId, u32),
+    /// A server turns a request away, naming this leader.
+    Refusal(ServerId, ClientId, u32, Option<ServerId>),
+    Retry(ClientId, u32),
+    Loss(ClientId, u32),
+    NoConnection(ClientId, u32),
+}
+
+/// A condition that has been told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Told {
+    CannotCommit(ServerId, Term, Option<Index>),
+    CannotWin(ServerId),
+    /// This term's vote is split, or its leader has an older rival.
+    Rivalry(Term),
+}
+
+/// What the selection remembers of earlier events.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Selector {
+    pub(super) cluster: Cluster,
+    pub(super) scene: Scene,
+    since_fault: SinceFault,
+    /// Whether Raft's guarantees have applied so far.
+    pub(super) is_sound: bool,
+    /// What has happened since the last fault or repair.
+    seen: Set<Recurring>,
+    /// The conditions that need not be told again.
+    told: Vec<Told>,
+    /// The background clients whose latest request is a user's.
+    borrowed: Set<ClientId>,
+    /// The server that each client asked last.
+    asked: Map<ClientId, ServerId>,
+    /// The latest event in which an action has delivered a message or fired a timer.
+    by_hand: Option<EventId>,
+}
+
+impl Selector {
+    pub(super) fn new(cluster: Cluster, is_sound: bool) -> Selector {
+        Selector { scene: Scene::new(&cluster), cluster, is_sound, ..Selector::default() }
+    }
+
+    /// Takes the event that follows `trace`, and returns what it adds to the story.
+    pub(super) fn select(&mut self, event: &Event, trace: &VecDeque<Arc<Event>>, run: &Run) -> Option<News> {
+        let deed = Deed::of(event);
+        // The cause lies in the cluster as it was before the event.
+        let cause =
+            if deed == Some(Deed::Campaigns(Prompt::Timeout)) { self.find_cause(event, trace) } else { None };
+        self.observe(event, deed, run);
+
+        let news = match (&event.what, event.server.zip(event.change.as_ref())) {
+            (EventKind::Acted { action, refused: None }, _) => self.select_action(event, action),
+            (EventKind::Acted { .. }, _) => Some((Topic::Event, false)),
+            (EventKind::Dropped { message, content, .. } | EventKind::Queued { message, content }, _) => {
+                self.select_loss(*message, content)
+            }
+            (_, Some((server, change))) => self.select_at_server(event, server, change, deed, run),
+            _ => self.select_at_client(event),
+        };
+        if let Some((client, server)) = find_request(event) {
+            self.asked.insert(client, server);
+        }
+
+        let is_by_hand = self.by_hand == Some(event.id);
+        let (topic, is_routine) = match (news, cause) {
+            (Some((Topic::Deed(Deed::Finishes) | Topic::Condition(_), _)), _) => news?,
+            (Some((Topic::Deed(_), is_routine)), Some(cause)) => {
+                (Topic::Timeout(cause), is_routine && !is_by_hand)
+            }
+            // Who delivers a single message wants to know all that it did, even if that is nothing.
+            _ if is_by_hand => (Topic::Event, false),
+            (Some(news), _) => news,
+            (None, _) => return self.select_ending(event, run),
+        };
+        self.scene.note_told(event, is_routine);
+        Some((topic, is_routine))
+    }
+
+    fn observe(&mut self, event: &Event, deed: Option<Deed>, run: &Run) {
+        self.scene.observe(event, deed, &self.cluster);
+        self.since_fault.observe(event);
+        self.is_sound &= run.violations().iter().all(|violation| violation.event != event.id);
+        if self.cluster.observe(event) {
+            self.since_fault = SinceFault::default();
+            self.seen.clear();
+            self.told.retain(|told| match *told {
+                Told::CannotCommit(server, ..) | Told::CannotWin(server) => {
+                    event.cuts.is_none() && !self.cluster.reaches_majority(server)
+                }
+                Told::Rivalry(_) => true,
+            });
+        }
+    }
+
+    fn find_cause(&self, timeout: &Event, trace: &VecDeque<Arc<Event>>) -> Option<TimeoutCause> {
+        let server = timeout.server?;
+        let own = self.cluster.state(server);
+        let [reset, action] = timeout.causes;
+        Some(match own.leader {
+            _ if self.is_sound && self.cluster.is_split(own.term) => TimeoutCause::SplitVote(own.term),
+            _ if action.is_some() => TimeoutCause::ByHand,
+            _ if timeout.source() != ServerImplementationKind::BuiltIn || !self.is_sound => {
+                TimeoutCause::Unknown
+            }
+            _ if self.cluster.is_removed(server) => TimeoutCause::Removed,
+            _ if own.role != RoleName::Follower => TimeoutCause::NoMajority,
+            Some(leader) if leader != server => {
+                let waited = trace.iter().rev().map(AsRef::as_ref).take_while(|it| Some(it.id) > reset);
+                TimeoutCause::Silent(
+                    leader,
+                    find_silence(leader, Some(self.cluster.state(leader)), server, waited).0,
+                )
+            }
+            _ => TimeoutCause::NoLeader,
+        })
+    }
+
+    fn is_repeat(&mut self, what: Recurring) -> bool {
+        !self.seen.insert(what)
+    }
+
+    /// Returns news the first time that `what` happens, and nothing afterwards.
+    fn once(&mut self, what: Recurring, topic: Topic) -> Option<News> {
+        self.seen.insert(what).then_some((topic, false))
+    }
+
+    fn is_background(&self, client: ClientId) -> bool {
+        client.is_background() && !self.borrowed.contains(&client)
+    }
+
+    fn select_action(&mut self, event: &Event, action: &Action) -> Option<News> {
+        self.is_sound &= !voids_guarantees(action);
+        match action {
+            // The next event is their effect, which says more.
+            Action::Deliver { .. } | Action::Fire { .. } => {
+                self.by_hand = Some(EventId(event.id.0 + 1));
+                return None;
+            }
+            Action::Drop { .. } => return Some((Topic::Drop, false)),
+            Action::SetLink { from: Some(_), .. } => return Some((Topic::Link, false)),
+            Action::Submit { client: Some(client), .. } => _ = self.borrowed.insert(*client),
+            Action::Propose { server, .. } if let Some(deed @ Deed::Appends((_, last))) = Deed::of(event) => {
+                self.since_fault.writes.insert(*server, last);
+                return Some((Topic::Deed(deed), false));
+            }
+            _ => {}
+        }
+        Some((Topic::Event, false))
+    }
+
+    // Clients.
+
+    /// Servers resend their messages all the time, so only the loss of a client's is news.
+    fn select_loss(&mut self, name: PacketName, content: &PacketContent) -> Option<News> {
+        let (client, serial) =
+            identify_request(name, content).filter(|(client, _)| !self.is_background(*client))?;
+        Some((Topic::Event, self.is_repeat(Recurring::Loss(client, serial))))
+    }
+
+    fn select_at_client(&mut self, event: &Event) -> Option<News> {
+        if let Some(done) = &event.finished {
+            return Some((Topic::Deed(Deed::Finishes), self.is_background(done.client)));
+        }
+        let (client, serial) = match &event.what {
+            EventKind::Woke { client, serial, .. } => (*client, *serial),
+            EventKind::Delivered { message, content } => identify_request(*message, content)?,
+            EventKind::Ticked { client } if !event.sent.is_empty() => {
+                self.borrowed.remove(client);
+                return None;
+            }
+            _ => return None,
+        };
+        if self.is_background(client) {
+            return None;
+        }
+
+        let next = find_request(event).map(|(_, server)| server);
+        if let Some((from, to)) = self.asked.get(&client).copied().zip(next)
+            && !client.is_local()
+            && self.cluster.is_cut(from, to)
+            && self.cluster.is_cut(to, from)
+        {
+            return Some((
+                Topic::Crossing { client, to },
+                self.is_repeat(Recurring::NoConnection(client, serial)),
+            ));
+        }
+
+        let answer = match &event.what {
+            EventKind::Delivered { content: PacketContent::Response { answer, .. }, .. } => Some(answer),
+            _ => None,
+        };
+        let has_timed_out = matches!(event.what, EventKind::Woke { timed_out: true, .. });
+        match (answer, next) {
+            (None, Some(_)) if has_timed_out => {
+                Some((Topic::Event, self.is_repeat(Recurring::Retry(client, serial))))
+            }
+            // The client's session has opened, or expired.
+            (Some(ClientReply::Done(_)), Some(_)) => Some((Topic::Event, false)),
+            (None | Some(ClientReply::NotLeader(Some(_))), None) if client.is_local() => {
+                self.once(Recurring::NoConnection(client, serial), Topic::Event)
+            }
+            _ => None,
+        }
+    }
+
+    fn select_request(
+        &mut self,
+        event: &Event,
+        server: ServerId,
+        change: &ServerStateChange,
+        (client, serial): (ClientId, u32),
+        mode: ReadMode,
+    ) -> Option<News> {
+        if self.is_background(client) {
+            return (change.after.commit > change.before.commit).then_some((Topic::Event, true));
+        }
+        if mode == ReadMode::Local {
+            return Some((Topic::Read, false));
+        }
+        if change.log_from.is_none() {
+            return self.once(Recurring::Refusal(server, client, serial, change.after.leader), Topic::Event);
+        }
+
+        let is_repeat = self.is_repeat(Recurring::Store(server, client, serial));
+        if !is_repeat {
+            self.since_fault.writes.insert(server, change.after.last_index);
+        }
+        Some((Deed::of(event).map_or(Topic::Event, Topic::Deed), is_repeat))
+    }
+
+    // Servers.
+
+    fn select_at_server(
+        &mut self,
+        event: &Event,
+        server: ServerId,
+        change: &ServerStateChange,
+        deed: Option<Deed>,
+        run: &Run,
+    ) -> Option<News> {
+        let news = match (&event.what, deed) {
+            (EventKind::Delivered { message, content: content @ PacketContent::Request { mode, .. } }, _) => {
+                self.select_request(event, server, change, identify_request(*message, content)?, *mode)
+            }
+            (_, Some(deed)) => self.select_deed(event, server, deed, run),
+            (_, None) => return self.select_read(event).or_else(|| self.select_condition(event, server)),
+        };
+
+        let ServerStateChange { before, after, .. } = change;
+        // The words of a deed describe what Raft does, which a server without a rule may not.
+        if event.guards.iter().any(Guard::broken) {
+            let has_changed = before != after || change.log_from.is_some();
+            return news
+                .map(|(_, is_routine)| is_routine)
+                .or(has_changed.then_some(false))
+                .map(|it| (Topic::Event, it));
+        }
+        // Whatever else the event does, a server that gives up its role is told.
+        let hides_role = matches!(
+            news,
+            None | Some((
+                Topic::Deed(
+                    Deed::RejectsLog { .. } | Deed::Votes(Ballot { denial: Some(_), steps_down: false, .. })
+                ),
+                _
+            ))
+        );
+        if before.role != after.role && hides_role {
+            return self.select_deed(event, server, Deed::Yields(before.role), run);
+        }
+        news
+    }
+
+    fn select_deed(&mut self, event: &Event, server: ServerId, deed: Deed, run: &Run) -> Option<News> {
+        let topic = Topic::Deed(deed);
+        let is_routine = match deed {
+            Deed::Campaigns(Prompt::Timeout | Prompt::Other) => self.is_repeat(Recurring::Timeout(server)),
+            Deed::Votes(ballot) => return self.select_vote(server, ballot),
+            // Candidates without a majority keep deposing each other.
+            Deed::Yields(_) => self.told.contains(&Told::CannotWin(server)),
+            Deed::Replicates(replication) => return self.select_replication(event, replication, run),
+            Deed::RejectsTerm { leader, term } if self.cluster.has_role(leader, RoleName::Leader, term) => {
+                return self.once(Recurring::Rejection(server, term, Index(0)), topic);
+            }
+            Deed::RejectsLog { term, prev_index } => {
+                self.once(Recurring::Rejection(server, term, prev_index), topic)?;
+                self.is_repeat(Recurring::Mismatch(server))
+            }
+            Deed::Commits(span) | Deed::Applies(span) => self.is_background_commit(span, run),
+            Deed::Compacts(_) => self.is_repeat(Recurring::Snapshot(server)),
+            Deed::RejectsTerm { .. } | Deed::Follows(_) | Deed::AdoptsTerm(_) => return None,
+            Deed::Crashes
+            | Deed::Starts
+            | Deed::Pauses
+            | Deed::Resumes
+            | Deed::Campaigns(Prompt::PreVotes | Prompt::Transfer)
+            | Deed::Wins
+            | Deed::Appends(_)
+            | Deed::Installs(_)
+            | Deed::Changes
+            | Deed::Finishes => false,
+        };
+        Some((topic, is_routine))
+    }
+
+    /// Selects the message that lets a server answer a user's read.
+    fn select_read(&self, event: &Event) -> Option<News> {
+        find_message(event)?;
+        let answers =
+            event.sent.iter().any(|name| matches!(name.to, Endpoint::Client(it) if !self.is_background(it)));
+        answers.then_some((Topic::Read, false))
+    }
+
+    fn select_vote(&mut self, voter: ServerId, ballot: Ballot) -> Option<News> {
+        let Ballot { candidate, term, is_pre_vote, denial, steps_down } = ballot;
+        if self.cluster.is_decided(term) {
+            return None;
+        }
+
+        // A candidate repeats its request until the reply arrives.
+        let topic = Topic::Deed(Deed::Votes(ballot));
+        self.once(Recurring::Ballot(voter, candidate, term, [is_pre_vote, denial.is_none()]), topic)?;
+        let is_hopeless = self.told.contains(&Told::CannotWin(candidate));
+        let is_repeat = !is_pre_vote && self.is_repeat(Recurring::Vote(voter, candidate));
+        Some((topic, !steps_down && (is_hopeless || is_repeat)))
+    }
+
+    /// Selects a condition of this server that has not been told, if the event is an occasion for it.
+    fn select_condition(&mut self, event: &Event, server: ServerId) -> Option<News> {
+        let is_tick = matches!(event.what, EventKind::Fired { timer: Timer::Heartbeat });
+        // The denials come first, unless the user chooses which messages arrive.
+        let is_count = find_message(event).is_some_and(|message| {
+            matches!(message.body, MessageBody::RequestVoteReply { granted, .. } if !granted || self.by_hand == Some(event.id))
+        });
+        if !self.is_sound || !(is_tick || is_count) {
+            return None;
+        }
+
+        let own = self.cluster.state(server);
+        let (condition, what) =
+            list_conditions(&self.cluster, &self.since_fault).into_iter().find_map(|condition| {
+                let what = match condition {
+                    ClusterProgressObstacle::SplitVote { term } if own.term == term => Told::Rivalry(term),
+                    _ if !is_tick => return None,
+                    ClusterProgressObstacle::TwoLeaders { new, .. } if new == server => {
+                        Told::Rivalry(own.term)
+                    }
+                    ClusterProgressObstacle::CannotWin { candidate } if candidate == server => {
+                        Told::CannotWin(server)
+                    }
+                    _ if !self.has_replicated(server) => return None,
+                    ClusterProgressObstacle::StuckWrite { leader, index, .. } if leader == server => {
+                        Told::CannotCommit(server, own.term, Some(index))
+                    }
+                    ClusterProgressObstacle::LeaderCutOff { leader, .. } if leader == server => {
+                        Told::CannotCommit(server, own.term, None)
+                    }
+                    _ => return None,
+                };
+                let is_known = self.cluster.knows_links() || matches!(what, Told::Rivalry(_));
+                (is_known && !self.told.contains(&what)).then_some((condition, what))
+            })?;
+
+        self.told.push(what);
+        // That a leader cannot commit one write says the same of all later ones.
+        if let Told::CannotCommit(_, term, Some(_)) = what {
+            self.told.push(Told::CannotCommit(server, term, None));
+        }
+        Some((Topic::Condition(condition), false))
+    }
+
+    /// Whether the members that a leader reaches have had their round.
+    fn has_replicated(&self, leader: ServerId) -> bool {
+        let own = self.cluster.state(leader);
+        let members = self.cluster.reached(leader).and(own.configuration.members());
+        members.iter().all(|id| self.cluster.state(id).last_index >= own.last_index)
+    }
+
+    fn select_ending(&mut self, event: &Event, run: &Run) -> Option<News> {
+        if !self.is_sound || !self.cluster.knows_links() || !matches!(event.what, EventKind::Fired { .. }) {
+            return None;
+        }
+        let hopeless = self.told.iter().fold(ServerSet::EMPTY, |all, told| match *told {
+            Told::CannotWin(server) => all.or(self.cluster.reached(server)),
+            _ => all,
+        });
+        Some((Topic::Ending(self.scene.end(event, &self.cluster, hopeless, run)?), false))
+    }
+
+    /// Selects an AppendEntries that changes its receiver's role, log or commitIndex.
+    fn select_replication(&mut self, event: &Event, replication: Replication, run: &Run) -> Option<News> {
+        let message = find_message(event)?;
+        let MessageBody::AppendEntries { prev_index, entries, .. } = &message.body else { return None };
+        let ServerStateChange { after, log_from, .. } = event.change.as_ref()?;
+        // A guest may do something else to its log than store the message's entries.
+        let end = entries.last().map(|last| (prev_index.0 + entries.len() as u64, last.term));
+        if log_from
+            .is_some_and(|from| from > after.last_index || end != Some((after.last_index.0, after.last_term)))
+        {
+            return Some((Topic::Event, false));
+        }
+
+        let topic = Topic::Deed(Deed::Replicates(replication));
+        if replication.lost_role.is_some() || replication.deleted.is_some() {
+            return Some((topic, false));
+        }
+        if replication.is_late {
+            return Some((topic, self.is_repeat(Recurring::CatchUp(message.to))));
+        }
+
+        // Of a background write, only the commit and the result are told.
+        let known = log_from.map_or(entries.len(), |from| from.0.saturating_sub(prev_index.0 + 1) as usize);
+        let stored = entries.iter().skip(known).find(|entry| !self.is_background_entry(&entry.payload));
+        let learns = replication.learned.is_some_and(|learned| !self.is_background_commit(learned, run));
+        let Some(entry) = stored else { return learns.then_some((topic, false)) };
+
+        let request = identify_entry(&entry.payload);
+        let is_repeat = request
+            .is_some_and(|(client, serial)| self.is_repeat(Recurring::Store(message.to, client, serial)));
+        Some((topic, is_repeat && !learns))
+    }
+
+    fn is_background_entry(&self, payload: &Payload) -> bool {
+        identify_entry(payload).is_some_and(|(client, _)| self.is_background(client))
+    }
+
+    fn is_background_commit(&self, (from, to): Span, run: &Run) -> bool {
+        (from.0..=to.0).all(|index| {
+            find_committed(run, Index(index)).is_some_and(|it| self.is_background(ClientId(it.client)))
+        })
+    }
+}

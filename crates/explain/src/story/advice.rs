@@ -1,0 +1,53 @@
+//! What a learner could do next to take a scene to its end.
+
+use crate::account::{Cluster, OpenIssue, find_open_issue};
+use crate::raft::{Rules, ServerId};
+use crate::timeline::Run;
+
+/// An action that follows from what is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Advice {
+    /// Write on the side of this leader, which has been replaced and does not know it.
+    WriteAtOld(ServerId),
+    /// Write on the side of this leader, which has a majority.
+    WriteAtNew(ServerId),
+    Write,
+    Heal,
+    Restart,
+}
+
+/// Returns `None` if nothing is open, or if it only takes time.
+#[must_use]
+pub fn advise(run: &Run) -> Option<Advice> {
+    let world = run.world();
+    if world.rules() != Rules::ALL_ON {
+        return None;
+    }
+    let cluster = Cluster::of_run(run);
+    if !cluster.running().iter().any(|id| cluster.reaches_majority(id)) {
+        let has_crashed = world.servers().iter().any(|server| !server.up && !server.retired);
+        return if world.network().any_cut() {
+            Some(Advice::Heal)
+        } else {
+            has_crashed.then_some(Advice::Restart)
+        };
+    }
+    let leader = cluster.leader().filter(|id| cluster.reaches_majority(*id))?;
+
+    let old =
+        cluster.leaders().into_iter().find(|id| !cluster.state(*id).paused && !cluster.reaches_majority(*id));
+    if let Some(old) = old.filter(|id| cluster.state(*id).commit == cluster.state(*id).last_index) {
+        return Some(Advice::WriteAtOld(old));
+    }
+    match find_open_issue(&cluster, run)? {
+        OpenIssue::Stranded { .. } => Some(Advice::WriteAtNew(leader)),
+        OpenIssue::CutOff { .. } => Some(Advice::Heal),
+        OpenIssue::Surplus { .. } | OpenIssue::OldTerm { .. } | OpenIssue::Unapplied { .. } => {
+            Some(if world.network().any_cut() { Advice::WriteAtNew(leader) } else { Advice::Write })
+        }
+        OpenIssue::NoLeader
+        | OpenIssue::Outside { .. }
+        | OpenIssue::Delayed { .. }
+        | OpenIssue::Unexplained { .. } => None,
+    }
+}

@@ -1,0 +1,147 @@
+//! Words that close a scene: what it has achieved, what is still open, and what would resolve that.
+
+use super::client_words::describe_answer;
+use super::entry_names::EntryNames;
+use crate::account::{Cluster, Ending, OpenIssue, Outcome};
+use crate::explain::{describe_share, members};
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{Index, Payload, ServerSet};
+use crate::why_questions::{LogEntryRef, RunQuestion, ServerWhyQuestion};
+
+pub(super) fn describe(ending: Ending, cluster: &Cluster, names: EntryNames) -> Vec<LocalizedText> {
+    let mut words = ending.outcome.and_then(|it| describe_outcome(it, cluster, names)).unwrap_or_default();
+    if let Some(open) = ending.open {
+        // The caption has two lines, and what is open must be on one of them.
+        words.truncate(1);
+        words.extend(describe_open(open, cluster, names));
+    }
+    // What would happen next is up to a guest's code.
+    if !names.run.world().guest_ids().is_empty() {
+        words.truncate(usize::from(ending.outcome.is_some()) + usize::from(ending.open.is_some()));
+    }
+    words
+}
+
+fn describe_outcome(outcome: Outcome, cluster: &Cluster, names: EntryNames) -> Option<Vec<LocalizedText>> {
+    let stopped = cluster.select(|_| true).minus(cluster.running());
+    let all = stopped.is_empty();
+    Some(match outcome {
+        Outcome::Duplicate { index, copies, has_session: session } => vec![
+            say!("story-duplicate", command = names.committed((index, index)), copies, session),
+            say!("story-duplicate-why", session),
+        ],
+        Outcome::Answer(event) => {
+            vec![describe_answer(names.scene.event(event)?.finished.as_ref()?, true, names.run)?]
+        }
+        Outcome::Applied(index) => {
+            let headline = match names.find_committed(index)?.payload {
+                Payload::Configuration(new) => say!("story-new-members", members = members(&new)),
+                _ => say!("story-applied", entry = names.committed((index, index)), all),
+            };
+            let behind = stopped.and(cluster.select(|it| it.last_index < index));
+            let detail = match behind.and(cluster.state(cluster.leader()?).configuration.members()) {
+                ServerSet::EMPTY => say!("story-lasts"),
+                servers => say!("story-misses-entry", count = servers.len(), servers),
+            };
+            vec![headline, detail]
+        }
+        Outcome::Repaired => {
+            [say!("story-repaired", all)].into_iter().chain(describe_heartbeats(cluster)).collect()
+        }
+        Outcome::Leads { leader, term, absent: ServerSet::EMPTY } => {
+            let is_alone = cluster.state(leader).configuration.members().len() == 1;
+            let how = match is_alone {
+                _ if !names.run.world().guest_ids().is_empty() => "guest",
+                true => "alone",
+                false => "heartbeats",
+            };
+            [say!("story-leads", leader, term, how)].into_iter().chain(describe_heartbeats(cluster)).collect()
+        }
+        Outcome::Leads { leader, term, absent } => {
+            let share = describe_share(&cluster.state(leader).configuration, cluster.reached(leader));
+            vec![
+                say!("story-leads-without", leader, term, absent, share),
+                say!("story-can-commit", any = cluster.committed > Index(0)),
+            ]
+        }
+    })
+}
+
+fn describe_heartbeats(cluster: &Cluster) -> Option<LocalizedText> {
+    (cluster.state(cluster.leader()?).configuration.members().len() > 1).then(|| say!("story-heartbeats"))
+}
+
+/// Says why something is open, and then what would resolve it.
+fn describe_open(open: OpenIssue, cluster: &Cluster, names: EntryNames) -> Vec<LocalizedText> {
+    match open {
+        OpenIssue::NoLeader => vec![say!("story-no-leader"), say!("story-needs-election")],
+        OpenIssue::Stranded { leader, entry, successor } => vec![
+            say!("story-stranded", leader, entry = names.by_id(entry)),
+            match successor {
+                Some(leader) => say!("story-needs-overwrite", leader, cut = true),
+                None => say!("story-needs-majority"),
+            },
+        ],
+        OpenIssue::Unapplied { leader, index } => {
+            let forgot = cluster.select(|it| it.commit >= index).is_empty();
+            vec![
+                say!("story-unapplied", leader, entry = names.committed((index, index)), forgot),
+                say!("story-needs-commit", leader, forgot),
+            ]
+        }
+        OpenIssue::OldTerm { leader, entry } => vec![
+            say!("story-old-term", leader, entry = names.by_id(entry)),
+            say!("story-needs-own-term", leader, term = cluster.state(leader).term),
+        ],
+        OpenIssue::CutOff { leader, servers, index } => {
+            let count = servers.len();
+            let ends = servers.iter().map(|id| (cluster.state(id).last_index, cluster.state(id).last_term));
+            let lost = ends
+                .filter(|(last, _)| *last <= cluster.committed)
+                .find(|(last, term)| names.find_committed(*last).is_some_and(|it| it.term != *term));
+            vec![
+                say!("story-cut-off", entry = names.committed((index, index)), count, servers, leader),
+                match lost {
+                    Some(entry) => say!("story-needs-repair", entry = names.by_id(entry)),
+                    None => say!("story-needs-links", count),
+                },
+            ]
+        }
+        OpenIssue::Surplus { leader, servers, entry } => vec![
+            say!("story-surplus", count = servers.len(), servers, entry = names.by_id(entry), leader),
+            say!("story-needs-overwrite", leader, cut = !servers.minus(cluster.reached(leader)).is_empty()),
+        ],
+        OpenIssue::Outside { servers } => {
+            let leader = cluster.leader().map(|id| cluster.state(id));
+            let members = leader.map(|it| say!("story-new-members", members = members(&it.configuration)));
+            [say!("story-outside", count = servers.len(), servers)].into_iter().chain(members).collect()
+        }
+        OpenIssue::Delayed { leader, servers } => {
+            vec![
+                say!("story-delayed", leader, count = servers.len(), servers),
+                say!("story-needs-time", leader),
+            ]
+        }
+        OpenIssue::Unexplained { leader, servers } => {
+            vec![say!("story-differs", leader, count = servers.len(), servers)]
+        }
+    }
+}
+
+/// Returns the question that explains an ending.
+pub(super) fn ask_about(ending: Ending, cluster: &Cluster) -> RunQuestion {
+    let committed = |index, log| RunQuestion::Committed(LogEntryRef { index, log });
+    match (ending.outcome, ending.open) {
+        (Some(Outcome::Answer(event)), _) => RunQuestion::Event(event),
+        (Some(Outcome::Duplicate { index, .. } | Outcome::Applied(index)), _) => committed(index, None),
+        (Some(Outcome::Repaired), _) => committed(cluster.committed, None),
+        (Some(Outcome::Leads { leader, .. }), _) => RunQuestion::Server(ServerWhyQuestion::LEADS, leader),
+        (None, Some(OpenIssue::CutOff { index, .. })) => committed(index, None),
+        (None, _) => {
+            let subject = ending.subject(cluster);
+            subject
+                .entries
+                .map_or(RunQuestion::Progress, |(index, _)| committed(index, subject.servers.iter().next()))
+        }
+    }
+}
