@@ -81,7 +81,8 @@ const STEPS = [
     await press(page, rule);
     await page.getByText(show, { exact: true }).click();
     await page.locator(".playback").waitFor();
-    await playUntil(page, () => document.querySelector(".broken-panel"));
+    await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Election Safety"));
+    assert.equal((await state(page)).leaders.length, 2);
     assert.equal(await page.locator("[data-do=play]").innerText(), "Play");
   }],
   [["Examples"], async (page, [examples]) => {

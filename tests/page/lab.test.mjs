@@ -273,7 +273,7 @@ test("a recording or a list that can't be fetched is told of in a sentence, and 
   assert.equal(await call(page, "digest"), digest);
 });
 
-test("the list of examples is fetched once, on demand; an example plays from its start to each violation", async (t) => {
+test("the list of examples is fetched once, on demand; an example plays from its start through each violation", async (t) => {
   const asked = [];
   const page = await open(t, {
     reducedMotion: true,
@@ -292,10 +292,10 @@ test("the list of examples is fetched once, on demand; an example plays from its
   await page.getByRole("heading", { name: /^Without the rule ‘/ }).waitFor();
   await playUntil(page, () => /^step 1 of/.test(document.querySelector(".playback [role=status]").textContent));
   await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Violated: One Vote"));
+  await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Election Safety"));
+  await page.getByText("step 6 of 6").waitFor();
   await alarm(page, "One Vote").waitFor();
-  await button(page, "Continue").click();
-  await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Violated: Election Safety"));
-  await alarm(page, "Election Safety").waitFor();
+  await page.getByRole("alert").getByText("Also violated: Election Safety").waitFor();
   await button(page, "Turn the rule on and replay").click();
   await page.getByText(/denies its vote.*the voter has already voted/).first().waitFor();
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness, pauseAt, started } from "./lib.mjs";
+import { call, harness, pauseAt, playUntil, started } from "./lib.mjs";
 
 const { open, close } = harness();
 
@@ -36,6 +36,27 @@ test("a write, a crash of the leader and another write leave time to read, and s
   const second = await framesUntilCommitted(page, 2);
   assert.ok(first >= 4 * 60, `the four headlines before a commit can be read: ${first} frames`);
   assert.ok(first + second <= 30 * 60, `${first} + ${second} frames`);
+});
+
+test("the picture marks the servers and the cells that the caption is about", async (t) => {
+  const page = await open(t, { frameMs: 0, tools: false });
+  const readMarks = () => page.evaluate(() => {
+    const all = (selector) => [...document.querySelectorAll(selector)];
+    const holds = (a, b) => a.left <= b.left && a.right >= b.right && a.top <= b.top && a.bottom >= b.bottom;
+    const cells = all(".logs .cell").filter((cell) => all(".subject-band").some((band) => holds(band.getBoundingClientRect(), cell.getBoundingClientRect())));
+    return [all(".subject-glow").map((it) => it.dataset.subject), cells.map((it) => `${it.closest("[data-log]").dataset.log}:${it.dataset.index}`)].map(String);
+  });
+  const playTo = (words) => playUntil(page, (words) => document.querySelector(".caption-text").textContent.includes(words), words);
+  assert.deepEqual(await readMarks(), ["", ""]);
+  await pauseAt(page, 1000);
+  await type(page, "x = 1");
+  await call(page, "runFor", 300);
+  await type(page, "y = 2");
+  await call(page, "play");
+  await playTo("appends y = 2");
+  assert.deepEqual(await readMarks(), ["S2", "S2:2"]);
+  await playTo("store");
+  assert.deepEqual(await readMarks(), ["S1,S3,S4,S5", "S1:2,S3:2,S4:2,S5:2"]);
 });
 
 test("an address without a seed opens with one candidate, and one with a seed keeps it", async (t) => {

@@ -44,7 +44,7 @@ test("the caption goes on under a resting pointer, and the learner's code still 
   const page = await openWrite(open, t, { language: "javascript", code: SOLUTIONS.javascript });
   await watchItRun(page);
   await page.locator(".caption:hover").waitFor();
-  await page.locator(".caption", { hasText: "is now leader" }).waitFor(SLOW);
+  await playUntil(page, () => /becomes leader/.test(document.querySelector(".caption").textContent));
   const { term } = (await servers(page)).find((it) => it.role === "leader");
   await control(page, "write").click();
   await control(page, "stage-lesson").click();

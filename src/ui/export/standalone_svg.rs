@@ -48,8 +48,8 @@ pub fn from_elements(sources: &[Element], look: &PictureExportOptions) -> Result
     let mut copies = Vec::new();
     for source in sources {
         let copy: Element = source.clone_node_with_deep(true)?.dyn_into()?;
-        // Don't export the highlight of the current selection.
-        dom::find_all(&copy, ".repairs").iter().for_each(Element::remove);
+        // Don't export the highlights of the selection and of the caption.
+        dom::find_all(&copy, ".repairs, .subject-marks").iter().for_each(Element::remove);
         for element in dom::find_all(&copy, ".selected") {
             element.class_list().remove_1("selected")?;
         }

@@ -30,9 +30,7 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
     let run_store = use_run_store();
     // The caption that was shown last, with its run and its lesson's step.
     let latest = use_mut_ref(|| None);
-    use_memo((run_store.clone(), props.since), |(run_store, since)| {
-        run_store.wait_for_reader(since.unwrap_or(0))
-    });
+    use_memo((run_store.clone(), props.since), |(run_store, since)| run_store.wait_for_reader(*since));
 
     // A caption that is pointed at stays, so that the user can still ask why. A pointer that only rests there, because
     // the caption has appeared under it, does not count.
@@ -52,8 +50,12 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
     // A recording that is being played has its own caption for each step.
     let step = use_view(move |run_store| {
         let view = run_store.walkthrough().filter(|_| since.is_none())?;
+        if run_store.is_in_lead_in() {
+            return Some(say!("panel-caption-lead-in").into());
+        }
         match view.done.checked_sub(1) {
             Some(last) => Some(view.steps.get(last)?.text.clone()),
+            None if view.example.is_some() && run_store.is_playing() => Some(String::new()),
             // A walkthrough of a violation begins in the middle of its run, where the last event says more.
             None => view.example.is_some().then(|| say!("panel-caption-steps").into()),
         }

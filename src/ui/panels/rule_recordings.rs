@@ -106,7 +106,7 @@ pub fn show_recording(run_store: &RunStore, name: &str, title: String, steps: us
     open_recording(run_store, name, title, move |run_store| run_store.show_step(steps));
 }
 
-/// Fetches the recording of that name, and plays it to its violation.
+/// Fetches the recording of that name, and plays it to its last violation.
 pub fn play_recording(run_store: &RunStore, name: &str, title: String) {
     open_recording(run_store, name, title, |run_store| run_store.play_walkthrough_within(PLAY_SECONDS));
 }

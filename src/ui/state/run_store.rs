@@ -14,6 +14,8 @@ pub mod membership;
 mod navigation;
 mod notices;
 mod playback_speed;
+mod reading;
+mod reading_time;
 mod selection;
 mod setting_getters;
 pub mod sides;
@@ -24,9 +26,9 @@ mod walkthrough;
 use crate::sim::sites::SiteLayout;
 pub use animation_frames::{AnimatedPageLayer, AnimationFrameTiming};
 pub use autosave::{Autosave, NoAutosave, RunAuthor};
-use caption::Reading;
 use navigation::PreviousBranchOrRun;
 pub use notices::NoticeKind;
+use reading::Reading;
 pub use selection::SelectedItem;
 pub use step_animation::AnimatedMovement;
 use step_animation::SingleSteppingAnimation;
@@ -398,6 +400,7 @@ impl RunStore {
 
     fn set_playing(&self, playing: bool) {
         if self.0.playing.replace(playing) != playing {
+            self.0.reading.borrow_mut().release_caption();
             self.request_urgent_update();
         }
     }

@@ -1101,6 +1101,7 @@ panel-caption-begin = { $first ->
     [yes] Raft keeps the same log on every server. First, the servers elect a leader.
    *[no] This Raft run starts from a given state. Press Play, or do something to the cluster.
 }
+panel-caption-lead-in = Skipping ahead to the last steps.
 panel-caption-steps = Press Next step.
 panel-caption-why = Why?
 panel-caption-why-hint = Show the reasons for this

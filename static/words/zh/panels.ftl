@@ -984,6 +984,7 @@ panel-caption-begin = { $first ->
     [yes] Raft 让每台服务器保存同一份日志。它们先要选出一个领导者。
    *[no] 这次 Raft 运行从给定的状态开始。按“播放”，或对集群做点什么。
 }
+panel-caption-lead-in = 正在快进到最后几步。
 panel-caption-steps = 请按“下一步”。
 panel-caption-why = 为什么？
 panel-caption-why-hint = 显示其中的原因

@@ -19,6 +19,7 @@ mod server_labels;
 pub mod server_shapes;
 pub(super) mod sites;
 pub mod source;
+mod subject_glow;
 pub mod view_model;
 
 use crate::i18n::{LocalizedText, say};
@@ -31,6 +32,7 @@ use crate::ui::browser::user_preferences::reduced_motion;
 use crate::ui::commands;
 use crate::ui::picture::geometry::{BezierPath, ClusterLayout, ServerLabelPlacement, SvgPoint};
 use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
+use crate::ui::picture::subject::read_subject;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
 use crate::ui::state::page_state::{PageDisplayMode, PageStateChange};
 use crate::ui::state::run_store::{RunStore, SelectedItem};
@@ -44,6 +46,7 @@ use links::NetworkLinks;
 use message::{MessageDrawing, RoundedMessageAngle};
 use server::ServerGlyph;
 use std::rc::Rc;
+use subject_glow::draw_glow;
 use view_model::{ClusterView, PacketView};
 use web_sys::Element;
 use yew::prelude::*;
@@ -70,6 +73,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
     let run_store = use_run_store();
     let page = use_page();
     let view = use_view_of(run_store.clone(), props.clone(), source::read_cluster);
+    let subject = use_view_of(run_store.clone(), props.layers.clone(), read_subject);
     let geometry = view.geometry;
     let room = props.layout.size;
     // A lesson has its own tools, and inboxes take the buttons' room.
@@ -178,6 +182,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
     });
 
     let moving = (*drag).filter(ServerDrag::is_drag);
+    let marked = view.servers.iter().filter(|it| subject.servers.contains(it.id) && moving.is_none());
     let hint = hint(&view, moving.as_ref(), page.partition);
     let hidden =
         geometry.focus.map(|focus| ServerSet::first(geometry.servers).minus(focus)).unwrap_or_default();
@@ -193,6 +198,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
                 viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.font_size.to_string()}
                 {onpointermove} {onpointerup} {onpointercancel} {onclick}>
                 { sites::draw_frames(&view, &on_site) }
+                <g class="subject-marks">{ for marked.map(|server| draw_glow(server, geometry.server_radius())) }</g>
                 <NetworkLinks links={view.links.clone()} marks={labelled.cut_marks.clone()} places={view.positions.clone()} {geometry} {on_link} />
                 <g class="wall-labels">{ for labelled.wall_labels.iter().map(|it| draw_text(it, SvgPoint::default(), classes!("fault"))) }</g>
                 { client::draw_clients(&view, &labelled.clients, &on_client) }

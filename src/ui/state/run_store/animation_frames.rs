@@ -105,6 +105,7 @@ impl RunStore {
             self.continue_seek();
         } else if self.is_playing() && !self.0.hidden.get() {
             self.advance(passed_ms);
+            self.update_caption();
         }
 
         let revision = self.revision();
@@ -156,17 +157,27 @@ impl RunStore {
             self.reset_animation(None);
         }
 
-        let speed_max = self.continue_reading(passed_ms).unwrap_or(f64::INFINITY);
+        let speed_max = self
+            .continue_reading(passed_ms)
+            .or_else(|| self.continue_step(passed_ms))
+            .unwrap_or(f64::INFINITY);
         let speed = self.with_run(|run| self.frame_speed(run.world())).min(speed_max);
         // The next headline is due at this very instant.
         if speed == 0.0 {
             return;
         }
         let target_us = self.view_us() + passed_ms * 1000.0 * speed;
+        let reader = self.awaited_reader();
         let (events, now_us, full) = {
             let mut timeline = self.0.timeline.borrow_mut();
             let before = timeline.run().world().events();
-            self.run_frame(&mut timeline, speed, (target_us as u64).min(RUN_US_MAX), EVENTS_PER_FRAME);
+            self.run_frame(
+                &mut timeline,
+                reader,
+                speed,
+                (target_us as u64).min(RUN_US_MAX),
+                EVENTS_PER_FRAME,
+            );
             let world = timeline.run().world();
             let full = world.now_us() >= RUN_US_MAX || world.events() >= EVENTS_MAX;
             (world.events() - before, world.now_us(), full)

@@ -1,27 +1,30 @@
 //! The playback speed. Unless the user has set one, significant messages move slowly and waits pass quickly.
 //!
-//! The automatic speed is a function of the world, except that it leaves time to read a headline (`caption.rs`). It
+//! The automatic speed is a function of the world, except that it leaves time to read a headline (`reading.rs`). It
 //! decides only how much virtual time a frame shows.
 
+use super::reading::Reader;
 use super::{RunStore, SPEED_DEFAULT, SPEED_MAX, SPEED_MIN};
 use crate::explain::can_reach;
 use crate::raft::quorum::is_quorum;
-use crate::raft::{AppendOutcome, MessageBody, ServerId};
+use crate::raft::{AppendOutcome, MessageBody, RoleName, ServerId};
 use crate::sim::{Endpoint, Packet, PacketContent, Server, World};
 use crate::timeline::{RunDriver, Timeline};
 
 /// How long a whole timeout takes when it is fast-forwarded, in real microseconds: long enough to see its timer drain.
 const WAIT_US: f64 = 600_000.0;
+/// The same for the timeout that begins an election. The timers are its cause, so there is time to compare them.
+const SILENCE_US: f64 = 3_000_000.0;
 
 /// The automatic speed at this moment, in virtual seconds per real second.
 fn automatic_speed(world: &World) -> f64 {
     if world.network().packets().any(|packet| is_significant(world, packet)) {
         return SPEED_DEFAULT;
     }
-    (awaited_timeout_us(world) as f64 / WAIT_US).clamp(SPEED_DEFAULT, SPEED_MAX)
+    waiting_speed(world).clamp(SPEED_DEFAULT, SPEED_MAX)
 }
 
-/// Whether a message is worth following. Plain heartbeats are not, nor is what a leader keeps resending to a server that it
+/// Whether a message is worth following. Plain heartbeats are not, nor is what a server keeps resending to one that it
 /// cannot reach.
 fn is_significant(world: &World, packet: &Packet) -> bool {
     let PacketContent::Raft(message) = &packet.content else { return !packet.held };
@@ -33,26 +36,34 @@ fn is_significant(world: &World, packet: &Packet) -> bool {
             MessageBody::AppendEntriesReply { count, outcome, .. } => {
                 *count > 0 || !matches!(outcome, AppendOutcome::Success)
             }
-            MessageBody::InstallSnapshot { .. } => receiver.is_some(),
+            MessageBody::InstallSnapshot { .. }
+            | MessageBody::RequestVote { .. }
+            | MessageBody::PreVote { .. } => receiver.is_some(),
             _ => true,
         }
 }
 
-/// The length of the timeout that the cluster needs to make progress, or 0 if it is idle or no timeout would help.
-fn awaited_timeout_us(world: &World) -> u64 {
+/// The speed for the timeout that brings the next news, or 0 if none will.
+fn waiting_speed(world: &World) -> f64 {
     let options = world.options();
+    let skip = |timeout_us: u64| timeout_us as f64 / WAIT_US;
     let mut with_quorum = world.servers().iter().filter(|server| reaches_quorum(world, server));
     let Some(leader) = with_quorum.clone().find(|server| server.node.is_leader()) else {
-        let will_time_out = with_quorum.any(|server| !hears_leader(world, server));
-        return if will_time_out { options.election.min_us } else { 0 };
+        let is_user_waiting = world.clients().iter().any(|it| it.call.is_some() && !it.id.is_background());
+        if with_quorum.clone().all(|server| hears_leader(world, server)) {
+            return if is_user_waiting { skip(options.client_timeout_us) } else { 0.0 };
+        }
+        let is_retry = with_quorum.any(|server| server.summary().role != RoleName::Follower);
+        let real_us = if is_user_waiting || is_retry { WAIT_US } else { SILENCE_US };
+        return options.election.min_us as f64 / real_us;
     };
 
     // Heartbeats confirm a pending read, so they have to stay slow.
     if with_quorum.any(|server| !server.reads.is_empty()) {
-        return 0;
+        return 0.0;
     }
     if world.clients().iter().any(|client| client.call.is_some()) {
-        return options.client_timeout_us;
+        return skip(options.client_timeout_us);
     }
 
     let lags = |server: &Server| {
@@ -60,7 +71,7 @@ fn awaited_timeout_us(world: &World) -> u64 {
         let follows = leader.node.progress(id).is_some() && is_reachable(world, leader.node.id(), id);
         follows && server.node.commit() < leader.node.commit()
     };
-    if world.servers().iter().any(lags) { options.heartbeat_us } else { 0 }
+    if world.servers().iter().any(lags) { skip(options.heartbeat_us) } else { 0.0 }
 }
 
 /// Whether both servers run, and hear each other.
@@ -116,8 +127,15 @@ impl RunStore {
     }
 
     /// Runs the events of one frame. It ends early at an event that calls for a lower speed.
-    pub(super) fn run_frame(&self, timeline: &mut Timeline, speed: f64, until_us: u64, events: u64) {
-        if speed <= self.speed() && self.read_from().is_none() {
+    pub(super) fn run_frame(
+        &self,
+        timeline: &mut Timeline,
+        reader: Option<Reader>,
+        speed: f64,
+        until_us: u64,
+        events: u64,
+    ) {
+        if speed <= self.speed() && reader.is_none() {
             return self.run_to(timeline, until_us, events);
         }
         for _ in 0..events {
@@ -125,10 +143,11 @@ impl RunStore {
             let next_us = timeline.next_us().map_or(until_us, |next_us| next_us.min(until_us));
             self.run_to(timeline, next_us, 1);
             let run = timeline.run();
-            let stops = self.begin_reading(timeline)
+            let stops = run.world().events() == before
+                || reader.is_some_and(|reader| self.note_line(timeline, reader))
                 || self.must_stop_for_violation(run)
                 || self.has_walkthrough() && timeline.is_at_end();
-            if stops || run.world().events() == before || self.frame_speed(run.world()) < speed {
+            if stops || self.frame_speed(run.world()) < speed {
                 return;
             }
         }

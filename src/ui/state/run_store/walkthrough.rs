@@ -1,7 +1,9 @@
 //! Walkthroughs, which show a branch as captioned steps, and pausing when a property is violated.
 
+mod pace;
+
 use super::navigation::PreviousBranchOrRun;
-use super::{NoticeKind, RunStore, SPEED_MAX};
+use super::{NoticeKind, RunStore};
 use crate::check::Violation;
 use crate::explain::{EventDescriptionContext, describe_guard, reason, rules_off, sentence};
 use crate::i18n::say;
@@ -12,6 +14,7 @@ use crate::timeline::{
 };
 use crate::ui::browser::user_preferences;
 use crate::ui::labels;
+use pace::Pace;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -21,8 +24,6 @@ const LAST_STEPS: usize = 10;
 const LAST_EVENTS: u64 = 20_000;
 /// The most steps of a recording that are shown one by one.
 const STEPS_MAX: usize = 300;
-/// How long each step of a manual-mode recording is shown, in real milliseconds.
-const STEP_MS: f64 = 900.0;
 
 /// A walkthrough in progress, whose steps are a branch's captions. Child branches add steps of their own,
 /// like the alternative endings of a figure.
@@ -32,16 +33,11 @@ pub(super) struct CaptionedWalkthroughState {
     title: Rc<str>,
     /// The event at which the walkthrough starts.
     from: u64,
-    /// How long the current step has been shown, in real milliseconds.
-    shown_ms: f64,
     /// The name for `?show=`, if this is a built-in example.
     example: Option<Rc<str>>,
-    /// The minimum playback speed.
-    speed_min: f64,
     /// Whether it plays on after a violation.
     passes_violations: bool,
-    /// How long each step is shown in manual mode, in real milliseconds.
-    step_ms: f64,
+    pace: Pace,
 }
 
 impl CaptionedWalkthroughState {
@@ -50,11 +46,9 @@ impl CaptionedWalkthroughState {
             branches,
             title,
             from,
-            shown_ms: 0.0,
             example: None,
-            speed_min: 0.0,
             passes_violations: false,
-            step_ms: STEP_MS,
+            pace: Pace::default(),
         }
     }
 
@@ -110,7 +104,7 @@ impl RunStore {
         self.with_run(|run| self.must_stop_for_violation(run))
     }
 
-    /// Lets the open walkthrough play to its end, because a lesson's text describes all of it.
+    /// Lets the open walkthrough play to its end, where a violation may have its consequence.
     pub fn pass_violations_in_walkthrough(&self) {
         if let Some(walkthrough) = self.0.walkthrough.borrow_mut().as_mut() {
             walkthrough.passes_violations = true;
@@ -193,28 +187,6 @@ impl RunStore {
                 example: walkthrough.example.clone(),
             })
         })
-    }
-
-    /// Sets a minimum speed, which lasts until the walkthrough ends.
-    pub fn set_walkthrough_speed_min(&self, speed: f64) {
-        if let Some(walkthrough) = &mut *self.0.walkthrough.borrow_mut() {
-            walkthrough.speed_min = speed.min(SPEED_MAX);
-        }
-        self.request_urgent_update();
-    }
-
-    /// Plays the walkthrough fast enough to end in about `seconds` of real time.
-    pub fn play_walkthrough_within(&self, seconds: f64) {
-        let steps = self.walkthrough().map_or(0, |view| view.steps.len());
-        if let Some(walkthrough) = &mut *self.0.walkthrough.borrow_mut() {
-            walkthrough.step_ms = (seconds * 1000.0 / steps as f64).min(STEP_MS);
-        }
-        self.set_walkthrough_speed_min(self.with_timeline(Timeline::end_us) as f64 / 1e6 / seconds);
-        self.play();
-    }
-
-    pub(super) fn walkthrough_speed_min(&self) -> f64 {
-        self.0.walkthrough.borrow().as_ref().map_or(0.0, |walkthrough| walkthrough.speed_min)
     }
 
     /// Whether a walkthrough has reached the end of its branch.
@@ -373,6 +345,7 @@ impl RunStore {
         let Some(from) = self.0.walkthrough.borrow().as_ref().map(|walkthrough| walkthrough.from) else {
             return;
         };
+        self.end_lead_in();
         self.go_to_event(from);
         self.play();
     }
@@ -381,6 +354,7 @@ impl RunStore {
     pub fn previous_step(&self) {
         let Some(view) = self.walkthrough() else { return };
         self.pause();
+        self.end_lead_in();
         if !self.go_to_step(view.done.saturating_sub(1)) {
             let from = self.0.walkthrough.borrow().as_ref().map_or(0, |walkthrough| walkthrough.from);
             self.go_to_event(from);
@@ -398,38 +372,6 @@ impl RunStore {
     fn go_to_event(&self, events: u64) {
         self.seek(SeekTarget::Events(events));
         self.finish_seek();
-    }
-
-    /// Plays a manual-mode walkthrough one step at a time. Returns `false` if no such walkthrough is open.
-    pub(super) fn advance_by_steps(&self, passed_ms: f64) -> bool {
-        let stands_still = self.with_timeline(|timeline| {
-            let (run, actions) = (timeline.run(), &timeline.recording().actions);
-            // Such a recording begins by stopping time, and all of it would otherwise pass in one frame.
-            let stops_now = actions.get(run.actions().len()).is_some_and(|next| {
-                next.action == Action::Manual { on: true } && next.when.at_us <= run.world().now_us()
-            });
-            (run.world().is_manual() || stops_now) && !timeline.is_at_end()
-        });
-        if !stands_still {
-            return false;
-        }
-
-        let mut guard = self.0.walkthrough.borrow_mut();
-        let Some(walkthrough) = &mut *guard else { return false };
-        walkthrough.shown_ms += passed_ms;
-        let is_hurried = walkthrough.step_ms < STEP_MS;
-        if walkthrough.shown_ms >= walkthrough.step_ms && !self.is_animating() {
-            walkthrough.shown_ms = 0.0;
-            drop(guard);
-            self.next_step();
-            if is_hurried {
-                // Keep the step's decision, but not the travel of its messages.
-                self.reset_animation(self.move_start());
-            }
-            self.set_playing(!self.is_walkthrough_over());
-            self.pause_on_violation();
-        }
-        true
     }
 
     /// Opens a walkthrough of the last steps of the servers involved in a violation. Fails if the run cannot

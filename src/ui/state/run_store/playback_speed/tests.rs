@@ -1,11 +1,12 @@
 //! Tests the automatic speed by playing a run frame by frame, without a browser.
 
+mod reading;
+
 use super::*;
 use crate::kv::Op;
 use crate::raft::{ReadMode, TimerRange};
 use crate::sim::{Action, ScheduledFaultKind, Setup, Workload};
-use crate::story::story;
-use crate::timeline::{Run, SeekTarget, StartState};
+use crate::timeline::{SeekTarget, StartState};
 use crate::ui::state::run_store::NoAutosave;
 use crate::ui::state::run_store::walkthrough::CaptionedWalkthroughState;
 
@@ -74,35 +75,6 @@ fn time_headlines(run_store: &RunStore, us: u64) -> Vec<(String, f64)> {
 }
 
 #[test]
-fn after_an_action_each_headline_can_be_read_and_the_run_stays_as_it_is() {
-    for seed in 1..=20 {
-        let run_store = elected(seed);
-        let _caption = run_store.wait_for_reader(0);
-        let write = |key| Action::submit(Op::put(key, "1"));
-        for action in [write("x"), Action::crash(leader(&run_store)), write("y")] {
-            let told = run_store.with_run(story).len();
-            act(&run_store, action);
-            let shown = time_headlines(&run_store, 900_000);
-
-            let lines = run_store
-                .with_run(|run| Vec::from_iter(story(run)[told..].iter().map(|it| it.headline(run).text)));
-            assert!(lines.len() >= 4, "seed {seed}: {lines:?}");
-            // What follows a split vote is a repeat.
-            for line in lines.iter().take_while(|line| !line.contains("split")) {
-                // That is 25 letters a second.
-                let is_readable =
-                    |(text, ms): &(String, f64)| text == line && *ms >= 40.0 * line.len() as f64;
-                assert!(shown.iter().any(is_readable), "seed {seed}: {line}: {shown:#?}");
-            }
-        }
-        run_store.with_run(|run| {
-            assert_eq!(run.world().leader().unwrap().store.get("y"), Some("1"), "seed {seed}");
-            assert_eq!(Run::replay(&run.recording()).unwrap().digest(), run.digest(), "seed {seed}");
-        });
-    }
-}
-
-#[test]
 fn repeats_background_clients_and_scheduled_faults_get_no_time_for_reading() {
     let follower = ServerId::first(5).find(|id| *id != leader(&elected(7))).unwrap();
     for action in [
@@ -112,7 +84,7 @@ fn repeats_background_clients_and_scheduled_faults_get_no_time_for_reading() {
     ] {
         let [read_ms, unread_ms] = [true, false].map(|has_caption| {
             let run_store = elected(7);
-            let _caption = has_caption.then(|| run_store.wait_for_reader(0));
+            let _caption = has_caption.then(|| run_store.wait_for_reader(None));
             act(&run_store, action.clone());
             run_store.run_for(1_000_000);
             let shown = time_headlines(&run_store, 1_000_000);
@@ -126,7 +98,7 @@ fn repeats_background_clients_and_scheduled_faults_get_no_time_for_reading() {
 #[test]
 fn a_speed_that_was_set_waits_for_no_reader() {
     let run_store = elected(7);
-    let _caption = run_store.wait_for_reader(0);
+    let _caption = run_store.wait_for_reader(None);
     submit(&run_store, Op::put("x", "1"), None);
     run_store.frame(FRAME_MS);
     run_store.set_speed(SPEED_DEFAULT);
@@ -182,14 +154,19 @@ fn an_idle_cluster_is_slow_also_with_a_follower_down_or_cut_off() {
 }
 
 #[test]
-fn without_a_majority_nothing_is_fast_forwarded() {
+fn without_a_majority_only_the_wait_of_a_client_is_fast_forwarded() {
     for leader_survives in [false, true] {
         let run_store = elected(7);
         let leader = leader(&run_store);
         let mut order: Vec<_> = ServerId::first(5).collect();
         order.sort_by_key(|id| (*id == leader) == leader_survives);
         order[..3].iter().for_each(|&server| act(&run_store, Action::Crash { server }));
+        assert!(stays_slow(&run_store));
+
         submit(&run_store, Op::put("x", "1"), None);
+        let shown = time_headlines(&run_store, 2_000_000);
+        assert!(shown.iter().all(|(_, ms)| *ms < 5000.0), "{shown:#?}");
+        play_until(&run_store, is_answered);
         assert!(stays_slow(&run_store));
     }
 }

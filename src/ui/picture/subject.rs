@@ -1,0 +1,16 @@
+//! Reads what the caption under the picture is about.
+
+use crate::story::Subject;
+use crate::ui::picture::lesson_display_settings::LessonDisplaySettings;
+use crate::ui::state::run_store::RunStore;
+use std::rc::Rc;
+
+/// Returns what to mark. That is nothing without the story's caption, or while the picture runs far ahead of it.
+pub fn read_subject(run_store: &RunStore, layers: &Option<Rc<LessonDisplaySettings>>) -> Subject {
+    let has_caption = layers.as_ref().map_or(!run_store.has_walkthrough(), |layers| layers.has_caption);
+    if has_caption && !run_store.is_flow() {
+        run_store.subject(layers.as_ref().map(|layers| layers.since))
+    } else {
+        Subject::default()
+    }
+}
