@@ -78,7 +78,7 @@ for (const [device, options, press] of [
     for (const id of ["S4", "S1"]) await press(page, button(page, `Send at ${id}`));
     await pass(page, 1500);
     assert.deepEqual([await note(page, "C14"), await note(page, "C11")], ["x = 2 (no answer)", "x = 3 ✓"]);
-    assert.match(await page.locator(".caption-more").innerText(), /^S4 cannot commit x = 2/);
+    assert.match(await page.locator(".caption-more").innerText(), /x = 2 will be overwritten/);
 
     await press(page, server(page, "S4"));
     await press(page, button(page, "Read its memory"));
@@ -89,7 +89,7 @@ for (const [device, options, press] of [
 
     await press(page, button(page, "Heal"));
     await pass(page, 300);
-    assert.match(await headline(page), /x = 2 with x = 3/);
+    assert.match(await page.locator(".caption").innerText(), /up to date again[^]*x = 2 was overwritten/);
     assert.deepEqual([await note(page, "C14"), await findHidden(page)], ["get x → 1 ✕ stale", []]);
     assert.deepEqual((await call(page, "state")).servers.map(({ store }) => store.x), Array(5).fill("3"));
   });

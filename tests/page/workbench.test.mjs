@@ -23,7 +23,7 @@ test("a time stays on one line in the caption and in the story", async (t) => {
 test("heartbeats are no news, a crash is", async (t) => {
   const page = await reuse(t);
   await pauseAt(page, 400);
-  await caption(page).getByText(/becomes leader/).waitFor();
+  await caption(page).getByText(/keeps sending heartbeats/).waitFor();
   const before = await caption(page).innerText();
   await call(page, "runFor", 500);
   assert.equal(await caption(page).innerText(), before);

@@ -20,7 +20,7 @@ const UNTIL_US: u64 = 6_000_000;
 /// Scenes for the messages that random faults seldom lead to. Each has three servers, and begins with a write under S1.
 const RARE_SCENES: [&str; 14] = [
     "remove S3; y = 2; remove S1",
-    "learner S4; add S4; joint S1 S2 S5; transfer S2",
+    "transfer S2; y = 1; learner S4; add S4; joint S1 S2 S5",
     "option preVote on; cut S1 S3; y = 2; heal; kill S1",
     "disk S2 3s; disk S3 3s; client S1 x = 2; wait 4s",
     "partition S1; client S1 x = 2; client S2 x = 3; client S1 get x --mode local; snapshot S2 S3; heal",
@@ -109,16 +109,24 @@ fn check(plan: (Setup, Vec<(u64, Action)>), faults: &mut Vec<String>) -> BTreeSe
         let event = run.events().back().unwrap();
         due.extend(must_be_told(run, event, before).then_some(event.id));
         narrator.follow_from(run, 0);
-        let Some(round) = narrator.current_round() else { return };
+        let Some(round) = narrator.rounds().last().filter(|it| !said.contains_key(&it.last().id)) else {
+            return;
+        };
         let line = narrator.tell(round, run);
         let text = line.headline(run).text;
-        said.insert(event.id, text.clone());
+        said.insert(round.last().id, text.clone());
 
         // `sentence_claims.rs` checks the sentences of single events.
         let scene = wavetank::explain::EventDescriptionContext::of(run);
         let own = Vec::from_iter(round.events().iter().map(|it| wavetank::explain::sentence(it, scene).text));
-        if line.words.is_empty() && own != [line.sentence.text.clone()] {
-            faults.push(format!("{place}: several events have the sentence of one: {text}"));
+        if line.words.is_empty()
+            && (own[0] != line.sentence.text
+                || round
+                    .events()
+                    .iter()
+                    .any(|it| it.server.is_some() && it.server != round.events()[0].server))
+        {
+            faults.push(format!("{place}: several servers have the sentence of one: {text}"));
         }
         let judge = Judge { run, round, before };
         for message in line.words.iter().filter(|it| !own.contains(it)) {

@@ -128,7 +128,7 @@ deed-rules-on = { $by ->
    *[ask] turn all rules on
 }
 deed-rules = { $by ->
-    [done] From now on, Raft runs without { $rules }
+    [done] Rules that are now off: { $rules }
    *[ask] run with only { $rules } turned off
 }
 deed-manual = { $by ->

@@ -168,7 +168,7 @@ story-gets = { $client } gets { $output } for { $command }
 story-erased = { $client } learns that { $command } failed
 story-erased-why = Another entry was committed in its place
 story-no-value = { $client } gives up on { $command }
-story-no-value-why = No leader with a majority has answered, and any other server's value may be stale
+story-no-value-why = A safe read needs a leader that hears from a majority, and has committed an entry of its term
 story-failed = { $client } gives up on { $command }: it did not take effect
 story-unknown = { $client } gives up on { $command }: the outcome is unknown
 story-unknown-why = Without an answer, a client cannot tell whether its write takes effect
@@ -189,6 +189,7 @@ story-repaired = { $all ->
     [yes] All servers
    *[no] All running servers
 } are up to date again, and have the same values
+story-gone = The uncommitted { $entry } was overwritten, as Raft allows
 story-leads = { $how ->
     [alone] { $leader } leads term { $term }, and is a majority on its own
     [guest] { $leader } leads term { $term }, and nothing is left to replicate
@@ -219,11 +220,11 @@ story-needs-election = An election needs a majority of servers that run and reac
 story-stranded = { $leader } still cannot commit { $entry }: it hears from no majority
 story-needs-majority = The entry waits until enough servers run and reach each other again
 story-unapplied = { $forgot ->
-    [yes] No server has { $entry } applied: a crash keeps the log, but not commitIndex
+    [yes] No server knows that { $entry } is committed: a crash erases commitIndex
    *[no] { $leader } has { $entry } in its log, but does not know that it is committed
 }
 story-needs-commit = { $forgot ->
-    [yes] Nothing is lost: the values return when { $leader } commits the next write
+    [yes] The log is safe, and the servers get its values when { $leader } commits the next write
    *[no] A new leader finds that out by committing an entry of its own term, such as the next write
 }
 story-old-term = { $leader } cannot commit { $entry } yet: the entry is from an older term
@@ -231,7 +232,7 @@ story-needs-own-term = { $leader } first needs an entry of its own term { $term 
 story-cut-off = { $leader } has committed { $entry }, but { $servers } { $count ->
     [one] is
    *[other] are
-} cut off from the leader
+} cut off from { $leader }
 story-needs-links = { $count ->
     [one] That server catches up
    *[other] They catch up

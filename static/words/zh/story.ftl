@@ -107,7 +107,7 @@ story-gets = { $client } 的 { $command } 得到 { $output }
 story-erased = { $client } 得知 { $command } 失败了
 story-erased-why = 另一个条目在它的位置上被提交
 story-no-value = { $client } 放弃 { $command }
-story-no-value-why = 没有拥有多数派的领导者作答，而其他服务器的值可能是旧值
+story-no-value-why = 安全的读需要领导者能收到多数派的回复，并且已提交过自己任期的条目
 story-failed = { $client } 放弃 { $command }：它没有生效
 story-unknown = { $client } 放弃 { $command }：结果未知
 story-unknown-why = 得不到回复，客户端就无从知道写入是否生效
@@ -123,6 +123,7 @@ story-repaired = { $all ->
     [yes] 所有服务器
    *[no] 所有运行中的服务器
 }都已赶上进度，值也一致
+story-gone = 未提交的 { $entry } 已被覆盖，这是 Raft 允许的
 story-leads = { $how ->
     [alone] { $leader } 领导任期 { $term }，它自己就构成多数派
     [guest] { $leader } 领导任期 { $term }，没有需要复制的内容
@@ -148,11 +149,11 @@ story-needs-election = 选举需要多数派的服务器在运行，并且能互
 story-stranded = { $leader } 仍然无法提交 { $entry }：它收不到多数派的回复
 story-needs-majority = 该条目要等到足够多的服务器恢复运行并能互相联系
 story-unapplied = { $forgot ->
-    [yes] 目前没有服务器应用了 { $entry }：崩溃会保留日志，但不保留 commitIndex
+    [yes] 没有服务器知道 { $entry } 已提交：崩溃会清除 commitIndex
    *[no] { $leader } 的日志中有 { $entry }，但它不知道该条目已提交
 }
 story-needs-commit = { $forgot ->
-    [yes] 什么都没有丢失：{ $leader } 提交下一次写入时，这些值就会恢复
+    [yes] 日志是安全的：{ $leader } 提交下一次写入时，服务器就会得到其中的值
    *[no] 新领导者要提交一个自己任期的条目（例如下一次写入）才能得知这一点
 }
 story-old-term = { $leader } 还不能提交 { $entry }：该条目来自更早的任期

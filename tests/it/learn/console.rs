@@ -353,7 +353,7 @@ fn rules_are_listed_and_switched() {
     assert_eq!(rows.len(), Rule::ALL.len());
     assert!(rows.iter().all(|row| row[1] == "on"));
     let text = answer(&mut run, "rule oneVotePerTerm off").unwrap();
-    assert!(text.contains("Now off: ‘a server votes for at most one candidate"), "{text}");
+    assert!(text.contains("now off: ‘a server votes for at most one candidate"), "{text}");
     assert!(!run.world().rules().is_on(Rule::OneVotePerTerm));
     answer(&mut run, "RULE onevoteperterm ON").unwrap();
     assert!(run.world().rules().is_on(Rule::OneVotePerTerm));

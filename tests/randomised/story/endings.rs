@@ -14,7 +14,7 @@ use wavetank::timeline::Run;
 const REASONS: [&str; 9] = [
     "No current leader",
     "hears from no majority",
-    "but not commitIndex",
+    "a crash erases commitIndex",
     "does not know that it is committed",
     "from an older term",
     "cut off from",

@@ -204,7 +204,7 @@ impl Judge<'_> {
         let campaigns =
             || said.server("server") == now.id() && now.voted_for() == Some(now.id()) && is_in_term();
         let times_out = matches!(self.round.last().what, EventKind::Fired { .. });
-        let is_denied = self.round.last().guards.iter().any(|guard| guard.refused());
+        let is_denied = !self.grants();
         Some(match said.0.name() {
             "event-does" => said.servers("server") == self.actors(),
             "event-starts-election" => times_out && campaigns(),
@@ -267,6 +267,23 @@ impl Judge<'_> {
                 !now.is_leader() && !now.configuration().all_voters().contains(now.id())
             }
             _ => return None,
+        })
+    }
+
+    /// Whether the last step's reply grants a vote or a PreVote. It may still wait for the disk.
+    fn grants(&self) -> bool {
+        let event = self.round.last();
+        let sent = self.run.world().network().packets().filter_map(|it| match &it.content {
+            PacketContent::Raft(message) if event.sent.contains(&it.name) => Some(message),
+            _ => None,
+        });
+        let waiting = self.server(event.server.unwrap()).waiting.iter().rev().take(event.waiting as usize);
+        sent.chain(waiting.map(|it| &it.message)).any(|it| {
+            matches!(
+                it.body,
+                MessageBody::PreVoteReply { granted: true, .. }
+                    | MessageBody::RequestVoteReply { granted: true, .. }
+            )
         })
     }
 
@@ -519,6 +536,11 @@ impl Judge<'_> {
         Some(match said.0.name() {
             "story-applied" => agree() && self.names_any(said, self.leader()?, 1, committed.0),
             "story-repaired" => agree(),
+            "story-gone" => self.run.events().iter().filter_map(|it| it.change.as_ref()).any(|it| {
+                let (index, term) = (it.before.last_index, it.before.last_term);
+                it.log_from.is_some_and(|from| from <= index)
+                    && self.running().all(|it| it.node.log().term_at(index) != Some(term))
+            }),
             "story-lasts" => self.leader()?.commit() == self.leader()?.log().last_index(),
             "story-misses-entry" => said
                 .servers("servers")

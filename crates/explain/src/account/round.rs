@@ -2,12 +2,12 @@
 
 use super::cluster::Cluster;
 use super::conditions::ClusterProgressObstacle;
-use super::deed::{Deed, Span};
+use super::deed::{Ballot, Deed, Prompt, Span};
 use super::importance::Importance;
 use super::open_issue::OpenIssue;
 use super::reasons::TimeoutCause;
 use super::scene::{Ending, Outcome};
-use crate::raft::{ServerId, ServerSet, Term};
+use crate::raft::{RoleName, ServerId, ServerSet, Term};
 use crate::sim::{ClientId, Event, EventKind};
 use std::sync::Arc;
 
@@ -62,6 +62,18 @@ impl Topic {
         matches!(
             self,
             Topic::Deed(Deed::Votes(_) | Deed::RejectsTerm { .. } | Deed::Replicates(_) | Deed::Compacts(_))
+        )
+    }
+
+    /// Whether this is a step between an election's start and its success. Elections can fail for ever.
+    pub(super) fn is_in_election(self) -> bool {
+        matches!(
+            self,
+            Topic::Deed(
+                Deed::Votes(Ballot { steps_down: false, .. })
+                    | Deed::Campaigns(Prompt::PreVotes)
+                    | Deed::Yields(RoleName::Candidate | RoleName::PreCandidate)
+            ) | Topic::Condition(ClusterProgressObstacle::SplitVote { .. })
         )
     }
 

@@ -2,7 +2,7 @@
 
 use super::cluster::Cluster;
 use super::deed::{Deed, Replication};
-use super::open_issue::{OpenIssue, find_open_issue};
+use super::open_issue::{EntryId, OpenIssue, find_open_issue};
 use super::requests::{SEARCHED_MAX, find_committed, find_last_change, find_request, is_write};
 use crate::collections::Set;
 use crate::kv::Op;
@@ -29,8 +29,8 @@ pub enum Outcome {
     Answer(EventId),
     /// All running servers have applied this new entry.
     Applied(Index),
-    /// All running servers have the leader's log again.
-    Repaired,
+    /// All running servers have the leader's log again. `lost` is the last entry that was overwritten for good.
+    Repaired { lost: Option<EntryId> },
     /// The leader reaches a majority, but not the `absent` members.
     Leads { leader: ServerId, term: Term, absent: ServerSet },
 }
@@ -42,11 +42,12 @@ pub(super) struct Scene {
     committed: Index,
     answer: Option<EventId>,
     has_repaired: bool,
+    overwritten: Option<EntryId>,
     /// The clients whose requests have not ended.
     waiting: Set<ClientId>,
     /// A cluster with background clients never rests.
     has_workload: bool,
-    /// The latest event that is told and no routine, and its time.
+    /// The latest event that is told and would not recur at rest, and its time.
     news: Option<(EventId, u64)>,
     /// Whether anything was told since an ending was last looked for.
     has_changed: bool,
@@ -76,6 +77,9 @@ impl Scene {
         if let Some((client, _)) = find_request(event) {
             self.waiting.insert(client);
         }
+        if let Some(Deed::Replicates(Replication { deleted: Some(((_, index), term)), .. })) = deed {
+            self.overwritten = Some((index, term));
+        }
         self.has_repaired |= matches!(
             deed,
             Some(
@@ -92,6 +96,7 @@ impl Scene {
         if self.is_over || event.cuts.is_some() {
             self.committed = cluster.committed;
             self.has_repaired = false;
+            self.overwritten = None;
         }
         if event.cuts.is_some() {
             self.ending = None;
@@ -104,9 +109,9 @@ impl Scene {
         }
     }
 
-    pub(super) fn note_told(&mut self, event: &Event, is_routine: bool) {
+    pub(super) fn note_told(&mut self, event: &Event, may_recur: bool) {
         self.has_changed = true;
-        if !is_routine {
+        if !may_recur {
             self.news = Some((event.id, event.at_us));
             self.is_over = false;
         }
@@ -156,7 +161,11 @@ impl Scene {
             outcome = Some(if let Some(index) = find_last_change(run, self.committed, cluster.committed) {
                 Outcome::Applied(index)
             } else if self.has_repaired {
-                Outcome::Repaired
+                // A late request of an old leader can remove one copy of a committed entry.
+                let lost = self.overwritten.filter(|(index, term)| {
+                    run.checker().committed_at(*index).is_none_or(|it| it.0 != *term)
+                });
+                Outcome::Repaired { lost }
             } else {
                 let absent = own.configuration.members().minus(cluster.reached(leader));
                 Outcome::Leads { leader, term: own.term, absent }

@@ -110,7 +110,7 @@ impl Selector {
             (Some(news), _) => news,
             (None, _) => return self.select_ending(event, run),
         };
-        self.scene.note_told(event, is_routine);
+        self.scene.note_told(event, is_routine || topic.is_in_election());
         Some((topic, is_routine))
     }
 

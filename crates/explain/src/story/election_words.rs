@@ -86,10 +86,8 @@ fn describe_granted(Ballot { candidate, term, steps_down, .. }: Ballot, round: &
         .iter()
         .filter(|it| it.change.as_ref().is_some_and(|it| it.before.role != it.after.role));
     let rivals: ServerSet = rivals.filter_map(|event| event.server).collect();
-    vec![
-        say!("event-does", server = servers, does),
-        say!("story-one-vote", term, rivals, yielding = rivals.len()),
-    ]
+    let rule = round.is_sound.then(|| say!("story-one-vote", term, rivals, yielding = rivals.len()));
+    [say!("event-does", server = servers, does)].into_iter().chain(rule).collect()
 }
 
 /// Names the extension that makes a leader step down on its own (D6.2), or else describes a guest's new role.

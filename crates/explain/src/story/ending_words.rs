@@ -45,8 +45,9 @@ fn describe_outcome(outcome: Outcome, cluster: &Cluster, names: EntryNames) -> O
             };
             vec![headline, detail]
         }
-        Outcome::Repaired => {
-            [say!("story-repaired", all)].into_iter().chain(describe_heartbeats(cluster)).collect()
+        Outcome::Repaired { lost } => {
+            let detail = lost.map(|entry| say!("story-gone", entry = names.by_id(entry)));
+            [say!("story-repaired", all)].into_iter().chain(detail.or(describe_heartbeats(cluster))).collect()
         }
         Outcome::Leads { leader, term, absent: ServerSet::EMPTY } => {
             let is_alone = cluster.state(leader).configuration.members().len() == 1;
@@ -134,7 +135,7 @@ pub(super) fn ask_about(ending: Ending, cluster: &Cluster) -> RunQuestion {
     match (ending.outcome, ending.open) {
         (Some(Outcome::Answer(event)), _) => RunQuestion::Event(event),
         (Some(Outcome::Duplicate { index, .. } | Outcome::Applied(index)), _) => committed(index, None),
-        (Some(Outcome::Repaired), _) => committed(cluster.committed, None),
+        (Some(Outcome::Repaired { .. }), _) => committed(cluster.committed, None),
         (Some(Outcome::Leads { leader, .. }), _) => RunQuestion::Server(ServerWhyQuestion::LEADS, leader),
         (None, Some(OpenIssue::CutOff { index, .. })) => committed(index, None),
         (None, _) => {

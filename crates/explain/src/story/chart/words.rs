@@ -65,6 +65,7 @@ fn describe_deed(run: &Run, event: &Event, deed: Deed) -> Option<Note> {
         | Deed::Replicates(Replication { lost_role: Some(RoleName::Leader), stored: None, .. }) => {
             verb("stepsDown")
         }
+        Deed::Commits(_) if event.change.as_ref()?.after.role != RoleName::Leader => verb("stepsDown"),
         Deed::Appends(span) => return describe_entries(run, event, "appends", span),
         Deed::Commits(span) => return describe_entries(run, event, "commits", span),
         Deed::Replicates(Replication { stored: Some(span), deleted, .. }) => {
