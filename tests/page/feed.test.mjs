@@ -87,12 +87,12 @@ test("a single vote belongs to the story once it has violated a property", async
 test("the story folds an election into one item, which has each refusal of a vote once", async (t) => {
   const page = await open(t, { query: "?seed=1&servers=9&latency=80-140" });
   await pauseAt(page, 1000);
-  const refusals = line(page, /denies its vote|deny their votes/);
+  const refusals = line(page, /denies its vote|deny S\d a vote/);
   assert.equal(await refusals.count(), 0);
   await page.locator(".feed-election .feed-line").first().click();
   await refusals.first().waitFor();
   const who = (await refusals.allInnerTexts()).flatMap((text) => {
-    const [, voters, candidate] = /(.*) den.*? to (S\d)/.exec(text);
+    const [, voters, candidate] = /(.*) den.*? (S\d)/.exec(text);
     return voters.match(/S\d/g).map((voter) => `${voter} ${candidate}`);
   });
   assert.ok(who.length > 10, `${who}`);

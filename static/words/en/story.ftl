@@ -220,11 +220,11 @@ story-needs-election = An election needs a majority of servers that run and reac
 story-stranded = { $leader } still cannot commit { $entry }: it hears from no majority
 story-needs-majority = The entry waits until enough servers run and reach each other again
 story-unapplied = { $forgot ->
-    [yes] No server knows that { $entry } is committed: a crash erases commitIndex
+    [yes] Since the crash, no server knows that { $entry } is committed
    *[no] { $leader } has { $entry } in its log, but does not know that it is committed
 }
 story-needs-commit = { $forgot ->
-    [yes] The log is safe, and the servers get its values when { $leader } commits the next write
+    [yes] The log is safe on disk, and its values are applied when { $leader } commits the next write
    *[no] A new leader finds that out by committing an entry of its own term, such as the next write
 }
 story-old-term = { $leader } cannot commit { $entry } yet: the entry is from an older term

@@ -149,7 +149,7 @@ story-needs-election = 选举需要多数派的服务器在运行，并且能互
 story-stranded = { $leader } 仍然无法提交 { $entry }：它收不到多数派的回复
 story-needs-majority = 该条目要等到足够多的服务器恢复运行并能互相联系
 story-unapplied = { $forgot ->
-    [yes] 没有服务器知道 { $entry } 已提交：崩溃会清除 commitIndex
+    [yes] 崩溃之后，没有服务器知道 { $entry } 已提交
    *[no] { $leader } 的日志中有 { $entry }，但它不知道该条目已提交
 }
 story-needs-commit = { $forgot ->

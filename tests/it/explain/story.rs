@@ -269,7 +269,7 @@ fn the_caption_closes_a_scene() {
         ("x?", "C1 has read x = 1", ""),
         ("kill S3", "S1 leads term 1 without replies from S3", "every committed entry"),
         ("partition S1; client S1 x = 2; heal", "S1 still has the uncommitted x = 2", "until the next write"),
-        ("x?; kill S1 S2 S3; restart S1 S2 S3", "No server knows that x = 1 is committed", "the next write"),
+        ("x?; kill S1 S2 S3; restart S1 S2 S3", "no server knows that x = 1 is committed", "the next write"),
         ("propose S1 y=1; wait 18ms; kill S1", "cannot commit y = 1 yet", "its own term 2"),
         (retried, "‘increment n’, has taken effect twice", "client session"),
         (&format!("option sessions on; y = 1; {retried}"), "a duplicate is skipped", "session"),

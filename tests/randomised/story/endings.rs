@@ -14,7 +14,7 @@ use wavetank::timeline::Run;
 const REASONS: [&str; 9] = [
     "No current leader",
     "hears from no majority",
-    "a crash erases commitIndex",
+    "Since the crash",
     "does not know that it is committed",
     "from an older term",
     "cut off from",
@@ -37,7 +37,7 @@ pub fn sample(seed: u64) -> (Setup, Vec<(u64, Action)>) {
         let id = s(rng.random_range(1..=size));
         let all = ServerSet::first(size);
         let some: ServerSet = all.iter().filter(|_| rng.random()).collect();
-        let op = Op::put("x", &number.to_string());
+        let op = Op::put("x", number.to_string());
         let actions = match if number == 0 { 0 } else { rng.random_range(0..12) } {
             0..=2 => vec![Action::Submit { op, to: None, mode: None, client: Some(ClientId::local_to(id)) }],
             // Only the leaders accept it.

@@ -615,7 +615,7 @@ impl Judge<'_> {
                 let is_forgotten =
                     self.run.world().servers().iter().all(|it| it.summary().applied < committed);
                 self.names_any(said, leader(), leader().commit().0 + 1, committed.0)
-                    && (is_forgotten || !said.has("No server"))
+                    && (is_forgotten || !said.has("no server"))
             }
             "story-old-term" => ends_in_entry(leader()) && leader().log().last_term() < leader().term(),
             "story-needs-commit" | "story-needs-own-term" => self.after_write(leader(), |run| {

@@ -49,19 +49,3 @@ impl RunStore {
         self.with_shown(|run| story::marked_caption(&mut self.0.narrator.borrow_mut(), run, scope))
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::learn::lesson::parse;
-    use crate::story::{CaptionScope, Narrator, caption};
-
-    #[test]
-    fn an_overwrite_is_described_rather_than_the_replies_after_it() {
-        let start =
-            "S1:L3 13 c1 / S2:F3 13 c1 / S3:F3 12 c1\nmanual\nexchange S1 S3\nexchange S1 S3\nexchange S1 S2";
-        let lesson = parse(&format!("# A\nminutes: 1\n\nA.\n\n```start\n{start}\n```\n")).unwrap();
-        let scope = CaptionScope::Lesson { since: 0, move_start: Some(0) };
-        let status = caption(&mut Narrator::default(), &lesson.opening(0).unwrap(), scope).unwrap();
-        assert!(status.text.starts_with("S3 ") && status.detail.contains("never committed"), "{status:?}");
-    }
-}

@@ -3,7 +3,7 @@
 use super::lanes::{Lane, Lanes, MARGIN, name_lane};
 use super::moments::Excerpt;
 use super::placement::{Flight, Placement};
-use super::{MessageChart, Subject, words};
+use super::{MessageChart, PartSubject, words};
 use crate::i18n::say;
 use crate::layout::diagram::{DiagramRow, event_endpoint};
 use crate::layout::figure::{FONT_SIZE_MIN, Figure, Label, Part, Rect, Stroke, Tone, line};
@@ -44,7 +44,7 @@ pub(super) fn draw(page: &Placement, excerpt: &Excerpt) -> MessageChart {
         };
         add(
             key_of(event, n),
-            Subject { event, message: Some(flight.arrow.name), entry: None },
+            PartSubject { event, message: Some(flight.arrow.name), entry: None },
             draw_arrow(flight),
         );
     }
@@ -56,7 +56,7 @@ pub(super) fn draw(page: &Placement, excerpt: &Excerpt) -> MessageChart {
             Vec::from_iter(lane.into_iter().chain(mark.labels.iter().map(|it| it.text.clone()))).join(": ");
         let entry = mark.moment.note.as_ref().and_then(|it| it.entry);
         let part = Part { about, labels: mark.labels.clone(), ..Part::default() };
-        add(key_of(event.id, 1), Subject { event: event.id, message: None, entry }, part);
+        add(key_of(event.id, 1), PartSubject { event: event.id, message: None, entry }, part);
     }
 
     let is_whole = excerpt.is_whole && page.marks.len() == excerpt.moments.len();

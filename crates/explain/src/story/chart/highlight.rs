@@ -1,6 +1,6 @@
 //! Fades everything in a chart that has nothing to do with what is selected.
 
-use super::{MessageChart, Subject};
+use super::{MessageChart, PartSubject};
 use crate::layout::diagram::{CausalRelation, EVENTS_MAX, SpaceTimeDiagram, follow};
 use crate::raft::{Index, Term};
 use crate::sim::EventId;
@@ -47,7 +47,7 @@ impl MessageChart {
         SpaceTimeDiagram::new(events.cloned().collect(), run.world().servers().len() as u8)
     }
 
-    fn fade_unless(&mut self, is_kept: impl Fn(Subject) -> bool) {
+    fn fade_unless(&mut self, is_kept: impl Fn(PartSubject) -> bool) {
         let keyed = self.figure.parts.iter_mut().filter(|part| part.key.is_some());
         keyed.zip(&self.subjects).for_each(|(part, (_, subject))| part.is_faded = !is_kept(*subject));
     }

@@ -48,7 +48,7 @@ impl ChartOptions {
 
 /// What a part of the chart stands for.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Subject {
+pub struct PartSubject {
     pub event: EventId,
     pub message: Option<PacketName>,
     /// The entry that a label speaks of.
@@ -60,7 +60,7 @@ pub struct Subject {
 pub struct MessageChart {
     pub figure: Figure,
     /// The subject of each part that has a key.
-    pub subjects: Vec<(u64, Subject)>,
+    pub subjects: Vec<(u64, PartSubject)>,
     /// The first event in the chart, if there is more to draw before it.
     pub cut_at: Option<EventId>,
     /// The first and the last event in the chart.
@@ -78,7 +78,7 @@ impl MessageChart {
     }
 
     #[must_use]
-    pub fn subject(&self, key: u64) -> Option<Subject> {
+    pub fn subject(&self, key: u64) -> Option<PartSubject> {
         self.subjects.iter().find(|it| it.0 == key).map(|it| it.1)
     }
 }
