@@ -16,6 +16,8 @@ pub struct Cluster {
     pub committed: Index,
     /// The longest election timeout.
     pub(super) timeout_us: u64,
+    /// Whether a leader may promote a non-voting member of its own accord (D4.2.1).
+    pub(super) may_promote: bool,
 }
 
 impl Cluster {
@@ -26,6 +28,7 @@ impl Cluster {
             servers,
             cuts: Some(*world.network().cuts()),
             timeout_us: world.options().election.max_us,
+            may_promote: world.options().catch_up_rounds > 0,
         }
     }
 
@@ -46,6 +49,7 @@ impl Cluster {
             }
             if let Some(options) = &event.old_options {
                 cluster.timeout_us = options.election.max_us;
+                cluster.may_promote = options.catch_up_rounds > 0;
             }
             if event.id == EventId(0) {
                 cluster.cuts = Some(RecordedCutLinks::default());
@@ -63,6 +67,8 @@ impl Cluster {
         }
         if let EventKind::Acted { action: Action::SetOptions { options }, refused: None } = &event.what {
             self.timeout_us = options.election.max_us;
+            // A catch-up that has begun goes on.
+            self.may_promote |= options.catch_up_rounds > 0;
         }
         let boots = boots_server(event);
         if boots {

@@ -120,7 +120,8 @@ impl Evidence for SinceFault {
 
     fn is_changing(&self, cluster: &Cluster, leader: ServerId) -> bool {
         let configuration = cluster.state(leader).configuration;
-        configuration.is_joint() || !configuration.learners.and(cluster.reached(leader)).is_empty()
+        configuration.is_joint()
+            || cluster.may_promote && !configuration.learners.and(cluster.reached(leader)).is_empty()
     }
 
     fn may_be_quorum(&self, _: ServerSet) -> bool {

@@ -154,9 +154,7 @@ impl Scene {
         let mut outcome = self.find_duplicate(cluster, run).or(self.answer.map(Outcome::Answer));
         if outcome.is_none() && open.is_none() {
             // A leader without a majority, or with a rival, has had its line as a condition.
-            let leader = cluster
-                .leader()
-                .filter(|id| cluster.reaches_majority(*id) && cluster.leaders().len() == 1)?;
+            let leader = cluster.leader().filter(|id| cluster.reaches_majority(*id))?;
             let own = cluster.state(leader);
             outcome = Some(if let Some(index) = find_last_change(run, self.committed, cluster.committed) {
                 Outcome::Applied(index)
@@ -166,6 +164,8 @@ impl Scene {
                     run.checker().committed_at(*index).is_none_or(|it| it.0 != *term)
                 });
                 Outcome::Repaired { lost }
+            } else if cluster.leaders().len() > 1 {
+                return None;
             } else {
                 let absent = own.configuration.members().minus(cluster.reached(leader));
                 Outcome::Leads { leader, term: own.term, absent }
