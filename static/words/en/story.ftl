@@ -257,7 +257,7 @@ story-delayed = { $count ->
 }: messages or disks are held up
 story-needs-time = { $leader } keeps sending what is missing until it is acknowledged
 
-## Servers whose code is somebody else's. Their reasons are unknown.
+## Servers that run a student's code. Their reasons are unknown.
 
 story-guest-role = { $role ->
     [leader] { $server } becomes leader in term { $term }
