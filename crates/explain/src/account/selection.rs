@@ -1,21 +1,23 @@
 //! Decides, event by event, what is news: not what repeats itself, nor the steps of background clients.
 
+mod clients;
+mod conditions;
+
 use super::cluster::Cluster;
-use super::conditions::{ClusterProgressObstacle, list_conditions};
-use super::deed::{Ballot, Deed, Prompt, Replication, Span, find_message};
+use super::deed::{Ballot, Deed, Prompt, Replication, find_message};
 use super::evidence::SinceFault;
 use super::reasons::{TimeoutCause, find_silence};
-use super::requests::{find_committed, find_request, identify_entry, identify_request};
+use super::requests::{find_request, identify_entry, identify_request};
 use super::round::Topic;
 use super::scene::Scene;
 use super::soundness::voids_guarantees;
 use crate::collections::{Map, Set};
-use crate::raft::{Guard, Index, MessageBody, Payload, ReadMode, RoleName, ServerId, ServerSet, Term, Timer};
+use crate::raft::{Guard, Index, MessageBody, RoleName, ServerId, Term};
 use crate::sim::{
-    Action, ClientId, ClientReply, Endpoint, Event, EventId, EventKind, PacketContent, PacketName,
-    ServerImplementationKind, ServerStateChange,
+    Action, ClientId, Event, EventId, EventKind, PacketContent, ServerImplementationKind, ServerStateChange,
 };
 use crate::timeline::Run;
+use conditions::Told;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -42,15 +44,6 @@ enum Recurring {
     Retry(ClientId, u32),
     Loss(ClientId, u32),
     NoConnection(ClientId, u32),
-}
-
-/// A condition that has been told.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Told {
-    CannotCommit(ServerId, Term, Option<Index>),
-    CannotWin(ServerId),
-    /// This term's vote is split, or its leader has an older rival.
-    Rivalry(Term),
 }
 
 /// What the selection remembers of earlier events.
@@ -162,10 +155,6 @@ impl Selector {
         self.seen.insert(what).then_some((topic, false))
     }
 
-    fn is_background(&self, client: ClientId) -> bool {
-        client.is_background() && !self.borrowed.contains(&client)
-    }
-
     fn select_action(&mut self, event: &Event, action: &Action) -> Option<News> {
         self.is_sound &= !voids_guarantees(action);
         match action {
@@ -185,89 +174,6 @@ impl Selector {
         }
         Some((Topic::Event, false))
     }
-
-    // Clients.
-
-    /// Servers resend their messages all the time, so only the loss of a client's is news.
-    fn select_loss(&mut self, name: PacketName, content: &PacketContent) -> Option<News> {
-        let (client, serial) =
-            identify_request(name, content).filter(|(client, _)| !self.is_background(*client))?;
-        Some((Topic::Event, self.is_repeat(Recurring::Loss(client, serial))))
-    }
-
-    fn select_at_client(&mut self, event: &Event) -> Option<News> {
-        if let Some(done) = &event.finished {
-            return Some((Topic::Deed(Deed::Finishes), self.is_background(done.client)));
-        }
-        let (client, serial) = match &event.what {
-            EventKind::Woke { client, serial, .. } => (*client, *serial),
-            EventKind::Delivered { message, content } => identify_request(*message, content)?,
-            EventKind::Ticked { client } if !event.sent.is_empty() => {
-                self.borrowed.remove(client);
-                return None;
-            }
-            _ => return None,
-        };
-        if self.is_background(client) {
-            return None;
-        }
-
-        let next = find_request(event).map(|(_, server)| server);
-        if let Some((from, to)) = self.asked.get(&client).copied().zip(next)
-            && !client.is_local()
-            && self.cluster.is_cut(from, to)
-            && self.cluster.is_cut(to, from)
-        {
-            return Some((
-                Topic::Crossing { client, to },
-                self.is_repeat(Recurring::NoConnection(client, serial)),
-            ));
-        }
-
-        let answer = match &event.what {
-            EventKind::Delivered { content: PacketContent::Response { answer, .. }, .. } => Some(answer),
-            _ => None,
-        };
-        let has_timed_out = matches!(event.what, EventKind::Woke { timed_out: true, .. });
-        match (answer, next) {
-            (None, Some(_)) if has_timed_out => {
-                Some((Topic::Event, self.is_repeat(Recurring::Retry(client, serial))))
-            }
-            // The client's session has opened, or expired.
-            (Some(ClientReply::Done(_)), Some(_)) => Some((Topic::Event, false)),
-            (None | Some(ClientReply::NotLeader(Some(_))), None) if client.is_local() => {
-                self.once(Recurring::NoConnection(client, serial), Topic::Event)
-            }
-            _ => None,
-        }
-    }
-
-    fn select_request(
-        &mut self,
-        event: &Event,
-        server: ServerId,
-        change: &ServerStateChange,
-        (client, serial): (ClientId, u32),
-        mode: ReadMode,
-    ) -> Option<News> {
-        if self.is_background(client) {
-            return (change.after.commit > change.before.commit).then_some((Topic::Event, true));
-        }
-        if mode == ReadMode::Local {
-            return Some((Topic::Read, false));
-        }
-        if change.log_from.is_none() {
-            return self.once(Recurring::Refusal(server, client, serial, change.after.leader), Topic::Event);
-        }
-
-        let is_repeat = self.is_repeat(Recurring::Store(server, client, serial));
-        if !is_repeat {
-            self.since_fault.writes.insert(server, change.after.last_index);
-        }
-        Some((Deed::of(event).map_or(Topic::Event, Topic::Deed), is_repeat))
-    }
-
-    // Servers.
 
     fn select_at_server(
         &mut self,
@@ -342,14 +248,6 @@ impl Selector {
         Some((topic, is_routine))
     }
 
-    /// Selects the message that lets a server answer a user's read.
-    fn select_read(&self, event: &Event) -> Option<News> {
-        find_message(event)?;
-        let answers =
-            event.sent.iter().any(|name| matches!(name.to, Endpoint::Client(it) if !self.is_background(it)));
-        answers.then_some((Topic::Read, false))
-    }
-
     fn select_vote(&mut self, voter: ServerId, ballot: Ballot) -> Option<News> {
         let Ballot { candidate, term, is_pre_vote, denial, steps_down } = ballot;
         if self.cluster.is_decided(term) {
@@ -362,68 +260,6 @@ impl Selector {
         let is_hopeless = self.told.contains(&Told::CannotWin(candidate));
         let is_repeat = !is_pre_vote && self.is_repeat(Recurring::Vote(voter, candidate));
         Some((topic, !steps_down && (is_hopeless || is_repeat)))
-    }
-
-    /// Selects a condition of this server that has not been told, if the event is an occasion for it.
-    fn select_condition(&mut self, event: &Event, server: ServerId) -> Option<News> {
-        let is_tick = matches!(event.what, EventKind::Fired { timer: Timer::Heartbeat });
-        // The denials come first, unless the user chooses which messages arrive.
-        let is_count = find_message(event).is_some_and(|message| {
-            matches!(message.body, MessageBody::RequestVoteReply { granted, .. } if !granted || self.by_hand == Some(event.id))
-        });
-        if !self.is_sound || !(is_tick || is_count) {
-            return None;
-        }
-
-        let own = self.cluster.state(server);
-        let (condition, what) =
-            list_conditions(&self.cluster, &self.since_fault).into_iter().find_map(|condition| {
-                let what = match condition {
-                    ClusterProgressObstacle::SplitVote { term } if own.term == term => Told::Rivalry(term),
-                    _ if !is_tick => return None,
-                    ClusterProgressObstacle::TwoLeaders { new, .. } if new == server => {
-                        Told::Rivalry(own.term)
-                    }
-                    ClusterProgressObstacle::CannotWin { candidate } if candidate == server => {
-                        Told::CannotWin(server)
-                    }
-                    _ if !self.has_replicated(server) => return None,
-                    ClusterProgressObstacle::StuckWrite { leader, index, .. } if leader == server => {
-                        Told::CannotCommit(server, own.term, Some(index))
-                    }
-                    ClusterProgressObstacle::LeaderCutOff { leader, .. } if leader == server => {
-                        Told::CannotCommit(server, own.term, None)
-                    }
-                    _ => return None,
-                };
-                let is_known = self.cluster.knows_links() || matches!(what, Told::Rivalry(_));
-                (is_known && !self.told.contains(&what)).then_some((condition, what))
-            })?;
-
-        self.told.push(what);
-        // That a leader cannot commit one write says the same of all later ones.
-        if let Told::CannotCommit(_, term, Some(_)) = what {
-            self.told.push(Told::CannotCommit(server, term, None));
-        }
-        Some((Topic::Condition(condition), false))
-    }
-
-    /// Whether the members that a leader reaches have had their round.
-    fn has_replicated(&self, leader: ServerId) -> bool {
-        let own = self.cluster.state(leader);
-        let members = self.cluster.reached(leader).and(own.configuration.members());
-        members.iter().all(|id| self.cluster.state(id).last_index >= own.last_index)
-    }
-
-    fn select_ending(&mut self, event: &Event, run: &Run) -> Option<News> {
-        if !self.is_sound || !self.cluster.knows_links() || !matches!(event.what, EventKind::Fired { .. }) {
-            return None;
-        }
-        let hopeless = self.told.iter().fold(ServerSet::EMPTY, |all, told| match *told {
-            Told::CannotWin(server) => all.or(self.cluster.reached(server)),
-            _ => all,
-        });
-        Some((Topic::Ending(self.scene.end(event, &self.cluster, hopeless, run)?), false))
     }
 
     /// Selects an AppendEntries that changes its receiver's role, log or commitIndex.
@@ -457,15 +293,5 @@ impl Selector {
         let is_repeat = request
             .is_some_and(|(client, serial)| self.is_repeat(Recurring::Store(message.to, client, serial)));
         Some((topic, is_repeat && !learns))
-    }
-
-    fn is_background_entry(&self, payload: &Payload) -> bool {
-        identify_entry(payload).is_some_and(|(client, _)| self.is_background(client))
-    }
-
-    fn is_background_commit(&self, (from, to): Span, run: &Run) -> bool {
-        (from.0..=to.0).all(|index| {
-            find_committed(run, Index(index)).is_some_and(|it| self.is_background(ClientId(it.client)))
-        })
     }
 }
