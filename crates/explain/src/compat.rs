@@ -2,6 +2,8 @@
 //!
 //! Each module below is re-exported, hidden from the docs, by the module that had those names.
 
+pub mod key_events;
+
 use crate::explain::EventFilter;
 use crate::layout::diagram::DiagramViewport;
 

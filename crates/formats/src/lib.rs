@@ -20,6 +20,6 @@ pub mod export;
 pub mod import;
 
 use wavetank_base::{collections, file_type, i18n, spelling};
-use wavetank_explain::explain;
+use wavetank_explain::{explain, story};
 use wavetank_raft as raft;
 use wavetank_sim::{check, kv, sim, timeline};

@@ -116,6 +116,12 @@ impl Deed {
     }
 }
 
+/// Whether an event changes or decides anything.
+#[must_use]
+pub fn has_deed(event: &Event) -> bool {
+    Deed::of(event).is_some()
+}
+
 /// Returns the message from another server that arrives in this event.
 pub(super) fn find_message(event: &Event) -> Option<&Message> {
     let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &event.what else { return None };

@@ -58,6 +58,31 @@ impl Deed {
         }
     }
 
+    /// Whether the deed gets the cluster further. The others can repeat for ever, as when elections fail.
+    pub(crate) fn is_progress(self) -> bool {
+        match self {
+            Deed::Votes(ballot) => ballot.steps_down,
+            Deed::Yields(role) => role == RoleName::Leader,
+            Deed::Campaigns(_) | Deed::RejectsTerm { .. } | Deed::RejectsLog { .. } | Deed::AdoptsTerm(_) => {
+                false
+            }
+            Deed::Crashes
+            | Deed::Starts
+            | Deed::Pauses
+            | Deed::Resumes
+            | Deed::Wins
+            | Deed::Appends(_)
+            | Deed::Replicates(_)
+            | Deed::Commits(_)
+            | Deed::Installs(_)
+            | Deed::Compacts(_)
+            | Deed::Changes
+            | Deed::Applies(_)
+            | Deed::Follows(_)
+            | Deed::Finishes => true,
+        }
+    }
+
     fn overwrites(self) -> bool {
         matches!(self, Deed::Replicates(Replication { deleted: Some(_), .. }))
     }

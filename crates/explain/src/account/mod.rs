@@ -20,7 +20,7 @@ mod soundness;
 
 pub use cluster::Cluster;
 pub use conditions::{ClusterProgressObstacle, is_split, list_conditions};
-pub use deed::{Ballot, Deed, Prompt, Replication, Span};
+pub use deed::{Ballot, Deed, Prompt, Replication, Span, has_deed};
 pub use importance::{Importance, find_turning_point};
 pub use open_issue::{EntryId, OpenIssue, find_open_issue};
 pub use reasons::{Denial, Silence, TimeoutCause, find_silence};

@@ -91,6 +91,13 @@ impl Account {
         }
     }
 
+    /// Drops all but the latest `kept` events, and the rounds that have ended before those.
+    pub fn forget(&mut self, kept: usize) {
+        self.trace.drain(..self.trace.len().saturating_sub(kept));
+        let first = self.trace.front().map(|event| event.id);
+        self.rounds.retain(|round| Some(round.last().id) >= first);
+    }
+
     /// Whether the events that were read go back to the start of the run.
     pub fn is_whole(&self) -> bool {
         self.trace.front().is_none_or(|event| event.id == EventId(0))

@@ -1,6 +1,6 @@
 //! A filter for the event list: by server, by category, or key events only.
 
-use super::{EventCategory, EventSentence, is_key_event};
+use super::{EventCategory, EventSentence};
 use crate::raft::ServerId;
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub struct EventFilter {
     /// Show only events that concern this server.
     pub server: Option<ServerId>,
-    /// Show only [key events](is_key_event).
+    /// Show only [key events](super::is_key_event).
     #[serde(default)]
     pub story: bool,
     /// A bit for each kind that is hidden, in the order of [`EventCategory::ALL`].
@@ -51,11 +51,10 @@ impl EventFilter {
         EventFilter { server, ..self }
     }
 
-    /// Whether an event is shown.
+    /// Whether a sentence has a kind and a server that are shown.
+    #[doc(hidden)]
     #[must_use]
-    pub fn passes(self, sentence: &EventSentence) -> bool {
-        self.shows(sentence.kind)
-            && (!self.story || is_key_event(sentence))
-            && self.server.is_none_or(|server| sentence.servers.contains(server))
+    pub fn matches(self, sentence: &EventSentence) -> bool {
+        self.shows(sentence.kind) && self.server.is_none_or(|server| sentence.servers.contains(server))
     }
 }

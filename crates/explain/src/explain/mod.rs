@@ -21,7 +21,6 @@ mod event_filter;
 mod formatting;
 mod guards;
 mod guest_steps;
-mod key_events;
 #[doc(hidden)]
 pub mod majority_overlap;
 mod past_log_entries;
@@ -43,6 +42,9 @@ mod vote_and_replica_counts;
 mod votes;
 
 pub use crate::account::ClusterProgressObstacle;
+pub use crate::compat::key_events::{
+    HeadlineLookupResult, headline, is_headline, is_key_event, is_repeated_refusal, is_routine,
+};
 pub use action_and_message_phrases::{action_message, option_value, phrase};
 pub use actions::describe_workload;
 pub use cluster_problem_detection::situation;
@@ -56,9 +58,6 @@ pub use event_filter::EventFilter;
 pub use formatting::{duration, list, members, rules_off, span, split_headline};
 pub(crate) use formatting::{format_command, format_entry_range, format_kv_output, list_sentences};
 pub use guards::{decided_by, decides, describe_guard, reason};
-pub use key_events::{
-    HeadlineLookupResult, headline, is_headline, is_key_event, is_repeated_refusal, is_routine,
-};
 pub(crate) use past_log_entries::{command_before, op_of, written_entry};
 pub use replay_warning::describe_replay_status;
 pub use run_differences::difference;

@@ -13,12 +13,14 @@ mod ending_words;
 mod entry_names;
 mod narrator;
 mod replication_words;
+mod stream;
 mod wording;
 
-pub use crate::account::{Importance, Round, Subject, find_turning_point};
+pub use crate::account::{Importance, Round, Subject, find_turning_point, has_deed};
 pub use advice::{Advice, advise};
 pub use caption::{CaptionScope, caption, marked_caption};
 pub use narrator::{Narrator, Outlook};
+pub use stream::StoryStream;
 pub use wording::StoryLine;
 
 use crate::timeline::Run;

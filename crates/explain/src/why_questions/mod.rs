@@ -23,6 +23,7 @@ mod servers;
 mod suggestions;
 mod what_if;
 
+pub use crate::compat::key_events::latest;
 pub use answer::{AnswerDemonstrationRun, QuestionAnswer};
 pub use clients::request_events;
 pub use election_timeouts::reset_by;
@@ -36,9 +37,7 @@ pub use rule_to_figure2_line::Figure2Line;
 pub use run_headline::RunHeadline;
 pub(crate) use run_headline::{ask_about, discards_uncommitted};
 pub use servers::harmless_leaders;
-pub use suggestions::{
-    about_client, about_entry, about_event, about_message, about_server, latest, now, why,
-};
+pub use suggestions::{about_client, about_entry, about_event, about_message, about_server, now, why};
 pub use what_if::{arrival, reply_to};
 
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};

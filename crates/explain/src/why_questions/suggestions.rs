@@ -10,7 +10,7 @@ use super::{
     glossary_terms,
 };
 use crate::account::{Deed, Replication};
-use crate::explain::{HeadlineLookupResult, headline, why_vote};
+use crate::explain::why_vote;
 use crate::raft::{Index, RoleName, Rule, ServerId, Term, Timer};
 use crate::sim::{Client, ClientId, Event, EventId, EventKind, PacketName, Server};
 use crate::timeline::Run;
@@ -60,13 +60,6 @@ pub fn about_event(run: &Run, event: &Event) -> Option<QuestionAtEvent> {
 pub fn why(run: &Run, id: EventId) -> QuestionAtEvent {
     let fits = run.event(id).and_then(|event| about_event(run, event));
     fits.unwrap_or_else(|| RunQuestion::Event(id).into())
-}
-
-/// Returns the question about the latest headline. `None` if there is no recent one.
-#[must_use]
-pub fn latest(run: &Run) -> Option<QuestionAtEvent> {
-    let HeadlineLookupResult::Found(sentence) = headline(run, EventId(0)) else { return None };
-    Some(why(run, sentence.about.event))
 }
 
 /// Questions about a server, the most asked first.

@@ -44,7 +44,7 @@ pub use crate::compat::export::*;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum ExportFormat {
-    /// Plain text, with a sentence for each event that passes the filter.
+    /// Plain text, with a sentence for each event that passes the filter. Its key events are the narrator's lines.
     Words(EventFilter),
     /// A line of JSON for each event.
     Trace,
@@ -140,8 +140,11 @@ impl ExportFormat {
         remark: &'a dyn Fn(LocalizedText),
     ) -> Box<dyn ReplayListener + 'a> {
         match self {
+            ExportFormat::Words(filter) if filter.story => {
+                Box::new(plain_text::StoryExporter::new(out, filter))
+            }
             ExportFormat::Words(filter) => {
-                Box::new(TextExporter::new(out, move |sentence| filter.passes(sentence)))
+                Box::new(TextExporter::new(out, move |sentence| filter.matches(sentence)))
             }
             ExportFormat::Trace => Box::new(trace::TraceExporter::new(out)),
             ExportFormat::History => Box::new(history::ClientHistoryExporter::new(out)),

@@ -1,9 +1,10 @@
-//! Exports a run as plain text, with one sentence for each event.
+//! Exports a run as plain text, with one sentence for each event or for each line of its story.
 
 use super::{ReplayListener, ReplayedEvent};
-use crate::explain::{EventDescriptionContext, EventSentence, sentence};
+use crate::explain::{EventDescriptionContext, EventFilter, EventSentence, sentence};
 use crate::i18n::{LocalizedTextArgument, all, say};
 use crate::sim::World;
+use crate::story::{StoryLine, StoryStream};
 use crate::timeline::Recording;
 use std::io::{self, Write};
 
@@ -38,15 +39,7 @@ impl<W: Write, F: Fn(&EventSentence) -> bool> ReplayListener for TextExporter<W,
     }
 
     fn begin(&mut self, recording: &Recording, world: &World) -> io::Result<()> {
-        let servers = world.servers().len();
-        let seed = recording.setup.seed;
-        let end = LocalizedTextArgument::Time(recording.end.at_us);
-        writeln!(self.out, "{}", say!("deed-told", servers, seed = seed.to_string(), end))?;
-        let off: Vec<_> = recording.setup.rules_off.off().map(|rule| rule.name()).collect();
-        if !off.is_empty() {
-            writeln!(self.out, "{}", say!("deed-told-off", rules = all(off)))?;
-        }
-        writeln!(self.out)
+        write_heading(&mut self.out, recording, world)
     }
 
     fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
@@ -54,21 +47,77 @@ impl<W: Write, F: Fn(&EventSentence) -> bool> ReplayListener for TextExporter<W,
         if !(self.passes)(&sentence) {
             return Ok(());
         }
-        let at_us = moment.event.at_us;
-        // A sentence may quote user input with line breaks, but an event must be one line.
-        let words = sentence.to_string().replace(['\n', '\r'], " ");
-        let words = crate::spelling::printable(&words);
-        writeln!(self.out, "{:>9}.{:03} ms  {words}", at_us / 1000, at_us % 1000)
+        write_line(&mut self.out, moment.event.at_us, &sentence)
     }
+}
+
+/// Streams the key events, which are the lines of the run's story.
+pub(super) struct StoryExporter<W> {
+    out: W,
+    filter: EventFilter,
+    story: Option<StoryStream>,
+}
+
+impl<W: Write> StoryExporter<W> {
+    pub(super) fn new(out: W, filter: EventFilter) -> StoryExporter<W> {
+        StoryExporter { out, filter, story: None }
+    }
+
+    fn write(&mut self, tell: impl FnOnce(&mut StoryStream) -> Vec<StoryLine>) -> io::Result<()> {
+        let lines = self.story.as_mut().map(tell).unwrap_or_default();
+        let mut shown = lines.iter().filter(|line| self.filter.matches(&line.sentence));
+        shown.try_for_each(|line| write_line(&mut self.out, line.at_us, &line.sentence))
+    }
+}
+
+impl<W: Write> ReplayListener for StoryExporter<W> {
+    fn remembers(&self) -> usize {
+        0
+    }
+
+    fn begin(&mut self, recording: &Recording, world: &World) -> io::Result<()> {
+        self.story = Some(StoryStream::new(recording).map_err(io::Error::other)?);
+        write_heading(&mut self.out, recording, world)
+    }
+
+    fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
+        self.write(|story| story.advance(moment.event.id.0 + 1))
+    }
+
+    fn end(&mut self, world: &World) -> io::Result<()> {
+        self.write(|story| story.finish(world.events()))
+    }
+}
+
+fn write_heading(out: &mut dyn Write, recording: &Recording, world: &World) -> io::Result<()> {
+    let servers = world.servers().len();
+    let seed = recording.setup.seed;
+    let end = LocalizedTextArgument::Time(recording.end.at_us);
+    writeln!(out, "{}", say!("deed-told", servers, seed = seed.to_string(), end))?;
+    let off: Vec<_> = recording.setup.rules_off.off().map(|rule| rule.name()).collect();
+    if !off.is_empty() {
+        writeln!(out, "{}", say!("deed-told-off", rules = all(off)))?;
+    }
+    writeln!(out)
+}
+
+fn write_line(out: &mut dyn Write, at_us: u64, sentence: &EventSentence) -> io::Result<()> {
+    // A sentence may quote user input with line breaks, but an event must be one line.
+    let words = sentence.to_string().replace(['\n', '\r'], " ");
+    let words = crate::spelling::printable(&words);
+    writeln!(out, "{:>9}.{:03} ms  {words}", at_us / 1000, at_us % 1000)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::explain::EventCategory;
-    use crate::export::replay_into;
-    use crate::sim::Setup;
-    use crate::timeline::{Run, StartState};
+    use crate::export::{ExportFormat, replay_into};
+    use crate::kv::Op;
+    use crate::raft::ServerId;
+    use crate::sim::{Action, Setup};
+    use crate::story::story;
+    use crate::timeline::{Run, StartState, TRACE_MAX};
 
     fn export_text(passes: impl Fn(&EventSentence) -> bool) -> (Run, String) {
         let mut run = Run::from_start(&Setup::new(3, 7), StartState::Empty).unwrap();
@@ -97,5 +146,33 @@ mod tests {
         assert!(0 < lines && lines < run.world().events());
         assert!(text.contains("becomes a candidate"));
         assert!(!text.contains("heartbeat"));
+    }
+
+    #[test]
+    fn the_key_events_are_the_lines_of_the_story_however_long_the_run_is() {
+        let mut run = Run::new(&Setup::new(5, 7)).unwrap();
+        run.keep_events(usize::MAX);
+        // The steps are uneven, so that some rounds span two stretches of the stream.
+        for step in 1..=150 {
+            run.run_until(step * 1_037_000);
+            let server = ServerId::new(step as u8 % 5 + 1).unwrap();
+            let write = Action::submit(Op::put("x", step.to_string()));
+            for action in [write, if step % 7 == 0 { Action::crash(server) } else { Action::restart(server) }]
+            {
+                let _ = run.act(action);
+            }
+        }
+        assert!(run.world().events() > TRACE_MAX as u64);
+
+        for filter in [EventFilter::STORY, EventFilter::STORY.of(ServerId::new(2))] {
+            let mut text = Vec::new();
+            replay_into(&run.recording(), &mut ExportFormat::Words(filter).writer(&mut text, &|_| ()))
+                .unwrap();
+            let text = String::from_utf8(text).unwrap();
+            let written =
+                Vec::from_iter(text.lines().skip(2).map(|line| line.split_once(" ms  ").unwrap().1));
+            let told = story(&run).into_iter().map(|line| line.sentence).filter(|it| filter.matches(it));
+            assert_eq!(written, Vec::from_iter(told.map(|sentence| sentence.to_string())));
+        }
     }
 }

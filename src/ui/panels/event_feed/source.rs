@@ -209,8 +209,6 @@ impl EventFeedCache {
         events: std::ops::Range<u64>,
     ) -> Vec<Rc<FeedEvent>> {
         let scene = EventDescriptionContext::of(run);
-        // The story replaces the filter's own choice of key events.
-        let others = if filter.story { filter.toggled_key_events() } else { filter };
         let candidates = events.rev().filter_map(|id| run.event(EventId(id))).filter_map(|event| {
             let round = find_round(&self.narrator, event.id);
             let is_exempt = !filter.story || is_always_shown(run, run_store, event.id);
@@ -231,7 +229,7 @@ impl EventFeedCache {
             }
             let sentence =
                 round.map_or_else(|| sentence(event, scene), |round| self.narrator.tell(round, run).sentence);
-            if !others.passes(&sentence) {
+            if !filter.matches(&sentence) {
                 continue;
             }
 

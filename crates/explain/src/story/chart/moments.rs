@@ -3,10 +3,10 @@
 use super::ChartOptions;
 use super::arrow::{Arrow, read_arrival};
 use super::words::{self, Note};
-use crate::account::Deed;
+use crate::account::{Deed, has_deed};
 use crate::collections::{Map, Set, by_key};
 use crate::layout::sides::groups;
-use crate::raft::{AppendOutcome, MessageBody, RoleName, ServerSet};
+use crate::raft::{AppendOutcome, MessageBody, ServerSet};
 use crate::sim::{
     CutLinks, Event, EventId, EventKind, PacketContent, PacketName, Server, ServerSummary, World,
 };
@@ -176,12 +176,7 @@ pub(super) fn read_excerpt<'a>(
 
 /// Whether an event cannot be a repeat, since it is about a particular request, entry or leader.
 pub(super) fn is_unique(event: &Event) -> bool {
-    let progress = |it: &ServerSummary| (it.role == RoleName::Leader, it.first_index, it.commit, it.applied);
-    event.finished.is_some()
-        || event.change.as_ref().is_some_and(|it| {
-            let finds_leader = it.after.leader.is_some() && it.after.leader != it.before.leader;
-            finds_leader || it.log_from.is_some() || progress(&it.before) != progress(&it.after)
-        })
+    Deed::of(event).is_some_and(Deed::is_progress)
 }
 
 /// Returns the sides that these cuts make, if any. Servers that are gone for good make no partition.
@@ -245,8 +240,4 @@ fn asks_for_read(event: &Event) -> bool {
         Some((_, PacketContent::Raft(message))) => matches!(message.body, MessageBody::ReadIndex { .. }),
         _ => false,
     }
-}
-
-fn has_deed(event: &Event) -> bool {
-    Deed::of(event).is_some()
 }

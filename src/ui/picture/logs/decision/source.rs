@@ -4,12 +4,12 @@ use super::view_model::{
     AppendEntriesView, ComparedValues, ConsistencyCheckView, RequestComparisonView, ServerDecisionView,
 };
 use crate::explain::majority_overlap::{CountedGroup, GroupCriterion};
-use crate::explain::{EventDescriptionContext, SentenceClaim, is_routine, sentence};
+use crate::explain::{EventDescriptionContext, SentenceClaim, sentence};
 use crate::raft::{
     Entry, Guard, GuardValue, Index, Message, MessageBody, Node, Role, RoleName, Rule, ServerId, ServerSet,
 };
 use crate::sim::{Event, EventId, EventKind, PacketContent, World};
-use crate::story::find_turning_point;
+use crate::story::{find_turning_point, has_deed};
 use crate::timeline::Run;
 use crate::ui::labels::{command_text, content_name};
 use crate::ui::picture::cluster_view::inbox::source::find_new_commit;
@@ -70,10 +70,7 @@ pub fn choose_decision(
                 .take_while(|event| event.id.0 >= start)
                 .map(AsRef::as_ref);
             let important = is_at_rest.then(|| find_turning_point(run, start)).flatten();
-            important
-                .into_iter()
-                .chain(latest.filter(|event| world.is_manual() || !is_routine(event)))
-                .collect()
+            important.into_iter().chain(latest.filter(|event| world.is_manual() || has_deed(event))).collect()
         }
     };
     let events = events.into_iter().take_while(|event| event.id.0 >= start);

@@ -1,15 +1,16 @@
-//! The library's tests of single events and sentences, for programs that keep their own list of key events. Our own
-//! list, like the caption, is made of the rounds of an [`Account`](crate::account::Account).
+//! The released tests of single events and sentences. They see no earlier events, so they cannot ask the
+//! [`Account`](crate::account::Account), which chooses all that Wavetank itself shows.
 
-use super::event_category::EventCategory;
-use super::sentence::{EventSentence, sentence};
-use super::sentence_claims::{LogEntriesChange, SentenceClaim};
-use super::trace_context::EventDescriptionContext;
 use crate::account::Deed;
+use crate::explain::{
+    EventCategory, EventDescriptionContext, EventFilter, EventSentence, LogEntriesChange, SentenceClaim,
+    sentence,
+};
 use crate::kv::Op;
 use crate::raft::{MessageBody, RoleName, ServerId, Term, Timer};
 use crate::sim::{Event, EventId, EventKind, PacketContent, RequestOutcome};
 use crate::timeline::Run;
+use crate::why_questions::{QuestionAtEvent, why};
 
 /// The most events that [`headline`] describes before it gives up. Routine events do not count.
 const DESCRIBED_MAX: usize = 1000;
@@ -76,6 +77,13 @@ pub fn headline(run: &Run, since: EventId) -> HeadlineLookupResult {
     if forgotten { HeadlineLookupResult::Unknown } else { HeadlineLookupResult::NoNews }
 }
 
+/// Returns the question about the latest headline. `None` if there is no recent one.
+#[must_use]
+pub fn latest(run: &Run) -> Option<QuestionAtEvent> {
+    let HeadlineLookupResult::Found(sentence) = headline(run, EventId(0)) else { return None };
+    Some(why(run, sentence.about.event))
+}
+
 /// The result of [`headline`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HeadlineLookupResult {
@@ -95,6 +103,14 @@ pub fn is_key_event(sentence: &EventSentence) -> bool {
         || sentence.commits
         || matches!(sentence.kind, EventCategory::Action | EventCategory::Fault)
         || sentence.claims.iter().any(is_notable)
+}
+
+impl EventFilter {
+    /// Whether an event is shown.
+    #[must_use]
+    pub fn passes(self, sentence: &EventSentence) -> bool {
+        self.matches(sentence) && (!self.story || is_key_event(sentence))
+    }
 }
 
 /// Whether an event should be shown alone as the run's latest headline.
