@@ -175,9 +175,10 @@ story-unknown-why = Without an answer, a client cannot tell whether its write ta
 
 ## Endings: what a scene has achieved
 
-story-applied = { $all ->
-    [yes] Every server
-   *[no] Every running server
+story-applied = { $who ->
+    [all] Every server
+    [running] Every running server
+   *[members] Every running member
 } has applied { $entry }
 story-lasts = The entry is committed, so every later leader will have it
 story-misses-entry = { $count ->

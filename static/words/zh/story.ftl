@@ -112,9 +112,10 @@ story-failed = { $client } 放弃 { $command }：它没有生效
 story-unknown = { $client } 放弃 { $command }：结果未知
 story-unknown-why = 得不到回复，客户端就无从知道写入是否生效
 
-story-applied = { $all ->
-    [yes] 每台服务器
-   *[no] 每台运行中的服务器
+story-applied = { $who ->
+    [all] 每台服务器
+    [running] 每台运行中的服务器
+   *[members] 每个运行中的成员
 }都已应用 { $entry }
 story-lasts = 该条目已提交，所以之后的每个领导者都会拥有它
 story-misses-entry = { $servers } 还没有它，恢复运行后会赶上进度

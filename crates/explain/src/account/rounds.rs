@@ -108,6 +108,12 @@ impl Account {
         let Selector { is_sound, scene, cluster, .. } = &self.selector;
         *is_sound && self.trace.back().is_some_and(|event| scene.is_at_rest(event.at_us, cluster))
     }
+
+    /// Whether the run is sound, and its scene ends unless there is more news.
+    pub fn is_closing(&self) -> bool {
+        let Selector { is_sound, scene, cluster, .. } = &self.selector;
+        *is_sound && self.trace.back().is_some_and(|event| scene.is_closing(event.at_us, cluster))
+    }
 }
 
 /// Whether an action sets a link, or makes the page set the links between sites anew.

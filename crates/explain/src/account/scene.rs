@@ -27,7 +27,7 @@ pub enum Outcome {
     Duplicate { index: Index, copies: usize, has_session: bool },
     /// A read has got its answer in this event.
     Answer(EventId),
-    /// All running servers have applied this new entry.
+    /// All running members have applied this new entry.
     Applied(Index),
     /// All running servers have the leader's log again. `lost` is the last entry that was overwritten for good.
     Repaired { lost: Option<EntryId> },
@@ -123,6 +123,11 @@ impl Scene {
         !self.has_workload && (self.is_over || is_quiet)
     }
 
+    /// Whether the scene only has to stay quiet for a while to end.
+    pub(super) fn is_closing(&self, now_us: u64, cluster: &Cluster) -> bool {
+        !self.has_workload && self.waiting.is_empty() && !self.is_at_rest(now_us, cluster)
+    }
+
     /// Ends the scene at a timer's tick, if the cluster is at rest. Returns the ending, unless it is no news.
     /// The elections of the `hopeless` servers are not waited for.
     pub(super) fn end(
@@ -152,11 +157,17 @@ impl Scene {
     fn find_ending(&self, cluster: &Cluster, run: &Run) -> Option<Ending> {
         let open = find_open_issue(cluster, run);
         let mut outcome = self.find_duplicate(cluster, run).or(self.answer.map(Outcome::Answer));
+        let change = find_last_change(run, self.committed, cluster.committed);
+        if let Some(OpenIssue::Outside { .. }) = open {
+            // That lasts for ever, so it must not hide what the members achieve.
+            let write = change.filter(|index| find_committed(run, *index).is_some());
+            outcome = outcome.or(write.map(Outcome::Applied));
+        }
         if outcome.is_none() && open.is_none() {
             // A leader without a majority, or with a rival, has had its line as a condition.
             let leader = cluster.leader().filter(|id| cluster.reaches_majority(*id))?;
             let own = cluster.state(leader);
-            outcome = Some(if let Some(index) = find_last_change(run, self.committed, cluster.committed) {
+            outcome = Some(if let Some(index) = change {
                 Outcome::Applied(index)
             } else if self.has_repaired {
                 // A late request of an old leader can remove one copy of a committed entry.

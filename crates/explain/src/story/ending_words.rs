@@ -36,7 +36,15 @@ fn describe_outcome(outcome: Outcome, cluster: &Cluster, names: EntryNames) -> O
         Outcome::Applied(index) => {
             let headline = match names.find_committed(index)?.payload {
                 Payload::Configuration(new) => say!("story-new-members", members = members(&new)),
-                _ => say!("story-applied", entry = names.committed((index, index)), all),
+                _ => {
+                    let has_applied = cluster.select(|it| it.applied >= index);
+                    let who = match cluster.running().minus(has_applied) {
+                        ServerSet::EMPTY if all => "all",
+                        ServerSet::EMPTY => "running",
+                        _ => "members",
+                    };
+                    say!("story-applied", entry = names.committed((index, index)), who)
+                }
             };
             let behind = stopped.and(cluster.select(|it| it.last_index < index));
             let detail = match behind.and(cluster.state(cluster.leader()?).configuration.members()) {

@@ -102,6 +102,12 @@ impl Narrator {
             && self.current_round().is_some_and(|round| round.importance() > Importance::Routine)
     }
 
+    /// Whether the scene that a user has begun only waits for its ending.
+    #[must_use]
+    pub fn awaits_ending(&self) -> bool {
+        self.prompt.is_some() && self.account.is_closing()
+    }
+
     /// Simulates a copy of the run to see how the last line goes on.
     #[must_use]
     pub fn look_ahead(&self, run: &Run) -> Outlook {

@@ -161,13 +161,13 @@ impl RunStore {
             .continue_reading(passed_ms)
             .or_else(|| self.continue_step(passed_ms))
             .unwrap_or(f64::INFINITY);
-        let speed = self.with_run(|run| self.frame_speed(run.world())).min(speed_max);
+        let reader = self.awaited_reader();
+        let speed = self.with_run(|run| self.frame_speed(run.world(), reader)).min(speed_max);
         // The next headline is due at this very instant.
         if speed == 0.0 {
             return;
         }
         let target_us = self.view_us() + passed_ms * 1000.0 * speed;
-        let reader = self.awaited_reader();
         let (events, now_us, full) = {
             let mut timeline = self.0.timeline.borrow_mut();
             let before = timeline.run().world().events();

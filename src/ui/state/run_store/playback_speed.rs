@@ -1,7 +1,7 @@
 //! The playback speed. Unless the user has set one, significant messages move slowly and waits pass quickly.
 //!
-//! The automatic speed is a function of the world, except that it leaves time to read a headline (`reading.rs`). It
-//! decides only how much virtual time a frame shows.
+//! The automatic speed is a function of the world, except that it leaves time to read a headline, and hurries to a
+//! scene's ending (`reading.rs`). It decides only how much virtual time a frame shows.
 
 use super::reading::Reader;
 use super::{RunStore, SPEED_DEFAULT, SPEED_MAX, SPEED_MIN};
@@ -17,11 +17,13 @@ const WAIT_US: f64 = 600_000.0;
 const SILENCE_US: f64 = 3_000_000.0;
 
 /// The automatic speed at this moment, in virtual seconds per real second.
-fn automatic_speed(world: &World) -> f64 {
+fn automatic_speed(world: &World, awaits_ending: bool) -> f64 {
     if world.network().packets().any(|packet| is_significant(world, packet)) {
         return SPEED_DEFAULT;
     }
-    waiting_speed(world).clamp(SPEED_DEFAULT, SPEED_MAX)
+    // A scene may end only once the longest timeouts have brought nothing new.
+    let ending_speed = awaits_ending.then(|| world.options().election.max_us as f64 / WAIT_US);
+    waiting_speed(world).or(ending_speed).unwrap_or(0.0).clamp(SPEED_DEFAULT, SPEED_MAX)
 }
 
 /// Whether a message is worth following. Plain heartbeats are not, nor is what a server keeps resending to one that it
@@ -43,27 +45,27 @@ fn is_significant(world: &World, packet: &Packet) -> bool {
         }
 }
 
-/// The speed for the timeout that brings the next news, or 0 if none will.
-fn waiting_speed(world: &World) -> f64 {
+/// The speed for the timeout that brings the next news, if one will.
+fn waiting_speed(world: &World) -> Option<f64> {
     let options = world.options();
     let skip = |timeout_us: u64| timeout_us as f64 / WAIT_US;
     let mut with_quorum = world.servers().iter().filter(|server| reaches_quorum(world, server));
     let Some(leader) = with_quorum.clone().find(|server| server.node.is_leader()) else {
         let is_user_waiting = world.clients().iter().any(|it| it.call.is_some() && !it.id.is_background());
         if with_quorum.clone().all(|server| hears_leader(world, server)) {
-            return if is_user_waiting { skip(options.client_timeout_us) } else { 0.0 };
+            return is_user_waiting.then(|| skip(options.client_timeout_us));
         }
         let is_retry = with_quorum.any(|server| server.summary().role != RoleName::Follower);
         let real_us = if is_user_waiting || is_retry { WAIT_US } else { SILENCE_US };
-        return options.election.min_us as f64 / real_us;
+        return Some(options.election.min_us as f64 / real_us);
     };
 
     // Heartbeats confirm a pending read, so they have to stay slow.
     if with_quorum.any(|server| !server.reads.is_empty()) {
-        return 0.0;
+        return Some(0.0);
     }
     if world.clients().iter().any(|client| client.call.is_some()) {
-        return skip(options.client_timeout_us);
+        return Some(skip(options.client_timeout_us));
     }
 
     let lags = |server: &Server| {
@@ -71,7 +73,7 @@ fn waiting_speed(world: &World) -> f64 {
         let follows = leader.node.progress(id).is_some() && is_reachable(world, leader.node.id(), id);
         follows && server.node.commit() < leader.node.commit()
     };
-    if world.servers().iter().any(lags) { skip(options.heartbeat_us) } else { 0.0 }
+    world.servers().iter().any(lags).then(|| skip(options.heartbeat_us))
 }
 
 /// Whether both servers run, and hear each other.
@@ -122,8 +124,12 @@ impl RunStore {
     }
 
     /// The speed of a frame that begins in this world.
-    pub(super) fn frame_speed(&self, world: &World) -> f64 {
-        if self.is_speed_automatic() { automatic_speed(world).max(self.speed()) } else { self.speed() }
+    pub(super) fn frame_speed(&self, world: &World, reader: Option<Reader>) -> f64 {
+        if !self.is_speed_automatic() {
+            return self.speed();
+        }
+        let awaits_ending = reader.is_some_and(|reader| reader.awaits_ending(&self.0.narrator.borrow()));
+        automatic_speed(world, awaits_ending).max(self.speed())
     }
 
     /// Runs the events of one frame. It ends early at an event that calls for a lower speed.
@@ -147,7 +153,7 @@ impl RunStore {
                 || reader.is_some_and(|reader| self.note_line(timeline, reader))
                 || self.must_stop_for_violation(run)
                 || self.has_walkthrough() && timeline.is_at_end();
-            if stops || self.frame_speed(run.world()) < speed {
+            if stops || self.frame_speed(run.world(), reader) < speed {
                 return;
             }
         }

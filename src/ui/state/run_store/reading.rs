@@ -19,6 +19,11 @@ pub struct Reader {
 }
 
 impl Reader {
+    /// Whether the next line to read is a scene's ending. A lesson tells none.
+    pub(super) fn awaits_ending(self, narrator: &Narrator) -> bool {
+        self.since.is_none() && narrator.awaits_ending()
+    }
+
     /// Whether the line that the latest event belongs to gets time for reading.
     fn waits_for(self, narrator: &Narrator, run: &Run) -> bool {
         narrator.current_round().is_some_and(|round| match self.since {

@@ -61,7 +61,13 @@ impl Judge<'_> {
         let duplicates =
             || commands().map(|one| (commands().filter(|other| *other == one).count() as u64, one));
         Some(match said.0.name() {
-            "story-applied" => agree() && self.names_any(said, self.leader()?, 1, committed.0),
+            "story-applied" => {
+                let members = self.leader()?.configuration().members();
+                let mut running = self.running().filter(|it| members.contains(it.node.id()));
+                let have_applied =
+                    if said.has("member") { running.all(|it| it.applied == committed) } else { agree() };
+                have_applied && self.names_any(said, self.leader()?, 1, committed.0)
+            }
             "story-repaired" => agree(),
             "story-gone" => self.run.events().iter().filter_map(|it| it.change.as_ref()).any(|it| {
                 let (index, term) = (it.before.last_index, it.before.last_term);
@@ -172,6 +178,13 @@ impl Judge<'_> {
                 said.servers("servers").and(self.leader()?.configuration().members()).is_empty()
             }
             "story-delayed" => all(&|it| last(it) <= last(leader()) && it.commit().0 < last(leader())),
+            "story-differs" if said.has("not committed or applied") => {
+                self.server(leader().id()).applied.0 < last(leader())
+            }
+            "story-differs" => all(&|it| {
+                (last(it), it.log().last_term()) != (last(leader()), leader().log().last_term())
+                    || self.server(it.id()).applied < committed
+            }),
             "story-needs-time" => leader().is_leader(),
             _ => return None,
         })

@@ -113,6 +113,28 @@ fn the_timers_can_be_watched_after_a_crash() {
 }
 
 #[test]
+fn the_wait_for_an_ending_passes_quickly_and_the_cluster_is_slow_again_after_it() {
+    for seed in 1..=5 {
+        let mut setup = Setup::new(3, seed);
+        setup.options.pre_vote = true;
+        let run_store = run_store(&setup);
+        let _caption = run_store.wait_for_reader(None);
+        run_store.run_for(2_000_000);
+        let leader = leader(&run_store);
+        let follower = ServerId::first(3).find(|id| *id != leader).unwrap();
+        let other = ServerId::first(3).find(|id| ![leader, follower].contains(id)).unwrap();
+
+        // The follower reaches a majority, so only its failing PreVotes show that it can do nothing.
+        let groups = [[leader, other], [follower, other]].map(|group| group.into_iter().collect());
+        act(&run_store, Action::Partition { groups: groups.into() });
+        let shown = time_headlines(&run_store, 2_000_000);
+        let ending = shown.iter().position(|(text, _)| text.contains("without replies")).unwrap();
+        assert!(shown[..ending].iter().all(|(_, ms)| *ms < 4000.0), "seed {seed}: {shown:#?}");
+        assert!(stays_slow(&run_store), "seed {seed}");
+    }
+}
+
+#[test]
 fn a_write_is_told_at_once_and_soon_appended_whatever_is_being_read() {
     for is_first_election in [true, false] {
         for frames in (10..700).step_by(30) {
