@@ -52,6 +52,7 @@ test("the picture marks the servers and the cells that the caption is about", as
   await type(page, "x = 1");
   await call(page, "runFor", 300);
   await type(page, "y = 2");
+  assert.deepEqual(await readMarks(), ["C12", ""]);
   await call(page, "play");
   await playTo("appends y = 2");
   assert.deepEqual(await readMarks(), ["S2", "S2:2"]);

@@ -2,7 +2,7 @@
 
 use crate::kv::{KvCommand, Op};
 use crate::raft::{Index, Payload, ServerId};
-use crate::sim::{ClientId, Endpoint, Event, PacketContent, PacketName};
+use crate::sim::{Action, ClientId, Endpoint, Event, EventKind, PacketContent, PacketName};
 use crate::timeline::Run;
 
 /// The most committed entries that are searched for a write.
@@ -14,6 +14,21 @@ pub(super) fn find_request(event: &Event) -> Option<(ClientId, ServerId)> {
         PacketName { from: Endpoint::Client(client), to: Endpoint::Server(server), .. } => {
             Some((client, server))
         }
+        _ => None,
+    }
+}
+
+/// Returns the client at which an event happens, or whose message it loses.
+pub(super) fn find_client(event: &Event) -> Option<ClientId> {
+    match &event.what {
+        EventKind::Acted { action: Action::Submit { client, .. }, refused: None } => {
+            Some(client.unwrap_or(ClientId::PERSON))
+        }
+        EventKind::Woke { client, .. } => Some(*client),
+        EventKind::Delivered { message, content } if event.server.is_none() => {
+            Some(identify_request(*message, content)?.0)
+        }
+        EventKind::Dropped { message, content, .. } => Some(identify_request(*message, content)?.0),
         _ => None,
     }
 }

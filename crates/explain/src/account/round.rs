@@ -6,6 +6,7 @@ use super::deed::{Ballot, Deed, Prompt, Span};
 use super::importance::Importance;
 use super::open_issue::OpenIssue;
 use super::reasons::TimeoutCause;
+use super::requests::find_client;
 use super::scene::{Ending, Outcome};
 use crate::raft::{RoleName, ServerId, ServerSet, Term};
 use crate::sim::{ClientId, Event, EventKind};
@@ -32,6 +33,8 @@ pub struct Subject {
     pub servers: ServerSet,
     /// The first and the last entry, in the logs of those servers.
     pub entries: Option<Span>,
+    /// The client that sends, waits or gets its answer.
+    pub client: Option<ClientId>,
 }
 
 /// What an event adds to the story.
@@ -136,21 +139,25 @@ impl Round {
     }
 
     pub(crate) fn subject(&self) -> Subject {
-        let servers = self.servers();
+        let own = Subject { servers: self.servers(), ..Subject::default() };
         match (self.topic, &self.cluster) {
             (Topic::Ending(ending), Some(cluster)) => ending.subject(cluster),
             (Topic::Condition(ClusterProgressObstacle::StuckWrite { index, .. }), _) => {
-                Subject { servers, entries: Some((index, index)) }
+                Subject { entries: Some((index, index)), ..own }
             }
             (Topic::Condition(ClusterProgressObstacle::TwoLeaders { old, new }), _) => {
-                Subject { servers: [old, new].into_iter().collect(), entries: None }
+                Subject { servers: [old, new].into_iter().collect(), ..own }
             }
             (Topic::Condition(ClusterProgressObstacle::SplitVote { term }), Some(cluster)) => {
                 let votes =
                     cluster.states().filter(|(_, it)| it.term == term).filter_map(|(_, it)| it.voted_for);
-                Subject { servers: votes.collect(), entries: None }
+                Subject { servers: votes.collect(), ..own }
             }
-            _ => Subject { servers, entries: Deed::of(self.last()).and_then(Deed::entries) },
+            _ => Subject {
+                entries: Deed::of(self.last()).and_then(Deed::entries),
+                client: find_client(self.last()),
+                ..own
+            },
         }
     }
 }
@@ -182,6 +189,6 @@ impl Ending {
                 ),
             ) => (servers, None),
         };
-        Subject { servers, entries: index.map(|index| (index, index)) }
+        Subject { servers, entries: index.map(|index| (index, index)), client: None }
     }
 }

@@ -46,7 +46,7 @@ use links::NetworkLinks;
 use message::{MessageDrawing, RoundedMessageAngle};
 use server::ServerGlyph;
 use std::rc::Rc;
-use subject_glow::draw_glow;
+use subject_glow::{draw_client_glow, draw_glow};
 use view_model::{ClusterView, PacketView};
 use web_sys::Element;
 use yew::prelude::*;
@@ -183,6 +183,8 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
 
     let moving = (*drag).filter(ServerDrag::is_drag);
     let marked = view.servers.iter().filter(|it| subject.servers.contains(it.id) && moving.is_none());
+    let mut clients = view.clients.iter().zip(&labelled.clients);
+    let marked_client = clients.find(|(client, _)| subject.client == Some(client.id));
     let hint = hint(&view, moving.as_ref(), page.partition);
     let hidden =
         geometry.focus.map(|focus| ServerSet::first(geometry.servers).minus(focus)).unwrap_or_default();
@@ -199,6 +201,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
                 {onpointermove} {onpointerup} {onpointercancel} {onclick}>
                 { sites::draw_frames(&view, &on_site) }
                 <g class="subject-marks">{ for marked.map(|server| draw_glow(server, geometry.server_radius())) }</g>
+                <g class="subject-marks">{ marked_client.map(|(client, (body, _))| draw_client_glow(client.id, *body)) }</g>
                 <NetworkLinks links={view.links.clone()} marks={labelled.cut_marks.clone()} places={view.positions.clone()} {geometry} {on_link} />
                 <g class="wall-labels">{ for labelled.wall_labels.iter().map(|it| draw_text(it, SvgPoint::default(), classes!("fault"))) }</g>
                 { client::draw_clients(&view, &labelled.clients, &on_client) }

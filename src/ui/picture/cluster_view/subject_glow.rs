@@ -1,11 +1,15 @@
-//! Draws a glow behind a server that the caption is about.
+//! Draws a glow behind a server or client that the caption is about.
 
 use super::view_model::ServerView;
+use crate::layout::figure::Rect;
+use crate::sim::ClientId;
 use crate::ui::labels::term_class;
 use yew::prelude::*;
 
 /// The radii of a glow's discs, in those of its server.
 const GLOW_RADII: [f64; 3] = [1.2, 1.38, 1.56];
+/// How far the layers of a client's glow reach beyond its body, in pixels.
+const GLOW_MARGINS: [f64; 3] = [4.0, 8.0, 12.0];
 
 pub fn draw_glow(server: &ServerView, radius: f64) -> Html {
     html! {
@@ -14,4 +18,19 @@ pub fn draw_glow(server: &ServerView, radius: f64) -> Html {
             { for GLOW_RADII.iter().map(|factor| html! { <circle r={format!("{:.0}", radius * factor)} /> }) }
         </g>
     }
+}
+
+pub fn draw_client_glow(id: ClientId, body: Rect) -> Html {
+    let layer = |margin: &f64| {
+        let area = [
+            body.left - margin,
+            body.top - margin,
+            body.right - body.left + 2.0 * margin,
+            body.bottom - body.top + 2.0 * margin,
+            7.0 + margin,
+        ];
+        let [x, y, width, height, rx] = area.map(|it| format!("{it:.1}"));
+        html! { <rect {x} {y} {width} {height} {rx} /> }
+    };
+    html! { <g class="subject-glow at-client" data-subject={id.to_string()}>{ for GLOW_MARGINS.iter().map(layer) }</g> }
 }
