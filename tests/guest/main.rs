@@ -1,5 +1,6 @@
 //! Tests `wavetank test` on correct servers, on servers with a planted mistake, and on third-party libraries.
 
+mod builtin_server;
 mod builtin_server_as_guest;
 mod debugging;
 mod failure_recordings;

@@ -2,6 +2,7 @@
 //! logs, so the check shares nothing with the narrator. A sentence or reason that it does not know fails.
 
 mod endings;
+mod guests;
 mod judge;
 
 use crate::common::seeds;
@@ -16,9 +17,11 @@ use wavetank::story::{CaptionScope, Narrator, caption, story};
 use wavetank::timeline::{Run, SeekTarget, Timeline};
 
 const UNTIL_US: u64 = 6_000_000;
+/// A caption is judged after every so many events.
+const CAPTION_EVERY: u64 = 31;
 
 /// Scenes for the messages that random faults seldom lead to. Each has three servers, and begins with a write under S1.
-const RARE_SCENES: [&str; 14] = [
+const RARE_SCENES: [&str; 16] = [
     "remove S3; y = 2; remove S1",
     "transfer S2; y = 1; learner S4; add S4; joint S1 S2 S5",
     "option preVote on; cut S1 S3; y = 2; heal; kill S1",
@@ -33,12 +36,9 @@ const RARE_SCENES: [&str; 14] = [
     "add S4; wait 18ms; kill S1; y = 2",
     "partition S1; client S2 x = 3; client S1 x = 2; wait 100ms; heal",
     "cut S2 S1; cut S3 S1; heal; option checkQuorum on; timeout S2; partition S2",
+    "disk S2 3s; disk S3 3s; kill S1; wait 3s",
+    "rule logUpToDate off; wait 30s",
 ];
-
-/// The messages of guests, which `tests/guest/story.rs` judges, and those of captions that tell no round, which
-/// `tests/it/explain/story.rs` does.
-const JUDGED_ELSEWHERE: [&str; 5] =
-    ["story-guest-role", "story-no-vote", "story-differs", "story-slow-disk", "story-idle"];
 
 /// Samples a plan of faults, in which most requests come from local clients.
 pub fn sample(seed: u64, until_us: u64, off: Rules) -> (Setup, Vec<(u64, Action)>) {
@@ -98,15 +98,31 @@ fn script_plan(script: &str) -> (Setup, Vec<(u64, Action)>) {
     (setup, actions.chain([(run.world().now_us(), Action::Calm)]).collect())
 }
 
-/// Checks one run's story, and returns the messages that were judged.
+/// Checks one plan's story, and returns the messages that were judged.
 fn check(plan: (Setup, Vec<(u64, Action)>), faults: &mut Vec<String>) -> BTreeSet<&'static str> {
     let place = format!("seed {}, {:?}", plan.0.seed, plan.0.rules_off);
+    check_run(&place, |look| play(plan, look), faults)
+}
+
+/// The same for a run that `play` shows step by step.
+fn check_run(
+    place: &str,
+    play: impl FnOnce(&mut dyn FnMut(&Run, &[Node])) -> Run,
+    faults: &mut Vec<String>,
+) -> BTreeSet<&'static str> {
+    let mut captioner = Narrator::default();
     let mut narrator = Narrator::default();
     let mut judged = BTreeSet::new();
     let mut due = Vec::new();
     let mut said: BTreeMap<EventId, String> = BTreeMap::new();
-    let run = play(plan, |run, before| {
+    let run = play(&mut |run, before| {
         let event = run.events().back().unwrap();
+        if event.id.0.is_multiple_of(CAPTION_EVERY)
+            && let Some(told) = caption(&mut captioner, run, CaptionScope::Run)
+            && let Err(name) = judge::check_caption(&told, run, &mut judged)
+        {
+            faults.push(format!("{place}, {:?}: {name} is untrue: {told:?}", event.id));
+        }
         due.extend(must_be_told(run, event, before).then_some(event.id));
         narrator.follow_from(run, 0);
         let Some(round) = narrator.rounds().last().filter(|it| !said.contains_key(&it.last().id)) else {
@@ -161,8 +177,14 @@ fn each_change_belongs_to_one_line_whose_sentences_are_true() {
     let stormy = (0..seeds(1000)).map(|seed| sample(seed, UNTIL_US, Rules::ALL_ON));
     let plans = stormy.chain((0..seeds(500)).map(endings::sample)).chain(RARE_SCENES.map(script_plan));
     let mut faults = Vec::new();
-    let judged: BTreeSet<_> =
-        plans.flat_map(|plan| check(plan, &mut faults)).chain(JUDGED_ELSEWHERE).collect();
+    let mut judged: BTreeSet<_> = plans.flat_map(|plan| check(plan, &mut faults)).collect();
+    for seed in 0..seeds(300) {
+        judged.extend(check_run(
+            &format!("guests, seed {seed}"),
+            |look| guests::play(seed, look),
+            &mut faults,
+        ));
+    }
     let names = wavetank::i18n::names().into_iter().filter(|name| name.starts_with("story-"));
     faults.extend(
         names.filter(|name| !judged.contains(name.as_str())).map(|name| format!("never said: {name}")),

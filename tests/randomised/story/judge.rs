@@ -9,12 +9,16 @@ use std::collections::BTreeSet;
 use wavetank::i18n::{LocalizedText, LocalizedTextArgument};
 use wavetank::kv::{KvCommand, KvOutput, Op};
 use wavetank::raft::quorum::is_quorum;
-use wavetank::raft::{Index, MessageBody, Node, Payload, ReadMode, Role, Rule, ServerId, ServerSet, Term};
+use wavetank::raft::{
+    Index, MessageBody, Node, Payload, ReadMode, Role, RoleName, Rule, ServerId, ServerSet, Term,
+};
 use wavetank::sim::{
     Action, ClientId, DropReason, Endpoint, Event, EventKind, PacketContent, RequestOutcome, Server,
+    ServerSummary,
 };
 use wavetank::story::Round;
 use wavetank::timeline::Run;
+use wavetank::why_questions::RunHeadline;
 
 pub fn servers_in(text: &str) -> Vec<ServerId> {
     text.split(|it: char| !it.is_ascii_alphanumeric())
@@ -61,6 +65,31 @@ fn stays(run: &Run, id: ServerId, holds: impl Fn(&Node) -> bool) -> bool {
         }
     }
     true
+}
+
+/// Judges the sentences of a caption that belong to no round. Returns the name of one that is untrue.
+pub fn check_caption(
+    told: &RunHeadline,
+    run: &Run,
+    judged: &mut BTreeSet<&'static str>,
+) -> Result<(), &'static str> {
+    let world = run.world();
+    for text in [&told.text, &told.detail] {
+        let (name, holds) = if text.starts_with("Nothing has changed") {
+            let mut changes = run.events().iter().rev().take(1000).filter_map(|it| it.change.as_ref());
+            let state = |it: &ServerSummary| (it.up, it.role == RoleName::Leader, it.last_index, it.commit);
+            ("story-idle", changes.all(|it| state(&it.before) == state(&it.after)))
+        } else if text.contains("disk is slow") {
+            let write = &world.server(servers_in(text)[0]).unwrap().disk.queue[0];
+            let is_slow = 2 * (write.done_us - write.from_us) >= world.options().election.min_us;
+            ("story-slow-disk", is_slow && world.leaders().is_empty())
+        } else {
+            continue;
+        };
+        judged.insert(name);
+        holds.then_some(()).ok_or(name)?;
+    }
+    Ok(())
 }
 
 /// A message, with its arguments as English text.

@@ -82,6 +82,19 @@ impl Judge<'_> {
                     && matches!(now.role(), Role::Follower { .. })
                     && said.servers("servers") == self.actors()
             }
+            "story-no-vote" => {
+                said.servers("servers") == self.actors()
+                    && !(is_in_term() && now.voted_for() == Some(said.server("candidate")))
+            }
+            "story-guest-role" => {
+                let has_role = said.reason(&[
+                    ("becomes leader", now.is_leader()),
+                    ("a candidate", matches!(now.role(), Role::Candidate { .. })),
+                    ("steps down", before.is_leader() && !now.is_leader()),
+                    ("a follower", matches!(now.role(), Role::Follower { .. })),
+                ])?;
+                has_role && said.server("server") == now.id() && is_in_term()
+            }
             "story-follows" => now.leader() == Some(said.server("leader")),
             "story-old-leader" => {
                 said.servers("servers") == self.actors() && said.number("term") < now.term().0

@@ -14,6 +14,7 @@ impl Judge<'_> {
             |index| self.run.checker().committed_at(index).map(|it| it.0) == before.log().term_at(index);
         Some(match said.0.name() {
             "story-stores" => from > old_last.0 && stores("entries"),
+            "deed-appended" => now.is_leader() && said.number("index") == last && stores("command"),
             "story-writes-slowly" => stores("entries") && !self.server(now.id()).waiting.is_empty(),
             "story-catches-up" => self.run.checker().committed().0 >= from && stores("entries"),
             "story-replaces" => names(&said.text("old"), before, from, old_last.0) && stores("new"),
