@@ -99,10 +99,12 @@ impl Deed {
         if event.source() == ServerImplementationKind::BlackBox {
             return read_role(event, change).or_else(|| read_rest(change));
         }
-        read_role(event, change)
-            .or_else(|| read_request(event, find_message(event)?, change))
-            .or_else(|| read_log(change))
-            .or_else(|| read_rest(change))
+        let deed = read_role(event, change).or_else(|| read_request(event, find_message(event)?, change));
+        // Most events change nothing, and a chart reads thousands of them.
+        if deed.is_some() || change.log_from.is_none() && change.before == change.after {
+            return deed;
+        }
+        read_log(change).or_else(|| read_rest(change))
     }
 
     /// Returns the entries that the deed is about.

@@ -26,6 +26,8 @@ const SEARCHED_MAX: usize = 500;
 /// An event that is drawn.
 pub(super) struct Moment<'a> {
     pub event: &'a Event,
+    /// Whether it cannot be a repeat, since it is about a particular request, entry or leader.
+    pub is_unique: bool,
     /// The arrow that ends here, and those that begin.
     pub arrival: Option<usize>,
     pub sent: Vec<usize>,
@@ -109,9 +111,10 @@ pub(super) fn read_excerpt<'a>(
     let waiting = world.network().packets().chain(world.servers().iter().flat_map(|it| &it.inbox));
     let mut arrows: Vec<Arrow> = waiting.filter_map(|it| read_arrow(it.name, &it.content, None)).collect();
     let mut servers: Vec<ServerSummary> = world.servers().iter().map(Server::summary).collect();
-    let mut moments = Vec::new();
+    let mut moments: Vec<Moment> = Vec::new();
     let is_numbered = options.is_exercise && world.is_manual();
     let moments_max = if options.folds_repeats() { FOLDED_MOMENTS_MAX } else { MOMENTS_MAX };
+    let kept_start = options.shown.map(|(first, _)| first);
     let mut unique = 0;
     let mut is_whole = true;
     // The arrows whose sending has not been reached yet, by that event.
@@ -144,16 +147,19 @@ pub(super) fn read_excerpt<'a>(
         let leaving =
             unsent.remove(&Some(event.id)).map_or_else(Vec::new, |all| by_key(all, |it| arrows[*it].name));
         let sent: Vec<&Arrow> = leaving.iter().map(|it| &arrows[*it]).collect();
-        let note =
-            words::describe_event(run, event, &sent).filter(|it| !(options.is_exercise && it.is_about_log));
+        let deed = Deed::of(event);
+        let note = words::describe_event(run, event, deed, &sent);
+        let note = note.filter(|it| !(options.is_exercise && it.is_about_log));
         let heading = match is_numbered && is_action(event) {
             true => Some(Note::plain(trace.range(..=place).filter(|it| is_action(it)).count())),
             false => words::describe_network_action(event),
         };
         if arrival.is_some() || !sent.is_empty() || note.is_some() || heading.is_some() {
-            unique += usize::from(is_unique(event));
+            let is_unique = deed.is_some_and(Deed::is_progress);
+            unique += usize::from(is_unique);
             moments.push(Moment {
                 event,
+                is_unique,
                 arrival,
                 sent: leaving,
                 note,
@@ -165,18 +171,15 @@ pub(super) fn read_excerpt<'a>(
         if event.cuts.is_some() {
             sides = sides_before(place);
         }
-        if moments.len() == moments_max || unique == UNIQUE_MOMENTS_MAX {
+        // A chart never begins earlier than the one that it replaces. One more moment shows that there are earlier ones.
+        let has_start = matches!(&moments[..], [.., start, _] if Some(start.event.id) == kept_start);
+        if has_start || moments.len() == moments_max || unique == UNIQUE_MOMENTS_MAX {
             is_whole = false;
             break;
         }
     }
     moments.reverse();
     Excerpt { moments, arrows, servers, sides: last_sides, is_whole }
-}
-
-/// Whether an event cannot be a repeat, since it is about a particular request, entry or leader.
-pub(super) fn is_unique(event: &Event) -> bool {
-    Deed::of(event).is_some_and(Deed::is_progress)
 }
 
 /// Returns the sides that these cuts make, if any. Servers that are gone for good make no partition.
@@ -196,6 +199,13 @@ fn find_sender<'a>(
     end: Option<&Event>,
 ) -> Option<&'a Event> {
     let original = PacketName { copy: 0, ..name };
+    // The cause of an arrival is usually its sender, which saves the search.
+    let place = end.and_then(|end| end.causes[0]?.0.checked_sub(trace.front()?.id.0));
+    if let Some(cause) = place.and_then(|it| trace.get(it as usize)).filter(|it| it.sent.contains(&original))
+    {
+        return Some(cause);
+    }
+
     let until = trace.partition_point(|it| it.at_us <= name.sent_us && end.is_none_or(|end| it.id < end.id));
     let same_time = trace.range(..until).rev().take_while(|it| it.at_us == name.sent_us);
     same_time.take(SEARCHED_MAX).find(|it| it.sent.contains(&original)).map(AsRef::as_ref)
@@ -209,11 +219,7 @@ fn is_routine(
     end: Option<&Event>,
 ) -> bool {
     let PacketContent::Raft(message) = content else { return false };
-    if end.is_some_and(has_deed) {
-        return false;
-    }
-
-    match message.body {
+    let is_idle = match message.body {
         MessageBody::AppendEntries { .. } => sender.is_none_or(is_tick),
         MessageBody::InstallSnapshot { .. } => {
             sender.is_none_or(is_tick)
@@ -221,12 +227,13 @@ fn is_routine(
         }
         MessageBody::AppendEntriesReply { outcome: AppendOutcome::Success, count, .. } => {
             let origin = sender.and_then(|it| find_sender(trace, read_arrival(it)?.0, sender));
-            let is_repeat = origin.is_some_and(is_tick) && !sender.is_some_and(has_deed);
+            let is_repeat = || origin.is_some_and(is_tick) && !sender.is_some_and(has_deed);
             let is_awaited = origin.is_some_and(asks_for_read) || end.is_some_and(|it| !it.sent.is_empty());
-            (count == 0 || is_repeat) && !is_awaited
+            (count == 0 || is_repeat()) && !is_awaited
         }
         _ => false,
-    }
+    };
+    is_idle && !end.is_some_and(has_deed)
 }
 
 fn is_tick(event: &Event) -> bool {

@@ -3,7 +3,7 @@
 
 use super::arrow::Arrow;
 use super::lanes::{GAP, Lanes, MARGIN};
-use super::moments::{Moment, is_unique};
+use super::moments::Moment;
 use super::repeats::may_repeat;
 use super::space::{Point, Space, slide};
 use super::words;
@@ -103,7 +103,7 @@ impl<'a> Placement<'a> {
             if let Some(lane) = lane {
                 self.add_note(lane, &mut mark);
                 self.add_sending(lane, &mut mark);
-                if moment.begins_exchange() || is_unique(moment.event) {
+                if moment.begins_exchange() || moment.is_unique {
                     self.cursors[lane].milestone = mark.x;
                 }
             }

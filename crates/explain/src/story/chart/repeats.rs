@@ -3,7 +3,8 @@
 //! An exchange is an event with all that follows from it through messages and disk writes.
 
 use super::arrow::Arrow;
-use super::moments::{Moment, is_unique};
+use super::moments::Moment;
+use crate::account::Deed;
 use crate::collections::Map;
 use crate::layout::diagram::{DiagramRow, event_endpoint};
 use crate::raft::MessageBody;
@@ -21,10 +22,10 @@ struct Exchange<'a> {
 /// Whether a moment may get a count, and so needs room for one.
 pub(super) fn may_repeat(moment: &Moment, arrows: &[Arrow]) -> bool {
     // A heartbeat that brings news is drawn only once it has arrived, so this takes no room back.
-    let brings_news =
-        moment.note.is_none() && moment.sent.iter().any(|it| arrows[*it].end.is_some_and(is_unique));
+    let mut effects = moment.sent.iter().filter_map(|it| Deed::of(arrows[*it].end?));
+    let mut brings_news = || moment.note.is_none() && effects.any(Deed::is_progress);
     let has_label = moment.note.is_some() || moment.broadcast.is_some();
-    moment.is_timer() && has_label && !is_unique(moment.event) && !brings_news
+    moment.is_timer() && has_label && !moment.is_unique && !brings_news()
 }
 
 /// Returns how many times each moment stands for: 0 within a repeat, and the count at the start of what is repeated.
@@ -98,7 +99,7 @@ impl Exchange<'_> {
     }
 
     fn is_repeatable(&self, arrows: &[Arrow]) -> bool {
-        may_repeat(self.moments[0], arrows) && !self.moments.iter().any(|it| is_unique(it.event))
+        may_repeat(self.moments[0], arrows) && !self.moments.iter().any(|it| it.is_unique)
     }
 
     fn touches(&self, lane: DiagramRow) -> bool {

@@ -40,11 +40,11 @@ fn verb(what: &'static str) -> LocalizedText {
 }
 
 /// Says in a few words what an event does at its server or client. `sent` has the messages that it sends.
-pub(super) fn describe_event(run: &Run, event: &Event, sent: &[&Arrow]) -> Option<Note> {
-    let note = Deed::of(event).and_then(|deed| describe_deed(run, event, deed));
+pub(super) fn describe_event(run: &Run, event: &Event, deed: Option<Deed>, sent: &[&Arrow]) -> Option<Note> {
+    let note = deed.and_then(|deed| describe_deed(run, event, deed));
     let reply = || sent.iter().find_map(|arrow| describe_sending(event, arrow.content));
     // A guest's rejection shows only in its reply.
-    match Deed::of(event).map(Deed::importance) {
+    match deed.map(Deed::importance) {
         Some(Importance::Routine) => reply().or(note),
         _ => note.or_else(reply),
     }
