@@ -274,6 +274,14 @@ test("trace, history and ShiViz log are byte by byte what is written natively", 
   assert.equal(feed.text.trim().split("\n").length, lines.length, "two lines of heading, and one an event");
 });
 
+test("the exported key events are the lines of the story", async (t) => {
+  const page = await open(t, { reducedMotion: true });
+  await call(page, "runFor", 1000);
+  await saved(page, "Event list");
+  await dialog(page).getByRole("checkbox", { name: /filter/ }).check();
+  assert.match((await save(page)).text, /S1, S3, S4 and S5 vote for S2[^]*S2 leads term 1, and keeps sending heartbeats/);
+});
+
 test("a run is written up to the moment or with what follows, filtered on request, and its recording replays", async (t) => {
   const page = await makeBusy(await open(t, { reducedMotion: true }));
   const [whole, digest] = [(await saved(page, "Event list")).text, await call(page, "digest")];
