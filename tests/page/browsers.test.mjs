@@ -49,11 +49,15 @@ function defineJourney(engine) {
   });
   after(() => Promise.all([engine.close(), site?.close()]));
 
+  const takeErrors = () => page.evaluate(() => window.errors?.splice(0) ?? []);
+
   /** Waits for a true answer from the page, and returns it. */
   async function until(question, ...values) {
     for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; await sleep(200)) {
       const answer = await page.evaluate(question, ...values);
       if (answer) return answer;
+      // After an error, the answer may never come.
+      assert.deepEqual(await takeErrors(), []);
     }
     return assert.fail(`Timed out: ${question} ${values}\nThe page says: ${await page.evaluate(() => document.body.innerText)}`);
   }
@@ -66,7 +70,7 @@ function defineJourney(engine) {
   const runUntil = (question) => until(`() => (window.wavetank.runFor(500), (${question})(window.wavetank.state()))`);
 
   async function assertNoErrors() {
-    assert.deepEqual(await page.evaluate(() => window.errors?.splice(0) ?? []), []);
+    assert.deepEqual(await takeErrors(), []);
     assert.deepEqual(site.answers.splice(0).filter(({ status }) => status >= 400), []);
   }
 

@@ -218,6 +218,29 @@ test("when the page itself fails, it offers the run, and a reload goes on with i
   assert.equal(await page.evaluate(() => sessionStorage.getItem("wavetank.tries")), "0", "the new one goes on as any other");
 });
 
+test("a trap in the middle of drawing offers the run too, and another script's error does not", async (t) => {
+  const page = await open(t, { query: "?seed=7", expected: [/out of bounds|not ours/], newTab: true });
+  await act(page);
+  const before = await digest(page);
+  await page.evaluate(() => reportError(new Error("not ours")));
+  assert.equal(await page.locator("#failure").count(), 0);
+
+  await page.evaluate(() => {
+    // The module calls this while it draws, and the exception unwinds it as a trap does.
+    const { createTextNode } = document;
+    document.createTextNode = () => {
+      document.createTextNode = createTextNode;
+      throw new WebAssembly.RuntimeError("memory access out of bounds");
+    };
+    window.wavetank.do("keys");
+  });
+  const alert = page.getByRole("alert").filter({ hasText: "memory access out of bounds" });
+  await alert.getByRole("link", { name: "Save the run" }).waitFor();
+  await alert.getByRole("link", { name: "Reload the page" }).click();
+  await started(page);
+  await page.waitForFunction((digest) => window.wavetank?.digest() === digest, before);
+});
+
 test("the run of a tab that crashed and was closed is in the list of the next one", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await act(page);

@@ -1,24 +1,38 @@
-//! The screen shown after a panic. The run store may still be borrowed then, so the run is recovered from its
+//! The screen shown after a panic or a trap. The run store may still be borrowed then, so the run is recovered from its
 //! journal ([`crate::ui::journalled_run_ids::saved_runs`]).
 
 use crate::i18n::say;
+use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::{files, panic_flag};
 use crate::ui::runs::saved_runs;
-use js_sys::Array;
-use wasm_bindgen::JsValue;
+use js_sys::{Array, Reflect, WebAssembly};
+use wasm_bindgen::{JsCast, JsValue};
 
-/// Installs a panic hook that shows the error and offers the run for download.
+/// Has a panic or a trap show the error, and offer the run for download.
 pub fn install_panic_hook() {
     // Yew would replace a hook set through `std` when it starts.
-    yew::set_custom_panic_hook(Box::new(|info| {
-        let words = info.to_string();
-        panic_flag::set_panicked();
-        saved_runs::count_failure();
-        web_sys::console::error_1(&words.as_str().into());
-        if show(&words).is_err() {
-            web_sys::console::error_1(&"and the page could not show it".into());
-        }
-    }));
+    yew::set_custom_panic_hook(Box::new(|info| report(&info.to_string())));
+
+    // A trap, such as an access out of bounds, passes no hook. It would leave the page frozen without a word.
+    for (kind, field) in [("error", "error"), ("unhandledrejection", "reason")] {
+        let listener = listen(&gloo_utils::window(), kind, move |event: &JsValue| {
+            let error = Reflect::get(event, &field.into()).unwrap_or_default();
+            // A panic ends in a trap too.
+            if error.is_instance_of::<WebAssembly::RuntimeError>() && !panic_flag::has_panicked() {
+                report(&String::from(error.unchecked_ref::<js_sys::Error>().to_string()));
+            }
+        });
+        listener.forget();
+    }
+}
+
+fn report(words: &str) {
+    panic_flag::set_panicked();
+    saved_runs::count_failure();
+    web_sys::console::error_1(&words.into());
+    if show(words).is_err() {
+        web_sys::console::error_1(&"and the page could not show it".into());
+    }
 }
 
 /// Shows the panic message over the page. Uses the plain DOM, since Yew no longer works.
