@@ -275,7 +275,7 @@ fn the_caption_closes_a_scene() {
         (&format!("option sessions on; y = 1; {retried}"), "a duplicate is skipped", "session"),
         ("pause S1; y = 2", "Every running server has applied y = 2", "S1 lacks it"),
         ("add S4", "consists of S1, S2, S3 and S4", ""),
-        ("remove S3; y = 2", "Every running member has applied y = 2", "S3 is not a member"),
+        ("remove S1; wait 2s; y = 2", "Every running member has applied y = 2", "S1 is not a member"),
         ("kill S3; y = 1; restart S3", "All servers are up to date again", "heartbeat"),
         ("disk S2 3s; disk S3 3s; kill S1", "", "disk is slow enough to make elections time out"),
     ] {
