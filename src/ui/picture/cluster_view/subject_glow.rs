@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// The radii of a glow's discs, in those of its server.
 const GLOW_RADII: [f64; 3] = [1.2, 1.38, 1.56];
 /// How far the layers of a client's glow reach beyond its body, in pixels.
-const GLOW_MARGINS: [f64; 3] = [4.0, 8.0, 12.0];
+const GLOW_MARGINS: [f64; 3] = [3.0, 6.0, 9.0];
 
 pub fn draw_glow(server: &ServerView, radius: f64) -> Html {
     html! {
