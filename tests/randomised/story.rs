@@ -21,8 +21,9 @@ const UNTIL_US: u64 = 6_000_000;
 const CAPTION_EVERY: u64 = 31;
 
 /// Scenes for the messages that random faults seldom lead to. Each has three servers, and begins with a write under S1.
-const RARE_SCENES: [&str; 16] = [
+const RARE_SCENES: [&str; 17] = [
     "remove S3; y = 2; remove S1",
+    "remove S1; wait 2s; y = 2",
     "transfer S2; y = 1; learner S4; add S4; joint S1 S2 S5",
     "option preVote on; cut S1 S3; y = 2; heal; kill S1",
     "disk S2 3s; disk S3 3s; client S1 x = 2; wait 4s",
