@@ -1,5 +1,5 @@
-//! The released tests of single events and sentences. They see no earlier events, so they cannot ask the
-//! [`Account`](crate::account::Account), which chooses all that Wavetank itself shows.
+//! The released choice of key events, which only programs still use. It rests on [`is_key_event`], which gets just a
+//! sentence, and so cannot ask the [`Account`](crate::account::Account) that chooses all that Wavetank itself shows.
 
 use crate::account::Deed;
 use crate::explain::{
