@@ -17,7 +17,7 @@ use wavetank::story::{CaptionScope, Narrator, caption, story};
 use wavetank::timeline::{Run, SeekTarget, Timeline};
 
 const UNTIL_US: u64 = 6_000_000;
-/// A caption is judged after every so many events.
+/// The number of events between two captions that are judged.
 const CAPTION_EVERY: u64 = 31;
 
 /// Scenes for the messages that random faults seldom lead to. Each has three servers, and begins with a write under S1.

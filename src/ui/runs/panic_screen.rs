@@ -8,12 +8,12 @@ use crate::ui::runs::saved_runs;
 use js_sys::{Array, Reflect, WebAssembly};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// Has a panic or a trap show the error, and offer the run for download.
+/// Installs handlers for panics and traps, which show the error and offer the run for download.
 pub fn install_panic_hook() {
     // Yew would replace a hook set through `std` when it starts.
     yew::set_custom_panic_hook(Box::new(|info| report(&info.to_string())));
 
-    // A trap, such as an access out of bounds, passes no hook. It would leave the page frozen without a word.
+    // A trap, such as an access out of bounds, does not call the panic hook. It would leave the page frozen without a word.
     for (kind, field) in [("error", "error"), ("unhandledrejection", "reason")] {
         let listener = listen(&gloo_utils::window(), kind, move |event: &JsValue| {
             let error = Reflect::get(event, &field.into()).unwrap_or_default();

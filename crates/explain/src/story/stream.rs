@@ -5,7 +5,7 @@ use super::wording::StoryLine;
 use crate::account::Account;
 use crate::timeline::{CONTEXT_EVENTS, Recording, RecordingError, SeekTarget, Timeline};
 
-/// The most events that are read at once. A round that has not grown for so many is taken to be finished.
+/// The most events that are read at once. A round counts as finished once this many events have added nothing to it.
 const STRETCH: u64 = CONTEXT_EVENTS / 4;
 
 /// Replays a recording, and hands out each line of its story once.
@@ -25,7 +25,7 @@ impl StoryStream {
         Ok(StoryStream { timeline, narrator: Narrator::default(), told: 0 })
     }
 
-    /// Call this after each event, with their number so far. Returns the lines that are finished by now.
+    /// Call this after each event, with the number of events so far. Returns the lines that are finished by now.
     pub fn advance(&mut self, events: u64) -> Vec<StoryLine> {
         if !events.is_multiple_of(STRETCH) {
             return Vec::new();
@@ -34,7 +34,7 @@ impl StoryStream {
         self.tell_until(events.saturating_sub(STRETCH))
     }
 
-    /// Returns the remaining lines of a run of so many events.
+    /// Returns the remaining lines. `events` is the length of the whole run.
     pub fn finish(&mut self, events: u64) -> Vec<StoryLine> {
         self.read_until(events);
         self.tell_until(events)
