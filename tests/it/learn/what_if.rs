@@ -141,7 +141,7 @@ fn a_script_past_the_limit_is_refused() {
 }
 
 #[test]
-fn no_edit_starts_the_clock_unasked() {
+fn no_edit_starts_or_stops_the_clock_unasked() {
     let show = |text: String| text.trim().replace('\n', "; ");
     for (edited, expected) in [
         (editing::insert("servers 3\n", 1, "crash S1"), "servers 3; manual; crash S1"),
@@ -149,13 +149,36 @@ fn no_edit_starts_the_clock_unasked() {
         (editing::replace("# Why\nelect S1\ncrash S2\n", 1, ""), "manual; # Why; crash S2"),
         (editing::replace("manual\ncrash S2\n", 0, ""), "crash S2"),
         (editing::insert("x = 1\n", 1, "crash S1"), "x = 1; crash S1"),
+        (editing::insert("x = 1\n", 1, "elect S1"), "manual off; x = 1; elect S1"),
+        (editing::insert("x = 1\n", 0, "elect S1"), "elect S1; x = 1"),
+        (editing::insert("x = 1\n", 0, "manual"), "manual; x = 1"),
+        (editing::replace("manual off\nx = 1\nelect S1\n", 0, ""), "x = 1; elect S1"),
         (editing::insert("servers 5\nseed 2\nelect S1\n", 3, "servers 3"), "servers 3; seed 2; elect S1"),
+        (editing::insert("state S1:F1\nheal\n", 2, "servers 3"), "state S1:F1; servers 3; heal"),
         (editing::insert("servers 5\n", 1, "S1:L1 1 / S2:F1"), "state S1:L1 1 / S2:F1"),
         (editing::paste("servers 3\n", 1, "x = 1\nkill S2"), "servers 3; x = 1; kill S2"),
         (editing::paste("servers 3\n", 1, "servers 7\nelect S1"), "servers 7; elect S1"),
         (editing::paste("elect S1\nheal\n", 1, "crash S1\nelect S2"), "elect S1; crash S1; elect S2; heal"),
     ] {
         assert_eq!(show(edited), expected);
+    }
+}
+
+#[test]
+fn a_winners_button_leaves_the_story_before_it_as_it_was() {
+    for lines in
+        ["wait 1s; x = 1; crash leader", "servers 3; # Why; timeout S2; x = 1; partition S2", "kill S2"]
+    {
+        let before = play(lines);
+        let winners = ScriptOutlook::of(&before.run).winners;
+        assert!(!winners.is_empty(), "{lines}");
+        for (id, added) in winners {
+            let text = editing::insert(&before.text(), usize::MAX, &added.join("\n"));
+            let after = Transcript::play(&text).unwrap();
+            assert_eq!(after.failure(), None, "{text}");
+            assert!(after.run.actions().starts_with(before.run.actions()), "{text}");
+            assert!(after.run.world().server(id).unwrap().node.is_leader(), "{text}");
+        }
     }
 }
 
@@ -201,7 +224,9 @@ fn the_verdict_follows_figure_8() {
 fn write_random_script(seed: u64) -> String {
     let mut random = Random::seed_from_u64(seed);
     let servers = random.random_range(3..=7);
-    let mut text = format!("servers {servers}\nelect S1\n");
+    let option = ["", "option stickiness on\n", "option preVote on\n"][seed as usize % 3];
+    let mut text = format!("servers {servers}\n{option}elect S1\n");
+    assert_eq!(Transcript::play(&text).unwrap().failure(), None, "{text}");
     for value in 0..25 {
         let [a, b, c] = [0; 3].map(|_| s(random.random_range(1..=servers)));
         let line = match random.random_range(0..12) {
@@ -224,8 +249,9 @@ fn write_random_script(seed: u64) -> String {
 #[test]
 fn the_offered_winners_are_exactly_those_whose_button_elects_them() {
     let mut losers = 0;
-    for seed in 0..seeds(200) {
-        let text = write_random_script(seed);
+    // S3 needs the vote of S1, which still leads an old term.
+    let sticky = "servers 3\noption stickiness on\nelect S1\nelect S2 by S3\npropose S2 x = 1\n";
+    for text in (0..seeds(200)).map(write_random_script).chain([sticky.into()]) {
         let run = Transcript::play(&text).unwrap().run;
         let winners = ScriptOutlook::of(&run).winners;
         for id in run.world().ids() {

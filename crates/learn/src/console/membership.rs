@@ -9,8 +9,8 @@ use crate::raft::{
 };
 use crate::sim::{Action, ActionRefusal, DynEventSink, Server, World};
 
-/// Boots any new servers, and requests the change from the server `at`, or else the latest leader. Does nothing if any of these actions would
-/// be refused.
+/// Boots any new servers, and requests the change from the server `at`, or else the latest leader.
+/// Does nothing if any of these actions would be refused.
 pub(super) fn request_change(
     executor: &mut ConsoleActionExecutor,
     change: ConfigChange,

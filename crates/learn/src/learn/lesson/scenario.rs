@@ -86,6 +86,11 @@ pub(crate) fn read_lines(text: &str) -> Vec<Line<'_>> {
     lines.map(|(number, text)| Line { number, text, command: console::read(text, Dialect::Script) }).collect()
 }
 
+/// Plays a script as it would play if a round followed.
+pub(crate) fn play_staged(text: &str, setup: &Setup) -> Result<Scenario, LessonError> {
+    play_lines(&read_lines(text), setup, true)
+}
+
 fn play_text(text: &str, setup: &Setup) -> Result<Scenario, LessonError> {
     let lines = read_lines(text);
     play_lines(&lines, setup, lines.iter().any(stops_time))

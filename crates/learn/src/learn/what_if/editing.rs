@@ -10,6 +10,7 @@ const SAMPLED_BYTES: usize = 4000;
 /// A shorter text is more likely a slip than a story. Chinese has no spaces, so this counts bytes.
 const PROSE_BYTES_MIN: usize = 40;
 const STOP_TIME: &str = "manual";
+const RUN_TIME: &str = "manual off";
 
 /// Whether at least half of a text's lines are commands.
 #[must_use]
@@ -52,7 +53,7 @@ pub fn replace(text: &str, at: usize, new: &str) -> String {
     let Some(old) = lines.get(at).copied() else { return text.into() };
     lines.splice(at..=at, new.trim().lines());
     // Whoever changes this line wants time to run.
-    if old == STOP_TIME { lines.join("\n") } else { keep_time_stopped(text, lines.join("\n")) }
+    if old == STOP_TIME { lines.join("\n") } else { keep_timing(text, lines.join("\n")) }
 }
 
 /// Inserts lines before this index. A line that describes the cluster goes to the top, in the place of its like.
@@ -66,15 +67,13 @@ pub fn insert(text: &str, at: usize, new: &str) -> String {
 
     match &read_lines(&new)[..] {
         [added] if describes_cluster(added) => {
-            let likes = Vec::from_iter(
-                head.iter().filter(|it| is_seed(it) == is_seed(added)).map(|it| it.number - 1),
-            );
+            let likes = Vec::from_iter(head.iter().filter(|it| replaces(added, it)).map(|it| it.number - 1));
             likes.iter().rev().for_each(|at| _ = lines.remove(*at));
-            lines.insert(likes.first().copied().unwrap_or(0), &new);
+            lines.insert(likes.first().copied().unwrap_or(head.last().map_or(0, |it| it.number)), &new);
         }
         _ => lines.insert(at.min(lines.len()), &new),
     }
-    keep_time_stopped(text, lines.join("\n"))
+    keep_timing(text, lines.join("\n"))
 }
 
 /// Adds pasted lines. If the script has no moves yet, they play as they would in a file of their own.
@@ -87,8 +86,11 @@ pub fn paste(text: &str, at: usize, new: &str) -> String {
     }
 }
 
-fn is_seed(line: &Line) -> bool {
-    matches!(line.command, Ok(Command::Script(ScriptOnly::Seed(_))))
+/// Whether a line about the cluster says all that an older one did. A state has a number of servers, but not the reverse.
+fn replaces(new: &Line, old: &Line) -> bool {
+    let is_seed = |line: &Line| matches!(line.command, Ok(Command::Script(ScriptOnly::Seed(_))));
+    let is_state = |line: &Line| matches!(line.command, Ok(Command::Console(ConsoleCommand::Open(_))));
+    is_seed(new) == is_seed(old) && (is_state(new) || !is_state(old))
 }
 
 /// Whether time passes at the start of a script.
@@ -111,15 +113,23 @@ fn read_timing(lines: &[Line]) -> Timing {
     }
 }
 
-/// A script without a round lets time pass between its lines, which would tell another story than the picture has shown.
-fn keep_time_stopped(old: &str, new: String) -> String {
+/// The first round stops time from the top of a script, and without the last one it runs. Either would tell another story
+/// than the picture has shown, so a line then says how time passes.
+fn keep_timing(old: &str, new: String) -> String {
     let read = read_lines(&new);
-    if read_timing(&read_lines(old)) != Timing::Stopped || read_timing(&read) != Timing::Implied {
-        return new;
-    }
-    let head_end =
-        read.iter().take_while(|line| describes_cluster(line)).last().map_or(0, |line| line.number);
+    let (head, body) = read.split_at(read.iter().take_while(|line| describes_cluster(line)).count());
+    // A first line that stops time comes before the whole story, so it changes no earlier line.
+    let is_stopped_later = body.first().is_some_and(|first| first.command.is_ok() && !is_stop(first));
+    let line = match (read_timing(&read_lines(old)), read_timing(&read)) {
+        (Timing::Stopped, Timing::Implied) => STOP_TIME,
+        (Timing::Implied, Timing::Stopped) if is_stopped_later => RUN_TIME,
+        _ => return new,
+    };
     let mut lines = Vec::from_iter(new.lines());
-    lines.insert(head_end, STOP_TIME);
+    lines.insert(head.last().map_or(0, |line| line.number), line);
     lines.join("\n")
+}
+
+fn is_stop(line: &Line) -> bool {
+    stops_time(line) || line.command == Ok(Command::Manual(ManualCommand::Mode(true)))
 }

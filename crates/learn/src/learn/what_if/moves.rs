@@ -60,9 +60,10 @@ pub(super) fn try_lines(run: &Run, lines: &[String]) -> Option<Run> {
     Some(run)
 }
 
-/// Returns the lines by which a server is elected, with the restarts and the healing that it needs.
+/// Returns the lines by which a server is elected, with the restarts and the healing that it needs, or `None` if it is
+/// refused even then.
 #[must_use]
-pub(super) fn win_election(run: &Run, candidate: ServerId) -> Vec<String> {
+pub(super) fn win_election(run: &Run, candidate: ServerId) -> Option<Vec<String>> {
     let world = run.world();
     let wake =
         |server: &Server| format!("{} {}", if server.up { "resume" } else { "restart" }, server.node.id());
@@ -79,6 +80,9 @@ pub(super) fn win_election(run: &Run, candidate: ServerId) -> Vec<String> {
         try_lines(run, &with(help))
             .is_some_and(|run| run.world().server(candidate).is_some_and(|it| it.node.is_leader()))
     };
+    if !wins(&helpful) {
+        return None;
+    }
     // Leave out each line without which the candidate still wins.
     let mut help = helpful;
     for at in (0..help.len()).rev() {
@@ -87,7 +91,7 @@ pub(super) fn win_election(run: &Run, candidate: ServerId) -> Vec<String> {
             help = fewer;
         }
     }
-    with(&help)
+    Some(with(&help))
 }
 
 /// Returns the lines by which several servers stand in one term and none wins, or `None` if that can't be done now.

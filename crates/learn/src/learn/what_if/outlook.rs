@@ -16,7 +16,7 @@ use crate::timeline::Run;
 pub struct ScriptOutlook {
     /// The verdict on the entries that are not committed, or why there is none.
     pub sentences: Vec<String>,
-    /// The servers whose logs let them win an election, each with the lines by which it does.
+    /// The servers that can win the next election, each with the lines by which it does.
     pub winners: Vec<(ServerId, Vec<String>)>,
 }
 
@@ -49,7 +49,7 @@ impl ScriptOutlook {
         let winners = elections
             .iter()
             .filter(|it| it.can_win == Some(true))
-            .map(|it| (it.server, win_election(run, it.server)))
+            .filter_map(|it| Some((it.server, win_election(run, it.server)?)))
             .collect();
         ScriptOutlook { sentences, winners }
     }

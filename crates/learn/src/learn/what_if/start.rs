@@ -1,11 +1,11 @@
 //! The first lines of a script.
 
-use super::Transcript;
 use super::moves::try_lines;
+use super::transcript::{Transcript, default_setup};
 use crate::console::changed_options;
 use crate::i18n::say;
 use crate::layout::term_history::sides;
-use crate::learn::lesson::{commands, opening};
+use crate::learn::lesson::{commands, opening, scenario};
 use crate::raft::ServerSet;
 use crate::sim::{Endpoint, Server, World};
 use crate::timeline::Run;
@@ -91,16 +91,14 @@ fn leads_to(text: &str, world: &World) -> bool {
     let is_same = |(one, other): (&Server, &Server)| {
         (&one.node, one.up, one.paused) == (&other.node, other.up, other.paused)
     };
-    // The script stops at the `expect`, so the round only decides how the earlier lines play.
-    [text.into(), format!("{text}expect leaders > 9\nelect S1")].iter().all(|text: &String| {
-        Transcript::play(text).is_ok_and(|played| {
-            let reached = played.run.world();
-            played.failure().is_none_or(|at| played.lines[at].text.starts_with("expect"))
-                && reached.servers().len() == world.servers().len()
-                && reached.servers().iter().zip(world.servers()).all(is_same)
-                && reached.network().cuts() == world.network().cuts()
-        })
-    })
+    let is_reached = |run: &Run| {
+        let reached = run.world();
+        reached.servers().len() == world.servers().len()
+            && reached.servers().iter().zip(world.servers()).all(is_same)
+            && reached.network().cuts() == world.network().cuts()
+    };
+    Transcript::play(text).is_ok_and(|played| played.failure().is_none() && is_reached(&played.run))
+        && scenario::play_staged(text, &default_setup()).is_ok_and(|played| is_reached(&played.run))
 }
 
 fn write_state(run: &Run) -> String {

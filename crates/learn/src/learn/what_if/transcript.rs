@@ -14,6 +14,11 @@ pub const LINES_MAX: usize = 500;
 /// The same limit in bytes.
 pub const BYTES_MAX: usize = 20_000;
 
+/// The cluster that `wavetank run` takes by default.
+pub(super) fn default_setup() -> Setup {
+    Setup::new(5, 1)
+}
+
 /// A played script.
 pub struct Transcript {
     /// The run after the last line that has played.
@@ -25,7 +30,7 @@ pub struct Transcript {
 }
 
 impl Transcript {
-    /// Plays a script on the cluster that `wavetank run` takes by default.
+    /// Plays a script as `wavetank run` does.
     ///
     /// # Errors
     /// If the script is too long.
@@ -34,7 +39,7 @@ impl Transcript {
         if text.len() > BYTES_MAX || text.lines().count() > LINES_MAX {
             return Err(say!("script-too-long", lines = LINES_MAX, bytes = BYTES_MAX));
         }
-        let (played, error) = scenario::play_until_error(text, &Setup::new(5, 1)).map_err(|it| it.what)?;
+        let (played, error) = scenario::play_until_error(text, &default_setup()).map_err(|it| it.what)?;
         let failure = played.unmet.as_ref().or(error.as_ref());
         let story = Story { run: &played.run, script: Some(&played) }.list_lines();
         let stop = played
