@@ -3,6 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { setFlagsFromString } from "node:v8";
 import { USAGE, parseCommand, parseOptions, usageError } from "./arguments.js";
 import { listTopics, renderTopic, wrap } from "./help.js";
 import { Mistake } from "./mistake.js";
@@ -10,6 +11,9 @@ import { serve } from "./serve.js";
 import { handleStreamErrors, printLine, reportError } from "./terminal.js";
 
 const PAGE = fileURLToPath(new URL("../page", import.meta.url));
+
+/** How much a function of the simulator runs before V8 optimises it. With Node 20's default, optimising takes most of a short command's time. */
+const TIERING_BUDGET = 200_000_000;
 
 /**
  * @param {string} folder
@@ -83,6 +87,8 @@ async function main(args) {
 }
 
 handleStreamErrors();
+// Bun has no V8.
+if (!process.versions.bun) setFlagsFromString(`--wasm-tiering-budget=${TIERING_BUDGET}`);
 try {
   await main(process.argv.slice(2));
 } catch (error) {
