@@ -89,7 +89,7 @@ test("the exported marks of a course are those that its students earned", async 
   for (const [name, text] of Object.entries(COURSE)) place.write(`raft/${name}`, text);
   place.must(`${PROGRAM} course raft`);
 
-  const server = await serve(join(place.folder, "site"), { base: "/ds/", compress: false });
+  const server = await serve(join(place.folder, "site"), { base: "/ds/", compress: false, unpack: true });
   const browser = await launch();
   t.after(() => browser.close().then(() => server.close()));
   const visit = async (query) => {

@@ -3,15 +3,13 @@
 import { cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import xz from "xz-decompress";
 import { DIST } from "./lib.mjs";
-import { serve } from "./serve.mjs";
+import { serve, unpackXz } from "./serve.mjs";
 
 /** A file of the published page, unpacked if it is packed. */
 export async function readUnpacked(name) {
   const bytes = await readFile(join(DIST, name));
-  if (!name.endsWith(".xz")) return bytes;
-  return Buffer.from(await new Response(new xz.XzReadableStream(new Blob([bytes]).stream())).arrayBuffer());
+  return name.endsWith(".xz") ? unpackXz(bytes) : bytes;
 }
 
 /** A copy of the page in a folder of its own, at a sub-path, as GitHub Pages serves it. */

@@ -73,7 +73,7 @@ export async function launch(flags = []) {
  * they do for a visitor. With `ready: false` or `newTabs`, the page keeps the real clock and is not paused.
  *
  * Each call loads the page anew with nothing stored, in a tab that an earlier test may have used. With `newTabs`, each call
- * gets a tab with an empty cache instead, and files come compressed, as tests of loading need; the option `newTab` decides
+ * gets a tab with an empty cache instead, and files come as they are published, as tests of loading need; the option `newTab` decides
  * for one call. `close(page)` frees a tab before its test is over.
  *
  * A file whose tests turn the mouse wheel needs `wheel`: with CHEAP_LOADS, Chromium drops those events.
@@ -89,7 +89,7 @@ export function harness({ newTabs = false, wheel = false } = {}) {
     await Promise.all([...shared.servers.values()].map(async (server) => (await server).close()));
   });
   const server = (base = "/") => {
-    if (!shared.servers.has(base)) shared.servers.set(base, serve(DIST, { base, compress: newTabs }));
+    if (!shared.servers.has(base)) shared.servers.set(base, serve(DIST, { base, compress: newTabs, unpack: !newTabs }));
     return shared.servers.get(base);
   };
   const open = async (t, options = {}) => openPage(t, shared.tabs, await server(options.base), { newTab: newTabs, realClock: newTabs, ...options });

@@ -3,23 +3,32 @@
 
 import { createServer } from "node:http";
 import { fileURLToPath } from "node:url";
+import xz from "xz-decompress";
 import { answerRequest } from "../../crates/js/npm/program/serve.js";
 import { zipped } from "./sizes.mjs";
 
-/** The last body of each file, and its compressed form. */
-const compressed = new Map();
-
-function compressOnce(file, body) {
-  if (!compressed.get(file)?.body.equals(body)) compressed.set(file, { body, packed: zipped(body) });
-  return compressed.get(file).packed;
+/** Has `convert(body)` work only when a file's body has changed. */
+function remember(convert) {
+  const last = new Map();
+  return (file, body) => {
+    if (!last.get(file)?.body.equals(body)) last.set(file, { body, result: convert(body) });
+    return last.get(file).result;
+  };
 }
+
+/** The contents of an xz file. */
+export const unpackXz = async (bytes) => Buffer.from(await new Response(new xz.XzReadableStream(new Blob([bytes]).stream())).arrayBuffer());
+
+const compressOnce = remember(zipped);
+const unpackOnce = remember(unpackXz);
 
 /**
  * Serves `folder` at http://127.0.0.1:PORT and `base` (which starts and ends with `/`).
  * Gives the address, the list of answers so far ({ path, status, bytes } each, bytes as sent), and
- * `close()`. Without `compress`, files are sent as they are. `intercept(path, body, response)` may answer a request itself.
+ * `close()`. Without `compress`, files are sent as they are. With `unpack`, the page's module is sent as the offline
+ * copy has it, which saves a third of the work of a load. `intercept(path, body, response)` may answer a request itself.
  */
-export async function serve(folder, { base = "/", port = 0, compress = true, intercept } = {}) {
+export async function serve(folder, { base = "/", port = 0, compress = true, unpack = false, intercept } = {}) {
   const answers = [];
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, "http://localhost").pathname);
@@ -28,6 +37,10 @@ export async function serve(folder, { base = "/", port = 0, compress = true, int
     await intercept?.(path, body, response);
     if (response.headersSent) return;
     if (status === 200) headers["cache-control"] = "max-age=600";
+    if (status === 200 && unpack && path.endsWith(".xz")) {
+      headers["content-type"] = "application/wasm";
+      body = await unpackOnce(folder + file, body);
+    }
     if (status === 200 && compress && /\bgzip\b/.test(request.headers["accept-encoding"] ?? "") && !/\.(png|woff2)$/.test(path)) {
       Object.assign(headers, { "content-encoding": "gzip", vary: "accept-encoding" });
       body = await compressOnce(folder + file, body);
