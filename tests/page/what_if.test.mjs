@@ -209,6 +209,15 @@ test("a reload, a link and a file keep the script, even with an impossible line"
   assert.match(await other.locator(".playback li").first().innerText(), /^One copy\./);
 });
 
+test("outcomes follow the language, and a stored script goes once its run has gone", async (t) => {
+  const prepare = (page) => page.addInitScript(() => window === window.top && localStorage.setItem("wavetank.script.gone", "elect S1"));
+  const page = await openScript(t, STORY, { prepare });
+  await call(page, "do", "language");
+  await page.locator(".script .outcome", { hasText: "崩溃" }).waitFor();
+  assert.equal(`${(await texts(page)).join("\n")}\n`, STORY);
+  await poll(page, (text) => String(Object.entries(localStorage).flatMap(([key, value]) => (key.includes(".script.") ? [value] : []))) === text, STORY);
+});
+
 test("pasted and dropped lines play, prose gets a sample, and too long a script is refused", async (t) => {
   const page = await open(t, { ...STILL, permissions: ["clipboard-read", "clipboard-write"] });
   await page.locator(".ask input").focus();
