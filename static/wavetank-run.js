@@ -3,9 +3,11 @@
 //   <script src="https://…/wavetank-run.js" defer></script>
 //   <wavetank-run show="figure-8" step="20"></wavetank-run>
 //   <wavetank-run src="my-run.wavetank.json"></wavetank-run>
+//   <wavetank-run src="story.txt"></wavetank-run>
 //   <wavetank-run src="week5.md"></wavetank-run>
 //
-// `show` names an example, `lesson` a built-in lesson, `src` a saved run or a lesson, `query` anything else that the page's address takes.
+// `show` names an example, `lesson` a built-in lesson, `src` a saved run, a script or a lesson, `query` anything else that the page's
+// address takes. Without those three, the text of a <pre> inside the element is its script.
 // On a slide of reveal.js, the arrow keys go through the steps; elsewhere, only while the element has the focus. Beyond the
 // first or last step, the element fires `wavetank-previous` or `wavetank-next`, and turns the slide.
 "use strict";
@@ -39,9 +41,15 @@
       throw new Error(`${file.pathname} cannot be fetched. Open this page through a web server that also has that file.`);
     });
 
+  /** @param {string} script */
+  const linkOfScript = (script) => `#script=${encodeURIComponent(script)}`;
+
   /** A saved run (`w1`) or a lesson (`l1`) as a link: docs/formats.md. */
   async function linkOf(kind, response) {
     if (!response.ok) throw new Error(`${response.url} cannot be read: ${response.status} ${response.statusText}.`);
+    // A .txt file is a script, unless it holds a saved run or its link.
+    const script = kind === "w1" && (await response.clone().text());
+    if (script && !/^\s*(\{|\S*w\d+\.[\w-]{8})/.test(script) && /\.txt$/i.test(new URL(response.url).pathname)) return linkOfScript(script);
     const packed = response.body.pipeThrough(new CompressionStream("deflate"));
     const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
     const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
@@ -145,11 +153,16 @@
       const asked = ++this.#asked;
       // Attributes come one by one.
       await null;
+      // While the page is being parsed, the element's content is still to come.
+      const isBare = !["src", "show", "lesson"].some((name) => this.hasAttribute(name));
+      if (isBare && document.readyState === "loading") await new Promise((parsed) => document.addEventListener("DOMContentLoaded", parsed));
       if (asked !== this.#asked) return;
       const query = new URLSearchParams(this.getAttribute("query") ?? "");
       for (const name of ["show", "lesson", "step"]) if (this.hasAttribute(name)) query.set(name, this.getAttribute(name));
       const address = new URL(`?embed&${query}`, PAGE);
       const source = this.getAttribute("src");
+      const script = isBare && this.querySelector("pre")?.textContent.trim();
+      if (script) address.hash = linkOfScript(script);
       try {
         const file = source && new URL(source, document.baseURI);
         const isLesson = file && file.pathname.endsWith(".md");

@@ -117,6 +117,7 @@ test("the address of each item is checked", (t) => {
     ["[A](?colour=red)", /does not understand/],
     ["[A](?lesson=vote)", /no lesson or example/],
     ["[A](?run=course/none.json)", /no file none\.json/],
+    ["[A](?script=course/none.txt)", /none\.txt/],
     ["[A](?step=1#w1.cut)", /link/i],
     ["[A](javascript://%0Aalert(1))", /javascript/],
     ["[A](https://example.org), part 1", /An item is one link/],
@@ -124,6 +125,15 @@ test("the address of each item is checked", (t) => {
   ];
   const lines = createCourse(t).publish({ "c/course.md": items.map(([item]) => `- ${item}\n`).join("") }, 1).split("\n");
   for (const [at, [item, pattern]] of items.entries()) assert.match(lines.find((line) => line.includes(`course.md:${at + 1}:`)) ?? "", pattern, item);
+});
+
+test("a script opens in the player, and other texts stay files", (t) => {
+  const { publish, text, published } = createCourse(t);
+  const files = { "c/a story.txt": "elect S1\ncrash S1\n", "c/stops.txt": "elect S1\ncrash S9\n", "c/notes.txt": "Read section 5 first.\n" };
+  assert.match(publish({ "c/course.md": "- [A](a%20story.txt)\n- stops.txt\n- notes.txt\n", ...files }), /stops\.txt:2: .*The script stops here/);
+  const hrefs = [...text("site/lessons/en/index.json").matchAll(/"href":\s*"([^"]*)"/g)].map(([, href]) => href);
+  assert.deepEqual(hrefs, ["?script=course/a%20story.txt", "course/stops.txt", "course/notes.txt"]);
+  assert.ok(published().includes("a story.txt"));
 });
 
 test("a full disk leaves the earlier site whole", (t) => {

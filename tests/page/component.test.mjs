@@ -14,7 +14,8 @@ const { open, server } = harness();
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const blocks = (language) => [...read("../../docs/slides.md").matchAll(new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\`$`, "gm"))].map(([, text]) => text);
-const EXAMPLES = blocks("html");
+const [SCRIPT_SLIDE, FIGURE, SAVED] = blocks("html");
+const SLIDES = SCRIPT_SLIDE.replace(/<wavetank-run[^]*<\/wavetank-run>/, '<wavetank-run show="figure-8" step="1" style="height: 600px"></wavetank-run>');
 const TYPES = { css: "text/css", html: "text/html", js: "text/javascript", json: "application/json" };
 
 /** A tab with nothing stored, which may visit other hosts. */
@@ -41,9 +42,9 @@ async function foreign(t, html, files = {}) {
 }
 
 test("an example at one of its steps is shown inside another page, also when that is loaded again", async (t) => {
-  const { page, run } = await foreign(t, EXAMPLES[0]);
+  const { page, run } = await foreign(t, FIGURE);
   await run.getByText("step 3 of 5").waitFor();
-  await run.getByRole("button", { name: "Next ▸" }).click();
+  await run.locator("[data-do=next-caption]").click();
   await run.getByText("step 4 of 5").waitFor();
   await page.reload();
   await run.getByText("step 3 of 5").waitFor();
@@ -75,14 +76,14 @@ async function saved(t) {
   return JSON.stringify(await call(page, "document"));
 }
 
-test("a saved run is shown inside another page, with a step for each action", async (t) => {
-  const { run } = await foreign(t, EXAMPLES[1], { "my-run.wavetank.json": await saved(t) });
-  await run.getByText("step 1 of 2").waitFor();
+test("a saved run is shown inside another page, after the action that it names, and without a banner", async (t) => {
+  const { run } = await foreign(t, SAVED, { "my-run.wavetank.json": await saved(t) });
   await run.getByText("S2 crashes.").first().waitFor();
+  assert.equal(await run.locator(".notice").count(), 0);
 });
 
 test("a saved run that is not there is named in a sentence", async (t) => {
-  const { page } = await foreign(t, EXAMPLES[1]);
+  const { page } = await foreign(t, SAVED);
   await page.getByText("/my-run.wavetank.json cannot be read: 404").waitFor();
 
   // This also happens to a page that is opened as a file.
@@ -92,11 +93,29 @@ test("a saved run that is not there is named in a sentence", async (t) => {
 });
 
 const onSlide = (page, index) => page.waitForFunction((h) => Reveal.getIndices().h === h, index);
-const slides = (...contents) => EXAMPLES[2].replace(/<section>[^]*<\/section>/, contents.map((html) => `<section>${html}</section>`).join(""));
+const slides = (...contents) => SLIDES.replace(/<section>[^]*<\/section>/, contents.map((html) => `<section>${html}</section>`).join(""));
+
+test("a remote goes through a script on a slide, and through one in a file, in type that grows with the frame", async (t) => {
+  const second = '<section><wavetank-run src="story.txt" step="1" style="width: 600px; height: 400px"></wavetank-run></section>';
+  const html = SCRIPT_SLIDE.replace(/<section><h2>.*<\/section>/, second);
+  const { page } = await foreign(t, html, { "story.txt": "\ufeff# 100% + <b>one</b>\r\nelect S2\r\ncrash S2\r\n" });
+  const [inline, file] = [0, 1].map((index) => page.frameLocator(`iframe >> nth=${index}`));
+  await inline.getByText("step 0 of 7").waitFor();
+  for (let step = 1; step <= 7; step += 1) {
+    await page.keyboard.press("PageDown");
+    await inline.getByText(`step ${step} of 7`).waitFor();
+  }
+  await inline.getByText("The write is lost").waitFor();
+  await page.keyboard.press("PageDown");
+  await onSlide(page, 1);
+  await file.getByText("100% + <b>one</b>.").waitFor();
+  const [large, small] = await Promise.all([inline, file].map((run) => run.locator(".caption-text").evaluate((it) => parseFloat(getComputedStyle(it).fontSize))));
+  assert.ok(large >= 26 && small <= 18, `${large} and ${small} px`);
+});
 
 for (const clicks of withLong([true], [false])) {
   test(`in slides the arrow keys go through the steps, turn the slide and come back, ${clicks ? "after" : "without"} a click`, async (t) => {
-    const { page, run } = await foreign(t, EXAMPLES[2]);
+    const { page, run } = await foreign(t, SLIDES);
     await run.getByText("step 1 of 5").waitFor();
     if (clicks) await run.locator(".stage").click({ position: { x: 5, y: 5 } });
     for (const step of [2, 3, 4, 5]) {
@@ -188,7 +207,7 @@ for (const [name, { build, chapter, files, built }] of Object.entries(BOOKS)) {
   test(`a chapter of a book that ${name} makes shows two runs`, { skip: !MAKERS && `${name} is not here`, timeout: 180_000 }, async (t) => {
     const folder = mkdtempSync(join(tmpdir(), "wavetank-book-"));
     t.after(() => rmSync(folder, { recursive: true }));
-    const text = `# Raft\n\nAn example.\n\n${EXAMPLES[0]}\nA run of ours.\n\n${EXAMPLES[1]}\nThe end.\n`;
+    const text = `# Raft\n\nAn example.\n\n${FIGURE}\nA run of ours.\n\n${SAVED}\nThe end.\n`;
     const all = { ...files, [chapter]: text.replaceAll("https://…/", (await server()).url), [join(chapter, "../my-run.wavetank.json")]: await saved(t) };
     for (const [file, content] of Object.entries(all)) {
       mkdirSync(join(folder, file, ".."), { recursive: true });
@@ -202,7 +221,7 @@ for (const [name, { build, chapter, files, built }] of Object.entries(BOOKS)) {
     page.on("pageerror", ({ message }) => errors.push(message));
     await page.goto(book.url + built);
     await page.frameLocator("iframe >> nth=0").getByText("step 3 of 5").waitFor();
-    await page.frameLocator("iframe >> nth=1").getByText("step 1 of 2").waitFor();
+    await page.frameLocator("iframe >> nth=1").getByText("S2 crashes.").waitFor();
     const [first, second] = await page.locator("wavetank-run").evaluateAll((runs) => runs.map((run) => run.getBoundingClientRect()));
     assert.deepEqual([second.width, second.height], [first.width, 480]);
     assert.deepEqual(errors, []);

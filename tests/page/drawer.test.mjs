@@ -163,7 +163,7 @@ test("Step reaches a commit in a few presses, while the full stop and programs s
 
   const sentences = [];
   while (!/commits/.test(sentences.at(-1)) && sentences.length < 5) {
-    await page.getByRole("button", { name: "Step" }).click();
+    await page.locator("[data-do=next-caption]").click();
     sentences.push(await page.locator(".caption").innerText());
   }
   assert.match(sentences.at(-1), /^S2 commits x = 1/);

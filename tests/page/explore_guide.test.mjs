@@ -15,7 +15,7 @@ const sentence = (page) => page.locator(".caption").innerText();
 
 /** Each step: the keys, texts and buttons that the guide names, and a function that uses them. */
 const STEPS = [
-  [["Space", "Step", "Back", "Start over"], async (page, [pause, step, back, again]) => {
+  [["Space", "Next", "Back", "Start over"], async (page, [pause, step, back, again]) => {
     await playUntil(page, () => window.wavetank.state().servers.some(({ role }) => role === "candidate"));
     await page.keyboard.press(pause);
     const [{ events }, before] = [await state(page), await sentence(page)];

@@ -165,7 +165,7 @@ for (const [device, options] of [["mouse", {}], ["touch", { size: SIZES.phone, t
 
     if (touch) await press(control(page, "main-menu"));
     await press(control(page, "show-examples"));
-    await press(page.getByRole("button", { name: /^Figure 8: / }).first());
+    await press(page.getByRole("link", { name: /^Figure 8: / }).first());
     assert.match(await page.locator(".playback h2").textContent(), /^Figure 8/);
   });
 

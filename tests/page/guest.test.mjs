@@ -21,10 +21,10 @@ test("a guest's run has its verdict, story and rewind, and can't be changed", as
   assert.equal(await page.getByText(/Turn on all rules|Find a shorter example|Select a message to deliver/).count(), 0);
   await assert.rejects(call(page, "act", { crash: { server: "S2" } }), /code that is not in this file/);
 
-  await page.getByRole("button", { name: "Previous step" }).click();
+  await page.locator("[data-do=previous-caption]").click();
   await caption(/^S1 starts\./);
   await page.waitForFunction(() => window.wavetank.state().servers[0].log.length === 6);
-  await page.getByRole("button", { name: "Next step" }).click();
+  await page.locator("[data-do=next-caption]").click();
   await page.waitForFunction(() => window.wavetank.state().servers[0].log.length === 4);
   await showPanel(page, "Events");
   await caption(/It deletes entries 5–6/);

@@ -627,19 +627,18 @@ test("a stuck storage is called slow, not forbidden, and no run from that time i
   assert.deepEqual(answers, [0, "text"]);
 });
 
-test("examples push out only each other", async (t) => {
+test("runs that the page has made push out only each other", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await stored(page);
   const { url } = await server();
   for (let n = 0; n < 51; n += 1) await plant(page, `old-${n}`, { version: 1, storedMs: n, actions: 1 }, "");
   for (let n = 0; n < 5; n += 1) await plant(page, `example-${n}`, { version: 1, storedMs: 100 + n, actions: 1, generated: true }, "");
-  for (const name of ["figure-8", "one-way"]) {
-    await page.goto(`${url}?show=${name}&step=3`);
+  for (const name of ["seed=8", "sites=3+2"]) {
+    await page.goto(`${url}?${name}`);
     await started(page);
-    await page.waitForFunction(() => window.wavetank.recording().actions.length > 0);
     const id = await runId(page);
-    await eventually(async () => (await storedIds(page)).includes(id), "the example is stored");
-    await eventually(async () => (await storedIds(page)).length <= 51 + 5 + 1, "five examples stay, and the one on the page");
+    await eventually(async () => (await storedIds(page)).includes(id), "the run is stored");
+    await eventually(async () => (await storedIds(page)).length <= 51 + 5 + 1, "five such runs stay, and the one on the page");
     assert.equal((await storedIds(page)).filter((id) => id.startsWith("old-")).length, 51, name);
   }
 });

@@ -92,20 +92,21 @@ test("the last steps are done again, up to the same moment", async (t) => {
   const then = await events(page);
   await button(page, "Replay the last steps").click();
   const steps = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
-  await steps.nth(9).waitFor();
-  assert.equal(await steps.count(), 10);
+  await page.getByText("step 0 of 10").waitFor();
+  assert.equal(await steps.count(), 0, "later steps give nothing away");
   assert.ok((await events(page)) < then);
   assert.equal(await twoElected(page), false, "not yet");
-  await steps.nth(7).click();
-  for (const n of [9, 10]) {
-    await button(page, "Next step").click();
+  for (let n = 1; n <= 10; n += 1) {
+    await page.locator("[data-do=next-caption]").click();
     await page.getByText(`step ${n} of 10`).waitFor();
   }
   assert.equal(await call(page, "digest"), digest);
   assert.equal(await twoElected(page), true);
-  await button(page, "Previous step").click();
+  await page.locator("[data-do=previous-caption]").click();
   await page.getByText("step 9 of 10").waitFor();
   assert.equal(await twoElected(page), false);
+  await steps.nth(2).click();
+  await page.getByText("step 3 of 10").waitFor();
 });
 
 test("with the rule repaired, the replay runs to the step that refuses, and says why", async (t) => {
@@ -116,8 +117,7 @@ test("with the rule repaired, the replay runs to the step that refuses, and says
   assert.match(await step.innerText(), /^S\d denies its vote to S[23] in term 1: it has already voted for S[23]/);
   assert.deepEqual((await state(page)).rulesOff ?? [], []);
   await button(page, "Play").first().click();
-  await playUntil(page, () => document.querySelector(".playback").textContent.includes("at the end"));
-  await page.getByText("at the end", { exact: true }).waitFor();
+  await playUntil(page, () => document.querySelector("[data-do=play]").textContent === "Play");
   assert.deepEqual((await state(page)).violations, [], "with the rule on, the promise holds");
   await button(page, /^Back to previous/).first().click();
   await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
@@ -290,10 +290,10 @@ test("the list of examples is fetched once, on demand; an example plays from its
 
   await button(page, "Show me oneVotePerTerm").click();
   await page.getByRole("heading", { name: /^Without the rule ‘/ }).waitFor();
-  await playUntil(page, () => /^step 1 of/.test(document.querySelector(".playback [role=status]").textContent));
+  await playUntil(page, () => /^step 1 of/.test(document.querySelector(".step-count").textContent));
   await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Violated: One Vote"));
   await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Election Safety"));
-  await page.getByText("step 6 of 6").waitFor();
+  await page.getByText(/^step (\d+) of \1$/).waitFor();
   await alarm(page, "One Vote").waitFor();
   await page.getByRole("alert").getByText("Also violated: Election Safety").waitFor();
   await button(page, "Turn the rule on and replay").click();
@@ -304,7 +304,7 @@ test("axe finds nothing in a violation, a rule that is off, and a replay", async
   const page = await broken(t);
   await accessibleInBothThemes(page);
   await button(page, "Replay the last steps").click();
-  await button(page, "Next step").click();
+  await page.locator("[data-do=next-caption]").click();
   await accessibleInBothThemes(page, ".playback", ".caption");
   await rules(page);
   await accessibleInBothThemes(page, "[data-row=oneVotePerTerm]");

@@ -172,7 +172,7 @@ for (const [width, height] of withLong([[1440, 900]], [[2560, 1440]])) {
 /** The panels that the rail shows. */
 async function shown(page) {
   await drawn(page);
-  const panels = [".lesson", ".playback ol", ".broken-panel", ".details", ".tab-panel"];
+  const panels = [".lesson", ".playback li", ".broken-panel", ".details", ".tab-panel"];
   return page.evaluate((panels) => panels.filter((panel) => document.querySelector(panel)?.checkVisibility()), panels);
 }
 
@@ -197,9 +197,9 @@ for (const [width, height] of withLong([[390, 844]], [[1280, 720]])) {
 
 test("a walkthrough's buttons stay while a server is selected", async (t) => {
   const page = await open(t, { query: "?show=figure-8&step=3", size: { width: 1280, height: 720 } });
-  const next = page.getByRole("button", { name: "Next step" });
+  const next = page.locator("[data-do=next-caption]");
   await next.waitFor();
-  assert.deepEqual(await shown(page), [".playback ol"]);
+  assert.deepEqual(await shown(page), [".playback li"]);
   const place = await next.boundingBox();
   await page.locator(".server").first().click();
   assert.deepEqual(await shown(page), [".details"]);

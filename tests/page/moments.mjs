@@ -173,7 +173,7 @@ export const moments = [
   moment("last-steps", "?seed=7&off=oneVotePerTerm", async (page) => {
     await twoLeaders(page);
     await page.getByRole("button", { name: "Replay the last steps" }).click();
-    for (let n = 0; n < 6; n += 1) await page.getByRole("button", { name: "Next step" }).click();
+    for (let n = 0; n < 6; n += 1) await page.locator("[data-do=next-caption]").click();
   }),
   moment("repaired", "?seed=7&off=oneVotePerTerm", async (page) => {
     await twoLeaders(page);
@@ -191,7 +191,7 @@ export const moments = [
     await page.getByLabel("Goal", { exact: true }).fill("violated(ElectionSafety)");
     await page.locator("[data-do=search]").click();
     await page.getByRole("button", { name: "Step through this run" }).click();
-    for (let n = 0; n < 3; n += 1) await page.getByRole("button", { name: "Next step" }).click();
+    for (let n = 0; n < 3; n += 1) await page.locator("[data-do=next-caption]").click();
   }),
   moment("searching", "?seed=7", async (page) => {
     await elected(page);

@@ -138,7 +138,7 @@ test("everything that acts is reached by at most 44 Tab stops and arrow keys, an
   }
   await page.keyboard.press("Escape");
   const names = [...reached];
-  for (const expected of [/^S1, /, /^S5, /, /^Play/, /^Step/, /^Partition/, /^Timeline/, /^Present/, /^Events/]) {
+  for (const expected of [/^S1, /, /^S5, /, /^Play/, /^Next/, /^Partition/, /^Timeline/, /^Present/, /^Events/]) {
     assert.ok(names.some((name) => expected.test(name)), `${expected} is reached: ${names.join(" | ")}`);
   }
   await server(page, "S4").focus();

@@ -114,7 +114,7 @@ for (const [name, way] of Object.entries(MESSAGES)) {
     }
     assert.equal(await call(page, "digest"), digest, "nothing has happened to the run");
     await button(page, "Show this run").click();
-    await button(page, "Next step").first().waitFor();
+    await page.locator("[data-do=next-caption]").first().waitFor();
     await button(page, /^Back to previous/).click();
     await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
   });

@@ -119,7 +119,7 @@ test("a run says when it has nothing to undo, to jump to or to do, and when its 
   await act(page, "calm");
   await act(page, { crash: { server: "S1" } });
   await call(page, "runFor", 1000);
-  await button(page, "Step").click();
+  await page.locator("[data-do=next-caption]").click();
   await notice(page, "Nothing more will happen on its own.");
   await does(page, "jump-on").click();
   await notice(page, "No later deletion of a log entry found.");

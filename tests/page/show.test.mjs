@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, harness, skipTime, withLong } from "./lib.mjs";
+import { SIZES, call, harness, showView, skipTime, withLong } from "./lib.mjs";
 
 const { open, close } = harness();
 
-const step = (page) => page.locator(".caption .faint").innerText();
+const step = (page) => page.locator(".step-count").innerText();
 const whole = (page, selectors) =>
   page.evaluate(
     (selectors) =>
@@ -20,14 +20,16 @@ const whole = (page, selectors) =>
 for (const size of withLong([{ width: 600, height: 400 }, { width: 390, height: 700 }], [{ width: 1280, height: 720 }])) {
   test(`inside another page there are only stage, sentence and steps, at ${size.width} × ${size.height}`, async (t) => {
     const page = await open(t, { query: "?embed&show=figure-8-broken&step=20", size });
-    await page.getByText("step 20 of 49").waitFor();
+    await page.getByText(/^step \d+ of/).waitFor();
+    await page.locator("[data-do=next-caption]").click();
+    const first = await step(page);
     const parts = [".stage-panel", ".caption", ".show-steps", ...(size.height > 420 ? [".logs"] : [])];
     assert.deepEqual(await whole(page, parts), []);
     assert.equal(await page.locator(".top, .rail, .transport, .hands").count(), 0);
-    await page.getByRole("button", { name: "Next ▸" }).click();
-    assert.equal(await step(page), "step 21 of 49");
+    await page.locator("[data-do=next-caption]").click();
+    assert.notEqual(await step(page), first);
     await page.keyboard.press("ArrowLeft");
-    assert.equal(await step(page), "step 20 of 49");
+    assert.equal(await step(page), first);
     const link = await page.getByRole("link", { name: "Open in Wavetank" }).getAttribute("href");
     assert.ok(!new URL(link).searchParams.has("embed"), link);
   });
@@ -40,17 +42,17 @@ test("a page inside another one stays one when its run begins anew", async (t) =
 });
 
 test("one key presents, arrow keys step, and Escape brings the whole page back", async (t) => {
-  const page = await open(t, { query: "?show=figure-8-broken" });
-  await page.getByText("step 0 of 49").waitFor();
+  const page = await open(t, { query: "?show=figure-8-broken", tools: false });
+  await page.getByText(/^step 0 of/).waitFor();
   await page.keyboard.press("Alt+i");
   await page.locator(".present").waitFor();
   assert.equal(await page.locator(".top, .rail").count(), 0);
   for (const key of ["ArrowRight", "PageDown", "PageDown", "PageUp"]) await page.keyboard.press(key);
-  assert.equal(await step(page), "step 2 of 49");
+  assert.match(await step(page), /^step 2 of/);
   assert.deepEqual(await whole(page, [".stage-panel", ".caption", ".logs", ".show-steps"]), []);
   await page.keyboard.press("Escape");
   await page.locator(".top").waitFor();
-  await page.getByText("step 2 of 49").waitFor();
+  await page.getByText(/^step 2 of/).waitFor();
 });
 
 test("an example is presented in large type, fits 1280 × 720, and Next ends with its last step", async (t) => {
@@ -65,7 +67,7 @@ test("an example is presented in large type, fits 1280 × 720, and Next ends wit
   assert.deepEqual(await whole(page, [".stage-panel", ".caption", ".logs", ".show-steps", ".show-end"]), []);
   assert.ok((await page.locator(".stage-panel").boundingBox()).height >= 280);
 
-  const next = page.locator(".present [data-do=next-step]");
+  const next = page.locator(".present [data-do=next-caption]");
   await next.click();
   await page.getByText("step 4 of 5").waitFor();
   await next.click();
@@ -76,22 +78,25 @@ test("an example is presented in large type, fits 1280 × 720, and Next ends wit
 
 test("Figure 8 is told in the five parts of the paper, of which the last two are two futures of one state", async (t) => {
   const page = await open(t, { query: "?show=figure-8", reducedMotion: true });
-  await page.locator(".caption", { hasText: "Press Next step." }).waitFor();
-  await page.locator(".playback li").nth(2).click();
+  await page.locator(".caption", { hasText: "Is an entry safe once a majority has it?" }).waitFor();
+  const next = page.locator("[data-do=next-caption]");
+  const place = await next.boundingBox();
+  for (let n = 0; n < 3; n += 1) await next.click();
+  assert.doesNotMatch(await page.locator(".playback").textContent(), /overwritten|lost/);
   const logs = async () => (await call(page, "state")).servers.map(({ log }) => log.map(({ term }) => term).join(""));
   const told = (text) => page.locator(".caption-text", { hasText: text }).waitFor();
-  await told("(c) S5 has crashed.");
+  await told("on a majority, but it is not committed.");
   assert.deepEqual(await logs(), ["124", "12", "12", "1", "13"]);
-  const next = page.getByRole("button", { name: "Next step" });
   await next.click();
-  await told("(d) S1 crashes");
+  await told("The entry is overwritten");
   assert.deepEqual(await logs(), ["13", "13", "13", "13", "13"]);
   await next.click();
-  await told("(e) Back to (c)");
+  await told("an entry of the leader's own term");
   assert.deepEqual(await logs(), ["124", "124", "124", "1", "13"]);
   await page.getByText("step 5 of 5").waitFor();
-  await page.getByRole("button", { name: "Previous step" }).click();
-  await told("(d) S1 crashes");
+  await page.locator("[data-do=previous-caption]").click();
+  await told("The entry is overwritten");
+  assert.deepEqual(await next.boundingBox(), place);
   await page.locator(".drawer-footer").getByRole("button", { name: "Present" }).click();
   await page.locator(".present").waitFor();
   await page.getByText("step 4 of 5").waitFor();
@@ -99,14 +104,14 @@ test("Figure 8 is told in the five parts of the paper, of which the last two are
 
 test("a step of an example has a short link, which opens there", async (t) => {
   const page = await open(t, { query: "?show=bug-2015&step=5" });
-  await page.getByText(/step 5 of/).waitFor();
+  await showView(page, "messages");
   await page.locator("[data-do=share]").click();
   const link = await page.locator(".share-link input").inputValue();
-  assert.match(link, /\?show=changeAfterOwnTermCommit&step=5$/);
+  assert.match(link, /\?show=bug-2015&step=5&do=view-messages$/);
   const digest = await call(page, "digest");
   await close(page);
   const other = await open(t, { query: new URL(link).search });
-  await other.getByText(/step 5 of/).waitFor();
+  await other.locator("[data-do=views]", { hasText: "Messages" }).waitFor();
   assert.equal(await call(other, "digest"), digest);
 });
 

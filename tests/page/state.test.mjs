@@ -82,9 +82,9 @@ test("what is no state is refused in a sentence; for one that is, a run is found
   await page.locator("[data-do=find-way]").click();
   await page.getByRole("button", { name: "Step through this run" }).click({ timeout: 60_000 });
   await page.locator(".playback").waitFor();
-  const steps = await page.locator(".playback li").count();
+  const steps = Number(/\d+$/.exec(await page.locator(".step-count").textContent()));
   assert.ok(steps > 0 && steps < 30, `${steps} steps`);
-  await page.locator(".playback li").last().click();
+  for (let n = 0; n < steps; n += 1) await call(page, "do", "next-caption");
   await page.getByText(`step ${steps} of ${steps}`).waitFor();
   await stateTab(page);
   assert.equal(await state(page), POSSIBLE);

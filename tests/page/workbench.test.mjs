@@ -428,7 +428,7 @@ test("Back returns to the run that a link has replaced", async (t) => {
   await call(page, "act", { submit: { op: { put: { key: "mine", value: "1" } } } });
   await page.goto(`${page.url().split(/[?#]/)[0]}?show=figure-8`);
   await started(page);
-  await page.waitForFunction(() => window.wavetank.document().branches.length > 1);
+  await page.waitForFunction(() => window.wavetank.document().name.startsWith("Figure 8"));
   await page.goBack();
   await started(page);
   const { setup, actions } = await call(page, "recording");

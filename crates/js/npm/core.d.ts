@@ -34,6 +34,7 @@ export function readProse(text: string): { links: [number, string][]; warnings: 
 export type CourseLink = { href: string } & ({ needs: "nothing" } | { needs: "mending"; why: string } | { needs: "builtIn" | "lesson" | "run" | "file"; path: string });
 
 export function readLink(address: string, source: string): CourseLink;
+export function readScript(text: string): { failure: [line: number, why: string] | null } | null;
 
 export class Grader {
   constructor(file: string, lesson: Uint8Array, address: string | undefined);

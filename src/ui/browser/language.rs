@@ -70,8 +70,4 @@ fn apply(language: &'static PageLanguage, catalogue: &str) {
     i18n::set_catalogue(catalogue);
     CURRENT.set(language);
     dom::set_attribute(&gloo_utils::document_element(), "lang", language.code);
-    // A course keeps its own title.
-    if dom::read_meta("course-title").is_none() {
-        gloo_utils::document().set_title(&say!("page-title").to_string());
-    }
 }

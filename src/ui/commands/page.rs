@@ -9,10 +9,10 @@ use crate::i18n::say;
 use crate::sim::Setup;
 use crate::timeline::StartState;
 use crate::ui::browser::{dom, files, language};
-use crate::ui::runs::new_run;
+use crate::ui::runs::{examples, new_run};
 use crate::ui::state::drawer::{DrawerTab, SidebarList};
 use crate::ui::state::page_state::{
-    DialogKind, PageDisplayMode, PageStateChange, RunView, ServerArrangement,
+    DialogKind, PRESENT_KEY, PageDisplayMode, PageStateChange, RunView, ServerArrangement,
 };
 use crate::ui::state::run_store::{RunAuthor, SelectedItem};
 use crate::ui::state::setup::screen_route::ScreenRoute;
@@ -78,7 +78,7 @@ pub const COMMANDS: &[PageCommand] = &[
         "W",
         || say!("act-diagram-key"),
         |context, _| {
-            if context.page.latest().screen != ScreenRoute::Explore {
+            if !context.page.latest().screen.is_explore() {
                 context.page.continue_in_explore(RunAuthor::Page);
             }
             let is_open = context.page.latest().view == Some(RunView::Messages);
@@ -92,7 +92,10 @@ pub const COMMANDS: &[PageCommand] = &[
         key: "0",
         label: Fixed(|| say!("act-reset")),
         hint: Fixed(|| say!("act-start-over-hint")),
-        effect: Callback(|context, _| new_run::start_over(context.run_store)),
+        effect: Callback(|context, _| match context.page.latest().screen {
+            ScreenRoute::Example(_) => examples::restart(context.page),
+            _ => new_run::start_over(context.run_store),
+        }),
         ..DEFAULTS
     },
     PageCommand {
@@ -110,7 +113,10 @@ pub const COMMANDS: &[PageCommand] = &[
         location: CommandButtonLocation::Runs,
         label: Fixed(|| say!("act-new-seed")),
         hint: Fixed(|| say!("act-new-seed-hint")),
-        effect: Callback(|context, _| new_run::restart_with_new_seed(context.run_store)),
+        effect: Callback(|context, _| match context.page.latest().screen {
+            ScreenRoute::Example(_) => new_run::restart_with_new_seed(&context.page.enter_explore()),
+            _ => new_run::restart_with_new_seed(context.run_store),
+        }),
         ..DEFAULTS
     },
     PageCommand {
@@ -266,7 +272,7 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "present",
-        key: "I",
+        key: PRESENT_KEY,
         label: Computed(|context, _| {
             say!("act-present", on = context.page.layout == PageDisplayMode::Present)
         }),

@@ -7,7 +7,6 @@ use super::{
 };
 use crate::i18n::say;
 use crate::timeline::{JumpEventKind, Timeline};
-use crate::ui::state::page_state::PageDisplayMode;
 
 /// The factor by which a shortcut changes the speed.
 const SPEED_FACTOR: f64 = 1.3;
@@ -43,28 +42,31 @@ pub const COMMANDS: &[PageCommand] = &[
     },
     PageCommand {
         name: "previous-caption",
+        // Presentation remotes send PageUp and PageDown.
+        key: "PageUp",
         location: CommandButtonLocation::Explore,
         label: Fixed(|| say!("act-step-back")),
         hint: Fixed(|| say!("act-step-back-hint")),
         icon: Some(|_| "M16 3l-9 7 9 7zM3 3h3v14H3z"),
-        disabled_if: |context, _| {
-            let is_at_start = context.run_store.script().map(|script| script.find_last_step().is_none());
-            is_at_start
-                .unwrap_or_else(|| context.with_world(|world| world.events() == 0))
-                .then(|| say!("act-at-start"))
-        },
+        disabled_if: |context, _| context.run_store.is_at_start().then(|| say!("act-at-start")),
         effect: Callback(|context, _| context.run_store.step_back()),
         ..DEFAULTS
     },
     PageCommand {
         name: "next-caption",
+        key: "PageDown",
         location: CommandButtonLocation::Explore,
         label: Fixed(|| say!("act-step")),
         hint: Fixed(|| say!("act-step-hint")),
         icon: Some(|_| "M4 3l9 7-9 7zM14 3h3v14h-3z"),
         disabled_if: |context, _| {
-            context.run_store.script().is_some_and(|it| it.is_at_end()).then(|| say!("act-no-next-step"))
+            context
+                .run_store
+                .walkthrough()
+                .is_some_and(|view| view.is_at_last())
+                .then(|| say!("act-no-next-step"))
         },
+        class: "next",
         effect: Callback(|context, _| context.run_store.step_to_next_caption()),
         ..DEFAULTS
     },
@@ -124,34 +126,24 @@ pub const COMMANDS: &[PageCommand] = &[
     ),
     PageCommand {
         name: "previous-step",
-        // Presentation remotes send PageUp and PageDown.
-        key: "PageUp",
-        label: Fixed(|| say!("act-previous-step")),
         hint: Fixed(|| say!("act-previous-step-hint")),
-        is_visible: |context, _| context.page.layout != PageDisplayMode::Workbench,
-        effect: Callback(|context, _| match context.run_store.walkthrough() {
-            Some(_) => context.run_store.previous_step(),
+        location: CommandButtonLocation::Programs,
+        effect: Callback(|context, _| match context.run_store.count_numbered() {
+            Some((done, _)) => context.run_store.show_numbered(done.saturating_sub(1)),
             None => context.run_store.go_to(JumpEventKind::Event, false),
         }),
         ..DEFAULTS
     },
     PageCommand {
         name: "next-step",
-        key: "PageDown",
-        label: Fixed(|| say!("act-next-step")),
         hint: Fixed(|| say!("act-next-step-hint")),
-        is_visible: |context, _| context.page.layout != PageDisplayMode::Workbench,
+        location: CommandButtonLocation::Programs,
         disabled_if: |context, _| {
-            let is_last = context
-                .run_store
-                .walkthrough()
-                .is_some_and(|view| view.done > 0 && view.done == view.steps.len());
+            let is_last =
+                context.run_store.count_numbered().is_some_and(|(done, all)| done > 0 && done == all);
             is_last.then(|| say!("act-no-next-step"))
         },
-        effect: Callback(|context, _| match context.run_store.walkthrough() {
-            Some(_) => context.run_store.next_step(),
-            None => context.run_store.step_event(),
-        }),
+        effect: Callback(|context, _| context.run_store.next_numbered()),
         ..DEFAULTS
     },
     PageCommand {

@@ -115,6 +115,10 @@ fn begin_draft(context: &CommandContext, on: CommandTarget, kind: RoundKind) {
 
 /// Begins with the typed state that is on the screen, or else with an empty cluster.
 fn open_first_script(context: &CommandContext) {
+    // An example's state and its rules stay with the example.
+    if context.page.latest().screen.is_example() && context.run_store.has_walkthrough() {
+        return open_first_script(&CommandContext { run_store: &context.page.enter_explore(), ..*context });
+    }
     if context.run_store.has_script() {
         return context.page.dispatch(PageStateChange::Tools(false));
     }

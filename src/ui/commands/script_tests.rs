@@ -68,7 +68,7 @@ fn a_line_goes_after_the_moment_that_is_shown_and_the_rest_plays_again() {
 
     run_store.edit_line(2, "crash S2").unwrap();
     let script = run_store.script().unwrap();
-    assert_eq!((script.done, script.is_at_end(), script.played.transcript.failure()), (3, false, None));
+    assert_eq!((script.done, script.is_at_end, script.played.transcript.failure()), (3, false, None));
     run_store.step_to_next_caption();
     assert_eq!(run_store.with_run(|run| run.checker().committed().0), 1);
 }
@@ -114,7 +114,8 @@ fn only_the_script_of_a_run_is_attached_to_it() {
 #[test]
 fn a_round_that_moves_nothing_is_a_step_too() {
     let run_store = open("elect S1; partition S1; replicate S1; expect leaders = 1");
-    let read = || run_store.script().map(|script| (script.done, script.tell_idle_round().is_some()));
+    let is_told = || run_store.walkthrough().unwrap().step().unwrap().text.contains("cut off");
+    let read = || run_store.script().map(|script| (script.done, is_told()));
     assert_eq!(read(), Some((4, true)));
     run_store.step_back();
     assert_eq!(read(), Some((2, false)));

@@ -4,7 +4,8 @@ use super::command_palette::CommandPalette;
 use super::file_drop::use_drop;
 use super::help_dialog::HelpDialog;
 use super::paste::use_paste;
-use super::router::use_lesson_loader;
+use super::router::{ExampleAddress, use_lesson_loader};
+use super::title::PageTitle;
 use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::commands::{self, CommandContext};
@@ -15,12 +16,11 @@ use crate::ui::page::hover_highlight::HoverHighlight;
 use crate::ui::page::keyboard::use_keys;
 use crate::ui::page::presentation_screen::{self, PresentationScreen};
 use crate::ui::page::toolbar_focus::ToolbarFocus;
-use crate::ui::panels::examples;
 use crate::ui::panels::figure2::RuleDialog;
 use crate::ui::panels::glossary::GlossaryDialog;
 use crate::ui::panels::property_status::PropertyDialog;
 use crate::ui::panels::share::{PrintedLink, ShareDialog};
-use crate::ui::runs::address_bar;
+use crate::ui::runs::examples::{self, Opening};
 use crate::ui::screens::explore::ExploreScreen;
 use crate::ui::screens::import::ImportDialog;
 use crate::ui::screens::learn::summary::SummaryScreen;
@@ -45,7 +45,7 @@ pub struct AppProps {
     pub wanted: Option<UrlQuery>,
 }
 
-/// Opens the example and runs the commands that the URL names, once at startup.
+/// Runs the commands that the URL names, once at startup.
 #[hook]
 fn use_url_query(props: &AppProps, page: &PageHandle) {
     let props = props.clone();
@@ -53,15 +53,6 @@ fn use_url_query(props: &AppProps, page: &PageHandle) {
     use_effect_with((), move |()| {
         let Some(wanted) = &props.wanted else { return };
         let run_store = page.run_store();
-        if let Some(name) = &wanted.show {
-            examples::show(&run_store, name, wanted.step);
-        }
-        if address_bar::has_run()
-            && (wanted.embed || wanted.step > 0)
-            && let Err(why) = run_store.open_walkthrough_at(wanted.step)
-        {
-            run_store.notify(NoticeKind::Error, why.to_string());
-        }
         for text in &wanted.commands {
             if let Err(why) =
                 commands::perform_named(&CommandContext { run_store: &run_store, page: &page.latest() }, text)
@@ -73,13 +64,19 @@ fn use_url_query(props: &AppProps, page: &PageHandle) {
     });
 }
 
-/// Returns the language code. A change of language remounts the page, so this refocuses the language button.
+/// Returns the language code. A change of language remounts the page, so this refocuses the language button, and
+/// has the steps told again.
 #[hook]
 fn use_language(page: &PageHandle) -> &'static str {
     let code = page.language.code;
     let before = use_mut_ref(|| code);
+    let page = page.clone();
     use_effect_with(code, move |code| {
         if before.replace(code) != *code {
+            page.own_run_store().translate_walkthrough();
+            if let ScreenRoute::Example(name) = &page.screen {
+                examples::open(&page, name, Opening::Addressed);
+            }
             dom::focus(dom::query("[data-do=language]"));
         }
     });
@@ -115,7 +112,9 @@ fn draw_screen(page: &PageHandle) -> Html {
             html! { <MeasureScreen>if !is_whole { { presentation_screen::exit_button(page.layout) } }</MeasureScreen> }
         }
         _ if !is_whole => html! { <PresentationScreen /> },
-        ScreenRoute::Explore | ScreenRoute::Import => html! { <ExploreScreen /> },
+        // Panels keep state about their run, so each of the two runs has its own.
+        ScreenRoute::Explore | ScreenRoute::Import => html! { <ExploreScreen key="own" /> },
+        ScreenRoute::Example(_) => html! { <ExploreScreen key="example" /> },
         ScreenRoute::Summary => html! { <SummaryScreen /> },
         ScreenRoute::Course | ScreenRoute::Teach => {
             html! { <CourseScreen>{ draw_course_map() }</CourseScreen> }
@@ -160,7 +159,7 @@ pub fn App(props: &AppProps) -> Html {
             // An empty component remembers its next sibling until it renders again, and Yew panics if it inserts before one that
             // has gone. So the screen is followed by an element that stays, and another layout has another key.
             <div class="dialog-slot">if is_whole { { draw_dialogs(&page) } }</div>
-            <HoverHighlight /><ToolbarFocus />
+            <HoverHighlight /><ToolbarFocus /><PageTitle /><ExampleAddress />
             if is_whole { <PrintedLink /> }
             if dropping { <div class="drop-cover" aria-hidden="true">{ say!("page-drop").into_html() }</div> }
         </ContextProvider<PageHandle>>

@@ -13,7 +13,8 @@ use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
 use crate::ui::browser::scrolling::scroll_into_view;
 use crate::ui::commands::{CommandButtonLocation, CommandContext};
-use crate::ui::panels::{examples, search_panel};
+use crate::ui::panels::search_panel;
+use crate::ui::runs::examples::{self, Opening};
 use crate::ui::screens::learn::summary;
 use crate::ui::state::drawer::{DrawerTab, SidebarList};
 use crate::ui::state::hooks::{use_page, use_run_store, use_store};
@@ -37,7 +38,9 @@ fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarg
     match goal {
         CommandPaletteTarget::Question(asked) => {
             // Only Explore has a place for the answer.
-            page.continue_in_explore(RunAuthor::Page);
+            if !page.screen.is_explore() {
+                page.continue_in_explore(RunAuthor::Page);
+            }
             page.run_store().select(Some(SelectedItem::Question(asked)));
         }
         CommandPaletteTarget::Command(act, on) => {
@@ -49,7 +52,7 @@ fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarg
             }
             act.perform(&CommandContext { run_store, page }, on);
         }
-        CommandPaletteTarget::Example(name) => examples::show(&page.enter_explore(), name, 0),
+        CommandPaletteTarget::Example(name) => examples::open(page, name, Opening::Start),
         CommandPaletteTarget::Lesson(link) => page.open_link(link),
         CommandPaletteTarget::Summary(anchor) => summary::open_section(page, &anchor),
         CommandPaletteTarget::Drawer(place) => page.dispatch(PageStateChange::Drawer(place)),

@@ -7,6 +7,7 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandButtonLocation, FILES_ID};
 use crate::ui::page::live_region::LiveRegion;
 use crate::ui::panels::rules_panel::RulesOffButton;
+use crate::ui::runs::{address_bar, new_run};
 use crate::ui::screens::learn;
 use crate::ui::screens::write_server::GuestServersBadge;
 use crate::ui::state::hooks::{use_page, use_view};
@@ -17,6 +18,7 @@ use crate::ui::state::setup::screen_route::{EditorContent, ScreenRoute};
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::html_builders::{join, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::page_link::follow_in_page;
 use crate::ui::widgets::popover;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -29,6 +31,21 @@ const SKIPS: [(&str, &str); 2] = [
 
 /// The element id of the navigation. On a phone, Explore needs its room, and has it as a menu.
 const MAIN_MENU: &str = "main-menu";
+/// The size of the cluster to which our name leads.
+const PLAIN_SERVERS: u8 = 5;
+
+fn locate(page: &PageHandle, screen: &ScreenRoute) -> String {
+    address_bar::with_query(&screen.address(page.platform().is_course_site))
+}
+
+/// Opens a plain cluster. The browser's *Back* returns to the run before it.
+fn open_plain_cluster(page: &PageHandle) {
+    if page.addressed_screen() == ScreenRoute::Explore {
+        page.set_address(&ScreenRoute::Explore, true);
+    }
+    new_run::start_plain(&page.enter_explore(), PLAIN_SERVERS);
+    page.dispatch(PageStateChange::List(None));
+}
 
 /// The links to the main screens, the header's commands, and the course button.
 #[component]
@@ -41,10 +58,16 @@ fn Navigation() -> Html {
     let shows_map = matches!(page.screen, ScreenRoute::Course | ScreenRoute::Teach | ScreenRoute::Summary);
     let explores = page.screen.shows_explore();
 
-    let place = |name: &'static str, label: Html, current: bool, open: fn(&PageHandle)| {
-        let page = page.clone();
-        let onclick = move |_: MouseEvent| open(&page);
-        html! { <button type="button" class="place" data-do={name} aria-current={current.then_some("page")} {onclick}>{ label }</button> }
+    let place = |name: &'static str, label: Html, current: bool, screen: ScreenRoute| {
+        // Explore has no address of its own to open anew: a link to it would begin another run.
+        let href = (screen != ScreenRoute::Explore || page.screen != screen).then(|| locate(&page, &screen));
+        let onclick = follow_in_page(clone!([page], move || {
+            page.show(screen.clone());
+            if screen == ScreenRoute::Explore {
+                page.dispatch(PageStateChange::List(None));
+            }
+        }));
+        html! { <a {href} class="place" data-do={name} aria-current={current.then_some("page")} {onclick}>{ label }</a> }
     };
     let write = |class, is_short| wrap_in_element("span", class, say!("page-write", is_short).into_html());
     let close_menu =
@@ -53,11 +76,12 @@ fn Navigation() -> Html {
     html! {
         <>
             <nav id={MAIN_MENU} popover={explores.then_some("auto")} aria-label={say!("page-places-main").to_string()} onclick={close_menu}>
-                { place("show-lessons", say!("page-learn").into_html(), !explores && !writes, |page| page.show(ScreenRoute::Course)) }
-                { place("explore", say!("page-explore").into_html(), explores, |page| page.dispatch(PageStateChange::List(None))) }
-                { place("write", join(vec![write("long", false), write("short", true)]), writes, |page| page.show(ScreenRoute::Write(EditorContent::Own))) }
+                { place("show-lessons", say!("page-learn").into_html(), !explores && !writes, ScreenRoute::Course) }
+                { place("explore", say!("page-explore").into_html(), explores, ScreenRoute::Explore) }
+                { place("write", join(vec![write("long", false), write("short", true)]), writes, ScreenRoute::Write(EditorContent::Own)) }
                 <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>
                     if shows_map { { commands::draw_named("language") } }
+                    if in_lesson { { commands::draw_named("present") } }
                     if in_lesson || writes {
                         { commands::draw_named("keys") }
                     } else {
@@ -86,14 +110,15 @@ pub fn Header() -> Html {
         &page,
         files::take_chosen(&event)
     ));
+    let go_home = follow_in_page(clone!([page], move || open_plain_cluster(&page)));
     html! {
         <header class="top">
             { for SKIPS.into_iter().filter(|_| page.screen.shows_explore() || page.screen.is_lesson()).map(|(to, selector)| html! {
                 <button key={to} type="button" class="button skip" onclick={move |_: MouseEvent| dom::focus(dom::query(selector))}>{ say!("page-skip", to).into_html() }</button>
             }) }
-            <div class="top-row"><h1 class="brand">{ "Wavetank" }</h1><Navigation /></div>
+            <div class="top-row"><h1 class="brand"><a href={locate(&page, &ScreenRoute::Explore)} data-do="home" onclick={go_home}>{ "Wavetank" }</a></h1><Navigation /></div>
             <input id={FILES_ID} type="file" class="unseen" multiple=true tabindex="-1" aria-hidden="true" {onchange} />
-            <LiveRegion key={u8::from(page.screen.is_lesson())} />
+            <LiveRegion key={u8::from(page.screen.is_lesson()) + 2 * u8::from(page.screen.is_example())} />
         </header>
     }
 }

@@ -20,7 +20,7 @@ use yew::prelude::*;
 fn choose_pages(page: &PageHandle) -> &'static [&'static str] {
     match page.screen {
         ScreenRoute::Explore if page.is_recording => &["first-lesson", "lessons"],
-        ScreenRoute::Explore => &["explore", "page", "commands"],
+        ScreenRoute::Explore | ScreenRoute::Example(_) => &["explore", "page", "commands"],
         // The map ends with *For teachers*.
         ScreenRoute::Course => &["course", "first-lesson", "first-course"],
         ScreenRoute::Lesson(_) | ScreenRoute::Summary => &["course", "page"],

@@ -8,7 +8,7 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandContext};
 use crate::ui::screens::learn;
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::page_state::{BASIC_KEYS, PageDisplayMode, PageStateChange};
+use crate::ui::state::page_state::{BASIC_KEYS, PRESENT_KEY, PageDisplayMode, PageStateChange};
 use crate::ui::state::run_store::NoticeKind;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -31,7 +31,10 @@ fn is_taken(event: &KeyboardEvent, opens_palette: bool, has_tabbed: bool) -> boo
         || event.alt_key() && commands::needs_alt(&event.key())
         || (event.ctrl_key() || event.meta_key()) && ["z", "Z", "y"].contains(&event.key().as_str()))
         && dom::closest(event, ".ask :placeholder-shown").is_some();
+    // On a Mac, Option and this letter's key type an accent, which has another name.
+    let presents = event.alt_key() && event.key().eq_ignore_ascii_case(PRESENT_KEY);
     let typing = !is_free
+        && !presents
         && dom::closest(event, "input:not([type=range]), textarea, select, [contenteditable]").is_some();
     // Enter and Space press a button. In the cluster view only Enter does, and Space toggles playback.
     let pressed = match event.key().as_str() {
@@ -77,7 +80,7 @@ fn forward_to_parent_page(page: &PageHandle, name: &str) -> bool {
     let (is_first, is_last) = match page.run_store().walkthrough() {
         // A plot has no steps, and a lesson gets here only if it has no further one in this direction.
         _ if matches!(page.screen, ScreenRoute::Lesson(_) | ScreenRoute::Measure(_)) => (true, true),
-        Some(view) => (view.done == 0, view.done == view.steps.len()),
+        Some(view) => (page.run_store().is_at_start(), view.is_at_last()),
         // A run without steps returns the keys that the slides forwarded to it.
         None if gloo_utils::document().has_focus() == Ok(false) => (true, true),
         None => return false,
@@ -119,7 +122,7 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
 
     if matches!(page.screen, ScreenRoute::Measure(_))
         && !opens_palette
-        && !["I", "Esc", "?"].contains(&name.as_str())
+        && ![PRESENT_KEY, "Esc", "?"].contains(&name.as_str())
     {
         // The arrow keys stay with the plot and its slider.
         return page.layout == PageDisplayMode::Embed && forward_to_parent_page(page, &event.key());
@@ -134,8 +137,8 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
     if is_text && is_letter || !opens_palette && !page.takes_shortcut(&name) {
         return false;
     }
-    // Chords and Escape are not typed by accident, so they work even with shortcuts off.
-    if !page.shortcuts && !chord && name != "Esc" {
+    // Chords, Escape and Alt+I are not typed by accident, so they work even with shortcuts off.
+    if !page.shortcuts && !chord && !["Esc", PRESENT_KEY].contains(&name.as_str()) {
         return false;
     }
 
@@ -160,6 +163,8 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
         act.button_state(&context, on).map(|_| (act, on))
     });
     match (fits, same.first().map(|act| act.selected_target(run_store))) {
+        // One press too many on a remote control is no error.
+        (Some((act, on)), _) if name.starts_with("Page") && act.disabled_reason(&context, on).is_some() => {}
         (Some((act, on)), _) => act.perform(&context, on),
         (None, Some(Err(select))) => run_store.notify(NoticeKind::Note, select),
         (None, _) => return false,

@@ -13,11 +13,14 @@ pub mod hover_highlight;
 pub mod keyboard;
 pub mod live_region;
 mod paste;
+#[cfg(test)]
+mod player_tests;
 pub mod presentation_screen;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod random_navigation_tests;
 mod router;
 pub mod startup;
 mod storage_and_history;
+mod title;
 pub mod toolbar_focus;
 pub mod window_api;

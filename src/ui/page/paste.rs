@@ -11,7 +11,6 @@ use crate::ui::runs::{address_bar, saved_runs};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageDisplayMode;
 use crate::ui::state::run_store::NoticeKind;
-use crate::ui::state::setup::screen_route::ScreenRoute;
 use web_sys::ClipboardEvent;
 use yew::prelude::*;
 
@@ -27,7 +26,7 @@ pub fn use_paste(page: &PageHandle) {
 fn paste(page: &PageHandle, event: &ClipboardEvent) {
     let text = event.clipboard_data().and_then(|data| data.get_data("text/plain").ok()).unwrap_or_default();
     let is_script = || editing::is_script(&text) && (editing::has_verbs(&text) || !is_state(&text));
-    let explores = page.screen == ScreenRoute::Explore && page.layout == PageDisplayMode::Workbench;
+    let explores = page.screen.is_explore() && page.layout == PageDisplayMode::Workbench;
 
     if dom::closest(event, "input, textarea, select, dialog, [contenteditable]").is_some() {
         // A field for one command would join the lines into one value.

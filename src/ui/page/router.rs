@@ -1,8 +1,10 @@
 //! Follows the browser's history, and loads the lessons that the page asks for.
 
 use crate::ui::browser::event_listeners::listen;
+use crate::ui::runs::examples::{self, Opening};
 use crate::ui::runs::{address_bar, saved_runs};
 use crate::ui::screens::learn::{lesson_loading, step_navigation};
+use crate::ui::state::hooks::{use_page, use_page_view};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use wasm_bindgen_futures::spawn_local;
@@ -37,8 +39,10 @@ pub fn install(page: &PageHandle) {
     let page = page.clone();
     let follow = move |_: &Event| {
         follow_address(&page);
-        if page.addressed_screen() == ScreenRoute::Explore {
-            follow_run(&page);
+        match page.addressed_screen() {
+            ScreenRoute::Explore => follow_run(&page),
+            ScreenRoute::Example(name) => examples::open(&page, &name, Opening::Addressed),
+            _ => {}
         }
     };
     listen(&gloo_utils::window(), "popstate", follow).forget();
@@ -61,4 +65,23 @@ fn load_lesson(page: PageHandle) {
         let found = lesson_loading::find(&page, link).await;
         step_navigation::open_loaded(&page, found);
     });
+}
+
+/// Keeps the address of an example in step with its run, whenever that comes to rest or gets an action.
+#[component]
+pub fn ExampleAddress() -> Html {
+    let page = use_page();
+    let place = use_page_view(|run_store, page| {
+        let actions = || run_store.with_timeline(|timeline| timeline.recording().actions.len());
+        let rest = || (!run_store.is_playing()).then(|| run_store.count_events());
+        page.screen.is_example().then(|| (run_store.generation(), actions(), rest()))
+    });
+    let known = use_mut_ref(|| None);
+    use_effect_with(place, move |place| {
+        // The address that opened the example stays as it is.
+        if known.replace(**place).is_some() {
+            examples::remember(&page);
+        }
+    });
+    Html::default()
 }

@@ -11,6 +11,7 @@ use crate::ui::browser::language;
 use crate::ui::browser::user_preferences::{self, ColourTheme};
 use crate::ui::jobs::worker;
 use crate::ui::picture::cluster_and_logs;
+use crate::ui::runs::examples::{self, Opening};
 use crate::ui::runs::saved_runs::BrowserAutosave;
 use crate::ui::runs::{address_bar, new_run, panic_screen, saved_runs};
 use crate::ui::state::page_handle::PageHandle;
@@ -72,12 +73,12 @@ async fn resume_or_create_run(session: Option<String>) -> Option<(RunStore, Opti
 
     let wanted = new_run::read_url_query();
     TimeoutFuture::new(0).await;
-    let named_run = address_bar::fetch_named_run().await;
+    let addressed = address_bar::fetch_run().await;
     let run_store = create_run(&wanted)?;
-    match named_run {
-        Some(Ok(text)) => _ = address_bar::open_document(&run_store, &text),
-        Some(Err(why)) => run_store.notify(NoticeKind::Error, why),
-        None => {}
+    match addressed {
+        Ok(Some(run)) => address_bar::open_run(&run_store, &run, &address_bar::query()),
+        Ok(None) => {}
+        Err(why) => run_store.notify(NoticeKind::Error, why),
     }
 
     if let Some(why) = resume_error {
@@ -89,7 +90,7 @@ async fn resume_or_create_run(session: Option<String>) -> Option<(RunStore, Opti
     Some((run_store, Some(wanted)))
 }
 
-/// Creates a run from the URL's setup, and then opens the run in its fragment if there is one.
+/// Creates a run from the URL's setup.
 fn create_run(wanted: &UrlQuery) -> Option<RunStore> {
     let run_store = match RunStore::new(&wanted.setup, wanted.start.clone(), &BrowserAutosave) {
         Ok(run_store) => run_store,
@@ -116,8 +117,6 @@ fn create_run(wanted: &UrlQuery) -> Option<RunStore> {
     for error in &wanted.errors {
         run_store.notify(NoticeKind::Error, String::from(error.clone()));
     }
-
-    address_bar::open_linked_run(&run_store);
     Some(run_store)
 }
 
@@ -149,6 +148,10 @@ async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
         if run_store.whole_recording().actions.is_empty() {
             run_store.play();
         }
+    }
+
+    if let ScreenRoute::Example(name) = page.addressed_screen() {
+        examples::load(&page, &name, Opening::Addressed).await;
     }
 
     storage_and_history::follow_storage(&page);

@@ -50,6 +50,9 @@ fn call_method(page: &PageHandle, name: &str, argument: &JsValue, options: &JsVa
     let run_store = &page.run_store();
     // Finish any pending seek, so that scripts never see an intermediate moment.
     run_store.finish_seek();
+    if matches!(name, "runFor" | "play") {
+        run_store.end_unnumbered_walkthrough();
+    }
     match name {
         "state" => run_store.with_run(|run| plain(&RunStateDump::of(run))),
         "act" => act(run_store, argument),
@@ -96,6 +99,11 @@ fn act(run_store: &RunStore, action: &JsValue) -> JsResult {
 
 fn perform(context: &CommandContext, what: &JsValue) -> JsResult {
     let text = what.as_string().ok_or_else(|| error("BAD_ARGUMENT", &say!("page-do-what").to_string()))?;
+    // The button stops at a walkthrough's last step, but programs of earlier releases go on from there.
+    let is_at_last = context.run_store.walkthrough().is_some_and(|view| view.is_at_last());
+    if text == "next-caption" && is_at_last && !context.run_store.has_script() {
+        context.run_store.end_walkthrough();
+    }
     commands::perform_named(context, &text).map(|()| JsValue::UNDEFINED).map_err(refusal_error)
 }
 

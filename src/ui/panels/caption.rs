@@ -6,8 +6,10 @@ mod source;
 use crate::explain::split_headline;
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
-use crate::ui::state::hooks::{use_run_store, use_view};
+use crate::ui::runs::examples;
+use crate::ui::state::hooks::{use_page_view, use_run_store, use_view};
 use crate::ui::state::run_store::{RoundKind, SelectedItem};
+use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::nowrap_durations::with_nowrap_durations;
 use std::rc::Rc;
@@ -42,39 +44,50 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
     let status = use_view(move |run_store| {
         let mut latest = latest.borrow_mut();
         let key = (run_store.generation(), since);
-        latest.take_if(|(known, _)| !*pointed || *known != key);
+        latest.take_if(|(known, _)| {
+            !*pointed || *known != key || run_store.has_walkthrough() && !run_store.is_playing()
+        });
         let status = latest.get_or_insert_with(|| (key, run_store.caption(since).map(Rc::new))).1.clone();
         status.ok_or_else(|| if since.is_some() { String::new() } else { source::initial_caption(run_store) })
     });
 
-    // A recording that is being played has its own caption for each step.
-    let step = use_view(move |run_store| {
+    // In a walkthrough, the author's caption leads.
+    let step = use_page_view(move |run_store, page| {
         let view = run_store.walkthrough().filter(|_| since.is_none())?;
         if let Some(draft) = run_store.draft() {
             return Some(
                 say!("what-if-choose", server = draft.server, elects = draft.kind == RoundKind::Elect).into(),
             );
         }
-        if let Some(outcome) = run_store.script().and_then(|script| script.tell_idle_round()) {
-            return Some(outcome);
-        }
-        if run_store.is_in_lead_in() {
-            return Some(say!("panel-caption-lead-in").into());
-        }
-        match view.done.checked_sub(1) {
-            Some(last) => Some(view.steps.get(last)?.text.clone()),
-            None if run_store.has_script() => {
+        match view.done {
+            _ if run_store.is_in_lead_in() => Some(say!("panel-caption-lead-in").into()),
+            1.. => view.authored_caption().map(String::from),
+            0 if run_store.has_script() => {
                 Some(say!("what-if-begin", is_empty = view.steps.is_empty()).into())
             }
-            None if view.example.is_some() && run_store.is_playing() => Some(String::new()),
+            0 if view.is_example && run_store.is_playing() => Some(String::new()),
             // A walkthrough of a violation begins in the middle of its run, where the last event says more.
-            None => view.example.is_some().then(|| say!("panel-caption-steps").into()),
+            0 => (run_store.count_events() == 0 && !view.steps.is_empty()).then(|| {
+                let question = if let ScreenRoute::Example(name) = &page.screen {
+                    examples::find_first(name)
+                } else {
+                    None
+                };
+                let question = question.map(|first| say!("panel-example-question", name = first.name).into());
+                format!(
+                    "{}\n{}",
+                    question.unwrap_or_else(|| view.title.to_string()),
+                    say!("panel-caption-steps")
+                )
+            }),
         }
     });
 
     let stop = say!("full-stop").to_string();
     let ((headline, detail), explained) = match (&*step, &*status) {
-        (Some(text), _) | (None, Err(text)) => (split_headline(text), None),
+        (Some(text), _) | (None, Err(text)) => {
+            (text.split_once('\n').unwrap_or_else(|| split_headline(text)), None)
+        }
         (None, Ok(status)) => ((status.text.as_str(), status.detail.as_str()), Some(Rc::clone(status))),
     };
     let why = explained.filter(|_| props.explains).map(|status| {

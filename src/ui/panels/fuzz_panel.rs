@@ -17,6 +17,9 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::report_error;
 use yew::prelude::*;
 
+/// How many events before a violation get steps. The whole run has too many faults to step through.
+const TOLD_EVENTS: u64 = 400;
+
 /// The numeric fields of the form: name, minimum, maximum and default.
 const NUMBERS: [(&str, u32, u32, u32); 2] = [("runs", 1, 1_000_000, 1000), ("seconds", 1, 600, 30)];
 
@@ -141,11 +144,17 @@ fn draw_fuzz_status(run_store: &RunStore, task: &BackgroundJobStatus) -> Html {
     let open = |caught: &FuzzJobFinding| {
         clone!([run_store, caught], move |_: MouseEvent| {
             let title = say!("panel-hunt-title", property = caught.property.name()).to_string();
-            // The run has too many faults to step through, so give only the violation a caption.
-            let last = Caption { until: caught.until, text: caught.sentence.clone() };
+            let until = caught.until.saturating_sub(TOLD_EVENTS);
+            let lead_in =
+                (until > caught.from).then(|| Caption { until, text: say!("panel-hunt-lead-in").into() });
             report_error(
                 &run_store,
-                run_store.open_as_walkthrough(caught.recording.clone(), title, vec![last], caught.from),
+                run_store.open_as_walkthrough(
+                    caught.recording.clone(),
+                    title,
+                    Vec::from_iter(lead_in),
+                    caught.from,
+                ),
             );
         })
     };

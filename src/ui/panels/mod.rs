@@ -18,6 +18,7 @@ pub mod link_failure_presets;
 pub mod membership;
 pub mod onboarding_tip;
 pub mod option_rows;
+pub mod player;
 pub mod property_status;
 pub mod request_field;
 pub mod rule_recordings;

@@ -1,4 +1,4 @@
-//! Fetches and opens the recordings that show what breaks without each rule.
+//! Fetches the recordings that show what breaks without each rule.
 
 use crate::check::Property;
 use crate::i18n::{LocalizedText, say};
@@ -7,14 +7,8 @@ use crate::raft::Rule;
 use crate::sim::Digest;
 use crate::timeline::Recording;
 use crate::ui::browser::fetch;
-use crate::ui::state::run_store::RunStore;
-use crate::ui::widgets::notices::report_error;
 use serde::Deserialize;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
-
-/// About how long a long recording takes to play, in real seconds.
-const PLAY_SECONDS: f64 = 15.0;
 
 /// The folder of the recordings, beside the page.
 const FOLDER: &str = "broken";
@@ -99,33 +93,4 @@ pub async fn fetch_index() -> Result<Rc<Vec<BrokenRuleRecordingEntry>>, String> 
 pub async fn fetch_recording(file: &str) -> Result<Recording, String> {
     let text = fetch::text(&format!("{FOLDER}/{file}")).await?;
     Recording::from_json(&text).map_err(|error| error.to_string())
-}
-
-/// Fetches the recording of that name and shows it at the given step.
-pub fn show_recording(run_store: &RunStore, name: &str, title: String, steps: usize) {
-    open_recording(run_store, name, title, move |run_store| run_store.show_step(steps));
-}
-
-/// Fetches the recording of that name, and plays it to its last violation.
-pub fn play_recording(run_store: &RunStore, name: &str, title: String) {
-    open_recording(run_store, name, title, |run_store| run_store.play_walkthrough_within(PLAY_SECONDS));
-}
-
-fn open_recording(run_store: &RunStore, name: &str, title: String, then: impl FnOnce(&RunStore) + 'static) {
-    let (run_store, name) = (run_store.clone(), name.to_owned());
-    spawn_local(async move {
-        let opened = fetch_recording(&format!("{name}.json")).await.and_then(|recording| {
-            run_store.present_from(recording, title, 0).map_err(|error| error.to_string())
-        });
-        if opened.is_ok() {
-            run_store.name_example(&name, 0);
-            then(&run_store);
-        }
-        report_error(&run_store, opened);
-    });
-}
-
-/// Returns the title of the recording in which `rule` is off.
-pub fn recording_title(rule: Rule) -> String {
-    say!("panel-without-rule", rule = rule.title()).into()
 }

@@ -5,9 +5,8 @@ use crate::raft::{Rule, Rules};
 use crate::ui::browser::hooks::clone;
 use crate::ui::labels::clause_to_sentence;
 use crate::ui::panels::figure2::{Figure2Panel, set_rules};
-use crate::ui::panels::rule_recordings::{
-    BrokenRuleRecordingEntry, fetch_index, play_recording, recording_title,
-};
+use crate::ui::panels::rule_recordings::{BrokenRuleRecordingEntry, fetch_index};
+use crate::ui::runs::examples::{self, Opening};
 use crate::ui::state::drawer::{DrawerPlace, DrawerTab};
 use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view};
 use crate::ui::state::page_handle::PageHandle;
@@ -184,7 +183,7 @@ fn draw_rule(
             if !is_on && recordings.iter().any(|row| row.recording.is_some()) {
                 <p class="warning">{ say!("panel-rule-needs-faults").into_html() }</p>
             }
-            <div>{ for recordings.iter().map(|row| draw_recording(&run_store, row)) }</div>
+            <div>{ for recordings.iter().map(|row| draw_recording(page, row)) }</div>
         </>
     };
     let label = label(rule).to_string();
@@ -192,10 +191,10 @@ fn draw_rule(
 }
 
 /// Offers the run without a rule, or says why nothing breaks.
-fn draw_recording(run_store: &RunStore, row: &BrokenRuleRecordingEntry) -> Html {
+fn draw_recording(page: &PageHandle, row: &BrokenRuleRecordingEntry) -> Html {
     let Some(file) = &row.recording else { return html! { <p>{ row.description().into_html() }</p> } };
-    let (run_store, name, rule) = (run_store.clone(), file.trim_end_matches(".json").to_owned(), row.rule);
-    let onclick = move |_: MouseEvent| play_recording(&run_store, &name, recording_title(rule));
+    let (page, name, rule) = (page.clone(), file.trim_end_matches(".json").to_owned(), row.rule);
+    let onclick = move |_: MouseEvent| examples::open(&page, &name, Opening::Playing);
     html! {
         <p>
             <button type="button" class="button small primary" {onclick} aria-label={say!("panel-show-rule", rule = rule.name()).to_string()}>{ say!("panel-show-me").into_html() }</button>

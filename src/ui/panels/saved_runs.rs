@@ -8,7 +8,7 @@ use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::labels::clause_to_sentence;
 use crate::ui::runs::saved_runs::indexed_db::{self, RunStorageError};
 use crate::ui::runs::saved_runs::run_list_operations::{self, RunOwnerTab, SavedRunListEntry};
-use crate::ui::state::hooks::use_run_store;
+use crate::ui::state::hooks::use_page;
 use crate::ui::widgets::fields::value_of;
 use crate::ui::widgets::localized_html::IntoHtml;
 use js_sys::{Date, Object, Reflect};
@@ -161,7 +161,8 @@ struct SavedRunRowProps {
 #[component]
 fn SavedRunRow(props: &SavedRunRowProps) -> Html {
     let SavedRunRowProps { entry, titles, list } = props;
-    let run_store = use_run_store();
+    let page = use_page();
+    let run_store = page.own_run_store();
     let SavedRunListEntry { id, record, owner_tab: place, read_error: broken } = entry.clone();
     let title = match &broken {
         Some(_) if record.name.is_empty() && record.seed.is_empty() => say!("panel-run-unreadable").into(),
@@ -182,8 +183,11 @@ fn SavedRunRow(props: &SavedRunRowProps) -> Html {
     use_effect_with((record.name.clone(), list.outcome.0), clone!([typed], move |_| typed.set(None)));
     let oninput = clone!([typed], move |event: InputEvent| typed.set(Some(value_of(&event))));
 
-    let open =
-        list.change_handler(clone!([id], async move |_| run_list_operations::open(&run_store, &id).await));
+    let open = list.change_handler(clone!([id], async move |_| run_list_operations::open(
+        &page.enter_explore(),
+        &id
+    )
+    .await));
     let duplicate = list
         .change_handler(
             clone!([id, titles], async move |_| run_list_operations::duplicate(&id, &titles).await)

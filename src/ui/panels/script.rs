@@ -7,11 +7,11 @@ use crate::learn::what_if::{LineStatus, editing, start};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::browser::scrolling::scroll_into_view;
-use crate::ui::commands;
+use crate::ui::panels::player::draw_header;
 use crate::ui::runs::{new_run, saved_runs};
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::{NoticeKind, RunStore, ScriptView};
-use crate::ui::widgets::button::{button, close_button};
+use crate::ui::widgets::button::button;
 use crate::ui::widgets::fields::on_submit;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::manual_links::manual_link;
@@ -24,7 +24,6 @@ use yew::prelude::*;
 pub fn ScriptPanel() -> Html {
     let run_store = use_run_store();
     let view = use_view(RunStore::script);
-    use_effect_with(run_store.clone(), RunStore::translate_script);
     let place = (*view).as_ref().map(|view| (view.done, view.played.lines().len()));
     let list = use_element(place, |list: Element| {
         dom::find(&list, ".failed:is([aria-current] + *)").inspect(scroll_into_view);
@@ -34,15 +33,11 @@ pub fn ScriptPanel() -> Html {
 
     let close = clone!([run_store], move |_: MouseEvent| new_run::close_script(&run_store));
     let is_new = !editing::has_moves(&view.played.transcript.text());
+    let clear = (!is_new).then(|| draw_start(&run_store, "clear", &start::empty(run_store.setup().servers)));
     let insert_after = (view.done < view.played.lines().len()).then_some(view.done);
     html! {
-        <section class="panel script" aria-label={say!("what-if").to_string()}>
-            <header>
-                <h2>{ say!("what-if").into_html() }</h2>
-                <span>if !is_new { { draw_start(&run_store, "clear", &start::empty(run_store.setup().servers)) } }</span>
-                <span>{ commands::draw_named("present") }</span>
-                { close_button(say!("what-if-close"), close.into()) }
-            </header>
+        <section class={classes!("panel", "playback", "script", view.is_known.then_some("is-known"))} aria-label={say!("what-if").to_string()}>
+            { draw_header(&say!("what-if").to_string(), clear.unwrap_or_default(), say!("what-if-close"), close.into()) }
             <ol ref={list} aria-label={say!("what-if-lines").to_string()}>
                 { for view.played.lines().iter().enumerate().map(|(at, line)| html! {
                     <LineEditor key={at} {at} line={line.clone()} is_current={at + 1 == view.done}

@@ -22,7 +22,14 @@ use yew::prelude::*;
 #[component]
 pub fn ShareDialog() -> Html {
     let page = use_page();
-    page_dialog(&page, DialogKind::Share, say!("panel-share"), html! { <ShareForm /> })
+    let content = if page.screen.shows_explore() || page.screen.is_lesson() {
+        html! { <ShareForm /> }
+    } else {
+        // The other screens have no run, and their address says all.
+        let address = address_bar::with_query(&(address_bar::query() + &address_bar::hash()));
+        html! { <div class="share"><ShareLinkField made={ShareLinkStatus::Link(address.into())} /></div> }
+    };
+    page_dialog(&page, DialogKind::Share, say!("panel-share"), content)
 }
 
 /// A link for printouts: to the example's current step, or else to the page. A link to a user's own run is
@@ -134,7 +141,9 @@ async fn make_link(shared: Rc<ShareableRun>, at: ShareStartPoint, playing: bool)
     .and_then(|link| {
         shared.script.as_ref().map_or(Ok(link.clone()), |script| address_bar::with_script(&link, script))
     }) {
-        Ok(link) => ShareLinkStatus::Link(address_bar::url_of_link(&link).into()),
+        Ok(link) => {
+            ShareLinkStatus::Link(address_bar::with_query(&format!("{}#{link}", shared.query)).into())
+        }
         Err(why) => ShareLinkStatus::Error(why.into()),
     }
 }

@@ -1,14 +1,11 @@
-//! The panels that report a violated property, shrink its run, and step through a recording.
+//! The panels that report a violated property, and shrink its run.
 
 use crate::check::Violation;
 use crate::i18n::{LocalizedTextArgument, all, say};
 use crate::raft::{Rule, Rules};
 use crate::sim::Action;
 use crate::timeline::{Recording, RecordingError};
-use crate::ui::browser::dom;
-use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::browser::scrolling::scroll_into_view;
-use crate::ui::commands::{self, CommandButton, CommandTarget};
+use crate::ui::browser::hooks::clone;
 use crate::ui::jobs::job_manager;
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::jobs::job_update::JobUpdate;
@@ -163,7 +160,10 @@ pub fn ShrinkPanel() -> Html {
     let title = say!("panel-shrunk-title", property = property.name()).to_string();
     let show = move |recording: &Recording| {
         job_manager::cancel(&run_store);
-        report_error(&run_store, run_store.present_from(recording.clone(), title.clone(), 0));
+        report_error(
+            &run_store,
+            run_store.open_as_walkthrough(recording.clone(), title.clone(), Vec::new(), 0),
+        );
     };
 
     html! {
@@ -177,54 +177,6 @@ pub fn ShrinkPanel() -> Html {
             }
             if let Some(recording) = found {
                 <div class="actions"><button type="button" class="button primary" onclick={move |_: MouseEvent| show(&recording)}>{ say!("panel-shrunk-show").into_html() }</button></div>
-            }
-        </section>
-    }
-}
-
-/// Lists the steps of the recording being played, with buttons to move between them.
-#[component]
-pub fn PlaybackPanel() -> Html {
-    let run_store = use_run_store();
-    let view = use_view(|run_store| run_store.walkthrough().filter(|_| !run_store.has_script()));
-    // Keep the current step scrolled into view.
-    let done = view.as_ref().as_ref().map_or(0, |view| view.done);
-    let place =
-        use_element(done, |list| dom::find(&list, "[aria-current]").map(|step| scroll_into_view(&step)));
-    let Some(view) = &*view else { return html! {} };
-
-    let does = |what: fn(&RunStore)| clone!([run_store], move |_: MouseEvent| what(&run_store));
-    // A shortcut for pointers. The buttons reach every step by keyboard.
-    let go_to = |step: usize| {
-        clone!([run_store], move |_: MouseEvent| {
-            run_store.pause();
-            run_store.show_step(step);
-        })
-    };
-    let at_start = (view.done == 0).to_string();
-    let steps = view.steps.len();
-
-    html! {
-        <section class="panel playback" aria-label={say!("panel-recording").to_string()}>
-            <header>
-                <h2>{ &*view.title }</h2>
-                <span role="status">{ (if view.over { say!("panel-recording-over") } else { say!("panel-recording-step", step = view.done, steps) }).into_html() }</span>
-                { close_button(say!("panel-recording-close"), does(RunStore::end_walkthrough).into()) }
-            </header>
-            <div class="actions" role="group" aria-label={say!("panel-recording-buttons").to_string()}>
-                if steps > 0 {
-                    <button type="button" class="button" aria-disabled={at_start} onclick={does(RunStore::previous_step)}>{ say!("panel-recording-back").into_html() }</button>
-                    <button type="button" class="button primary" aria-disabled={(view.done == steps).to_string()} onclick={does(RunStore::next_step)}>{ say!("panel-recording-next").into_html() }</button>
-                    if let Some(act) = commands::find_by_name("present") { <CommandButton {act} on={CommandTarget::All} /> }
-                }
-                <EarlierRunButton />
-            </div>
-            if steps > 0 {
-                <ol ref={place} tabindex="0" aria-label={say!("panel-steps").to_string()}>
-                    { for view.steps.iter().enumerate().map(|(n, mark)| html! {
-                        <li key={n} class={classes!((n < view.done).then_some("done"))} aria-current={(n + 1 == view.done).then_some("step")} onclick={go_to(n + 1)}>{ &mark.text }</li>
-                    }) }
-                </ol>
             }
         </section>
     }

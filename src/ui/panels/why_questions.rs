@@ -10,9 +10,9 @@ use crate::raft::ServerId;
 use crate::timeline::SeekTarget;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::event_feed::draw_decisions;
-use crate::ui::panels::examples;
 use crate::ui::picture::log_figure;
-use crate::ui::state::hooks::{use_run_store, use_view_of};
+use crate::ui::runs::examples::{self, Opening};
+use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
 use crate::ui::state::run_store::{RunStore, SelectedItem};
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -117,7 +117,7 @@ pub fn WhyAnswerDetails(props: &WhyAnswerDetailsProps) -> Html {
             <div class="answer-figure">{ for answer.events.first().and_then(|event| log_figure::draw_decision(&run_store, *event)) }</div>
             if off { <p class="warning">{ say!("ask-rule-off").into_html() }</p> }
             { for answer.run.as_ref().map(|shown| run_button(&run_store, asked, shown)) }
-            { for answer.example.map(|name| example_button(&run_store, name)) }
+            { for answer.example.map(|name| html! { <ExampleButton {name} /> }) }
             if !given.supporting_events.iter().all(is_whole_answer) { <h3>{ say!("ask-show").into_html() }</h3>{ draw_events(&run_store, &given.supporting_events) } }
             if !answer.then.is_empty() {
                 <h3>{ say!("ask-then").into_html() }</h3>
@@ -183,10 +183,15 @@ fn run_button(
     html! { <p><button type="button" class="button primary" data-do="show-run" {onclick} title={say!("ask-run-hint").to_string()}>{ say!("ask-run").into_html() }</button></p> }
 }
 
-/// Draws a button that opens an example.
-fn example_button(run_store: &RunStore, name: &'static str) -> Html {
-    let run_store = run_store.clone();
-    let onclick = move |_: MouseEvent| examples::show(&run_store, name, 0);
+#[derive(PartialEq, Properties)]
+struct ExampleButtonProps {
+    name: &'static str,
+}
+
+#[component]
+fn ExampleButton(&ExampleButtonProps { name }: &ExampleButtonProps) -> Html {
+    let page = use_page();
+    let onclick = move |_: MouseEvent| examples::open(&page, name, Opening::Start);
     let title = say!("panel-example", name);
     html! { <p><button type="button" class="question" data-do="show-example" {onclick}>{ say!("ask-example", title).into_html() }</button></p> }
 }

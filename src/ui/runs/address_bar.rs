@@ -8,6 +8,7 @@ use crate::timeline::link::{LINK_MAX, NOTE, is_link};
 use crate::ui::browser::fetch;
 use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::state::setup::screen_route::BARE_SCRIPT;
 use crate::ui::state::setup::url_query;
 use gloo_utils::window;
 use wasm_bindgen::JsValue;
@@ -23,39 +24,83 @@ pub fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// Whether the URL holds a run in its fragment, or names the file of one.
-#[must_use]
-pub fn has_run() -> bool {
-    is_link(&hash()) || PageAddress::parse(&query()).get("run").is_some()
+/// A run that an address holds or names.
+pub enum AddressedRun {
+    Link(String),
+    /// The text of a saved run.
+    File(String),
+    Script(String),
 }
 
-/// Fetches the file that `?run=` names, unless the fragment holds a run. An error is a message for the user.
-pub async fn fetch_named_run() -> Option<Result<String, String>> {
-    if is_link(&hash()) {
-        return None;
+/// Reads the run in the URL's fragment, or else fetches the file that `?run=` or `?script=` names. An error is a message for
+/// the user.
+pub async fn fetch_run() -> Result<Option<AddressedRun>, String> {
+    let hash = hash();
+    if let Some(script) = hash.strip_prefix(BARE_SCRIPT) {
+        return Ok(Some(AddressedRun::Script(url_query::decode(script))));
     }
+    if is_link(&hash) {
+        return Ok(Some(AddressedRun::Link(hash)));
+    }
+
     let address = PageAddress::parse(&query());
-    let path = address.get("run")?;
+    let Some(path) = address.get("run").or(address.get("script")) else { return Ok(None) };
     if fetch::leaves_site(path) {
-        return Some(Err(say!("run-other-site").into()));
+        return Err(say!("run-other-site").into());
     }
-    Some(fetch::text(&fetch::escape_path(path)).await)
+    let text = fetch::text(&fetch::escape_path(path)).await?;
+    Ok(Some(if address.get("run").is_some() { AddressedRun::File(text) } else { AddressedRun::Script(text) }))
+}
+
+/// Opens a run at the step that `address` names. A slide or a presentation that names none shows it from its start.
+pub fn open_run(run_store: &RunStore, run: &AddressedRun, address: &str) {
+    let (step, address) = (url_query::parse(address).step, PageAddress::parse(address));
+    let is_open = match run {
+        AddressedRun::Link(link) => open_link(run_store, link),
+        AddressedRun::File(text) => open_document(run_store, text),
+        AddressedRun::Script(text) => return open_script(run_store, text, step),
+    };
+    let has_no_future = address.is_presented()
+        && run_store.walkthrough().is_none_or(|view| view.is_at_last())
+        && !run_store.is_playing();
+    if is_open && (step > 0 || address.is_embedded() || has_no_future) {
+        run_store.open_walkthrough_at(step);
+        if has_no_future && step == 0 {
+            run_store.show_step(0);
+        }
+    }
+}
+
+/// Its reader may not get to the line at which a script stops, so that is said at once.
+fn open_script(run_store: &RunStore, text: &str, step: usize) {
+    if let Err(why) = run_store.open_script_at(text, step) {
+        return run_store.notify(NoticeKind::Error, why);
+    }
+    let Some(script) = run_store.script() else { return };
+    if let Some(at) = script.played.transcript.failure() {
+        let why = script.played.lines()[at].words.concat();
+        run_store.notify(NoticeKind::Error, say!("what-if-stopped", line = at + 1, why));
+    }
 }
 
 /// Opens the run in the URL's fragment, if there is one.
 pub fn open_linked_run(run_store: &RunStore) {
     let hash = hash();
-    if is_link(&hash) {
+    if let Some(script) = hash.strip_prefix(BARE_SCRIPT) {
+        open_script(run_store, &url_query::decode(script), 0);
+    } else if is_link(&hash) {
         open_link(run_store, &hash);
     }
 }
 
 /// Opens the run in a link or a file's text, and returns whether that worked. An invalid one shows an error, and
 /// leaves the URL and the current run unchanged.
-pub fn open_document(run_store: &RunStore, text: &str) -> bool {
-    let opened = RunDocument::from_text(text)
-        .map_err(|why| why.to_string())
-        .and_then(|document| run_store.open_document(&document).map_err(|why| why.to_string()));
+fn open_document(run_store: &RunStore, text: &str) -> bool {
+    let opened = RunDocument::from_text(text).map_err(|why| why.to_string()).and_then(|document| {
+        run_store.open_document(&document).map_err(|why| why.to_string())?;
+        run_store.offer_walkthrough(document.open.playing);
+        Ok(())
+    });
     if let Err(why) = opened {
         run_store.notify(NoticeKind::Error, say!("run-link-not-opened", why));
         return false;
@@ -65,7 +110,7 @@ pub fn open_document(run_store: &RunStore, text: &str) -> bool {
     true
 }
 
-/// Like [`open_document`], and also opens the run's script, and shows the sender's note.
+/// Opens the run in a link with its script, and shows the sender's note.
 pub fn open_link(run_store: &RunStore, text: &str) -> bool {
     if !open_document(run_store, text) {
         return false;
@@ -79,12 +124,6 @@ pub fn open_link(run_store: &RunStore, text: &str) -> bool {
         run_store.notify(NoticeKind::Sender, say!("run-link-note", note));
     }
     true
-}
-
-/// Returns the page's URL with `link` as its fragment, and no query.
-#[must_use]
-pub fn url_of_link(link: &str) -> String {
-    with_query(&format!("#{link}"))
 }
 
 /// Appends a script to its run's link. An error is a message for the user.

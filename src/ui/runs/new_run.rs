@@ -76,8 +76,12 @@ pub fn restart(run_store: &RunStore) {
     start_run_in_sites(run_store, &recording.setup, recording.start, run_store.sites_for_restart().as_ref());
 }
 
-/// Restarts the run with a new seed, unless the visitor has brought this one: in an address, a file or a form.
+/// Restarts the run with a new seed, unless the visitor has brought this one: in an address, a file or a form. A walkthrough
+/// returns to its start.
 pub fn start_over(run_store: &RunStore) {
+    if run_store.has_walkthrough() {
+        return run_store.show_step(0);
+    }
     let is_drawn = BrowserStorage::of_tab().get(DRAWN_SEED) == Some(run_store.setup().seed.to_string());
     run_store.dismiss_shown();
     if is_drawn && !run_store.has_guests() { restart_with_new_seed(run_store) } else { restart(run_store) }
@@ -133,7 +137,12 @@ pub fn close_script(run_store: &RunStore) {
     if run_store.back_target().is_some() {
         return run_store.go_back();
     }
-    let mut setup = Setup::new(run_store.setup().servers, 1);
+    start_plain(run_store, run_store.setup().servers);
+}
+
+/// Starts a cluster with all rules on and the default options. The run before stays in the list.
+pub fn start_plain(run_store: &RunStore, servers: u8) {
+    let mut setup = Setup::new(servers, 1);
     draw_seed(&mut setup);
     start_run(run_store, &setup, StartState::Empty);
 }

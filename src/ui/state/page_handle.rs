@@ -48,6 +48,7 @@ struct PageHandleInner {
     state: StoreRef<Rc<PageState>>,
     explore: RunStore,
     lesson: OnceCell<RunStore>,
+    example: OnceCell<RunStore>,
     /// The screens' stores, indexed by student. Shared stores belong to student 0.
     stores: RefCell<Vec<Rc<StoresByType>>>,
     storage_changed: ChangeSignal,
@@ -94,6 +95,7 @@ impl PageHandle {
             state: ObservableStore::new(Rc::clone(&state)),
             explore,
             lesson: OnceCell::new(),
+            example: OnceCell::new(),
             stores: RefCell::default(),
             storage_changed: ChangeSignal::default(),
         };
@@ -129,7 +131,30 @@ impl PageHandle {
 
     /// The run of the open screen. Screens without a run show the notices of Explore's.
     pub fn run_store(&self) -> RunStore {
-        if self.latest().screen.is_lesson() { self.lesson_run_store() } else { self.owner.explore.clone() }
+        match self.latest().screen {
+            ScreenRoute::Lesson(_) => self.lesson_run_store(),
+            ScreenRoute::Example(_) => self.example_run_store(),
+            _ => self.own_run_store(),
+        }
+    }
+
+    /// The user's own run, which is listed under *Runs*.
+    pub fn own_run_store(&self) -> RunStore {
+        self.owner.explore.clone()
+    }
+
+    /// The run of examples. Nothing in it reaches the user's own, unless they ask for a copy.
+    pub fn example_run_store(&self) -> RunStore {
+        let create = || {
+            let stops = self.owner.explore.stops_at_violations();
+            let run_store = RunStore::new_headless(&Setup::new(1, 1), StartState::Empty, &NoAutosave, stops)
+                .expect("one server makes a run");
+            if self.layout == PageDisplayMode::Embed {
+                run_store.mute_notes();
+            }
+            run_store
+        };
+        self.owner.example.get_or_init(create).clone()
     }
 
     /// The run of lessons, which is never listed under *Runs*.
@@ -150,9 +175,9 @@ impl PageHandle {
         self.run_store()
     }
 
-    /// Opens Explore. From a lesson, copies the lesson's run there and attributes it to `author`.
+    /// Opens Explore. From a lesson or an example, copies its run there and attributes it to `author`.
     pub fn continue_in_explore(&self, author: RunAuthor) {
-        let document = self.latest().screen.is_lesson().then(|| self.run_store().document());
+        let document = (self.run_store() != self.own_run_store()).then(|| self.run_store().document());
         let run_store = self.enter_explore();
         match document.map(|document| run_store.open_as(author, || run_store.open_document(&document))) {
             Some(Ok(())) => {
@@ -184,8 +209,8 @@ impl PageHandle {
             }
             before.move_notices(&self.run_store());
             before.set_hidden(true);
-            self.run_store()
-                .set_hidden(!matches!(self.latest().screen, ScreenRoute::Explore | ScreenRoute::Lesson(_)));
+            let screen = &self.latest().screen;
+            self.run_store().set_hidden(!screen.is_explore() && !screen.is_lesson());
         }
     }
 
@@ -202,6 +227,8 @@ impl PageHandle {
                 self.open_lesson(&link.name, link.step.max(1))
             }
             ScreenRoute::Lesson(link) => self.open_link(link),
+            // The router fetches it first.
+            ScreenRoute::Example(_) => self.begin_navigation(),
             screen => self.show(screen),
         }
     }
@@ -214,6 +241,14 @@ impl PageHandle {
     /// Asks for a lesson at a step, counted from 1. With 0 it opens where it was left.
     pub fn open_lesson(&self, name: &str, step: usize) {
         self.open_link(LessonLink { name: name.into(), step, hash: String::new() });
+    }
+
+    /// Gives up what is being loaded, because the user has asked for something else.
+    pub fn begin_navigation(&self) {
+        self.update(|state| {
+            state.navigations += 1;
+            state.loading = None;
+        });
     }
 
     pub fn cancel_loading(&self) {
@@ -238,7 +273,7 @@ impl PageHandle {
 
         let presents_explore = change == PageStateChange::Present(true) && !screen.is_embeddable();
         let views_explore = matches!(change, PageStateChange::View(Some(_))) && !screen.is_embeddable();
-        if (change.needs_explore() || presents_explore || views_explore) && *screen != ScreenRoute::Explore {
+        if (change.needs_explore() || presents_explore || views_explore) && !screen.is_explore() {
             if change.is_about_the_run() || views_explore {
                 self.continue_in_explore(RunAuthor::Page)
             } else {

@@ -10,6 +10,9 @@ use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 /// The characters that are shortcuts even while the tools are closed. No console command begins with one.
 pub const BASIC_KEYS: [&str; 5] = [" ", ".", "0", "?", "/"];
 
+/// The key that begins and ends a presentation, with Alt. It works on every screen that has a run.
+pub const PRESENT_KEY: &str = "I";
+
 /// The group of rules that is unfolded at first.
 pub const FIRST_OPEN_GROUP: &str = "election-rules";
 
@@ -244,11 +247,13 @@ impl PageState {
         match self.screen {
             // These keys would replace the lesson or its run, so they are off in every layout.
             ScreenRoute::Lesson(_) if ["0", "L", "S", "W"].contains(&key) => false,
-            _ if self.tools || self.layout != PageDisplayMode::Workbench => true,
-            ScreenRoute::Explore => is_basic || self.partition.is_some() && key.parse::<u8>().is_ok(),
-            // A lesson has no menu from which to present it.
-            ScreenRoute::Lesson(_) => is_basic || key == "I",
-            ScreenRoute::Measure(_) => key == "I" || key == "?",
+            // The whole page has panels to scroll.
+            _ if key.starts_with("Page") => self.layout != PageDisplayMode::Workbench,
+            _ if key == PRESENT_KEY || self.tools || self.layout != PageDisplayMode::Workbench => true,
+            ScreenRoute::Explore | ScreenRoute::Example(_) => {
+                is_basic || self.partition.is_some() && key.parse::<u8>().is_ok()
+            }
+            ScreenRoute::Lesson(_) => is_basic,
             _ => key == "?",
         }
     }

@@ -22,6 +22,7 @@ pub mod sides;
 mod step_animation;
 mod stepping;
 mod undo;
+mod violations;
 mod walkthrough;
 
 use crate::sim::sites::SiteLayout;
@@ -53,6 +54,7 @@ use std::rc::Rc;
 use walkthrough::CaptionedWalkthroughState;
 pub use walkthrough::script::ScriptView;
 pub use walkthrough::script::draft::{RoundDraft, RoundKind};
+pub use walkthrough::{Numbering, WalkthroughView};
 
 /// The slowest speed: virtual seconds per real second.
 pub const SPEED_MIN: f64 = 0.001;
@@ -269,6 +271,11 @@ impl RunStore {
         self.with_run(|run| run.world().now_us())
     }
 
+    /// The number of events up to the current moment.
+    pub fn count_events(&self) -> u64 {
+        self.with_run(|run| run.world().events())
+    }
+
     #[must_use]
     pub fn is_playing(&self) -> bool {
         self.0.playing.get()
@@ -391,7 +398,7 @@ impl RunStore {
     /// Starts playing. This dismisses current violations, and ends a finished walkthrough or script.
     pub fn play(&self) {
         self.dismiss_violations();
-        if self.script().is_some_and(|script| script.is_at_end()) {
+        if self.script().is_some_and(|script| script.is_at_end) {
             return self.let_time_run();
         }
         if self.is_walkthrough_over() {

@@ -11,6 +11,7 @@ pub mod manual_links;
 pub mod menu;
 pub mod notices;
 pub mod nowrap_durations;
+pub mod page_link;
 pub mod popover;
 pub mod retry;
 pub mod setting_rows;

@@ -11,18 +11,16 @@ act-play = { $playing ->
 }
 act-play-key = Play or pause
 act-play-manual = time stands still in manual mode; deliver messages and fire timers yourself
-act-step = Step
+act-step = Next
 act-step-hint = Go to the next sentence
 act-step-back = Back
 act-step-back-hint = Go back to the previous sentence
 act-at-start = this is the start of the run
 act-next-event = Next event
 act-step-key = Pause, then run exactly one event
-act-previous-step = ◂ Back
-act-previous-step-hint = Go back one step
-act-next-step = Next ▸
+act-previous-step-hint = Go to the previous step that an address can name
+act-next-step-hint = Go to the next step that an address can name
 act-no-next-step = this is the last step
-act-next-step-hint = Go forward one step
 act-present = { $on ->
     [yes] End
    *[no] Present

@@ -16,6 +16,8 @@ full-stop = .
 # Languages. The button that switches names the other language in that language.
 
 page-title = Wavetank: a Raft cluster in a browser tab
+page-title-grading = Grading
+page-title-import = Logs of a real cluster
 page-no-language = The page could not switch to { $language }. { $why }
 act-language = { $name }
 act-language-hint = { $next ->

@@ -363,12 +363,11 @@ panel-shrunk-leave = Keep this run
 ## A recording, step by step
 
 panel-recording = Recording
-panel-recording-buttons = Recording controls
 panel-recording-step = step { $step } of { $steps }
-panel-recording-over = at the end
-panel-recording-back = Previous step
-panel-recording-next = Next step
-panel-recording-close = Close the recording and keep the run where it is
+panel-recording-close = { $is_example ->
+    [yes] Close the example, and return to your own run
+   *[no] Close the recording and keep the run where it is
+}
 panel-earlier = { $branch ->
     [yes] Back to previous branch
    *[no] Back to previous run
@@ -563,6 +562,7 @@ panel-hunt-none = No property was violated in { $runs } { $runs ->
    *[other] minutes
 }).
 panel-hunt-found = { $property } was violated in run { $run }. { $what }
+panel-hunt-lead-in = Random faults have led to this moment. The steps that follow end in the violation.
 panel-hunt-show = Open this run
 panel-hunt-title = { $property } violated under random faults
 panel-hunt-begun = Trying { $runs } { $runs ->
@@ -776,7 +776,7 @@ panel-run-deleted = { $count ->
 
 ## Sharing
 
-panel-share = Share this run
+panel-share = Share
 panel-share-at = The link opens
 panel-share-step = at this step (short link)
 panel-share-here = at the current moment ({ $now })
@@ -1102,7 +1102,7 @@ panel-caption-begin = { $first ->
    *[no] This Raft run starts from a given state. Press Play, or do something to the cluster.
 }
 panel-caption-lead-in = Skipping ahead to the last steps.
-panel-caption-steps = Press Next step.
+panel-caption-steps = Press Next to begin.
 panel-caption-why = Why?
 panel-caption-why-hint = Show the reasons for this
 
@@ -1110,6 +1110,19 @@ panel-example-unknown = There is no example ‘{ $name }’. Examples: { $names 
 panel-step-number = enter a number of steps
 panel-example-rule = Missing rule: { $rule }.
 panel-example-correct = In this run, Raft works as intended.
+panel-example-question = { $name ->
+    [two-leaders] Can there be two leaders at once?
+    [split-vote] What if an election ends in a tie?
+    [snapshot] How does a server catch up after a long break?
+    [double-vote] What if a server forgets its vote?
+    [old-leader-reads] Can a read return an old value?
+   *[figure-8] Is an entry safe once a majority has it?
+}
+panel-example-more = { $count } more examples
+panel-example-filter = Filter the examples
+panel-example-none = No example has these words.
+panel-example-script = Edit as a script
+panel-example-restored = This is the example with your changes. Start over removes them.
 panel-example-group = { $group ->
     [paper] From the paper
     [surprises] Surprises
@@ -1185,74 +1198,80 @@ panel-figure-part = { $part ->
     [figure-7-d] (d) S5 leads term 7, appends two entries and crashes.
     [figure-7-all] (a) to (f): S1 is elected for term 8, and the logs of S2 to S7 match the figure.
     [figure-7-repaired] (a) to (f) are repaired: S1 has appended a command and replicated its log to all servers. Conflicting entries are gone, but S1 itself never deleted any.
-    [figure-8-a] (a) S1 leads term 2 and has replicated its entry to S2 only.
-    [figure-8-b] (b) S1 has crashed. S3 and S4 elect S5 for term 3, and S5 appends a different entry at index 2.
-    [figure-8-c] (c) S5 has crashed. S1 is elected for term 4 and replicates its old entry to S3. Now the entry from term 2 is on a majority, but it is not committed.
-    [figure-8-d] (d) S1 crashes. S2, S3 and S4 elect S5, and S1 returns. S5 overwrites the entry everywhere with its own from term 3.
-    [split-vote-a] (a) S5 is down. S1 and S2 time out at the same moment, and each votes for itself in term 1.
-    [split-vote-b] (b) S3 votes for S1, and S4 for S2. Neither has 3 of 5 votes, so term 1 has no leader.
-    [split-vote-c] (c) Both time out together again, and term 2 has no leader.
-    [split-vote-d] (d) The same happens in term 3. Nothing is broken, but the cluster can't commit anything in the meantime.
-    [split-vote-e] (e) Timeouts are random, so now S1 times out first. In term 4 it wins the votes of S3 and S4.
-    [two-leaders-a] (a) S1 leads term 1, but only S2 still hears it. S1's new entry is on two of five servers.
-    [two-leaders-b] (b) The others elect S3 for term 2. Now two servers lead, each in its own term.
-    [two-leaders-c] (c) S3 commits an entry with S4 and S5. S1 cannot commit anything.
-    [two-leaders-d] (d) The network heals. S1 sees the higher term and steps down, and its uncommitted entry is replaced.
-    [snapshot-a] (a) S3 is down while S1 commits entries 2 to 4.
-    [snapshot-b] (b) S1 replaces entries 1 to 4 with a snapshot, and commits entry 5.
-    [snapshot-c] (c) S3 restarts. S1 no longer has entry 2, so S3 receives the snapshot.
-    [snapshot-d] (d) Entry 5 follows as usual, and S3 applies it.
-    [joint-consensus-a] (a) S1 appends the joint configuration as entry 2, and uses it at once.
-    [joint-consensus-b] (b) S4 and S5 store entry 2. That makes three of the new five, but only one of the old three, so the entry is not committed.
-    [joint-consensus-c] (c) S2 completes the old majority. S1 commits entry 2 and appends the new configuration as entry 3.
-    [joint-consensus-d] (d) Entry 3 is committed, and the change is complete.
-    [slow-disk-a] (a) A write to S1's disk takes a second. Entry 2 is still committed within 50 ms, because S2 and S3 have stored it.
-    [slow-disk-b] (b) S3 crashes. S2 stores entry 3, but S1's own copy doesn't count yet.
-    [slow-disk-c] (c) S1's disk finishes at last, and entry 3 is committed.
-    [cloudflare-2020-a] (a) The link between S1 and the leader S3 fails. S2 still reaches both. S1 misses an entry and starts an election.
-    [cloudflare-2020-b] (b) S1 can't win, but its higher term reaches S3 through S2. Now there is no leader.
-    [cloudflare-2020-c] (c) S3 is elected again, and S1 deposes it again.
-    [cloudflare-2020-d] (d) PreVote and CheckQuorum are turned on, and S3 is elected once more. S1 no longer raises its term, so S3 stays leader.
-    [etcd-15247-a] (a) S1 is stuck, shown here as a pause. The others elect a new leader, and S1 still believes that it is the leader.
-    [etcd-15247-b] (b) S1 resumes, sees the higher term and steps down without committing anything.
-    [ratis-130-a] (a) A disk write takes 175 ms, and timers expire after 150 to 300 ms. Three terms pass without a leader.
-    [ratis-130-b] (b) With timeouts of 1 to 2 s, the votes arrive in time and a leader is elected.
-    [willemt-116-a] (a) S3 is down. S2 votes for S1, but the reply is lost.
-    [willemt-116-b] (b) S1 asks again. S2 repeats its vote, and S1 leads term 1.
-    [cubefs-2428-a] (a) S3's log is longer than the leader's and conflicts with it. S3 rejects the AppendEntries, and S1 lowers nextIndex.
-    [cubefs-2428-b] (b) The logs match at entry 1. S3 replaces everything after it with S1's entries.
-    [d-engine-340-a] (a) The candidate S3 hears from S1, which leads the same term. S3 rejects the request, but becomes a follower.
-    [d-engine-340-b] (b) S1 repairs S3's log without another election.
-    [hashicorp-512-a] (a) S3 restarts and can't hear S1. It asks for PreVotes but gets none, and all servers stay in term 1.
-    [hashicorp-512-b] (b) The link works again. S3 follows S1 without an election.
-    [dragonboat-223-a] (a) S1 transfers leadership to S2, which skips PreVote and becomes a candidate in term 2.
-    [dragonboat-223-b] (b) The others vote for S2 although they had a leader, and S2 takes over.
-    [swarmkit-963-a] (a) All three servers take a snapshot of entries 1 and 2, and stop.
-    [swarmkit-963-b] (b) S1 restarts first. Alone, it can't win an election.
-    [swarmkit-963-c] (c) S2 restarts, and the two elect a leader.
-    [swarmkit-963-d] (d) S3 restarts and follows. No entry was lost.
-    [redpanda-19966-a] (a) S1 commits its own removal and steps down. 100 ms later there is still no leader.
-    [redpanda-19966-b] (b) S2 times out, is elected and commits an entry.
-    [redpanda-19966-c] (c) S2 is removed too, but transfers leadership as it leaves. Within 50 ms of the removal being committed, the next leader is elected.
-    [arcadedb-4081-a] (a) S3 loses its disk, and the machine comes back empty as S4. S1's matchIndex still says that S3 has entry 1.
-    [arcadedb-4081-b] (b) S3 is removed from the configuration.
-    [arcadedb-4081-c] (c) S4 joins and catches up, although no client writes anything.
-    [scylladb-30936-a] (a) S1 is cut off. It appends a configuration that adds S4, but can't commit it.
-    [scylladb-30936-b] (b) S1 crashes. S2 is elected and commits a different entry at index 2.
-    [scylladb-30936-c] (c) S1 returns. Its entry is overwritten, so S1 reverts to the configuration without S4.
-    [openraft-1795-a] (a) S1 sends entry 4 with the correct prevLogIndex, 3. S3's log is empty, so it rejects the request.
-    [openraft-1795-b] (b) S1 goes back to entry 1, and S3 receives the whole log without a gap.
-    [bootstrap-a] (a) Each server has written one entry per member, in term 1. S1 starts the first election, for term 2.
-    [bootstrap-b] (b) S1 wins and commits its no-op at index 4. Term 1 never had a leader.
-    [unanimous-start-a] (a) S3 is down. S1 has two of three votes, but its log is empty, so it remains a candidate.
-    [unanimous-start-b] (b) S3 starts, and S1 wins the next election with every vote.
-    [silent-refusal-a] (a) S1 asks for votes in term 2. S2 and S3 are in term 5 and do not reply.
-    [silent-refusal-b] (b) S1 tries term 3, again without a reply. In standard Raft, the first denial would have told it about term 5.
-    [stand-after-loss-a] (a) S1 is cut off. When it notices, it goes straight from leader to candidate.
-    [stand-after-loss-b] (b) S1 keeps raising its term. When the network heals, that term deposes the new leader.
-    [no-noop-a] (a) S1 leads term 2. Every server has entry 1, but it is from term 1, so S1 cannot commit it.
-    [no-noop-b] (b) The next write is from term 2, and commits both entries.
-   *[figure-8-e] (e) Back to (c): if S1 replicates its entry from term 4 to a majority before it crashes, both entries are committed, and S5 can't win any more.
+    [figure-8-a] S1's entry from term 2 reaches only S2. This is part (a) of the paper's figure.
+    [figure-8-b] S5 puts a different entry in the same place. In part (b), S1 has crashed, and S3 and S4 have elected S5 for term 3.
+    [figure-8-c] The entry from term 2 is on a majority, but it is not committed. In part (c), S5 has crashed. S1 leads term 4, and has copied its old entry to S3.
+    [figure-8-d] The entry is overwritten, although a majority had it. In part (d), S1 crashes. S5 wins, since its last entry has a later term, and copies that entry to all.
+    [split-vote-a] Two servers ask for votes at the same moment. S5 is down, and S1 and S2 each vote for themselves in term 1.
+    [split-vote-b] It is a tie, so term 1 has no leader. S3 votes for S1, and S4 for S2, but it takes 3 of 5 votes.
+    [split-vote-c] The next election can end in a tie too. Both time out together again in term 2.
+    [split-vote-d] Ties cost time, but lose no data. Term 3 has no leader either, so nothing can be committed yet.
+    [split-vote-e] Random timeouts break the tie. This time S1 times out first, and wins term 4 with the votes of S3 and S4.
+    [two-leaders-a] S1 is cut off from the majority, so it cannot commit. Only S2 gets its new entry: that is two of five servers.
+    [two-leaders-b] Now there are two leaders, each in its own term. The other three have elected S3 for term 2, and S1 has not heard of it.
+    [two-leaders-c] Only the leader with a majority can commit. S3 commits its entry with S4 and S5, while S1 still waits.
+    [two-leaders-d] The old leader steps down, and nothing committed is lost. Once the network heals, S1 sees the higher term, and S3's entry replaces its own.
+    [snapshot-a] S3 misses three entries while it is down. S1 commits entries 2 to 4 without it.
+    [snapshot-b] The leader discards the entries that S3 lacks. A snapshot of their result replaces entries 1 to 4, and S1 goes on to commit entry 5.
+    [snapshot-c] S3 gets the snapshot instead of those entries. It has restarted, and S1 no longer has entry 2 to send.
+    [snapshot-d] S3 has caught up. Entry 5 follows as usual, and S3 applies it.
+    [joint-consensus-a] S1 appends the joint configuration as entry 2, and uses it at once.
+    [joint-consensus-b] S4 and S5 store entry 2. That makes three of the new five, but only one of the old three, so the entry is not committed.
+    [joint-consensus-c] S2 completes the old majority. S1 commits entry 2 and appends the new configuration as entry 3.
+    [joint-consensus-d] Entry 3 is committed, and the change is complete.
+    [slow-disk-a] A write to S1's disk takes a second. Entry 2 is still committed within 50 ms, because S2 and S3 have stored it.
+    [slow-disk-b] S3 crashes. S2 stores entry 3, but S1's own copy doesn't count yet.
+    [slow-disk-c] S1's disk finishes at last, and entry 3 is committed.
+    [cloudflare-2020-a] The link between S1 and the leader S3 fails. S2 still reaches both. S1 misses an entry and starts an election.
+    [cloudflare-2020-b] S1 can't win, but its higher term reaches S3 through S2. Now there is no leader.
+    [cloudflare-2020-c] S3 is elected again, and S1 deposes it again.
+    [cloudflare-2020-d] PreVote and CheckQuorum are turned on, and S3 is elected once more. S1 no longer raises its term, so S3 stays leader.
+    [etcd-15247-a] S1 is stuck, shown here as a pause. The others elect a new leader, and S1 still believes that it is the leader.
+    [etcd-15247-b] S1 resumes, sees the higher term and steps down without committing anything.
+    [ratis-130-a] A disk write takes 175 ms, and timers expire after 150 to 300 ms. Three terms pass without a leader.
+    [ratis-130-b] With timeouts of 1 to 2 s, the votes arrive in time and a leader is elected.
+    [willemt-116-a] S3 is down. S2 votes for S1, but the reply is lost.
+    [willemt-116-b] S1 asks again. S2 repeats its vote, and S1 leads term 1.
+    [cubefs-2428-a] S3's log is longer than the leader's and conflicts with it. S3 rejects the AppendEntries, and S1 lowers nextIndex.
+    [cubefs-2428-b] The logs match at entry 1. S3 replaces everything after it with S1's entries.
+    [d-engine-340-a] The candidate S3 hears from S1, which leads the same term. S3 rejects the request, but becomes a follower.
+    [d-engine-340-b] S1 repairs S3's log without another election.
+    [hashicorp-512-a] S3 restarts and can't hear S1. It asks for PreVotes but gets none, and all servers stay in term 1.
+    [hashicorp-512-b] The link works again. S3 follows S1 without an election.
+    [dragonboat-223-a] S1 transfers leadership to S2, which skips PreVote and becomes a candidate in term 2.
+    [dragonboat-223-b] The others vote for S2 although they had a leader, and S2 takes over.
+    [swarmkit-963-a] All three servers take a snapshot of entries 1 and 2, and stop.
+    [swarmkit-963-b] S1 restarts first. Alone, it can't win an election.
+    [swarmkit-963-c] S2 restarts, and the two elect a leader.
+    [swarmkit-963-d] S3 restarts and follows. No entry was lost.
+    [redpanda-19966-a] S1 commits its own removal and steps down. 100 ms later there is still no leader.
+    [redpanda-19966-b] S2 times out, is elected and commits an entry.
+    [redpanda-19966-c] S2 is removed too, but transfers leadership as it leaves. Within 50 ms of the removal being committed, the next leader is elected.
+    [arcadedb-4081-a] S3 loses its disk, and the machine comes back empty as S4. S1's matchIndex still says that S3 has entry 1.
+    [arcadedb-4081-b] S3 is removed from the configuration.
+    [arcadedb-4081-c] S4 joins and catches up, although no client writes anything.
+    [scylladb-30936-a] S1 is cut off. It appends a configuration that adds S4, but can't commit it.
+    [scylladb-30936-b] S1 crashes. S2 is elected and commits a different entry at index 2.
+    [scylladb-30936-c] S1 returns. Its entry is overwritten, so S1 reverts to the configuration without S4.
+    [openraft-1795-a] S1 sends entry 4 with the correct prevLogIndex, 3. S3's log is empty, so it rejects the request.
+    [openraft-1795-b] S1 goes back to entry 1, and S3 receives the whole log without a gap.
+    [bootstrap-a] Each server has written one entry per member, in term 1. S1 starts the first election, for term 2.
+    [bootstrap-b] S1 wins and commits its no-op at index 4. Term 1 never had a leader.
+    [unanimous-start-a] S3 is down. S1 has two of three votes, but its log is empty, so it remains a candidate.
+    [unanimous-start-b] S3 starts, and S1 wins the next election with every vote.
+    [silent-refusal-a] S1 asks for votes in term 2. S2 and S3 are in term 5 and do not reply.
+    [silent-refusal-b] S1 tries term 3, again without a reply. In standard Raft, the first denial would have told it about term 5.
+    [stand-after-loss-a] S1 is cut off. When it notices, it goes straight from leader to candidate.
+    [stand-after-loss-b] S1 keeps raising its term. When the network heals, that term deposes the new leader.
+    [no-noop-a] S1 leads term 2. Every server has entry 1, but it is from term 1, so S1 cannot commit it.
+    [no-noop-b] The next write is from term 2, and commits both entries.
+    [double-vote-a] S2's vote makes S1 the leader of term 2. S3 hears nothing of this election.
+    [double-vote-b] S2 crashes, and forgets that it has voted. Raft keeps each vote on disk, but that rule is off here.
+    [double-vote-c] S2 votes again, so term 2 has two leaders. This is why a server must save its vote before it answers.
+    [old-leader-reads-a] S1 has been replaced, and does not know it. S2 has elected S3 for term 3, and the messages to S1 were lost.
+    [old-leader-reads-b] The new leader commits x = 1 without S1. The client is told that its write has succeeded.
+    [old-leader-reads-c] S1 answers a read without the new value. In Raft, a leader first checks that a majority still follows it, but that rule is off here.
+   *[figure-8-e] It takes an entry of the leader's own term to make it safe. Part (e) goes back to (c): S1 first copies its entry from term 4 to a majority. Both are committed, and S5 can't win.
 }
 panel-example-about = { $name ->
     [figure-6] The leader is ahead; three followers lack entries. Press Play and watch the leader bring them up to date.
@@ -1353,7 +1372,7 @@ what-if-start = { $name ->
 what-if-help = Select a server to act. Or type a line such as ‘elect S3 by S4 S5’, ‘replicate S3 to S4’ or ‘state S1:L2 12 / S2:F2 1 / S3:F1 1’.
 what-if-begin = { $is_empty ->
     [yes] Time is stopped, and you decide what happens. Select a server to begin.
-   *[no] This is where the script begins. Step plays its next line.
+   *[no] This is where the script begins. Next plays its first line.
 }
 what-if-choose = { $elects ->
     [yes] Choose the servers that { $server } asks for a vote. The others never hear of this election.

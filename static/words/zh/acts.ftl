@@ -8,18 +8,16 @@ act-play = { $playing ->
 }
 act-play-key = 播放或暂停
 act-play-manual = 手动模式下时间静止；请自行送达消息、触发定时器
-act-step = 单步
+act-step = 下一步
 act-step-hint = 前进到下一句
-act-step-back = 后退
+act-step-back = 上一步
 act-step-back-hint = 回到上一句
 act-at-start = 已经在运行的起点
 act-next-event = 下一个事件
 act-step-key = 暂停，然后只运行一个事件
-act-previous-step = ◂ 上一步
-act-previous-step-hint = 后退一步
-act-next-step = 下一步 ▸
+act-previous-step-hint = 回到地址能指定的上一步
+act-next-step-hint = 前进到地址能指定的下一步
 act-no-next-step = 这已是最后一步
-act-next-step-hint = 前进一步
 act-present = { $on ->
     [yes] 结束
    *[no] 演示

@@ -14,6 +14,8 @@ clause-last = { $some }，{ $last }
 full-stop = 。
 
 page-title = Wavetank：浏览器标签页里的 Raft 集群
+page-title-grading = 评分
+page-title-import = 真实集群的日志
 page-no-language = 无法切换到{ $language }。{ $why }
 act-language = { $name }
 act-language-hint = { $next ->

@@ -329,12 +329,11 @@ panel-shrunk-leave = 保留本次运行
 ## 逐步回放
 
 panel-recording = 录制
-panel-recording-buttons = 录制控制
 panel-recording-step = 第 { $step } 步，共 { $steps } 步
-panel-recording-over = 已结束
-panel-recording-back = 上一步
-panel-recording-next = 下一步
-panel-recording-close = 关闭录制，运行停留在原处
+panel-recording-close = { $is_example ->
+    [yes] 关闭示例，回到你自己的运行
+   *[no] 关闭录制，运行停留在原处
+}
 panel-earlier = { $branch ->
     [yes] 返回上一个分支
    *[no] 返回上一次运行
@@ -489,6 +488,7 @@ panel-hunt-start = 从这里开始查找
 panel-hunt-progress = 已完成 { $runs } / { $all } 次运行，模拟了 { $minutes } 分钟
 panel-hunt-none = { $runs } 次运行（模拟 { $minutes } 分钟）中没有性质被违反。
 panel-hunt-found = 第 { $run } 次运行违反了{ $property }。{ $what }
+panel-hunt-lead-in = 随机故障导致了这一时刻。接下来的步骤以违规告终。
 panel-hunt-show = 打开这次运行
 panel-hunt-title = 随机故障下违反了{ $property }
 panel-hunt-begun = 正在从这里尝试 { $runs } 次带有随机故障的运行。结果将显示在这里和“搜索”中。
@@ -674,7 +674,7 @@ panel-run-deleted = { $count ->
 
 ## 分享
 
-panel-share = 分享本次运行
+panel-share = 分享
 panel-share-at = 链接打开时位于
 panel-share-step = 这一步（短链接）
 panel-share-here = 当前时刻（{ $now }）
@@ -985,7 +985,7 @@ panel-caption-begin = { $first ->
    *[no] 这次 Raft 运行从给定的状态开始。按“播放”，或对集群做点什么。
 }
 panel-caption-lead-in = 正在快进到最后几步。
-panel-caption-steps = 请按“下一步”。
+panel-caption-steps = 按“下一步”开始。
 panel-caption-why = 为什么？
 panel-caption-why-hint = 显示其中的原因
 
@@ -993,6 +993,19 @@ panel-example-unknown = 没有名为“{ $name }”的示例。示例有：{ $na
 panel-step-number = 请输入步数
 panel-example-rule = 缺少的规则：{ $rule }。
 panel-example-correct = 这次运行展示正确的 Raft。
+panel-example-question = { $name ->
+    [two-leaders] 会同时有两个领导者吗？
+    [split-vote] 选举出现平局会怎样？
+    [snapshot] 长时间停机的服务器如何追上？
+    [double-vote] 服务器忘记自己的选票会怎样？
+    [old-leader-reads] 读取会返回旧值吗？
+   *[figure-8] 多数派有了条目，它就安全了吗？
+}
+panel-example-more = 另外 { $count } 个示例
+panel-example-filter = 筛选示例
+panel-example-none = 没有示例包含这些词。
+panel-example-script = 作为脚本编辑
+panel-example-restored = 这是经你改动的示例。从头开始会去掉这些改动。
 panel-example-group = { $group ->
     [paper] 来自论文
     [surprises] 出人意料之处
@@ -1068,74 +1081,80 @@ panel-figure-part = { $part ->
     [figure-7-d] (d) S5 领导任期 7，接受两个条目后崩溃。
     [figure-7-all] (a) 到 (f)：S1 当选任期 8 的领导者，S2 到 S7 的日志与图中一致。
     [figure-7-repaired] (a) 到 (f) 已修复：S1 接受了一条命令，并把自己的日志复制给所有服务器。冲突的条目都已消失，而 S1 自己从未删除任何条目。
-    [figure-8-a] (a) S1 领导任期 2，它的条目只复制到了 S2。
-    [figure-8-b] (b) S1 已崩溃。S3 和 S4 选举 S5 为任期 3 的领导者，S5 在索引 2 接受了另一个条目。
-    [figure-8-c] (c) S5 已崩溃。S1 当选任期 4 的领导者，并把旧条目复制到 S3。来自任期 2 的条目现在位于多数派上，但没有提交。
-    [figure-8-d] (d) S1 崩溃，S2、S3 和 S4 选举 S5，随后 S1 恢复。S5 用自己来自任期 3 的条目覆盖了各处的该条目。
-    [split-vote-a] (a) S5 已停机。S1 和 S2 同时超时，在任期 1 中各自投票给自己。
-    [split-vote-b] (b) S3 投票给 S1，S4 投票给 S2。没有人获得 5 票中的 3 票，因此任期 1 没有领导者。
-    [split-vote-c] (c) 两者再次同时超时，任期 2 也没有领导者。
-    [split-vote-d] (d) 任期 3 也是如此。没有出错，但集群在此期间无法提交任何条目。
-    [split-vote-e] (e) 超时时间是随机的，这一次 S1 先超时。在任期 4 中，它赢得 S3 和 S4 的选票。
-    [two-leaders-a] (a) S1 领导任期 1，但只有 S2 还能听到它。它的新条目只存在于五台服务器中的两台上。
-    [two-leaders-b] (b) 其他服务器选举 S3 为任期 2 的领导者。现在有两个领导者，各在自己的任期中。
-    [two-leaders-c] (c) S3 与 S4、S5 一起提交了一个条目。S1 什么也无法提交。
-    [two-leaders-d] (d) 网络恢复。S1 看到更高的任期后退位，它未提交的条目被替换。
-    [snapshot-a] (a) S3 停机期间，S1 提交了条目 2 到 4。
-    [snapshot-b] (b) S1 用快照替换条目 1 到 4，并提交条目 5。
-    [snapshot-c] (c) S3 重启。S1 已没有条目 2，因此 S3 收到的是快照。
-    [snapshot-d] (d) 条目 5 照常到达，S3 应用了它。
-    [joint-consensus-a] (a) S1 把联合配置追加为条目 2，并立即使用它。
-    [joint-consensus-b] (b) S4 和 S5 存储了它。这是新配置五台中的三台，却只是旧配置三台中的一台，因此它没有提交。
-    [joint-consensus-c] (c) S2 补足了旧配置的多数派。S1 提交条目 2，并把新配置追加为条目 3。
-    [joint-consensus-d] (d) 条目 3 已提交，变更完成。
-    [slow-disk-a] (a) S1 写一次磁盘需要一秒。条目 2 仍在 50 ms 内提交，因为 S2 和 S3 已存储它。
-    [slow-disk-b] (b) S3 崩溃。S2 存储了条目 3，但 S1 自己的副本还不能计入。
-    [slow-disk-c] (c) S1 的磁盘终于写完，条目 3 得以提交。
-    [cloudflare-2020-a] (a) S1 与领导者 S3 之间的链路中断，S2 仍与两者连通。S1 错过一个条目，并发起选举。
-    [cloudflare-2020-b] (b) S1 无法当选，但它更高的任期经 S2 传到 S3。现在没有领导者。
-    [cloudflare-2020-c] (c) S3 再次当选，又再次因 S1 而退位。
-    [cloudflare-2020-d] (d) 启用 PreVote 和 CheckQuorum 后，S3 再次当选。S1 不再提高任期，因此 S3 保持领导。
-    [etcd-15247-a] (a) S1 卡住了，这里用暂停表示。其他服务器选出新领导者，而 S1 仍自认为是领导者。
-    [etcd-15247-b] (b) S1 恢复，看到更高的任期后退位，没有提交任何条目。
-    [ratis-130-a] (a) 写一次磁盘需要 175 ms，而定时器在 150 到 300 ms 后超时。三个任期过去，都没有领导者。
-    [ratis-130-b] (b) 超时改为 1 到 2 s 后，选票及时到达，选出了领导者。
-    [willemt-116-a] (a) S3 已停机。S2 投票给 S1，但回复丢失。
-    [willemt-116-b] (b) S1 再次请求。S2 重复它的投票，S1 领导任期 1。
-    [cubefs-2428-a] (a) S3 的日志比领导者的长，且与之冲突。S3 拒绝，S1 减小 nextIndex。
-    [cubefs-2428-b] (b) 日志在条目 1 处一致。S3 用 S1 的条目替换其后的全部内容。
-    [d-engine-340-a] (a) 候选人 S3 收到同一任期领导者 S1 的请求。S3 拒绝该请求，但成为跟随者。
-    [d-engine-340-b] (b) S1 修复了 S3 的日志，无需再次选举。
-    [hashicorp-512-a] (a) S3 重启后收不到 S1 的消息。它请求 PreVote 未果，所有服务器仍处于任期 1。
-    [hashicorp-512-b] (b) 链路恢复。S3 跟随 S1，无需选举。
-    [dragonboat-223-a] (a) S1 把领导权交给 S2，S2 跳过 PreVote，成为任期 2 的候选人。
-    [dragonboat-223-b] (b) 其他服务器虽然已有领导者，仍投票给 S2，S2 接任。
-    [swarmkit-963-a] (a) 三台服务器都为条目 1 和 2 生成快照，然后停机。
-    [swarmkit-963-b] (b) S1 先重启。它独自无法当选。
-    [swarmkit-963-c] (c) S2 重启，两者选出领导者。
-    [swarmkit-963-d] (d) S3 重启并跟随。没有条目丢失。
-    [redpanda-19966-a] (a) S1 提交对自己的移除后退位。100 ms 之后仍没有领导者。
-    [redpanda-19966-b] (b) S2 超时、当选，并提交一个条目。
-    [redpanda-19966-c] (c) S2 也被移除，但它在离开时转移领导权。下一任领导者在该变更提交后 50 ms 内当选。
-    [arcadedb-4081-a] (a) S3 丢失了磁盘，这台机器以空的 S4 身份归来。S1 的 matchIndex 仍表示 S3 拥有条目 1。
-    [arcadedb-4081-b] (b) S3 被移出配置。
-    [arcadedb-4081-c] (c) S4 加入并追上日志，尽管没有客户端写入。
-    [scylladb-30936-a] (a) S1 被隔离。它追加了加入 S4 的配置，但无法提交。
-    [scylladb-30936-b] (b) S1 崩溃。S2 当选，并在索引 2 提交了另一个条目。
-    [scylladb-30936-c] (c) S1 归来。它的条目被覆盖，于是退回到不含 S4 的配置。
-    [openraft-1795-a] (a) S1 发送条目 4，并附上正确的 prevLogIndex 3。S3 的日志为空，因此拒绝。
-    [openraft-1795-b] (b) S1 退回到条目 1，S3 收到完整的日志，没有空洞。
-    [bootstrap-a] (a) 每台服务器都在任期 1 为每个成员写了一个条目。S1 发起第一次选举，任期为 2。
-    [bootstrap-b] (b) S1 获胜，并提交索引 4 处的空操作条目。任期 1 从未有过领导者。
-    [unanimous-start-a] (a) S3 已宕机。S1 得到三票中的两票，但它的日志为空，所以仍是候选人。
-    [unanimous-start-b] (b) S3 启动，S1 以全票赢得下一次选举。
-    [silent-refusal-a] (a) S1 请求任期 2 的选票。S2 和 S3 处于任期 5，不作回复。
-    [silent-refusal-b] (b) S1 尝试任期 3，仍然没有回复。在标准的 Raft 中，第一次拒绝就会让它得知任期 5。
-    [stand-after-loss-a] (a) S1 被隔离。它一察觉，就直接从领导者变为候选人。
-    [stand-after-loss-b] (b) S1 不断提高任期。网络恢复后，这个任期迫使新领导者退位。
-    [no-noop-a] (a) S1 领导任期 2。每台服务器都有条目 1，但它属于任期 1，所以 S1 不能提交它。
-    [no-noop-b] (b) 下一次写入属于任期 2，两个条目一并提交。
-   *[figure-8-e] (e) 回到 (c)：如果 S1 在崩溃前把来自任期 4 的条目复制到多数派，两个条目都会提交，S5 再也无法获胜。
+    [figure-8-a] S1 来自任期 2 的条目只到达了 S2。这是论文插图的 (a) 部分。
+    [figure-8-b] S5 在同一位置放入了另一个条目。在 (b) 中，S1 已崩溃，S3 和 S4 选举 S5 领导任期 3。
+    [figure-8-c] 来自任期 2 的条目已在多数派上，却没有提交。在 (c) 中，S5 已崩溃。S1 领导任期 4，并把旧条目复制到了 S3。
+    [figure-8-d] 条目被覆盖了，尽管多数派曾拥有它。在 (d) 中，S1 崩溃。S5 因最后一个条目的任期更新而当选，并把该条目复制给所有服务器。
+    [split-vote-a] 两台服务器同时请求选票。S5 已停机，S1 和 S2 在任期 1 中各自投票给自己。
+    [split-vote-b] 出现平局，任期 1 没有领导者。S3 投票给 S1，S4 投票给 S2，但当选需要 5 票中的 3 票。
+    [split-vote-c] 下一次选举也可能是平局。两者在任期 2 中再次同时超时。
+    [split-vote-d] 平局耽误时间，但不会丢失数据。任期 3 也没有领导者，因此暂时无法提交任何条目。
+    [split-vote-e] 随机的超时打破了平局。这一次 S1 先超时，凭 S3 和 S4 的选票赢得任期 4。
+    [two-leaders-a] S1 与多数派断开，因此无法提交。只有 S2 收到它的新条目：五台服务器中只有两台。
+    [two-leaders-b] 现在有两个领导者，各在自己的任期中。另外三台选举 S3 领导任期 2，而 S1 还不知道。
+    [two-leaders-c] 只有拥有多数派的领导者才能提交。S3 与 S4、S5 一起提交了它的条目，S1 仍在等待。
+    [two-leaders-d] 旧领导者退位，已提交的内容没有丢失。网络恢复后，S1 看到更高的任期，它的条目被 S3 的条目替换。
+    [snapshot-a] S3 停机期间错过了三个条目。S1 在没有它的情况下提交了条目 2 到 4。
+    [snapshot-b] 领导者丢弃了 S3 缺少的条目。保存其结果的快照替换了条目 1 到 4，随后 S1 提交条目 5。
+    [snapshot-c] S3 收到的是快照，而不是那些条目。它已经重启，而 S1 已没有条目 2 可发。
+    [snapshot-d] S3 已经追上。条目 5 照常到达，S3 应用了它。
+    [joint-consensus-a] S1 把联合配置追加为条目 2，并立即使用它。
+    [joint-consensus-b] S4 和 S5 存储了它。这是新配置五台中的三台，却只是旧配置三台中的一台，因此它没有提交。
+    [joint-consensus-c] S2 补足了旧配置的多数派。S1 提交条目 2，并把新配置追加为条目 3。
+    [joint-consensus-d] 条目 3 已提交，变更完成。
+    [slow-disk-a] S1 写一次磁盘需要一秒。条目 2 仍在 50 ms 内提交，因为 S2 和 S3 已存储它。
+    [slow-disk-b] S3 崩溃。S2 存储了条目 3，但 S1 自己的副本还不能计入。
+    [slow-disk-c] S1 的磁盘终于写完，条目 3 得以提交。
+    [cloudflare-2020-a] S1 与领导者 S3 之间的链路中断，S2 仍与两者连通。S1 错过一个条目，并发起选举。
+    [cloudflare-2020-b] S1 无法当选，但它更高的任期经 S2 传到 S3。现在没有领导者。
+    [cloudflare-2020-c] S3 再次当选，又再次因 S1 而退位。
+    [cloudflare-2020-d] 启用 PreVote 和 CheckQuorum 后，S3 再次当选。S1 不再提高任期，因此 S3 保持领导。
+    [etcd-15247-a] S1 卡住了，这里用暂停表示。其他服务器选出新领导者，而 S1 仍自认为是领导者。
+    [etcd-15247-b] S1 恢复，看到更高的任期后退位，没有提交任何条目。
+    [ratis-130-a] 写一次磁盘需要 175 ms，而定时器在 150 到 300 ms 后超时。三个任期过去，都没有领导者。
+    [ratis-130-b] 超时改为 1 到 2 s 后，选票及时到达，选出了领导者。
+    [willemt-116-a] S3 已停机。S2 投票给 S1，但回复丢失。
+    [willemt-116-b] S1 再次请求。S2 重复它的投票，S1 领导任期 1。
+    [cubefs-2428-a] S3 的日志比领导者的长，且与之冲突。S3 拒绝，S1 减小 nextIndex。
+    [cubefs-2428-b] 日志在条目 1 处一致。S3 用 S1 的条目替换其后的全部内容。
+    [d-engine-340-a] 候选人 S3 收到同一任期领导者 S1 的请求。S3 拒绝该请求，但成为跟随者。
+    [d-engine-340-b] S1 修复了 S3 的日志，无需再次选举。
+    [hashicorp-512-a] S3 重启后收不到 S1 的消息。它请求 PreVote 未果，所有服务器仍处于任期 1。
+    [hashicorp-512-b] 链路恢复。S3 跟随 S1，无需选举。
+    [dragonboat-223-a] S1 把领导权交给 S2，S2 跳过 PreVote，成为任期 2 的候选人。
+    [dragonboat-223-b] 其他服务器虽然已有领导者，仍投票给 S2，S2 接任。
+    [swarmkit-963-a] 三台服务器都为条目 1 和 2 生成快照，然后停机。
+    [swarmkit-963-b] S1 先重启。它独自无法当选。
+    [swarmkit-963-c] S2 重启，两者选出领导者。
+    [swarmkit-963-d] S3 重启并跟随。没有条目丢失。
+    [redpanda-19966-a] S1 提交对自己的移除后退位。100 ms 之后仍没有领导者。
+    [redpanda-19966-b] S2 超时、当选，并提交一个条目。
+    [redpanda-19966-c] S2 也被移除，但它在离开时转移领导权。下一任领导者在该变更提交后 50 ms 内当选。
+    [arcadedb-4081-a] S3 丢失了磁盘，这台机器以空的 S4 身份归来。S1 的 matchIndex 仍表示 S3 拥有条目 1。
+    [arcadedb-4081-b] S3 被移出配置。
+    [arcadedb-4081-c] S4 加入并追上日志，尽管没有客户端写入。
+    [scylladb-30936-a] S1 被隔离。它追加了加入 S4 的配置，但无法提交。
+    [scylladb-30936-b] S1 崩溃。S2 当选，并在索引 2 提交了另一个条目。
+    [scylladb-30936-c] S1 归来。它的条目被覆盖，于是退回到不含 S4 的配置。
+    [openraft-1795-a] S1 发送条目 4，并附上正确的 prevLogIndex 3。S3 的日志为空，因此拒绝。
+    [openraft-1795-b] S1 退回到条目 1，S3 收到完整的日志，没有空洞。
+    [bootstrap-a] 每台服务器都在任期 1 为每个成员写了一个条目。S1 发起第一次选举，任期为 2。
+    [bootstrap-b] S1 获胜，并提交索引 4 处的空操作条目。任期 1 从未有过领导者。
+    [unanimous-start-a] S3 已宕机。S1 得到三票中的两票，但它的日志为空，所以仍是候选人。
+    [unanimous-start-b] S3 启动，S1 以全票赢得下一次选举。
+    [silent-refusal-a] S1 请求任期 2 的选票。S2 和 S3 处于任期 5，不作回复。
+    [silent-refusal-b] S1 尝试任期 3，仍然没有回复。在标准的 Raft 中，第一次拒绝就会让它得知任期 5。
+    [stand-after-loss-a] S1 被隔离。它一察觉，就直接从领导者变为候选人。
+    [stand-after-loss-b] S1 不断提高任期。网络恢复后，这个任期迫使新领导者退位。
+    [no-noop-a] S1 领导任期 2。每台服务器都有条目 1，但它属于任期 1，所以 S1 不能提交它。
+    [no-noop-b] 下一次写入属于任期 2，两个条目一并提交。
+    [double-vote-a] S2 的选票使 S1 成为任期 2 的领导者。S3 对这次选举一无所知。
+    [double-vote-b] S2 崩溃，忘记自己已经投过票。Raft 会把每张选票保存到磁盘，但这条规则在这里被关闭了。
+    [double-vote-c] S2 再次投票，于是任期 2 有了两个领导者。这就是服务器必须先保存选票再答复的原因。
+    [old-leader-reads-a] S1 已被取代，自己却不知道。S2 选举 S3 领导任期 3，而发给 S1 的消息丢失了。
+    [old-leader-reads-b] 新领导者在没有 S1 的情况下提交了 x = 1。客户端得知写入已经成功。
+    [old-leader-reads-c] S1 回答读取时没有给出新值。在 Raft 中，领导者要先确认多数派仍然跟随它，但这条规则在这里被关闭了。
+   *[figure-8-e] 要让它安全，还需要一个领导者自己任期的条目。(e) 回到 (c)：S1 先把任期 4 的条目复制到多数派。两个条目都已提交，S5 无法再获胜。
 }
 panel-example-about = { $name ->
     [figure-6] 领导者领先，三个跟随者缺少条目。按“播放”，看领导者如何使它们跟上。

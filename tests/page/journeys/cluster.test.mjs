@@ -113,7 +113,7 @@ test("search: two leaders of one term are found, and the way there is stepped th
   const steps = await page.getByRole("list", { name: "Path to the goal" }).getByRole("listitem").count();
   await button(page, "Step through this run").click();
   for (let step = 1; step <= steps; step += 1) {
-    await button(page, "Next step").click();
+    await page.locator("[data-do=next-caption]").click();
     await page.getByText(`step ${step} of ${steps}`).waitFor();
   }
   assert.equal((await state(page)).leaders.length, 2);

@@ -23,10 +23,11 @@ test("examples and lessons: Figure 8 is stepped through, and a challenge is solv
   const page = await open(t, { query: "?seed=7" });
   await showPanel(page, "Examples");
   await page.locator("[data-example=figure-8]").click();
-  await page.locator(".playback li").nth(2).click();
-  await page.locator(".caption-text", { hasText: "(c) S5 has crashed." }).waitFor();
-  await button(page, "Next step").click();
-  await page.locator(".caption-text", { hasText: "(d) S1 crashes" }).waitFor();
+  await page.locator(".playback").waitFor();
+  for (let n = 0; n < 3; n += 1) await page.locator("[data-do=next-caption]").click();
+  await page.locator(".caption-text", { hasText: "is on a majority, but it is not committed." }).waitFor();
+  await page.locator("[data-do=next-caption]").click();
+  await page.locator(".caption-text", { hasText: "The entry is overwritten" }).waitFor();
   const terms = (await state(page)).servers.map(({ log }) => log.map(({ term }) => term).join(""));
   assert.deepEqual(terms, Array(5).fill("13"));
 

@@ -5,6 +5,7 @@ use crate::i18n::say;
 use crate::learn::markdown::{Block, LinkTarget, parse_blocks};
 use crate::learn::page_address::{PageAddress, check_experiment_address, decode};
 use crate::learn::url_query;
+use crate::learn::what_if::{Transcript, editing};
 use crate::stage_range::StageRange;
 use serde::Serialize;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -69,6 +70,23 @@ pub fn read_link(address: &str, source: &str) -> JsResult {
     plain(&CourseLink { href, need: need.unwrap_or_else(|why| Need::Mending { why }) })
 }
 
+#[derive(Serialize)]
+struct ScriptReport {
+    /// The line at which the script stops, and why.
+    failure: Option<(usize, String)>,
+}
+
+/// Plays a text file. Returns `null` unless it is meant as a script.
+#[wasm_bindgen(js_name = readScript)]
+pub fn read_script(text: &str) -> JsResult {
+    let find_failure = || match Transcript::play(text) {
+        Ok(played) => played.failure().map(|at| (at + 1, played.lines[at].words.concat())),
+        Err(why) => Some((1, why.to_string())),
+    };
+    let is_script = editing::is_script(text) && editing::has_verbs(text);
+    plain(&is_script.then(|| ScriptReport { failure: find_failure() }))
+}
+
 /// Turns a path in the site into one in the course's folder.
 fn locate(path: &str, address: &str) -> Result<String, String> {
     let below = path.strip_prefix(COURSE_FOLDER).filter(|below| !below.is_empty());
@@ -94,6 +112,7 @@ fn find_page_need(href: &str) -> Result<Need, String> {
         (Some(name), _) if GENERATED_LESSONS.contains(&name) || name.contains(':') => Need::Nothing,
         (Some(name), _) => Need::BuiltIn { path: format!("lessons/en/{name}.md") },
         (None, Some(path)) => Need::Run { path: locate(path, href)? },
+        (None, None) if let Some(path) = address.get("script") => Need::File { path: locate(path, href)? },
         (None, None) => recording.map_or(Need::Nothing, |path| Need::BuiltIn { path }),
     })
 }

@@ -2,7 +2,7 @@
 
 import { basename, join, posix, resolve } from "node:path";
 import { deflateSync } from "node:zlib";
-import { checkExperiment, checkLesson, readLink, readOutline, readProse, readText } from "../core.js";
+import { checkExperiment, checkLesson, readLink, readOutline, readProse, readScript, readText } from "../core.js";
 import { Simulation } from "../node.js";
 import { Attachments, hasSolutions } from "./attachments.js";
 import { Mistake } from "./mistake.js";
@@ -259,8 +259,20 @@ export class Course {
     const link = readLink(item.target, OUTLINE);
     const why = this.#follow(link);
     if (why) return this.#refuse(item, why);
+    const opensScript = link.needs === "file" && this.#isScript(link.path) && !link.href.startsWith("?");
+    const href = opensScript ? `?script=${link.href.replace(/[?#].*/, "")}` : link.href;
     // The line tells apart two items with one address.
-    return () => ({ lesson: `link:${item.line}`, title: item.target, minutes: 0, href: link.href });
+    return () => ({ lesson: `link:${item.line}`, title: item.target, minutes: 0, href });
+  }
+
+  /**
+   * Whether a file is a script that plays to its end. One that stops gets a warning.
+   * @param {string} path
+   */
+  #isScript(path) {
+    const script = /\.txt$/i.test(path) && readScript(this.#folder.read(path).toString());
+    if (script && script.failure) this.#warn(path, script.failure[0], `The script stops here: ${script.failure[1]}`);
+    return !!script && !script.failure;
   }
 
   /**

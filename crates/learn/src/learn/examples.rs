@@ -2,10 +2,10 @@
 
 use super::fault_presets::{FAULT_PRESETS, FaultPreset};
 use crate::raft::Rule;
-use crate::sim::{Action, LinkPreset, Seed, Setup, SimOptions, notation};
+use crate::sim::{Action, LinkPreset, Setup, SimOptions, notation};
 use crate::timeline::{RunDriver, StartState, Timeline};
 
-/// The seed for the examples of link failures, and for thumbnails.
+/// The seed for the examples of link failures, and for the terminal.
 pub const SEED: u64 = 7;
 /// The time by which an example's cluster has elected its first leader.
 pub const ELECTED_US: u64 = 400_000;
@@ -42,40 +42,73 @@ impl ExampleSource {
         }
     }
 
-    /// Runs the beginning of an open-ended example. `None` for a stored one.
+    /// Sets up an open-ended example. A typed state takes the seed and the options of `base`, and random faults take its
+    /// seed. `None` for a stored example.
     #[must_use]
-    pub fn simulate(&self) -> Option<Timeline> {
+    pub fn begin(&self, base: &Setup) -> Option<Timeline> {
         match self {
             ExampleSource::State(text) => {
-                let servers = notation::parse(text).ok()?.len() as u8;
-                let mut timeline =
-                    Timeline::new(&Setup::new(servers, SEED), StartState::State(notation::with_votes(text)))
-                        .ok()?;
-                timeline.run_until(ELECTED_US);
-                Some(timeline)
+                let setup = Setup { servers: notation::parse(text).ok()?.len() as u8, ..base.clone() };
+                Timeline::new(&setup, StartState::State(notation::with_votes(text))).ok()
             }
             ExampleSource::FaultPreset(preset, every_ms) => {
-                let setup = Setup { seed: Seed(SEED), ..fault_preset_setup(preset, *every_ms) };
-                run_with_actions(&setup, preset.schedule_actions())
+                let setup = Setup { seed: base.seed, ..fault_preset_setup(preset, *every_ms) };
+                elect_and_act(&setup, preset.schedule_actions())
             }
             ExampleSource::Links(preset) => {
-                run_with_actions(&Setup::new(5, SEED), [Action::LinkPreset { preset: *preset }].into_iter())
+                elect_and_act(&Setup::new(5, SEED), [Action::LinkPreset { preset: *preset }].into_iter())
             }
             _ => None,
         }
     }
+
+    /// Runs the beginning of an open-ended example. `None` for a stored one.
+    #[must_use]
+    pub fn simulate(&self) -> Option<Timeline> {
+        let mut timeline = self.begin(&Setup::new(5, SEED))?;
+        timeline.run_until(if matches!(self, ExampleSource::State(_)) { ELECTED_US } else { SHOWN_US });
+        Some(timeline)
+    }
 }
 
-/// Runs a cluster until it has a leader, applies `actions`, and continues until [`SHOWN_US`].
-fn run_with_actions(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option<Timeline> {
+/// Runs a cluster until it has a leader, and applies `actions`.
+fn elect_and_act(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option<Timeline> {
     let mut timeline = Timeline::new(setup, StartState::Empty).ok()?;
     timeline.run_until(ELECTED_US);
     for action in actions {
         timeline.act(action).ok()?;
     }
-    timeline.run_until(SHOWN_US);
     Some(timeline)
 }
+
+/// One of the examples that a beginner is offered first. The catalogue has its question.
+#[doc(hidden)]
+#[non_exhaustive]
+pub struct FirstExample {
+    pub name: &'static str,
+    /// For a recording without captions, the number of events after each of its parts.
+    pub parts: &'static [u64],
+    /// A script that tells the same story.
+    pub script: &'static str,
+}
+
+#[doc(hidden)]
+pub const FIRST: [FirstExample; 6] = [
+    FirstExample { name: "two-leaders", parts: &[], script: include_str!("examples/two-leaders.txt") },
+    FirstExample { name: "split-vote", parts: &[], script: include_str!("examples/split-vote.txt") },
+    FirstExample { name: "snapshot", parts: &[], script: include_str!("examples/snapshot.txt") },
+    FirstExample {
+        name: "double-vote",
+        parts: &[11, 13, 23],
+        script: include_str!("examples/double-vote.txt"),
+    },
+    FirstExample {
+        name: "old-leader-reads",
+        parts: &[20, 40, 45],
+        script: include_str!("examples/old-leader-reads.txt"),
+    },
+    FirstExample { name: "figure-8", parts: &[], script: include_str!("examples/figure-8.txt") },
+];
 
 /// An example's name, which selects its title and description in the catalogue, and its source.
 pub type NamedExample = (&'static str, ExampleSource);
@@ -263,7 +296,7 @@ pub fn fault_preset_setup(preset: &FaultPreset, every_ms: u64) -> Setup {
 mod tests {
     use super::*;
     use crate::i18n::say;
-    use crate::timeline::RunDocument;
+    use crate::timeline::{Run, RunDocument};
 
     #[test]
     fn every_example_has_a_title_and_a_sentence() {
@@ -288,6 +321,9 @@ mod tests {
 
     #[test]
     fn every_recording_of_an_example_is_there() {
+        // A part that the catalogue lacks would get the words of another.
+        let mut parts =
+            std::collections::BTreeSet::from([say!("panel-figure-part", part = "none").to_string()]);
         for (name, opens) in all() {
             let recording = match opens {
                 ExampleSource::RuleOff(rule) => rule.name(),
@@ -300,7 +336,10 @@ mod tests {
                     let document = RunDocument::from_text(&std::fs::read_to_string(text).unwrap()).unwrap();
                     for caption in document.branches.iter().flat_map(|branch| &branch.captions) {
                         let part = say!("panel-figure-part", part = caption.text.as_str()).to_string();
-                        assert!(part.starts_with('('), "{name}: {part}");
+                        assert!(
+                            part.ends_with('.') && parts.insert(part.clone()) || name == &"figure-8",
+                            "{name}: {part}"
+                        );
                     }
                     continue;
                 }
@@ -308,6 +347,22 @@ mod tests {
             };
             let file = format!("{}/../../static/broken/{recording}.json", env!("CARGO_MANIFEST_DIR"));
             assert!(std::path::Path::new(&file).exists(), "{name}: {file}");
+        }
+    }
+
+    #[test]
+    fn raft_keeps_its_properties_in_every_fault_preset_and_goes_on() {
+        for (name, opens) in all() {
+            let ExampleSource::FaultPreset(preset, every_ms) = opens else { continue };
+            assert_eq!(preset.name, *name);
+            let mut run = Run::new(&fault_preset_setup(preset, *every_ms)).unwrap();
+            run.run_until(ELECTED_US);
+            for action in preset.schedule_actions() {
+                assert_eq!(run.act(action).err(), None, "{name}");
+            }
+            run.run_until(30_000_000);
+            assert!(run.violations().is_empty(), "{name}");
+            assert!(run.checker().committed().0 >= 10, "{name}: {}", run.checker().committed());
         }
     }
 }

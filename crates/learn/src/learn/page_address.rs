@@ -96,7 +96,7 @@ impl PageAddress {
         let mut foreign = Vec::new();
         for (name, value) in pairs {
             let is_ours =
-                if is_experiment { measure::is_link_or_disk(&name) } else { is_saved_run(&name, &value) };
+                if is_experiment { measure::is_link_or_disk(&name) } else { has_our_value(&name, &value) };
             if is_ours || is_among(&name, names.iter().copied()) {
                 parameters.push((name, value));
             } else if let Some(why) = explain_unknown(&name, &names) {
@@ -186,9 +186,15 @@ fn split_query(query: &str) -> Vec<(String, String)> {
     split.map(|(name, value)| (decode(name), decode(value))).collect()
 }
 
-/// Other programs add a `run` of their own, so it is ours only with the path of a JSON file.
-fn is_saved_run(name: &str, value: &str) -> bool {
-    name.eq_ignore_ascii_case("run") && value.trim().to_ascii_lowercase().ends_with(".json")
+/// Other programs add parameters with these names, so they are ours only with a value that fits.
+fn has_our_value(name: &str, value: &str) -> bool {
+    let value = value.trim().to_ascii_lowercase();
+    match name.to_ascii_lowercase().as_str() {
+        "run" => value.ends_with(".json"),
+        "script" => value.ends_with(".txt"),
+        "moment" => value.parse::<u64>().is_ok(),
+        _ => false,
+    }
 }
 
 fn run_names() -> impl Iterator<Item = &'static str> {
@@ -254,7 +260,7 @@ mod tests {
     #[test]
     fn run_is_foreign_unless_it_names_a_json_file() {
         assert_eq!(PageAddress::parse("?run=a/b+c.json&run=7").get("run"), Some("a/b c.json"));
-        for query in ["?run", "?run=7", "?run=a.json.txt", "?runs=a.json"] {
+        for query in ["?run", "?run=7", "?run=a.json.txt", "?runs=a.json", "?script=a.js", "?moment=now"] {
             let address = PageAddress::parse(query);
             assert!(address.parameters.is_empty() && address.errors.is_empty(), "{query}");
         }

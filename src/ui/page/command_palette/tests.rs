@@ -118,7 +118,7 @@ fn everyday_questions_name_places_that_exist() {
                 parse(&read(&format!("en/{name}.md"))).unwrap().steps.len() >= step.parse().unwrap()
             }
             None if key.starts_with('#') => sections.iter().any(|section| section.anchor == key[1..]),
-            None => super::examples::names().any(|name| name == key),
+            None => crate::ui::panels::examples::names().any(|name| name == key),
         };
         assert!(exists, "{key}");
     }

@@ -2,8 +2,9 @@
 
 use crate::learn::custom_lesson_ids::OWN;
 use crate::timeline::RunDocument;
-use crate::ui::runs::address_bar;
+use crate::ui::runs::{address_bar, examples};
 use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::page_state::RunView;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 
 /// The run as it was when the share dialog opened.
@@ -12,6 +13,8 @@ pub struct ShareableRun {
     pub document: RunDocument,
     /// A short link to the current step, for a lesson or a built-in recording.
     pub step: Option<String>,
+    /// The query of a link to the whole run.
+    pub query: String,
     /// The script that plays the run.
     pub script: Option<String>,
     /// The number of events up to the point being shown.
@@ -25,15 +28,31 @@ pub fn shareable_run(page: &PageHandle) -> ShareableRun {
     let run_store = page.run_store();
     let (events, now_us) = run_store.with_run(|run| (run.world().events(), run.world().now_us()));
     let script = run_store.script().map(|script| script.played.transcript.text());
-    ShareableRun { script, document: run_store.document(), step: short_link(page), events, now_us }
+    ShareableRun {
+        script,
+        document: run_store.document(),
+        step: short_link(page),
+        query: ask_for_view(page, '?'),
+        events,
+        now_us,
+    }
 }
 
 /// The address of this step, if a lesson or one of the page's own recordings is shown.
 pub fn short_link(page: &PageHandle) -> Option<String> {
     if let ScreenRoute::Lesson(link) = &page.screen {
         // A lesson from a file exists only in this browser.
-        return (!link.name.starts_with(OWN)).then(|| address_bar::with_query(&page.screen.address(false)));
+        return (!link.name.starts_with(OWN)).then(|| {
+            let address = page.screen.address(false);
+            let (query, hash) = address.split_at(address.find('#').unwrap_or(address.len()));
+            address_bar::with_query(&format!("{query}{}{hash}", ask_for_view(page, '&')))
+        });
     }
-    let view = page.run_store().walkthrough()?;
-    Some(address_bar::with_query(&format!("?show={}&step={}", view.example?, view.done)))
+    examples::find_address(page).map(|address| address_bar::with_query(&(address + &ask_for_view(page, '&'))))
+}
+
+/// Returns the parameter that opens the view on the screen, after `separator`, unless that view is the usual one.
+pub fn ask_for_view(page: &PageHandle, separator: char) -> String {
+    let view = page.view.filter(|view| *view != RunView::Logs);
+    view.map(|view| format!("{separator}do=view-{}", view.name())).unwrap_or_default()
 }

@@ -250,7 +250,10 @@ fn create_named(document: &RunDocument) -> OpenRunSaveState {
 
 /// Adds a run that is never evicted, and opens it.
 pub fn open_new(run_store: &RunStore, document: &RunDocument) -> Result<(), String> {
-    show(run_store, create_named(document), document).map(|()| resume::put_setup_in_address(run_store))
+    show(run_store, create_named(document), document)?;
+    resume::put_setup_in_address(run_store);
+    run_store.offer_walkthrough(false);
+    Ok(())
 }
 
 /// Adds a run that is never evicted.

@@ -11,6 +11,7 @@ mod sidebar_topic_selection;
 mod source;
 
 pub use cluster_controls::ClusterControls;
+pub use source::is_detailed;
 
 use crate::i18n::say;
 use crate::ui::panels::caption::CaptionPanel;
@@ -32,21 +33,25 @@ use yew::prelude::*;
 #[component]
 pub fn ExploreScreen() -> Html {
     let page = use_page();
-    let (has_details, is_example, has_script) = *use_page_view(|run_store, page| {
-        let is_example = run_store.walkthrough().is_some() && !run_store.has_script();
-        (sidebar_topic_selection::shows_details(run_store, page), is_example, run_store.has_script())
+    let (has_details, has_script, is_example) = *use_page_view(|run_store, page| {
+        let is_example = run_store.walkthrough().is_some_and(|view| view.is_example);
+        (sidebar_topic_selection::shows_details(run_store, page), run_store.has_script(), is_example)
     });
+    let is_detailed = *use_page_view(source::is_detailed);
     html! {
         // The picture always stays visible. Explanations go beside it, or in the caption below.
         <main class="layout" id="main">
             <div class="explore">
-                <div class="scene"><ClusterAndLogs detailed={page.shows_marks || is_example} {has_details} /></div>
+                <div class="scene"><ClusterAndLogs detailed={is_detailed} {has_details} /></div>
                 <CaptionPanel />
                 if !page.tools { <div class="advice"><Notices /><OnboardingTip /></div> }
                 if has_script {
                     <ScriptControls />
                 } else {
-                    <ClusterControls><NetworkSliders />if page.tools { <PropertySummaryButton /> }</ClusterControls>
+                    // An example's steps have no other controls to compete with.
+                    <div class="hands-slot">if page.tools || !is_example || page.partition.is_some() {
+                        <ClusterControls><NetworkSliders />if page.tools { <PropertySummaryButton /> }</ClusterControls>
+                    }</div>
                     <div class="time-view">if page.shows_timeline() { <TermHistoryPanel /> }</div>
                     <PlaybackControls />
                 }

@@ -1,12 +1,13 @@
-//! Explore's playback controls: play, back, step, the time bar with the speed, undo, redo and start over.
+//! Explore's playback controls: play, back, next, the time bar with the speed, undo, redo and start over.
 
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::commands;
 use crate::ui::labels::speed_text;
+use crate::ui::panels::player::StepCount;
 use crate::ui::picture::time_bar::TimeBar;
 use crate::ui::state::hooks::{use_page, use_run_store, use_view};
-use crate::ui::state::run_store::AnimatedPageLayer;
+use crate::ui::state::run_store::{AnimatedPageLayer, RunStore};
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::menu::Menu;
 use crate::ui::widgets::slider::Slider;
@@ -24,6 +25,7 @@ const US_PER_SECOND: f64 = 1e6;
 pub fn PlaybackControls() -> Html {
     let is_unfolded = use_page().shows_timeline();
     let (speed, is_automatic) = *use_view(|run_store| (run_store.speed(), run_store.is_speed_automatic()));
+    let has_steps = *use_view(RunStore::has_walkthrough);
     let run_store = use_run_store();
     let label = if is_automatic {
         say!("page-slow-motion", slow = speed < 1.0).into()
@@ -34,8 +36,8 @@ pub fn PlaybackControls() -> Html {
     let describe = |stop| describe_speed(stop as f64 / US_PER_SECOND);
     let automate = move |_: MouseEvent| run_store.use_automatic_speed();
     html! {
-        <section class={classes!("transport", is_unfolded.then_some("is-unfolded"))} aria-label={say!("page-controls").to_string()}>
-            { commands::draw_named("play") }{ commands::draw_named("previous-caption") }{ commands::draw_named("next-caption") }
+        <section class={classes!("transport", is_unfolded.then_some("is-unfolded"), has_steps.then_some("has-steps"))} aria-label={say!("page-controls").to_string()}>
+            { commands::draw_named("play") }{ commands::draw_named("previous-caption") }{ commands::draw_named("next-caption") }<StepCount />
             // The timeline is the time bar, unfolded.
             <div class="time-track">if !is_unfolded { <TimeBar /> }</div>
             <button type="button" class="button clock" popovertarget={SPEED_MENU} title={say!("page-speed-hint").to_string()}>

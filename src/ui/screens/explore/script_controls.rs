@@ -6,6 +6,7 @@ use crate::raft::{Index, ServerId, ServerSet};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
 use crate::ui::commands;
+use crate::ui::panels::player::StepCount;
 use crate::ui::state::hooks::{use_run_store, use_view};
 use crate::ui::state::run_store::{RoundDraft, RoundKind, RunStore, ScriptView};
 use crate::ui::widgets::button::button;
@@ -31,8 +32,8 @@ pub fn ScriptControls() -> Html {
                     <div class="group" role="toolbar">{ for relevant.iter().map(draw) }</div>
                 }
             </section>
-            <section class="transport script-steps" aria-label={say!("page-controls").to_string()}>
-                { commands::draw_named("previous-caption") }{ commands::draw_named("next-caption") }
+            <section class="transport has-steps script-steps" aria-label={say!("page-controls").to_string()}>
+                { commands::draw_named("play") }{ commands::draw_named("previous-caption") }{ commands::draw_named("next-caption") }<StepCount />
                 <div class="history" role="toolbar">{ for ["undo-action", "redo-action"].iter().map(draw) }</div>
                 { commands::draw_named("let-time-run") }
             </section>
@@ -42,7 +43,7 @@ pub fn ScriptControls() -> Html {
 
 /// Draws why the script has stopped, or else the verdict on its end and a button for each possible winner.
 fn draw_ending(run_store: &RunStore, view: &ScriptView) -> Html {
-    if !view.is_at_end() {
+    if !view.is_at_end {
         return Html::default();
     }
     if let Some(at) = view.played.transcript.failure() {

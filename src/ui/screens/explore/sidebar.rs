@@ -8,9 +8,10 @@ use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::details::DetailsPanel;
 use crate::ui::panels::examples::ExamplesPanel;
+use crate::ui::panels::player::PlayerPanel;
 use crate::ui::panels::script::ScriptPanel;
 use crate::ui::panels::state_shorthand_editor::ReachabilityNote;
-use crate::ui::panels::violation::{PlaybackPanel, ShrinkPanel, ViolationPanel};
+use crate::ui::panels::violation::{ShrinkPanel, ViolationPanel};
 use crate::ui::picture::cluster_view::legend::legend;
 use crate::ui::screens::teach::LessonRecorder;
 use crate::ui::state::drawer::SidebarList;
@@ -88,8 +89,8 @@ pub fn TopicPanels() -> Html {
             <BottomSheetHandle />
             <TopicBackButton />
             <ReachabilityNote />
-            // The walkthrough comes first, so that its buttons do not move when a violation appears.
-            <PlaybackPanel />
+            // The walkthrough comes first, so that its title does not move when a violation appears.
+            <PlayerPanel />
             <ScriptPanel />
             <ViolationPanel />
             <ShrinkPanel />

@@ -27,7 +27,7 @@ pub enum SidebarContent {
     State(String),
     /// A lesson that is being recorded.
     Lesson,
-    /// A recording with steps, by its title.
+    /// A recording with steps or an example, by its title or address.
     Walkthrough(Rc<str>),
     /// Whatever is selected.
     Details(SelectedItem),
@@ -60,13 +60,16 @@ impl SidebarContent {
 pub fn list_open_topics(run_store: &RunStore, page: &PageHandle) -> Vec<SidebarContent> {
     let walkthrough = run_store.walkthrough();
     let violations = run_store.new_violations().len();
+    let example = page.screen.is_example().then(|| Rc::from(page.screen.address(false)));
+    let title = walkthrough.as_ref().map(|view| Rc::clone(&view.title));
     let topics = [
+        example.filter(|_| title.is_none()).map(SidebarContent::Walkthrough),
         // Walkthroughs introduce their own state.
         state_shorthand_editor::state_note(run_store)
             .filter(|_| walkthrough.is_none())
             .map(SidebarContent::State),
         page.is_recording.then_some(SidebarContent::Lesson),
-        walkthrough.map(|view| SidebarContent::Walkthrough(view.title)),
+        title.map(SidebarContent::Walkthrough),
         run_store.selected().map(SidebarContent::Details),
         (violations > 0).then_some(SidebarContent::Violation(violations)),
         violation::is_shrinking(run_store).then_some(SidebarContent::Shrink),

@@ -2,8 +2,10 @@
 
 use crate::raft::{Index, ServerId};
 use crate::sim::NetworkLinkOptions;
+use crate::ui::runs::examples;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::RunStore;
+use crate::ui::state::setup::screen_route::ScreenRoute;
 
 /// Returns the names of the cluster commands that are relevant to the run's current state.
 pub fn relevant_commands(run_store: &RunStore, page: &PageHandle) -> Vec<&'static str> {
@@ -46,4 +48,12 @@ pub fn list_earlier_entries(run_store: &RunStore, server: ServerId) -> Vec<Index
 /// Returns the settings of the links that have none of their own.
 pub fn read_default_link(run_store: &RunStore) -> NetworkLinkOptions {
     run_store.with_run(|run| run.world().options().link)
+}
+
+/// Whether the picture marks nextIndex, matchIndex and disk writes. A figure's captions speak of them, but those of the first
+/// examples, a script's and the narrator's do not.
+pub fn is_detailed(run_store: &RunStore, page: &PageHandle) -> bool {
+    let is_first = matches!(&page.screen, ScreenRoute::Example(name) if examples::find_first(name).is_some());
+    let is_authored = run_store.walkthrough().is_some_and(|view| view.has_author());
+    page.shows_marks || is_authored && !is_first && !run_store.has_script()
 }

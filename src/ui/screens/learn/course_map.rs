@@ -78,11 +78,11 @@ fn describe_link(href: &str) -> LocalizedText {
     let address = PageAddress::parse(href);
     if href.starts_with(COURSE_FOLDER) {
         say!("course-item-file")
-    } else if !href.starts_with('?') || ScreenRoute::parse(href, true) != ScreenRoute::Explore {
+    } else if !href.starts_with('?') || !ScreenRoute::parse(href, true).is_explore() {
         say!("course-item-link")
     } else if address.get("show").is_some() {
         say!("course-item-example")
-    } else if address.get("run").is_some() || !address.fragment.is_empty() {
+    } else if address.get("run").or(address.get("script")).is_some() || !address.fragment.is_empty() {
         say!("learn-run")
     } else {
         say!("course-item-setup")
@@ -181,7 +181,8 @@ impl MapView<'_> {
         MapEntry {
             title: name_destination(&destination),
             class: classes!(class, (self.upcoming.as_ref() == Some(&destination)).then_some("upcoming")),
-            onclick: Callback::from(move |_| destination.open(&page)),
+            href: destination.address(),
+            open: Callback::from(move |()| destination.open(&page)),
             ..MapEntry::default()
         }
     }
@@ -320,7 +321,8 @@ fn draw_practice(page: &PageHandle, name: &'static str, title: LocalizedText) ->
         class: "optional".into(),
         lesson: Some(name.into()),
         state: Some("new"),
-        onclick: clone!([page], move |_: MouseEvent| page.open_lesson(name, 0)).into(),
+        href: format!("?lesson={name}"),
+        open: clone!([page], move |()| page.open_lesson(name, 0)).into(),
         ..MapEntry::default()
     }
     .draw()
@@ -332,7 +334,8 @@ fn draw_experiments(page: &PageHandle) -> Html {
         facts: say!("measure-about").into_html(),
         class: "optional".into(),
         action: Some("experiments"),
-        onclick: clone!([page], move |_: MouseEvent| page.show(ScreenRoute::first_experiment())).into(),
+        href: ScreenRoute::first_experiment().address(false),
+        open: clone!([page], move |()| page.show(ScreenRoute::first_experiment())).into(),
         ..MapEntry::default()
     }
     .draw()

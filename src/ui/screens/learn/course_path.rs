@@ -4,6 +4,7 @@ use super::course_index::{self, CourseIndexEntry, Track, progress_in_all_version
 use super::lesson_progress_store::{self, LessonProgressStore};
 use super::open_lesson_state::REVIEW;
 use super::repeated_answers::QuestionResult;
+use crate::learn::page_address::encode;
 use crate::ui::state::learner_code::LearnerCodeStore;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::{EditorContent, ScreenRoute};
@@ -32,6 +33,20 @@ impl Destination {
             Destination::Summary => page.show(ScreenRoute::Summary),
             Destination::Write => page.show(ScreenRoute::Write(EditorContent::Own)),
             Destination::Map => page.show(ScreenRoute::Course),
+        }
+    }
+
+    pub fn address(&self) -> String {
+        match self {
+            Destination::Entry(row) => row
+                .screen()
+                .map_or_else(|| format!("?lesson={}", encode(&row.lesson)), |it| it.address(false)),
+            Destination::Review { lesson, step } => {
+                format!("?lesson={REVIEW}{}&step={}", encode(lesson), step.saturating_add(1))
+            }
+            Destination::Summary => ScreenRoute::Summary.address(false),
+            Destination::Write => ScreenRoute::Write(EditorContent::Own).address(false),
+            Destination::Map => ScreenRoute::Course.address(false),
         }
     }
 

@@ -53,6 +53,8 @@ pub struct LessonProgressStore {
     repeated: PersistedValue<RepeatedAnswers>,
     /// The lesson that was opened last.
     pub lesson: Option<OpenLessonState>,
+    /// Whether a presenter's remote control is moving the lesson, which stores nothing.
+    pub is_presenting: bool,
 }
 
 impl PerScreenStore for LessonProgressStore {
@@ -64,7 +66,16 @@ impl PerScreenStore for LessonProgressStore {
         let combined = combine(shared.get(), course.get());
         let seen = PersistedValue::load(storage.for_course());
         let repeated = PersistedValue::load(storage.clone());
-        LessonProgressStore { storage, shared, course, combined, seen, repeated, lesson: None }
+        LessonProgressStore {
+            storage,
+            shared,
+            course,
+            combined,
+            seen,
+            repeated,
+            lesson: None,
+            is_presenting: false,
+        }
     }
 
     fn refresh(&mut self) {
@@ -181,6 +192,10 @@ impl LessonProgressStore {
 
     /// Stores what has changed in the lesson, beside what other tabs have done in it.
     fn replace_lesson(&mut self, mut lesson: OpenLessonState) {
+        if self.is_presenting {
+            self.lesson = Some(lesson);
+            return;
+        }
         lesson.progress.done |= lesson.is_complete();
         let after = lesson.progress.clone();
         let newly_seen = lesson.seen_steps.last().map(|step| (after.lesson.clone(), *step));

@@ -1,5 +1,6 @@
 //! A row of the course map.
 
+use crate::ui::widgets::page_link::follow_in_page;
 use yew::prelude::*;
 
 #[derive(Default)]
@@ -14,16 +15,17 @@ pub struct MapEntry {
     pub action: Option<&'static str>,
     pub lesson: Option<String>,
     pub state: Option<&'static str>,
-    pub onclick: Callback<MouseEvent>,
+    pub href: String,
+    pub open: Callback<()>,
 }
 
 impl MapEntry {
     pub fn draw(self) -> Html {
         html! {
             <li>
-                <button type="button" class={classes!("course-entry", self.class)} data-do={self.action} data-lesson={self.lesson} data-state={self.state} onclick={self.onclick}>
+                <a href={self.href} class={classes!("course-entry", self.class)} data-do={self.action} data-lesson={self.lesson} data-state={self.state} onclick={follow_in_page(move || self.open.emit(()))}>
                     <span class="course-mark">{ self.mark }</span><b>{ self.title }</b><span class="course-facts">{ self.facts }</span>
-                </button>
+                </a>
             </li>
         }
     }

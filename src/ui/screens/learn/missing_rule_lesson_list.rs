@@ -89,9 +89,8 @@ pub fn MissingRuleLab() -> Html {
             class: "optional".into(),
             lesson: Some(task.name.clone()),
             state: Some(if is_done(task) { "done" } else { "new" }),
-            onclick: clone!([page, alias = task.alias.clone()], move |_: MouseEvent| page
-                .open_lesson(&alias, 0))
-            .into(),
+            href: format!("?lesson={}", task.alias),
+            open: clone!([page, alias = task.alias.clone()], move |()| page.open_lesson(&alias, 0)).into(),
             ..MapEntry::default()
         }
         .draw()

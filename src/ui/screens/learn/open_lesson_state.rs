@@ -347,6 +347,20 @@ impl OpenLessonState {
         self.pending_question().is_some() && !self.presentation.is_assignment
     }
 
+    /// Whether a presenter's next press shows the step's solution. An assignment keeps its own.
+    #[must_use]
+    pub fn can_demonstrate(&self) -> bool {
+        let has_solution = !self.step().solutions.is_empty() || self.experiment.is_some();
+        let is_open = !self.step().goals.is_empty() && !self.is_solved() && !self.step_state.shows_solution;
+        has_solution && is_open && self.pending_question().is_none() && !self.presentation.is_assignment
+    }
+
+    /// Whether the step's picture has a caption.
+    #[must_use]
+    pub fn has_captions(&self) -> bool {
+        self.step_presentation().layers.as_ref().is_none_or(|layers| layers.contains(&"captions"))
+    }
+
     /// Whether an assignment's question has something entered that is yet to be saved.
     #[must_use]
     pub fn has_unsaved_answer(&self) -> bool {

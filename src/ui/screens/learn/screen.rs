@@ -55,7 +55,7 @@ fn choose_layers(
         offers_views: open.offers_views(),
         inside: open.step_presentation().inside,
         inside_parts,
-        has_caption: has_layer(open, "captions") && !plays_solution,
+        has_caption: open.has_captions() && !plays_solution,
         plays_solution,
         arrangement: named.map(|(_, arrangement)| arrangement),
         hidden: LessonDisplaySettings::OPTIONAL
@@ -159,7 +159,7 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
                         }
                     </div>
                     if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns, focus, &needed, has_captions))} /></div> }
-                    if has_cluster && has_layer(&open, "captions") { <CaptionPanel since={(!has_captions).then_some(open.step_state.since)} explains=false /> }
+                    if has_cluster && open.has_captions() { <CaptionPanel since={(!has_captions).then_some(open.step_state.since)} explains=false /> }
                     <Notices />
                 </div>
                 { props.children.clone() }

@@ -85,7 +85,7 @@ pub fn show_evidence(page: &PageHandle) {
     if let Some(QuizEvidenceRun { title, run, from }) =
         lesson_progress_store::lesson(page).and_then(|open| open.evidence().cloned())
     {
-        play(run_store, run_store.present_from(run, title.to_string(), from));
+        play(run_store, run_store.open_as_walkthrough(run, title.to_string(), Vec::new(), from));
     }
 }
 
@@ -113,13 +113,26 @@ pub fn play_step(run_store: &RunStore, open: &OpenLessonState) {
 
 /// Shows the first solution, from the beginning of the step.
 pub fn play_solution(page: &PageHandle) {
+    start_solution(page, false);
+}
+
+/// Shows the first solution to a class, which costs no score. If it has captions, it waits after its first step.
+pub fn demonstrate(page: &PageHandle) {
+    start_solution(page, true);
+    if lesson_progress_store::lesson(page).is_some_and(|open| open.has_captions()) {
+        page.run_store().step_to_next_caption();
+    }
+}
+
+fn start_solution(page: &PageHandle, is_demonstration: bool) {
     let run_store = &page.run_store();
     let Some(open) = lesson_progress_store::lesson(page) else { return };
     let title = say!("learn-solution");
     match (&open.experiment, open.step().solutions.first()) {
-        (Some(experiment), _) => {
-            play(run_store, run_store.present_from(experiment.recording.clone(), title.into(), 0))
-        }
+        (Some(experiment), _) => play(
+            run_store,
+            run_store.open_as_walkthrough(experiment.recording.clone(), title.to_string(), Vec::new(), 0),
+        ),
         // The plot moves its slider itself.
         (None, Some(_)) if open.step_presentation().measure.is_some() => run_store.end_walkthrough(),
         (None, Some(solution)) => show(run_store, source::solution(&open, solution), &title),
@@ -129,7 +142,7 @@ pub fn play_solution(page: &PageHandle) {
     lesson_progress_store::update_lesson(page, |open| {
         (open.step_state.shows_solution, open.step_state.slider_at, open.step_state.watched) =
             (true, None, None);
-        open.progress.looked |= open.is_challenge();
+        open.progress.looked |= open.is_challenge() && !is_demonstration;
         attempt_tracking::offer_tools(run_store, open);
     });
 }
@@ -137,7 +150,7 @@ pub fn play_solution(page: &PageHandle) {
 fn show(run_store: &RunStore, clip: Result<PlaybackClip, LessonError>, title: &LocalizedText) {
     match clip {
         Ok(PlaybackClip { recording, from, lasts_us }) => {
-            play(run_store, run_store.present_from(recording, title.to_string(), from));
+            play(run_store, run_store.open_as_walkthrough(recording, title.to_string(), Vec::new(), from));
             run_store.pass_violations_in_walkthrough();
             run_store.set_walkthrough_speed_min(lasts_us as f64 / 1e6 / SHOWN_S);
         }
@@ -150,6 +163,7 @@ fn play(run_store: &RunStore, presented: Result<(), RecordingError>) {
         Ok(()) => {
             // `play` dismisses the violations so far, so finish seeking first to include those of the setup.
             run_store.finish_seek();
+            run_store.skip_reading();
             run_store.play();
         }
         Err(error) => run_store.notify(NoticeKind::Error, error.to_string()),

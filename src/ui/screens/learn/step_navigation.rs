@@ -159,12 +159,31 @@ pub fn back(page: &PageHandle) {
     if open.lesson.par.is_some() { resume_or_restart(page) } else { restart(page) }
 }
 
-/// Goes one step forward or back for a presenter. Going forward first reveals a pending answer. Returns
-/// whether anything happened.
+/// Goes forward or back for a presenter: through a step's answer and the steps of its solution, and then to another step.
+/// Returns whether anything happened.
 pub fn move_as_presenter(page: &PageHandle, forward: bool) -> bool {
     let Some(open) = lesson(page) else { return false };
+    // An assignment has to store what its steps reveal, whoever opens them.
+    lesson_progress_store::get(page).update(|store| store.is_presenting = !open.presentation.is_assignment);
+    let has_moved = present_neighbour(page, &open, forward);
+    lesson_progress_store::get(page).update(|store| store.is_presenting = false);
+    has_moved
+}
+
+fn present_neighbour(page: &PageHandle, open: &OpenLessonState, forward: bool) -> bool {
+    let run_store = &page.run_store();
+    let solution = run_store.walkthrough().filter(|_| open.step_state.shows_solution);
+    let is_predicted =
+        source::is_playing_clip(run_store) && scripted_run_playback::shows_prediction(run_store);
     match forward {
         true if open.can_reveal() => scripted_run_playback::reveal_answer(page),
+        true if open.can_demonstrate() && is_predicted => run_store.seek(SeekTarget::End),
+        true if open.can_demonstrate() => scripted_run_playback::demonstrate(page),
+        true if solution.as_ref().is_some_and(|it| !it.is_at_last()) && open.has_captions() => {
+            run_store.step_to_next_caption()
+        }
+        false if solution.is_some_and(|it| it.done > 1) && open.has_captions() => run_store.step_back(),
+        false if open.step_state.shows_solution => restart(page),
         true if !open.is_last() || open.is_quiz() => next(page),
         false if open.can_go_back() => back(page),
         _ => return false,

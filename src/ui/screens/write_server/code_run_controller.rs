@@ -9,7 +9,7 @@ use crate::timeline::RunDocument;
 use crate::ui::browser::files;
 use crate::ui::jobs::sandbox::{CodeSandbox, SandboxError};
 use crate::ui::jobs::{editor_bindings, guest_lookahead};
-use crate::ui::panels::examples;
+use crate::ui::runs::examples::{self, Opening};
 use crate::ui::runs::new_run;
 use crate::ui::state::learner_code::LearnerCodeStore;
 use crate::ui::state::page_handle::PageHandle;
@@ -180,8 +180,11 @@ impl ServerEditorController {
                 screen.show_run(&run);
                 say!("write-cost-own")
             } else if let Some(rule) = example {
-                examples::show(&screen.page.enter_explore(), rule.name(), 0);
-                say!("write-cost-ours")
+                let page = screen.page.clone();
+                return spawn_local(async move {
+                    examples::load(&page, rule.name(), Opening::Start).await;
+                    page.run_store().notify(NoticeKind::Note, say!("write-cost-ours"));
+                });
             } else {
                 say!("write-cost-none")
             };

@@ -1,7 +1,8 @@
 //! The caption of the displayed moment, and what it is about.
 
-use super::RunStore;
+use super::{AnimatedMovement, RunStore};
 use crate::story::{self, CaptionScope, Subject};
+use crate::timeline::Run;
 use crate::ui::browser::language::PageLanguage;
 use crate::why_questions::RunHeadline;
 
@@ -20,6 +21,9 @@ impl RunStore {
     }
 
     fn marked_caption(&self, since: Option<u64>) -> MarkedCaption {
+        if let Some(caption) = self.narrated_caption().filter(|_| since.is_none()) {
+            return caption;
+        }
         let has_begun = since.is_none_or(|since| self.with_shown(|run| run.world().events() > since));
         if has_begun && let Some(violation) = self.shown_violation() {
             // A violation has marks of its own.
@@ -46,6 +50,9 @@ impl RunStore {
             };
             CaptionScope::Lesson { since, move_start }
         });
-        self.with_shown(|run| story::marked_caption(&mut self.0.narrator.borrow_mut(), run, scope))
+        let tell = |run: &Run| story::marked_caption(&mut self.0.narrator.borrow_mut(), run, scope);
+        // While time passes in an animation, the sentence must not grow with each server that joins it.
+        let is_waiting = matches!(self.movement(), Some((AnimatedMovement::Wait { .. }, _)));
+        if is_waiting { self.with_run(tell) } else { self.with_shown(tell) }
     }
 }

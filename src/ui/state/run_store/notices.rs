@@ -97,8 +97,9 @@ impl RunStore {
         }
     }
 
-    /// Drops all passing notes from now on. They are about storage and panels, which an embedded run does not have.
+    /// Drops all passing notes, also from now on. They are about storage and panels, which an embedded run does not have.
     pub fn mute_notes(&self) {
+        self.0.notices.borrow_mut().0.retain(|(notice, _)| notice.kind != NoticeKind::Note);
         self.0.are_notes_muted.set(true);
     }
 

@@ -133,10 +133,6 @@ impl RunStore {
         (is_current && self.reader()?.since == since).then(|| caption.clone())
     }
 
-    fn count_events(&self) -> u64 {
-        self.with_run(|run| run.world().events())
-    }
-
     /// Lets real time pass at the start of a frame. Returns the highest speed that leaves the reader enough time.
     pub(super) fn continue_reading(&self, passed_ms: f64) -> Option<f64> {
         if self.0.reading.borrow().played != Some(self.count_events()) {

@@ -1,7 +1,7 @@
 //! Animates single steps, so that a cause appears before its effect. The run changes at once, and the picture
 //! catches up through copies of it.
 
-use super::RunStore;
+use super::{RunStore, SPEED_DEFAULT};
 use crate::sim::{Action, Endpoint, PacketName};
 use crate::timeline::Run;
 use crate::ui::browser::user_preferences::reduced_motion;
@@ -13,6 +13,14 @@ const ACTIONS_MAX: usize = 24;
 /// The same limit for a round, and the longest that its animation takes, in real milliseconds.
 const ROUND_ACTIONS_MAX: usize = 200;
 const ROUND_MS: f64 = 2400.0;
+/// The longest that a whole step takes, and the usual time of one phase and of a departure.
+const STEP_MS: f64 = 5000.0;
+const PHASE_MS: f64 = 400.0;
+const DEPART_MS: f64 = 550.0;
+/// How much of a wait is shown, in virtual microseconds: enough for a message and its reply.
+const WAIT_US_MAX: f64 = 40_000.0;
+/// A step of more events is not animated, since the picture's copy would have to repeat them all.
+const WAIT_EVENTS_MAX: u64 = 20_000;
 
 /// What moves in one phase of an animation.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,20 +30,11 @@ pub enum AnimatedMovement {
     /// New messages leave their senders.
     Depart(Vec<PacketName>),
     Drop(Vec<PacketName>),
-    /// Virtual time passes up to the next event, in microseconds.
+    /// Virtual time passes, in microseconds.
     Wait {
         from_us: f64,
         to_us: f64,
     },
-}
-
-impl AnimatedMovement {
-    fn duration_ms(&self) -> f64 {
-        match self {
-            AnimatedMovement::Depart(_) => 550.0,
-            _ => 400.0,
-        }
-    }
 }
 
 struct StepAnimationPhase {
@@ -43,6 +42,14 @@ struct StepAnimationPhase {
     run: Run,
     movement: AnimatedMovement,
     duration_ms: f64,
+}
+
+impl StepAnimationPhase {
+    /// Returns the eased progress after this time, from 0 to 1.
+    fn progress(&self, elapsed_ms: f64) -> f64 {
+        let part = elapsed_ms / self.duration_ms;
+        part * part * (3.0 - 2.0 * part)
+    }
 }
 
 #[derive(Default)]
@@ -85,38 +92,27 @@ fn take_wave(pending: &mut Vec<Action>) -> Vec<Action> {
 }
 
 impl SingleSteppingAnimation {
-    fn push(&mut self, run: &Run, movement: AnimatedMovement) {
+    fn push(&mut self, run: &Run, movement: AnimatedMovement, duration_ms: f64) {
         match (self.phases.back_mut().map(|phase| &mut phase.movement), movement) {
             (Some(AnimatedMovement::Drop(dropped)), AnimatedMovement::Drop(more)) => dropped.extend(more),
             (_, movement) => {
-                let duration_ms = movement.duration_ms();
                 self.phases.push_back(StepAnimationPhase { run: run.clone(), movement, duration_ms });
             }
         }
     }
 
-    /// Adds the phases that lead from one moment of a branch to a later one. With `in_waves`, the links act together, so
-    /// that a round is one short animation.
-    fn add_phases(&mut self, mut run: Run, view_us: f64, end: &Run, in_waves: bool) {
+    /// Adds the phases of the actions between two moments of one instant. The links act together, so that a round is one
+    /// short animation.
+    fn add_phases(&mut self, mut run: Run, end: &Run) {
         let actions = end.actions().get(run.actions().len()..).unwrap_or_default();
-        let end_us = end.world().now_us() as f64;
-        if end_us > view_us {
-            // Animate the wait only for a single event, since one copy cannot show the states between
-            // several.
-            if end.world().events() == run.world().events() + 1 {
-                self.push(&run, AnimatedMovement::Wait { from_us: view_us, to_us: end_us });
-            }
-            return;
-        }
-
-        if actions.len() > if in_waves { ROUND_ACTIONS_MAX } else { ACTIONS_MAX } {
+        if actions.len() > ROUND_ACTIONS_MAX {
             return;
         }
 
         let first_phase = self.phases.len();
         let mut pending: Vec<Action> = actions.iter().map(|stamped| stamped.action.clone()).collect();
         while !pending.is_empty() {
-            let wave = if in_waves { take_wave(&mut pending) } else { vec![pending.remove(0)] };
+            let wave = take_wave(&mut pending);
             self.push_handled(&run, &wave);
 
             let before = run.clone();
@@ -131,13 +127,50 @@ impl SingleSteppingAnimation {
 
             let sent = list_new_messages(&before, &run);
             if !sent.is_empty() && run.world().is_manual() {
-                self.push(&run, AnimatedMovement::Depart(sent));
+                self.push(&run, AnimatedMovement::Depart(sent), DEPART_MS);
             }
         }
 
+        // A part of a figure has several rounds, each after a crash, a timeout or a write.
+        let causes = actions.iter().filter(|stamped| find_link(&stamped.action).is_none()).count();
+        self.shorten(first_phase, (ROUND_MS * causes.max(1) as f64).min(STEP_MS));
+    }
+
+    /// Adds the phases in which time passes from `from_us` to `until_us`. Of each stretch between two actions, only the end
+    /// is shown, since the heartbeats of a whole wait would flicker.
+    fn add_waits(&mut self, mut run: Run, mut from_us: f64, end: &Run, until_us: u64) {
+        let actions = end.actions().get(run.actions().len()..).unwrap_or_default();
+        let events = end.world().events().saturating_sub(run.world().events());
+        if actions.len() > ACTIONS_MAX || events > WAIT_EVENTS_MAX {
+            return;
+        }
+        if events == 1 {
+            return self.push(&run, AnimatedMovement::Wait { from_us, to_us: until_us as f64 }, PHASE_MS);
+        }
+
+        let first_phase = self.phases.len();
+        let actions =
+            actions.iter().filter(|it| it.when.at_us < until_us).map(|it| (it.when.at_us, Some(&it.action)));
+        for (to_us, action) in actions.chain([(until_us, None)]) {
+            from_us = from_us.max(to_us as f64 - WAIT_US_MAX);
+            if from_us < to_us as f64 {
+                run.run_until(from_us as u64);
+                let duration_ms = ((to_us as f64 - from_us) / 1000.0 / SPEED_DEFAULT).max(PHASE_MS);
+                self.push(&run, AnimatedMovement::Wait { from_us, to_us: to_us as f64 }, duration_ms);
+                run.run_until(to_us);
+                from_us = to_us as f64;
+            }
+            // The run has taken this action, and a refusal would change only the picture.
+            let _ = action.map(|action| run.act(action.clone()));
+        }
+        self.shorten(first_phase, STEP_MS);
+    }
+
+    /// Speeds up the phases from this one on, if together they take longer than `most_ms`.
+    fn shorten(&mut self, first_phase: usize, most_ms: f64) {
         let total_ms: f64 = self.phases.range(first_phase..).map(|phase| phase.duration_ms).sum();
-        if in_waves && total_ms > ROUND_MS {
-            self.phases.range_mut(first_phase..).for_each(|phase| phase.duration_ms *= ROUND_MS / total_ms);
+        if total_ms > most_ms {
+            self.phases.range_mut(first_phase..).for_each(|phase| phase.duration_ms *= most_ms / total_ms);
         }
     }
 
@@ -148,9 +181,11 @@ impl SingleSteppingAnimation {
             _ => None,
         });
         match wave.first() {
-            Some(Action::Deliver { .. }) => self.push(run, AnimatedMovement::Arrive(names.collect())),
+            Some(Action::Deliver { .. }) => {
+                self.push(run, AnimatedMovement::Arrive(names.collect()), PHASE_MS)
+            }
             Some(Action::Drop { .. }) if run.world().is_manual() => {
-                self.push(run, AnimatedMovement::Drop(names.collect()))
+                self.push(run, AnimatedMovement::Drop(names.collect()), PHASE_MS)
             }
             _ => {}
         }
@@ -159,11 +194,13 @@ impl SingleSteppingAnimation {
     /// Lets real time pass. Returns whether the picture has changed.
     fn advance(&mut self, passed_ms: f64) -> bool {
         self.calls = 0;
-        let Some(phase) = self.phases.front() else { return false };
+        let Some(phase) = self.phases.front_mut() else { return false };
         self.elapsed_ms += passed_ms;
         if self.elapsed_ms >= phase.duration_ms {
             self.phases.pop_front();
             self.elapsed_ms = 0.0;
+        } else if let AnimatedMovement::Wait { from_us, to_us } = phase.movement {
+            phase.run.run_until((from_us + (to_us - from_us) * phase.progress(self.elapsed_ms)) as u64);
         }
         true
     }
@@ -181,8 +218,7 @@ impl RunStore {
     pub fn movement(&self) -> Option<(AnimatedMovement, f64)> {
         let animation = self.0.animation.borrow();
         let phase = animation.phases.front()?;
-        let part = animation.elapsed_ms / phase.duration_ms;
-        Some((phase.movement.clone(), part * part * (3.0 - 2.0 * part)))
+        Some((phase.movement.clone(), phase.progress(animation.elapsed_ms)))
     }
 
     pub fn is_animating(&self) -> bool {
@@ -215,9 +251,14 @@ impl RunStore {
         }
     }
 
-    /// Calls `forward` to advance the run, and queues its animation. New user input cancels the previous
-    /// animation.
-    pub(super) fn animate<T>(&self, forward: impl FnOnce() -> T) -> T {
+    /// Calls `act`, and queues the animation of its actions. Time that passes is not shown.
+    pub(super) fn animate<T>(&self, act: impl FnOnce() -> T) -> T {
+        self.animate_step(Some(0), act)
+    }
+
+    /// Calls `forward` to advance the run, and queues its animation, up to the virtual time `until_us` or else to the end. New
+    /// user input cancels the previous animation.
+    pub(super) fn animate_step<T>(&self, until_us: Option<u64>, forward: impl FnOnce() -> T) -> T {
         let mut animation = self.0.animation.take();
         if animation.calls == 0 || animation.calls >= ACTIONS_MAX {
             let move_start = Some(self.with_run(|run| run.world().events()));
@@ -237,9 +278,15 @@ impl RunStore {
 
         let result = forward();
         if let Some((run, view_us, _)) = before.filter(|(.., generation)| *generation == self.generation()) {
-            // The steps of a lesson or an example show one decision after another.
-            let in_waves = self.has_script() || !self.has_walkthrough();
-            self.with_run(|end| animation.add_phases(run, view_us, end, in_waves));
+            self.with_run(|end| {
+                let end_us = end.world().now_us();
+                let until_us = until_us.unwrap_or(end_us).min(end_us);
+                if end_us as f64 <= view_us {
+                    animation.add_phases(run, end);
+                } else if until_us as f64 > view_us {
+                    animation.add_waits(run, view_us, end, until_us);
+                }
+            });
         }
         self.0.animation.replace(animation);
         result
@@ -270,7 +317,7 @@ mod tests {
             list_new_messages(&start, &run).into_iter().filter(|name| !requests.contains(name)).collect();
 
         let mut animation = SingleSteppingAnimation::default();
-        animation.add_phases(start, 0.0, &run, false);
+        animation.add_phases(start, &run);
         let phases: Vec<_> =
             animation.phases.iter().map(|it| (it.movement.clone(), list_terms(&it.run))).collect();
         let expected = [
@@ -283,6 +330,26 @@ mod tests {
     }
 
     #[test]
+    fn a_step_in_running_time_shows_its_last_messages_on_their_way() {
+        let start = Run::new(&Setup::new(5, 1)).unwrap();
+        let mut end = start.clone();
+        while end.world().leader().is_none() {
+            end.step();
+        }
+        let mut animation = SingleSteppingAnimation::default();
+        animation.add_waits(start, 0.0, &end, end.world().now_us());
+
+        let mut shown = Vec::new();
+        while let Some(phase) = animation.phases.front() {
+            assert!(phase.run.world().leader().is_none(), "the effect comes last");
+            shown.push(list_terms(&phase.run).iter().sum::<u64>());
+            animation.advance(16.0);
+        }
+        assert!(shown.is_sorted() && shown[0] <= 1 && shown.last() == Some(&5), "{shown:?}");
+        assert!((25..100).contains(&shown.len()), "{}", shown.len());
+    }
+
+    #[test]
     fn a_round_moves_the_messages_of_all_links_together() {
         use crate::learn::what_if::Transcript;
         let play = |text: &str| Transcript::play(text).unwrap().run;
@@ -292,7 +359,7 @@ mod tests {
             {
                 let before = format!("servers {servers}\n{before}");
                 let mut animation = SingleSteppingAnimation::default();
-                animation.add_phases(play(&before), 0.0, &play(&format!("{before}\n{round}")), true);
+                animation.add_phases(play(&before), &play(&format!("{before}\n{round}")));
                 let arrivals = animation.phases.iter().filter_map(|phase| match &phase.movement {
                     AnimatedMovement::Arrive(names) => Some(names.len()),
                     _ => None,

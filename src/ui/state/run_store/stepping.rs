@@ -26,14 +26,12 @@ impl RunStore {
         self.step_until(|| true);
     }
 
-    /// Pauses, and runs to the end of the next line of the story. In an idle cluster there is none, so the step ends
-    /// once every timeout has had its chance.
+    /// *Next*, by button or by remote control: animates the walkthrough's next step, or else runs to the end of the story's
+    /// next line. In an idle cluster there is none, so the step ends once every timeout has had its chance.
     pub fn step_to_next_caption(&self) {
-        if self.has_script() {
-            return self.next_line();
-        }
-        if self.walkthrough().is_some_and(|view| view.done < view.steps.len()) {
-            return self.next_step();
+        self.finish_seek();
+        if self.next_step() || self.has_walkthrough() {
+            return;
         }
         // A violation would stay in the caption, whatever happens after it.
         self.dismiss_violations();
@@ -64,11 +62,8 @@ impl RunStore {
     /// Pauses, and undoes the last step. If no step led here, goes to the end of the story's previous line.
     pub fn step_back(&self) {
         self.finish_seek();
-        if self.has_script() {
-            return self.previous_line();
-        }
-        if self.walkthrough().is_some_and(|view| view.done > 0) {
-            return self.previous_step();
+        if self.previous_step() || self.has_walkthrough() {
+            return;
         }
         self.0.playing.set(false);
         self.dismiss_idle_notice();
@@ -120,7 +115,7 @@ impl RunStore {
     /// Pauses, and runs events until `is_done` says so after one of them, or none is left.
     fn step_until(&self, mut is_done: impl FnMut() -> bool) {
         // Nothing happens after the end of a script.
-        if self.script().is_some_and(|script| script.is_at_end()) {
+        if self.script().is_some_and(|script| script.is_at_end) {
             return;
         }
         self.0.playing.set(false);
@@ -132,7 +127,7 @@ impl RunStore {
         }
 
         let step = || self.0.timeline.borrow_mut().step();
-        let has_stepped = self.animate(|| {
+        let has_stepped = self.animate_step(None, || {
             let has_stepped = step();
             while has_stepped && !is_done() && step() {}
             has_stepped

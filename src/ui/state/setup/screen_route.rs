@@ -6,11 +6,15 @@ use wavetank_guest::CourseStage;
 
 /// The name of a lesson whose text is in the address: `?lesson=shared#l1.…`.
 pub const SHARED: &str = "shared";
+/// Begins a fragment that is only a script.
+pub const BARE_SCRIPT: &str = "#script=";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ScreenRoute {
     /// The user's own run.
     Explore,
+    /// The example, or the recording of a rule that is off, with this name. Its address may also name a step.
+    Example(String),
     /// The map of the course.
     Course,
     Lesson(LessonLink),
@@ -89,7 +93,7 @@ impl ScreenRoute {
             ScreenRoute::Write(stages.map_or(EditorContent::Own, EditorContent::Assigned))
         } else if has_link(b'l') {
             ScreenRoute::Lesson(LessonLink { name: SHARED.into(), step, hash })
-        } else if has_link(b'w') {
+        } else if has_link(b'w') || hash.starts_with(BARE_SCRIPT) {
             ScreenRoute::Explore
         } else if let Some(name) = address.get("lesson") {
             ScreenRoute::Lesson(LessonLink { name: name.into(), step, hash: String::new() })
@@ -103,6 +107,8 @@ impl ScreenRoute {
             ScreenRoute::Teach
         } else if address.get("import").is_some() {
             ScreenRoute::Import
+        } else if let Some(name) = address.get("show") {
+            ScreenRoute::Example(name.into())
         } else {
             ScreenRoute::Explore
         }
@@ -112,6 +118,7 @@ impl ScreenRoute {
     pub fn address(&self, is_course_site: bool) -> String {
         match self {
             ScreenRoute::Explore => if is_course_site { "?explore" } else { "" }.into(),
+            ScreenRoute::Example(name) => format!("?show={}", encode(name)),
             ScreenRoute::Course => "?learn".into(),
             ScreenRoute::Summary => "?summary".into(),
             ScreenRoute::Lesson(LessonLink { name, step, hash }) => {
@@ -137,13 +144,22 @@ impl ScreenRoute {
         matches!(self, ScreenRoute::Lesson(_))
     }
 
-    /// Whether the screen can be presented, or shown inside another page.
-    pub fn is_embeddable(&self) -> bool {
-        matches!(self, ScreenRoute::Explore | ScreenRoute::Lesson(_) | ScreenRoute::Measure(_))
+    pub fn is_example(&self) -> bool {
+        matches!(self, ScreenRoute::Example(_))
     }
 
-    /// Whether the picture of Explore's run is on the page.
+    /// Whether the screen is Explore, with the user's own run or with an example.
+    pub fn is_explore(&self) -> bool {
+        matches!(self, ScreenRoute::Explore | ScreenRoute::Example(_))
+    }
+
+    /// Whether the screen can be presented, or shown inside another page.
+    pub fn is_embeddable(&self) -> bool {
+        self.is_explore() || matches!(self, ScreenRoute::Lesson(_) | ScreenRoute::Measure(_))
+    }
+
+    /// Whether Explore's picture is on the page.
     pub fn shows_explore(&self) -> bool {
-        matches!(self, ScreenRoute::Explore | ScreenRoute::Import)
+        self.is_explore() || *self == ScreenRoute::Import
     }
 }

@@ -132,7 +132,7 @@ fn a_course_site_opens_its_map_unless_the_address_asks_for_something() {
     for address in ["", "?", "?fbclid=abc", "?lang=fr", "#_=_"] {
         assert_eq!(ScreenRoute::parse(address, true), ScreenRoute::Course, "{address}");
     }
-    for address in ["?explore", "?seed=7", "?show=figure-8", "#w1.ab"] {
-        assert_eq!(ScreenRoute::parse(address, true), ScreenRoute::Explore, "{address}");
+    for address in ["?explore", "?seed=7", "?show=figure-8", "#w1.ab", "?script=a.txt", "#script=elect+S1"] {
+        assert!(ScreenRoute::parse(address, true).is_explore(), "{address}");
     }
 }

@@ -88,11 +88,13 @@ impl Transcript {
         self.lines.iter().position(|line| line.status == LineStatus::Failed)
     }
 
-    /// Returns how many lines lie before the moment after `events` events. A new line goes there.
+    /// Returns how many lines have begun at the moment after `events` events. A new line goes after them.
     #[must_use]
     pub fn count_done(&self, events: u64) -> usize {
-        let is_open = |line: &ScriptLine| line.until > events || line.status == LineStatus::Failed;
-        let Some(next) = self.lines.iter().position(is_open) else { return self.lines.len() };
+        let is_open = |(at, line): (usize, &ScriptLine)| {
+            line.until > events && self.count_events(at) >= events || line.status == LineStatus::Failed
+        };
+        let Some(next) = self.lines.iter().enumerate().position(is_open) else { return self.lines.len() };
         // The comments above a command belong to it.
         self.lines[..next]
             .iter()
@@ -109,23 +111,33 @@ impl Transcript {
     /// Whether the line at this index is a step: it changes the run, or is a round.
     #[must_use]
     pub fn is_step(&self, at: usize) -> bool {
-        self.lines.get(at).is_some_and(|line| line.is_round || line.until > self.count_events(at))
+        self.lines.get(at).is_some_and(|line| line.is_round || self.changes_run(at))
     }
 
-    /// Returns a caption for each line that changes the run. Its comments lead, and its outcome follows.
+    fn changes_run(&self, at: usize) -> bool {
+        self.lines[at].until > self.count_events(at)
+    }
+
+    /// Returns the comments that lead the caption of the line at this index: all since the last line that changed the run.
+    #[must_use]
+    pub fn lead(&self, at: usize) -> Option<String> {
+        let first = (0..at).rfind(|before| self.changes_run(*before)).map_or(0, |before| before + 1);
+        let comments = self.lines[first..=at].iter().filter_map(|line| read_comment(&line.text));
+        Some(join_sentences(comments.map(end_sentence))).filter(|it| !it.is_empty() && self.changes_run(at))
+    }
+
+    /// Returns the caption of the line at this index. Its comments lead, and its outcome follows.
+    #[must_use]
+    pub fn caption(&self, at: usize) -> String {
+        let words = self.lines[at].words.iter().cloned();
+        join_sentences(self.lead(at).into_iter().chain(words).take(2)).chars().take(CAPTION_MAX).collect()
+    }
+
+    /// Returns a caption for each line that changes the run.
     #[must_use]
     pub fn captions(&self) -> Vec<Caption> {
-        let mut captions: Vec<Caption> = Vec::new();
-        let mut comments = Vec::new();
-        for line in &self.lines {
-            comments.extend(read_comment(&line.text).map(end_sentence));
-            if line.until > captions.last().map_or(self.from, |last| last.until) {
-                let told = line.words.iter().take(if comments.is_empty() { 2 } else { 1 }).cloned();
-                let text = join_sentences(comments.drain(..).chain(told));
-                captions.push(Caption { until: line.until, text: text.chars().take(CAPTION_MAX).collect() });
-            }
-        }
-        captions
+        let changing = (0..self.lines.len()).filter(|at| self.changes_run(*at));
+        changing.map(|at| Caption { until: self.lines[at].until, text: self.caption(at) }).collect()
     }
 }
 

@@ -41,7 +41,7 @@ pub fn read_current(
     let start = start.filter(|_| is_manual || !run_store.is_playing());
     let start = start.map(|start| start.max(layers.map_or(0, |layers| layers.since)));
     let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
-    let has_caption = layers.map_or(!run_store.has_walkthrough(), |layers| layers.has_caption);
+    let has_caption = layers.map_or_else(|| run_store.is_narrated(), |layers| layers.has_caption);
     let caption =
         if has_caption && start.is_some() { run_store.caption(layers.map(|it| it.since)) } else { None };
     let told = caption.and_then(|caption| caption.event());

@@ -2,6 +2,7 @@
 
 mod assignment_answers;
 mod course_path;
+mod presenting;
 mod stored_work;
 
 use super::open_lesson_state::{LoadedLesson, OpenLessonState};

@@ -207,7 +207,12 @@ fn replay(run_store: &RunStore) {
     run_store.0.timeline.borrow_mut().seek(SeekTarget::Events(0), u64::MAX);
     run_store.0.view_us.set(0.0);
     let branch = run_store.with_timeline(|timeline| timeline.branch().id());
-    run_store.0.walkthrough.replace(Some(CaptionedWalkthroughState::new(vec![branch], "replay".into(), 0)));
+    run_store.0.walkthrough.replace(Some(CaptionedWalkthroughState::new(
+        vec![branch],
+        "replay".into(),
+        0,
+        Vec::new(),
+    )));
 }
 
 #[test]

@@ -1,10 +1,11 @@
-//! The pace of a walkthrough that plays. An example leaves time to read each step. *Show me* hurries through the
+//! The pace of a walkthrough that plays. It leaves time to read each step. *Show me* hurries through the
 //! lead-in of a long one, to spend its time on the last steps.
 
+use super::Step;
 use crate::explain::split_headline;
 use crate::sim::Action;
 use crate::story::Importance;
-use crate::timeline::{Caption, Timeline};
+use crate::timeline::Timeline;
 use crate::ui::state::run_store::reading_time::{reading_ms, reading_speed};
 use crate::ui::state::run_store::{RunStore, SPEED_MAX};
 
@@ -23,6 +24,8 @@ pub(super) struct Pace {
     first_read: usize,
     /// The minimum playback speed.
     speed_min: f64,
+    /// Whether no step gets time for reading.
+    skips_reading: bool,
 }
 
 impl Pace {
@@ -34,12 +37,12 @@ impl Pace {
     }
 }
 
-fn step_reading_ms(step: &Caption) -> f64 {
+fn step_reading_ms(step: &Step) -> f64 {
     reading_ms(split_headline(&step.text).0, Importance::Normal)
 }
 
 /// Returns the number of the earliest step from which all can be read in this time, or 0 if that is the first.
-fn find_first_read(steps: &[Caption], mut left_ms: f64) -> usize {
+fn find_first_read(steps: &[Step], mut left_ms: f64) -> usize {
     // The last step stays anyway.
     for (place, step) in steps.iter().enumerate().rev().skip(1) {
         left_ms -= step_reading_ms(step);
@@ -53,7 +56,12 @@ fn find_first_read(steps: &[Caption], mut left_ms: f64) -> usize {
 
 impl RunStore {
     fn with_pace<T>(&self, change: impl FnOnce(&mut Pace) -> T) -> Option<T> {
-        self.0.walkthrough.borrow_mut().as_mut().map(|walkthrough| change(&mut walkthrough.pace))
+        self.with_walkthrough(|walkthrough| change(&mut walkthrough.pace))
+    }
+
+    /// Plays without waiting for the reader. A lesson has its own text, and keeps its clips short.
+    pub fn skip_reading(&self) {
+        self.with_pace(|pace| pace.skips_reading = true);
     }
 
     /// Sets a minimum speed, which lasts until the walkthrough ends.
@@ -102,16 +110,21 @@ impl RunStore {
     /// Returns the time for reading the current step, if it gets any.
     fn current_reading_ms(&self) -> Option<f64> {
         let view = self.walkthrough()?;
-        let step = view.steps.get(view.done.checked_sub(1)?)?;
-        let is_read = view.example.is_some() && self.is_speed_automatic() && !self.is_in_lead_in();
+        let step = view.step()?;
+        let is_read =
+            self.with_pace(|pace| !pace.skips_reading)? && self.is_speed_automatic() && !self.is_in_lead_in();
         is_read.then(|| step_reading_ms(step))
     }
 
     /// While the clock runs and a step is being read, returns the speed that just reaches the next one in time.
     pub(crate) fn continue_step(&self, passed_ms: f64) -> Option<f64> {
         let left_ms = self.current_reading_ms()? - self.time_step(passed_ms)?;
-        let next_us = self.with_timeline(|timeline| {
-            timeline.recording().actions.get(timeline.run().actions().len()).map(|next| next.when.at_us)
+        let view = self.walkthrough()?;
+        let told_us = view.steps.get(view.done)?.narration.as_ref().map(|it| it.at_us);
+        let next_us = told_us.or_else(|| {
+            self.with_timeline(|timeline| {
+                timeline.recording().actions.get(timeline.run().actions().len()).map(|next| next.when.at_us)
+            })
         })?;
         (left_ms > 0.0).then(|| reading_speed(self.view_us(), next_us, left_ms + passed_ms))
     }
@@ -136,7 +149,8 @@ impl RunStore {
         if shown_ms >= step_ms && !self.is_animating() {
             match self.with_pace(Pace::end_step).flatten() {
                 Some(step) => self.show_step(step),
-                None => self.next_step(),
+                None if self.next_step() => {}
+                None => self.go_to_event(self.count_events() + 1),
             }
             self.set_playing(!self.is_walkthrough_over());
             self.pause_on_violation();

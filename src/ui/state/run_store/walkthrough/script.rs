@@ -3,10 +3,11 @@
 pub mod draft;
 mod edits;
 
-use super::CaptionedWalkthroughState;
+use super::steps::{Step, narrate};
+use super::{CaptionedWalkthroughState, Numbering};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::what_if::{LineStatus, ScriptLine, ScriptOutlook, Transcript, editing, moves};
-use crate::timeline::{RunDocument, Timeline};
+use crate::timeline::{BranchId, EVENTS_MAX, RunDocument, Timeline};
 use crate::ui::browser::language::PageLanguage;
 use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
 use draft::RoundDraft;
@@ -43,6 +44,8 @@ pub(super) struct OpenScript {
     played: Rc<PlayedScript>,
     /// How many lines the user has asked to see. Several lines may end at one moment.
     shown: Option<usize>,
+    /// Whether the user has seen the end or made an edit, so that later lines have nothing to give away.
+    is_known: bool,
     draft: Option<RoundDraft>,
     history: EditHistory,
 }
@@ -53,6 +56,10 @@ pub struct ScriptView {
     pub played: Rc<PlayedScript>,
     /// How many lines lie before the moment that is shown. A new line goes after them.
     pub done: usize,
+    /// Whether no further step plays.
+    pub is_at_end: bool,
+    /// Whether later lines show their outcomes.
+    pub is_known: bool,
     pub draft: Option<RoundDraft>,
     pub can_undo: bool,
     pub can_redo: bool,
@@ -60,27 +67,42 @@ pub struct ScriptView {
     pub moment: Option<Rc<str>>,
 }
 
-impl ScriptView {
-    /// Whether no further line plays.
-    pub fn is_at_end(&self) -> bool {
-        self.find_next_step().is_none()
+impl OpenScript {
+    fn show(&mut self, count: usize) {
+        let transcript = &self.played.transcript;
+        self.is_known |= count >= transcript.lines.len();
+        self.shown = Some(count.min(transcript.failure().unwrap_or(transcript.lines.len())));
     }
 
-    fn find_next_step(&self) -> Option<usize> {
-        (self.done..self.played.lines().len()).find(|at| self.played.transcript.is_step(*at))
+    /// Returns how many lines have begun at the moment after `events` events.
+    pub(super) fn count_done(&self, events: u64) -> usize {
+        let transcript = &self.played.transcript;
+        let shown = self.shown.filter(|count| transcript.count_events(*count) == events);
+        shown.unwrap_or_else(|| transcript.count_done(events))
     }
+}
 
-    /// Returns the index of the last step that is done.
-    pub fn find_last_step(&self) -> Option<usize> {
-        (0..self.done).rfind(|at| self.played.transcript.is_step(*at))
-    }
+/// Lists a step for each line that is one. While time runs, a line has one for each of the narrator's sentences instead.
+fn list_steps(transcript: &Transcript, branch: BranchId) -> Vec<Step> {
+    let has_time = transcript.run.world().now_us() > 0;
+    let told = has_time.then(|| narrate(&transcript.run.recording(), branch, transcript.from, EVENTS_MAX));
+    let mut told = told.flatten().unwrap_or_default();
+    told.retain(|step| step.narration.as_ref().is_some_and(|it| !it.is_time_stopped));
 
-    /// Returns the outcome of the last round if it has changed nothing, and so has no caption in the run.
-    pub fn tell_idle_round(&self) -> Option<String> {
-        let (at, transcript) = (self.find_last_step()?, &self.played.transcript);
-        (transcript.count_events(at) == transcript.count_events(at + 1))
-            .then(|| transcript.lines[at].words.join(" "))
+    let mut steps = Vec::new();
+    for (at, line) in transcript.lines.iter().enumerate().filter(|(at, _)| transcript.is_step(*at)) {
+        let mut own = Vec::from_iter(told.drain(..told.partition_point(|step| step.until <= line.until)));
+        match (own.first_mut(), transcript.lead(at)) {
+            (None, _) => own.push(Step::authored(branch, line.until, transcript.caption(at))),
+            (Some(first), Some(lead)) => {
+                *first = Step::authored(branch, first.until, format!("{lead} {}", first.text))
+            }
+            (Some(_), None) => {}
+        }
+        own.last_mut().into_iter().for_each(|last| last.until = line.until);
+        steps.extend(own.into_iter().map(|step| Step { lines: at + 1, ..step }));
     }
+    steps
 }
 
 fn create_timeline(transcript: &Transcript, name: String) -> Result<Timeline, LocalizedText> {
@@ -106,12 +128,12 @@ impl RunStore {
     #[must_use]
     pub fn script(&self) -> Option<ScriptView> {
         let walkthrough = self.0.walkthrough.borrow();
-        let OpenScript { played, shown, draft, history } = walkthrough.as_ref()?.script.as_ref()?;
-        let events = self.with_run(|run| run.world().events());
-        let shown = shown.filter(|count| played.transcript.count_events(*count) == events);
+        let script @ OpenScript { played, draft, history, .. } = walkthrough.as_ref()?.script.as_ref()?;
         Some(ScriptView {
             played: Rc::clone(played),
-            done: shown.unwrap_or_else(|| played.transcript.count_done(events)),
+            done: script.count_done(self.count_events()),
+            is_at_end: self.walkthrough()?.is_at_last(),
+            is_known: script.is_known,
             draft: *draft,
             can_undo: !history.earlier.is_empty(),
             can_redo: !history.undone.is_empty(),
@@ -132,6 +154,16 @@ impl RunStore {
         Ok(())
     }
 
+    /// Opens somebody else's script as a new run, after the step that an address names. Its later lines keep their outcomes
+    /// to themselves.
+    pub fn open_script_at(&self, text: &str, number: usize) -> Result<(), LocalizedText> {
+        self.open_script(text, None)?;
+        self.0.autosave.set_author(RunAuthor::Page);
+        self.with_script(|script| script.is_known = false);
+        self.show_numbered(number);
+        Ok(())
+    }
+
     /// Makes the open run editable, if it is exactly what this script plays. Returns whether it is.
     pub fn attach_script(&self, text: &str) -> bool {
         let is_same = |it: &Transcript| {
@@ -149,9 +181,12 @@ impl RunStore {
         }
         let branch = self.with_timeline(|timeline| timeline.branch().id());
         let title = say!("what-if").to_string().into();
-        let mut walkthrough = CaptionedWalkthroughState::new(vec![branch], title, transcript.from);
-        walkthrough.script =
-            Some(OpenScript { played: PlayedScript::new(transcript), shown: None, draft: None, history });
+        let steps = list_steps(&transcript, branch);
+        let mut walkthrough = CaptionedWalkthroughState::new(vec![branch], title, transcript.from, steps);
+        walkthrough.numbering = Numbering::Captions;
+        let is_known = !history.earlier.is_empty() || !history.undone.is_empty();
+        let played = PlayedScript::new(transcript);
+        walkthrough.script = Some(OpenScript { played, shown: None, is_known, draft: None, history });
         self.0.walkthrough.replace(Some(walkthrough));
         self.request_urgent_update();
     }
@@ -175,28 +210,26 @@ impl RunStore {
     /// Shows the moment after this many lines.
     pub fn show_line(&self, count: usize) {
         let Some(view) = self.script() else { return };
-        let transcript = &view.played.transcript;
-        self.with_script(|script| {
-            script.shown = Some(count.min(transcript.failure().unwrap_or(transcript.lines.len())))
-        });
+        self.with_script(|script| script.show(count));
         self.set_draft(None);
-        self.go_to_event(transcript.count_events(count));
+        self.go_to_event(view.played.transcript.count_events(count));
     }
 
-    /// Plays the next line that is a step. The last one leads to the end of the script.
-    pub(crate) fn next_line(&self) {
-        let Some((at, view)) = self.script().and_then(|view| Some((view.find_next_step()?, view))) else {
-            return;
-        };
-        let is_last = ScriptView { done: at + 1, ..view }.is_at_end();
-        self.animate(|| self.show_line(if is_last { usize::MAX } else { at + 1 }));
-    }
-
-    pub(crate) fn previous_line(&self) {
-        let Some(view) = self.script() else { return };
-        let Some(last) = view.find_last_step() else { return };
-        let start = view.played.lines()[..last].iter().rposition(|line| line.status != LineStatus::Comment);
-        let before = ScriptView { done: last, ..view }.find_last_step().or(start);
-        self.show_line(before.map_or(0, |at| at + 1));
+    /// Notes how many lines are done after `count` steps. The last step leads to the end of the script, and the lines that
+    /// set up the cluster come before the first.
+    pub(super) fn choose_lines(&self, steps: &[Step], count: usize) {
+        self.set_draft(None);
+        self.with_script(|script| {
+            let lines = script.played.lines();
+            let shown = match steps[..count].last() {
+                _ if count == steps.len() => lines.len(),
+                Some(step) => step.lines,
+                None => {
+                    let before = &lines[..steps[0].lines - 1];
+                    before.iter().rposition(|line| line.status != LineStatus::Comment).map_or(0, |at| at + 1)
+                }
+            };
+            script.show(shown);
+        });
     }
 }

@@ -191,11 +191,10 @@ fn a_pause_shows_the_caption_of_its_moment() {
 
 #[test]
 fn show_me_plays_to_the_end_and_each_caption_that_it_shows_can_be_read() {
-    for (rule, is_long) in [("oneVotePerTerm", false), ("commitOnlyCurrentTerm", true), ("preVote", false)] {
+    for (rule, is_long) in [("oneVotePerTerm", false), ("commitOnlyCurrentTerm", true), ("preVote", true)] {
         let file = std::fs::read_to_string(format!("static/broken/{rule}.json")).unwrap();
         let run_store = run_store(&Setup::new(5, 7));
-        run_store.present_from(Recording::from_json(&file).unwrap(), rule.into(), 0).unwrap();
-        run_store.name_example(rule, 0);
+        run_store.open_as_walkthrough(Recording::from_json(&file).unwrap(), rule, Vec::new(), 0).unwrap();
         run_store.play_walkthrough_within(15.0);
         run_store.frame(FRAME_MS);
         assert_eq!(run_store.is_in_lead_in(), is_long, "{rule}");

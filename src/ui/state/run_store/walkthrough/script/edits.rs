@@ -78,7 +78,7 @@ impl RunStore {
         let before = done.saturating_sub(new.lines().count());
         self.apply_edit(transcript)?;
         self.show_line(before);
-        self.animate(|| self.show_line(done));
+        self.animate_step(None, || self.show_line(done));
         Ok(())
     }
 
@@ -113,7 +113,7 @@ impl RunStore {
     }
 
     /// Plays the script again if the page's language has changed.
-    pub fn translate_script(&self) {
+    pub(in crate::ui::state::run_store) fn translate_script(&self) {
         let view = self.script().filter(|view| view.played.language != PageLanguage::current().code);
         self.restore(view.map(|view| (view.played.transcript.text(), view.done)), |_, _| {});
     }

@@ -1,0 +1,98 @@
+// Examples and screens are places: each has an address, a title and an entry in the history, and none replaces the user's run.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessibleInBothThemes } from "./axe.mjs";
+import { UNLESS_LONG, call, eventually, harness, pauseAt, poll, started } from "./lib.mjs";
+
+const { open } = harness();
+
+const STILL = { tools: false, reducedMotion: true };
+const MINE = { submit: { put: { key: "mine", value: "1" } } };
+const control = (page, name) => page.locator(`[data-do=${name}]`);
+const hasTitle = (page, words) => poll(page, (words) => document.title.includes(words), words);
+
+async function openExample(page, name) {
+  await call(page, "do", "show-examples");
+  await page.locator(`[data-example=${name}]`).click();
+  await poll(page, (name) => location.search === `?show=${name}` && document.querySelector(".playback"), name);
+}
+
+test("six questions come first, and the other examples are folded, with a filter", async (t) => {
+  const page = await open(t, STILL);
+  await control(page, "show-examples").click();
+  const shown = page.locator("a[data-example]:visible");
+  assert.deepEqual((await shown.locator("b").allTextContents()).map((it) => it.at(-1)), Array(6).fill("?"));
+  await page.getByText(/^\d+ more examples$/).click();
+  await accessibleInBothThemes(page, ".examples");
+
+  const filter = page.getByRole("searchbox", { name: "Filter the examples" });
+  const found = () => page.locator(".more-examples [data-example]").evaluateAll((all) => all.map((it) => it.getAttribute("href")));
+  await filter.fill("ETCD 7331");
+  assert.deepEqual(await found(), ["?show=etcd-7331"]);
+  await filter.fill("<b>nothing");
+  await page.getByText("No example has these words.").waitFor();
+
+  await page.locator("[data-example=double-vote]").click();
+  await control(page, "edit-script").click();
+  await page.locator(".script").waitFor();
+  assert.ok((await call(page, "script")).some(({ text }) => text === "rule voteSurvivesCrash off"));
+});
+
+test("our name leads to a plain cluster, Back returns, and Share gives the screen's own address", async (t) => {
+  const page = await open(t, { ...STILL, query: "?servers=3&seed=7&off=oneVotePerTerm" });
+  await call(page, "act", MINE);
+  await control(page, "home").click();
+  const { setup, actions } = await call(page, "recording");
+  assert.deepEqual([setup.servers, setup.rulesOff ?? [], actions], [5, [], []]);
+  await page.goBack();
+  await poll(page, () => window.wavetank.recording().actions.length === 1);
+
+  assert.match(await control(page, "show-lessons").getAttribute("href"), /\?learn$/);
+  await control(page, "show-lessons").click();
+  assert.equal(await page.locator("[data-lesson=elections]").getAttribute("href"), "?lesson=elections");
+  await control(page, "course-summary").click();
+  await hasTitle(page, "Raft on one page");
+  await control(page, "share").click();
+  assert.match(await page.locator(".share-link input").inputValue(), /\?summary$/);
+});
+
+const TITLES = { "": "Wavetank:", "?learn": "Learn", "?show=double-vote": "A server votes twice", "?show=figure-8": "Figure 8" };
+
+for (const seed of UNLESS_LONG ? [1] : [1, 2, 3, 4, 5]) {
+  test(`a walk through screens, examples, Back, Forward and reload keeps the user's run, with seed ${seed}`, async (t) => {
+    const page = await open(t, { ...STILL, query: "" });
+    await pauseAt(page, 400);
+    await call(page, "act", MINE);
+    const digest = await call(page, "digest");
+
+    let [entries, at, state] = [[""], 0, seed];
+    const choose = (count) => (state = (state * 48_271) % 2_147_483_647) % count;
+    const visit = async (address, go) => {
+      if (address !== entries[at]) entries = [...entries.slice(0, ++at), address];
+      await go();
+    };
+    const isExample = () => entries[at].startsWith("?show");
+    const moves = {
+      example: () => entries[at] !== "?learn" && ((name) => visit(`?show=${name}`, () => openExample(page, name)))(["double-vote", "figure-8"][choose(2)]),
+      learn: () => visit("?learn", () => control(page, "show-lessons").click()),
+      explore: () => visit("", () => control(page, "explore").click()),
+      close: () => isExample() && visit("", () => page.locator(".playback .close").click()),
+      again: () => isExample() && control(page, "start-over").click(),
+      back: () => at > 0 && (at--, page.goBack()),
+      forward: () => at < entries.length - 1 && (at++, page.goForward()),
+      reload: () => page.reload().then(() => started(page)),
+    };
+    const taken = ["example", "reload", "back", "forward", "close"];
+    while (taken.length < 20) taken.push(Object.keys(moves)[choose(Object.keys(moves).length)]);
+
+    for (const [step, move] of taken.entries()) {
+      await moves[move]();
+      await hasTitle(page, TITLES[entries[at]]);
+      const { rulesOff = [] } = await call(page, "state");
+      const where = `${taken.slice(0, step + 1)}`;
+      assert.equal(rulesOff.length > 0, entries[at] === "?show=double-vote", where);
+      if (entries[at] === "") await eventually(async () => (await call(page, "digest")) === digest, where);
+    }
+  });
+}
