@@ -8,7 +8,8 @@ use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
 use crate::ui::runs::examples;
 use crate::ui::state::hooks::{use_page_view, use_run_store, use_view};
-use crate::ui::state::run_store::{RoundKind, SelectedItem};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::run_store::{RoundKind, SelectedItem, WalkthroughView};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::nowrap_durations::with_nowrap_durations;
@@ -24,6 +25,17 @@ pub struct CaptionPanelProps {
     /// Whether to show the *Why?* button.
     #[prop_or(true)]
     pub explains: bool,
+}
+
+/// Returns the headline before a walkthrough's first step.
+fn introduce(view: &WalkthroughView, page: &PageHandle) -> String {
+    match &page.screen {
+        ScreenRoute::Example(name) if view.is_example => match examples::find_first(name) {
+            Some(first) => say!("panel-example-question", name = first.name).into(),
+            None => view.title.to_string(),
+        },
+        _ => say!("panel-caption-start").into(),
+    }
 }
 
 /// The sentence under the cluster view.
@@ -67,19 +79,8 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
             }
             0 if view.is_example && run_store.is_playing() => Some(String::new()),
             // A walkthrough of a violation begins in the middle of its run, where the last event says more.
-            0 => (run_store.count_events() == 0 && !view.steps.is_empty()).then(|| {
-                let question = if let ScreenRoute::Example(name) = &page.screen {
-                    examples::find_first(name)
-                } else {
-                    None
-                };
-                let question = question.map(|first| say!("panel-example-question", name = first.name).into());
-                format!(
-                    "{}\n{}",
-                    question.unwrap_or_else(|| view.title.to_string()),
-                    say!("panel-caption-steps")
-                )
-            }),
+            0 => (run_store.is_at_start() && run_store.now_us() == 0 && !view.steps.is_empty())
+                .then(|| format!("{}\n{}", introduce(&view, page), say!("panel-caption-steps"))),
         }
     });
 

@@ -93,6 +93,10 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     };
     let rows = use_view_of(run_store.clone(), layers.clone(), move |run_store, layers| {
         let mut rows = source::rows(run_store, &wanted);
+        // A note on the last entry would draw the eye from the one that an example is about.
+        if run_store.authored_subject().is_some() {
+            rows.iter_mut().for_each(|row| Rc::make_mut(row).commit_blocker = None);
+        }
         if let Some(layers) = layers {
             rows.retain(|row| layers.focus.is_none_or(|focus| focus.contains(row.id)));
             view_model::fill_values(&mut rows, layers);

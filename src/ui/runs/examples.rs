@@ -3,7 +3,7 @@
 use crate::i18n::{LocalizedText, all as list, say};
 use crate::learn::examples::{self, ExampleSource, FIRST, FirstExample};
 use crate::learn::page_address::PageAddress;
-use crate::raft::Rule;
+use crate::raft::{Index, Rule, Term};
 use crate::sim::Setup;
 use crate::timeline::{Caption, InitialPlayback, RunDocument};
 use crate::ui::browser::fetch;
@@ -33,9 +33,13 @@ pub enum Opening {
     Addressed,
 }
 
-/// The example as it was opened, and what its addresses count.
+/// An example as it was opened.
 #[derive(Clone)]
-struct Original(RunDocument, Numbering);
+struct Original {
+    document: RunDocument,
+    numbering: Numbering,
+    entry: Option<(Index, Term)>,
+}
 
 fn find_source(name: &str) -> Option<&'static ExampleSource> {
     examples::all().find(|(known, _)| *known == name).map(|(_, source)| source)
@@ -92,7 +96,8 @@ fn read_stored(name: &str, text: &str) -> Result<Original, String> {
         }
     }
     document.open = InitialPlayback { events: Some(0), playing: false };
-    Ok(Original(document, if has_captions { Numbering::Captions } else { Numbering::Actions }))
+    let numbering = if has_captions { Numbering::Captions } else { Numbering::Actions };
+    Ok(Original { document, numbering, entry: find_first(name).and_then(|first| first.entry) })
 }
 
 /// Sets up an example that has no stored run. A typed state waits to be looked at, and the others play.
@@ -100,7 +105,7 @@ fn begin_open_ended(name: &str, base: &Setup) -> Result<Original, String> {
     let source = find_source(name);
     let mut document = source.and_then(|it| it.begin(base)).ok_or_else(|| say!("run-gone"))?.document();
     document.open.playing = !matches!(source, Some(ExampleSource::State(_)));
-    Ok(Original(document, Numbering::None))
+    Ok(Original { document, numbering: Numbering::None, entry: None })
 }
 
 /// Fetches an example, and opens its screen.
@@ -134,8 +139,8 @@ pub fn show(page: &PageHandle, name: &str, text: Option<&str>, opening: Opening)
     }
     let mut original =
         text.map_or_else(|| begin_open_ended(name, &wanted.setup), |text| read_stored(name, text))?;
-    original.0.name = title(name).into();
-    original.0.branches.iter_mut().for_each(|branch| branch.name = title(name).into());
+    original.document.name = title(name).into();
+    original.document.branches.iter_mut().for_each(|branch| branch.name = title(name).into());
 
     let run_store = page.example_run_store();
     run_store.panel_store().update(|known| *known = Some(original));
@@ -156,7 +161,8 @@ pub fn show(page: &PageHandle, name: &str, text: Option<&str>, opening: Opening)
 
 fn open_original(page: &PageHandle) {
     let run_store = page.example_run_store();
-    let Some(Original(document, numbering)) = run_store.panel_store::<Option<Original>>().read().clone()
+    let Some(Original { document, numbering, entry }) =
+        run_store.panel_store::<Option<Original>>().read().clone()
     else {
         return;
     };
@@ -167,7 +173,7 @@ fn open_original(page: &PageHandle) {
     run_store.finish_seek();
     if numbering != Numbering::None {
         run_store.open_walkthrough_at(0);
-        run_store.mark_as_example(numbering);
+        run_store.mark_as_example(numbering, entry);
     }
 }
 
@@ -196,7 +202,8 @@ fn is_changed(page: &PageHandle) -> bool {
     run_store.with_timeline(|timeline| {
         let shown = timeline.recording();
         let branches = original.read();
-        let mut recordings = branches.iter().flat_map(|it| &it.0.branches).map(|branch| &branch.recording);
+        let mut recordings =
+            branches.iter().flat_map(|it| &it.document.branches).map(|branch| &branch.recording);
         !recordings
             .any(|it| (&it.setup, &it.start, &it.actions) == (&shown.setup, &shown.start, &shown.actions))
     })

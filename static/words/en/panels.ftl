@@ -1102,6 +1102,7 @@ panel-caption-begin = { $first ->
    *[no] This Raft run starts from a given state. Press Play, or do something to the cluster.
 }
 panel-caption-lead-in = Skipping ahead to the last steps.
+panel-caption-start = This is where the run begins.
 panel-caption-steps = Press Next to begin.
 panel-caption-why = Why?
 panel-caption-why-hint = Show the reasons for this

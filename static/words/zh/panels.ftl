@@ -985,6 +985,7 @@ panel-caption-begin = { $first ->
    *[no] 这次 Raft 运行从给定的状态开始。按“播放”，或对集群做点什么。
 }
 panel-caption-lead-in = 正在快进到最后几步。
+panel-caption-start = 运行从这里开始。
 panel-caption-steps = 按“下一步”开始。
 panel-caption-why = 为什么？
 panel-caption-why-hint = 显示其中的原因

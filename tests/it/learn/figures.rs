@@ -250,7 +250,7 @@ fn two_leaders() -> RunDocument {
         manual_state(&Setup::new(5, 8), "S1:L1 1 c1 / S2:F1 1 c1 / S3:F1 1 c1 / S4:F1 1 c1 / S5:F1 1 c1");
     let mut captions = Vec::new();
     common::act(&mut run, common::groups("12 345"));
-    take(&mut run, 1, "lost");
+    take(&mut run, 1, "old");
     replicate(&mut run, 1, 2);
     part(&run, "two-leaders-a", &mut captions);
     elect_by(&mut run, 3, &[4, 5]);
@@ -258,7 +258,7 @@ fn two_leaders() -> RunDocument {
     let leads = |run: &Run, n| run.world().server(s(n)).unwrap().node.is_leader();
     assert!(leads(&run, 1) && leads(&run, 3));
     part(&run, "two-leaders-b", &mut captions);
-    take(&mut run, 3, "kept");
+    take(&mut run, 3, "new");
     replicate(&mut run, 3, 4);
     replicate(&mut run, 3, 5);
     assert_eq!((commit(&run, 1), commit(&run, 3)), (Index(1), Index(2)));

@@ -95,6 +95,12 @@ impl Deed {
     }
 }
 
+/// Whether an event is at least a step towards a decision.
+#[must_use]
+pub fn has_notable_deed(event: &Event) -> bool {
+    Deed::of(event).is_some_and(|deed| deed.importance() > Importance::Minor)
+}
+
 /// Finds the point of a move that began with event number `from`: its latest overwrite, or else its latest major deed
 /// that still stands, or else the refusal on which it ends.
 #[must_use]

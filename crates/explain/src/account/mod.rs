@@ -21,7 +21,7 @@ mod soundness;
 pub use cluster::Cluster;
 pub use conditions::{ClusterProgressObstacle, is_split, list_conditions};
 pub use deed::{Ballot, Deed, Prompt, Replication, Span, has_deed};
-pub use importance::{Importance, find_turning_point};
+pub use importance::{Importance, find_turning_point, has_notable_deed};
 pub use open_issue::{EntryId, OpenIssue, find_open_issue};
 pub use reasons::{Denial, Silence, TimeoutCause, find_silence};
 pub(crate) use round::Topic;

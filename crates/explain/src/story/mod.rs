@@ -16,7 +16,9 @@ mod replication_words;
 mod stream;
 mod wording;
 
-pub use crate::account::{Denial, Importance, Round, Subject, find_turning_point, has_deed};
+pub use crate::account::{
+    Denial, Importance, Round, Subject, find_turning_point, has_deed, has_notable_deed,
+};
 pub use advice::{Advice, advise};
 pub use caption::{CaptionScope, caption, marked_caption};
 pub use narrator::{Narrator, Outlook};

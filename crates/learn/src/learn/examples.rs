@@ -1,7 +1,7 @@
 //! The list of examples, and the source of each one's run.
 
 use super::fault_presets::{FAULT_PRESETS, FaultPreset};
-use crate::raft::Rule;
+use crate::raft::{Index, Rule, Term};
 use crate::sim::{Action, LinkPreset, Setup, SimOptions, notation};
 use crate::timeline::{RunDriver, StartState, Timeline};
 
@@ -88,27 +88,31 @@ pub struct FirstExample {
     pub name: &'static str,
     /// For a recording without captions, the number of events after each of its parts.
     pub parts: &'static [u64],
+    /// The entry that its question is about.
+    pub entry: Option<(Index, Term)>,
     /// A script that tells the same story.
     pub script: &'static str,
 }
 
 #[doc(hidden)]
 pub const FIRST: [FirstExample; 6] = [
-    FirstExample { name: "two-leaders", parts: &[], script: include_str!("examples/two-leaders.txt") },
-    FirstExample { name: "split-vote", parts: &[], script: include_str!("examples/split-vote.txt") },
-    FirstExample { name: "snapshot", parts: &[], script: include_str!("examples/snapshot.txt") },
+    first("two-leaders", include_str!("examples/two-leaders.txt")),
+    first("split-vote", include_str!("examples/split-vote.txt")),
+    first("snapshot", include_str!("examples/snapshot.txt")),
+    FirstExample { parts: &[11, 13, 23], ..first("double-vote", include_str!("examples/double-vote.txt")) },
     FirstExample {
-        name: "double-vote",
-        parts: &[11, 13, 23],
-        script: include_str!("examples/double-vote.txt"),
-    },
-    FirstExample {
-        name: "old-leader-reads",
         parts: &[20, 40, 45],
-        script: include_str!("examples/old-leader-reads.txt"),
+        ..first("old-leader-reads", include_str!("examples/old-leader-reads.txt"))
     },
-    FirstExample { name: "figure-8", parts: &[], script: include_str!("examples/figure-8.txt") },
+    FirstExample {
+        entry: Some((Index(2), Term(2))),
+        ..first("figure-8", include_str!("examples/figure-8.txt"))
+    },
 ];
+
+const fn first(name: &'static str, script: &'static str) -> FirstExample {
+    FirstExample { name, parts: &[], entry: None, script }
+}
 
 /// An example's name, which selects its title and description in the catalogue, and its source.
 pub type NamedExample = (&'static str, ExampleSource);

@@ -72,6 +72,14 @@ fn the_parts_of_a_rules_recording_end_where_their_captions_say() {
 }
 
 #[test]
+fn figure_8_marks_the_copies_of_the_entry_that_it_is_about() {
+    let copies = |step| {
+        Tab::open(&format!("?show=figure-8&step={step}")).run().authored_subject().unwrap().servers.len()
+    };
+    assert_eq!([0, 1, 2, 3, 4, 5].map(copies), [0, 2, 2, 3, 0, 3]);
+}
+
+#[test]
 fn changes_to_an_example_survive_a_reload_until_it_starts_over() {
     let tab = Tab::open("?show=double-vote&step=3");
     let start = Tab::open("?show=double-vote").digest();

@@ -94,7 +94,7 @@ fn a_saved_run_stops_at_each_sentence_of_the_terminal() {
 #[test]
 fn with_time_stopped_no_step_is_only_a_lost_or_idle_message() {
     let stops = Tab::open("?show=figure-8-broken").play();
-    let idle = ["dropped", "sends its next request", "receives", "Manual mode"];
+    let idle = ["dropped", "sends its next request", "receives", "Manual mode", "resets"];
     assert!(!stops.iter().any(|(caption, _)| idle.iter().any(|it| caption.contains(it))), "{stops:#?}");
 }
 

@@ -49,9 +49,9 @@ pub fn ExploreScreen() -> Html {
                     <ScriptControls />
                 } else {
                     // An example's steps have no other controls to compete with.
-                    <div class="hands-slot">if page.tools || !is_example || page.partition.is_some() {
+                    if page.tools || !is_example || page.partition.is_some() {
                         <ClusterControls><NetworkSliders />if page.tools { <PropertySummaryButton /> }</ClusterControls>
-                    }</div>
+                    }
                     <div class="time-view">if page.shows_timeline() { <TermHistoryPanel /> }</div>
                     <PlaybackControls />
                 }

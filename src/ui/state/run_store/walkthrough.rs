@@ -14,8 +14,11 @@ use super::RunStore;
 use super::caption::MarkedCaption;
 use super::navigation::PreviousBranchOrRun;
 use crate::i18n::say;
+use crate::raft::{Index, Term};
+use crate::sim::Action;
+use crate::story::Subject;
 use crate::timeline::{
-    Branch, BranchId, Caption, EVENTS_MAX, Recording, RecordingError, SeekTarget, Timeline,
+    Branch, BranchId, Caption, EVENTS_MAX, Recording, RecordingError, RunTimestamp, SeekTarget, Timeline,
 };
 use numbering::Place;
 use pace::Pace;
@@ -38,6 +41,8 @@ pub(super) struct CaptionedWalkthroughState {
     numbered: OnceCell<Vec<Place>>,
     /// Whether this is a built-in example as it was opened, so that a short address can name its steps.
     is_example: bool,
+    /// The entry that the picture marks throughout, since all captions are about it.
+    entry: Option<(Index, Term)>,
     /// Whether it plays on after a violation.
     pub(super) passes_violations: bool,
     pace: Pace,
@@ -56,6 +61,7 @@ impl CaptionedWalkthroughState {
             numbering: if has_captions { Numbering::Captions } else { Numbering::Actions },
             numbered: OnceCell::new(),
             is_example: false,
+            entry: None,
             passes_violations: false,
             pace: Pace::default(),
             script: None,
@@ -140,6 +146,16 @@ impl RunStore {
         self.walkthrough().is_none_or(|view| view.step().is_some_and(|step| step.narration.is_some()))
     }
 
+    /// Returns the copies of the entry that all captions are about, if there is such an entry.
+    pub fn authored_subject(&self) -> Option<Subject> {
+        let (index, term) = self.0.walkthrough.borrow().as_ref()?.entry?;
+        let servers = self.with_shown(|run| {
+            let nodes = run.world().servers().iter().map(|server| &server.node);
+            nodes.filter(|node| node.log().term_at(index) == Some(term)).map(|node| node.id()).collect()
+        });
+        Some(Subject { servers, entries: Some((index, index)), client: None })
+    }
+
     /// Whether a walkthrough has reached the end of its branch.
     pub(super) fn is_walkthrough_over(&self) -> bool {
         self.has_walkthrough() && self.with_timeline(Timeline::is_at_end)
@@ -153,6 +169,11 @@ impl RunStore {
     }
 
     fn start_walkthrough(&self, branches: Vec<BranchId>, title: Rc<str>, from: u64, events_max: u64) {
+        // Stopping time rearranges the picture, which must not happen at the first press.
+        let first = self.with_timeline(|timeline| timeline.recording().actions.first().cloned());
+        let stops_time = first
+            .is_some_and(|it| it.action == Action::Manual { on: true } && it.when == RunTimestamp::default());
+        let from = from.max(u64::from(stops_time));
         let steps = self.with_timeline(|timeline| steps::list_steps(timeline, &branches, from, events_max));
         self.0.walkthrough.replace(steps.map(|it| CaptionedWalkthroughState::new(branches, title, from, it)));
         self.request_urgent_update();
@@ -181,7 +202,7 @@ impl RunStore {
         self.reset_view();
         self.save_branches();
         self.start_walkthrough(vec![branch], title, from, EVENTS_MAX);
-        self.seek(SeekTarget::Events(from));
+        self.seek(SeekTarget::Events(self.with_walkthrough(|walkthrough| walkthrough.from).unwrap_or(from)));
         Ok(())
     }
 
@@ -229,11 +250,13 @@ impl RunStore {
         }
     }
 
-    /// Marks the walkthrough as a built-in example, whose addresses count in this way.
-    pub fn mark_as_example(&self, numbering: Numbering) {
+    /// Marks the walkthrough as a built-in example, whose addresses count in this way, and shows its start.
+    pub fn mark_as_example(&self, numbering: Numbering, entry: Option<(Index, Term)>) {
         self.with_walkthrough(|it| {
-            (it.is_example, it.numbering, it.numbered) = (true, numbering, OnceCell::new())
+            (it.is_example, it.entry) = (true, entry);
+            (it.numbering, it.numbered) = (numbering, OnceCell::new());
         });
+        self.show_step(0);
     }
 
     /// Has the narrator's steps told again, after the language has changed.

@@ -29,6 +29,10 @@ pub fn read_current(
     run_store: &RunStore,
     layers: Option<&LessonDisplaySettings>,
 ) -> Option<ServerDecisionView> {
+    // A part of a figure has many decisions, and its last one may be about another entry than the caption.
+    if run_store.authored_subject().is_some() && !run_store.is_animating() {
+        return None;
+    }
     let is_manual = run_store.is_manual();
     let is_whole_step = layers.is_some() && (!is_manual || run_store.walkthrough().is_some());
     let has_moves_as_steps = run_store.has_script() || layers.is_some_and(|it| it.plays_solution);

@@ -1,7 +1,7 @@
 //! The steps of a walkthrough: an author's captions, and after them the narrator's lines.
 
 use crate::sim::{Action, EventKind};
-use crate::story::{self, CaptionScope, Importance, Narrator, Round, Subject, has_deed};
+use crate::story::{self, CaptionScope, Importance, Narrator, Round, Subject, has_notable_deed};
 use crate::timeline::{Branch, BranchId, Recording, ReplayCursor, Run, Timeline};
 use crate::ui::labels::clause_to_sentence;
 use crate::ui::state::run_store::caption::MarkedCaption;
@@ -67,7 +67,7 @@ fn is_worth_saying(round: &Round, run: &Run) -> bool {
         EventKind::Acted { action, .. } => {
             !matches!(action, Action::Drop { .. } | Action::Deliver { .. } | Action::Send { .. })
         }
-        _ => has_deed(event) && round.importance() > Importance::Minor,
+        _ => has_notable_deed(event),
     }
 }
 
