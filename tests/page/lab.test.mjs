@@ -113,8 +113,8 @@ test("with the rule repaired, the replay runs to the step that refuses, and says
   const page = await broken(t);
   const digest = await call(page, "digest");
   await button(page, "Turn the rule on and replay").click();
-  const step = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
-  assert.match(await step.innerText(), /^S\d denies its vote to S[23] in term 1: it has already voted for S[23]/);
+  await page.getByText(/^step 1 of/).waitFor();
+  assert.match(await page.locator(".caption-text").innerText(), /^S\d denies its vote to S[23] in term 1: it has already voted for S[23]/);
   assert.deepEqual((await state(page)).rulesOff ?? [], []);
   await button(page, "Play").first().click();
   await playUntil(page, () => document.querySelector("[data-do=play]").textContent === "Play");
@@ -156,10 +156,9 @@ test("a broken run is shrunk in a worker; it is replaced when one says so, and k
   await button(page, "Show the shorter run").click();
   await page.getByRole("heading", { name: /^Shortest run found/ }).waitFor();
   await said.waitFor({ state: "detached" });
-  const steps = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
-  await steps.first().waitFor();
-  // One for each action, and one for what time brings about.
-  assert.ok((await steps.count()) <= 4);
+  await page.getByText(/^step 0 of/).waitFor();
+  const { branches } = await call(page, "document");
+  assert.ok(branches.at(-1).recording.actions.length <= 3);
   await call(page, "runFor", 2000);
   await call(page, "runFor", 2000);
   assert.equal(await twoElected(page), true, "the same promise falls");

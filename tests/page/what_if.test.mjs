@@ -206,7 +206,7 @@ test("a reload, a link and a file keep the script, even with an impossible line"
   assert.equal(await other.locator(".script b").count(), 0);
   await other.evaluate((hash) => (location.hash = hash), new URL(link).hash.replace("elect+S1", "elect+S2"));
   await other.getByText("The link's script does not play the link's run").waitFor();
-  assert.match(await other.locator(".playback li").first().innerText(), /^One copy\./);
+  assert.match(await other.locator(".playback li").first().innerText(), /^One copy$/);
 });
 
 test("outcomes follow the language, and a stored script goes once its run has gone", async (t) => {

@@ -31,7 +31,7 @@ pub fn ExamplesPanel() -> Html {
     html! {
         <div class="examples">
             <ul class="plain first-examples">{ for FIRST.iter().map(|first| draw_first(&page, first)) }</ul>
-            { draw_what_if(&page) }
+            { draw_what_if(&page) }{ draw_experiments(&page) }
             <details class="more-examples">
                 <summary>{ say!("panel-example-more", count = names().count() - FIRST.len()).into_html() }</summary>
                 <input class="field" type="search" name="example-filter" value={(*filter).clone()} placeholder={label.clone()} aria-label={label} autocomplete="off" {oninput} />
@@ -85,8 +85,7 @@ fn draw_group(
             <section key={group}>
                 <h3>{ say!("panel-example-group", group).into_html() }</h3>
                 <ul class="plain">{ for listed.into_iter().map(|example| draw_other(page, example)) }</ul>
-                if group == "paper" && filter.trim().is_empty() { { draw_experiments(page) } }
-            </section>
+                </section>
         }
     })
 }

@@ -148,6 +148,9 @@ pub fn show(page: &PageHandle, name: &str, text: Option<&str>, opening: Opening)
     page.show(ScreenRoute::Example(name.into()));
     page.dispatch(PageStateChange::List(None));
 
+    if opening != Opening::Addressed && read_changes(page, name).is_some() {
+        page.platform().tab_storage.remove(CHANGED);
+    }
     let moment = PageAddress::parse(&address).get("moment").and_then(|events| events.parse().ok());
     match (opening, moment) {
         (Opening::Start, _) => {}
@@ -183,10 +186,14 @@ pub fn restart(page: &PageHandle) {
     open_original(page);
 }
 
-fn restore_changes(page: &PageHandle, name: &str) -> Option<()> {
+fn read_changes(page: &PageHandle, name: &str) -> Option<RunDocument> {
     let stored =
         page.platform().tab_storage.get(CHANGED).filter(|_| page.layout != PageDisplayMode::Embed)?;
-    let document = RunDocument::from_text(stored.strip_prefix(name)?.strip_prefix('\n')?).ok()?;
+    RunDocument::from_text(stored.strip_prefix(name)?.strip_prefix('\n')?).ok()
+}
+
+fn restore_changes(page: &PageHandle, name: &str) -> Option<()> {
+    let document = read_changes(page, name)?;
     let run_store = page.example_run_store();
     run_store.open_document(&document).ok()?;
     run_store.finish_seek();

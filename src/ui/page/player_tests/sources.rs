@@ -59,7 +59,8 @@ fn each_source_is_told_alike_in_each_place_and_back_undoes_each_next() {
     for (name, open, words) in SOURCES {
         let tell = |place| {
             let tab = open(place);
-            assert!(place == "?explore" || tab.run().is_at_start(), "{name} in {place}");
+            // A judge's run has captions, and opens at the failure where it was stored.
+            assert!(place == "?explore" || name == "guest" || tab.run().is_at_start(), "{name} in {place}");
             while tab.press("previous-caption") {}
             let start = tab.digest();
             let stops = tab.play();

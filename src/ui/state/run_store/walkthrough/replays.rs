@@ -72,12 +72,14 @@ impl RunStore {
 
         match refusal {
             Some((until, server, text)) => {
-                self.open_as_walkthrough(recording, title, vec![Caption { until, text }], until)?;
+                self.open_as_walkthrough(recording, title, vec![Caption { until, text }], 0)?;
+                self.show_step(1);
                 self.select(server.map(SelectedItem::Server));
             }
             None => {
                 let held = run.violations().is_empty();
-                self.open_as_walkthrough(recording, title, Vec::new(), run.world().events())?;
+                self.open_as_walkthrough(recording, title, Vec::new(), 0)?;
+                self.show_step(usize::MAX);
                 self.notify(NoticeKind::Note, say!("run-repair-refused-nothing", held));
             }
         }

@@ -80,7 +80,7 @@ pub(super) fn narrate(
     events_max: u64,
 ) -> Option<Vec<Step>> {
     let (mut run, mut cursor) = ReplayCursor::begin(recording).ok()?;
-    while run.world().events() < from && cursor.step(&mut run, &mut |_, _| {}) {}
+    while run.world().events() < from.min(events_max + 1) && cursor.step(&mut run, &mut |_, _| {}) {}
 
     let mut narrator = Narrator::default();
     // Each step has the first event of its round, since a round that grows replaces its step.
