@@ -63,7 +63,7 @@ test("a student who only visits the map online gets a mended lesson offline", as
   // The browser's own cache would answer in place of the server.
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   await page.goto(server.url);
-  await page.getByRole("button", { name: /Who can be elected/ }).click();
+  await page.getByRole("link", { name: /Who can be elected/ }).click();
   await card(page).getByText("Which servers can win an election?").waitFor();
   assert.equal(await page.evaluate(() => window.wavetank.state().servers[0].log.length), 5);
 });

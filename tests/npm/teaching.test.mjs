@@ -56,7 +56,7 @@ async function saved(page, button) {
 
 async function doLesson(page, { name, choices, elects }) {
   await page.getByRole("heading", { name: "Distributed Systems" }).waitFor();
-  await page.getByRole("button", { name: /Who can be elected/ }).click();
+  await page.getByRole("link", { name: /Who can be elected/ }).click();
   for (const choice of choices) await card(page).locator(`[data-choice="${choice}"]`).click();
   await press(page, "lesson-answer");
   await page.getByText("Your answer is saved.").waitFor();

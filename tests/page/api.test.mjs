@@ -193,7 +193,7 @@ test("a program does what buttons and keys do, by the names of acts", async (t) 
   await call(page, "do", "heal");
   assert.deepEqual((await state()).cuts, {});
   await call(page, "do", "share");
-  await page.getByRole("dialog", { name: "Share this run" }).waitFor();
+  await page.getByRole("dialog", { name: "Share" }).waitFor();
   for (const [what, said] of [
     ["crash", /‘crash’ needs a server, as in ‘crash S1’/],
     ["crash S9", /there is no server ‘S9’ in this run/],
@@ -229,7 +229,7 @@ test("everything that can be done has a name, and every button of an act bears i
   await page.locator(".details [data-do=crash]").waitFor();
   const buttons = await page.locator(".transport [data-do], .top [data-do], .drawer-footer [data-do], .details [data-do]").evaluateAll((all) => all.map((button) => button.dataset.do));
   assert.ok(buttons.length > 25, `${buttons.length} buttons`);
-  const own = ["ask", "show-lessons", "explore", "write", "start-course", "main-menu", "speed", "automatic-speed"];
+  const own = ["ask", "home", "show-lessons", "explore", "write", "start-course", "main-menu", "speed", "automatic-speed"];
   assert.deepEqual(buttons.filter((name) => !named[name] && !own.includes(name)), []);
   // The list of keys is the same table.
   await page.keyboard.press("?");

@@ -21,7 +21,7 @@ test("a beginner's map starts with the tour, numbers thirteen lessons, and shows
   assert.equal(marks.filter(Boolean).join(" "), "1 2 3 4 5 6 7 8 9 10 11 12 13");
   assert.equal(await page.locator("[data-chapter=earlier], .study, [data-do=grades], [data-do=studio]").filter({ visible: true }).count(), 0);
 
-  const tasks = page.locator(".laboratory button").filter({ visible: true });
+  const tasks = page.locator(".laboratory a").filter({ visible: true });
   await tasks.first().waitFor();
   assert.equal(await tasks.filter({ hasNotText: "method" }).count(), 10);
   assert.equal(await tasks.count(), 10);

@@ -256,7 +256,7 @@ test("a difficult question has a run that settles the answer", async (t) => {
     await sheet(page).waitFor();
   }
   await press(page, "lesson-evidence");
-  await playUntil(page, () => window.wavetank.document().branches.some(({ captions }) => captions?.length) && document.querySelector(".caption-text").textContent);
+  await playUntil(page, () => window.wavetank.document().branches.length > 1 && document.querySelector(".caption-text").textContent);
 });
 
 test("a wrong answer to a generated question gets its reason, and is counted", async (t) => {

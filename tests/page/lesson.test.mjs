@@ -123,7 +123,10 @@ test("in present mode the hall sees the question before the answer, even after a
   await press(page, "lesson-back");
   await page.keyboard.press("Alt+i");
   await page.locator(".present").waitFor();
+  // The remote demonstrates this step's task first.
   await page.keyboard.press("PageDown");
+  await card(page).getByText("This is one solution.").waitFor();
+  for (let n = 0; n < 10 && (await card(page).getAttribute("data-step")) === "2"; n += 1) await page.keyboard.press("PageDown");
   await atStep(page, 3);
   assert.equal(await card(page).locator(".because, .right").count(), 0);
   await page.keyboard.press("PageDown");

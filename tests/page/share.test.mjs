@@ -137,6 +137,7 @@ test("a link that comes into the address of an open page is opened, and then fol
     assert.equal(await call(page, "digest"), one.digest, one.name);
   }
   // A run that is begun anew is named by the address, and the link is gone from it.
+  await page.locator(".playback .close").click();
   await page.keyboard.press("0");
   assert.match(await page.evaluate(() => location.search + location.hash), /^\?servers=5&seed=\d+$/);
 });

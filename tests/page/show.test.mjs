@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { deflateSync } from "node:zlib";
 import { SIZES, call, harness, showView, skipTime, withLong } from "./lib.mjs";
 
 const { open, close } = harness();
@@ -113,6 +114,30 @@ test("a step of an example has a short link, which opens there", async (t) => {
   const other = await open(t, { query: new URL(link).search });
   await other.locator("[data-do=views]", { hasText: "Messages" }).waitFor();
   assert.equal(await call(other, "digest"), digest);
+});
+
+test("a saved run is presented from its start, without a banner, and the remote reaches its outcome", async (t) => {
+  const author = await open(t, { query: "?seed=7" });
+  await call(author, "script", "timeout S1\nx = 1\npartition S1 S2\nclient S1 x = 2\nclient S3 x = 3\nheal\nwait 20s");
+  const link = deflateSync(JSON.stringify(await call(author, "recording"))).toString("base64url");
+  await close(author);
+
+  const page = await open(t, { query: `?present#w1.${link}`, size: SIZES.tablet, reducedMotion: true });
+  const [, steps] = /^step 0 of (\d+)$/.exec(await step(page));
+  const told = [];
+  for (let presses = 0; presses <= Number(steps); presses += 1) {
+    await page.keyboard.press("PageDown");
+    told.push(await page.locator(".caption-text").textContent());
+  }
+  assert.match(told.join(" "), /two leaders.*cannot commit x = 2.*overwrites? x = 2 with x = 3/);
+  assert.equal(await page.locator(".notice").count(), 0);
+});
+
+test("on a short phone an example's caption is above the sheet", async (t) => {
+  const page = await open(t, { query: "?show=figure-8&step=3", size: { width: 360, height: 640 }, tools: false, reducedMotion: true });
+  await page.locator('.rail[data-stop="half"]').waitFor();
+  const [caption, sheet] = await Promise.all([".caption-text", ".rail"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(caption.y + caption.height <= sheet.y, JSON.stringify({ caption, sheet }));
 });
 
 test("an example that does not exist is named, with those that do, and the page works", async (t) => {

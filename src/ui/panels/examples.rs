@@ -4,7 +4,9 @@ mod pictures;
 
 use crate::i18n::say;
 use crate::learn::examples::{self, ExampleSource, FIRST, FirstExample, GROUPS, NamedExample};
+use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
+use crate::ui::browser::scrolling::scroll_into_view;
 use crate::ui::commands::{self, CommandContext, CommandTarget};
 use crate::ui::runs::examples::{Opening, find_first, open};
 use crate::ui::state::hooks::use_page;
@@ -27,12 +29,14 @@ pub fn ExamplesPanel() -> Html {
     let oninput = clone!([filter], move |event: InputEvent| filter.set(value_of(&event)));
     let groups =
         Vec::from_iter(GROUPS.iter().filter_map(|(group, all)| draw_group(&page, group, all, &filter)));
+    // The list unfolds below the panel's edge.
+    let ontoggle = |_: Event| _ = dom::query(".more-examples[open]").inspect(scroll_into_view);
     let label = say!("panel-example-filter").to_string();
     html! {
         <div class="examples">
             <ul class="plain first-examples">{ for FIRST.iter().map(|first| draw_first(&page, first)) }</ul>
             { draw_what_if(&page) }{ draw_experiments(&page) }
-            <details class="more-examples">
+            <details class="more-examples" {ontoggle}>
                 <summary>{ say!("panel-example-more", count = names().count() - FIRST.len()).into_html() }</summary>
                 <input class="field" type="search" name="example-filter" value={(*filter).clone()} placeholder={label.clone()} aria-label={label} autocomplete="off" {oninput} />
                 <p role="status">if groups.is_empty() { { say!("panel-example-none").into_html() } }</p>

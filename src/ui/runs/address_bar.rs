@@ -3,8 +3,8 @@
 
 use crate::i18n::say;
 use crate::learn::page_address::PageAddress;
-use crate::timeline::RunDocument;
 use crate::timeline::link::{LINK_MAX, NOTE, is_link};
+use crate::timeline::{RunDocument, Timeline};
 use crate::ui::browser::fetch;
 use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::state::run_store::{NoticeKind, RunStore};
@@ -52,7 +52,7 @@ pub async fn fetch_run() -> Result<Option<AddressedRun>, String> {
     Ok(Some(if address.get("run").is_some() { AddressedRun::File(text) } else { AddressedRun::Script(text) }))
 }
 
-/// Opens a run at the step that `address` names. A slide or a presentation that names none shows it from its start.
+/// Opens a run at the step that `address` names. A presentation that names none does not begin at the run's end.
 pub fn open_run(run_store: &RunStore, run: &AddressedRun, address: &str) {
     let (step, address) = (url_query::parse(address).step, PageAddress::parse(address));
     let is_open = match run {
@@ -60,14 +60,24 @@ pub fn open_run(run_store: &RunStore, run: &AddressedRun, address: &str) {
         AddressedRun::File(text) => open_document(run_store, text),
         AddressedRun::Script(text) => return open_script(run_store, text, step),
     };
-    let has_no_future = address.is_presented()
-        && run_store.walkthrough().is_none_or(|view| view.is_at_last())
-        && !run_store.is_playing();
-    if is_open && (step > 0 || address.is_embedded() || has_no_future) {
+    if !is_open {
+        return;
+    }
+
+    if address.is_presented() {
+        // The hall has no use for the note on where the run is stored.
+        run_store
+            .notice()
+            .filter(|it| it.kind == NoticeKind::Note)
+            .inspect(|it| run_store.dismiss_notice(it.id));
+        run_store.finish_seek();
+    }
+    let is_over = !run_store.is_playing() && run_store.with_timeline(Timeline::is_at_end);
+    if step > 0 || address.is_embedded() {
         run_store.open_walkthrough_at(step);
-        if has_no_future && step == 0 {
-            run_store.show_step(0);
-        }
+    } else if address.is_presented() && is_over {
+        run_store.open_walkthrough_at(0);
+        run_store.show_step(0);
     }
 }
 

@@ -100,7 +100,7 @@ test("rules and console: without a rule a property is violated, and with it the 
   await runFor(page, 200);
   await page.getByRole("alert").getByRole("heading", { name: "Violated: One Vote" }).waitFor();
   await button(page, "Turn the rule on and replay").click();
-  await page.getByRole("list", { name: "Steps" }).getByText(/denies its vote.*it has already voted/).waitFor();
+  await page.locator(".caption").getByText(/denies its vote.*it has already voted/).waitFor();
   assert.deepEqual((await state(page)).violations, []);
 });
 
