@@ -100,6 +100,13 @@ fn with_time_stopped_no_step_is_only_a_lost_or_idle_message() {
 }
 
 #[test]
+fn with_time_stopped_a_refusal_is_a_step() {
+    let script = "state S1:L4 12 / S2:F4 12 / S3:F4 1\nmanual\ndeliver S1 S2\ndeliver S2 S1\ncrash S3";
+    let stops = open_file("?embed", record(script)).play();
+    assert!(stops[0].0.contains("commits nothing") && stops.len() == 2, "{stops:#?}");
+}
+
+#[test]
 fn addresses_and_programs_still_count_actions() {
     let recording = record(LECTURE);
     for number in 1..=recording.actions.len() {

@@ -48,6 +48,9 @@ pub fn read_current(
     let has_caption = layers.map_or_else(|| run_store.is_narrated(), |layers| layers.has_caption);
     let caption =
         if has_caption && start.is_some() { run_store.caption(layers.map(|it| it.since)) } else { None };
+    // A solution's step may have several decisions, of which the narrator tells one.
+    let is_told = layers.is_some_and(|it| it.plays_solution) && !run_store.is_animating();
+    let caption = caption.or_else(|| (is_told && start.is_some()).then(|| run_store.caption(None))?);
     let told = caption.and_then(|caption| caption.event());
     run_store.with_shown(|run| choose_decision(run, start, told, is_at_rest, layers))
 }

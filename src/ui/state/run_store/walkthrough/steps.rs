@@ -1,5 +1,6 @@
 //! The steps of a walkthrough: an author's captions, and after them the narrator's lines.
 
+use crate::raft::Rule;
 use crate::sim::{Action, EventKind};
 use crate::story::{self, CaptionScope, Importance, Narrator, Round, Subject, has_notable_deed};
 use crate::timeline::{Branch, BranchId, Recording, ReplayCursor, Run, Timeline};
@@ -11,6 +12,8 @@ use crate::why_questions::RunHeadline;
 const STEPS_MAX: usize = 300;
 /// After this many events without news, the narrator waits for the next action.
 const QUIET_EVENTS: u64 = 5000;
+/// The rules whose refusal changes nothing, and is the point of its message all the same.
+const REFUSALS: [Rule; 3] = [Rule::OneVotePerTerm, Rule::CommitOnlyCurrentTerm, Rule::DropStaleReplies];
 
 /// What one press of *Next* shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,7 +60,7 @@ pub(super) fn list_captions(timeline: &Timeline, branches: &[BranchId]) -> Vec<S
     branches.iter().filter_map(|id| timeline.find_branch(*id)).enumerate().flat_map(own).collect()
 }
 
-/// While time is stopped, every message is an action. Only those that change something get a step.
+/// While time is stopped, every message is an action. Only those that change or refuse something get a step.
 fn is_worth_saying(round: &Round, run: &Run) -> bool {
     let event = round.last();
     match &event.what {
@@ -67,7 +70,10 @@ fn is_worth_saying(round: &Round, run: &Run) -> bool {
         EventKind::Acted { action, .. } => {
             !matches!(action, Action::Drop { .. } | Action::Deliver { .. } | Action::Send { .. })
         }
-        _ => has_notable_deed(event),
+        _ => {
+            has_notable_deed(event)
+                || event.guards.iter().any(|it| it.refused() && REFUSALS.contains(&it.rule))
+        }
     }
 }
 
