@@ -121,7 +121,8 @@ test("in present mode the hall sees the question before the answer, even after a
   const page = await lesson(t, "votes", 3);
   await answer(page, 1);
   await press(page, "lesson-back");
-  await page.keyboard.press("Alt+i");
+  await page.locator("[data-do=keys]").click();
+  await page.getByRole("dialog").getByRole("button", { name: "Present" }).click();
   await page.locator(".present").waitFor();
   // The remote demonstrates this step's task first.
   await page.keyboard.press("PageDown");

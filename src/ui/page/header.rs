@@ -81,7 +81,6 @@ fn Navigation() -> Html {
                 { place("write", join(vec![write("long", false), write("short", true)]), writes, ScreenRoute::Write(EditorContent::Own)) }
                 <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>
                     if shows_map { { commands::draw_named("language") } }
-                    if in_lesson { { commands::draw_named("present") } }
                     if in_lesson || writes {
                         { commands::draw_named("keys") }
                     } else {
@@ -110,13 +109,15 @@ pub fn Header() -> Html {
         &page,
         files::take_chosen(&event)
     ));
+    // A lesson's step has as few controls as possible, so our name is no link there.
+    let home = (!page.screen.is_lesson()).then(|| locate(&page, &ScreenRoute::Explore));
     let go_home = follow_in_page(clone!([page], move || open_plain_cluster(&page)));
     html! {
         <header class="top">
             { for SKIPS.into_iter().filter(|_| page.screen.shows_explore() || page.screen.is_lesson()).map(|(to, selector)| html! {
                 <button key={to} type="button" class="button skip" onclick={move |_: MouseEvent| dom::focus(dom::query(selector))}>{ say!("page-skip", to).into_html() }</button>
             }) }
-            <div class="top-row"><h1 class="brand"><a href={locate(&page, &ScreenRoute::Explore)} data-do="home" onclick={go_home}>{ "Wavetank" }</a></h1><Navigation /></div>
+            <div class="top-row"><h1 class="brand">if let Some(href) = home { <a {href} data-do="home" onclick={go_home}>{ "Wavetank" }</a> } else { { "Wavetank" } }</h1><Navigation /></div>
             <input id={FILES_ID} type="file" class="unseen" multiple=true tabindex="-1" aria-hidden="true" {onchange} />
             <LiveRegion key={u8::from(page.screen.is_lesson()) + 2 * u8::from(page.screen.is_example())} />
         </header>

@@ -59,6 +59,9 @@ fn draw_introduction(page: &PageHandle) -> Html {
     ];
     if page.screen.is_lesson() {
         buttons.push(commands::draw_named("share"));
+        buttons.push(page_button(page, "present", say!("act-present", on = false), "", |page| {
+            leave_help(page).dispatch(PageStateChange::Present(true))
+        }));
     }
     join(vec![
         element("p", &say!("page-help").to_string()),
