@@ -33,7 +33,7 @@ async function checkOpening(page) {
     caption: document.querySelector("body:has(.lesson[data-happens=false]) .caption")?.textContent ?? "",
     hasFocus: document.activeElement.matches(".lesson-body"),
     isTour: document.querySelector(".lesson").matches(".tour"),
-    inHeader: [...document.querySelectorAll(".top nav button")].filter((button) => button.checkVisibility()).length,
+    inHeader: [...document.querySelectorAll(".top nav :is(button, a[href])")].filter((button) => button.checkVisibility()).length,
   }));
   assert.ok(shown.length <= 12 && (!isTour || shown.length - inHeader <= 5), `${page.url()}: ${shown}`);
   assert.deepEqual({ caption, hasFocus }, { caption: "", hasFocus: true }, page.url());
