@@ -109,8 +109,9 @@ pub fn Header() -> Html {
         &page,
         files::take_chosen(&event)
     ));
-    // A lesson's step has as few controls as possible, so our name is no link there.
-    let home = (!page.screen.is_lesson()).then(|| locate(&page, &ScreenRoute::Explore));
+    // A lesson and the editor have as few controls as possible, so our name is no link there.
+    let is_at_work = matches!(page.screen, ScreenRoute::Lesson(_) | ScreenRoute::Write(_));
+    let home = (!is_at_work).then(|| locate(&page, &ScreenRoute::Explore));
     let go_home = follow_in_page(clone!([page], move || open_plain_cluster(&page)));
     html! {
         <header class="top">
