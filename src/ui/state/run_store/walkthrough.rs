@@ -259,7 +259,7 @@ impl RunStore {
         self.show_step(0);
     }
 
-    /// Has the narrator's steps told again, after the language has changed.
+    /// Rebuilds the narrator's steps after the language has changed.
     pub fn translate_walkthrough(&self) {
         if self.has_script() {
             return self.translate_script();

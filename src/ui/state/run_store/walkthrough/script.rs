@@ -154,8 +154,7 @@ impl RunStore {
         Ok(())
     }
 
-    /// Opens somebody else's script as a new run, after the step that an address names. Its later lines keep their outcomes
-    /// to themselves.
+    /// Opens a shared script as a new run, at the step with this number. The outcomes of later lines are hidden.
     pub fn open_script_at(&self, text: &str, number: usize) -> Result<(), LocalizedText> {
         self.open_script(text, None)?;
         self.0.autosave.set_author(RunAuthor::Page);
