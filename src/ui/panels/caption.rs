@@ -67,28 +67,26 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
     let step = use_page_view(move |run_store, page| {
         let view = run_store.walkthrough().filter(|_| since.is_none())?;
         if let Some(draft) = run_store.draft() {
-            return Some(
-                say!("what-if-choose", server = draft.server, elects = draft.kind == RoundKind::Elect).into(),
-            );
+            let elects = draft.kind == RoundKind::Elect;
+            return Some(to_lines(say!("what-if-choose", server = draft.server, elects)));
         }
         match view.done {
-            _ if run_store.is_in_lead_in() => Some(say!("panel-caption-lead-in").into()),
-            1.. => view.authored_caption().map(String::from),
+            _ if run_store.is_in_lead_in() => Some(to_lines(say!("panel-caption-lead-in"))),
+            1.. => view.authored_caption().map(to_lines),
             0 if run_store.has_script() => {
-                Some(say!("what-if-begin", is_empty = view.steps.is_empty()).into())
+                Some(to_lines(say!("what-if-begin", is_empty = view.steps.is_empty())))
             }
-            0 if view.is_example && run_store.is_playing() => Some(String::new()),
+            0 if view.is_example && run_store.is_playing() => Some(Default::default()),
             // A walkthrough of a violation begins in the middle of its run, where the last event says more.
             0 => (run_store.is_at_start() && run_store.now_us() == 0 && !view.steps.is_empty())
-                .then(|| format!("{}\n{}", introduce(&view, page), say!("panel-caption-steps"))),
+                .then(|| (introduce(&view, page), say!("panel-caption-steps").into())),
         }
     });
 
     let stop = say!("full-stop").to_string();
     let ((headline, detail), explained) = match (&*step, &*status) {
-        (Some(text), _) | (None, Err(text)) => {
-            (text.split_once('\n').unwrap_or_else(|| split_headline(text)), None)
-        }
+        (Some((headline, detail)), _) => ((headline.as_str(), detail.as_str()), None),
+        (None, Err(text)) => (split_headline(text), None),
         (None, Ok(status)) => ((status.text.as_str(), status.detail.as_str()), Some(Rc::clone(status))),
     };
     let why = explained.filter(|_| props.explains).map(|status| {
@@ -118,4 +116,11 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
             </p>
         </section>
     }
+}
+
+/// Returns a caption's headline and its second line.
+fn to_lines(text: impl Into<String>) -> (String, String) {
+    let text = text.into();
+    let (headline, detail) = split_headline(&text);
+    (headline.into(), detail.into())
 }

@@ -37,6 +37,14 @@ pub enum AnimatedMovement {
     },
 }
 
+/// How much of the virtual time that a step takes is animated.
+#[derive(Clone, Copy)]
+pub(super) enum ShownTime {
+    None,
+    UntilUs(u64),
+    All,
+}
+
 struct StepAnimationPhase {
     /// The copy of the run that is shown during this phase.
     run: Run,
@@ -253,12 +261,11 @@ impl RunStore {
 
     /// Calls `act`, and queues the animation of its actions. Time that passes is not shown.
     pub(super) fn animate<T>(&self, act: impl FnOnce() -> T) -> T {
-        self.animate_step(Some(0), act)
+        self.animate_step(ShownTime::None, act)
     }
 
-    /// Calls `forward` to advance the run, and queues its animation, up to the virtual time `until_us` or else to the end. New
-    /// user input cancels the previous animation.
-    pub(super) fn animate_step<T>(&self, until_us: Option<u64>, forward: impl FnOnce() -> T) -> T {
+    /// Calls `forward` to advance the run, and queues its animation. New user input cancels the previous one.
+    pub(super) fn animate_step<T>(&self, time: ShownTime, forward: impl FnOnce() -> T) -> T {
         let mut animation = self.0.animation.take();
         if animation.calls == 0 || animation.calls >= ACTIONS_MAX {
             let move_start = Some(self.with_run(|run| run.world().events()));
@@ -280,7 +287,11 @@ impl RunStore {
         if let Some((run, view_us, _)) = before.filter(|(.., generation)| *generation == self.generation()) {
             self.with_run(|end| {
                 let end_us = end.world().now_us();
-                let until_us = until_us.unwrap_or(end_us).min(end_us);
+                let until_us = match time {
+                    ShownTime::None => view_us as u64,
+                    ShownTime::UntilUs(until_us) => until_us.min(end_us),
+                    ShownTime::All => end_us,
+                };
                 if end_us as f64 <= view_us {
                     animation.add_phases(run, end);
                 } else if until_us as f64 > view_us {

@@ -1,5 +1,6 @@
 //! Steps through a paused run: by one event, or by one line of its story, forwards and back.
 
+use super::step_animation::ShownTime;
 use super::{NoticeKind, RunStore};
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::story::Narrator;
@@ -127,7 +128,7 @@ impl RunStore {
         }
 
         let step = || self.0.timeline.borrow_mut().step();
-        let has_stepped = self.animate_step(None, || {
+        let has_stepped = self.animate_step(ShownTime::All, || {
             let has_stepped = step();
             while has_stepped && !is_done() && step() {}
             has_stepped

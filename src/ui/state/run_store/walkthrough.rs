@@ -1,6 +1,7 @@
 //! Walkthroughs, which show a recorded run as steps with captions. Examples, scripts, shared runs, results and a lesson's
 //! solutions are all played here.
 
+mod moving;
 mod numbering;
 mod pace;
 mod replays;
@@ -52,7 +53,7 @@ pub(super) struct CaptionedWalkthroughState {
 
 impl CaptionedWalkthroughState {
     pub(super) fn new(branches: Vec<BranchId>, title: Rc<str>, from: u64, steps: Vec<Step>) -> Self {
-        let has_captions = steps.first().is_some_and(|step| step.narration.is_none());
+        let has_captions = steps::has_author(&steps);
         CaptionedWalkthroughState {
             branches,
             title,
@@ -92,7 +93,7 @@ impl WalkthroughView {
 
     /// Whether the steps begin with an author's captions.
     pub fn has_author(&self) -> bool {
-        self.steps.first().is_some_and(|step| step.narration.is_none())
+        steps::has_author(&self.steps)
     }
 
     /// The author's caption of the last step that is done.
@@ -282,87 +283,5 @@ impl RunStore {
         if self.0.walkthrough.take().is_some() {
             self.request_urgent_update();
         }
-    }
-}
-
-// Moving.
-impl RunStore {
-    /// Shows the moment after that many steps. The narrator's last step leads to the end of the run.
-    pub fn show_step(&self, count: usize) {
-        let Some((steps, first, from)) =
-            self.with_walkthrough(|it| (Rc::clone(&it.steps), it.branches[0], it.from))
-        else {
-            return;
-        };
-        let count = count.min(steps.len());
-        self.choose_lines(&steps, count);
-        match steps[..count].last() {
-            None => self.go_to_place((first, from)),
-            Some(step) if count == steps.len() && step.narration.is_some() => {
-                self.seek(SeekTarget::End);
-                self.finish_seek();
-            }
-            Some(step) => self.go_to_place((step.branch, step.until)),
-        }
-    }
-
-    /// Shows the moment after `events` events, or the end of the walkthrough if that comes first.
-    pub fn show_moment(&self, events: u64) {
-        self.show_step(usize::MAX);
-        self.go_to_event(events.min(self.count_events()));
-    }
-
-    /// Animates the next step. Returns whether there is one.
-    pub(super) fn next_step(&self) -> bool {
-        let Some(view) = self.walkthrough().filter(|view| !view.is_at_last()) else { return false };
-        let step = &view.steps[view.done];
-        if step.branch != self.with_timeline(|timeline| timeline.branch().id()) {
-            // Another ending begins where its branch leaves the first.
-            let origin = self.with_timeline(|timeline| timeline.find_branch(step.branch)?.origin());
-            self.go_to_place((step.branch, origin.map_or(0, |(_, fork)| fork)));
-        }
-        self.pause();
-        self.animate_step(step.narration.as_ref().map(|it| it.at_us), || self.show_step(view.done + 1));
-        true
-    }
-
-    /// Goes back to the end of the step before this moment. Returns whether the walkthrough had begun.
-    pub(super) fn previous_step(&self) -> bool {
-        let Some(view) = self.walkthrough().filter(|_| !self.is_at_start()) else { return false };
-        self.end_lead_in();
-        self.show_step(view.done.saturating_sub(usize::from(self.is_at_step(&view))));
-        true
-    }
-
-    /// Whether nothing of the walkthrough, or else of the run, has been shown yet.
-    pub fn is_at_start(&self) -> bool {
-        let from = self.0.walkthrough.borrow().as_ref().map_or(0, |walkthrough| walkthrough.from);
-        self.count_events() <= from && self.walkthrough().is_none_or(|view| view.done == 0)
-    }
-
-    /// Plays the walkthrough again from its start.
-    pub fn restart_walkthrough(&self) {
-        if self.has_walkthrough() {
-            self.end_lead_in();
-            self.show_step(0);
-            self.play();
-        }
-    }
-
-    fn go_to_place(&self, (branch, events): Place) {
-        if self.with_timeline(|timeline| timeline.branch().id()) != branch {
-            let walkthrough = self.0.walkthrough.take();
-            self.0.timeline.borrow_mut().switch(branch);
-            self.reset_view();
-            self.save_branches();
-            self.0.walkthrough.replace(walkthrough);
-        }
-        self.go_to_event(events);
-    }
-
-    /// Goes to the moment after `events` events, whatever is violated on the way.
-    fn go_to_event(&self, events: u64) {
-        self.seek(SeekTarget::Events(events));
-        self.finish_seek();
     }
 }

@@ -10,6 +10,8 @@ use crate::why_questions::RunHeadline;
 
 /// The most steps that are shown one by one. Violations and the end of the run follow them.
 const STEPS_MAX: usize = 300;
+/// The most steps that `step=N` counts. Links rely on it.
+const NUMBERED_MAX: usize = 300;
 /// After this many events without news, the narrator waits for the next action.
 const QUIET_EVENTS: u64 = 5000;
 /// The rules whose refusal changes nothing, and is the point of its message all the same.
@@ -48,6 +50,11 @@ impl Step {
         let (at_us, is_time_stopped) = (world.now_us(), world.is_manual());
         Step { narration: Some(Narration { caption: Some(caption), at_us, is_time_stopped }), ..step }
     }
+}
+
+/// Whether the steps begin with an author's captions.
+pub(super) fn has_author(steps: &[Step]) -> bool {
+    steps.first().is_some_and(|step| step.narration.is_none())
 }
 
 /// Lists the captions of these branches. A child branch contributes only those after its fork.
@@ -153,7 +160,7 @@ pub(super) fn list_action_ends(recording: &Recording, from: u64) -> Vec<u64> {
     let Ok((mut run, mut cursor)) = ReplayCursor::begin(recording) else { return ends };
     while run.world().events() < from && cursor.step(&mut run, &mut |_, _| {}) {}
 
-    while ends.len() < STEPS_MAX {
+    while ends.len() < NUMBERED_MAX {
         let known = run.violations().len();
         let mut acted = None;
         if !cursor.step(&mut run, &mut |_, action| acted = Some(action.clone())) {

@@ -4,6 +4,7 @@ use super::create_timeline;
 use crate::i18n::LocalizedText;
 use crate::learn::what_if::{Transcript, editing};
 use crate::ui::browser::language::PageLanguage;
+use crate::ui::state::run_store::step_animation::ShownTime;
 use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
 use std::rc::Rc;
 
@@ -78,7 +79,7 @@ impl RunStore {
         let before = done.saturating_sub(new.lines().count());
         self.apply_edit(transcript)?;
         self.show_line(before);
-        self.animate_step(None, || self.show_line(done));
+        self.animate_step(ShownTime::All, || self.show_line(done));
         Ok(())
     }
 
