@@ -11,6 +11,7 @@ pub const CHINESE: &[&str] = &[
     include_str!("../static/words/zh/errors.ftl"),
     include_str!("../static/words/zh/events.ftl"),
     include_str!("../static/words/zh/foreign.ftl"),
+    include_str!("../static/words/zh/game.ftl"),
     include_str!("../static/words/zh/glossary.ftl"),
     include_str!("../static/words/zh/histories.ftl"),
     include_str!("../static/words/zh/lab.ftl"),

@@ -22,6 +22,7 @@ use crate::ui::panels::property_status::PropertyDialog;
 use crate::ui::panels::share::{PrintedLink, ShareDialog};
 use crate::ui::runs::examples::{self, Opening};
 use crate::ui::screens::explore::ExploreScreen;
+use crate::ui::screens::game::GameScreen;
 use crate::ui::screens::import::ImportDialog;
 use crate::ui::screens::learn::summary::SummaryScreen;
 use crate::ui::screens::learn::{CourseScreen, LessonErrors, LessonScreen};
@@ -115,6 +116,7 @@ fn draw_screen(page: &PageHandle) -> Html {
         // Panels keep state about their run, so each of the two runs has its own.
         ScreenRoute::Explore | ScreenRoute::Import => html! { <ExploreScreen key="own" /> },
         ScreenRoute::Example(_) => html! { <ExploreScreen key="example" /> },
+        ScreenRoute::Game(_) => html! { <GameScreen key={page.screen.address(false)} /> },
         ScreenRoute::Summary => html! { <SummaryScreen /> },
         ScreenRoute::Course | ScreenRoute::Teach => {
             html! { <CourseScreen>{ draw_course_map() }</CourseScreen> }

@@ -45,8 +45,10 @@ fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarg
         }
         CommandPaletteTarget::Command(act, on) => {
             // The map of the course would hide what happens to the run.
-            if matches!(page.screen, ScreenRoute::Course | ScreenRoute::Summary | ScreenRoute::Measure(_))
-                && !matches!(act.location, CommandButtonLocation::Header | CommandButtonLocation::Drawer)
+            if matches!(
+                page.screen,
+                ScreenRoute::Course | ScreenRoute::Summary | ScreenRoute::Game(_) | ScreenRoute::Measure(_)
+            ) && !matches!(act.location, CommandButtonLocation::Header | CommandButtonLocation::Drawer)
             {
                 page.show(ScreenRoute::Explore);
             }

@@ -51,7 +51,7 @@ fn open_plain_cluster(page: &PageHandle) {
 #[component]
 fn Navigation() -> Html {
     let page = use_page();
-    let in_lesson = page.screen.is_lesson();
+    let in_lesson = matches!(page.screen, ScreenRoute::Lesson(_) | ScreenRoute::Game(_));
     let writes = matches!(page.screen, ScreenRoute::Write(_));
     let begun = learn::lesson_progress_store::has_begun(&page, page.student);
     let has_guests = *use_view(RunStore::has_guests);
@@ -109,8 +109,9 @@ pub fn Header() -> Html {
         &page,
         files::take_chosen(&event)
     ));
-    // A lesson and the editor have as few controls as possible, so our name is no link there.
-    let is_at_work = matches!(page.screen, ScreenRoute::Lesson(_) | ScreenRoute::Write(_));
+    // A lesson, the game and the editor have as few controls as possible, so our name is no link there.
+    let is_at_work =
+        matches!(page.screen, ScreenRoute::Lesson(_) | ScreenRoute::Game(_) | ScreenRoute::Write(_));
     let home = (!is_at_work).then(|| locate(&page, &ScreenRoute::Explore));
     let go_home = follow_in_page(clone!([page], move || open_plain_cluster(&page)));
     html! {

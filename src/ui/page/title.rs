@@ -20,6 +20,7 @@ fn find_title(page: &PageHandle, course: Option<String>) -> String {
             lesson_progress_store::lesson(page).map(|open| open.lesson.title.clone()).unwrap_or_default()
         }
         (ScreenRoute::Summary, _) => say!("learn-destination", kind = "summary").into(),
+        (ScreenRoute::Game(_), _) => say!("game-title").into(),
         (ScreenRoute::Write(_), _) => say!("page-write", is_short = false).into(),
         (ScreenRoute::Measure(_), _) => say!("measure-heading").into(),
         (ScreenRoute::Teach, _) => say!("page-title-grading").into(),

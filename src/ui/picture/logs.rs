@@ -25,6 +25,7 @@ use crate::ui::state::hooks::{use_page, use_run_store, use_view, use_view_of};
 use crate::ui::state::page_state::{PageDisplayMode, ServerArrangement};
 use crate::ui::state::run_store::SelectedItem;
 use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::page_link::GameLink;
 use column_widths::LogColumnLayout;
 use decision::append_entries::{draw_mark, draw_request};
 use decision::view_model::ServerDecisionView;
@@ -208,7 +209,7 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
                 }
             </svg>
             if tells_purpose {
-                <p class="purpose"><b>{ say!("log-purpose", servers = rows.len()).into_html() }</b>{ " " }{ say!("log-purpose-more").into_html() }</p>
+                <p class="purpose"><b>{ say!("log-purpose", servers = rows.len()).into_html() }</b>{ " " }{ say!("log-purpose-more").into_html() }<GameLink /></p>
             }
             if let Some(request) = request { <svg class="log-request" width={room.width.to_string()} height={room.height.to_string()}>{ request }</svg> }
         </section>

@@ -1,5 +1,9 @@
 //! Links to the page's own screens.
 
+use super::localized_html::IntoHtml;
+use crate::i18n::say;
+use crate::ui::state::hooks::use_page;
+use crate::ui::state::setup::screen_route::ScreenRoute;
 use yew::prelude::*;
 
 /// Returns a link's handler, which calls `open` instead of loading the page again. A click that asks for another tab or
@@ -13,4 +17,12 @@ pub fn follow_in_page(open: impl Fn() + 'static) -> Callback<MouseEvent> {
             open();
         }
     })
+}
+
+/// The opening screen's invitation to *Make it vanish*.
+#[component]
+pub fn GameLink() -> Html {
+    let page = use_page();
+    let onclick = follow_in_page(move || page.show(ScreenRoute::Game(None)));
+    html! { <a href={ScreenRoute::Game(None).address(false)} data-do="game" {onclick}>{ say!("game-invitation").into_html() }</a> }
 }

@@ -258,6 +258,7 @@ learn-move = A move is a timeout, a request and its reply, a write, a membership
 learn-onward = { $kind ->
     [lesson] Next lesson
     [challenge] Next: challenge
+    [game] Next: game
     [review] Next: review
     [question] Next question
     [skip] Skip

@@ -252,6 +252,7 @@ learn-move = 一步是指：一次超时、一个请求及其回复、一次写�
 learn-onward = { $kind ->
     [lesson] 下一课
     [challenge] 下一步：挑战
+    [game] 下一步：游戏
     [review] 下一步：复习
     [question] 下一题
     [skip] 跳过

@@ -9,6 +9,7 @@ mod exam_assignments;
 mod experiment_lessons;
 mod fewest_moves;
 mod figures;
+mod game;
 mod generated_questions;
 mod grade;
 mod handwritten_lesson_files;

@@ -11,6 +11,7 @@ pub(super) const ENGLISH: &[&str] = &[
     include_str!("../../../../static/words/en/errors.ftl"),
     include_str!("../../../../static/words/en/events.ftl"),
     include_str!("../../../../static/words/en/foreign.ftl"),
+    include_str!("../../../../static/words/en/game.ftl"),
     include_str!("../../../../static/words/en/glossary.ftl"),
     include_str!("../../../../static/words/en/histories.ftl"),
     include_str!("../../../../static/words/en/lab.ftl"),

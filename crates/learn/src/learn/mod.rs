@@ -7,6 +7,8 @@ pub mod examples;
 #[doc(hidden)]
 pub mod fault_presets;
 pub mod figure2;
+#[doc(hidden)]
+pub mod game;
 pub mod grade;
 pub mod lesson;
 mod lesson_error;

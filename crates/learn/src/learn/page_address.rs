@@ -10,9 +10,9 @@ use crate::spelling::{nearest, shortened_to};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 /// The parameters that choose a screen, or apply to all screens. `static/boot.js` reads `lang`.
-const SCREEN_NAMES: [&str; 13] = [
+const SCREEN_NAMES: [&str; 14] = [
     "lesson", "step", "write", "stages", "measure", "learn", "explore", "grade", "import", "embed",
-    "present", "lang", "summary",
+    "present", "lang", "summary", "vanish",
 ];
 /// The parameters of Explore's run, besides the simulator's options.
 const RUN_NAMES: [&str; 9] = ["servers", "sites", "rtt", "seed", "preset", "off", "state", "show", "do"];

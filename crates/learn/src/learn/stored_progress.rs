@@ -1,5 +1,6 @@
 //! Reads, merges and writes stored progress, without losing what another tab or a later version wrote.
 
+use super::game::GameProgress;
 use super::progress::{
     CourseProgress, DIGEST_PREFIX, LessonProgress, ProgressFileIntegrity, check_digest, with_digest,
 };
@@ -15,6 +16,7 @@ pub use crate::compat::learn_stored_progress::*;
 const LESSONS: &str = "lessons";
 const STUDENT: &str = "student";
 const SERVERS: &str = "servers";
+const GAME: &str = "game";
 /// The longest name of a student, in characters.
 pub const STUDENT_MAX: usize = 100;
 
@@ -90,6 +92,21 @@ impl StoredProgress {
         self.fields.insert(SERVERS.into(), servers.into());
     }
 
+    /// The progress in *Make it vanish*, if that is begun.
+    #[doc(hidden)]
+    pub fn game(&self) -> Result<Option<GameProgress>, LocalizedText> {
+        let parse = |game: &Value| GameProgress::parse(game.as_str().ok_or_else(|| say!("game-unread"))?);
+        self.fields.get(GAME).map(parse).transpose()
+    }
+
+    /// Replaces the game, unless the stored one can't be read.
+    #[doc(hidden)]
+    pub fn set_game(&mut self, game: &GameProgress) {
+        if self.game().is_ok() {
+            self.fields.insert(GAME.into(), game.to_string().into());
+        }
+    }
+
     /// Replaces this progress with `new`, but keeps the lessons that could not be parsed.
     pub fn replace(&mut self, mut new: StoredProgress) {
         self.lessons.retain(|lesson| lesson.1.is_err() && !new.lessons.contains(lesson));
@@ -111,6 +128,11 @@ impl StoredProgress {
     pub fn merge(&mut self, other: StoredProgress) {
         if self.student().is_empty() {
             self.fields.remove(STUDENT);
+        }
+        if let (Ok(Some(ours)), Ok(Some(theirs))) = (self.game(), other.game())
+            && theirs.is_ahead_of(&ours)
+        {
+            self.set_game(&theirs);
         }
         for (name, value) in other.fields {
             if !self.fields.contains_key(&name) {
@@ -160,7 +182,8 @@ impl StoredProgress {
     /// Returns the JSON with its digest, for saving as a file.
     #[must_use]
     pub fn to_file(&self) -> String {
-        if self.unread().next().is_none() && self.student().is_empty() && !self.fields.contains_key(SERVERS) {
+        let has_more = [SERVERS, GAME].iter().any(|name| self.fields.contains_key(*name));
+        if self.unread().next().is_none() && self.student().is_empty() && !has_more {
             self.record.to_file()
         } else {
             with_digest(&self.to_json())

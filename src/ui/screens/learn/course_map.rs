@@ -1,7 +1,7 @@
 //! The course map: chapters and lessons, with their durations and the learner's progress.
 
 use super::course_index::{self, CourseIndexEntry, MapPart, STUDY_QUIZZES, Track};
-use super::course_path::{CoursePath, Destination};
+use super::course_path::{CoursePath, Destination, GAME_CHAPTER};
 use super::hand_in::StudentWorkControls;
 use super::map_entry::MapEntry;
 use super::missing_rule_lesson_list::MissingRuleLab;
@@ -159,6 +159,9 @@ impl MapView<'_> {
         let mut entries: Vec<Html> = rows.iter().filter(is_listed).map(|row| self.draw_row(row)).collect();
 
         let group = rows[0].group.as_str();
+        if group == GAME_CHAPTER {
+            entries.push(self.draw_game());
+        }
         entries.extend(self.path.first_missed(group).map(|review| self.draw_destination(review)));
         match group {
             "end" => {
@@ -195,6 +198,20 @@ impl MapView<'_> {
         };
         let facts = say!("learn-destination-about", kind = destination.kind()).into_html();
         MapEntry { facts, action: Some(action), ..self.entry_for(destination, None) }.draw()
+    }
+
+    fn draw_game(&self) -> Html {
+        let (state, rules) = match self.path.game() {
+            Some(game) => (if game.is_done() { "done" } else { "begun" }, game.rounds.len()),
+            None => ("new", 0),
+        };
+        MapEntry {
+            facts: say!("game-about", state, rules).into_html(),
+            action: Some("game"),
+            state: Some(state),
+            ..self.entry_for(Destination::Game, Some("optional"))
+        }
+        .draw()
     }
 
     fn draw_row(&self, row: &CourseIndexEntry) -> Html {
@@ -267,6 +284,7 @@ fn draw_list(entries: Vec<Html>) -> Html {
 fn name_destination(destination: &Destination) -> String {
     match destination {
         Destination::Entry(row) => name_row(row),
+        Destination::Game => say!("game-title").into(),
         other => say!("learn-destination", kind = other.kind()).into(),
     }
 }

@@ -4,11 +4,15 @@ use super::course_index::{self, CourseIndexEntry, Track, progress_in_all_version
 use super::lesson_progress_store::{self, LessonProgressStore};
 use super::open_lesson_state::REVIEW;
 use super::repeated_answers::QuestionResult;
+use crate::learn::game::GameProgress;
 use crate::learn::page_address::encode;
 use crate::ui::state::learner_code::LearnerCodeStore;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::{EditorContent, ScreenRoute};
 use wasm_bindgen_futures::spawn_local;
+
+/// The chapter that ends with the game instead of a challenge.
+pub const GAME_CHAPTER: &str = "safety";
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Destination {
@@ -18,6 +22,7 @@ pub enum Destination {
         lesson: String,
         step: usize,
     },
+    Game,
     Summary,
     Write,
     Map,
@@ -30,6 +35,7 @@ impl Destination {
             Destination::Review { lesson, step } => {
                 page.open_lesson(&format!("{REVIEW}{lesson}"), step.saturating_add(1));
             }
+            Destination::Game => page.show(ScreenRoute::Game(None)),
             Destination::Summary => page.show(ScreenRoute::Summary),
             Destination::Write => page.show(ScreenRoute::Write(EditorContent::Own)),
             Destination::Map => page.show(ScreenRoute::Course),
@@ -44,6 +50,7 @@ impl Destination {
             Destination::Review { lesson, step } => {
                 format!("?lesson={REVIEW}{}&step={}", encode(lesson), step.saturating_add(1))
             }
+            Destination::Game => ScreenRoute::Game(None).address(false),
             Destination::Summary => ScreenRoute::Summary.address(false),
             Destination::Write => ScreenRoute::Write(EditorContent::Own).address(false),
             Destination::Map => ScreenRoute::Course.address(false),
@@ -56,6 +63,7 @@ impl Destination {
             Destination::Entry(row) if row.is_challenge() && !row.assignment => "challenge",
             Destination::Entry(_) => "lesson",
             Destination::Review { .. } => "review",
+            Destination::Game => "game",
             Destination::Summary => "summary",
             Destination::Write => "write",
             Destination::Map => "map",
@@ -81,6 +89,13 @@ impl CoursePath<'_> {
         let next = match row.track {
             // If code is due next, the map shows that assignment.
             Track::Teacher => later.iter().find(|next| next.is_required()).filter(|next| next.href.is_none()),
+            Track::Core
+                if in_chapter.is_none()
+                    && row.group == GAME_CHAPTER
+                    && !self.game().is_some_and(|it| it.is_done()) =>
+            {
+                return Destination::Game;
+            }
             Track::Tour | Track::Core if in_chapter.is_none() => {
                 return self.first_missed(&row.group).unwrap_or_else(|| self.after_chapter(&row.group));
             }
@@ -128,16 +143,23 @@ impl CoursePath<'_> {
             return Some(Destination::Entry(due.clone()));
         }
 
-        // The tour, a challenge, a review and the summary come first, until the lesson after them is begun.
+        // The tour, a challenge, the game, a review and the summary come first, until the lesson after them is begun.
         if let Some(before) = self.rows[..at].last().filter(|before| before.group != due.group) {
             if !is_done(before) && !self.has_skipped(before) {
                 return Some(Destination::Entry(before.clone()));
+            }
+            if before.group == GAME_CHAPTER && self.progress.saved().game() == Ok(None) {
+                return Some(Destination::Game);
             }
             if let Some(review) = self.find_missed(&before.group, &|_, missed| !missed.is_repeated) {
                 return Some(review);
             }
         }
         Some(if due.track == Track::End { Destination::Summary } else { Destination::Entry(due.clone()) })
+    }
+
+    pub fn game(self) -> Option<GameProgress> {
+        self.progress.saved().game().ok()?
     }
 
     pub fn has_begun(self, row: &CourseIndexEntry) -> bool {

@@ -279,11 +279,14 @@ fn draw_exits(page: &PageHandle, open: &OpenLessonState, is_ready: bool) -> Html
     let onclick = move |_: MouseEvent| next.open(&opener);
 
     let is_assignment = open.presentation.is_assignment;
+    let offers_game =
+        open.presentation.is_tour && !open.is_teachers() && page.layout == PageDisplayMode::Workbench;
     let class = classes!("button", if is_ready && !is_assignment { "primary" } else { "quiet" });
     html! {
         <>
             if page.layout != PageDisplayMode::Embed {
                 if !is_assignment && !open.is_review() && open.name() != FINAL_QUIZ { { page_button(page, "lesson-keep", say!("learn-keep"), "quiet", |page| page.continue_in_explore(RunAuthor::User)) } }
+                if offers_game { { page_button(page, "game", say!("game-play"), "", |page| Destination::Game.open(page)) } }
                 if is_lesson || page.layout == PageDisplayMode::Workbench {
                     <button type="button" {class} data-do="next-lesson" {title} {onclick}>{ say!("learn-onward", kind).into_html() }</button>
                 }

@@ -20,6 +20,8 @@ pub enum ScreenRoute {
     Lesson(LessonLink),
     /// *Raft on one page*. The address's fragment may name a section.
     Summary,
+    /// *Make it vanish*, with a friend's attack if the address has one.
+    Game(Option<String>),
     /// *Write your own*.
     Write(EditorContent),
     /// The grading dialog, over the map of the course.
@@ -101,6 +103,8 @@ impl ScreenRoute {
             ScreenRoute::Measure(text)
         } else if address.get("summary").is_some() {
             ScreenRoute::Summary
+        } else if let Some(attack) = address.get("vanish") {
+            ScreenRoute::Game((!attack.is_empty()).then(|| attack.into()))
         } else if address.get("learn").is_some() || is_course_site && is_bare {
             ScreenRoute::Course
         } else if address.get("grade").is_some() {
@@ -121,6 +125,8 @@ impl ScreenRoute {
             ScreenRoute::Example(name) => format!("?show={}", encode(name)),
             ScreenRoute::Course => "?learn".into(),
             ScreenRoute::Summary => "?summary".into(),
+            ScreenRoute::Game(None) => "?vanish".into(),
+            ScreenRoute::Game(Some(attack)) => format!("?vanish={}", encode(attack)),
             ScreenRoute::Lesson(LessonLink { name, step, hash }) => {
                 format!("?lesson={}&step={step}{hash}", encode(name))
             }

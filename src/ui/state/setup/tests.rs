@@ -56,6 +56,8 @@ fn every_screen_is_read_back_from_its_address() {
         ScreenRoute::Explore,
         ScreenRoute::Course,
         ScreenRoute::Summary,
+        ScreenRoute::Game(None),
+        ScreenRoute::Game(Some("disk.p1".into())),
         ScreenRoute::Teach,
         ScreenRoute::Import,
         ScreenRoute::Write(EditorContent::Own),

@@ -31,6 +31,8 @@ pub(crate) struct Replication {
 enum Progress {
     Matches,
     Behind,
+    /// It lacks entries that it has acknowledged. matchIndex never decreases, so no further request can help.
+    HasForgotten,
     HasLaterTerm,
 }
 
@@ -111,6 +113,7 @@ impl Replication {
             match progress {
                 Progress::Matches => report.matching.insert(follower),
                 Progress::HasLaterTerm => report.obstacles.push((follower, Obstacle::LaterTerm)),
+                Progress::HasForgotten => report.obstacles.push((follower, Obstacle::Silent)),
                 Progress::Behind if can_reply => behind.insert(follower),
                 Progress::Behind => {}
             }
@@ -138,9 +141,7 @@ impl Replication {
         if let Some(obstacle) = Obstacle::on_way(stage.world(), self.leader, follower) {
             return Err(obstacle);
         }
-        if stage.node(self.leader).progress(follower).is_none() {
-            return Err(Obstacle::NoMember);
-        }
+        let matched = stage.node(self.leader).progress(follower).ok_or(Obstacle::NoMember)?.matched;
 
         let request = send(stage, (self.leader, follower), up_to);
         let (reply, body) = request.and_then(|name| stage.ask(name)?.reply).ok_or(Obstacle::Silent)?;
@@ -157,6 +158,9 @@ impl Replication {
             {
                 Progress::Matches
             }
+            MessageBody::AppendEntriesReply {
+                outcome: AppendOutcome::Mismatch { .. }, prev_index, ..
+            } if prev_index <= matched => Progress::HasForgotten,
             _ => Progress::Behind,
         };
         Ok((reply, progress))

@@ -1,0 +1,232 @@
+//! One attempt: plays moves on the simulator, and records what came of each.
+
+use super::cards::{Card, Hand};
+use super::moves::{GameMove, SERVERS};
+use super::position::{BankServer, BankState, Payment};
+use crate::console::rounds::{Replication, Round};
+use crate::kv::Op;
+use crate::raft::{Index, Node, ServerId};
+use crate::sim::{Action, Setup};
+use crate::timeline::{Run, StartState};
+use std::rc::Rc;
+
+/// The most moves of one attempt.
+pub const MOVES_MAX: usize = 99;
+const START: &str = "S1:L1 v1 / S2:F1 v1 / S3:F1 v1";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MoveOutcome {
+    Done,
+    /// Only a leader takes payments and copies them.
+    NotLeader,
+    /// The follower has a later term, so the leader steps down (§5.1).
+    Deposed,
+    /// The follower has forgotten entries that it acknowledged, and its leader never sends those again.
+    Forgotten,
+    /// The voter refuses the candidate's log (§5.4.1).
+    ShorterLog,
+    OlderLog,
+}
+
+/// A move that was played.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Turn {
+    pub played: GameMove,
+    pub outcome: MoveOutcome,
+    pub before: Rc<BankState>,
+    pub after: Rc<BankState>,
+}
+
+impl Turn {
+    pub fn is_idle(&self) -> bool {
+        self.before == self.after
+    }
+
+    pub fn confirmed(&self) -> &[Payment] {
+        &self.after.receipts[self.before.receipts.len()..]
+    }
+
+    /// The payments that have left the target's log. A move changes no other log.
+    pub fn erased(&self) -> &[Payment] {
+        &self.before.server(self.played.target()).log[self.count_kept()..]
+    }
+
+    /// The payments that are new in the target's log.
+    pub fn added(&self) -> &[Payment] {
+        &self.after.server(self.played.target()).log[self.count_kept()..]
+    }
+
+    fn count_kept(&self) -> usize {
+        let [old, new] = [&self.before, &self.after].map(|state| &state.server(self.played.target()).log);
+        old.iter().zip(new).take_while(|(old, new)| old == new).count()
+    }
+}
+
+#[derive(Clone)]
+pub struct Board {
+    hand: Hand,
+    run: Run,
+    payments: Vec<Payment>,
+    start: Rc<BankState>,
+    turns: Vec<Turn>,
+}
+
+impl Board {
+    /// Empty logs, with S1 as the leader and time stopped.
+    pub fn new(hand: Hand) -> Board {
+        let setup = Setup { rules_off: hand.rules(), ..Setup::new(SERVERS, 1) };
+        let run =
+            Run::from_start(&setup, StartState::State(START.into())).expect("the start is a valid state");
+        let mut board = Board { hand, run, payments: Vec::new(), start: Rc::default(), turns: Vec::new() };
+        board.act(Action::Manual { on: true });
+        board.play_round(&Round::DropAll);
+        board.start = Rc::new(BankState { servers: board.read_servers(), receipts: Vec::new() });
+        board
+    }
+
+    /// Plays moves until a confirmed payment has vanished. One that fails does not end the replay.
+    pub fn replay(hand: Hand, moves: &[GameMove]) -> Board {
+        let mut board = Board::new(hand);
+        for next in moves {
+            if !board.is_won() {
+                board.play(*next);
+            }
+        }
+        board
+    }
+
+    pub fn hand(&self) -> Hand {
+        self.hand
+    }
+
+    pub fn run(&self) -> &Run {
+        &self.run
+    }
+
+    pub fn turns(&self) -> &[Turn] {
+        &self.turns
+    }
+
+    pub fn moves(&self) -> Vec<GameMove> {
+        self.turns.iter().map(|turn| turn.played).collect()
+    }
+
+    pub fn state(&self) -> &Rc<BankState> {
+        self.state_after(self.turns.len())
+    }
+
+    pub fn state_after(&self, moves: usize) -> &Rc<BankState> {
+        self.turns.iter().take(moves).next_back().map_or(&self.start, |turn| &turn.after)
+    }
+
+    pub fn is_won(&self) -> bool {
+        self.state().find_vanished().is_some()
+    }
+
+    /// Returns the payment with this number, if a leader took it.
+    pub fn find_payment(&self, number: usize) -> Option<Payment> {
+        self.payments.iter().copied().find(|payment| payment.number == number)
+    }
+
+    /// Plays a move. All messages other than its request and reply are lost.
+    pub fn play(&mut self, played: GameMove) -> Turn {
+        let before = Rc::clone(self.state());
+        let actor = played.actor();
+        let commit = self.node(actor).commit();
+        let outcome = match played {
+            GameMove::Pay(_) | GameMove::Copy(..) if !self.node(actor).is_leader() => MoveOutcome::NotLeader,
+            GameMove::Pay(leader) => self.pay(leader),
+            GameMove::Copy(leader, follower) => self.copy(leader, follower),
+            GameMove::Elect(candidate, voter) => self.elect(candidate, voter),
+            GameMove::Restart(server) => self.restart(server),
+        };
+        self.play_round(&Round::DropAll);
+
+        let servers = self.read_servers();
+        let committed = commit.next()..=self.node(actor).commit();
+        let is_new = |it: &&Payment| committed.contains(&it.index) && !before.receipts.contains(it);
+        let confirmed = servers[actor.slot()].log.iter().filter(is_new);
+        let receipts = before.receipts.iter().chain(confirmed).copied().collect();
+
+        let turn = Turn { played, outcome, before, after: Rc::new(BankState { servers, receipts }) };
+        self.turns.push(turn.clone());
+        turn
+    }
+
+    fn pay(&mut self, server: ServerId) -> MoveOutcome {
+        let number = self.turns.iter().filter(|turn| matches!(turn.played, GameMove::Pay(_))).count();
+        let node = self.node(server);
+        let payment = Payment { number, index: node.log().last_index().next(), term: node.term() };
+        self.payments.push(payment);
+        self.act(Action::Propose { server, op: Op::Submit { text: payment.name().into() } });
+        MoveOutcome::Done
+    }
+
+    fn copy(&mut self, leader: ServerId, follower: ServerId) -> MoveOutcome {
+        let followers = Some([follower].into_iter().collect());
+        self.play_round(&Round::Replicate(Replication {
+            leader,
+            followers,
+            up_to: None,
+            is_unanswered: false,
+        }));
+        if !self.node(leader).is_leader() {
+            MoveOutcome::Deposed
+        } else if self.read_log(follower).starts_with(&self.read_log(leader)) {
+            MoveOutcome::Done
+        } else {
+            MoveOutcome::Forgotten
+        }
+    }
+
+    fn elect(&mut self, candidate: ServerId, voter: ServerId) -> MoveOutcome {
+        self.play_round(&Round::Elect { candidate, voters: Some([voter].into_iter().collect()) });
+        // The round tries again if only the term is in the way, so a refusal is about the log.
+        let ends_older = self.node(candidate).log().last_term() < self.node(voter).log().last_term();
+        if self.node(candidate).is_leader() {
+            MoveOutcome::Done
+        } else if ends_older && self.hand.has(Card::Newer) {
+            MoveOutcome::OlderLog
+        } else {
+            MoveOutcome::ShorterLog
+        }
+    }
+
+    fn restart(&mut self, server: ServerId) -> MoveOutcome {
+        self.act(Action::crash(server));
+        self.act(Action::Restart { server });
+        MoveOutcome::Done
+    }
+
+    /// Applies an action, and completes its disk writes.
+    fn act(&mut self, action: Action) {
+        let result = self.run.act(action);
+        debug_assert!(result.is_ok(), "every server runs between two moves: {result:?}");
+        self.run.run_until(self.run.world().now_us());
+    }
+
+    fn play_round(&mut self, round: &Round) {
+        let result = round.play_on(&mut self.run);
+        debug_assert!(result.is_ok(), "every server runs between two moves: {result:?}");
+    }
+
+    fn node(&self, id: ServerId) -> &Node {
+        &self.run.world().servers()[id.slot()].node
+    }
+
+    /// Each term has one leader whatever the hand, so an index and a term name one payment.
+    fn read_log(&self, id: ServerId) -> Vec<Payment> {
+        let entries = (1..).map(Index).zip(self.node(id).log().iter().map(|entry| entry.term));
+        entries
+            .filter_map(|key| self.payments.iter().copied().find(|it| (it.index, it.term) == key))
+            .collect()
+    }
+
+    fn read_servers(&self) -> Vec<BankServer> {
+        let read = |id| {
+            let node = self.node(id);
+            BankServer { id, term: node.term(), leads: node.is_leader(), log: self.read_log(id) }
+        };
+        self.run.world().ids().map(read).collect()
+    }
+}

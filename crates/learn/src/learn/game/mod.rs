@@ -1,0 +1,17 @@
+//! *Make it vanish*: three servers lack five of Raft's rules, and the player attacks them until they have all five.
+//!
+//! **Only the simulator decides what a move does.** Receipts, replays and hints all read its result.
+
+mod board;
+mod cards;
+mod hints;
+mod moves;
+mod position;
+mod progress;
+
+pub use board::{Board, MOVES_MAX, MoveOutcome, Turn};
+pub use cards::{Card, Hand};
+pub use hints::{Weakness, find_attack};
+pub use moves::{GameMove, list_servers};
+pub use position::{BankServer, BankState, Payment};
+pub use progress::{GameProgress, WonRound};

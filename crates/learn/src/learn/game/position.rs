@@ -1,0 +1,58 @@
+//! What the player sees between two moves: three logs, and the receipts.
+
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{Index, ServerId, ServerSet, Term};
+
+/// The prices of the goods that the catalogue names. They rise by one each time that the list repeats.
+const PRICES: [usize; 6] = [50, 80, 20, 30, 60, 10];
+
+/// A log entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Payment {
+    /// How many payments were tried before it. Unlike its index and term, this stays the same in a replay.
+    pub number: usize,
+    pub index: Index,
+    pub term: Term,
+}
+
+impl Payment {
+    pub fn name(self) -> LocalizedText {
+        let item = self.number % PRICES.len();
+        say!("game-payment", item, price = PRICES[item] + self.number / PRICES.len())
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BankServer {
+    pub id: ServerId,
+    pub term: Term,
+    pub leads: bool,
+    pub log: Vec<Payment>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct BankState {
+    pub servers: Vec<BankServer>,
+    /// The payments that a leader has committed, in that order. With a rule missing, two may have the same index.
+    pub receipts: Vec<Payment>,
+}
+
+impl BankState {
+    pub fn server(&self, id: ServerId) -> &BankServer {
+        &self.servers[id.slot()]
+    }
+
+    pub fn holders(&self, payment: Payment) -> ServerSet {
+        self.servers.iter().filter(|server| server.log.contains(&payment)).map(|server| server.id).collect()
+    }
+
+    /// Returns a confirmed payment that no log has, which wins the round.
+    pub fn find_vanished(&self) -> Option<Payment> {
+        self.receipts.iter().copied().find(|payment| self.holders(*payment).is_empty())
+    }
+
+    /// Returns the first confirmed payment that a server lacks.
+    pub fn find_missing(&self, id: ServerId) -> Option<Payment> {
+        self.receipts.iter().copied().find(|payment| !self.holders(*payment).contains(id))
+    }
+}

@@ -1,0 +1,214 @@
+//! The two sentences below the picture: what has happened, and why or what to do about it.
+//!
+//! The story's narrator is not used, since it names the missing rules that the player is to find.
+
+use super::replay::{Purpose, Replay};
+use super::state::{Game, Remark, Scene, Verdict};
+use crate::i18n::{LocalizedText, say};
+use crate::learn::game::{Card, GameMove, Hand, MOVES_MAX, MoveOutcome, Payment, Turn, Weakness};
+
+pub type Caption = [LocalizedText; 2];
+
+pub fn tell_scene(game: &Game) -> Caption {
+    match &game.scene {
+        Scene::Attack(Some(remark)) => tell_remark(game, remark),
+        Scene::Attack(None) => match game.board.turns().last() {
+            Some(turn) => tell_turn(turn, game.hand()),
+            None => introduce_round(game),
+        },
+        Scene::Pick => {
+            let payment =
+                game.board.state().find_vanished().map(|it| it.name().to_string()).unwrap_or_default();
+            let ask = match game.hand().list_offered().len() {
+                1 => say!("game-pick-last"),
+                _ if game.is_shared => say!("game-pick-shared"),
+                _ => say!("game-pick"),
+            };
+            [say!("game-won", payment), ask]
+        }
+        Scene::Replay(replay) => tell_replay(game, replay),
+        Scene::Secure => [say!("game-secure"), say!("game-secure-more")],
+        Scene::Proof(payment) => [say!("game-proof", payment = payment.name()), say!("game-proof-more")],
+    }
+}
+
+pub fn name_move(played: GameMove) -> LocalizedText {
+    say!("game-move", verb = played.verb(), actor = played.actor(), target = played.target())
+}
+
+/// Returns a card's name in the catalogue. The two halves of the election restriction read differently once they meet.
+pub fn card_key(card: Card, hand: Hand) -> &'static str {
+    match card {
+        Card::Longer if hand.with(card).compares_both() => "ties",
+        Card::Newer if hand.with(card).compares_both() => "newer-first",
+        _ => card.name(),
+    }
+}
+
+fn introduce_round(game: &Game) -> Caption {
+    match game.rounds.last() {
+        None => [say!("game-begin"), say!("game-begin-more")],
+        Some(_) if game.hand().is_complete() => [say!("game-last-task"), say!("game-last-task-more")],
+        Some(round) => {
+            [say!("game-round", card = card_key(round.card, game.hand())), say!("game-round-more")]
+        }
+    }
+}
+
+fn tell_remark(game: &Game, remark: &Remark) -> Caption {
+    match remark {
+        Remark::Idle(turn) => tell_turn(turn, game.hand()),
+        Remark::Nudge => {
+            let idea = match Weakness::of(game.hand()) {
+                Some(Weakness::OneMemory) => "memory",
+                Some(Weakness::TwoMemories) => "memories",
+                Some(Weakness::OneCopy) => "copy",
+                Some(Weakness::AnyLeader) => "any",
+                Some(Weakness::OldLeader) => "old",
+                Some(Weakness::ShortLeader) => "short",
+                Some(Weakness::Figure8) => "figure",
+                None => "raft",
+            };
+            [say!("game-nudge", idea), say!("game-nudge-more", idea)]
+        }
+        Remark::Hint(next) => [say!("game-hint", next = name_move(*next)), say!("game-hint-more")],
+        Remark::TrapIsSet => [say!("game-trap-set"), say!("game-trap-set-more")],
+        Remark::OutOfMoves => [say!("game-out-of-moves", most = MOVES_MAX), say!("game-out-of-moves-more")],
+    }
+}
+
+fn tell_replay(game: &Game, replay: &Replay) -> Caption {
+    if let Some(turn) = replay.turn() {
+        return tell_turn(turn, replay.board.hand());
+    }
+    match replay.purpose {
+        Purpose::Trial(card) if replay.is_over() => match game.judge(card) {
+            Verdict::Stops => [say!("game-stopped"), tell_fate(replay)],
+            Verdict::Fails => [say!("game-still-works"), say!("game-still-works-more")],
+            Verdict::NeedsTwo => [say!("game-still-works"), say!("game-needs-two")],
+        },
+        Purpose::Trial(_) if replay.asks_for_guess() => [say!("game-guess"), say!("game-guess-more")],
+        Purpose::Trial(_) => [say!("game-trial"), say!("game-trial-more")],
+        Purpose::Review(_) if replay.is_over() => [say!("game-reviewed"), tell_fate(replay)],
+        Purpose::Review(round) => [say!("game-review", round = round + 1), say!("game-trial-more")],
+        Purpose::Revived(round) => [say!("game-revived", round = round + 1), say!("game-revived-more")],
+        Purpose::Shared => [say!("game-shared"), say!("game-shared-more")],
+        Purpose::Trap => [say!("game-trap"), say!("game-trap-more")],
+    }
+}
+
+/// Says what has become of the payment that vanished the first time.
+fn tell_fate(replay: &Replay) -> LocalizedText {
+    let state = replay.board.state();
+    match replay.original.state().find_vanished().and_then(|it| replay.board.find_payment(it.number)) {
+        None => say!("game-nothing-lost"),
+        Some(payment) if state.holders(payment).is_empty() => {
+            say!("game-no-receipt", payment = payment.name())
+        }
+        Some(payment) => say!("game-still-on", payment = payment.name(), servers = state.holders(payment)),
+    }
+}
+
+pub fn tell_turn(turn: &Turn, hand: Hand) -> Caption {
+    let actor = turn.played.actor();
+    let target = turn.played.target();
+    match (turn.outcome, turn.played) {
+        (MoveOutcome::NotLeader, _) => [say!("game-not-leader", actor), say!("game-not-leader-more")],
+        (MoveOutcome::Deposed, _) => {
+            [say!("game-deposed", actor, target), say!("game-steps-down", server = actor)]
+        }
+        (MoveOutcome::Forgotten, _) => {
+            [say!("game-forgotten", target), say!("game-forgotten-more", actor, target)]
+        }
+        (MoveOutcome::ShorterLog, _) => tell_refusal(turn, "shorter"),
+        (MoveOutcome::OlderLog, _) => tell_refusal(turn, "older"),
+        (MoveOutcome::Done, GameMove::Pay(_)) => {
+            let payment = turn.added().first().map(|it| it.name().to_string()).unwrap_or_default();
+            [
+                say!("game-paid", actor, payment),
+                say!("game-paid-more", confirmed = !turn.confirmed().is_empty()),
+            ]
+        }
+        (MoveOutcome::Done, GameMove::Copy(..)) => [tell_copy(turn), explain_copy(turn, hand)],
+        (MoveOutcome::Done, GameMove::Elect(..)) => {
+            let more = match turn.after.servers.iter().find(|it| it.leads && it.id != actor) {
+                Some(old) => say!("game-old-leader", server = old.id),
+                None => say!("game-elected-more", target),
+            };
+            [say!("game-elected", actor, term = turn.after.server(actor).term), more]
+        }
+        (MoveOutcome::Done, GameMove::Restart(_)) => tell_restart(turn),
+    }
+}
+
+fn tell_refusal(turn: &Turn, why: &'static str) -> Caption {
+    let actor = turn.played.actor();
+    let target = turn.played.target();
+    let why = if turn.after.server(actor).log.is_empty() { "empty" } else { why };
+    let more = if turn.before.server(target).leads {
+        say!("game-steps-down", server = target)
+    } else {
+        say!("game-refused-more", actor)
+    };
+    [say!("game-refused", actor, target, why), more]
+}
+
+/// Returns the erased payment that matters most: one that has vanished, or else a confirmed one.
+pub fn find_erased(turn: &Turn) -> Option<Payment> {
+    let confirmed = turn.erased().iter().find(|it| turn.after.receipts.contains(it));
+    turn.after.find_vanished().or(confirmed.or(turn.erased().first()).copied())
+}
+
+fn explain_erasure(turn: &Turn, erased: Payment) -> LocalizedText {
+    let payment = erased.name();
+    match turn.after.holders(erased) {
+        _ if !turn.after.receipts.contains(&erased) => say!("game-unconfirmed", payment),
+        servers if servers.is_empty() => say!("game-last-copy", payment),
+        servers => say!("game-still-on", payment, servers),
+    }
+}
+
+fn tell_copy(turn: &Turn) -> LocalizedText {
+    let actor = turn.played.actor();
+    let target = turn.played.target();
+    match find_erased(turn) {
+        Some(erased) => say!("game-overwrote", actor, target, payment = erased.name()),
+        None if turn.added().is_empty() => say!("game-nothing-to-copy", actor, target),
+        None => say!("game-copied", actor, target),
+    }
+}
+
+fn explain_copy(turn: &Turn, hand: Hand) -> LocalizedText {
+    let leader = turn.after.server(turn.played.actor());
+    let follower = turn.after.server(turn.played.target());
+    let is_confirmed = |payment: &Payment| turn.after.receipts.contains(payment);
+    let is_withheld = |it: &&Payment| hand.has(Card::Fresh) && !is_confirmed(it) && it.term < leader.term;
+
+    if let Some(erased) = find_erased(turn).filter(is_confirmed) {
+        explain_erasure(turn, erased)
+    } else if let Some(payment) = turn.confirmed().last() {
+        say!("game-confirmed", payment = payment.name())
+    } else if let Some(payment) = leader.log.last().filter(is_withheld) {
+        say!("game-withheld", payment = payment.name(), term = payment.term)
+    } else if let Some(erased) = find_erased(turn) {
+        explain_erasure(turn, erased)
+    } else if let Some(extra) = follower.log.get(leader.log.len()) {
+        say!("game-extra-stays", payment = extra.name())
+    } else if turn.before.server(follower.id).leads {
+        say!("game-steps-down", server = follower.id)
+    } else {
+        say!("game-logs-equal", empty = leader.log.is_empty())
+    }
+}
+
+fn tell_restart(turn: &Turn) -> Caption {
+    let before = turn.before.server(turn.played.actor());
+    let actor = before.id;
+    match find_erased(turn) {
+        Some(erased) => [say!("game-restarted", actor, log = "lost"), explain_erasure(turn, erased)],
+        None => [
+            say!("game-restarted", actor, log = if before.log.is_empty() { "empty" } else { "kept" }),
+            say!("game-restarted-more", led = before.leads),
+        ],
+    }
+}

@@ -1,0 +1,15 @@
+//! The screen of *Make it vanish*. The game's rules are in [`crate::learn::game`].
+
+mod captions;
+mod controls;
+mod picture;
+mod receipts;
+mod replay;
+mod screen;
+mod share;
+mod state;
+mod store;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+pub use screen::GameScreen;

@@ -1,0 +1,168 @@
+//! Lays out the game, and connects it to the clock, the keyboard and the focus.
+
+use super::captions::{card_key, tell_scene};
+use super::controls::Controls;
+use super::picture::BankPicture;
+use super::receipts::draw_receipts;
+use super::state::{Game, Input, Scene};
+use super::{share, store};
+use crate::i18n::{LocalizedText, say};
+use crate::learn::game::{Card, list_servers};
+use crate::ui::browser::dom;
+use crate::ui::browser::event_listeners::listen;
+use crate::ui::browser::hooks::clone;
+use crate::ui::screens::learn::{course_path, lesson_progress_store};
+use crate::ui::state::hooks::{use_page, use_store};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::widgets::button::{button, page_button};
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::notices::Notices;
+use crate::ui::widgets::page_link::follow_in_page;
+use gloo_timers::callback::Timeout;
+use std::rc::Rc;
+use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
+use yew::prelude::*;
+
+/// How long a replay shows each move, in real milliseconds.
+const MOVE_MS: u32 = 1800;
+/// The lesson that proves what the last drawing shows.
+const PROOF_LESSON: &str = "proof";
+
+#[component]
+pub fn GameScreen() -> Html {
+    let page = use_page();
+    use_store(lesson_progress_store::get(&page));
+    let open = use_mut_ref(|| store::open(&page));
+    store::follow_storage(&page, &mut open.borrow_mut());
+    let redraw = use_force_update();
+    let send = Callback::from(clone!([page, open], move |input| {
+        store::handle(&page, &open, input);
+        redraw.force_update();
+    }));
+    let is_sharing = use_state(|| false);
+
+    let game = open.borrow();
+    let scene = name_scene(&game.scene);
+    use_replay_clock(&game, &send);
+    use_game_keys(&page, &send);
+    // The button that ended a scene is gone, so the next scene is read from its caption on.
+    use_effect_with(scene, |_| dom::focus(dom::query(".game-caption")));
+
+    let controls = Controls { game: &game, send: &send };
+    let [headline, more] = tell_scene(&game);
+    let share = clone!([is_sharing], move || is_sharing.set(true));
+    html! {
+        <main class="game" id="main" data-scene={scene}>
+            { draw_header(&page, &game) }
+            <div class="game-caption" role="status" tabindex="-1">
+                <p class="caption-text">{ headline.into_html() }</p><p class="caption-more">{ more.into_html() }</p>
+            </div>
+            <div class="game-table">{ draw_table(&game, &send) }</div>
+            { controls.draw_side() }
+            <div class="game-actions">
+                if matches!(game.scene, Scene::Proof(_)) { { draw_lesson_link(&page, PROOF_LESSON, say!("game-to-proof"), "button primary") } }
+                { controls.draw_actions() }
+            </div>
+            <div class="game-exits">
+                { button("game-share", say!("panel-share"), "", share) }
+                { page_button(&page, "game-course", say!("game-to-course"), "", leave_for_course) }
+            </div>
+            <Notices />
+            <div class="dialog-slot">if *is_sharing { { share::draw_dialog(&game, Callback::from(move |()| is_sharing.set(false))) } }</div>
+        </main>
+    }
+}
+
+fn name_scene(scene: &Scene) -> &'static str {
+    match scene {
+        Scene::Attack(_) => "attack",
+        Scene::Pick => "pick",
+        Scene::Replay(_) => "replay",
+        Scene::Secure => "secure",
+        Scene::Proof(_) => "proof",
+    }
+}
+
+/// The course passes the game once it is stored, even without a move.
+fn leave_for_course(page: &PageHandle) {
+    store::save(page, store::read_progress(page).unwrap_or_default());
+    course_path::continue_course(page);
+}
+
+/// Plays a replay's next move after a while, and keeps the present one in view.
+#[hook]
+fn use_replay_clock(game: &Game, send: &Callback<Input>) {
+    let send = send.clone();
+    use_effect_with(game.replay().map(|it| (it.shown, it.is_playing())), move |replay| {
+        if let Some(current) = dom::query(".game-script .is-current") {
+            let options = ScrollIntoViewOptions::new();
+            options.set_block(ScrollLogicalPosition::Nearest);
+            current.scroll_into_view_with_scroll_into_view_options(&options);
+        }
+        let is_playing = replay.is_some_and(|(_, is_playing)| is_playing);
+        let timer = is_playing.then(|| Timeout::new(MOVE_MS, move || send.emit(Input::Next)));
+        move || drop(timer)
+    });
+}
+
+/// A digit selects its server, and Ctrl Z undoes a move.
+#[hook]
+fn use_game_keys(page: &PageHandle, send: &Callback<Input>) {
+    let on_key = clone!([page, send], move |event: &KeyboardEvent| {
+        let input = if event.ctrl_key() || event.meta_key() {
+            (event.key() == "z").then_some(Input::Undo)
+        } else {
+            let server = list_servers().find(|id| id.number().to_string() == event.key());
+            server.filter(|_| page.latest().shortcuts).map(Input::Select)
+        };
+        if let Some(input) = input.filter(|_| dom::query("dialog[open]").is_none()) {
+            send.emit(input);
+        }
+    });
+    use_memo((), |()| listen(&gloo_utils::document(), "keydown", on_key));
+}
+
+fn draw_table(game: &Game, send: &Callback<Input>) -> Html {
+    let (board, turns) = game.shown();
+    let state = board.state_after(turns.len());
+    let is_attack = matches!(game.scene, Scene::Attack(_));
+    html! {
+        <>
+            <BankPicture state={Rc::clone(state)} turns={turns.to_vec()} selected={is_attack.then_some(game.selected)} on_select={send.reform(Input::Select)} />
+            { draw_receipts(state, is_attack.then_some(game.hand())) }
+        </>
+    }
+}
+
+fn draw_lesson_link(
+    page: &PageHandle,
+    lesson: &'static str,
+    label: LocalizedText,
+    class: &'static str,
+) -> Html {
+    let onclick = follow_in_page(clone!([page], move || page.open_lesson(lesson, 0)));
+    html! { <a {class} href={format!("?lesson={lesson}")} title={say!("game-to-lesson").to_string()} {onclick}>{ label.into_html() }</a> }
+}
+
+/// Draws the title, the round, and the rules of the bank in the picture. Each links to its lesson.
+fn draw_header(page: &PageHandle, game: &Game) -> Html {
+    let hand = game.shown().0.hand();
+    let draw_rule = |card: Card| {
+        let class = if game.hand().has(card) { "game-rule" } else { "game-rule is-new" };
+        draw_lesson_link(page, card.lesson(), say!("game-rule", card = card_key(card, hand)), class)
+    };
+    let place = match () {
+        () if game.is_shared => say!("game-place-shared"),
+        () if game.hand().is_complete() => say!("game-place-done"),
+        () => say!("game-place", round = game.rounds.len() + 1, rounds = Card::ALL.len()),
+    };
+    html! {
+        <>
+            <header><h2>{ say!("game-title").into_html() }</h2><span>{ place.into_html() }</span></header>
+            <p class="game-rules">
+                <span>{ say!("game-rules", none = hand == Default::default()).into_html() }</span>
+                { for Card::ALL.into_iter().filter(|card| hand.has(*card)).map(draw_rule) }
+            </p>
+        </>
+    }
+}

@@ -1,0 +1,273 @@
+//! The course of a game: attack, pick a card, watch the replay, and again. Needs no browser.
+
+use super::replay::{Purpose, Replay};
+use crate::i18n::{LocalizedText, say};
+use crate::learn::game::{
+    Board, Card, GameMove, GameProgress, Hand, MOVES_MAX, Payment, Turn, Weakness, WonRound, find_attack,
+};
+use crate::raft::ServerId;
+
+#[derive(Clone)]
+pub enum Scene {
+    /// The player moves. A remark takes the place of the last move's caption.
+    Attack(Option<Remark>),
+    /// A payment has vanished, and the cards are offered.
+    Pick,
+    Replay(Box<Replay>),
+    /// The bank has all five cards.
+    Secure,
+    /// The drawing of why this payment cannot vanish.
+    Proof(Payment),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Remark {
+    /// A move that changed nothing, and was not recorded.
+    Idle(Turn),
+    Nudge,
+    Hint(GameMove),
+    TrapIsSet,
+    OutOfMoves,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Input {
+    Select(ServerId),
+    Play(GameMove),
+    Undo,
+    StartOver,
+    Hint,
+    SetTrap,
+    Pick(Card),
+    /// Goes to a move of a replay, or guesses it. It counts from 1.
+    ChooseMove(usize),
+    Review(usize),
+    /// Presses the scene's main button.
+    Next,
+    PlayAgain,
+}
+
+/// What a replay has shown of a card.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    Stops,
+    Fails,
+    /// No offered card stops the attack, so the player may keep any.
+    NeedsTwo,
+}
+
+#[derive(Clone)]
+pub struct Game {
+    is_repeat: bool,
+    /// Whether this is a friend's attack, which is never stored.
+    pub is_shared: bool,
+    pub rounds: Vec<WonRound>,
+    /// The open round's attack.
+    pub board: Board,
+    pub scene: Scene,
+    pub selected: ServerId,
+    /// The cards that have failed against this round's attack.
+    pub tried: Vec<Card>,
+    pub is_nudged: bool,
+}
+
+impl Game {
+    pub fn resume(progress: GameProgress) -> Game {
+        let board = Board::replay(progress.hand(), &progress.moves);
+        let scene = match () {
+            () if board.is_won() => Scene::Pick,
+            () if board.hand().is_complete() && progress.moves.is_empty() => Scene::Secure,
+            () => Scene::Attack(None),
+        };
+        Game {
+            is_repeat: progress.is_repeat,
+            is_shared: false,
+            rounds: progress.rounds,
+            selected: find_last_actor(&board),
+            board,
+            scene,
+            tried: Vec::new(),
+            is_nudged: false,
+        }
+    }
+
+    /// Opens the attack in a link, or says what is wrong with it.
+    pub fn open_shared(text: &str) -> Result<Game, LocalizedText> {
+        let mut game = Game { is_shared: true, ..Game::resume(GameProgress::parse(text)?) };
+        if !game.board.is_won() {
+            return Err(say!("game-attack-fails"));
+        }
+        game.begin_replay(Replay::show(Purpose::Shared, game.board.clone()));
+        Ok(game)
+    }
+
+    pub fn progress(&self) -> GameProgress {
+        GameProgress { is_repeat: self.is_repeat, rounds: self.rounds.clone(), moves: self.board.moves() }
+    }
+
+    pub fn hand(&self) -> Hand {
+        self.board.hand()
+    }
+
+    pub fn replay(&self) -> Option<&Replay> {
+        if let Scene::Replay(replay) = &self.scene { Some(replay) } else { None }
+    }
+
+    /// Returns the board in the picture, and the turns that it has shown.
+    pub fn shown(&self) -> (&Board, &[Turn]) {
+        let (board, count) = self.replay().map_or((&self.board, MOVES_MAX), |it| (&it.board, it.shown));
+        (board, &board.turns()[..count.min(board.turns().len())])
+    }
+
+    pub fn offers_trap(&self) -> bool {
+        Weakness::of(self.hand()) == Some(Weakness::Figure8)
+    }
+
+    pub fn judge(&self, card: Card) -> Verdict {
+        let stops = |card: Card| !Board::replay(self.hand().with(card), &self.board.moves()).is_won();
+        match () {
+            () if stops(card) => Verdict::Stops,
+            () if self.hand().list_offered().into_iter().any(stops) => Verdict::Fails,
+            () => Verdict::NeedsTwo,
+        }
+    }
+
+    /// Returns the confirmed payment for whose lack a candidate has just lost against Raft.
+    pub fn find_defended(&self) -> Option<Payment> {
+        let turn = self.board.turns().last().filter(|_| self.hand().is_complete())?;
+        let GameMove::Elect(candidate, _) = turn.played else { return None };
+        turn.after.find_missing(candidate)
+    }
+
+    /// An input that does not belong to the scene is ignored, since a second click may arrive after the scene has changed.
+    pub fn handle(&mut self, input: Input) {
+        match (&mut self.scene, input) {
+            (Scene::Attack(_), Input::Select(id)) => self.selected = id,
+            (Scene::Attack(_), Input::Play(next)) => self.play(next),
+            (Scene::Attack(_), Input::Undo) => self.undo(),
+            (Scene::Attack(_), Input::Hint) => self.hint(),
+            (Scene::Attack(_), Input::SetTrap) => {
+                let board = Board::replay(self.hand(), &Weakness::Figure8.trap());
+                self.begin_replay(Replay::show(Purpose::Trap, board));
+            }
+            (Scene::Attack(_), Input::Next) => {
+                self.scene = self.find_defended().map_or(Scene::Attack(None), Scene::Proof);
+            }
+            (Scene::Attack(_), Input::StartOver) | (Scene::Secure, Input::Next) => self.attack_from(&[]),
+
+            (Scene::Pick, Input::Pick(card)) => {
+                let board = Board::replay(self.hand().with(card), &self.board.moves());
+                self.begin_replay(Replay::compare(Purpose::Trial(card), self.board.clone(), board));
+            }
+            (Scene::Replay(replay), Input::ChooseMove(number)) if replay.asks_for_guess() => {
+                replay.guess = Some(number);
+                replay.shown = 1;
+            }
+            (Scene::Replay(replay), Input::ChooseMove(number)) => {
+                replay.shown = number;
+                replay.is_paused = true;
+            }
+            (Scene::Replay(_), Input::Next) => self.advance_replay(),
+
+            (Scene::Secure, Input::Review(round)) => self.review(round),
+            (Scene::Proof(_), Input::Next) => self.scene = Scene::Attack(None),
+            (Scene::Secure | Scene::Proof(_), Input::PlayAgain) => {
+                *self = Game::resume(GameProgress { is_repeat: true, ..GameProgress::default() });
+            }
+            _ => {}
+        }
+    }
+
+    fn play(&mut self, next: GameMove) {
+        let mut board = self.board.clone();
+        let turn = board.play(next);
+        self.scene = if board.turns().len() > MOVES_MAX {
+            Scene::Attack(Some(Remark::OutOfMoves))
+        } else if turn.is_idle() {
+            Scene::Attack(Some(Remark::Idle(turn)))
+        } else {
+            self.board = board;
+            if self.board.is_won() { Scene::Pick } else { Scene::Attack(None) }
+        };
+    }
+
+    fn undo(&mut self) {
+        if let Some((undone, kept)) = self.board.moves().split_last() {
+            self.attack_from(kept);
+            self.selected = undone.actor();
+        }
+    }
+
+    fn attack_from(&mut self, moves: &[GameMove]) {
+        self.board = Board::replay(self.hand(), moves);
+        self.selected = find_last_actor(&self.board);
+        self.scene = Scene::Attack(None);
+    }
+
+    /// The first hint of a round is an idea, and each later one is a move.
+    fn hint(&mut self) {
+        let remark = if !std::mem::replace(&mut self.is_nudged, true) {
+            Remark::Nudge
+        } else if let Some(next) = find_attack(&self.board).and_then(|moves| moves.first().copied()) {
+            self.selected = next.actor();
+            Remark::Hint(next)
+        } else {
+            Remark::OutOfMoves
+        };
+        self.scene = Scene::Attack(Some(remark));
+    }
+
+    fn begin_replay(&mut self, replay: Replay) {
+        self.scene = Scene::Replay(Box::new(replay));
+    }
+
+    fn advance_replay(&mut self) {
+        let Scene::Replay(replay) = &mut self.scene else { return };
+        let has_shown_verdict = replay.is_over();
+        replay.shown += 1;
+        if !replay.is_over() {
+            return;
+        }
+
+        let purpose = replay.purpose;
+        match purpose {
+            Purpose::Shared | Purpose::Revived(_) => self.scene = Scene::Pick,
+            Purpose::Trap => {
+                self.attack_from(&Weakness::Figure8.trap());
+                self.scene = Scene::Attack(Some(Remark::TrapIsSet));
+            }
+            Purpose::Trial(_) | Purpose::Review(_) if !has_shown_verdict => {}
+            Purpose::Review(_) => self.scene = Scene::Secure,
+            Purpose::Trial(card) if self.judge(card) == Verdict::Fails => {
+                self.tried.push(card);
+                self.scene = Scene::Pick;
+            }
+            Purpose::Trial(card) => self.keep(card),
+        }
+    }
+
+    /// Begins the next round. An earlier attack that beats the new hand wins it at once.
+    fn keep(&mut self, card: Card) {
+        let mut progress = self.progress();
+        progress.rounds.push(WonRound { attack: std::mem::take(&mut progress.moves), card });
+        *self = Game { is_shared: self.is_shared, ..Game::resume(progress) };
+
+        let replays = self.rounds.iter().map(|round| Board::replay(self.hand(), &round.attack));
+        if let Some((round, board)) = replays.enumerate().rfind(|(_, board)| board.is_won()) {
+            self.board = board.clone();
+            self.begin_replay(Replay::show(Purpose::Revived(round), board));
+        }
+    }
+
+    fn review(&mut self, round: usize) {
+        let Some(WonRound { attack, .. }) = self.rounds.get(round) else { return };
+        let then = self.rounds[..round].iter().map(|round| round.card).collect();
+        let [original, board] = [then, self.hand()].map(|hand| Board::replay(hand, attack));
+        self.begin_replay(Replay::compare(Purpose::Review(round), original, board));
+    }
+}
+
+/// Returns the server that moved last, or else the first leader.
+fn find_last_actor(board: &Board) -> ServerId {
+    board.turns().last().map_or(board.state().servers[0].id, |turn| turn.played.actor())
+}

@@ -1,0 +1,122 @@
+use super::captions::tell_scene;
+use super::state::{Game, Input, Remark, Scene};
+use crate::learn::game::{Card, GameMove, GameProgress, MOVES_MAX};
+use rand::rngs::Xoshiro256PlusPlus;
+use rand::seq::IndexedRandom;
+use rand::{RngExt, SeedableRng};
+
+const FOUR: &str = "disk.majority.longer.newer";
+const FIGURE_8: &str = "p1e23p2e13c13e23c21c23";
+
+fn resume(text: &str) -> Game {
+    Game::resume(GameProgress::parse(text).unwrap())
+}
+
+fn read(game: &Game) -> String {
+    tell_scene(game).map(String::from).join(" ")
+}
+
+fn play(game: &mut Game, moves: &str) -> String {
+    GameMove::parse_all(moves).unwrap().into_iter().for_each(|it| game.handle(Input::Play(it)));
+    read(game)
+}
+
+/// Gives an input, and returns the caption at which the screen next waits.
+fn press(game: &mut Game, input: Input) -> String {
+    game.handle(input);
+    while game.replay().is_some_and(|it| it.is_playing()) {
+        game.handle(Input::Next);
+    }
+    read(game)
+}
+
+#[test]
+fn a_wrong_card_is_picked_again_and_a_right_one_stops_at_the_move_that_it_changes() {
+    let game = &mut resume("");
+    assert!(play(game, "p1r1").starts_with("The bank confirmed Bike 50, and now no server has it"));
+    assert!(press(game, Input::Pick(Card::Longer)).starts_with("The attack still works. Raft needs"));
+    press(game, Input::Next);
+    assert_eq!((&game.tried[..], game.rounds.len()), (&[Card::Longer][..], 0));
+
+    assert!(press(game, Input::Pick(Card::Disk)).contains("gets its log back from disk"));
+    assert_eq!(press(game, Input::Next), "The rule stops this attack. Bike 50 is still on S1.");
+    press(game, Input::Next);
+    assert_eq!(game.progress().to_string(), "p1r1.disk");
+}
+
+#[test]
+fn the_last_card_asks_for_a_guess_and_withholds_only_the_receipt() {
+    let game = &mut resume(FOUR);
+    assert!(press(game, Input::SetTrap).starts_with("The trap is set"));
+    play(game, "e23c21c23");
+    assert!(press(game, Input::Pick(Card::Fresh)).starts_with("Which move"));
+    assert!(press(game, Input::ChooseMove(6)).contains("does not confirm it yet"));
+    assert_eq!(game.replay().map(|it| (it.shown, it.guess)), Some((5, Some(6))));
+    assert!(press(game, Input::Next).ends_with("Bike 50 is still erased, but the bank never confirmed it."));
+    assert!(press(game, Input::Next).contains("five missing rules"));
+}
+
+#[test]
+fn an_attack_that_needs_two_cards_wins_the_next_round_too() {
+    let game = &mut resume(&format!("p1r1.disk.{FIGURE_8}"));
+    assert!(press(game, Input::Pick(Card::Longer)).contains("keep this one and add another"));
+    assert!(press(game, Input::Next).starts_with("Your attack from round 2"));
+    assert!(press(game, Input::Next).contains("which rule"));
+    assert_eq!(game.progress().to_string(), format!("p1r1.disk.{FIGURE_8}.longer.{FIGURE_8}"));
+}
+
+#[test]
+fn a_move_that_does_nothing_says_why_and_is_not_recorded() {
+    let full = format!("disk.{}", "p1".repeat(MOVES_MAX));
+    for (before, idle, why) in [
+        ("", "p2", "not a leader"),
+        ("", "c12", "Both logs are empty"),
+        ("", "r3", "no payment to lose"),
+        ("p1c12r2", "c12", "won’t send again"),
+        ("disk.p1e21", "c21", "only a different payment in its slot"),
+        (&full, "p1", "at most 99 moves"),
+    ] {
+        let game = &mut resume(before);
+        assert!(play(game, idle).contains(why), "{}", read(game));
+        assert_eq!(game.progress().to_string(), before);
+    }
+}
+
+#[test]
+fn a_link_opens_only_with_an_attack_that_wins() {
+    let game = &mut Game::open_shared("disk.p1e23p2c21").unwrap();
+    assert!(read(game).starts_with("A friend"));
+    assert!(press(game, Input::Next).ends_with("Which rule would stop this attack?"));
+    assert!(Game::open_shared("disk.p1r1").is_err());
+}
+
+#[test]
+fn hints_and_any_cards_lead_to_the_proof_through_stray_moves_and_reloads() {
+    let strays = GameMove::parse_all("p1p2p3c12c13c21c23c31c32e12e13e21e23e31e32r1r2r3").unwrap();
+    for seed in 0..6 {
+        let mut rng = Xoshiro256PlusPlus::seed_from_u64(seed);
+        let mut game = resume("");
+        for _ in 0..1000 {
+            for sentence in tell_scene(&game).map(String::from) {
+                assert!(sentence.split(' ').count() <= 16 && !sentence.contains(". "), "{sentence}");
+            }
+            if rng.random_ratio(1, 40) {
+                let reloaded = resume(&game.progress().to_string());
+                assert_eq!(reloaded.board.turns(), game.board.turns());
+                game = reloaded;
+            }
+            game.handle(match game.scene {
+                Scene::Proof(_) => break,
+                Scene::Attack(_) if game.find_defended().is_some() => Input::Next,
+                Scene::Attack(Some(Remark::Hint(next))) => Input::Play(next),
+                Scene::Attack(_) if rng.random_ratio(1, 5) => Input::Play(*strays.choose(&mut rng).unwrap()),
+                Scene::Attack(_) => Input::Hint,
+                Scene::Pick => Input::Pick(*game.hand().list_offered().choose(&mut rng).unwrap()),
+                Scene::Replay(_) | Scene::Secure => Input::Next,
+            });
+        }
+        assert!(matches!(game.scene, Scene::Proof(_)), "seed {seed}: {}", game.progress());
+        game.handle(Input::PlayAgain);
+        assert!(game.progress().is_done() && game.rounds.is_empty());
+    }
+}
