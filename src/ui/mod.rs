@@ -17,7 +17,7 @@
 //! | `picture` | the drawings of the cluster, its logs and its history |
 //! | `panels` | panels and dialogs |
 //! | `export` | pictures and files to download |
-//! | `screens` | Explore, Learn, Write your own, experiments, teaching and imports |
+//! | `screens` | Explore, Learn, the game, Write your own, experiments, teaching and imports |
 //! | `page` | the root component, routing, the keyboard and startup |
 
 mod browser;

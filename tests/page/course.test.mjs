@@ -119,6 +119,8 @@ test("the main button leads from the tour to the score, and each step fits all s
       await pressMain(page);
     }
     if (chapter === "tour") continue;
+    // game.test.mjs plays the game.
+    if (chapter === "safety") await page.locator("[data-do=game-course]").click();
     for (const question of missed) await review(page, question);
     reviewed += missed.length;
   }

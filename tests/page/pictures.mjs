@@ -59,6 +59,12 @@ async function openLogs(page) {
   await page.locator(".foreign-story").getByText("n2 steps down").click();
 }
 
+async function winRound(page) {
+  await page.evaluate(() => localStorage.setItem("wavetank.lessons", JSON.stringify({ lessons: [], game: "disk.majority.p1c12e32p3c31c32" })));
+  await page.reload();
+  await page.locator(".game-stamp").waitFor();
+}
+
 function makeCourse() {
   for (const { file, text } of readBlocks("first-course")) if (file) place.write(file, text);
   place.must(`node "${resolve(packageFolder, "program/main.js")}" course my-course`);
@@ -88,6 +94,7 @@ const PICTURES = {
     prepare: fillInbox,
     labels: [["[data-inbox=S1] .mail-card", "left"], ["[data-inbox=S3] .mail-more", "left"], ["[data-do=undo-action]", "left"]],
   },
+  game: { query: "?vanish", prepare: winRound, labels: [] },
   experiment: {
     query: "?measure=figure-16",
     prepare: (page) => page.locator(".plot-panel[data-complete=true]").waitFor(),

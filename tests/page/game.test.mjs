@@ -1,0 +1,89 @@
+// Make it vanish, as a player meets it. Its rules and its course are tested natively.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { accessibleInBothThemes } from "./axe.mjs";
+import { SIZES, harness, poll } from "./lib.mjs";
+
+const { open } = harness();
+
+const visit = (t, query, options) => open(t, { query, tools: false, frameMs: 0, reducedMotion: true, ...options });
+const control = (page, name) => page.locator(`[data-do=${name}]`);
+const says = (page, text) => page.locator(".game-caption", { hasText: text }).waitFor();
+const readStored = (page) => page.evaluate(() => JSON.parse(localStorage["wavetank.lessons"] ?? "{}").game);
+const withGame = (game) => (page) =>
+  page.addInitScript((text) => location.host && (localStorage["wavetank.lessons"] ??= text), JSON.stringify({ lessons: [], game }));
+
+/** Presses the main button until the replay is over. One task does both, so that the replay's own clock can't come between. */
+const finishReplay = (page) =>
+  poll(page, () => {
+    const next = document.querySelector(".game[data-scene=replay] [data-do=game-next]");
+    next?.click();
+    return !next;
+  });
+
+async function assertInView(page) {
+  const outside = await page.locator(".game-caption, .game-picture, .game-receipts, :is(.game-moves, .game-actions) .button").evaluateAll((all) =>
+    all.filter((it) => ((box) => box.top < 0 || box.right > innerWidth || box.bottom > innerHeight)(it.getBoundingClientRect())).map((it) => it.textContent),
+  );
+  assert.deepEqual(outside, []);
+}
+
+test("from the opening screen, three presses win a round, and a reload, a file and the map keep it", async (t) => {
+  const page = await visit(t, "?seed=7", { size: SIZES.lowLaptop });
+  for (const name of ["game", "p1", "r1"]) await control(page, name).click();
+  await page.reload();
+  await page.locator(".game-stamp").waitFor();
+  await assertInView(page);
+  await accessibleInBothThemes(page);
+
+  await control(page, "card-disk").click();
+  await says(page, "gets its log back from disk");
+  await finishReplay(page);
+  assert.equal(await page.getByRole("link", { name: "Log on disk" }).getAttribute("href"), "?lesson=persistence");
+  await control(page, "game-share").click();
+  assert.deepEqual(await page.locator("dialog input").evaluateAll((all) => all.map((it) => new URL(it.value).search)), ["?vanish", "?vanish=p1r1"]);
+  await page.keyboard.press("Escape");
+
+  await control(page, "show-lessons").click();
+  await control(page, "game").getByText("1 of 5").waitFor();
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save as file" }).click()]);
+  assert.equal(JSON.parse(readFileSync(await file.path(), "utf8")).game, "p1r1.disk");
+});
+
+test("on a phone, in Chinese and by keyboard, the last round leads to the proof", async (t) => {
+  const page = await visit(t, "?vanish&lang=zh", { size: SIZES.phone, prepare: withGame("disk.majority.longer.newer") });
+  const press = async (...names) => {
+    for (const name of names) {
+      if (/^.\d/.test(name)) await page.keyboard.press(name[1]);
+      await control(page, name).press("Enter");
+      assert.ok(await page.evaluate(() => document.activeElement.closest(".game") !== null), `${name} keeps the focus`);
+      await assertInView(page);
+    }
+  };
+  await press("game-trap");
+  await finishReplay(page);
+  await press("game-hint", "game-hint");
+  assert.match(await page.locator(".game-moves .primary").getAttribute("data-do"), /^e2/);
+  await accessibleInBothThemes(page);
+  await press("e23", "c21", "c23", "card-fresh");
+  await finishReplay(page);
+  await press("game-next", "p1", "c12", "e32", "game-next");
+  assert.match(await page.locator(".game-proof").innerText(), /单车 50/);
+  await accessibleInBothThemes(page);
+});
+
+test("a friend's attack leaves the own game as it is, and a damaged link says what is wrong", async (t) => {
+  const page = await visit(t, "?vanish=disk.p1e23p2c21", { prepare: withGame("p1") });
+  await says(page, "A friend");
+  await finishReplay(page);
+  await control(page, "card-majority").click();
+  await finishReplay(page);
+  await says(page, "S1 writes Bike 50");
+  assert.deepEqual([new URL(page.url()).search, await readStored(page)], ["?vanish", "p1"]);
+
+  await page.goto(`${page.url()}=disk.<b>p9`);
+  await page.locator(".notice", { hasText: "<b>p9" }).waitFor();
+  await says(page, "S1 writes Bike 50");
+});
