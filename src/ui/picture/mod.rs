@@ -18,6 +18,7 @@ pub mod logs;
 mod majority_count;
 pub mod majority_drawing;
 pub mod messages_view;
+pub mod proof;
 mod selection_toolbar;
 mod shown_moment;
 mod subject;

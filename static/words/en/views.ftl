@@ -158,3 +158,76 @@ log-snapshot-end = { $form ->
     [short] last index { $index }, term { $term }
    *[tiny] to { $index }, term { $term }
 }
+
+
+## The proof
+
+proof-title = Why a later leader has the entry
+proof-entry = entry { $index }
+proof-counted = counted in term { $term }
+proof-election = election in term { $term }
+proof-witness = witness
+proof-own-vote = candidate
+proof-answer = { $refuses ->
+    [yes] denies { $candidate }
+   *[no] votes for { $candidate }
+}
+proof-candidate-log = { $has ->
+    [yes] has it too
+   *[no] lacks it
+}
+proof-keeping = { $fate ->
+    [late] voted first
+    [survived] crashed, kept it
+    [lost] lost it
+   *[kept] kept it
+}
+proof-link = { $link ->
+    [overlap] Overlap
+    [order] Order
+    [persistence] Persistence
+   *[comparison] Comparison
+}
+proof-state = { $state ->
+    [holds] Holds
+    [broken] Broken
+    [unknown] Unknown
+   *[untested] Not tested
+}
+proof-question = { $link ->
+    [overlap] Is a server in both groups?
+    [order] Did it store the entry first?
+    [persistence] Did it keep the entry?
+   *[comparison] Did its vote protect the entry?
+}
+proof-holds = { $link ->
+    [overlap] { $server } is in both groups.
+    [order] { $server } stored { $entry } first.
+   *[persistence] { $server } still had it at the election.
+}
+proof-broken = { $link ->
+    [order] { $server } voted before it had { $entry }.
+    [persistence] { $server } had lost { $entry } by the election.
+   *[comparison] { $server } voted for { $candidate }, which lacked it.
+}
+proof-no-witness = { $is_broken ->
+    [yes] No server is in both groups.
+   *[no] The cluster's members changed in between.
+}
+proof-unknown = The recent events don't show this.
+proof-own-log = { $server } itself is the candidate.
+proof-granted = { $server } voted for { $candidate }, which had it too.
+proof-refused = { $lacks ->
+    [yes] { $server } denied { $candidate }, which lacked it.
+   *[no] { $server } compared logs, and denied { $candidate }.
+}
+proof-no-election = No election has followed the commit of { $entry }.
+proof-outcome = { $outcome ->
+    [with] { $candidate } was elected with { $entry } in its log.
+    [without] { $candidate } was elected without { $entry }.
+    [won] { $candidate } was elected.
+    [lacking] { $candidate } lacked { $entry }, and has not been elected.
+   *[open] { $candidate } has not been elected.
+}
+proof-spoken-commit = In term { $term }, { $leader } counted { $servers }, and committed { $entry }.
+proof-spoken-election = In term { $term }, { $servers } took part in the election that { $candidate } started.

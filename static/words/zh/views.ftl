@@ -152,3 +152,76 @@ log-snapshot-end = { $form ->
     [short] 最后索引 { $index }，任期 { $term }
    *[tiny] 到 { $index }，任期 { $term }
 }
+
+
+## 证明
+
+proof-title = 为什么以后的领导者有该条目
+proof-entry = 条目 { $index }
+proof-counted = 任期 { $term } 计入的副本
+proof-election = 任期 { $term } 的选举
+proof-witness = 见证者
+proof-own-vote = 候选人
+proof-answer = { $refuses ->
+    [yes] 拒绝 { $candidate }
+   *[no] 投给 { $candidate }
+}
+proof-candidate-log = { $has ->
+    [yes] 也有它
+   *[no] 没有它
+}
+proof-keeping = { $fate ->
+    [late] 先投了票
+    [survived] 崩溃后仍保留
+    [lost] 丢失了
+   *[kept] 仍然保留
+}
+proof-link = { $link ->
+    [overlap] 重叠
+    [order] 顺序
+    [persistence] 持久
+   *[comparison] 比较
+}
+proof-state = { $state ->
+    [holds] 成立
+    [broken] 断开
+    [unknown] 未知
+   *[untested] 未检验
+}
+proof-question = { $link ->
+    [overlap] 有服务器同在两组中吗？
+    [order] 它先存储了条目吗？
+    [persistence] 它保留了条目吗？
+   *[comparison] 它的投票保护了条目吗？
+}
+proof-holds = { $link ->
+    [overlap] { $server } 同在两组中。
+    [order] { $server } 先存储了 { $entry }。
+   *[persistence] 选举时 { $server } 仍然有它。
+}
+proof-broken = { $link ->
+    [order] { $server } 投票时还没存储 { $entry }。
+    [persistence] 选举时 { $server } 已丢失 { $entry }。
+   *[comparison] { $candidate } 没有它，{ $server } 却投了票。
+}
+proof-no-witness = { $is_broken ->
+    [yes] 没有服务器同在两组中。
+   *[no] 集群的成员在此期间变了。
+}
+proof-unknown = 从最近的事件看不出这一点。
+proof-own-log = { $server } 自己就是候选人。
+proof-granted = { $server } 投给了同样有它的 { $candidate }。
+proof-refused = { $lacks ->
+    [yes] { $server } 拒绝了没有它的 { $candidate }。
+   *[no] { $server } 比较日志后拒绝了 { $candidate }。
+}
+proof-no-election = { $entry } 提交之后还没有选举。
+proof-outcome = { $outcome ->
+    [with] { $candidate } 当选了，日志里有 { $entry }。
+    [without] { $candidate } 没有 { $entry }，却当选了。
+    [won] { $candidate } 当选了。
+    [lacking] { $candidate } 没有 { $entry }，也没有当选。
+   *[open] { $candidate } 没有当选。
+}
+proof-spoken-commit = 在任期 { $term }，{ $leader } 计入了 { $servers }，并提交了 { $entry }。
+proof-spoken-election = 在任期 { $term }，{ $servers } 参加了 { $candidate } 发起的选举。

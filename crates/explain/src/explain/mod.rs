@@ -72,7 +72,7 @@ pub use split_vote::split_term;
 pub use trace_context::EventDescriptionContext;
 pub(crate) use vote_and_commit_reasons::all_absent;
 pub use vote_and_commit_reasons::{VoteExplanation, absent, who_believes, why_not_committed, why_vote};
-pub(crate) use vote_and_replica_counts::describe_share;
+pub(crate) use vote_and_replica_counts::{count_replicas, count_votes, delivered_message, describe_share};
 
 #[doc(hidden)]
 pub use crate::compat::explain::*;

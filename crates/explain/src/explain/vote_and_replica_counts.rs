@@ -43,7 +43,7 @@ fn server_history<'a>(
 }
 
 /// Returns the Raft message that this event delivers, if any.
-pub(super) fn delivered_message(event: &Event) -> Option<&Message> {
+pub(crate) fn delivered_message(event: &Event) -> Option<&Message> {
     match &event.what {
         EventKind::Delivered { content: PacketContent::Raft(message), .. } => Some(message),
         _ => None,
@@ -52,15 +52,15 @@ pub(super) fn delivered_message(event: &Event) -> Option<&Message> {
 
 /// The votes or pre-votes that a candidate has counted.
 #[derive(Default)]
-pub(super) struct CountedVotes {
+pub(crate) struct CountedVotes {
     /// The servers whose votes were counted.
-    pub(super) voters: ServerSet,
+    pub(crate) voters: ServerSet,
     /// The voters that replied to a request of an older term.
     pub(super) stale: ServerSet,
     /// The number of duplicate votes that were counted as well.
     pub(super) duplicates: u32,
     /// Whether the trace reaches back to the start of the election.
-    pub(super) complete: bool,
+    pub(crate) complete: bool,
 }
 
 impl CountedVotes {
@@ -95,7 +95,7 @@ impl CountedVotes {
 }
 
 /// The votes that a candidate had counted, after this event.
-pub(super) fn count_votes(
+pub(crate) fn count_votes(
     scene: EventDescriptionContext,
     event: &Event,
     candidate: ServerId,
@@ -157,15 +157,15 @@ pub(super) fn count_pre_votes(
 }
 
 /// The servers that a leader counts as having an entry.
-pub(super) struct CountedReplicas {
-    pub(super) servers: ServerSet,
+pub(crate) struct CountedReplicas {
+    pub(crate) servers: ServerSet,
     /// Whether the trace reaches back to the leader's election, or to when it appended the entry.
-    pub(super) complete: bool,
+    pub(crate) complete: bool,
     /// Whether a rule was off, so that the leader may count unconfirmed replicas.
     pub(super) assumed: bool,
 }
 
-pub(super) fn count_replicas(
+pub(crate) fn count_replicas(
     scene: EventDescriptionContext,
     event: &Event,
     leader: ServerId,
