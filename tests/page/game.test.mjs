@@ -41,7 +41,9 @@ test("from the opening screen, three presses win a round, and a reload, a file a
   await control(page, "card-disk").click();
   await says(page, "gets its log back from disk");
   await finishReplay(page);
-  assert.equal(await page.getByRole("link", { name: "Log on disk" }).getAttribute("href"), "?lesson=persistence");
+  await control(page, "game-rules").click();
+  assert.equal(await page.locator("dialog a").getAttribute("href"), "?lesson=persistence");
+  await page.keyboard.press("Escape");
   await control(page, "game-share").click();
   assert.deepEqual(await page.locator("dialog input").evaluateAll((all) => all.map((it) => new URL(it.value).search)), ["?vanish", "?vanish=p1r1"]);
   await page.keyboard.press("Escape");
@@ -69,8 +71,8 @@ test("on a phone, in Chinese and by keyboard, the last round leads to the proof"
   await accessibleInBothThemes(page);
   await press("e23", "c21", "c23", "card-fresh");
   await finishReplay(page);
-  await press("game-next", "p1", "c12", "e32", "game-next");
-  assert.match(await page.locator(".game-proof").innerText(), /单车 50/);
+  await press("game-next", "p1", "c13", "e23", "game-next");
+  assert.match(await page.locator(".game-proof").innerText(), /单车 ¥50/);
   await accessibleInBothThemes(page);
 });
 
@@ -80,10 +82,10 @@ test("a friend's attack leaves the own game as it is, and a damaged link says wh
   await finishReplay(page);
   await control(page, "card-majority").click();
   await finishReplay(page);
-  await says(page, "S1 writes Bike 50");
+  await says(page, "S1 writes Bike $50");
   assert.deepEqual([new URL(page.url()).search, await readStored(page)], ["?vanish", "p1"]);
 
   await page.goto(`${page.url()}=disk.<b>p9`);
   await page.locator(".notice", { hasText: "<b>p9" }).waitFor();
-  await says(page, "S1 writes Bike 50");
+  await says(page, "S1 writes Bike $50");
 });

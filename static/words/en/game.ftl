@@ -12,39 +12,37 @@ game-place = Round { $round } of { $rounds }
 game-place-done = All rounds won
 game-place-shared = A friend’s attack
 game-payment = { $item ->
-    [0] Bike { $price }
-    [1] Rent { $price }
-    [2] Taxi { $price }
-    [3] Gift { $price }
-    [4] Coat { $price }
-   *[other] Tea { $price }
+    [0] Bike ${ $price }
+    [1] Rent ${ $price }
+    [2] Taxi ${ $price }
+    [3] Gift ${ $price }
+    [4] Coat ${ $price }
+   *[other] Tea ${ $price }
 }
 
-# The rules. `ties` and `newer-first` are `longer` and `newer`, once the bank has both.
+# The rules. `ties` is `longer`, once the bank has `newer` too.
 game-card = { $card ->
     [disk] Keep the log on disk
     [majority] Confirm only with two copies
     [longer] Never vote for a shorter log
-    [newer] Never vote for a log that ends in an older term
-    [ties] If two logs end in the same term, never vote for the shorter
-    [newer-first] Vote by a log’s last term, and let its length only break ties
+    [newer] Never vote for a log whose last payment has an older term
+    [ties] If the last payments have the same term, never vote for a shorter log
    *[fresh] Confirm an old term’s payment only together with a new one
 }
+game-card-merges = Length then only breaks ties
 game-card-failed = Did not stop it
-game-rules = { $none ->
-    [yes] This bank lacks five safety rules
-   *[no] Rules:
-}
+game-rules = Rules:
+game-rules-title = The bank’s rules
+game-no-rules = This bank lacks five safety rules
 game-rule = { $card ->
     [disk] Log on disk
     [majority] Two copies
     [longer] No vote for a shorter log
     [newer] No vote for an older log
     [ties] Length breaks ties
-    [newer-first] Newer last term wins
    *[fresh] Old payments wait
 }
-game-to-lesson = Open its lesson
+game-to-lesson = Lesson
 
 # The picture and the receipts
 game-servers = The bank’s servers
@@ -61,7 +59,7 @@ game-arrow = { $word ->
     [copy] copy
     [elect] vote
     [restart] crash
-   *[no] ✕ no
+   *[no] no
 }
 game-receipts = { $count ->
     [0] Nothing confirmed
@@ -72,22 +70,27 @@ game-receipts = { $count ->
 }
 game-held-by = on { $servers }
 game-vanished = Vanished
-game-goal = { $goal ->
-    [confirm] Goal: get a payment confirmed
-    [elect] Goal: try to elect a server that lacks one
-   *[erase] Goal: erase one from every server
+game-blocked = Blocked
+game-goal-confirm = Goal: get a payment confirmed
+game-goal-elect = Goal: try to elect a server that lacks a confirmed payment
+game-goal-erase = { $only ->
+    [yes] Goal: erase { $payment } from every log
+   *[no] Goal: erase any of these from every log
 }
 
 # The controls
 game-moves = { $leads ->
-    [yes] Moves of { $server }, a leader
-   *[no] Moves of { $server }
+    [yes] { $outdated ->
+        [yes] { $server }, an outdated leader
+       *[no] { $server }, the leader
+    }
+   *[no] { $server }, not a leader
 }
-game-select = Press another server for its moves
+game-select = Press another server to switch
 game-verb = { $verb ->
     [pay] Take a payment
     [copy] Copy its log to
-    [elect] Run for leader: ask
+    [elect] Get elected by
    *[restart] Crash and restart
 }
 game-move = { $verb ->
@@ -100,8 +103,9 @@ game-attack = The attack
 game-attacks = Watch your attacks fail
 game-round-attack = ▸ Round { $round }
 game-mark = { $mark ->
-    [guessed] first change: you guessed it
+    [guessed] ✓ you guessed it
     [differs] first change
+    [missed] ✕ your guess
    *[guess] your guess
 }
 game-undo = Undo
@@ -114,11 +118,12 @@ game-set-trap = Set the trap for me
 game-next = { $label ->
     [why] See why it is safe
     [skip] Just show me
+    [faster] Playing… skip ahead
     [watch] Watch it
     [pick] Pick another rule
     [own] Now attack it yourself
     [keep] Keep this rule
-    [try] Find out why
+    [try] Try one last attack
     [attack] Keep attacking
    *[next] Next
 }
@@ -134,9 +139,11 @@ game-begin-more = Each of its three servers keeps a list of payments, called a l
 game-round = { $card ->
     [disk] Logs now survive a crash.
     [majority] A payment now needs two copies to be confirmed.
-    [longer] No server votes for a log shorter than its own.
-    [newer] No server votes for a log that ends in an older term.
-   *[other] Voters now compare last terms first, and then lengths.
+    [longer] { $both ->
+        [yes] If the last payments’ terms are equal, voters now compare lengths.
+       *[no] No server votes for a log shorter than its own.
+    }
+   *[newer] A voter now looks at the term of each log’s last payment.
 }
 game-round-more = Find another way to make a confirmed payment vanish.
 game-paid = { $actor } writes { $payment } in its log.
@@ -150,7 +157,8 @@ game-copied = { $actor } copies its log to { $target }.
 game-overwrote = { $actor }’s log overwrites { $payment } on { $target }.
 game-nothing-to-copy = { $actor } has nothing that { $target } lacks.
 game-confirmed = { $payment } has a second copy, so the bank confirms it.
-game-withheld = { $payment } is from the old term { $term }, so the bank does not confirm it yet.
+game-confirmed-together = The bank confirms { $first } together with { $last }.
+game-withheld = { $payment } is from an old term, so it is not confirmed without a new payment.
 game-extra-stays = { $payment } stays: only a different payment in its slot would erase it.
 game-logs-equal = { $empty ->
     [yes] Both logs are empty.
@@ -160,15 +168,20 @@ game-deposed = { $target } rejects the copy: { $actor }’s term is over.
 game-steps-down = { $server } has now heard of a newer term, so it stops leading.
 game-forgotten = { $target } gets nothing.
 game-forgotten-more = { $actor } won’t send again what { $target } had before its crash.
-game-elected = { $actor } is elected, and its turn as leader is term { $term }.
-game-elected-more = Two votes of three are enough: its own and { $target }’s.
+game-elected = { $actor } votes for itself, { $target } agrees, and { $actor } leads the new term { $term }.
+game-elected-more = Terms count the elections, and each payment carries its leader’s term.
+game-vote-newer = { $target } compared the last payments: { $theirs } has a newer term than { $own }.
+game-vote-equal = { $length ->
+    [yes] { $target } saw that { $actor }’s log is not shorter than its own.
+   *[no] The last payments of { $actor } and { $target } have the same term, which is enough.
+}
 game-old-leader = Nobody has told { $server }, which still thinks that it leads.
 game-refused = { $why ->
-    [empty] { $target } refuses to vote: { $actor }’s log is empty.
-    [older] { $target } refuses to vote: { $actor }’s log ends in an older term.
+    [empty] { $target } refuses to vote: it has a payment, and { $actor } has none.
+    [older] { $target } refuses to vote: { $actor }’s last payment has an older term.
    *[shorter] { $target } refuses to vote: { $actor }’s log is shorter.
 }
-game-refused-more = Without a second vote, { $actor } can’t lead.
+game-refused-more = { $actor } is not elected, but each attempt starts a new term.
 game-restarted = { $log ->
     [lost] { $actor } crashes, and forgets its log.
     [kept] { $actor } crashes, and gets its log back from disk.
@@ -190,42 +203,54 @@ game-nudge = { $idea ->
     [any] Any server can be elected, even one that missed a payment.
     [old] A log can be long enough, and still hold the wrong payment.
     [short] Two logs can end in the same term, though one is shorter.
-    [figure] An old payment can be confirmed late, after a newer one was taken.
+    [figure] A newer payment wins votes, even if only the older one is confirmed.
    *[raft] A confirmed payment is on two servers.
 }
 game-nudge-more = { $idea ->
     [memory] What would a crash do to a confirmed payment?
     [memories] Nothing says that only one server may crash.
     [copy] Another leader could copy a different payment over it.
-    [any] That leader could copy a different payment over it.
-    [old] Let S1 keep a payment to itself, while the others confirm theirs.
+    [any] Elect the server without it, and copy a different payment over it.
+    [old] Leave a new payment uncopied, and let the other two confirm their own.
     [short] Confirm two payments, and give one server only the first.
-    [figure] The server with the newer one can still be elected.
-   *[raft] Whom could the third one ask for a vote?
+    [figure] Give two leaders a payment each, and then confirm the older one.
+   *[raft] Confirm a new payment, and let the third server ask for a vote.
 }
 game-hint = Try this: { $next }.
-game-hint-more = Its button is highlighted.
+game-hint-more = { $aim ->
+    [erase] That erases a copy of a confirmed payment.
+    [rival] It needs a different payment to copy over the confirmed one.
+    [confirm] That gets a payment confirmed.
+    [lacks] It lacks a confirmed payment, so as leader it could overwrite that.
+    [renew] It needs a new term before the others accept its copies.
+    [elect] It has to lead before it can take or copy a payment.
+    [pay] That gives it a payment which no other server has.
+   *[copy] That evens out the logs for a fresh attack.
+}
 game-trap = Five moves set the trap.
 game-trap-more = Watch the terms of the two payments.
 game-trap-set = The trap is set: S2 lacks the confirmed payment.
-game-trap-set-more = Yet its log ends in a newer term, so it can win a vote.
+game-trap-set-more = Yet its last payment has a newer term, so it can win a vote.
 game-out-of-moves = An attack has at most { $most } moves.
 game-out-of-moves-more = Press Reset, and try a shorter one.
 
 # After a win
-game-won = The bank confirmed { $payment }, and now no server has it!
-game-pick = Now defend the bank: which rule would have stopped you?
+game-won = { $crashed ->
+    [yes] { $payment } was only in memory, and now it has vanished!
+   *[no] The bank confirmed { $payment }, and now no server has it!
+}
+game-pick = Now defend the bank: pick a rule that would have stopped you.
 game-pick-shared = Which rule would stop this attack?
 game-pick-last = Press this rule to try it against the attack.
 game-trial = The same attack, against the new rule.
 game-trial-more = Will a move turn out differently?
-game-guess = Which move will the new rule change first?
-game-guess-more = Press your guess in the list of moves.
+game-guess = Press the first move that this rule will change.
+game-guess-more = “{ $rule }”
 game-stopped = The rule stops this attack.
 game-no-receipt = { $payment } is still erased, but the bank never confirmed it.
 game-nothing-lost = No confirmed payment has vanished.
 game-still-works = The attack still works.
-game-still-works-more = Raft needs this rule too, but against another attack.
+game-still-works-more = The bank needs this rule too, but against another attack.
 game-needs-two = No rule on offer stops it alone, so keep this one and add another.
 game-revived = Your attack from round { $round } beats these rules too.
 game-revived-more = It wins this round for you.
@@ -233,10 +258,12 @@ game-shared = A friend made this bank lose a confirmed payment.
 game-shared-more = Watch the attack, and find the rule that stops it.
 
 # The end
-game-secure = You have added Raft’s five missing rules.
-game-secure-more = Now no attack can make a confirmed payment vanish.
+game-secure = With these five rules, no confirmed payment can vanish.
+game-secure-more = Your bank now runs Raft, the algorithm that real databases use.
 game-review = Your attack from round { $round }, against all five rules.
 game-reviewed = Raft stops this attack.
+game-last-trap = This trap beat four rules, but now the old payment waits.
+game-last-trap-more = Copy a new payment to S3 to confirm both, then try to elect S2.
 game-last-task = Only a leader that lacks a payment could erase it.
 game-last-task-more = Confirm a payment, then try to elect the server without it.
 game-proof = This is why { $payment } cannot vanish.

@@ -12,39 +12,37 @@ game-place = 第 { $round } 关，共 { $rounds } 关
 game-place-done = 全部通关
 game-place-shared = 朋友的攻击
 game-payment = { $item ->
-    [0] 单车 { $price }
-    [1] 房租 { $price }
-    [2] 打车 { $price }
-    [3] 礼物 { $price }
-    [4] 外套 { $price }
-   *[other] 奶茶 { $price }
+    [0] 单车 ¥{ $price }
+    [1] 房租 ¥{ $price }
+    [2] 打车 ¥{ $price }
+    [3] 礼物 ¥{ $price }
+    [4] 外套 ¥{ $price }
+   *[other] 奶茶 ¥{ $price }
 }
 
-# The rules. `ties` and `newer-first` are `longer` and `newer`, once the bank has both.
+# The rules. `ties` is `longer`, once the bank has `newer` too.
 game-card = { $card ->
     [disk] 把日志存在磁盘上
     [majority] 有两份副本才确认
     [longer] 不给更短的日志投票
-    [newer] 不给结尾任期更旧的日志投票
-    [ties] 结尾任期相同时，不给更短的日志投票
-    [newer-first] 投票先看日志结尾的任期，相同时才比长度
+    [newer] 不给最后一笔付款任期更旧的日志投票
+    [ties] 最后一笔付款任期相同时，不给更短的日志投票
    *[fresh] 旧任期的付款只能随新付款一起确认
 }
+game-card-merges = 此后长度只用来打破平局
 game-card-failed = 没能挡住
-game-rules = { $none ->
-    [yes] 这家银行缺少五条安全规则
-   *[no] 规则：
-}
+game-rules = 规则：
+game-rules-title = 银行的规则
+game-no-rules = 这家银行缺少五条安全规则
 game-rule = { $card ->
     [disk] 日志存盘
     [majority] 两份副本
     [longer] 不投更短的日志
     [newer] 不投更旧的日志
     [ties] 同任期比长度
-    [newer-first] 结尾任期新者胜
    *[fresh] 旧付款要等待
 }
-game-to-lesson = 打开对应的课程
+game-to-lesson = 去上课
 
 # The picture and the receipts
 game-servers = 银行的服务器
@@ -61,7 +59,7 @@ game-arrow = { $word ->
     [copy] 复制
     [elect] 投票
     [restart] 崩溃
-   *[no] ✕ 不行
+   *[no] 不行
 }
 game-receipts = { $count ->
     [0] 尚无确认的付款
@@ -72,22 +70,27 @@ game-receipts = { $count ->
 }
 game-held-by = 在 { $servers } 上
 game-vanished = 消失了
-game-goal = { $goal ->
-    [confirm] 目标：让一笔付款得到确认
-    [elect] 目标：试着选出缺少其中一笔的服务器
-   *[erase] 目标：把其中一笔从所有服务器上抹掉
+game-blocked = 挡住了
+game-goal-confirm = 目标：让一笔付款得到确认
+game-goal-elect = 目标：试着选出缺少已确认付款的服务器
+game-goal-erase = { $only ->
+    [yes] 目标：把{ $payment } 从所有日志中抹掉
+   *[no] 目标：把其中任意一笔从所有日志中抹掉
 }
 
 # The controls
 game-moves = { $leads ->
-    [yes] { $server } 的操作（领导者）
-   *[no] { $server } 的操作
+    [yes] { $outdated ->
+        [yes] { $server }，过时的领导者
+       *[no] { $server }，领导者
+    }
+   *[no] { $server }，不是领导者
 }
-game-select = 点另一台服务器，查看它的操作
+game-select = 点另一台服务器来切换
 game-verb = { $verb ->
     [pay] 收一笔付款
     [copy] 把日志复制给
-    [elect] 竞选领导者，拉票
+    [elect] 竞选，拉票对象
    *[restart] 崩溃并重启
 }
 game-move = { $verb ->
@@ -100,8 +103,9 @@ game-attack = 攻击步骤
 game-attacks = 看看你的攻击如何失败
 game-round-attack = ▸ 第 { $round } 关
 game-mark = { $mark ->
-    [guessed] 第一处变化：你猜对了
+    [guessed] ✓ 你猜对了
     [differs] 第一处变化
+    [missed] ✕ 你的猜测
    *[guess] 你的猜测
 }
 game-undo = 撤销
@@ -114,11 +118,12 @@ game-set-trap = 帮我设好陷阱
 game-next = { $label ->
     [why] 看看它为什么安全
     [skip] 直接演示
+    [faster] 播放中…快进
     [watch] 观看
     [pick] 换一条规则
     [own] 现在自己来攻击
     [keep] 保留这条规则
-    [try] 弄清原因
+    [try] 最后再攻击一次
     [attack] 继续攻击
    *[next] 下一步
 }
@@ -134,9 +139,11 @@ game-begin-more = 它的三台服务器各有一份付款清单，叫作日志�
 game-round = { $card ->
     [disk] 现在，崩溃不会丢失日志了。
     [majority] 现在，付款要有两份副本才会被确认。
-    [longer] 服务器不再给比自己短的日志投票。
-    [newer] 服务器不再给结尾任期更旧的日志投票。
-   *[other] 现在，投票先比结尾的任期，再比长度。
+    [longer] { $both ->
+        [yes] 最后一笔付款任期相同时，投票现在要比长度。
+       *[no] 服务器不再给比自己短的日志投票。
+    }
+   *[newer] 现在，投票要看每份日志最后一笔付款的任期。
 }
 game-round-more = 换个办法，让已确认的付款消失。
 game-paid = { $actor } 把{ $payment } 写进日志。
@@ -150,7 +157,8 @@ game-copied = { $actor } 把日志复制给 { $target }。
 game-overwrote = { $actor } 的日志覆盖了 { $target } 上的{ $payment }。
 game-nothing-to-copy = { $actor } 有的，{ $target } 都有。
 game-confirmed = { $payment } 有了第二份副本，银行确认了它。
-game-withheld = { $payment } 来自旧任期 { $term }，所以银行暂不确认。
+game-confirmed-together = 银行把{ $first } 和{ $last } 一起确认了。
+game-withheld = { $payment } 来自旧任期，没有新付款同行就不会被确认。
 game-extra-stays = { $payment } 还在：只有同一位置上的另一笔付款才能抹掉它。
 game-logs-equal = { $empty ->
     [yes] 两份日志都是空的。
@@ -160,15 +168,20 @@ game-deposed = { $target } 拒绝复制：{ $actor } 的任期已经过去。
 game-steps-down = { $server } 得知了更新的任期，于是不再当领导者。
 game-forgotten = { $target } 什么也没收到。
 game-forgotten-more = { $target } 崩溃前已有的内容，{ $actor } 不会再发一次。
-game-elected = { $actor } 当选，它这一届叫作任期 { $term }。
-game-elected-more = 三票中有两票就够了：它自己的和 { $target } 的。
+game-elected = { $actor } 投给自己，{ $target } 也同意，{ $actor } 成为新任期 { $term } 的领导者。
+game-elected-more = 任期给选举编号，每笔付款都带着领导者的任期。
+game-vote-newer = { $target } 比较了最后一笔付款：{ $theirs } 的任期比{ $own } 新。
+game-vote-equal = { $length ->
+    [yes] { $target } 看到 { $actor } 的日志不比自己的短。
+   *[no] { $actor } 和 { $target } 的最后一笔付款任期相同，这就够了。
+}
 game-old-leader = 没人通知 { $server }，它还以为自己是领导者。
 game-refused = { $why ->
-    [empty] { $target } 拒绝投票：{ $actor } 的日志是空的。
-    [older] { $target } 拒绝投票：{ $actor } 的日志结尾任期更旧。
+    [empty] { $target } 拒绝投票：它有付款，而 { $actor } 没有。
+    [older] { $target } 拒绝投票：{ $actor } 的最后一笔付款任期更旧。
    *[shorter] { $target } 拒绝投票：{ $actor } 的日志更短。
 }
-game-refused-more = 没有第二票，{ $actor } 当不了领导者。
+game-refused-more = { $actor } 没有当选，但每次竞选都会开始新的任期。
 game-restarted = { $log ->
     [lost] { $actor } 崩溃，忘掉了日志。
     [kept] { $actor } 崩溃，又从磁盘读回了日志。
@@ -190,42 +203,54 @@ game-nudge = { $idea ->
     [any] 任何服务器都能当选，哪怕它漏掉了付款。
     [old] 日志够长，里面的付款却可能不对。
     [short] 两份日志可以一长一短，结尾任期却相同。
-    [figure] 旧付款可以在新付款出现之后才被确认。
+    [figure] 较新的付款能赢得选票，哪怕被确认的是较旧的那笔。
    *[raft] 已确认的付款存在两台服务器上。
 }
 game-nudge-more = { $idea ->
     [memory] 崩溃会把已确认的付款怎么样？
     [memories] 谁说只能让一台服务器崩溃？
     [copy] 另一个领导者可以用别的付款覆盖它。
-    [any] 这样的领导者可以用别的付款覆盖它。
-    [old] 让 S1 独自留着一笔付款，另外两台确认它们自己的。
+    [any] 选出没有它的服务器，再用别的付款覆盖它。
+    [old] 收一笔新付款但不复制，让另外两台确认它们自己的。
     [short] 确认两笔付款，但只把第一笔给其中一台服务器。
-    [figure] 存有新付款的服务器仍然可以当选。
-   *[raft] 第三台还能向谁拉票？
+    [figure] 让两个领导者各收一笔付款，再确认较旧的那笔。
+   *[raft] 确认一笔新付款，再让第三台服务器去拉票。
 }
 game-hint = 试试这一步：{ $next }。
-game-hint-more = 对应的按钮已高亮。
+game-hint-more = { $aim ->
+    [erase] 这会抹掉已确认付款的一份副本。
+    [rival] 它需要另一笔付款，才能覆盖已确认的那笔。
+    [confirm] 这会让一笔付款得到确认。
+    [lacks] 它缺少已确认的付款，当上领导者就能覆盖它。
+    [renew] 它需要新的任期，别的服务器才会接受它的复制。
+    [elect] 它得先当上领导者，才能收款或复制。
+    [pay] 这样它就有了一笔别的服务器都没有的付款。
+   *[copy] 这会让日志一致，好发起新的攻击。
+}
 game-trap = 五步就能设好陷阱。
 game-trap-more = 留意两笔付款的任期。
 game-trap-set = 陷阱设好了：S2 缺少那笔已确认的付款。
-game-trap-set-more = 但它的日志结尾任期更新，所以能赢得选票。
+game-trap-set-more = 但它的最后一笔付款任期更新，所以能赢得选票。
 game-out-of-moves = 一次攻击最多 { $most } 步。
 game-out-of-moves-more = 点“重来”，试试更短的办法。
 
 # After a win
-game-won = 银行确认过{ $payment }，现在却没有一台服务器存着它！
-game-pick = 现在来保护银行：哪条规则能挡住你？
+game-won = { $crashed ->
+    [yes] { $payment } 只存在内存里，现在它消失了！
+   *[no] 银行确认过{ $payment }，现在却没有一台服务器存着它！
+}
+game-pick = 现在来保护银行：选一条能挡住你的规则。
 game-pick-shared = 哪条规则能挡住这次攻击？
 game-pick-last = 点这条规则，用它来抵挡这次攻击。
 game-trial = 同样的攻击，对上新规则。
 game-trial-more = 会有哪一步的结果不同吗？
-game-guess = 新规则最先改变哪一步？
-game-guess-more = 在步骤列表里点出你的猜测。
+game-guess = 点出这条规则最先改变的那一步。
+game-guess-more = “{ $rule }”
 game-stopped = 这条规则挡住了这次攻击。
 game-no-receipt = { $payment } 还是被抹掉了，但银行从未确认过它。
 game-nothing-lost = 没有已确认的付款消失。
 game-still-works = 攻击仍然成功。
-game-still-works-more = Raft 也需要这条规则，不过它防的是另一种攻击。
+game-still-works-more = 银行也需要这条规则，不过它防的是另一种攻击。
 game-needs-two = 可选的规则都无法单独挡住它，先保留这条，再加一条。
 game-revived = 你第 { $round } 关的攻击也能攻破现在的规则。
 game-revived-more = 它替你赢下了这一关。
@@ -233,10 +258,12 @@ game-shared = 朋友让这家银行弄丢了一笔已确认的付款。
 game-shared-more = 看看这次攻击，再找出能挡住它的规则。
 
 # The end
-game-secure = 你补上了 Raft 缺少的五条规则。
-game-secure-more = 现在，任何攻击都无法让已确认的付款消失。
+game-secure = 有了这五条规则，已确认的付款再也不会消失。
+game-secure-more = 你的银行现在运行的就是 Raft，真实的数据库也用这个算法。
 game-review = 你第 { $round } 关的攻击，对上全部五条规则。
 game-reviewed = Raft 挡住了这次攻击。
+game-last-trap = 这个陷阱攻破过四条规则，但现在旧付款在等待。
+game-last-trap-more = 收一笔新付款并复制给 S3，让两笔都得到确认，再试着选出 S2。
 game-last-task = 只有缺少某笔付款的领导者才可能抹掉它。
 game-last-task-more = 先确认一笔付款，再试着选出没有它的那台服务器。
 game-proof = 这就是{ $payment } 不会消失的原因。

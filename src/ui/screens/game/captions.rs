@@ -19,12 +19,13 @@ pub fn tell_scene(game: &Game) -> Caption {
         Scene::Pick => {
             let payment =
                 game.board.state().find_vanished().map(|it| it.name().to_string()).unwrap_or_default();
+            let crashed = matches!(game.board.moves().last(), Some(GameMove::Restart(_)));
             let ask = match game.hand().list_offered().len() {
                 1 => say!("game-pick-last"),
                 _ if game.is_shared => say!("game-pick-shared"),
                 _ => say!("game-pick"),
             };
-            [say!("game-won", payment), ask]
+            [say!("game-won", payment, crashed), ask]
         }
         Scene::Replay(replay) => tell_replay(game, replay),
         Scene::Secure => [say!("game-secure"), say!("game-secure-more")],
@@ -36,11 +37,10 @@ pub fn name_move(played: GameMove) -> LocalizedText {
     say!("game-move", verb = played.verb(), actor = played.actor(), target = played.target())
 }
 
-/// Returns a card's name in the catalogue. The two halves of the election restriction read differently once they meet.
+/// Returns a card's name in the catalogue. Once voters compare terms, length only breaks ties.
 pub fn card_key(card: Card, hand: Hand) -> &'static str {
     match card {
         Card::Longer if hand.with(card).compares_both() => "ties",
-        Card::Newer if hand.with(card).compares_both() => "newer-first",
         _ => card.name(),
     }
 }
@@ -49,32 +49,52 @@ fn introduce_round(game: &Game) -> Caption {
     match game.rounds.last() {
         None => [say!("game-begin"), say!("game-begin-more")],
         Some(_) if game.hand().is_complete() => [say!("game-last-task"), say!("game-last-task-more")],
-        Some(round) => {
-            [say!("game-round", card = card_key(round.card, game.hand())), say!("game-round-more")]
-        }
+        Some(round) => [
+            say!("game-round", card = round.card.name(), both = game.hand().compares_both()),
+            say!("game-round-more"),
+        ],
     }
 }
 
 fn tell_remark(game: &Game, remark: &Remark) -> Caption {
     match remark {
         Remark::Idle(turn) => tell_turn(turn, game.hand()),
-        Remark::Nudge => {
-            let idea = match Weakness::of(game.hand()) {
-                Some(Weakness::OneMemory) => "memory",
-                Some(Weakness::TwoMemories) => "memories",
-                Some(Weakness::OneCopy) => "copy",
-                Some(Weakness::AnyLeader) => "any",
-                Some(Weakness::OldLeader) => "old",
-                Some(Weakness::ShortLeader) => "short",
-                Some(Weakness::Figure8) => "figure",
-                None => "raft",
-            };
-            [say!("game-nudge", idea), say!("game-nudge-more", idea)]
+        Remark::Nudge => nudge(game.hand()),
+        Remark::Hint(next) => [say!("game-hint", next = name_move(*next)), explain_hint(game, *next)],
+        Remark::TrapIsSet if game.hand().is_complete() => {
+            [say!("game-last-trap"), say!("game-last-trap-more")]
         }
-        Remark::Hint(next) => [say!("game-hint", next = name_move(*next)), say!("game-hint-more")],
         Remark::TrapIsSet => [say!("game-trap-set"), say!("game-trap-set-more")],
         Remark::OutOfMoves => [say!("game-out-of-moves", most = MOVES_MAX), say!("game-out-of-moves-more")],
     }
+}
+
+pub fn nudge(hand: Hand) -> Caption {
+    let idea = match Weakness::of(hand) {
+        Some(Weakness::OneMemory) => "memory",
+        Some(Weakness::TwoMemories) => "memories",
+        Some(Weakness::OneCopy) => "copy",
+        Some(Weakness::AnyLeader) => "any",
+        Some(Weakness::OldLeader) => "old",
+        Some(Weakness::ShortLeader) => "short",
+        Some(Weakness::Figure8) => "figure",
+        None => "raft",
+    };
+    [say!("game-nudge", idea), say!("game-nudge-more", idea)]
+}
+
+/// Says what a hinted move would achieve.
+fn explain_hint(game: &Game, next: GameMove) -> LocalizedText {
+    let turn = game.board.clone().play(next);
+    let aim = match next {
+        _ if turn.erased().iter().any(|it| turn.after.receipts.contains(it)) => "erase",
+        GameMove::Pay(actor) if turn.before.find_missing(actor).is_some() => "rival",
+        _ if !turn.confirmed().is_empty() => "confirm",
+        GameMove::Elect(actor, _) if turn.before.find_missing(actor).is_some() => "lacks",
+        GameMove::Elect(actor, _) if turn.before.server(actor).leads => "renew",
+        _ => next.verb(),
+    };
+    say!("game-hint-more", aim)
 }
 
 fn tell_replay(game: &Game, replay: &Replay) -> Caption {
@@ -87,7 +107,10 @@ fn tell_replay(game: &Game, replay: &Replay) -> Caption {
             Verdict::Fails => [say!("game-still-works"), say!("game-still-works-more")],
             Verdict::NeedsTwo => [say!("game-still-works"), say!("game-needs-two")],
         },
-        Purpose::Trial(_) if replay.asks_for_guess() => [say!("game-guess"), say!("game-guess-more")],
+        Purpose::Trial(card) if replay.asks_for_guess() => [
+            say!("game-guess"),
+            say!("game-guess-more", rule = say!("game-card", card = card_key(card, game.hand()))),
+        ],
         Purpose::Trial(_) => [say!("game-trial"), say!("game-trial-more")],
         Purpose::Review(_) if replay.is_over() => [say!("game-reviewed"), tell_fate(replay)],
         Purpose::Review(round) => [say!("game-review", round = round + 1), say!("game-trial-more")],
@@ -130,14 +153,29 @@ pub fn tell_turn(turn: &Turn, hand: Hand) -> Caption {
             ]
         }
         (MoveOutcome::Done, GameMove::Copy(..)) => [tell_copy(turn), explain_copy(turn, hand)],
-        (MoveOutcome::Done, GameMove::Elect(..)) => {
-            let more = match turn.after.servers.iter().find(|it| it.leads && it.id != actor) {
-                Some(old) => say!("game-old-leader", server = old.id),
-                None => say!("game-elected-more", target),
-            };
-            [say!("game-elected", actor, term = turn.after.server(actor).term), more]
-        }
+        (MoveOutcome::Done, GameMove::Elect(..)) => [
+            say!("game-elected", actor, target, term = turn.after.server(actor).term),
+            explain_vote(turn, hand),
+        ],
         (MoveOutcome::Done, GameMove::Restart(_)) => tell_restart(turn),
+    }
+}
+
+/// Gives the voter's reason if it had a log to defend.
+fn explain_vote(turn: &Turn, hand: Hand) -> LocalizedText {
+    let actor = turn.played.actor();
+    let target = turn.played.target();
+    let [theirs, own] = [actor, target].map(|id| turn.after.server(id).log.last());
+    let old_leader = turn.after.servers.iter().find(|it| it.leads && it.id != actor);
+    match (theirs.zip(own), old_leader) {
+        (Some((theirs, own)), _) if hand.has(Card::Newer) && theirs.term > own.term => {
+            say!("game-vote-newer", target, theirs = theirs.name(), own = own.name())
+        }
+        (Some(_), _) if hand.has(Card::Longer) || hand.has(Card::Newer) => {
+            say!("game-vote-equal", actor, target, length = hand.has(Card::Longer))
+        }
+        (_, Some(old)) => say!("game-old-leader", server = old.id),
+        (_, None) => say!("game-elected-more"),
     }
 }
 
@@ -186,10 +224,12 @@ fn explain_copy(turn: &Turn, hand: Hand) -> LocalizedText {
 
     if let Some(erased) = find_erased(turn).filter(is_confirmed) {
         explain_erasure(turn, erased)
-    } else if let Some(payment) = turn.confirmed().last() {
+    } else if let [first, .., last] = turn.confirmed() {
+        say!("game-confirmed-together", first = first.name(), last = last.name())
+    } else if let [payment] = turn.confirmed() {
         say!("game-confirmed", payment = payment.name())
     } else if let Some(payment) = leader.log.last().filter(is_withheld) {
-        say!("game-withheld", payment = payment.name(), term = payment.term)
+        say!("game-withheld", payment = payment.name())
     } else if let Some(erased) = find_erased(turn) {
         explain_erasure(turn, erased)
     } else if let Some(extra) = follower.log.get(leader.log.len()) {

@@ -22,14 +22,19 @@ impl Controls<'_> {
             Scene::Attack(_) => {
                 let server = self.game.board.state().server(self.game.selected);
                 (
-                    say!("game-moves", server = server.id, leads = server.leads),
+                    say!(
+                        "game-moves",
+                        server = server.id,
+                        leads = server.leads,
+                        outdated = self.game.board.state().is_outdated(server.id)
+                    ),
                     "game-moves",
                     self.draw_moves(),
                 )
             }
             Scene::Pick => {
                 let moves =
-                    self.game.board.moves().into_iter().map(|it| element("li", &name_move(it).to_string()));
+                    self.game.board.turns().iter().map(|it| wrap_in_element("li", "", name_turn(it, true)));
                 (say!("game-attack"), "game-script", wrap_in_element("ol", "", moves.collect()))
             }
             Scene::Replay(replay) => {
@@ -47,7 +52,7 @@ impl Controls<'_> {
         // A list without buttons takes the focus itself, so that keys can scroll it.
         let tabindex = matches!(self.game.scene, Scene::Pick).then_some("0");
         html! {
-            <section class={classes!("game-side", class)} data-row={self.game.selected.to_string()} aria-labelledby="game-side" {tabindex}>
+            <section class={classes!("game-side", class)} aria-labelledby="game-side" {tabindex}>
                 <h3 id="game-side">{ title.into_html() }</h3>{ content }
             </section>
         }
@@ -85,6 +90,9 @@ impl Controls<'_> {
             }
             Scene::Replay(replay) if replay.asks_for_guess() => {
                 self.button("game-next", say!("game-next", label = "skip"), "", Input::Next)
+            }
+            Scene::Replay(replay) if replay.is_playing() => {
+                self.button("game-next", say!("game-next", label = "faster"), "", Input::Next)
             }
             Scene::Replay(replay) => next(match replay.purpose {
                 Purpose::Shared | Purpose::Revived(_) if replay.shown == 0 => "watch",
@@ -158,11 +166,11 @@ impl Controls<'_> {
         let mark = match (differs, replay.guess == Some(number)) {
             (true, true) => Some("guessed"),
             (true, false) => Some("differs"),
+            (false, true) if is_shown || replay.find_difference() <= Some(replay.shown) => Some("missed"),
             (false, true) => Some("guess"),
             (false, false) => None,
         };
-        let tag = if is_shown && turn.outcome != MoveOutcome::Done { "s" } else { "span" };
-        let mut content = vec![element(tag, &name_move(turn.played).to_string())];
+        let mut content = vec![name_turn(turn, is_shown)];
         content.extend(mark.map(|mark| element("small", &say!("game-mark", mark).to_string())));
         let class = classes!((number == replay.shown).then_some("is-current"), differs.then_some("differs"));
         wrap_in_element(
@@ -180,8 +188,17 @@ impl Controls<'_> {
         let has_failed = self.game.tried.contains(&card);
         let mut content =
             vec![element("b", &say!("game-card", card = card_key(card, self.game.hand())).to_string())];
+        if card == Card::Newer && self.game.hand().has(Card::Longer) {
+            content.push(element("small", &say!("game-card-merges").to_string()));
+        }
         content.extend(has_failed.then(|| element("small", &say!("game-card-failed").to_string())));
         let class = classes!(has_failed.then_some("is-idle"));
         self.draw_button(format!("card-{}", card.name()), class, None, join(content), Input::Pick(card))
     }
+}
+
+/// A move that has failed is struck out, once it has been shown.
+fn name_turn(turn: &Turn, is_shown: bool) -> Html {
+    let tag = if is_shown && turn.outcome != MoveOutcome::Done { "s" } else { "span" };
+    element(tag, &name_move(turn.played).to_string())
 }

@@ -5,8 +5,10 @@ mod controls;
 mod picture;
 mod receipts;
 mod replay;
+mod rules;
 mod screen;
 mod share;
+mod source;
 mod state;
 mod store;
 #[cfg(all(test, not(target_arch = "wasm32")))]

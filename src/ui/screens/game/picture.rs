@@ -20,6 +20,8 @@ use yew::prelude::*;
 const BADGE: PixelSize = PixelSize { width: 58.0, height: 19.0 };
 /// The fewest slots of a log that are drawn.
 const SLOTS_MIN: usize = 3;
+/// The number of a payment with a long name.
+const WIDEST_PAYMENT: usize = 1;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct BankPictureProps {
@@ -57,7 +59,11 @@ impl Layout {
             .map(|it| it.log.len() + usize::from(find_fallen(it.id, props).is_some()));
         let slots = used.fold(SLOTS_MIN, usize::max);
         let first = &props.state.servers[0];
-        let samples = (1..=slots).map(|at| Payment { number: at, index: Index(at as u64), term: first.term });
+        let samples = (1..=slots).map(|at| Payment {
+            number: WIDEST_PAYMENT,
+            index: Index(at as u64),
+            term: first.term,
+        });
         let mut logs =
             Vec::from_iter(props.state.servers.iter().map(|it| read_row(it.id, &it.log, &props.state)));
         logs.push(read_row(first.id, &Vec::from_iter(samples), &props.state));
@@ -161,20 +167,21 @@ fn draw_row(server: &BankServer, props: &BankPictureProps, layout: &Layout) -> H
         let (x, width) = cell_bounds((left, width));
         html! { <rect class="game-slot" x={x.to_string()} width={width.to_string()} height={rows.cell.to_string()} rx="10" /> }
     };
+    let fallen = find_fallen(server.id, props).and_then(|payment| draw_fallen(server, payment, layout));
     let x = margin + radius;
     let badge_top = rows.cell + 3.0;
     html! {
         <g transform={format!("translate(0 {})", rows.top(server.id.slot()))}>
-            <g transform={format!("translate({x} {}) scale({:.3})", rows.cell / 2.0, radius / RADIUS)}>
+            <g class={(server.leads && props.state.is_outdated(server.id)).then_some("is-outdated")} transform={format!("translate({x} {}) scale({:.3})", rows.cell / 2.0, radius / RADIUS)}>
                 { disc(server.id.to_string(), true, server.leads, RADIUS, Classes::new()) }
             </g>
             <g class={classes!("term-badge", term_class(server.term))}>
                 <rect x={(x - BADGE.width / 2.0).to_string()} y={badge_top.to_string()} width={BADGE.width.to_string()} height={BADGE.height.to_string()} rx="9" />
                 { text_at("", x, badge_top + 14.0, say!("stage-term", term = server.term).into()) }
             </g>
-            <g>{ for columns.all().map(draw_slot) }</g>
+            <g>{ for columns.all().filter(|_| fallen.is_none()).map(draw_slot) }</g>
             <LogRow row={Rc::new(row)} columns={Rc::clone(columns)} size={rows} choose={Callback::noop()} />
-            <g>{ find_fallen(server.id, props).and_then(|payment| draw_fallen(server, payment, layout)) }</g>
+            <g>{ fallen }</g>
         </g>
     }
 }
@@ -184,8 +191,9 @@ fn draw_move(turn: &Turn, layout: &Layout) -> Html {
     let target = turn.played.target();
     let [from, to] = [turn.played.actor(), target].map(|id| layout.middle(id));
     let tip = layout.margin - 5.0;
-    // A vote comes back to the candidate.
-    let (tail, head) = if matches!(turn.played, GameMove::Elect(..)) { (to, from) } else { (from, to) };
+    // A vote or a rejection comes back to the server that moved.
+    let is_answer = matches!(turn.played, GameMove::Elect(..)) || turn.outcome == MoveOutcome::Deposed;
+    let (tail, head) = if is_answer { (to, from) } else { (from, to) };
     let word = if turn.outcome == MoveOutcome::Done { turn.played.verb() } else { "no" };
     let row = Rc::new(read_row(target, turn.added(), &turn.after));
     html! {
@@ -195,7 +203,8 @@ fn draw_move(turn: &Turn, layout: &Layout) -> Html {
                     <path pathLength="1" d={format!("M{tip} {tail}C14 {tail} 14 {head} {tip} {head}")} />
                     <path class="game-tip" d={format!("M{tip} {head}m3 0-10-6v12z")} />
                 }
-                { text_at("", tip / 2.0, from.midpoint(to) + 5.0, say!("game-arrow", word).into()) }
+                <rect x={(tip / 2.0 - 20.0).to_string()} y={(from.midpoint(to) - 10.0).to_string()} width="44" height="21" rx="10" />
+                { text_at("", tip / 2.0 + 2.0, from.midpoint(to) + 5.0, say!("game-arrow", word).into()) }
             </g>
             <g transform={format!("translate(0 {})", layout.rows.top(target.slot()))}>
                 <g class="game-arrival" data-style={format!("--from:{}px", from - to)}>

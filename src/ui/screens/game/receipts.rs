@@ -1,7 +1,9 @@
 //! The slip with the confirmed payments, and the goal that follows from them.
 
+use super::captions::nudge;
+use super::state::{Game, Remark, Scene};
 use crate::i18n::say;
-use crate::learn::game::{BankState, Hand, Payment};
+use crate::learn::game::{BankState, Payment};
 use crate::ui::widgets::html_builders::{element, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
@@ -9,8 +11,7 @@ use yew::prelude::*;
 /// The most receipts that are listed. The oldest give way, but never one that has vanished.
 const RECEIPTS_MAX: usize = 3;
 
-/// `attacked` is the bank's hand, while the player is to move.
-pub fn draw_receipts(state: &BankState, attacked: Option<Hand>) -> Html {
+pub fn draw_receipts(game: &Game, state: &BankState) -> Html {
     let mut receipts = state.receipts.clone();
     let earlier = receipts.len().saturating_sub(RECEIPTS_MAX);
     receipts.extract_if(.., |it| state.find_vanished() != Some(*it)).take(earlier).for_each(drop);
@@ -21,18 +22,32 @@ pub fn draw_receipts(state: &BankState, attacked: Option<Hand>) -> Html {
             true => wrap_in_element("strong", "game-stamp", say!("game-vanished").into_html()),
             false => element("small", &say!("game-held-by", servers).to_string()),
         };
-        html! { <li key={payment.number}><b>{ format!("{} ✓", payment.name()) }</b>{ place }</li> }
+        html! { <li key={payment.number}><b>{ format!("{} {}", payment.name(), if servers.is_empty() { '✕' } else { '✓' }) }</b>{ place }</li> }
     };
-    let goal = attacked.map(|hand| match () {
-        () if receipts.is_empty() => "confirm",
-        () if hand.is_complete() => "elect",
-        () => "erase",
-    });
     html! {
         <section class="game-receipts">
             <h3>{ say!("game-receipts", count = state.receipts.len(), earlier).into_html() }</h3>
             <ul>{ receipts.into_iter().map(draw).collect::<Html>() }</ul>
-            <p>{ goal.map(|goal| say!("game-goal", goal).into_html()) }</p>
+            <p>{ draw_foot(game, state) }</p>
         </section>
+    }
+}
+
+/// Draws the goal, or the hint that leads to it, or the stamp of an attack that has failed.
+fn draw_foot(game: &Game, state: &BankState) -> Html {
+    match (&game.scene, &state.receipts[..]) {
+        (Scene::Replay(replay), _) if replay.is_over() && !replay.board.is_won() => {
+            wrap_in_element("strong", "game-stamp is-good", say!("game-blocked").into_html())
+        }
+        (Scene::Attack(remark), _) if game.is_nudged && *remark != Some(Remark::Nudge) => {
+            let [_, idea] = nudge(game.hand());
+            idea.into_html()
+        }
+        (Scene::Attack(_), []) => say!("game-goal-confirm").into_html(),
+        (Scene::Attack(_), _) if game.hand().is_complete() => say!("game-goal-elect").into_html(),
+        (Scene::Attack(_), [first, more @ ..]) => {
+            say!("game-goal-erase", payment = first.name(), only = more.is_empty()).into_html()
+        }
+        _ => Html::default(),
     }
 }

@@ -4,29 +4,38 @@ use super::captions::{card_key, tell_scene};
 use super::controls::Controls;
 use super::picture::BankPicture;
 use super::receipts::draw_receipts;
+use super::rules::{draw_lesson_link, draw_rules};
 use super::state::{Game, Input, Scene};
-use super::{share, store};
-use crate::i18n::{LocalizedText, say};
-use crate::learn::game::{Card, list_servers};
+use super::{share, source, store};
+use crate::i18n::say;
+use crate::learn::game::{Card, Hand, list_servers};
 use crate::ui::browser::dom;
 use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::hooks::clone;
+use crate::ui::picture::proof::ProofDrawing;
 use crate::ui::screens::learn::{course_path, lesson_progress_store};
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::widgets::button::{button, page_button};
+use crate::ui::widgets::dialog::Dialog;
+use crate::ui::widgets::html_builders::wrap_in_element;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::notices::Notices;
-use crate::ui::widgets::page_link::follow_in_page;
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 /// How long a replay shows each move, in real milliseconds.
-const MOVE_MS: u32 = 1800;
+const MOVE_MS: u32 = 1500;
 /// The lesson that proves what the last drawing shows.
 const PROOF_LESSON: &str = "proof";
+
+#[derive(Clone, Copy)]
+enum GameDialog {
+    Share,
+    Rules,
+}
 
 #[component]
 pub fn GameScreen() -> Html {
@@ -39,7 +48,7 @@ pub fn GameScreen() -> Html {
         store::handle(&page, &open, input);
         redraw.force_update();
     }));
-    let is_sharing = use_state(|| false);
+    let dialog = use_state(|| None);
 
     let game = open.borrow();
     let scene = name_scene(&game.scene);
@@ -50,14 +59,15 @@ pub fn GameScreen() -> Html {
 
     let controls = Controls { game: &game, send: &send };
     let [headline, more] = tell_scene(&game);
-    let share = clone!([is_sharing], move || is_sharing.set(true));
+    let share = clone!([dialog], move || dialog.set(Some(GameDialog::Share)));
+    let open_rules = clone!([dialog], move |_| dialog.set(Some(GameDialog::Rules)));
     html! {
         <main class="game" id="main" data-scene={scene}>
-            { draw_header(&page, &game) }
+            { draw_header(&game, open_rules.into()) }
             <div class="game-caption" role="status" tabindex="-1">
                 <p class="caption-text">{ headline.into_html() }</p><p class="caption-more">{ more.into_html() }</p>
             </div>
-            <div class="game-table">{ draw_table(&game, &send) }</div>
+            <div class="game-table">{ draw_table(&page, &game, &send) }</div>
             { controls.draw_side() }
             <div class="game-actions">
                 if matches!(game.scene, Scene::Proof(_)) { { draw_lesson_link(&page, PROOF_LESSON, say!("game-to-proof"), "button primary") } }
@@ -68,7 +78,7 @@ pub fn GameScreen() -> Html {
                 { page_button(&page, "game-course", say!("game-to-course"), "", leave_for_course) }
             </div>
             <Notices />
-            <div class="dialog-slot">if *is_sharing { { share::draw_dialog(&game, Callback::from(move |()| is_sharing.set(false))) } }</div>
+            <div class="dialog-slot">{ draw_dialog(&page, &game, &dialog) }</div>
         </main>
     }
 }
@@ -122,34 +132,35 @@ fn use_game_keys(page: &PageHandle, send: &Callback<Input>) {
     use_memo((), |()| listen(&gloo_utils::document(), "keydown", on_key));
 }
 
-fn draw_table(game: &Game, send: &Callback<Input>) -> Html {
-    let (board, turns) = game.shown();
-    let state = board.state_after(turns.len());
-    let is_attack = matches!(game.scene, Scene::Attack(_));
-    html! {
-        <>
-            <BankPicture state={Rc::clone(state)} turns={turns.to_vec()} selected={is_attack.then_some(game.selected)} on_select={send.reform(Input::Select)} />
-            { draw_receipts(state, is_attack.then_some(game.hand())) }
-        </>
+fn draw_table(page: &PageHandle, game: &Game, send: &Callback<Input>) -> Html {
+    if let Some(view) = source::read_proof(game) {
+        return html! { <div class="game-proof"><ProofDrawing view={Rc::new(view)} /></div> };
     }
+    if matches!(game.scene, Scene::Secure) {
+        return draw_rules(page, game.hand());
+    }
+
+    let (state, turns) = game.shown();
+    let selected = matches!(game.scene, Scene::Attack(_)).then_some(game.selected);
+    let receipts = draw_receipts(game, &state);
+    html! { <><BankPicture {state} {turns} {selected} on_select={send.reform(Input::Select)} />{ receipts }</> }
 }
 
-fn draw_lesson_link(
-    page: &PageHandle,
-    lesson: &'static str,
-    label: LocalizedText,
-    class: &'static str,
-) -> Html {
-    let onclick = follow_in_page(clone!([page], move || page.open_lesson(lesson, 0)));
-    html! { <a {class} href={format!("?lesson={lesson}")} title={say!("game-to-lesson").to_string()} {onclick}>{ label.into_html() }</a> }
+fn draw_dialog(page: &PageHandle, game: &Game, dialog: &UseStateHandle<Option<GameDialog>>) -> Option<Html> {
+    let (title, content) = match (**dialog)? {
+        GameDialog::Share => (say!("panel-share"), share::draw_links(game)),
+        GameDialog::Rules => (say!("game-rules-title"), draw_rules(page, game.shown_hand())),
+    };
+    let on_close = clone!([dialog], move |()| dialog.set(None));
+    Some(html! { <Dialog title={title.to_string()} {on_close}>{ content }</Dialog> })
 }
 
-/// Draws the title, the round, and the rules of the bank in the picture. Each links to its lesson.
-fn draw_header(page: &PageHandle, game: &Game) -> Html {
-    let hand = game.shown().0.hand();
+/// Draws the title, the round, and the rules of the bank in the picture.
+fn draw_header(game: &Game, open_rules: Callback<MouseEvent>) -> Html {
+    let hand = game.shown_hand();
     let draw_rule = |card: Card| {
         let class = if game.hand().has(card) { "game-rule" } else { "game-rule is-new" };
-        draw_lesson_link(page, card.lesson(), say!("game-rule", card = card_key(card, hand)), class)
+        wrap_in_element("span", class, say!("game-rule", card = card_key(card, hand)).into_html())
     };
     let place = match () {
         () if game.is_shared => say!("game-place-shared"),
@@ -159,10 +170,13 @@ fn draw_header(page: &PageHandle, game: &Game) -> Html {
     html! {
         <>
             <header><h2>{ say!("game-title").into_html() }</h2><span>{ place.into_html() }</span></header>
-            <p class="game-rules">
-                <span>{ say!("game-rules", none = hand == Default::default()).into_html() }</span>
-                { for Card::ALL.into_iter().filter(|card| hand.has(*card)).map(draw_rule) }
-            </p>
+            if hand == Hand::default() {
+                <p class="game-rules">{ say!("game-no-rules").into_html() }</p>
+            } else {
+                <button type="button" class="game-rules" data-do="game-rules" onclick={open_rules}>
+                    { say!("game-rules").into_html() }{ for Card::ALL.into_iter().filter(|card| hand.has(*card)).map(draw_rule) }
+                </button>
+            }
         </>
     }
 }

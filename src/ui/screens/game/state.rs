@@ -3,9 +3,11 @@
 use super::replay::{Purpose, Replay};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::game::{
-    Board, Card, GameMove, GameProgress, Hand, MOVES_MAX, Payment, Turn, Weakness, WonRound, find_attack,
+    BankState, Board, Card, GameMove, GameProgress, Hand, MOVES_MAX, Payment, Turn, Weakness, WonRound,
+    find_attack,
 };
 use crate::raft::ServerId;
+use std::rc::Rc;
 
 #[derive(Clone)]
 pub enum Scene {
@@ -113,10 +115,21 @@ impl Game {
         if let Scene::Replay(replay) = &self.scene { Some(replay) } else { None }
     }
 
-    /// Returns the board in the picture, and the turns that it has shown.
-    pub fn shown(&self) -> (&Board, &[Turn]) {
-        let (board, count) = self.replay().map_or((&self.board, MOVES_MAX), |it| (&it.board, it.shown));
-        (board, &board.turns()[..count.min(board.turns().len())])
+    /// Returns the state in the picture, and the turns that have led there.
+    pub fn shown(&self) -> (Rc<BankState>, Vec<Turn>) {
+        // A guess is made in sight of the damage.
+        let replay = self.replay().filter(|it| !it.asks_for_guess());
+        let (board, count) = replay.map_or((&self.board, MOVES_MAX), |it| (&it.board, it.shown));
+        let mut turns = Vec::from_iter(board.turns().iter().take(count).cloned());
+        if let Scene::Attack(Some(Remark::Idle(turn))) = &self.scene {
+            turns.push(turn.clone());
+        }
+        (Rc::clone(board.state_after(count)), turns)
+    }
+
+    /// The bank's cards, with the one that is being tried.
+    pub fn shown_hand(&self) -> Hand {
+        self.replay().map_or(self.hand(), |it| it.board.hand())
     }
 
     pub fn offers_trap(&self) -> bool {
@@ -153,7 +166,7 @@ impl Game {
             (Scene::Attack(_), Input::Next) => {
                 self.scene = self.find_defended().map_or(Scene::Attack(None), Scene::Proof);
             }
-            (Scene::Attack(_), Input::StartOver) | (Scene::Secure, Input::Next) => self.attack_from(&[]),
+            (Scene::Attack(_), Input::StartOver) => self.attack_from(&[]),
 
             (Scene::Pick, Input::Pick(card)) => {
                 let board = Board::replay(self.hand().with(card), &self.board.moves());
@@ -169,6 +182,7 @@ impl Game {
             }
             (Scene::Replay(_), Input::Next) => self.advance_replay(),
 
+            (Scene::Secure, Input::Next) => self.attack_from_trap(),
             (Scene::Secure, Input::Review(round)) => self.review(round),
             (Scene::Proof(_), Input::Next) => self.scene = Scene::Attack(None),
             (Scene::Secure | Scene::Proof(_), Input::PlayAgain) => {
@@ -204,6 +218,11 @@ impl Game {
         self.scene = Scene::Attack(None);
     }
 
+    fn attack_from_trap(&mut self) {
+        self.attack_from(&Weakness::Figure8.trap());
+        self.scene = Scene::Attack(Some(Remark::TrapIsSet));
+    }
+
     /// The first hint of a round is an idea, and each later one is a move.
     fn hint(&mut self) {
         let remark = if !std::mem::replace(&mut self.is_nudged, true) {
@@ -232,10 +251,7 @@ impl Game {
         let purpose = replay.purpose;
         match purpose {
             Purpose::Shared | Purpose::Revived(_) => self.scene = Scene::Pick,
-            Purpose::Trap => {
-                self.attack_from(&Weakness::Figure8.trap());
-                self.scene = Scene::Attack(Some(Remark::TrapIsSet));
-            }
+            Purpose::Trap => self.attack_from_trap(),
             Purpose::Trial(_) | Purpose::Review(_) if !has_shown_verdict => {}
             Purpose::Review(_) => self.scene = Scene::Secure,
             Purpose::Trial(card) if self.judge(card) == Verdict::Fails => {

@@ -1,4 +1,5 @@
 use super::captions::tell_scene;
+use super::source::read_proof;
 use super::state::{Game, Input, Remark, Scene};
 use crate::learn::game::{Card, GameMove, GameProgress, MOVES_MAX};
 use rand::rngs::Xoshiro256PlusPlus;
@@ -33,13 +34,13 @@ fn press(game: &mut Game, input: Input) -> String {
 #[test]
 fn a_wrong_card_is_picked_again_and_a_right_one_stops_at_the_move_that_it_changes() {
     let game = &mut resume("");
-    assert!(play(game, "p1r1").starts_with("The bank confirmed Bike 50, and now no server has it"));
-    assert!(press(game, Input::Pick(Card::Longer)).starts_with("The attack still works. Raft needs"));
+    assert!(play(game, "p1r1").starts_with("Bike $50 was only in memory"));
+    assert!(press(game, Input::Pick(Card::Longer)).starts_with("The attack still works. The bank needs"));
     press(game, Input::Next);
     assert_eq!((&game.tried[..], game.rounds.len()), (&[Card::Longer][..], 0));
 
     assert!(press(game, Input::Pick(Card::Disk)).contains("gets its log back from disk"));
-    assert_eq!(press(game, Input::Next), "The rule stops this attack. Bike 50 is still on S1.");
+    assert_eq!(press(game, Input::Next), "The rule stops this attack. Bike $50 is still on S1.");
     press(game, Input::Next);
     assert_eq!(game.progress().to_string(), "p1r1.disk");
 }
@@ -48,12 +49,17 @@ fn a_wrong_card_is_picked_again_and_a_right_one_stops_at_the_move_that_it_change
 fn the_last_card_asks_for_a_guess_and_withholds_only_the_receipt() {
     let game = &mut resume(FOUR);
     assert!(press(game, Input::SetTrap).starts_with("The trap is set"));
-    play(game, "e23c21c23");
-    assert!(press(game, Input::Pick(Card::Fresh)).starts_with("Which move"));
-    assert!(press(game, Input::ChooseMove(6)).contains("does not confirm it yet"));
+    assert!(play(game, "e23").ends_with("Rent $80 has a newer term than Bike $50."));
+    play(game, "c21c23");
+    assert!(press(game, Input::Pick(Card::Fresh)).starts_with("Press the first move"));
+    assert!(press(game, Input::ChooseMove(6)).contains("not confirmed without a new"));
     assert_eq!(game.replay().map(|it| (it.shown, it.guess)), Some((5, Some(6))));
-    assert!(press(game, Input::Next).ends_with("Bike 50 is still erased, but the bank never confirmed it."));
-    assert!(press(game, Input::Next).contains("five missing rules"));
+    assert!(press(game, Input::Next).ends_with("Bike $50 is still erased, but the bank never confirmed it."));
+    assert!(press(game, Input::Next).contains("now runs Raft"));
+
+    assert!(press(game, Input::Next).contains("the old payment waits"));
+    assert!(play(game, "p1c13").ends_with("confirms Bike $50 together with Taxi $20."));
+    assert!(play(game, "e23").contains("S2’s last payment has an older term"));
 }
 
 #[test]
@@ -61,7 +67,7 @@ fn an_attack_that_needs_two_cards_wins_the_next_round_too() {
     let game = &mut resume(&format!("p1r1.disk.{FIGURE_8}"));
     assert!(press(game, Input::Pick(Card::Longer)).contains("keep this one and add another"));
     assert!(press(game, Input::Next).starts_with("Your attack from round 2"));
-    assert!(press(game, Input::Next).contains("which rule"));
+    assert!(press(game, Input::Next).contains("pick a rule"));
     assert_eq!(game.progress().to_string(), format!("p1r1.disk.{FIGURE_8}.longer.{FIGURE_8}"));
 }
 
@@ -115,7 +121,9 @@ fn hints_and_any_cards_lead_to_the_proof_through_stray_moves_and_reloads() {
                 Scene::Replay(_) | Scene::Secure => Input::Next,
             });
         }
-        assert!(matches!(game.scene, Scene::Proof(_)), "seed {seed}: {}", game.progress());
+        let proof = read_proof(&game).unwrap_or_else(|| panic!("seed {seed}: {}", game.progress())).proof;
+        let voter = game.board.moves().last().unwrap().target();
+        assert_eq!(proof.witness.map(|it| (it.id, it.kept, it.grants)), Some((voter, Some(true), false)));
         game.handle(Input::PlayAgain);
         assert!(game.progress().is_done() && game.rounds.is_empty());
     }

@@ -42,6 +42,11 @@ impl BankState {
         &self.servers[id.slot()]
     }
 
+    /// Whether another server is in a later term.
+    pub fn is_outdated(&self, id: ServerId) -> bool {
+        self.servers.iter().any(|other| other.term > self.server(id).term)
+    }
+
     pub fn holders(&self, payment: Payment) -> ServerSet {
         self.servers.iter().filter(|server| server.log.contains(&payment)).map(|server| server.id).collect()
     }

@@ -1,0 +1,37 @@
+//! The bank's rules in full, each with a link to its lesson.
+
+use super::captions::card_key;
+use crate::i18n::{LocalizedText, say};
+use crate::learn::game::{Card, Hand};
+use crate::ui::browser::hooks::clone;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::page_link::follow_in_page;
+use yew::prelude::*;
+
+pub fn draw_rules(page: &PageHandle, hand: Hand) -> Html {
+    let draw = |card: Card| {
+        let rule = element("b", &say!("game-card", card = card_key(card, hand)).to_string());
+        wrap_in_element(
+            "li",
+            "",
+            join(vec![rule, draw_lesson_link(page, card.lesson(), say!("game-to-lesson"), "")]),
+        )
+    };
+    wrap_in_element(
+        "ul",
+        "game-rule-list",
+        Card::ALL.into_iter().filter(|card| hand.has(*card)).map(draw).collect(),
+    )
+}
+
+pub fn draw_lesson_link(
+    page: &PageHandle,
+    lesson: &'static str,
+    label: LocalizedText,
+    class: &'static str,
+) -> Html {
+    let onclick = follow_in_page(clone!([page], move || page.open_lesson(lesson, 0)));
+    html! { <a {class} href={format!("?lesson={lesson}")} {onclick}>{ label.into_html() }</a> }
+}
