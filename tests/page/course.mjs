@@ -184,6 +184,7 @@ const COMMANDS = {
   restart: onServers("restart"),
   propose: onServers("propose"),
   at: onServers("ask-server"),
+  client: onServers("ask-server"),
   remove: onServers("remove"),
   partition: (page, server) => onServers("cut-off")(page, server),
   cut: onLink("cut-way"),

@@ -69,6 +69,19 @@ test("a dead end says so, and Undo and Start over take the ticks back", async (t
   assert.deepEqual(await ticks(page), [false, false]);
 });
 
+test("a task's ending replaces its instructions, and the learner can play on", async (t) => {
+  const page = await lesson(t, "log-matching", 3);
+  const step = steps("log-matching")[2];
+  await solve(page, step, step.solution);
+  await playUntilShown(page, ".task-ending");
+  assert.equal(await page.locator("#lesson-text").innerText(), "");
+  await settle(page);
+  await page.locator('.mail[data-message^="S3>S1"] .mail-card').click();
+  assert.equal((await call(page, "state")).servers[0].progress.S3.matched, 4);
+  await settle(page);
+  await accessibleInBothThemes(page, ".lesson");
+});
+
 test("a kept tick survives Start over", async (t) => {
   const page = await lesson(t, "winners", 3);
   await solve(page, steps("winners")[2], steps("winners")[2].solution.slice(0, 2));

@@ -8,7 +8,7 @@ mod tests;
 
 use super::CommandEffect::Callback;
 use super::CommandLabelSource::Fixed;
-use super::lesson_restrictions::{is_lesson, is_offered, is_restricted};
+use super::lesson_restrictions::{is_lesson, is_offered, is_restricted, writes_locally};
 use super::{CommandButtonLocation, CommandContext, CommandTarget, CommandTargetKind, DEFAULTS, PageCommand};
 use crate::console::{ConsoleCommand, FieldLine, ParsedClientRequest, other_meaning};
 use crate::explain::{EventDescriptionContext, sentence};
@@ -153,6 +153,10 @@ pub fn allows_command(run_store: &RunStore, command: &ConsoleCommand) -> bool {
 /// Parses and submits a client request, or the default one if `text` is empty. Returns whether the request was
 /// sent; if not, a notice says why.
 pub fn submit_request(run_store: &RunStore, text: &str, route: RequestRoute) -> bool {
+    let route = match route {
+        RequestRoute::Server(server) if writes_locally(run_store) => RequestRoute::Local(server),
+        _ => route,
+    };
     match FieldLine::read_request(text) {
         Ok(Some(parsed)) => send(run_store, parsed, route),
         Ok(None) => send(run_store, (default_request(run_store, route), None, None), route),

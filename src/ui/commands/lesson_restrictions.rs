@@ -14,6 +14,8 @@ pub struct LessonAllowedCommands {
     pub task: Option<Rc<LessonTask>>,
     /// Whether a button of the step sends a request from the client at a server.
     pub uses_local_clients: bool,
+    /// Whether *Send a write to* uses such a client too, instead of C1, which no partition stops.
+    pub writes_locally: bool,
 }
 
 /// Sets the restrictions, or lifts them with `None`.
@@ -63,6 +65,11 @@ pub(super) fn has_fixed_view(run_store: &RunStore) -> bool {
 pub fn step_uses_local_clients(run_store: &RunStore) -> bool {
     let offer = run_store.panel_store::<Option<LessonAllowedCommands>>();
     offer.read().as_ref().is_some_and(|offer| offer.uses_local_clients)
+}
+
+pub(super) fn writes_locally(run_store: &RunStore) -> bool {
+    let offer = run_store.panel_store::<Option<LessonAllowedCommands>>();
+    offer.read().as_ref().is_some_and(|offer| offer.writes_locally)
 }
 
 /// Whether a lesson restricts the commands.

@@ -207,6 +207,7 @@ learn-select-all = Select all that apply.
 learn-answer = Answer
 learn-right-number = The answer is { $number }.
 learn-done = Done.
+learn-play-on = You can play on. The task stays solved.
 learn-learned = What you learned
 learn-keep = Keep exploring
 learn-undo = Undo
@@ -254,7 +255,7 @@ learn-rating = { $rating ->
 }
 learn-unsolved = You have not solved this challenge yet.
 learn-what-counts = What counts as a move?
-learn-move = A move is a timeout, a request and its reply, a write, a membership change, or a fault and its repair. A message that you keep for later counts twice.
+learn-move = A move is a timeout, a request and its reply, a write, a membership change, or a fault and its repair. Replies are free, in any order.
 learn-onward = { $kind ->
     [lesson] Next lesson
     [challenge] Next: challenge

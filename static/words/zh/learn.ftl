@@ -201,6 +201,7 @@ learn-select-all = 选出所有符合的选项。
 learn-answer = 作答
 learn-right-number = 答案是 { $number }。
 learn-done = 完成。
+learn-play-on = 你可以继续尝试，任务仍算完成。
 learn-learned = 你学到了
 learn-keep = 继续探索
 learn-undo = 撤销
@@ -248,7 +249,7 @@ learn-rating = { $rating ->
 }
 learn-unsolved = 你还没有完成这个挑战。
 learn-what-counts = 怎样算一步？
-learn-move = 一步是指：一次超时、一个请求及其回复、一次写入、一次成员变更，或一次故障及其修复。留到以后再投递的消息算两步。
+learn-move = 一步是指：一次超时、一个请求及其回复、一次写入、一次成员变更，或一次故障及其修复。回复不另计步，顺序不限。
 learn-onward = { $kind ->
     [lesson] 下一课
     [challenge] 下一步：挑战

@@ -5,6 +5,7 @@ mod command_names;
 mod console;
 mod corrected_lessons;
 mod course;
+mod endings;
 mod exam_assignments;
 mod experiment_lessons;
 mod fewest_moves;

@@ -65,6 +65,19 @@ fn collect_words(blocks: &[Block]) -> String {
     words
 }
 
+/// Parses a lesson, and adds its endings to its text. A teacher's endings could give away an answer.
+pub fn parse_for_search(name: &str, text: &str) -> Option<Lesson> {
+    let (mut lesson, presentation) = parse_presented(text).ok()?;
+    if !is_address(name) {
+        lesson
+            .steps
+            .iter_mut()
+            .zip(presentation.steps)
+            .for_each(|(step, shown)| step.prose.extend(shown.ending));
+    }
+    Some(lesson)
+}
+
 impl PaletteSearchCorpus {
     /// Indexes named lessons, the summary and all examples. The last of the `word_files` is in the page's language.
     pub fn new(
@@ -145,7 +158,7 @@ pub async fn fetch_corpus(page: PageHandle) {
         join_all(rows.iter().filter(|row| row.href.is_none() && row.successor.is_none()).map(|row| async {
             Some((
                 row.lesson.clone(),
-                parse_presented(&lesson_loading::load_text(&page, &row.lesson).await.ok()?).ok()?.0,
+                parse_for_search(&row.lesson, &lesson_loading::load_text(&page, &row.lesson).await.ok()?)?,
             ))
         }))
         .await;

@@ -1,6 +1,6 @@
 //! Tests the ranking of the command palette's results against lists of queries.
 
-use super::lesson_and_example_index::PaletteSearchCorpus;
+use super::lesson_and_example_index::{PaletteSearchCorpus, parse_for_search};
 use super::source::{CommandPaletteResult, CommandPaletteTarget, find_results};
 use crate::learn::lesson::parse;
 use crate::sim::Setup;
@@ -25,7 +25,10 @@ fn read_summary(language: &str) -> Vec<SummarySection> {
 fn read_corpus(language: &str) -> PaletteSearchCorpus {
     let rows: Vec<CourseIndexEntry> = serde_json::from_str(&read("en/index.json")).unwrap();
     let lesson = |row: &CourseIndexEntry| {
-        (row.lesson.clone(), parse(&read(&format!("{language}/{}.md", row.lesson))).unwrap())
+        (
+            row.lesson.clone(),
+            parse_for_search(&row.lesson, &read(&format!("{language}/{}.md", row.lesson))).unwrap(),
+        )
     };
     let mut files = vec![read("search/en.txt"), read(&format!("search/{language}.txt"))];
     files.dedup();
@@ -102,8 +105,9 @@ fn good_matches_about_the_run_acts_and_terms_stay_first() {
 
 #[test]
 fn a_teachers_question_is_found_but_not_by_its_answer() {
-    let text = "# Zoo\nminutes: 1\n\nLook.\n\n---\n\nGuess.\n\nask: Which animal?\n- [x] Zebra\n- [ ] Okapi\nbecause: Zebra.";
-    let corpus = PaletteSearchCorpus::new(&[("zoo.md".into(), parse(text).unwrap())], &[], &[]);
+    let text = "# Zoo\nformat: 2\nminutes: 1\n\nLook.\n\n---\n\nGuess.\n\nask: Which animal?\n- [x] Zebra\n- [ ] Okapi\nbecause: Zebra.\nending: Zebra.";
+    let corpus =
+        PaletteSearchCorpus::new(&[("zoo.md".into(), parse_for_search("zoo.md", text).unwrap())], &[], &[]);
     assert_eq!(search(&corpus, "animals")[0].label, "Which animal?");
     assert!(search(&corpus, "zebra").is_empty());
 }

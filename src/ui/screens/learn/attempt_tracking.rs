@@ -13,6 +13,7 @@ use crate::ui::state::page_state::PageDisplayMode;
 use crate::ui::state::run_store::RunStore;
 use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use crate::ui::widgets::notices::report_error;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// The most steps of the run that are examined in one frame.
@@ -29,6 +30,7 @@ pub fn begin(page: &PageHandle, AttemptStart { attempt, actions }: AttemptStart)
         open.tracker.replace(Some(GoalAttemptTracker { attempt, moves: vec![actions], saved_at: None }));
         (open.step_state.shows_solution, open.step_state.status) = (false, GoalAttemptStatus::default());
         (open.step_state.slider_at, open.step_state.watched) = (None, None);
+        open.step_state.solved_run = None;
         offer_tools(&page.run_store(), open);
     });
 }
@@ -109,9 +111,16 @@ pub fn offer_tools(run_store: &RunStore, open: &OpenLessonState) {
     let controls = &open.step_presentation().controls;
     run_store.set_plays_to_goals(!open.step().goals.is_empty() && controls.iter().any(|it| it.plays));
     let uses_local_clients = controls.iter().any(|it| it.uses_local_client());
+    // A teacher's goals may count on C1 sending that write.
+    let writes_locally = uses_local_clients && !open.is_teachers();
     restrict(
         run_store,
-        acts.map(|commands| LessonAllowedCommands { commands, task: open.task(), uses_local_clients }),
+        acts.map(|commands| LessonAllowedCommands {
+            commands,
+            task: open.task(),
+            uses_local_clients,
+            writes_locally,
+        }),
     );
 }
 
@@ -130,17 +139,25 @@ pub fn undo(page: &PageHandle) {
     show(run_store, &Recording { end: first.when, ..recording });
 }
 
+/// Takes back all that the learner has done since the task's ending.
+pub fn return_to_solved_run(run_store: &RunStore, open: &OpenLessonState) {
+    if let Some(solved) = open.step_state.solved_run.as_deref().filter(|it| **it != run_store.recording()) {
+        show(run_store, solved);
+    }
+}
+
 fn show(run_store: &RunStore, recording: &Recording) {
     report_error(run_store, run_store.load(recording).map(|()| run_store.dismiss_violations()));
 }
 
-/// Checks the run's new events against the goals, and saves the attempt.
+/// Checks the run's new events against the goals, and saves the attempt. Playing on after the ending is ignored.
 pub fn check_new_events(page: &PageHandle) {
     let run_store = &page.run_store();
     let Some(open) = lesson_progress_store::lesson(page).filter(|open| {
         open.pending_question().is_none()
             && !open.step().goals.is_empty()
             && open.step_presentation().measure.is_none()
+            && open.step_state.solved_run.is_none()
     }) else {
         return;
     };
@@ -191,13 +208,18 @@ fn update(
     let is_disqualified = before.is_disqualified || run.as_ref().is_some_and(is_foul);
     let status = GoalAttemptStatus {
         holds: watch.holds()[..kept.len()].to_vec(),
+        has_reached_goals: !watch.reached()[..kept.len()].contains(&false),
         is_met: solution.is_some() && !is_disqualified,
         is_disqualified,
         stuck: source::stuck(run_store, attempt, open).filter(|_| counts),
         is_begun: source::events(run_store) > attempt.first_event(),
         can_undo: moves.len() > 1,
         // What is done after the success costs nothing.
-        moves: if open.is_solved() && before.is_begun { before.moves } else { watch.moves() },
+        moves: if open.is_solved() && before.is_begun {
+            before.moves
+        } else {
+            attempt.score(open.lesson.par)
+        },
     };
     if status == *before && run.is_none() {
         return;
@@ -222,6 +244,12 @@ fn update(
         if watch.holds().iter().zip(kept).any(|(holds, kept)| !holds && !kept) && solution.is_some() {
             show(run_store, &run);
         }
+        lesson_progress_store::update_lesson(page, |open| {
+            if open.is_solved() && open.step_presentation().ending.is_some() {
+                open.step_state.solved_run = Some(Rc::new(run_store.recording()));
+                offer_tools(run_store, open);
+            }
+        });
     }
 }
 
@@ -235,7 +263,8 @@ fn store(run_store: &RunStore, open: &mut OpenLessonState, work: SubmittedSoluti
     open.progress.reached.extend(new);
 
     if open.is_challenge() && open.is_solved() && !open.progress.looked {
-        let score = open.task().and_then(|task| source::solution_move_count(run_store, &task));
+        let counts = open.task().is_some_and(|task| source::is_solution(run_store, &task));
+        let score = counts.then_some(open.step_state.status.moves);
         open.progress.best = open.progress.best.into_iter().chain(score).min();
     }
 }

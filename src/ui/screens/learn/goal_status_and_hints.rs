@@ -1,4 +1,4 @@
-//! The goals of a step: their ticks, what to do in a dead end, hints, and the result of a challenge.
+//! The goals of a step: their ticks, what to do in a dead end, hints, the ending, and the result of a challenge.
 
 use super::distance_hint::DistanceHint;
 use super::experiment_state::describe_solved_setting;
@@ -56,6 +56,19 @@ pub fn draw_status(page: &PageHandle, open: &OpenLessonState) -> Html {
     }
 }
 
+/// Draws what a solved task has shown. The live region is there before, so that a screen reader announces it.
+pub fn draw_task_ending(open: &OpenLessonState) -> Html {
+    let has_move = open.can_play_on() && open.step_state.status.stuck != Some(LearnerStuckReason::NoMove);
+    html! {
+        <div aria-live="polite">
+            if let Some(ending) = open.ending() {
+                <ScrollIntoView><p class="task-ending">{ draw_text(ending) }</p></ScrollIntoView>
+                if has_move { <p class="par">{ say!("learn-play-on").into_html() }</p> }
+            }
+        </div>
+    }
+}
+
 fn draw_stuck_reply(open: &OpenLessonState, stuck: LearnerStuckReason) -> Html {
     let step = open.step();
     let own = if let LearnerStuckReason::Wrong(way) = stuck {
@@ -85,7 +98,8 @@ pub fn draw_hints(open: &OpenLessonState) -> Html {
             <DistanceHint />
             if open.progress.looked { <p class="par">{ say!("learn-looked").into_html() }</p> }
             if let Some(par) = open.lesson.par {
-                <details class="par">
+                // A challenge opens with its task and tools alone.
+                <details class="par" hidden={!open.step_state.status.is_begun}>
                     <summary>{ say!("learn-what-counts").into_html() }</summary>
                     <p>{ say!("learn-move") }if !par.proven && par.gestures > 1 { { " " }{ say!("learn-par-open") } }</p>
                 </details>

@@ -71,8 +71,8 @@ pub fn LessonToolbox(LessonToolboxProps { open }: &LessonToolboxProps) -> Html {
     });
     let chosen = use_state(|| listed);
     let unfolded = use_state(|| false);
-    // Leave room for the lesson's controls, and for a challenge's *Play* button.
-    let taken = shown.controls.len() + usize::from(!manual && open.is_challenge());
+    // Leave room for the lesson's controls, or else for a challenge's *Play* button.
+    let taken = shown.controls.len().max(usize::from(!manual && open.is_challenge()));
     let count = if *unfolded { tools.len() } else { UNFOLDED.saturating_sub(taken).max(1) };
 
     let tool = |act: &'static PageCommand| match act.name {
@@ -109,7 +109,7 @@ pub fn LessonToolbox(LessonToolboxProps { open }: &LessonToolboxProps) -> Html {
 
     let toolbox = html! {
         <div class="toolbox" role="group" aria-label={say!("learn-tools").to_string()}>
-            { controls.map(|control| html! { <LessonControlInput key={control.label.clone()} control={control.clone()} {is_over} /> }).collect::<Html>() }
+            { controls.map(|control| html! { <LessonControlInput key={control.label.clone()} control={control.clone()} {is_over} is_primary={!open.can_play_on()} /> }).collect::<Html>() }
             if !is_over {
                 // The hint keeps its room while there is no message, so that the buttons stay in place.
                 if delivers { <p class={classes!("par", (!has_messages).then_some("idle"))}>{ say!("learn-tap").into_html() }</p> }
@@ -179,11 +179,14 @@ fn CommandTargetButtons(&CommandTargetButtonsProps { act }: &CommandTargetButton
 struct LessonControlInputProps {
     control: LessonButtonOrSlider,
     is_over: bool,
+    is_primary: bool,
 }
 
 /// A button or a slider of the lesson's own.
 #[component]
-fn LessonControlInput(LessonControlInputProps { control, is_over }: &LessonControlInputProps) -> Html {
+fn LessonControlInput(
+    LessonControlInputProps { control, is_over, is_primary }: &LessonControlInputProps,
+) -> Html {
     let (run_store, value) = (use_run_store(), use_state(|| control.first_value()));
     let why_not = use_view_of(run_store.clone(), control.clone(), |run_store, control| {
         control
@@ -209,7 +212,7 @@ fn LessonControlInput(LessonControlInputProps { control, is_over }: &LessonContr
     let Some(range) = &control.range else {
         let idle = why_not.is_some();
         return html! {
-            <button type="button" class="button primary" data-control="" aria-disabled={idle.to_string()} title={(*why_not).clone()}
+            <button type="button" class={classes!("button", is_primary.then_some("primary"))} data-control="" aria-disabled={idle.to_string()} title={(*why_not).clone()}
                 onclick={move |_: MouseEvent| _ = (!idle).then(|| perform(0))}>{ &control.label }</button>
         };
     };

@@ -5,10 +5,12 @@ use crate::i18n::{LocalizedText, say};
 use crate::learn::custom_lesson_ids::OWN;
 use crate::learn::lesson::{
     AnswerKind, LearnerStuckReason, Lesson, LessonPresentation, LessonStep, LessonTask, NUMBER_MAX,
-    OrderingPuzzle, PredictionQuestion, QuizEvidenceRun, StepPresentation, TaskAttempt, unversioned,
+    OrderingPuzzle, Paragraph, PredictionQuestion, QuizEvidenceRun, StepPresentation, TaskAttempt,
+    unversioned,
 };
 use crate::learn::progress::{LessonProgress, RecordedAnswer};
 use crate::raft::Rule;
+use crate::sim::Seed;
 use crate::timeline::Recording;
 use crate::ui::state::setup::screen_route::LessonLink;
 use std::cell::{OnceCell, RefCell};
@@ -106,6 +108,8 @@ pub struct OpenLessonState {
     /// What is entered but not answered yet, by step. Only an assignment keeps it when the step is left.
     drafts: BTreeMap<usize, AnswerDraft>,
     pub step_state: LessonStepState,
+    /// Shuffles the choices of questions that are asked again.
+    pub shuffle: Option<Seed>,
     /// The step's task, built on first use because that replays all its solutions.
     task: Rc<OnceCell<Option<Rc<LessonTask>>>>,
 }
@@ -150,6 +154,8 @@ pub struct LessonStepState {
     /// The number of events when the step opened. The caption describes only later events.
     pub since: u64,
     pub status: GoalAttemptStatus,
+    /// The run as it was when a task with an ending was solved. The next step continues this one.
+    pub solved_run: Option<Rc<Recording>>,
     /// Where the learner has put the slider of the step's experiment.
     pub slider_at: Option<String>,
     /// The label of the experiment's trial that is playing.
@@ -177,6 +183,8 @@ pub struct ChosenAndCorrectAnswer {
 pub struct GoalAttemptStatus {
     /// Which goals hold now.
     pub holds: Vec<bool>,
+    /// Whether each goal has held, even in a run that does not count.
+    pub has_reached_goals: bool,
     /// Whether all `goal:` conditions have held at once. `kept:` conditions are not considered.
     pub is_met: bool,
     /// Whether the goals were reached with a forbidden rule or tool, or without exploiting the missing rule.
@@ -208,6 +216,7 @@ impl PartialEq for OpenLessonState {
             && self.progress == other.progress
             && self.seen_steps == other.seen_steps
             && self.drafts == other.drafts
+            && self.shuffle == other.shuffle
             && self.step_state == other.step_state
     }
 }
@@ -226,6 +235,7 @@ impl OpenLessonState {
             drafts: BTreeMap::new(),
             tracker: Rc::default(),
             step_state: LessonStepState::default(),
+            shuffle: None,
             task: Rc::default(),
         }
     }
@@ -432,7 +442,36 @@ impl OpenLessonState {
         self.pending_question().is_none() && (0..self.step().goals.len()).all(|goal| self.is_reached(goal))
     }
 
-    /// Whether the learner may act. In format 2 that ends with success, so that the next step begins there.
+    /// Returns the task's ending, once the learner or the shown solution has got there.
+    #[must_use]
+    pub fn ending(&self) -> Option<&Paragraph> {
+        let shown = self.step_presentation();
+        let has_arrived = shown.measure.is_some() || self.step_state.status.has_reached_goals;
+        let is_over = self.is_solved() || self.step_state.shows_solution && has_arrived;
+        shown.ending.as_ref().filter(|_| is_over)
+    }
+
+    /// Whether the tools stay after the task's ending. The tour has only one way.
+    #[must_use]
+    pub fn can_play_on(&self) -> bool {
+        self.step_state.solved_run.is_some() && !self.presentation.is_tour
+    }
+
+    /// Returns the question's choices in the order in which they are shown.
+    #[must_use]
+    pub fn choice_order(&self) -> Vec<usize> {
+        let mut order = self.step_presentation().order.clone();
+        if let Some(Seed(seed)) = self.shuffle {
+            let mut draws = seed as usize + self.progress.step;
+            for last in 1..order.len() {
+                order.swap(last, draws % (last + 1));
+                draws /= last + 1;
+            }
+        }
+        order
+    }
+
+    /// Whether the learner may act. In format 2 that ends with success, unless the task has an ending.
     #[must_use]
     pub fn is_learners_turn(&self) -> bool {
         if self.is_waiting() {
@@ -441,6 +480,7 @@ impl OpenLessonState {
         // `kept:` goals may be from an earlier attempt, so they alone do not end the turn.
         let is_over = self.is_solved() && (self.step_state.status.is_met || self.step().goals.is_empty());
         !self.presentation.is_format_2
+            || self.can_play_on()
             || self.pending_question().is_none() && !is_over && !self.step_state.shows_solution
     }
 

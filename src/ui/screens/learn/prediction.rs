@@ -70,7 +70,7 @@ pub fn draw_prediction(
                 <strong>{ draw_text(&question.text) }</strong>if is_several { { " " }{ say!("learn-select-all").into_html() } }
                 if open.presentation.is_assignment { { " " }<span class="par worth">{ say!("assignment-points", points).into_html() }</span> }
             </p>
-            <ul class="plain">{ for open.step_presentation().order.iter().map(|&n| choice((n, &question.choices[n]))) }</ul>
+            <ul class="plain">{ for open.choice_order().into_iter().map(|n| choice((n, &question.choices[n]))) }</ul>
             if *kind != AnswerKind::One { { draw_form(page, open) } }
             <div role="status">
                 if let Some(assignment) = open.assignment() {

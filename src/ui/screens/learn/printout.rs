@@ -1,4 +1,4 @@
-//! The print layout of the open lesson: all steps with their clusters, and the answers on a separate page.
+//! The print layout of the open lesson: all steps with their clusters, and the answers and endings on a separate page.
 
 use super::lesson_progress_store;
 use super::open_lesson_state::{LoadedLesson, OpenLessonState};
@@ -34,7 +34,7 @@ fn draw_pages(open: &OpenLessonState) -> Html {
     let LoadedLesson { lesson, presentation, .. } = &*open.loaded;
     let steps: Vec<_> = lesson.steps.iter().zip(source::printable_steps(lesson, presentation)).collect();
     let order = lesson.reading_order();
-    let answer = |(number, &at): (usize, &usize)| {
+    let answer = |at: usize| {
         let (step, printed) = &steps[at];
         let question = step.question.as_ref()?;
         let (right, kind) =
@@ -42,11 +42,14 @@ fn draw_pages(open: &OpenLessonState) -> Html {
         let chosen = question.choices.iter().enumerate().filter(|(choice, _)| kind.has(right, *choice));
         let chosen: Vec<String> = chosen.map(|(_, choice)| to_plain_text(&choice.text)).collect();
         let right = if chosen.is_empty() { kind.text(right) } else { chosen.join(" · ") };
-        Some(
-            html! { <li value={number.to_string()}><b>{ right }</b>{ " " }{ to_plain_text(&question.because) }</li> },
-        )
+        Some(html! { <><b>{ right }</b>{ " " }{ to_plain_text(&question.because) }{ " " }</> })
     };
-    let answers: Vec<Html> = (1..).zip(&order).filter_map(answer).collect();
+    let item = |(number, &at): (usize, &usize)| {
+        let ending = presentation.steps[at].ending.as_ref().map(|text| to_plain_text(text).into());
+        let parts: Vec<Html> = answer(at).into_iter().chain(ending).collect();
+        (!parts.is_empty()).then(|| html! { <li value={number.to_string()}>{ for parts }</li> })
+    };
+    let answers: Vec<Html> = (1..).zip(&order).filter_map(item).collect();
 
     html! {
         <article class="printout">

@@ -7,6 +7,7 @@ use crate::i18n::say;
 use crate::learn::lesson::PredictionQuestion;
 use crate::learn::markdown::split_link;
 use crate::learn::page_address::PageAddress;
+use crate::ui::runs::new_run::fresh_seed;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -72,5 +73,6 @@ fn take_again(page: &PageHandle) {
             store.repeat_answer(course_index::FINAL_QUIZ, result.step, None);
         }
     });
+    lesson_progress_store::update_lesson(page, |open| open.shuffle = Some(fresh_seed()));
     step_navigation::go_to(page, 0);
 }

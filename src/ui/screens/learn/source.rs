@@ -172,9 +172,9 @@ fn candidates(world: &World, act: &PageCommand) -> Vec<LessonToolTarget> {
     }
 }
 
-/// Returns the learner's number of moves, if the run counts as a solution.
-pub fn solution_move_count(run_store: &RunStore, task: &LessonTask) -> Option<u32> {
-    run_store.with_run(|run| task.score(run))
+/// Whether the learner's run counts as a solution.
+pub fn is_solution(run_store: &RunStore, task: &LessonTask) -> bool {
+    run_store.with_run(|run| task.score(run).is_some())
 }
 
 /// The term of an entry.

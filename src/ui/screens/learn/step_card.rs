@@ -61,6 +61,9 @@ pub fn StepCard() -> Html {
     let was_solved =
         is_task && !open.is_solved() && assignment.is_some_and(|it| it.has_solved(open.progress.step));
 
+    // The ending takes the place of instructions that have just been followed.
+    let has_text = open.step_state.solved_run.is_none();
+
     let key = format!("{:p} {}", open.loaded, open.progress.step);
     let class = classes!(
         "panel",
@@ -79,15 +82,16 @@ pub fn StepCard() -> Html {
                 } else {
                     if is_end { { draw_ending(&page, open) } }
                     <div id="lesson-text">
-                        if let Some(conclusion) = &open.step_state.conclusion { { draw_concluded(open, conclusion) } } else { { paragraphs(open, open.progress.step, draw_text) } }
+                        if let Some(conclusion) = &open.step_state.conclusion { { draw_concluded(open, conclusion) } } else if has_text { { paragraphs(open, open.progress.step, draw_text) } }
                     </div>
                     if let Some(question) = &step.question { { draw_prediction(&page, open, question, watching) } }
                     if let Some(sorting) = open.ordering_puzzle.clone() { <OrderingPuzzleList {sorting} /> }
+                    if is_task { { goal_status_and_hints::draw_task_ending(open) } }
                     if was_solved { <p class="par">{ say!("assignment-solved").into_html() }</p> }
                     if is_end { { draw_source(open) } }
                     if has_tools { <LessonToolbox open={open.clone()} /> }
                 }
-                if is_task { { goal_status_and_hints::draw_hints(open) } }
+                if is_task && open.ending().is_none() { { goal_status_and_hints::draw_hints(open) } }
                 // The goals stay next to their tools, above what belongs to the whole lesson.
                 if is_task && has_hand_in { { goal_status_and_hints::draw_status(&page, open) } }
                 if open.is_quiz() { { draw_tally(lesson_progress_store::get(&page).read().record()) } }

@@ -10,6 +10,7 @@ use crate::learn::lesson::LessonTask;
 use crate::learn::progress::LessonProgress;
 use crate::timeline::{Recording, SeekTarget};
 use crate::ui::jobs::job_manager;
+use crate::ui::runs::new_run::fresh_seed;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
 use crate::ui::widgets::notices::report_error;
@@ -31,6 +32,7 @@ pub fn open_loaded(page: &PageHandle, found: Option<LoadedLesson>) {
         .unwrap_or_else(|| LessonProgress { lesson: name, ..LessonProgress::default() });
     let mut open = OpenLessonState::new(found, progress, link.clone());
     open.seen_steps = store.read().seen_steps(&open.progress.lesson);
+    open.shuffle = open.is_review().then(fresh_seed);
     // A finished lesson begins again, but the final quiz shows its score.
     let begins_again = open.is_last() && open.name() != FINAL_QUIZ;
     let step = link.step.checked_sub(1).unwrap_or(if begins_again { 0 } else { open.progress.step });
@@ -101,6 +103,7 @@ pub fn next(page: &PageHandle) {
         return page.open_lesson(before.name(), 0);
     }
 
+    attempt_tracking::return_to_solved_run(run_store, &before);
     let is_own = has_run
         && !before.is_waiting()
         && before.pending_question().is_none()

@@ -1,6 +1,6 @@
 //! A learner's attempt at the goals of a step: which of them hold, whether it is done, and whether it is stuck.
 
-use super::{GoalTracker, LessonStep, Lookahead, StepPresentation};
+use super::{FewestMoves, GoalTracker, LessonStep, Lookahead, StepPresentation};
 use crate::sim::Action;
 use crate::timeline::{Recording, Run};
 use std::sync::OnceLock;
@@ -100,6 +100,20 @@ impl TaskAttempt {
     #[must_use]
     pub fn solution(&self) -> Option<&Recording> {
         self.tracker.met()
+    }
+
+    /// Returns the learner's score so far, in which messages cost the same in any order.
+    ///
+    /// A par does count the late messages that its task needs. Not counting those must not beat it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn score(&self, par: Option<FewestMoves>) -> u32 {
+        let moves = self.tracker.learner_moves();
+        let is_solved = self.tracker.reached()[..self.goals].iter().all(|reached| *reached);
+        match par {
+            Some(par) if is_solved => moves.max(par.gestures.min(self.tracker.moves())),
+            _ => moves,
+        }
     }
 
     /// How many events there were before the learner's turn.

@@ -5,7 +5,8 @@ use super::format::LessonFormat;
 use super::line_roles::StepPart;
 use super::tools_for_actions::tools_for_command;
 use super::{
-    AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, LessonError, MajoritiesBlock, NUMBER_MAX, ScriptCommand,
+    AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, LessonError, MajoritiesBlock, NUMBER_MAX, Paragraph,
+    ScriptCommand,
 };
 use crate::check::goal::Goal;
 use crate::console::ConsoleShell;
@@ -89,6 +90,9 @@ pub struct StepPresentation {
     /// The step's text with its lists and tables.
     #[doc(hidden)]
     pub blocks: Vec<Block>,
+    /// What the learner is told once the task is solved.
+    #[doc(hidden)]
+    pub ending: Option<Paragraph>,
     /// The conditions of answers that also have `[x]` or `[ ]`, by line. The mark counts, and the checker compares.
     pub(super) marked_conditions: Vec<(usize, Goal)>,
     /// Whether the question is if the typed state can occur.

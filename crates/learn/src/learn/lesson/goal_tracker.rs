@@ -3,7 +3,7 @@
 //! The tracker replays the run on its own copy. It thus sees every state, however fast the run plays and
 //! whatever the learner undoes.
 
-use super::move_count::move_cost;
+use super::move_count::{learner_cost, move_cost};
 use crate::check::goal::{Goal, GoalMemory};
 use crate::timeline::{Recording, ReplayCursor, Run};
 
@@ -23,6 +23,8 @@ pub struct GoalTracker {
     initial_action_count: usize,
     /// The number of moves that the learner has made.
     moves: u32,
+    /// The same, with nothing added for late messages.
+    learner_moves: u32,
     /// The goals that have to hold at once, and the run up to the first moment at which they did.
     simultaneous_goals: Vec<usize>,
     met: Option<Recording>,
@@ -41,6 +43,7 @@ impl GoalTracker {
             forked: None,
             initial_action_count: run.actions().len(),
             moves: 0,
+            learner_moves: 0,
             simultaneous_goals: Vec::new(),
             met: None,
             goals,
@@ -97,6 +100,10 @@ impl GoalTracker {
         self.moves
     }
 
+    pub(super) fn learner_moves(&self) -> u32 {
+        self.learner_moves
+    }
+
     /// Whether `run` is a branch of the tracked run.
     #[must_use]
     pub fn is_of(&self, run: &Run) -> bool {
@@ -131,11 +138,13 @@ impl GoalTracker {
             let known = self.run.actions().len();
             let next = run.actions().get(known).filter(|_| known >= self.initial_action_count);
             let costs = next.map_or(0, |next| move_cost(&self.run, &next.action));
+            let costs_learner = next.map_or(0, |next| learner_cost(&self.run, &next.action));
             if !script.step(&mut self.run, &mut |_, _| {}) {
                 return true;
             }
             if self.run.actions().len() > known {
                 self.moves += costs;
+                self.learner_moves += costs_learner;
             }
             self.evaluate_goals();
         }
@@ -144,6 +153,7 @@ impl GoalTracker {
 
     fn begin(&mut self) {
         self.moves = 0;
+        self.learner_moves = 0;
         self.memories = vec![GoalMemory::default(); self.goals.len()];
         self.evaluate_goals();
     }

@@ -13,7 +13,7 @@ pub(super) enum LineRole {
     LinkDefinition,
     /// The line `because:`, with its continuation.
     Reason,
-    /// A reply, a solution or a comment.
+    /// A reply, an ending, a solution or a comment.
     Secret,
     /// A line that students get in this form.
     Redacted(String),

@@ -23,6 +23,8 @@ pub(super) const DIRECTIVES_2: [&str; 12] = [
     "show", "point", "values", "do", "slider", "kept", "select", "number", "points", "order", "focus",
     "inserted",
 ];
+/// The directive that only counts at the margin, since released lessons may have it as indented text.
+pub(super) const ENDING: &str = "ending";
 
 /// The text with `\n` for line ends and plain spaces, and without comments. Every line keeps its number.
 pub(super) fn normalised(text: &str) -> String {

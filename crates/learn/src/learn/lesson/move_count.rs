@@ -40,6 +40,18 @@ pub(super) fn move_cost(run: &Run, action: &Action) -> u32 {
     }
 }
 
+/// Returns what an action costs a learner: as [`move_cost`], but nothing is added for a late message.
+pub(super) fn learner_cost(run: &Run, action: &Action) -> u32 {
+    let is_reply = |name| {
+        let content = run.world().network().packet(name).map(|packet| &packet.content);
+        matches!(content, Some(PacketContent::Raft(message)) if !message.is_request())
+    };
+    match action {
+        Action::Deliver { message } if is_reply(*message) => 0,
+        _ => move_cost(run, action).min(1),
+    }
+}
+
 fn delivery_cost(run: &Run, name: PacketName) -> u32 {
     let world = run.world();
     let Some(PacketContent::Raft(message)) = world.network().packet(name).map(|packet| &packet.content)

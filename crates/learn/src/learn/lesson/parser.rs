@@ -13,7 +13,7 @@ use super::experiment_step::ExperimentLessonStep;
 use super::format::LessonFormat;
 use super::line_roles::{LineRole, StepPart};
 use super::markdown_line_parser::{
-    self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, checkbox_item, fence_name, is_horizontal_rule,
+    self, DIRECTIVES, DIRECTIVES_2, ENDING, HEAD, HEAD_2, checkbox_item, fence_name, is_horizontal_rule,
     list_item_text, numbered_item, split_keyword,
 };
 use super::tools_for_actions::{find_tools, tool_names};
@@ -33,7 +33,7 @@ use text::Wrapping;
 pub const TEXT_MAX: usize = 100_000;
 
 /// The directives whose text is a sentence.
-const SENTENCES: [&str; 7] = ["ask", "because", "goal", "kept", "hint", "wrong", "otherwise"];
+const SENTENCES: [&str; 8] = ["ask", "because", "goal", "kept", "hint", "wrong", "otherwise", ENDING];
 
 /// Parses a lesson. `text.parse::<Lesson>()` does the same, with an error that works with `?`.
 ///
@@ -365,7 +365,8 @@ impl<'a> LessonParser<'a> {
     }
 
     fn directive(&mut self, word: &str, rest: &str, step: &mut LessonStep) {
-        let meant = nearest(word, DIRECTIVES.into_iter().chain(DIRECTIVES_2));
+        let known = [DIRECTIVES.as_slice(), &DIRECTIVES_2, &[ENDING]].concat();
+        let meant = nearest(word, known.iter().copied());
         self.part = StepPart::of(meant.unwrap_or(word));
         self.note_keyword(word, self.line);
         if rest.is_empty() && ["ask", "because", "hint", "otherwise"].contains(&word) {
@@ -391,7 +392,7 @@ impl<'a> LessonParser<'a> {
                     None => self.report(self.line, say!("lesson-reason-without-question")),
                 }
             }
-            _ if DIRECTIVES_2.contains(&word) && !self.format().has_presentation() => {
+            _ if (DIRECTIVES_2.contains(&word) || word == ENDING) && !self.format().has_presentation() => {
                 self.report(self.line, say!("lesson-needs-format", word));
             }
             "goal" | "kept" => {
@@ -419,10 +420,13 @@ impl<'a> LessonParser<'a> {
                 let hint = self.text(rest);
                 step.hints.push(hint);
             }
+            ENDING => {
+                self.shown.ending = Some(self.text(rest));
+                self.set_role(self.line, LineRole::Secret);
+            }
             "otherwise" => step.otherwise = Some(self.text(rest)),
             _ => {
-                let what =
-                    explain_unknown("directive", word, &[DIRECTIVES.as_slice(), &DIRECTIVES_2].concat());
+                let what = explain_unknown("directive", word, &known);
                 self.report(self.line, if meant.is_some() { what } else { say!("lesson-or-text", what) });
             }
         }

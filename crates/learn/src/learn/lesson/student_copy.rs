@@ -1,4 +1,4 @@
-//! The students' copy of a lesson: its text without right answers, reasons, solutions and comments.
+//! The students' copy of a lesson: its text without right answers, reasons, endings, solutions and comments.
 
 use super::line_roles::LineRole;
 use super::parser::ParsedLesson;

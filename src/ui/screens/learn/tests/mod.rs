@@ -3,6 +3,8 @@
 mod assignment_answers;
 mod course_path;
 mod presenting;
+mod solving;
+mod source;
 mod stored_work;
 
 use super::open_lesson_state::{LoadedLesson, OpenLessonState};

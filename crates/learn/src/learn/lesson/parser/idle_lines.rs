@@ -6,7 +6,7 @@ use super::LessonParser;
 use crate::i18n::say;
 
 /// Of these directives and blocks, only the last in the head or in a step counts.
-const SINGLE: [&str; 18] = [
+const SINGLE: [&str; 19] = [
     "minutes",
     "source",
     "par",
@@ -16,6 +16,7 @@ const SINGLE: [&str; 18] = [
     "tools",
     "because",
     "otherwise",
+    "ending",
     "show",
     "focus",
     "select",
@@ -27,7 +28,7 @@ const SINGLE: [&str; 18] = [
     "measure",
 ];
 /// The directives and blocks that need a goal in their step.
-const ABOUT_GOALS: [&str; 4] = ["hint", "wrong", "otherwise", "solution"];
+const ABOUT_GOALS: [&str; 5] = ["hint", "wrong", "otherwise", "ending", "solution"];
 /// The blocks in the order in which they run.
 const BLOCK_ORDER: [&str; 4] = ["start", "play", "then", "solution"];
 
