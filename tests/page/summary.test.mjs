@@ -30,6 +30,12 @@ test("the summary opens at a section, prints without controls, and leads to the 
   assert.equal(await page.locator("main").evaluate((it) => it.scrollHeight - it.clientHeight), 0);
   await page.emulateMedia({ media: "screen" });
 
+  await page.locator(".summary-reference > summary").click();
+  assert.equal(await page.locator(".summary-sheet [data-state=holds]").count(), 4);
+  await page.emulateMedia({ media: null });
+  const pdf = await page.pdf({ format: "Letter" });
+  assert.equal(pdf.toString("latin1").match(/\/Type \/Page\b/g).length, 1, "the sheet prints on one page");
+
   await page.locator("[data-do=lesson-next]").click();
   await atStep(page, 1);
   assert.match(page.url(), /lesson=final-quiz/);
@@ -55,7 +61,7 @@ test("a summary that did not arrive can be asked for again, and falls back to En
   missing = /zh\.md$/;
   await page.locator("[data-do=retry]").click();
   await atHeading(page, "Raft on one page");
-  assert.match(await page.locator(".roles-diagram").textContent(), /跟随者/);
+  assert.match(await page.locator("article .roles-diagram").textContent(), /跟随者/);
 });
 
 const LESSON = "# A\nformat: 3\nminutes: 1\nsource: §5.3\n\nA.\n\n---\n\nSee Figure 1 and D6.4.\n\n```start\nS1:L4 12 / S2:F4 12 / S3:F4 1\nmanual\n```\n";

@@ -11,6 +11,7 @@ use crate::timeline::SeekTarget;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::event_feed::draw_decisions;
 use crate::ui::picture::log_figure;
+use crate::ui::picture::proof::ProofDrawing;
 use crate::ui::runs::examples::{self, Opening};
 use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
 use crate::ui::state::run_store::{RunStore, SelectedItem};
@@ -114,7 +115,7 @@ pub fn WhyAnswerDetails(props: &WhyAnswerDetailsProps) -> Html {
     html! {
         <>
             <div role="status">{ draw_answer(answer) }</div>
-            <div class="answer-figure">{ for answer.events.first().and_then(|event| log_figure::draw_decision(&run_store, *event)) }</div>
+            <div class="answer-figure">{ for draw_figure(&run_store, &given) }</div>
             if off { <p class="warning">{ say!("ask-rule-off").into_html() }</p> }
             { for answer.run.as_ref().map(|shown| run_button(&run_store, asked, shown)) }
             { for answer.example.map(|name| html! { <ExampleButton {name} /> }) }
@@ -130,6 +131,13 @@ pub fn WhyAnswerDetails(props: &WhyAnswerDetailsProps) -> Html {
                 if *passed { { button("ask-again", say!("ask-again"), "small", renew) } }
             </p>
         </>
+    }
+}
+
+fn draw_figure(run_store: &RunStore, given: &TimestampedAnswer) -> Option<Html> {
+    match given.proof.clone() {
+        Some(view) => Some(html! { <ProofDrawing {view} /> }),
+        None => log_figure::draw_decision(run_store, *given.answer.events.first()?),
     }
 }
 

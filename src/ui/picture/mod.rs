@@ -20,7 +20,7 @@ pub mod majority_drawing;
 pub mod messages_view;
 pub mod proof;
 mod selection_toolbar;
-mod shown_moment;
+pub mod shown_moment;
 mod subject;
 pub mod term_history;
 #[cfg(all(test, not(target_arch = "wasm32")))]

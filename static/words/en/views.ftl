@@ -158,6 +158,14 @@ log-snapshot-end = { $form ->
     [short] last index { $index }, term { $term }
    *[tiny] to { $index }, term { $term }
 }
+view-rules-off = { $count ->
+    [one] A rule of Raft is off
+   *[other] { $count } rules of Raft are off
+}
+view-rules-off-named = { $count ->
+    [one] Rule off: “{ $rules }”
+   *[other] Rules off: “{ $rules }”
+}
 
 
 ## The proof
@@ -166,7 +174,7 @@ proof-title = Why a later leader has the entry
 proof-entry = entry { $index }
 proof-counted = counted in term { $term }
 proof-election = election in term { $term }
-proof-witness = witness
+proof-witness = witness { $server }
 proof-own-vote = candidate
 proof-answer = { $refuses ->
     [yes] denies { $candidate }
@@ -231,3 +239,22 @@ proof-outcome = { $outcome ->
 }
 proof-spoken-commit = In term { $term }, { $leader } counted { $servers }, and committed { $entry }.
 proof-spoken-election = In term { $term }, { $servers } took part in the election that { $candidate } started.
+
+
+## The sheet of Raft on one page
+
+summary-sheet-title = { $part ->
+    [elect] 1. Elect one leader
+    [copy] 2. Copy its log
+   *[keep] 3. Never lose a commit
+}
+# A slash begins the next rule.
+summary-sheet-rules = { $part ->
+    [elect] Each election begins a new term. / A server votes once per term. / Random timeouts make ties rare.
+    [copy] A follower accepts an entry only if the entry before it matches. / The leader's entries replace conflicting ones. / A leader commits an entry of its current term once a majority has stored it. Earlier entries are committed with it. / Servers apply committed entries in order.
+   *[keep] A server saves its term, vote and log before it replies. / It rejects requests from an older term. / It denies a candidate whose log is behind. The later last term wins, and length breaks ties.
+}
+summary-sheet-roles = A follower that times out becomes a candidate. With a majority of the votes, it becomes leader. A higher term makes any server a follower.
+summary-sheet-logs = The leader S1 has three entries, S2 has two, and S3 has one. The first two entries are committed.
+summary-sheet-committed = committed
+summary-sheet-reference = The reference: all rules, the proof, and common questions

@@ -152,6 +152,8 @@ log-snapshot-end = { $form ->
     [short] 最后索引 { $index }，任期 { $term }
    *[tiny] 到 { $index }，任期 { $term }
 }
+view-rules-off = 已关闭 Raft 的 { $count } 条规则
+view-rules-off-named = 已关闭 { $count } 条规则：“{ $rules }”
 
 
 ## 证明
@@ -160,7 +162,7 @@ proof-title = 为什么以后的领导者有该条目
 proof-entry = 条目 { $index }
 proof-counted = 任期 { $term } 计入的副本
 proof-election = 任期 { $term } 的选举
-proof-witness = 见证者
+proof-witness = 见证者 { $server }
 proof-own-vote = 候选人
 proof-answer = { $refuses ->
     [yes] 拒绝 { $candidate }
@@ -225,3 +227,21 @@ proof-outcome = { $outcome ->
 }
 proof-spoken-commit = 在任期 { $term }，{ $leader } 计入了 { $servers }，并提交了 { $entry }。
 proof-spoken-election = 在任期 { $term }，{ $servers } 参加了 { $candidate } 发起的选举。
+
+
+## “一页读懂 Raft”的图解
+
+summary-sheet-title = { $part ->
+    [elect] 1. 选出一个领导者
+    [copy] 2. 复制它的日志
+   *[keep] 3. 提交了就不丢失
+}
+summary-sheet-rules = { $part ->
+    [elect] 每场选举开启一个新任期。 / 每台服务器每个任期只投一票。 / 随机超时让平票很少发生。
+    [copy] 前一个条目匹配，跟随者才接受新条目。 / 领导者的条目会取代冲突的条目。 / 当前任期的条目存到多数派后，领导者就提交它。之前的条目随之提交。 / 服务器按顺序应用已提交的条目。
+   *[keep] 服务器先保存任期、投票和日志，再回复。 / 它拒绝来自旧任期的请求。 / 它不给日志落后的候选人投票。先比最后条目的任期，相同再比长度。
+}
+summary-sheet-roles = 跟随者超时后成为候选人，得到多数票后成为领导者。任何服务器见到更高的任期都会成为跟随者。
+summary-sheet-logs = 领导者 S1 有三个条目，S2 有两个，S3 有一个。前两个条目已提交。
+summary-sheet-committed = 已提交
+summary-sheet-reference = 参考：全部规则、证明和常见问题

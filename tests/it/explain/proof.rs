@@ -6,6 +6,7 @@ use wavetank::sim::{EventId, EventKind, PacketContent, Seed, Setup, chaos};
 use wavetank::timeline::Run;
 use wavetank::why_questions::proof::LinkState::{Broken, Holds, Unknown, Untested};
 use wavetank::why_questions::proof::Proof;
+use wavetank::why_questions::{LogEntryRef, QuestionAtEvent, RunQuestion};
 
 const RUN_US: u64 = 4_000_000;
 
@@ -45,6 +46,39 @@ fn there_is_no_proof_of_a_commit_that_the_trace_does_not_show() {
     assert_eq!(Proof::of_entry(&run, Index(2), Term(1)), None);
     run.keep_events(5);
     assert_eq!(Proof::of_entry(&run, Index(1), Term(1)), None);
+}
+
+#[test]
+fn answers_about_an_entry_or_a_win_have_a_proof_once_an_election_follows_the_commit() {
+    let find_witness = |run: &Run, question: RunQuestion| {
+        let asked = QuestionAtEvent::from(question);
+        Proof::of_answer(run, asked, &asked.answer(run)).map(|proof| proof.witness.unwrap().id)
+    };
+    let entry = LogEntryRef { index: Index(1), log: None };
+    let mut run = manual_state(&Setup::new(3, 1), "S1:L1 / S2:F1 / S3:F1");
+    propose(&mut run, 1, "a");
+    replicate(&mut run, 1, 2);
+    assert_eq!(find_witness(&run, RunQuestion::Safe(entry)), None);
+
+    elect_by(&mut run, 2, &[3]);
+    for question in [RunQuestion::Safe(entry), RunQuestion::Committed(entry), RunQuestion::Term(Term(2))] {
+        assert_eq!(find_witness(&run, question), Some(s(2)), "{question:?}");
+    }
+}
+
+#[test]
+fn a_voter_that_forgets_its_term_breaks_the_order() {
+    let mut run =
+        manual_state(&without(&Setup::new(3, 1), &[Rule::TermSurvivesCrash]), "S1:L1 / S2:F1 / S3:F1");
+    elect_by(&mut run, 3, &[2]);
+    crash(&mut run, 2);
+    restart(&mut run, 2);
+    propose(&mut run, 1, "a");
+    replicate(&mut run, 1, 2);
+    assert_eq!(
+        Proof::of_entry(&run, Index(1), Term(1)).unwrap().links(),
+        [Holds, Broken, Untested, Untested]
+    );
 }
 
 /// A run, and after each event the server that took the step, with whether it was up.
@@ -142,10 +176,12 @@ impl Watched {
         assert_eq!(witness.grants, voter.voted_for() == Some(election.candidate), "{context}");
         assert!(agree(witness.kept, has(voter)), "{context}");
 
-        let past: Vec<_> =
-            self.history(witness.id, at).map(|(node, up)| (has(node) != Some(false), up)).collect();
-        assert!(agree(witness.stored_first, Some(past.iter().any(|(has, _)| *has))), "{context}");
-        assert!(!witness.crashed || past.windows(2).any(|it| !it[0].1 && it[1] == (true, true)), "{context}");
+        let past: Vec<_> = self.history(witness.id, at).map(|(node, up)| (has(node), up)).collect();
+        let was_seen = past.iter().any(|(has, _)| *has == Some(true));
+        let stored = (was_seen || past.iter().all(|(has, _)| has.is_some())).then_some(was_seen);
+        assert!(agree(witness.stored_first, stored), "{context}");
+        let crashed = past.windows(2).any(|it| matches!(it, [(_, false), (None | Some(true), true)]));
+        assert!(!witness.crashed || crashed, "{context}");
     }
 }
 

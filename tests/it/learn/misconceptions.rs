@@ -91,7 +91,7 @@ const BELIEFS: [MisconceptionCoverage; 21] = [
         "Heartbeats are not checked",
         ("log-matching", 2),
         ("log-matching", 3),
-        ("safety", 12),
+        ("proof", 12),
         "lab:heartbeatChecked",
     ),
     (

@@ -2,8 +2,10 @@
 
 use crate::raft::{RoleName, ServerId, Term};
 use crate::sim::{EventId, Server};
+use crate::ui::picture::proof::{self, ProofView};
 use crate::ui::state::run_store::RunStore;
 use crate::why_questions::{QuestionAnswer, QuestionAtEvent, about_server};
+use std::rc::Rc;
 
 /// The most events offered under "Show me".
 const EVENTS_MAX: usize = 6;
@@ -48,13 +50,15 @@ pub struct TimestampedAnswer {
     pub at_us: u64,
     /// The events that support the answer.
     pub supporting_events: Vec<DescribedEvent>,
+    pub proof: Option<Rc<ProofView>>,
 }
 
 /// The answer to a question, as of now.
 pub fn answer_now(run_store: &RunStore, asked: QuestionAtEvent) -> TimestampedAnswer {
     let (answer, at_us) = run_store.with_run(|run| (asked.answer(run), run.world().now_us()));
     let shown = describe_events(run_store, &answer.events[..answer.events.len().min(EVENTS_MAX)]);
-    TimestampedAnswer { answer, event_count: event_count(run_store), at_us, supporting_events: shown }
+    let proof = run_store.with_run(|run| proof::source::of_answer(run, asked, &answer)).map(Rc::new);
+    TimestampedAnswer { answer, proof, event_count: event_count(run_store), at_us, supporting_events: shown }
 }
 
 /// How many events have happened.

@@ -19,16 +19,21 @@ pub struct ProofDrawingProps {
 
 #[component]
 pub fn ProofDrawing(ProofDrawingProps { view }: &ProofDrawingProps) -> Html {
-    let links = LINKS.into_iter().zip(view.proof.links());
     html! {
         <section class="proof" aria-label={say!("proof-title").to_string()}>
             <div class="proof-parts">
                 { timelines::draw(view) }
-                <ol class="proof-links">{ for links.map(|(link, state)| draw_link(view, link, state)) }</ol>
+                { draw_links(view) }
                 <p class="proof-outcome" role="status">{ view.describe_outcome().to_string() }</p>
             </div>
         </section>
     }
+}
+
+/// Draws only the chain.
+pub fn draw_links(view: &ProofView) -> Html {
+    let links = LINKS.into_iter().zip(view.proof.links());
+    html! { <ol class="proof-links">{ for links.map(|(link, state)| draw_link(view, link, state)) }</ol> }
 }
 
 fn draw_link(view: &ProofView, link: &'static str, state: LinkState) -> Html {

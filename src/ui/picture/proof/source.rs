@@ -6,10 +6,21 @@ use crate::raft::{Index, Payload, Term};
 use crate::timeline::Run;
 use crate::ui::labels::command_text;
 use crate::why_questions::proof::Proof;
+use crate::why_questions::{QuestionAnswer, QuestionAtEvent};
 
 /// Returns the view for an entry and the latest election. `None` if the trace does not show the entry's commit.
 pub fn of_entry(run: &Run, index: Index, term: Term) -> Option<ProofView> {
     Some(name_entry(run, Proof::of_entry(run, index, term)?))
+}
+
+/// Returns the view for the last committed entry.
+pub fn of_last_commit(run: &Run) -> Option<ProofView> {
+    let index = run.checker().committed();
+    of_entry(run, index, run.checker().committed_at(index)?.0)
+}
+
+pub fn of_answer(run: &Run, asked: QuestionAtEvent, answer: &QuestionAnswer) -> Option<ProofView> {
+    Some(name_entry(run, Proof::of_answer(run, asked, answer)?))
 }
 
 fn name_entry(run: &Run, proof: Proof) -> ProofView {

@@ -74,10 +74,10 @@ fn draw_row(view: &ProofView, id: ServerId, commit_x: i32, election_x: i32) -> H
     let mut parts = vec![draw_path("proof-line", format!("M{SERVER_X} 0H{}m-5-4l5 4-5 4", WIDTH - 2))];
     parts.push(draw_server(id, candidacy.is_some_and(|it| it.is_won)));
     if let Some(witness) = witness {
-        parts.push(draw_text("proof-witness", SERVER_X, 21, say!("proof-witness")));
+        parts.push(draw_text("proof-witness", BETWEEN_X, 15, say!("proof-witness", server = id)));
         parts.extend(draw_keeping(witness));
     } else if let Some(has) = candidacy.and_then(|it| it.has_entry) {
-        parts.push(draw_text("proof-note", BETWEEN_X, -11, say!("proof-candidate-log", has)));
+        parts.push(draw_text("proof-note", BETWEEN_X, -9, say!("proof-candidate-log", has)));
     }
     if commit.counted.minus(commit.miscounted).contains(id) {
         parts.push(draw_box("proof-entry", (commit_x, 0), (CHIP_WIDTH, 30), 7));

@@ -4,6 +4,8 @@ use super::citations::ends_before;
 use super::experiment_plot::LessonPlot;
 use super::open_lesson_state::OpenLessonState;
 use super::printout::LessonPrintout;
+use super::proof_scene::ProofScene;
+use super::rules_badge::RulesBadge;
 use super::step_card::StepCard;
 use super::{attempt_tracking, lesson_progress_store, scripted_run_playback, source, step_navigation};
 use crate::i18n::say;
@@ -28,6 +30,21 @@ fn has_layer(open: &OpenLessonState, layer: &str) -> bool {
         || open.step_presentation().layers.as_ref().is_none_or(|layers| layers.contains(&layer))
 }
 
+/// Whether the step's `show:` line names a layer.
+fn names_layer(open: &OpenLessonState, layer: &str) -> bool {
+    open.step_presentation().layers.is_some() && has_layer(open, layer)
+}
+
+fn draw_scene(open: &OpenLessonState, layers: LessonDisplaySettings) -> Html {
+    let keeps_cluster = layers.arrangement.is_some() || layers.offers_messages;
+    let cluster = html! { <ClusterAndLogs detailed={has_layer(open, "indexes")} has_details=false layers={Rc::new(layers)} /> };
+    if names_layer(open, "proof") {
+        html! { <ProofScene {cluster} {keeps_cluster} /> }
+    } else {
+        cluster
+    }
+}
+
 fn choose_layers(
     open: &OpenLessonState,
     columns: u64,
@@ -39,7 +56,7 @@ fn choose_layers(
         commands::find_by_name(tool).is_some_and(|act| act.target_kind == CommandTargetKind::Message)
     };
     let arrangements = [("ring", ServerArrangement::Ring), ("rows", ServerArrangement::Rows)];
-    let is_named = |name: &str| open.step_presentation().layers.is_some() && has_layer(open, name);
+    let is_named = |name: &str| names_layer(open, name);
     let named = arrangements.into_iter().find(|(name, _)| is_named(name));
 
     let inside_parts: Vec<_> =
@@ -149,6 +166,8 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
             <main class={classes!("layout", page.layout.class())} id="main">
                 <StepCard />
                 <div class="explore">
+                    // A teacher may ask which rule is missing.
+                    <div>if has_cluster && !open.is_teachers() { <RulesBadge names_rules={has_layer(&open, "terms")} /> }</div>
                     <div class="plot-slot">
                         if has_plot {
                             <LessonPlot />
@@ -158,7 +177,7 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
                             <p class="picture-withheld">{ say!("assignment-picture-waits", step = open.lesson.position_of(question)).into_html() }</p>
                         }
                     </div>
-                    if has_cluster { <div class="scene"><ClusterAndLogs detailed={has_layer(&open, "indexes")} has_details=false layers={Rc::new(choose_layers(&open, columns, focus, &needed, has_captions))} /></div> }
+                    if has_cluster { <div class="scene">{ draw_scene(&open, choose_layers(&open, columns, focus, &needed, has_captions)) }</div> }
                     if has_cluster && open.has_captions() { <CaptionPanel since={(!has_captions).then_some(open.step_state.since)} explains=false /> }
                     <Notices />
                 </div>

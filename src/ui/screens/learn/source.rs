@@ -11,8 +11,13 @@ use crate::raft::{Index, RoleName, ServerSet, Term};
 use crate::sim::{Action, PacketName, Server, World};
 use crate::timeline::{Recording, Run, TimedAction, Timeline};
 use crate::ui::commands::{CommandContext, CommandTarget, CommandTargetKind, PageCommand};
+use crate::ui::picture::proof::{self, ProofView};
 use crate::ui::picture::role_key;
 use crate::ui::state::run_store::RunStore;
+
+pub fn read_proof(run_store: &RunStore) -> Option<ProofView> {
+    run_store.with_run(proof::source::of_last_commit)
+}
 
 /// The moment from which the learner acts.
 pub struct AttemptStart {

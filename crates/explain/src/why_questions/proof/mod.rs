@@ -9,6 +9,9 @@ mod election;
 
 pub use election::Election;
 
+use super::context::QuestionContext;
+use super::entries::term_of;
+use super::{QuestionAnswer, QuestionAtEvent, RunQuestion};
 use crate::account::Deed;
 use crate::check::Property;
 use crate::explain::{EventDescriptionContext, count_replicas};
@@ -86,6 +89,18 @@ impl Proof {
             Some((after.commit, read_committed_term(event)?))
         })?;
         Proof::read(run, index, term, Some(start))
+    }
+
+    /// Returns the proof that illustrates an answer: about an entry that an election has followed, or about a win.
+    #[must_use]
+    pub fn of_answer(run: &Run, asked: QuestionAtEvent, answer: &QuestionAnswer) -> Option<Proof> {
+        let proof = match asked.question {
+            RunQuestion::Safe(slot) | RunQuestion::Committed(slot) if asked.upto.is_none() => {
+                Proof::of_entry(run, slot.index, term_of(QuestionContext { run, upto: None }, slot)?)
+            }
+            _ => Proof::of_win(run, *answer.events.first()?),
+        };
+        proof.filter(|proof| proof.election.is_some())
     }
 
     fn read(run: &Run, index: Index, term: Term, start: Option<&Event>) -> Option<Proof> {

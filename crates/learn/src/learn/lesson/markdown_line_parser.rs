@@ -10,7 +10,7 @@ use crate::spelling::nearest;
 pub(super) const LAYERS: [&str; 10] =
     ["ring", "rows", "roles", "terms", "timers", "logs", "values", "client", "indexes", "captions"];
 /// The views that `show:` can name in place of the logs, and the parts of `inside`.
-pub(super) const VIEWS: [&str; 3] = ["messages", "requests", "inside"];
+pub(super) const VIEWS: [&str; 4] = ["messages", "requests", "inside", "proof"];
 pub(super) const INSIDE_PARTS: [&str; 5] = ["memory", "disk", "followers", "sessions", "reads"];
 /// The keywords of a lesson's header.
 pub(super) const HEAD: [&str; 3] = ["minutes", "source", "par"];

@@ -1,7 +1,9 @@
-//! *Raft on one page*: the text of `static/summary`, to read, search and print.
+//! *Raft on one page*: a drawn sheet, and the text of `static/summary` as its folded reference.
 
 mod roles_diagram;
 pub mod sections;
+mod sheet;
+mod source;
 
 use super::course_index::FINAL_QUIZ;
 use super::prose::draw_blocks;
@@ -45,6 +47,9 @@ pub fn SummaryScreen() -> Html {
     use_effect_with((is_shown, page.navigations), move |&(is_shown, _)| {
         if is_shown && let Some(heading) = dom::query(".summary .is-addressed").or(dom::query(".summary h2"))
         {
+            if let Ok(Some(reference)) = heading.closest("details") {
+                _ = reference.set_attribute("open", "");
+            }
             heading.scroll_into_view();
             dom::focus(Some(heading));
         }
@@ -66,14 +71,18 @@ fn draw_summary(page: &PageHandle, sections: &[SummarySection], anchor: &str) ->
         <>
             { introduction }
             <div class="summary-tools">
-                <SearchField />
-                { button("print-summary", say!("summary-print"), "", || _ = gloo_utils::window().print()) }
-                <nav aria-label={say!("summary-contents").to_string()}>{ for chapters.map(draw_link) }</nav>
-            </div>
-            <article>
-                { for drawn }
                 { page_button(page, "lesson-next", say!("summary-next"), "primary", |page| page.open_lesson(FINAL_QUIZ, 0)) }
-            </article>
+                { button("print-summary", say!("summary-print"), "", || _ = gloo_utils::window().print()) }
+                <SearchField />
+            </div>
+            <sheet::Sheet />
+            <details class="summary-reference">
+                <summary>{ say!("summary-sheet-reference").to_string() }</summary>
+                <div>
+                    <nav aria-label={say!("summary-contents").to_string()}>{ for chapters.map(draw_link) }</nav>
+                    <article>{ for drawn }</article>
+                </div>
+            </details>
         </>
     }
 }
