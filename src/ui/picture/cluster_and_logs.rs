@@ -90,7 +90,8 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
             )
         },
     );
-    let ViewLayout { view, scene, card, menu, .. } = *division;
+    let ViewLayout { view, scene, card, menu, is_small, .. } = *division;
+    let layers = layers.clone().map(|it| if is_small { Rc::new(it.for_small_cluster()) } else { it });
     let area = scene.and_then(|it| it.decision);
     let decision = use_view_of(run_store, (area, layers.clone()), |run_store, (area, layers)| {
         area.and_then(|area| Some((area, decision::source::read_current(run_store, layers.as_deref())?)))

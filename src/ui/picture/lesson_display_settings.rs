@@ -101,6 +101,12 @@ impl LessonDisplaySettings {
         !self.hidden.contains(&layer)
     }
 
+    pub fn for_small_cluster(&self) -> LessonDisplaySettings {
+        let mut reduced = self.clone();
+        reduced.hidden.extend([HideablePictureLayer::Client, HideablePictureLayer::Values]);
+        reduced
+    }
+
     /// Returns the names of the hidden layers, separated by spaces.
     pub fn hidden_names(&self) -> String {
         self.hidden.iter().map(|layer| layer.name()).collect::<Vec<_>>().join(" ")

@@ -20,6 +20,8 @@ const CARD_MIN: PixelSize = PixelSize { width: 400.0, height: 270.0 };
 pub const INSIDE_HEIGHT: f64 = 400.0;
 /// The lowest card below servers that have to stay in view.
 const COMPACT_HEIGHT: f64 = 170.0;
+/// The height of a server's row in a small cluster.
+const SMALL_ROW: f64 = 34.0;
 /// The cluster's share of the width or height.
 const CLUSTER_SHARE: f64 = 0.44;
 /// The width of logs that have room for a title above them.
@@ -33,6 +35,8 @@ pub struct ViewLayout {
     pub scene: Option<ClusterAndLogsLayout>,
     pub card: Option<Rect>,
     pub menu: Option<Rect>,
+    /// Whether the cluster has room only for servers.
+    pub is_small: bool,
     servers: usize,
 }
 
@@ -48,11 +52,22 @@ impl ViewLayout {
     ) -> ViewLayout {
         let servers = layers.and_then(|it| it.focus).map_or(contents.servers, |focus| focus.len() as usize);
         let is_tapped = layers.map_or(contents.is_manual, |it| it.offers_messages);
-        let divide = |view| divide_room(room, view, if is_tapped { servers } else { 0 });
+        // Waiting messages need more room than a small cluster has.
+        let has_inboxes = is_tapped || contents.is_manual;
+        let divide = |view| match divide_room(room, view, if is_tapped { servers } else { 0 }) {
+            (None, _) if !has_inboxes && layers.is_some_and(|it| it.view == view) => {
+                add_small_cluster(room, servers)
+            }
+            division => division,
+        };
         // A step never opens in a view that hides the messages which the learner has to deliver.
         let own = layers.map(|it| it.view).filter(|view| !is_tapped || divide(*view).0.is_some());
         let view = wanted.or(own).unwrap_or_default();
         let (size, card) = divide(view);
+        let is_small =
+            card.is_some() && !has_inboxes && size.is_some_and(|it| it.height < CLUSTER_MIN.height);
+        let reduced = if is_small { layers.map(LessonDisplaySettings::for_small_cluster) } else { None };
+        let layers = reduced.as_ref().or(layers);
         let has_logs = card.is_none() && layers.is_none_or(|it| it.shows(HideablePictureLayer::Logs));
         let contents = VisualizationLayoutInputs { has_logs, ..contents };
         let scene = size.map(|size| match sites {
@@ -76,7 +91,7 @@ impl ViewLayout {
             Some(card) => Some(Rect::new(card.left + 10.0, card.top + 8.0, MENU.width, MENU.height)),
             None => scene.filter(has_title).map(|scene| place_menu(&scene, room)),
         };
-        ViewLayout { view, scene, card, menu, servers }
+        ViewLayout { view, scene, card, menu, is_small, servers }
     }
 
     /// Returns what the cluster's labels have to keep clear of. Beside rows, they may use the gaps between the logs.
@@ -126,6 +141,20 @@ fn divide_room(room: PixelSize, view: RunView, tapped_servers: usize) -> (Option
     }
 }
 
+/// Makes room beside a step's own view for the servers that its text is about, if they fit.
+fn add_small_cluster(room: PixelSize, servers: usize) -> (Option<PixelSize>, Option<Rect>) {
+    let height = INDEXES_HEAD + 4.0 + servers as f64 * SMALL_ROW;
+    let whole = Rect::new(0.0, 0.0, room.width, room.height);
+    if room.width >= CLUSTER_MIN.width + CARD_MIN.width && room.height >= height {
+        let width = CLUSTER_MIN.width;
+        (Some(PixelSize { width, ..room }), Some(Rect { left: width, ..whole }))
+    } else if room.height >= height + COMPACT_HEIGHT {
+        (Some(PixelSize { height, ..room }), Some(Rect { top: height, ..whole }))
+    } else {
+        (None, Some(whole))
+    }
+}
+
 /// Returns the top of the line above the logs that has their title, if there is room for one.
 pub fn find_title_line(layout: &ClusterAndLogsLayout) -> Option<f64> {
     let rows = layout.cluster.rows;
@@ -157,4 +186,38 @@ fn place_menu(layout: &ClusterAndLogsLayout, room: PixelSize) -> Rect {
         ServerArrangement::Ring => (cluster.size.width + if title.is_some() { 10.0 } else { 2.0 }, top),
     };
     Rect::new(left, top, MENU.width, MENU.height)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::area_layout::LogEntriesOrigin;
+    use super::super::geometry::ClientLines;
+    use super::*;
+
+    #[test]
+    fn a_steps_own_view_keeps_the_servers_in_sight() {
+        let contents = VisualizationLayoutInputs {
+            servers: 3,
+            entries: LogEntriesOrigin::Written,
+            last_index: 1,
+            has_logs: true,
+            is_manual: false,
+            has_cuts: false,
+            has_requests: true,
+            local_clients: ClientLines::NONE,
+            other_clients: 1,
+            is_changing_members: false,
+        };
+        for view in [RunView::Messages, RunView::Clients, RunView::Inside] {
+            for (width, height) in [(374.0, 320.0), (850.0, 480.0)] {
+                let layers = LessonDisplaySettings { view, ..Default::default() };
+                let layout =
+                    ViewLayout::new(PixelSize { width, height }, None, None, contents, Some(&layers), None);
+                let cluster = layout.scene.unwrap().cluster;
+                let card = layout.card.unwrap();
+                assert!(cluster.size.width <= card.left || cluster.size.height <= card.top, "{layout:?}");
+                assert!(cluster.rows.pitch >= 30.0, "{layout:?}");
+            }
+        }
+    }
 }
