@@ -179,3 +179,10 @@ fn a_pause_that_changes_the_story_gets_a_warning() {
     assert_eq!(warnings(&format!("{state}\nwait 0ms\nkill S1\nwait 0ms\ntimeout S3")), []);
     assert_eq!(warnings("timeout S1\nx = 1\ntimeout S2"), []);
 }
+
+#[test]
+fn the_totals_name_a_rule_that_a_line_turns_off() {
+    let run = played("manual\nrule oneVotePerTerm off\nrule oneVotePerTerm on").run;
+    let totals = wavetank::learn::run_report::format_totals(&run.recording(), run.world(), run.checker());
+    assert!(totals.contains("Rules off: oneVotePerTerm."), "{totals}");
+}

@@ -2,9 +2,9 @@
 
 use crate::check::{PropertyChecker, Violation};
 use crate::i18n::{LocalizedTextArgument, all};
-use crate::raft::{Rule, Rules};
-use crate::sim::World;
+use crate::raft::Rule;
 use crate::sim::notation::{self, ClusterStatePattern, UnreachableReason};
+use crate::sim::{Action, World};
 use crate::timeline::{Recording, StartState};
 use std::fmt::Write as _;
 
@@ -21,7 +21,7 @@ pub fn format_totals(recording: &Recording, world: &World, checker: &PropertyChe
         text,
         "{}, seed {seed}. {}.",
         pluralise(servers.into(), "server"),
-        rules_off(recording.setup.rules_off)
+        describe_rules(recording)
     );
     if let Some(against) = explain_unreachable_start(&recording.start) {
         let _ = writeln!(text, "Initial state: {against}");
@@ -85,7 +85,14 @@ pub fn describe_violation(violation: &Violation) -> String {
     text
 }
 
-fn rules_off(rules: Rules) -> String {
+/// Names each rule that is off at any time of the run.
+fn describe_rules(recording: &Recording) -> String {
+    let mut rules = recording.setup.rules_off;
+    for done in &recording.actions {
+        if let Action::SetRules { off } = done.action {
+            rules = off.off().fold(rules, |rules, rule| rules.set(rule, false));
+        }
+    }
     match rules.off().count() {
         0 => "All rules are on".into(),
         _ => format!("Rules off: {}", all(rules.off().map(Rule::name))),
