@@ -128,6 +128,7 @@ game-next = { $label ->
    *[next] Next
 }
 game-again = New game
+game-finish = Finish
 game-to-proof = Learn the proof
 game-to-course = Course
 game-invite = Invite a friend, without spoilers

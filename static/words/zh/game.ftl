@@ -128,6 +128,7 @@ game-next = { $label ->
    *[next] 下一步
 }
 game-again = 新游戏
+game-finish = 完成
 game-to-proof = 学习证明
 game-to-course = 课程
 game-invite = 邀请朋友（不剧透）

@@ -19,13 +19,13 @@ const COURSE: &[(&str, &str, &[&str])] = &[
     ("tour", "tour", &[TOUR]),
     ("core", "leader", &["consensus", "faults", "elections", "split-votes", "three-kings"]),
     ("core", "log", &["replication", "log-matching", "partitions", "missing-and-extra"]),
-    ("core", "safety", &["election-restriction", "figure-8", "persistence", "proof", "replaced"]),
+    ("core", "safety", &["election-restriction", "figure-8", "persistence", "proof"]),
     ("core", "machine", &["sessions", "read-index", "stale-read"]),
     ("end", "end", &[FINAL_QUIZ]),
     ("optional", "changing", &["compaction", "reconfiguration", "transfer", "old-bug"]),
     ("optional", "available", &["disruption", "sites", "more-servers", "sabotage"]),
     ("optional", "speed", &["timeouts", "pipelining", "leases", TUNING]),
-    ("optional", "puzzles", &["lost-write", "same-index", "decree", "figure-7"]),
+    ("optional", "puzzles", &["same-index", "decree", "figure-7"]),
 ];
 /// The released lessons that have left the course, each with its successor.
 pub(super) const EARLIER: &[(&str, &str)] = &[
@@ -45,6 +45,8 @@ pub(super) const EARLIER: &[(&str, &str)] = &[
     ("safe", "proof"),
     ("safety", "proof"),
     ("late-justice", "figure-8"),
+    ("lost-write", "election-restriction"),
+    ("replaced", "figure-8"),
     ("disk", "persistence"),
     ("once", "sessions"),
     ("twice", "sessions"),

@@ -42,11 +42,7 @@ impl Controls<'_> {
                     (1..).zip(replay.board.turns()).map(|(number, it)| self.draw_turn(replay, number, it));
                 (say!("game-attack"), "game-script", wrap_in_element("ol", "", moves.collect()))
             }
-            Scene::Secure => (
-                say!("game-attacks"),
-                "game-reviews",
-                (0..self.game.rounds.len()).map(|it| self.draw_review(it)).collect(),
-            ),
+            Scene::Secure => (say!("game-attacks"), "game-reviews", self.draw_reviews()),
             Scene::Proof(_) => return Html::default(),
         };
         // A list without buttons takes the focus itself, so that keys can scroll it.
@@ -62,7 +58,6 @@ impl Controls<'_> {
     pub fn draw_actions(&self) -> Html {
         let next =
             |label: &'static str| self.button("game-next", say!("game-next", label), "primary", Input::Next);
-        let again = || self.button("game-again", say!("game-again"), "", Input::PlayAgain);
         match &self.game.scene {
             Scene::Attack(_) => {
                 let class = if self.game.board.turns().is_empty() { "is-idle" } else { "" };
@@ -102,10 +97,10 @@ impl Controls<'_> {
                 Purpose::Trial(_) => "keep",
                 _ => "next",
             }),
-            Scene::Secure => join(vec![next("try"), again()]),
+            Scene::Secure => next("try"),
             Scene::Proof(_) => join(vec![
                 self.button("game-next", say!("game-next", label = "attack"), "", Input::Next),
-                again(),
+                self.button("game-finish", say!("game-finish"), "", Input::Finish),
             ]),
         }
     }
@@ -180,8 +175,13 @@ impl Controls<'_> {
         )
     }
 
-    fn draw_review(&self, round: usize) -> Html {
-        self.button("game-review", say!("game-round-attack", round = round + 1), "", Input::Review(round))
+    /// *New game* stands here, where a second tap on the last main button can't reach it.
+    fn draw_reviews(&self) -> Html {
+        let review = |round: usize| {
+            self.button("game-review", say!("game-round-attack", round = round + 1), "", Input::Review(round))
+        };
+        let again = self.button("game-again", say!("game-again"), "", Input::PlayAgain);
+        (0..self.game.rounds.len()).map(review).chain([again]).collect()
     }
 
     fn draw_card(&self, card: Card) -> Html {

@@ -46,6 +46,8 @@ pub enum Input {
     Review(usize),
     /// Presses the scene's main button.
     Next,
+    /// Leaves the proof for the list of rules.
+    Finish,
     PlayAgain,
 }
 
@@ -185,7 +187,10 @@ impl Game {
             (Scene::Secure, Input::Next) => self.attack_from_trap(),
             (Scene::Secure, Input::Review(round)) => self.review(round),
             (Scene::Proof(_), Input::Next) => self.scene = Scene::Attack(None),
-            (Scene::Secure | Scene::Proof(_), Input::PlayAgain) => {
+            (Scene::Proof(_), Input::Finish) => {
+                *self = Game::resume(GameProgress { moves: Vec::new(), ..self.progress() })
+            }
+            (Scene::Secure, Input::PlayAgain) => {
                 *self = Game::resume(GameProgress { is_repeat: true, ..GameProgress::default() });
             }
             _ => {}

@@ -124,6 +124,7 @@ fn hints_and_any_cards_lead_to_the_proof_through_stray_moves_and_reloads() {
         let proof = read_proof(&game).unwrap_or_else(|| panic!("seed {seed}: {}", game.progress())).proof;
         let voter = game.board.moves().last().unwrap().target();
         assert_eq!(proof.witness.map(|it| (it.id, it.kept, it.grants)), Some((voter, Some(true), false)));
+        game.handle(Input::Finish);
         game.handle(Input::PlayAgain);
         assert!(game.progress().is_done() && game.rounds.is_empty());
     }

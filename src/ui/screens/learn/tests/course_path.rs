@@ -79,12 +79,16 @@ impl Learner {
 }
 
 #[test]
-fn next_and_continue_lead_through_thirteen_lessons_and_four_challenges_to_the_end() {
+fn next_and_continue_lead_through_thirteen_lessons_three_challenges_and_the_game_to_the_end() {
     let mut learner = Learner::new();
     let mut numbers = Vec::new();
     while learner.upcoming() != "summary" {
         let lesson = learner.upcoming();
         numbers.push(position_of(&learner.rows, &lesson).number.map_or("-".into(), |it| it.0.to_string()));
+        if lesson == "game" {
+            learner.progress.edit(|saved| saved.set_game(&Default::default()));
+            continue;
+        }
         learner.finish(&lesson, &[]);
         assert_eq!(learner.after(&lesson), learner.upcoming());
     }
@@ -135,7 +139,7 @@ fn beginning_the_next_chapter_passes_the_challenge_and_the_review() {
 fn answers_without_a_version_are_not_reviewed() {
     let mut learner = Learner::new();
     learner.store("figure-8", true, &[1]);
-    assert_eq!(learner.after("replaced"), "sessions");
+    assert_eq!(learner.path().first_missed("safety"), None);
 }
 
 #[test]
