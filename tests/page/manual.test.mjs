@@ -55,7 +55,7 @@ test("a guide opens its run in another tab", async (t) => {
 });
 
 /** What shows that the page has fetched and read what a parameter names. */
-const LOADED = { lesson: ".lesson", show: ".playback, .show .step-count", state: ".answer-sheet", measure: ".plot-panel", summary: ".roles-diagram", write: ".prism-code-editor" };
+const LOADED = { lesson: ".lesson", show: ".playback, .show .step-count", state: ".answer-sheet", measure: ".plot-panel", summary: ".summary-sheet", write: ".prism-code-editor" };
 const TROUBLE = ".trouble:not(:empty), .flaws, #load-notice, #boot-failure, .notice:has-text('address')";
 
 async function listTroubles(t, query) {

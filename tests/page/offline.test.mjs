@@ -93,7 +93,7 @@ test("after a 503 or without a network the page opens, with a lesson, an example
   await page.goto(`${server.url}?measure=commit&trials=5`);
   await page.locator(".plot-panel[data-complete=true]").waitFor();
   await page.goto(`${server.url}?summary`);
-  await page.locator(".roles-diagram").waitFor();
+  await page.locator(".summary-sheet").waitFor();
   await page.goto(`${server.url}?state=${encodeURIComponent("S1:L1 1 / S2:F1 1 / S3:F1")}`);
   await page.locator(".answer-sheet").waitFor();
   await page.goto(`${server.url}?lesson=votes&lang=zh`);
