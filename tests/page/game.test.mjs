@@ -72,7 +72,7 @@ test("on a phone, in Chinese and by keyboard, the last round leads to the proof"
   await press("e23", "c21", "c23", "card-fresh");
   await finishReplay(page);
   await press("game-next", "p1", "c13", "e23", "game-next");
-  assert.match(await page.locator(".game-proof").innerText(), /单车 ¥50/);
+  assert.match(await page.locator(".game-proof").innerText(), /打车 ¥20/);
   await accessibleInBothThemes(page);
 });
 

@@ -29,7 +29,7 @@ game-card = { $card ->
     [ties] If the last payments have the same term, never vote for a shorter log
    *[fresh] Confirm an old term’s payment only together with a new one
 }
-game-card-merges = Length then only breaks ties
+game-card-merges = Your rule on length then applies only to equal terms
 game-card-failed = Did not stop it
 game-rules = Rules:
 game-rules-title = The bank’s rules
@@ -66,17 +66,15 @@ game-receipts = { $count ->
    *[other] Confirmed
 }{ $earlier ->
     [0] {""}
-   *[other] {" "}(+{ $earlier })
+   *[other] {""}: { $count } in all
 }
 game-held-by = on { $servers }
 game-vanished = Vanished
 game-blocked = Blocked
 game-goal-confirm = Goal: get a payment confirmed
 game-goal-elect = Goal: try to elect a server that lacks a confirmed payment
-game-goal-erase = { $only ->
-    [yes] Goal: erase { $payment } from every log
-   *[no] Goal: erase any of these from every log
-}
+game-goal-erase = Goal: erase { $payment } from every log
+game-goal-other = Too well guarded: undo, or try a new payment
 
 # The controls
 game-moves = { $leads ->
@@ -153,12 +151,15 @@ game-paid-more = { $confirmed ->
    *[no] The bank waits for a second copy before it confirms.
 }
 game-not-leader = { $actor } can’t do that: it is not a leader.
-game-not-leader-more = Only a server that has won a vote takes payments and copies them.
+game-not-leader-more = Only a leader takes payments and copies them, so get it elected first.
 game-copied = { $actor } copies its log to { $target }.
 game-overwrote = { $actor }’s log overwrites { $payment } on { $target }.
 game-nothing-to-copy = { $actor } has nothing that { $target } lacks.
 game-confirmed = { $payment } has a second copy, so the bank confirms it.
-game-confirmed-together = The bank confirms { $first } together with { $last }.
+game-confirmed-together = { $between ->
+    [0] The bank confirms { $first } together with { $last }.
+   *[other] The bank confirms all payments from { $first } to { $last }.
+}
 game-withheld = { $payment } is from an old term, so it is not confirmed without a new payment.
 game-extra-stays = { $payment } stays: only a different payment in its slot would erase it.
 game-logs-equal = { $empty ->
@@ -183,6 +184,7 @@ game-refused = { $why ->
    *[shorter] { $target } refuses to vote: { $actor }’s log is shorter.
 }
 game-refused-more = { $actor } is not elected, but each attempt starts a new term.
+game-unseated = { $actor }’s attempt has started term { $term }, so { $target } stops leading.
 game-restarted = { $log ->
     [lost] { $actor } crashes, and forgets its log.
     [kept] { $actor } crashes, and gets its log back from disk.
@@ -228,6 +230,8 @@ game-hint-more = { $aim ->
     [pay] That gives it a payment which no other server has.
    *[copy] That evens out the logs for a fresh attack.
 }
+game-hint-undo = Your last move has made the attack harder.
+game-hint-undo-more = Press Undo, and try another.
 game-trap = Five moves set the trap.
 game-trap-more = Watch the terms of the two payments.
 game-trap-set = The trap is set: S2 lacks the confirmed payment.
@@ -259,16 +263,16 @@ game-shared = A friend made this bank lose a confirmed payment.
 game-shared-more = Watch the attack, and find the rule that stops it.
 
 # The end
-game-secure = With these five rules, no confirmed payment can vanish.
-game-secure-more = Your bank now runs Raft, the algorithm that real databases use.
+game-secure = You have built Raft, an algorithm that real databases use.
+game-secure-more = With these five rules, no confirmed payment can vanish.
 game-review = Your attack from round { $round }, against all five rules.
 game-reviewed = Raft stops this attack.
 game-last-trap = This trap beat four rules, but now the old payment waits.
 game-last-trap-more = Copy a new payment to S3 to confirm both, then try to elect S2.
 game-last-task = Only a leader that lacks a payment could erase it.
 game-last-task-more = Confirm a payment, then try to elect the server without it.
-game-proof = This is why { $payment } cannot vanish.
-game-proof-more = Any two voters include a witness: a server that stored it.
+game-proof = { $payment } cannot vanish, nor can any payment before it.
+game-proof-more = Any two voters include a server that stored it, and this witness says no.
 
 # Errors
 game-bad-link = The attack in this link can’t be shown: { $why }. Here is your own game.

@@ -172,7 +172,7 @@ view-rules-off-named = { $count ->
 
 proof-title = Why a later leader has the entry
 proof-entry = entry { $index }
-proof-counted = counted in term { $term }
+proof-counted = copies counted in term { $term }
 proof-election = election in term { $term }
 proof-witness = witness { $server }
 proof-own-vote = candidate
@@ -210,7 +210,7 @@ proof-question = { $link ->
 }
 proof-holds = { $link ->
     [overlap] { $server } is in both groups.
-    [order] { $server } stored { $entry } first.
+    [order] { $server } stored { $entry } before it took part.
    *[persistence] { $server } still had it at the election.
 }
 proof-broken = { $link ->

@@ -29,7 +29,7 @@ game-card = { $card ->
     [ties] 最后一笔付款任期相同时，不给更短的日志投票
    *[fresh] 旧任期的付款只能随新付款一起确认
 }
-game-card-merges = 此后长度只用来打破平局
+game-card-merges = 此后，只有任期相同时才比长度
 game-card-failed = 没能挡住
 game-rules = 规则：
 game-rules-title = 银行的规则
@@ -66,17 +66,15 @@ game-receipts = { $count ->
    *[other] 已确认
 }{ $earlier ->
     [0] {""}
-   *[other] （+{ $earlier }）
+   *[other] （共 { $count } 笔）
 }
 game-held-by = 在 { $servers } 上
 game-vanished = 消失了
 game-blocked = 挡住了
 game-goal-confirm = 目标：让一笔付款得到确认
 game-goal-elect = 目标：试着选出缺少已确认付款的服务器
-game-goal-erase = { $only ->
-    [yes] 目标：把{ $payment } 从所有日志中抹掉
-   *[no] 目标：把其中任意一笔从所有日志中抹掉
-}
+game-goal-erase = 目标：把{ $payment } 从所有日志中抹掉
+game-goal-other = 防得太严了：撤销，或者试一笔新付款
 
 # The controls
 game-moves = { $leads ->
@@ -153,12 +151,15 @@ game-paid-more = { $confirmed ->
    *[no] 银行要等到有第二份副本才确认。
 }
 game-not-leader = { $actor } 做不到：它不是领导者。
-game-not-leader-more = 只有赢得选举的服务器才能收款和复制。
+game-not-leader-more = 只有领导者才能收款和复制，所以要先让它当选。
 game-copied = { $actor } 把日志复制给 { $target }。
 game-overwrote = { $actor } 的日志覆盖了 { $target } 上的{ $payment }。
 game-nothing-to-copy = { $actor } 有的，{ $target } 都有。
 game-confirmed = { $payment } 有了第二份副本，银行确认了它。
-game-confirmed-together = 银行把{ $first } 和{ $last } 一起确认了。
+game-confirmed-together = { $between ->
+    [0] 银行把{ $first } 和{ $last } 一起确认了。
+   *[other] 银行确认了从{ $first } 到{ $last } 的所有付款。
+}
 game-withheld = { $payment } 来自旧任期，没有新付款同行就不会被确认。
 game-extra-stays = { $payment } 还在：只有同一位置上的另一笔付款才能抹掉它。
 game-logs-equal = { $empty ->
@@ -183,6 +184,7 @@ game-refused = { $why ->
    *[shorter] { $target } 拒绝投票：{ $actor } 的日志更短。
 }
 game-refused-more = { $actor } 没有当选，但每次竞选都会开始新的任期。
+game-unseated = { $actor } 的竞选开始了任期 { $term }，所以 { $target } 不再当领导者。
 game-restarted = { $log ->
     [lost] { $actor } 崩溃，忘掉了日志。
     [kept] { $actor } 崩溃，又从磁盘读回了日志。
@@ -228,6 +230,8 @@ game-hint-more = { $aim ->
     [pay] 这样它就有了一笔别的服务器都没有的付款。
    *[copy] 这会让日志一致，好发起新的攻击。
 }
+game-hint-undo = 上一步让攻击变难了。
+game-hint-undo-more = 点“撤销”，换一步试试。
 game-trap = 五步就能设好陷阱。
 game-trap-more = 留意两笔付款的任期。
 game-trap-set = 陷阱设好了：S2 缺少那笔已确认的付款。
@@ -259,16 +263,16 @@ game-shared = 朋友让这家银行弄丢了一笔已确认的付款。
 game-shared-more = 看看这次攻击，再找出能挡住它的规则。
 
 # The end
-game-secure = 有了这五条规则，已确认的付款再也不会消失。
-game-secure-more = 你的银行现在运行的就是 Raft，真实的数据库也用这个算法。
+game-secure = 你造出了 Raft，真实的数据库也用这个算法。
+game-secure-more = 有了这五条规则，已确认的付款再也不会消失。
 game-review = 你第 { $round } 关的攻击，对上全部五条规则。
 game-reviewed = Raft 挡住了这次攻击。
 game-last-trap = 这个陷阱攻破过四条规则，但现在旧付款在等待。
 game-last-trap-more = 收一笔新付款并复制给 S3，让两笔都得到确认，再试着选出 S2。
 game-last-task = 只有缺少某笔付款的领导者才可能抹掉它。
 game-last-task-more = 先确认一笔付款，再试着选出没有它的那台服务器。
-game-proof = 这就是{ $payment } 不会消失的原因。
-game-proof-more = 任意两个投票者中，必有一个存过它的见证者。
+game-proof = { $payment } 不会消失，它之前的付款也不会。
+game-proof-more = 任意两个投票者中必有一个存过它，而这个见证者会拒绝。
 
 # Errors
 game-bad-link = 无法显示链接里的攻击：{ $why }。这是你自己的游戏。

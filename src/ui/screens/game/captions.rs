@@ -5,7 +5,9 @@
 use super::replay::{Purpose, Replay};
 use super::state::{Game, Remark, Scene, Verdict};
 use crate::i18n::{LocalizedText, say};
-use crate::learn::game::{Card, GameMove, Hand, MOVES_MAX, MoveOutcome, Payment, Turn, Weakness};
+use crate::learn::game::{
+    Card, GameMove, Hand, MOVES_MAX, MoveOutcome, Payment, Turn, Weakness, find_exposed,
+};
 
 pub type Caption = [LocalizedText; 2];
 
@@ -30,6 +32,18 @@ pub fn tell_scene(game: &Game) -> Caption {
         Scene::Replay(replay) => tell_replay(game, replay),
         Scene::Secure => [say!("game-secure"), say!("game-secure-more")],
         Scene::Proof(payment) => [say!("game-proof", payment = payment.name()), say!("game-proof-more")],
+    }
+}
+
+/// Says what to aim at now. The round's hint stays here until its trap is set.
+pub fn tell_goal(game: &Game) -> LocalizedText {
+    let [_, idea] = nudge(game.hand());
+    match find_exposed(&game.board) {
+        Some(payment) => say!("game-goal-erase", payment = payment.name()),
+        None if game.is_nudged && !matches!(game.scene, Scene::Attack(Some(Remark::Nudge))) => idea,
+        None if game.board.state().receipts.is_empty() => say!("game-goal-confirm"),
+        None if game.hand().is_complete() => say!("game-goal-elect"),
+        None => say!("game-goal-other"),
     }
 }
 
@@ -61,6 +75,7 @@ fn tell_remark(game: &Game, remark: &Remark) -> Caption {
         Remark::Idle(turn) => tell_turn(turn, game.hand()),
         Remark::Nudge => nudge(game.hand()),
         Remark::Hint(next) => [say!("game-hint", next = name_move(*next)), explain_hint(game, *next)],
+        Remark::Undo => [say!("game-hint-undo"), say!("game-hint-undo-more")],
         Remark::TrapIsSet if game.hand().is_complete() => {
             [say!("game-last-trap"), say!("game-last-trap-more")]
         }
@@ -69,7 +84,7 @@ fn tell_remark(game: &Game, remark: &Remark) -> Caption {
     }
 }
 
-pub fn nudge(hand: Hand) -> Caption {
+fn nudge(hand: Hand) -> Caption {
     let idea = match Weakness::of(hand) {
         Some(Weakness::OneMemory) => "memory",
         Some(Weakness::TwoMemories) => "memories",
@@ -184,7 +199,7 @@ fn tell_refusal(turn: &Turn, why: &'static str) -> Caption {
     let target = turn.played.target();
     let why = if turn.after.server(actor).log.is_empty() { "empty" } else { why };
     let more = if turn.before.server(target).leads {
-        say!("game-steps-down", server = target)
+        say!("game-unseated", actor, target, term = turn.after.server(target).term)
     } else {
         say!("game-refused-more", actor)
     };
@@ -224,8 +239,8 @@ fn explain_copy(turn: &Turn, hand: Hand) -> LocalizedText {
 
     if let Some(erased) = find_erased(turn).filter(is_confirmed) {
         explain_erasure(turn, erased)
-    } else if let [first, .., last] = turn.confirmed() {
-        say!("game-confirmed-together", first = first.name(), last = last.name())
+    } else if let [first, between @ .., last] = turn.confirmed() {
+        say!("game-confirmed-together", first = first.name(), last = last.name(), between = between.len())
     } else if let [payment] = turn.confirmed() {
         say!("game-confirmed", payment = payment.name())
     } else if let Some(payment) = leader.log.last().filter(is_withheld) {

@@ -59,10 +59,11 @@ impl Controls<'_> {
         let next =
             |label: &'static str| self.button("game-next", say!("game-next", label), "primary", Input::Next);
         match &self.game.scene {
-            Scene::Attack(_) => {
+            Scene::Attack(remark) => {
                 let class = if self.game.board.turns().is_empty() { "is-idle" } else { "" };
+                let undo_class = if *remark == Some(Remark::Undo) { "primary" } else { class };
                 let mut buttons = vec![
-                    self.button("game-undo", say!("game-undo"), class, Input::Undo),
+                    self.button("game-undo", say!("game-undo"), undo_class, Input::Undo),
                     self.button("game-start-over", say!("game-start-over"), class, Input::StartOver),
                     match self.game.find_defended() {
                         Some(_) => next("why"),
@@ -87,7 +88,7 @@ impl Controls<'_> {
                 self.button("game-next", say!("game-next", label = "skip"), "", Input::Next)
             }
             Scene::Replay(replay) if replay.is_playing() => {
-                self.button("game-next", say!("game-next", label = "faster"), "", Input::Next)
+                self.button("game-next", say!("game-next", label = "faster"), "", Input::Skip)
             }
             Scene::Replay(replay) => next(match replay.purpose {
                 Purpose::Shared | Purpose::Revived(_) if replay.shown == 0 => "watch",

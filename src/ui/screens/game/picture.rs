@@ -195,6 +195,8 @@ fn draw_move(turn: &Turn, layout: &Layout) -> Html {
     let is_answer = matches!(turn.played, GameMove::Elect(..)) || turn.outcome == MoveOutcome::Deposed;
     let (tail, head) = if is_answer { (to, from) } else { (from, to) };
     let word = if turn.outcome == MoveOutcome::Done { turn.played.verb() } else { "no" };
+    // The word stays next to the sender's row, also if the arrow passes another.
+    let word_y = tail + (head - tail).clamp(-layout.rows.pitch, layout.rows.pitch) / 2.0;
     let row = Rc::new(read_row(target, turn.added(), &turn.after));
     html! {
         <>
@@ -203,8 +205,8 @@ fn draw_move(turn: &Turn, layout: &Layout) -> Html {
                     <path pathLength="1" d={format!("M{tip} {tail}C14 {tail} 14 {head} {tip} {head}")} />
                     <path class="game-tip" d={format!("M{tip} {head}m3 0-10-6v12z")} />
                 }
-                <rect x={(tip / 2.0 - 20.0).to_string()} y={(from.midpoint(to) - 10.0).to_string()} width="44" height="21" rx="10" />
-                { text_at("", tip / 2.0 + 2.0, from.midpoint(to) + 5.0, say!("game-arrow", word).into()) }
+                <rect x={(tip / 2.0 - 23.0).to_string()} y={(word_y - 10.0).to_string()} width="44" height="21" rx="10" />
+                { text_at("", tip / 2.0 - 1.0, word_y + 5.0, say!("game-arrow", word).into()) }
             </g>
             <g transform={format!("translate(0 {})", layout.rows.top(target.slot()))}>
                 <g class="game-arrival" data-style={format!("--from:{}px", from - to)}>

@@ -1,7 +1,7 @@
 //! The slip with the confirmed payments, and the goal that follows from them.
 
-use super::captions::nudge;
-use super::state::{Game, Remark, Scene};
+use super::captions::tell_goal;
+use super::state::{Game, Scene};
 use crate::i18n::say;
 use crate::learn::game::{BankState, Payment};
 use crate::ui::widgets::html_builders::{element, wrap_in_element};
@@ -28,26 +28,18 @@ pub fn draw_receipts(game: &Game, state: &BankState) -> Html {
         <section class="game-receipts">
             <h3>{ say!("game-receipts", count = state.receipts.len(), earlier).into_html() }</h3>
             <ul>{ receipts.into_iter().map(draw).collect::<Html>() }</ul>
-            <p>{ draw_foot(game, state) }</p>
+            <p>{ draw_foot(game) }</p>
         </section>
     }
 }
 
-/// Draws the goal, or the hint that leads to it, or the stamp of an attack that has failed.
-fn draw_foot(game: &Game, state: &BankState) -> Html {
-    match (&game.scene, &state.receipts[..]) {
-        (Scene::Replay(replay), _) if replay.is_over() && !replay.board.is_won() => {
+/// Draws the goal, or the stamp of an attack that has failed.
+fn draw_foot(game: &Game) -> Html {
+    match &game.scene {
+        Scene::Replay(replay) if replay.is_over() && !replay.board.is_won() => {
             wrap_in_element("strong", "game-stamp is-good", say!("game-blocked").into_html())
         }
-        (Scene::Attack(remark), _) if game.is_nudged && *remark != Some(Remark::Nudge) => {
-            let [_, idea] = nudge(game.hand());
-            idea.into_html()
-        }
-        (Scene::Attack(_), []) => say!("game-goal-confirm").into_html(),
-        (Scene::Attack(_), _) if game.hand().is_complete() => say!("game-goal-elect").into_html(),
-        (Scene::Attack(_), [first, more @ ..]) => {
-            say!("game-goal-erase", payment = first.name(), only = more.is_empty()).into_html()
-        }
+        Scene::Attack(_) => tell_goal(game).into_html(),
         _ => Html::default(),
     }
 }

@@ -28,6 +28,8 @@ pub enum Remark {
     Idle(Turn),
     Nudge,
     Hint(GameMove),
+    /// The hint that the last move has spoilt the attack.
+    Undo,
     TrapIsSet,
     OutOfMoves,
 }
@@ -46,6 +48,8 @@ pub enum Input {
     Review(usize),
     /// Presses the scene's main button.
     Next,
+    /// Goes to where a replay next waits.
+    Skip,
     /// Leaves the proof for the list of rules.
     Finish,
     PlayAgain,
@@ -147,11 +151,11 @@ impl Game {
         }
     }
 
-    /// Returns the confirmed payment for whose lack a candidate has just lost against Raft.
+    /// Returns the latest confirmed payment for whose lack a candidate has just lost against Raft.
     pub fn find_defended(&self) -> Option<Payment> {
         let turn = self.board.turns().last().filter(|_| self.hand().is_complete())?;
         let GameMove::Elect(candidate, _) = turn.played else { return None };
-        turn.after.find_missing(candidate)
+        turn.after.receipts.iter().copied().rfind(|it| !turn.after.holders(*it).contains(candidate))
     }
 
     /// An input that does not belong to the scene is ignored, since a second click may arrive after the scene has changed.
@@ -181,6 +185,11 @@ impl Game {
             (Scene::Replay(replay), Input::ChooseMove(number)) => {
                 replay.shown = number;
                 replay.is_paused = true;
+            }
+            (Scene::Replay(_), Input::Skip) => {
+                while self.replay().is_some_and(Replay::is_playing) {
+                    self.advance_replay();
+                }
             }
             (Scene::Replay(_), Input::Next) => self.advance_replay(),
 
@@ -230,15 +239,23 @@ impl Game {
 
     /// The first hint of a round is an idea, and each later one is a move.
     fn hint(&mut self) {
-        let remark = if !std::mem::replace(&mut self.is_nudged, true) {
-            Remark::Nudge
-        } else if let Some(next) = find_attack(&self.board).and_then(|moves| moves.first().copied()) {
+        let remark = if self.is_nudged { self.suggest_move() } else { Remark::Nudge };
+        if let Remark::Hint(next) = remark {
             self.selected = next.actor();
-            Remark::Hint(next)
-        } else {
-            Remark::OutOfMoves
-        };
+        }
+        self.is_nudged = true;
         self.scene = Scene::Attack(Some(remark));
+    }
+
+    fn suggest_move(&self) -> Remark {
+        let attack = find_attack(&self.board).unwrap_or_default();
+        let moves = self.board.moves();
+        let earlier = moves.split_last().and_then(|(_, kept)| find_attack(&Board::replay(self.hand(), kept)));
+        match attack.first() {
+            Some(_) if earlier.is_some_and(|it| it.len() + 1 < attack.len()) => Remark::Undo,
+            Some(next) => Remark::Hint(*next),
+            None => Remark::OutOfMoves,
+        }
     }
 
     fn begin_replay(&mut self, replay: Replay) {

@@ -1,4 +1,4 @@
-use super::captions::tell_scene;
+use super::captions::{tell_goal, tell_scene};
 use super::source::read_proof;
 use super::state::{Game, Input, Remark, Scene};
 use crate::learn::game::{Card, GameMove, GameProgress, MOVES_MAX};
@@ -25,9 +25,7 @@ fn play(game: &mut Game, moves: &str) -> String {
 /// Gives an input, and returns the caption at which the screen next waits.
 fn press(game: &mut Game, input: Input) -> String {
     game.handle(input);
-    while game.replay().is_some_and(|it| it.is_playing()) {
-        game.handle(Input::Next);
-    }
+    game.handle(Input::Skip);
     read(game)
 }
 
@@ -55,7 +53,7 @@ fn the_last_card_asks_for_a_guess_and_withholds_only_the_receipt() {
     assert!(press(game, Input::ChooseMove(6)).contains("not confirmed without a new"));
     assert_eq!(game.replay().map(|it| (it.shown, it.guess)), Some((5, Some(6))));
     assert!(press(game, Input::Next).ends_with("Bike $50 is still erased, but the bank never confirmed it."));
-    assert!(press(game, Input::Next).contains("now runs Raft"));
+    assert!(press(game, Input::Next).contains("You have built Raft"));
 
     assert!(press(game, Input::Next).contains("the old payment waits"));
     assert!(play(game, "p1c13").ends_with("confirms Bike $50 together with Taxi $20."));
@@ -89,6 +87,18 @@ fn a_move_that_does_nothing_says_why_and_is_not_recorded() {
 }
 
 #[test]
+fn the_goal_and_the_hint_notice_a_spoilt_trap() {
+    let game = &mut resume(&format!("{FOUR}.p1e23p2e13c12"));
+    assert!(tell_goal(game).to_string().contains("try a new payment"));
+    press(game, Input::Hint);
+    assert!(press(game, Input::Hint).contains("Undo"));
+    press(game, Input::Undo);
+    assert!(press(game, Input::Hint).starts_with("Try this: S1 copies to S3."));
+    play(game, "c13");
+    assert_eq!(tell_goal(game).to_string(), "Goal: erase Bike $50 from every log");
+}
+
+#[test]
 fn a_link_opens_only_with_an_attack_that_wins() {
     let game = &mut Game::open_shared("disk.p1e23p2c21").unwrap();
     assert!(read(game).starts_with("A friend"));
@@ -115,6 +125,7 @@ fn hints_and_any_cards_lead_to_the_proof_through_stray_moves_and_reloads() {
                 Scene::Proof(_) => break,
                 Scene::Attack(_) if game.find_defended().is_some() => Input::Next,
                 Scene::Attack(Some(Remark::Hint(next))) => Input::Play(next),
+                Scene::Attack(Some(Remark::Undo)) => Input::Undo,
                 Scene::Attack(_) if rng.random_ratio(1, 5) => Input::Play(*strays.choose(&mut rng).unwrap()),
                 Scene::Attack(_) => Input::Hint,
                 Scene::Pick => Input::Pick(*game.hand().list_offered().choose(&mut rng).unwrap()),

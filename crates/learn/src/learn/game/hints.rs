@@ -75,6 +75,12 @@ pub fn find_attack(board: &Board) -> Option<Vec<GameMove>> {
     best
 }
 
+/// Returns a confirmed payment for which the trap is set.
+pub fn find_exposed(board: &Board) -> Option<Payment> {
+    let vanished = list_endings(board).into_iter().filter_map(|end| end.state().find_vanished());
+    vanished.filter(|payment| board.state().receipts.contains(payment)).min_by_key(|payment| payment.number)
+}
+
 /// Lists each candidate with each voter.
 fn list_pairs() -> impl Iterator<Item = (ServerId, ServerId)> {
     list_servers()
