@@ -219,6 +219,14 @@ fn a_resent_write_is_judged_by_the_options_of_its_time() {
 }
 
 #[test]
+fn an_unanswered_try_begins_with_its_request() {
+    let commands = "timeout S1\nput a 1\nincrement n\nuntil applied(S1) = 2\ndrop S1 C1\nwait 2s";
+    let run = scenario::play(commands, &Setup::new(3, 1)).unwrap().run;
+    let bars = draw_run(&RunHistory::of_run(&run, true), "n").diagram.bars;
+    assert!(bars[2].words.contains("unanswered") && bars[2].from == bars[1].from, "{bars:?}");
+}
+
+#[test]
 fn a_refused_swap_is_not_called_confirmed() {
     let swap = Op::Cas { key: "x".into(), expect: Some("5".into()), value: "6".into() };
     let operations = [

@@ -137,6 +137,11 @@ inside-read = { $waits ->
    *[apply] readIndex { $index }; waits until that entry is applied
 }
 inside-read-of = Read at { $follower }
+inside-clock = Clock
+inside-clock-rate = { $slow ->
+    [yes] { $percent }% slow
+   *[no] { $percent }% fast
+}
 inside-unknown = { $retired ->
     [yes] { $server } has lost its disk, and has no state.
    *[no] { $server }'s votedFor, log and commitIndex are unknown: its code does not report them.

@@ -134,6 +134,11 @@ inside-read = { $waits ->
    *[apply] readIndex { $index }；等待该条目被应用
 }
 inside-read-of = { $follower } 处的读取
+inside-clock = 时钟
+inside-clock-rate = { $slow ->
+    [yes] 慢 { $percent }%
+   *[no] 快 { $percent }%
+}
 inside-unknown = { $retired ->
     [yes] { $server } 已丢失磁盘，没有任何状态。
    *[no] { $server } 的 votedFor、日志和 commitIndex 未知：它的代码不报告这些值。
@@ -198,7 +203,7 @@ proof-question = { $link ->
 }
 proof-holds = { $link ->
     [overlap] { $server } 同在两组中。
-    [order] { $server } 先存储了 { $entry }。
+    [order] { $server } 参加选举前就存储了 { $entry }。
    *[persistence] 选举时 { $server } 仍然有它。
 }
 proof-broken = { $link ->

@@ -248,5 +248,13 @@ fn list_reads(server: &Server) -> Vec<LabelledValue> {
             .max()
             .map(|until_us| line(say!("panel-line-lease"), LocalizedTextArgument::Moment(until_us))),
     );
+    // A lease is only as good as the clock that measures it (D6.4.1).
+    if server.node.options().lease && server.clock_ppm != 0 {
+        let percent = (f64::from(server.clock_ppm.abs()) / 10_000.0).to_string();
+        lines.push(line(
+            say!("inside-clock"),
+            say!("inside-clock-rate", slow = server.clock_ppm < 0, percent),
+        ));
+    }
     lines
 }

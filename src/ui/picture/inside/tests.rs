@@ -83,3 +83,9 @@ fn followers_sessions_and_reads_appear_only_while_they_are_in_use() {
     let cut_off = format!("{elected}; put x 1; wait 100ms; partition S1 | S2 S3; at S1 get x; wait 40ms");
     assert_eq!(count(play(&cut_off, "S1")), [2, 0, 1]);
 }
+
+#[test]
+fn a_lease_is_shown_with_a_clock_that_drifts() {
+    let inside = play("option stickiness on; option lease on; clock S1 -30%; timeout S1; wait 60ms", "S1");
+    assert_eq!((inside.reads.len(), inside.reads[1].1.to_string().as_str()), (2, "30% slow"));
+}

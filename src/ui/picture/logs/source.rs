@@ -6,7 +6,7 @@ use super::view_model::{
 use crate::check::Violation;
 use crate::collections::Set;
 use crate::i18n::say;
-use crate::kv::Op;
+use crate::kv::{KvCommand, Op};
 use crate::raft::{Configuration, Index, Log, Payload, Rules, ServerId, ServerSet, Term};
 use crate::sim::{Action, ClientId, EventId, Server, World};
 use crate::story::Subject;
@@ -282,11 +282,23 @@ pub fn read_majority(run_store: &RunStore, subject: &Subject) -> Option<ServerSe
     })
 }
 
+/// In a session, a command has its serial number, by which a retry is recognised (§8).
+fn numbered_text(payload: &Payload) -> String {
+    let text = command_text(payload);
+    let Payload::Command(bytes) = payload else { return text };
+    match KvCommand::decode(bytes) {
+        Some(command) if command.session && command.op.key().is_some() => {
+            format!("#{} {text}", command.serial)
+        }
+        _ => text,
+    }
+}
+
 /// The text of an entry, from the row above if that has the same entry in this column.
 fn cached_text(above: &mut Vec<Option<(Payload, String)>>, column: usize, payload: &Payload) -> String {
     above.resize(above.len().max(column + 1), None);
     above[column].take_if(|(known, _)| known != payload);
-    above[column].get_or_insert_with(|| (payload.clone(), command_text(payload))).1.clone()
+    above[column].get_or_insert_with(|| (payload.clone(), numbered_text(payload))).1.clone()
 }
 
 /// Returns the configuration before an entry, from any log that has both. A server that was added later may
@@ -370,6 +382,15 @@ mod tests {
     fn waits(state: &str) -> Option<CommitBlocker> {
         let world = StartState::State(state.into()).world(&crate::sim::Setup::new(5, 1)).unwrap();
         commit_blocker(&world, &world.servers()[0])
+    }
+
+    #[test]
+    fn only_a_sessions_command_has_its_serial_number() {
+        let command = |session| KvCommand { client: 1, serial: 2, session, op: Op::put("x", "1") }.encode();
+        assert_eq!(
+            [true, false].map(|it| numbered_text(&Payload::Command(command(it)))),
+            ["#2 x = 1", "x = 1"]
+        );
     }
 
     #[test]

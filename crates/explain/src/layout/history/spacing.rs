@@ -57,6 +57,15 @@ impl ChartInput<'_> {
         self.bars.iter().position(|bar| bar.at == at)
     }
 
+    /// Whether a bar is another try of the request before it. They then begin together.
+    fn repeats_call(&self, bar: usize) -> bool {
+        let call = |bar: usize| {
+            let operation = &self.operations[self.bars[bar].at];
+            (operation.client, operation.call_us, &operation.op)
+        };
+        bar > 0 && call(bar - 1) == call(bar)
+    }
+
     /// Returns the last marked bar, which gets a reason.
     pub fn find_marked(&self) -> Option<usize> {
         self.bars.iter().rposition(|bar| bar.look == OperationBarStatus::Stuck)
@@ -176,6 +185,7 @@ fn place_across(input: &ChartInput, left: f64, stretch: f64) -> Placement {
         match *edge {
             Edge::Begin(band) => diagram.bands[band].from = x,
             Edge::End(band) => diagram.bands[band].to = x,
+            Edge::Call(bar) if input.repeats_call(bar) => diagram.bars[bar].from = diagram.bars[bar - 1].from,
             Edge::Call(bar) | Edge::InstantCall(bar) => diagram.bars[bar].from = x,
             Edge::Return(bar) | Edge::InstantReturn(bar) => {
                 x = x.max(label_end(&diagram.bars[bar]));
