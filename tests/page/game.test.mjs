@@ -88,4 +88,11 @@ test("a friend's attack leaves the own game as it is, and a damaged link says wh
   await page.goto(`${page.url()}=disk.<b>p9`);
   await page.locator(".notice", { hasText: "<b>p9" }).waitFor();
   await says(page, "S1 writes Bike $50");
+
+  // Another tab gets further.
+  await page.evaluate(() => {
+    localStorage["wavetank.lessons"] = JSON.stringify({ lessons: [], game: "p1r1.disk" });
+    dispatchEvent(new StorageEvent("storage", { key: "wavetank.lessons", storageArea: localStorage }));
+  });
+  await says(page, "Logs now survive a crash");
 });

@@ -35,6 +35,11 @@ fn names_layer(open: &OpenLessonState, layer: &str) -> bool {
     open.step_presentation().layers.is_some() && has_layer(open, layer)
 }
 
+/// Whether any step shows terms. The first lessons come before them.
+fn knows_terms(open: &OpenLessonState) -> bool {
+    open.presentation.steps.iter().any(|step| step.layers.as_ref().is_none_or(|it| it.contains(&"terms")))
+}
+
 fn draw_scene(open: &OpenLessonState, layers: LessonDisplaySettings) -> Html {
     let keeps_cluster = layers.arrangement.is_some() || layers.offers_messages;
     let cluster = html! { <ClusterAndLogs detailed={has_layer(open, "indexes")} has_details=false layers={Rc::new(layers)} /> };
@@ -167,7 +172,7 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
                 <StepCard />
                 <div class="explore">
                     // A teacher may ask which rule is missing.
-                    <div>if has_cluster && !open.is_teachers() { <RulesBadge names_rules={has_layer(&open, "terms")} /> }</div>
+                    <div>if has_cluster && !open.is_teachers() { <RulesBadge names_rules={knows_terms(&open)} /> }</div>
                     <div class="plot-slot">
                         if has_plot {
                             <LessonPlot />
