@@ -19,6 +19,7 @@ use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view, use_
 use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
 use crate::ui::state::page_state::{PageDisplayMode, RunView, ServerArrangement};
 use crate::ui::state::store::namespaced_storage::NamespacedStorage;
+use crate::ui::widgets::page_link::GameLink;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -97,6 +98,12 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
         area.and_then(|area| Some((area, decision::source::read_current(run_store, layers.as_deref())?)))
     });
 
+    // The empty logs invite to the game. Where they have no room, a corner does.
+    let is_opening = *use_view(logs::source::is_untouched)
+        && layers.is_none()
+        && page.layout == PageDisplayMode::Workbench;
+    let invites = is_opening && card.is_none() && scene.is_some_and(|it| it.logs.is_none());
+
     let stage = scene.map(|it| it.cluster);
     let in_rows = stage.is_some_and(|it| it.arrangement == ServerArrangement::Rows);
     let class = classes!(
@@ -118,6 +125,7 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
                     <p class="site-round-trips">{ sites.describe_round_trips().to_string() }</p>
                 }
             </div>
+            <div>if invites { <p class="purpose is-short"><GameLink is_short=true /></p> }</div>
             <div>if let Some((area, decision)) = (*decision).clone() { <DecisionBand {area} width={card.and(stage).map_or(room.width, |it| it.size.width)} {decision} /> }</div>
             // The details have the same buttons.
             if !has_details && (scene.is_some() || view == RunView::Messages) {

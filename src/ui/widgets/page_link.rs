@@ -19,10 +19,17 @@ pub fn follow_in_page(open: impl Fn() + 'static) -> Callback<MouseEvent> {
     })
 }
 
+#[derive(Clone, PartialEq, Properties)]
+pub struct GameLinkProps {
+    #[prop_or_default]
+    pub is_short: bool,
+}
+
 /// The opening screen's invitation to *Make it vanish*.
 #[component]
-pub fn GameLink() -> Html {
+pub fn GameLink(props: &GameLinkProps) -> Html {
+    let label = if props.is_short { say!("game-play") } else { say!("game-invitation") };
     let page = use_page();
     let onclick = follow_in_page(move || page.show(ScreenRoute::Game(None)));
-    html! { <a href={ScreenRoute::Game(None).address(false)} data-do="game" {onclick}>{ say!("game-invitation").into_html() }</a> }
+    html! { <a href={ScreenRoute::Game(None).address(false)} data-do="game" {onclick}>{ label.into_html() }</a> }
 }
