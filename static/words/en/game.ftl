@@ -146,9 +146,10 @@ game-round = { $card ->
 }
 game-round-more = Find another way to make a confirmed payment vanish.
 game-paid = { $actor } writes { $payment } in its log.
-game-paid-more = { $confirmed ->
-    [yes] The bank confirms it at once, with only one copy.
-   *[no] The bank waits for a second copy before it confirms.
+game-paid-more = { $fate ->
+    [taken] It gets no receipt: the bank has already confirmed another payment in that slot.
+    [confirmed] The bank confirms it at once, with only one copy.
+   *[waits] The bank waits for a second copy before it confirms.
 }
 game-not-leader = { $actor } can’t do that: it is not a leader.
 game-not-leader-more = Only a leader takes payments and copies them, so get it elected first.

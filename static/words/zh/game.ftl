@@ -146,9 +146,10 @@ game-round = { $card ->
 }
 game-round-more = 换个办法，让已确认的付款消失。
 game-paid = { $actor } 把{ $payment } 写进日志。
-game-paid-more = { $confirmed ->
-    [yes] 虽然只有一份副本，银行还是立刻确认了。
-   *[no] 银行要等到有第二份副本才确认。
+game-paid-more = { $fate ->
+    [taken] 它得不到确认：银行已经确认过这个位置上的另一笔付款。
+    [confirmed] 虽然只有一份副本，银行还是立刻确认了。
+   *[waits] 银行要等到有第二份副本才确认。
 }
 game-not-leader = { $actor } 做不到：它不是领导者。
 game-not-leader-more = 只有领导者才能收款和复制，所以要先让它当选。

@@ -147,7 +147,7 @@ fn tell_fate(replay: &Replay) -> LocalizedText {
     }
 }
 
-pub fn tell_turn(turn: &Turn, hand: Hand) -> Caption {
+fn tell_turn(turn: &Turn, hand: Hand) -> Caption {
     let actor = turn.played.actor();
     let target = turn.played.target();
     match (turn.outcome, turn.played) {
@@ -162,10 +162,13 @@ pub fn tell_turn(turn: &Turn, hand: Hand) -> Caption {
         (MoveOutcome::OlderLog, _) => tell_refusal(turn, "older"),
         (MoveOutcome::Done, GameMove::Pay(_)) => {
             let payment = turn.added().first().map(|it| it.name().to_string()).unwrap_or_default();
-            [
-                say!("game-paid", actor, payment),
-                say!("game-paid-more", confirmed = !turn.confirmed().is_empty()),
-            ]
+            let fate = match turn.confirmed() {
+                [_, ..] => "confirmed",
+                [] if hand.has(Card::Majority) => "waits",
+                // The leader's committed entries were overwritten, and its commitIndex stayed.
+                [] => "taken",
+            };
+            [say!("game-paid", actor, payment), say!("game-paid-more", fate)]
         }
         (MoveOutcome::Done, GameMove::Copy(..)) => [tell_copy(turn), explain_copy(turn, hand)],
         (MoveOutcome::Done, GameMove::Elect(..)) => [

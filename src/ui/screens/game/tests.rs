@@ -99,6 +99,12 @@ fn the_goal_and_the_hint_notice_a_spoilt_trap() {
 }
 
 #[test]
+fn a_payment_below_an_old_commit_index_is_not_said_to_wait_for_a_copy() {
+    let caption = play(&mut resume("disk"), "p1p1c12e32p3c31e13p1");
+    assert!(caption.contains("already confirmed another payment"), "{caption}");
+}
+
+#[test]
 fn a_link_opens_only_with_an_attack_that_wins() {
     let game = &mut Game::open_shared("disk.p1e23p2c21").unwrap();
     assert!(read(game).starts_with("A friend"));
