@@ -27,9 +27,9 @@ game-card = { $card ->
     [longer] Never vote for a shorter log
     [newer] Never vote for a log whose last payment has an older term
     [ties] If the last payments have the same term, never vote for a shorter log
-   *[fresh] Confirm an old term’s payment only together with a new one
+   *[fresh] Confirm an old term’s payment only together with a payment of the current term
 }
-game-card-merges = Your rule on length then applies only to equal terms
+game-card-merges = Length will then count only if both last payments have the same term
 game-card-failed = Did not stop it
 game-rules = Rules:
 game-rules-title = The bank’s rules
@@ -70,11 +70,12 @@ game-receipts = { $count ->
 }
 game-held-by = on { $servers }
 game-vanished = Vanished
-game-blocked = Blocked
+game-blocked = Attack failed
 game-goal-confirm = Goal: get a payment confirmed
 game-goal-elect = Goal: try to elect a server that lacks a confirmed payment
 game-goal-erase = Goal: erase { $payment } from every log
-game-goal-other = Too well guarded: undo, or try a new payment
+game-goal-other = Too well guarded: undo, or aim at another payment
+game-goal-trap = Goal: confirm a payment while a server that lacks it could still be elected
 
 # The controls
 game-moves = { $leads ->
@@ -121,7 +122,8 @@ game-next = { $label ->
     [pick] Pick another rule
     [own] Now attack it yourself
     [keep] Keep this rule
-    [try] Try one last attack
+    [try] Find out why
+    [more] Attack it again
     [attack] Keep attacking
    *[next] Next
 }
@@ -129,22 +131,24 @@ game-again = New game
 game-finish = Finish
 game-to-proof = Learn the proof
 game-to-course = Course
+game-onward = Go on to the course
 game-invite = Invite a friend, without spoilers
 game-share-attack = Ask a friend: which rule stops my attack?
 
 # A caption is two short sentences. The second has a name that ends in `-more`, or serves several captions.
 game-begin = Get the bank to confirm a payment, then make it vanish.
 game-begin-more = Each of its three servers keeps a list of payments, called a log.
-game-round = { $card ->
+game-round = { $news ->
     [disk] Logs now survive a crash.
     [majority] A payment now needs two copies to be confirmed.
-    [longer] { $both ->
-        [yes] If the last payments’ terms are equal, voters now compare lengths.
-       *[no] No server votes for a log shorter than its own.
-    }
-   *[newer] A voter now looks at the term of each log’s last payment.
+    [longer] No server votes for a log shorter than its own.
+    [newer] A voter now looks at the term of each log’s last payment.
+   *[both] Voters now compare the last payments’ terms, and in a tie the logs’ lengths.
 }
-game-round-more = Find another way to make a confirmed payment vanish.
+game-round-more = { $offers_trap ->
+    [yes] The last attack is hard to find, so the game can set its trap for you.
+   *[no] Find another way to make a confirmed payment vanish.
+}
 game-paid = { $actor } writes { $payment } in its log.
 game-paid-more = { $fate ->
     [taken] It gets no receipt: the bank has already confirmed another payment in that slot.
@@ -157,6 +161,7 @@ game-copied = { $actor } copies its log to { $target }.
 game-overwrote = { $actor }’s log overwrites { $payment } on { $target }.
 game-nothing-to-copy = { $actor } has nothing that { $target } lacks.
 game-confirmed = { $payment } has a second copy, so the bank confirms it.
+game-guarded = The bank confirms { $payment }, but no server that lacks it could be elected.
 game-confirmed-together = { $between ->
     [0] The bank confirms { $first } together with { $last }.
    *[other] The bank confirms all payments from { $first } to { $last }.
@@ -167,12 +172,16 @@ game-logs-equal = { $empty ->
     [yes] Both logs are empty.
    *[no] Both logs are the same.
 }
-game-deposed = { $target } rejects the copy: { $actor }’s term is over.
+game-deposed = { $target } rejects the copy: no server obeys the leader of an older term.
 game-steps-down = { $server } has now heard of a newer term, so it stops leading.
 game-forgotten = { $target } gets nothing.
 game-forgotten-more = { $actor } won’t send again what { $target } had before its crash.
-game-elected = { $actor } votes for itself, { $target } agrees, and { $actor } leads the new term { $term }.
-game-elected-more = Terms count the elections, and each payment carries its leader’s term.
+game-elected = { $election ->
+    [first] { $actor } and { $target } vote for { $actor }, whose turn as leader is called term { $term }.
+    [retried] { $actor } learns of term { $missed }, asks again, and is elected by { $target } for term { $term }.
+   *[later] { $actor } and { $target } vote for { $actor }, which leads the new term { $term }.
+}
+game-elected-more = Each payment is stamped with the term in which it was taken.
 game-vote-newer = { $target } compared the last payments: { $theirs } has a newer term than { $own }.
 game-vote-equal = { $length ->
     [yes] { $target } saw that { $actor }’s log is not shorter than its own.
@@ -185,6 +194,7 @@ game-refused = { $why ->
    *[shorter] { $target } refuses to vote: { $actor }’s log is shorter.
 }
 game-refused-more = { $actor } is not elected, but each attempt starts a new term.
+game-outdated = { $actor }’s attempt has started term { $term }, so { $leader } is now an outdated leader.
 game-unseated = { $actor }’s attempt has started term { $term }, so { $target } stops leading.
 game-restarted = { $log ->
     [lost] { $actor } crashes, and forgets its log.
@@ -256,7 +266,11 @@ game-stopped = The rule stops this attack.
 game-no-receipt = { $payment } is still erased, but the bank never confirmed it.
 game-nothing-lost = No confirmed payment has vanished.
 game-still-works = The attack still works.
-game-still-works-more = The bank needs this rule too, but against another attack.
+game-still-works-more = { $unused ->
+    [restart] Nobody crashes in it, so this rule is for another attack.
+    [elect] Nobody votes in it, so this rule is for another attack.
+   *[none] The bank needs this rule too, but against another attack.
+}
 game-needs-two = No rule on offer stops it alone, so keep this one and add another.
 game-revived = Your attack from round { $round } beats these rules too.
 game-revived-more = It wins this round for you.
@@ -264,8 +278,10 @@ game-shared = A friend made this bank lose a confirmed payment.
 game-shared-more = Watch the attack, and find the rule that stops it.
 
 # The end
-game-secure = You have built Raft, an algorithm that real databases use.
-game-secure-more = With these five rules, no confirmed payment can vanish.
+game-secure = The bank now runs Raft, an algorithm that real databases use.
+game-secure-more = With your five rules, no confirmed payment can vanish.
+game-finished = You have found five of Raft’s rules, and seen why they work.
+game-finished-more = The course explains each one, and calls a confirmed payment “committed”.
 game-review = Your attack from round { $round }, against all five rules.
 game-reviewed = Raft stops this attack.
 game-last-trap = This trap beat four rules, but now the old payment waits.
@@ -273,7 +289,7 @@ game-last-trap-more = Copy a new payment to S3 to confirm both, then try to elec
 game-last-task = Only a leader that lacks a payment could erase it.
 game-last-task-more = Confirm a payment, then try to elect the server without it.
 game-proof = { $payment } cannot vanish, nor can any payment before it.
-game-proof-more = Any two voters include a server that stored it, and this witness says no.
+game-proof-more = Two servers store it and two must vote, so one does both: the witness.
 
 # Errors
 game-bad-link = The attack in this link can’t be shown: { $why }. Here is your own game.

@@ -215,7 +215,7 @@ proof-question = { $link ->
 }
 proof-holds = { $link ->
     [overlap] { $server } is in both groups.
-    [order] { $server } stored { $entry } before it took part.
+    [order] { $server } stored { $entry } before the vote.
    *[persistence] { $server } still had it at the election.
 }
 proof-broken = { $link ->

@@ -27,9 +27,9 @@ game-card = { $card ->
     [longer] 不给更短的日志投票
     [newer] 不给最后一笔付款任期更旧的日志投票
     [ties] 最后一笔付款任期相同时，不给更短的日志投票
-   *[fresh] 旧任期的付款只能随新付款一起确认
+   *[fresh] 旧任期的付款只能随当前任期的付款一起确认
 }
-game-card-merges = 此后，只有任期相同时才比长度
+game-card-merges = 此后，只有最后一笔付款任期相同时才比长度
 game-card-failed = 没能挡住
 game-rules = 规则：
 game-rules-title = 银行的规则
@@ -70,11 +70,12 @@ game-receipts = { $count ->
 }
 game-held-by = 在 { $servers } 上
 game-vanished = 消失了
-game-blocked = 挡住了
+game-blocked = 攻击失败
 game-goal-confirm = 目标：让一笔付款得到确认
 game-goal-elect = 目标：试着选出缺少已确认付款的服务器
 game-goal-erase = 目标：把{ $payment } 从所有日志中抹掉
-game-goal-other = 防得太严了：撤销，或者试一笔新付款
+game-goal-other = 防得太严了：撤销，或者换一笔付款下手
+game-goal-trap = 目标：确认一笔付款，同时让缺少它的服务器仍能当选
 
 # The controls
 game-moves = { $leads ->
@@ -121,7 +122,8 @@ game-next = { $label ->
     [pick] 换一条规则
     [own] 现在自己来攻击
     [keep] 保留这条规则
-    [try] 最后再攻击一次
+    [try] 看看为什么
+    [more] 再攻击一次
     [attack] 继续攻击
    *[next] 下一步
 }
@@ -129,22 +131,24 @@ game-again = 新游戏
 game-finish = 完成
 game-to-proof = 学习证明
 game-to-course = 课程
+game-onward = 接着学课程
 game-invite = 邀请朋友（不剧透）
 game-share-attack = 考考朋友：哪条规则能挡住我的攻击？
 
 # A caption is two short sentences. The second has a name that ends in `-more`, or serves several captions.
 game-begin = 让银行确认一笔付款，再让它消失。
 game-begin-more = 它的三台服务器各有一份付款清单，叫作日志。
-game-round = { $card ->
+game-round = { $news ->
     [disk] 现在，崩溃不会丢失日志了。
     [majority] 现在，付款要有两份副本才会被确认。
-    [longer] { $both ->
-        [yes] 最后一笔付款任期相同时，投票现在要比长度。
-       *[no] 服务器不再给比自己短的日志投票。
-    }
-   *[newer] 现在，投票要看每份日志最后一笔付款的任期。
+    [longer] 服务器不再给比自己短的日志投票。
+    [newer] 现在，投票要看每份日志最后一笔付款的任期。
+   *[both] 现在，投票先比最后一笔付款的任期，相同时再比日志长度。
 }
-game-round-more = 换个办法，让已确认的付款消失。
+game-round-more = { $offers_trap ->
+    [yes] 最后一种攻击很难找到，游戏可以帮你设好陷阱。
+   *[no] 换个办法，让已确认的付款消失。
+}
 game-paid = { $actor } 把{ $payment } 写进日志。
 game-paid-more = { $fate ->
     [taken] 它得不到确认：银行已经确认过这个位置上的另一笔付款。
@@ -157,6 +161,7 @@ game-copied = { $actor } 把日志复制给 { $target }。
 game-overwrote = { $actor } 的日志覆盖了 { $target } 上的{ $payment }。
 game-nothing-to-copy = { $actor } 有的，{ $target } 都有。
 game-confirmed = { $payment } 有了第二份副本，银行确认了它。
+game-guarded = 银行确认了{ $payment }，但缺少它的服务器都无法当选。
 game-confirmed-together = { $between ->
     [0] 银行把{ $first } 和{ $last } 一起确认了。
    *[other] 银行确认了从{ $first } 到{ $last } 的所有付款。
@@ -167,12 +172,16 @@ game-logs-equal = { $empty ->
     [yes] 两份日志都是空的。
    *[no] 两份日志完全相同。
 }
-game-deposed = { $target } 拒绝复制：{ $actor } 的任期已经过去。
+game-deposed = { $target } 拒绝复制：没有服务器会听从旧任期的领导者。
 game-steps-down = { $server } 得知了更新的任期，于是不再当领导者。
 game-forgotten = { $target } 什么也没收到。
 game-forgotten-more = { $target } 崩溃前已有的内容，{ $actor } 不会再发一次。
-game-elected = { $actor } 投给自己，{ $target } 也同意，{ $actor } 成为新任期 { $term } 的领导者。
-game-elected-more = 任期给选举编号，每笔付款都带着领导者的任期。
+game-elected = { $election ->
+    [first] { $actor } 和 { $target } 都投给 { $actor }，它当领导者的这一轮叫作任期 { $term }。
+    [retried] { $actor } 得知了任期 { $missed }，再次拉票，由 { $target } 选为任期 { $term } 的领导者。
+   *[later] { $actor } 和 { $target } 都投给 { $actor }，它成为新任期 { $term } 的领导者。
+}
+game-elected-more = 每笔付款都标着收款时的任期。
 game-vote-newer = { $target } 比较了最后一笔付款：{ $theirs } 的任期比{ $own } 新。
 game-vote-equal = { $length ->
     [yes] { $target } 看到 { $actor } 的日志不比自己的短。
@@ -185,6 +194,7 @@ game-refused = { $why ->
    *[shorter] { $target } 拒绝投票：{ $actor } 的日志更短。
 }
 game-refused-more = { $actor } 没有当选，但每次竞选都会开始新的任期。
+game-outdated = { $actor } 的竞选开始了任期 { $term }，所以 { $leader } 成了过时的领导者。
 game-unseated = { $actor } 的竞选开始了任期 { $term }，所以 { $target } 不再当领导者。
 game-restarted = { $log ->
     [lost] { $actor } 崩溃，忘掉了日志。
@@ -256,7 +266,11 @@ game-stopped = 这条规则挡住了这次攻击。
 game-no-receipt = { $payment } 还是被抹掉了，但银行从未确认过它。
 game-nothing-lost = 没有已确认的付款消失。
 game-still-works = 攻击仍然成功。
-game-still-works-more = 银行也需要这条规则，不过它防的是另一种攻击。
+game-still-works-more = { $unused ->
+    [restart] 其中没有崩溃，所以这条规则防的是另一种攻击。
+    [elect] 其中没有投票，所以这条规则防的是另一种攻击。
+   *[none] 银行也需要这条规则，不过它防的是另一种攻击。
+}
 game-needs-two = 可选的规则都无法单独挡住它，先保留这条，再加一条。
 game-revived = 你第 { $round } 关的攻击也能攻破现在的规则。
 game-revived-more = 它替你赢下了这一关。
@@ -264,8 +278,10 @@ game-shared = 朋友让这家银行弄丢了一笔已确认的付款。
 game-shared-more = 看看这次攻击，再找出能挡住它的规则。
 
 # The end
-game-secure = 你造出了 Raft，真实的数据库也用这个算法。
-game-secure-more = 有了这五条规则，已确认的付款再也不会消失。
+game-secure = 这家银行现在运行的是 Raft，真实的数据库也用这个算法。
+game-secure-more = 有了你加的五条规则，已确认的付款再也不会消失。
+game-finished = 你找到了 Raft 的五条规则，也看到了它们为什么管用。
+game-finished-more = 课程会逐条讲解，那里把“已确认”叫作“已提交”。
 game-review = 你第 { $round } 关的攻击，对上全部五条规则。
 game-reviewed = Raft 挡住了这次攻击。
 game-last-trap = 这个陷阱攻破过四条规则，但现在旧付款在等待。
@@ -273,7 +289,7 @@ game-last-trap-more = 收一笔新付款并复制给 S3，让两笔都得到确�
 game-last-task = 只有缺少某笔付款的领导者才可能抹掉它。
 game-last-task-more = 先确认一笔付款，再试着选出没有它的那台服务器。
 game-proof = { $payment } 不会消失，它之前的付款也不会。
-game-proof-more = 任意两个投票者中必有一个存过它，而这个见证者会拒绝。
+game-proof-more = 两台服务器存着它，当选又要两票，所以总有一台两者都是：见证者。
 
 # Errors
 game-bad-link = 无法显示链接里的攻击：{ $why }。这是你自己的游戏。

@@ -15,7 +15,7 @@ pub fn tell_scene(game: &Game) -> Caption {
     match &game.scene {
         Scene::Attack(Some(remark)) => tell_remark(game, remark),
         Scene::Attack(None) => match game.board.turns().last() {
-            Some(turn) => tell_turn(turn, game.hand()),
+            Some(turn) => tell_own_turn(game, turn),
             None => introduce_round(game),
         },
         Scene::Pick => {
@@ -30,6 +30,7 @@ pub fn tell_scene(game: &Game) -> Caption {
             [say!("game-won", payment, crashed), ask]
         }
         Scene::Replay(replay) => tell_replay(game, replay),
+        Scene::Secure if game.has_seen_proof => [say!("game-finished"), say!("game-finished-more")],
         Scene::Secure => [say!("game-secure"), say!("game-secure-more")],
         Scene::Proof(payment) => [say!("game-proof", payment = payment.name()), say!("game-proof-more")],
     }
@@ -41,10 +42,16 @@ pub fn tell_goal(game: &Game) -> LocalizedText {
     match find_exposed(&game.board) {
         Some(payment) => say!("game-goal-erase", payment = payment.name()),
         None if game.is_nudged && !matches!(game.scene, Scene::Attack(Some(Remark::Nudge))) => idea,
+        None if game.board.state().receipts.is_empty() && needs_trap(game.hand()) => say!("game-goal-trap"),
         None if game.board.state().receipts.is_empty() => say!("game-goal-confirm"),
         None if game.hand().is_complete() => say!("game-goal-elect"),
         None => say!("game-goal-other"),
     }
+}
+
+/// Whether the plainest way to confirm a payment leaves it safe, although the bank can be beaten.
+fn needs_trap(hand: Hand) -> bool {
+    matches!(Weakness::of(hand), Some(Weakness::OldLeader | Weakness::ShortLeader | Weakness::Figure8))
 }
 
 pub fn name_move(played: GameMove) -> LocalizedText {
@@ -63,10 +70,11 @@ fn introduce_round(game: &Game) -> Caption {
     match game.rounds.last() {
         None => [say!("game-begin"), say!("game-begin-more")],
         Some(_) if game.hand().is_complete() => [say!("game-last-task"), say!("game-last-task-more")],
-        Some(round) => [
-            say!("game-round", card = round.card.name(), both = game.hand().compares_both()),
-            say!("game-round-more"),
-        ],
+        Some(round) => {
+            let merges = matches!(round.card, Card::Longer | Card::Newer) && game.hand().compares_both();
+            let news = if merges { "both" } else { round.card.name() };
+            [say!("game-round", news), say!("game-round-more", offers_trap = game.offers_trap())]
+        }
     }
 }
 
@@ -119,7 +127,7 @@ fn tell_replay(game: &Game, replay: &Replay) -> Caption {
     match replay.purpose {
         Purpose::Trial(card) if replay.is_over() => match game.judge(card) {
             Verdict::Stops => [say!("game-stopped"), tell_fate(replay)],
-            Verdict::Fails => [say!("game-still-works"), say!("game-still-works-more")],
+            Verdict::Fails => [say!("game-still-works"), explain_failure(card, replay)],
             Verdict::NeedsTwo => [say!("game-still-works"), say!("game-needs-two")],
         },
         Purpose::Trial(card) if replay.asks_for_guess() => [
@@ -135,6 +143,17 @@ fn tell_replay(game: &Game, replay: &Replay) -> Caption {
     }
 }
 
+/// Names the kind of move that a card is about, if the attack has none.
+fn explain_failure(card: Card, replay: &Replay) -> LocalizedText {
+    let verb = match card {
+        Card::Disk => Some("restart"),
+        Card::Longer | Card::Newer => Some("elect"),
+        Card::Majority | Card::Fresh => None,
+    };
+    let unused = verb.filter(|verb| replay.board.moves().iter().all(|it| it.verb() != *verb));
+    say!("game-still-works-more", unused = unused.unwrap_or("none"))
+}
+
 /// Says what has become of the payment that vanished the first time.
 fn tell_fate(replay: &Replay) -> LocalizedText {
     let state = replay.board.state();
@@ -147,14 +166,23 @@ fn tell_fate(replay: &Replay) -> LocalizedText {
     }
 }
 
+/// A receipt looks like progress, so the player is told at once if no attack can reach it.
+fn tell_own_turn(game: &Game, turn: &Turn) -> Caption {
+    let [headline, more] = tell_turn(turn, game.hand());
+    match turn.confirmed().last() {
+        Some(payment) if needs_trap(game.hand()) && find_exposed(&game.board).is_none() => {
+            [headline, say!("game-guarded", payment = payment.name())]
+        }
+        _ => [headline, more],
+    }
+}
+
 fn tell_turn(turn: &Turn, hand: Hand) -> Caption {
     let actor = turn.played.actor();
     let target = turn.played.target();
     match (turn.outcome, turn.played) {
         (MoveOutcome::NotLeader, _) => [say!("game-not-leader", actor), say!("game-not-leader-more")],
-        (MoveOutcome::Deposed, _) => {
-            [say!("game-deposed", actor, target), say!("game-steps-down", server = actor)]
-        }
+        (MoveOutcome::Deposed, _) => [say!("game-deposed", target), say!("game-steps-down", server = actor)],
         (MoveOutcome::Forgotten, _) => {
             [say!("game-forgotten", target), say!("game-forgotten-more", actor, target)]
         }
@@ -171,12 +199,21 @@ fn tell_turn(turn: &Turn, hand: Hand) -> Caption {
             [say!("game-paid", actor, payment), say!("game-paid-more", fate)]
         }
         (MoveOutcome::Done, GameMove::Copy(..)) => [tell_copy(turn), explain_copy(turn, hand)],
-        (MoveOutcome::Done, GameMove::Elect(..)) => [
-            say!("game-elected", actor, target, term = turn.after.server(actor).term),
-            explain_vote(turn, hand),
-        ],
+        (MoveOutcome::Done, GameMove::Elect(..)) => [tell_election(turn), explain_vote(turn, hand)],
         (MoveOutcome::Done, GameMove::Restart(_)) => tell_restart(turn),
     }
+}
+
+/// The first election of an attack says what a term is.
+fn tell_election(turn: &Turn) -> LocalizedText {
+    let actor = turn.played.actor();
+    let term = turn.after.server(actor).term.0;
+    let election = match () {
+        () if term > turn.before.server(actor).term.0 + 1 => "retried",
+        () if term == 2 => "first",
+        () => "later",
+    };
+    say!("game-elected", election, actor, target = turn.played.target(), term, missed = term - 1)
 }
 
 /// Gives the voter's reason if it had a log to defend.
@@ -201,8 +238,12 @@ fn tell_refusal(turn: &Turn, why: &'static str) -> Caption {
     let actor = turn.played.actor();
     let target = turn.played.target();
     let why = if turn.after.server(actor).log.is_empty() { "empty" } else { why };
+    let term = turn.after.server(target).term;
+    let outdated = turn.after.servers.iter().find(|it| it.leads && !turn.before.is_outdated(it.id));
     let more = if turn.before.server(target).leads {
-        say!("game-unseated", actor, target, term = turn.after.server(target).term)
+        say!("game-unseated", actor, target, term)
+    } else if let Some(leader) = outdated {
+        say!("game-outdated", actor, term, leader = leader.id)
     } else {
         say!("game-refused-more", actor)
     };

@@ -33,8 +33,7 @@ impl Controls<'_> {
                 )
             }
             Scene::Pick => {
-                let moves =
-                    self.game.board.turns().iter().map(|it| wrap_in_element("li", "", name_turn(it, true)));
+                let moves = self.game.board.turns().iter().map(|it| wrap_in_element("li", "", name_turn(it)));
                 (say!("game-attack"), "game-script", wrap_in_element("ol", "", moves.collect()))
             }
             Scene::Replay(replay) => {
@@ -98,10 +97,13 @@ impl Controls<'_> {
                 Purpose::Trial(_) => "keep",
                 _ => "next",
             }),
+            Scene::Secure if self.game.has_seen_proof => {
+                self.button("game-next", say!("game-next", label = "more"), "", Input::Next)
+            }
             Scene::Secure => next("try"),
             Scene::Proof(_) => join(vec![
                 self.button("game-next", say!("game-next", label = "attack"), "", Input::Next),
-                self.button("game-finish", say!("game-finish"), "", Input::Finish),
+                self.button("game-finish", say!("game-finish"), "primary", Input::Finish),
             ]),
         }
     }
@@ -166,7 +168,9 @@ impl Controls<'_> {
             (false, true) => Some("guess"),
             (false, false) => None,
         };
-        let mut content = vec![name_turn(turn, is_shown)];
+        // Until a move is shown, it looks as it did the first time.
+        let known = replay.original.turns().get(number - 1).filter(|_| !is_shown).unwrap_or(turn);
+        let mut content = vec![name_turn(known)];
         content.extend(mark.map(|mark| element("small", &say!("game-mark", mark).to_string())));
         let class = classes!((number == replay.shown).then_some("is-current"), differs.then_some("differs"));
         wrap_in_element(
@@ -198,8 +202,8 @@ impl Controls<'_> {
     }
 }
 
-/// A move that has failed is struck out, once it has been shown.
-fn name_turn(turn: &Turn, is_shown: bool) -> Html {
-    let tag = if is_shown && turn.outcome != MoveOutcome::Done { "s" } else { "span" };
+/// A move that has failed is struck out.
+fn name_turn(turn: &Turn) -> Html {
+    let tag = if turn.outcome == MoveOutcome::Done { "span" } else { "s" };
     element(tag, &name_move(turn.played).to_string())
 }

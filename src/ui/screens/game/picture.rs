@@ -188,8 +188,10 @@ fn draw_row(server: &BankServer, props: &BankPictureProps, layout: &Layout) -> H
 
 /// Draws a move's arrow and word, and the payments that it brings. They slide in from the leader's row.
 fn draw_move(turn: &Turn, layout: &Layout) -> Html {
-    let target = turn.played.target();
-    let [from, to] = [turn.played.actor(), target].map(|id| layout.middle(id));
+    let actor = turn.played.actor();
+    // A server that does not lead has sent nothing.
+    let target = if turn.outcome == MoveOutcome::NotLeader { actor } else { turn.played.target() };
+    let [from, to] = [actor, target].map(|id| layout.middle(id));
     let tip = layout.margin - 5.0;
     // A vote or a rejection comes back to the server that moved.
     let is_answer = matches!(turn.played, GameMove::Elect(..)) || turn.outcome == MoveOutcome::Deposed;

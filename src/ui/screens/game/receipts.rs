@@ -35,10 +35,10 @@ pub fn draw_receipts(game: &Game, state: &BankState) -> Html {
 
 /// Draws the goal, or the stamp of an attack that has failed.
 fn draw_foot(game: &Game) -> Html {
+    let stamp = || wrap_in_element("strong", "game-stamp is-good", say!("game-blocked").into_html());
     match &game.scene {
-        Scene::Replay(replay) if replay.is_over() && !replay.board.is_won() => {
-            wrap_in_element("strong", "game-stamp is-good", say!("game-blocked").into_html())
-        }
+        Scene::Replay(replay) if replay.is_over() && !replay.board.is_won() => stamp(),
+        Scene::Attack(_) if game.find_defended().is_some() => stamp(),
         Scene::Attack(_) => tell_goal(game).into_html(),
         _ => Html::default(),
     }

@@ -19,11 +19,7 @@ pub fn draw_rules(page: &PageHandle, hand: Hand) -> Html {
             join(vec![rule, draw_lesson_link(page, card.lesson(), say!("game-to-lesson"), "")]),
         )
     };
-    wrap_in_element(
-        "ul",
-        "game-rule-list",
-        Card::ALL.into_iter().filter(|card| hand.has(*card)).map(draw).collect(),
-    )
+    wrap_in_element("ul", "game-rule-list", hand.list().map(draw).collect())
 }
 
 pub fn draw_lesson_link(

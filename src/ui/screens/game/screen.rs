@@ -70,8 +70,7 @@ pub fn GameScreen() -> Html {
             <div class="game-table">{ draw_table(&page, &game, &send) }</div>
             { controls.draw_side() }
             <div class="game-actions">
-                if matches!(game.scene, Scene::Proof(_)) { { draw_lesson_link(&page, PROOF_LESSON, say!("game-to-proof"), "button primary") } }
-                { controls.draw_actions() }
+                { controls.draw_actions() }{ draw_onward(&page, &game) }
             </div>
             <div class="game-exits">
                 { button("game-share", say!("panel-share"), "", share) }
@@ -90,6 +89,17 @@ fn name_scene(scene: &Scene) -> &'static str {
         Scene::Replay(_) => "replay",
         Scene::Secure => "secure",
         Scene::Proof(_) => "proof",
+    }
+}
+
+/// Draws the way from the game's last scenes into the course.
+fn draw_onward(page: &PageHandle, game: &Game) -> Html {
+    match game.scene {
+        Scene::Proof(_) => draw_lesson_link(page, PROOF_LESSON, say!("game-to-proof"), "button"),
+        Scene::Secure if game.has_seen_proof => {
+            page_button(page, "game-onward", say!("game-onward"), "primary", leave_for_course)
+        }
+        _ => Html::default(),
     }
 }
 
@@ -174,7 +184,7 @@ fn draw_header(game: &Game, open_rules: Callback<MouseEvent>) -> Html {
                 <p class="game-rules">{ say!("game-no-rules").into_html() }</p>
             } else {
                 <button type="button" class="game-rules" data-do="game-rules" onclick={open_rules}>
-                    { say!("game-rules").into_html() }{ for Card::ALL.into_iter().filter(|card| hand.has(*card)).map(draw_rule) }
+                    { say!("game-rules").into_html() }{ for hand.list().map(draw_rule) }
                 </button>
             }
         </>

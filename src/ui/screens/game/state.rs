@@ -77,6 +77,7 @@ pub struct Game {
     /// The cards that have failed against this round's attack.
     pub tried: Vec<Card>,
     pub is_nudged: bool,
+    pub has_seen_proof: bool,
 }
 
 impl Game {
@@ -96,6 +97,7 @@ impl Game {
             scene,
             tried: Vec::new(),
             is_nudged: false,
+            has_seen_proof: false,
         }
     }
 
@@ -193,11 +195,13 @@ impl Game {
             }
             (Scene::Replay(_), Input::Next) => self.advance_replay(),
 
+            (Scene::Secure, Input::Next) if self.has_seen_proof => self.attack_from(&[]),
             (Scene::Secure, Input::Next) => self.attack_from_trap(),
             (Scene::Secure, Input::Review(round)) => self.review(round),
             (Scene::Proof(_), Input::Next) => self.scene = Scene::Attack(None),
             (Scene::Proof(_), Input::Finish) => {
-                *self = Game::resume(GameProgress { moves: Vec::new(), ..self.progress() })
+                let progress = GameProgress { moves: Vec::new(), ..self.progress() };
+                *self = Game { has_seen_proof: true, ..Game::resume(progress) };
             }
             (Scene::Secure, Input::PlayAgain) => {
                 *self = Game::resume(GameProgress { is_repeat: true, ..GameProgress::default() });

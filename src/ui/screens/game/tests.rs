@@ -33,7 +33,7 @@ fn press(game: &mut Game, input: Input) -> String {
 fn a_wrong_card_is_picked_again_and_a_right_one_stops_at_the_move_that_it_changes() {
     let game = &mut resume("");
     assert!(play(game, "p1r1").starts_with("Bike $50 was only in memory"));
-    assert!(press(game, Input::Pick(Card::Longer)).starts_with("The attack still works. The bank needs"));
+    assert!(press(game, Input::Pick(Card::Longer)).starts_with("The attack still works. Nobody votes"));
     press(game, Input::Next);
     assert_eq!((&game.tried[..], game.rounds.len()), (&[Card::Longer][..], 0));
 
@@ -53,11 +53,38 @@ fn the_last_card_asks_for_a_guess_and_withholds_only_the_receipt() {
     assert!(press(game, Input::ChooseMove(6)).contains("not confirmed without a new"));
     assert_eq!(game.replay().map(|it| (it.shown, it.guess)), Some((5, Some(6))));
     assert!(press(game, Input::Next).ends_with("Bike $50 is still erased, but the bank never confirmed it."));
-    assert!(press(game, Input::Next).contains("You have built Raft"));
+    assert!(press(game, Input::Next).contains("now runs Raft"));
 
     assert!(press(game, Input::Next).contains("the old payment waits"));
     assert!(play(game, "p1c13").ends_with("confirms Bike $50 together with Taxi $20."));
     assert!(play(game, "e23").contains("S2’s last payment has an older term"));
+
+    press(game, Input::Next);
+    assert!(press(game, Input::Finish).starts_with("You have found five of Raft’s rules"));
+    assert!(press(game, Input::Next).ends_with("try to elect the server without it."));
+}
+
+#[test]
+fn an_election_explains_each_change_of_a_term() {
+    for (cards, moves, told) in [
+        ("disk", "e23", "whose turn as leader is called term 2"),
+        ("disk", "e23e13", "S1 learns of term 2, asks again"),
+        ("disk", "e23e32", "which leads the new term 3"),
+        ("longer", "p1c12e32", "started term 2, so S1 is now an outdated leader"),
+        ("longer", "p1c12e32e32", "each attempt starts a new term"),
+    ] {
+        let caption = play(&mut resume(cards), moves);
+        assert!(caption.contains(told), "{caption}");
+    }
+}
+
+#[test]
+fn the_goal_does_not_ask_for_a_receipt_that_would_be_safe() {
+    for (cards, is_safe) in [("disk.majority", false), ("disk.majority.longer", true), (FOUR, true)] {
+        let game = &mut resume(cards);
+        assert_eq!(tell_goal(game).to_string().contains("could still be elected"), is_safe, "{cards}");
+        assert_eq!(play(game, "p1c12").contains("no server that lacks it could be elected"), is_safe);
+    }
 }
 
 #[test]
@@ -89,7 +116,7 @@ fn a_move_that_does_nothing_says_why_and_is_not_recorded() {
 #[test]
 fn the_goal_and_the_hint_notice_a_spoilt_trap() {
     let game = &mut resume(&format!("{FOUR}.p1e23p2e13c12"));
-    assert!(tell_goal(game).to_string().contains("try a new payment"));
+    assert!(tell_goal(game).to_string().contains("aim at another payment"));
     press(game, Input::Hint);
     assert!(press(game, Input::Hint).contains("Undo"));
     press(game, Input::Undo);

@@ -73,7 +73,9 @@ pub fn LessonToolbox(LessonToolboxProps { open }: &LessonToolboxProps) -> Html {
     let unfolded = use_state(|| false);
     // Leave room for the lesson's controls, or else for a challenge's *Play* button.
     let taken = shown.controls.len().max(usize::from(!manual && open.is_challenge()));
-    let count = if *unfolded { tools.len() } else { UNFOLDED.saturating_sub(taken).max(1) };
+    let room = UNFOLDED.saturating_sub(taken).max(1);
+    // A single further tool takes the place of *More*.
+    let count = if *unfolded || tools.len() == room + 1 { tools.len() } else { room };
 
     let tool = |act: &'static PageCommand| match act.name {
         "ask" => {

@@ -65,6 +65,12 @@ impl Hand {
         self
     }
 
+    /// Lists its cards in the order in which they apply: a voter compares terms before lengths.
+    pub fn list(self) -> impl Iterator<Item = Card> {
+        let cards = [Card::Disk, Card::Majority, Card::Newer, Card::Longer, Card::Fresh];
+        cards.into_iter().filter(move |card| self.has(*card))
+    }
+
     pub fn is_complete(self) -> bool {
         Card::ALL.into_iter().all(|card| self.has(card))
     }
