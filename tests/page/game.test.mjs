@@ -66,7 +66,7 @@ test("on a phone, in Chinese and by keyboard, the last round leads to the proof"
   };
   await press("game-trap");
   await finishReplay(page);
-  await press("game-hint", "game-hint");
+  await press("game-hint");
   assert.match(await page.locator(".game-moves .primary").getAttribute("data-do"), /^e2/);
   await accessibleInBothThemes(page);
   await press("e23", "c21", "c23", "card-fresh");
@@ -74,6 +74,9 @@ test("on a phone, in Chinese and by keyboard, the last round leads to the proof"
   await press("game-next", "p1", "c13", "e23", "game-next");
   assert.match(await page.locator(".game-proof").innerText(), /打车 ¥20/);
   await accessibleInBothThemes(page);
+  await press("game-finish");
+  await control(page, "game-onward").press("Enter");
+  await page.locator(".lesson").waitFor();
 });
 
 test("a friend's attack leaves the own game as it is, and a damaged link says what is wrong", async (t) => {

@@ -27,7 +27,7 @@ game-card = { $card ->
     [longer] Never vote for a shorter log
     [newer] Never vote for a log whose last payment has an older term
     [ties] If the last payments have the same term, never vote for a shorter log
-   *[fresh] Confirm an old term’s payment only together with a payment of the current term
+   *[fresh] Confirm a payment from an older term only after copying a new payment too
 }
 game-card-merges = Length will then count only if both last payments have the same term
 game-card-failed = Did not stop it
@@ -39,7 +39,7 @@ game-rule = { $card ->
     [majority] Two copies
     [longer] No vote for a shorter log
     [newer] No vote for an older log
-    [ties] Length breaks ties
+    [ties] Nor for a shorter one in a tie
    *[fresh] Old payments wait
 }
 game-to-lesson = Lesson
@@ -62,7 +62,7 @@ game-arrow = { $word ->
    *[no] no
 }
 game-receipts = { $count ->
-    [0] Nothing confirmed
+    [0] Nothing confirmed yet
    *[other] Confirmed
 }{ $earlier ->
     [0] {""}
@@ -74,7 +74,7 @@ game-blocked = Attack failed
 game-goal-confirm = Goal: get a payment confirmed
 game-goal-elect = Goal: try to elect a server that lacks a confirmed payment
 game-goal-erase = Goal: erase { $payment } from every log
-game-goal-other = Too well guarded: undo, or aim at another payment
+game-goal-other = Too well guarded: undo, or try again with a new payment
 game-goal-trap = Goal: confirm a payment while a server that lacks it could still be elected
 
 # The controls
@@ -99,6 +99,7 @@ game-move = { $verb ->
    *[restart] { $actor } crashes
 }
 game-attack = The attack
+game-failed-move = { $name } (in vain)
 game-attacks = Watch your attacks fail
 game-round-attack = ▸ Round { $round }
 game-mark = { $mark ->
@@ -122,7 +123,7 @@ game-next = { $label ->
     [pick] Pick another rule
     [own] Now attack it yourself
     [keep] Keep this rule
-    [try] Find out why
+    [try] Attack it, and see why you can’t win
     [more] Attack it again
     [attack] Keep attacking
    *[next] Next
@@ -194,7 +195,7 @@ game-refused = { $why ->
    *[shorter] { $target } refuses to vote: { $actor }’s log is shorter.
 }
 game-refused-more = { $actor } is not elected, but each attempt starts a new term.
-game-outdated = { $actor }’s attempt has started term { $term }, so { $leader } is now an outdated leader.
+game-outdated = Even a failed election starts a new term, so { $leader } is now an outdated leader.
 game-unseated = { $actor }’s attempt has started term { $term }, so { $target } stops leading.
 game-restarted = { $log ->
     [lost] { $actor } crashes, and forgets its log.
@@ -233,17 +234,17 @@ game-nudge-more = { $idea ->
 game-hint = Try this: { $next }.
 game-hint-more = { $aim ->
     [erase] That erases a copy of a confirmed payment.
-    [rival] It needs a different payment to copy over the confirmed one.
+    [rival] { $actor } needs a different payment to copy over the confirmed one.
     [confirm] That gets a payment confirmed.
-    [lacks] It lacks a confirmed payment, so as leader it could overwrite that.
-    [renew] It needs a new term before the others accept its copies.
-    [elect] It has to lead before it can take or copy a payment.
+    [lacks] { $actor } lacks a confirmed payment, so as leader it could overwrite that.
+    [renew] { $actor } needs a new term before the others accept its copies.
+    [elect] { $actor } has to lead before it can take or copy a payment.
     [pay] That gives it a payment which no other server has.
    *[copy] That evens out the logs for a fresh attack.
 }
 game-hint-undo = Your last move has made the attack harder.
 game-hint-undo-more = Press Undo, and try another.
-game-trap = Five moves set the trap.
+game-trap = Five moves will confirm a payment that a future leader lacks.
 game-trap-more = Watch the terms of the two payments.
 game-trap-set = The trap is set: S2 lacks the confirmed payment.
 game-trap-set-more = Yet its last payment has a newer term, so it can win a vote.

@@ -186,8 +186,8 @@ proof-answer = { $refuses ->
    *[no] votes for { $candidate }
 }
 proof-candidate-log = { $has ->
-    [yes] has it too
-   *[no] lacks it
+    [yes] { $server } has it too
+   *[no] { $server } lacks it
 }
 proof-keeping = { $fate ->
     [late] voted first

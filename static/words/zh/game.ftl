@@ -27,7 +27,7 @@ game-card = { $card ->
     [longer] 不给更短的日志投票
     [newer] 不给最后一笔付款任期更旧的日志投票
     [ties] 最后一笔付款任期相同时，不给更短的日志投票
-   *[fresh] 旧任期的付款只能随当前任期的付款一起确认
+   *[fresh] 复制了新付款之后，才确认旧任期的付款
 }
 game-card-merges = 此后，只有最后一笔付款任期相同时才比长度
 game-card-failed = 没能挡住
@@ -39,7 +39,7 @@ game-rule = { $card ->
     [majority] 两份副本
     [longer] 不投更短的日志
     [newer] 不投更旧的日志
-    [ties] 同任期比长度
+    [ties] 同任期不投更短的
    *[fresh] 旧付款要等待
 }
 game-to-lesson = 去上课
@@ -74,7 +74,7 @@ game-blocked = 攻击失败
 game-goal-confirm = 目标：让一笔付款得到确认
 game-goal-elect = 目标：试着选出缺少已确认付款的服务器
 game-goal-erase = 目标：把{ $payment } 从所有日志中抹掉
-game-goal-other = 防得太严了：撤销，或者换一笔付款下手
+game-goal-other = 防得太严了：撤销，或者用一笔新付款再试
 game-goal-trap = 目标：确认一笔付款，同时让缺少它的服务器仍能当选
 
 # The controls
@@ -99,6 +99,7 @@ game-move = { $verb ->
    *[restart] { $actor } 崩溃
 }
 game-attack = 攻击步骤
+game-failed-move = { $name }（没成功）
 game-attacks = 看看你的攻击如何失败
 game-round-attack = ▸ 第 { $round } 关
 game-mark = { $mark ->
@@ -122,7 +123,7 @@ game-next = { $label ->
     [pick] 换一条规则
     [own] 现在自己来攻击
     [keep] 保留这条规则
-    [try] 看看为什么
+    [try] 再攻击一次，看看为什么赢不了
     [more] 再攻击一次
     [attack] 继续攻击
    *[next] 下一步
@@ -194,7 +195,7 @@ game-refused = { $why ->
    *[shorter] { $target } 拒绝投票：{ $actor } 的日志更短。
 }
 game-refused-more = { $actor } 没有当选，但每次竞选都会开始新的任期。
-game-outdated = { $actor } 的竞选开始了任期 { $term }，所以 { $leader } 成了过时的领导者。
+game-outdated = 失败的竞选也会开始新的任期，所以 { $leader } 成了过时的领导者。
 game-unseated = { $actor } 的竞选开始了任期 { $term }，所以 { $target } 不再当领导者。
 game-restarted = { $log ->
     [lost] { $actor } 崩溃，忘掉了日志。
@@ -233,17 +234,17 @@ game-nudge-more = { $idea ->
 game-hint = 试试这一步：{ $next }。
 game-hint-more = { $aim ->
     [erase] 这会抹掉已确认付款的一份副本。
-    [rival] 它需要另一笔付款，才能覆盖已确认的那笔。
+    [rival] { $actor } 需要另一笔付款，才能覆盖已确认的那笔。
     [confirm] 这会让一笔付款得到确认。
-    [lacks] 它缺少已确认的付款，当上领导者就能覆盖它。
-    [renew] 它需要新的任期，别的服务器才会接受它的复制。
-    [elect] 它得先当上领导者，才能收款或复制。
+    [lacks] { $actor } 缺少已确认的付款，当上领导者就能覆盖它。
+    [renew] { $actor } 需要新的任期，别的服务器才会接受它的复制。
+    [elect] { $actor } 得先当上领导者，才能收款或复制。
     [pay] 这样它就有了一笔别的服务器都没有的付款。
    *[copy] 这会让日志一致，好发起新的攻击。
 }
 game-hint-undo = 上一步让攻击变难了。
 game-hint-undo-more = 点“撤销”，换一步试试。
-game-trap = 五步就能设好陷阱。
+game-trap = 只要五步，就能确认一笔未来的领导者没有的付款。
 game-trap-more = 留意两笔付款的任期。
 game-trap-set = 陷阱设好了：S2 缺少那笔已确认的付款。
 game-trap-set-more = 但它的最后一笔付款任期更新，所以能赢得选票。

@@ -174,8 +174,8 @@ proof-answer = { $refuses ->
    *[no] 投给 { $candidate }
 }
 proof-candidate-log = { $has ->
-    [yes] 也有它
-   *[no] 没有它
+    [yes] { $server } 也有它
+   *[no] { $server } 没有它
 }
 proof-keeping = { $fate ->
     [late] 先投了票

@@ -46,7 +46,7 @@ enum LessonSubcommand {
         /// Lesson file, or the name of a built-in lesson
         #[arg(value_name = "FILE")]
         file: InputFile,
-        /// Print the students' copy, without right answers, reasons and solutions
+        /// Print the students' copy, without right answers, reasons, endings and solutions
         #[arg(long)]
         no_solutions: bool,
     },

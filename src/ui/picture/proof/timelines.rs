@@ -77,7 +77,7 @@ fn draw_row(view: &ProofView, id: ServerId, commit_x: i32, election_x: i32) -> H
         parts.push(draw_text("proof-witness", BETWEEN_X, 15, say!("proof-witness", server = id)));
         parts.extend(draw_keeping(witness));
     } else if let Some(has) = candidacy.and_then(|it| it.has_entry) {
-        parts.push(draw_text("proof-note", BETWEEN_X, -9, say!("proof-candidate-log", has)));
+        parts.push(draw_text("proof-note", BETWEEN_X, -9, say!("proof-candidate-log", server = id, has)));
     }
     if commit.counted.minus(commit.miscounted).contains(id) {
         parts.push(draw_box("proof-entry", (commit_x, 0), (CHIP_WIDTH, 30), 7));

@@ -42,16 +42,11 @@ pub fn tell_goal(game: &Game) -> LocalizedText {
     match find_exposed(&game.board) {
         Some(payment) => say!("game-goal-erase", payment = payment.name()),
         None if game.is_nudged && !matches!(game.scene, Scene::Attack(Some(Remark::Nudge))) => idea,
-        None if game.board.state().receipts.is_empty() && needs_trap(game.hand()) => say!("game-goal-trap"),
+        None if game.board.state().receipts.is_empty() && game.lacks_trap() => say!("game-goal-trap"),
         None if game.board.state().receipts.is_empty() => say!("game-goal-confirm"),
         None if game.hand().is_complete() => say!("game-goal-elect"),
         None => say!("game-goal-other"),
     }
-}
-
-/// Whether the plainest way to confirm a payment leaves it safe, although the bank can be beaten.
-fn needs_trap(hand: Hand) -> bool {
-    matches!(Weakness::of(hand), Some(Weakness::OldLeader | Weakness::ShortLeader | Weakness::Figure8))
 }
 
 pub fn name_move(played: GameMove) -> LocalizedText {
@@ -117,7 +112,7 @@ fn explain_hint(game: &Game, next: GameMove) -> LocalizedText {
         GameMove::Elect(actor, _) if turn.before.server(actor).leads => "renew",
         _ => next.verb(),
     };
-    say!("game-hint-more", aim)
+    say!("game-hint-more", aim, actor = next.actor())
 }
 
 fn tell_replay(game: &Game, replay: &Replay) -> Caption {
@@ -170,9 +165,7 @@ fn tell_fate(replay: &Replay) -> LocalizedText {
 fn tell_own_turn(game: &Game, turn: &Turn) -> Caption {
     let [headline, more] = tell_turn(turn, game.hand());
     match turn.confirmed().last() {
-        Some(payment) if needs_trap(game.hand()) && find_exposed(&game.board).is_none() => {
-            [headline, say!("game-guarded", payment = payment.name())]
-        }
+        Some(payment) if game.lacks_trap() => [headline, say!("game-guarded", payment = payment.name())],
         _ => [headline, more],
     }
 }
@@ -238,12 +231,11 @@ fn tell_refusal(turn: &Turn, why: &'static str) -> Caption {
     let actor = turn.played.actor();
     let target = turn.played.target();
     let why = if turn.after.server(actor).log.is_empty() { "empty" } else { why };
-    let term = turn.after.server(target).term;
     let outdated = turn.after.servers.iter().find(|it| it.leads && !turn.before.is_outdated(it.id));
     let more = if turn.before.server(target).leads {
-        say!("game-unseated", actor, target, term)
+        say!("game-unseated", actor, target, term = turn.after.server(target).term)
     } else if let Some(leader) = outdated {
-        say!("game-outdated", actor, term, leader = leader.id)
+        say!("game-outdated", leader = leader.id)
     } else {
         say!("game-refused-more", actor)
     };

@@ -33,7 +33,12 @@ impl Controls<'_> {
                 )
             }
             Scene::Pick => {
-                let moves = self.game.board.turns().iter().map(|it| wrap_in_element("li", "", name_turn(it)));
+                let moves = self
+                    .game
+                    .board
+                    .turns()
+                    .iter()
+                    .map(|it| wrap_in_element("li", "", name_turn(it).into_html()));
                 (say!("game-attack"), "game-script", wrap_in_element("ol", "", moves.collect()))
             }
             Scene::Replay(replay) => {
@@ -68,7 +73,7 @@ impl Controls<'_> {
                         Some(_) => next("why"),
                         None => self.button(
                             "game-hint",
-                            say!("game-help", nudged = self.game.is_nudged),
+                            say!("game-help", nudged = self.game.hints_at_move()),
                             "",
                             Input::Hint,
                         ),
@@ -102,8 +107,8 @@ impl Controls<'_> {
             }
             Scene::Secure => next("try"),
             Scene::Proof(_) => join(vec![
-                self.button("game-next", say!("game-next", label = "attack"), "", Input::Next),
                 self.button("game-finish", say!("game-finish"), "primary", Input::Finish),
+                self.button("game-next", say!("game-next", label = "attack"), "", Input::Next),
             ]),
         }
     }
@@ -168,9 +173,12 @@ impl Controls<'_> {
             (false, true) => Some("guess"),
             (false, false) => None,
         };
-        // Until a move is shown, it looks as it did the first time.
-        let known = replay.original.turns().get(number - 1).filter(|_| !is_shown).unwrap_or(turn);
-        let mut content = vec![name_turn(known)];
+        // Only what the new rule has made impossible is struck out.
+        let original = replay.original.turns().get(number - 1).unwrap_or(turn);
+        let is_stopped =
+            is_shown && original.outcome == MoveOutcome::Done && turn.outcome != MoveOutcome::Done;
+        let name = name_turn(if is_shown && !is_stopped { turn } else { original });
+        let mut content = vec![element(if is_stopped { "s" } else { "span" }, &name.to_string())];
         content.extend(mark.map(|mark| element("small", &say!("game-mark", mark).to_string())));
         let class = classes!((number == replay.shown).then_some("is-current"), differs.then_some("differs"));
         wrap_in_element(
@@ -202,8 +210,7 @@ impl Controls<'_> {
     }
 }
 
-/// A move that has failed is struck out.
-fn name_turn(turn: &Turn) -> Html {
-    let tag = if turn.outcome == MoveOutcome::Done { "span" } else { "s" };
-    element(tag, &name_move(turn.played).to_string())
+fn name_turn(turn: &Turn) -> LocalizedText {
+    let name = name_move(turn.played);
+    if turn.outcome == MoveOutcome::Done { name } else { say!("game-failed-move", name) }
 }

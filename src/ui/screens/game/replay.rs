@@ -63,7 +63,9 @@ impl Replay {
     /// Whether the next move follows by itself. A replay waits wherever there is something to understand.
     pub fn is_playing(&self) -> bool {
         let is_unasked = self.shown == 0 && matches!(self.purpose, Purpose::Shared | Purpose::Revived(_));
+        // The player has not seen a trap's moves before.
+        let is_paused = self.is_paused || self.purpose == Purpose::Trap;
         let is_at_difference = self.find_difference() == Some(self.shown);
-        !(self.is_paused || self.is_over() || is_unasked || is_at_difference || self.asks_for_guess())
+        !(is_paused || self.is_over() || is_unasked || is_at_difference || self.asks_for_guess())
     }
 }

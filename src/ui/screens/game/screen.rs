@@ -70,7 +70,7 @@ pub fn GameScreen() -> Html {
             <div class="game-table">{ draw_table(&page, &game, &send) }</div>
             { controls.draw_side() }
             <div class="game-actions">
-                { controls.draw_actions() }{ draw_onward(&page, &game) }
+                { draw_onward(&page, &game) }{ controls.draw_actions() }
             </div>
             <div class="game-exits">
                 { button("game-share", say!("panel-share"), "", share) }

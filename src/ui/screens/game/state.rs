@@ -4,7 +4,7 @@ use super::replay::{Purpose, Replay};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::game::{
     BankState, Board, Card, GameMove, GameProgress, Hand, MOVES_MAX, Payment, Turn, Weakness, WonRound,
-    find_attack,
+    find_attack, find_exposed, list_servers,
 };
 use crate::raft::ServerId;
 use std::rc::Rc;
@@ -140,8 +140,22 @@ impl Game {
         self.replay().map_or(self.hand(), |it| it.board.hand())
     }
 
+    fn needs_trap(&self) -> bool {
+        Weakness::of(self.hand()).is_some_and(Weakness::needs_trap)
+    }
+
+    /// Whether the round takes a trap, which is not set.
+    pub fn lacks_trap(&self) -> bool {
+        self.needs_trap() && find_exposed(&self.board).is_none()
+    }
+
     pub fn offers_trap(&self) -> bool {
-        Weakness::of(self.hand()) == Some(Weakness::Figure8)
+        Weakness::of(self.hand()) == Some(Weakness::Figure8) && self.lacks_trap()
+    }
+
+    /// The first hint of a round is an idea, and each later one is a move. A trap's idea is no help once it is set.
+    pub fn hints_at_move(&self) -> bool {
+        self.is_nudged || self.needs_trap() && !self.lacks_trap()
     }
 
     pub fn judge(&self, card: Card) -> Verdict {
@@ -238,12 +252,13 @@ impl Game {
 
     fn attack_from_trap(&mut self) {
         self.attack_from(&Weakness::Figure8.trap());
+        let attacker = list_servers().find(|id| self.board.state().find_missing(*id).is_some());
+        self.selected = attacker.unwrap_or(self.selected);
         self.scene = Scene::Attack(Some(Remark::TrapIsSet));
     }
 
-    /// The first hint of a round is an idea, and each later one is a move.
     fn hint(&mut self) {
-        let remark = if self.is_nudged { self.suggest_move() } else { Remark::Nudge };
+        let remark = if self.hints_at_move() { self.suggest_move() } else { Remark::Nudge };
         if let Remark::Hint(next) = remark {
             self.selected = next.actor();
         }

@@ -46,7 +46,11 @@ fn a_wrong_card_is_picked_again_and_a_right_one_stops_at_the_move_that_it_change
 #[test]
 fn the_last_card_asks_for_a_guess_and_withholds_only_the_receipt() {
     let game = &mut resume(FOUR);
-    assert!(press(game, Input::SetTrap).starts_with("The trap is set"));
+    assert!(press(game, Input::SetTrap).starts_with("Five moves"));
+    (0..5).for_each(|_| game.handle(Input::Next));
+    assert!(press(game, Input::Next).starts_with("The trap is set"));
+    assert_eq!((game.selected.number(), game.offers_trap()), (2, false));
+    assert!(press(game, Input::Hint).starts_with("Try this: S2 asks"));
     assert!(play(game, "e23").ends_with("Rent $80 has a newer term than Bike $50."));
     play(game, "c21c23");
     assert!(press(game, Input::Pick(Card::Fresh)).starts_with("Press the first move"));
@@ -70,7 +74,7 @@ fn an_election_explains_each_change_of_a_term() {
         ("disk", "e23", "whose turn as leader is called term 2"),
         ("disk", "e23e13", "S1 learns of term 2, asks again"),
         ("disk", "e23e32", "which leads the new term 3"),
-        ("longer", "p1c12e32", "started term 2, so S1 is now an outdated leader"),
+        ("longer", "p1c12e32", "starts a new term, so S1 is now an outdated leader"),
         ("longer", "p1c12e32e32", "each attempt starts a new term"),
     ] {
         let caption = play(&mut resume(cards), moves);
@@ -116,13 +120,20 @@ fn a_move_that_does_nothing_says_why_and_is_not_recorded() {
 #[test]
 fn the_goal_and_the_hint_notice_a_spoilt_trap() {
     let game = &mut resume(&format!("{FOUR}.p1e23p2e13c12"));
-    assert!(tell_goal(game).to_string().contains("aim at another payment"));
+    assert!(tell_goal(game).to_string().contains("with a new payment"));
     press(game, Input::Hint);
     assert!(press(game, Input::Hint).contains("Undo"));
     press(game, Input::Undo);
     assert!(press(game, Input::Hint).starts_with("Try this: S1 copies to S3."));
     play(game, "c13");
     assert_eq!(tell_goal(game).to_string(), "Goal: erase Bike $50 from every log");
+}
+
+#[test]
+fn the_goal_names_the_payment_that_is_closest_to_vanishing() {
+    let game = resume("disk.majority.longer.p1e23p2c23e13c12");
+    assert_eq!(game.board.state().receipts.len(), 2);
+    assert_eq!(tell_goal(&game).to_string(), "Goal: erase Rent $80 from every log");
 }
 
 #[test]

@@ -39,6 +39,11 @@ impl Weakness {
         })
     }
 
+    /// Whether the plainest way to confirm a payment leaves it safe.
+    pub fn needs_trap(self) -> bool {
+        matches!(self, Weakness::OldLeader | Weakness::ShortLeader | Weakness::Figure8)
+    }
+
     /// The moves from the start after which a confirmed payment can be erased.
     pub fn trap(self) -> Vec<GameMove> {
         GameMove::parse_all(self.trap_text()).unwrap_or_default()
@@ -75,10 +80,11 @@ pub fn find_attack(board: &Board) -> Option<Vec<GameMove>> {
     best
 }
 
-/// Returns a confirmed payment for which the trap is set.
+/// Of the confirmed payments for which the trap is set, returns the one that the fewest moves erase.
 pub fn find_exposed(board: &Board) -> Option<Payment> {
-    let vanished = list_endings(board).into_iter().filter_map(|end| end.state().find_vanished());
-    vanished.filter(|payment| board.state().receipts.contains(payment)).min_by_key(|payment| payment.number)
+    let mut ends = list_endings(board);
+    ends.sort_by_key(|end| end.turns().len());
+    ends.iter().filter_map(|end| end.state().find_vanished()).find(|it| board.state().receipts.contains(it))
 }
 
 /// Lists each candidate with each voter.
