@@ -111,7 +111,11 @@ fn walks_keep_the_learners_run_and_carry_no_rule_into_it() {
             let (at, entries) = (tab.history.at.get(), tab.history.entries.borrow().len());
             let before = (tab.page.latest().screen.clone(), tab.digest());
             match random.random_range(0..9) {
-                0 | 1 => tab.show(names.choose(&mut random).unwrap(), Opening::Start),
+                0 | 1 => {
+                    tab.show(names.choose(&mut random).unwrap(), Opening::Start);
+                    // As `ExampleAddress` does when the open example is chosen again.
+                    remember(&tab.page);
+                }
                 2 => tab.page.show(screens.choose(&mut random).unwrap().clone()),
                 kind @ (3 | 4) => {
                     tab.history.at.set(if kind == 3 {
