@@ -112,10 +112,12 @@ test("the last steps are done again, up to the same moment", async (t) => {
 test("with the rule repaired, the replay runs to the step that refuses, and says why", async (t) => {
   const page = await broken(t);
   const digest = await call(page, "digest");
+  const readRulesOff = async () => (await call(page, "recording")).setup.rulesOff ?? [];
+  assert.equal((await readRulesOff()).length, 1);
   await button(page, "Turn the rule on and replay").click();
   await page.getByText(/^step 1 of/).waitFor();
   assert.match(await page.locator(".caption-text").innerText(), /^S\d denies its vote to S[23] in term 1: it has already voted for S[23]/);
-  assert.deepEqual((await state(page)).rulesOff ?? [], []);
+  assert.deepEqual(await readRulesOff(), []);
   await button(page, "Play").first().click();
   await playUntil(page, () => document.querySelector("[data-do=play]").textContent === "Play");
   assert.deepEqual((await state(page)).violations, [], "with the rule on, the promise holds");

@@ -73,8 +73,10 @@ for (const seed of UNLESS_LONG ? [1] : [1, 2, 3, 4, 5]) {
       await go();
     };
     const isExample = () => entries[at].startsWith("?show");
+    const show = (name) => entries[at] !== "?learn" && visit(`?show=${name}`, () => openExample(page, name));
     const moves = {
-      example: () => entries[at] !== "?learn" && ((name) => visit(`?show=${name}`, () => openExample(page, name)))(["double-vote", "figure-8"][choose(2)]),
+      broken: () => show("double-vote"),
+      example: () => show("figure-8"),
       learn: () => visit("?learn", () => control(page, "show-lessons").click()),
       explore: () => visit("", () => control(page, "explore").click()),
       close: () => isExample() && visit("", () => page.locator(".playback .close").click()),
@@ -83,13 +85,13 @@ for (const seed of UNLESS_LONG ? [1] : [1, 2, 3, 4, 5]) {
       forward: () => at < entries.length - 1 && (at++, page.goForward()),
       reload: () => page.reload().then(() => started(page)),
     };
-    const taken = ["example", "reload", "back", "forward", "close"];
+    const taken = ["broken", "reload", "back", "forward", "close"];
     while (taken.length < 20) taken.push(Object.keys(moves)[choose(Object.keys(moves).length)]);
 
     for (const [step, move] of taken.entries()) {
       await moves[move]();
       await hasTitle(page, TITLES[entries[at]]);
-      const { rulesOff = [] } = await call(page, "state");
+      const { rulesOff = [] } = (await call(page, "recording")).setup;
       const where = `${taken.slice(0, step + 1)}`;
       assert.equal(rulesOff.length > 0, entries[at] === "?show=double-vote", where);
       if (entries[at] === "") await eventually(async () => (await call(page, "digest")) === digest, where);
