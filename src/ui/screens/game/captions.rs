@@ -161,7 +161,7 @@ fn tell_fate(replay: &Replay) -> LocalizedText {
     }
 }
 
-/// A receipt looks like progress, so the player is told at once if no attack can reach it.
+/// A receipt looks like progress, so the player is told at once if its payment is safe for now.
 fn tell_own_turn(game: &Game, turn: &Turn) -> Caption {
     let [headline, more] = tell_turn(turn, game.hand());
     match turn.confirmed().last() {
