@@ -3,6 +3,7 @@
 import { createEditor as createPrismEditor } from "prism-code-editor";
 import { editHistory, indentSelectedLines, insertTab } from "prism-code-editor/commands";
 import { getLineBefore, insertText, setSelection } from "prism-code-editor/utils";
+import { fitPaste } from "./paste.js";
 /* oxlint-disable import/no-unassigned-import -- These register grammars and add styles. */
 import "prism-code-editor/prism/languages/javascript";
 import "prism-code-editor/prism/languages/python";
@@ -61,6 +62,13 @@ export function createEditor(parent, { language, value, label, describedBy, read
   // Firefox would make the scrolling container a tab stop of its own.
   container.tabIndex = -1;
   addKeys(editor, size, opener, onTest);
+  textarea.addEventListener("paste", (event) => {
+    const [start, end] = editor.getSelection();
+    const text = fitPaste(event.clipboardData?.getData("text/plain") ?? "", editor.value, start, end, { size, opener });
+    if (text === undefined || readOnly) return;
+    event.preventDefault();
+    insertText(editor, text);
+  });
 
   const clearMark = () => container.querySelector(".marked-line")?.classList.remove("marked-line");
   editor.on("update", (text) => {
