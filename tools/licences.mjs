@@ -43,12 +43,21 @@ function describeDecoder() {
   return { name: `${name} ${version}`, licence: license, notes: [`By ${author}.`, ...notices], texts: [readSpdx(license)] };
 }
 
+/**
+ * @param {string} name
+ * @returns {Component}
+ */
+function describePackage(name) {
+  const { version, license } = JSON.parse(read(`node_modules/${name}/package.json`));
+  return { name: `${name} ${version}`, licence: license, notes: [], texts: [read(`node_modules/${name}/LICENSE`)] };
+}
+
 /** @returns {Component[]} */
 function listSiteAssets() {
-  const { name, version, license } = JSON.parse(read("node_modules/prism-code-editor/package.json"));
   return [
     { name: "The font Inter", licence: "OFL-1.1", notes: [], texts: [read("static/fonts/LICENSE.txt")] },
-    { name: `${name} ${version}`, licence: license, notes: [], texts: [read(`node_modules/${name}/LICENSE`)] },
+    describePackage("prism-code-editor"),
+    describePackage("acorn"),
     describeDecoder(),
     ...listMdBook(readSpdx),
     ...listPyodide(readSpdx),

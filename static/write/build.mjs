@@ -46,6 +46,10 @@ export async function bundle(outdir, entryPoints) {
     plugins: [kitImports],
   });
   copyFileSync(join(here, "guest.html"), join(outdir, "guest.html"));
+  if (entryPoints.includes("javascript.js")) {
+    // A script, not a module: the worker runs it in the middle of a step, where it can't wait for an import.
+    await build({ absWorkingDir: here, entryPoints: ["tracer.js"], outdir, bundle: true, minify: true, globalName: "tracer", logLevel: "warning" });
+  }
   if (entryPoints.includes("python.js")) {
     for (const [name, path] of Object.entries(PYTHON_FILES)) copyFileSync(path, join(outdir, name));
   }

@@ -2,6 +2,7 @@
 
 import { addPrinted, createGuest, describeError, IO, simulateEnvironment, takePrinted } from "../../crates/guest/kits/wavetank.mjs";
 import { moduleUrl } from "./modules.js";
+import { addTracing } from "./twin.js";
 import { format } from "./util.js";
 
 /** @import { ServerClass } from "../../crates/guest/kits/wavetank.mjs" */
@@ -16,8 +17,11 @@ const IMPORT = /((?:^|;)[ \t]*(?:import|(?:import|export)\b[^;"'`]*?\bfrom)\s*["
 // The worker removes this global before the learner's code runs.
 const { reportError } = globalThis;
 
-/** @returns {Promise<(source: string) => Promise<(line: string) => string>>} */
-export async function prepare() {
+/**
+ * @param {string} tracerScript
+ * @returns {Promise<(source: string) => Promise<(line: string) => string>>}
+ */
+export async function prepare(tracerScript) {
   /** @type {ServerClass | undefined} */
   let Server;
   const run = (/** @type {ServerClass} */ value) => {
@@ -40,7 +44,7 @@ export async function prepare() {
       throw Object.assign(new Error([text.replaceAll(kitUrl, KIT), ...printed].join("\n")), { serverLine: line ?? syntaxErrorLine(error, url) });
     }
     if (!Server) throw new Error("The file must end with run(Server).");
-    return createGuest(Server, locate);
+    return addTracing(createGuest(Server, locate), FILE, source, tracerScript);
   };
 }
 

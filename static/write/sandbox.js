@@ -67,17 +67,18 @@ export function createSandbox(language) {
 
   /** Returns a frame that is ready for a source, or null if its worker stays silent. */
   async function start() {
-    const [script, runtime, python, judge, judgeWasm] = await Promise.all([
+    const [script, runtime, python, tracer, judge, judgeWasm] = await Promise.all([
       fetchText("worker.js"),
       fetchText(`${language}.js`),
       language === "python" ? loadPython() : undefined,
+      language === "javascript" ? fetchText("tracer.js") : undefined,
       fetchText("../judge.js"),
       fetchBytes("../judge_bg.wasm"),
     ]);
     checkOpen();
     const frame = new Frame(script);
     current = frame;
-    const outcome = await frame.send({ type: "prepare", runtime, python, judge, judgeWasm }, () => START_LIMIT_MS);
+    const outcome = await frame.send({ type: "prepare", runtime, python, tracer, judge, judgeWasm }, () => START_LIMIT_MS);
     return "text" in outcome ? { frame, used: false } : null;
   }
 

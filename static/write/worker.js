@@ -9,7 +9,8 @@ import { moduleUrl } from "./modules.js";
  * Steps count from 1 in each job. Each step in one of the `ranges`, which include both ends, is announced. Of the others,
  * one is announced after `stride` steps, or sooner. `stuck` lists a step once for each time that it did not return.
  * @typedef {{ ranges: [number, number][], stride: number, stuck: number[] }} Plan
- * @typedef {{ type: "prepare", runtime: string, judge: string, judgeWasm: ArrayBuffer, python?: PythonFiles }} Prepare
+ * @typedef {{ type: "prepare", runtime: string, judge: string, judgeWasm: ArrayBuffer, python?: PythonFiles,
+ *   tracer?: string }} Prepare
  * @typedef {{ type: "snapshot", runtime: string, python: PythonFiles }} Snapshot
  * @typedef {{ type: "work", job: string, words: string, plan: Plan }} Work
  * @typedef {{ type: "check" } | Prepare | Snapshot | { type: "load", source: string } | Work} Request
@@ -43,7 +44,7 @@ async function prepare(files) {
   glue.initSync({ module: await WebAssembly.compile(files.judgeWasm) });
   judge = glue;
   const runtime = await import(moduleUrl(files.runtime));
-  load = await runtime.prepare(files.python);
+  load = await runtime.prepare(files.python ?? files.tracer);
   lockGlobals();
   return { type: "done", text: "" };
 }

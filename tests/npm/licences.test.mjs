@@ -63,6 +63,7 @@ const PRODUCTS = {
       slab: MIT,
       "The font Inter": /SIL OPEN FONT LICENSE/,
       "prism-code-editor": MIT,
+      acorn: MIT,
       "xz-decompress": /Steve Sanderson[^]*Igalia[^]*Permission is hereby granted/,
       mdBook: /Source: [^]*Mozilla Public License/,
       elasticlunr: MIT,

@@ -21,9 +21,10 @@ async function download(page, start) {
   return { name: file.suggestedFilename(), bytes, text: String(bytes) };
 }
 
-test("the editor and the JavaScript runtime weigh at most 50 kB, and Python 6.4 MB", () => {
+test("the editor and the JavaScript runtime weigh at most 50 kB, its tracer 37 kB, and Python 6.4 MB", () => {
   const files = readdirSync(DIST, { recursive: true }).map((name) => name.replaceAll("\\", "/"));
-  for (const [pattern, bound] of [[/^write(-[0-9a-f]{16})?\/write\/(?!python)/, 50_000], [/\/python[^/]*$/, 6_400_000]]) {
+  const bounds = [[/^write(-[0-9a-f]{16})?\/write\/(?!python|tracer)/, 50_000], [/\/write\/tracer\.js$/, 37_000], [/\/python[^/]*$/, 6_400_000]];
+  for (const [pattern, bound] of bounds) {
     const gzip = files.filter((name) => pattern.test(name)).reduce((sum, name) => sum + gzipSync(readFileSync(join(DIST, name)), { level: 9 }).length, 0);
     assert.ok(gzip > 0 && gzip <= bound, `${pattern}: ${gzip} bytes`);
   }
