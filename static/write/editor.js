@@ -8,6 +8,7 @@ import { fitPaste } from "./paste.js";
 import "prism-code-editor/prism/languages/javascript";
 import "prism-code-editor/prism/languages/python";
 import "./editor.css";
+import { addStepMarks } from "./step_marks.js";
 
 /** @import { PrismEditor } from "prism-code-editor" */
 
@@ -70,9 +71,11 @@ export function createEditor(parent, { language, value, label, describedBy, read
     insertText(editor, text);
   });
 
+  const stepMarks = addStepMarks(editor);
   const clearMark = () => container.querySelector(".marked-line")?.classList.remove("marked-line");
   editor.on("update", (text) => {
     clearMark();
+    stepMarks.clear();
     if (isSettingValue) return;
     // Undo may move the caret far. The library's extension for this needs an inline style, which the page forbids.
     revealLine(text.slice(0, textarea.selectionEnd).split("\n").length);
@@ -117,10 +120,17 @@ export function createEditor(parent, { language, value, label, describedBy, read
       element.classList.add("marked-line");
       revealLine(line);
     },
+    /**
+     * @param {string} marks as JSON
+     * @param {Uint32Array} named
+     * @param {boolean} isLive
+     */
+    markStep: (marks, named, isLive) => stepMarks.set(JSON.parse(marks), [...named], isLive),
     showLine,
     focus: () => textarea.focus({ preventScroll: true }),
     remove() {
       history.value = editor.value;
+      stepMarks.remove();
       editor.remove();
     },
   };

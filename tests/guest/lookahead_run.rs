@@ -5,10 +5,9 @@ use crate::builtin_server_as_guest::own;
 use wavetank::raft::{Options, Rule, ServerId, ServerSet};
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::{Run, RunDriver, Timeline};
-use wavetank_guest::failure_diagram::FailureDiagramRowKind;
 use wavetank_guest::live_run::{LearnerCodeRunRequest, LearnerCodeRunResult};
 use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestResult};
-use wavetank_guest::{CourseStage, GuestTestSuite};
+use wavetank_guest::{CourseStage, GuestTestSuite, StepLines};
 
 const AHEAD_US: u64 = 500_000;
 
@@ -17,7 +16,8 @@ fn play(suite: &GuestTestSuite, timeline: Option<&Timeline>, until_us: u64) -> L
     let watch = LearnerCodeRunRequest {
         setup: Setup::new(3, 7),
         seats: ServerSet::first(3),
-        saves: true,
+        start: String::new(),
+        stage: CourseStage::Survive,
         actions,
         until_us,
     };
@@ -69,7 +69,7 @@ fn a_run_waits_for_answers_and_refuses_those_that_contradict_it() {
 }
 
 #[test]
-fn a_mistake_has_a_picture_and_a_fault_run_that_shows_its_cost() {
+fn a_mistake_has_a_run_and_a_fault_run_that_shows_its_cost() {
     let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
     let suite = GuestTestSuite::new(&start, LIMIT, 1);
     let SandboxTestResult::Failed(report) =
@@ -77,21 +77,51 @@ fn a_mistake_has_a_picture_and_a_fault_run_that_shows_its_cost() {
     else {
         panic!("it passes")
     };
-    let parts: Vec<FailureDiagramRowKind> = report.picture.iter().map(|row| row.part).collect();
-    assert_eq!(
-        parts,
-        [
-            FailureDiagramRowKind::Before,
-            FailureDiagramRowKind::Input,
-            FailureDiagramRowKind::After,
-            FailureDiagramRowKind::Allowed
-        ]
-    );
-    assert!(report.picture[2].cells.iter().any(|cell| cell.is_deleted));
+    assert!(report.run.is_some());
+    // This guest knows nothing of `wantsLines`, like the kits of earlier releases.
+    assert!(!report.steps.is_empty() && report.steps.iter().all(|step| step.lines == StepLines::Unknown));
     let SandboxTestResult::Failed(cost) =
         SandboxTestJob::Cost(CourseStage::Follow, report.verdict.check).run(&suite, &|_| ())
     else {
         panic!("no storm shows it")
     };
     assert_eq!((cost.verdict.check.as_str(), cost.run.is_some()), ("property", true));
+}
+
+#[test]
+fn the_scene_of_each_stage_shows_what_that_stage_adds_and_goes_on_in_another_sandbox() {
+    let start = own(Options::default(), &[]);
+    let [suite, other] = [(); 2].map(|()| GuestTestSuite::new(&start, LIMIT, 1));
+    for stage in CourseStage::ALL {
+        let watch = |suite, job: SandboxTestJob| match job.run(suite, &|_| ()) {
+            SandboxTestResult::Watched(watched) => watched,
+            other => panic!("{other:?}"),
+        };
+        let first = watch(&suite, SandboxTestJob::Scene(stage, 3));
+        let mut timeline = Timeline::of(&first.recording).unwrap();
+        timeline.set_live(true);
+        timeline.take_answers(first.recording.start, first.events).unwrap();
+
+        let until_us = first.recording.end.at_us + 700_000;
+        let job = SandboxTestJob::Watch(LearnerCodeRunRequest::continuing(&timeline, stage, until_us).into());
+        let later = watch(&suite, job.clone());
+        assert_eq!(later, watch(&other, job), "{stage:?}");
+        timeline.take_answers(later.recording.start, later.events).unwrap();
+        timeline.run_until(until_us);
+
+        let (run, world) = (timeline.run(), timeline.run().world());
+        let leaders = run.checker().leaders().count();
+        let applied = world.servers().iter().map(|server| server.applied.0).min().unwrap();
+        let has_log = |slot: usize| world.servers()[slot].node.log() == world.servers()[0].node.log();
+        let is_shown = match stage {
+            CourseStage::Vote => world.servers()[0].node.voted_for() == ServerId::new(2) && leaders == 1,
+            CourseStage::Win => leaders >= 1,
+            CourseStage::Lead => leaders == 2,
+            CourseStage::Follow => has_log(1) && has_log(2),
+            CourseStage::Commit => applied >= 1 && leaders == 1,
+            CourseStage::Survive => applied >= 2 && leaders == 2,
+            CourseStage::Storm => run.actions().len() > 10,
+        };
+        assert!(is_shown && run.violations().is_empty(), "{stage:?}: {leaders} leaders, {applied} applied");
+    }
 }

@@ -11,12 +11,14 @@ mod folders;
 mod go_lab;
 #[path = "../common/interpreter.rs"]
 mod interpreter;
+mod line_marks;
 mod lookahead_run;
 mod planted_mistakes;
 mod protocol_slips;
 mod solution_patches;
 mod story;
 mod third_party;
+mod unseen_servers;
 mod unusual_servers;
 
 use std::ffi::OsString;

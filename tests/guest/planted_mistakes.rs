@@ -3,7 +3,6 @@
 
 use crate::solution_patches::{SolutionPatch, read};
 use crate::{LIMIT, process, stage};
-use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestResult};
 use wavetank_guest::{CourseStage, GuestTestSuite};
 
 fn variants() -> Vec<SolutionPatch> {
@@ -34,20 +33,6 @@ fn a_suite_that_stops_early_gives_the_same_verdict() {
     let early = stage(&GuestTestSuite::new(&start, LIMIT, 1).stopping_early(), CourseStage::Follow, 0);
     assert!(early.drills < all.drills, "{} drills", early.drills);
     assert_eq!(early.failure.unwrap(), all.failure.unwrap());
-}
-
-#[test]
-fn the_picture_of_a_leaders_step_has_the_index_that_it_changed() {
-    let mistake = mistakes().into_iter().find(|it| it.name == "nextIndexFallsBelowOne").unwrap();
-    let start = process(&mistake.command());
-    let suite = GuestTestSuite::new(&start, LIMIT, 2).stopping_early();
-    let SandboxTestResult::Failed(report) =
-        SandboxTestJob::Test(vec![CourseStage::Commit]).run(&suite, &|_| ())
-    else {
-        panic!("it passes")
-    };
-    let lines = &report.picture[2].lines;
-    assert!(lines[0].starts_with("next_index[S") && lines[0].ends_with("]: 1 → 0"), "{lines:?}");
 }
 
 #[test]

@@ -40,7 +40,7 @@ pub struct SolutionPatch {
     /// The stage that must detect the mistake, or that a legal variant affects most.
     pub stage: Option<CourseStage>,
     /// Pairs of whole source lines and their replacements.
-    hunks: Vec<(String, String)>,
+    pub hunks: Vec<(String, String)>,
 }
 
 pub fn read(text: &str) -> Vec<SolutionPatch> {
@@ -67,7 +67,11 @@ pub fn read(text: &str) -> Vec<SolutionPatch> {
 
 impl SolutionPatch {
     pub fn source(&self) -> String {
-        self.hunks.iter().fold(include_str!("solution.py").to_owned(), |source, (old, new)| {
+        self.apply_to(include_str!("solution.py"))
+    }
+
+    pub fn apply_to(&self, source: &str) -> String {
+        self.hunks.iter().fold(source.to_owned(), |source, (old, new)| {
             let old = format!("\n{old}");
             assert_eq!(source.matches(&old).count(), 1, "{}: {old}", self.name);
             source.replace(&old, &format!("\n{new}"))
@@ -81,18 +85,28 @@ impl SolutionPatch {
     /// Writes the patched server beside `wavetank.py`, and returns the command that runs it with this timer
     /// style.
     pub fn styled_command(&self, style: ServerTimerStyle) -> Vec<OsString> {
-        // Tests run at the same time, and must not rewrite each other's files.
-        let test = std::thread::current().name().unwrap_or_default().replace(':', "-");
-        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("patched").join(test).join(&self.name);
-        fs::create_dir_all(&folder).unwrap();
-        let [(server, _), (kit, kit_source)] = wavetank_guest::PYTHON;
-        fs::write(folder.join(kit), kit_source).unwrap();
-        fs::write(folder.join(server), self.source()).unwrap();
+        let command = write_server(wavetank_guest::PYTHON, &self.name, &self.source());
         if style == PLAIN {
-            return vec![PYTHON.clone(), folder.join(server).into()];
+            return command;
         }
-        fs::write(folder.join("styles.py"), include_str!("styles.py")).unwrap();
+        let styles = Path::new(&command[1]).with_file_name("styles.py");
+        fs::write(&styles, include_str!("styles.py")).unwrap();
         let [factor, polls] = [style.factor.to_string(), style.polls.to_string()].map(OsString::from);
-        vec![PYTHON.clone(), folder.join("styles.py").into(), folder.join(server).into(), factor, polls]
+        vec![PYTHON.clone(), styles.into(), command[1].clone(), factor, polls]
     }
+}
+
+/// Writes a server beside its kit, and returns the command that runs it.
+pub fn write_server(
+    [(server, _), (kit, kit_source)]: [(&str, &str); 2],
+    name: &str,
+    code: &str,
+) -> Vec<OsString> {
+    // Tests run at the same time, and must not rewrite each other's files.
+    let test = std::thread::current().name().unwrap_or_default().replace(':', "-");
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("patched").join(test).join(name);
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join(kit), kit_source).unwrap();
+    fs::write(folder.join(server), code).unwrap();
+    vec![if server.ends_with(".py") { PYTHON.clone() } else { "node".into() }, folder.join(server).into()]
 }

@@ -18,7 +18,8 @@ fn play_both(script: &str, seed: u64) -> [Run; 2] {
     let request = LearnerCodeRunRequest {
         setup,
         seats: ServerSet::first(5),
-        saves: true,
+        start: String::new(),
+        stage: wavetank_guest::CourseStage::Survive,
         actions: Vec::new(),
         until_us: 0,
     };

@@ -10,8 +10,8 @@ const SOURCES: &str = "crates/guest/kits/python";
 const JOINED: &str = "crates/guest/kits/wavetank.py";
 
 /// The modules after `__init__`, in order. Those that a learner needs to read come first.
-const MODULES: &str = "interface messages checks codec instance errors output host clock fields protocol \
-                       state_file udp member prompt main";
+const MODULES: &str = "interface messages checks codec instance errors output host clock fields tracer \
+                       protocol state_file udp member prompt main";
 
 /// Writes the joined file.
 pub fn write() -> TaskResult {

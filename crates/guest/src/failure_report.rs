@@ -1,14 +1,16 @@
 //! The report of a failed test: the verdict, a transcript of the steps that show it, and a recording for the
 //! page.
 
-use crate::failure_diagram::{self, FailureDiagramRow};
+use crate::connection::GuestConnection;
 use crate::guest_host::GuestHost;
 use crate::i18n::{DefaultNameSpelling, NameSpellingStyle};
 use crate::judge::GuestTestFinding;
+use crate::line_trace::{LineFact, write_marks};
 use crate::print_samples::describe_top_level;
 use crate::server_step_record::{GuestHandshake, GuestInput};
 use crate::sim::EventId;
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
+use crate::step_replay::{InputLog, ShownStep, StepLines};
 use crate::test_cluster_run::GuestTestRun;
 use crate::timeline::{CAPTION_MAX, Caption, RunDocument};
 use crate::transcript::{describe_faults, describe_step, find_last_prints, find_last_steps, write_whole_run};
@@ -55,6 +57,9 @@ pub struct GuestTestFailure {
     /// More facts about the run, which need not be the failure's cause.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub remarks: Vec<String>,
+    /// The lines that touched the check's subject in the deciding step.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub line_fact: Option<LineFact>,
     /// All faults and steps of the run, as text.
     #[serde(skip)]
     pub whole_run: String,
@@ -69,8 +74,12 @@ pub struct GuestTestFailure {
     /// The line at which a handler failed.
     #[serde(skip)]
     pub(crate) line: Option<u64>,
+    /// The steps at the end of `script`, with their lines once they are traced.
     #[serde(skip)]
-    pub(crate) picture: Vec<FailureDiagramRow>,
+    pub steps: Vec<ShownStep>,
+    /// The run's inputs, until the steps are traced.
+    #[serde(skip)]
+    pub(crate) inputs_to_trace: InputLog,
 }
 
 impl FindingDescription {
@@ -120,7 +129,9 @@ impl GuestTestFailure {
             rule: finding.check.rule().into(),
             check: Some(finding.check),
             line: None,
-            picture: Vec::new(),
+            line_fact: None,
+            steps: Vec::new(),
+            inputs_to_trace: InputLog::default(),
         }
     }
 
@@ -163,18 +174,25 @@ impl GuestTestFailure {
             .sentence
             .extend(trial.host().find_protocol_slips(finding).iter().map(|slip| format!("\n{slip}")));
 
-        let shown = if trial.world.is_manual() {
+        let mut shown = if trial.world.is_manual() {
             trial.host().steps.active_positions().collect()
         } else {
             find_last_steps(&trial.host().list_steps(), finding.server, EventId(trial.world.events()))
         };
         let last = shown.last().map(|nth| trial.host().steps.get(*nth).clone());
         let (line, trace) = last.map(|turn| (turn.line, turn.trace)).unwrap_or_default();
+        shown.extend(find_last_prints(&trial.host().list_steps()));
+        let steps = {
+            let host = trial.host();
+            shown.iter().map(|nth| host.show_step(host.steps.get(*nth))).collect()
+        };
+        let inputs_to_trace = trial.host().inputs.clone();
         let mut failure = GuestTestFailure {
             test,
             inputs: count_inputs(trial),
             line,
-            picture: failure_diagram::build_rows(trial, finding),
+            steps,
+            inputs_to_trace,
             ..GuestTestFailure::with_steps(
                 trial,
                 finding,
@@ -196,11 +214,42 @@ impl GuestTestFailure {
         failure
     }
 
+    /// Adds the lines that ran in the steps that are shown. The program must be the one that failed.
+    pub(crate) fn trace(&mut self, guest: &mut GuestConnection) {
+        let subjects = self.check.map_or(&[][..], JudgeCheck::subjects);
+        std::mem::take(&mut self.inputs_to_trace).trace(guest, &mut self.steps, subjects);
+        if let Some(StepLines::Ran(_, fact)) = self.steps.last().map(|step| &step.lines) {
+            self.line_fact.clone_from(fact);
+        }
+    }
+
+    /// Whether the report has steps that [`Self::trace`] could add to.
+    pub(crate) fn can_be_traced(&self) -> bool {
+        self.steps.iter().any(|step| step.logged.is_some())
+    }
+
+    /// Returns the transcript, in which each step ends with its lines. The last also says what each line did.
+    pub(crate) fn script_with_lines(&self) -> Vec<FailureTranscriptStep> {
+        let mut script = self.script.clone();
+        for (nth, (told, step)) in script.iter_mut().rev().zip(self.steps.iter().rev()).enumerate() {
+            match &step.lines {
+                StepLines::Ran(marks, _) => told.outcome.extend(write_marks(marks, nth == 0)),
+                StepLines::Differs => told.outcome.push(say!("verdict-step-differs").into()),
+                StepLines::Unknown => {}
+            }
+        }
+        script
+    }
+
     /// Formats the verdict and the transcript for a terminal.
     #[must_use]
     pub fn to_terminal_text(&self) -> String {
         let FindingDescription { sentence, source, check, cost, .. } = &self.verdict;
         let mut text = format!("{sentence}\n\n  Rule: {source} ({check})\n  Cost: {cost}\n");
+        if let Some(LineFact { text: fact, file, lines }) = &self.line_fact {
+            let place = lines.last().map(|line| format!(" ({file}:{line})")).unwrap_or_default();
+            text += &format!("  Last step: {fact}{place}\n");
+        }
         if self.script.is_empty() {
             return text;
         }
@@ -218,7 +267,7 @@ impl GuestTestFailure {
             inputs => format!("The last steps, of {inputs} in the run:\n"),
         };
 
-        text.extend(self.script.iter().map(FailureTranscriptStep::to_text));
+        text.extend(self.script_with_lines().iter().map(FailureTranscriptStep::to_text));
         text += "A log is shown by the terms of its entries.\n";
         text.extend(self.remarks.iter().map(|remark| format!("\n{remark}\n")));
         text

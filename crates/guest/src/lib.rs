@@ -8,7 +8,6 @@
 
 mod codec;
 mod connection;
-pub mod failure_diagram;
 mod failure_report;
 mod fault_runs;
 mod fault_script;
@@ -18,6 +17,7 @@ pub mod go_lab;
 mod guest_host;
 mod judge;
 mod language;
+mod line_trace;
 pub mod live_run;
 mod liveness;
 mod own_fields;
@@ -36,6 +36,7 @@ mod situation_coverage;
 mod stage_outcome;
 mod stages_and_checks;
 mod stderr_capture;
+mod step_replay;
 mod step_tests;
 mod suite;
 mod test_cluster_run;
@@ -51,9 +52,11 @@ pub use failure_report::{FindingDescription, FindingListener, GuestTestFailure};
 pub use fault_runs::FAULTS_DURATION_US;
 pub use field_naming::FieldNaming;
 pub use language::{LANGUAGES, ProgrammingLanguage};
+pub use line_trace::{LineFact, MarkedLine};
 pub use process::{GuestLaunchConfig, GuestLineTransport, GuestProcess};
 pub use stage_outcome::StageOutcome;
 pub use stages_and_checks::{CourseStage, FindingSeverity};
+pub use step_replay::{ShownStep, StepLines};
 pub use suite::{GuestTestKind, GuestTestSuite, TestProgressCallback};
 
 use wavetank_base::i18n;

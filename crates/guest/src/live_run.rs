@@ -4,11 +4,11 @@
 use crate::failure_report::FindingDescription;
 use crate::printed_output::with_mark;
 use crate::protocol_host::GuestUnderTest;
-use crate::raft::ServerSet;
-use crate::sim::Setup;
+use crate::raft::{ServerId, ServerSet};
+use crate::sim::{Setup, notation};
 use crate::stages_and_checks::CourseStage;
 use crate::test_cluster_run::{GuestTestRun, empty_followers};
-use crate::timeline::{Recording, RunTimestamp, TimedAction, moment};
+use crate::timeline::{Recording, RunTimestamp, TimedAction, Timeline, moment};
 use crate::verdict_text::say;
 use serde::{Deserialize, Serialize};
 
@@ -25,8 +25,11 @@ pub struct LearnerCodeRunRequest {
     pub setup: Setup,
     /// The servers that run the learner's code.
     pub seats: ServerSet,
-    /// Whether the learner's code must persist its own state, which early stages do for it.
-    pub saves: bool,
+    /// The cluster's first state in the shorthand notation. Without one, all logs are empty.
+    #[serde(default)]
+    pub start: String,
+    /// The learner's code gets the inputs of this stage. Before the one that saves, its state is saved for it.
+    pub stage: CourseStage,
     /// All actions of the run. The first ones boot the learner's servers, and may be omitted if there are no
     /// others.
     pub actions: Vec<TimedAction>,
@@ -41,8 +44,8 @@ pub struct LearnerCodeRunResult {
     pub recording: Recording,
     /// The number of events that the recorded answers cover.
     pub events: u64,
-    /// The servers' printed output, by event number.
-    pub printed: Vec<(u64, String)>,
+    /// What the servers printed, with the number of each step's event and its server.
+    pub printed: Vec<(u64, ServerId, String)>,
     /// The error that ended the run, if a handler failed.
     pub error: Option<String>,
     /// The source line at which a handler failed.
@@ -52,16 +55,25 @@ pub struct LearnerCodeRunResult {
 }
 
 impl LearnerCodeRunRequest {
-    pub(crate) fn stage(&self) -> CourseStage {
-        if self.saves { CourseStage::Survive } else { CourseStage::Commit }
+    /// Returns the request that continues the open branch of a timeline.
+    #[must_use]
+    pub fn continuing(timeline: &Timeline, stage: CourseStage, until_us: u64) -> LearnerCodeRunRequest {
+        let Recording { setup, start, actions, .. } = timeline.recording();
+        LearnerCodeRunRequest {
+            setup: setup.clone(),
+            seats: timeline.run().world().guest_ids(),
+            start: start.shorthand().unwrap_or_default().into(),
+            stage,
+            actions: actions.clone(),
+            until_us,
+        }
     }
 
     pub(crate) fn begin(&self, examinee: GuestUnderTest) -> GuestTestRun {
-        let trial =
-            GuestTestRun::new(examinee, &self.setup, &empty_followers(self.setup.servers), self.seats, false);
-        // The page checks the properties itself, and can go on after a violation.
-        trial.host().ignores_properties = true;
-        trial
+        let start =
+            notation::parse(&self.start).ok().filter(|it| it.len() == usize::from(self.setup.servers));
+        let start = start.unwrap_or_else(|| empty_followers(self.setup.servers));
+        GuestTestRun::new(examinee, &self.setup, &start, self.seats, false)
     }
 
     /// Whether `trial` is a prefix of the requested run, and so can be continued.
@@ -73,12 +85,20 @@ impl LearnerCodeRunRequest {
     }
 
     pub(crate) fn play(&self, trial: &mut GuestTestRun) -> LearnerCodeRunResult {
-        let has_room = |trial: &GuestTestRun| trial.host().answers.0.len() < LIVE_STEPS_MAX;
         for stamped in self.actions.iter().skip(trial.actions.len()) {
             trial.replay(stamped);
         }
         while has_room(trial) && trial.step(self.until_us) {}
+        LearnerCodeRunResult::of(trial)
+    }
+}
 
+fn has_room(trial: &GuestTestRun) -> bool {
+    trial.host().answers.0.len() < LIVE_STEPS_MAX
+}
+
+impl LearnerCodeRunResult {
+    pub(crate) fn of(trial: &GuestTestRun) -> LearnerCodeRunResult {
         let end = trial.actions.last().map_or(RunTimestamp::default(), |last| last.when);
         let (is_full, actions) = (!has_room(trial), trial.actions.clone());
         let recording = Recording { actions, end, ..trial.recording() };
@@ -102,19 +122,23 @@ impl LearnerCodeRunRequest {
 }
 
 /// Returns the first outputs of a run, by event number. That of the file's top level joins the first step's.
-fn list_prints(trial: &GuestTestRun) -> Vec<(u64, String)> {
+fn list_prints(trial: &GuestTestRun) -> Vec<(u64, ServerId, String)> {
     let host = trial.host();
-    let mut prints: Vec<(u64, String)> = Vec::new();
+    let mut prints: Vec<(u64, ServerId, String)> = Vec::new();
     for (position, turn) in host.steps.iter().enumerate() {
         let top_level = if position == 0 { host.hello.printed.as_str() } else { "" };
         if top_level.is_empty() && turn.printed.is_empty() {
             continue;
         }
         if prints.len() == PRINTED_STEPS_MAX {
-            prints.push((turn.event.0, with_mark(&turn.printed, &say!("verdict-later-output-cut"))));
+            prints.push((
+                turn.event.0,
+                turn.server,
+                with_mark(&turn.printed, &say!("verdict-later-output-cut")),
+            ));
             break;
         }
-        prints.push((turn.event.0, format!("{top_level}{}", turn.printed)));
+        prints.push((turn.event.0, turn.server, format!("{top_level}{}", turn.printed)));
     }
     prints
 }

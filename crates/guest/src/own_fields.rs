@@ -23,19 +23,21 @@ impl OwnFields {
         OwnFields(fields.as_object().into_iter().flatten().map(read).collect())
     }
 
-    /// Describes the fields that differ from `before`, or all without it. `None` if there are none.
-    pub fn describe(&self, before: Option<&OwnFields>) -> Option<LocalizedText> {
+    /// Lists the fields that differ from `before`, or all without it.
+    pub fn list(&self, before: Option<&OwnFields>) -> String {
         let changed =
             self.0.iter().filter(|(name, value)| before.and_then(|it| it.0.get(*name)) != Some(value));
         let mut fields: Vec<String> =
             changed.map(|(name, value)| excerpt(&format!("{name} = {value}")).replace('\n', " ")).collect();
-        if fields.is_empty() {
-            return None;
-        }
-
         if fields.len() > FIELDS_SHOWN {
             fields.splice(FIELDS_SHOWN.., ["…".into()]);
         }
-        Some(say!("verdict-step-fields", fields = fields.join(", ")))
+        fields.join(", ")
+    }
+
+    /// Says the same as a clause. `None` if there are no such fields.
+    pub fn describe(&self, before: Option<&OwnFields>) -> Option<LocalizedText> {
+        let fields = self.list(before);
+        (!fields.is_empty()).then(|| say!("verdict-step-fields", fields))
     }
 }

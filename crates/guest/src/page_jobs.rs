@@ -1,12 +1,12 @@
 //! The test jobs that the page sends to its sandbox, and their replies. Both travel as JSON.
 
-use crate::failure_diagram::FailureDiagramRow;
 use crate::failure_report::{FindingDescription, GuestTestFailure};
 use crate::live_run::{LearnerCodeRunRequest, LearnerCodeRunResult};
 use crate::print_samples::{PRINT_SAMPLES_SHOWN, add_samples};
-use crate::raft::Rule;
+use crate::raft::{Rule, ServerId};
 use crate::stage_outcome::StageOutcome;
 use crate::stages_and_checks::CourseStage;
+use crate::step_replay::ShownStep;
 use crate::suite::{FAULT_RUNS, GuestTestKind, GuestTestSuite};
 use crate::transcript_step::FailureTranscriptStep;
 use serde::{Deserialize, Serialize};
@@ -26,6 +26,10 @@ pub enum SandboxTestJob {
     Cost(CourseStage, String),
     /// Advances a live run that the learner steers.
     Watch(Box<LearnerCodeRunRequest>),
+    /// Begins a live run with the scene of this stage, and for a storm with this seed.
+    Scene(CourseStage, u64),
+    /// Traces the live run's last step among so many events, of this server or else of any.
+    Trace(u64, Option<ServerId>),
 }
 
 /// A job's progress: the current stage of the course, and the percentage of it that is done.
@@ -40,6 +44,8 @@ pub enum SandboxTestResult {
     Failed(Box<PageFailureReport>),
     /// A live run was advanced.
     Watched(Box<LearnerCodeRunResult>),
+    /// A step of the live run, unless it has no such step.
+    Traced(Option<Box<ShownStep>>),
 }
 
 /// A pass as the page shows it.
@@ -82,8 +88,8 @@ pub struct PageFailureReport {
     pub example: Option<Rule>,
     /// The line at which a handler failed.
     pub line: Option<u64>,
-    /// A diagram of the faulty step, or of the stalled cluster.
-    pub picture: Vec<FailureDiagramRow>,
+    /// The steps that the run shows one by one. The last decided the verdict.
+    pub steps: Vec<ShownStep>,
     /// The faults and steps that led to the failure. A step's effects and printed output are indented.
     pub script: Vec<TranscriptLine>,
     /// More facts about the run, such as an exception's traceback.
@@ -118,8 +124,8 @@ fn write_step(step: &FailureTranscriptStep, lines: &mut Vec<TranscriptLine>) {
 }
 
 fn failed(stage: CourseStage, failure: GuestTestFailure) -> SandboxTestResult {
-    let mut script = failure.faults.into_iter().map(TranscriptLine::plain).collect();
-    for step in &failure.script {
+    let mut script = failure.faults.iter().cloned().map(TranscriptLine::plain).collect();
+    for step in &failure.script_with_lines() {
         write_step(step, &mut script);
     }
 
@@ -129,7 +135,7 @@ fn failed(stage: CourseStage, failure: GuestTestFailure) -> SandboxTestResult {
         rule: failure.rule,
         example: failure.check.and_then(|check| check.example()),
         line: failure.line,
-        picture: failure.picture,
+        steps: failure.steps,
         script,
         remarks: failure.remarks,
         whole_run: failure.whole_run,
@@ -145,6 +151,13 @@ impl SandboxTestResult {
                 SandboxTestResult::Passed(PagePassReport { notes: outcome.notes, prints: outcome.prints })
             }
         }
+    }
+
+    fn of_live(
+        stage: CourseStage,
+        played: Result<LearnerCodeRunResult, Box<GuestTestFailure>>,
+    ) -> SandboxTestResult {
+        played.map_or_else(|failure| failed(stage, *failure), |it| SandboxTestResult::Watched(Box::new(it)))
     }
 
     /// Merges the replies to a job's parts, stopping at the first that does not pass.
@@ -216,10 +229,13 @@ impl SandboxTestJob {
                     None => SandboxTestResult::Passed(PagePassReport::default()),
                 }
             }
-            SandboxTestJob::Watch(watch) => match suite.play_live(watch) {
-                Ok(watched) => SandboxTestResult::Watched(Box::new(watched)),
-                Err(failure) => failed(watch.stage(), *failure),
-            },
+            SandboxTestJob::Watch(watch) => SandboxTestResult::of_live(watch.stage, suite.play_live(watch)),
+            SandboxTestJob::Scene(stage, seed) => {
+                SandboxTestResult::of_live(*stage, suite.begin_scene(*stage, *seed))
+            }
+            SandboxTestJob::Trace(events, server) => {
+                SandboxTestResult::Traced(suite.trace_live(*events, *server).map(Box::new))
+            }
         }
     }
 }

@@ -22,6 +22,7 @@ use crate::server_step_record::{
 use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
 use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName, RandomSamplePurpose, World, sample};
 use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
+use crate::step_replay::{InputLog, ShownStep, StepLines};
 use crate::time_scale::GuestTimeScale;
 use crate::timeline::recorded_guest_steps::{RecordedGuestStep, RecordedGuestSteps};
 use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary, with_timestamp};
@@ -43,13 +44,27 @@ pub struct GuestUnderTest<'a> {
     pub stage: CourseStage,
     pub timing: GuestTimeScale,
     pub tolerance: FindingTolerance,
-    /// Whether the servers are asked for their own fields. That takes time, so only a report's run does it.
-    pub wants_fields: bool,
+    pub detail: RunDetail,
+}
+
+/// How much a run keeps of its steps. Each level takes more time than the one before.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RunDetail {
+    /// What the checks need.
+    Checks,
+    /// Also all inputs, so that a step can be traced.
+    Inputs,
+    /// Also the servers' own fields, for a report.
+    Fields,
 }
 
 impl GuestUnderTest<'_> {
     pub fn with_fields(self) -> Self {
-        GuestUnderTest { wants_fields: true, ..self }
+        GuestUnderTest { detail: RunDetail::Fields, ..self }
+    }
+
+    pub fn for_live_run(self) -> Self {
+        GuestUnderTest { tolerance: FindingTolerance::Live, detail: RunDetail::Inputs, ..self }
     }
 }
 
@@ -62,6 +77,8 @@ pub enum FindingTolerance {
     Habits,
     /// The run continues even after errors, to show their consequences.
     Errors,
+    /// It also continues after a violated property, which the page shows by itself.
+    Live,
 }
 
 /// A message's original JSON, and that of the request it answers, if known.
@@ -78,7 +95,7 @@ pub struct JsonProtocolGuestHost {
     stage: CourseStage,
     pub timing: GuestTimeScale,
     tolerance: FindingTolerance,
-    wants_fields: bool,
+    detail: RunDetail,
     /// How long a server may defer required work, such as a reply.
     pub max_delay_us: Option<u64>,
     codec: ProtocolCodec,
@@ -92,6 +109,7 @@ pub struct JsonProtocolGuestHost {
     committed: Index,
     names: UsedNames,
     probe: ReplayProbe,
+    pub inputs: InputLog,
     pub steps: ProtocolSteps,
     pub answers: RecordedGuestSteps,
     /// The finding that ended the run.
@@ -220,7 +238,7 @@ impl GuestHost for JsonProtocolGuestHost {
 
 impl JsonProtocolGuestHost {
     pub fn new(examinee: GuestUnderTest, servers: u8, committed: Index) -> JsonProtocolGuestHost {
-        let GuestUnderTest { guest, stage, timing, tolerance, wants_fields } = examinee;
+        let GuestUnderTest { guest, stage, timing, tolerance, detail } = examinee;
         let hello = lock(guest).hello.clone();
         JsonProtocolGuestHost {
             guest: Arc::clone(guest),
@@ -229,7 +247,7 @@ impl JsonProtocolGuestHost {
             stage,
             timing,
             tolerance,
-            wants_fields,
+            detail,
             max_delay_us: Some(timing.scale_short(100_000)),
             codec: ProtocolCodec::new(servers),
             servers: BTreeMap::new(),
@@ -238,17 +256,18 @@ impl JsonProtocolGuestHost {
             requests: HashMap::new(),
             committed,
             probe: ReplayProbe::default(),
+            inputs: InputLog::default(),
             steps: ProtocolSteps::default(),
             answers: RecordedGuestSteps::default(),
             finding: None,
             notes: Vec::new(),
-            ignores_properties: false,
+            ignores_properties: tolerance == FindingTolerance::Live,
             tolerated: BTreeSet::new(),
         }
     }
 
     pub fn tolerates_errors(&self) -> bool {
-        self.tolerance == FindingTolerance::Errors
+        matches!(self.tolerance, FindingTolerance::Errors | FindingTolerance::Live)
     }
 
     /// Lists facts about the guest's use of the protocol that may explain a finding. The run can't continue
@@ -258,6 +277,24 @@ impl JsonProtocolGuestHost {
         slips.extend(self.probe.find_slip(&mut lock(&self.guest)));
         slips.extend(self.names.describe_ignored());
         slips
+    }
+
+    /// Describes a step, so far without its lines.
+    pub fn show_step(&self, turn: &GuestInputAndAnswer) -> ShownStep {
+        ShownStep {
+            event: turn.event.0,
+            server: turn.server,
+            input: self.describe_input(turn),
+            printed: turn.printed.clone(),
+            fields: turn.fields.list(None),
+            lines: StepLines::Unknown,
+            logged: turn.logged,
+        }
+    }
+
+    /// Traces a step, and returns whether the run can go on afterwards.
+    pub fn trace_live(&self, step: &mut ShownStep) -> bool {
+        self.inputs.trace_live(&mut lock(&self.guest), step)
     }
 
     /// Says how a kit sends a reply, if the finding is about a request that got none.
@@ -335,6 +372,7 @@ impl JsonProtocolGuestHost {
         Some(GuestMessage { message: message.clone(), json, earlier: None })
     }
 
+    /// Returns the members of an input's JSON object.
     fn encode_input(
         &mut self,
         call: &GuestStepInput,
@@ -377,8 +415,7 @@ impl JsonProtocolGuestHost {
         };
 
         let now_ms = (world.now_us() + server_state.ahead_us) as f64 / 1000.0;
-        let wish = if self.wants_fields { r#","wantsFields":true"# } else { "" };
-        format!(r#"{{"in":"{kind}","to":"{id}","nowMs":{now_ms},{fields}{wish}}}"#)
+        format!(r#""in":"{kind}","to":"{id}","nowMs":{now_ms},{fields}"#)
     }
 
     fn handle_input(
@@ -390,22 +427,21 @@ impl JsonProtocolGuestHost {
     ) -> Result<GuestStepResult, GuestTestFinding> {
         let (id, at_us) = (call.server, call.world.now_us());
         server_state.inputs += 1;
-        let line = self.encode_input(call, server_state, &input, disk);
+        let members = self.encode_input(call, server_state, &input, disk);
         let mut turn = GuestInputAndAnswer {
             event: call.id,
             at_us,
             server: id,
             input,
-            before: server_state.state.clone(),
             step: None,
             printed: String::new(),
             fields: OwnFields::default(),
+            logged: None,
             line: None,
             trace: String::new(),
         };
 
-        let step = self.exchange(&line, &mut turn, server_state, disk);
-        self.probe.add_input(line);
+        let step = self.exchange(&members, &mut turn, server_state, disk);
         let report = step.as_ref().map_err(GuestTestFinding::clone).and_then(|step| {
             self.check_and_convert_step(step, server_state, call.world)
                 .map_err(|what| self.handler_finding(&turn, JudgeCheck::Protocol, what))
@@ -441,7 +477,7 @@ impl JsonProtocolGuestHost {
 
     fn exchange(
         &mut self,
-        line: &str,
+        members: &str,
         turn: &mut GuestInputAndAnswer,
         server_state: &GuestServerState,
         disk: &DurableState,
@@ -451,10 +487,17 @@ impl JsonProtocolGuestHost {
             return Err(self.handler_finding(turn, JudgeCheck::Protocol, what));
         }
 
-        let answer = lock(&self.guest).ask(line);
+        let wish = if self.detail == RunDetail::Fields { r#","wantsFields":true"# } else { "" };
+        let line = format!("{{{members}{wish}}}");
+        let answer = lock(&self.guest).ask(&line);
+        self.probe.add_input(line);
         turn.printed = read_prints(answer.as_ref().unwrap_or(&Value::Null), &lock(&self.guest).stderr);
         let answer = answer.map_err(|(check, what)| self.handler_finding(turn, check, what))?;
         self.names.add_answer(&answer);
+        if self.detail >= RunDetail::Inputs {
+            let is_start = matches!(turn.input, GuestInput::Start);
+            turn.logged = Some(self.inputs.add(turn.server, is_start, members, &answer));
+        }
         turn.fields = OwnFields::read(&answer["fields"]);
         turn.line = answer["error"]["line"].as_u64();
         turn.trace = read_output(&answer["error"]["trace"]);

@@ -3,7 +3,7 @@
 use crate::own_fields::OwnFields;
 use crate::printed_output::with_mark;
 use crate::raft::ServerId;
-use crate::server_step_record::{GuestInput, GuestStep, ReportedState};
+use crate::server_step_record::{GuestInput, GuestStep};
 use crate::sim::EventId;
 use crate::verdict_text::say;
 
@@ -17,12 +17,13 @@ pub struct GuestInputAndAnswer {
     pub at_us: u64,
     pub server: ServerId,
     pub input: GuestInput,
-    pub before: ReportedState,
     /// The decoded step. `None` if the server failed or its answer was invalid.
     pub step: Option<GuestStep>,
     pub printed: String,
     /// The server's own fields after the step, if they were asked for.
     pub fields: OwnFields,
+    /// Its position in the log of inputs, if the run keeps one and the server answered.
+    pub logged: Option<usize>,
     /// The source line at which the server's handler failed.
     pub line: Option<u64>,
     /// The calls that led to that line.

@@ -4,6 +4,8 @@
 
 use crate::connection::GuestConnection;
 use crate::i18n::LocalizedText;
+use crate::sim::Digest;
+use crate::step_replay::digest_answer;
 use crate::verdict_text::say;
 use serde_json::Value;
 
@@ -63,15 +65,10 @@ fn list_variants(inputs: &[NumberedInput]) -> Vec<(Vec<NumberedInput>, Localized
     variants
 }
 
-/// Returns the state and the effects of an answer. `None` if the program gives none.
-fn ask(guest: &mut GuestConnection, input: &Value) -> Option<(Value, Vec<String>)> {
+/// Returns a digest of an answer. `None` if the program gives none.
+fn ask(guest: &mut GuestConnection, input: &Value) -> Option<Digest> {
     if guest.is_broken {
         return None;
     }
-    let mut answer = guest.ask(&input.to_string()).ok()?;
-    // A guest may go through its peers in another order each time.
-    let mut effects: Vec<String> =
-        answer["do"].as_array().into_iter().flatten().map(Value::to_string).collect();
-    effects.sort();
-    Some((answer["state"].take(), effects))
+    Some(digest_answer(&guest.ask(&input.to_string()).ok()?))
 }

@@ -2,8 +2,11 @@
 //! particular messages, so they fit any implementation.
 
 mod initial_clusters;
+mod stage_scenes;
 mod timeouts;
 mod whole_cluster;
+
+pub use stage_scenes::play_stage_scene;
 
 use crate::i18n::LocalizedText;
 use crate::protocol_host::GuestUnderTest;

@@ -59,6 +59,7 @@ pub enum FindingSeverity {
 
 /// The possible consequence of a mistake. Each is a variant of the message `verdict-cost`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "the page has no Go lab"))]
 pub enum MistakeConsequence {
     TwoLeaders,
     StaleLeader,
@@ -126,14 +127,31 @@ impl MistakeConsequence {
     }
 }
 
+/// A field or a kind of effect that a check is about. A verdict names the lines that touched it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CheckSubject {
+    Role,
+    Term,
+    Vote,
+    Log,
+    Commit,
+    Next,
+    Match,
+    Message,
+    Timer,
+    Save,
+    Apply,
+}
+
 macro_rules! checks {
-    ($($check:ident $stage:ident $source:ident, $cost:ident;)+) => {
+    ($($check:ident $stage:ident $source:ident, $cost:ident $(, $($subject:ident)+)?;)+) => {
         /// A requirement that a server under test can break. One that matches a rule of our own server has
         /// that rule's name.
         ///
         /// If one mistake breaks several checks, the first is reported. So a general check comes before its
         /// special cases.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "the page has no Go lab"))]
         pub enum JudgeCheck { $($check,)+ }
 
         impl JudgeCheck {
@@ -154,99 +172,105 @@ macro_rules! checks {
             pub fn cost(self) -> MistakeConsequence {
                 match self { $(JudgeCheck::$check => MistakeConsequence::$cost,)+ }
             }
+
+            /// The fields and effects that this check is about, the main one last.
+            #[must_use]
+            pub fn subjects(self) -> &'static [CheckSubject] {
+                match self { $(JudgeCheck::$check => &[$($(CheckSubject::$subject),+)?],)+ }
+            }
         }
     };
 }
 
-// Each row has a check, its first stage, its variant of `verdict-source`, and its consequence. A check also
-// needs a variant of `verdict-rule`.
+// Each row has a check, its first stage, its variant of `verdict-source`, its consequence, and its subjects. A
+// check also needs a variant of `verdict-rule`.
 checks! {
     Protocol Vote Protocol, Untested;
     Deterministic Vote Protocol, Unrepeatable;
 
-    NoPlaceholderEntry Vote WriteYourOwn, OffByOne;
-    TermSurvivesCrash Vote Persistent, TwoLeaders;
-    VoteSurvivesCrash Vote Persistent, TwoLeaders;
-    LogSurvivesCrash Vote Persistent, LostWrite;
-    StartAsFollower Vote StartRole, TwoLeaders;
-    ReplyAfterFsync Survive Persistent, ForgottenPromise;
-    LeaderCountsSelfWhenDurable Survive Persistent, LostWrite;
+    NoPlaceholderEntry Vote WriteYourOwn, OffByOne, Log;
+    TermSurvivesCrash Vote Persistent, TwoLeaders, Term;
+    VoteSurvivesCrash Vote Persistent, TwoLeaders, Vote;
+    LogSurvivesCrash Vote Persistent, LostWrite, Log;
+    StartAsFollower Vote StartRole, TwoLeaders, Role;
+    ReplyAfterFsync Survive Persistent, ForgottenPromise, Save;
+    LeaderCountsSelfWhenDurable Survive Persistent, LostWrite, Save;
 
-    AdoptHigherTerm Vote AllTerm, StaleLeader;
-    TermNeverFalls Vote State, TwoLeaders;
-    TermOnlyByRule Vote State, Elections;
-    StepDownOnHigherTerm Win AllTerm, TwoLeaders;
-    RefuseStaleVoteRequest Vote Vote1, StaleLeader;
-    OneVotePerTerm Vote Vote2, TwoLeaders;
-    VoteKeptWithinTerm Vote State, TwoLeaders;
-    RecordVote Vote State, TwoLeaders;
-    GrantVote Vote Vote2, NoLeader;
-    LogUpToDate Vote UpToDate, LostWrite;
-    LastTermFirst Vote UpToDate, WrongWinner;
-    LengthBreaksTies Vote UpToDate, LostWrite;
-    ClearVoteInNewTerm Vote State, NoLeader;
-    SendCurrentTerm Vote TermField, StaleLeader;
-    StopAfterRefusal Vote Refusals, RefusalIgnored;
+    AdoptHigherTerm Vote AllTerm, StaleLeader, Term;
+    TermNeverFalls Vote State, TwoLeaders, Term;
+    TermOnlyByRule Vote State, Elections, Term;
+    StepDownOnHigherTerm Win AllTerm, TwoLeaders, Role;
+    RefuseStaleVoteRequest Vote Vote1, StaleLeader, Vote Message;
+    OneVotePerTerm Vote Vote2, TwoLeaders, Vote Message;
+    VoteKeptWithinTerm Vote State, TwoLeaders, Vote;
+    RecordVote Vote State, TwoLeaders, Vote;
+    GrantVote Vote Vote2, NoLeader, Vote Message;
+    LogUpToDate Vote UpToDate, LostWrite, Vote Message;
+    LastTermFirst Vote UpToDate, WrongWinner, Vote Message;
+    LengthBreaksTies Vote UpToDate, LostWrite, Vote Message;
+    ClearVoteInNewTerm Vote State, NoLeader, Vote;
+    SendCurrentTerm Vote TermField, StaleLeader, Message;
+    StopAfterRefusal Vote Refusals, RefusalIgnored, Vote Log Commit Message;
 
-    StartElection Win Candidate1, NoLeader;
-    NewElectionOnTimeout Win Candidate4, NoLeader;
-    ElectionTimerRuns Win FollowerTimeout, NoLeader;
-    VoteForSelf Win Candidate1, TwoLeaders;
-    AskAllServers Win Candidate1, NoLeader;
-    DescribeLastEntry Win VoteArguments, LostWrite;
-    QuorumOfAll Win Candidate2, TwoLeaders;
-    CountOnlyGranted Win Candidate2, TwoLeaders;
-    CountVotesOnce Win Candidate2, TwoLeaders;
-    LeadOnMajority Win Candidate2, NoLeader;
-    ResetTimerOnGrant Win FollowerTimeout, Elections;
-    VoteTimerOnlyOnGrant Win FollowerTimeout, LateLeader;
-    RandomisedTimeouts Win Election, SplitVotes;
-    ElectLeader Win Election, NoLeader;
+    StartElection Win Candidate1, NoLeader, Term;
+    NewElectionOnTimeout Win Candidate4, NoLeader, Term;
+    ElectionTimerRuns Win FollowerTimeout, NoLeader, Timer;
+    VoteForSelf Win Candidate1, TwoLeaders, Vote;
+    AskAllServers Win Candidate1, NoLeader, Message;
+    DescribeLastEntry Win VoteArguments, LostWrite, Message;
+    QuorumOfAll Win Candidate2, TwoLeaders, Role;
+    CountOnlyGranted Win Candidate2, TwoLeaders, Role;
+    CountVotesOnce Win Candidate2, TwoLeaders, Role;
+    LeadOnMajority Win Candidate2, NoLeader, Role;
+    ResetTimerOnGrant Win FollowerTimeout, Elections, Timer;
+    VoteTimerOnlyOnGrant Win FollowerTimeout, LateLeader, Timer;
+    RandomisedTimeouts Win Election, SplitVotes, Timer;
+    ElectLeader Win Election, NoLeader, Role;
 
-    RefuseStaleAppend Lead Append1, StaleLeader;
-    CandidateStepsBack Lead Candidate3, Elections;
-    ResetTimerOnAppend Lead FollowerTimeout, Elections;
-    AppendTimerOnlyCurrent Lead FollowerTimeout, LateElection;
-    LeaderKeepsOffice Lead Figure4, Elections;
-    OnlyLeaderSends Lead Append, TwoLeaders;
-    SendHeartbeats Lead Leader1, Elections;
-    DescribePreviousEntry Lead AppendArguments, LogsDiffer;
-    SendOwnEntries Lead AppendArguments, LogsDiffer;
-    SendCommitIndex Lead AppendArguments, EarlyApply;
+    RefuseStaleAppend Lead Append1, StaleLeader, Message;
+    CandidateStepsBack Lead Candidate3, Elections, Role;
+    ResetTimerOnAppend Lead FollowerTimeout, Elections, Timer;
+    AppendTimerOnlyCurrent Lead FollowerTimeout, LateElection, Timer;
+    LeaderKeepsOffice Lead Figure4, Elections, Role;
+    OnlyLeaderSends Lead Append, TwoLeaders, Message;
+    SendHeartbeats Lead Leader1, Elections, Message;
+    DescribePreviousEntry Lead AppendArguments, LogsDiffer, Message;
+    SendOwnEntries Lead AppendArguments, LogsDiffer, Message;
+    SendCommitIndex Lead AppendArguments, EarlyApply, Message;
 
-    PrevLogIndex Follow Append2, LogsDiffer;
-    PrevLogTerm Follow Append2, LogsDiffer;
-    HeartbeatChecked Follow Append2, Miscounted;
-    AcceptMatchingEntries Follow AppendResults, Behind;
-    AppendOnlyNew Follow Append4, LogsDiffer;
-    DeleteConflicts Follow Append3, LogsDiffer;
-    AppendNewEntries Follow Append4, LostWrite;
-    TruncateOnlyOnConflict Follow Append3, ErasedEntries;
-    NewTailReplacesSuffix Follow Append3, LogsDiffer;
-    CommitUpToLeaderCommit Follow Append5, LogsDiffer;
-    CommitUpToLastNew Follow Append5, LogsDiffer;
-    CommitNeverFalls Follow State, AppliedTwice;
-    FollowLeaderCommit Follow Append5, Behind;
+    PrevLogIndex Follow Append2, LogsDiffer, Message;
+    PrevLogTerm Follow Append2, LogsDiffer, Message;
+    HeartbeatChecked Follow Append2, Miscounted, Message;
+    AcceptMatchingEntries Follow AppendResults, Behind, Message;
+    AppendOnlyNew Follow Append4, LogsDiffer, Log;
+    DeleteConflicts Follow Append3, LogsDiffer, Log;
+    AppendNewEntries Follow Append4, LostWrite, Log;
+    TruncateOnlyOnConflict Follow Append3, ErasedEntries, Log;
+    NewTailReplacesSuffix Follow Append3, LogsDiffer, Log;
+    CommitUpToLeaderCommit Follow Append5, LogsDiffer, Commit;
+    CommitUpToLastNew Follow Append5, LogsDiffer, Commit;
+    CommitNeverFalls Follow State, AppliedTwice, Commit;
+    FollowLeaderCommit Follow Append5, Behind, Commit;
 
-    OnlyLeaderAppends Commit Replication, LogsDiffer;
-    LeaderAppendOnly Commit AppendOnly, LostWrite;
-    AppendCommand Commit Leader2, WrongCommands;
-    ResetMatchIndex Commit LeaderState, LostWrite;
-    CreditTheSender Commit Leader3, LostWrite;
-    MatchFromRequest Commit Leader3, LostWrite;
-    DropStaleReplies Win Basics, StaleReply;
-    NextIndexAtLeastOne Commit Leader3, BeforeLog;
-    BackOffOnlyOnMismatch Commit Leader3, Slow;
-    CommitAfterQuorum Commit Leader4, LostWrite;
-    CommitOnlyCurrentTerm Commit Figure8, LostWrite;
-    ApplyOnlyCommitted Commit AllApply, LostWrite;
-    ApplyOnce Commit AllApply, WrongState;
-    ApplyInOrder Commit AllApply, WrongState;
-    RaiseMatchIndex Commit Leader3, NoProgress;
-    RetryAfterMismatch Commit Leader3, Behind;
-    SendNewEntries Commit Leader3, Behind;
-    CommitOnMajority Commit Leader4, NoProgress;
-    ApplyCommitted Commit AllApply, NoProgress;
+    OnlyLeaderAppends Commit Replication, LogsDiffer, Log;
+    LeaderAppendOnly Commit AppendOnly, LostWrite, Log;
+    AppendCommand Commit Leader2, WrongCommands, Log;
+    ResetMatchIndex Commit LeaderState, LostWrite, Match;
+    CreditTheSender Commit Leader3, LostWrite, Match;
+    MatchFromRequest Commit Leader3, LostWrite, Match;
+    DropStaleReplies Win Basics, StaleReply, Role Match Next;
+    NextIndexAtLeastOne Commit Leader3, BeforeLog, Next;
+    BackOffOnlyOnMismatch Commit Leader3, Slow, Next;
+    CommitAfterQuorum Commit Leader4, LostWrite, Commit;
+    CommitOnlyCurrentTerm Commit Figure8, LostWrite, Commit;
+    ApplyOnlyCommitted Commit AllApply, LostWrite, Apply;
+    ApplyOnce Commit AllApply, WrongState, Apply;
+    ApplyInOrder Commit AllApply, WrongState, Apply;
+    RaiseMatchIndex Commit Leader3, NoProgress, Match;
+    RetryAfterMismatch Commit Leader3, Behind, Next;
+    SendNewEntries Commit Leader3, Behind, Message;
+    CommitOnMajority Commit Leader4, NoProgress, Commit;
+    ApplyCommitted Commit AllApply, NoProgress, Apply;
 
     Property Vote Figure3, BrokenGuarantee;
     HandlerFails Vote Handler, Crash;
@@ -261,12 +285,12 @@ checks! {
     SnapshotKeepsLastEntry Storm Compaction, WrongWinner;
     TrimLog Storm Compaction, GrowingLog;
 
-    CommitFallsByMin Follow Append5, Nothing;
-    MatchIndexFalls Commit State, Slow;
-    BackOffOnOldRefusal Commit Leader3, Slow;
-    RaiseNextIndex Commit Leader3, Slow;
-    HeartbeatOnElection Lead Leader1, EarlyElection;
-    HeartbeatInterval Lead Leader1, EarlyElection;
+    CommitFallsByMin Follow Append5, Nothing, Commit;
+    MatchIndexFalls Commit State, Slow, Match;
+    BackOffOnOldRefusal Commit Leader3, Slow, Next;
+    RaiseNextIndex Commit Leader3, Slow, Next;
+    HeartbeatOnElection Lead Leader1, EarlyElection, Message;
+    HeartbeatInterval Lead Leader1, EarlyElection, Timer;
     SingleServer Win Candidate2, NoSingleServer;
     BusyLoop Vote Lab, BusyCore;
     LowerCaseField Storm Lab, ZeroField;

@@ -13,12 +13,14 @@ use crate::live_run::{LearnerCodeRunRequest, LearnerCodeRunResult};
 use crate::print_samples::sample_prints;
 use crate::process::lock;
 use crate::program_pool::{GuestLauncher, ProgramPool};
-use crate::protocol_host::{FindingTolerance, GuestUnderTest};
-use crate::scenarios::scenarios_of;
+use crate::protocol_host::{FindingTolerance, GuestUnderTest, RunDetail};
+use crate::raft::ServerId;
+use crate::scenarios::{play_stage_scene, scenarios_of};
 use crate::sim::Digest;
 use crate::situation_coverage::reached_points;
 use crate::stage_outcome::{DetectedFailure, StageOutcome, StageOutcomeBuilder, TestRunSummary};
 use crate::stages_and_checks::{CourseStage, JudgeCheck};
+use crate::step_replay::ShownStep;
 use crate::step_tests::StepTest;
 use crate::step_tests::fixed_cases::cases;
 use crate::test_cluster_run::GuestTestRun;
@@ -140,7 +142,13 @@ impl<'a> GuestTestSuite<'a> {
     ) -> Result<T, Box<GuestTestFailure>> {
         let timing = self.timing(stage)?;
         self.with_program(|guest| {
-            work(GuestUnderTest { guest, stage, timing, tolerance: self.tolerance, wants_fields: false })
+            work(GuestUnderTest {
+                guest,
+                stage,
+                timing,
+                tolerance: self.tolerance,
+                detail: RunDetail::Checks,
+            })
         })
     }
 
@@ -219,6 +227,18 @@ impl<'a> GuestTestSuite<'a> {
         shown.unwrap_or_else(|failure| *failure)
     }
 
+    /// Adds the lines that ran to a report. A guest that can't be traced keeps its report as it is.
+    fn trace(&self, mut failure: GuestTestFailure) -> GuestTestFailure {
+        if failure.can_be_traced() {
+            let _ = self.with_program(|guest| failure.trace(&mut lock(guest)));
+        }
+        failure
+    }
+
+    fn trace_outcome(&self, outcome: StageOutcome) -> StageOutcome {
+        StageOutcome { failure: outcome.failure.map(|failure| self.trace(failure)), ..outcome }
+    }
+
     /// Runs a stage up to its first failure. Each `seed` gives other tests.
     pub fn stage(&self, stage: CourseStage, seed: u64, progress: TestProgressCallback) -> StageOutcome {
         let mut tally = StageOutcomeBuilder::default();
@@ -228,7 +248,7 @@ impl<'a> GuestTestSuite<'a> {
             self.play_step_tests(stage, seeds(seed, RANDOM_STEP_TESTS), &mut tally, progress);
             self.play_scenarios(stage, seed, &mut tally, progress);
         }
-        tally.finish(Some(stage))
+        self.trace_outcome(tally.finish(Some(stage)))
     }
 
     /// Plays the last stage's fault runs with these seeds, up to the first failure.
@@ -239,7 +259,7 @@ impl<'a> GuestTestSuite<'a> {
     ) -> StageOutcome {
         let mut tally = StageOutcomeBuilder::default();
         self.play_fault_runs(seeds, &mut tally, progress);
-        tally.finish(None)
+        self.trace_outcome(tally.finish(None))
     }
 
     /// Runs the fixed step tests, and then random ones. They continue after a failure, because a later one
@@ -391,12 +411,24 @@ impl<'a> GuestTestSuite<'a> {
             seeds.find_map(|seed| {
                 let (fault_run, trial) = sample_fault_run(examinee, seed);
                 violation(&trial)?;
-                let short = fault_run.shrink(examinee, JudgeCheck::Property).replay(examinee);
+                let short = fault_run.shrink(examinee, JudgeCheck::Property).replay(examinee.with_fields());
                 let shown = |trial| Some(GuestTestFailure::of(trial, &violation(trial)?, String::new()));
                 shown(&short).or_else(|| shown(&trial))
             })
         };
-        self.with_guest(stage, search).ok()?
+        Some(self.trace(self.with_guest(stage, search).ok()??))
+    }
+
+    /// Begins a live run with the scene of a stage.
+    pub(crate) fn begin_scene(
+        &self,
+        stage: CourseStage,
+        seed: u64,
+    ) -> Result<LearnerCodeRunResult, Box<GuestTestFailure>> {
+        self.with_guest(stage, |examinee| {
+            let trial = play_stage_scene(examinee.for_live_run(), seed);
+            LearnerCodeRunResult::of(lock(&self.live_run).insert(trial))
+        })
     }
 
     /// Advances a live run. It continues the previous one if possible, and otherwise replays from the start.
@@ -405,17 +437,24 @@ impl<'a> GuestTestSuite<'a> {
         watch: &LearnerCodeRunRequest,
     ) -> Result<LearnerCodeRunResult, Box<GuestTestFailure>> {
         self.with_program(|guest| {
-            let examinee = GuestUnderTest {
-                guest,
-                stage: watch.stage(),
-                timing: GuestTimeScale::PAPER,
-                tolerance: FindingTolerance::Errors,
-                wants_fields: false,
-            };
+            let (stage, timing, tolerance) = (watch.stage, GuestTimeScale::PAPER, self.tolerance);
+            let examinee = GuestUnderTest { guest, stage, timing, tolerance, detail: RunDetail::Checks };
             let mut watched = lock(&self.live_run);
             watched.take_if(|trial| !watch.extends_run(trial));
-            watch.play(watched.get_or_insert_with(|| watch.begin(examinee)))
+            watch.play(watched.get_or_insert_with(|| watch.begin(examinee.for_live_run())))
         })
+    }
+
+    /// Traces the live run's last step among its first `events`, of this server or else of any.
+    pub(crate) fn trace_live(&self, events: u64, server: Option<ServerId>) -> Option<ShownStep> {
+        let mut watched = lock(&self.live_run);
+        let host = watched.as_ref()?.host();
+        let mut earlier = host.steps.active.iter().filter(|turn| turn.event.0 < events);
+        let mut step = host.show_step(earlier.rfind(|turn| server.is_none_or(|it| it == turn.server))?);
+        let can_go_on = host.trace_live(&mut step);
+        drop(host);
+        watched.take_if(|_| !can_go_on);
+        Some(step)
     }
 
     /// Returns a fingerprint of the server's behaviour in a few fault runs.
@@ -447,7 +486,7 @@ impl<'a> GuestTestSuite<'a> {
                 play,
             ));
         }
-        tally.finish(None)
+        self.trace_outcome(tally.finish(None))
     }
 }
 

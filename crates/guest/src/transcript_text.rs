@@ -65,11 +65,6 @@ fn describe_message(json: &Value, naming: FieldNaming) -> String {
     format!("{}({})", excerpt(kind), fields.join(", "))
 }
 
-/// Whether a message's description includes a list of entries.
-pub fn lists_entries(json: &Value) -> bool {
-    json["type"].as_str().is_some_and(|kind| kind.ends_with("AppendEntries")) && json["entries"].is_array()
-}
-
 /// Describes an input to a server, such as "S1 gets a command".
 pub fn describe_input(server: ServerId, input: &GuestInput, naming: FieldNaming) -> LocalizedText {
     match input {

@@ -56,6 +56,9 @@ extern "C" {
     pub fn show_line(this: &CodeEditor, line: u32);
     #[wasm_bindgen(method, js_name = markLine)]
     pub fn mark_line(this: &CodeEditor, line: Option<u32>);
+    /// Marks the lines that ran in a step, given as JSON. The named ones stand out.
+    #[wasm_bindgen(method, js_name = markStep)]
+    pub fn mark_step(this: &CodeEditor, marks: &str, named: &[u32], is_live: bool);
     #[wasm_bindgen(method)]
     pub fn remove(this: &CodeEditor);
 }

@@ -309,7 +309,6 @@ fn EventFeedRow(props: &EventFeedRowProps) -> Html {
                 <span class="feed-text">
                     { with_nowrap_durations(&text.to_string()) }{ say!("full-stop") }
                     if let Some(count) = steps { <span class="feed-section">{ " " }{ say!("panel-feed-steps", count) }</span> }
-                    if let Some(printed) = &row.printed { <samp>{ printed.trim_end() }</samp> }
                 </span>
             </button>
             if *open && steps.is_none() {

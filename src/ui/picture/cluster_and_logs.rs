@@ -99,9 +99,8 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
     });
 
     // The empty logs invite to the game. Where they have no room, a corner does.
-    let is_opening = *use_view(logs::source::is_untouched)
-        && layers.is_none()
-        && page.layout == PageDisplayMode::Workbench;
+    let is_explored = page.screen.shows_explore() && page.layout == PageDisplayMode::Workbench;
+    let is_opening = *use_view(logs::source::is_untouched) && is_explored;
     let invites = is_opening && card.is_none() && scene.is_some_and(|it| it.logs.is_none());
 
     let stage = scene.map(|it| it.cluster);
@@ -129,7 +128,7 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
             <div>if let Some((area, decision)) = (*decision).clone() { <DecisionBand {area} width={card.and(stage).map_or(room.width, |it| it.size.width)} {decision} /> }</div>
             // The details have the same buttons.
             if !has_details && (scene.is_some() || view == RunView::Messages) {
-                <SelectionToolbar offers_details={layers.is_none() && page.layout == PageDisplayMode::Workbench} layout={*division} />
+                <SelectionToolbar offers_details={is_explored} layout={*division} />
             }
             <div>if let Some(area) = card { <ViewSlot {view} {area} layers={layers.clone()} /> }</div>
         </div>

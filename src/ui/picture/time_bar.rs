@@ -17,7 +17,7 @@ pub fn TimeBar() -> Html {
     let bar = use_view(source::bar);
     let oninput = move |event: InputEvent| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            run_store.seek(SeekTarget::Events(input.value_as_number() as u64));
+            run_store.seek(SeekTarget::Events((input.value_as_number() as u64).max(run_store.first_event())));
         }
     };
     let known = bar.known.max(1).to_string();

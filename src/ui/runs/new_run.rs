@@ -4,7 +4,7 @@ use crate::i18n::say;
 use crate::raft::Timer;
 use crate::sim::sites::SiteLayout;
 use crate::sim::{Seed, Setup, World};
-use crate::timeline::{SeekTarget, StartState};
+use crate::timeline::StartState;
 use crate::ui::browser::files;
 use crate::ui::runs::{address_bar, saved_runs};
 use crate::ui::state::run_store::{NoticeKind, RunStore};
@@ -70,7 +70,7 @@ pub fn read_url_query() -> url_query::UrlQuery {
 pub fn restart(run_store: &RunStore) {
     if run_store.has_guests() {
         // The guests' recorded steps are valid only in this run, so rewind it instead.
-        return run_store.seek(SeekTarget::Start);
+        return run_store.go_to_first_event();
     }
     let recording = run_store.recording();
     start_run_in_sites(run_store, &recording.setup, recording.start, run_store.sites_for_restart().as_ref());

@@ -49,6 +49,7 @@ struct PageHandleInner {
     explore: RunStore,
     lesson: OnceCell<RunStore>,
     example: OnceCell<RunStore>,
+    editor: OnceCell<RunStore>,
     /// The screens' stores, indexed by student. Shared stores belong to student 0.
     stores: RefCell<Vec<Rc<StoresByType>>>,
     storage_changed: ChangeSignal,
@@ -85,6 +86,11 @@ fn read_removals(storage: &NamespacedStorage, student: usize) -> u32 {
     storage.for_student(student).get(REMOVALS).and_then(|count| count.parse().ok()).unwrap_or(0)
 }
 
+fn create_unsaved_run(stops_at_violations: bool) -> RunStore {
+    RunStore::new_headless(&Setup::new(1, 1), StartState::Empty, &NoAutosave, stops_at_violations)
+        .expect("one server makes a run")
+}
+
 impl PageHandle {
     /// Creates the page on the screen that the URL names. A lesson opens later, once it has loaded.
     pub fn new(platform: BrowserServices, explore: RunStore, layout: PageDisplayMode) -> PageHandle {
@@ -96,6 +102,7 @@ impl PageHandle {
             explore,
             lesson: OnceCell::new(),
             example: OnceCell::new(),
+            editor: OnceCell::new(),
             stores: RefCell::default(),
             storage_changed: ChangeSignal::default(),
         };
@@ -134,6 +141,7 @@ impl PageHandle {
         match self.latest().screen {
             ScreenRoute::Lesson(_) => self.lesson_run_store(),
             ScreenRoute::Example(_) => self.example_run_store(),
+            ScreenRoute::Write(_) => self.editor_run_store(),
             _ => self.own_run_store(),
         }
     }
@@ -146,9 +154,7 @@ impl PageHandle {
     /// The run of examples. Nothing in it reaches the user's own, unless they ask for a copy.
     pub fn example_run_store(&self) -> RunStore {
         let create = || {
-            let stops = self.owner.explore.stops_at_violations();
-            let run_store = RunStore::new_headless(&Setup::new(1, 1), StartState::Empty, &NoAutosave, stops)
-                .expect("one server makes a run");
+            let run_store = create_unsaved_run(self.owner.explore.stops_at_violations());
             if self.layout == PageDisplayMode::Embed {
                 run_store.mute_notes();
             }
@@ -160,13 +166,22 @@ impl PageHandle {
     /// The run of lessons, which is never listed under *Runs*.
     pub fn lesson_run_store(&self) -> RunStore {
         let create = || {
-            let run_store = RunStore::new_headless(&Setup::new(1, 1), StartState::Empty, &NoAutosave, true)
-                .expect("one server makes a run");
+            let run_store = create_unsaved_run(true);
             // Explore stops at the first violation, but a lesson goes on to the one that it is about.
             run_store.show_latest_violation();
             run_store
         };
         self.owner.lesson.get_or_init(create).clone()
+    }
+
+    /// The run beside the learner's code, which is never listed under *Runs*.
+    pub fn editor_run_store(&self) -> RunStore {
+        let create = || {
+            let run_store = create_unsaved_run(true);
+            run_store.pause();
+            run_store
+        };
+        self.owner.editor.get_or_init(create).clone()
     }
 
     /// Opens Explore, and returns its run.
@@ -175,7 +190,7 @@ impl PageHandle {
         self.run_store()
     }
 
-    /// Opens Explore. From a lesson or an example, copies its run there and attributes it to `author`.
+    /// Opens Explore. From a screen with a run of its own, copies its run there and attributes it to `author`.
     pub fn continue_in_explore(&self, author: RunAuthor) {
         let document = (self.run_store() != self.own_run_store()).then(|| self.run_store().document());
         let run_store = self.enter_explore();
@@ -210,7 +225,7 @@ impl PageHandle {
             before.move_notices(&self.run_store());
             before.set_hidden(true);
             let screen = &self.latest().screen;
-            self.run_store().set_hidden(!screen.is_explore() && !screen.is_lesson());
+            self.run_store().set_hidden(!screen.plays_run());
         }
     }
 
@@ -272,7 +287,9 @@ impl PageHandle {
         }
 
         let presents_explore = change == PageStateChange::Present(true) && !screen.is_embeddable();
-        let views_explore = matches!(change, PageStateChange::View(Some(_))) && !screen.is_embeddable();
+        let views_explore = matches!(change, PageStateChange::View(Some(_)))
+            && !screen.is_embeddable()
+            && !screen.plays_run();
         if (change.needs_explore() || presents_explore || views_explore) && !screen.is_explore() {
             if change.is_about_the_run() || views_explore {
                 self.continue_in_explore(RunAuthor::Page)

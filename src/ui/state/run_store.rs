@@ -106,8 +106,6 @@ struct RunStoreState {
     notices: RefCell<NoticeQueue>,
     notice_causes: RefCell<Vec<NoticeCause>>,
     are_notes_muted: Cell<bool>,
-    /// What guests have printed in this branch, by event.
-    printed: RefCell<Vec<(u64, String)>>,
     /// Incremented on each change that may need rendering.
     revision: Cell<u64>,
     /// Incremented whenever another run or branch is opened.
@@ -197,7 +195,6 @@ impl RunStore {
             notices: RefCell::default(),
             notice_causes: RefCell::default(),
             are_notes_muted: Cell::new(false),
-            printed: RefCell::default(),
             revision: Cell::new(1),
             generation: Cell::new(0),
             notified_revision: Cell::new(0),
@@ -502,7 +499,6 @@ impl RunStore {
     /// Opens another timeline, and adds the previous one to the back history.
     fn replace_timeline(&self, timeline: Timeline) {
         let before = self.0.timeline.replace(timeline);
-        self.0.printed.take();
         self.0.generated.take();
 
         self.0

@@ -339,6 +339,45 @@ verdict-step-state = is { $role } in term { $term }, { -votedFor } { $vote }, lo
 verdict-step-fields = has { $fields }
 verdict-step-nothing = does nothing
 verdict-step-fails = fails
+verdict-step-runs = runs { $file }:{ $lines }
+verdict-step-differs = answers differently in a replay, so its lines are not known
+
+## The lines of a step. These are facts, and never say that a line is the cause
+
+verdict-line-does = { $kind ->
+    [send] sends to { $to }
+    [reply] replies to { $to }
+    [late] replies to an earlier request
+    [timer] sets the timer { $what }
+    [cancel] cancels the timer { $what }
+    [save] saves
+   *[apply] applies entry { $what }
+}
+verdict-line-did = { $kind ->
+    [send] sent { $what } to { $to }
+    [reply] replied to { $to }
+    [late] replied to an earlier request
+    [timer] set the timer `{ $what }`
+    [cancel] cancelled the timer `{ $what }`
+    [save] saved
+   *[apply] applied entry { $what }
+}
+verdict-line-set = set `{ $field }` to { $value }
+verdict-line = Line { $line } { $did }.
+verdict-lines = Lines { $lines } { $subject ->
+    [Message] sent messages
+    [Timer] set or cancelled timers
+    [Save] saved
+    [Apply] applied entries
+   *[other] changed `{ $field }`
+}.
+verdict-no-line = No line of this step { $subject ->
+    [Message] sent a message
+    [Timer] set a timer
+    [Save] saved
+    [Apply] applied an entry
+   *[other] changed `{ $field }`
+}.
 
 ## Where printed output ends
 

@@ -68,35 +68,23 @@ write-skipped = You skipped { $stages }. A skipped stage earns nothing.
 write-passed = Stage { $stage } passes. { $what }
 write-next = Next stage: { $name }
 write-note = Worth knowing, though it fails no stage: { $note } What it can cost: { $cost }
-write-outdated = You have changed the code since this result.
+write-outdated = { $is_old_run ->
+    [yes] You have changed the code since this run. Start over runs the new code.
+   *[no] You have changed the code since this result.
+}
 write-other-stage = This is a test of stage { $stage }.
 write-at-line = Line { $line }: { $why }
 write-rule = { $source }: { $rule }
-write-row = { $part ->
-    [before] { $server } before
-    [input] The input
-    [after] { $server } after
-    [allowed] The log that Figure 2 allows
-   *[stuck] { $server }
-}
-write-term = term { $term }
-write-vote = { $has_voted ->
-    [yes] voted for { $vote }
-   *[no] has not voted
-}
-write-legend = A cell shows index, term and command, and is filled once committed.
-write-legend-list = A message lists its entries by their terms, in brackets.
-write-empty-log = No entries here.
-write-log-is-empty = empty log
 write-step-printed = Your code prints
 write-steps = The steps that led here, with what you printed
 write-prints = What you printed, each text once
 write-more-prints = Your code printed more than is shown here.
 write-save-run = Save all steps as text
-write-show-run = Show them in the cluster
+write-show-run = Open a recording of this run in Explore
 write-cost = See what this can cost
 write-cost-told = What this can cost: { $cost }
-write-cost-own = Random faults led your own server to this. Step back to see how. Your code is under Write your own.
+write-cost-own = Random faults led your own server to this. Go back to see how.
+write-cost-back = Back to the verdict
 write-cost-ours = This is our server with a mistake like yours. Your code is under Write your own.
 write-cost-none = The random faults that were tried led to no disaster. Others may.
 write-stopped = Your code stopped answering. Look for a loop without end, or for data that keeps growing.
@@ -128,13 +116,49 @@ write-own = Back to my code
 
 ## A learner's servers on the stage
 
+write-side = { $is_result ->
+    [yes] Run and help
+   *[no] Code
+}
+write-marks = The marked lines ran on { $server } in this step.
+write-marks-of = The marked lines ran in this step: { $input }.
+write-marks-differ = No lines are marked, because { $server } answered differently when this step was replayed. Look for data that outlasts a restart, or that servers share.
+write-marks-unknown = No lines are marked, because this step could not be traced.
+write-fields = { $server } has { $fields }
+write-watch-scene = { $stage ->
+    [7] A storm
+   *[other] The scene of stage { $stage }
+}
+write-scene = { $stage ->
+    [1] Our S2 needs the vote of your S1.
+    [2] Your servers elect a leader. Until stage 3, it sends no heartbeats and takes no writes.
+    [3] Your leader will crash. Until stage 5, it takes no writes.
+    [4] Our S1 repairs the logs of your S2 and S3.
+    [5] Your servers commit one write.
+    [6] Your servers all crash between two writes.
+   *[7] Your servers are in a storm of random faults.
+}
+write-scene-idle = Your servers have set no timer, so nothing happens. Stage 2 adds one.
+write-next-storm = Another storm
+write-real = { $has_udp ->
+    [yes] Now run it as real processes
+   *[no] Now run it outside the page
+}
+write-real-how = Run `wavetank new { $language }` in an empty folder, and replace its { $file } with yours. { $has_udp ->
+    [yes] Then start each of these in a terminal of its own:
+   *[no] This tests it in Node:
+}
+write-real-then = { $has_udp ->
+    [yes] Type `set x 1` in one, stop the leader with Ctrl+C, and type `get x` in another.
+   *[no] Only the kit for Python can also run a server over a real network.
+}
 watch-seats = { $is_live ->
     [yes] Stop your code on { $seats }
    *[no] Close the recording: { $seats }
 }
 watch-leave = Back to our servers
 watch-error = Your servers can't go on. { $why }
-watch-full = This run has reached its limit of { $most } steps of your servers. Go back in time, or start another under Write your own.
+watch-full = This run has reached its limit of { $most } steps of your servers. Go back in time, or start over.
 watch-no-more-answers = The recording ends here, and its code is not running. Start a new run under Write your own.
 guest-not-deterministic = { $server } gave two different answers to the same inputs, so the run can't go on. Look for data that servers share.
 cannot-without-own-code = this needs Wavetank's own code in every server, and some servers here run other code

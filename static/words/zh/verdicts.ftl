@@ -339,6 +339,45 @@ verdict-step-state = 现在是任期 { $term } 的{ $role }，{ -votedFor } { $v
 verdict-step-fields = 持有字段 { $fields }
 verdict-step-nothing = 什么也没做
 verdict-step-fails = 出错了
+verdict-step-runs = 执行 { $file }:{ $lines }
+verdict-step-differs = 在重放时回答不同，所以不知道执行了哪些行
+
+## The lines of a step. These are facts, and never say that a line is the cause
+
+verdict-line-does = { $kind ->
+    [send] 发给 { $to }
+    [reply] 回复 { $to }
+    [late] 回复较早的请求
+    [timer] 设置定时器 { $what }
+    [cancel] 取消定时器 { $what }
+    [save] 保存
+   *[apply] 应用条目 { $what }
+}
+verdict-line-did = { $kind ->
+    [send] 向 { $to } 发送了 { $what }
+    [reply] 回复了 { $to }
+    [late] 回复了较早的请求
+    [timer] 设置了定时器 `{ $what }`
+    [cancel] 取消了定时器 `{ $what }`
+    [save] 进行了保存
+   *[apply] 应用了条目 { $what }
+}
+verdict-line-set = 把 `{ $field }` 设为 { $value }
+verdict-line = 第 { $line } 行{ $did }。
+verdict-lines = 第 { $lines } 行{ $subject ->
+    [Message] 发送了消息
+    [Timer] 设置或取消了定时器
+    [Save] 进行了保存
+    [Apply] 应用了条目
+   *[other] 改变了 `{ $field }`
+}。
+verdict-no-line = 这一步没有任何一行{ $subject ->
+    [Message] 发送消息
+    [Timer] 设置定时器
+    [Save] 进行保存
+    [Apply] 应用条目
+   *[other] 改变 `{ $field }`
+}。
 
 ## Where printed output ends
 

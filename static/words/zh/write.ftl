@@ -65,35 +65,23 @@ write-skipped = 你跳过了{ $stages }。跳过的阶段不得分。
 write-passed = 第 { $stage } 阶段通过。{ $what }
 write-next = 下一阶段：{ $name }
 write-note = 不影响通过，但值得了解：{ $note }可能的代价：{ $cost }
-write-outdated = 得到这个结果之后，你修改过代码。
+write-outdated = { $is_old_run ->
+    [yes] 这次运行之后你改过代码。“重新开始”会运行新代码。
+   *[no] 得到这个结果之后，你改过代码。
+}
 write-other-stage = 这是第 { $stage } 阶段的测试。
 write-at-line = 第 { $line } 行：{ $why }
 write-rule = { $source }：{ $rule }
-write-row = { $part ->
-    [before] 之前的 { $server }
-    [input] 输入
-    [after] 之后的 { $server }
-    [allowed] 图 2 允许的日志
-   *[stuck] { $server }
-}
-write-term = 任期 { $term }
-write-vote = { $has_voted ->
-    [yes] 已投给 { $vote }
-   *[no] 尚未投票
-}
-write-legend = 每个格子显示索引、任期和命令，提交后会填上颜色。
-write-legend-list = 消息在方括号里列出各条目的任期。
-write-empty-log = 这里没有条目。
-write-log-is-empty = 日志为空
 write-step-printed = 你的代码打印
 write-steps = 导致这一结果的步骤，以及你打印的内容
 write-prints = 你打印的内容（相同的只显示一次）
 write-more-prints = 你的代码还打印了更多内容，这里没有全部显示。
 write-save-run = 把全部步骤保存为文本
-write-show-run = 在集群中查看
+write-show-run = 在“探索”中打开这次运行的记录
 write-cost = 看看这会付出什么代价
 write-cost-told = 可能的代价：{ $cost }
-write-cost-own = 随机故障让你自己的服务器走到了这一步。后退几步就能看到经过。你的代码在“自己动手写”里。
+write-cost-own = 随机故障让你自己的服务器走到了这一步。后退可以看到经过。
+write-cost-back = 回到判定
 write-cost-ours = 这是我们的服务器犯了和你类似的错误。你的代码在“自己动手写”里。
 write-cost-none = 试过的随机故障没有造成灾难，但别的故障可能会。
 write-stopped = 你的代码不再响应。请查找死循环，或不断增长的数据。
@@ -125,13 +113,49 @@ write-own = 回到我的代码
 
 ## A learner's servers on the stage
 
+write-side = { $is_result ->
+    [yes] 运行与帮助
+   *[no] 代码
+}
+write-marks = 标出的行是 { $server } 在这一步执行的。
+write-marks-of = 标出的行在这一步执行：{ $input }。
+write-marks-differ = 没有标出任何行，因为重放这一步时 { $server } 的回答不同。请查找重启后仍然保留的数据，或服务器之间共享的数据。
+write-marks-unknown = 没有标出任何行，因为无法跟踪这一步。
+write-fields = { $server } 的字段：{ $fields }
+write-watch-scene = { $stage ->
+    [7] 一场风暴
+   *[other] 第 { $stage } 阶段的场景
+}
+write-scene = { $stage ->
+    [1] 我们的 S2 需要你的 S1 投票。
+    [2] 你的服务器选出领导者。第 3 阶段之前，它不发心跳，也不接受写入。
+    [3] 你的领导者将会崩溃。第 5 阶段之前，它不接受写入。
+    [4] 我们的 S1 修复你的 S2 和 S3 的日志。
+    [5] 你的服务器提交一次写入。
+    [6] 你的服务器在两次写入之间全部崩溃。
+   *[7] 你的服务器正经历一场随机故障的风暴。
+}
+write-scene-idle = 你的服务器没有设置定时器，所以什么也不会发生。第 2 阶段会加上它。
+write-next-storm = 再来一场风暴
+write-real = { $has_udp ->
+    [yes] 现在把它作为真实进程运行
+   *[no] 现在在页面之外运行它
+}
+write-real-how = 在空文件夹中运行 `wavetank new { $language }`，再用你的文件替换其中的 { $file }。{ $has_udp ->
+    [yes] 然后在各自的终端中分别启动：
+   *[no] 这条命令在 Node 中测试它：
+}
+write-real-then = { $has_udp ->
+    [yes] 在一个终端输入 `set x 1`，用 Ctrl+C 停止领导者，再在另一个终端输入 `get x`。
+   *[no] 只有 Python 的工具包还能在真实网络上运行服务器。
+}
 watch-seats = { $is_live ->
     [yes] 停止你的代码：{ $seats }
    *[no] 关闭录制：{ $seats }
 }
 watch-leave = 回到我们的服务器
 watch-error = 你的服务器无法继续。{ $why }
-watch-full = 这次运行已达到你的服务器 { $most } 步的上限。可以回到更早的时刻，或在“自己动手写”中重新开始。
+watch-full = 这次运行已达到上限：你的服务器最多走 { $most } 步。请回到更早的时刻，或者重新开始。
 watch-no-more-answers = 录制到此结束，其中的代码没有在运行。可在“自己动手写”中开始新的运行。
 guest-not-deterministic = { $server } 对同样的输入给出了两种不同的回答，所以运行无法继续。请查找服务器之间共享的数据。
 cannot-without-own-code = 这需要每台服务器都运行 Wavetank 自己的代码，而这里有些服务器运行的是别的代码

@@ -8,6 +8,7 @@ import itertools
 import sys
 from collections.abc import Iterable
 
+from .checks import _ROLES
 from .clock import _is_own_module
 from .interface import IO, Disk
 from .messages import Entry, Message
@@ -23,6 +24,10 @@ def _describe_fields(server: object, me: str, peers: list[str]) -> dict[str, str
     for name, given in (("me", me), ("peers", peers)):
         if fields.get(name) == _show(given, 0):
             del fields[name]
+    # A verdict shows the role in lower case, which would hide why a comparison fails.
+    role = getattr(server, "role", None)
+    if type(role) is str and role not in _ROLES.values():
+        fields["role"] = repr(role)
     return {name: text[:_MAX_VALUE] for name, text in fields.items()}
 
 

@@ -9,6 +9,7 @@ from typing import Any
 from .checks import UsageError, _check_int, _check_server, _Json, _read_role, _reject
 from .codec import _camel_case, _copy_log, _decode_entries, _decode_message, _diff_log
 from .interface import IO, Disk, _ServerClass
+from .tracer import _Tracer
 
 
 class _Instance:
@@ -20,10 +21,20 @@ class _Instance:
         self.reported_log = _copy_log(_decode_entries(start["disk"]["log"]))
         self.io = IO(start["to"], start["peers"], self.reported_log)
         self.server: object = None
+        self.tracer: _Tracer | None = None
 
     def step(self, server_class: _ServerClass, line: _Json) -> _Json:
         self.io._effects = []
         self.io._request_type = None
+        if line.get("wantsLines"):
+            self.tracer = _Tracer(server_class, self.server, self.io)
+            with self.tracer:
+                self.handle(server_class, line)
+        else:
+            self.handle(server_class, line)
+        return {"state": self.read_state(line["to"]), "do": self.io._effects}
+
+    def handle(self, server_class: _ServerClass, line: _Json) -> None:
         if line["in"] == "start":
             saved = line["disk"]
             disk = Disk(saved["currentTerm"], saved["votedFor"], _decode_entries(saved["log"]))
@@ -37,7 +48,6 @@ class _Instance:
             if "request" not in line["message"]:
                 self.io._request_type, message._origin = message.type, (line.get("id", 0), line["from"])
             self.call("on_message", "sender, message", line["from"], message)
-        return {"state": self.read_state(line["to"]), "do": self.io._effects}
 
     def call(self, name: str, parameters: str, *args: object) -> None:
         if self.server is None:

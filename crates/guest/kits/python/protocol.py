@@ -57,8 +57,10 @@ class _TestedHost(_Host):
         finally:
             sys.stderr = stderr
 
+        instance = self.instances[line["to"]]
+        if line.get("wantsLines") and instance.tracer and instance.tracer.ran is not None:
+            answer["ran"] = instance.tracer.ran
         if line.get("wantsFields"):
-            instance = self.instances[line["to"]]
             # A value that can't be shown must not change the verdict.
             with contextlib.suppress(Exception):
                 answer["fields"] = _describe_fields(instance.server, line["to"], list(instance.io._peers))

@@ -4,7 +4,7 @@ use super::deferred_obligations::DeferrableObligation;
 use super::{GuestStepChecker, last_entry};
 use crate::i18n::LocalizedText;
 use crate::raft::{AppendOutcome, Entry, Index, Log, Message, MessageBody, RoleName, ServerId, Term};
-use crate::server_step_record::{GuestStep, common_prefix};
+use crate::server_step_record::common_prefix;
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::transcript_text::terms;
 use crate::verdict_text::{say, with_hint};
@@ -56,14 +56,6 @@ impl ReceivedAppendEntries<'_> {
         log.extend(self.entries.get((log.last_index().0 - self.prev_index.0) as usize..).unwrap_or_default());
         log
     }
-}
-
-/// Returns the log that Figure 2 requires after this step. `None` unless the input is an AppendEntries.
-pub fn allowed_log(step: &GuestStep) -> Option<Log> {
-    let (message, log) = (step.received()?, &step.before.log);
-    let append = ReceivedAppendEntries::of(message)?;
-    let fits = append.term >= step.before.term && log.term_at(append.prev_index) == Some(append.prev_term);
-    Some(if fits { append.applied_to(log) } else { log.clone() })
 }
 
 impl GuestStepChecker<'_> {

@@ -16,8 +16,6 @@ mod tests;
 mod timers;
 mod voter;
 
-pub use follower::allowed_log;
-
 use crate::check::Violation;
 use crate::field_naming::FieldNaming;
 use crate::i18n::{LocalizedText, LocalizedTextArgument};

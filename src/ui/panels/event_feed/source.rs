@@ -30,8 +30,6 @@ pub struct FeedEvent {
     pub sentence: EventSentence,
     /// The term of the election under which this event is folded, if any.
     pub election: Option<Term>,
-    /// The output that the user's server code printed in this event.
-    pub printed: Option<String>,
 }
 
 impl FeedEvent {
@@ -129,11 +127,9 @@ fn is_heartbeat(event: &Event) -> bool {
     matches!(&message.body, MessageBody::AppendEntries { entries, .. } if entries.is_empty())
 }
 
-/// Whether an event contributed to a violation or printed output. The key events always show such an event, on
-/// a line of its own.
-fn is_always_shown(run: &Run, run_store: &RunStore, id: EventId) -> bool {
+/// Whether an event contributed to a violation. The key events always show such an event, on a line of its own.
+fn is_always_shown(run: &Run, id: EventId) -> bool {
     run.violations().iter().any(|violation| violation.events.contains(&id))
-        || run_store.guest_output(id).is_some()
 }
 
 /// Returns the round of the story that ends with this event.
@@ -211,7 +207,7 @@ impl EventFeedCache {
         let scene = EventDescriptionContext::of(run);
         let candidates = events.rev().filter_map(|id| run.event(EventId(id))).filter_map(|event| {
             let round = find_round(&self.narrator, event.id);
-            let is_exempt = !filter.story || is_always_shown(run, run_store, event.id);
+            let is_exempt = !filter.story || is_always_shown(run, event.id);
             (is_exempt || round.is_some()).then_some((event, round, is_exempt))
         });
 
@@ -224,7 +220,7 @@ impl EventFeedCache {
 
             // A round that has grown replaces its earlier row.
             if let Some([earlier @ .., _]) = round.map(Round::events) {
-                let replaced = earlier.iter().filter(|it| !is_always_shown(run, run_store, it.id));
+                let replaced = earlier.iter().filter(|it| !is_always_shown(run, it.id));
                 replaced.for_each(|it| self.rows.retain(|row| row.event() != it.id));
             }
             let sentence =
@@ -240,8 +236,7 @@ impl EventFeedCache {
                 None
             };
             let generation = run_store.generation();
-            let printed = run_store.guest_output(event.id);
-            rows.push(Rc::new(FeedEvent { generation, at_us: event.at_us, sentence, election, printed }));
+            rows.push(Rc::new(FeedEvent { generation, at_us: event.at_us, sentence, election }));
         }
         rows
     }

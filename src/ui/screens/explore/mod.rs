@@ -11,6 +11,7 @@ mod sidebar_topic_selection;
 mod source;
 
 pub use cluster_controls::ClusterControls;
+pub use network_sliders::NetworkSliders;
 pub use source::is_detailed;
 
 use crate::i18n::say;
@@ -23,7 +24,6 @@ use crate::ui::state::hooks::{use_page, use_page_view};
 use crate::ui::widgets::notices::Notices;
 use crate::ui::widgets::tabs::TabRow;
 use drawer::DrawerPanel;
-use network_sliders::NetworkSliders;
 use playback_controls::PlaybackControls;
 use script_controls::ScriptControls;
 use sidebar::{ListPanel, TopicPanels};

@@ -42,7 +42,7 @@ async fn test_server(
         Ok(SandboxTestResult::Failed(report)) => Some((report.stage as u32, report.verdict.sentence)),
         Err(SandboxError::Code(why, _)) => Some((reached.get() as u32, why)),
         Err(SandboxError::Page(why)) => return Some(ServerScore::untested(&why)),
-        Ok(SandboxTestResult::Watched(_)) | Err(SandboxError::Closed) => {
+        Ok(SandboxTestResult::Watched(_) | SandboxTestResult::Traced(_)) | Err(SandboxError::Closed) => {
             return running.upgrade().map(|_| ServerScore::untested(&say!("grade-no-verdict").to_string()));
         }
     };

@@ -1,6 +1,7 @@
 //! Runs the editor's code in a sandbox: tests it, demonstrates the consequence of a mistake, or runs it as a
-//! live cluster.
+//! live cluster. Each ends with a run beside the editor.
 
+use super::shown_run::{LiveScene, RunKind, ShownRun};
 use super::store::{LearnerCodeTestOutcome, SandboxJobKind, WriteServerStore};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::ServerSet;
@@ -13,7 +14,7 @@ use crate::ui::runs::examples::{self, Opening};
 use crate::ui::runs::new_run;
 use crate::ui::state::learner_code::LearnerCodeStore;
 use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::run_store::{NoticeKind, RunAuthor};
+use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
 use crate::ui::state::store::StoreRef;
 use crate::ui::widgets::button::button;
 use std::cell::Cell;
@@ -58,6 +59,15 @@ impl ServerEditorController {
         let linked = self.store.read().linked.clone().map(|(_, code)| code);
         let code = linked.or_else(|| self.code.read().written(self.language()));
         code.unwrap_or_else(|| editor_bindings::starter(self.language().name))
+    }
+
+    pub fn run_store(&self) -> RunStore {
+        self.page.editor_run_store()
+    }
+
+    /// The run beside the editor.
+    pub fn shown_run(&self) -> Option<Rc<ShownRun>> {
+        self.store.read().run.clone().filter(|run| run.is_open_in(&self.run_store()))
     }
 
     pub fn button(
@@ -116,7 +126,11 @@ impl ServerEditorController {
     ) {
         let sandbox = self.take_spare();
         let store = Rc::clone(&self.store);
-        store.update(|store| store.progress = Some((activity, (store.stage, 0))));
+        self.run_store().pause();
+        store.update(|store| {
+            store.progress = Some((activity, (store.stage, 0)));
+            store.is_result_tab_open = true;
+        });
         let code = self.shown_code();
         let reply = sandbox.start_job(&code, job, move |done| {
             store.update(|store| store.progress = store.progress.and(Some((activity, done))));
@@ -141,23 +155,70 @@ impl ServerEditorController {
         });
     }
 
+    /// Tests the code. A failure opens at its deciding step, and a pass plays the stage's scene.
     pub fn test(&self) {
         let job = SandboxTestJob::Test(self.store.read().stages_to_test());
-        self.start(SandboxJobKind::Test, &job, |screen, reply, tested, _| {
-            screen.store.update(|store| screen.code.update(|code| store.finish_test(reply, tested, code)));
+        self.start(SandboxJobKind::Test, &job, |screen, reply, tested, sandbox| {
+            screen
+                .store
+                .update(|store| screen.code.update(|code| store.finish_test(reply, tested.clone(), code)));
+            let outcome = screen.store.read().outcome.clone();
+            match outcome {
+                LearnerCodeTestOutcome::Failed(report) => {
+                    screen.open_recording(RunKind::Failure(report), tested)
+                }
+                LearnerCodeTestOutcome::Passed(stage, _) => screen.play_after_pass(stage, tested, sandbox),
+                _ => {}
+            }
         });
     }
 
-    /// Opens the recording of a test run in Explore, at its first step.
-    pub fn show_run(&self, run: &str) {
-        let open = |document| {
-            let run_store = self.page.enter_explore();
-            run_store
-                .open_as(RunAuthor::Page, || run_store.open_document(&document))
-                .map_err(|why| why.to_string())
+    fn show_opened_run(&self, kind: RunKind, code: String) {
+        let run = ShownRun::opened_in(&self.run_store(), kind, code);
+        self.run_store().dismiss_shown();
+        self.store.update(|store| store.run = Some(run));
+    }
+
+    /// Opens the run of a report at its end, if it has one.
+    pub fn open_recording(&self, kind: RunKind, code: String) {
+        let (RunKind::Failure(report) | RunKind::Cost(report)) = &kind else { return };
+        let Some(text) = &report.run else { return };
+        let run_store = self.run_store();
+        let document = RunDocument::from_text(text).map_err(|why| why.to_string());
+        match document.and_then(|it| run_store.open_document(&it).map_err(|why| why.to_string())) {
+            Ok(()) => {
+                run_store.pass_violations_in_walkthrough();
+                run_store.show_step(usize::MAX);
+                self.show_opened_run(kind, code);
+            }
+            Err(why) => run_store.notify(NoticeKind::Error, why),
+        }
+    }
+
+    /// Leaves the run of a mistake's cost for that of the verdict.
+    pub fn return_to_failure(&self) {
+        let store = self.store.read();
+        let (LearnerCodeTestOutcome::Failed(report), Some(code)) = (&store.outcome, &store.judged_code)
+        else {
+            return;
         };
-        if let Err(why) = RunDocument::from_text(run).map_err(|why| why.to_string()).and_then(open) {
-            self.page.run_store().notify(NoticeKind::Error, why);
+        let (kind, code) = (RunKind::Failure(Rc::clone(report)), code.clone());
+        drop(store);
+        self.open_recording(kind, code);
+    }
+
+    /// Copies the run to Explore, as a recording.
+    pub fn explore_run(&self) {
+        self.page.continue_in_explore(RunAuthor::Page);
+    }
+
+    /// Plays the run again, with the code that the editor has now.
+    pub fn start_over(&self) {
+        let Some(run) = self.shown_run() else { return };
+        match run.kind {
+            RunKind::Live(scene) => self.watch(scene),
+            _ if run.code != self.shown_code() => self.test(),
+            _ => self.run_store().show_step(0),
         }
     }
 
@@ -174,44 +235,97 @@ impl ServerEditorController {
     pub fn show_cost(&self, report: &PageFailureReport) {
         let example = report.example;
         let job = SandboxTestJob::Cost(report.stage, report.verdict.check.clone());
-        self.start(SandboxJobKind::Cost, &job, move |screen, reply, _, _| {
-            let own = if let SandboxTestResult::Failed(disaster) = reply { disaster.run } else { None };
-            let note = if let Some(run) = own {
-                screen.show_run(&run);
-                say!("write-cost-own")
-            } else if let Some(rule) = example {
+        self.start(SandboxJobKind::Cost, &job, move |screen, reply, code, _| match (reply, example) {
+            (SandboxTestResult::Failed(disaster), _) => {
+                screen.open_recording(RunKind::Cost(disaster.into()), code)
+            }
+            (_, Some(rule)) => {
                 let page = screen.page.clone();
-                return spawn_local(async move {
+                spawn_local(async move {
                     examples::load(&page, rule.name(), Opening::Start).await;
                     page.run_store().notify(NoticeKind::Note, say!("write-cost-ours"));
                 });
-            } else {
-                say!("write-cost-none")
-            };
-            screen.page.run_store().notify(NoticeKind::Note, note);
+            }
+            _ => screen.run_store().notify(NoticeKind::Note, say!("write-cost-none")),
         });
     }
 
-    /// Opens a cluster in Explore whose first servers are the learner's.
-    pub fn open_live_cluster(&self, guests: u8) {
-        let watch = LearnerCodeRunRequest {
-            setup: Setup::new(SERVERS, new_run::fresh_seed().0),
-            seats: ServerSet::first(guests),
-            saves: self.store.read().stage >= CourseStage::Survive,
-            actions: Vec::new(),
-            until_us: 0,
-        };
-
-        let job = SandboxTestJob::Watch(Box::new(watch.clone()));
-        self.start(SandboxJobKind::Watch, &job, |screen, reply, code, sandbox| match reply {
-            SandboxTestResult::Watched(watched) => match watched.error.clone() {
-                Some(why) => screen.show(LearnerCodeTestOutcome::Stopped(why, watched.line), code),
-                None => guest_lookahead::begin(&screen.page.enter_explore(), &watched, sandbox, code, watch),
-            },
-            SandboxTestResult::Failed(report) => {
-                screen.show(LearnerCodeTestOutcome::Failed(report.into()), code)
+    /// Returns the job that begins a live run, and the stage whose inputs the servers get in it.
+    fn plan_live_run(&self, scene: LiveScene) -> (SandboxTestJob, CourseStage) {
+        match scene {
+            LiveScene::Stage(stage, seed) => (SandboxTestJob::Scene(stage, seed), stage),
+            LiveScene::Cluster(guests) => {
+                let stage = self.store.read().stage.max(CourseStage::Commit);
+                let request = LearnerCodeRunRequest {
+                    setup: Setup::new(SERVERS, new_run::fresh_seed().0),
+                    seats: ServerSet::first(guests),
+                    start: String::new(),
+                    stage,
+                    actions: Vec::new(),
+                    until_us: 0,
+                };
+                (SandboxTestJob::Watch(request.into()), stage)
             }
-            SandboxTestResult::Passed(_) => {}
+        }
+    }
+
+    /// Opens a live run from the reply to its first job, or returns why the code could not start.
+    fn open_live_run(
+        &self,
+        (scene, stage): (LiveScene, CourseStage),
+        reply: SandboxTestResult,
+        code: &str,
+        sandbox: CodeSandbox,
+    ) -> Result<(), LearnerCodeTestOutcome> {
+        let stopped = LearnerCodeTestOutcome::Stopped;
+        let first = match reply {
+            SandboxTestResult::Watched(first) => first,
+            SandboxTestResult::Failed(report) => return Err(LearnerCodeTestOutcome::Failed(report.into())),
+            _ => return Ok(()),
+        };
+        // A later error is shown when the run gets there.
+        let has_started = first.events > u64::from(first.recording.setup.servers);
+        if let Some(why) = first.error.clone().filter(|_| !has_started) {
+            return Err(stopped(why, first.line));
+        }
+        guest_lookahead::begin(&self.run_store(), &first, sandbox, code.into(), stage)
+            .map_err(|why| stopped(why, None))?;
+        self.show_opened_run(RunKind::Live(scene), code.into());
+        Ok(())
+    }
+
+    /// Plays a stage's scene below its verdict, which does not wait for it.
+    fn play_after_pass(&self, stage: CourseStage, code: String, sandbox: CodeSandbox) {
+        let scene = LiveScene::Stage(stage, new_run::fresh_seed().0);
+        let reply = sandbox.start_job(&code, &self.plan_live_run(scene).0, |_| ());
+        let screen = self.clone();
+        spawn_local(async move {
+            let Ok(reply) = reply.await else { return };
+            let is_awaited = {
+                let store = screen.store.read();
+                let has_passed =
+                    matches!(store.outcome, LearnerCodeTestOutcome::Passed(it, _) if it == stage);
+                has_passed && store.run.is_none() && !store.is_outdated(&code)
+            };
+            if is_awaited {
+                // The verdict stands without its scene.
+                let _ = screen.open_live_run((scene, stage), reply, &code, sandbox);
+            }
+        });
+    }
+
+    /// Runs the editor's code in a scene. A pass of this code stays above it.
+    pub fn watch(&self, scene: LiveScene) {
+        let (job, stage) = self.plan_live_run(scene);
+        self.start(SandboxJobKind::Watch, &job, move |screen, reply, code, sandbox| {
+            screen.store.update(|store| {
+                if store.is_outdated(&code) || !matches!(store.outcome, LearnerCodeTestOutcome::Passed(..)) {
+                    store.show_outcome(LearnerCodeTestOutcome::Untested);
+                }
+            });
+            if let Err(outcome) = screen.open_live_run((scene, stage), reply, &code, sandbox) {
+                screen.show(outcome, code);
+            }
         });
     }
 }

@@ -11,7 +11,7 @@ use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use wavetank_guest::{LANGUAGES, ProgrammingLanguage};
+use wavetank_guest::{LANGUAGES, ProgrammingLanguage, ShownStep, StepLines};
 use yew::prelude::*;
 
 /// A student's undo history in each language. It outlives the editor, so Undo survives a change of screen.
@@ -70,9 +70,10 @@ fn create(
     create_editor(&parent.get()?, &options).ok()
 }
 
-/// Mounts a code editor in the element to which the returned reference is attached.
+/// Mounts a code editor in the element to which the returned reference is attached, with the lines of `step`
+/// marked. The callback scrolls to a line.
 #[hook]
-pub fn use_editor(screen: &ServerEditorController) -> NodeRef {
+pub fn use_editor(screen: &ServerEditorController, step: Option<Rc<ShownStep>>) -> (NodeRef, Callback<u32>) {
     let parent = use_node_ref();
     let editor = use_mut_ref(|| None);
     let shown = use_mut_ref(String::new);
@@ -89,7 +90,9 @@ pub fn use_editor(screen: &ServerEditorController) -> NodeRef {
 
     let first_line = find_method_line(&screen.shown_code(), store.first_method_to_edit());
     let with_editor = move |call: &dyn Fn(&CodeEditor)| editor.borrow().iter().for_each(call);
-    let [set_value, show_line, mark_line] = [(); 3].map(|()| with_editor.clone());
+    let is_current = store.progress.is_none() && !store.is_outdated(&screen.shown_code());
+    let is_live = store.run.as_ref().is_some_and(|run| run.report().is_none());
+    let [set_value, show_line, mark] = [(); 3].map(|()| with_editor.clone());
     let screen = screen.clone();
     use_effect(move || {
         let code = screen.shown_code();
@@ -105,11 +108,24 @@ pub fn use_editor(screen: &ServerEditorController) -> NodeRef {
     });
 
     let line = match &store.outcome {
-        LearnerCodeTestOutcome::Failed(report) => report.line,
+        // The line of an exception belongs to the last step.
+        LearnerCodeTestOutcome::Failed(report) => {
+            report.line.filter(|_| step.as_deref().is_none_or(|step| Some(step) == report.steps.last()))
+        }
         LearnerCodeTestOutcome::Stopped(_, line) => *line,
         _ => None,
     };
-    let line = line.filter(|_| store.progress.is_none()).map(|line| line as u32);
-    use_effect_with(line, move |line| mark_line(&|editor| editor.mark_line(*line)));
-    parent
+    let line = line.filter(|_| is_current).map(|line| line as u32);
+    use_effect_with((kind, step, line), move |(_, step, line)| {
+        let (marks, fact) = match step.as_deref().map(|step| &step.lines) {
+            Some(StepLines::Ran(marks, fact)) => (&marks[..], fact.as_ref()),
+            _ => (&[][..], None),
+        };
+        let marks = serde_json::to_string(marks).unwrap_or_default();
+        mark(&|editor| {
+            editor.mark_step(&marks, fact.map_or(&[], |fact| &fact.lines), is_live);
+            editor.mark_line(*line);
+        })
+    });
+    (parent, Callback::from(move |line| with_editor(&|editor| editor.show_line(line))))
 }

@@ -59,7 +59,7 @@ pub fn open_file(page: &PageHandle, file: File) {
     });
 }
 
-fn download(screen: &ServerEditorController) {
+pub fn download(screen: &ServerEditorController) {
     // With a more specific MIME type, a browser may append that type's extension to the name.
     if files::download_as(&screen.shown_code().into(), "application/octet-stream", screen.language().file)
         .is_err()

@@ -3,10 +3,11 @@
 mod assignment;
 mod code_run_controller;
 mod editor;
-mod failure_diagram;
 mod file_menu;
 mod guest_badge;
 mod layout;
+mod run_panel;
+mod shown_run;
 mod source;
 mod stage_guide;
 mod store;

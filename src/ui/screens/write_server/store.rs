@@ -1,6 +1,7 @@
 //! The state of *Write your own*, apart from the code. It outlives the components, so a test result survives
 //! a visit to another screen.
 
+use super::shown_run::ShownRun;
 use crate::grading::submitted_servers::normalise_code;
 use crate::i18n::say;
 use crate::timeline::link;
@@ -42,7 +43,11 @@ pub struct WriteServerStore {
     pub stage: CourseStage,
     pub outcome: LearnerCodeTestOutcome,
     /// The code that the outcome is about, if it is about any.
-    judged_code: Option<String>,
+    pub judged_code: Option<String>,
+    /// The run beside the editor.
+    pub run: Option<Rc<ShownRun>>,
+    /// Whether a narrow screen shows the result in place of the code.
+    pub is_result_tab_open: bool,
     /// Whether the fold with steps and prints is open. It stays so from test to test.
     pub is_fold_open: bool,
     /// The running job. Clearing this cancels it.
@@ -79,6 +84,8 @@ impl PerScreenStore for WriteServerStore {
                 .unwrap_or(CourseStage::Vote),
             outcome: LearnerCodeTestOutcome::Untested,
             judged_code: None,
+            run: None,
+            is_result_tab_open: false,
             is_fold_open: false,
             progress: None,
             python_loaded: None,
@@ -92,10 +99,11 @@ impl WriteServerStore {
         self.linked.as_ref().map_or(self.own_language, |(language, _)| *language)
     }
 
-    /// Shows an outcome, and ends the running job.
+    /// Shows an outcome, and ends the running job and the run.
     pub fn show_outcome(&mut self, outcome: LearnerCodeTestOutcome) {
         self.outcome = outcome;
         self.judged_code = None;
+        self.run = None;
         self.progress = None;
     }
 
@@ -110,9 +118,15 @@ impl WriteServerStore {
         self.judged_code.as_ref().is_some_and(|judged| judged != code)
     }
 
+    /// Whether a run is shown, or about to be.
+    pub fn has_run(&self) -> bool {
+        self.run.is_some() || matches!(self.outcome, LearnerCodeTestOutcome::Passed(..))
+    }
+
     pub fn open_stage(&mut self, stage: CourseStage) {
         self.storage.set(STAGE, &stage_number(stage));
         self.stage = stage;
+        self.is_result_tab_open = false;
         self.show_outcome(LearnerCodeTestOutcome::Untested);
     }
 
@@ -149,6 +163,7 @@ impl WriteServerStore {
                 LearnerCodeTestOutcome::Stopped(say!("write-link-damaged", why = why.as_str()).into(), None)
             }
         });
+        self.is_result_tab_open = unpacked.is_err();
         self.linked = unpacked.unwrap_or_default();
     }
 
@@ -172,7 +187,7 @@ impl WriteServerStore {
             SandboxTestResult::Passed(report) => {
                 (None, LearnerCodeTestOutcome::Passed(stages[stages.len() - 1], report))
             }
-            SandboxTestResult::Watched(_) => return,
+            SandboxTestResult::Watched(_) | SandboxTestResult::Traced(_) => return,
         };
 
         let counts =

@@ -1,16 +1,18 @@
-//! Draws the result of testing the learner's code: a summary, a diagram of the failure, and buttons for the
-//! next steps.
+//! Draws the result of testing the learner's code: a summary above the run, and the details and next steps
+//! below it.
 
 use super::code_run_controller::ServerEditorController;
-use super::failure_diagram::draw_failure_diagram;
+use super::file_menu;
+use super::shown_run::{LiveScene, RunKind};
 use super::stage_guide::draw_inline_code;
 use super::store::{LearnerCodeTestOutcome, SandboxJobKind, WriteServerStore, stage_number};
 use crate::i18n::{LocalizedText, say};
+use crate::ui::runs::new_run;
 use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use wavetank_guest::page_jobs::{PageFailureReport, PagePassReport, TranscriptLine};
-use wavetank_guest::{CourseStage, FieldNaming};
+use wavetank_guest::{CourseStage, LANGUAGES};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -38,6 +40,12 @@ pub fn draw_summary(store: &WriteServerStore) -> Html {
             .to_string(),
         )
     };
+    if let Some(RunKind::Cost(disaster)) = store.run.as_ref().map(|run| &run.kind) {
+        return join(vec![
+            element("p", &say!("write-cost-own").to_string()),
+            headline(&disaster.verdict.sentence),
+        ]);
+    }
     match &store.outcome {
         LearnerCodeTestOutcome::Untested => Html::default(),
         LearnerCodeTestOutcome::Passed(stage, _) => wrap_in_element("div", "passed", passed(*stage)),
@@ -83,9 +91,6 @@ fn draw_steps(screen: &ServerEditorController, report: &Rc<PageFailureReport>) -
         <>
             { draw_transcript(&report.script) }
             <p class="group">
-                if let Some(run) = report.run.clone() {
-                    { screen.button("show-failure", say!("write-show-run"), move |screen| screen.show_run(&run)) }
-                }
                 { screen.button("save-failure", say!("write-save-run"), move |screen| screen.save_whole_run(&saved)) }
             </p>
         </>
@@ -106,18 +111,41 @@ fn draw_prints(screen: &ServerEditorController, report: &PagePassReport) -> Html
     draw_fold(screen, say!("write-prints"), content)
 }
 
+/// Whether a failure breaks a rule of Raft, which an exception in a handler does not.
+fn breaks_rule(report: &PageFailureReport) -> bool {
+    !["handlerFails", "protocol", "deterministic", "coverage"].contains(&report.verdict.check.as_str())
+}
+
+/// Draws what follows the summary above the run: the broken rule, or the way on.
+pub fn draw_lead(screen: &ServerEditorController, store: &WriteServerStore) -> Html {
+    let action = |button| wrap_in_element("p", "write-next", button);
+    if let Some(RunKind::Cost(_)) = store.run.as_ref().map(|run| &run.kind) {
+        return action(screen.button("show-verdict", say!("write-cost-back"), |it| it.return_to_failure()));
+    }
+    match &store.outcome {
+        LearnerCodeTestOutcome::Failed(report) if breaks_rule(report) => {
+            let rule = say!("write-rule", source = report.verdict.source.clone(), rule = report.rule.clone());
+            wrap_in_element("p", "rule", draw_inline_code(&rule.to_string()))
+        }
+        LearnerCodeTestOutcome::Passed(stage, _) => action(match CourseStage::ALL.get(*stage as usize) {
+            Some(&next) => {
+                let label = say!("write-next", name = say!("course-name", stage = stage_number(next)));
+                screen.button("next-stage", label, move |it| it.store.update(|store| store.open_stage(next)))
+            }
+            None => screen.button("next-storm", say!("write-next-storm"), |screen| {
+                screen.watch(LiveScene::Stage(CourseStage::Storm, new_run::fresh_seed().0))
+            }),
+        }),
+        _ => Html::default(),
+    }
+}
+
 fn draw_failure(screen: &ServerEditorController, report: &Rc<PageFailureReport>) -> Html {
     let costly = Rc::clone(report);
-    // These checks, such as an exception in a handler, are not rules of Raft.
-    let is_rule =
-        !["handlerFails", "protocol", "deterministic", "coverage"].contains(&report.verdict.check.as_str());
-    let rule = say!("write-rule", source = report.verdict.source.clone(), rule = report.rule.clone());
     html! {
         <>
-            if is_rule { { wrap_in_element("p", "rule", draw_inline_code(&rule.to_string())) } }
             { for report.remarks.iter().map(|remark| wrap_in_element("pre", "write-remark", remark.clone().into())) }
-            { draw_failure_diagram(&report.picture, FieldNaming::of(screen.language().name)) }
-            if is_rule {
+            if breaks_rule(report) {
                 <p class="cost">
                     if report.example.is_some() {
                         { screen.button("show-cost", say!("write-cost"), move |screen| screen.show_cost(&costly)) }
@@ -132,28 +160,40 @@ fn draw_failure(screen: &ServerEditorController, report: &Rc<PageFailureReport>)
     }
 }
 
-/// Draws the details below the summary: the failure, or the notes and the button for the next stage.
+/// Shows how the file runs outside the page. Only Python's kit has a network of its own.
+fn draw_real_cluster(screen: &ServerEditorController) -> Html {
+    let language = screen.language();
+    let has_udp = language == LANGUAGES[0];
+    let file = language.file;
+    let commands = if has_udp {
+        ["S1", "S2", "S3"].map(|server| format!("python3 {file} --udp {server}")).join("\n")
+    } else {
+        format!("wavetank test -- node {file}")
+    };
+    html! {
+        <section class="write-real">
+            { element("h2", &say!("write-real", has_udp).to_string()) }
+            { wrap_in_element("p", "", draw_inline_code(&say!("write-real-how", has_udp, language = language.name, file).to_string())) }
+            { element("pre", &commands) }
+            { wrap_in_element("p", "", draw_inline_code(&say!("write-real-then", has_udp).to_string())) }
+            <p>{ screen.button("real-download", say!("write-download", file), file_menu::download) }</p>
+        </section>
+    }
+}
+
+/// Draws the details below the run: the failure's cost and steps, or the notes and prints of a pass.
 pub fn draw_details(screen: &ServerEditorController, store: &WriteServerStore) -> Html {
     match &store.outcome {
         LearnerCodeTestOutcome::Failed(report) => draw_failure(screen, report),
         LearnerCodeTestOutcome::Passed(stage, report) => {
             let note = |note: &wavetank_guest::FindingDescription| {
-                wrap_in_element(
-                    "p",
-                    "faint",
-                    draw_inline_code(
-                        &say!("write-note", note = note.sentence.clone(), cost = note.cost.clone())
-                            .to_string(),
-                    ),
-                )
+                let text = say!("write-note", note = note.sentence.clone(), cost = note.cost.clone());
+                wrap_in_element("p", "faint", draw_inline_code(&text.to_string()))
             };
-            let next = CourseStage::ALL.get(*stage as usize).copied();
             html! {
                 <>
+                    if *stage == CourseStage::Storm { { draw_real_cluster(screen) } }
                     { join(report.notes.iter().map(note).collect()) }
-                    if let Some(next) = next {
-                        <p>{ screen.button("next-stage", say!("write-next", name = say!("course-name", stage = stage_number(next))), move |screen| screen.store.update(|store| store.open_stage(next))) }</p>
-                    }
                     { draw_prints(screen, report) }
                 </>
             }

@@ -1,9 +1,9 @@
 //! Live runs: a learner's servers (guests) are still running in the sandbox, and extend the run as it plays.
 
-use super::{RunAuthor, RunStore};
+use super::RunStore;
 use crate::i18n::LocalizedText;
-use crate::sim::EventId;
-use crate::timeline::Timeline;
+use crate::sim::Action;
+use crate::timeline::{SeekTarget, StartState, TimedAction, Timeline};
 use wavetank_guest::live_run::LearnerCodeRunResult;
 
 impl RunStore {
@@ -12,9 +12,9 @@ impl RunStore {
     pub fn begin_live(&self, watched: &LearnerCodeRunResult) -> Result<(), String> {
         let mut timeline = Timeline::of(&watched.recording).map_err(|why| why.to_string())?;
         timeline.set_live(true);
-        // Otherwise the first picture would show servers that have not started.
         timeline.take_answers(watched.recording.start.clone(), watched.events)?;
-        self.open_as(RunAuthor::Page, || self.replace_timeline(timeline));
+        self.replace_timeline(timeline);
+        self.go_to_first_event();
         self.play();
         Ok(())
     }
@@ -26,19 +26,32 @@ impl RunStore {
     }
 
     /// Adds the guests' new steps to the open branch. Fails if they contradict earlier steps.
-    pub fn take_answers(&self, watched: LearnerCodeRunResult) -> Result<(), LocalizedText> {
-        self.0.printed.replace(watched.printed);
-        self.0.timeline.borrow_mut().take_answers(watched.recording.start, watched.events)?;
+    pub fn take_answers(&self, start: StartState, events: u64) -> Result<(), LocalizedText> {
+        self.0.timeline.borrow_mut().take_answers(start, events)?;
         self.save_branches();
         self.save_position();
         self.pause_on_violation();
+        self.resume_waiting_step();
         Ok(())
     }
 
-    /// What a guest printed in an event.
-    #[must_use]
-    pub fn guest_output(&self, event: EventId) -> Option<String> {
-        let printed = self.0.printed.borrow();
-        printed.binary_search_by_key(&event.0, |it| it.0).ok().map(|at| printed[at].1.clone())
+    /// The number of events before the first moment worth showing. Guests are down until their first step.
+    pub fn first_event(&self) -> u64 {
+        self.with_timeline(|timeline| match timeline.run().world().guest_ids().len() {
+            0 => 0,
+            guests => {
+                u64::from(guests) + u64::from(timeline.recording().actions.first().is_some_and(stops_time))
+            }
+        })
     }
+
+    /// Goes to the start of the run, with its guests started.
+    pub fn go_to_first_event(&self) {
+        self.seek(SeekTarget::Events(self.first_event()));
+        self.finish_seek();
+    }
+}
+
+fn stops_time(first: &TimedAction) -> bool {
+    first.action == Action::Manual { on: true }
 }

@@ -19,6 +19,8 @@ pub(super) struct StepHistory {
     taken: Vec<(Moment, Moment)>,
     /// The notice which says that the last step found nothing new.
     idle_notice: Option<u64>,
+    /// A step that waits for the answers of guests, and the time up to which it looks for news.
+    waiting: Option<((Moment, Moment), u64)>,
 }
 
 impl RunStore {
@@ -38,14 +40,36 @@ impl RunStore {
         self.dismiss_violations();
         self.reset_animation(None);
 
-        let from = self.moment();
         let options = self.options();
-        let until_us = self.now_us() + 2 * options.election.max_us + options.client_timeout_us;
+        self.step_to_news(
+            self.moment(),
+            self.now_us() + 2 * options.election.max_us + options.client_timeout_us,
+        );
+    }
+
+    /// Goes on with a step that had to wait for the answers of guests, unless the user has moved since.
+    pub(super) fn resume_waiting_step(&self) {
+        let waiting = self.0.steps.borrow_mut().waiting.take();
+        if let Some(((from, _), until_us)) =
+            waiting.filter(|((_, to), _)| *to == self.moment() && !self.is_playing())
+        {
+            self.0.steps.borrow_mut().taken.pop_if(|(begun, _)| *begun == from);
+            self.step_to_news(from, until_us);
+        }
+    }
+
+    /// Whether an event is due, but the guests have yet to answer it.
+    fn waits_for_guests(&self) -> bool {
+        self.with_timeline(|it| it.is_live() && it.awaits_answers() && it.run().world().next_us().is_some())
+    }
+
+    fn step_to_news(&self, from: Moment, until_us: u64) {
         let mut events = 0;
+        let mut has_news = false;
         let mut is_idle = false;
         self.step_until(|| {
             events += 1;
-            let has_news = self.ends_line() || self.shown_violation().is_some();
+            has_news = self.ends_line() || self.shown_violation().is_some();
             is_idle = !has_news && (self.now_us() > until_us || events >= STEP_EVENTS_MAX);
             has_news || is_idle
         });
@@ -53,6 +77,9 @@ impl RunStore {
         let mut steps = self.0.steps.borrow_mut();
         if self.moment() != from {
             steps.taken.push((from, self.moment()));
+        }
+        if !has_news && !is_idle && self.waits_for_guests() {
+            steps.waiting = Some(((from, self.moment()), until_us));
         }
         if is_idle {
             let time = LocalizedTextArgument::Time(self.now_us() - from.1);
@@ -71,6 +98,7 @@ impl RunStore {
 
         let undone = self.0.steps.borrow_mut().taken.pop_if(|(_, to)| *to == self.moment());
         let (events, at_us) = undone.map_or_else(|| (self.find_previous_line(), 0), |(from, _)| from);
+        let events = events.max(self.first_event());
         self.0.timeline.borrow_mut().seek(SeekTarget::Events(events), EVENTS_MAX);
         if at_us > self.now_us() {
             self.0.timeline.borrow_mut().seek(SeekTarget::Time(at_us), EVENTS_MAX);
@@ -137,7 +165,7 @@ impl RunStore {
         self.save_position();
         self.request_urgent_update();
 
-        if !has_stepped {
+        if !has_stepped && !self.waits_for_guests() {
             self.notify(NoticeKind::Note, say!("run-nothing-happens"));
         }
     }

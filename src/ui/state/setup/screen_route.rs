@@ -159,6 +159,11 @@ impl ScreenRoute {
         matches!(self, ScreenRoute::Explore | ScreenRoute::Example(_))
     }
 
+    /// Whether time passes in the screen's run.
+    pub fn plays_run(&self) -> bool {
+        self.is_explore() || matches!(self, ScreenRoute::Lesson(_) | ScreenRoute::Write(_))
+    }
+
     /// Whether the screen can be presented, or shown inside another page.
     pub fn is_embeddable(&self) -> bool {
         self.is_explore() || matches!(self, ScreenRoute::Lesson(_) | ScreenRoute::Measure(_))

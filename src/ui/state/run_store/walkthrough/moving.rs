@@ -17,7 +17,7 @@ impl RunStore {
         let count = count.min(steps.len());
         self.choose_lines(&steps, count);
         match steps[..count].last() {
-            None => self.go_to_place((first, from)),
+            None => self.go_to_place((first, from.max(self.first_event()))),
             Some(step) if count == steps.len() && step.narration.is_some() => {
                 self.seek(SeekTarget::End);
                 self.finish_seek();
@@ -58,7 +58,8 @@ impl RunStore {
     /// Whether nothing of the walkthrough, or else of the run, has been shown yet.
     pub fn is_at_start(&self) -> bool {
         let from = self.0.walkthrough.borrow().as_ref().map_or(0, |walkthrough| walkthrough.from);
-        self.count_events() <= from && self.walkthrough().is_none_or(|view| view.done == 0)
+        self.count_events() <= from.max(self.first_event())
+            && self.walkthrough().is_none_or(|view| view.done == 0 || self.has_guests())
     }
 
     /// Plays the walkthrough again from its start.
