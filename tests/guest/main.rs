@@ -18,6 +18,7 @@ mod protocol_slips;
 mod solution_patches;
 mod story;
 mod third_party;
+mod timeout_units;
 mod unseen_servers;
 mod unusual_servers;
 

@@ -17,8 +17,8 @@ static PYTHON: LazyLock<OsString> = LazyLock::new(|| {
 /// How a server keeps time: all its timers take `factor` times as long, and it may poll deadlines instead.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ServerTimerStyle {
-    factor: f64,
-    polls: bool,
+    pub factor: f64,
+    pub polls: bool,
 }
 
 pub const PLAIN: ServerTimerStyle = ServerTimerStyle { factor: 1.0, polls: false };

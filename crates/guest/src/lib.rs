@@ -45,6 +45,7 @@ mod timeout_probe;
 mod transcript;
 mod transcript_step;
 mod transcript_text;
+mod unsupported_timeout;
 mod used_names;
 mod verdict_text;
 

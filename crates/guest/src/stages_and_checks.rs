@@ -97,6 +97,7 @@ pub enum MistakeConsequence {
     EarlyElection,
     NoSingleServer,
     Unproven,
+    WrongScale,
     Frozen,
     NoHarmSeen,
     BusyCore,
@@ -121,7 +122,8 @@ impl MistakeConsequence {
             | WrongWinner | RefusalIgnored | EarlyApply | Miscounted | ErasedEntries | AppliedTwice
             | WrongCommands | StaleReply | BeforeLog | SafeAmongOwnKind => 2,
             NoLeader | LateLeader | Elections | NoProgress | Behind | SplitVotes | LateElection
-            | LaterElection | SameRivals | EarlyElection | NoSingleServer | Unproven | GrowingLog => 3,
+            | LaterElection | SameRivals | EarlyElection | NoSingleServer | Unproven | WrongScale
+            | GrowingLog => 3,
             Slow | Nothing | LikeLostMessage | NoHarmSeen | BusyCore | ZeroField | CourseTest => 4,
         }
     }
@@ -298,6 +300,7 @@ checks! {
     ManyRpcs Storm Lab, CourseTest;
     NoOpEntry Storm Lab, CourseTest;
     SlowBacktracking Storm Lab, CourseTest;
+    TimeoutInRange Vote WriteYourOwn, WrongScale;
     Coverage Vote WriteYourOwn, Unproven;
 }
 

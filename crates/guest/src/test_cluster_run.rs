@@ -91,13 +91,11 @@ impl GuestTestRun {
 
         let mut world = World::in_state(setup, &start).expect("tests have 1 to 7 servers");
         world.allow_late_appends();
-        GuestTestRun::begin(
-            JsonProtocolGuestHost::new(examinee, start.len() as u8, committed),
-            world,
-            start,
-            guest_ids,
-            is_manual,
-        )
+        let mut host = JsonProtocolGuestHost::new(examinee, start.len() as u8, committed);
+        if let Some(timeout) = examinee.timing.unsupported {
+            host.record(timeout.note());
+        }
+        GuestTestRun::begin(host, world, start, guest_ids, is_manual)
     }
 
     /// Whether a server under test acted on an election timeout in the last event.
@@ -148,7 +146,7 @@ impl<H: GuestHost> GuestTestRun<H> {
         &self.world.servers()[id.slot()]
     }
 
-    /// Records a failed check, which normally ends the run.
+    /// Records a check that failed in the course of time, which normally ends the run.
     pub fn fail(
         &mut self,
         kind: FindingSeverity,
@@ -156,7 +154,11 @@ impl<H: GuestHost> GuestTestRun<H> {
         server: impl Into<Option<ServerId>>,
         sentence: LocalizedTextArgument,
     ) {
-        self.host().record(GuestTestFinding { kind, ..GuestTestFinding::new(check, server, sentence) });
+        let mut finding = GuestTestFinding { kind, ..GuestTestFinding::new(check, server, sentence) };
+        if let Some(timeout) = self.timing().unsupported {
+            finding = timeout.revise(finding);
+        }
+        self.host().record(finding);
     }
 
     pub fn timing(&self) -> GuestTimeScale {

@@ -3,6 +3,7 @@
 
 use crate::raft::TimerRange;
 use crate::sim::{Action, NetworkLinkOptions, SimOptions};
+use crate::unsupported_timeout::UnsupportedTimeout;
 
 /// The election timeouts of the paper (§5.2).
 const PAPER: TimerRange = TimerRange { min_us: 150_000, max_us: 300_000 };
@@ -18,18 +19,26 @@ pub struct GuestTimeScale {
     pub longest_us: u64,
     /// Whether the server polls a deadline or counts ticks, instead of setting the `election` timer.
     pub polls: bool,
+    /// The server's real timeout, if it lies beyond this scale.
+    pub unsupported: Option<UnsupportedTimeout>,
 }
 
 impl GuestTimeScale {
-    pub const PAPER: GuestTimeScale =
-        GuestTimeScale { shortest_us: PAPER.min_us, longest_us: PAPER.max_us, polls: false };
+    pub const PAPER: GuestTimeScale = GuestTimeScale {
+        shortest_us: PAPER.min_us,
+        longest_us: PAPER.max_us,
+        polls: false,
+        unsupported: None,
+    };
 
+    /// Returns the nearest scale that the tests support.
     pub fn new(election: TimerRange, polls: bool) -> GuestTimeScale {
         let shortest_us = election.min_us.clamp(SUPPORTED_TIMEOUTS.min_us, SUPPORTED_TIMEOUTS.max_us / 2);
         GuestTimeScale {
             shortest_us,
             longest_us: election.max_us.clamp(2 * shortest_us, SUPPORTED_TIMEOUTS.max_us),
             polls,
+            unsupported: None,
         }
     }
 

@@ -50,8 +50,8 @@ pub fn ungrouped(message: LocalizedText) -> LocalizedText {
 }
 
 /// Appends to a finding's text a sentence that helps to find its cause.
-pub fn with_hint(finding: LocalizedText, hint: LocalizedText) -> LocalizedText {
-    say!("verdict-with-hint", finding, hint)
+pub fn with_hint(finding: impl Into<LocalizedTextArgument>, hint: LocalizedText) -> LocalizedText {
+    say!("verdict-with-hint", finding = finding.into(), hint)
 }
 
 /// Joins clauses with the current language's comma.

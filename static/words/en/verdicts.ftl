@@ -115,6 +115,13 @@ verdict-no-timeout = { $cause ->
    *[oldLeader] { $server } started no election in { $ms } ms, while it heard only from the leader of an earlier term. That must not restart the timeout
 }
 verdict-timeout-drawn-once = { $server } waits { $ms } ms before every election, and each other server keeps one timeout too. Draw a new one each time
+verdict-unsupported-timeout = An election timeout of { $ms } ms is too { $is_short ->
+    [yes] short
+   *[no] long
+}. Timers count in milliseconds, and the paper uses 150 to 300{ $polls ->
+    [yes] . Check that your deadline has the same unit as your clock
+   *[no] { "" }
+}
 verdict-no-first-heartbeat = { $server } won term { $term }, but sent no heartbeat to { $untold } right away
 verdict-slow-heartbeat = { $server } let { $ms } ms pass between two heartbeats to { $to }, although an election timeout can be as short as { $shortest } ms
 verdict-reset-for-old-leader = { $server } reset its election timer for { $from }'s AppendEntries of term { $term }, although it is in term { $own }
@@ -491,6 +498,7 @@ verdict-cost = { $cost ->
     [Frozen] The server does nothing more until it is restarted.
     [NoHarmSeen] This departs from Figure 2, but did no harm in these runs.
     [Unproven] A mistake there would go unnoticed.
+    [WrongScale] Tests that depend on time can fail, even if the server keeps every rule.
    *[other] { $cost }
 }
 verdict-rule = { $check ->
@@ -599,6 +607,7 @@ verdict-rule = { $check ->
     [noOpEntry] The lab's log holds only the commands of Start.
     [slowBacktracking] A leader skips a whole term of conflicting entries at once.
     [busyLoop] A loop that waits has to sleep or block.
+    [timeoutInRange] The election timeout lies between 50 and 5000 milliseconds.
     [coverage] A stage passes only if its tests have brought the server into each situation that they need.
    *[other] { $check }
 }

@@ -115,6 +115,13 @@ verdict-no-timeout = { $cause ->
    *[oldLeader] { $server } 只收到较早任期的领导者的消息，却在 { $ms } ms 内都没有发起选举。这类消息不应重新开始超时
 }
 verdict-timeout-drawn-once = { $server } 每次选举前都等待 { $ms } ms，其他服务器也各自沿用同一个超时。请每次重新抽取
+verdict-unsupported-timeout = { $ms } ms 的选举超时太{ $is_short ->
+    [yes] 短
+   *[no] 长
+}。定时器以毫秒为单位，论文用的是 150 到 300{ $polls ->
+    [yes] 。请检查截止时间和时钟的单位是否一致
+   *[no] { "" }
+}
 verdict-no-first-heartbeat = { $server } 赢得了任期 { $term }，却没有立即向 { $untold } 发送心跳
 verdict-slow-heartbeat = { $server } 发给 { $to } 的两次心跳相隔 { $ms } ms，而选举超时最短只有 { $shortest } ms
 verdict-reset-for-old-leader = { $server } 已处于任期 { $own }，却因 { $from } 在任期 { $term } 的 AppendEntries 重置了选举定时器
@@ -491,6 +498,7 @@ verdict-cost = { $cost ->
     [Frozen] 重启之前，这台服务器不会再做任何事。
     [NoHarmSeen] 这偏离了 Figure 2，但在这些运行中没有造成危害。
     [Unproven] 那里的错误不会被发现。
+    [WrongScale] 即使服务器遵守所有规则，依赖时间的测试也可能失败。
    *[other] { $cost }
 }
 verdict-rule = { $check ->
@@ -599,6 +607,7 @@ verdict-rule = { $check ->
     [noOpEntry] 实验的日志只包含 Start 的命令。
     [slowBacktracking] 领导者一次跳过一整个任期的冲突条目。
     [busyLoop] 用于等待的循环必须休眠或阻塞。
+    [timeoutInRange] 选举超时应在 50 到 5000 毫秒之间。
     [coverage] 只有测试让服务器经历了所需的每种情形，这个阶段才算通过。
    *[other] { $check }
 }
