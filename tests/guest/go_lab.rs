@@ -394,6 +394,20 @@ mod slow {
 
     #[test]
     #[ignore = "slow"]
+    fn a_flood_shows_the_exchange_that_repeats_in_a_short_run() {
+        let tested = with_suite("answersEachReply", &[], |suite| test(suite, GoLabPart::A, 1..2));
+        let failure = tested.outcome.failure.unwrap();
+        let sentence = &failure.verdict.sentence;
+        for piece in ["to server ", "AppendEntries(Term ", "at replication.go:", "AppendEntriesReply(Term "] {
+            assert!(sentence.contains(piece), "{sentence}");
+        }
+        assert!(failure.to_terminal_text().contains("in answer to AppendEntries("));
+        assert!(failure.inputs < 10_000 && !failure.whole_run.is_empty(), "{}", failure.inputs);
+        assert_eq!(replay(&failure).violations().len(), 0);
+    }
+
+    #[test]
+    #[ignore = "slow"]
     fn a_recording_has_the_snapshots_and_no_violation_that_the_servers_did_not_commit() {
         let failure = fail("oldEntriesAfterSnapshot", GoLabPart::D);
         assert!(failure.whole_run.contains("reads nothing from applyCh for up to "));

@@ -99,6 +99,7 @@ pub enum MistakeConsequence {
     Unproven,
     WrongScale,
     Frozen,
+    Flood,
     NoHarmSeen,
     BusyCore,
     GrowingLog,
@@ -117,7 +118,7 @@ impl MistakeConsequence {
         use MistakeConsequence::*;
         match self {
             BrokenGuarantee => 0,
-            Crash | Frozen | Untested | Unrepeatable => 1,
+            Crash | Frozen | Flood | Untested | Unrepeatable => 1,
             TwoLeaders | StaleLeader | LostWrite | LogsDiffer | WrongState | OffByOne | ForgottenPromise
             | WrongWinner | RefusalIgnored | EarlyApply | Miscounted | ErasedEntries | AppliedTwice
             | WrongCommands | StaleReply | BeforeLog | SafeAmongOwnKind => 2,
@@ -277,6 +278,7 @@ checks! {
     Property Vote Figure3, BrokenGuarantee;
     HandlerFails Vote Handler, Crash;
     Deadlock Vote Handler, Frozen;
+    EndlessMessages Storm Lab, Flood;
     StartResult Storm Lab, WrongState;
     RestoreSnapshot Storm Compaction, WrongState;
     SaveSnapshot Storm Snapshot5, LostWrite;

@@ -85,6 +85,10 @@ lab-endless-messages = The servers send messages without end: the run has taken 
     [one] step
    *[other] steps
 }
+lab-flood = Requests from { $caller } to { $callee } repeat without end: { $count } within { $ms } ms. It keeps sending { $request } at { $at }, and gets { $has_reply ->
+    [yes] { $reply }. Check what it does with that reply, and whether it waits before it sends again
+   *[no] no reply. Check whether it waits before it sends again
+}
 lab-not-repeated = The same storm went another way the second time. The solution may read files, addresses or other things from outside. The first time: { $first }
 
 ## Notes

@@ -496,6 +496,7 @@ verdict-cost = { $cost ->
     [ZeroField] Whoever decodes it sees its zero value.
     [CourseTest] Raft allows this, but the course's test may fail.
     [Frozen] The server does nothing more until it is restarted.
+    [Flood] The messages crowd out all other work, so the run can't be finished.
     [NoHarmSeen] This departs from Figure 2, but did no harm in these runs.
     [Unproven] A mistake there would go unnoticed.
     [WrongScale] Tests that depend on time can fail, even if the server keeps every rule.
@@ -592,6 +593,7 @@ verdict-rule = { $check ->
     [heartbeatInterval] Heartbeats follow each other sooner than the shortest election timeout.
     [singleServer] A single server is its own majority, so it elects itself and commits without any reply.
     [deadlock] No goroutine may wait for a lock for ever.
+    [endlessMessages] A server repeats a request at once only if the reply has changed what it sends.
     [restoreSnapshot] A snapshot that is applied holds the state at its index.
     [startResult] Start says whether the server leads, in which term, and at which index the command will be applied.
     [saveSnapshot] The saved snapshot covers everything before the saved log.

@@ -72,6 +72,10 @@ lab-step-fails = { $server } { $is_panic ->
 }
 lab-init-fails = 包在初始化时出错
 lab-endless-messages = 服务器不停地发送消息：这次运行已有 { $steps } 步
+lab-flood = { $caller } 发给 { $callee } 的请求无休止地重复：{ $ms } ms 内有 { $count } 个。它不断在 { $at } 发送 { $request }，{ $has_reply ->
+    [yes] 得到的回复是 { $reply }。请检查它如何处理这个回复，以及再次发送前是否等待
+   *[no] 却没有得到回复。请检查它再次发送前是否等待
+}
 lab-not-repeated = 同一场风暴第二次的经过不同。代码可能读取了文件、地址或其他外部内容。第一次：{ $first }
 
 lab-busy-loop = { $at } 处的循环在空转，既不休眠也不阻塞

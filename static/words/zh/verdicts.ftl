@@ -496,6 +496,7 @@ verdict-cost = { $cost ->
     [ZeroField] 解码的一方只会得到它的零值。
     [CourseTest] Raft 允许这样做，但课程的测试可能失败。
     [Frozen] 重启之前，这台服务器不会再做任何事。
+    [Flood] 这些消息挤占了其他所有工作，运行无法完成。
     [NoHarmSeen] 这偏离了 Figure 2，但在这些运行中没有造成危害。
     [Unproven] 那里的错误不会被发现。
     [WrongScale] 即使服务器遵守所有规则，依赖时间的测试也可能失败。
@@ -592,6 +593,7 @@ verdict-rule = { $check ->
     [heartbeatInterval] 心跳的间隔要短于最短的选举超时。
     [singleServer] 单台服务器自己就是多数派，所以它不需要任何回复就能当选和提交。
     [deadlock] 任何 goroutine 都不能永远等待一把锁。
+    [endlessMessages] 只有当回复改变了要发送的内容时，服务器才立即重发请求。
     [restoreSnapshot] 被应用的快照必须是其索引处的状态。
     [startResult] Start 返回服务器是否为领导者、所在的任期，以及命令将被应用的索引。
     [saveSnapshot] 保存的快照必须覆盖保存的日志之前的全部内容。

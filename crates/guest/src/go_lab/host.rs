@@ -9,6 +9,7 @@ use super::kit_protocol::{
     GoFieldOverrides, GoKitConnection, GoKitError, GoKitInput, GoKitResponse, GoKitRunSettings,
     GoroutineLockWait, PaperRpcKind,
 };
+use super::message_flood::FloodDetector;
 use super::part::GoLabPart;
 use super::pending_rpcs::PendingRpcs;
 use super::rpc_conversion::SentRpcMessage;
@@ -71,6 +72,8 @@ pub struct GoLabHost {
     saved_snapshots: Vec<SavedSnapshotChecker>,
     pub steps: u64,
     entries_sent: u64,
+    /// Ends the replay of an endless run where its flood begins. Other runs have none, since a burst may pass.
+    flood: Option<FloodDetector>,
     pub findings: RunFindings,
     pub recorder: LabStepRecorder,
     answers: RecordedGuestSteps,
@@ -114,6 +117,8 @@ impl GoLabHost {
             saved_snapshots: vec![SavedSnapshotChecker::default(); setup.servers.into()],
             steps: 0,
             entries_sent: 0,
+            flood: (stops_at == Some(JudgeCheck::EndlessMessages))
+                .then(|| FloodDetector::new(timing.longest_us)),
             findings: RunFindings::new(stops_at),
             recorder: LabStepRecorder::default(),
             answers: RecordedGuestSteps::default(),
@@ -201,6 +206,9 @@ impl GoLabHost {
             }
             self.check_interface(&step, &answer, was_state_current && server_state.is_state_current);
         }
+        if let Some(finding) = sent.iter().find_map(|it| self.flood.as_mut()?.add(at_us, it)) {
+            self.record(finding);
+        }
 
         let ids = sent.iter().map(|it| it.id).collect();
         if self.records {
@@ -261,7 +269,7 @@ impl GuestHost for GoLabHost {
         self.findings.now = (call.id, now_us);
         if self.count_steps() >= WORK_MAX {
             let sentence = say!("lab-endless-messages", steps = self.steps);
-            self.record(GuestTestFinding::new(JudgeCheck::Protocol, server, sentence.into()));
+            self.record(GuestTestFinding::new(JudgeCheck::EndlessMessages, server, sentence.into()));
             return None;
         }
 

@@ -18,6 +18,7 @@ mod host;
 mod kit_protocol;
 mod last_save;
 mod liveness_checks;
+mod message_flood;
 mod part;
 mod pending_rpcs;
 mod rpc_conversion;

@@ -102,7 +102,7 @@ pub fn join_fields<'a>(fields: impl IntoIterator<Item = &'a GoOwnField>) -> Stri
     fields.join(", ")
 }
 
-fn describe_message(message: &RpcAsWritten) -> String {
+pub fn describe_message(message: &RpcAsWritten) -> String {
     let suffix = if message.request.is_some() { "Reply" } else { "" };
     format!("{}{suffix}({})", message.method, join_fields(&message.fields))
 }

@@ -27,6 +27,8 @@ use std::sync::{Arc, Mutex};
 
 /// After a rule is broken, this many more fault runs look for a consequence, or for a clearer case.
 const RUNS_AFTER_ERROR: u64 = 25;
+/// An endless run is not saved if it takes more steps than this to show its flood.
+const FLOOD_STEPS_SAVED: usize = 50_000;
 
 /// The test suite for one compiled Go solution.
 pub struct GoLabTestSuite<'a> {
@@ -336,5 +338,9 @@ fn reproduce_failure(
             ))
         };
     };
-    write_failure(&trial, &end, test)
+    let mut failure = write_failure(&trial, &end, test);
+    if check == JudgeCheck::EndlessMessages && failure.inputs > FLOOD_STEPS_SAVED {
+        failure.run = None;
+    }
+    failure
 }
