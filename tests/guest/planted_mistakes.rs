@@ -36,6 +36,21 @@ fn a_suite_that_stops_early_gives_the_same_verdict() {
 }
 
 #[test]
+fn a_leader_that_cannot_commit_one_command_is_shown_on_three_servers_with_its_indexes() {
+    let ends_one_short = "-        for index in range(self.commit_index + 1, len(self.log) + 1):\n\
+                          +        for index in range(self.commit_index + 1, len(self.log)):\n";
+    let start = process(&crate::unusual_servers::patch(ends_one_short).command());
+    let suite = GuestTestSuite::new(&start, LIMIT, 1).stopping_early();
+    let failure = crate::sample(&suite, CourseStage::Commit, 0, 0).failure.unwrap();
+
+    assert_eq!(failure.verdict.check, "commitOnMajority");
+    assert!(failure.test.contains("one command on three servers"), "{}", failure.test);
+    let indexes =
+        failure.steps.last().unwrap().indexes.replace("S1", "S").replace("S2", "S").replace("S3", "S");
+    assert_eq!(indexes, "next_index {S 2, S 2}, match_index {S 1, S 1}");
+}
+
+#[test]
 fn a_command_that_is_appended_later_keeps_the_store_linearizable() {
     let variant = variants().into_iter().find(|it| it.name == "collectsCommands").unwrap();
     let start = process(&variant.command());

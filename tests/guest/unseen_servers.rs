@@ -48,7 +48,8 @@ mod slow {
 
     /// Fails unless the text of a line could do what its note says.
     fn assert_plausible(mark: &MarkedLine, text: &str) {
-        let is_code = !text.is_empty() && !text.starts_with("# ") && !text.starts_with(['/', '*']) && text != "}";
+        let is_code =
+            !text.is_empty() && !text.starts_with("# ") && !text.starts_with(['/', '*']) && text != "}";
         let calls = [
             ("sends to", "send"),
             ("replies to", "reply"),

@@ -28,7 +28,7 @@ use crate::timeline::recorded_guest_steps::{RecordedGuestStep, RecordedGuestStep
 use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary, with_timestamp};
 use crate::transcript_text;
 use crate::used_names::UsedNames;
-use crate::verdict_text::say;
+use crate::verdict_text::{join_clauses, say};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, Mutex};
@@ -281,11 +281,15 @@ impl JsonProtocolGuestHost {
 
     /// Describes a step, so far without its lines.
     pub fn show_step(&self, turn: &GuestInputAndAnswer) -> ShownStep {
+        let naming = self.hello.naming;
+        let indexes =
+            turn.step.iter().flat_map(|step| transcript_text::describe_indexes(&step.after, naming));
         ShownStep {
             event: turn.event.0,
             server: turn.server,
             input: self.describe_input(turn),
             printed: turn.printed.clone(),
+            indexes: join_clauses(indexes.collect()).format_with(&naming),
             fields: turn.fields.list(None),
             lines: StepLines::Unknown,
             logged: turn.logged,

@@ -60,6 +60,12 @@ pub fn scenarios_of(stage: CourseStage) -> impl Iterator<Item = &'static TestSce
     SCENARIOS.iter().filter(move |scene| scene.stage == stage)
 }
 
+/// Returns the smallest scenario of a stage, if it has one. It is played only after another has failed, to
+/// show the failure more simply, so it never decides whether a stage passes.
+pub fn smallest_scenario(stage: CourseStage) -> Option<TestScenario> {
+    (stage == CourseStage::Commit).then(|| scenario("oneCommand", stage, 1, whole_cluster::one_command))
+}
+
 impl TestScenario {
     pub fn name(&self) -> LocalizedText {
         say!("verdict-test-scene", name = say!("verdict-scene", scene = self.name))

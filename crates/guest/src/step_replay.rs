@@ -21,6 +21,8 @@ pub struct ShownStep {
     pub input: String,
     /// What the server printed in it.
     pub printed: String,
+    /// A leader's nextIndex and matchIndex afterwards.
+    pub indexes: String,
     /// The server's own fields afterwards.
     pub fields: String,
     /// The lines that ran.

@@ -15,7 +15,7 @@ use crate::process::lock;
 use crate::program_pool::{GuestLauncher, ProgramPool};
 use crate::protocol_host::{FindingTolerance, GuestUnderTest, RunDetail};
 use crate::raft::ServerId;
-use crate::scenarios::{play_stage_scene, scenarios_of};
+use crate::scenarios::{play_stage_scene, scenarios_of, smallest_scenario};
 use crate::sim::Digest;
 use crate::situation_coverage::reached_points;
 use crate::stage_outcome::{DetectedFailure, StageOutcome, StageOutcomeBuilder, TestRunSummary};
@@ -340,14 +340,29 @@ impl<'a> GuestTestSuite<'a> {
             for_seeds(seeds(seed, scene.seeds), self.threads, run, |_, ran| {
                 tally.outcome.scenes += 1;
                 if let Some((finding, seed, _)) = tally.add(ran) {
-                    tally.outcome.failure =
+                    tally.outcome.failure = self.fail_smallest_scenario(stage, seed).or_else(|| {
                         Some(self.reproduce_failure(stage, name.to_string(), &finding, |it| {
                             (scene.play)(it.with_fields(), seed)
-                        }));
+                        }))
+                    });
                 }
                 tally.continues(progress(GuestTestKind::Scenario, tally.outcome.scenes, all))
             });
         }
+    }
+
+    /// Plays the stage's smallest scenario, and returns its failure.
+    fn fail_smallest_scenario(&self, stage: CourseStage, seed: u64) -> Option<GuestTestFailure> {
+        let scene = smallest_scenario(stage)?;
+        let name = scene.name();
+        Some(match self.run(stage, &name, false, |it| ((), (scene.play)(it, seed))).found? {
+            DetectedFailure::Repeatable(finding, ..) => {
+                self.reproduce_failure(stage, name.to_string(), &finding, |it| {
+                    (scene.play)(it.with_fields(), seed)
+                })
+            }
+            DetectedFailure::Final(failure) => *failure,
+        })
     }
 
     fn play_fault_runs(

@@ -86,13 +86,20 @@ fn describe_state(state: &ReportedState, naming: FieldNaming) -> LocalizedTextAr
         state.vote.map_or_else(|| say!("verdict-nobody").into(), LocalizedTextArgument::from);
     let (term, commit, log) = (state.term, state.commit, terms(&state.log));
     let mut parts = vec![say!("verdict-step-state", role = role(state.role), term, vote, log, commit).into()];
+    parts.extend(describe_indexes(state, naming));
+    join_clauses(parts)
+}
+
+/// Describes a leader's nextIndex and matchIndex, if it reports them.
+pub fn describe_indexes(state: &ReportedState, naming: FieldNaming) -> Vec<LocalizedTextArgument> {
+    let mut parts = Vec::new();
     for (name, indexes) in [("nextIndex", &state.next), ("matchIndex", &state.matched)] {
         if state.leads() && !indexes.is_empty() {
             let indexes = indexes.iter().map(|(peer, index)| concat_text!(*peer, format!(" {index}")));
             parts.push(concat_text!(naming.spell(name), " ", in_braces(indexes)));
         }
     }
-    join_clauses(parts)
+    parts
 }
 
 fn format_range_ms(TimerRange { min_us, max_us }: TimerRange) -> String {

@@ -260,6 +260,7 @@ verdict-scene = { $scene ->
     [roughElection] split, duplicate and late votes
     [lostLeaders] a leader is lost twice
     [repaired] our leader repairs the logs of Figure 7
+    [oneCommand] one command on three servers
     [repairs] your leader repairs the logs of Figure 7
     [ownRepairs] your servers repair the logs of Figure 7 among themselves
     [figure8] the old entry of Figure 8

@@ -260,6 +260,7 @@ verdict-scene = { $scene ->
     [roughElection] 被瓜分、重复和迟到的选票
     [lostLeaders] 两次失去领导者
     [repaired] 我们的领导者修复 Figure 7 的日志
+    [oneCommand] 三台服务器上的一条命令
     [repairs] 你的领导者修复 Figure 7 的日志
     [ownRepairs] 你的服务器彼此修复图 7 的日志
     [figure8] Figure 8 的旧条目

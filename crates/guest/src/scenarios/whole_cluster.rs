@@ -129,6 +129,12 @@ pub fn followers_are_repaired(examinee: GuestUnderTest, seed: u64) -> GuestTestR
     trial
 }
 
+pub fn one_command(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
+    let mut trial = guest_cluster(examinee, 3, seed, NetworkLinkOptions::default());
+    replicate(&mut trial, true);
+    trial
+}
+
 pub fn leader_repairs_logs(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
     let mut trial = sole_candidate(examinee, seed, &parse_state(FIGURE_7));
     replicate(&mut trial, true);

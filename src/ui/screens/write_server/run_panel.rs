@@ -45,6 +45,13 @@ pub fn draw_line_fact(step: Option<&ShownStep>, show_line: Callback<u32>) -> Htm
     wrap_in_element("p", "write-fact", content)
 }
 
+fn describe_fields(step: &ShownStep) -> Option<String> {
+    let fields: Vec<&str> =
+        [&step.indexes, &step.fields].map(String::as_str).into_iter().filter(|it| !it.is_empty()).collect();
+    (!fields.is_empty())
+        .then(|| say!("write-fields", server = step.server, fields = fields.join(", ")).into())
+}
+
 fn describe_scene(scene: LiveScene, lacks_timers: bool) -> LocalizedText {
     match scene {
         _ if lacks_timers => say!("write-scene-idle"),
@@ -73,12 +80,11 @@ struct ServerOutputProps {
 fn ServerOutput(props: &ServerOutputProps) -> Html {
     let run_store = use_run_store();
     let printed = use_view_of(run_store, Rc::clone(&props.run), source::printed_lines);
-    let fields = props.step.as_ref().filter(|step| !step.fields.is_empty());
-    let fields = fields.map(|step| say!("write-fields", server = step.server, fields = step.fields.as_str()));
+    let fields = props.step.as_deref().and_then(describe_fields);
     let line = |(server, text): &(_, String)| element("samp", &format!("{server} | {text}"));
     html! {
         <div class="write-output">
-            <p class="write-fields" title={fields.as_ref().map(ToString::to_string)}>{ fields.map(|it| it.to_string()) }</p>
+            <p class="write-fields" tabindex="0">{ fields }</p>
             if !printed.is_empty() {
                 <div class="write-printed" tabindex="0" role="group" aria-label={say!("write-step-printed").to_string()}>{ join(printed.iter().map(line).collect()) }</div>
             }
