@@ -86,6 +86,8 @@ fn a_mistake_has_a_run_and_a_fault_run_that_shows_its_cost() {
         panic!("no storm shows it")
     };
     assert_eq!((cost.verdict.check.as_str(), cost.run.is_some()), ("property", true));
+    assert!(cost.verdict.sentence.starts_with("Durable Commit"), "{}", cost.verdict.sentence);
+    assert_eq!(cost.verdict.source, "§5.4", "this property is not in Figure 3");
 }
 
 #[test]

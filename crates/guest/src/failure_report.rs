@@ -104,7 +104,7 @@ impl FindingDescription {
             kind,
             check: check.name(),
             sentence,
-            source: check.source().into(),
+            source: finding.source().into(),
             cost: finding.cost().describe().into(),
         }
     }

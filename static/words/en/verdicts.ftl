@@ -454,6 +454,9 @@ verdict-source = { $source ->
     [Basics] §5.1
     [Replication] §5.1, §5.3
     [Election] §5.2
+    [Safety] §5.4
+    [Membership] §6
+    [Clients] §8
    *[other] { $source }
 }
 verdict-cost = { $cost ->

@@ -16,7 +16,7 @@ mod tests;
 mod timers;
 mod voter;
 
-use crate::check::Violation;
+use crate::check::{Property, Violation};
 use crate::field_naming::FieldNaming;
 use crate::i18n::{LocalizedText, LocalizedTextArgument};
 use crate::raft::{Index, Payload, RaftOrUnknownMessage, ServerId, Term};
@@ -37,6 +37,8 @@ pub struct GuestTestFinding {
     pub server: Option<ServerId>,
     /// The minor consequence, if this is a harmless deviation from Figure 2.
     pub habit: Option<MistakeConsequence>,
+    /// The property that is violated, if the checker of properties found this.
+    pub property: Option<Property>,
 }
 
 impl GuestTestFinding {
@@ -52,12 +54,37 @@ impl GuestTestFinding {
             ambiguity: 0,
             server: server.into(),
             habit: None,
+            property: None,
         }
     }
 
     pub fn of_violation(violation: &Violation, server: Option<ServerId>) -> GuestTestFinding {
         let (property, what) = (violation.property.name(), violation.sentence.clone());
-        GuestTestFinding::new(JudgeCheck::Property, server, say!("verdict-violated", property, what).into())
+        let sentence = say!("verdict-violated", property, what).into();
+        GuestTestFinding {
+            property: Some(violation.property),
+            ..GuestTestFinding::new(JudgeCheck::Property, server, sentence)
+        }
+    }
+
+    /// Cites the broken requirement. Only five of the properties are in Figure 3.
+    pub fn source(&self) -> LocalizedText {
+        let source = match self.property {
+            Some(Property::Monotone | Property::Order) => "State",
+            Some(Property::OneVote | Property::Liveness) => "Election",
+            Some(Property::DurableCommit) => "Safety",
+            Some(Property::LatestConfiguration) => "Membership",
+            Some(Property::AtMostOnce | Property::Linearizability) => "Clients",
+            Some(
+                Property::ElectionSafety
+                | Property::LeaderAppendOnly
+                | Property::LogMatching
+                | Property::LeaderCompleteness
+                | Property::StateMachineSafety,
+            )
+            | None => return self.check.source(),
+        };
+        say!("verdict-source", source)
     }
 
     pub fn into_habit(self, cost: MistakeConsequence) -> GuestTestFinding {
