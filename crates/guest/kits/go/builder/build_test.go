@@ -92,6 +92,8 @@ func TestRefusals(t *testing.T) {
 		`raft.go:3: the import of "os/exec"`:         with(`import "os/exec"`),
 		`raft.go:3: the import of "C"`:               with(`import "C"`),
 		`raft.go:3: the import of "example.com/log"`: with(`import "example.com/log"`),
+		`write import deadlock "sync"`:               with(`import "github.com/sasha-s/go-deadlock"`),
+		`write import locks "sync"`:                  with(`import locks "github.com/sasha-s/go-deadlock"`),
 		"raft.go:3:9: undefined: missing":            with("var _ = missing"),
 		"raft.go:3:5: expected":                      with("var 1"),
 		"No Raft package":                            {"main.go": "package main"},

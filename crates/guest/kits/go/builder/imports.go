@@ -34,6 +34,9 @@ func (s *solution) resolve(p *sourcePackage, spec *ast.ImportSpec) error {
 		s.external[imported] = true
 	default:
 		dir := s.findPackage(p, imported)
+		if dir == "" && base == "go-deadlock" {
+			return refuse(suggestSync(spec))
+		}
 		if dir == "" {
 			return refuse("it is neither in Go's standard library nor in your folders")
 		}
@@ -47,6 +50,15 @@ func (s *solution) resolve(p *sourcePackage, spec *ast.ImportSpec) error {
 		p.imports[imported] = other.path
 	}
 	return nil
+}
+
+// suggestSync says how to replace go-deadlock, whose locks stand in for those of sync.
+func suggestSync(spec *ast.ImportSpec) string {
+	name := "deadlock"
+	if spec.Name != nil {
+		name = spec.Name.Name
+	}
+	return fmt.Sprintf(`wavetank finds deadlocks itself, so write import %s "sync" instead, and remove any use of its Opts`, name)
 }
 
 // findPackage returns the folder of one of the student's packages, or "".
