@@ -29,6 +29,12 @@
 //! The repository has three short programs: `cargo run --example partition`, `search` or `node_loop`.
 //!
 //! This crate re-exports the engine's crates (`wavetank-*`). Depend on it alone: only its paths stay the same between releases.
+//! It is not on crates.io, so give `Cargo.toml` the path of your clone:
+//!
+//! ```toml
+//! [dependencies]
+//! wavetank = { path = "../wavetank", default-features = false }
+//! ```
 //!
 //! | feature | adds |
 //! |---|---|
