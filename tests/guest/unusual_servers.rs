@@ -149,6 +149,21 @@ fn a_design_that_the_protocol_rules_out_is_explained() {
 }
 
 #[test]
+fn a_real_timer_of_python_gets_a_pointer_to_the_simulated_one() {
+    let timer = "-        self.io.set_timer(\"election\", 150, 300)\n+        self.timer = ";
+    for (import, call) in [("import threading", "threading.Timer"), ("from threading import Timer", "Timer")]
+    {
+        let hunks = format!("-class Server:\n+{import}\n+class Server:\n@\n{timer}{call}(0.2, print)\n");
+        let pointer = "threading.Timer doesn't work in simulated time. Use io.set_timer.";
+        assert_says(&failure(&hunks, CourseStage::Win), pointer);
+
+        // The first stage needs no timer.
+        let start = process(&patch(&hunks).command());
+        assert_eq!(sample(&GuestTestSuite::new(&start, LIMIT, 1), CourseStage::Vote, 0, 0).failure, None);
+    }
+}
+
+#[test]
 fn what_is_logged_appears_beside_its_step() {
     let hunks = "-class Server:\n+import logging\n+logging.basicConfig(level=logging.INFO)\n+class Server:\n@\n\
                  -        is_free = self.voted_for in (None, candidate)\n\

@@ -30,19 +30,33 @@ def _greet(server_class: _ServerClass) -> _Json:
     if not isinstance(uses, (list, tuple)) or any(name not in _EXTENSIONS for name in uses):
         return {"error": {"text": f"uses must be a list of names from {list(_EXTENSIONS)}, not {uses!r:.80}."}}
     greeting: _Json = {"protocol": 1, "uses": list(uses), "language": "python"}
-    if hint := _find_misspelling(server_class):
+    if hint := _find_misspelling(server_class) or _find_real_timer(server_class):
         greeting["hint"] = hint
     return greeting
 
 
+def _list_methods(owner: object) -> list[types.FunctionType]:
+    members = [member for base in getattr(owner, "__mro__", ()) for member in vars(base).values()]
+    return [member for member in members if isinstance(member, types.FunctionType)]
+
+
 def _find_misspelling(server_class: _ServerClass) -> str | None:
     """Python lets a server set `self.votedFor` without complaint, while `voted_for` is read."""
-    methods = [method for base in getattr(server_class, "__mro__", ()) for method in vars(base).values()]
-    used = {name for method in methods if isinstance(method, types.FunctionType) for name in method.__code__.co_names}
+    used = {name for method in _list_methods(server_class) for name in method.__code__.co_names}
     fields = [field for field in _STATE_FIELDS if not hasattr(server_class, field)]
     for name in sorted(used.difference(_STATE_FIELDS, dir(server_class))):
         for field in difflib.get_close_matches(_snake_case(name), fields, n=1, cutoff=0.93):
             return f"Your code uses {name}. Did you mean {field}?"
+    return None
+
+
+def _find_real_timer(server_class: _ServerClass) -> str | None:
+    """Only a hint for a failure, since a server with such a timer can pass the first stage."""
+    for method in _list_methods(server_class):
+        names = method.__code__.co_names
+        uses_import = any(method.__globals__.get(name) is threading.Timer for name in names)
+        if uses_import or {"threading", "Timer"}.issubset(names):
+            return "threading.Timer doesn't work in simulated time. Use io.set_timer."
     return None
 
 
