@@ -1,7 +1,7 @@
 // The measurements of Write your own, for bench.mjs.
 
 import { started } from "./lib.mjs";
-import { SOLUTIONS, editor, enter, fromMenu, truncating, verdict, watchItRun } from "./write.mjs";
+import { SOLUTIONS, editor, enter, fromMenu, openStage, truncating, verdict, watchItRun } from "./write.mjs";
 
 /** Time in which a learner reads or types, and the sandbox gets ready. */
 const PAUSE_MS = 2000;
@@ -17,7 +17,7 @@ export function writing({ fresh, spread, quantile, traced, perFrame }) {
     }, "?write");
 
   async function timed(page, stage, code) {
-    await page.locator(`[data-stage="${stage}"]`).click();
+    await openStage(page, stage);
     await enter(page, code);
     await page.waitForTimeout(PAUSE_MS);
     const start = performance.now();

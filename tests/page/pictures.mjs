@@ -43,7 +43,7 @@ async function failStage(page) {
   const edits = readBlocks("first-server").filter(({ language }) => language === "python");
   await enter(page, edits.slice(0, 2).reduce((source, edit) => applyEdit(source, edit), await editor(page).inputValue()));
   await verdict(page);
-  await page.locator(".pce-line", { hasText: "def on_request_vote(" }).evaluate((line) => line.scrollIntoView({ block: "center" }));
+  await page.locator(".pce-line.named").waitFor();
 }
 
 async function answerLesson(page) {
@@ -104,7 +104,7 @@ const PICTURES = {
     query: "?write",
     height: 720,
     prepare: failStage,
-    labels: [["[data-stage='7']", "right"], [".write-verdict", "left"], ["text=The input", "left"], ["text=See what this can cost", "left"]],
+    labels: [[".write-verdict", "left"], ["[data-do=show-line]", "left"], ["[data-do=play]", "left"], ["[data-do=show-cost]", "left"]],
   },
   lesson: {
     height: 700,

@@ -41,9 +41,19 @@ export async function openWrite(open, t, { language = "python", stage = 1, code,
   const shown = await page.evaluate(() => localStorage["wavetank.write.language"] ?? "python");
   if (shown !== language) await fromMenu(page, "code-language");
   if (code !== undefined) await enter(page, code);
-  await page.locator(`[data-stage="${stage}"]`).click();
+  await openStage(page, stage);
   return page;
 }
+
+/** Beside a run, the stages are a menu. */
+export async function openStage(page, stage) {
+  if (await control(page, "stages").count()) await control(page, "stages").click();
+  await page.locator(`[data-stage="${stage}"]`).click();
+}
+
+/** Lists the code of the marked lines, each with its note. */
+export const marks = (page, kind = "ran") =>
+  page.locator(`.pce-line.${kind}`).evaluateAll((lines) => lines.map((line) => [line.textContent.trim(), line.dataset.note]));
 
 /** Replaces the code, as pasting does. */
 export const enter = (page, code) =>
@@ -78,7 +88,7 @@ export const judge = (page, language, source, job) =>
     return pool.run(given.source, [given.job], "", () => {}).finally(() => pool.close());
   }, { language, source, job: JSON.stringify(job) }).then(([reply]) => JSON.parse(reply));
 
-/** Puts the code on the stage: "alone" or "mixed". */
+/** Runs the code beside the editor: "scene", "alone" or "mixed". */
 export async function watchItRun(page, how = "alone") {
   await control(page, "watch").click();
   await control(page, `watch-${how}`).click();

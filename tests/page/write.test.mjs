@@ -36,13 +36,18 @@ for (const name of withLong(["wide", "phone"], ["tablet"])) {
     const page = await openEditor(t, { stage: 4, code: truncating("javascript"), size: SIZES[name], theme, touch: name === "phone" });
     assert.ok((await controls(page)).length <= 18, String(await controls(page)));
     assert.match(await verdict(page), /^S1 deleted entry 2, although nothing/);
-    assert.equal(await page.locator("[data-part=after] .ghost").count(), 1);
-    assert.equal(await page.locator("[data-part=allowed] .cell").count(), 2);
-    await page.getByText("A message lists its entries").waitFor();
+    await page.locator(".write-run .ghost").waitFor();
     await page.waitForFunction(() => document.querySelector(".headline").getBoundingClientRect().bottom <= innerHeight);
     assert.ok((await controls(page)).length <= 18, String(await controls(page)));
     assert.ok(await page.locator(".write").evaluate((place) => place.scrollWidth <= innerWidth));
     await accessible(page, "header", ".write");
+
+    // The named line comes into view, on a narrow screen in its own tab.
+    assert.equal(await editor(page).isVisible(), name === "wide");
+    await control(page, "show-line").click();
+    const [line, box] = await Promise.all([".pce-line.named", ".write-editor"].map((it) => page.locator(it).first().boundingBox()));
+    assert.ok(line.y >= box.y && line.y + line.height <= box.y + box.height && (await editor(page).isVisible()));
+    await accessible(page, ".write-code");
   });
 }
 
@@ -62,13 +67,14 @@ test("prints show after a pass and a failure, in a fold that stays open, and all
   assert.match(text, /^TypeError[^]*\| <b>loaded<\/b>[^]*S1 gets RequestVote[^]*onMessage/);
 });
 
-test("the picture of a failing step has its empty log and its print, and a returned reply gets advice", async (t) => {
+test("a failing step has its line, its fields and its print, and a returned reply gets advice", async (t) => {
   const header = "onRequestVote(candidate, m) {\n";
   const code = patch(SOLUTIONS.javascript, header, `${header}console.log("<b>asked</b>"); this.log.at(-1).term;\n`);
   const page = await openEditor(t, { code });
   assert.match(await verdict(page), /^TypeError/);
-  assert.match(await page.locator("[data-part=before] .facts").textContent(), /empty log/);
-  assert.equal(await page.locator("[data-part=input] samp").textContent(), "<b>asked</b>");
+  assert.match(await page.locator(".marked-line.ran").textContent(), /this\.log\.at\(-1\)/);
+  assert.match(await page.locator(".write-fields").textContent(), /^S1 has .*lastApplied = 0/);
+  assert.deepEqual(await page.locator(".write-printed samp").allTextContents(), ["S1 | <b>asked</b>"]);
   assert.deepEqual(await page.locator(".write-steps samp").allTextContents(), ["    | <b>asked</b>\n"]);
 
   await enter(page, patch(SOLUTIONS.javascript, 'this.io.reply({ type: "RequestVoteReply"', 'return ({ type: "RequestVoteReply"'));
@@ -96,7 +102,7 @@ test("our part passes a stage, and the learner's code comes back", async (t) => 
   await page.getByText("Stuck?").click();
   await control(page, "take-part").click();
   assert.match(await verdict(page), /^Stage 1 passes/);
-  await page.locator('[data-stage="1"].passed').waitFor();
+  await page.locator("[data-do=stages].passed").waitFor();
   await fromMenu(page, "code-earlier");
   await shows(page, mine);
   await fromMenu(page, "code-reset");
@@ -107,9 +113,10 @@ test("after a slip and a reload, the code that passed is offered by its stage", 
   const size = { width: 360, height: 520 };
   const page = await openEditor(t, { code: SOLUTIONS.javascript, size });
   assert.doesNotMatch(await verdict(page), /changed the code/);
+  await control(page, "code-side").click();
   await editor(page).press("ControlOrMeta+A");
   await page.keyboard.type("c");
-  await page.getByText("You have changed the code since this result.").waitFor();
+  await page.getByText("You have changed the code since this").waitFor({ state: "attached" });
 
   // The longest menu, on a small phone.
   await page.evaluate(() => [..."234567"].forEach((stage) => localStorage.setItem(`wavetank.server.javascript.stage${stage}`, stage)));

@@ -60,7 +60,7 @@ async function checkVariantsRun(page) {
   const seats = ["S1", "S2", "S3"];
   const setup = { ...(await call(page, "recording")).setup, servers: seats.length, seed: "7" };
   const watch = (source, actions, seconds) =>
-    judge(page, "python", source, { Watch: { setup, seats, saves: true, actions, until_us: seconds * 1e6 } });
+    judge(page, "python", source, { Watch: { setup, seats, stage: "Survive", actions, until_us: seconds * 1e6 } });
   const starts = (await watch(SOLUTIONS.python, [], 0)).Watched.recording.actions;
   const put = (value) => ({ submit: { op: { put: { key: "x", value } } } });
   const restarts = seats.flatMap((server) => [{ crash: { server } }, { restart: { server } }]);
@@ -80,7 +80,9 @@ for (const language of withLong(["javascript"], ["python"])) {
   test(`${language}: the solution passes all stages`, async (t) => {
     const page = await openWrite(open, t, { language, code: SOLUTIONS[language], stage: 7 });
     assert.match(await verdict(page), /^Stage 7 passes/);
-    assert.equal(await page.locator(".write-stages .passed").count(), 7);
+    assert.equal(await page.locator(".write-stages [data-stage].passed").count(), 7);
+    await page.getByText("Your servers are in a storm").waitFor({ timeout: 60_000 });
+    assert.match(await page.locator(".write-real pre").textContent(), language === "python" ? /--udp S3/ : /node server\.mjs/);
   });
 }
 

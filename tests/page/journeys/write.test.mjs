@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "../lib.mjs";
-import { control, editor, enter, openWrite, patch, verdict } from "../write.mjs";
+import { control, editor, enter, marks, openWrite, patch, verdict } from "../write.mjs";
 
 const { open } = harness();
 
@@ -41,9 +41,11 @@ for (const [language, { header, body, free, always }] of Object.entries(HANDLERS
     const written = (condition) => patch(starter, header, header + body.replace("FREE", condition));
     await enter(page, written(always));
     assert.match(await verdict(page), /already voted|had voted|has voted/);
-    assert.deepEqual(await page.locator(".write-row").evaluateAll((rows) => rows.map((row) => row.dataset.part)), ["before", "input", "after"]);
+    assert.match(await page.locator(".write-fact").textContent(), /^Line \d+ set voted_?for to 'S\d'\.$/i);
+    assert.match((await marks(page, "named"))[0][0], /voted_?for = candidate/i);
     await enter(page, written(free));
     assert.match(await verdict(page), /^Stage 1 passes/);
+    await page.locator(".caption", { hasText: "S1 votes for S2" }).waitFor({ timeout: 60_000 });
     await control(page, "next-stage").click();
     await page.getByText("Let your server win an election").waitFor();
   });

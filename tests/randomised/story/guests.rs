@@ -22,7 +22,14 @@ fn record(seed: u64) -> Recording {
     let suite = GuestTestSuite::new(&start, Duration::from_secs(60), 1);
     let seats = ServerSet::first(setup.servers);
     let watch = |actions, until_us| {
-        let request = LearnerCodeRunRequest { setup: setup.clone(), seats, saves: true, actions, until_us };
+        let request = LearnerCodeRunRequest {
+            setup: setup.clone(),
+            seats,
+            start: String::new(),
+            stage: wavetank_guest::CourseStage::Survive,
+            actions,
+            until_us,
+        };
         match SandboxTestJob::Watch(Box::new(request)).run(&suite, &|_| ()) {
             SandboxTestResult::Watched(watched) => watched.recording,
             other => panic!("{other:?}"),
