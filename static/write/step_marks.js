@@ -6,23 +6,27 @@
 
 /** How many lines at the top and at the bottom of the editor are too near its edge for a named line. */
 const MARGIN_LINES = 1;
+/** A line with a note is worth seeing as much as this many without one. */
+const NOTE_WEIGHT = 4;
 
 /**
  * Returns the first line of the view that has the most marks, among those that have `named`. The `current` view
  * stays if it is as good, and otherwise the marks are centred.
- * @param {number[]} marked
+ * @param {MarkedLine[]} marked
  * @param {number | undefined} named
  * @param {number} size how many lines are in view
  * @param {number} current
  */
-export function chooseFirstLine(marked, named, size, current) {
-  const inView = (/** @type {number} */ first) => marked.filter((line) => first <= line && line < first + size);
+function chooseFirstLine(marked, named, size, current) {
+  const inView = (/** @type {number} */ first) => marked.filter(({ line }) => first <= line && line < first + size);
   const score = (/** @type {number} */ first) =>
-    named && (named < first + MARGIN_LINES || named >= first + size - MARGIN_LINES) ? -1 : inView(first).length;
-  const candidates = marked.flatMap((line) => [line - MARGIN_LINES, line - size + 1 + MARGIN_LINES]);
+    named && (named < first + MARGIN_LINES || named >= first + size - MARGIN_LINES)
+      ? -1
+      : inView(first).reduce((sum, { note }) => sum + (note ? NOTE_WEIGHT : 1), 0);
+  const candidates = marked.flatMap(({ line }) => [line - MARGIN_LINES, line - size + 1 + MARGIN_LINES]);
   const best = candidates.reduce((one, other) => (score(other) > score(one) ? other : one), current);
   if (best === current) return current;
-  const seen = inView(best);
+  const seen = inView(best).map(({ line }) => line);
   return Math.max(1, Math.round((Math.min(...seen) + Math.max(...seen) + 1 - size) / 2));
 }
 
@@ -70,7 +74,7 @@ export function addStepMarks({ container, lines, textarea }) {
   }
 
   /**
-   * @param {number[]} marked
+   * @param {MarkedLine[]} marked
    * @param {number | undefined} named
    */
   function scrollTo(marked, named) {
@@ -92,7 +96,7 @@ export function addStepMarks({ container, lines, textarea }) {
       const known = marks.filter(({ line }) => line >= 1 && line < lines.length);
       for (const mark of known) markLine(mark, named.includes(mark.line));
       const isReading = isLive && document.activeElement === textarea;
-      if (known.length > 0 && !isReading) scrollTo(known.map(({ line }) => line), named.at(-1));
+      if (known.length > 0 && !isReading) scrollTo(known, named.at(-1));
     },
     clear,
     remove: () => overview.remove(),

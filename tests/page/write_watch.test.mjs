@@ -42,8 +42,7 @@ test("a Python cluster commits, outlives its leader, prints, rewinds and branche
 
 test("the code still runs after a visit to a lesson and to Explore", async (t) => {
   const page = await openWrite(open, t, { language: "javascript", code: SOLUTIONS.javascript });
-  await control(page, "watch").click();
-  await control(page, "watch-alone").press("Enter");
+  await watchItRun(page);
   await playUntil(page, () => /becomes leader/.test(document.querySelector(".caption").textContent));
   const { term } = (await servers(page)).find((it) => it.role === "leader");
   await control(page, "stage-lesson").click();

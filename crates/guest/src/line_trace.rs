@@ -7,7 +7,7 @@ use crate::stages_and_checks::CheckSubject;
 use crate::verdict_text::say;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How many notes a line gets. One in a loop may have many.
 const NOTES_MAX: usize = 4;
@@ -123,24 +123,42 @@ impl<'a> LineTrace<'a> {
         })
     }
 
-    /// Lists the lines that ran, in the order of their files.
-    pub fn mark_lines(&self) -> Vec<MarkedLine> {
-        let mut lines: BTreeMap<(&str, u32), Vec<String>> = BTreeMap::new();
-        for entry in &self.entries {
-            let Some(line) = entry.line else { continue };
-            let notes = lines.entry((&entry.file, line)).or_default();
+    /// Writes the note of a line from its entries. Its requests share one clause.
+    fn write_note(&self, entries: &[&TraceEntry]) -> String {
+        let mut notes = Vec::new();
+        let mut receivers = BTreeSet::new();
+        for entry in entries {
             notes.extend(entry.changed.iter().map(|(name, change)| describe_change(name, change)));
-            notes.extend(
-                self.effects(entry).filter_map(|it| self.describe_effect(it, true)).map(String::from),
-            );
+            for effect in self.effects(entry) {
+                match effect.get("send").and(effect.get("to")) {
+                    Some(to) => drop(receivers.insert(quote(to))),
+                    None => notes.extend(self.describe_effect(effect, true).map(String::from)),
+                }
+            }
+        }
+        if !receivers.is_empty() {
+            notes.push(say!("verdict-line-does", kind = "send", what = "", to = all(receivers)).into());
         }
 
-        let mark = |((file, line), mut notes): ((&str, u32), Vec<String>)| {
-            notes.dedup();
-            if notes.len() > NOTES_MAX {
-                notes.splice(NOTES_MAX / 2..notes.len() - 1, ["…".into()]);
+        notes.dedup();
+        if notes.len() > NOTES_MAX {
+            notes.splice(NOTES_MAX / 2..notes.len() - 1, ["…".into()]);
+        }
+        notes.join("; ")
+    }
+
+    /// Lists the lines that ran, in the order of their files.
+    pub fn mark_lines(&self) -> Vec<MarkedLine> {
+        let mut lines: BTreeMap<(&str, u32), Vec<&TraceEntry>> = BTreeMap::new();
+        for entry in &self.entries {
+            if let Some(line) = entry.line {
+                lines.entry((&entry.file, line)).or_default().push(entry);
             }
-            MarkedLine { file: excerpt(file), line, note: notes.join("; ") }
+        }
+        let mark = |((file, line), entries): (_, Vec<_>)| MarkedLine {
+            file: excerpt(file),
+            line,
+            note: self.write_note(&entries),
         };
         lines.into_iter().map(mark).collect()
     }

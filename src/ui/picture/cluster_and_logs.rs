@@ -52,6 +52,9 @@ pub struct ClusterAndLogsProps {
     /// Whether the details panel is open.
     #[prop_or(true)]
     pub has_details: bool,
+    /// The arrangement to use unless the user has chosen one.
+    #[prop_or_default]
+    pub arrangement: Option<ServerArrangement>,
     /// The lesson's display settings, if a lesson fills the screen.
     #[prop_or_default]
     pub layers: Option<Rc<LessonDisplaySettings>>,
@@ -71,14 +74,14 @@ pub fn ClusterAndLogs(props: &ClusterAndLogsProps) -> Html {
 
     let generation = *use_view(|run_store| run_store.generation());
     let given = *use_memo(generation, |_| logs::source::begins_with_entries(&run_store));
-    let ClusterAndLogsProps { detailed, has_details, ref layers } = *props;
+    let ClusterAndLogsProps { detailed, has_details, arrangement, ref layers } = *props;
     let is_offered = layers.as_ref().is_none_or(|it| it.offers_views);
     let wanted = if is_offered { page.view } else { None };
 
     let sites = use_view(cluster_view::source::read_site_layout);
     let division = use_view_of(
         run_store.clone(),
-        (page.arrangement, layers.clone(), Rc::clone(&sites)),
+        (page.arrangement.or(arrangement), layers.clone(), Rc::clone(&sites)),
         move |run_store, (chosen, layers, sites)| {
             let contents = logs::source::layout_inputs(run_store, given);
             ViewLayout::new(

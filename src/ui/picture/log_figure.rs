@@ -1,4 +1,4 @@
-//! Standalone figures of a log or a server's decision, for the *Why?* panel and for test verdicts.
+//! Standalone figures of a log or a server's decision, for the *Why?* panel and the view *Inside*.
 
 use super::geometry::{ClientLines, DecisionArea, LogRowSize};
 use super::logs::column_widths::LogColumnLayout;
@@ -25,7 +25,7 @@ const REQUEST_ROOM: f64 = REQUEST.height + 28.0;
 const MARGIN: f64 = 6.0;
 
 /// Returns the view of a log of which only these entries are known.
-pub fn make_row(id: ServerId, cells: Vec<LogCellView>) -> Rc<LogRowView> {
+fn make_row(id: ServerId, cells: Vec<LogCellView>) -> Rc<LogRowView> {
     let last = cells.last().map(|cell| cell.index).unwrap_or_default();
     Rc::new(LogRowView { up: true, last, cells, ..LogRowView::unknown(id) })
 }

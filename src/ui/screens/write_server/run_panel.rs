@@ -13,6 +13,7 @@ use crate::ui::picture::cluster_and_logs::ClusterAndLogs;
 use crate::ui::picture::time_bar::TimeBar;
 use crate::ui::screens::explore::{ClusterControls, NetworkSliders};
 use crate::ui::state::hooks::{use_page, use_run_store, use_view, use_view_of};
+use crate::ui::state::page_state::ServerArrangement;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -119,8 +120,8 @@ pub fn RunPanel(props: &RunPanelProps) -> Html {
     html! {
         <div class="write-run">
             <div>if let Some(scene) = scene { <SceneHeader {scene} /> }</div>
-            // A verdict may speak of nextIndex and matchIndex.
-            <div class="scene"><ClusterAndLogs detailed={scene.is_none()} has_details=false /></div>
+            // A verdict may speak of nextIndex and matchIndex. Half a screen is too small for a ring above the logs.
+            <div class="scene"><ClusterAndLogs detailed={scene.is_none()} has_details=false arrangement={ServerArrangement::Rows} /></div>
             <div>
                 if let Some(step) = step.as_ref().filter(|_| scene.is_none()) {
                     { wrap_in_element("p", "write-input", draw_inline_code(&step.input)) }
