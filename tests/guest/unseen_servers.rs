@@ -59,8 +59,8 @@ mod slow {
         ];
         let can_call = calls.iter().all(|(note, call)| !mark.note.contains(note) || text.contains(call));
         let changes = [
-            " = ", "+=", "-=", "++", "del ", ".add(", ".set(", ".push(", ".append(", ".extend(", ".splice(",
-            ".clear(",
+            " = ", "+=", "-=", "++", "del ", ".add(", ".set(", ".assign(", ".push(", ".append(", ".extend(",
+            ".splice(", ".clear(",
         ];
         let can_change = !mark.note.contains(['=', '→']) || changes.iter().any(|it| text.contains(it));
         assert!(is_code && can_call && can_change, "{mark:?}: {text}");

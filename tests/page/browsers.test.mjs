@@ -131,9 +131,10 @@ function defineJourney(engine) {
     await page.evaluate((editor, value) => Object.assign(document.querySelector(editor), { value }).dispatchEvent(new Event("input", { bubbles: true })), EDITOR, SOLUTIONS[language]);
     await click("[data-do=test]");
     assert.match(await until(() => document.querySelector(".write-verdict [role=status]").textContent), /^Stage 1 passes/);
+    await shown(".pce-line.ran");
   }
 
-  step("a server passes a stage in Python and in JavaScript", async () => {
+  step("a server passes a stage and gets marks, in Python and in JavaScript", async () => {
     await load("?write");
     await assertPasses("python", "on_request_vote");
     await click("[data-do=code-menu]");

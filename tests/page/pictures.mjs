@@ -104,7 +104,7 @@ const PICTURES = {
     query: "?write",
     height: 720,
     prepare: failStage,
-    labels: [[".write-verdict", "left"], ["[data-do=show-line]", "left"], ["[data-do=play]", "left"], ["[data-do=show-cost]", "left"]],
+    labels: [[".write-verdict", "left"], ["[data-do=show-line]", "left"], ["[data-do=play]", "left"]],
   },
   lesson: {
     height: 700,

@@ -3,12 +3,10 @@
 
 use crate::raft::TimerRange;
 use crate::sim::{Action, NetworkLinkOptions, SimOptions};
-use crate::unsupported_timeout::UnsupportedTimeout;
+use crate::unsupported_timeout::{SUPPORTED_TIMEOUTS, UnsupportedTimeout};
 
 /// The election timeouts of the paper (§5.2).
 const PAPER: TimerRange = TimerRange { min_us: 150_000, max_us: 300_000 };
-/// The range of election timeouts to which the tests can be scaled.
-pub const SUPPORTED_TIMEOUTS: TimerRange = TimerRange { min_us: 5000, max_us: 10_000_000 };
 
 /// The range of election timeouts of the server under test, to which all times are scaled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,8 +6,8 @@ use crate::connection::GuestConnection;
 use crate::raft::TimerRange;
 use crate::server_step_record::ELECTION;
 use crate::stages_and_checks::CourseStage;
-use crate::time_scale::{GuestTimeScale, SUPPORTED_TIMEOUTS};
-use crate::unsupported_timeout::UnsupportedTimeout;
+use crate::time_scale::GuestTimeScale;
+use crate::unsupported_timeout::{SUPPORTED_TIMEOUTS, UnsupportedTimeout};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

@@ -4,8 +4,10 @@ use crate::i18n::LocalizedText;
 use crate::judge::GuestTestFinding;
 use crate::raft::TimerRange;
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
-use crate::time_scale::SUPPORTED_TIMEOUTS;
 use crate::verdict_text::{say, with_hint};
+
+/// The range of election timeouts to which the tests can be scaled.
+pub const SUPPORTED_TIMEOUTS: TimerRange = TimerRange { min_us: 5000, max_us: 10_000_000 };
 
 /// An election timeout outside [`SUPPORTED_TIMEOUTS`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -17,7 +17,7 @@ const NAME_MAX: usize = 60;
 type Shape = (&'static str, &'static [&'static str]);
 
 const HELLO: Shape = ("hello", &["protocol", "uses", "electionTimeout", "language", "hint", "printed"]);
-const ANSWER: Shape = ("answer", &["state", "do", "error", "printed", "fields"]);
+const ANSWER: Shape = ("answer", &["state", "do", "error", "printed", "fields", "ran"]);
 const STATE: Shape = (
     "state",
     &["role", "currentTerm", "votedFor", "commitIndex", "log", "leader", "nextIndex", "matchIndex"],
