@@ -106,11 +106,10 @@ fn a_change_belongs_to_its_line_in_closures_generators_properties_and_handlers_o
 }
 
 #[test]
-fn an_exception_has_marks_but_no_fact_about_what_was_not_done() {
+fn the_marks_of_an_exception_end_at_its_line() {
     let (failure, code) = fail_with(&format!("{FREE}+        is_free = 1 // 0\n"), CourseStage::Vote);
     let last = failure.steps.last().unwrap();
     assert_eq!((note_at(last, &code, "1 // 0"), note_at(last, &code, "granted = is_free")), (Some(""), None));
-    assert_eq!(failure.line_fact, None);
 }
 
 #[test]

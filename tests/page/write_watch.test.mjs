@@ -107,6 +107,8 @@ test("a failure opens at its deciding step, Back moves the marks, and an edit ta
 
   await enter(page, `// Mended\n${SOLUTIONS.javascript}`);
   await page.getByText("Start over runs the new code").waitFor();
+  await control(page, "next-caption").click();
+  await page.locator(".write-input", { hasText: "AppendEntries" }).waitFor();
   assert.deepEqual([await marks(page), await page.locator(".write-fact").count()], [[], 0]);
   assert.match(await verdict(page, () => control(page, "reset").click()), /^Stage 4 passes/);
 });
@@ -158,4 +160,14 @@ test("where no storm finds a disaster, the cost is played with our server, and a
   await control(page, "show-cost").click();
   await page.locator(".playback").waitFor(SLOW);
   await page.getByText("This is our server with a mistake like yours").waitFor();
+});
+
+test("Next waits for the sandbox when it looks further ahead than that has played", async (t) => {
+  const page = await openWrite(open, t, { language: "javascript", code: SOLUTIONS.javascript });
+  await watchItRun(page);
+  await elected(page, 1);
+  await call(page, "pause");
+  await call(page, "runFor", 400);
+  await control(page, "next-caption").click();
+  await page.locator(".notice", { hasText: "Nothing new happened" }).waitFor();
 });

@@ -185,9 +185,8 @@ impl<'a> LineTrace<'a> {
         let mut touches = touches(subject);
 
         let Some((last, did)) = touches.pop() else {
-            // A step that failed has no `do`, and a start may have set fields before the guest could watch them.
-            let is_known =
-                self.answer["error"].is_null() && (field.is_empty() || self.input["in"] != "start");
+            // A start may have set fields before the guest could watch them.
+            let is_known = field.is_empty() || self.input["in"] != "start";
             let text = say!("verdict-no-line", subject = format!("{subject:?}"), field).into();
             return is_known.then(|| LineFact { text, file: String::new(), lines: Vec::new() });
         };
