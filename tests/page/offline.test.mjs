@@ -75,7 +75,7 @@ test("after one look at Write your own and the manual on a host that redirects .
   await page.reload();
   await editor(page).waitFor();
   const sentence = await verdict(page);
-  assert.equal(await page.locator(".write-picture").count(), 1, sentence);
+  assert.equal(await page.locator(".write-run").count(), 1, sentence);
 });
 
 test("after a 503 or without a network the page opens, with a lesson, an example, a plot, a job and a language that are new to it", async (t) => {

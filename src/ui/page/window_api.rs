@@ -47,7 +47,7 @@ const METHODS: [&str; 16] = [
 ];
 
 fn call_method(page: &PageHandle, name: &str, argument: &JsValue, options: &JsValue) -> JsResult {
-    let run_store = &page.run_store();
+    let run_store = &page.run_store_for_programs();
     // Finish any pending seek, so that scripts never see an intermediate moment.
     run_store.finish_seek();
     if matches!(name, "runFor" | "play") {
@@ -168,7 +168,7 @@ fn script(page: &PageHandle, text: &JsValue) -> JsResult {
             .open_script(&text, None)
             .map_err(|why| error("BAD_ARGUMENT", &why.to_string()))?;
     }
-    let Some(script) = page.run_store().script() else { return Ok(JsValue::NULL) };
+    let Some(script) = page.run_store_for_programs().script() else { return Ok(JsValue::NULL) };
     let lines = script.played.lines().iter().map(|line| ScriptLineInfo {
         text: &line.text,
         status: line.status.name(),

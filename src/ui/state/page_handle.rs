@@ -146,6 +146,13 @@ impl PageHandle {
         }
     }
 
+    /// The run that `window.wavetank` addresses. In the editor, that is Explore's until the learner's code has run.
+    pub fn run_store_for_programs(&self) -> RunStore {
+        let shown = self.run_store();
+        let is_unused = matches!(self.latest().screen, ScreenRoute::Write(_)) && !shown.has_guests();
+        if is_unused { self.own_run_store() } else { shown }
+    }
+
     /// The user's own run, which is listed under *Runs*.
     pub fn own_run_store(&self) -> RunStore {
         self.owner.explore.clone()

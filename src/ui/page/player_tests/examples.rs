@@ -140,8 +140,9 @@ fn walks_keep_the_learners_run_and_carry_no_rule_into_it() {
                     remember(&tab.page);
                 }
                 _ => {
-                    commands::submit_request(&tab.run(), &format!("x = {step}"), RequestRoute::Leader);
-                    own = tab.run().whole_recording();
+                    let run_store = tab.page.run_store_for_programs();
+                    commands::submit_request(&run_store, &format!("x = {step}"), RequestRoute::Leader);
+                    own = run_store.whole_recording();
                 }
             }
 
