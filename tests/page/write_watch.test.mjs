@@ -38,6 +38,7 @@ test("a Python cluster commits, outlives its leader, prints, rewinds and branche
   await elected(page, 1);
   assert.deepEqual((await servers(page)).map((it) => it.up), [false, true, true, true, true]);
   assert.equal((await call(page, "document")).branches.length, 2);
+  assert.equal(await page.getByText("new branch").count(), 0);
 });
 
 test("the code still runs after a visit to a lesson and to Explore", async (t) => {

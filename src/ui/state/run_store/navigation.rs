@@ -223,6 +223,8 @@ impl RunStore {
         let origin = timeline.branch().origin().map(|(parent, _)| parent);
         let full = timeline.branches().count() >= BRANCHES_MAX;
         let from = origin.and_then(|id| timeline.find_branch(id)).map(|branch| branch.name().to_owned());
+        // A live run plays beside the editor, which lists no branches.
+        let from = from.filter(|_| !timeline.is_live());
         drop(timeline);
 
         if let Some(parent) = origin {
