@@ -13,6 +13,8 @@ import { withLong } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 import { CASES, STARTS } from "./tracer_cases.mjs";
 
+/** The time for tracing is a share of this limit, which is ample even on a busy machine. */
+const HELLO = { in: "hello", limitMs: 8000 };
 const START = { in: "start", seed: 1, peers: ["S2", "S3"], disk: { currentTerm: 0, votedFor: null, log: [] } };
 const COMMAND = { in: "command", command: "go" };
 
@@ -48,9 +50,9 @@ after(async () => {
 
 function askNode(source, inputs, flags = []) {
   writeFileSync(join(folder, "server.mjs"), source);
-  const { stdout, stderr, status } = spawnSync(process.execPath, [...flags, "server.mjs"], { cwd: folder, input: toLines(inputs).join("\n"), encoding: "utf8" });
+  const { stdout, stderr, status } = spawnSync(process.execPath, [...flags, "server.mjs"], { cwd: folder, input: toLines([HELLO, ...inputs]).join("\n"), encoding: "utf8" });
   assert.equal(status, 0, stderr);
-  return stdout.trim().split("\n").map((line) => JSON.parse(line));
+  return stdout.trim().split("\n").slice(1).map((line) => JSON.parse(line));
 }
 
 /** Runs in the page. */
