@@ -29,11 +29,11 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
     let output = wavetank(&["grade", path, "--assignment", &votes]);
     assert_eq!(output.code, 1, "{}", output.err);
     for line in [
-        "=1+2           0 of 3    0 of 2   the file was edited after it was saved",
-        "ada            0 of 3    0 of 2",
+        "=1+2           0 of 3    0 of 2     0 of 5    the file was edited after it was saved",
+        "ada            0 of 3    0 of 2     0 of 5",
         "bob        not graded: the lesson ‘votes’ was not begun",
         "dan        not graded: another version of the lesson ‘votes’ was done; grade against that version's file",
-        "eve            0 of 3    0 of 2",
+        "eve            0 of 3    0 of 2     0 of 5",
         "cut        not graded: This lesson progress file is damaged (EOF while parsing a string at line 1 column 40). Save it again.",
     ] {
         assert!(output.out.lines().any(|description| description == line), "{line}\n{}", output.out);
@@ -79,4 +79,18 @@ fn an_assignment_with_an_error_is_refused_with_its_line() {
     let output = wavetank(&["grade", ".", "--assignment", lesson.to_str().unwrap()]);
     assert_eq!(output.code, 2);
     assert!(output.err.contains("mine.md: line 2"), "{}", output.err);
+}
+
+#[test]
+fn the_csv_of_a_lesson_has_the_points() {
+    let work = file("tests/foreign/made/teacher/week1-done.json");
+    let lesson = file("tests/foreign/made/teacher/week1.md");
+    let [csv, json] = ["csv", "json"]
+        .map(|format| wavetank(&["grade", &work, "--assignment", &lesson, "--format", format]).out);
+    let points = &json.parse::<serde_json::Value>().unwrap()["files"][0]["points"];
+    assert!(points.as_u64() > Some(0), "{json}");
+    assert!(
+        csv.lines().map(|line| line.rsplit(',').next().unwrap()).eq(["points", &points.to_string()]),
+        "{csv}"
+    );
 }

@@ -159,9 +159,9 @@ fn mended_prose_keeps_the_marks_and_another_lesson_earns_none() {
     let rekeyed = text.replace("[x] Two", "[ ] Two").replace("[ ] One", "[x] One");
     let retitled = text.replace("Week 5", "Week 6");
     for (work, name, text, expected) in [
-        (&own, "any.md", &mended, "1 of 2    1 of 1\n"),
-        (&in_course, "week5.zh.md", &retitled, "1 of 2    1 of 1\n"),
-        (&old, "week5.md", &mended, "1 of 2    1 of 1   done with another text of the lesson"),
+        (&own, "any.md", &mended, "1 of 2    1 of 1     2 of 3\n"),
+        (&in_course, "week5.zh.md", &retitled, "1 of 2    1 of 1     2 of 3\n"),
+        (&old, "week5.md", &mended, "1 of 2    1 of 1     2 of 3    done with another text of the lesson"),
         (&own, "week5.md", &rekeyed, "not graded: another version"),
         (&in_course, "week5.md", &rekeyed, "not graded: another version"),
         (&old, "week5.md", &rekeyed, "not graded: the work is on another lesson"),

@@ -140,7 +140,7 @@ impl CourseGrader {
             |file: &MarkedFile| !file.is_unrelated,
             |path, bytes| self.grade_file(path, bytes),
         )?;
-        Ok(MarkSheet {
+        let mut sheet = MarkSheet {
             columns: self.columns.clone(),
             files: class
                 .files
@@ -154,7 +154,9 @@ impl CourseGrader {
                 .cloned()
                 .chain(class.remarks.into_iter().map(String::from))
                 .collect(),
-        })
+        };
+        sheet.remarks.extend(sheet.list_edits());
+        Ok(sheet)
     }
 
     fn grade_file(&self, path: &SubmissionPath, bytes: FileReadResult) -> MarkedFile {

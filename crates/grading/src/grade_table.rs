@@ -71,8 +71,9 @@ impl ClassGrades {
         for ((name, step), (worth, _)) in items.zip(assignment.points(&blank)) {
             head.push(column(name, step, worth.to_string()));
         }
-        for (step, right) in questions {
-            head.push(column("answer", *step, self.answer_text(*step, *right)));
+        for (step, _) in questions {
+            let accepted = assignment.accepted(*step).iter().map(|answer| self.answer_text(*step, *answer));
+            head.push(column("answer", *step, accepted.collect::<Vec<_>>().join(" / ")));
         }
         head
     }
@@ -84,13 +85,14 @@ impl ClassGrades {
             line.push(say!("grade-not-graded", why = row.notes.join("; ")).into());
             return line;
         };
-        for sum in [self.points(grade).0 as usize, self.assignment.right(grade), ClassGrades::reached(grade)]
-        {
-            line.push(sum.to_string());
-        }
+        line.push(self.total(row).map(|points| points.to_string()).unwrap_or_default());
+        line.extend([self.assignment.right(grade), ClassGrades::reached(grade)].map(|sum| sum.to_string()));
         line.push(row.notes.join("; "));
-        for (worth, is_earned) in self.assignment.points(grade) {
-            line.push((worth * u32::from(is_earned)).to_string());
+        let questions = self.assignment.questions.iter().map(|(step, _)| (*step, false));
+        let items = questions.chain(self.assignment.tasks().map(|step| (step, true)));
+        for ((step, is_task), (worth, is_earned)) in items.zip(self.assignment.points(grade)) {
+            let points = (!row.is_uncertain(step, is_task)).then_some(worth * u32::from(is_earned));
+            line.push(points.map(|points| points.to_string()).unwrap_or_default());
         }
         for ((step, _), answer) in self.assignment.questions.iter().zip(&grade.answers) {
             line.push(answer.map(|answer| self.answer_text(*step, answer)).unwrap_or_default());
@@ -101,8 +103,7 @@ impl ClassGrades {
     /// How many files were graded, how many were not, and the mean of the points.
     #[must_use]
     pub fn summary(&self) -> LocalizedText {
-        let points: Vec<u32> =
-            self.rows.iter().flat_map(|row| &row.grade).map(|it| self.points(it).0).collect();
+        let points: Vec<u32> = self.rows.iter().filter_map(|row| self.total(row)).collect();
         let (graded, sum) = (points.len(), points.iter().map(|it| f64::from(*it)).sum::<f64>());
         let mean = format!("{:.1}", sum / graded.max(1) as f64);
         say!("grade-summary", graded, files = self.rows.len(), mean, system = self.system_files)

@@ -6,8 +6,10 @@ use super::mark_sheet::{DoneItem, MarkColumn, MarkSheet, MarkedFile, MarkedWork}
 use super::submission_paths::SubmittedFile;
 use super::submission_walker::{FileReadResult, walk_class};
 use super::submitter::Submitter;
+use crate::collections::by_key;
 use crate::i18n::{LocalizedText, all, say};
 use crate::import;
+use crate::learn::edits::{CarriedWork, ItemEdit};
 use crate::learn::grade::{AssignmentGrader, QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
 use crate::learn::lesson::{list_key_flaws, parse_presented};
 use crate::learn::progress::{ProgressFileIntegrity, RECORD_MAX};
@@ -34,6 +36,19 @@ pub struct GradedFile {
     pub is_unrelated: bool,
     /// Whether the work matched the lesson only by its file name.
     is_by_name: bool,
+    /// The items that have changed since the student worked on them.
+    edits: Vec<ItemEdit>,
+}
+
+impl GradedFile {
+    /// Whether the work on an item can't be marked.
+    pub(super) fn is_uncertain(&self, step: usize, is_task: bool) -> bool {
+        self.uncertain().any(|edit| (edit.step, edit.is_task) == (step, is_task))
+    }
+
+    pub(super) fn uncertain(&self) -> impl Iterator<Item = &ItemEdit> {
+        self.edits.iter().filter(|edit| edit.change.is_uncertain())
+    }
 }
 
 /// A lesson, and the files that have been graded against it.
@@ -88,12 +103,17 @@ impl ClassGrades {
         self.identity.set_address(address);
     }
 
-    /// Returns warnings about flaws of the lesson, the names of the files, and files that disagree.
+    /// Adds a translation of the lesson, so that answers are matched in the language in which they were given.
+    pub(super) fn add_translation(&mut self, text: &str) {
+        self.identity.add_translation(text);
+    }
+
+    /// Returns warnings about flaws and edits of the lesson, the names of the files, and files that disagree.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let marks = self.marks();
         let conflicts = marks.students().into_iter().flat_map(|student| marks.list_conflicts(&student));
-        self.remarks.iter().map(ToString::to_string).chain(conflicts).collect()
+        self.remarks.iter().map(ToString::to_string).chain(marks.list_edits()).chain(conflicts).collect()
     }
 
     /// Grades files, and those in the archives among them. `read` takes an index into `files`, and is called only for files
@@ -138,7 +158,7 @@ impl ClassGrades {
             sheet.files.push(MarkedFile {
                 name: row.file.clone(),
                 submitter: row.submitter.clone(),
-                works: vec![row.grade.as_ref().map(|grade| self.mark(grade)).unwrap_or_default()],
+                works: vec![self.mark(row)],
                 ..MarkedFile::default()
             });
         }
@@ -149,9 +169,10 @@ impl ClassGrades {
     pub(super) fn mark_work(&self, column: usize, saved: &StoredProgress) -> Option<MarkedWork> {
         let (work, notes) = match self.identity.find(saved, &self.assignment) {
             Ok(found) => {
-                let grade = self.assignment.grade(&found.progress);
-                let notes = found.uncertainty_note.into_iter().chain(self.explain_tasks(&grade));
-                (self.mark(&grade), notes.map(String::from).collect())
+                let mut row = GradedFile::default();
+                row.notes.extend(found.uncertainty_note.map(String::from));
+                self.enter_grade(found.work, &mut row);
+                (self.mark(&row), row.notes)
             }
             Err(why) if self.identity.is_begun(saved) => {
                 (MarkedWork::default(), vec![say!("grade-not-graded", why).into()])
@@ -161,10 +182,44 @@ impl ClassGrades {
         Some(MarkedWork { column, notes, ..work })
     }
 
-    fn mark(&self, grade: &StudentGrade) -> MarkedWork {
+    /// Grades a student's work, and adds the notes on its items.
+    fn enter_grade(&self, mut work: CarriedWork, row: &mut GradedFile) {
+        let grade = self.assignment.grade_carried(&mut work);
+        row.edits = work.edits;
+        row.notes.extend(self.explain_tasks(&grade).into_iter().map(String::from));
+
+        let mut steps = by_key(self.list_unmarked(row).into_iter().map(|(step, _)| step + 1), |step| *step);
+        steps.dedup();
+        if !steps.is_empty() {
+            let points = self.points(&grade).0;
+            row.notes.push(say!("grade-uncertain", count = steps.len(), steps = all(steps), points).into());
+        }
+        row.grade = Some(grade);
+    }
+
+    /// Lists the uncertain items that are worth points, as their steps and whether they are tasks.
+    fn list_unmarked(&self, row: &GradedFile) -> Vec<(usize, bool)> {
+        let has_points = |edit: &&ItemEdit| {
+            let step = &self.assignment.presentation().steps[edit.step];
+            (if edit.is_task { step.goal_points } else { step.question_points }) != Some(0)
+        };
+        row.uncertain().filter(has_points).map(|edit| (edit.step, edit.is_task)).collect()
+    }
+
+    /// Returns a file's points, unless it was not graded, or they depend on an uncertain item.
+    pub(super) fn total(&self, row: &GradedFile) -> Option<u32> {
+        row.grade.as_ref().filter(|_| self.list_unmarked(row).is_empty()).map(|grade| self.points(grade).0)
+    }
+
+    fn mark(&self, row: &GradedFile) -> MarkedWork {
+        let Some(grade) = &row.grade else { return MarkedWork::default() };
         let questions = self.assignment.questions.iter().zip(&grade.answers);
-        let answered = questions.filter_map(|(&(step, right), &answer)| {
-            Some(DoneItem { step, is_task: false, is_right: answer? == right })
+        let answered = questions.filter_map(|(&(step, _), &answer)| {
+            Some(DoneItem {
+                step,
+                is_task: false,
+                is_right: self.assignment.accepted(step).contains(&answer?),
+            })
         });
         let tasks = self.assignment.tasks().zip(&grade.tasks);
         let solved = tasks
@@ -173,6 +228,8 @@ impl ClassGrades {
         MarkedWork {
             points: Some(self.points(grade).0),
             done: answered.chain(solved).collect(),
+            uncertain: self.list_unmarked(row),
+            edits: row.edits.iter().map(|edit| edit.describe().into()).collect(),
             ..MarkedWork::default()
         }
     }
@@ -193,15 +250,15 @@ impl ClassGrades {
             }
         }
 
-        let MatchedLessonProgress { progress, uncertainty_note: doubt, is_by_name } =
+        let MatchedLessonProgress { work, uncertainty_note, is_by_name } =
             self.identity.find(&saved, &self.assignment)?;
         row.is_by_name = is_by_name;
-        let grade = self.assignment.grade(&progress);
-
-        let notes =
-            doubt.into_iter().chain(Self::explain_digest(&saved, &text)).chain(self.explain_tasks(&grade));
-        row.notes = notes.map(String::from).collect();
-        row.grade = Some(grade);
+        row.notes = uncertainty_note
+            .into_iter()
+            .chain(Self::explain_digest(&saved, &text))
+            .map(String::from)
+            .collect();
+        self.enter_grade(work, row);
         Ok(())
     }
 

@@ -1,13 +1,15 @@
 //! Finds the work on the graded lesson among all lessons in a student's progress file.
 //!
 //! The version hash is not enough: that of the students' copy omits prose and answer keys, so all quizzes of
-//! one shape share it. Work stored under different addresses is therefore never merged.
+//! one shape share it. Work stored under different addresses is therefore never merged. Work that is stored with
+//! what the student saw counts in any version.
 
 use super::lesson_path_normalisation::NormalisedLessonPath;
 use crate::i18n::{LocalizedText, all, say};
 use crate::learn::custom_lesson_ids::{OWN, name_of, title_suffix};
+use crate::learn::edits::{CarriedWork, StoredWork, is_related};
 use crate::learn::grade::AssignmentGrader;
-use crate::learn::lesson::{Lesson, LessonPresentation, unversioned, without_solutions};
+use crate::learn::lesson::{Lesson, LessonPresentation, ShownLesson, unversioned, without_solutions};
 use crate::learn::progress::LessonProgress;
 use crate::learn::stored_progress::StoredProgress;
 
@@ -56,6 +58,7 @@ pub(super) struct LessonProgressMatcher {
     own_names: Vec<String>,
     /// The suffixes of a stored version that are derived from the title, and from former ones.
     titles: Vec<String>,
+    shown: ShownLesson,
 }
 
 /// How closely stored progress matches the graded lesson, from weakest to strongest.
@@ -73,7 +76,7 @@ enum LessonMatchStrength {
 
 /// A student's work on the lesson.
 pub(super) struct MatchedLessonProgress {
-    pub(super) progress: LessonProgress,
+    pub(super) work: CarriedWork,
     /// A note for the teacher if the match is uncertain.
     pub(super) uncertainty_note: Option<LocalizedText>,
     /// Whether only the file name matched, which another lesson of the course may share.
@@ -110,7 +113,12 @@ impl LessonProgressMatcher {
             versions,
             own_names,
             titles,
+            shown: ShownLesson::with_key(text),
         }
+    }
+
+    pub(super) fn add_translation(&mut self, text: &str) {
+        self.shown.add_language(ShownLesson::with_key(text));
     }
 
     pub(super) fn set_address(&mut self, address: &str) {
@@ -148,7 +156,7 @@ impl LessonProgressMatcher {
             .record
             .lessons
             .iter()
-            .filter(|one| self.match_strength(&one.lesson, assignment.fits(one)).is_some());
+            .filter(|one| self.match_strength(saved, &one.lesson, assignment.fits(one)).is_some());
         named.map(|one| unversioned(&one.lesson)).filter(|name| !name.starts_with(OWN)).collect()
     }
 
@@ -158,7 +166,7 @@ impl LessonProgressMatcher {
         assignment: &AssignmentGrader,
     ) -> Result<MatchedLessonProgress, LocalizedText> {
         let is_this =
-            |stored: &str| self.match_strength(stored, true) > Some(LessonMatchStrength::OtherFolder);
+            |stored: &str| self.match_strength(saved, stored, true) > Some(LessonMatchStrength::OtherFolder);
         if let Some((_, why)) = saved.unread().find(|(stored, _)| is_this(stored)) {
             return Err(say!("grade-unread", why));
         }
@@ -166,30 +174,30 @@ impl LessonProgressMatcher {
         let lessons = &saved.record.lessons;
         let alike: Vec<(LessonMatchStrength, &LessonProgress)> = lessons
             .iter()
-            .filter_map(|one| Some((self.match_strength(&one.lesson, assignment.fits(one))?, one)))
+            .filter_map(|one| Some((self.match_strength(saved, &one.lesson, assignment.fits(one))?, one)))
             .collect();
         let Some(best) = alike.iter().map(|(likeness, _)| *likeness).max() else {
-            return self.find_by_runs(lessons, assignment);
+            return self.find_by_runs(saved, assignment);
         };
 
-        let works =
-            merge_by_address(alike.iter().filter(|(likeness, _)| *likeness == best).map(|(_, one)| *one));
+        let closest = alike.iter().filter(|(likeness, _)| *likeness == best).map(|(_, one)| *one);
+        let works = self.merge_by_address(saved, closest);
         if best == LessonMatchStrength::OtherFolder {
             if self.is_begun(saved) {
                 return Err(self.explain_other_version());
             }
-            let names = all(works.iter().map(|work| unversioned(&work.lesson)));
+            let names = all(works.iter().map(|work| unversioned(&work.progress.lesson)));
             return Err(say!("grade-other-folder", names, is_published = self.is_published));
         }
 
-        let progress = pick_if_equivalent(works, assignment)?;
+        let work = pick_if_equivalent(works, assignment)?;
         let has_namesake = best > LessonMatchStrength::SameName
             && alike.iter().any(|(likeness, _)| *likeness == LessonMatchStrength::SameName);
         let is_own = |(_, one): &(LessonMatchStrength, &LessonProgress)| one.lesson.starts_with(OWN);
         Ok(MatchedLessonProgress {
             uncertainty_note: (has_namesake && alike.iter().any(is_own)).then(|| say!("grade-other-copy")),
-            is_by_name: best == LessonMatchStrength::SameName && !progress.lesson.starts_with(OWN),
-            progress,
+            is_by_name: best == LessonMatchStrength::SameName && !work.progress.lesson.starts_with(OWN),
+            work,
         })
     }
 
@@ -197,19 +205,21 @@ impl LessonProgressMatcher {
     /// whole text, so any edit changes the name.
     fn find_by_runs(
         &self,
-        lessons: &[LessonProgress],
+        saved: &StoredProgress,
         assignment: &AssignmentGrader,
     ) -> Result<MatchedLessonProgress, LocalizedText> {
+        let lessons = &saved.record.lessons;
         let is_old_own =
             |one: &&LessonProgress| one.lesson.starts_with(OWN) && split_version(&one.lesson).1.is_none();
-        let works = merge_by_address(
+        let works = self.merge_by_address(
+            saved,
             lessons.iter().filter(is_old_own).filter(|one| !one.works.is_empty() && assignment.fits(one)),
         );
         if works.is_empty() {
             return Err(self.explain_no_match(lessons));
         }
         Ok(MatchedLessonProgress {
-            progress: pick_if_equivalent(works, assignment)?,
+            work: pick_if_equivalent(works, assignment)?,
             uncertainty_note: Some(say!("grade-other-text")),
             is_by_name: false,
         })
@@ -217,10 +227,16 @@ impl LessonProgressMatcher {
 
     /// Rates the progress stored under a name; `None` if it belongs to another lesson. `fits` is whether its
     /// content suits this lesson.
-    fn match_strength(&self, stored: &str, fits: bool) -> Option<LessonMatchStrength> {
+    fn match_strength(
+        &self,
+        saved: &StoredProgress,
+        stored: &str,
+        fits: bool,
+    ) -> Option<LessonMatchStrength> {
         let (name, version) = split_version(stored);
+        let is_edited = || saved.shown(stored).is_some_and(|shown| is_related(shown, &self.shown));
         if name.starts_with(OWN) {
-            let has_title = self.has_version(version) && self.has_title(version);
+            let has_title = self.has_title(version) && (self.has_version(version) || is_edited());
             let is_same = self.own_names.iter().any(|own| own == name);
             return is_same
                 .then_some(LessonMatchStrength::Same)
@@ -234,7 +250,10 @@ impl LessonProgressMatcher {
         };
 
         let address = NormalisedLessonPath::of(name);
-        (has_steps && address.stem == self.file.stem).then(|| match address.folders_in_course() {
+        let is_replaced = || address == self.file && saved.shown(stored).is_some();
+        (address.stem == self.file.stem && (has_steps || is_replaced() || is_edited())).then(|| match address
+            .folders_in_course()
+        {
             _ if address == self.file => LessonMatchStrength::Same,
             _ if self.is_published => LessonMatchStrength::OtherFolder,
             [] => LessonMatchStrength::SameName,
@@ -265,28 +284,34 @@ impl LessonProgressMatcher {
             None => say!("grade-not-begun", lesson),
         }
     }
-}
 
-/// Merges progress that has the same address. If a student did both the lesson and the students' copy there,
-/// the first answer counts.
-fn merge_by_address<'a>(all: impl Iterator<Item = &'a LessonProgress>) -> Vec<LessonProgress> {
-    let mut works: Vec<LessonProgress> = Vec::new();
-    for one in all {
+    /// Combines progress that has the same address. If a student did both the lesson and the students' copy there,
+    /// the first answer counts.
+    fn merge_by_address<'a>(
+        &self,
+        saved: &'a StoredProgress,
+        all: impl Iterator<Item = &'a LessonProgress>,
+    ) -> Vec<CarriedWork> {
         let address = |progress: &LessonProgress| NormalisedLessonPath::of(unversioned(&progress.lesson));
-        match works.iter_mut().find(|work| address(work) == address(one)) {
-            Some(first) => first.merge(&LessonProgress::default(), one),
-            None => works.push(one.clone()),
+        let mut groups: Vec<Vec<StoredWork>> = Vec::new();
+        for one in all {
+            let stored = (one, saved.shown(&one.lesson));
+            match groups.iter_mut().find(|group| address(group[0].0) == address(one)) {
+                Some(group) => group.push(stored),
+                None => groups.push(vec![stored]),
+            }
         }
+        groups.iter().map(|group| CarriedWork::of(group, &self.shown)).collect()
     }
-    works
 }
 
 /// Returns one of the candidates if all earn the same grade, and otherwise an error.
 fn pick_if_equivalent(
-    mut works: Vec<LessonProgress>,
+    mut works: Vec<CarriedWork>,
     assignment: &AssignmentGrader,
-) -> Result<LessonProgress, LocalizedText> {
-    let differ = works.windows(2).any(|pair| assignment.grade(&pair[0]) != assignment.grade(&pair[1]));
+) -> Result<CarriedWork, LocalizedText> {
+    let grade = |work: &CarriedWork| assignment.grade(&work.progress);
+    let differ = works.windows(2).any(|pair| grade(&pair[0]) != grade(&pair[1]));
     let count = works.len();
     works.pop().filter(|_| !differ).ok_or_else(|| say!("grade-ambiguous", count))
 }

@@ -51,6 +51,10 @@ pub(super) struct MarkedWork {
     pub stages_passed: Option<u32>,
     /// What was done in a lesson.
     pub done: Vec<DoneItem>,
+    /// The items that can't be marked, and so are not in `points`: each step, and whether it is its task.
+    pub uncertain: Vec<(usize, bool)>,
+    /// How the lesson has changed since this work.
+    pub edits: Vec<String>,
 }
 
 /// An answered question, or a solved task. Which wrong answer was given matters to no mark.
@@ -171,6 +175,14 @@ impl<'a> StudentMarks<'a> {
         fullest
     }
 
+    /// Whether an item of a lesson can't be marked, and was not done again in another file.
+    fn has_uncertain_item(&self, column: usize) -> bool {
+        let works = || self.works().filter(|work| work.column == column);
+        let is_done =
+            |item| works().flat_map(|work| &work.done).any(|done| (done.step, done.is_task) == item);
+        works().flat_map(|work| &work.uncertain).any(|item| !is_done(*item))
+    }
+
     /// Combines the attempts in the column with the index `at`. The best server counts. A lesson can be
     /// retaken after seeing it, so the teacher has to choose if changed answers change the mark.
     fn combine(&self, at: usize, column: &MarkColumn) -> StudentMark {
@@ -179,7 +191,7 @@ impl<'a> StudentMarks<'a> {
         let Some(best) = best else { return StudentMark::Ungraded };
         let is_code = column.stages.is_some();
 
-        if is_code && best < column.most && points.contains(&None) {
+        if is_code && best < column.most && points.contains(&None) || self.has_uncertain_item(at) {
             StudentMark::Ungraded
         } else if !is_code && self.fullest_attempts(at).iter().any(|(_, work)| work.points != Some(best)) {
             StudentMark::Conflicting
@@ -229,6 +241,20 @@ impl MarkSheet {
             }
         }
         students
+    }
+
+    /// Names each edit of a lesson once, with the number of files whose work came before it.
+    pub(super) fn list_edits(&self) -> Vec<String> {
+        let mut counts: BTreeMap<(usize, &str), usize> = BTreeMap::new();
+        for work in self.files.iter().flat_map(|file| &file.works) {
+            for edit in &work.edits {
+                *counts.entry((work.column, edit)).or_default() += 1;
+            }
+        }
+        let describe = |((column, edit), files): ((usize, &str), usize)| {
+            say!("grade-edit", title = self.columns[column].title.as_str(), edit, files).into()
+        };
+        counts.into_iter().map(describe).collect()
     }
 
     /// Says how many students were graded.

@@ -60,7 +60,10 @@ impl ClassGrades {
     pub fn report(&self, format: GradeReportFormat, lesson: &str) -> GradeReport {
         let (strays, rows): (Vec<&GradedFile>, Vec<&GradedFile>) =
             self.rows.iter().partition(|row| row.is_unrelated);
-        let is_complete = rows.iter().all(|row| row.grade.is_some());
+        // A gradebook is complete if each student has a mark, even if only from their second file.
+        let is_gradebook = matches!(format, GradeReportFormat::Canvas | GradeReportFormat::Moodle);
+        let is_complete =
+            rows.iter().all(|row| self.total(row).is_some() || is_gradebook && row.grade.is_some());
         // CSV and JSON omit unrelated files, and gradebooks omit all notes, so those become warnings.
         let unlisted = match format {
             GradeReportFormat::Table if !rows.is_empty() => Vec::new(),
@@ -94,15 +97,6 @@ impl ClassGrades {
     }
 }
 
-fn has_points(class: &ClassGrades) -> bool {
-    class
-        .assignment
-        .presentation()
-        .steps
-        .iter()
-        .any(|step| step.question_points.or(step.goal_points).is_some())
-}
-
 /// Aligns the columns itself, because the reason why a file has no grade spans several of them.
 fn format_table(class: &ClassGrades) -> String {
     let name = |row: &GradedFile| match row.student.as_str() {
@@ -111,11 +105,7 @@ fn format_table(class: &ClassGrades) -> String {
     };
     let wide = class.rows.iter().map(|row| name(row).chars().count()).max().unwrap_or(0).max(4);
     let (questions, tasks) = (class.assignment.questions.len(), class.assignment.tasks().count());
-    let mut text = format!(
-        "{:wide$}  predictions  goals{}\n",
-        "file",
-        if has_points(class) { "     points" } else { "" }
-    );
+    let mut text = format!("{:wide$}  predictions  goals     points\n", "file");
 
     for row in &class.rows {
         let (name, notes) = (name(row).replace(char::is_control, " "), row.notes.join("; "));
@@ -124,11 +114,11 @@ fn format_table(class: &ClassGrades) -> String {
             let _ = writeln!(text, "{name:wide$}  not graded: {notes}");
             continue;
         };
-        let (right, reached, (points, most)) =
-            (class.assignment.right(grade), ClassGrades::reached(grade), class.points(grade));
-        let points = if has_points(class) { format!("{points:>3} of {most:<3}  ") } else { String::new() };
+        let (right, reached, most) =
+            (class.assignment.right(grade), ClassGrades::reached(grade), class.most_points());
+        let points = class.total(row).map_or("?".into(), |points| points.to_string());
         let line = format!(
-            "{name:wide$}  {right:>5} of {questions:<2}  {reached:>2} of {tasks:<2}  {points}{notes}"
+            "{name:wide$}  {right:>5} of {questions:<2}  {reached:>2} of {tasks:<2}  {points:>3} of {most:<3}  {notes}"
         );
         let _ = writeln!(text, "{}", line.trim_end());
     }
@@ -151,6 +141,8 @@ fn format_csv(class: &ClassGrades, rows: &[&GradedFile]) -> String {
     head.extend(questions.iter().map(|step| format!("answer {}", step + 1)));
     head.extend(class.assignment.tasks().map(|step| format!("goal {}", step + 1)));
     let columns = head.len();
+    // Programs rely on the columns of release 0.1 for its lessons, in which each item earns one point.
+    let has_points = class.assignment.presentation().is_format_2;
     let line = |row: &&GradedFile| {
         let (right, reached) = count_right_and_reached(class, row);
         let mut line = vec![escape_formula(&row.file), right.to_string(), reached.to_string()];
@@ -164,14 +156,15 @@ fn format_csv(class: &ClassGrades, rows: &[&GradedFile]) -> String {
             );
         }
         line.resize(columns, String::new());
-        [line, vec![escape_formula(&row.notes.join("; "))]].concat()
+        line.push(escape_formula(&row.notes.join("; ")));
+        line.extend(
+            has_points.then(|| class.total(row).map(|points| points.to_string()).unwrap_or_default()),
+        );
+        line
     };
-    csv::write(
-        &[[head, vec!["notes".to_owned()]].concat()]
-            .into_iter()
-            .chain(rows.iter().map(line))
-            .collect::<Vec<_>>(),
-    )
+    head.push("notes".into());
+    head.extend(has_points.then(|| "points".into()));
+    csv::write(&[head].into_iter().chain(rows.iter().map(line)).collect::<Vec<_>>())
 }
 
 fn format_json(class: &ClassGrades, lesson: &str, rows: &[&GradedFile]) -> String {
@@ -186,6 +179,9 @@ fn format_json(class: &ClassGrades, lesson: &str, rows: &[&GradedFile]) -> Strin
         reached: usize,
         #[serde(skip_serializing_if = "Option::is_none")]
         points: Option<u32>,
+        /// The steps, from 1, whose question or task can't be marked.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        uncertain: Vec<usize>,
         notes: &'a [String],
     }
     #[derive(Serialize)]
@@ -198,14 +194,14 @@ fn format_json(class: &ClassGrades, lesson: &str, rows: &[&GradedFile]) -> Strin
     }
     let files = rows.iter().map(|row| {
         let ((right, reached), grade) = (count_right_and_reached(class, row), row.grade.as_ref());
-        let points = grade.filter(|_| has_points(class)).map(|grade| class.points(grade).0);
         GradedFileJson {
             file: &row.file,
             student: &row.student,
             grade,
             right,
             reached,
-            points,
+            points: class.total(row),
+            uncertain: row.uncertain().map(|edit| edit.step + 1).collect(),
             notes: &row.notes,
         }
     });

@@ -7,6 +7,8 @@ export function checkLesson(
   onProgress: (percent: number, notice: string) => void,
 ): { flaws: [number, string][]; warnings: [number, string][]; key: string; text: string; isStrict: boolean; links: [number, string][]; hasSolutions: boolean; title: string; minutes: number; par: number | null; version: string; pictures: string[] };
 
+export function describeEdits(published: string, now: string): string[];
+
 export function describeStates(text: string): string;
 
 export function findPar(text: string, limits: string): { text: string | null; isExhausted: boolean };

@@ -121,6 +121,32 @@ fn read_at(run_store: &RunStore, on: CommandTarget, mode: Option<ReadMode>) {
     }
 }
 
+/// The tools of a lesson that send what the field holds.
+pub const FIELD_TOOLS: [&str; 5] = ["write-here", "read-here", "read-memory", "ask-server", "propose"];
+
+/// Lets a lesson's `ask-server` or `propose` send the request in the field. Returns `false` if there is none, so that
+/// the command has its usual effect.
+pub(super) fn send_from_field(run_store: &RunStore, name: &str, on: CommandTarget) -> bool {
+    let CommandTarget::Server(server) = on else { return false };
+    let takes_field = ["ask-server", "propose"].contains(&name) && is_restricted(run_store);
+    let Some(line) = takes_field.then(read_field).filter(|line| !line.trim().is_empty()) else {
+        return false;
+    };
+
+    if name == "ask-server" {
+        _ = submit_request(run_store, &line, RequestRoute::Server(server)).then(clear_field);
+        return true;
+    }
+    match FieldLine::read_request(&line) {
+        Ok(Some((op @ Op::Put { .. }, ..))) => {
+            super::dispatch_action(run_store, Action::Propose { server, op });
+            clear_field();
+        }
+        _ => run_store.notify(NoticeKind::Error, say!("act-not-proposed")),
+    }
+    true
+}
+
 /// Whether the user can write on each side of a partition. A lesson's step has to allow that.
 #[must_use]
 pub fn offers_sides(run_store: &RunStore) -> bool {

@@ -29,8 +29,8 @@ mod sites;
 
 pub use button::{ActionButton, CommandButton, button_group, draw_at, draw_named};
 pub use client_requests::{
-    RequestRoute, allows_command, choose_field_host, default_request, find_write_field, offers_sides,
-    submit_request,
+    FIELD_TOOLS, RequestRoute, allows_command, choose_field_host, default_request, find_write_field,
+    offers_sides, submit_request,
 };
 pub use dispatch::{
     dispatch_action, dispatch_actions, execute_console_line, refusal_reason, try_dispatch, try_dispatch_raw,
@@ -380,6 +380,9 @@ impl PageCommand {
             return context.run_store.notify(NoticeKind::Error, clause_to_sentence(why));
         }
 
+        if client_requests::send_from_field(context.run_store, self.name, target) {
+            return;
+        }
         match self.effect {
             CommandEffect::Change(change) => context.page.dispatch(change(context.page)),
             CommandEffect::Callback(callback) => callback(context, target),

@@ -153,6 +153,7 @@ act-read-here-hint = The client at this server reads through Raft: the key in th
 act-read-memory = Read without Raft
 act-read-memory-hint = This server answers a read without asking the others, so the value may be stale
 act-not-a-write = The field holds a read. Press ‘Read here’, or type a write such as x = 1.
+act-not-proposed = A leader can append only a write, such as x = 1.
 act-propose = Append a write
 act-propose-hint = Append a write from a client that does not wait for a reply
 act-elect = Make it leader…

@@ -79,6 +79,9 @@ lesson-wrong-mark = This answer is marked as { $right ->
 }. The mark is what counts, so correct one of the two.
 lesson-wrapped-line = This line does not continue the one above: it is shown with the step's text, from the beginning. Join the two lines, or use “format: 3”, where a sentence may go on in the next line.
 lesson-text-below-answers = This text would be shown above the question, before that is answered. Move it above “ask:”, join it to “because:”, or put “---” before it.
+lesson-text-below-solution = This text is shown before the task is solved, and may give it away. Move it above the goal, or begin it with “ending:”.
+lesson-no-control = No tool, button or slider of this step does exactly this, so students can't follow the solution. Add one that does, or change the solution.
+lesson-needs-picture = This step needs its picture, so it can't have “show: none”.
 lesson-link-in-answer = An answer is a button, so its link can't be followed. Move the link into the question or a reply.
 lesson-title-markup = A title is shown as it is written. Leave out its markup.
 text-not-rendered = “{ $found }” is not rendered. { $kind ->
@@ -153,6 +156,7 @@ lesson-no-start = The run cannot start. { $why }
 lesson-no-action = A line that begins with a brace is an action from a saved run, but this is not one: { $why }.
 lesson-too-much = By this point the run has more than { $most } events, so the lesson would take too long to open. Let less time pass, or use fewer clients.
 lesson-only-at-start = “{ $word }” can only be used in the “start” block of a lesson.
+lesson-select-usage = Write “select: all” or “select: any”.
 lesson-move-usage = Use the form “{ $usage }”.
 lesson-refused = “{ $command }” failed. { $why }
 lesson-too-late = { $what } The cluster has changed in the pause before this line. Put “{ $command }” above it to leave that pause out.
@@ -172,7 +176,7 @@ lesson-wrong-way-leads-there = This “wrong” block reaches all goals.
 lesson-reply-never-given = No “wrong” block leads to this reply, so nothing shows that it is ever given. Add one.
 lesson-right-answers = { $count ->
     [0] No answer to this question is right.
-   *[other] More than one answer to this question is right: lines { $lines }.
+   *[other] More than one answer to this question is right: lines { $lines }. To accept each, add “select: any”. To ask for all, add “select: all”.
 }
 lesson-tool-missing = The step offers none of the tools for “{ $command }”: { $tools }.
 lesson-not-par = The par is { $par }, but the first solution takes { $gestures ->
@@ -452,6 +456,40 @@ assignment-item = { $task ->
    *[no] Question in step { $step }
 }
 assignment-hand-in = Hand in
+learn-request = Request, such as x = 5 or x?
+assignment-edited = { $counts ->
+    [yes] Your teacher has edited this step since you worked on it. Check that you still agree.
+   *[no] Your teacher has changed this step since you worked on it, so please do it again.
+}
+assignment-edited-from = It read “{ $before }”.
+returned-score = { $points } of { $most ->
+    [one] 1 point
+   *[other] { $most } points
+}
+returned-about = Your teacher has returned this assignment. Choose a step to see your answer beside the right one.
+returned-no-work = Your teacher has returned this assignment. This browser has no work on it. If you worked elsewhere, load your file below the course's map.
+returned-open = { $count ->
+    [one] One item is
+   *[other] { $count } items are
+} not counted here. Your teacher decides.
+returned-result = { $result ->
+    [right] right
+    [wrong] wrong
+    [solved] solved
+    [unsolved] not solved
+    [uncertain] changed after your work
+   *[blank] no answer
+}
+returned-item = { $result ->
+    [right] Your answer earned { $points }.
+    [wrong] Your answer earned no points.
+    [solved] Your solution earned { $points }.
+    [unsolved] You did not solve this task. You can try it now, without points.
+    [uncertain] This step was changed after you worked on it, so your teacher decides on its points.
+   *[blank] You gave no answer.
+}
+returned-results = Results
+returned-yours = Your answer
 
 ## The laboratory
 

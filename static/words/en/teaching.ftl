@@ -243,6 +243,29 @@ grade-server-skipped = skipped, and so without a point: stage { $stages }
 grade-server-failed = stage { $stage } fails: { $verdict }
 grade-save-for = Save for { $platform }
 grade-waiting = it has not been run yet
+grade-uncertain = { $count ->
+    [one] step { $steps } has
+   *[other] steps { $steps } have
+} no mark, so there is no total; the rest earns { $points }
+grade-edit = { $title }, { $edit } Files: { $files }.
+edit-item = { $task ->
+    [yes] the task
+   *[no] the question
+} in step { $step } { $change ->
+    [picture] stands beside another cluster now. Earlier answers are still graded.
+    [words] was reworded. Earlier work is still graded.
+    [added] is new. It earns nothing for students who have not come back to it.
+    [subject] has another cluster or experiment now. Earlier work on it gets no mark.
+    [meaning] may ask for something else now. Earlier work on it gets no mark.
+    [choice] has lost a choice. Earlier answers with that choice get no mark.
+    [key] has a right choice that students did not see. Their answers get no mark.
+    [secondKey] has several right choices, and answers with a later one get no mark. To accept each, add “select: any”.
+    [run] is no longer solved by runs from before the edit. They get no mark.
+   *[conflict] has two answers from different computers, which get no mark.
+}{ $has_words ->
+    [yes] {" "}It read “{ $before }”, and now reads “{ $now }”.
+   *[no] {""}
+}
 grade-other-text = done with another text of the lesson, and recognised by its runs
 grade-edited = the file was edited after it was saved
 grade-no-digest = the file's digest is missing, so it was edited

@@ -148,6 +148,7 @@ act-read-here-hint = 这台服务器处的客户端通过 Raft 读取输入框�
 act-read-memory = 绕过 Raft 读取
 act-read-memory-hint = 这台服务器不询问其他服务器就回答读请求，所以可能读到旧值
 act-not-a-write = 输入框中是一个读请求。请点击“在此读取”，或输入 x = 1 这样的写入。
+act-not-proposed = 领导者只能追加写入，例如 x = 1。
 act-propose = 追加一次写入
 act-propose-hint = 追加一次写入，其客户端不等待答复
 act-elect = 让它当领导者…

@@ -79,6 +79,9 @@ lesson-wrong-mark = 这个答案被标为{ $right ->
 }。评分以标记为准，请改正其中之一。
 lesson-wrapped-line = 这一行不会接续上一行，而是从一开始就与步骤的正文一起显示。请合并两行，或使用允许句子换行的“format: 3”。
 lesson-text-below-answers = 这段文字会在作答之前显示在问题上方。请把它移到“ask:”之前、并入“because:”，或在它前面加上“---”。
+lesson-text-below-solution = 这段文字在任务完成之前就会显示，可能泄露答案。请把它移到目标之前，或以“ending:”开头。
+lesson-no-control = 这一步的工具、按钮和滑块都无法恰好完成这条命令，学生因此无法照着解法做。请添加相应的控件，或修改解法。
+lesson-needs-picture = 这一步需要画面，因此不能使用“show: none”。
 lesson-link-in-answer = 答案是按钮，其中的链接无法打开。请把链接移到问题或回应中。
 lesson-title-markup = 标题按原样显示。请去掉其中的标记。
 text-not-rendered = “{ $found }”不会被渲染。{ $kind ->
@@ -150,6 +153,7 @@ lesson-no-start = 无法开始运行。{ $why }
 lesson-no-action = 以大括号开头的行是已保存运行中的一个操作，而这一行不是：{ $why }。
 lesson-too-much = 到这里为止发生的事件超过 { $most } 个，打开课程会太慢。请让时间少流逝一些，或减少客户端。
 lesson-only-at-start = “{ $word }”只能用在课程的“start”代码块中。
+lesson-select-usage = 写法：“select: all”或“select: any”。
 lesson-move-usage = 写法：“{ $usage }”。
 lesson-refused = “{ $command }”没有起作用。{ $why }
 lesson-too-late = { $what }集群在这一行之前的停顿中已经变化。在它上面写“{ $command }”即可省去停顿。
@@ -169,7 +173,7 @@ lesson-wrong-way-leads-there = 此做法标为错误，却达到了所有目标�
 lesson-reply-never-given = 没有“wrong”代码块会引出这条答复，因此无法知道它是否会出现。请添加一个。
 lesson-right-answers = { $count ->
     [0] 此问题没有一个答案成立。
-   *[other] 此问题有多个正确答案：第 { $lines } 行。
+   *[other] 此问题有多个正确答案：第 { $lines } 行。若要接受每一项，请添加“select: any”；若要求全部选出，请添加“select: all”。
 }
 lesson-tool-missing = 此步骤没有提供任何可用于“{ $command }”的工具：{ $tools }。
 lesson-not-par = 标准步数为 { $par }，而第一个解法用了 { $gestures } 步。
@@ -436,6 +440,34 @@ assignment-item = { $task ->
    *[no] 第 { $step } 步的问题
 }
 assignment-hand-in = 提交
+learn-request = 请求，例如 x = 5 或 x?
+assignment-edited = { $counts ->
+    [yes] 你作答之后，老师修改了这一步。请确认你的作答是否仍然合适。
+   *[no] 你作答之后，老师更改了这一步，请重新完成。
+}
+assignment-edited-from = 原为“{ $before }”。
+returned-score = { $points } 分，满分 { $most } 分
+returned-about = 老师已发还这份作业。选择一个步骤，即可对照你的答案和正确答案。
+returned-no-work = 老师已发还这份作业。此浏览器中没有你的作答。如果你是在别处完成的，请在课程地图下方载入你的文件。
+returned-open = 有 { $count } 项未计入，由老师决定。
+returned-result = { $result ->
+    [right] 正确
+    [wrong] 错误
+    [solved] 已完成
+    [unsolved] 未完成
+    [uncertain] 作答后有更改
+   *[blank] 未作答
+}
+returned-item = { $result ->
+    [right] 你的答案得 { $points }。
+    [wrong] 你的答案没有得分。
+    [solved] 你的解法得 { $points }。
+    [unsolved] 你没有完成这个任务。现在可以再试，但不计分。
+    [uncertain] 这一步在你作答之后有更改，分数由老师决定。
+   *[blank] 你没有作答。
+}
+returned-results = 成绩
+returned-yours = 你的答案
 
 ## 实验室
 

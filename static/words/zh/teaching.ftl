@@ -227,6 +227,28 @@ grade-server-skipped = 第 { $stages } 阶段已跳过，不得分
 grade-server-failed = 第 { $stage } 阶段未通过：{ $verdict }
 grade-save-for = 保存给 { $platform }
 grade-waiting = 尚未运行
+grade-uncertain = { $count ->
+   *[other] 第 { $steps } 步
+}没有分数，因此没有总分；其余部分得 { $points } 分
+grade-edit = { $title }，{ $edit }文件数：{ $files }。
+edit-item = 第 { $step } 步的{ $task ->
+    [yes] 任务
+   *[no] 问题
+}{ $change ->
+    [picture] 旁边的集群已更换。此前的答案照常评分。
+    [words] 改了措辞。此前的作答照常评分。
+    [added] 是新增的。没有回来作答的学生在此不得分。
+    [subject] 所针对的集群或实验已更换。此前的作答不予评分。
+    [meaning] 的题意可能已改变。此前的作答不予评分。
+    [choice] 少了一个选项。此前选了该项的答案不予评分。
+    [key] 有一个学生未见过的正确选项。他们的答案不予评分。
+    [secondKey] 有多个正确选项，选了靠后一项的答案不予评分。若要接受每一项，请添加“select: any”。
+    [run] 无法再由修改前的运行完成。这些运行不予评分。
+   *[conflict] 有来自不同电脑的两个答案，均不予评分。
+}{ $has_words ->
+    [yes] 原为“{ $before }”，现为“{ $now }”。
+   *[no] {""}
+}
 grade-other-text = 使用了本课的另一份文本，已根据其运行识别
 grade-edited = 文件在保存后被编辑过
 grade-no-digest = 文件缺少摘要，因此被编辑过

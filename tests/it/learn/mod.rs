@@ -28,4 +28,5 @@ mod random_goal_attempts;
 mod random_rounds;
 mod rounds;
 mod script_lines;
+mod student_screen;
 mod what_if;

@@ -1,6 +1,7 @@
 //! Grades learners' submissions. **A submission is never trusted**: the simulator decides which answers are
 //! right, and each run is replayed to check that it reaches its goals.
 
+use super::edits::{CarriedWork, ItemChange};
 use super::lesson::corrections::swap_start_state;
 use super::lesson::{
     AnswerKind, ExperimentLessonStep, ExperimentResultsCache, GoalTracker, Lesson, LessonError,
@@ -24,9 +25,19 @@ pub struct AssignmentGrader {
     presentation: LessonPresentation,
     /// Each step that asks for a prediction, with the right answer as [`AnswerKind`] writes it.
     pub questions: Vec<(usize, usize)>,
+    /// The key of each question.
+    keys: Vec<QuestionKey>,
     /// Each step that has goals, with its task.
     tasks: Vec<(usize, LessonTask)>,
     measured: Mutex<ExperimentResultsCache>,
+}
+
+#[derive(Debug)]
+struct QuestionKey {
+    /// The answers that earn the points.
+    accepted: Vec<usize>,
+    /// The choices that are marked or computed as right. In a flawed lesson, not all of them are accepted.
+    right_choices: Vec<usize>,
 }
 
 /// The result of grading a step's goals.
@@ -97,18 +108,20 @@ impl AssignmentGrader {
         lesson: Lesson,
         presentation: LessonPresentation,
     ) -> Result<AssignmentGrader, LessonError> {
-        let (mut questions, mut tasks) = (Vec::new(), Vec::new());
+        let (mut questions, mut keys, mut tasks) = (Vec::new(), Vec::new(), Vec::new());
         for (number, step) in lesson.steps.iter().enumerate() {
             let mut run = lesson.opening(number)?;
             step.play_predicted_event(&mut run)?;
-            if let Some(right) = presentation.right(&lesson, number, &run) {
-                questions.push((number, right));
+            let accepted = presentation.accepted(&lesson, number, &run);
+            if let Some((right, question)) = accepted.first().zip(step.question.as_ref()) {
+                questions.push((number, *right));
+                keys.push(QuestionKey { accepted, right_choices: question.right_choices(&run) });
             }
             if !step.goals.is_empty() {
                 tasks.push((number, lesson.task(number)?));
             }
         }
-        Ok(AssignmentGrader { lesson, presentation, questions, tasks, measured: Mutex::default() })
+        Ok(AssignmentGrader { lesson, presentation, questions, keys, tasks, measured: Mutex::default() })
     }
 
     /// How the lesson's steps are answered, and what they earn.
@@ -169,6 +182,51 @@ impl AssignmentGrader {
                 .map(|(step, task)| self.grade_task(*step, task, &progress.works))
                 .collect(),
         }
+    }
+
+    /// Grades work that was carried over from other texts of the lesson. Whatever the key or a replay shows to be
+    /// uncertain is first taken out of `work`.
+    #[doc(hidden)]
+    pub fn grade_carried(&self, work: &mut CarriedWork) -> StudentGrade {
+        for solution in work.progress.works.iter_mut().filter(|it| work.matched_tasks.contains(&it.step)) {
+            let task = self.tasks.iter().find(|(step, _)| *step == solution.step);
+            if let Some(run) = task.and_then(|(_, task)| task.add_votes(&solution.run)) {
+                solution.run = run.into();
+            }
+        }
+
+        let mut grade = self.grade(&work.progress);
+        for (((step, _), key), answer) in self.questions.iter().zip(&self.keys).zip(&mut grade.answers) {
+            let source = work.sources.iter().find(|it| it.step == *step && it.is_certain);
+            let Some((chosen, seen)) = answer.zip(source.and_then(|it| it.seen.as_ref())) else { continue };
+            if let Some(change) = key.doubt(&self.presentation.steps[*step].answer_kind, chosen, seen) {
+                work.doubt(*step, false, change);
+                *answer = None;
+            }
+        }
+
+        for (step, outcome) in self.tasks().zip(&mut grade.tasks) {
+            let has_failed = !matches!(outcome, TaskGradingOutcome::Reached | TaskGradingOutcome::Missing);
+            if has_failed && work.earlier_tasks.contains(&step) {
+                work.doubt(step, true, ItemChange::Run);
+                *outcome = TaskGradingOutcome::Missing;
+            }
+        }
+        grade
+    }
+
+    /// Returns the answers that earn the points of a step's question.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn accepted(&self, step: usize) -> &[usize] {
+        let at = self.questions.iter().position(|(other, _)| *other == step);
+        at.and_then(|at| self.keys.get(at)).map_or(&[], |key| &key.accepted)
+    }
+
+    /// Whether an answer earns the points of a question, which is given as in [`Self::questions`].
+    fn accepts(&self, &(step, right): &(usize, usize), answer: usize) -> bool {
+        // Programs may have put another key into `questions`.
+        answer == right || self.accepted(step).iter().skip(1).any(|other| *other == answer)
     }
 
     /// Grades a step. Each goal must be reached by one of the runs submitted for it.
@@ -252,32 +310,50 @@ impl AssignmentGrader {
     }
 
     fn marks<'a>(&'a self, grade: &'a StudentGrade) -> impl Iterator<Item = bool> + 'a {
-        self.questions.iter().zip(&grade.answers).map(|((_, right), answer)| *answer == Some(*right))
+        self.questions
+            .iter()
+            .zip(&grade.answers)
+            .map(|(question, answer)| answer.is_some_and(|it| self.accepts(question, it)))
     }
 
     /// Returns the statistics of each question.
     #[must_use]
     pub fn items(&self, grades: &[StudentGrade]) -> Vec<QuizQuestionStatistics> {
-        let item = |(number, (step, right)): (usize, &(usize, usize))| {
+        let item = |(number, question @ (step, _)): (usize, &(usize, usize))| {
             let answers: Vec<usize> = grades.iter().filter_map(|grade| grade.answers[number]).collect();
             let times = |choice: &usize| answers.iter().filter(|answer| *answer == choice).count();
-            let wrong = answers.iter().filter(|answer| *answer != right);
+            let wrong = answers.iter().filter(|answer| !self.accepts(question, **answer));
+            let right = answers.len() - wrong.clone().count();
             let favourite = wrong.max_by_key(|answer| (times(answer), **answer));
             let first = usize::from(self.presentation.steps[*step].answer_kind == AnswerKind::One);
 
             let marks = grades.iter().map(|grade| {
-                let own = grade.answers[number] == Some(*right);
+                let own = grade.answers[number].is_some_and(|answer| self.accepts(question, answer));
                 (f64::from(u8::from(own)), (self.right(grade) - usize::from(own)) as f64)
             });
             QuizQuestionStatistics {
                 step: step + 1,
                 answered: answers.len(),
-                right: times(right),
+                right,
                 favourite: favourite.map(|answer| (answer.saturating_add(first), times(answer))),
                 tells: correlation(&marks.collect::<Vec<_>>()),
             }
         };
         self.questions.iter().enumerate().map(item).collect()
+    }
+}
+
+impl QuestionKey {
+    /// Says why an answer that earns nothing may not be the student's fault. `seen` are the choices that they had.
+    fn doubt(&self, kind: &AnswerKind, chosen: usize, seen: &[usize]) -> Option<ItemChange> {
+        let mut is_seen = self.right_choices.iter().map(|choice| seen.contains(choice));
+        match kind {
+            _ if self.accepted.contains(&chosen) => None,
+            AnswerKind::One if self.right_choices.contains(&chosen) => Some(ItemChange::SecondKey),
+            AnswerKind::One if !is_seen.any(|it| it) => Some(ItemChange::Key),
+            AnswerKind::Several if !is_seen.all(|it| it) => Some(ItemChange::Key),
+            _ => None,
+        }
     }
 }
 

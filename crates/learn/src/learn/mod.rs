@@ -3,6 +3,8 @@
 pub mod broken_rules;
 pub mod custom_lesson_ids;
 #[doc(hidden)]
+pub mod edits;
+#[doc(hidden)]
 pub mod examples;
 #[doc(hidden)]
 pub mod fault_presets;

@@ -1,6 +1,8 @@
 //! Reads, merges and writes stored progress, without losing what another tab or a later version wrote.
 
+use super::edits::{CarriedWork, StoredWork};
 use super::game::GameProgress;
+use super::lesson::{ShownLesson, unversioned};
 use super::progress::{
     CourseProgress, DIGEST_PREFIX, LessonProgress, ProgressFileIntegrity, check_digest, with_digest,
 };
@@ -17,6 +19,8 @@ const LESSONS: &str = "lessons";
 const STUDENT: &str = "student";
 const SERVERS: &str = "servers";
 const GAME: &str = "game";
+/// The field of a lesson's progress that has its [`ShownLesson`].
+const SHOWN: &str = "shown";
 /// The longest name of a student, in characters.
 pub const STUDENT_MAX: usize = 100;
 
@@ -29,6 +33,8 @@ pub struct StoredProgress {
     /// The raw top-level fields, and each lesson's raw JSON with the result of parsing it.
     fields: Map<String, Value>,
     lessons: Vec<(Value, Result<LessonProgress, String>)>,
+    /// What the student saw of a teacher's lessons, by the name of their progress.
+    shown: Vec<(String, ShownLesson)>,
 }
 
 impl StoredProgress {
@@ -50,14 +56,20 @@ impl StoredProgress {
             other => from_value(&other).map_err(damaged)?,
         };
 
+        let mut shown = Vec::new();
         let read = |raw: Value| {
-            let progress = from_value::<LessonProgress>(&raw).map_err(|why| parser_message(&why));
-            (raw, progress)
+            let progress = from_value::<LessonProgress>(&raw).and_then(|progress| {
+                if let Some(items) = raw.get(SHOWN) {
+                    shown.push((progress.lesson.clone(), from_value(items)?));
+                }
+                Ok(progress)
+            });
+            (raw, progress.map_err(|why| parser_message(&why)))
         };
         let lessons: Vec<_> = lessons.into_iter().map(read).collect();
         let mut record: CourseProgress = from_value(&Value::Object(fields.clone())).map_err(damaged)?;
         record.lessons = lessons.iter().filter_map(|(_, progress)| progress.clone().ok()).collect();
-        Ok(StoredProgress { record, fields, lessons })
+        Ok(StoredProgress { record, fields, lessons, shown })
     }
 
     /// The lessons whose progress can't be read, each with the reason.
@@ -121,6 +133,7 @@ impl StoredProgress {
         taken.record.lessons = self.record.lessons.extract_if(.., |one| matches(&one.lesson)).collect();
         taken.lessons =
             self.lessons.extract_if(.., |(raw, _)| raw["lesson"].as_str().is_some_and(matches)).collect();
+        taken.shown = self.shown.extract_if(.., |(name, _)| matches(name)).collect();
         taken
     }
 
@@ -148,7 +161,10 @@ impl StoredProgress {
             self.record.level = other.record.level;
         }
 
-        for theirs in other.record.lessons {
+        for mut theirs in other.record.lessons {
+            if let Some((_, shown)) = other.shown.iter().find(|(name, _)| *name == theirs.lesson) {
+                theirs.lesson = self.claim_name(&theirs.lesson, shown);
+            }
             match self.record.lessons.iter_mut().find(|ours| ours.lesson == theirs.lesson) {
                 Some(ours) => {
                     ours.best = ours.best.into_iter().chain(theirs.best).min();
@@ -173,7 +189,11 @@ impl StoredProgress {
         let unread = self.lessons.iter().filter(|(_, read)| read.is_err()).map(|(raw, _)| raw.clone());
         let written = |progress: &LessonProgress| {
             let same = self.lessons.iter().find(|(_, read)| read.as_ref() == Ok(progress));
-            same.map_or_else(|| to_value(progress), |(raw, _)| raw.clone())
+            let mut written = same.map_or_else(|| to_value(progress), |(raw, _)| raw.clone());
+            if let (Some(fields), Some(shown)) = (written.as_object_mut(), self.shown(&progress.lesson)) {
+                fields.insert(SHOWN.into(), to_value(shown));
+            }
+            written
         };
         fields.insert(LESSONS.into(), unread.chain(self.record.lessons.iter().map(written)).collect());
         Value::Object(fields).to_string()
@@ -182,7 +202,8 @@ impl StoredProgress {
     /// Returns the JSON with its digest, for saving as a file.
     #[must_use]
     pub fn to_file(&self) -> String {
-        let has_more = [SERVERS, GAME].iter().any(|name| self.fields.contains_key(*name));
+        let has_more =
+            [SERVERS, GAME].iter().any(|name| self.fields.contains_key(*name)) || !self.shown.is_empty();
         if self.unread().next().is_none() && self.student().is_empty() && !has_more {
             self.record.to_file()
         } else {
@@ -201,6 +222,74 @@ impl StoredProgress {
             seal => seal,
         }
     }
+}
+
+// Two texts of a lesson may share a version, as after a swap of two choices. Each has progress of its own.
+impl StoredProgress {
+    /// What the student saw while making the progress of this name.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shown(&self, name: &str) -> Option<&ShownLesson> {
+        self.shown.iter().find(|(other, _)| other == name).map(|(_, shown)| shown)
+    }
+
+    /// Returns the name under which progress in this text is stored: `name`, unless that holds work on another.
+    #[doc(hidden)]
+    pub fn claim_name(&mut self, name: &str, shown: &ShownLesson) -> String {
+        let plain = without_text_digest(name);
+        let own = self.shown.iter().find(|(other, it)| it == shown && without_text_digest(other) == plain);
+        if let Some((own, _)) = own {
+            return own.clone();
+        }
+
+        let has_work = |one: &LessonProgress| !one.answers.is_empty() || !one.reached.is_empty();
+        let is_taken = self.shown(name).is_some()
+            && self.record.lessons.iter().any(|one| one.lesson == name && has_work(one));
+        let name = if is_taken { format!("{plain}.{}", shown.digest()) } else { name.into() };
+        self.shown.retain(|(other, _)| *other != name);
+        self.shown.push((name.clone(), shown.clone()));
+        name
+    }
+
+    /// Returns the work on all texts of the lesson whose progress is called `name`, if it is begun. Work of
+    /// releases up to 0.5 counts only under that name, or with one of the `versions`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn carry(&self, name: &str, versions: &[&str], shown: &ShownLesson) -> Option<CarriedWork> {
+        let counts = |(one, shown): &StoredWork| {
+            let version = one.lesson.strip_prefix(unversioned(name)).and_then(|rest| rest.strip_prefix('@'));
+            one.lesson == name
+                || version.is_some_and(|version| shown.is_some() || versions.contains(&version))
+        };
+        let all = self.record.lessons.iter().map(|one| (one, self.shown(&one.lesson)));
+        let stored: Vec<StoredWork> = all.filter(counts).collect();
+
+        let mut work = (!stored.is_empty()).then(|| CarriedWork::of(&stored, shown))?;
+        work.progress.lesson = name.into();
+        Some(work)
+    }
+
+    /// Removes the answers to these questions from all texts of a lesson, before the student gives others. Uncertain
+    /// ones stay, since they may belong to a question that returns.
+    #[doc(hidden)]
+    pub fn withdraw_answers(&mut self, name: &str, shown: &ShownLesson, steps: &[usize]) {
+        let sources = self.carry(name, &[], shown).map(|work| work.sources).unwrap_or_default();
+        for source in sources.iter().filter(|source| source.is_certain && steps.contains(&source.step)) {
+            let (name, step) = &source.stored;
+            for progress in self.record.lessons.iter_mut().filter(|progress| progress.lesson == *name) {
+                progress.answers.retain(|(other, _)| other != step);
+            }
+        }
+    }
+}
+
+/// Returns the name of progress without what [`StoredProgress::claim_name`] has added.
+#[doc(hidden)]
+#[must_use]
+pub fn without_text_digest(name: &str) -> &str {
+    name.rsplit_once('.')
+        .filter(|(_, end)| name.contains('@') && !end.contains('@'))
+        .map_or(name, |(plain, _)| plain)
 }
 
 // Convert through strings, so that the wasm binary needs no second serialiser and deserialiser for runs.

@@ -14,6 +14,8 @@ pub struct AssignmentProgress<'a> {
     pub progress: &'a LessonProgress,
     /// The steps that have revealed an answer by opening.
     pub seen_steps: &'a [usize],
+    /// The questions whose answers an earlier text of the lesson may have revealed.
+    pub revealed: &'a [usize],
 }
 
 /// Something that earns points in a step.
@@ -66,10 +68,11 @@ impl AssignmentProgress<'_> {
 
     /// Whether the student has seen something that gives a question's answer away.
     pub fn is_revealed(self, question: usize) -> bool {
-        (question..self.lesson.steps.len()).any(|step| {
-            let is_answered = self.answer(step).is_some();
-            (is_answered || self.seen_steps.contains(&step)) && self.reveals(step, is_answered, question)
-        })
+        self.revealed.contains(&question)
+            || (question..self.lesson.steps.len()).any(|step| {
+                let is_answered = self.answer(step).is_some();
+                (is_answered || self.seen_steps.contains(&step)) && self.reveals(step, is_answered, question)
+            })
     }
 
     /// Whether a question has an answer that can no longer be changed.

@@ -1,9 +1,11 @@
-//! The parts of an assignment's card that lead back to what is missing.
+//! The parts of an assignment's card that point to what is missing, or has changed.
 
 use super::assignment::{AssignmentItem, AssignmentProgress};
+use super::open_lesson_state::OpenLessonState;
 use super::prose::to_plain_text;
 use super::step_navigation;
 use crate::i18n::say;
+use crate::learn::edits::{ItemChange, ItemEdit};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
@@ -30,6 +32,23 @@ pub fn draw_waiting(page: &PageHandle, assignment: AssignmentProgress, question:
             <p>{ say!("assignment-step-waits").into_html() }</p>
             { draw_link(page, assignment, question, AssignmentItem::Question) }
         </>
+    }
+}
+
+/// Tells a student that the teacher has edited the open step's question or task since they worked on it.
+pub fn draw_edit(open: &OpenLessonState, is_task: bool) -> Html {
+    let Some(ItemEdit { change, words: [before, now], .. }) = open.edit(is_task) else {
+        return Html::default();
+    };
+    let asks = open.presentation.is_assignment && *change != ItemChange::Added;
+    let quotes = before != now && (asks || open.is_returned);
+    html! {
+        if asks || quotes {
+            <p class="par edited">
+                if asks { { say!("assignment-edited", counts = !change.is_uncertain()).into_html() }{ " " } }
+                if quotes { { say!("assignment-edited-from", before = before.as_str()).to_string() } }
+            </p>
+        }
     }
 }
 

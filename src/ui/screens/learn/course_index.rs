@@ -60,6 +60,11 @@ pub struct CourseIndexEntry {
     pub chapter: Option<String>,
     /// The file in this language, if that is not `lesson`.
     pub file: Option<String>,
+    /// The file of which the others are translations.
+    pub original: Option<String>,
+    /// Whether the teacher has published the key of this assignment.
+    #[serde(default)]
+    pub returned: bool,
     /// For anything but a lesson: its URL, which may be relative to the page.
     pub href: Option<String>,
     /// Whether the teacher wants it handed in.

@@ -1,5 +1,6 @@
 //! Loads a lesson by its name: a built-in one, a file on this site, the user's own lesson, an experiment, or a generated question.
 
+use super::course_index::CourseIndexEntry;
 use super::custom_lesson_library::LessonSource;
 use super::open_lesson_state::{
     LoadedLesson, MissingRuleLessonData, QUIZ, REVIEW, SORT, is_address, is_generated,
@@ -8,7 +9,8 @@ use super::{course_index, custom_lesson_library, lesson_progress_store, rule_pai
 use crate::i18n::say;
 use crate::learn::custom_lesson_ids::{OWN, version_of};
 use crate::learn::lesson::{
-    FewestMoves, GeneratedQuizQuestion, LessonError, experiment, parse_presented, question, sorting,
+    FewestMoves, GeneratedQuizQuestion, LessonError, ShownLesson, experiment, parse_presented, question,
+    sorting,
 };
 use crate::learn::progress::CourseProgress;
 use crate::timeline::link;
@@ -18,6 +20,7 @@ use crate::ui::runs::new_run::fresh_seed;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::{LessonLink, SHARED};
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// The prefix of an experiment's name. The file name of its recording follows, or the alias of that.
 pub const LAB: &str = "lab:";
@@ -144,14 +147,40 @@ async fn read(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
         let is_old = lesson_progress_store::get(page).read().progress(name).is_some();
         let versioned =
             Some(if is_old { name.into() } else { format!("{name}@{}", version_of(&lesson, &presentation)) });
-        return Ok(LoadedLesson { presentation, versioned_name: versioned, ..lesson.into() });
+        let shown = Some(Rc::new(ShownLesson::of(&text)));
+        return Ok(LoadedLesson { presentation, versioned_name: versioned, shown, ..lesson.into() });
     }
 
     // Without the index, the lesson only lacks its number.
     let rows = course_index::rows(page).await.unwrap_or_default();
     let (versioned, place) =
         (Some(presentation.progress_name(name)), Some(course_index::position_of(&rows, name)));
-    Ok(LoadedLesson { presentation, versioned_name: versioned, course_position: place, ..lesson.into() })
+    let row = rows.iter().find(|row| row.lesson == name);
+    let is_returned = row.is_some_and(|row| row.returned) && !presentation.is_assignment;
+    let shown =
+        if is_address(name) { Some(Rc::new(read_shown(&text, row, is_returned).await?)) } else { None };
+    Ok(LoadedLesson {
+        presentation,
+        versioned_name: versioned,
+        shown,
+        is_returned,
+        course_position: place,
+        ..lesson.into()
+    })
+}
+
+/// Reads what a student sees of a teacher's lesson, and of its original if it is a translation.
+async fn read_shown(
+    text: &str,
+    row: Option<&CourseIndexEntry>,
+    is_returned: bool,
+) -> Result<ShownLesson, String> {
+    let read = if is_returned { ShownLesson::with_key } else { ShownLesson::of };
+    let mut shown = read(text);
+    if let Some(original) = row.and_then(|row| row.original.as_ref().filter(|_| row.original != row.file)) {
+        shown.add_language(read(&fetch::text(&fetch::escape_path(original)).await?));
+    }
+    Ok(shown)
 }
 
 /// Fetches the fewest moves for an experiment, which `tests/it/learn/fewest_moves.rs` computes.

@@ -4,12 +4,14 @@
 //! record of its own for those lessons. Earlier releases kept them in the shared record, without their course:
 //! they stay there, and each course starts from a copy.
 
-use super::open_lesson_state::{OpenLessonState, is_address};
+use super::open_lesson_state::{EarlierWork, LoadedLesson, OpenLessonState, is_address};
+use super::progress_change::ProgressChange;
 use super::repeated_answers::{QuestionResult, RepeatedAnswers};
 use crate::i18n::{LocalizedText, say};
-use crate::learn::lesson::unversioned;
+use crate::learn::edits::{AnswerSource, CarriedWork};
+use crate::learn::lesson::{HIDDEN, unversioned};
 use crate::learn::progress::{CourseProgress, LessonProgress};
-use crate::learn::stored_progress::StoredProgress;
+use crate::learn::stored_progress::{StoredProgress, without_text_digest};
 use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
 use crate::ui::state::store::StoreRef;
 use crate::ui::state::store::namespaced_storage::NamespacedStorage;
@@ -126,6 +128,26 @@ impl LessonProgressStore {
         self.record().lessons.iter().find(|progress| progress.lesson == lesson).cloned()
     }
 
+    /// Returns the work that counts for a lesson whose progress has this name, if it is begun.
+    pub fn work(&self, name: &str, loaded: &LoadedLesson) -> Option<CarriedWork> {
+        let Some(shown) = &loaded.shown else { return self.progress(name).map(CarriedWork::from) };
+        self.combined.carry(name, &[&loaded.presentation.students_version], shown)
+    }
+
+    /// Returns what an open lesson has to know of the work on its earlier texts.
+    pub fn earlier_work(&self, work: &CarriedWork) -> EarlierWork {
+        let saw_later_step = |source: &&AnswerSource| {
+            let (name, step) = (without_text_digest(&source.stored.0), source.stored.1);
+            name != work.progress.lesson && self.seen_steps(name).iter().any(|seen| *seen > step)
+        };
+        let seen = work.sources.iter().filter(saw_later_step).map(|source| source.step);
+        let judged = work.progress.answers.iter().filter(|(_, answer)| answer.right != HIDDEN);
+        EarlierWork {
+            edits: work.edits.clone(),
+            revealed: seen.chain(judged.map(|(step, _)| *step)).collect(),
+        }
+    }
+
     /// The steps of an assignment that have revealed an answer by opening.
     pub fn seen_steps(&self, lesson: &str) -> Vec<usize> {
         self.seen.get().0.iter().filter(|(name, _)| name == lesson).map(|(_, step)| *step).collect()
@@ -184,46 +206,36 @@ impl LessonProgressStore {
         self.combined = combine(self.shared.get(), self.course.get());
 
         let Some(mut open) = self.lesson.take_if(|open| open.presentation.is_assignment) else { return };
-        if let Some(stored) = self.progress(&open.progress.lesson) {
-            open.adopt(stored, self.seen_steps(&open.progress.lesson));
+        if let Some(work) = self.work(&open.progress.lesson, &open) {
+            let earlier = self.earlier_work(&work);
+            open.adopt(work.progress, self.seen_steps(&open.progress.lesson), earlier);
         }
         self.lesson = Some(open);
     }
 
     /// Stores what has changed in the lesson, beside what other tabs have done in it.
     fn replace_lesson(&mut self, mut lesson: OpenLessonState) {
-        if self.is_presenting {
+        if self.is_presenting || lesson.is_returned {
             self.lesson = Some(lesson);
             return;
         }
         lesson.progress.done |= lesson.is_complete();
-        let after = lesson.progress.clone();
-        let newly_seen = lesson.seen_steps.last().map(|step| (after.lesson.clone(), *step));
+        let name = &lesson.progress.lesson;
+        let newly_seen = lesson.seen_steps.last().map(|step| (name.clone(), *step));
         if let Some(step) = newly_seen.filter(|step| !self.seen.get().0.contains(step)) {
             self.seen.edit(move |seen| seen.0.push(step.clone()));
         }
 
-        let is_assignment = lesson.presentation.is_assignment;
-        let changed = self
-            .lesson
-            .replace(lesson)
-            .filter(|old| old.progress != after && !old.is_quiz() && !old.is_review());
-        let Some(OpenLessonState { progress: before, .. }) = changed else { return };
-        let record = if belongs_to_course(&after.lesson) { &mut self.course } else { &mut self.shared };
-        record.edit(move |saved| {
-            let lessons = &mut saved.record.lessons;
-            let stored = lessons.iter().position(|progress| progress.lesson == after.lesson);
-            let mut progress = stored.map_or_else(|| before.clone(), |at| lessons.remove(at));
-            if is_assignment {
-                // The latest answer counts, whereas merging keeps the first.
-                for (step, _) in after.answers.iter().filter(|answer| !before.answers.contains(answer)) {
-                    progress.answers.retain(|(other, _)| other != step);
-                }
-            }
-            progress.merge(&before, &after);
-            lessons.push(progress);
-        });
-        self.rebuild();
+        let Some(old) = self.lesson.replace(lesson.clone()).filter(|old| !old.is_quiz() && !old.is_review())
+        else {
+            return;
+        };
+        let change = ProgressChange::between(&old, &lesson, &self.combined);
+        if !change.is_empty() {
+            let record = if belongs_to_course(name) { &mut self.course } else { &mut self.shared };
+            record.edit(move |saved| change.apply(saved));
+            self.rebuild();
+        }
     }
 }
 

@@ -55,11 +55,18 @@ pub fn LessonToolbox(LessonToolboxProps { open }: &LessonToolboxProps) -> Html {
         shown.tools.as_ref().map_or(DEFAULT_TOOLS.into(), |tools| tools.iter().map(String::as_str).collect());
     let delivers = manual && shown.tools.as_ref().is_none_or(|_| names.contains(&"deliver"));
     let act_of = |name: &str| commands::find_by_name(if name == "partition" { "cut-off" } else { name });
-    let tools: Vec<&'static PageCommand> = names
+    // The built-in tasks need no particular value.
+    let takes_value = open.is_teachers() && names.iter().any(|name| commands::FIELD_TOOLS.contains(name));
+    let has_field = names.contains(&"ask");
+    let mut tools: Vec<&'static PageCommand> = names
         .into_iter()
         .filter_map(act_of)
         .filter(|act| act.target_kind != CommandTargetKind::Message)
         .collect();
+    if takes_value {
+        // The other tools read the field, so it must not hide behind *More*.
+        crate::collections::sort_by_key(&mut tools, |act| act.name != "ask");
+    }
 
     let listed = *use_memo((), |()| {
         let is_short = |act: &&PageCommand| {
@@ -115,6 +122,11 @@ pub fn LessonToolbox(LessonToolboxProps { open }: &LessonToolboxProps) -> Html {
             if !is_over {
                 // The hint keeps its room while there is no message, so that the buttons stay in place.
                 if delivers { <p class={classes!("par", (!has_messages).then_some("idle"))}>{ say!("learn-tap").into_html() }</p> }
+                if takes_value && !has_field {
+                    <label class="ask request-value">{ say!("learn-request").to_string() }
+                        <input class="field" type="text" maxlength="4000" autocomplete="off" spellcheck="false" />
+                    </label>
+                }
                 { tools.iter().take(count).map(|act| tool(act)).collect::<Html>() }
                 if tools.len() > count { { button("more-tools", say!("learn-more-tools"), "quiet", move || unfold.set(true)) } }
                 if offers_console { { page_button(&page, "console", say!("page-tab", name = "console"), "quiet", |page| page.dispatch(PageStateChange::Console)) } }

@@ -1,12 +1,15 @@
 //! The state of an open lesson: its step, and what the learner has done there.
 
 use super::assignment::AssignmentProgress;
+use super::given_answer::ChosenAndCorrectAnswer;
+use super::returned_work::ReturnedWork;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::custom_lesson_ids::OWN;
+use crate::learn::edits::ItemEdit;
 use crate::learn::lesson::{
     AnswerKind, LearnerStuckReason, Lesson, LessonPresentation, LessonStep, LessonTask, NUMBER_MAX,
-    OrderingPuzzle, Paragraph, PredictionQuestion, QuizEvidenceRun, StepPresentation, TaskAttempt,
-    unversioned,
+    OrderingPuzzle, Paragraph, PredictionQuestion, QuizEvidenceRun, ShownLesson, StepPresentation,
+    TaskAttempt, unversioned,
 };
 use crate::learn::progress::{LessonProgress, RecordedAnswer};
 use crate::raft::Rule;
@@ -44,6 +47,10 @@ pub struct LoadedLesson {
     pub presentation: LessonPresentation,
     /// The name under which progress is stored, if that differs from the name in the address.
     pub versioned_name: Option<String>,
+    /// What is stored with the work on a teacher's lesson, so that it outlasts edits.
+    pub shown: Option<Rc<ShownLesson>>,
+    /// Whether the teacher has returned this assignment.
+    pub is_returned: bool,
     /// The position in the course. `None` for custom and generated lessons.
     pub course_position: Option<CoursePosition>,
     pub experiment: Option<MissingRuleLessonData>,
@@ -60,6 +67,8 @@ impl From<Lesson> for LoadedLesson {
             lesson,
             presentation,
             versioned_name: None,
+            shown: None,
+            is_returned: false,
             course_position: None,
             experiment: None,
             ordering_puzzle: None,
@@ -105,6 +114,10 @@ pub struct OpenLessonState {
     pub progress: LessonProgress,
     /// In an assignment, the steps that have revealed an answer by opening. They are saved too.
     pub seen_steps: Vec<usize>,
+    /// What remains to be said of work on earlier texts of the lesson.
+    pub earlier: EarlierWork,
+    /// The marks of a returned assignment, in which nothing more is saved.
+    pub returned: Option<Rc<ReturnedWork>>,
     /// What is entered but not answered yet, by step. Only an assignment keeps it when the step is left.
     drafts: BTreeMap<usize, AnswerDraft>,
     pub step_state: LessonStepState,
@@ -112,6 +125,14 @@ pub struct OpenLessonState {
     pub shuffle: Option<Seed>,
     /// The step's task, built on first use because that replays all its solutions.
     task: Rc<OnceCell<Option<Rc<LessonTask>>>>,
+}
+
+#[derive(Clone, Default, PartialEq)]
+pub struct EarlierWork {
+    /// The items that have changed since the learner worked on them.
+    pub edits: Vec<ItemEdit>,
+    /// The questions whose answers an earlier text may have revealed.
+    pub revealed: Vec<usize>,
 }
 
 /// What the learner has entered for a question.
@@ -170,14 +191,6 @@ pub struct DistanceRequest {
     pub answer: OnceCell<LocalizedText>,
 }
 
-/// The chosen and the right answer to a question.
-#[derive(Clone, Copy, PartialEq)]
-pub struct ChosenAndCorrectAnswer {
-    /// `None` if a presenter has revealed the answer.
-    pub chosen: Option<usize>,
-    pub right: usize,
-}
-
 /// The state of the learner's attempt at the step's goals.
 #[derive(Clone, Default, PartialEq)]
 pub struct GoalAttemptStatus {
@@ -215,6 +228,7 @@ impl PartialEq for OpenLessonState {
         Rc::ptr_eq(&self.loaded, &other.loaded)
             && self.progress == other.progress
             && self.seen_steps == other.seen_steps
+            && self.earlier == other.earlier
             && self.drafts == other.drafts
             && self.shuffle == other.shuffle
             && self.step_state == other.step_state
@@ -232,6 +246,8 @@ impl OpenLessonState {
             link,
             progress,
             seen_steps: Vec::new(),
+            earlier: EarlierWork::default(),
+            returned: None,
             drafts: BTreeMap::new(),
             tracker: Rc::default(),
             step_state: LessonStepState::default(),
@@ -265,6 +281,7 @@ impl OpenLessonState {
         self.tracker = Rc::default();
 
         let step = self.progress.step;
+        self.step_state.answer = self.returned.as_ref().and_then(|work| work.answer(step));
         let Some(assignment) = self.assignment() else { return self.drafts.clear() };
         let reveals = !self.is_waiting() && assignment.revealed_by_opening(step).next().is_some();
         if assignment.is_final(step) {
@@ -279,7 +296,7 @@ impl OpenLessonState {
     }
 
     /// Takes over the stored state of an assignment, which other tabs change too.
-    pub fn adopt(&mut self, stored: LessonProgress, seen_steps: Vec<usize>) {
+    pub fn adopt(&mut self, stored: LessonProgress, seen_steps: Vec<usize>, earlier: EarlierWork) {
         let step = self.progress.step;
         let status = |open: &OpenLessonState| {
             (open.saved_answer(), open.is_waiting(), open.assignment().is_some_and(|it| it.is_final(step)))
@@ -287,6 +304,7 @@ impl OpenLessonState {
         let before = status(self);
         self.progress = LessonProgress { step, ..stored };
         self.seen_steps = seen_steps;
+        self.earlier = earlier;
         self.step_state.is_outdated |= status(self) != before;
     }
 
@@ -298,6 +316,7 @@ impl OpenLessonState {
             presentation: &self.presentation,
             progress: &self.progress,
             seen_steps: &self.seen_steps,
+            revealed: &self.earlier.revealed,
         })
     }
 
@@ -317,7 +336,13 @@ impl OpenLessonState {
     #[must_use]
     pub fn saved_answer(&self) -> Option<ChosenAndCorrectAnswer> {
         let (_, answer) = self.progress.answers.iter().find(|(step, _)| *step == self.progress.step)?;
-        Some(ChosenAndCorrectAnswer { chosen: Some(answer.chosen), right: answer.right })
+        ChosenAndCorrectAnswer::new(Some(answer.chosen), vec![answer.right])
+    }
+
+    /// How the open step's question or task has changed since the student worked on it.
+    #[must_use]
+    pub fn edit(&self, is_task: bool) -> Option<&ItemEdit> {
+        self.earlier.edits.iter().find(|edit| (edit.step, edit.is_task) == (self.progress.step, is_task))
     }
 
     /// Stores an answer, unless an earlier one counts.
@@ -328,6 +353,7 @@ impl OpenLessonState {
         }
         if self.saved_answer().is_none() {
             self.progress.answers.push((step, answer));
+            self.earlier.edits.retain(|edit| edit.step != step || edit.is_task);
         }
         self.drafts.remove(&step);
     }
@@ -512,7 +538,7 @@ impl OpenLessonState {
     /// The run that confirms or refutes the learner's answer.
     #[must_use]
     pub fn evidence(&self) -> Option<&QuizEvidenceRun> {
-        let answered = self.step_state.answer.map(|answer| answer.chosen.unwrap_or(answer.right));
+        let answered = self.step_state.answer.as_ref().map(|answer| answer.chosen.unwrap_or(answer.right));
         self.evidence.get(answered?)?.as_ref()
     }
 

@@ -1,9 +1,11 @@
 //! A step's question. Its answers stay in their places, and are marked once the predicted event has happened.
 
 use super::assignment::AssignmentProgress;
+use super::assignment_summary::draw_edit;
 use super::deciding_rule_quiz::DecidingRuleQuiz;
+use super::given_answer::ChosenAndCorrectAnswer;
 use super::hand_in::draw_new_student;
-use super::open_lesson_state::{ChosenAndCorrectAnswer, OpenLessonState};
+use super::open_lesson_state::OpenLessonState;
 use super::prose::{draw_text, to_plain_text};
 use super::{lesson_progress_store, scripted_run_playback, student_profiles};
 use crate::i18n::say;
@@ -24,7 +26,7 @@ pub fn draw_prediction(
     question: &PredictionQuestion,
     watching: bool,
 ) -> Html {
-    let answer = open.step_state.answer;
+    let answer = open.step_state.answer.as_ref();
     let (kind, is_hidden) = (&open.step_presentation().answer_kind, open.presentation.is_assignment);
     let (judged, is_several) = (answer.filter(|_| !watching && !is_hidden), *kind == AnswerKind::Several);
     let chosen = match answer {
@@ -36,7 +38,7 @@ pub fn draw_prediction(
 
     let choice = |(n, choice): (usize, &AnswerChoice)| {
         let is_chosen = chosen.is_some_and(|chosen| kind.has(chosen, n));
-        let is_right = judged.is_some_and(|answer| kind.has(answer.right, n));
+        let is_right = judged.is_some_and(|answer| answer.accepted.iter().any(|right| kind.has(*right, n)));
         let is_wrong = !is_right && is_chosen && judged.is_some();
         let (idle, page) = (answer.is_some(), page.clone());
         let onclick = move |_: MouseEvent| match (idle, is_several) {
@@ -58,6 +60,7 @@ pub fn draw_prediction(
                     aria-current={(is_chosen && !is_several).then_some("true")} {onclick}>
                     if is_right || is_wrong { <span class="unseen">{ say!("learn-choice-state", right = is_right) }{ " " }</span> }
                     { to_plain_text(&choice.text) }
+                    if is_chosen && open.is_returned { { " " }<small>{ say!("returned-yours").into_html() }</small> }
                 </button>
             </li>
         }
@@ -70,6 +73,7 @@ pub fn draw_prediction(
                 <strong>{ draw_text(&question.text) }</strong>if is_several { { " " }{ say!("learn-select-all").into_html() } }
                 if open.presentation.is_assignment { { " " }<span class="par worth">{ say!("assignment-points", points).into_html() }</span> }
             </p>
+            { draw_edit(open, false) }
             <ul class="plain">{ for open.choice_order().into_iter().map(|n| choice((n, &question.choices[n]))) }</ul>
             if *kind != AnswerKind::One { { draw_form(page, open) } }
             <div role="status">
@@ -91,7 +95,7 @@ pub fn draw_prediction(
 /// Draws the submit button for a numeric or multiple-answer question, and the number's input field.
 fn draw_form(page: &PageHandle, open: &OpenLessonState) -> Html {
     let draft = open.draft();
-    let answer = open.step_state.answer;
+    let answer = open.step_state.answer.as_ref();
     let is_number = matches!(open.step_presentation().answer_kind, AnswerKind::Number(_));
     let typed = answer.and_then(|answer| answer.chosen).map_or(draft.typed, |chosen| chosen.to_string());
 
@@ -156,9 +160,9 @@ fn draw_explanation(
     page: &PageHandle,
     open: &OpenLessonState,
     question: &PredictionQuestion,
-    answer: ChosenAndCorrectAnswer,
+    answer: &ChosenAndCorrectAnswer,
 ) -> Html {
-    let ChosenAndCorrectAnswer { chosen, right } = answer;
+    let &ChosenAndCorrectAnswer { chosen, right, .. } = answer;
     let kind = &open.step_presentation().answer_kind;
     let picked =
         question.choices.iter().enumerate().filter(|(at, _)| chosen.is_some_and(|it| kind.has(it, *at)));
@@ -172,6 +176,7 @@ fn draw_explanation(
                     { for replies.flat_map(|reply| [" ".into(), draw_text(reply)]) }
                 </p>
             }
+            { for open.returned.as_ref().map(|work| work.draw_result(open.progress.step, false)) }
             if matches!(kind, AnswerKind::Number(_)) && !is_right { <p>{ say!("learn-right-number", number = right.to_string()).into_html() }</p> }
             if !question.because.is_empty() { <p class="because">{ draw_text(&question.because) }</p> }
             if let Some(button) = draw_evidence_button(page, open) { <p>{ button }</p> }

@@ -67,7 +67,8 @@ fn draw_step(open: &OpenLessonState, at: usize, printed: &PrintableLessonStep) -
 
     let step = &open.lesson.steps[at];
     let is_several = open.presentation.steps[at].answer_kind == AnswerKind::Several;
-    let has_cluster = open.presentation.steps[at].measure.is_none();
+    let has_cluster =
+        open.presentation.steps[at].measure.is_none() && !open.presentation.steps[at].hides_picture;
     let items = |texts: Vec<&Paragraph>| {
         texts.into_iter().map(|text| html! { <li>{ to_plain_text(text) }</li> }).collect::<Html>()
     };

@@ -156,7 +156,9 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
     let is_withheld = open.is_waiting() || open.step_state.is_outdated;
     let has_plot = !is_withheld && open.step_presentation().measure.is_some();
     let overlap = (*overlap).clone().filter(|_| !is_withheld);
-    let has_cluster = !is_withheld && overlap.is_none() && (!has_plot || open.step_state.watched.is_some());
+    let is_hidden = open.step_presentation().hides_picture;
+    let has_cluster =
+        !is_withheld && !is_hidden && overlap.is_none() && (!has_plot || open.step_state.watched.is_some());
     // The votes would answer an assignment's question.
     let is_examined = open.presentation.is_assignment && open.step().question.is_some();
     let concluded = page.clone();
@@ -168,7 +170,7 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
         if open.presentation.is_assignment && open.pending_question().is_some() { 0 } else { columns };
     html! {
         <>
-            <main class={classes!("layout", page.layout.class())} id="main">
+            <main class={classes!("layout", page.layout.class(), is_hidden.then_some("no-picture"))} id="main">
                 <StepCard />
                 <div class="explore">
                     // A teacher may ask which rule is missing.

@@ -1,6 +1,7 @@
 //! Plays a lesson's own runs in the cluster view: predicted events, `play` blocks and solutions.
 
-use super::open_lesson_state::{ChosenAndCorrectAnswer, OpenLessonState};
+use super::given_answer::ChosenAndCorrectAnswer;
+use super::open_lesson_state::OpenLessonState;
 use super::source::{self, PlaybackClip, PredictionOutcome};
 use super::{attempt_tracking, lesson_progress_store};
 use crate::i18n::{LocalizedText, say};
@@ -32,14 +33,15 @@ pub fn submit_answer(page: &PageHandle, chosen: Option<usize>) {
         return page.warn(say!("assignment-already-final"));
     }
 
-    let PredictionOutcome { right, clip, attempt_start: handover } =
+    let PredictionOutcome { accepted, clip, attempt_start: handover } =
         match source::prediction_outcome(run_store, &open) {
             Ok(outcome) => outcome,
             Err(error) => return report_lesson_error(run_store, &error),
         };
-    let Some(right) = right else {
+    let Some(answer) = ChosenAndCorrectAnswer::new(chosen, accepted) else {
         return run_store.notify(NoticeKind::Error, say!("learn-undecided"));
     };
+    let right = answer.right;
 
     if let Some(chosen) = chosen.filter(|_| open.is_quiz()) {
         lesson_progress_store::count_answer(page, chosen == right);
@@ -56,7 +58,7 @@ pub fn submit_answer(page: &PageHandle, chosen: Option<usize>) {
         if let Some(chosen) = chosen {
             open.record_answer(RecordedAnswer { chosen, right });
         }
-        open.step_state.answer = Some(ChosenAndCorrectAnswer { chosen, right });
+        open.step_state.answer = Some(answer);
     });
     attempt_tracking::begin(page, handover);
 }

@@ -1,6 +1,7 @@
 //! Reads what the lesson screen needs from the learner's run, and from runs that it simulates in the
 //! background.
 
+use super::given_answer::ChosenAndCorrectAnswer;
 use super::open_lesson_state::OpenLessonState;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::{
@@ -72,8 +73,8 @@ impl PlaybackClip {
 
 /// The result of playing a question's predicted event.
 pub struct PredictionOutcome {
-    /// The right answer, if the run decides it.
-    pub right: Option<usize>,
+    /// The right answers, if the run decides them.
+    pub accepted: Vec<usize>,
     /// The playback of the event.
     pub clip: PlaybackClip,
     /// The start of the learner's turn after the event.
@@ -234,14 +235,24 @@ pub fn prediction_outcome(
         .and_then(|own| play_predicted_event(own, open))
         .or_else(|_| play_predicted_event(open.lesson.opening(open.progress.step)?, open))?;
     Ok(PredictionOutcome {
-        right: right(open, &run),
+        accepted: open.presentation.accepted(&open.lesson, open.progress.step, &run),
         clip: PlaybackClip::since(&run, before),
         attempt_start: AttemptStart::of(&run, open),
     })
 }
 
-fn right(open: &OpenLessonState, run: &Run) -> Option<usize> {
-    open.presentation.right(&open.lesson, open.progress.step, run)
+/// Returns the stored answer to the open step's question. A teacher may have changed the key since.
+pub fn restore_answer(open: &OpenLessonState) -> Option<ChosenAndCorrectAnswer> {
+    let step = open.progress.step;
+    if let Some(returned) = &open.returned {
+        return returned.answer(step);
+    }
+    let saved = open.saved_answer()?;
+    if open.shown.is_none() {
+        return Some(saved);
+    }
+    let (run, _) = play_predicted_event(open.lesson.opening(step).ok()?, open).ok()?;
+    ChosenAndCorrectAnswer::new(saved.chosen, open.presentation.accepted(&open.lesson, step, &run))
 }
 
 /// Lets the predicted event happen in a run. Returns the run, and the moment before the event.
@@ -252,7 +263,8 @@ fn play_predicted_event(
     let before = moment(&run);
     open.step().play_predicted_event(&mut run)?;
     let question = open.step().question.as_ref();
-    let decided = question.is_none() || right(open, &run).is_some();
+    let decided =
+        question.is_none() || open.presentation.right(&open.lesson, open.progress.step, &run).is_some();
     let nothing = || LessonError { line: open.step().line, what: say!("learn-undecided") };
     decided.then_some((run, before)).ok_or_else(nothing)
 }

@@ -87,6 +87,8 @@ pub fn StepCard() -> Html {
                     if let Some(question) = &step.question { { draw_prediction(&page, open, question, watching) } }
                     if let Some(sorting) = open.ordering_puzzle.clone() { <OrderingPuzzleList {sorting} /> }
                     if is_task { { goal_status_and_hints::draw_task_ending(open) } }
+                    if is_task { { assignment_summary::draw_edit(open, true) } }
+                    { for open.returned.as_ref().map(|work| work.draw_result(open.progress.step, true)) }
                     if was_solved { <p class="par">{ say!("assignment-solved").into_html() }</p> }
                     if is_end { { draw_source(open) } }
                     if has_tools { <LessonToolbox open={open.clone()} /> }
@@ -95,13 +97,14 @@ pub fn StepCard() -> Html {
                 // The goals stay next to their tools, above what belongs to the whole lesson.
                 if is_task && has_hand_in { { goal_status_and_hints::draw_status(&page, open) } }
                 if open.is_quiz() { { draw_tally(lesson_progress_store::get(&page).read().record()) } }
+                if open.is_last() && !is_end { { draw_returned(&page, open) } }
                 if let Some(assignment) = assignment {
                     if open.is_last() {
                         { assignment_summary::draw_summary(&page, assignment) }
                         <div class="hand-in"><StudentNameForm /></div>
                     }
                 } else if can_hand_in {
-                    <HandInForm open={open.is_teachers()} />
+                    <HandInForm open={open.is_teachers() && !open.is_returned} />
                 }
                 if let Some(experiment) = open.experiment.as_ref().filter(|_| is_end) {
                     <p title={say!("lab-repair-hint", count = experiment.rules.len()).to_string()}>
@@ -172,7 +175,9 @@ fn draw_successor(page: &PageHandle, open: &OpenLessonState) -> Option<Html> {
 /// Draws the score or heading above the last step's text.
 fn draw_ending(page: &PageHandle, open: &OpenLessonState) -> Html {
     html! {
-        if open.lesson.par.is_some() {
+        if open.is_returned {
+            { draw_returned(page, open) }
+        } else if open.lesson.par.is_some() {
             { goal_status_and_hints::draw_result(open) }
         } else if open.name() == FINAL_QUIZ {
             { draw_score(page, open) }
@@ -180,6 +185,12 @@ fn draw_ending(page: &PageHandle, open: &OpenLessonState) -> Html {
             <h3 class={classes!("lesson-learned", open.progress.done.then_some("is-right"))}>{ say!("learn-learned").into_html() }</h3>
         }
     }
+}
+
+fn draw_returned(page: &PageHandle, open: &OpenLessonState) -> Html {
+    let page = page.clone();
+    let go_to = Callback::from(move |step| step_navigation::go_to(&page, step));
+    open.returned.as_ref().map(|work| work.draw_summary(&open.lesson, &go_to)).unwrap_or_default()
 }
 
 fn draw_tally(&CourseProgress { asked, right, .. }: &CourseProgress) -> Html {
@@ -223,6 +234,7 @@ fn draw_navigation(
     html! {
         <div class="actions" role="group" aria-label={say!("learn-ways").to_string()}>
             if open.can_go_back() { { page_button(page, "lesson-back", say!("learn-back"), "quiet", step_navigation::back) } }
+            if open.is_returned && has_next { { page_button(page, "lesson-results", say!("returned-results"), "quiet", |page| step_navigation::go_to(page, usize::MAX)) } }
             if has_next && is_skip { { next() } }
             // These keep their places during a task, so that no other button moves under the pointer.
             if needs_help { { draw_button_if(can_undo, page, "lesson-undo", say!("learn-undo"), attempt_tracking::undo) } }

@@ -4,6 +4,7 @@ use super::course_index::FINAL_QUIZ;
 use super::experiment_state::find_reviewed_step;
 use super::lesson_progress_store::{self, lesson, update_lesson};
 use super::open_lesson_state::{LoadedLesson, OpenLessonState};
+use super::returned_work::ReturnedWork;
 use super::source::{self, AttemptStart};
 use super::{attempt_tracking, scripted_run_playback};
 use crate::learn::lesson::LessonTask;
@@ -26,15 +27,20 @@ pub fn open_loaded(page: &PageHandle, found: Option<LoadedLesson>) {
 
     let store = lesson_progress_store::get(page);
     let name = found.versioned_name.clone().unwrap_or_else(|| link.name.clone());
-    let progress = store
-        .read()
-        .progress(&name)
-        .unwrap_or_else(|| LessonProgress { lesson: name, ..LessonProgress::default() });
-    let mut open = OpenLessonState::new(found, progress, link.clone());
+    let work = store.read().work(&name, &found);
+    let work = work.unwrap_or_else(|| LessonProgress { lesson: name, ..LessonProgress::default() }.into());
+    let mut open = OpenLessonState::new(found, work.progress.clone(), link.clone());
+    open.earlier = store.read().earlier_work(&work);
+    if open.is_returned {
+        let graded = ReturnedWork::grade(&open.lesson, &open.presentation, work);
+        let report = |error| scripted_run_playback::report_lesson_error(&page.run_store(), &error);
+        open.returned = graded.map_err(report).ok().map(Rc::new);
+        open.progress.step = open.lesson.reading_order().pop().unwrap_or(0);
+    }
     open.seen_steps = store.read().seen_steps(&open.progress.lesson);
     open.shuffle = open.is_review().then(fresh_seed);
-    // A finished lesson begins again, but the final quiz shows its score.
-    let begins_again = open.is_last() && open.name() != FINAL_QUIZ;
+    // A finished lesson begins again, but the final quiz and a returned assignment show their scores.
+    let begins_again = open.is_last() && open.name() != FINAL_QUIZ && !open.is_returned;
     let step = link.step.checked_sub(1).unwrap_or(if begins_again { 0 } else { open.progress.step });
     // A question is asked anew, unless Reload, Back or another language returns to the step that the address names.
     let is_return = page.addressed_screen() == ScreenRoute::Lesson(link);
@@ -63,8 +69,8 @@ fn resume_attempt(page: &PageHandle) -> Option<()> {
     let mut open = lesson(page).filter(|open| !open.is_waiting())?;
     let attempt = attempt_tracking::load_attempt(page, &open)?;
     // The goals come after the prediction.
-    let answer = open.saved_answer();
-    open.step_state.answer = answer;
+    let answer = source::restore_answer(&open);
+    open.step_state.answer.clone_from(&answer);
 
     let (beginning, handover) = source::start_from_lesson_run(&open).ok()?;
     (open.pending_question().is_none() && continues(&attempt, &beginning))

@@ -51,7 +51,7 @@ impl AnswerKind {
 
 impl PredictionQuestion {
     /// The numbers of the choices that are right in a run in which the event has happened.
-    pub(super) fn right_choices(&self, run: &Run) -> Vec<usize> {
+    pub(in crate::learn) fn right_choices(&self, run: &Run) -> Vec<usize> {
         let goals = self.choices.iter().filter_map(|choice| match &choice.right {
             ChoiceCorrectnessRule::If(goal) => Some(goal.clone()),
             ChoiceCorrectnessRule::Stated(_) => None,

@@ -1,5 +1,6 @@
 //! Everything that `wavetank lesson check` says of a lesson, for both programs and the page.
 
+use super::control_check::find_unplayable_tasks;
 use super::experiment_cache::ExperimentResultsCache;
 use super::findings::list_findings;
 use super::key_text::describe_key;
@@ -38,7 +39,8 @@ pub fn check_lesson(text: &str, is_assignment: bool, report: &mut dyn FnMut(u32)
     let mut cache = ExperimentResultsCache::default();
     let mut errors = [parsed.errors.clone(), validate_runs(lesson, presentation)].concat();
     errors.extend(validate_experiments(lesson, presentation, &mut cache, report));
-    let mut warnings = list_warnings(lesson, presentation);
+    let mut warnings =
+        [list_warnings(lesson, presentation), list_screen_warnings(lesson, presentation)].concat();
 
     let mut copy = None;
     if !presentation.is_assignment && (is_assignment || has_points(presentation)) {
@@ -72,6 +74,11 @@ pub fn list_key_flaws(lesson: &Lesson, presentation: &LessonPresentation) -> Vec
 
 fn list_warnings(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
     if presentation.is_strict() { Vec::new() } else { list_findings(lesson, presentation) }
+}
+
+/// Returns what would mislead a student on the screen. It is no error in any format, since releases accepted it.
+fn list_screen_warnings(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
+    [presentation.spoilers.clone(), find_unplayable_tasks(lesson, presentation)].concat()
 }
 
 /// Returns what to tell the author when [`check_lesson`] begins to report.

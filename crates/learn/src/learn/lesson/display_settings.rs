@@ -8,7 +8,7 @@ use super::{
     AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, LessonError, MajoritiesBlock, NUMBER_MAX, Paragraph,
     ScriptCommand,
 };
-use crate::check::goal::Goal;
+use crate::check::goal::{Goal, NumericGoalExpr};
 use crate::console::ConsoleShell;
 use crate::console::command::Command;
 use crate::i18n::{LocalizedText, say};
@@ -42,6 +42,8 @@ pub struct LessonPresentation {
     pub(super) format: LessonFormat,
     /// The lines that the parser found not to do what they seem to.
     pub(super) findings: Vec<LessonError>,
+    /// The texts that are written below a task's solution, and shown before it.
+    pub(super) spoilers: Vec<LessonError>,
     /// The line and the address of each link.
     #[doc(hidden)]
     pub links: Vec<(usize, String)>,
@@ -53,6 +55,9 @@ pub struct LessonPresentation {
 pub struct StepPresentation {
     /// The parts of the picture named by the latest `show:` line. `None` shows everything.
     pub layers: Option<Vec<&'static str>>,
+    /// Whether this step has `show: none`, and so no picture.
+    #[doc(hidden)]
+    pub hides_picture: bool,
     /// The server that the latest `show:` line names, as in `inside S2`.
     #[doc(hidden)]
     pub inside: Option<ServerId>,
@@ -60,7 +65,7 @@ pub struct StepPresentation {
     pub cells: Vec<(ServerId, Index)>,
     /// The commands that are drawn in entries which have none, by index and term.
     pub values: Vec<(Index, Term, String)>,
-    /// The display order of the choices. Answers are stored by their order in the file.
+    /// The display order of the choices. Answers have the choices' numbers in the file.
     pub order: Vec<usize>,
     /// The tools on the step's card. `None` offers all.
     pub tools: Option<Vec<String>>,
@@ -72,6 +77,10 @@ pub struct StepPresentation {
     pub plays: bool,
     /// How the step's question is answered.
     pub answer_kind: AnswerKind,
+    /// Whether each of the right choices is accepted alone: `select: any`.
+    pub(super) accepts_any: bool,
+    /// The further numbers that are accepted: `number: 3 or 4`.
+    pub(super) other_numbers: Vec<NumericGoalExpr>,
     /// The points for the right answer, if the lesson sets them.
     pub question_points: Option<u32>,
     /// The points for reaching all goals, if the lesson sets them.
@@ -141,19 +150,32 @@ impl LessonPresentation {
         self.format.is_strict()
     }
 
-    /// The right answer to a step's question, in a run in which its event has happened.
+    /// The right answer to a step's question, in a run in which its event has happened. If several are
+    /// accepted, this is the first.
     #[must_use]
     pub fn right(&self, lesson: &Lesson, step: usize, run: &Run) -> Option<usize> {
-        let question = lesson.steps.get(step)?.question.as_ref()?;
-        match &self.steps.get(step)?.answer_kind {
-            _ if self.is_assignment => Some(HIDDEN),
-            AnswerKind::One => question.right(run),
+        self.accepted(lesson, step, run).first().copied()
+    }
+
+    /// All answers that earn a question's points.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn accepted(&self, lesson: &Lesson, step: usize, run: &Run) -> Vec<usize> {
+        let question = lesson.steps.get(step).and_then(|step| step.question.as_ref());
+        let Some((question, shown)) = question.zip(self.steps.get(step)) else { return Vec::new() };
+        let value = |quantity: &NumericGoalExpr| {
+            let value = quantity.value(&(run.world(), run.checker()))?;
+            usize::try_from(value).ok().filter(|value| *value <= NUMBER_MAX)
+        };
+        match &shown.answer_kind {
+            _ if self.is_assignment => vec![HIDDEN],
+            AnswerKind::One if shown.accepts_any => question.right_choices(run),
+            AnswerKind::One => Vec::from_iter(question.right(run)),
             AnswerKind::Several => {
-                question.right_choices(run).into_iter().map(|at| 1 << at).reduce(|a, b| a | b)
+                Vec::from_iter(question.right_choices(run).into_iter().map(|at| 1 << at).reduce(|a, b| a | b))
             }
-            AnswerKind::Number(quantity) => {
-                let value = quantity.as_ref()?.value(&(run.world(), run.checker()))?;
-                usize::try_from(value).ok().filter(|value| *value <= NUMBER_MAX)
+            AnswerKind::Number(first) => {
+                first.iter().chain(&shown.other_numbers).map(value).collect::<Option<_>>().unwrap_or_default()
             }
         }
     }
@@ -208,6 +230,7 @@ pub(super) fn version(
             AnswerKind::Number(_) => add("number"),
             _ => {}
         }
+        shown.other_numbers.iter().filter(|_| with_key).for_each(|quantity| add(&quantity.to_string()));
 
         let question = step.question.as_ref();
         let then = question.and_then(|question| question.then.as_ref());

@@ -5,6 +5,7 @@ use super::{GoalTracker, Lesson, LessonError, LessonScript};
 use crate::check::goal::Goal;
 use crate::raft::{Rules, ServerId};
 use crate::sim::Action;
+use crate::sim::notation::VotedState;
 use crate::timeline::{Recording, Run};
 use std::mem::{Discriminant, discriminant};
 
@@ -78,6 +79,13 @@ impl LessonTask {
     pub fn begins(&self, run: &Recording) -> bool {
         let given = &self.given;
         run.setup == given.setup && run.start == given.start && run.actions.starts_with(&given.actions)
+    }
+
+    /// Gives a run the task's start, if that only adds the votes that the checker suggests.
+    pub(in crate::learn) fn add_votes(&self, run: &Recording) -> Option<Recording> {
+        let [own, given] = [run, &self.given].map(|it| VotedState::parse(it.start.shorthand()?).ok());
+        (own?.with_assumed_votes() == given?)
+            .then(|| Recording { start: self.given.start.clone(), ..run.clone() })
     }
 
     /// The first violation of the task's conditions in a run.

@@ -54,7 +54,7 @@ fn describe_question(
     let text = to_plain_text(&question.text);
     let mut lines = vec![say!("key-item", step = lesson.position_of(at), task = false, points, text).into()];
     if matches!(shown.answer_kind, AnswerKind::Number(_)) {
-        lines.push(format!("  = {}", presentation.right(lesson, at, &run)?));
+        lines.extend(presentation.accepted(lesson, at, &run).iter().map(|number| format!("  = {number}")));
     }
 
     let right = question.right_choices(&run);

@@ -6,6 +6,7 @@
 mod answer_key;
 mod attempt;
 mod checker;
+mod control_check;
 pub(super) mod corrections;
 mod display_settings;
 mod error_list;
@@ -33,6 +34,7 @@ mod run_to_script;
 #[doc(hidden)]
 pub mod scenario;
 mod script;
+pub(super) mod shown_lesson;
 mod sites;
 mod solution_search;
 mod student_copy;
@@ -72,6 +74,8 @@ pub use quiz_generator::{GeneratedQuizQuestion, LEVEL_MAX, QuizEvidenceRun, ques
 pub(crate) use run_to_script::apply_as_line;
 pub use run_to_script::{commands, opening};
 pub use script::{InFlightMessageAction, LessonScript, ScriptCommand};
+#[doc(hidden)]
+pub use shown_lesson::ShownLesson;
 pub use solution_search::all_of;
 pub use student_copy::without_solutions;
 pub use tools_for_actions::TOOLS;

@@ -67,9 +67,8 @@ pub(super) fn describe_tool(tool: &'static str) -> &'static str {
         "at" => "A button that sends a write to a chosen server first.",
         "propose" => "A button that appends a write to a leader's log.",
         "write-here" => {
-            "A button that writes a new value to the key that was used last, through the client at a server. \
-             If the step also offers `write`, the field for requests gets a button for each side of a \
-             partition."
+            "A button that writes through the client at a server. If the step also offers `write`, the field \
+             for requests gets a button for each side of a partition."
         }
         "read-here" => "A button that reads through the client at a server.",
         "read-memory" => "A button that reads a server's memory.",

@@ -18,7 +18,7 @@ use crate::timeline::Run;
 
 /// Returns a parsed lesson's errors.
 ///
-/// A valid lesson's steps all start, each prediction has exactly one right answer, every solution reaches all
+/// A valid lesson's steps all start, each prediction has a right answer, every solution reaches all
 /// goals with the offered tools, and no `wrong` block reaches them.
 #[must_use]
 pub fn judge(lesson: &Lesson) -> Vec<LessonError> {
@@ -255,6 +255,7 @@ fn validate_question(
 
     let what = match (&presentation.steps[at].answer_kind, right.len()) {
         (AnswerKind::One, 1) | (AnswerKind::Several, 1..) => return None,
+        (AnswerKind::One, 2..) if presentation.steps[at].accepts_any => return None,
         (AnswerKind::Number(_), _) if presentation.right(lesson, at, run).is_some() => return None,
         (AnswerKind::Number(_), _) => say!("lesson-number-out-of-range", most = super::NUMBER_MAX),
         (_, count) => {

@@ -2,14 +2,18 @@
 
 mod assignment_answers;
 mod course_path;
+mod edited_assignments;
 mod presenting;
+mod random_edits;
 mod solving;
 mod source;
 mod stored_work;
 
 use super::open_lesson_state::{LoadedLesson, OpenLessonState};
 use super::{lesson_progress_store, scripted_run_playback, step_navigation, student_profiles};
-use crate::learn::lesson::{parse_presented, without_solutions};
+use crate::grading::{ClassGrades, SubmittedFile};
+use crate::learn::lesson::{ShownLesson, parse_presented, without_solutions};
+use crate::learn::progress::SubmittedSolution;
 use crate::learn::stored_progress::StoredProgress;
 use crate::sim::Setup;
 use crate::timeline::StartState;
@@ -70,13 +74,40 @@ impl StudentTab {
     }
 
     fn open_lesson(&self, text: &str, step: usize) {
+        self.open_shown(text, ShownLesson::of(text), false, step + 1);
+    }
+
+    /// The step counts from 1, and 0 is the lesson's own choice.
+    fn open_shown(&self, text: &str, shown: ShownLesson, is_returned: bool, step: usize) {
         let (lesson, presentation) = parse_presented(text).unwrap();
-        let versioned_name = Some(presentation.progress_name(ADDRESS));
-        self.0.open_lesson(ADDRESS, step + 1);
+        let (versioned_name, shown) = (Some(presentation.progress_name(ADDRESS)), Some(Rc::new(shown)));
+        self.0.open_lesson(ADDRESS, step);
         step_navigation::open_loaded(
             &self.0.latest(),
-            Some(LoadedLesson { presentation, versioned_name, ..lesson.into() }),
+            Some(LoadedLesson { presentation, versioned_name, shown, is_returned, ..lesson.into() }),
         );
+    }
+
+    /// Stores the solution in the teacher's text as the student's own.
+    fn store_solution(&self, text: &str, step: usize) {
+        let (lesson, _) = parse_presented(text).unwrap();
+        let mut run = lesson.opening(step).unwrap();
+        let from = run.world().events();
+        lesson.steps[step].solutions[0].perform(&mut run).unwrap();
+        lesson_progress_store::update_lesson(&self.0, |open| {
+            open.progress.reached.push((step, 0));
+            open.progress.works.push(SubmittedSolution {
+                step,
+                goals: vec![0],
+                from,
+                run: run.recording().into(),
+            });
+        });
+    }
+
+    /// Grades the student's file against the teacher's text.
+    fn grade(&self, text: &str) -> ClassGrades {
+        grade_file(text, &self.file().to_file())
     }
 
     fn lesson(&self) -> OpenLessonState {
@@ -101,10 +132,31 @@ impl StudentTab {
         StoredProgress::parse(&student_profiles::export(&self.0).to_file()).unwrap()
     }
 
+    /// The file as releases up to 0.5 wrote it, without what the student saw.
+    fn file_of_earlier_release(&self) -> String {
+        serde_json::to_string(&self.file().record).unwrap()
+    }
+
     /// The steps and answers in the handed-in file.
     fn handed_in(&self) -> Vec<(usize, usize)> {
         answers_in(&self.file())
     }
+}
+
+fn grade_file(text: &str, file: &str) -> ClassGrades {
+    let mut class = ClassGrades::new("quiz.md", text).unwrap();
+    class.set_address(ADDRESS);
+    let name = String::from("ada_101_9001_work.json");
+    let files =
+        [SubmittedFile { argument: name.clone(), below: None, whole_path: name, size: file.len() as u64 }];
+    class.add_files(&files, &|_| Ok(file.into()), &|_| ()).unwrap();
+    class
+}
+
+/// Returns the cell of the only student in the column whose head begins so.
+fn read_cell(class: &ClassGrades, head: &str) -> String {
+    let table = class.table();
+    table[1][table[0].iter().position(|it| it.starts_with(head)).expect(head)].clone()
 }
 
 fn answers_in(file: &StoredProgress) -> Vec<(usize, usize)> {

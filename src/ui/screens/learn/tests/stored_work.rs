@@ -42,7 +42,7 @@ fn courses_on_one_origin_keep_separate_answers_under_the_same_name() {
 
 #[test]
 fn each_course_starts_from_a_copy_of_what_an_earlier_release_stored() {
-    let old = answer_in_course(&Rc::default(), "/", NUMBER, 3).file().to_json();
+    let old = answer_in_course(&Rc::default(), "/", NUMBER, 3).file_of_earlier_release();
     let storage = Rc::<MemoryStorage>::default();
     storage.set("lessons", &old);
 
@@ -57,7 +57,7 @@ fn a_loaded_file_is_added_to_this_course_alone() {
     elsewhere.go_to(CHOICE);
     elsewhere.answer(1);
     let storage = Rc::<MemoryStorage>::default();
-    storage.set("lessons", &answer_in_course(&Rc::default(), "/", NUMBER, 3).file().to_json());
+    storage.set("lessons", &answer_in_course(&Rc::default(), "/", NUMBER, 3).file_of_earlier_release());
 
     student_profiles::merge_file(&StudentTab::at(&storage, "/a/").0, elsewhere.file());
     assert_eq!(StudentTab::at(&storage, "/a/").handed_in(), [(NUMBER, 3), (CHOICE, 1)]);

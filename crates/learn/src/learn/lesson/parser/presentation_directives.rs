@@ -44,6 +44,7 @@ impl LessonParser<'_> {
     pub(super) fn directive_of_format_2(&mut self, word: &str, rest: &str) {
         let items = rest.split(',').map(str::trim).filter(|item| !item.is_empty());
         match word {
+            "show" if rest.eq_ignore_ascii_case("none") => self.shown.hides_picture = true,
             "show" => self.show(items),
             "focus" => {
                 let server = |item| match InlineReferenceTarget::read(item) {
@@ -120,6 +121,11 @@ impl LessonParser<'_> {
             && (ended.question.is_some() || !ended.goals.is_empty() || ended.solutions.len() > 1)
         {
             self.report(ended.line, say!("lesson-play-not-alone"));
+        }
+
+        let has_drawing = self.shown.measure.is_some() || self.shown.majorities.is_some();
+        if self.shown.hides_picture && (!ended.goals.is_empty() || self.shown.plays || has_drawing) {
+            self.report(ended.line, say!("lesson-needs-picture"));
         }
 
         let next = StepPresentation {

@@ -6,10 +6,10 @@ use super::super::markdown_line_parser::checkbox_item;
 use super::super::{AnswerChoice, AnswerKind, ChoiceCorrectnessRule, LessonStep, PredictionQuestion};
 use super::LessonParser;
 use super::text::Wrapping;
-use crate::check::goal::Goal;
+use crate::check::goal::{Goal, NumericGoalExpr};
 use crate::console::goal_error;
 use crate::explore;
-use crate::i18n::say;
+use crate::i18n::{LocalizedText, say};
 use crate::sim::notation::ClusterStatePattern;
 
 /// The most points of a question or a task.
@@ -104,7 +104,6 @@ impl LessonParser<'_> {
 
     /// `select:`, `number:`, `order:` or `points:`.
     pub(super) fn about_answer(&mut self, word: &str, rest: &str, step: &LessonStep) {
-        let usage = |usage: &str| say!("lesson-move-usage", usage);
         match (word, &step.question) {
             ("points", _) => self.parse_points(rest, step),
             (_, None) => self.report(self.line, say!("lesson-kind-without-question", word)),
@@ -114,13 +113,20 @@ impl LessonParser<'_> {
                 self.shown.order = rest.split(',').map(read).collect();
             }
             ("select", _) if rest == "all" => self.shown.answer_kind = AnswerKind::Several,
-            ("select", _) => self.report(self.line, usage("select: all")),
+            ("select", _) if rest == "any" => {
+                self.shown.accepts_any = true;
+                // Students are not to know that several choices are right.
+                self.set_role(self.line, LineRole::Secret);
+            }
+            ("select", _) => self.report(self.line, say!("lesson-select-usage")),
             _ if rest == "?" && self.assignment.is_some() => {
                 self.shown.answer_kind = AnswerKind::Number(None)
             }
             _ => {
-                let quantity = self.ok_or_report(rest.parse().map_err(|why| goal_error(&why)));
-                self.shown.answer_kind = AnswerKind::Number(quantity);
+                let mut quantities =
+                    self.ok_or_report(parse_quantities(rest)).unwrap_or_default().into_iter();
+                self.shown.answer_kind = AnswerKind::Number(quantities.next());
+                self.shown.other_numbers = quantities.collect();
                 self.redact("number: ?".into());
             }
         }
@@ -196,6 +202,13 @@ impl LessonParser<'_> {
             }
         }
     }
+}
+
+/// Parses an expression, or several with `or` between them. Within `count(…)`, that word joins conditions.
+fn parse_quantities(text: &str) -> Result<Vec<NumericGoalExpr>, LocalizedText> {
+    text.parse().map(|one| vec![one]).or_else(|why| {
+        text.split(" or ").map(str::parse).collect::<Result<_, _>>().map_err(|_| goal_error(&why))
+    })
 }
 
 /// Whether Raft can reach a state as it was typed, if that is known without a search.

@@ -5,7 +5,7 @@ use super::super::line_roles::LineRole;
 use super::super::markdown_line_parser::{
     DIRECTIVES, fence_name, is_horizontal_rule, list_item_text, numbered_item, parse_image, split_keyword,
 };
-use super::super::{InlineSpan, LessonStep, Paragraph};
+use super::super::{InlineSpan, LessonError, LessonStep, Paragraph};
 use super::{LessonParser, SENTENCES, lower_case_keyword};
 use crate::i18n::say;
 use crate::learn::markdown::{Block, Prose};
@@ -113,6 +113,10 @@ impl LessonParser<'_> {
             self.add_finding(line, say!("lesson-wrapped-line"));
         } else if is_below_answers && self.pending_text.is_empty() {
             self.add_finding(line, say!("lesson-text-below-answers"));
+        } else if self.pending_text.is_empty()
+            && self.seen.iter().any(|(word, _)| ["solution", "ending"].contains(&word.as_str()))
+        {
+            self.presentation.spoilers.push(LessonError { line, what: say!("lesson-text-below-solution") });
         }
     }
 
