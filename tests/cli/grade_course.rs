@@ -75,6 +75,32 @@ fn a_course_has_a_column_for_each_assignment_and_a_row_for_each_student() {
 }
 
 #[test]
+fn built_in_lessons_have_columns_apart_from_the_teachers_namesakes() {
+    let folder = folder("course-built-in");
+    let outline = "- elections (assignment)\n- [Exam](final-quiz) (assignment)\n- [Old](votes) (assignment)\n\
+                   - elections.md (assignment, returned)";
+    write(&folder, "c/course.md", outline);
+    write(&folder, "c/elections.md", quiz("Own"));
+    write(&folder, "in/bo_2_12_w.json", progress(&[("elections.md", 0)]).to_file());
+
+    let elections = include_str!("../../static/lessons/en/elections.md");
+    let lesson = ClassGrades::new("elections", elections).unwrap();
+    let (step, right) = lesson.assignment.questions[0];
+    let name = lesson.assignment.presentation().progress_name("elections");
+    let work =
+        json!({ "lessons": [{ "lesson": name, "answers": [[step, { "chosen": right, "right": right }]] }] });
+    write(&folder, "in/ada_1_11_w.json", StoredProgress::parse(&work.to_string()).unwrap().to_file());
+
+    let all = in_folder(&folder, "grade in --assignment c --format canvas");
+    let rows: Vec<&str> = all.out.lines().collect();
+    assert_eq!(rows[0], format!("Student,ID,Section,{},Exam,Old,Own", lesson.title));
+    assert_eq!((&rows[2..], all.code), (&["ada,1,,1,,,", "bo,2,,,,,1"][..], 0), "{}", all.err);
+
+    let only = in_folder(&folder, "grade in/ada_1_11_w.json --assignment c --only elections --format canvas");
+    assert_eq!((only.out.lines().last(), only.code), (Some("ada,1,,1"), 0), "{}", only.err);
+}
+
+#[test]
 fn work_that_cannot_be_graded_never_counts_as_zero_in_a_sum() {
     let folder = create_course("course-sum");
     let both = progress(&[("a/quiz.md", 0), ("b/quiz.md", 0)]).to_json();
@@ -97,13 +123,18 @@ fn a_course_that_cannot_be_graded_says_why() {
     write(&folder, "plain/course.md", "- quiz.md");
     write(&folder, "lost/course.md", "- quiz.md (assignment)\n- gone.md (assignment)");
     write(&folder, "lost/quiz.md", quiz("Quiz"));
-    write(&folder, "typo/course.md", "- quiz.md (assignment)\n- ?write (assigment)");
+    write(&folder, "typo/course.md", "- quiz.md (assignment)\n## Lab (assignment)\n- ?write");
+    write(&folder, "meant/course.md", "- quiz.md (Assignment, due Friday)");
+    write(&folder, "meant/quiz.md", quiz("Quiz"));
+    write(&folder, "vote/course.md", "- vote (assignment)");
     write(&folder, "typo/quiz.md", quiz("Quiz"));
     for (more, code, message) in [
         ("in", 2, "no course.md"),
         ("plain", 2, "No line of course.md is marked"),
         ("lost", 1, "gone.md has no column: Its file is not"),
         ("typo", 1, "Line 2 of course.md gives no column"),
+        ("meant", 0, "Line 1 of course.md is taken to mark an assignment"),
+        ("vote", 2, "vote has no column: No built-in lesson of this name"),
         ("c --address course/a/quiz.md", 2, "--address is for one lesson"),
         ("c --only practice", 2, "Choose from a/quiz.md (“Quiz”), b/quiz.md (“Quiz”) and 1-3 (“Raft"),
         ("c --only Quiz", 2, "“Quiz” fits several"),

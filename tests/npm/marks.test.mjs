@@ -70,7 +70,7 @@ for (const seed of process.env.WAVETANK_LONG ? [1, 2, 3, 4] : [1, 2]) {
   });
 }
 
-test("a marker without effect is refused at its line, and lessons with solutions are listed", () => {
+test("a marker without effect is refused at its line, one that is plainly meant counts, and lessons with solutions are listed", () => {
   place.write("m/a.md", quiz(0, "So."));
   const course = (outline) => {
     place.write("m/course.md", outline);
@@ -79,12 +79,14 @@ test("a marker without effect is refused at its line, and lessons with solutions
   for (const [line, outline] of [
     [2, "# C\n## Homework (assignment)\n- a.md\n"],
     [3, "# C\n- [Quiz](a.md)\n(assignment)\n"],
-    [3, "# C\n- a.md\n  [Assignment]\n"],
-    [2, "# C\n- [Quiz (assigment)](a.md)\n"],
-    [2, "# C\n- a.md （assignment）\n"],
   ]) {
     const { status, stderr } = course(outline);
     assert.deepEqual([status, stderr.includes(`course.md:${line}: This marker has no effect`)], [1, true], outline);
+  }
+  for (const outline of ["- a.md\n  [Assignment]\n", "- [Quiz (assigment)](a.md)\n", "- a.md （assignment）\n", "## Week 1 (Assignment, due Friday)\n- a.md\n"]) {
+    const { stdout, stderr } = course(outline);
+    assert.match(stderr, /course\.md:1: warning: This is taken to mark an assignment/, outline);
+    assert.match(stdout, /1 without solutions/, outline);
   }
   assert.match(course("# C\n## Assignment\n- [Assignment](a.md)\n").stdout, /Published with their solutions: a\.md\./);
 });

@@ -87,7 +87,7 @@ test("each saved change shows at the same step, also where a published site has 
   rename("c/course.md", "c/course.md~");
   await messages.getByText(/There is no file .*course\.md/).waitFor();
   assert.match(await (await fetch(`${url}course/quiz.md`)).text(), /^assignment: /m);
-  place.write("c/course.md", "- notes.md\n- quiz.md (asignment)\n");
+  place.write("c/course.md", "- notes.md\n## Homework (assignment)\n- quiz.md\n");
   await messages.getByText(/course\.md:2: This marker/).waitFor();
 
   rename("c/course.md~", "c/course.md");
@@ -129,7 +129,7 @@ test("the map has the week of docs/teaching.md, with its texts in place and its 
   const link = (name) => page.getByRole("link", { name });
   await link("Slides").waitFor();
   const [week, next] = await page.locator(".chapter").allInnerTexts();
-  assert.match(week, /^Week 5: Raft\s+Before Tuesday[^]*A link\s+Slides\s+A file[^]*An example[^]*A cluster to try out[^]*due on Friday at 17:00\.[^]*Lab 1/);
+  assert.match(week, /^Week 5: Raft\s+Before Tuesday[^]*A link\s+section 5\s+Slides\s+A file[^]*An example[^]*A cluster to try out[^]*due on Friday at 17:00\.[^]*Lab 1/);
   assert.match(next, /^Week 6: Review\s+No lecture/);
   const addresses = await Promise.all(["syllabus", "The Raft paper", "Slides", "Figure 8", "Seven servers", "the quiz"].map((name) => link(name).getAttribute("href")));
   assert.deepEqual(addresses, ["course/syllabus.pdf", "https://raft.github.io/raft.pdf", "course/slides.pdf", "?show=figure-8", "?servers=7", "?lesson=course/quiz.md"]);

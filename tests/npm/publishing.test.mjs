@@ -120,7 +120,8 @@ test("the address of each item is checked", (t) => {
     ["[A](?script=course/none.txt)", /none\.txt/],
     ["[A](?step=1#w1.cut)", /link/i],
     ["[A](javascript://%0Aalert(1))", /javascript/],
-    ["[A](https://example.org), part 1", /An item is one link/],
+    ["Do [A](a.md) (assignment)", /begins with its link/],
+    ["elections (returned)", /Only a lesson of your own/],
     ["[A](?servers=7) (assignment)", /Only a lesson/],
   ];
   const lines = createCourse(t).publish({ "c/course.md": items.map(([item]) => `- ${item}\n`).join("") }, 1).split("\n");

@@ -100,7 +100,7 @@ test("the grading dialog accounts for every file of a dropped course", async (t)
   const folder = join(mkdtempSync(join(tmpdir(), "wavetank-course-")), "course");
   t.after(() => rmSync(join(folder, ".."), { recursive: true }));
   for (const name of ["in", ".git"]) mkdirSync(join(folder, name), { recursive: true });
-  writeFileSync(join(folder, "course.md"), "- week5.md (assignment)\n- ?write (assigment)");
+  writeFileSync(join(folder, "course.md"), "- week5.md (assignment)\n## Lab (assignment)\n- ?write");
   cpSync(typed("week5.md"), join(folder, "week5.md"));
   cpSync(typed("export.json"), join(folder, "in/ada.json"));
   writeFileSync(join(folder, "in/bob.py"), "class Server: pass");

@@ -1,13 +1,16 @@
 //! The assignments of a course, and the names by which a teacher chooses among them.
 
 use super::course_outline::{CourseOutline, OUTLINE_FILE, OutlineItem, OutlineItemKind};
-use super::lesson_path_normalisation::{NormalisedLessonPath, to_nfc};
+use super::lesson_path_normalisation::{COURSE, NormalisedLessonPath, to_nfc};
 use super::stage_range::StageRange;
 use super::submission_walker::FileReadResult;
 use crate::i18n::{LocalizedText, all, say};
 use crate::import;
 use crate::learn::lesson::{TEXT_MAX, parse_presented};
 use serde::{Deserialize, Serialize};
+
+/// Returns the text of the built-in lesson with a name, if there is one.
+pub type BuiltInReader<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 /// How an assignment is shown and chosen.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,6 +20,8 @@ pub struct AssignmentName {
     pub target: String,
     /// The heading of its column, whichever other assignments are chosen.
     pub heading: String,
+    /// Whether `target` is meant as the name of a built-in lesson.
+    pub is_built_in: bool,
 }
 
 /// An item of the outline that is marked as an assignment.
@@ -29,11 +34,17 @@ pub(super) struct Assignment {
 }
 
 pub(super) enum AssignmentContent {
-    Lesson { title: String, text: String },
+    Lesson {
+        title: String,
+        text: String,
+        /// The name under which students' work on it is stored.
+        address: String,
+    },
     Code(StageRange),
 }
 
 /// Lists the assignments of a course. `paths` are those of its files, and `read` takes an index into them.
+/// Built-in lessons are not read, so their names stand for their titles.
 ///
 /// # Errors
 /// If the outline is missing or can't be read.
@@ -42,7 +53,7 @@ pub fn list_assignments(
     read: &dyn Fn(usize) -> FileReadResult,
 ) -> Result<Vec<AssignmentName>, LocalizedText> {
     let outline = read_outline(paths, read)?;
-    Ok(read_assignments(&outline, paths, read).into_iter().map(|it| it.name).collect())
+    Ok(read_assignments(&outline, paths, read, &|_| None).into_iter().map(|it| it.name).collect())
 }
 
 pub(super) fn read_outline(
@@ -51,17 +62,20 @@ pub(super) fn read_outline(
 ) -> Result<CourseOutline, LocalizedText> {
     let at = paths.iter().position(|path| path == OUTLINE_FILE).ok_or_else(|| say!("grade-no-outline"))?;
     let text = read(at).and_then(|bytes| import::text(&bytes, TEXT_MAX));
-    Ok(CourseOutline::parse(&text.map_err(|why| say!("grade-refused", file = OUTLINE_FILE, why))?))
+    let text = text.map_err(|why| say!("grade-refused", file = OUTLINE_FILE, why))?;
+    // An assignment is an item whatever it names, so only a lesson's spelling depends on the folder.
+    Ok(CourseOutline::parse_in(&text, &|name| name.ends_with(".md") && find_lesson(name, paths).is_some()))
 }
 
 pub(super) fn read_assignments(
     outline: &CourseOutline,
     paths: &[String],
     read: &dyn Fn(usize) -> FileReadResult,
+    read_built_in: BuiltInReader,
 ) -> Vec<Assignment> {
     let mut assignments: Vec<Assignment> = Vec::new();
     for item in outline.items.iter().filter(|item| item.is_assignment) {
-        let mut assignment = Assignment::read(item, paths, read);
+        let mut assignment = Assignment::read(item, paths, read, read_built_in);
         // Canvas would give two columns with one heading the marks of the first.
         if assignments.iter().any(|other| other.title == assignment.title) {
             assignment.name.heading = format!("{}, {}", assignment.title, assignment.short_name());
@@ -98,16 +112,26 @@ enum NameMatch {
 }
 
 impl Assignment {
-    fn read(item: &OutlineItem, paths: &[String], read: &dyn Fn(usize) -> FileReadResult) -> Assignment {
+    fn read(
+        item: &OutlineItem,
+        paths: &[String],
+        read: &dyn Fn(usize) -> FileReadResult,
+        read_built_in: BuiltInReader,
+    ) -> Assignment {
         let content = match &item.kind {
             OutlineItemKind::Lesson => read_lesson(&item.target, paths, read),
+            OutlineItemKind::BuiltIn => match read_built_in(&item.target) {
+                Some(text) => parse_lesson(text, item.target.clone()),
+                None => Err(say!("grade-built-in-missing").into()),
+            },
             OutlineItemKind::Code { stages } => Ok(AssignmentContent::Code(*stages)),
             OutlineItemKind::Invalid { why } => Err(why.clone()),
             _ => Err(say!("grade-not-gradable").into()),
         };
         let title = item.title.clone().or_else(|| content.as_ref().ok().map(AssignmentContent::title));
         let title = title.unwrap_or_else(|| item.target.clone());
-        let name = AssignmentName { target: item.target.clone(), heading: title.clone() };
+        let is_built_in = item.kind == OutlineItemKind::BuiltIn;
+        let name = AssignmentName { target: item.target.clone(), heading: title.clone(), is_built_in };
         Assignment { name, title, content }
     }
 
@@ -146,20 +170,26 @@ pub(super) fn code_title(stages: StageRange) -> String {
     say!("grade-code-title", is_all = stages == StageRange::ALL, stages = stages.to_string()).into()
 }
 
-/// Reads a lesson, or else a translation, which has the same answers.
+/// Finds a lesson, or else a translation, which has the same answers.
+fn find_lesson(target: &str, paths: &[String]) -> Option<usize> {
+    let wanted = NormalisedLessonPath::of(target);
+    let texts = (0..paths.len())
+        .filter(|at| paths[*at].ends_with(".md") && NormalisedLessonPath::of(&paths[*at]) == wanted);
+    texts.min_by_key(|at| paths[*at].len())
+}
+
 fn read_lesson(
     target: &str,
     paths: &[String],
     read: &dyn Fn(usize) -> FileReadResult,
 ) -> Result<AssignmentContent, String> {
-    let wanted = NormalisedLessonPath::of(target);
-    let texts = (0..paths.len())
-        .filter(|at| paths[*at].ends_with(".md") && NormalisedLessonPath::of(&paths[*at]) == wanted);
-    let at = texts.min_by_key(|at| paths[*at].len()).ok_or_else(|| say!("grade-lesson-missing"))?;
+    let at = find_lesson(target, paths).ok_or_else(|| say!("grade-lesson-missing"))?;
+    parse_lesson(import::text(&read(at)?, TEXT_MAX)?, format!("{COURSE}/{target}"))
+}
 
-    let text = import::text(&read(at)?, TEXT_MAX)?;
+fn parse_lesson(text: String, address: String) -> Result<AssignmentContent, String> {
     let (lesson, _) = parse_presented(&text).map_err(|errors| errors[0].to_string())?;
-    Ok(AssignmentContent::Lesson { title: lesson.title, text })
+    Ok(AssignmentContent::Lesson { title: lesson.title, text, address })
 }
 
 /// Parses `1-3`, `stages 1 to 3` or `write 1-3`.

@@ -1,10 +1,9 @@
 //! Grades a class in the chosen assignments of a course, or in all.
 
 use super::assignments::{
-    Assignment, AssignmentContent, code_title, find_target, read_assignments, read_outline,
+    Assignment, AssignmentContent, BuiltInReader, code_title, find_target, read_assignments, read_outline,
 };
 use super::lesson_grades::{ClassGrades, is_progress};
-use super::lesson_path_normalisation::COURSE;
 use super::mark_sheet::{MarkColumn, MarkSheet, MarkedFile, MarkedWork, SubmittedCode};
 use super::stage_range::StageRange;
 use super::submission_paths::{SubmissionPath, SubmittedFile};
@@ -33,20 +32,34 @@ pub struct CourseGrader {
 }
 
 impl CourseGrader {
-    /// Reads a course. `paths` are those of its files, below its folder, and `read` takes an index into them.
-    /// `only` has the files, titles or stages of the assignments to grade; if it is empty, all are graded.
-    /// Without `find_servers`, code assignments are left out.
+    /// Like [`CourseGrader::with_built_in`], for a course that sets no built-in lesson as work.
     ///
     /// # Errors
-    /// If there is no outline, a name in `only` is not that of one assignment, or none can be graded.
+    /// The same.
     pub fn new(
         paths: &[String],
         read: &dyn Fn(usize) -> FileReadResult,
         only: &[String],
         find_servers: Option<ServerFinder>,
     ) -> Result<CourseGrader, LocalizedText> {
+        CourseGrader::with_built_in(paths, read, &|_| None, only, find_servers)
+    }
+
+    /// Reads a course. `paths` are those of its files, below its folder, and `read` takes an index into them.
+    /// `only` has the files, titles or stages of the assignments to grade; if it is empty, all are graded.
+    /// Without `find_servers`, code assignments are left out.
+    ///
+    /// # Errors
+    /// If there is no outline, a name in `only` is not that of one assignment, or none can be graded.
+    pub fn with_built_in(
+        paths: &[String],
+        read: &dyn Fn(usize) -> FileReadResult,
+        read_built_in: BuiltInReader,
+        only: &[String],
+        find_servers: Option<ServerFinder>,
+    ) -> Result<CourseGrader, LocalizedText> {
         let outline = read_outline(paths, read)?;
-        let assignments = read_assignments(&outline, paths, read);
+        let assignments = read_assignments(&outline, paths, read, read_built_in);
         let is_chosen = !only.is_empty() && !assignments.is_empty();
 
         let mut course = CourseGrader { find_servers, is_chosen, ..CourseGrader::default() };
@@ -56,6 +69,9 @@ impl CourseGrader {
         } else {
             for line in &outline.idle_markers {
                 course.add_flaw(say!("grade-idle-marker", line = line.to_string()));
+            }
+            for line in &outline.guessed_markers {
+                course.remarks.push(say!("grade-guessed-marker", line = line.to_string()).into());
             }
         }
         for assignment in assignments.iter().filter(|it| !is_chosen || targets.contains(&&*it.name.target)) {
@@ -96,17 +112,17 @@ impl CourseGrader {
     fn add(&mut self, assignment: &Assignment) -> Result<(), String> {
         let title = assignment.name.heading.clone();
         match assignment.content.as_ref()? {
-            AssignmentContent::Lesson { text, .. } => {
-                self.add_lesson(title, &assignment.name.target, text)?
+            AssignmentContent::Lesson { text, address, .. } => {
+                self.add_lesson(title, &assignment.name.target, address, text)?
             }
             AssignmentContent::Code(stages) => self.add_code(title, *stages),
         }
         Ok(())
     }
 
-    fn add_lesson(&mut self, title: String, file: &str, text: &str) -> Result<(), String> {
+    fn add_lesson(&mut self, title: String, file: &str, address: &str, text: &str) -> Result<(), String> {
         let mut lesson = ClassGrades::new(file, text)?;
-        lesson.set_address(&format!("{COURSE}/{file}"));
+        lesson.set_address(address);
         self.remarks.extend(lesson.warnings().into_iter().map(|why| say!("grade-refused", file, why).into()));
         self.columns.push(MarkColumn { title, most: lesson.most_points(), stages: None });
         self.lessons.push((self.columns.len() - 1, lesson));

@@ -11,10 +11,10 @@ use js_sys::{Function, Uint8Array};
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 use wavetank_js::bridge::{JsResult, plain};
 
-/// See [`CourseOutline::parse`].
+/// See [`CourseOutline::parse_in`].
 #[wasm_bindgen(js_name = readOutline)]
-pub fn read_outline(text: &str) -> JsResult {
-    plain(&CourseOutline::parse(text))
+pub fn read_outline(text: &str, exists: &Function) -> JsResult {
+    plain(&CourseOutline::parse_in(text, &|name| call_with(exists, name).is_truthy()))
 }
 
 /// A class that is being graded. Its methods throw a text when they fail.
@@ -54,11 +54,17 @@ pub struct WholeCourseGrader(CourseGrader, MarkSheet);
 
 #[wasm_bindgen]
 impl WholeCourseGrader {
-    /// See [`CourseGrader::new`].
+    /// See [`CourseGrader::with_built_in`].
     #[wasm_bindgen(constructor)]
-    pub fn new(paths: Vec<String>, read: &Function, only: Vec<String>) -> Result<WholeCourseGrader, String> {
+    pub fn new(
+        paths: Vec<String>,
+        read: &Function,
+        read_built_in: &Function,
+        only: Vec<String>,
+    ) -> Result<WholeCourseGrader, String> {
+        let read_built_in = |name: &str| call_with(read_built_in, name).as_string();
         Ok(WholeCourseGrader(
-            CourseGrader::new(&paths, &|at| call_read(read, at), &only, None)?,
+            CourseGrader::with_built_in(&paths, &|at| call_read(read, at), &read_built_in, &only, None)?,
             MarkSheet::default(),
         ))
     }
@@ -87,6 +93,11 @@ fn parse_files(json: &str) -> Result<Vec<SubmittedFile>, String> {
 
 fn parse_format(format: &str) -> Result<GradeReportFormat, String> {
     serde_json::from_value(format.into()).map_err(|why| format!("--format: {why}."))
+}
+
+/// Returns `undefined` if the function throws.
+fn call_with(function: &Function, name: &str) -> JsValue {
+    function.call1(&JsValue::UNDEFINED, &name.into()).unwrap_or(JsValue::UNDEFINED)
 }
 
 fn call_read(read: &Function, at: usize) -> FileReadResult {

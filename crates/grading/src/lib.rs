@@ -28,10 +28,10 @@ mod submitter;
 mod workbook;
 mod zip_reader;
 
-pub use assignments::{AssignmentName, list_assignments};
+pub use assignments::{AssignmentName, BuiltInReader, list_assignments};
 pub use course_grader::{CourseGrader, ServerFinder};
 pub use course_outline::{
-    COURSE_FOLDER, CourseOutline, OUTLINE_FILE, OutlineItem, OutlineItemKind, OutlineText,
+    COURSE_FOLDER, CourseOutline, OUTLINE_FILE, OutlineHeading, OutlineItem, OutlineItemKind, OutlineText,
 };
 pub use grade_table::SUMMARY_COLUMNS;
 pub use gradebook::GradebookCsv;

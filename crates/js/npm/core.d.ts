@@ -21,7 +21,7 @@ export function checkExperiment(address: string): string | undefined;
 
 export function readText(bytes: Uint8Array, bytesMax: number): string | undefined;
 
-export type OutlineItem = { line: number; target: string; title: string | null; chapter: string; isAssignment: boolean } & (
+export type OutlineItem = { line: number; target: string; title: string | null; note: string | null; chapter: string; isAssignment: boolean; isReturned: boolean } & (
   | { kind: "lesson" | "run" | "builtIn" | "experiment" | "link" }
   | { kind: "code"; stages: string }
   | { kind: "invalid"; why: string }
@@ -29,7 +29,19 @@ export type OutlineItem = { line: number; target: string; title: string | null; 
 
 export type OutlineText = { line: number; chapter: string; text: string };
 
-export function readOutline(text: string): { title: string | null; about: OutlineText | null; texts: OutlineText[]; items: OutlineItem[]; idleMarkers: number[]; doubtfulMarkers: number[] };
+export type Outline = {
+  title: string | null;
+  headings: { line: number; depth: number; text: string }[];
+  about: OutlineText | null;
+  texts: OutlineText[];
+  items: OutlineItem[];
+  idleMarkers: number[];
+  guessedMarkers: number[];
+  doubtfulMarkers: number[];
+  doubtfulItems: number[];
+};
+
+export function readOutline(text: string, exists: (name: string) => boolean): Outline;
 
 export function readProse(text: string): { links: [number, string][]; warnings: [number, string][] };
 
@@ -46,7 +58,7 @@ export class Grader {
 }
 
 export class WholeCourseGrader {
-  constructor(paths: string[], read: (at: number) => Uint8Array | string, only: string[]);
+  constructor(paths: string[], read: (at: number) => Uint8Array | string, readBuiltIn: (name: string) => string | undefined, only: string[]);
   addFiles: Grader["addFiles"];
   report(format: string): ReturnType<Grader["report"]>;
   workbook(): Uint8Array;

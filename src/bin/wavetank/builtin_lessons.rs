@@ -15,18 +15,21 @@ pub fn read_lesson(path: &InputFile) -> Result<String, CliError> {
     if path.is_file() || !is_name {
         return path.read_text(TEXT_MAX as u64);
     }
-    let name = path.with_extension("md");
-    let builtin = LESSONS
-        .get_file(&name)
-        .or_else(|| EARLIER_LESSONS.get_file(&name))
-        .and_then(|file| file.contents_utf8());
+    let builtin = path.file_name().and_then(|name| read_built_in(name.to_str()?));
     let unknown = || {
         file_error(
             path,
             "there is no such file, and no such built-in lesson. `wavetank lesson list` names them.",
         )
     };
-    builtin.map(String::from).ok_or_else(unknown)
+    builtin.ok_or_else(unknown)
+}
+
+/// The text of the built-in lesson with this name.
+pub fn read_built_in(name: &str) -> Option<String> {
+    let name = format!("{name}.md");
+    let file = LESSONS.get_file(&name).or_else(|| EARLIER_LESSONS.get_file(&name))?;
+    file.contents_utf8().map(String::from)
 }
 
 /// The name and the title of each built-in lesson, in the order of the course. Earlier lessons come last.

@@ -56,6 +56,8 @@ pub enum WorkerJob {
         paths: Vec<String>,
         /// The targets of the assignments to grade, or none for all.
         only: Vec<String>,
+        /// The texts of the built-in lessons that it sets as work, each after its name.
+        built_in: Vec<(String, String)>,
     },
     /// Extracts the students' server code from the attached files.
     Servers,
@@ -158,7 +160,9 @@ pub fn run(job: WorkerJob, files: &[File], report: &dyn Fn(JobUpdate)) {
         WorkerJob::Sheet(state) => teacher_jobs::build_answer_sheet(&state),
         WorkerJob::Servers => teacher_jobs::extract_servers(files, report),
         WorkerJob::ListAssignments(paths) => teacher_jobs::read_assignments(&paths, files),
-        WorkerJob::GradeCourse { paths, only } => teacher_jobs::grade_course(&paths, &only, files, report),
+        WorkerJob::GradeCourse { paths, only, built_in } => {
+            teacher_jobs::grade_course(&paths, &only, &built_in, files, report)
+        }
         WorkerJob::Grade(name, lesson, address) => {
             teacher_jobs::grade(&name, &lesson, address.as_deref(), files, report)
         }

@@ -65,11 +65,19 @@ pub fn read_assignments(paths: &[String], files: &[File]) -> Result<JobUpdate, S
 pub fn grade_course(
     paths: &[String],
     only: &[String],
+    built_in: &[(String, String)],
     files: &[File],
     report: &dyn Fn(JobUpdate),
 ) -> Result<JobUpdate, String> {
     let (own, class) = files.split_at(paths.len());
-    let course = CourseGrader::new(paths, &|at| read(&own[at]), only, Some(submitted_servers::find))?;
+    let read_built_in = |name: &str| built_in.iter().find(|it| it.0 == name).map(|(_, text)| text.clone());
+    let course = CourseGrader::with_built_in(
+        paths,
+        &|at| read(&own[at]),
+        &read_built_in,
+        only,
+        Some(submitted_servers::find),
+    )?;
     mark(&course, class, report)
 }
 

@@ -24,6 +24,7 @@ use crate::ui::runs::examples::{self, Opening};
 use crate::ui::screens::explore::ExploreScreen;
 use crate::ui::screens::game::GameScreen;
 use crate::ui::screens::import::ImportDialog;
+use crate::ui::screens::learn::reading::ReadingScreen;
 use crate::ui::screens::learn::summary::SummaryScreen;
 use crate::ui::screens::learn::{CourseScreen, LessonErrors, LessonScreen};
 use crate::ui::screens::measure::MeasureScreen;
@@ -117,6 +118,7 @@ fn draw_screen(page: &PageHandle) -> Html {
         ScreenRoute::Explore | ScreenRoute::Import => html! { <ExploreScreen key="own" /> },
         ScreenRoute::Example(_) => html! { <ExploreScreen key="example" /> },
         ScreenRoute::Game(_) => html! { <GameScreen key={page.screen.address(false)} /> },
+        ScreenRoute::Reading(path) => html! { <ReadingScreen key={path.clone()} path={path.clone()} /> },
         ScreenRoute::Summary => html! { <SummaryScreen /> },
         ScreenRoute::Course | ScreenRoute::Teach => {
             html! { <CourseScreen>{ draw_course_map() }</CourseScreen> }

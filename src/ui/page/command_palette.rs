@@ -47,7 +47,11 @@ fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarg
             // The map of the course would hide what happens to the run.
             if matches!(
                 page.screen,
-                ScreenRoute::Course | ScreenRoute::Summary | ScreenRoute::Game(_) | ScreenRoute::Measure(_)
+                ScreenRoute::Course
+                    | ScreenRoute::Reading(_)
+                    | ScreenRoute::Summary
+                    | ScreenRoute::Game(_)
+                    | ScreenRoute::Measure(_)
             ) && !matches!(act.location, CommandButtonLocation::Header | CommandButtonLocation::Drawer)
             {
                 page.show(ScreenRoute::Explore);

@@ -55,7 +55,10 @@ fn Navigation() -> Html {
     let writes = matches!(page.screen, ScreenRoute::Write(_));
     let begun = learn::lesson_progress_store::has_begun(&page, page.student);
     let has_guests = *use_view(RunStore::has_guests);
-    let shows_map = matches!(page.screen, ScreenRoute::Course | ScreenRoute::Teach | ScreenRoute::Summary);
+    let shows_map = matches!(
+        page.screen,
+        ScreenRoute::Course | ScreenRoute::Teach | ScreenRoute::Summary | ScreenRoute::Reading(_)
+    );
     let explores = page.screen.shows_explore();
 
     let place = |name: &'static str, label: Html, current: bool, screen: ScreenRoute| {

@@ -23,7 +23,9 @@ fn choose_pages(page: &PageHandle) -> &'static [&'static str] {
         ScreenRoute::Explore | ScreenRoute::Example(_) => &["explore", "page", "commands"],
         // The map ends with *For teachers*.
         ScreenRoute::Course => &["course", "first-lesson", "first-course"],
-        ScreenRoute::Lesson(_) | ScreenRoute::Summary | ScreenRoute::Game(_) => &["course", "page"],
+        ScreenRoute::Lesson(_) | ScreenRoute::Reading(_) | ScreenRoute::Summary | ScreenRoute::Game(_) => {
+            &["course", "page"]
+        }
         ScreenRoute::Write(_) => &["first-server", "write-your-own"],
         ScreenRoute::Teach => &["first-course", "grading"],
         ScreenRoute::Import => &["real-cluster", "foreign-files"],

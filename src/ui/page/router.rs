@@ -3,7 +3,7 @@
 use crate::ui::browser::event_listeners::listen;
 use crate::ui::runs::examples::{self, Opening};
 use crate::ui::runs::{address_bar, saved_runs};
-use crate::ui::screens::learn::{lesson_loading, step_navigation};
+use crate::ui::screens::learn::{lesson_loading, reading, step_navigation};
 use crate::ui::state::hooks::{use_page, use_page_view};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::ScreenRoute;
@@ -62,6 +62,9 @@ pub fn use_lesson_loader(page: &PageHandle) {
 fn load_lesson(page: PageHandle) {
     spawn_local(async move {
         let Some(link) = &page.loading else { return };
+        if reading::open_if_listed(&page, link).await {
+            return;
+        }
         let found = lesson_loading::find(&page, link).await;
         step_navigation::open_loaded(&page, found);
     });

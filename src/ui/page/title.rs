@@ -12,9 +12,9 @@ use yew::prelude::*;
 fn find_title(page: &PageHandle, course: Option<String>) -> String {
     let screen = match (&page.screen, &course) {
         (ScreenRoute::Explore, None) => return say!("page-title").into(),
-        (ScreenRoute::Course, Some(course)) => return course.clone(),
+        (ScreenRoute::Course | ScreenRoute::Reading(_), Some(course)) => return course.clone(),
         (ScreenRoute::Explore, _) => say!("page-explore").into(),
-        (ScreenRoute::Course, _) => say!("page-learn").into(),
+        (ScreenRoute::Course | ScreenRoute::Reading(_), _) => say!("page-learn").into(),
         (ScreenRoute::Example(name), _) => examples::title(name).into(),
         (ScreenRoute::Lesson(_), _) => {
             lesson_progress_store::lesson(page).map(|open| open.lesson.title.clone()).unwrap_or_default()

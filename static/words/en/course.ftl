@@ -54,6 +54,9 @@ course-item-example = An example
 course-item-setup = A cluster to try out
 course-item-link = A link
 course-item-file = A file
+course-item-reading = A reading
+course-reading-back = Back to the course
+course-reading-missing = This course has no such reading.
 course-item-code = Code to write
 course-item-stages = { $count ->
     [one] Code, stage { $first }

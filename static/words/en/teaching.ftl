@@ -118,7 +118,8 @@ grade-link-outside-course = The link { $address } leads to no file within the co
 grade-bad-course-address = The page does not understand “?{ $query }”. Its addresses look like ?write&stages=1-3, ?measure=figure-16, ?show=figure-8 and ?servers=7.
 grade-bad-course-parameter = ‘{ $name }={ $value }’ in this address has no effect ({ $why }).
 grade-no-such-example = There is no example “{ $name }”. There are: { $names }.
-grade-words-beside-link = An item is one link, and perhaps “(assignment)”. Put other words into the link's text, or on the next line.
+grade-words-beside-link = An assignment begins with its link. Put other words into the link's text, or after the link.
+grade-not-returnable = Only a lesson of your own can be marked “(returned)”. To grade a built-in lesson or code, write “(assignment)”.
 grade-title = Grade a class
 grade-about = Drop the lesson or your course's folder, and the folder or zip from Moodle or Canvas here, or choose them. Nothing leaves this computer.
 grade-choose = Choose the lesson …
@@ -189,8 +190,10 @@ grade-no-assignments = { $is_empty ->
 }
 grade-no-column = { $title } has no column: { $why }
 grade-idle-marker = Line { $line } of course.md gives no column: “(assignment)” has to end an item's own line, spelt just so.
+grade-guessed-marker = Line { $line } of course.md is taken to mark an assignment. The marker is spelt “(assignment)”, at the end of an item's own line.
 grade-course-files = Files read as the course's own: { $count }
-grade-not-gradable = Only a lesson of your own or code can be an assignment.
+grade-not-gradable = Only a lesson or code can be an assignment.
+grade-built-in-missing = No built-in lesson of this name was found. The name of your own lesson ends in .md.
 grade-lesson-missing = Its file is not in the course's folder.
 grade-code-needs-page = Code is graded on the page, where it runs in isolation.
 grade-code-title = { $is_all ->

@@ -54,6 +54,9 @@ course-item-example = 示例
 course-item-setup = 可试验的集群
 course-item-link = 链接
 course-item-file = 文件
+course-item-reading = 阅读材料
+course-reading-back = 返回课程
+course-reading-missing = 本课程没有这份阅读材料。
 course-item-code = 编写代码
 course-item-stages = { $count ->
     [1] 代码，第 { $first } 阶段

@@ -108,7 +108,8 @@ grade-link-outside-course = 链接 { $address } 没有指向课程文件夹中�
 grade-bad-course-address = 页面无法理解“?{ $query }”。页面地址形如 ?write&stages=1-3、?measure=figure-16、?show=figure-8 和 ?servers=7。
 grade-bad-course-parameter = 此地址中的“{ $name }={ $value }”不起作用（{ $why }）。
 grade-no-such-example = 没有示例“{ $name }”。现有示例：{ $names }。
-grade-words-beside-link = 每一项只能是一个链接，后面可以加“(assignment)”。请把其他文字写进链接文本，或另起一行。
+grade-words-beside-link = 作业条目必须以链接开头。请把其他文字写进链接文本，或放在链接之后。
+grade-not-returnable = 只有你自己的课才能标上“(returned)”。要为内置的课或代码评分，请写“(assignment)”。
 grade-title = 为全班评分
 grade-about = 把一课的文件或整门课程的文件夹，连同 Moodle 或 Canvas 给出的文件夹或 zip 拖到这里，或者选择它们。任何内容都不会离开这台电脑。
 grade-choose = 选择课程……
@@ -179,8 +180,10 @@ grade-no-assignments = { $is_empty ->
 }
 grade-no-column = 表中没有 { $title } 这一列：{ $why }
 grade-idle-marker = course.md 第 { $line } 行没有对应的列：“(assignment)”必须照此拼写，并放在条目所在行的末尾。
+grade-guessed-marker = course.md 第 { $line } 行被视为作业标记。标记应写作“(assignment)”，并放在条目所在行的末尾。
 grade-course-files = 作为课程自身文件读取的文件：{ $count } 个
-grade-not-gradable = 只有你自己的课或代码才能作为作业。
+grade-not-gradable = 只有课或代码才能作为作业。
+grade-built-in-missing = 没有找到这个名字的内置课。你自己的课的文件名以 .md 结尾。
 grade-lesson-missing = 课程文件夹中没有它的文件。
 grade-code-needs-page = 代码要在页面上评分，它在那里隔离运行。
 grade-code-title = { $is_all ->

@@ -7,9 +7,11 @@ import { Simulation } from "../node.js";
 import { Attachments, hasSolutions } from "./attachments.js";
 import { Mistake } from "./mistake.js";
 import { createProgressPrinter } from "./progress.js";
+import { findLessonLine, isReading, withoutComments } from "./readings.js";
 
 /**
- * @typedef {import("../core.js").OutlineItem} Item
+ * @typedef {import("../core.js").OutlineItem} OutlineItem
+ * @typedef {OutlineItem | (Omit<OutlineItem, "kind"> & { kind: "reading" })} Item
  * @typedef {{ lesson: string, title: string, minutes: number, par?: number | null, file?: string, href?: string }} Row
  * @typedef {(language: string) => Row} Rows An item's row in the map of each language. The page replaces an empty title.
  */
@@ -21,6 +23,8 @@ const PICTURE = /\.(png|jpe?g|gif|webp|svg)$/i;
 const LESSON = /\.md$/;
 const ALL_STAGES = "1-7";
 const IDLE_MARKER = "This marker has no effect here. Put “(assignment)” at the end of each lesson's own line, as in “- week1.md (assignment)”.";
+const GUESSED_MARKER = "This is taken to mark an assignment, whose solutions are kept back. Write “(assignment)” at the end of each lesson's own line, and other words apart from it.";
+const DOUBTFUL_ITEM = "This bullet is shown as text, since it is not the name of a file or a lesson. To put words after an item, write it as a link: “- [Notes](notes.md), part 1”.";
 const TEXT_MAX = 16_000_000;
 
 /**
@@ -29,6 +33,13 @@ const TEXT_MAX = 16_000_000;
  * @param {boolean} isAssignment
  */
 export const checkFile = (path, bytes, isAssignment) => checkLesson(bytes, isAssignment, createProgressPrinter(path));
+
+/**
+ * `week5.zh.md` for `week5.md`.
+ * @param {string} path
+ * @param {string} language
+ */
+const translate = (path, language) => path.replace(LESSON, `.${language}.md`);
 
 /** @param {string} text */
 const packRun = (text) => `w1.${deflateSync(text).toString("base64url")}`;
@@ -56,6 +67,7 @@ export class Course {
   #page;
   #builtIn;
   #checkFile;
+  /** @type {Item[]} */
   #items;
 
   /**
@@ -72,16 +84,20 @@ export class Course {
     this.attachments = new Attachments(folder);
 
     const outline = this.#readOutline();
-    this.#items = outline.items;
+    this.#items = outline.items.map((item) => (this.#isReading(item) ? { ...item, kind: "reading" } : item));
     this.title = outline.title || basename(resolve(folder.root));
     this.about = outline.about?.text ?? "";
+    this.headings = outline.headings;
     this.texts = outline.texts;
     for (const line of outline.idleMarkers) this.#flaw(OUTLINE, line, IDLE_MARKER);
+    for (const line of outline.guessedMarkers) this.#warn(OUTLINE, line, GUESSED_MARKER);
     for (const line of outline.doubtfulMarkers) this.#warn(OUTLINE, line, IDLE_MARKER);
-    for (const text of outline.about ? [outline.about, ...outline.texts] : outline.texts) this.#checkText(text);
+    for (const line of outline.doubtfulItems) this.#warn(OUTLINE, line, DOUBTFUL_ITEM);
+    for (const { line, text } of outline.about ? [outline.about, ...outline.texts] : outline.texts) this.#checkText(OUTLINE, line, text);
+    for (const { line, note } of outline.items) this.#checkText(OUTLINE, line, note ?? "");
 
-    this.entries = outline.items.flatMap((item) => {
-      const isRepeated = item.kind !== "link" && outline.items.find((other) => this.#isSame(other.target, item.target)) !== item;
+    this.entries = this.#items.flatMap((item) => {
+      const isRepeated = item.kind !== "link" && item.kind !== "reading" && this.#items.find((other) => this.#isSame(other.target, item.target)) !== item;
       const rows = isRepeated ? this.#refuse(item, `${item.target} is listed twice.`) : this.#take(item);
       return rows ? [{ item, rows }] : [];
     });
@@ -90,13 +106,49 @@ export class Course {
     this.#noteNamesakes();
   }
 
-  /** @returns {ReturnType<typeof readOutline>} */
+  /** @returns {import("../core.js").Outline} */
   #readOutline() {
-    if (this.#folder.has(OUTLINE)) return readOutline(this.#text(OUTLINE));
+    if (this.#folder.has(OUTLINE)) return readOutline(this.#text(OUTLINE), (name) => this.#exists(name));
     // Without its outline, a course would publish every file with its solutions.
     const misnamed = this.#folder.list("").find((name) => name !== OUTLINE && /^course\.(md|markdown|txt)\b(?!~)/i.test(name));
     if (misnamed) throw new Mistake(`rename ${join(this.#folder.root, misnamed)} to ${OUTLINE}.`);
-    return { ...readOutline(""), items: this.#everything() };
+    return { ...readOutline("", () => false), items: this.#everything() };
+  }
+
+  /**
+   * Whether a name is that of a file, a folder of web pages, or a built-in lesson.
+   * @param {string} name
+   */
+  #exists(name) {
+    if (LESSON.test(name)) return this.#listTranslations(name).length > 0;
+    return this.#folder.has(name.endsWith("/") ? `${name}index.html` : name) || this.#findBuiltIn(name, "en") !== undefined;
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} language
+   */
+  #findBuiltIn(name, language) {
+    return this.#builtIn.get(language)?.find((row) => row.lesson === name);
+  }
+
+  /**
+   * The files of a lesson or a reading, in all languages.
+   * @param {string} target
+   */
+  #listTranslations(target) {
+    const plain = this.#plain(target);
+    return [plain, ...this.languages.map((language) => translate(plain, language))].filter((path) => this.#folder.has(path));
+  }
+
+  /**
+   * Only an outline can ask for a reading.
+   * @param {OutlineItem} item
+   */
+  #isReading({ kind, target, isAssignment }) {
+    if (kind !== "lesson" || isAssignment || !this.#folder.has(OUTLINE)) return false;
+    const files = this.#listTranslations(target).map((path) => this.#folder.read(path));
+    return files.length > 0 && files.every((bytes) => isReading(bytes, readText(bytes, TEXT_MAX) ?? ""));
   }
 
   #noteLeftOut() {
@@ -131,12 +183,12 @@ export class Course {
 
   /**
    * The folder's lessons and runs, in the order of their names.
-   * @returns {Item[]}
+   * @returns {OutlineItem[]}
    */
   #everything() {
     const names = this.#folder.list("").filter((name) => /^[^.].*\.(md|wavetank\.json)$/.test(name) && !/^(course|readme|license)\.md$/i.test(name));
     const targets = [...new Set(names.map((name) => this.#plain(name)))].toSorted((one, other) => one.localeCompare(other, "en", { numeric: true }));
-    return targets.map((target) => ({ line: 1, target, kind: LESSON.test(target) ? "lesson" : "run", title: null, chapter: "", isAssignment: false }));
+    return targets.map((target) => ({ line: 1, target, kind: LESSON.test(target) ? "lesson" : "run", title: null, note: null, chapter: "", isAssignment: false, isReturned: false }));
   }
 
   /**
@@ -191,15 +243,21 @@ export class Course {
     if (item.kind === "lesson") return this.#lesson(item);
     if (item.kind === "code") return this.#code(item);
     if (item.kind === "experiment") return this.#experiment(item);
-    if (item.isAssignment) return this.#refuse(item, "Only a lesson of your own, or code, can be an assignment.");
-    if (item.kind === "run") return this.#run(item);
-    if (item.kind === "link") return this.#link(item);
-    /** @param {string} language */
-    const find = (language) => this.#builtIn.get(language)?.find((row) => row.lesson === item.target);
-    const english = find("en");
-    if (english) return (language) => find(language) ?? english;
+    if (item.kind === "reading") return this.#reading(item);
+    if (item.kind === "builtIn") return this.#builtInLesson(item);
+    if (item.isAssignment) return this.#refuse(item, "Only a lesson or code can be an assignment.");
+    return item.kind === "run" ? this.#run(item) : this.#link(item);
+  }
+
+  /**
+   * @param {Item} item
+   * @returns {Rows | undefined}
+   */
+  #builtInLesson(item) {
+    const english = this.#findBuiltIn(item.target, "en");
+    if (english) return (language) => this.#findBuiltIn(item.target, language) ?? english;
     const names = this.#builtIn.get("en")?.map((row) => row.lesson);
-    return this.#refuse(item, `“${item.target}” is no lesson (.md), file, address or built-in lesson. Text needs a line without a bullet. Built in are: ${names?.join(", ")}.`);
+    return this.#refuse(item, `“${item.target}” is no lesson (.md), file, address or built-in lesson. A bullet is text only if it has several words and no marker. Built in are: ${names?.join(", ")}.`);
   }
 
   /**
@@ -295,24 +353,49 @@ export class Course {
    * @param {string} path
    */
   #explainUnlisted(path) {
-    const listed = this.#items.filter(({ kind }) => kind === "lesson").map(({ target }) => this.#plain(target));
+    const listed = this.#items.filter(({ kind }) => kind === "lesson" || kind === "reading").map(({ target }) => this.#plain(target));
     if (listed.includes(path)) return undefined;
     const meant = listed.find((other) => this.#isSame(other.toLowerCase(), path.toLowerCase()));
     if (meant) return `The course has ${path} as ${meant}. Link to that.`;
-    return this.#folder.has(path) ? `${path} is not published, since ${OUTLINE} does not list it as a lesson.` : `There is no file ${path}.`;
+    return this.#folder.has(path) ? `${path} is not published, since ${OUTLINE} does not list it as an item.` : `There is no file ${path}.`;
   }
 
   /**
-   * The outline may have any text, so nothing in it stops a course.
-   * @param {import("../core.js").OutlineText} text
+   * The outline and a reading may have any text, so nothing in it stops a course.
+   * @param {string} path
+   * @param {number} first The text's first line in that file.
+   * @param {string} text
    */
-  #checkText({ line: first, text }) {
+  #checkText(path, first, text) {
     const { links, warnings } = readProse(text);
-    for (const [line, sentence] of warnings) this.#warn(OUTLINE, first + line - 1, sentence);
+    for (const [line, sentence] of warnings) this.#warn(path, first + line - 1, sentence);
     for (const [line, address] of links) {
-      const why = this.#follow(readLink(address, OUTLINE));
-      if (why) this.#warn(OUTLINE, first + line - 1, why);
+      const why = this.#follow(readLink(address, path));
+      if (why) this.#warn(path, first + line - 1, why);
     }
+  }
+
+  /**
+   * Notes in Markdown, with their translations.
+   * @param {Item} item
+   * @returns {Rows | undefined}
+   */
+  #reading(item) {
+    const plain = this.#plain(item.target);
+    const paths = this.#listTranslations(plain);
+    for (const path of paths) {
+      if (!this.#folder.resolve(path)) return this.#refuse(item, `${path} is not a file within the course's folder.`);
+      const text = withoutComments(this.#text(path));
+      this.files.set(path, text);
+      this.#checkText(path, 1, text);
+    }
+
+    const href = `?learn=${FOLDER}/${encodeURIComponent(plain).replaceAll("%2F", "/")}`;
+    return (language) => {
+      const path = paths.find((it) => it === translate(plain, language)) ?? paths[0];
+      const title = readOutline(String(this.files.get(path)), () => false).title || basename(plain, ".md");
+      return { lesson: `${FOLDER}/${plain}`, file: `${FOLDER}/${path}`, title, minutes: 0, href };
+    };
   }
 
   /**
@@ -322,19 +405,29 @@ export class Course {
    */
   #lesson(item) {
     const plain = this.#plain(item.target);
-    /** @param {string} language */
-    const translation = (language) => plain.replace(LESSON, `.${language}.md`);
-    const paths = [plain, ...this.languages.map((language) => translation(language))].filter((path) => this.#folder.has(path));
+    const paths = this.#listTranslations(plain);
     if (paths.length === 0) return this.#refuse(item, `There is no file ${item.target}.`);
     const texts = paths.map((path) => ({ path, checked: this.#check(path, item.isAssignment) }));
-    if (texts.some(({ checked }) => checked.text === "")) return undefined;
+    const unread = texts.filter(({ checked }) => checked.text === "");
+    for (const { path } of item.isAssignment ? [] : unread) this.#explainLesson(path);
+    if (unread.length > 0) return undefined;
     for (const { path } of texts.filter(({ checked }) => checked.version !== texts[0].checked.version)) {
       this.#flaw(path, 1, `Its steps, commands, conditions or right answers differ from those of ${paths[0]}. Translate only the words.`);
     }
     return (language) => {
-      const { path, checked } = texts.find((text) => text.path === translation(language)) ?? texts[0];
+      const { path, checked } = texts.find((text) => text.path === translate(plain, language)) ?? texts[0];
       return { lesson: `${FOLDER}/${plain}`, file: `${FOLDER}/${path}`, title: checked.title, minutes: checked.minutes, par: checked.par };
     };
+  }
+
+  /**
+   * Says why a file without a lesson's header is no reading, since its errors would puzzle the author of notes.
+   * @param {string} path
+   */
+  #explainLesson(path) {
+    const text = readText(this.#folder.read(path), TEXT_MAX) ?? "";
+    const line = /^minutes:/im.test(text) ? 0 : findLessonLine(text);
+    if (line > 0) this.#warn(path, line, "This line looks like a part of a lesson, so the file is checked as one. If it is a reading, reword the line.");
   }
 
   /**

@@ -97,6 +97,12 @@ function createLessonGrader({ assignment, address, only }) {
   }
 }
 
+/** @param {string} name */
+function readBuiltIn(name) {
+  const file = findBuiltIn(name);
+  return file && readFileSync(file, "utf8");
+}
+
 /**
  * @param {ReturnType<typeof listFiles>} own The course's files.
  * @param {GradeOptions} options
@@ -105,7 +111,7 @@ function createCourseGrader(own, { address, only = [] }) {
   if (address !== undefined) throw new Mistake("--address is for one lesson. A course knows its addresses.");
   // A shell completes a path from the current folder, which need not be the course's.
   const names = only.map((name) => (existsSync(name) && own.find(({ file }) => isSameFile(file, name))?.below) || name);
-  return new WholeCourseGrader(own.map(({ below }) => below ?? ""), (at) => tryToRead(own[at].file), names);
+  return new WholeCourseGrader(own.map(({ below }) => below ?? ""), (at) => tryToRead(own[at].file), readBuiltIn, names);
 }
 
 /**

@@ -39,7 +39,7 @@ export function digestFiles(files) {
 }
 
 /**
- * The items and the texts between them, in the outline's order.
+ * The items, and the texts and subheadings between them, in the outline's order.
  * @param {Course} course
  * @param {string} language
  */
@@ -47,12 +47,24 @@ function map(course, language) {
   const items = course.entries.map(({ item, rows }) => {
     // A built-in lesson leaves its place in our course behind, so that it leads only where the teacher does.
     const row = { ...rows(language), track: undefined, successor: undefined };
-    return { line: item.line, row: { ...row, title: item.title ?? row.title, chapter: item.chapter, assignment: item.isAssignment } };
+    return { line: item.line, row: { ...row, title: item.title ?? row.title, note: item.note ?? undefined, assignment: item.isAssignment } };
   });
-  const texts = course.texts.map(({ line, chapter, text }) => ({ line, row: { chapter, text } }));
-  const rows = [...items, ...texts].toSorted((one, other) => one.line - other.line).map(({ row }) => row);
-  // A chapter is known by where it begins, since two may have one title.
-  return rows.map((row, at) => ({ ...row, group: String(rows.findLastIndex(({ chapter }, before) => before < at && chapter !== row.chapter) + 1) }));
+  const texts = course.texts.map(({ line, text }) => ({ line, row: { text } }));
+  const subheadings = course.headings.filter(({ depth }) => depth > 0).map(({ line, depth, text }) => ({ line, row: { text, depth } }));
+  const parts = [...items, ...texts, ...subheadings].toSorted((one, other) => one.line - other.line);
+
+  const chapters = [{ line: 0, text: "" }, ...course.headings.filter(({ depth }) => depth === 0)];
+  /** @type {object[]} */
+  const rows = [];
+  for (const [at, { line: start, text: chapter }] of chapters.entries()) {
+    const own = parts.filter(({ line }) => line > start && line < (chapters[at + 1]?.line ?? Infinity)).map(({ row }) => row);
+    // A chapter that has nothing yet still shows its heading.
+    if (own.length === 0 && chapter !== "") own.push({ text: "" });
+    // A chapter is known by where it begins, since two may have one title.
+    const group = String(rows.length);
+    for (const row of own) rows.push({ ...row, chapter, group });
+  }
+  return rows;
 }
 
 /**

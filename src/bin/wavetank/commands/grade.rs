@@ -1,6 +1,6 @@
 //! `wavetank grade`: grades the files that students have handed in for a lesson or a course.
 
-use crate::builtin_lessons::read_lesson;
+use crate::builtin_lessons::{read_built_in, read_lesson};
 use crate::exit::{CliError, CliOutcome, CliResult, file_error, read_error};
 use crate::input_file::InputFile;
 use crate::output_file::{OutputFile, print_beside};
@@ -192,7 +192,7 @@ fn grade_course(folder: &InputFile, arguments: &GradeArgs) -> Result<GradingOutp
         .iter()
         .map(|name| own.locate(Path::new(name)).unwrap_or_else(|| name.clone()))
         .collect();
-    let course = CourseGrader::new(&paths, &|at| own.read(at), &only, None);
+    let course = CourseGrader::with_built_in(&paths, &|at| own.read(at), &read_built_in, &only, None);
     let course = course.map_err(|why| file_error(&arguments.assignment, why))?;
 
     let work = list_files(&arguments.files)?;

@@ -154,7 +154,7 @@ impl CommandPaletteResult {
 
 /// Whether a user on this screen asks about Raft rather than about a run.
 pub fn is_about_course(screen: &ScreenRoute) -> bool {
-    matches!(screen, ScreenRoute::Course | ScreenRoute::Summary)
+    matches!(screen, ScreenRoute::Course | ScreenRoute::Reading(_) | ScreenRoute::Summary)
 }
 
 /// Returns the results for a query, or suggestions for the current state if it is empty.

@@ -58,6 +58,8 @@ pub struct CourseIndexEntry {
     pub challenge: bool,
     /// In a teacher's course: the title of its chapter.
     pub chapter: Option<String>,
+    /// In a teacher's course: the words below it, as Markdown.
+    pub note: Option<String>,
     /// The file in this language, if that is not `lesson`.
     pub file: Option<String>,
     /// The file of which the others are translations.
@@ -98,10 +100,15 @@ impl CourseIndexEntry {
         matches!(self.track, Track::Core | Track::Optional)
     }
 
-    /// The editor or the experiment that this entry opens.
+    pub fn is_reading(&self) -> bool {
+        matches!(self.screen(), Some(ScreenRoute::Reading(_)))
+    }
+
+    /// The editor, the experiment or the reading that this entry opens.
     pub fn screen(&self) -> Option<ScreenRoute> {
         let screen = ScreenRoute::parse(self.href.as_ref().filter(|href| href.starts_with('?'))?, false);
-        matches!(screen, ScreenRoute::Write(_) | ScreenRoute::Measure(_)).then_some(screen)
+        matches!(screen, ScreenRoute::Write(_) | ScreenRoute::Measure(_) | ScreenRoute::Reading(_))
+            .then_some(screen)
     }
 
     /// The stages of *Write your own* that this entry asks for.
@@ -136,13 +143,15 @@ impl CourseIndexEntry {
     }
 }
 
-/// A teacher's text between the entries of a chapter.
+/// A teacher's text or subheading between the entries of a chapter.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct ChapterText {
     group: String,
     chapter: String,
-    /// Markdown.
+    /// Markdown, or the words of a subheading.
     pub text: String,
+    /// For a subheading: how many headings it stands below.
+    pub depth: Option<usize>,
 }
 
 /// An element of `index.json`.
@@ -205,6 +214,11 @@ pub fn map_parts(page: &PageHandle) -> Rc<Vec<MapPart>> {
 /// The entries. There are none until [`rows`] has loaded them.
 pub fn loaded_rows(page: &PageHandle) -> Rc<Vec<CourseIndexEntry>> {
     Rc::clone(&page.store::<LessonListCache>().read().entries)
+}
+
+/// Whether the teacher wants this lesson handed in.
+pub fn is_assigned(page: &PageHandle, name: &str) -> bool {
+    loaded_rows(page).iter().any(|row| row.lesson == name && row.assignment)
 }
 
 pub fn is_built_in(rows: &[CourseIndexEntry]) -> bool {

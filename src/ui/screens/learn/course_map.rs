@@ -1,6 +1,6 @@
 //! The course map: chapters and lessons, with their durations and the learner's progress.
 
-use super::course_index::{self, CourseIndexEntry, MapPart, STUDY_QUIZZES, Track};
+use super::course_index::{self, ChapterText, CourseIndexEntry, MapPart, STUDY_QUIZZES, Track};
 use super::course_path::{CoursePath, Destination, GAME_CHAPTER};
 use super::hand_in::StudentWorkControls;
 use super::map_entry::MapEntry;
@@ -64,6 +64,16 @@ fn draw_text(text: &str) -> Html {
     prose::draw_blocks(&markdown::parse_blocks(text).blocks, COURSE_FOLDER)
 }
 
+fn draw_chapter_text(ChapterText { text, depth, .. }: &ChapterText) -> Html {
+    let tag = match depth {
+        None => return html! { <div class="course-text">{ draw_text(text) }</div> },
+        Some(1) => "h4",
+        Some(2) => "h5",
+        Some(_) => "h6",
+    };
+    html! { <@{tag}>{ text }</@> }
+}
+
 fn draw_link(row: &CourseIndexEntry, href: &str) -> Html {
     html! {
         <li>
@@ -102,8 +112,10 @@ impl MapView<'_> {
         let parts =
             if self.path.rows.is_empty() { Rc::default() } else { course_index::map_parts(self.page) };
         let text_or_list = |parts: &[MapPart]| match parts {
-            [MapPart::Text(text)] => html! { <div class="course-text">{ draw_text(&text.text) }</div> },
-            _ => draw_list(parts.iter().filter_map(MapPart::entry).map(|row| self.draw_row(row)).collect()),
+            [MapPart::Text(text)] => draw_chapter_text(text),
+            _ => draw_list(
+                parts.iter().filter_map(MapPart::entry).map(|row| self.draw_with_note(row)).collect(),
+            ),
         };
         let chapter = |own: &[MapPart]| {
             let (group, title) = own[0].chapter();
@@ -117,6 +129,15 @@ impl MapView<'_> {
             }
         };
         html! { <div class="chapters">{ for parts.chunk_by(|one, other| one.chapter() == other.chapter()).map(chapter) }</div> }
+    }
+
+    fn draw_with_note(&self, row: &CourseIndexEntry) -> Html {
+        html! {
+            <>
+                { self.draw_row(row) }
+                if let Some(note) = &row.note { <li class="course-text course-note">{ draw_text(note) }</li> }
+            </>
+        }
     }
 
     fn draw_built_in(&self) -> Html {
@@ -231,6 +252,7 @@ impl MapView<'_> {
 
         let (action, about) = match &screen {
             Some(ScreenRoute::Write(_)) => (Some("course-code"), describe_code(row, self.code)),
+            Some(ScreenRoute::Reading(_)) => (Some("course-reading"), say!("course-item-reading").into()),
             Some(_) => (Some("course-experiment"), say!("course-item-experiment").into()),
             None => (None, describe_lesson(row, record, state)),
         };

@@ -31,6 +31,7 @@ mod progress_change;
 mod proof_scene;
 pub mod prose;
 mod quiz_score;
+pub mod reading;
 mod repeated_answers;
 mod returned_summary;
 mod returned_work;

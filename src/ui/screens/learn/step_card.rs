@@ -104,7 +104,7 @@ pub fn StepCard() -> Html {
                         <div class="hand-in"><StudentNameForm /></div>
                     }
                 } else if can_hand_in {
-                    <HandInForm open={open.is_teachers() && !open.is_returned} />
+                    <HandInForm open={(open.is_teachers() || course_index::is_assigned(&page, open.name())) && !open.is_returned} />
                 }
                 if let Some(experiment) = open.experiment.as_ref().filter(|_| is_end) {
                     <p title={say!("lab-repair-hint", count = experiment.rules.len()).to_string()}>

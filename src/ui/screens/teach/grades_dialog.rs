@@ -1,8 +1,8 @@
 //! Grades a class in a dialog: a lesson or a course, and the students' files in, a table and a workbook out.
 
-use super::assignment_choice::AssignmentChoice;
 use super::course_folder::DroppedCourseFolder;
 use super::course_grades::CourseGrades;
+use super::course_grading::CourseGrading;
 use super::grade_table::{draw_progress, draw_results};
 use super::grading_store::{GradedAssignmentKind, GradingStore};
 use crate::collections::sort_by_key;
@@ -103,9 +103,8 @@ pub fn GradesDialog() -> Html {
         Some(Ok(job @ WorkerJob::Grade(..))) if !files.is_empty() => {
             html! { <LessonGrades job={job.clone()} {files} /> }
         }
-        Some(Ok(job)) if !files.is_empty() => {
-            html! { <CourseGrades job={job.clone()} files={[given.course_files.clone(), files].concat()} /> }
-        }
+        Some(Ok(WorkerJob::GradeCourse { .. })) if !files.is_empty() => Html::default(),
+        Some(Ok(job)) if !files.is_empty() => html! { <CourseGrades job={job.clone()} {files} /> },
         _ => element(
             "p",
             &say!("grade-missing", lesson = given.job.is_none(), files = files.len()).to_string(),
@@ -121,8 +120,8 @@ pub fn GradesDialog() -> Html {
                     <select class="field" name="grade-lesson" aria-label={say!("learn-lesson").to_string()} {onchange}>{ join(options.into_iter().map(option).collect()) }</select>
                     { file_pickers("grade") }
                 </p>
-                if let Some(Ok(WorkerJob::GradeCourse { paths, only })) = &given.job {
-                    <AssignmentChoice paths={paths.clone()} files={given.course_files.clone()} chosen={only.clone()} />
+                if let Some(Ok(WorkerJob::GradeCourse { paths, only, .. })) = &given.job {
+                    <CourseGrading paths={paths.clone()} files={given.course_files.clone()} chosen={only.clone()} students_files={given.files.clone()} />
                 }
                 { result }
                 { for given.left_out.iter().map(|sentence| element("p", sentence)) }

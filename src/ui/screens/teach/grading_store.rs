@@ -74,7 +74,7 @@ impl<F> GradingStore<F> {
     pub fn choose_course(&mut self, outline: String, paths: Vec<String>, files: Vec<F>) {
         self.choose(
             GradedAssignmentKind::Course(outline),
-            Some(WorkerJob::GradeCourse { paths, only: Vec::new() }),
+            Some(WorkerJob::GradeCourse { paths, only: Vec::new(), built_in: Vec::new() }),
         );
         self.course_files = files;
     }

@@ -3,6 +3,7 @@
 mod assignment_choice;
 mod course_folder;
 mod course_grades;
+mod course_grading;
 mod custom_lessons;
 mod grade_table;
 mod grades_dialog;

@@ -18,6 +18,8 @@ pub enum ScreenRoute {
     /// The map of the course.
     Course,
     Lesson(LessonLink),
+    /// A teacher's notes, with their path in the site.
+    Reading(String),
     /// *Raft on one page*. The address's fragment may name a section.
     Summary,
     /// *Make it vanish*, with a friend's attack if the address has one.
@@ -105,6 +107,8 @@ impl ScreenRoute {
             ScreenRoute::Summary
         } else if let Some(attack) = address.get("vanish") {
             ScreenRoute::Game((!attack.is_empty()).then(|| attack.into()))
+        } else if let Some(path) = address.get("learn").filter(|path| path.ends_with(".md")) {
+            ScreenRoute::Reading(path.into())
         } else if address.get("learn").is_some() || is_course_site && is_bare {
             ScreenRoute::Course
         } else if address.get("grade").is_some() {
@@ -124,6 +128,7 @@ impl ScreenRoute {
             ScreenRoute::Explore => if is_course_site { "?explore" } else { "" }.into(),
             ScreenRoute::Example(name) => format!("?show={}", encode(name)),
             ScreenRoute::Course => "?learn".into(),
+            ScreenRoute::Reading(path) => format!("?learn={}", encode(path)),
             ScreenRoute::Summary => "?summary".into(),
             ScreenRoute::Game(None) => "?vanish".into(),
             ScreenRoute::Game(Some(attack)) => format!("?vanish={}", encode(attack)),

@@ -55,6 +55,7 @@ fn every_screen_is_read_back_from_its_address() {
     let screens = [
         ScreenRoute::Explore,
         ScreenRoute::Course,
+        ScreenRoute::Reading("course/week 1/Q&A.md".into()),
         ScreenRoute::Summary,
         ScreenRoute::Game(None),
         ScreenRoute::Game(Some("disk.p1".into())),
