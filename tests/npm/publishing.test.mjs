@@ -54,14 +54,17 @@ test("no file of the teacher's is overwritten without a word", (t) => {
   assert.equal(text("c/b.pdf"), "b");
 });
 
-test("a new version of an assignment gets a warning, whose command grades the earlier work", (t) => {
+test("a new version of an assignment that 0.5 published gets a warning, whose command grades the earlier work", (t) => {
   const { place, publish, text } = createCourse(t);
   publish({ "c/course.md": "- quiz.md (assignment)\n", "c/quiz.md": LESSON, "EARLIER.md": LESSON });
   const [, version] = /^assignment: (\w+)/m.exec(text("site/course/quiz.md"));
   place.write("HANDED-IN/ada.json", JSON.stringify({ lessons: [{ lesson: `course/quiz.md@${version}`, answers: [[0, { chosen: 3, right: 0 }]] }] }));
   assert.doesNotMatch(publish({ "c/quiz.md": LESSON.replace("longest log", "most entries") }), /version/);
 
-  const said = publish({ "c/quiz.md": LESSON.replace("1222 ", "12222 ") });
+  assert.doesNotMatch(publish({ "c/quiz.md": `${LESSON}\n---\n\nSee you on Tuesday.\n` }), /version/);
+
+  publish({ "c/quiz.md": LESSON });
+  const said = publish({ "c/quiz.md": LESSON.replace("1222 ", "12222 "), "site/lessons/en/index.json": "[]" });
   assert.match(said, new RegExp(`quiz\\.md: warning: .*version changed from ${version}`));
   assert.match(place.must(`${PROGRAM} ${/npx wavetank (grade .*)/.exec(said)[1]}`), /ada +1 of 1/);
 });

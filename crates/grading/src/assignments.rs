@@ -4,6 +4,7 @@ use super::course_outline::{CourseOutline, OUTLINE_FILE, OutlineItem, OutlineIte
 use super::lesson_path_normalisation::{COURSE, NormalisedLessonPath, to_nfc};
 use super::stage_range::StageRange;
 use super::submission_walker::FileReadResult;
+use crate::collections::by_key;
 use crate::i18n::{LocalizedText, all, say};
 use crate::import;
 use crate::learn::lesson::{TEXT_MAX, parse_presented};
@@ -37,6 +38,7 @@ pub(super) enum AssignmentContent {
     Lesson {
         title: String,
         text: String,
+        translations: Vec<String>,
         /// The name under which students' work on it is stored.
         address: String,
     },
@@ -64,7 +66,7 @@ pub(super) fn read_outline(
     let text = read(at).and_then(|bytes| import::text(&bytes, TEXT_MAX));
     let text = text.map_err(|why| say!("grade-refused", file = OUTLINE_FILE, why))?;
     // An assignment is an item whatever it names, so only a lesson's spelling depends on the folder.
-    Ok(CourseOutline::parse_in(&text, &|name| name.ends_with(".md") && find_lesson(name, paths).is_some()))
+    Ok(CourseOutline::parse_in(&text, &|name| name.ends_with(".md") && !find_lesson(name, paths).is_empty()))
 }
 
 pub(super) fn read_assignments(
@@ -121,7 +123,7 @@ impl Assignment {
         let content = match &item.kind {
             OutlineItemKind::Lesson => read_lesson(&item.target, paths, read),
             OutlineItemKind::BuiltIn => match read_built_in(&item.target) {
-                Some(text) => parse_lesson(text, item.target.clone()),
+                Some(text) => parse_lesson(text, Vec::new(), item.target.clone()),
                 None => Err(say!("grade-built-in-missing").into()),
             },
             OutlineItemKind::Code { stages } => Ok(AssignmentContent::Code(*stages)),
@@ -170,12 +172,12 @@ pub(super) fn code_title(stages: StageRange) -> String {
     say!("grade-code-title", is_all = stages == StageRange::ALL, stages = stages.to_string()).into()
 }
 
-/// Finds a lesson, or else a translation, which has the same answers.
-fn find_lesson(target: &str, paths: &[String]) -> Option<usize> {
+/// Finds a lesson's file and then its translations, which have the same answers.
+fn find_lesson(target: &str, paths: &[String]) -> Vec<usize> {
     let wanted = NormalisedLessonPath::of(target);
     let texts = (0..paths.len())
         .filter(|at| paths[*at].ends_with(".md") && NormalisedLessonPath::of(&paths[*at]) == wanted);
-    texts.min_by_key(|at| paths[*at].len())
+    by_key(texts, |at| paths[*at].len())
 }
 
 fn read_lesson(
@@ -183,13 +185,19 @@ fn read_lesson(
     paths: &[String],
     read: &dyn Fn(usize) -> FileReadResult,
 ) -> Result<AssignmentContent, String> {
-    let at = find_lesson(target, paths).ok_or_else(|| say!("grade-lesson-missing"))?;
-    parse_lesson(import::text(&read(at)?, TEXT_MAX)?, format!("{COURSE}/{target}"))
+    let mut texts = find_lesson(target, paths).into_iter().map(|at| import::text(&read(at)?, TEXT_MAX));
+    let text = texts.next().ok_or_else(|| say!("grade-lesson-missing"))??;
+    // Answers are stored with the original's words too, so grading can do without a translation.
+    parse_lesson(text, texts.flatten().collect(), format!("{COURSE}/{target}"))
 }
 
-fn parse_lesson(text: String, address: String) -> Result<AssignmentContent, String> {
+fn parse_lesson(
+    text: String,
+    translations: Vec<String>,
+    address: String,
+) -> Result<AssignmentContent, String> {
     let (lesson, _) = parse_presented(&text).map_err(|errors| errors[0].to_string())?;
-    Ok(AssignmentContent::Lesson { title: lesson.title, text, address })
+    Ok(AssignmentContent::Lesson { title: lesson.title, text, translations, address })
 }
 
 /// Parses `1-3`, `stages 1 to 3` or `write 1-3`.

@@ -112,21 +112,22 @@ impl CourseGrader {
     fn add(&mut self, assignment: &Assignment) -> Result<(), String> {
         let title = assignment.name.heading.clone();
         match assignment.content.as_ref()? {
-            AssignmentContent::Lesson { text, address, .. } => {
-                self.add_lesson(title, &assignment.name.target, address, text)?
+            AssignmentContent::Lesson { text, translations, address, .. } => {
+                let file = assignment.name.target.as_str();
+                let mut lesson = ClassGrades::new(file, text)?;
+                lesson.set_address(address);
+                translations.iter().for_each(|text| lesson.add_translation(text));
+                self.add_lesson(title, file, lesson);
             }
             AssignmentContent::Code(stages) => self.add_code(title, *stages),
         }
         Ok(())
     }
 
-    fn add_lesson(&mut self, title: String, file: &str, address: &str, text: &str) -> Result<(), String> {
-        let mut lesson = ClassGrades::new(file, text)?;
-        lesson.set_address(address);
+    fn add_lesson(&mut self, title: String, file: &str, lesson: ClassGrades) {
         self.remarks.extend(lesson.warnings().into_iter().map(|why| say!("grade-refused", file, why).into()));
         self.columns.push(MarkColumn { title, most: lesson.most_points(), stages: None });
         self.lessons.push((self.columns.len() - 1, lesson));
-        Ok(())
     }
 
     fn add_code(&mut self, title: String, stages: StageRange) {

@@ -48,7 +48,10 @@ course-passed = { $stage ->
 
 ## The map of a teacher's course
 
-course-item-assignment = Assignment
+course-item-assignment = { $returned ->
+    [yes] Returned
+   *[no] Assignment
+}
 course-item-experiment = An experiment
 course-item-example = An example
 course-item-setup = A cluster to try out

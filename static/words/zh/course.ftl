@@ -48,7 +48,10 @@ course-passed = { $stage ->
 
 ## 教师课程的目录
 
-course-item-assignment = 作业
+course-item-assignment = { $returned ->
+    [yes] 已发还
+   *[no] 作业
+}
 course-item-experiment = 实验
 course-item-example = 示例
 course-item-setup = 可试验的集群

@@ -12,7 +12,7 @@ import { findLessonLine, isReading, withoutComments } from "./readings.js";
 /**
  * @typedef {import("../core.js").OutlineItem} OutlineItem
  * @typedef {OutlineItem | (Omit<OutlineItem, "kind"> & { kind: "reading" })} Item
- * @typedef {{ lesson: string, title: string, minutes: number, par?: number | null, file?: string, href?: string }} Row
+ * @typedef {{ lesson: string, title: string, minutes: number, par?: number | null, file?: string, original?: string, href?: string }} Row
  * @typedef {(language: string) => Row} Rows An item's row in the map of each language. The page replaces an empty title.
  */
 
@@ -61,8 +61,10 @@ export class Course {
   notes = [];
   /** @type {Map<string, string | Buffer>} The lessons, pictures and runs to publish, by their paths in the teacher's folder. */
   files = new Map();
-  /** @type {string[]} The teacher's lessons that are published with keys or solutions. */
+  /** @type {string[]} The teacher's lessons that are published with keys or solutions, apart from returned ones. */
   withSolutions = [];
+  /** @type {Map<string, string>} The teacher's own text of each lesson that is graded, by its original's path. */
+  graded = new Map();
   #folder;
   #page;
   #builtIn;
@@ -407,16 +409,17 @@ export class Course {
     const plain = this.#plain(item.target);
     const paths = this.#listTranslations(plain);
     if (paths.length === 0) return this.#refuse(item, `There is no file ${item.target}.`);
-    const texts = paths.map((path) => ({ path, checked: this.#check(path, item.isAssignment) }));
+    const texts = paths.map((path) => ({ path, checked: this.#check(path, item) }));
     const unread = texts.filter(({ checked }) => checked.text === "");
     for (const { path } of item.isAssignment ? [] : unread) this.#explainLesson(path);
     if (unread.length > 0) return undefined;
     for (const { path } of texts.filter(({ checked }) => checked.version !== texts[0].checked.version)) {
       this.#flaw(path, 1, `Its steps, commands, conditions or right answers differ from those of ${paths[0]}. Translate only the words.`);
     }
+    if (item.isAssignment) this.graded.set(paths[0], this.#text(paths[0]));
     return (language) => {
-      const { path, checked } = texts.find((text) => text.path === translate(plain, language)) ?? texts[0];
-      return { lesson: `${FOLDER}/${plain}`, file: `${FOLDER}/${path}`, title: checked.title, minutes: checked.minutes, par: checked.par };
+      const { path, checked: { title, minutes, par } } = texts.find((text) => text.path === translate(plain, language)) ?? texts[0];
+      return { lesson: `${FOLDER}/${plain}`, file: `${FOLDER}/${path}`, original: `${FOLDER}/${paths[0]}`, title, minutes, par };
     };
   }
 
@@ -432,16 +435,16 @@ export class Course {
 
   /**
    * @param {string} path
-   * @param {boolean} isAssignment
+   * @param {Item} item
    */
-  #check(path, isAssignment) {
-    const checked = this.#checkFile(path, this.#folder.read(path), isAssignment);
+  #check(path, { isAssignment, isReturned }) {
+    const checked = this.#checkFile(path, this.#folder.read(path), isAssignment && !isReturned);
     for (const [line, sentence] of checked.flaws) this.#flaw(path, line, sentence);
     for (const [line, sentence] of checked.warnings) this.#warn(path, line, sentence);
     if (checked.text === "") return checked;
 
     this.files.set(path, checked.text);
-    if (checked.hasSolutions) this.withSolutions.push(path);
+    if (checked.hasSolutions && !isReturned) this.withSolutions.push(path);
     for (const [line, address] of checked.links) {
       const why = this.#follow(readLink(address, path));
       if (why && checked.isStrict) this.#flaw(path, line, why);

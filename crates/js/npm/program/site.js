@@ -5,6 +5,7 @@ import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { Course, FOLDER } from "./course.js";
 import { CourseFolder } from "./course_folder.js";
+import { listEdits } from "./edits.js";
 import { Mistake } from "./mistake.js";
 import { listFiles, writeSite } from "./site_folder.js";
 
@@ -47,7 +48,7 @@ function map(course, language) {
   const items = course.entries.map(({ item, rows }) => {
     // A built-in lesson leaves its place in our course behind, so that it leads only where the teacher does.
     const row = { ...rows(language), track: undefined, successor: undefined };
-    return { line: item.line, row: { ...row, title: item.title ?? row.title, note: item.note ?? undefined, assignment: item.isAssignment } };
+    return { line: item.line, row: { ...row, title: item.title ?? row.title, note: item.note ?? undefined, assignment: item.isAssignment, returned: item.isReturned || undefined } };
   });
   const texts = course.texts.map(({ line, text }) => ({ line, row: { text } }));
   const subheadings = course.headings.filter(({ depth }) => depth > 0).map(({ line, depth, text }) => ({ line, row: { text, depth } }));
@@ -91,30 +92,6 @@ export function renderCourse(course, page) {
   return files;
 }
 
-/** @param {string | Buffer} lesson A students' copy names its version, and any other lesson none. */
-const readVersion = (lesson) => /^assignment: *(\w+)/m.exec(String(lesson))?.[1];
-
-/**
- * Warns of each assignment that the site has in another version.
- * @param {Course} course
- * @param {string} folder
- * @param {string} out
- */
-function compareVersions(course, folder, out) {
-  return course.entries.filter(({ item }) => item.kind === "lesson").flatMap(({ rows }) => {
-    const { lesson, file = lesson } = rows("en");
-    const path = file.slice(FOLDER.length + 1);
-    const before = existsSync(join(out, file)) ? readVersion(readFileSync(join(out, file))) : undefined;
-    const now = readVersion(course.files.get(path) ?? "");
-    if (!before || !now || before === now) return [];
-    return [
-      `${join(folder, path)}: warning: This assignment's version changed from ${before} to ${now}. Students begin it anew, and their earlier work does not count for this file. ` +
-        `To grade that work, get the earlier file from your backup or version control, keep it outside ${out}, and run: ` +
-        `npx wavetank grade HANDED-IN --assignment EARLIER.md --address "${lesson}"`,
-    ];
-  });
-}
-
 /**
  * Makes the site, unless the course has flaws.
  * @param {string} folder The teacher's.
@@ -130,11 +107,14 @@ export function makeSite(folder, pageFolder, out) {
     if (existsSync(out) && join(realpathSync.native(folder), sep).startsWith(join(realpathSync.native(out), sep))) {
       throw new Mistake(`${out} holds the course itself. Choose another folder with --out.`);
     }
-    notes.push(...compareVersions(course, folder, out));
+    notes.push(...listEdits(course, folder, out));
     notes.push(...writeSite(out, new Map([...page, ...renderCourse(course, page)])));
   }
 
-  const assignments = entries.filter(({ item }) => item.isAssignment && item.kind === "lesson").length;
-  const summary = `“${course.title}”: ${entries.length} ${entries.length === 1 ? "item" : "items"} on the map, ${assignments} without solutions.`;
+  const hidden = entries.filter(({ item }) => item.isAssignment && !item.isReturned && item.kind === "lesson").length;
+  const returned = entries.filter(({ item }) => item.isReturned).length;
+  const counts = [`${entries.length} ${entries.length === 1 ? "item" : "items"} on the map`, `${hidden} without solutions`];
+  if (returned > 0) counts.push(`${returned} returned`);
+  const summary = `“${course.title}”: ${counts.join(", ")}.`;
   return { flaws, notes, summary, withSolutions, linked: [...course.attachments.linked] };
 }

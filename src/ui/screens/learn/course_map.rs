@@ -259,7 +259,7 @@ impl MapView<'_> {
         let missed = self.path.missed(row).len();
         let facts = html! {
             <>
-                if row.assignment { <span class="course-assignment">{ say!("course-item-assignment").into_html() }</span>{ " · " } }
+                if row.assignment { <span class="course-assignment">{ say!("course-item-assignment", returned = row.returned).into_html() }</span>{ " · " } }
                 { about }
                 if missed > 0 { { " · " }<span class="course-missed">{ say!("learn-missed", missed).into_html() }</span> }
             </>

@@ -1,0 +1,45 @@
+// Compares a course's assignments with those of its earlier site, and says what the edits mean for students' work.
+
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describeEdits } from "../core.js";
+import { FOLDER } from "./course.js";
+
+/** @param {string} path */
+const readIfPresent = (path) => (existsSync(path) ? readFileSync(path, "utf8") : "");
+
+/** @param {string | Buffer} lesson A students' copy names its version, and any other lesson none. */
+const readVersion = (lesson) => /^assignment: *(\w+)/m.exec(String(lesson))?.[1];
+
+/**
+ * Whether a site stores answers by position alone, as those of 0.5 and earlier do. Their maps name no originals.
+ * @param {string} out
+ */
+const isPositional = (out) => !readIfPresent(join(out, "lessons/en/index.json")).includes('"original":');
+
+/**
+ * Returns a warning for each edit that touches a question or a task.
+ * @param {import("./course.js").Course} course
+ * @param {string} folder The teacher's.
+ * @param {string} out
+ */
+export function listEdits(course, folder, out) {
+  return course.entries.flatMap(({ rows }) => {
+    const { lesson, original = "" } = rows("en");
+    const path = original.slice(FOLDER.length + 1);
+    const text = course.graded.get(path);
+    const published = text === undefined ? "" : readIfPresent(join(out, original));
+    if (text === undefined || published === "") return [];
+
+    const warnings = describeEdits(published, text);
+    const [before, now] = [published, course.files.get(path) ?? ""].map(readVersion);
+    if (before && now && before !== now && isPositional(out)) {
+      warnings.push(
+        `This assignment's version changed from ${before} to ${now}, and the earlier site stored answers by position. Students begin it anew. ` +
+          `To grade their earlier work, get the earlier file from your backup or version control, keep it outside ${out}, and run: ` +
+          `npx wavetank grade HANDED-IN --assignment EARLIER.md --address "${lesson}"`,
+      );
+    }
+    return warnings.map((warning) => `${join(folder, path)}: warning: ${warning}`);
+  });
+}
