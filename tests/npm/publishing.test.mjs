@@ -69,6 +69,14 @@ test("a new version of an assignment that 0.5 published gets a warning, whose co
   assert.match(place.must(`${PROGRAM} ${/npx wavetank (grade .*)/.exec(said)[1]}`), /ada +1 of 1/);
 });
 
+test("choices that move get a warning only on a site of 0.5", (t) => {
+  const { publish } = createCourse(t);
+  const swapped = LESSON.replace(/(- S1 .*\n)(- S2 .*\n)/, "$2$1");
+  publish({ "c/course.md": "- quiz.md (assignment)\n", "c/quiz.md": LESSON });
+  assert.doesNotMatch(publish({ "c/quiz.md": swapped }), /has moved/);
+  assert.match(publish({ "c/quiz.md": LESSON, "site/lessons/en/index.json": "[]" }), /quiz\.md: warning: The choice “S2” has moved/);
+});
+
 test("links publish their files, and those that lead nowhere stop only a lesson of format 3", (t) => {
   const { publish, published } = createCourse(t);
   const links = "[a](a%20b.pdf#page=2) [r](run.wavetank.json) [q](../quiz.md)\n\n[u](unlisted.md)\n\n[m](missing.pdf)";

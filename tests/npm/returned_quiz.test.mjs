@@ -43,7 +43,10 @@ test("a corrected quiz keeps its marks, and comes back with the key", async (t) 
   const browser = await launch();
   t.after(() => browser.close().then(() => server.close()));
   const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1440, height: 900 } });
+  const session = await page.context().newCDPSession(page);
   const visit = async (query) => {
+    // The host lets a browser keep its files for ten minutes, and each visit is on another day.
+    await session.send("Network.clearBrowserCache");
     await page.goto(`${server.url}?${query}`);
     await started(page);
   };

@@ -21,14 +21,14 @@ pub enum BlockKind {
     Bullet(String),
 }
 
-pub struct Block {
+pub struct OutlineBlock {
     pub kind: BlockKind,
     /// Indexes into the source's lines.
     pub lines: Range<usize>,
 }
 
 /// Returns the blocks in their order. It removes the fences around code whose bullets are all items.
-pub fn find(source: &mut Source, is_item: &dyn Fn(&Source, &str) -> bool) -> Vec<Block> {
+pub fn find(source: &mut Source, is_item: &dyn Fn(&Source, &str) -> bool) -> Vec<OutlineBlock> {
     for _ in 0..FENCE_ROUNDS_MAX {
         let (blocks, mut code) = parse(source);
         code.retain(|lines| {
@@ -49,13 +49,13 @@ pub fn find(source: &mut Source, is_item: &dyn Fn(&Source, &str) -> bool) -> Vec
 }
 
 /// Returns the headings and bullets, and the lines of each block of code.
-fn parse(source: &Source) -> (Vec<Block>, Vec<Range<usize>>) {
+fn parse(source: &Source) -> (Vec<OutlineBlock>, Vec<Range<usize>>) {
     let lines: Vec<String> = source.lines.iter().map(|line| respell(line)).collect();
     let text = lines.join("\n");
     let line_ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
     let line_at = |offset: usize| line_ends.partition_point(|end| *end < offset);
 
-    let mut blocks: Vec<Block> = Vec::new();
+    let mut blocks: Vec<OutlineBlock> = Vec::new();
     let mut code = Vec::new();
     let mut open_tags = Vec::new();
     for (event, range) in Parser::new(&text).into_offset_iter() {
@@ -65,14 +65,17 @@ fn parse(source: &Source) -> (Vec<Block>, Vec<Range<usize>>) {
             // A paragraph of several lines above a rule is seldom meant as a chapter.
             (Event::Start(Tag::Heading { level, .. }), []) if all.len() <= 2 => {
                 let text = source.to_plain(&text[range]);
-                blocks.push(Block { kind: BlockKind::Heading { level: *level as usize, text }, lines: all });
+                blocks.push(OutlineBlock {
+                    kind: BlockKind::Heading { level: *level as usize, text },
+                    lines: all,
+                });
             }
             (Event::Start(Tag::CodeBlock(_)), []) => code.push(all),
             (Event::Start(Tag::Item), [_]) if let Some(bullet) = strip_bullet(&source.lines[first]) => {
-                blocks.push(Block { kind: BlockKind::Bullet(bullet.into()), lines: first..first + 1 });
+                blocks.push(OutlineBlock { kind: BlockKind::Bullet(bullet.into()), lines: first..first + 1 });
             }
             (Event::SoftBreak | Event::HardBreak, [TagEnd::List(_), ..]) => {
-                if let Some(Block { kind: BlockKind::Bullet(bullet), lines }) = blocks.last_mut()
+                if let Some(OutlineBlock { kind: BlockKind::Bullet(bullet), lines }) = blocks.last_mut()
                     && lines.end == first + 1
                     && lines.end < source.lines.len()
                     && (open_tags.contains(&TagEnd::Link) || continues(source, lines))

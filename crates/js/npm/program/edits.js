@@ -17,6 +17,32 @@ const readVersion = (lesson) => /^assignment: *(\w+)/m.exec(String(lesson))?.[1]
  */
 const isPositional = (out) => !readIfPresent(join(out, "lessons/en/index.json")).includes('"original":');
 
+/** @param {string | Buffer} lesson A students' copy, in which no choice is ticked. */
+const listChoices = (lesson) => String(lesson).match(/(?<=^- \[ \] ).*/gm) ?? [];
+
+/**
+ * Says what an edit means for answers that are stored by position.
+ * @param {string} published The students' earlier copy.
+ * @param {string | Buffer} copy Their new one.
+ * @param {{ lesson: string, out: string }} place
+ */
+function describePositionalEdit(published, copy, { lesson, out }) {
+  const [before, now] = [published, copy].map(readVersion);
+  if (!before || !now) return [];
+  if (before !== now) {
+    return [
+      `This assignment's version changed from ${before} to ${now}, and the earlier site stored answers by position. Students begin it anew. ` +
+        `To grade their earlier work, get the earlier file from your backup or version control, keep it outside ${out}, and run: ` +
+        `npx wavetank grade HANDED-IN --assignment EARLIER.md --address "${lesson}"`,
+    ];
+  }
+
+  const [old, choices] = [published, copy].map(listChoices);
+  const moved = old.find((choice, at) => choice !== choices[at] && choices.includes(choice) && old.includes(choices[at]));
+  if (!moved) return [];
+  return [`The choice “${moved}” has moved, and the earlier site stored answers by position, so those answers now mean another choice. If students have begun, move it back and use “order:”.`];
+}
+
 /**
  * Returns a warning for each edit that touches a question or a task.
  * @param {import("./course.js").Course} course
@@ -32,14 +58,7 @@ export function listEdits(course, folder, out) {
     if (text === undefined || published === "") return [];
 
     const warnings = describeEdits(published, text);
-    const [before, now] = [published, course.files.get(path) ?? ""].map(readVersion);
-    if (before && now && before !== now && isPositional(out)) {
-      warnings.push(
-        `This assignment's version changed from ${before} to ${now}, and the earlier site stored answers by position. Students begin it anew. ` +
-          `To grade their earlier work, get the earlier file from your backup or version control, keep it outside ${out}, and run: ` +
-          `npx wavetank grade HANDED-IN --assignment EARLIER.md --address "${lesson}"`,
-      );
-    }
+    if (isPositional(out)) warnings.push(...describePositionalEdit(published, course.files.get(path) ?? "", { lesson, out }));
     return warnings.map((warning) => `${join(folder, path)}: warning: ${warning}`);
   });
 }

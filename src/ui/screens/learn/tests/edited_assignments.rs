@@ -205,6 +205,15 @@ fn a_returned_assignment_shows_the_answers_beside_the_key_and_stores_nothing() {
 }
 
 #[test]
+fn work_of_an_earlier_release_is_returned_too() {
+    let tab = StudentTab::at(&Rc::default(), "/");
+    let file = StoredProgress::parse(&finish_quiz().file_of_earlier_release()).unwrap();
+    student_profiles::merge_file(&tab.0, file);
+    tab.open_shown(QUIZ, ShownLesson::with_key(QUIZ), true, 0);
+    assert_eq!(tab.lesson().returned.as_ref().unwrap().score(), (5, 5));
+}
+
+#[test]
 fn a_practice_lesson_accepts_either_answer() {
     let text = edit(WRONG, "- [x] The length of the logs\n").replace("order:", "select: any\norder:");
     for (chosen, right) in [(0, 0), (1, 1), (2, 0)] {
