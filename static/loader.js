@@ -2,7 +2,7 @@
 
 import englishLessons from "./lessons/en/index.json" with { type: "json" };
 import chineseLessons from "./lessons/zh/index.json" with { type: "json" };
-import { isPacked, unpack } from "./unpack.js";
+import { isPacked, readText, unpack } from "./unpack.js";
 
 /** The catalogues can't supply these, because they are part of the download. The English introduction is in index.html. */
 const TEXTS = {
@@ -80,13 +80,14 @@ async function downloadAndStart(options) {
   const script = new URL(readMeta("page-module"), document.baseURI);
   // A browser remembers a failed import by its address.
   if (options.cache === "reload") script.hash = String(Date.now());
+  const catalogue = `words-${document.documentElement.lang}`;
   const [{ default: init }, module, words] = await Promise.all([
     import(script.href),
     fetchAsset("page-wasm", options).then(loadModule),
-    fetchAsset(`words-${document.documentElement.lang}`, options).then((response) => response.text()),
+    fetchAsset(catalogue, options).then((response) => readText(readMeta(catalogue), response)),
   ]);
-  // For src/ui/browser/language.rs.
-  Object.assign(globalThis, { wavetankWords: words });
+  // For language.rs and fetch.rs in src/ui/browser.
+  Object.assign(globalThis, { wavetankWords: words, wavetankReadText: readText });
   await init({ module_or_path: module });
 }
 

@@ -1,6 +1,8 @@
 // Long work beside the page, in the module of jobs or in that of trials (src/bin). Each message has a job, and the first also says
 // where the module and its messages are. Answers go back as JSON, in the order of the jobs; an error goes back as an object.
 
+import { readText } from "./unpack.js";
+
 /** @typedef {(job: string, files: File[]) => void} RunJob */
 
 /**
@@ -36,7 +38,7 @@ async function start({ module, wasm, catalogue }, cache) {
   const [{ default: init, runTrials }, code, words] = await Promise.all([
     importScript(module, cache),
     download(wasm, cache),
-    catalogue && download(catalogue, cache).then((response) => response.text()),
+    catalogue && download(catalogue, cache).then((response) => readText(catalogue, response)),
   ]);
   await init({ module_or_path: code });
   if (runTrials) return (job) => postMessage(runTrials(job));

@@ -17,7 +17,7 @@ const CACHE = `wavetank builds ${scope}`;
 const OLD_CACHE = `wavetank ${scope}`;
 const SHARED_CACHE = "wavetank";
 /** Files that only earlier releases had. */
-const RETIRED = /^(late|language-zh|page)-[0-9a-f]{16}\.\w+$/;
+const RETIRED = /^(late|language-zh|page|words)-[0-9a-f]{16}\.\w+$/;
 const STEMS = new Set(["", ...FILES].map((path) => path.replace(HASH, "")));
 
 /**

@@ -91,6 +91,8 @@ test("a corrected quiz keeps its marks, and comes back with the key", async (t) 
 
   assert.doesNotMatch(publish("returned", true), /warning/);
   assert.match(grade("c").stdout, /^ada,101,,6$/m);
+  await visit("lesson=course/quiz.md");
+  await card(page).getByText("6 of 7 points").waitFor();
   await visit("learn");
   await page.locator('[data-lesson="course/quiz.md"]', { hasText: "Returned" }).click();
   await card(page).getByText("6 of 7 points").waitFor();

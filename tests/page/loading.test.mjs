@@ -15,6 +15,7 @@ const { open, server: serverAt } = harness({ newTabs: true });
 /** The most that a visitor downloads, compressed, until input works. */
 const BYTES_MAX = 2_050_000;
 const MODULE = "**/page-*.xz";
+const WORDS = "**/words-*.xz";
 
 const notice = (page) => page.locator("#load-notice");
 const readMeta = (page, name) => page.locator(`meta[name=${name}]`).getAttribute("content");
@@ -37,7 +38,7 @@ for (const [size, language, sentence] of [[SIZES.wide, "en", /majority/], [SIZES
     let resume;
     const resumed = new Promise((resolve) => (resume = resolve));
     const intercept = async (path, body, response) => {
-      if (!path.endsWith(".xz")) return;
+      if (!/page-\w+\.xz$/.test(path)) return;
       response.writeHead(200, { "content-type": "application/x-xz" }).write(body.subarray(0, body.length >> 1));
       await resumed;
       response.end(body.subarray(body.length >> 1));
@@ -68,7 +69,7 @@ for (const [size, language, sentence] of [[SIZES.wide, "en", /majority/], [SIZES
 
     const paths = answers.map(({ path }) => path.replace(base, "./"));
     assert.deepEqual(paths, [...new Set(paths)]);
-    assert.deepEqual(paths.filter((path) => path.endsWith(".ftl")), [await readMeta(page, `words-${language}`)]);
+    assert.deepEqual(paths.filter((path) => path.startsWith("./words-")), [await readMeta(page, `words-${language}`)]);
     assert.deepEqual(paths.filter((path) => path.startsWith("./manual/")), []);
     const bytes = answers.reduce((sum, answer) => sum + answer.bytes, 0);
     t.diagnostic(`${bytes} bytes until input works`);
@@ -93,15 +94,16 @@ test("our modules have no messages, and no path of the builder's machine", async
 
 test("each kind of failed download names its cause and offers to try again, until the page starts", async (t) => {
   const page = await openTab(t);
-  const packed = await readFile(join(DIST, (await listFiles(DIST)).find((name) => name.endsWith(".xz"))));
+  const packed = await readFile(join(DIST, (await listFiles(DIST)).find((name) => /^page-\w+\.xz$/.test(name))));
   const failures = [
     ["**/page-*.js", (route) => route.abort(), /imported module/],
     [MODULE, (route) => route.abort(), /Failed to fetch/],
     [MODULE, (route) => route.fulfill({ body: "\0asm", contentType: "application/wasm" }), /CompileError/],
     [MODULE, (route) => route.fulfill({ body: packed.subarray(0, 100_000) }), /damaged/],
     [MODULE, (route) => route.fulfill({ body: Buffer.from(packed).fill(0, 50_000, 50_010) }), /damaged/],
-    ["**/*.ftl", (route) => route.fulfill({ status: 404 }), /HTTP 404/],
-    ["**/*.ftl", (route) => route.fulfill({ body: "<p>Log in</p>", contentType: "text/html" }), /text\/html/],
+    [WORDS, (route) => route.fulfill({ status: 404 }), /HTTP 404/],
+    [WORDS, (route) => route.fulfill({ body: packed.subarray(0, 1000) }), /words-\w+\.xz may be damaged/],
+    [WORDS, (route) => route.fulfill({ body: "<p>Log in</p>", contentType: "text/html" }), /text\/html/],
   ];
   const retry = () => notice(page).getByRole("button", { name: "Try again" }).click();
   for (const [n, [file, answer, cause]] of failures.entries()) {

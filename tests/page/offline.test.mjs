@@ -153,7 +153,7 @@ test("a stalled host leaves the copy to open, and its new build is offered once 
 
   // First nothing arrives, and then all but the module.
   const tab = await page.context().newPage();
-  for (host.stalls of [/./, /\.xz$/]) {
+  for (host.stalls of [/./, /page-\w+\.xz$/]) {
     await tab.goto(`${server.url}?seed=8`);
     assert.deepEqual([await readLessonTitle(tab), await readBuild(tab), await offer(tab).count()], [OLD_TITLE, old, 0]);
   }

@@ -25,8 +25,8 @@ const unpackOnce = remember(unpackXz);
 /**
  * Serves `folder` at http://127.0.0.1:PORT and `base` (which starts and ends with `/`).
  * Gives the address, the list of answers so far ({ path, status, bytes } each, bytes as sent), and
- * `close()`. Without `compress`, files are sent as they are. With `unpack`, the page's module is sent as the offline
- * copy has it, which saves a third of the work of a load. `intercept(path, body, response)` may answer a request itself.
+ * `close()`. Without `compress`, files are sent as they are. With `unpack`, packed files are sent as the offline
+ * copy has them, which saves a third of the work of a load. `intercept(path, body, response)` may answer a request itself.
  */
 export async function serve(folder, { base = "/", port = 0, compress = true, unpack = false, intercept } = {}) {
   const answers = [];

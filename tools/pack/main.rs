@@ -1,4 +1,4 @@
-//! Packs the page's module as xz, from standard input to standard output. `static/unpack.js` is the other end.
+//! Packs a file of the page as xz, from standard input to standard output. `static/unpack.js` is the other end.
 
 use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use std::io::{self, Write};

@@ -1,4 +1,4 @@
-// Trunk's hook after a build: packs the module, names files by their content, lists the licences, and writes the service worker.
+// Trunk's hook after a build: packs the module and messages, names files by their content, lists the licences, and writes the service worker.
 // Trunk hashes neither workers nor copied files, so an open tab could mix two deployments.
 
 import { buildSync, transformSync } from "esbuild";
@@ -54,10 +54,11 @@ function removeHiddenFiles() {
 }
 
 /**
- * Replaces a module with its packed form, and returns the new name.
+ * In a release, replaces a file with its packed form. Returns its name.
  * @param {string} path
  */
 function pack(path) {
+  if (profile !== "release") return path;
   const name = `${parse(path).name}.xz`;
   const input = readFileSync(inSite(path));
   writeFileSync(inSite(name), execFileSync("cargo", ["run", "--quiet", "--release", "--package", "pack"], { input, maxBuffer: Infinity }));
@@ -68,7 +69,7 @@ function pack(path) {
 /** Hashes the code, styles and messages, and returns the elements that name them. */
 function linkAssets() {
   const script = base + addHash("page.js");
-  const wasm = addHash(profile === "release" ? pack("page_bg.wasm") : "page_bg.wasm", "page");
+  const wasm = addHash(pack("page_bg.wasm"), "page");
   const catalogues = readdirSync(inSite("")).toSorted().filter((file) => file.endsWith(".ftl"));
   const source = readSourceAddress(process.env);
   return [
@@ -85,7 +86,7 @@ function linkAssets() {
     writeMeta("page-trials-wasm", base + addHash("trials_bg.wasm", "trials")),
     writeMeta("page-write", `${addHash("sandbox", "write")}/write`),
     ...(source ? [writeMeta("page-source", source)] : []),
-    ...catalogues.map((file) => writeMeta(parse(file).name, base + addHash(file, "words"))),
+    ...catalogues.map((file) => writeMeta(parse(file).name, base + addHash(pack(file), "words"))),
     `<link rel="icon" href="${base}${addHash("icon.svg")}" type="image/svg+xml">`,
   ].join("\n");
 }

@@ -1,7 +1,8 @@
 //! Fetches the site's static files on demand.
 
-use super::dom;
+use super::{dom, files};
 use crate::i18n::say;
+use js_sys::{Function, Promise};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Request, Response};
@@ -48,6 +49,15 @@ async fn fetch_text(path: &str) -> Result<String, JsValue> {
     if !response.ok() {
         return Err(say!("page-status-code", code = response.status().to_string()).to_string().into());
     }
-    let text = JsFuture::from(response.text()?).await?;
+    let text = JsFuture::from(read_text(path, &response)?).await?;
     Ok(text.as_string().unwrap_or_default())
+}
+
+/// A release packs its catalogues, and `static/loader.js` supplies the decoder.
+fn read_text(path: &str, response: &Response) -> Result<Promise, JsValue> {
+    if !path.ends_with(".xz") {
+        return response.text();
+    }
+    let read: Function = files::get_property(&js_sys::global(), "wavetankReadText").dyn_into()?;
+    read.call2(&JsValue::NULL, &path.into(), response)?.dyn_into()
 }

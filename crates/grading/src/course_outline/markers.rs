@@ -27,10 +27,11 @@ pub struct Markers {
 /// Takes the markers from both ends of a text, and returns the rest.
 pub fn take(mut text: &str) -> (Markers, &str) {
     let mut markers = Markers::default();
+    let returned: &[&str] = if is_still_open(text) { &[] } else { &RETURNED_MARKERS };
     loop {
         text = text.trim();
         let lower = text.to_ascii_lowercase();
-        let mut all = RETURNED_MARKERS.into_iter().chain([MARKER]);
+        let mut all = returned.iter().copied().chain([MARKER]);
         let Some(marker) = all.find(|it| lower.starts_with(it) || lower.ends_with(it)) else {
             return (markers, text);
         };
@@ -39,6 +40,14 @@ pub fn take(mut text: &str) -> (Markers, &str) {
         markers.is_assignment = true;
         markers.is_returned |= marker != MARKER;
     }
+}
+
+/// Whether “(returned)” can only be a part of a sentence, as in “(assignment), to be (returned)”.
+fn is_still_open(text: &str) -> bool {
+    let joined = text.to_ascii_lowercase().replace(char::is_whitespace, "");
+    joined.contains(MARKER)
+        && !joined.contains("(assignment)(returned)")
+        && !joined.contains("(returned)(assignment)")
 }
 
 /// Returns where the first marker of a text begins, or the first brackets that are plainly meant as one.

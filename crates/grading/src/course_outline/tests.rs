@@ -194,7 +194,8 @@ fn only_the_teachers_own_lesson_can_be_returned() {
         let is_refused = |item: &OutlineItem| matches!(&item.kind, OutlineItemKind::Invalid { why } if why.contains("your own"));
         assert!(outline.items.iter().map(is_refused).eq([false, false, true, true, true]), "{marker}");
     }
-    let outline = read("## Quiz (returned)\n- [Quiz (returned)](a.md)\n- b.md (assignment)");
+    let outline =
+        read("## Quiz (returned)\n- [Quiz (returned)](a.md)\n- b.md (assignment), to be (returned)");
     assert!(describe(&outline) == "a.md; b.md*" && outline.items.iter().all(|it| !it.is_returned));
 }
 

@@ -41,7 +41,10 @@ pub fn open_loaded(page: &PageHandle, found: Option<LoadedLesson>) {
     open.shuffle = open.is_review().then(fresh_seed);
     // A finished lesson begins again, but the final quiz and a returned assignment show their scores.
     let begins_again = open.is_last() && open.name() != FINAL_QUIZ && !open.is_returned;
-    let step = link.step.checked_sub(1).unwrap_or(if begins_again { 0 } else { open.progress.step });
+    // A teacher's link without a step leads to the first one, until the assignment is returned.
+    let is_bare_link = page.addressed_screen() == ScreenRoute::Lesson(LessonLink { step: 0, ..link.clone() });
+    let named = link.step.checked_sub(1).filter(|_| !(open.is_returned && is_bare_link));
+    let step = named.unwrap_or(if begins_again { 0 } else { open.progress.step });
     // A question is asked anew, unless Reload, Back or another language returns to the step that the address names.
     let is_return = page.addressed_screen() == ScreenRoute::Lesson(link);
     let asks_anew = !is_return
