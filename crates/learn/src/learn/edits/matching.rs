@@ -126,7 +126,9 @@ fn rank_pairs(
             if is_task(before) == is_task(now) && (text >= ALIKE || is_recognisable(before, now)) {
                 let exact =
                     50 * u32::from(before.scene == now.scene) + 200 * u32::from(has_same_words(before, now));
-                pairs.push((2 * text + intro + options + exact, *from, *to));
+                // Questions often differ in one number alone, which changes few trigrams.
+                let numbers = 100 * u32::from(!replaces_number(&before.text, &now.text));
+                pairs.push((2 * text + intro + options + exact + numbers, *from, *to));
             }
         }
     }

@@ -7,6 +7,8 @@ use rand::{RngExt, SeedableRng};
 use std::collections::BTreeMap;
 
 const SEEDS: u64 = 600;
+/// Rewords one of two questions that differ only in a server, and gives the other a new choice.
+const SIBLINGS_SEED: u64 = 194;
 const ROUNDS: usize = 3;
 
 /// Each question in English and Chinese, and then reworded.
@@ -184,7 +186,7 @@ fn expect_points(id: usize, item: &Item, given: &Given) -> Option<u32> {
 fn each_mark_is_right_or_named_as_uncertain() {
     let seeds = if std::env::var_os("WAVETANK_LONG").is_some() { SEEDS } else { SEEDS / 10 };
     let (mut certain, mut named, mut needless) = (0, 0, 0);
-    for seed in 0..seeds {
+    for seed in (0..seeds).chain([SIBLINGS_SEED]) {
         let rng = &mut Xoshiro256PlusPlus::seed_from_u64(seed);
         let is_harmless = seed % 3 == 0;
         let item = Item { choices: vec![0, 1, 2], unused: 3, key: vec![0], ..Item::default() };
