@@ -18,7 +18,7 @@ const readVersion = (lesson) => /^assignment: *(\w+)/m.exec(String(lesson))?.[1]
 const isPositional = (out) => !readIfPresent(join(out, "lessons/en/index.json")).includes('"original":');
 
 /** @param {string | Buffer} lesson A students' copy, in which no choice is ticked. */
-const listChoices = (lesson) => String(lesson).match(/(?<=^- \[ \] ).*/gm) ?? [];
+const listChoices = (lesson) => Array.from(String(lesson).matchAll(/^- \[ \] (.*)/gm), ([, words]) => words);
 
 /**
  * Says what an edit means for answers that are stored by position.

@@ -13,7 +13,6 @@ use super::open_lesson_state::{LoadedLesson, OpenLessonState};
 use super::{lesson_progress_store, scripted_run_playback, step_navigation, student_profiles};
 use crate::grading::{ClassGrades, SubmittedFile};
 use crate::learn::lesson::{ShownLesson, parse_presented, without_solutions};
-use crate::learn::progress::SubmittedSolution;
 use crate::learn::stored_progress::StoredProgress;
 use crate::sim::Setup;
 use crate::timeline::StartState;
@@ -86,23 +85,6 @@ impl StudentTab {
             &self.0.latest(),
             Some(LoadedLesson { presentation, versioned_name, shown, is_returned, ..lesson.into() }),
         );
-    }
-
-    /// Stores the solution in the teacher's text as the student's own.
-    fn store_solution(&self, text: &str, step: usize) {
-        let (lesson, _) = parse_presented(text).unwrap();
-        let mut run = lesson.opening(step).unwrap();
-        let from = run.world().events();
-        lesson.steps[step].solutions[0].perform(&mut run).unwrap();
-        lesson_progress_store::update_lesson(&self.0, |open| {
-            open.progress.reached.push((step, 0));
-            open.progress.works.push(SubmittedSolution {
-                step,
-                goals: vec![0],
-                from,
-                run: run.recording().into(),
-            });
-        });
     }
 
     /// Grades the student's file against the teacher's text.

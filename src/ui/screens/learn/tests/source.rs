@@ -2,11 +2,12 @@
 
 use super::StudentTab;
 use crate::kv::Op;
-use crate::learn::lesson::{LessonButtonOrSlider, LessonScript};
+use crate::learn::lesson::{LessonButtonOrSlider, LessonScript, parse_presented};
+use crate::learn::progress::SubmittedSolution;
 use crate::sim::{Action, ClientId};
 use crate::timeline::Run;
 use crate::ui::commands::{self, RequestRoute};
-use crate::ui::screens::learn::{attempt_tracking, source};
+use crate::ui::screens::learn::{attempt_tracking, lesson_progress_store, source};
 
 /// Long enough for a client to get its answer.
 const PAUSE_US: u64 = 60_000;
@@ -19,6 +20,23 @@ impl StudentTab {
     fn show(&self, run: &Run) {
         self.0.run_store().load(&run.recording()).unwrap();
         attempt_tracking::check_new_events(&self.0);
+    }
+
+    /// Stores the solution in the teacher's text as the student's own.
+    pub(super) fn store_solution(&self, text: &str, step: usize) {
+        let (lesson, _) = parse_presented(text).unwrap();
+        let mut run = lesson.opening(step).unwrap();
+        let from = run.world().events();
+        lesson.steps[step].solutions[0].perform(&mut run).unwrap();
+        lesson_progress_store::update_lesson(&self.0, |open| {
+            open.progress.reached.push((step, 0));
+            open.progress.works.push(SubmittedSolution {
+                step,
+                goals: vec![0],
+                from,
+                run: run.recording().into(),
+            });
+        });
     }
 
     pub(super) fn wait(&self) {
