@@ -4,7 +4,7 @@
 //! indentation, HTML nor a fence hides an item. So the parser gets a respelt copy with the same lines.
 
 use super::markers::MARKER;
-use super::source::Source;
+use super::source::{Source, strip_bullet};
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 use std::ops::Range;
 
@@ -113,17 +113,4 @@ fn respell(line: &str) -> String {
     } else {
         line.into()
     }
-}
-
-/// Returns what follows the bullet or number of a list item.
-fn strip_bullet(line: &str) -> Option<&str> {
-    let line = line.trim_start();
-    let after_digits = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
-    let rest = if after_digits.len() < line.len() {
-        after_digits.strip_prefix(['.', ')'])?
-    } else {
-        line.strip_prefix(['-', '*', '+', '•', '–', '—'])?
-    };
-    let is_rule = rest.chars().all(|it| "*-".contains(it) || it.is_whitespace());
-    (rest.starts_with(char::is_whitespace) && !is_rule).then(|| rest.trim_start())
 }

@@ -1,7 +1,7 @@
 //! The text of an outline, without what editors add to it and readers never see.
 
 use super::markers;
-use pulldown_cmark::{Event, Parser, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 use std::ops::Range;
 
 /// A space that makes a line a paragraph, whatever follows it.
@@ -96,15 +96,46 @@ fn count_labels(text: &str, definition: &str) -> usize {
     text.to_lowercase().matches(&label.to_lowercase()).count()
 }
 
-/// Removes HTML comments, but keeps their line breaks, so that line numbers stay true.
-fn remove_comments(mut text: &str) -> String {
+/// Removes HTML comments outside code, but keeps their line breaks, so that line numbers stay true.
+fn remove_comments(text: &str) -> String {
+    let code = find_code(text);
+    let is_code =
+        |at: usize| code.get(code.partition_point(|it| it.end <= at)).is_some_and(|it| it.start <= at);
     let mut kept = String::new();
-    while let Some((before, rest)) = text.split_once("<!--")
-        && let Some((comment, after)) = rest.split_once("-->")
-    {
-        kept += before;
+    let mut done = 0;
+    for (start, opening) in text.match_indices("<!--") {
+        if start < done || is_code(start) {
+            continue;
+        }
+        let Some((comment, after)) = text[start + opening.len()..].split_once("-->") else { break };
+        kept += &text[done..start];
         kept.extend(comment.matches('\n'));
-        text = after;
+        done = text.len() - after.len();
     }
-    kept + text
+    kept + &text[done..]
+}
+
+/// Finds what is surely code. Backticks in two lines may be apostrophes, and a fence with bullets may hold items.
+fn find_code(text: &str) -> Vec<Range<usize>> {
+    let code = Parser::new(text).into_offset_iter().filter(|(event, range)| match event {
+        Event::Code(_) => !text[range.clone()].contains('\n'),
+        Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))) => {
+            text[range.clone()].lines().all(|line| strip_bullet(line).is_none())
+        }
+        _ => false,
+    });
+    code.map(|(_, range)| range).collect()
+}
+
+/// Returns what follows the bullet or number of a list item.
+pub fn strip_bullet(line: &str) -> Option<&str> {
+    let line = line.trim_start();
+    let after_digits = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    let rest = if after_digits.len() < line.len() {
+        after_digits.strip_prefix(['.', ')'])?
+    } else {
+        line.strip_prefix(['-', '*', '+', '•', '–', '—'])?
+    };
+    let is_rule = rest.chars().all(|it| "*-".contains(it) || it.is_whitespace());
+    (rest.starts_with(char::is_whitespace) && !is_rule).then(|| rest.trim_start())
 }

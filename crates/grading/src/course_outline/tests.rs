@@ -244,6 +244,25 @@ fn an_outline_means_the_same_after_an_editor_has_rewritten_it() {
 }
 
 #[test]
+fn a_comment_is_text_only_where_it_is_shown_as_code() {
+    for text in
+        ["Hide words in `<!-- -->`.", "Begin with `<!--`, and end with `-->`.", "~~~html\n<!--\nA\n-->\n~~~"]
+    {
+        assert_eq!(read(&format!("{text}\n\n- tour <!-- key -->")).about.unwrap().text, text);
+    }
+    for text in [
+        "Use `a` <!-- `key` --> or `b`.\n- tour",
+        "It`s\n<!-- key -->\nwhat`s due.\n- tour",
+        "It`s <!-- key\n--> what`s due.\n- tour",
+        "    <!-- key -->\n- tour",
+        "```\n<!--\n- key.md\n-->\n- tour\n```",
+    ] {
+        let outline = read(text);
+        assert!(describe(&outline) == "tour" && !format!("{outline:?}").contains("key"), "{text}");
+    }
+}
+
+#[test]
 fn a_fence_holds_code_unless_it_has_items() {
     let code = "```sh\n# Test it\n  go test\n```\n\n* * *";
     assert_eq!(CourseOutline::parse(code).about.unwrap().text, code);
