@@ -1,12 +1,18 @@
 // The clock of test pages. It counts frames instead of real time, so a slow machine shows the same moments as a fast one.
 
-/** Runs in the page before it loads, and installs `window.testClock`. Each real frame counts as `frameMs`. */
-export function installClock(frameMs) {
+/**
+ * Runs in the page before it loads, and installs `window.testClock`. Each real frame counts as `frameMs`. With `slowRenders`,
+ * every render's effects come late, as they do by chance on a busy machine.
+ */
+export function installClock(frameMs, slowRenders = false) {
   if (window !== window.top) return;
   /** The most that the page accepts for one frame. */
   const STEP_MS = 50;
   const STEPS_PER_PAINT = 60;
   const PATIENCE_MS = 60_000;
+  /** Yew renders in a microtask, and after this long leaves the effects to a timer without a delay. */
+  const YEW_DEADLINE_MS = 16;
+  const SLOW_TIMER_MS = 150;
 
   const { requestAnimationFrame: requestFrame, setTimeout: setTimer, clearTimeout: clearTimer } = window;
   const callbacks = new Map();
@@ -38,7 +44,7 @@ export function installClock(frameMs) {
 
   // Timers keep real time, but `skip` can fire them early.
   window.setTimeout = (callback, delayMs = 0, ...values) => {
-    const id = setTimer(fire, delayMs);
+    const id = setTimer(fire, slowRenders && delayMs === 0 ? SLOW_TIMER_MS : delayMs);
     function fire() {
       window.clearTimeout(id);
       callback(...values);
@@ -51,10 +57,24 @@ export function installClock(frameMs) {
     clearTimer(id);
   };
 
-  /** Yew renders in a microtask, and after 16 ms leaves the rest to a timer without a delay. */
+  if (slowRenders) {
+    // Yew reads its deadline from `Date.now`, which here jumps with each call within one microtask.
+    const { now } = Date;
+    let calls = 0;
+    Date.now = () => {
+      if (calls === 0) queueMicrotask(() => (calls = 0));
+      return now() + YEW_DEADLINE_MS * calls++;
+    };
+  }
+
+  /** Waits until Yew has rendered and run the effects. */
   async function rendered() {
+    const findDue = () => timers.values().find(({ delayMs }) => delayMs === 0);
     await Promise.resolve();
-    while (timers.values().some(({ delayMs }) => delayMs === 0)) await new Promise((resolve) => setTimer(resolve));
+    while (findDue()) {
+      await new Promise((resolve) => setTimer(resolve));
+      if (slowRenders) await findDue()?.fire();
+    }
   }
 
   /** One frame, without painting. */
@@ -79,6 +99,7 @@ export function installClock(frameMs) {
       if (performance.now() > end) throw new Error(`waiting did not lead to ${isDone}`);
       await new Promise((resolve) => setTimer(resolve, 10));
     }
+    await rendered();
   }
 
   async function skip(ms) {

@@ -183,6 +183,7 @@ test("Space pauses while the write field is empty, and is text once it is not", 
 test("saving the open run brings the list up to date, and leaves a name that is being typed", async (t) => {
   const page = await openElected(t);
   await showPanel(page, "Runs");
+  await page.locator(".run-name").waitFor();
   await page.locator(".run-name").pressSequentially("half a na");
   await call(page, "do", "crash S1");
   await page.locator(".run-facts", { hasText: "1 action" }).waitFor();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { test } from "node:test";
 import { accessible, accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, harness, withLong } from "./lib.mjs";
+import { SIZES, drawn, harness, withLong } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
 const { reuse } = withReuse(harness());
@@ -17,6 +17,8 @@ const dialog = (page) => page.getByRole("dialog", { name: "Real logs" });
 async function give(page, files) {
   await page.locator("#open-files").setInputFiles(files);
   await dialog(page).locator(".foreign-now").waitFor();
+  // The pictures learn their width in the next frame.
+  await drawn(page);
 }
 
 /** Drops files onto the page. */

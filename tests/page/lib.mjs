@@ -70,7 +70,8 @@ export async function launch(flags = []) {
  *
  * The page has the clock of clock.mjs, on which a frame counts as `frameMs`; with 0, time passes only in `playUntil` and
  * `skipTime`. A new run opens paused, unless `playing`. Lessons, examples, states, links and reloaded pages play or pause as
- * they do for a visitor. With `ready: false` or `newTabs`, the page keeps the real clock and is not paused.
+ * they do for a visitor. With `slowRenders`, every render's effects come late. With `ready: false` or `newTabs`, the page keeps
+ * the real clock and is not paused.
  *
  * Each call loads the page anew with nothing stored, in a tab that an earlier test may have used. With `newTabs`, each call
  * gets a tab with an empty cache instead, and files come as they are published, as tests of loading need; the option `newTab` decides
@@ -155,8 +156,8 @@ async function openPage(t, tabs, server, options) {
 }
 
 /** Loads the page with a stepped clock, which stands still until the page has started. */
-async function loadStepped(page, url, { tools = true, playing = false, frameMs = 1000 / 60 }) {
-  await page.addInitScript(`(${installClock})(${frameMs}); (${fixSeeds})();`);
+async function loadStepped(page, url, { tools = true, playing = false, frameMs = 1000 / 60, slowRenders = Boolean(process.env.WAVETANK_SLOW_RENDERS) }) {
+  await page.addInitScript(`(${installClock})(${frameMs}, ${slowRenders}); (${fixSeeds})();`);
   const isNewRun = !url.hash && !["lesson", "show", "state", "write"].some((name) => url.searchParams.has(name));
   const firstLoad = await page.addInitScript(([tools, pauses]) => {
     if (window !== window.top) return;
@@ -209,6 +210,7 @@ const INPUTS = {
 /**
  * Has each input end when the page has drawn what came of it. The page tells its parts of a change in the next
  * frame; a person sees that frame before they go on, and a test that doesn't reads or presses what was there before.
+ * For the same reason, each wait ends only after the effects of the render that it has seen.
  */
 export function drawAfterInput(page) {
   const patch = (on, names, pageOf) => {
@@ -219,12 +221,13 @@ export function drawAfterInput(page) {
       on[name] = async function (...values) {
         if (name === "tap") await waitForLayout(pageOf(this));
         const result = await does.apply(this, values);
-        await drawn(pageOf(this));
+        await (name.startsWith("wait") ? rendered : drawn)(pageOf(this));
         return result;
       };
     }
   };
-  patch(Object.getPrototypeOf(page.locator("body")), INPUTS.locator, (locator) => locator.page());
+  patch(Object.getPrototypeOf(page.locator("body")), [...INPUTS.locator, "waitFor"], (locator) => locator.page());
+  patch(page, ["waitForFunction"], () => page);
   patch(page.keyboard, INPUTS.keyboard, () => page);
   patch(page.mouse, INPUTS.mouse, () => page);
   patch(page.touchscreen, INPUTS.touchscreen, () => page);
@@ -237,6 +240,12 @@ export function drawAfterInput(page) {
 function waitForLayout(page) {
   const isAtRest = () => !document.getAnimations().some((it) => ["height", "transform"].includes(it.transitionProperty));
   return eventually(() => page.evaluate(isAtRest), "the layout comes to rest");
+}
+
+/** Waits for the effects of the latest render, such as the focus. After a slow render, they come in a task of their own. */
+export async function rendered(page) {
+  // The page may be leaving.
+  await page.evaluate(() => window.testClock?.rendered()).catch(() => {});
 }
 
 /** Waits for two frames: in the first one the page's parts are told, in the second one all of them are drawn. */
@@ -268,7 +277,7 @@ export async function drawn(page) {
  * true, this awaits the answer.
  */
 export function poll(page, question, argument) {
-  return eventually(() => page.evaluate(question, argument), String(question));
+  return eventually(() => page.evaluate(question, argument).finally(() => rendered(page)), String(question));
 }
 
 /** Asks until the answer is true, and returns it. Fails after 30 seconds. */

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { call, drawn, file, harness, showPanel, started } from "./lib.mjs";
+import { call, drawn, file, harness, rendered, showPanel, started } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -432,6 +432,7 @@ test("a long session", async (t) => {
       return panel.querySelector("[role=status]").textContent;
     });
     assert.match(busy, /^Replaying both branches/);
+    await rendered(page);
     await shows(page, "Only the first 400,000 events of each branch were compared.");
   });
 

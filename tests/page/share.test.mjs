@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { call, file, harness, pauseAt, playUntil, pressInHeader, skipTime } from "./lib.mjs";
+import { call, file, harness, pauseAt, playUntil, pressInHeader, rendered, skipTime } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
 const { open, reuse, server } = withReuse(harness());
@@ -265,7 +265,8 @@ test("a wrong file says what is wrong, and what runs goes on", async (t) => {
   ];
   for (const [name, buffer, words] of wrong) {
     await page.setInputFiles('input[type="file"]', { name, mimeType: "application/octet-stream", buffer });
-    await page.waitForFunction((words) => new RegExp(words).test(document.querySelector(".notices").textContent), words.source).catch(async () => assert.match(await notices(page).textContent(), words, name));
+    assert.match(await notices(page).filter({ hasText: name }).textContent(), words);
+    await rendered(page);
     assert.equal(await page.locator(".notices img").count(), 0);
     assert.equal(await call(page, "digest"), digest);
   }

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { rendered } from "./lib.mjs";
 
 const read = (name) => readFileSync(new URL(`../guest/${name}`, import.meta.url), "utf8").replaceAll("\r\n", "\n");
 export const SOLUTIONS = { python: read("solution.py"), javascript: read("solution.mjs") };
@@ -78,6 +79,7 @@ export async function verdict(page, start = () => control(page, "test").click())
   });
   await start();
   await page.evaluate(() => window.jobEnded);
+  await rendered(page);
   return page.locator(".write-verdict").textContent();
 }
 

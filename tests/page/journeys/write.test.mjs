@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { harness } from "../lib.mjs";
+import { harness, playUntil } from "../lib.mjs";
 import { control, editor, enter, marks, openWrite, patch, verdict } from "../write.mjs";
 
 const { open } = harness();
@@ -36,7 +36,7 @@ const HANDLERS = {
 
 for (const [language, { header, body, free, always }] of Object.entries(HANDLERS)) {
   test(`${language}: a wrong vote is named, and the mended handler passes`, async (t) => {
-    const page = await openWrite(open, t, { language });
+    const page = await openWrite(open, t, { language, slowRenders: true });
     const starter = await editor(page).inputValue();
     const written = (condition) => patch(starter, header, header + body.replace("FREE", condition));
     await enter(page, written(always));
@@ -45,7 +45,8 @@ for (const [language, { header, body, free, always }] of Object.entries(HANDLERS
     assert.match((await marks(page, "named"))[0][0], /voted_?for = candidate/i);
     await enter(page, written(free));
     assert.match(await verdict(page), /^Stage 1 passes/);
-    await page.locator(".caption", { hasText: "S1 votes for S2" }).waitFor({ timeout: 60_000 });
+    await control(page, "our-servers").waitFor({ timeout: 60_000 });
+    await playUntil(page, () => window.wavetank.state().servers[1].role === "leader");
     await control(page, "next-stage").click();
     await page.getByText("Let your server win an election").waitFor();
   });
