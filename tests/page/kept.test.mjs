@@ -496,7 +496,7 @@ const forbidden = {
 
 for (const [name, prepare] of Object.entries(forbidden)) {
   test(`where ${name}, one sentence says so, and everything else works`, async (t) => {
-    const page = await open(t, { query: "?seed=7", prepare: (page) => page.addInitScript(prepare) });
+    const page = await open(t, { query: "?seed=7", slowRenders: name.startsWith("IndexedDB"), prepare: (page) => page.addInitScript(prepare) });
     await note(page, "This browser does not allow the page to store data");
     await act(page);
     await call(page, "act", crash("S3"));

@@ -296,6 +296,10 @@ fn show(run_store: &RunStore, run: OpenRunSaveState, document: &RunDocument) -> 
 /// Starts saving Explore's run, for as long as the tab lives.
 pub fn install(run_store: &RunStore) {
     with_database(|database| database.run_store = Some(run_store.clone()));
+    // After a slow start, a write may have failed when there was nowhere to say so.
+    if with_database(|database| database.last_error.take()).is_some() {
+        store_soon();
+    }
 
     let flush = |_: &Event| {
         if !has_panicked() {
