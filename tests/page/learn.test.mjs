@@ -14,7 +14,7 @@ const press = (page, name) => sheet(page).locator(`[data-do=${name}]`).click();
 
 const showMap = (page) => page.locator("[data-do=show-lessons]").click();
 
-const openLesson = (t, name) => open(t, { query: `?lesson=${name}`, tools: false, reducedMotion: true });
+const openLesson = (t, name, options) => open(t, { query: `?lesson=${name}`, tools: false, reducedMotion: true, ...options });
 
 /** Opens a lesson from the list. */
 async function begin(page, lesson) {
@@ -188,7 +188,7 @@ async function listed(page) {
 }
 
 test("a second attempt at a challenge improves the best result, and a reload forgets no gesture", async (t) => {
-  const page = await openLesson(t, "two-kings");
+  const page = await openLesson(t, "two-kings", { slowRenders: true });
   await sheet(page).waitFor();
   await solve(page, ["timeout S3", ...KINGS.slice(0, 2)]);
   await page.reload();

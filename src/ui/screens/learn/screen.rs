@@ -110,6 +110,8 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
     let open = use_store(lesson_progress_store::get(&page)).read().lesson.clone();
     let followed = page.clone();
     use_memo((), |()| {
+        // A frame may have announced a resumed attempt before this screen was rendered.
+        page.lesson_run_store().request_update();
         page.lesson_run_store().subscribe(move || attempt_tracking::check_new_events(&followed))
     });
 
