@@ -36,7 +36,7 @@ const HANDLERS = {
 
 for (const [language, { header, body, free, always }] of Object.entries(HANDLERS)) {
   test(`${language}: a wrong vote is named, and the mended handler passes`, async (t) => {
-    const page = await openWrite(open, t, { language, slowRenders: true });
+    const page = await openWrite(open, t, { language, frameMs: 0, slowRenders: true });
     const starter = await editor(page).inputValue();
     const written = (condition) => patch(starter, header, header + body.replace("FREE", condition));
     await enter(page, written(always));
@@ -46,7 +46,7 @@ for (const [language, { header, body, free, always }] of Object.entries(HANDLERS
     await enter(page, written(free));
     assert.match(await verdict(page), /^Stage 1 passes/);
     await control(page, "our-servers").waitFor({ timeout: 60_000 });
-    await playUntil(page, () => window.wavetank.state().servers[1].role === "leader");
+    await playUntil(page, () => document.querySelector(".caption").textContent.includes("S1 votes for S2"));
     await control(page, "next-stage").click();
     await page.getByText("Let your server win an election").waitFor();
   });
