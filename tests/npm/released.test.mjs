@@ -26,6 +26,10 @@ function assertPasses(interpreter, client, checks) {
   assert.equal(status, 0, stderr);
 }
 
+test("the frozen client of release 37799e36 passes with the command line and the package", () => {
+  assertPasses(PYTHON, "37799e36/check", 23);
+});
+
 test("the frozen client of release 3549bc26 passes with the command line and the package", () => {
   assertPasses(PYTHON, "3549bc26/check", 21);
 });

@@ -31,6 +31,8 @@ async function assertPasses(t, client, checks) {
   assert.ifError(error);
 }
 
+test("the stored scripts, game, code and answers and the links of release 37799e36 open whole", (t) => assertPasses(t, "37799e36/page.mjs", 12));
+
 test("the stored work, the addresses and the commands of release 3549bc26 open whole", (t) => assertPasses(t, "3549bc26/page.mjs", 8));
 
 test("the courses' storage, the links and the marks of release a6c231f0 open whole", (t) => assertPasses(t, "a6c231f0/page.mjs", 8));
