@@ -1,4 +1,4 @@
-# For a tag such as v0.6.0: tests the site and the npm package, releases those very files, and then adds the command line.
+# For a tag such as v0.7.0: tests the site and the npm package, releases those very files, and then adds the command line.
 name: Release
 
 on:
