@@ -1,11 +1,12 @@
 //! Finding and changing elements. A change that the browser refuses is ignored, since the page works without it.
 
+use super::host;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 
 /// The `<html>` element. A worker has none.
 pub fn root() -> Option<Element> {
-    web_sys::window()?.document()?.document_element()
+    host::window()?.document()?.document_element()
 }
 
 pub fn find<T: JsCast>(parent: &Element, selector: &str) -> Option<T> {
@@ -14,7 +15,7 @@ pub fn find<T: JsCast>(parent: &Element, selector: &str) -> Option<T> {
 
 /// The first match in the whole document.
 pub fn query(selector: &str) -> Option<Element> {
-    gloo_utils::document().query_selector(selector).ok()?
+    host::window()?.document()?.query_selector(selector).ok()?
 }
 
 pub fn find_all(parent: &Element, selector: &str) -> Vec<Element> {

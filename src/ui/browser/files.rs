@@ -1,5 +1,6 @@
 //! Reads files that the user drops or picks, and offers files for download.
 
+pub use super::host::download_text;
 use crate::i18n::{LocalizedText, say};
 use crate::import;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
@@ -120,7 +121,7 @@ pub async fn read_text(file: &File, bytes_max: usize) -> Result<String, Localize
 
 /// Opens the file dialog of the input with this id.
 pub fn open_picker(id: &str) {
-    let field = gloo_utils::document().get_element_by_id(id);
+    let field = super::dom::query(&format!("#{id}"));
     if let Some(field) = field.and_then(|field| field.dyn_into::<HtmlElement>().ok()) {
         field.click();
     }
@@ -149,7 +150,7 @@ pub fn download_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
 
 /// Downloads JSON text as a file called `name`.
 pub fn download_json(text: &str, name: &str) -> Result<(), JsValue> {
-    download_as(&text.into(), "application/json", name)
+    download_text(text, "application/json", name)
 }
 
 /// Downloads text or bytes of the media type `kind` as a file called `name`.

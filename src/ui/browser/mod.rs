@@ -7,6 +7,8 @@ pub mod fetch;
 pub mod files;
 pub mod frame_loop;
 pub mod hooks;
+#[cfg_attr(test, path = "host/simulated.rs")]
+pub mod host;
 pub mod language;
 pub mod link_compression;
 pub mod panic_flag;

@@ -3,6 +3,7 @@
 use super::dom;
 use super::event_listeners::listen;
 use super::files::{call_method, get_property};
+use super::host::{self, matches_media};
 use std::cell::Cell;
 use wasm_bindgen::JsValue;
 use web_sys::MediaQueryList;
@@ -60,7 +61,7 @@ impl ColourTheme {
 
     /// Applies the theme to the document.
     pub fn apply(self) {
-        let more = self == ColourTheme::System && matches("(prefers-contrast: more)");
+        let more = self == ColourTheme::System && matches_media("(prefers-contrast: more)");
         let shown = if more { ColourTheme::Contrast } else { self };
         dom::set_attribute(&gloo_utils::document_element(), "data-theme", shown.name());
     }
@@ -73,7 +74,7 @@ pub fn storage_key(name: &str) -> String {
 
 /// Returns the local storage, unless the browser forbids it.
 pub fn storage() -> Option<web_sys::Storage> {
-    web_sys::window()?.local_storage().ok()?
+    host::window()?.local_storage().ok()?
 }
 
 /// Reads a preference. `None` if it is unset or the browser forbids storage.
@@ -113,25 +114,21 @@ pub fn reduced_motion() -> bool {
 }
 
 pub fn has_touch() -> bool {
-    matches("(any-pointer: coarse)")
+    matches_media("(any-pointer: coarse)")
 }
 
 fn media(query: &str) -> Option<MediaQueryList> {
-    web_sys::window()?.match_media(query).ok()?
-}
-
-fn matches(query: &str) -> bool {
-    media(query).is_some_and(|list| list.matches())
+    host::window()?.match_media(query).ok()?
 }
 
 /// Whether a media query matches; re-renders when that changes.
 #[hook]
 pub fn use_media(query: &'static str) -> bool {
-    let state = use_state_eq(|| matches(query));
+    let state = use_state_eq(|| matches_media(query));
     let setter = state.setter();
     use_effect_with(query, move |&query| {
-        let listener =
-            media(query).map(|list| listen(&list, "change", move |_: &Event| setter.set(matches(query))));
+        let listener = media(query)
+            .map(|list| listen(&list, "change", move |_: &Event| setter.set(matches_media(query))));
         move || drop(listener)
     });
     *state

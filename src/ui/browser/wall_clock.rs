@@ -3,8 +3,5 @@
 /// Real milliseconds since the page was opened, with fractions; 0 where there is no clock.
 #[must_use]
 pub fn now_ms() -> f64 {
-    if !cfg!(target_arch = "wasm32") {
-        return 0.0;
-    }
-    web_sys::window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
+    super::host::window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
 }

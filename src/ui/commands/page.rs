@@ -8,6 +8,7 @@ use crate::explore::measure::Experiment;
 use crate::i18n::say;
 use crate::sim::Setup;
 use crate::timeline::StartState;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::browser::{dom, files, language};
 use crate::ui::runs::{examples, new_run};
 use crate::ui::state::drawer::{DrawerTab, SidebarList};
@@ -17,7 +18,6 @@ use crate::ui::state::page_state::{
 use crate::ui::state::run_store::{RunAuthor, SelectedItem};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 
 const HEADER: PageCommand = PageCommand { location: CommandButtonLocation::Header, ..DEFAULTS };

@@ -47,23 +47,24 @@ pub struct AppProps {
     pub wanted: Option<UrlQuery>,
 }
 
-/// Runs the commands that the URL names, once at startup.
-#[hook]
-fn use_url_query(props: &AppProps, page: &PageHandle) {
-    let props = props.clone();
-    let page = page.clone();
-    use_effect_with((), move |()| {
-        let Some(wanted) = &props.wanted else { return };
+/// Runs the commands that the URL names.
+pub(super) fn perform_url_commands(page: &PageHandle, wanted: &UrlQuery) {
+    for text in &wanted.commands {
+        // A command may open another screen, which has another run.
         let run_store = page.run_store();
-        for text in &wanted.commands {
-            if let Err(why) =
-                commands::perform_named(&CommandContext { run_store: &run_store, page: &page.latest() }, text)
-            {
-                let act = truncate_with_ellipsis(text, 40);
-                run_store.notify(NoticeKind::Error, say!("page-address-act", act, why));
-            }
+        if let Err(why) =
+            commands::perform_named(&CommandContext { run_store: &run_store, page: &page.latest() }, text)
+        {
+            let act = truncate_with_ellipsis(text, 40);
+            run_store.notify(NoticeKind::Error, say!("page-address-act", act, why));
         }
-    });
+    }
+}
+
+#[hook]
+fn use_url_query(props: &AppProps) {
+    let AppProps { page, wanted } = props.clone();
+    use_effect_with((), move |()| wanted.iter().for_each(|wanted| perform_url_commands(&page, wanted)));
 }
 
 /// Returns the language code. A change of language remounts the page, so this refocuses the language button, and
@@ -147,7 +148,7 @@ pub fn App(props: &AppProps) -> Html {
 
     use_effect_with(run_store.clone(), RunStore::start_frames);
     use_keys(&page);
-    use_url_query(props, &page);
+    use_url_query(props);
     use_lesson_loader(&page);
     let language = use_language(&page);
     let dropping = use_drop(&page);

@@ -11,6 +11,7 @@ mod tokenizer;
 
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::browser::scrolling::scroll_into_view;
 use crate::ui::commands::{CommandButtonLocation, CommandContext};
 use crate::ui::panels::search_panel;
@@ -28,7 +29,6 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use lesson_and_example_index::{PaletteSearchCorpus, fetch_corpus};
 use source::{CommandPaletteResult, CommandPaletteTarget, find_results, is_about_course};
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -5,9 +5,9 @@ use super::file_report::OpenedFilesReport;
 use crate::i18n::say;
 use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::files::{self, DroppedFiles};
+use crate::ui::browser::host::spawn_local;
 use crate::ui::state::page_handle::PageHandle;
 use gloo_utils::document;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{DragEvent, HtmlInputElement};
 use yew::prelude::*;
 

@@ -8,6 +8,7 @@ use crate::i18n::say;
 use crate::import;
 use crate::learn::lesson;
 use crate::ui::browser::files;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::commands;
 use crate::ui::jobs::job_runner::WorkerJob;
 use crate::ui::runs::saved_runs::run_list_operations;
@@ -18,7 +19,6 @@ use crate::ui::screens::{self, teach, write_server};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::NoticeKind;
 use crate::ui::state::setup::screen_route::ScreenRoute;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 
 pub fn open_files(page: &PageHandle, files: Vec<File>) {

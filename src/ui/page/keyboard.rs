@@ -3,7 +3,7 @@
 use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::ui::browser::dom;
-use crate::ui::browser::event_listeners::listen;
+use crate::ui::browser::event_listeners::listen_to_document;
 use crate::ui::browser::hooks::clone;
 use crate::ui::commands::{self, CommandContext};
 use crate::ui::screens::learn;
@@ -12,7 +12,6 @@ use crate::ui::state::page_state::{BASIC_KEYS, PRESENT_KEY, PageDisplayMode, Pag
 use crate::ui::state::run_store::NoticeKind;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::widgets::localized_html::IntoHtml;
-use gloo_utils::document;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::KeyboardEvent;
@@ -212,8 +211,8 @@ pub fn use_keys(page: &PageHandle) {
             }
         };
         [
-            listen(&document(), "keydown", on_key),
-            listen(&document(), "pointerdown", move |_: &Event| reset.set(false)),
+            listen_to_document("keydown", on_key),
+            listen_to_document("pointerdown", move |_: &Event| reset.set(false)),
         ]
     });
 }

@@ -21,6 +21,8 @@ mod random_navigation_tests;
 mod router;
 pub mod startup;
 mod storage_and_history;
+#[cfg(test)]
+mod tests;
 mod title;
 pub mod toolbar_focus;
 pub mod window_api;

@@ -1,13 +1,13 @@
 //! Follows the browser's history, and loads the lessons that the page asks for.
 
 use crate::ui::browser::event_listeners::listen;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::runs::examples::{self, Opening};
 use crate::ui::runs::{address_bar, saved_runs};
 use crate::ui::screens::learn::{lesson_loading, reading, step_navigation};
 use crate::ui::state::hooks::{use_page, use_page_view};
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::ScreenRoute;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 use yew::prelude::*;
 
@@ -35,17 +35,19 @@ fn follow_run(page: &PageHandle) {
     });
 }
 
+/// Opens the screen and the run of the history's current entry.
+pub(super) fn follow_history(page: &PageHandle) {
+    follow_address(page);
+    match page.addressed_screen() {
+        ScreenRoute::Explore => follow_run(page),
+        ScreenRoute::Example(name) => examples::open(page, &name, Opening::Addressed),
+        _ => {}
+    }
+}
+
 pub fn install(page: &PageHandle) {
     let page = page.clone();
-    let follow = move |_: &Event| {
-        follow_address(&page);
-        match page.addressed_screen() {
-            ScreenRoute::Explore => follow_run(&page),
-            ScreenRoute::Example(name) => examples::open(&page, &name, Opening::Addressed),
-            _ => {}
-        }
-    };
-    listen(&gloo_utils::window(), "popstate", follow).forget();
+    listen(&gloo_utils::window(), "popstate", move |_: &Event| follow_history(&page)).forget();
 }
 
 /// Loads the lesson of each navigation that asks for one.
@@ -59,7 +61,7 @@ pub fn use_lesson_loader(page: &PageHandle) {
     });
 }
 
-fn load_lesson(page: PageHandle) {
+pub(super) fn load_lesson(page: PageHandle) {
     spawn_local(async move {
         let Some(link) = &page.loading else { return };
         if reading::open_if_listed(&page, link).await {

@@ -14,9 +14,9 @@ use crate::ui::picture::cluster_and_logs;
 use crate::ui::runs::examples::{self, Opening};
 use crate::ui::runs::saved_runs::BrowserAutosave;
 use crate::ui::runs::{address_bar, new_run, panic_screen, saved_runs};
-use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::page_handle::{BrowserServices, PageHandle};
 use crate::ui::state::page_state::PageDisplayMode;
-use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::state::run_store::{Autosave, NoticeKind, RunStore};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::state::setup::url_query::UrlQuery;
 use futures_util::future::{Either, select};
@@ -73,13 +73,7 @@ async fn resume_or_create_run(session: Option<String>) -> Option<(RunStore, Opti
 
     let wanted = new_run::read_url_query();
     TimeoutFuture::new(0).await;
-    let addressed = address_bar::fetch_run().await;
-    let run_store = create_run(&wanted)?;
-    match addressed {
-        Ok(Some(run)) => address_bar::open_run(&run_store, &run, &address_bar::query()),
-        Ok(None) => {}
-        Err(why) => run_store.notify(NoticeKind::Error, why),
-    }
+    let run_store = create_addressed_run(&wanted, &BrowserAutosave).await?;
 
     if let Some(why) = resume_error {
         run_store.notify(NoticeKind::Error, why);
@@ -90,13 +84,28 @@ async fn resume_or_create_run(session: Option<String>) -> Option<(RunStore, Opti
     Some((run_store, Some(wanted)))
 }
 
+/// Creates the run that the URL holds, names or sets up.
+pub(super) async fn create_addressed_run(
+    wanted: &UrlQuery,
+    autosave: &'static dyn Autosave,
+) -> Option<RunStore> {
+    let addressed = address_bar::fetch_run().await;
+    let run_store = create_run(wanted, autosave)?;
+    match addressed {
+        Ok(Some(run)) => address_bar::open_run(&run_store, &run, &address_bar::query()),
+        Ok(None) => {}
+        Err(why) => run_store.notify(NoticeKind::Error, why),
+    }
+    Some(run_store)
+}
+
 /// Creates a run from the URL's setup.
-fn create_run(wanted: &UrlQuery) -> Option<RunStore> {
-    let run_store = match RunStore::new(&wanted.setup, wanted.start.clone(), &BrowserAutosave) {
+fn create_run(wanted: &UrlQuery, autosave: &'static dyn Autosave) -> Option<RunStore> {
+    let run_store = match RunStore::new(&wanted.setup, wanted.start.clone(), autosave) {
         Ok(run_store) => run_store,
         // The URL's setup was validated, so this is unexpected. Show the error, and use the default setup.
         Err(error) => {
-            let run_store = RunStore::new(&Setup::new(5, 1), StartState::Empty, &BrowserAutosave).ok()?;
+            let run_store = RunStore::new(&Setup::new(5, 1), StartState::Empty, autosave).ok()?;
             run_store.notify(NoticeKind::Error, error.to_string());
             run_store
         }
@@ -120,13 +129,13 @@ fn create_run(wanted: &UrlQuery) -> Option<RunStore> {
     Some(run_store)
 }
 
-/// Mounts the components into `#app`.
-async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
-    // Yield to the browser, so that creating the run and the first render are separate tasks.
-    TimeoutFuture::new(0).await;
-
-    saved_runs::install(&run_store);
-    let is_embedded = wanted.as_ref().is_some_and(|wanted| wanted.embed);
+/// Creates the page's state, on the screen that the URL names. `wanted` is `None` if the run was resumed.
+pub(super) async fn create_page(
+    services: BrowserServices,
+    run_store: &RunStore,
+    wanted: Option<&UrlQuery>,
+) -> PageHandle {
+    let is_embedded = wanted.is_some_and(|wanted| wanted.embed);
     let layout = if is_embedded {
         PageDisplayMode::Embed
     } else if PageAddress::parse(&address_bar::query()).is_presented() {
@@ -137,7 +146,7 @@ async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
     if is_embedded {
         run_store.mute_notes();
     }
-    let page = PageHandle::new(storage_and_history::create(), run_store.clone(), layout);
+    let page = PageHandle::new(services, run_store.clone(), layout);
 
     if wanted.is_none() && page.addressed_screen() != ScreenRoute::Explore {
         // The restored run is off screen. If it has no actions, let it play when Explore opens, as on a first
@@ -153,6 +162,16 @@ async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
     if let ScreenRoute::Example(name) = page.addressed_screen() {
         examples::load(&page, &name, Opening::Addressed).await;
     }
+    page
+}
+
+/// Mounts the components into `#app`.
+async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
+    // Yield to the browser, so that creating the run and the first render are separate tasks.
+    TimeoutFuture::new(0).await;
+
+    saved_runs::install(&run_store);
+    let page = create_page(storage_and_history::create(), &run_store, wanted.as_ref()).await;
 
     storage_and_history::follow_storage(&page);
     router::install(&page);

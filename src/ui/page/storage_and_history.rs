@@ -9,7 +9,7 @@ use gloo_utils::window;
 use std::rc::Rc;
 use web_sys::StorageEvent;
 
-struct BrowserHistory;
+pub(super) struct BrowserHistory;
 
 impl AddressBar for BrowserHistory {
     fn address(&self) -> String {

@@ -10,6 +10,7 @@ use crate::raft::{Rule, Rules};
 use crate::sim::{Action, Event};
 use crate::ui::browser::fetch;
 use crate::ui::browser::hooks::{clone, use_element};
+use crate::ui::browser::host::spawn_local;
 use crate::ui::browser::scrolling::scroll_into_view;
 use crate::ui::commands;
 use crate::ui::labels::clause_to_sentence;
@@ -20,7 +21,6 @@ use crate::ui::state::run_store::{RunStore, SelectedItem};
 use crate::ui::widgets::dialog::page_dialog;
 use crate::ui::widgets::localized_html::IntoHtml;
 use source::RuleDecisionCount;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The input field for client requests and console commands.
 
-mod source;
+pub mod source;
 
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;

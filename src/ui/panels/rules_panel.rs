@@ -3,6 +3,7 @@
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{Rule, Rules};
 use crate::ui::browser::hooks::clone;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::labels::clause_to_sentence;
 use crate::ui::panels::figure2::{Figure2Panel, set_rules};
 use crate::ui::panels::rule_recordings::{BrokenRuleRecordingEntry, fetch_index};
@@ -19,7 +20,6 @@ use crate::ui::widgets::glossary_tooltip::with_tooltips;
 use crate::ui::widgets::localized_html::IntoHtml;
 use crate::ui::widgets::setting_rows::{folded_group, setting_row, switch};
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The folded groups in display order, each with its rules. The most basic rules come first.

@@ -5,6 +5,7 @@ use crate::timeline::saved_run_list::{BYTES_MAX, UNNAMED_MAX, UNTOUCHED_MAX};
 use crate::timeline::{NAME_MAX, saved_run_list::SavedRunMetadata};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
+use crate::ui::browser::host::spawn_local;
 use crate::ui::labels::clause_to_sentence;
 use crate::ui::runs::saved_runs::indexed_db::{self, RunStorageError};
 use crate::ui::runs::saved_runs::run_list_operations::{self, RunOwnerTab, SavedRunListEntry};
@@ -14,7 +15,6 @@ use crate::ui::widgets::localized_html::IntoHtml;
 use js_sys::{Date, Object, Reflect};
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 type LoadedRunList = Option<Result<Rc<Vec<SavedRunListEntry>>, RunStorageError>>;

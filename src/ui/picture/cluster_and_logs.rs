@@ -38,6 +38,10 @@ pub fn store_measured_size(page: &PageHandle, picture: &Element) {
     let rect = picture.get_bounding_client_rect();
     let scale = dom::scale_of(picture);
     let room = PixelSize { width: (rect.width() / scale).floor(), height: (rect.height() / scale).floor() };
+    store_size(page, room);
+}
+
+pub fn store_size(page: &PageHandle, room: PixelSize) {
     let store = page.store::<LastVisualizationSize>();
     // A hidden picture has no size.
     if room.width >= 1.0 && room.height >= 1.0 && store.read().0 != room {

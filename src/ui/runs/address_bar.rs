@@ -5,13 +5,11 @@ use crate::i18n::say;
 use crate::learn::page_address::PageAddress;
 use crate::timeline::link::{LINK_MAX, NOTE, is_link};
 use crate::timeline::{RunDocument, Timeline};
-use crate::ui::browser::fetch;
+use crate::ui::browser::{fetch, host};
 use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::state::run_store::{NoticeKind, RunStore};
 use crate::ui::state::setup::screen_route::BARE_SCRIPT;
 use crate::ui::state::setup::url_query;
-use gloo_utils::window;
-use wasm_bindgen::JsValue;
 
 /// The longest note that goes with a link, in characters: it has to fit a notice.
 pub const NOTE_MAX: usize = 140;
@@ -21,7 +19,7 @@ const SCRIPT: &str = "&script=";
 /// Returns the URL's fragment, including the `#`.
 #[must_use]
 pub fn hash() -> String {
-    window().location().hash().unwrap_or_default()
+    cut_from(&host::href(), '#')
 }
 
 /// A run that an address holds or names.
@@ -170,14 +168,18 @@ pub fn with_note(address: &str, note: &str) -> String {
 #[must_use]
 pub fn with_query(query: &str) -> String {
     // Cut the whole URL, since a `file:` page has no usable origin.
-    let whole = window().location().href().unwrap_or_default();
-    whole.split(['?', '#']).next().unwrap_or_default().to_owned() + query
+    host::href().split(['?', '#']).next().unwrap_or_default().to_owned() + query
 }
 
 /// Returns the URL's query, including the `?`.
 #[must_use]
 pub fn query() -> String {
-    window().location().search().unwrap_or_default()
+    cut_from(host::href().split('#').next().unwrap_or_default(), '?')
+}
+
+/// Returns the text from `mark` on. As in `location.hash`, a mark with nothing after it gives an empty text.
+fn cut_from(text: &str, mark: char) -> String {
+    text.find(mark).map(|at| &text[at..]).filter(|part| part.len() > 1).unwrap_or_default().into()
 }
 
 /// Returns the current URL without `embed`, to open an embedded page by itself.
@@ -200,13 +202,5 @@ pub fn go_to(query: &str, hash: &str, is_new_entry: bool) {
     let embed = url_query::parse(&self::query()).embed;
     let query = if embed && query.is_empty() { "?explore" } else { query };
     let address = with_query(&format!("{query}{}{hash}", if embed { "&embed" } else { "" }));
-
-    if let Ok(history) = window().history() {
-        // An address that can't be changed (in a sandboxed frame, for instance) stays as it is.
-        let _ = if is_new_entry && !embed {
-            history.push_state_with_url(&JsValue::NULL, "", Some(&address))
-        } else {
-            history.replace_state_with_url(&JsValue::NULL, "", Some(&address))
-        };
-    }
+    host::set_href(&address, is_new_entry && !embed);
 }

@@ -7,6 +7,7 @@ use crate::raft::{Index, Rule, Term};
 use crate::sim::Setup;
 use crate::timeline::{Caption, InitialPlayback, RunDocument};
 use crate::ui::browser::fetch;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::labels::truncate_with_ellipsis;
 use crate::ui::runs::new_run;
 use crate::ui::state::page_handle::PageHandle;
@@ -14,7 +15,6 @@ use crate::ui::state::page_state::{PageDisplayMode, PageStateChange};
 use crate::ui::state::run_store::{NoticeKind, Numbering};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::state::setup::url_query;
-use wasm_bindgen_futures::spawn_local;
 
 /// About how long a long recording takes to play, in real seconds.
 const PLAY_SECONDS: f64 = 15.0;

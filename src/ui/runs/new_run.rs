@@ -122,9 +122,7 @@ pub fn download(run_store: &RunStore) {
     let (seed, at_us) = run_store.with_run(|run| (run.world().setup().seed, run.world().now_us()));
     let name = format!("wavetank-seed{seed}-{}ms.wavetank.json", at_us / 1000);
     let saved = match run_store.script() {
-        Some(script) => {
-            files::download_as(&script.played.transcript.text().into(), "text/plain", "what-if.txt")
-        }
+        Some(script) => files::download_text(&script.played.transcript.text(), "text/plain", "what-if.txt"),
         None => files::download_json(&run_store.document().to_json(), &name),
     };
     if saved.is_err() {

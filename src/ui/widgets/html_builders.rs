@@ -1,6 +1,7 @@
 //! Helpers that build plain HTML elements. Each `html!` adds code to the page, so text-heavy panels share
 //! these.
 
+use crate::ui::browser::dom;
 use yew::prelude::*;
 
 /// An element with a text.
@@ -42,5 +43,8 @@ pub fn table(rows: &[Vec<String>], columns: usize) -> Html {
 /// clip them.
 pub fn print_only(pages: Html) -> Html {
     let paper = html! { <div class="paper" aria-hidden="true">{ pages }</div> };
-    create_portal(paper, gloo_utils::body().into())
+    match dom::query("body") {
+        Some(body) => create_portal(paper, body),
+        None => paper,
+    }
 }

@@ -5,6 +5,7 @@ use super::trial_schedule::TrialSchedule;
 use crate::explore::measure::{Experiment, SweepCoverage};
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
+use crate::ui::browser::host;
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::jobs::worker::WorkerHandle;
 use crate::ui::state::hooks::{use_page, use_store};
@@ -27,7 +28,8 @@ struct TrialWorkerPool {
 }
 
 fn create_schedule() -> TrialSchedule {
-    TrialSchedule::new((gloo_utils::window().navigator().hardware_concurrency() as usize).max(1))
+    let cores = host::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
+    TrialSchedule::new(cores.max(1))
 }
 
 impl TrialWorkerPool {

@@ -32,6 +32,7 @@ use crate::sim::Action;
 use crate::timeline::saved_run_list::{SavedRunMetadata, name_of_copy};
 use crate::timeline::{InitialPlayback, RunDocument, RunTimestamp, SEMANTICS};
 use crate::ui::browser::event_listeners::listen;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::browser::panic_flag::has_panicked;
 use crate::ui::state::run_store::{Autosave, NoticeKind, RunAuthor, RunStore};
 use eviction::StoredRunHeader;
@@ -41,7 +42,6 @@ use indexed_db::RunStorageError;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::mem::{replace, take};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
 /// How long after an action the run is stored, so that a burst of actions is stored once.

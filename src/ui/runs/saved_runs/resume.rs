@@ -6,12 +6,12 @@ use super::{OpenRunSaveState, action_journal, indexed_db, list_runs, name_of_cop
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::timeline::saved_run_list::SavedRunMetadata;
 use crate::timeline::{DocumentError, RunDocument};
+use crate::ui::browser::host::{self, spawn_local};
 use crate::ui::runs::address_bar;
 use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
 use crate::ui::state::setup::url_query;
 use crate::ui::state::store::namespaced_storage::{BrowserStorage, StorageBackend};
 use gloo_timers::callback::Timeout;
-use wasm_bindgen_futures::spawn_local;
 
 /// The session storage key for the tab's run. Its value is the run's id, a space, and the URL at that time.
 const SESSION: &str = "tab";
@@ -52,7 +52,7 @@ pub fn remember_session() {
 }
 
 fn history() -> Option<web_sys::History> {
-    web_sys::window()?.history().ok()
+    host::window()?.history().ok()
 }
 
 /// The run that was shown at this entry of the browser's history. The Back button returns to it.

@@ -2,12 +2,13 @@
 
 use super::action_journal;
 use crate::learn::what_if::editing;
+use crate::ui::browser::user_preferences;
 use crate::ui::state::store::namespaced_storage::{BrowserStorage, StorageBackend};
 
 const PREFIX: &str = "script.";
 
 fn storage() -> BrowserStorage {
-    BrowserStorage(gloo_utils::window().local_storage().ok().flatten())
+    BrowserStorage(user_preferences::storage())
 }
 
 pub(super) fn read(id: &str) -> Option<String> {

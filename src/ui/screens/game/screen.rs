@@ -10,7 +10,7 @@ use super::{share, source, store};
 use crate::i18n::say;
 use crate::learn::game::{Card, Hand, list_servers};
 use crate::ui::browser::dom;
-use crate::ui::browser::event_listeners::listen;
+use crate::ui::browser::event_listeners::listen_to_document;
 use crate::ui::browser::hooks::clone;
 use crate::ui::picture::proof::ProofDrawing;
 use crate::ui::screens::learn::{course_path, lesson_progress_store};
@@ -139,7 +139,7 @@ fn use_game_keys(page: &PageHandle, send: &Callback<Input>) {
             send.emit(input);
         }
     });
-    use_memo((), |()| listen(&gloo_utils::document(), "keydown", on_key));
+    use_memo((), |()| listen_to_document("keydown", on_key));
 }
 
 fn draw_table(page: &PageHandle, game: &Game, send: &Callback<Input>) -> Html {

@@ -90,7 +90,7 @@ fn LinearizabilityVerdictPanel(props: &LinearizabilityVerdictPanelProps) -> Html
         }),
     );
     let save = clone!([file, name = format!("{}.svg", props.name)], move |_: MouseEvent| {
-        if files::download_as(&file.as_str().into(), "image/svg+xml", &name).is_err() {
+        if files::download_text(&file, "image/svg+xml", &name).is_err() {
             run_store.notify(NoticeKind::Error, say!("run-not-saved"));
         }
     });

@@ -6,10 +6,10 @@ use super::open_lesson_state::REVIEW;
 use super::repeated_answers::QuestionResult;
 use crate::learn::game::GameProgress;
 use crate::learn::page_address::encode;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::state::learner_code::LearnerCodeStore;
 use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::setup::screen_route::{EditorContent, ScreenRoute};
-use wasm_bindgen_futures::spawn_local;
 
 /// The chapter that ends with the game instead of a challenge.
 pub const GAME_CHAPTER: &str = "safety";

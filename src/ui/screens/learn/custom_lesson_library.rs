@@ -4,11 +4,11 @@ use crate::i18n::say;
 use crate::learn::custom_lesson_ids::name_of;
 use crate::learn::lesson::{TEXT_MAX, parse};
 use crate::ui::browser::files;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::state::page_handle::{PageHandle, PerScreenStore};
 use crate::ui::state::store::namespaced_storage::NamespacedStorage;
 use crate::ui::state::store::persisted_value::{Persistable, PersistedValue};
 use serde::{Deserialize, Serialize};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 
 /// The most bytes of all lessons together, since the journals of runs need room in the same storage.
@@ -132,7 +132,7 @@ pub fn download(page: &PageHandle, title: &str, text: &str) {
     let letters = title.chars().map(|letter| if letter.is_alphanumeric() { letter } else { '-' });
     let name = letters.take(60).collect::<String>().to_lowercase();
     let name = Some(name.trim_matches('-')).filter(|name| !name.is_empty()).unwrap_or("lesson");
-    if files::download_as(&text.into(), "text/markdown", &format!("{name}.md")).is_err() {
+    if files::download_text(text, "text/markdown", &format!("{name}.md")).is_err() {
         page.warn(say!("run-not-saved"));
     }
 }

@@ -7,6 +7,7 @@ use crate::learn::progress::RECORD_MAX;
 use crate::learn::stored_progress::{STUDENT_MAX, StoredProgress};
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::clone;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::browser::scrolling::ScrollIntoView;
 use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::learner_code::LearnerCodeStore;
@@ -16,7 +17,6 @@ use crate::ui::state::setup::screen_route::{EditorContent, LessonLink, ScreenRou
 use crate::ui::widgets::button::page_button;
 use crate::ui::widgets::fields::submitted_value;
 use crate::ui::widgets::localized_html::IntoHtml;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The id of the form that asks for the student's name.

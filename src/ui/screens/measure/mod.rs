@@ -9,6 +9,7 @@ use crate::explore::measure::{Experiment, SweepCoverage, preset_names};
 use crate::i18n::say;
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::clone;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::commands;
 use crate::ui::panels::experiment_plot::{ExperimentPlotPanel, PlottedResults, use_results};
 use crate::ui::runs::address_bar::with_query;
@@ -24,7 +25,6 @@ use crate::ui::widgets::share_link_field::copy_to_clipboard;
 use experiment_picker::{ExperimentForm, ExperimentPresetList, draw_metric_switch};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
@@ -118,7 +118,7 @@ fn draw_exports(page: &PageHandle, plotted: &PlottedResults) -> Html {
         let plotted = plotted.clone();
         let file = format!("wavetank-{}.{}", results.experiment().name(), format.to_ascii_lowercase());
         page_button(page, name, say!("measure-save", format), "small", move |page| {
-            if files::download_as(&write(&plotted).into(), kind, &file).is_err() {
+            if files::download_text(&write(&plotted), kind, &file).is_err() {
                 page.warn(say!("measure-not-saved"));
             }
         })

@@ -11,6 +11,7 @@ use crate::i18n::say;
 use crate::learn::custom_lesson_ids::is_lesson;
 use crate::learn::lesson::TEXT_MAX;
 use crate::ui::browser::files;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::commands;
 use crate::ui::jobs::job_hook::use_job;
 use crate::ui::jobs::job_runner::WorkerJob;
@@ -25,7 +26,6 @@ use crate::ui::widgets::file_picker::file_pickers;
 use crate::ui::widgets::html_builders::{element, join, list, wrap_in_element};
 use crate::ui::widgets::manual_links::with_manual_links;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 

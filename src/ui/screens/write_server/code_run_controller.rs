@@ -8,6 +8,7 @@ use crate::raft::ServerSet;
 use crate::sim::Setup;
 use crate::timeline::RunDocument;
 use crate::ui::browser::files;
+use crate::ui::browser::host::spawn_local;
 use crate::ui::jobs::sandbox::{CodeSandbox, SandboxError};
 use crate::ui::jobs::{editor_bindings, guest_lookahead};
 use crate::ui::runs::examples::{self, Opening};
@@ -20,7 +21,6 @@ use crate::ui::widgets::button::button;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen_futures::spawn_local;
 use wavetank_guest::live_run::LearnerCodeRunRequest;
 use wavetank_guest::page_jobs::{PageFailureReport, SandboxTestJob, SandboxTestResult};
 use wavetank_guest::{CourseStage, ProgrammingLanguage};
@@ -225,7 +225,7 @@ impl ServerEditorController {
     /// Downloads the verdict and all steps of its run as text.
     pub fn save_whole_run(&self, report: &PageFailureReport) {
         let text = format!("{}\n\n{}", report.verdict.sentence, report.whole_run);
-        if files::download_as(&text.into(), "text/plain", WHOLE_RUN_FILE).is_err() {
+        if files::download_text(&text, "text/plain", WHOLE_RUN_FILE).is_err() {
             self.page.run_store().notify(NoticeKind::Error, say!("run-not-saved"));
         }
     }

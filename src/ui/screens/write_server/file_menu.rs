@@ -14,7 +14,7 @@ use crate::ui::state::setup::screen_route::{EditorContent, LearnerCodeLink, Scre
 use crate::ui::widgets::menu::Menu;
 use crate::ui::widgets::share_link_field::copy_to_clipboard;
 
-use wasm_bindgen_futures::spawn_local;
+use crate::ui::browser::host::spawn_local;
 use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
 use web_sys::File;
 use yew::prelude::*;
@@ -61,8 +61,7 @@ pub fn open_file(page: &PageHandle, file: File) {
 
 pub fn download(screen: &ServerEditorController) {
     // With a more specific MIME type, a browser may append that type's extension to the name.
-    if files::download_as(&screen.shown_code().into(), "application/octet-stream", screen.language().file)
-        .is_err()
+    if files::download_text(&screen.shown_code(), "application/octet-stream", screen.language().file).is_err()
     {
         screen.page.run_store().notify(NoticeKind::Error, say!("run-not-saved"));
     }

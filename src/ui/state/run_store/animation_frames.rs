@@ -98,7 +98,7 @@ impl RunStore {
     }
 
     /// Runs one animation frame. Returns whether another one is needed.
-    pub(super) fn frame(&self, passed_ms: f64) -> bool {
+    pub fn frame(&self, passed_ms: f64) -> bool {
         let passed_ms = passed_ms.clamp(0.0, FRAME_MS_MAX);
         self.advance_animation(passed_ms);
         if self.0.pending_seek.get().is_some() {

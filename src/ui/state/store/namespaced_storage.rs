@@ -1,6 +1,6 @@
 //! Key-value storage for text, with a separate namespace for each student and, within it, for each course.
 
-use crate::ui::browser::user_preferences;
+use crate::ui::browser::{host, user_preferences};
 use std::rc::Rc;
 
 /// The start of a course's keys. The course's folder follows.
@@ -26,7 +26,7 @@ impl BrowserStorage {
     /// The session storage.
     #[must_use]
     pub fn of_tab() -> BrowserStorage {
-        BrowserStorage(gloo_utils::window().session_storage().ok().flatten())
+        BrowserStorage(host::window().and_then(|window| window.session_storage().ok()?))
     }
 }
 
