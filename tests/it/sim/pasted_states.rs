@@ -284,7 +284,7 @@ fn words_about_the_state_are_used_or_prevent_an_answer() {
         " (plus one entry of term 3)",
         " (not counting its entry of term 3)",
         " (was leader but is down now)",
-        " <- and then 3",
+        " - and then 3",
         "\nS2 is in a higher term.",
         "\nTwo more servers have that log.",
         "\nS2 also has an entry of term 3.",
@@ -300,6 +300,20 @@ fn words_about_the_state_are_used_or_prevent_an_answer() {
         assert!(list_offered(&text).starts_with("S1: 1 2 / S2: "), "{text}");
     }
     assert!(ClusterStatePattern::parse("Leader: 1 2\nFollowers: 1").unwrap_err().contains("several servers"));
+}
+
+#[test]
+fn a_comment_at_the_end_of_a_row_is_quoted_and_changes_nothing() {
+    let remarks = ["stale leader", "missed entry 3", "same as S1", "committed up to 2", "cut off with S4"];
+    let comments = remarks.into_iter().flat_map(|remark| ["#", "<-", "←", "//"].map(|sign| (sign, remark)));
+    for (sign, remark) in comments.chain([("#", "2 entries short")]) {
+        let text = format!("S1: 1 1 2 3\nS2: 1 1 2 {sign} {remark}\nS3: 1 1");
+        let state = ClusterStatePattern::parse(&text).unwrap_or_else(|why| panic!("{text}: {why}"));
+        let start = notation::start_text(&text);
+        assert_eq!(notation::without_typed(&start), "S1:F3 1123 / S2:F2 112 / S3:F1 11", "{text}");
+        let notes = Vec::from_iter(state.notes().iter().map(ToString::to_string)).concat();
+        assert!(notes.starts_with("Not used in line 2") && notes.contains(&format!("‘{remark}’")), "{notes}");
+    }
 }
 
 #[test]

@@ -66,7 +66,8 @@ pub(super) fn check_left_aside(
             if let Some(size) = prose::find_cluster_size(part).filter(|size| *size > rows.len()) {
                 return refuse(say!("error-state-more-servers", part, size, typed = rows.len()));
             }
-            if is_comment {
+            let row = rows.iter().find(|row| row.line == line.number && row.unused.contains(words));
+            if is_comment || row.is_some_and(|row| row.comments.contains(words)) {
                 continue;
             }
 
@@ -78,7 +79,7 @@ pub(super) fn check_left_aside(
             }
 
             has_asked |= prose::is_question(part);
-            match rows.iter().find(|row| row.line == line.number && row.unused.contains(words)) {
+            match row {
                 Some(row) if adds_to_row(part, row) => {
                     return Err(row.refuse(say!(
                         "error-state-unread",

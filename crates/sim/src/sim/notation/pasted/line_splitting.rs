@@ -7,6 +7,9 @@ use super::server_field_parser::{self, PastedServerStatus};
 /// The symbols that introduce a trailing remark.
 const REMARK_SIGNS: [&str; 12] = ["<-", "<=", "←", "⬅", " //", " #", " -- ", "—", " - ", " – ", "->", "→"];
 
+/// The symbols that programmers use for comments. After the others, a remark may still be a part of the state.
+const COMMENT_SIGNS: [&str; 4] = ["#", "//", "<-", "←"];
+
 /// How many characters show whether a question begins.
 const LOOK_AHEAD_MAX: usize = 200;
 
@@ -35,10 +38,14 @@ pub(super) fn split_remark(line: &str) -> (&str, &str) {
         let rest = line[at..].strip_prefix(" //").map_or(&line[at..], |rest| rest.trim_start_matches('/'));
         rest.trim_start_matches(|sign: char| " <=-←⬅#—–>→".contains(sign))
     };
+    // No log has a hash in it, so in `S2: 1 1 # 2 entries short` the number belongs to the remark.
+    let is_counting_comment = |at: usize| {
+        line[..at].contains(':') && line[at..].starts_with(" # ") && prose::has_long_word(after(at))
+    };
     let is_remark = |at: &usize| {
         bracket_depth(&line[..*at]) == 0
             && line[..*at].ends_with(|last: char| !last.is_alphabetic())
-            && after(*at).starts_with(|first: char| first.is_alphabetic() || first == '(')
+            && (after(*at).starts_with(|first: char| first.is_alphabetic() || first == '(') || is_counting_comment(*at))
             && !after(*at).contains(['/', ';'])
             // In `S1: - (crashed)`, the dash is an empty log.
             && !(line[..*at].ends_with(':') && line[*at..].starts_with(" - ("))
@@ -54,6 +61,12 @@ pub(super) fn split_remark(line: &str) -> (&str, &str) {
         |at: &usize| !line[*at..].contains([':', '[']) && line[*at..].split_whitespace().count() > 2;
     let gap = line.find("]   ").map(|at| at + 1).filter(is_words);
     signs.chain(gap).filter(is_remark).min().map_or((line, ""), |at| (line[..at].trim_end(), after(at)))
+}
+
+/// Whether the remark that [`split_remark`] finds in a line is marked as a comment.
+pub(super) fn ends_with_comment(line: &str) -> bool {
+    let rest = line[split_remark(line).0.len()..].trim_start();
+    COMMENT_SIGNS.iter().any(|sign| rest.starts_with(sign))
 }
 
 /// Splits a line into sentences, which keep their final signs.

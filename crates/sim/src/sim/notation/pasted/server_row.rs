@@ -17,7 +17,9 @@ pub(super) struct PastedServerText {
     pub(super) row: String,
     /// The further parts of its sentence.
     pub(super) remarks: Vec<String>,
-    /// The remarks after an arrow or the like.
+    /// The remarks after a dash or the like.
+    pub(super) asides: Vec<String>,
+    /// The remarks after `#` or `<-`.
     pub(super) comments: Vec<String>,
 }
 
@@ -35,6 +37,8 @@ pub(super) struct PastedServerRow {
     pub(super) log: String,
     /// The remarks that were not understood.
     pub(super) unused: Vec<String>,
+    /// Those of them that are marked as comments, and so are not meant to change the state.
+    pub(super) comments: Vec<String>,
     /// Unknown words directly after the last number, which may say what it counts, as in `3 commands`.
     pub(super) unit: Option<String>,
 }
@@ -85,7 +89,7 @@ impl PastedServerRow {
             let moves_indexes =
                 ["snapshot", "compact", "快照"].iter().any(|it| remark.to_lowercase().contains(it));
             let describes_log = self.has_log() && prose::adds_nothing(remark);
-            !moves_indexes && (describes_log || self.facts.has_last_entry())
+            !moves_indexes && (describes_log || self.facts.has_last_entry() || self.comments.contains(remark))
         };
         self.unused
             .iter()
@@ -167,12 +171,17 @@ pub(super) fn read_all(texts: &[PastedServerText], shared_words: &[String]) -> V
     let has_named_entries = rows.iter().any(|row| named_terms(&row.log) > 1);
     for (row, text) in rows.iter_mut().zip(texts) {
         (row.line, row.last_line) = (text.line, text.last_line);
-        let typed_log = [row.log.as_str(), &text.comments.concat()].concat();
+        let typed_log = [row.log.as_str(), &text.asides.concat(), &text.comments.concat()].concat();
         take_facts(row, has_named_entries);
-        for remark in text.remarks.iter().chain(&text.comments) {
+        for remark in text.remarks.iter().chain(&text.asides) {
             row.facts.read_list(remark, &mut row.unused);
         }
-        row.text = [std::slice::from_ref(&row.text), &text.remarks, &text.comments].concat().join(" ");
+        for comment in &text.comments {
+            row.facts.read_list(comment, &mut row.comments);
+        }
+        row.unused.extend(row.comments.clone());
+        row.text =
+            [std::slice::from_ref(&row.text), &text.remarks, &text.asides, &text.comments].concat().join(" ");
         if row.has_words_for_log(&typed_log) {
             row.forget_log();
         }
@@ -252,6 +261,7 @@ fn split_name(text: &str, shared_words: &[String]) -> PastedServerRow {
         facts,
         log: log.trim().into(),
         unused,
+        comments: Vec::new(),
         unit: None,
     }
 }

@@ -7,7 +7,7 @@ use super::field_labels;
 use super::index_header::read_first_index;
 use super::line_account::{LineSkipReason, PastedLineAccount, PastedTextError};
 use super::line_splitting::{
-    SentencePart, first_word, split_parts, split_remark, split_sentences, without_bullet,
+    SentencePart, ends_with_comment, first_word, split_parts, split_remark, split_sentences, without_bullet,
 };
 use super::name_pattern::{ServerRowPattern, may_be_server};
 use super::normalization::normalize;
@@ -128,7 +128,10 @@ impl ServerTextReader<'_> {
 
         match self.servers.last_mut().filter(|server| server.text.last_line == line.number()) {
             _ if remark.is_empty() => {}
-            Some(server) => server.text.comments.push(remark.into()),
+            Some(server) if ends_with_comment(without_bullet(filled.trim())) => {
+                server.text.comments.push(remark.into())
+            }
+            Some(server) => server.text.asides.push(remark.into()),
             None => self.skip(line, remark),
         }
     }
@@ -246,6 +249,7 @@ impl ServerTextReader<'_> {
             last_line: line.number(),
             row: text.into(),
             remarks: Vec::new(),
+            asides: Vec::new(),
             comments: Vec::new(),
         };
         let is_complete = !row.log.is_empty();
