@@ -275,6 +275,7 @@ console-tail = { $tail ->
    *[receiver] The whole of ‘{ $value }’ is one value. To choose who gets an entry, write ‘replicate S1 to S2’ on the next line.
 }
 console-odd-write = This sets the key ‘{ $key }’ to ‘{ $value }’. Did you mean ‘{ $near }’?
+console-key-with-space = This sets the key ‘{ $key }’ to ‘{ $value }’. A key with spaces needs quotes, as in ‘{ $near }’.
 console-taken-as-setup = This sets the key ‘{ $key }’. To set up the cluster, begin the file with ‘{ $key } { $value }’.
 
 ## Scripts

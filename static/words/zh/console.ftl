@@ -247,6 +247,7 @@ console-tail = { $tail ->
    *[receiver] 整个“{ $value }”是一个值。要选择谁得到条目，请在下一行写“replicate S1 to S2”。
 }
 console-odd-write = 这会把键“{ $key }”设为“{ $value }”。你是不是想写“{ $near }”？
+console-key-with-space = 这会把键“{ $key }”设为“{ $value }”。含空格的键需要加引号，例如“{ $near }”。
 console-taken-as-setup = 这会设置键“{ $key }”。要设置集群，请在文件开头写“{ $key } { $value }”。
 
 console-expected = “{ $goal }”成立。

@@ -153,6 +153,7 @@ fn a_line_that_works_keeps_its_meaning_and_gets_a_warning() {
         ("x = 1 # first", Op::put("x", "1 # first"), "after # is part of the value"),
         ("x = 1; kill S1", Op::put("x", "1; kill S1"), "each command on a line of its own"),
         ("propose S1 x=1 to S2", Op::put("x", "1 to S2"), "replicate S1 to S2"),
+        ("propose S1 my key=5", Op::put("my", "key=5"), "needs quotes, as in ‘propose S1 \"my key\" = 5’"),
         ("set servers 3", Op::put("servers", "3"), "begin the file with ‘servers 3’"),
         ("x+=1", Op::put("x+", "1"), "Did you mean ‘increment x’?"),
     ] {
@@ -166,6 +167,11 @@ fn a_line_that_works_keeps_its_meaning_and_gets_a_warning() {
         assert!(matches!(&warnings[..], [(5, text)] if text.contains(warning)), "{line}: {warnings:?}");
     }
     assert_eq!(warnings("x = \"1 # first\"\ncolour = #fff\nnote = \"a; kill S1\"\nway = back to school"), []);
+    for line in
+        ["propose S1 \"my key\" = 5", "propose S1 my \"key=5\"", "propose S1 x = a=b", "propose S1 x=a=b"]
+    {
+        assert_eq!(warnings(&format!("{START}\n{line}")), [], "{line}");
+    }
 }
 
 #[test]

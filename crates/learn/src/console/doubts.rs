@@ -28,6 +28,12 @@ pub(crate) fn find_doubt(line: &str, command: &Command, dialect: Dialect) -> Opt
     }
     match op {
         Op::Put { key, value }
+            if dialect == Dialect::Script
+                && let Some(near) = quote_proposed_key(line, command) =>
+        {
+            Some(say!("console-key-with-space", key = abbreviate(key), value = abbreviate(value), near))
+        }
+        Op::Put { key, value }
             if dialect == Dialect::Script && ["servers", "seed"].contains(&key.as_str()) =>
         {
             Some(say!("console-taken-as-setup", key = key.as_str(), value = abbreviate(value)))
@@ -47,6 +53,25 @@ fn find_op(command: &Command) -> Option<&Op> {
         Command::LocalRequest(action) if let Action::Submit { op, .. } = &**action => Some(op),
         _ => None,
     }
+}
+
+/// Returns a line such as `propose S1 my key=5` with its key in quotes. Release 0.5 took both words for the key.
+fn quote_proposed_key(line: &str, command: &Command) -> Option<String> {
+    let Command::Manual(ManualCommand::Propose(server, Op::Put { key, value })) = command else {
+        return None;
+    };
+    let words = split(line).ok()?;
+    let [.., first, second] = &words[..] else { return None };
+    let (key_end, meant_value) = value.split_once('=')?;
+    let is_split = first.is(key) && second.is(value) && !key_end.is_empty();
+    is_split.then(|| {
+        format!(
+            "propose {server} \"{} {}\" = {}",
+            abbreviate(key),
+            abbreviate(key_end),
+            abbreviate(meant_value)
+        )
+    })
 }
 
 /// Finds a second command or a receiver at the end of a value, and returns its selector in the catalogue.
