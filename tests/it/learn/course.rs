@@ -2,7 +2,9 @@
 //! explain each case.
 
 use super::lessons::{EARLIER, course_names, names, text};
-use wavetank::learn::lesson::{AnswerKind, InlineSpan, LEVEL_MAX, parse_presented, question};
+use wavetank::learn::lesson::{
+    AnswerKind, InlineSpan, LEVEL_MAX, parse_presented, question, without_solutions,
+};
 
 /// Returns a lesson's prose in lowercase.
 fn prose(name: &str) -> String {
@@ -178,5 +180,17 @@ fn every_lesson_has_the_version_and_steps_that_were_released() {
         let (_, presentation) = parse_presented(&text("en", name)).unwrap();
         let steps = presentation.steps.iter().take_while(|step| step.inserted_as.is_none()).count();
         assert_eq!(format!("{name} {} {steps}", presentation.version), line);
+    }
+}
+
+/// Teachers' scripts call `wavetank lesson export NAME --no-solutions`, which has worked for these lessons.
+#[test]
+fn a_lesson_that_had_a_students_copy_still_has_one() {
+    let names = "commit compaction consistency continent deadlock decree election-restriction elections figure-7 \
+                 final-quiz honest-loss late-justice leases log-matching lost-write more-servers old-bug once order \
+                 persistence proof read-index reads repair replaced replication sabotage safe same-index sites snapshots \
+                 stale-read study-after study-before three-kings timeouts transfer twice two-kings winners";
+    for (name, language) in names.split(' ').flat_map(|name| [(name, "en"), (name, "zh")]) {
+        assert_eq!(without_solutions(&text(language, name)).err(), None, "{language}/{name}");
     }
 }
