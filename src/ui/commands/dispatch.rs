@@ -3,14 +3,14 @@
 //!
 //! While a script is open, an action becomes a line of that script instead.
 
-use super::lesson_restrictions::{check_allowed, is_lesson, updates_links};
+use super::lesson_restrictions::{check_allowed, updates_links};
 use crate::console::{ConsoleCommand, ConsoleOutput, ConsoleShell};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::what_if::moves;
 use crate::sim::sites::list_link_updates;
 use crate::sim::{Action, ActionRefusal, EventId, World};
 use crate::timeline::{Run, RunDriver, RunTimestamp, Timeline};
-use crate::ui::state::run_store::{NoticeKind, RunStore, sides};
+use crate::ui::state::run_store::{NoticeKind, RunStore};
 
 /// Returns why an action would be refused now, or `None` if it would be applied.
 #[must_use]
@@ -35,24 +35,10 @@ pub fn refusal_reason(run_store: &RunStore, action: &Action) -> Option<ActionRef
     })
 }
 
-/// Calls `act` as one gesture of the user, and then puts the servers that it has started on one side of a partition.
-fn as_gesture<T>(run_store: &RunStore, act: impl FnOnce() -> T) -> T {
-    let known = run_store.server_count();
-    run_store.as_one_gesture(|| {
-        let result = act();
-        let placed = run_store.with_run(|run| sides::place_new_servers(run.world(), known));
-        if let Some(action) = placed.filter(|_| !is_lesson(run_store) && !run_store.has_script()) {
-            // It names every server once and cuts new links, so it is not refused.
-            let _ = run_store.apply_action(action);
-        }
-        result
-    })
-}
-
 /// Applies an action and sets the links that it affects, or returns why the open lesson or the world refuses it.
 pub fn try_dispatch(run_store: &RunStore, action: Action) -> Result<EventId, ActionRefusal> {
     let updates = run_store.with_run(|run| list_link_updates(run.world(), &action));
-    as_gesture(run_store, || {
+    run_store.as_one_gesture(|| {
         let event = try_dispatch_raw(run_store, action)?;
         if updates_links(run_store) && !run_store.has_script() {
             for update in updates {
@@ -135,7 +121,7 @@ pub(super) fn try_steps<T>(
     if !run_store.with_timeline(Timeline::is_at_end) {
         run_store.fork();
     }
-    as_gesture(run_store, || run_store.apply_actions(|driver, save| take(Steps { driver, save })))
+    run_store.as_one_gesture(|| run_store.apply_actions(|driver, save| take(Steps { driver, save })))
 }
 
 /// Executes a line of the console, and returns the answers. No lesson restricts the console.
@@ -153,7 +139,6 @@ pub fn execute_console_line(
         let added = if has_acted { run_store.add_lines(line) } else { Ok(()) };
         return added.map_or_else(|why| vec![ConsoleOutput::Error(why)], |()| answers);
     }
-    as_gesture(run_store, || {
-        run_store.apply_actions(|run, save| shell.execute_parsed(line, parsed, run, save))
-    })
+    run_store
+        .as_one_gesture(|| run_store.apply_actions(|run, save| shell.execute_parsed(line, parsed, run, save)))
 }

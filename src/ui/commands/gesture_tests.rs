@@ -134,12 +134,9 @@ fn a_removed_server_disturbs_nobody() {
 
 #[test]
 fn a_new_server_joins_the_leaders_side() {
-    let scene = "timeout S1; wait 100; put x 1; wait 100; partition S4 S5";
-    let by_plus = play(5, 1, scene);
-    add_server(&by_plus, ConfigChange::Add);
-    for run_store in [by_plus, play(5, 1, &format!("{scene}; add S6"))] {
-        assert_eq!(list_sides(&run_store), [vec![1, 2, 3, 6], vec![4, 5]]);
-    }
+    let run_store = play(5, 1, "timeout S1; wait 100; put x 1; wait 100; partition S4 S5");
+    add_server(&run_store, ConfigChange::Add);
+    assert_eq!(list_sides(&run_store), [vec![1, 2, 3, 6], vec![4, 5]]);
 }
 
 #[test]

@@ -113,9 +113,11 @@ pub const COMMANDS: &[PageCommand] = &[
         location: CommandButtonLocation::Runs,
         label: Fixed(|| say!("act-new-seed")),
         hint: Fixed(|| say!("act-new-seed-hint")),
-        effect: Callback(|context, _| match context.page.latest().screen {
-            ScreenRoute::Example(_) => new_run::restart_with_new_seed(&context.page.enter_explore()),
-            _ => new_run::restart_with_new_seed(context.run_store),
+        effect: Callback(|context, _| {
+            // An example stays as it is, so the new run opens in Explore.
+            let is_example = context.page.latest().screen.is_example();
+            let target = if is_example { context.page.enter_explore() } else { context.run_store.clone() };
+            new_run::start_with_new_seed(&target, context.run_store);
         }),
         ..DEFAULTS
     },

@@ -84,17 +84,21 @@ pub fn start_over(run_store: &RunStore) {
     }
     let is_drawn = BrowserStorage::of_tab().get(DRAWN_SEED) == Some(run_store.setup().seed.to_string());
     run_store.dismiss_shown();
-    if is_drawn && !run_store.has_guests() { restart_with_new_seed(run_store) } else { restart(run_store) }
+    if is_drawn && !run_store.has_guests() {
+        start_with_new_seed(run_store, run_store)
+    } else {
+        restart(run_store)
+    }
 }
 
-/// Restarts the run with a new random seed.
-pub fn restart_with_new_seed(run_store: &RunStore) {
-    if let Err(why) = run_store.with_run(|run| run.world().check_own_code()) {
+/// Starts a run with a new random seed, and with the setup, start and sites of the run in `original`.
+pub fn start_with_new_seed(run_store: &RunStore, original: &RunStore) {
+    if let Err(why) = original.with_run(|run| run.world().check_own_code()) {
         return run_store.notify(NoticeKind::Error, say!("page-refused", why));
     }
-    let mut recording = run_store.recording();
+    let mut recording = original.recording();
     draw_seed(&mut recording.setup);
-    start_run_in_sites(run_store, &recording.setup, recording.start, run_store.sites_for_restart().as_ref());
+    start_run_in_sites(run_store, &recording.setup, recording.start, original.sites_for_restart().as_ref());
 }
 
 /// Starts a run, and puts its setup into the URL. Returns whether the setup was valid.
