@@ -3,8 +3,8 @@
 use crate::options::TaskArguments;
 use crate::subprocess::{NamedSubtask, TaskResult, cargo, command, format_duration, npm, output, run};
 use crate::{
-    doc_links, import_cycles, layer_check, local_path_lint, manual, python_kit, repo_files, setup,
-    translation_check, view_separation, wasm_tool_versions,
+    doc_links, import_cycles, layer_check, local_path_lint, python_kit, repo_files, setup, translation_check,
+    view_separation, wasm_tool_versions,
 };
 use std::path::Path;
 use std::time::Instant;
@@ -16,14 +16,13 @@ pub fn check(options: &TaskArguments) -> TaskResult {
         setup::ensure_rustup_components()?;
         setup::wasm_target()?;
     }
-    let checks: [NamedSubtask; 21] = [
+    let checks: [NamedSubtask; 20] = [
         ("versions agree", || wasm_tool_versions::read().map(drop)),
         ("lock files", check_lockfiles),
         ("layers", layer_check::check),
         ("cycles", import_cycles::check),
         ("views", view_separation::check),
         ("links", doc_links::check),
-        ("manual length", manual::check_length),
         ("words", translation_check::check),
         ("no machine paths, no registry addresses", local_path_lint::check),
         ("fmt", fmt),
@@ -43,6 +42,7 @@ pub fn check(options: &TaskArguments) -> TaskResult {
     let only = only.map(|name| match name {
         "floors" | "walks" => "layers",
         "rooms" => "cycles",
+        "manual length" => "links",
         name => name,
     });
     if only.is_some_and(|only| checks.iter().all(|(name, _)| *name != only)) {

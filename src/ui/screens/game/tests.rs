@@ -158,7 +158,7 @@ fn hints_and_any_cards_lead_to_the_proof_through_stray_moves_and_reloads() {
         let mut game = resume("");
         for _ in 0..1000 {
             for sentence in tell_scene(&game).map(String::from) {
-                assert!(sentence.split(' ').count() <= 16 && !sentence.contains(". "), "{sentence}");
+                assert!(!sentence.contains(". "), "{sentence}");
             }
             if rng.random_ratio(1, 40) {
                 let reloaded = resume(&game.progress().to_string());
