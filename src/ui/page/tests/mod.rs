@@ -7,6 +7,15 @@ mod tab;
 
 // group a
 mod addresses;
+mod cluster_gestures;
+mod first_screen;
+mod lesson_pictures;
+mod members_and_disks;
+mod partition_sides;
+mod run_views;
+mod screen_changes;
+mod staging;
+mod waiting_messages;
 
 // group b
 

@@ -5,7 +5,7 @@ mod animation;
 pub(super) mod client;
 mod drag_to_partition;
 mod gestures;
-pub(super) mod inbox;
+pub mod inbox;
 pub mod label_layout;
 mod label_space;
 mod label_text;

@@ -1,6 +1,6 @@
 //! Inboxes: undelivered messages, drawn as cards beside their receivers. A click on a card delivers it.
 
-mod card;
+pub mod card;
 mod card_layout;
 mod card_slots;
 pub(in crate::ui::picture) mod source;
