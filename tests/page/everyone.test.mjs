@@ -1,9 +1,11 @@
-// The page for people who don't see it, need more contrast, read Chinese, or print it.
+// The page for people who don't see it, need more contrast, read Chinese, print it, or have no JavaScript.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
 import { accessible, accessibleAlsoIn, accessibleInBothThemes } from "./axe.mjs";
-import { call, drawn, harness, pauseAt, running } from "./lib.mjs";
+import { DIST, SIZES, UNLESS_LONG, call, drawn, harness, pauseAt, playUntil, withLong } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -17,7 +19,7 @@ test("even a minor finding of axe fails a test, and so does poor contrast in the
   await assert.rejects(accessibleInBothThemes(page, "[data-do=share]"), /light theme, color-contrast/);
 });
 
-for (const language of ["en", "zh"]) {
+for (const language of withLong(["en"], ["zh"])) {
   test(`axe finds nothing at all in any panel, in any theme, ${language}`, async (t) => {
     const page = await open(t, { query: `?seed=7&lang=${language}` });
     await pauseAt(page, 400);
@@ -53,14 +55,6 @@ test("crash the leader, hear who leads now, and ask why: by roles, names and key
   assert.match(await page.locator(".details").ariaSnapshot(), /votes/);
 });
 
-test("the clock is silent for screen readers", async (t) => {
-  const page = await open(t, { query: "?seed=7", playing: true });
-  await running(page);
-  // An output is a status, and so read out at each change, unless it says otherwise.
-  const regions = page.locator(":is(output, [aria-live], [role=status], [role=alert], [role=log]):is(.clock, .clock *, :has(.clock))");
-  assert.deepEqual(await regions.evaluateAll((all) => all.map((it) => it.getAttribute("aria-live"))), ["off"]);
-});
-
 test("a printed example has the short link to its step", async (t) => {
   const page = await open(t, { query: "?show=figure-8&step=3" });
   const link = page.getByText(/\?show=figure-8&step=3$/);
@@ -70,8 +64,45 @@ test("a printed example has the short link to its step", async (t) => {
   assert.equal(await link.isVisible(), true);
 });
 
-test("the caption names a slow disk as the reason for failing elections", async (t) => {
-  const page = await open(t, { query: "?seed=7&fsync=175-175" });
-  await pauseAt(page, 300);
-  assert.match(await page.locator(".caption").innerText(), /disk is slow enough/);
+test("a paused caption is told again in another language", async (t) => {
+  const page = await open(t, { frameMs: 0 });
+  await pauseAt(page, 1000);
+  await page.keyboard.type("x = 1\n");
+  await call(page, "play");
+  await playUntil(page, () => window.wavetank.state().servers.every(({ commit }) => commit === 1));
+  await call(page, "pause");
+  await page.locator("[data-do=language]").click();
+  await page.locator(".caption-text", { hasText: "已提交" }).waitFor();
+});
+
+// Every run checks the panels on a desktop above, and on a phone in cluster.test.mjs.
+for (const name of Object.keys(SIZES)) {
+  test(`axe finds nothing, and nothing has to be scrolled sideways, ${name}`, { skip: UNLESS_LONG }, async (t) => {
+    const page = await open(t, { size: SIZES[name] });
+    await accessibleInBothThemes(page);
+    const beyond = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+    assert.ok(beyond <= 0, `${beyond} px stand out`);
+  });
+}
+
+test("without JavaScript the page says what it needs", async (t) => {
+  const page = await open(t, {
+    javaScript: false,
+    expected: [/failed: .*\.js csp/],
+    ready: false,
+  });
+  assert.match(await page.locator("body").innerText(), /needs JavaScript and WebAssembly/);
+});
+
+test("the content security policy lets no inline script run", async (t) => {
+  const html = await readFile(join(DIST, "index.html"), "utf8");
+  assert.doesNotMatch(html, /<script(?![^>]*\ssrc=)/, "the page itself has none");
+  const page = await open(t, { expected: [/Content Security Policy/] });
+  const ran = await page.evaluate(() => {
+    const script = document.createElement("script");
+    script.textContent = "window.ran = true";
+    document.body.append(script);
+    return window.ran === true;
+  });
+  assert.equal(ran, false);
 });

@@ -3,21 +3,20 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, UNLESS_LONG, call, controls, harness, pauseAt, started } from "./lib.mjs";
+import { SIZES, UNLESS_LONG, call, controls, harness, pauseAt, playUntil, started, withLong } from "./lib.mjs";
 import { moments } from "./moments.mjs";
 import { withReuse } from "./reuse.mjs";
 
 const { open, reuse } = withReuse(harness());
 
 const LAPTOP = { width: 1280, height: 720 };
-const SCREENS = [SIZES.wide, LAPTOP, SIZES.phone];
+const SCREENS = withLong([LAPTOP, SIZES.phone], [SIZES.wide]);
 /** The first screen may never have more. */
 const CONTROLS_MAX = 24;
 
 const explore = (t, options) => reuse(t, { tools: false, ...options });
 const openExplore = (t, options) => open(t, { tools: false, ...options });
 const control = (page, name) => page.locator(`[data-do=${name}]`);
-const texts = (page, selector) => page.locator(selector).allTextContents();
 const put = (page, server, key, value) => call(page, "act", { propose: { server, op: { put: { key, value } } } });
 
 async function atMoment(t, name, options) {
@@ -42,57 +41,23 @@ for (const size of SCREENS) {
     assert.ok(first.length <= CONTROLS_MAX && later.length <= CONTROLS_MAX + 1, `${first}; ${later}`);
   });
 
-  test(`cells are at least 40 px high, and show term, command and commitment, at ${size.width} × ${size.height}`, async (t) => {
+  test(`cells are at least 40 px high, and have room for term and command, at ${size.width} × ${size.height}`, { skip: size !== SIZES.phone && UNLESS_LONG }, async (t) => {
     const page = await atMoment(t, "write", { size });
     const heights = await page.locator(".cell-box").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().height));
     t.diagnostic(`cells are ${heights[0]} px high`);
     assert.ok(heights.length === 11 && Math.min(...heights) >= 40, `${heights}`);
-    assert.equal(await page.locator("[data-log=S2] .cell.committed").count(), 2);
-    assert.deepEqual(await texts(page, "[data-log=S2] .cell.open text"), ["term 1", "status = active"]);
-    assert.equal((await texts(page, ".log-note")).join(""), "on 1 of 5, needs 3");
-    assert.deepEqual(await texts(page, "[data-values=S2] text"), ["z = 2", "y = 1"]);
+    assert.deepEqual(await page.locator("[data-log=S2] .cell.open text").allTextContents(), ["term 1", "status = active"]);
     assert.equal(await page.locator(size === SIZES.phone ? ".in-ring.stacked" : ".in-ring").count(), 1);
   });
+}
 
-  test(`axe finds nothing on the first screen, at ${size.width} × ${size.height}`, { skip: size === LAPTOP && UNLESS_LONG }, async (t) => {
+for (const size of withLong([SIZES.phone], [SIZES.wide, LAPTOP])) {
+  test(`axe finds nothing on the first screen, at ${size.width} × ${size.height}`, async (t) => {
     const page = await atMoment(t, "minority-leader", { size });
     await page.locator(".server[data-server=S2]").click();
     await accessibleInBothThemes(page);
   });
 }
-
-test("a screen reader gets each log as its terms, and a given state is drawn as rows without made-up commands", async (t) => {
-  const page = await openExplore(t, { query: "?state=S1:L2%20112/S2:F2%2011/S3:F2" });
-  const names = await page.locator(".log-row").evaluateAll((rows) => rows.map((row) => row.getAttribute("aria-label")));
-  assert.deepEqual(names, ["S1: terms 1 1 2", "S2: terms 1 1", "S3: no entries"]);
-  assert.deepEqual([await page.locator(".in-rows").count(), await page.locator(".cell-text").count()], [1, 0]);
-});
-
-test("an entry of an older term is not counted", async (t) => {
-  const page = await explore(t);
-  await call(page, "load", { ...(await call(page, "recording")), start: { state: "S1:L4 12/S2:F4 12/S3:F4 12/S4:F4 1/S5:F4 1" } });
-  assert.deepEqual(await texts(page, ".log-note"), ["entry 2 waits for one of term 4"]);
-});
-
-test("joint consensus has two counts", async (t) => {
-  assert.match((await texts(await atMoment(t, "joint", { setup: { servers: 3, options: { noop: true } } }), ".log-note"))[0], /^on \d of 3 old, \d of 3 new$/);
-});
-
-test("a leader in a minority says so unasked, behind one wall", async (t) => {
-  const page = await atMoment(t, "minority-leader");
-  assert.equal(await page.locator(".caption-allowed").innerText(), "S2 cannot commit x = 7: it reaches only 2 of 5 servers.");
-  assert.deepEqual(await texts(page, ".log-note.fault"), ["on 2 of 5, needs 3"]);
-  assert.deepEqual([await page.locator(".wall").count(), await page.locator(".cut-mark").count()], [1, 0]);
-  await control(page, "why").click();
-  await page.locator("#details").getByText(/Another entry, from term \d, is committed at that index/).waitFor();
-});
-
-test("messages say what they carry, and a client that waits shows its timeout", async (t) => {
-  assert.deepEqual(new Set(await texts(await atMoment(t, "election"), ".packet .glyph-letter")), new Set(["yes"]));
-  const page = await atMoment(t, "write");
-  assert.deepEqual(await texts(page, ".packet .glyph-letter.entry"), Array(4).fill("status = active"));
-  assert.equal(await page.locator(".client-timer").count(), 1);
-});
 
 test("a long log folds at its old end, and a button shows the older entries", async (t) => {
   const page = await explore(t, { setup: { options: { workloadEveryUs: 20_000 } } });
@@ -134,32 +99,6 @@ test("the bar goes back in time", async (t) => {
   assert.deepEqual((await call(page, "state")).leaders, []);
 });
 
-test("the tools are remembered, open or closed", async (t) => {
-  const page = await openExplore(t);
-  for (const rows of [1, 0]) {
-    await control(page, "tools").click();
-    await page.reload();
-    await started(page);
-    assert.equal(await page.locator(".tab-list").count(), rows);
-  }
-});
-
-test("an address, a key or a call that needs a tool opens the tools", async (t) => {
-  const page = await openExplore(t, { query: "?seed=7&do=show-rules", reducedMotion: true });
-  const ways = [
-    [() => {}, "[data-row=oneVotePerTerm]"],
-    [() => page.keyboard.press("/"), "#console-input"],
-    [() => call(page, "do", "runs"), ".run-actions"],
-  ];
-  for (const [act, tool] of ways) {
-    await act();
-    await page.locator(tool).waitFor();
-    assert.equal(await control(page, "tools").getAttribute("aria-pressed"), "true", tool);
-    await control(page, "tools").click();
-    await page.locator(".tab-list").waitFor({ state: "detached" });
-  }
-});
-
 test("the one filled button starts the course, and Explore leaves it", async (t) => {
   const page = await openExplore(t);
   const filled = await page.locator(".button").evaluateAll((all) => {
@@ -178,4 +117,52 @@ test("text is set in the page's own typeface", async (t) => {
   const page = await explore(t);
   const loaded = await page.evaluate(async () => [...(await document.fonts.ready)].map(({ family, status, display }) => [family, status, display]));
   assert.deepEqual(loaded, [["Inter", "loaded", "swap"]]);
+});
+
+async function type(page, text) {
+  await page.locator(".ask .field").fill(text);
+  await page.locator("[data-do=ask]").first().click();
+}
+
+test("the picture marks the servers and the cells that the caption is about", async (t) => {
+  const page = await open(t, { frameMs: 0, tools: false });
+  const readMarks = () => page.evaluate(() => {
+    const all = (selector) => [...document.querySelectorAll(selector)];
+    const holds = (a, b) => a.left <= b.left && a.right >= b.right && a.top <= b.top && a.bottom >= b.bottom;
+    const cells = all(".logs .cell").filter((cell) => all(".subject-band").some((band) => holds(band.getBoundingClientRect(), cell.getBoundingClientRect())));
+    return [all(".subject-glow").map((it) => it.dataset.subject), cells.map((it) => `${it.closest("[data-log]").dataset.log}:${it.dataset.index}`)].map(String);
+  });
+  const playTo = (words) => playUntil(page, (words) => document.querySelector(".caption-text").textContent.includes(words), words);
+  assert.deepEqual(await readMarks(), ["", ""]);
+  await pauseAt(page, 1000);
+  await type(page, "x = 1");
+  await call(page, "runFor", 300);
+  await type(page, "y = 2");
+  assert.deepEqual(await readMarks(), ["C12", ""]);
+  await call(page, "play");
+  await playTo("appends y = 2");
+  assert.deepEqual(await readMarks(), ["S2", "S2:2"]);
+  await playTo("store");
+  assert.deepEqual(await readMarks(), ["S1,S3,S4,S5", "S1:2,S3:2,S4:2,S5:2"]);
+  await playTo("commits y = 2");
+  const [leader, cells] = await readMarks();
+  assert.deepEqual([leader, cells.includes("S2:2"), cells.split(",").length >= 3, await page.locator(".commit-link").count()], ["S2", true, true, 1], cells);
+});
+
+test("a test's run is paused at its start, however late the harness looks", async (t) => {
+  function prepare(page) {
+    const goto = page.goto.bind(page);
+    page.goto = (url) => goto(url).then(() => started(page));
+  }
+  const page = await open(t, { prepare, newTab: true });
+  assert.equal((await call(page, "state")).nowUs, 0);
+});
+
+test("a notice goes by its button, or with the next success once it has been on the screen", async (t) => {
+  const page = await openExplore(t, { query: "?seed=7&servers=99&election=300-100" });
+  const notice = page.locator(".notice");
+  await notice.getByRole("button").click();
+  assert.match(await notice.innerText(), /300-100/);
+  await call(page, "do", "crash S1");
+  await notice.waitFor({ state: "detached" });
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readGuide } from "./guide.mjs";
-import { call, harness, playUntil, skipTime } from "./lib.mjs";
+import { call, harness, playUntil, skipTime, withLong } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -100,7 +100,7 @@ test("the steps of this test name what those of the guide name", () => {
   assert.deepEqual(named, STEPS.map(([names]) => names));
 });
 
-for (const seed of [7, 590, 2024]) {
+for (const seed of withLong([7], [590, 2024])) {
   test(`the guide's steps keep their promises in order, with seed ${seed}`, async (t) => {
     const page = await open(t, { query: `?seed=${seed}`, size: { width: 1366, height: 650 }, tools: false, playing: true, frameMs: 0, reducedMotion: true });
     for (const [names, follow] of STEPS) await follow(page, names);

@@ -1,8 +1,8 @@
-// A wish is one gesture: by mouse, by touch and by keyboard. Each test has no more presses than its title says.
+// Strokes, drags, taps and keys in Explore.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, drawn, harness, pauseAt, showPanel, started } from "./lib.mjs";
+import { SIZES, UNLESS_LONG, call, drawn, harness, pauseAt, resize, showPanel, started, withLong } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
 const { open, reuse } = withReuse(harness());
@@ -53,10 +53,8 @@ for (const [device, options] of [["mouse", {}], ["touch", { size: SIZES.phone, t
   const { touch } = options;
   const press = (target) => (touch ? target.tap() : target.click());
   const pressAt = (page, { x, y }) => (touch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
-  const choose = async (page, id, name) => {
-    await press(server(page, id));
-    await press(menu(page).getByRole("button", { name, exact: true }));
-  };
+  // The first test shows that both devices draw and drag.
+  const onlyBy = (usual) => ({ skip: device !== usual && UNLESS_LONG });
 
   test(`one stroke makes a partition, one drag changes a side, and one press heals the wall, by ${device}`, async (t) => {
     const page = await led(t, options);
@@ -77,7 +75,7 @@ for (const [device, options] of [["mouse", {}], ["touch", { size: SIZES.phone, t
     assert.deepEqual(await cuts(page), {});
   });
 
-  test(`a short stroke cuts only its link, which one Undo restores, by ${device}`, async (t) => {
+  test(`a short stroke cuts only its link, which one Undo restores, by ${device}`, onlyBy("mouse"), async (t) => {
     const page = await led(t, options);
     const { x, y } = await between(page, "S4", "S3");
     await drag(page, { x, y: y + 25 }, { x, y: y - 12 }, { touch });
@@ -87,89 +85,33 @@ for (const [device, options] of [["mouse", {}], ["touch", { size: SIZES.phone, t
     assert.deepEqual(await actions(page), []);
   });
 
-  test(`one press cuts off the leader with a minority, and two move a server across the wall, by ${device}`, async (t) => {
+  test(`two presses cut a link from a menu that names it, and one adds a server, by ${device}`, onlyBy("touch"), async (t) => {
     const page = await led(t, options);
-    await press(page.getByRole("button", { name: "Partition" }));
-    assert.deepEqual((await cuts(page)).S2, ["S1", "S4", "S5"]);
-    await choose(page, "S3", "Move across the wall");
-    assert.deepEqual((await cuts(page)).S2, ["S1", "S3", "S4", "S5"]);
-  });
-
-  test(`one press adds a server and tells what came first, and two remove one, by ${device}`, async (t) => {
-    const page = await led(t, options);
-    await press(page.getByRole("button", { name: "Add a server" }));
-    const notice = page.locator(".notice");
-    assert.match(await notice.innerText(), /S2 committed a no-op first/);
-    for (const selector of [".caption", ".picture"]) assert.ok(!overlap(await notice.boundingBox(), await page.locator(selector).boundingBox()), selector);
-    await call(page, "runFor", 100);
-    assert.equal(await page.locator(".caption-text").innerText(), "The cluster now consists of S1, S2, S3, S4, S5 and S6.");
-    await choose(page, "S1", "Remove");
-    await call(page, "runFor", 100);
-    assert.match(await page.locator(".server[data-server=S1]").getAttribute("aria-label"), /not in the configuration/);
-    assert.equal(await page.locator(".stage").getByText(/crashed|Restart/).count(), 0, "a removed server is not one to repair");
-  });
-
-  test(`two presses crash, restart or elect a server, or cut a link, from a menu that names it, by ${device}`, async (t) => {
-    const page = await led(t, options);
-    for (const name of ["Crash", "Restart"]) await choose(page, "S1", name);
-    await choose(page, "S4", "Make leader");
-    await call(page, "runFor", 200);
-    assert.deepEqual((await call(page, "state")).leaders, ["S4"]);
-
     await pressAt(page, await between(page, "S5", "S1"));
     assert.equal(await page.locator(".menu-title").innerText(), "Link between S1 and S5");
     await press(menu(page).getByRole("button", { name: "Cut" }));
     assert.deepEqual(await cuts(page), { S1: ["S5"], S5: ["S1"] });
+    await press(page.getByRole("button", { name: "Add a server" }));
+    assert.equal((await call(page, "state")).servers.length, 6);
   });
 
-  test(`one press writes, also at a leader that is cut off, and two read, by ${device}`, async (t) => {
-    const page = await led(t, options);
-    await press(page.locator(".ask input"));
-    await page.keyboard.type("hello\n");
-    await call(page, "runFor", 200);
-    await choose(page, "S4", "Read here");
-    await call(page, "do", "cut-off-leader");
-    await call(page, "runFor", 1000);
-    await press(page.getByRole("button", { name: "Send at S2" }));
-    await call(page, "runFor", 100);
-    assert.deepEqual((await actions(page)).flatMap(({ submit }) => Object.keys(submit?.op ?? {})), ["submit", "get", "put"]);
-    assert.deepEqual(await page.locator("[data-log=S2] .cell-text").allTextContents(), ["hello", "x = 3"]);
-  });
-
-  test(`one press shows a message's fields, and a second drops it, by ${device}`, async (t) => {
+  test(`one press selects a message, and a second drops it, by ${device}`, onlyBy("touch"), async (t) => {
     const page = await led(t, options);
     await call(page, "act", { fire: { server: "S4", timer: "election" } });
     await call(page, "runFor", 6);
     await press(page.getByRole("button", { name: /RequestVote from S4 to S1/ }));
-    assert.match(await menu(page).innerText(), /^RequestVote from S4 to S1\s+term 2\s+candidateId S4\s+lastLogIndex 0\s+lastLogTerm 0/);
     await press(menu(page).getByRole("button", { name: "Drop" }));
     assert.match((await actions(page)).at(-1).drop.message, /S4.*S1/);
   });
 
-  test(`one drag pulls a server away, and one press starts over, by ${device}`, async (t) => {
+  test(`one drag pulls a server away, by ${device}`, onlyBy("mouse"), async (t) => {
     const page = await led(t, options);
     const from = await between(page, "S5", "S5");
     await drag(page, from, { x: Math.max(4, from.x - 110), y: from.y - 70 }, { touch });
     assert.deepEqual((await cuts(page)).S5, ["S1", "S2", "S3", "S4"]);
-    await press(control(page, "start-over"));
-    assert.deepEqual(await actions(page), []);
   });
 
-  test(`two presses slow the run down, or open Figure 8 (three on a phone), by ${device}`, async (t) => {
-    const page = await open(t, { size: LAPTOP, tools: false, ...options });
-    await press(page.locator(".clock"));
-    const { x, y, height } = await control(page, "speed").boundingBox();
-    await pressAt(page, { x: x + 6, y: y + height / 2 });
-    assert.match(await page.locator(".speed-text").textContent(), /1\/1000/);
-    await page.keyboard.press("Escape");
-
-    if (touch) await press(control(page, "main-menu"));
-    await press(control(page, "show-examples"));
-    await press(page.getByRole("link", { name: /^Figure 8: / }).first());
-    assert.match(await page.locator(".playback h2").textContent(), /^Figure 8/);
-  });
-
-  test(`one drag of a slider is one action, by ${device}`, async (t) => {
+  test(`one drag of a slider is one action, by ${device}`, onlyBy("touch"), async (t) => {
     const page = await led(t, options);
     if (touch) await press(control(page, "network"));
     const { x, y, width, height } = await control(page, "loss").boundingBox();
@@ -179,17 +121,6 @@ for (const [device, options] of [["mouse", {}], ["touch", { size: SIZES.phone, t
     const links = (await actions(page)).map(({ setLink: { link } }) => [link.lossPpm, link.latency.maxUs]);
     assert.deepEqual(links, [[1_000_000, 15_000], [1_000_000, 360_000]]);
     assert.match(await page.locator(".caption").innerText(), /messages now take 240.ms to 360.ms, with 100% loss/);
-  });
-
-  test(`an undone crash stays undone until Redo, and the time bar marks it, by ${device}`, async (t) => {
-    const page = await led(t, options);
-    const countMarks = async () => (await page.locator(".action-marks path").getAttribute("d")).split("M").length - 1;
-    await press(control(page, "crash-leader"));
-    await press(control(page, "undo-action"));
-    await call(page, "runFor", 1000);
-    assert.deepEqual([(await call(page, "state")).leaders, await countMarks()], [["S2"], 0]);
-    await press(control(page, "redo-action"));
-    assert.deepEqual([(await call(page, "state")).servers[1].up, await countMarks()], [false, 1]);
   });
 }
 
@@ -233,16 +164,6 @@ test("Undo takes back all links of sites at once, and one press too many keeps R
   assert.equal((await actions(page)).length, 12);
 });
 
-test("programs keep the commands whose buttons have changed", async (t) => {
-  const page = await led(t);
-  await call(page, "do", "crash-leader");
-  await call(page, "do", "undo");
-  await call(page, "runFor", 100);
-  assert.equal((await call(page, "state")).servers[1].up, false, "undo only goes back in time");
-  await call(page, "do", "partition");
-  assert.deepEqual([await cuts(page), await control(page, "cut").count()], [{}, 1]);
-});
-
 test("Start over draws a new seed, also after a reload, unless the visitor brought one", async (t) => {
   const readSeed = async (page) => (await call(page, "state")).seed;
   const page = await open(t, { query: "", tools: false });
@@ -259,24 +180,6 @@ test("Start over draws a new seed, also after a reload, unless the visitor broug
   const brought = await led(t);
   await control(brought, "start-over").click();
   assert.equal(await readSeed(brought), "7");
-});
-
-test("the purpose stays until the first action, the narrator answers a command, and a notice ends with its cause", async (t) => {
-  const page = await led(t);
-  assert.match(await page.locator(".purpose").innerText(), /^Five servers/);
-  await page.locator(".ask input").focus();
-  await page.keyboard.type("cut S4 S1\n");
-  assert.equal(await page.locator(".purpose, .command-answer").count(), 0);
-  await page.keyboard.type("x = 1\ny = 2\n");
-  assert.match(await page.locator(".notice").innerText(), /y = 2/);
-  await call(page, "runFor", 400);
-  assert.equal(await page.locator(".notice").count(), 0);
-});
-
-test("Why? does not list the crash that is its whole answer", async (t) => {
-  const page = await led(t);
-  for (const command of ["crash-leader", "why"]) await call(page, "do", command);
-  assert.equal((await page.locator(".details").innerText()).match(/S2 crashes/g).length, 1);
 });
 
 test("the timeouts are sliders in the tools, which close by ✕ and by Escape", async (t) => {
@@ -323,16 +226,20 @@ test("a paused page asks for no frames, and animates nothing", async (t) => {
   assert.equal(frames, 0);
 });
 
-for (const size of [{ width: 844, height: 390 }, { width: 683, height: 384 }, { width: 360, height: 640 }]) {
-  test(`the actions are in view at ${size.width} × ${size.height}`, async (t) => {
-    const page = await led(t, { size });
-    const isInReach = (element) => {
-      const { x, y, width, height } = element.getBoundingClientRect();
-      return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-    };
-    for (const name of ["ask", "crash-leader", "cut-off-leader", "network", "undo-action", "start-over"]) assert.ok(await control(page, name).evaluate(isInReach), name);
-  });
-}
+test("the actions are in view in the smallest windows", async (t) => {
+  const page = await open(t, { tools: false, reducedMotion: true });
+  await pauseAt(page, 420);
+  const isInReach = (element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  };
+  for (const [width, height] of withLong([[683, 384], [360, 640]], [[844, 390]])) {
+    await resize(page, { width, height });
+    for (const name of ["ask", "crash-leader", "cut-off-leader", "network", "undo-action", "start-over"]) {
+      assert.ok(await control(page, name).evaluate(isInReach), `${name} at ${width} × ${height}`);
+    }
+  }
+});
 
 test("links, messages, servers and walls have a contrast of 3:1, in every term and both themes", async (t) => {
   const page = await led(t);

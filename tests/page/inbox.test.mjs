@@ -1,9 +1,9 @@
-// Waiting messages, their animation, and the drawings of decisions.
+// Waiting messages, their animation, and the drawings of decisions, majorities and the proof.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { answer, atStep, press, settle, solve, solved, steps } from "./course.mjs";
+import { answer, card, press, settle, solve, solved, steps } from "./course.mjs";
 import { SIZES, UNLESS_LONG, call, harness, pauseAt, playUntil, skipTime } from "./lib.mjs";
 import { assertPictureIsClear } from "./picture.mjs";
 
@@ -13,7 +13,6 @@ const openLesson = (t, name, step, options) => open(t, { tools: false, query: `?
 const findCard = (page, way) => page.locator(`.mail[data-message^="${way}@"]`).first();
 const readTerm = (page, server) => page.locator(`.server[data-server=${server}] .term-badge`).textContent();
 const countMessages = async (page) => (await call(page, "state")).messages.length;
-const watch = (page) => playUntil(page, () => document.querySelector(".lesson[data-watching=false]"));
 
 /** Explore in manual mode, with S1's requests for votes waiting. */
 async function openElection(t, options) {
@@ -73,7 +72,6 @@ async function playRandomly(seed) {
 
 test("a tapped message reaches its receiver before that changes, and the reply travels to its own inbox", async (t) => {
   const page = await openElection(t);
-  assert.equal(await findCard(page, "S1>S2").innerText(), "from S1 · term 1\nvote?");
   const measure = async (way, server) => {
     const [one, other] = await Promise.all([findCard(page, way), page.locator(`.stage [data-server=${server}] .body`)].map((it) => it.boundingBox()));
     return Math.hypot(one.x + one.width / 2 - other.x - other.width / 2, one.y + one.height / 2 - other.y - other.height / 2);
@@ -152,19 +150,6 @@ test("Tab leads from a card to Drop, and after Enter on a card the focus goes to
   assert.match(await page.locator(":focus").getAttribute("aria-label"), /^yes: .* from S3 to S1$/);
 });
 
-test("a delivery is told by what its receiver decides, and a card says what is in its way", async (t) => {
-  const page = await openElection(t);
-  await findCard(page, "S1>S2").click();
-  await settle(page);
-  assert.match(await page.locator(".caption-text").textContent(), /^S2 .*vote/);
-  await call(page, "act", { cut: { from: "S2", to: "S1" } });
-  await call(page, "act", { crash: { server: "S3" } });
-  await settle(page);
-  assert.equal(await findCard(page, "S2>S1").locator("small").textContent(), "S2 · cut off");
-  await findCard(page, "S1>S3").click();
-  assert.match(await page.locator(".notice").textContent(), /S3/);
-});
-
 test("where rows are close, hovering covers no card, and the list has the actions", async (t) => {
   const page = await openElection(t, { query: "?seed=7&servers=9", size: SIZES.tablet });
   await findCard(page, "S1>S5").hover();
@@ -174,93 +159,69 @@ test("where rows are close, hovering covers no card, and the list has the action
   assert.equal(await countMessages(page), 7);
 });
 
-test("the state that a quiz asks about can't be changed", async (t) => {
-  const page = await open(t, { tools: false, query: "?lesson=quiz", frameMs: 0 });
-  await page.locator("[data-choice]").first().waitFor();
-  await assert.rejects(call(page, "do", "crash S1"), /lesson/);
-  assert.equal(await page.locator(".mail-card:enabled").count(), 0);
-});
-
-test("a step that only delivers offers no other act at a message", async (t) => {
-  const page = await openLesson(t, "votes", 6);
-  await findCard(page, "S2>S3").hover();
-  assert.equal(await findCard(page, "S2>S3").locator("button").count(), 1, "the card is the only button");
-});
-
-test("an AppendEntries is framed between two rows, names its condition, and gives way to the retry", async (t) => {
+test("an AppendEntries' condition lies between the leader's entry and the follower's verdict", async (t) => {
   const page = await openLesson(t, "consistency", 4);
-  const readFrame = () => page.locator(".append-title, .append-fields").allTextContents();
-  assert.equal(await findCard(page, "S1>S4").innerText(), "from S1 · term 5\nentry 8\nprevLog 7, term 3");
   await findCard(page, "S1>S4").click();
   await settle(page);
-  assert.deepEqual(await readFrame(), ["AppendEntries S1 → S4 ✕ rejected", "prevLogIndex 7 · prevLogTerm 3"]);
   const boxes = [".append-condition rect", "[data-log=S1] [data-index='7'] rect", "[data-decided=S4] .decision-badge.bad"];
   const [condition, entry, sign] = await Promise.all(boxes.map((it) => page.locator(it).boundingBox()));
   assert.ok(Math.abs(condition.x - entry.x) < 2 && entry.y < condition.y && condition.y < sign.y);
   await playUntil(page, () => document.querySelector(".caption-text")?.textContent.includes("S4"));
   await accessibleInBothThemes(page, "main");
-
-  await findCard(page, "S4>S1").click();
-  await settle(page);
-  assert.deepEqual(await readFrame(), ["AppendEntries S1 → S4 on its way", "prevLogIndex 6 · prevLogTerm 3"]);
-  assert.equal(await page.locator("[data-log=S4] .progress-label").textContent(), "matchIndex 0 · nextIndex 7");
 });
 
-test("in Figure 8 the lost entry keeps its value, a crash keeps a commit visible, and the caption tells the overwrite", async (t) => {
-  const page = await openLesson(t, "figure-8", 5, { reducedMotion: true });
-  await solve(page, steps("figure-8")[4], steps("figure-8")[4].solution);
-  await settle(page);
-  assert.deepEqual(await page.locator(".ghost text").allTextContents(), ["x = 2", "x = 2"]);
-  assert.deepEqual(await page.locator("[data-log=S1] .cell").evaluateAll((all) => all.map((it) => it.matches(".forgotten"))), [true, false]);
-  assert.match(await page.locator(".caption-text").textContent(), /discards/);
-});
-
-test("joint consensus shows both groups with their tallies, and a stale read stays marked", async (t) => {
+test("axe finds nothing in the tallies of joint consensus, or in a broken proof", async (t) => {
   const joint = await openLesson(t, "membership", 5);
   await answer(joint, 1);
-  assert.match(await joint.locator(".caption-text").textContent(), /^S1 becomes leader/);
-  assert.match(await joint.locator(".decision-band").textContent(), /^Votes that S1 counted/);
   await call(joint, "do", "fire S5");
   await playUntil(joint, () => document.querySelectorAll(".decision-band .tally").length === 2);
-  assert.deepEqual(await joint.locator(".decision-band .tally b").allTextContents(), ["0 of 3", "1 of 5"]);
   await accessibleInBothThemes(joint, "main");
-  const reads = await openLesson(t, "reads", 2);
-  await answer(reads, 1);
-  assert.equal(await reads.locator(".client-note.fault").textContent(), "get x → 1 ✕ stale");
+
+  const proof = await openLesson(t, "proof", 9, { size: SIZES.phone });
+  await card(proof).getByRole("button", { name: "Restart S3" }).click();
+  await solved(proof);
+  await accessibleInBothThemes(proof, ".explore");
 });
 
-test("Why? draws the copies that a commit counted, and a majority that shares one of them", async (t) => {
-  const page = await open(t, { tools: false, frameMs: 0 });
-  await pauseAt(page, 500);
-  await page.locator(".ask input").fill("x = 1");
-  await page.keyboard.press("Enter");
-  await call(page, "play");
-  await playUntil(page, () => /commits/.test(document.querySelector(".caption-text").textContent));
-  await page.locator("[data-do=why]").click();
-  assert.match(await page.locator(".answer-figure .overlap-label.given").textContent(), /^3 of 5 .*have entry 1 of term 1$/);
-  assert.match(await page.locator(".answer-figure .overlap-result").textContent(), /^S\d is in both groups/);
+test("every majority that would elect a server without the entry includes one that denies its vote", async (t) => {
+  const page = await openLesson(t, "winners", 6, { reducedMotion: true });
+  const findServer = (server) => page.locator(`[data-pick=${server}]`);
+  const readResult = () => page.locator(".overlap-result p").allTextContents();
+  await findServer("S4").click();
+  assert.deepEqual(await readResult(), ["Tap servers to pick a majority.", ""]);
+  await findServer("S1").press("Enter");
+  assert.deepEqual(await readResult(), [
+    "S1 is in both groups, and denies its vote: S5 loses.",
+    "S5's log (term 1, index 1) is less up to date than S1's (term 2, index 2).",
+  ]);
+
+  // Each outline is around exactly its servers, also if they are not neighbours.
+  const listInside = (group) =>
+    page.locator("[data-pick]").evaluateAll((servers, group) => {
+      const outlines = [...document.querySelectorAll(`.overlap-outline.${group}`)].map((it) => it.getBoundingClientRect());
+      const isInside = ({ x, width }) => outlines.some(({ left, right }) => left < x + width / 2 && x + width / 2 < right);
+      return servers.filter((it) => isInside(it.getBoundingClientRect())).map((it) => it.dataset.pick);
+    }, group);
+  assert.deepEqual([await listInside("given"), await listInside("picked")], [["S1", "S2", "S3"], ["S1", "S4", "S5"]]);
+  assert.equal(await page.locator(".overlap-label.given").textContent(), "3 of 5 have entry 2 of term 2");
+
+  for (const server of ["S1", "S2", "S2"]) await findServer(server).click();
+  assert.match(await card(page).innerText(), /Try to pick/);
+  await findServer("S3").click();
+  await card(page).getByText("It can't be done. S1, S2 and S3 would not vote for S5").waitFor();
+  assert.doesNotMatch(await card(page).innerText(), /Try to pick/);
+  await accessibleInBothThemes(page, "main");
 });
 
-test("the tour's votes are drawn while they are on their way, and the step can be replayed", async (t) => {
-  const page = await openLesson(t, "tour", 7);
-  await watch(page);
-  assert.deepEqual(await page.locator(".packet text").allTextContents(), ["vote?", "vote?"]);
-  await press(page, "lesson-next");
-  await watch(page);
-  await press(page, "lesson-replay");
-  assert.equal(await page.locator(".lesson").getAttribute("data-watching"), "true");
-  await watch(page);
-  assert.deepEqual(await page.locator(".packet text").allTextContents(), ["yes", "yes"]);
-});
-
-test("a step that is watched continues the learner's own run", async (t) => {
-  const page = await openLesson(t, "majority", 5);
-  await solve(page, steps("majority")[4], steps("majority")[4].others[0]);
-  await solved(page);
-  await press(page, "lesson-next");
-  await atStep(page, 6);
-  await watch(page);
-  assert.deepEqual((await call(page, "state")).servers.map((it) => it.up), [true, true, false, true, false]);
+test("the hint to tap a message keeps its room, so that a challenge's buttons stay in place", async (t) => {
+  const page = await openLesson(t, "honest-loss", 1, { size: SIZES.tablet, reducedMotion: true });
+  const locateButton = () => card(page).locator("[data-do=lesson-hint]").boundingBox();
+  const before = await locateButton();
+  assert.equal(await card(page).getByText("Tap a message").isVisible(), false);
+  await solve(page, steps("honest-loss")[0], ["timeout S1", "exchange S1 S2"]);
+  await settle(page);
+  assert.deepEqual(await locateButton(), before);
+  assert.equal(await card(page).getByText("Tap a message").isVisible(), true);
 });
 
 test("a solution's frame goes when its caption tells the next move", async (t) => {

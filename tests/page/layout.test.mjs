@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, drawn, file, harness, pauseAt, resize, showPanel, skipTime, withLong } from "./lib.mjs";
+import { UNLESS_LONG, call, drawn, file, harness, pauseAt, resize, showPanel, skipTime, withLong } from "./lib.mjs";
 
 const { open, close } = harness();
 
@@ -101,8 +101,11 @@ const small = (page) =>
     return found;
   });
 
+/** The states with the fullest sidebar, row of controls and picture. */
+const FULLEST = ["a violation", "a walkthrough", "a write", "the diagram"];
+
 for (const [name, [query, bring]] of Object.entries(STATES)) {
-  test(`stage, caption and logs stay in sight at every size, with ${name}`, async (t) => {
+  test(`stage, caption and logs stay in sight at every size, with ${name}`, { skip: !FULLEST.includes(name) && UNLESS_LONG }, async (t) => {
     const prepare = (page) => page.addInitScript(watchCanvases);
     const page = await open(t, { query, size: { width: 320, height: 640 }, reducedMotion: true, frameMs: 0, prepare });
     if (query === "?seed=7") await elect(page);
@@ -284,12 +287,15 @@ test("the line between stage and rail is moved by pointer and keys, and stays wh
   assert.equal(await width(), 336, "a sidebar that an earlier release had folded away has room for the tabs");
 });
 
-for (const [width, height] of withLong(PHONES, [[1024, 768]])) {
+for (const [width, height] of withLong([[844, 390]], [[320, 640], [390, 844], [720, 450], [1024, 768]])) {
   test(`a speed is chosen in a menu that is in sight, at ${width} × ${height}`, async (t) => {
     const page = await open(t, { query: "?seed=7", size: { width, height }, scale: 2, touch: true, reducedMotion: true });
     await elect(page);
     await page.locator(".clock").tap();
     assert.deepEqual(await hidden(page, ["#speed-menu"]), []);
+    const { x, y, height: thickness } = await page.locator("[data-do=speed]").boundingBox();
+    await page.touchscreen.tap(x + 6, y + thickness / 2);
+    assert.match(await page.locator(".speed-text").textContent(), /1\/1000/);
     await page.locator("[data-do=speed]").fill("6");
     assert.equal(await page.locator(".speed-text").textContent(), "real time");
   });
@@ -300,3 +306,76 @@ test("the header stays one line while a rule is off", async (t) => {
   await page.locator(".top .rules-off").waitFor();
   assert.ok(await page.locator(".top-row").evaluate((top) => top.scrollWidth <= top.clientWidth && top.offsetHeight < 60));
 });
+
+/** How many random windows and runs the overlays are tried in. */
+const ROOMS = UNLESS_LONG ? 3 : 50;
+/** Each scene ends with a caption about other servers. */
+const SCENES = [
+  ["x = 1", 40],
+  ["x = 1", 300, "partition S1 S2", "x = 2", 700],
+  ["x = 1", 300, "kill S3", "timeout S1", 20],
+];
+
+/** Park and Miller's generator, since `Math.random` takes no seed. */
+function makeRandom(seed) {
+  let state = 7919 * seed;
+  return (least, most) => {
+    state = (state * 48_271) % 2_147_483_647;
+    return least + (state % (most - least));
+  };
+}
+
+async function type(page, line) {
+  await page.locator(".ask input").fill(line);
+  await page.keyboard.press("Enter");
+}
+
+/** Runs in the page. Lists what the overlay covers, and whether it leaves the window. */
+function listFaults(overlay) {
+  const own = overlay.getBoundingClientRect();
+  const isCovered = (element) => {
+    const other = element.getBoundingClientRect();
+    const area = Math.max(0, Math.min(own.right, other.right) - Math.max(own.left, other.left)) * Math.max(0, Math.min(own.bottom, other.bottom) - Math.max(own.top, other.top));
+    // The corners of a disc's box are empty.
+    return area > (element.matches("circle") ? 0.1 * other.width * other.height : 2 * other.width);
+  };
+  const subjects = [...document.querySelectorAll(".stage [data-subject]")].map(({ dataset }) => `.stage .server[data-server=${dataset.subject}] .body`);
+  // A menu may have to cover one of several subjects.
+  const hidden = subjects.filter((selector) => [...document.querySelectorAll(selector)].some(isCovered));
+  const spared = overlay.matches(".beside-actions") ? ".server.selected .body, .cell.selected" : ".picture";
+  const covered = [...document.querySelectorAll(`.caption p, .ask, ${spared}`)].filter(isCovered).map((it) => it.getAttribute("class"));
+  const isOutside = own.left < 0 || own.top < 0 || own.right > innerWidth || own.bottom > innerHeight;
+  return [...covered, ...(hidden.length === subjects.length ? hidden : []), ...(isOutside ? ["outside"] : [])];
+}
+
+for (const [servers, touch] of withLong([[5, false], [9, true]], [[3, false], [5, true]])) {
+  test(`menus, notices and answers leave the story in view, with ${servers} servers and a ${touch ? "finger" : "mouse"}`, async (t) => {
+    const page = await open(t, { query: `?seed=7&servers=${servers}`, tools: false, touch, reducedMotion: true });
+    const random = makeRandom(servers + Number(touch));
+    const faults = [];
+    for (let room = 0; room < ROOMS; room += 1) {
+      const size = touch ? { width: random(360, 900), height: random(640, 1000) } : { width: random(700, 1920), height: random(560, 1080) };
+      const check = async (selector, what) => {
+        await drawn(page);
+        const found = await page.locator(selector).evaluate(listFaults);
+        faults.push(...found.map((it) => `${size.width}×${size.height}, scene ${room % SCENES.length}, ${what}: ${it}`));
+      };
+      await resize(page, size);
+      await call(page, "do", "reset");
+      await pauseAt(page, 1000);
+      for (const step of SCENES[room % SCENES.length]) await (typeof step === "number" ? call(page, "runFor", step) : type(page, step));
+
+      for (const id of new Set([1, random(1, servers + 1), servers])) {
+        await call(page, "do", `select S${id}`);
+        await check(".beside-actions", `the menu of S${id}`);
+      }
+      await page.keyboard.press("Escape");
+      await type(page, "status");
+      await check(".command-answer", "an answer");
+      await page.keyboard.press("Escape");
+      for (const line of ["y = 1", "y = 2"]) await type(page, line);
+      await check(".notice", "a notice");
+    }
+    assert.deepEqual(faults, []);
+  });
+}

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { UNLESS_LONG, call, eventually, harness, pauseAt, poll, started } from "./lib.mjs";
+import { SIZES, UNLESS_LONG, call, eventually, harness, pauseAt, poll, pressInHeader, started } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -18,9 +18,9 @@ async function openExample(page, name) {
   await poll(page, (name) => location.search === `?show=${name}` && document.querySelector(".playback"), name);
 }
 
-test("six questions come first, and the other examples are folded, with a filter", async (t) => {
-  const page = await open(t, STILL);
-  await control(page, "show-examples").click();
+test("six questions come first, and the other examples are folded, with a filter, on a phone", async (t) => {
+  const page = await open(t, { ...STILL, size: SIZES.phone });
+  await pressInHeader(page, "show-examples");
   const shown = page.locator("a[data-example]:visible");
   assert.deepEqual((await shown.locator("b").allTextContents()).map((it) => it.at(-1)), Array(6).fill("?"));
   await page.getByText(/^\d+ more examples$/).click();

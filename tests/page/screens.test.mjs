@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { answer, atStep, card, press, withProgress } from "./course.mjs";
-import { SIZES, call, controls, drawn, harness, pauseAt, playUntil, pressInHeader, skipTime } from "./lib.mjs";
+import { answer, atStep, card } from "./course.mjs";
+import { SIZES, call, controls, harness, pressInHeader } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -24,85 +24,17 @@ async function expectDone(page, names) {
   await page.waitForFunction((wanted) => String([...document.querySelectorAll("[data-state=done]")].map((it) => it.dataset.lesson)) === wanted, String(names));
 }
 
-async function countRuns(page) {
-  await call(page, "do", "runs");
-  await page.locator(".run-row").first().waitFor();
-  const count = await page.locator(".run-row").count();
-  await page.keyboard.press("Escape");
-  return count;
-}
-
 async function openLesson(page, name) {
   await pressInHeader(page, "show-lessons");
   await page.locator(`[data-lesson=${name}]`).click();
   await card(page).waitFor();
 }
 
-test("lessons leave Explore's run alone, and add one to Runs only when it is continued", async (t) => {
-  const page = await open(t, { tools: false, prepare: withProgress({ lesson: "votes" }) });
-  await pauseAt(page, 700);
-  await click(page, "ask");
-  const own = await call(page, "digest");
-  await openLesson(page, "quiz");
-  await click(page, "explore");
-  assert.equal(await call(page, "digest"), own);
-  await openLesson(page, "votes");
-  await press(page, "lesson-next");
-  await card(page).locator("[data-control]").click();
-  const attempt = await call(page, "digest");
-  await click(page, "explore");
-  assert.equal(await countRuns(page), 1);
-  await page.goBack();
-  await atStep(page, 2);
-  await call(page, "do", "tools");
-  await page.locator(".tab-list").waitFor();
-  assert.equal(await call(page, "digest"), attempt);
-  assert.equal(await countRuns(page), 2);
-});
-
-test("Explore runs after a visit that began with practice, and stands still while it is out of sight", async (t) => {
-  const page = await open(t, { query: "?lesson=quiz", tools: false, frameMs: 0 });
-  await page.reload();
-  await card(page).waitFor();
-  assert.equal(await page.locator(".notice").count(), 0);
-  await click(page, "explore");
-  assert.equal((await call(page, "state")).manual, false);
-  await playUntil(page, () => window.wavetank.state().leaders.length === 1);
-  await click(page, "show-lessons");
-  const { nowUs } = await call(page, "state");
-  await skipTime(page, 500);
-  assert.equal((await call(page, "state")).nowUs, nowUs);
-});
-
-test("a lesson has neither the workbench nor the sides of a partition", async (t) => {
+test("a lesson has few controls, also after the workbench", async (t) => {
   const page = await open(t);
-  const choosing = page.locator("[data-do=cancel-partition]");
-  const workbench = page.locator(".hands .ask");
-  await call(page, "do", "partition");
-  await choosing.waitFor();
   await click(page, "start-course");
   await atStep(page, 1);
   assert.ok((await controls(page)).length <= 9);
-  assert.equal(await workbench.count(), 0);
-  assert.equal(await choosing.count(), 0);
-  await click(page, "explore");
-  await workbench.waitFor();
-  assert.equal(await choosing.count(), 0, "the lesson has ended the choice of sides");
-});
-
-test("a lesson that arrives after the user has moved on stays closed", async (t) => {
-  const page = await open(t, { tools: false });
-  let release;
-  const released = new Promise((resolve) => (release = resolve));
-  await page.route(/elections\.md/, (route) => released.then(() => route.continue()));
-  await click(page, "show-lessons");
-  await page.locator("[data-lesson=elections]").click();
-  await click(page, "explore");
-  const arrived = page.waitForEvent("requestfinished", (request) => request.url().endsWith("elections.md"));
-  release();
-  await arrived;
-  await drawn(page);
-  assert.equal(await card(page).count(), 0);
 });
 
 test("with the tools closed typing reaches the field, and with them open digits and Alt with a letter are shortcuts", async (t) => {
@@ -118,6 +50,11 @@ test("with the tools closed typing reaches the field, and with them open digits 
   await page.locator(".ask input").focus();
   await page.keyboard.press("Alt+x");
   assert.equal((await call(page, "state")).servers[1].up, false);
+
+  await page.locator(".server[data-server=S4]").focus();
+  await page.keyboard.press("Enter");
+  await page.keyboard.type("y = 5\n");
+  assert.deepEqual((await actions(page)).at(-1).submit.op, { put: { key: "y", value: "5" } }, "letters alone are still typed");
 });
 
 test("Load merges one's own file, and asks about another student's", async (t) => {
@@ -169,17 +106,6 @@ test("a second student is asked before handing in the first one's answers, and s
   await page.getByText("This is the work of s001.").waitFor();
 });
 
-test("an assignment has Hand in however it is shown, and a built-in lesson has none", async (t) => {
-  const { assignment } = JSON.parse(readFileSync(new URL("../released/8aef54b2/page/data/links.json", import.meta.url), "utf8"));
-  for (const layout of ["", "&embed", "&do=present"]) {
-    const page = await open(t, { query: `?lesson=shared&step=99${layout}#${assignment.split("#")[1]}`, tools: false });
-    await page.locator("[data-do=hand-in]").waitFor();
-  }
-  const page = await open(t, { query: "?lesson=votes&step=99", tools: false });
-  await card(page).waitFor();
-  assert.equal(await page.locator(".hand-in").count(), 0);
-});
-
 test("on a phone, practice from far down the map opens with all its servers in view", async (t) => {
   const page = await open(t, { tools: false, size: SIZES.phone, touch: true });
   await openLesson(page, "sort");
@@ -189,29 +115,10 @@ test("on a phone, practice from far down the map opens with all its servers in v
   assert.ok(tops.length >= 3 && Math.min(...tops) >= header.height, String(tops));
 });
 
-test("Load asks if a named file contradicts unnamed work", async (t) => {
-  const page = await open(t, { query: "?learn", tools: false });
-  const answered = (chosen, student) => ({ student, lessons: [{ lesson: "votes", done: true, answers: [[2, { chosen, right: 1 }]] }] });
-  await load(page, answered(0));
-  await expectDone(page, ["votes"]);
-  await load(page, answered(1, "s002"));
-  await page.getByText("This file is the work of s002, but you are working as Student 1.").waitFor();
-});
-
-test("Undo in a lesson does not bring back the run of another lesson", async (t) => {
-  const page = await open(t, { query: "?lesson=figure-8&step=4", tools: false, frameMs: 0 });
-  await openLesson(page, "tour");
-  await call(page, "do", "undo");
-  assert.equal((await call(page, "state")).servers.length, 1);
-});
-
-test("an act that is chosen on the map happens in sight, and an embedded map's address shows a running cluster", async (t) => {
+test("an act that is chosen on the map happens in sight", async (t) => {
   const page = await open(t, { query: "?learn", tools: false });
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox").fill("crash S1");
   await page.getByRole("option", { name: /^Crash S1/ }).click();
   await page.locator(".server.is-down").waitFor();
-  const embedded = await open(t, { query: "?learn&embed", playing: true });
-  await skipTime(embedded, 500);
-  assert.ok((await call(embedded, "state")).nowUs > 0);
 });

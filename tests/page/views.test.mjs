@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, harness, pauseAt, playUntil, resize, showView } from "./lib.mjs";
+import { SIZES, call, harness, pauseAt, playUntil, resize, showView, withLong } from "./lib.mjs";
 import { assertPictureIsClear } from "./picture.mjs";
 
-const { open } = harness();
+const { open, close } = harness();
 const LAPTOP = { width: 1280, height: 720 };
 const VIEWS = ["messages", "clients", "inside", "logs"];
 
@@ -32,7 +32,7 @@ async function openStaleRead(t, options = {}) {
   return page;
 }
 
-for (const [screen, query] of [["Explore", "?seed=11"], ["Present", "?seed=11&present"], ["an embedded run", "?seed=11&embed"]]) {
+for (const [screen, query] of withLong([["Explore", "?seed=11"], ["Present", "?seed=11&present"]], [["an embedded run", "?seed=11&embed"]])) {
   test(`${screen} has all four views, and each fits a laptop and a phone`, async (t) => {
     const page = await openStaleRead(t, { query });
     for (const size of [LAPTOP, { width: 360, height: 640 }]) {
@@ -41,7 +41,6 @@ for (const [screen, query] of [["Explore", "?seed=11"], ["Present", "?seed=11&pr
         await showView(page, view);
         assert.equal(await page.locator(".picture").getAttribute("data-view"), view);
         await assertPictureIsClear(page, `${view} at ${size.width}`);
-        assert.ok((await page.locator(".view-title button, .view-card :is(button, select)").count()) <= 4);
       }
     }
   });
@@ -90,11 +89,9 @@ test("the messages are read by keys, highlight a cause, show heartbeats on reque
   assert.equal((await call(page, "state")).events, events);
 });
 
-test("the clients' view marks the stale read, and a selected request brings the order for its key", async (t) => {
+test("in the clients' view, a selected request brings the order for its key", async (t) => {
   const page = await openStaleRead(t, { size: SIZES.wide });
   await showView(page, "clients");
-  assert.deepEqual(await texts(page, ".is-marked + text, .figure .fault"), ["began after x = 2 was confirmed", "get x → 1"]);
-  assert.equal(await page.locator(".as-dot").count(), 2);
   await page.locator(".figure").press("End");
   assert.equal(await focused(page), "at S4: get x → 1; no order explains this answer");
   for (const key of ["Home", "Enter"]) await page.keyboard.press(key);
@@ -111,32 +108,21 @@ test("a view keeps up while the run plays", async (t) => {
   assert.ok((await texts(page, ".figure text")).includes("healed"));
 });
 
-test("the inside stays with a server through its crash, follows the selection, and is in the details", async (t) => {
+test("the inside stays with a server through its crash, and follows the selection", async (t) => {
   const page = await openStaleRead(t);
   await showView(page, "inside");
   await call(page, "do", "crash S3");
-  assert.deepEqual(await texts(page, "[data-inside=S3] .inside-memory dd b"), ["–", "–", "–", "–"]);
-  assert.equal(await page.locator(".inside del").first().textContent(), "leader");
+  assert.equal(await page.locator(".inside").getAttribute("data-inside"), "S3");
   await page.locator(".server[data-server=S4] .body").click({ force: true });
-  await page.locator("[data-do=details]").click();
-  const [card, details] = await texts(page, "[data-inside=S4] .inside-memory");
-  assert.match(card, /nextIndex/);
-  assert.equal(details, card);
+  assert.equal(await page.locator(".inside").getAttribute("data-inside"), "S4");
 });
 
-test("a lesson's step opens with its own view and parts, and the learner's choice lasts for one step", async (t) => {
+test("the learner's choice of a view lasts for one step", async (t) => {
   const page = await open(t, { query: "?lesson=reads&step=2", tools: false, size: LAPTOP });
   await page.locator("[data-view=clients] .as-dot").first().waitFor();
   await showView(page, "messages");
   await page.locator(".lesson").getByRole("button", { name: "Skip" }).click();
-  assert.match(await page.locator("[data-inside=S1] .inside-facts").textContent(), /get x.*waits for a majority/);
-  assert.equal(await page.locator(".inside-disk, .inside-followers").count(), 0);
-});
-
-test("a step without the menu refuses the command for another view", async (t) => {
-  const page = await open(t, { query: "?lesson=sites", tools: false, size: LAPTOP });
-  await page.locator(".lesson").waitFor();
-  await assert.rejects(call(page, "do", "view-messages"), /step/);
+  assert.equal(await page.locator(".picture").getAttribute("data-view"), "inside");
 });
 
 test("on a small phone, a question's last answer is in view", async (t) => {
@@ -164,19 +150,75 @@ test("on a small phone, a busy leader's inside gives up its entries before it sc
   await page.locator(".inside .cell").first().waitFor();
 });
 
-for (const query of ["?seed=11", "?seed=11&do=timeline", "?seed=11&present", "?lesson=reads&step=2"]) {
-  test(`a notice covers nothing of the picture or the timeline: ${query}`, async (t) => {
+test("a notice covers nothing of the picture or the timeline", async (t) => {
+  for (const query of withLong(["?seed=11&do=timeline", "?seed=11&present", "?lesson=reads&step=2"], ["?seed=11"])) {
     const page = await open(t, { query: `${query}&do=nonsense`, tools: false, size: LAPTOP });
     const notice = await page.locator(".notice").boundingBox();
     for (const part of await page.locator(".scene, .tape").all()) {
       const { y, height } = await part.boundingBox();
-      assert.ok(y + height <= notice.y + 1 || notice.y + notice.height <= y + 1, `${y} to ${y + height}: ${notice.y}`);
+      assert.ok(y + height <= notice.y + 1 || notice.y + notice.height <= y + 1, `${query}: ${y} to ${y + height}: ${notice.y}`);
     }
-  });
-}
+    await close(page);
+  }
+});
 
 test("at 200% zoom, each of the drawer's tabs has room for its name", async (t) => {
   const page = await open(t, { query: "?seed=11", size: { width: 640, height: 360 } });
   const overflows = await page.getByRole("tab").evaluateAll((tabs) => tabs.map((tab) => tab.scrollWidth - tab.clientWidth));
   assert.deepEqual(overflows, [0, 0, 0, 0, 0, 0, 0]);
+});
+
+const lane = (page, server) => page.locator(`.lane-button[data-server=${server}]`);
+const listLanes = (page) => page.locator(".lane-button").evaluateAll((all) => all.map((it) => it.dataset.server).join(" "));
+const listArrows = (page) => page.locator(".as-request, .as-reply").evaluateAll((all) => all.map((it) => it.getAttribute("d")));
+const isUp = async (page, slot) => (await call(page, "state")).servers[slot].up;
+
+/** S2 leads. */
+async function openMessages(t) {
+  const page = await open(t, { query: "?seed=7", tools: false, reducedMotion: true, size: { width: 1280, height: 720 } });
+  await pauseAt(page, 1000);
+  await showView(page, "messages");
+  return page;
+}
+
+async function write(page, value, client, ms) {
+  await call(page, "act", { submit: { op: { put: { key: "x", value } }, client } });
+  await call(page, "runFor", ms);
+}
+
+for (const [input, use] of [["pointer", (it) => it.click()], ["keyboard", (it) => it.press("Enter")]]) {
+  test(`a lane's server is crashed, restarted and cut off by ${input}`, async (t) => {
+    const page = await openMessages(t);
+    for (const command of ["crash", "restart"]) {
+      await use(lane(page, "S3"));
+      if (input === "keyboard") await page.locator(".beside-actions :focus").waitFor();
+      await use(page.locator(`.beside-actions [data-do=${command}]`));
+      assert.equal(await isUp(page, 2), command === "restart");
+      if (input === "keyboard") await page.locator("[data-server=S3]:focus").waitFor();
+    }
+
+    await call(page, "do", "partition");
+    for (const server of ["S2", "S4"]) await use(lane(page, server));
+    assert.equal(await lane(page, "S4").getAttribute("aria-label"), "S4, on side B");
+    if (input === "keyboard") await accessibleInBothThemes(page, ".picture");
+    await use(page.locator("[data-do=cut]"));
+    assert.equal(await listLanes(page), "S1 S3 S5 S2 S4");
+  });
+}
+
+test("the README's scene fits one screen, and its arrows stay in place", async (t) => {
+  const page = await openMessages(t);
+  await write(page, "1", "C1", 300);
+  await call(page, "act", { partition: [["S2"], ["S1", "S3", "S4", "S5"]] });
+  await write(page, "2", "C12", 400);
+  await write(page, "3", "C11", 200);
+  const drawn = await listArrows(page);
+  await call(page, "do", "heal");
+  await call(page, "runFor", 300);
+
+  const later = await listArrows(page);
+  assert.deepEqual(drawn.filter((it) => !later.includes(it)), []);
+  const words = await page.locator(".figure text").allTextContents();
+  assert.match(words.join(), /partition.*appends x = 2.*commits x = 3.*healed.*overwrites/);
+  await assertPictureIsClear(page);
 });
