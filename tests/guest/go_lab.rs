@@ -3,7 +3,7 @@
 
 mod slow {
     use crate::folders::read_visible;
-    use crate::{ProgramLauncher, is_long, process};
+    use crate::{ProgramLauncher, is_long, one_of_each, process};
     use std::collections::BTreeMap;
     use std::ffi::OsString;
     use std::ops::Range;
@@ -117,10 +117,20 @@ mod slow {
         })
     }
 
+    fn expected_remark(variant: &str) -> &'static str {
+        match variant {
+            "lastAppliedNotRestored" => "but its lastApplied is only",
+            "snapshotWithOldIndex" => "already has a snapshot up to index",
+            _ => "",
+        }
+    }
+
     #[test]
     #[ignore = "slow"]
     fn each_bug_is_named_in_its_part_and_its_run_replays() {
-        for (name, part, checks) in variants("bug") {
+        let kind =
+            |(name, _, checks): &(&str, GoLabPart, Vec<&'static str>)| (checks[0], expected_remark(name));
+        for (name, part, checks) in one_of_each(variants("bug"), kind) {
             let GuestTestFailure { verdict, run, faults, remarks, .. } = fail(name, part);
             assert!(!faults.concat().contains(" S1"), "the lab numbers its servers from 0: {faults:?}");
             assert!(checks.contains(&verdict.check.as_str()), "{name}: {verdict:?}");
@@ -128,12 +138,7 @@ mod slow {
                 find_marked_line(name).is_none_or(|line| verdict.sentence.contains(&line)),
                 "{name}: {verdict:?}"
             );
-            let remark = match name {
-                "lastAppliedNotRestored" => "but its lastApplied is only",
-                "snapshotWithOldIndex" => "already has a snapshot up to index",
-                _ => "",
-            };
-            assert!(remarks.concat().contains(remark), "{name}: {remarks:?}");
+            assert!(remarks.concat().contains(expected_remark(name)), "{name}: {remarks:?}");
             let recording = run.unwrap().branches.remove(0).recording;
             let replayed = Run::replay(&recording).unwrap();
             // A replay pauses a server whose answer was not recorded, so extra paused servers reveal missing
@@ -163,7 +168,13 @@ mod slow {
     #[ignore = "slow"]
     fn no_habit_is_an_error() {
         let correct = ("", GoLabPart::A, vec!["-"]);
-        for (nth, (name, first, notes)) in (0..).zip(variants("habit").into_iter().chain([correct])) {
+        let is_black_box = |name: &str| ["termStartsAtMinusOne", "leadsInsideLock"].contains(&name);
+        let has_doubtful_field = |name: &str| name == "matchStartsAtEnd";
+        let habits = Vec::from_iter((0..).zip(variants("habit").into_iter().chain([correct])));
+        let habits = one_of_each(habits, |(_, (name, _, notes))| {
+            (notes.clone(), is_black_box(name), has_doubtful_field(name), name.is_empty())
+        });
+        for (nth, (name, first, notes)) in habits {
             let mut parts: Vec<_> = GoLabPart::ALL.into_iter().filter(|part| *part >= first).collect();
             // Outside the long tier, the habits take turns with the later parts.
             if !is_long() && !name.is_empty() && parts.len() > 2 {
@@ -181,11 +192,10 @@ mod slow {
                     );
                     assert_eq!(outcome.storms, seeds.end - seeds.start, "{name} in {part:?}");
                     assert!(outcome.steps > 500 * outcome.storms, "{name} in {part:?}");
-                    let is_black_box = ["termStartsAtMinusOne", "leadsInsideLock"].contains(&name);
-                    assert_eq!(obstacle.is_some(), is_black_box, "{name} in {part:?}: {obstacle:?}");
+                    assert_eq!(obstacle.is_some(), is_black_box(name), "{name} in {part:?}: {obstacle:?}");
                     assert_eq!(
                         unchecked.len(),
-                        usize::from(name == "matchStartsAtEnd"),
+                        usize::from(has_doubtful_field(name)),
                         "{name}: {unchecked:?}"
                     );
                     let is_noted = |check: &&str| outcome.notes.iter().any(|note| note.check == **check);

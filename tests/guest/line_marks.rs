@@ -196,7 +196,7 @@ mod slow {
     #[ignore = "slow"]
     fn tracing_every_step_changes_no_result_of_a_legal_or_a_faulty_server() {
         let patches = [include_str!("variants.txt"), include_str!("mistakes.txt")].into_iter().flat_map(read);
-        for patch in patches.step_by(if is_long() { 1 } else { 15 }) {
+        for patch in patches.step_by(if is_long() { 1 } else { 45 }) {
             let plain = process(&patch.command());
             let traced = || Ok(Box::new(AlwaysTraced(plain()?)) as Box<dyn GuestLineTransport>);
             let [plain, traced] = [&plain as ProgramLauncher, &traced].map(|start| {

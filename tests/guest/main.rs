@@ -40,6 +40,13 @@ fn is_long() -> bool {
     std::env::var_os("WAVETANK_LONG").is_some()
 }
 
+/// Returns the first case of each kind in a catalogue. The long tier takes all of them.
+fn one_of_each<T, K: Ord>(mut cases: Vec<T>, kind: impl Fn(&T) -> K) -> Vec<T> {
+    let mut kinds = std::collections::BTreeSet::new();
+    cases.retain(|case| kinds.insert(kind(case)) || is_long());
+    cases
+}
+
 fn process(words: &[OsString]) -> impl Fn() -> Result<Box<dyn GuestLineTransport>, String> + Sync + use<> {
     let launch = GuestLaunchConfig { words: words.to_vec(), limit: LIMIT, stop: Default::default() };
     move || Ok(Box::new(launch.start()?) as Box<dyn GuestLineTransport>)

@@ -61,14 +61,19 @@ fn a_command_that_is_appended_later_keeps_the_store_linearizable() {
 mod slow {
     use super::*;
     use crate::solution_patches::{OTHER_STYLES, PLAIN, ServerTimerStyle};
-    use crate::{assert_sample_passes, is_long, passed_steps, sample};
+    use crate::{assert_sample_passes, is_long, one_of_each, passed_steps, sample};
     use wavetank_guest::StageOutcome;
 
-    /// Returns the timer styles for the nth patch: all in the long tier, and otherwise one for a sample of
-    /// the patches.
-    fn styles(nth: usize, every: usize) -> Vec<ServerTimerStyle> {
-        let sampled = nth.is_multiple_of(every).then_some(OTHER_STYLES[nth / every % OTHER_STYLES.len()]);
-        if is_long() { OTHER_STYLES.into() } else { sampled.into_iter().collect() }
+    /// Pairs each of the other timer styles with one of the patches. The long tier takes all pairs.
+    fn in_other_styles(patches: &[SolutionPatch]) -> Vec<(&SolutionPatch, ServerTimerStyle)> {
+        if is_long() {
+            return patches.iter().flat_map(|patch| OTHER_STYLES.map(|style| (patch, style))).collect();
+        }
+        patches.iter().step_by(patches.len().div_ceil(OTHER_STYLES.len())).zip(OTHER_STYLES).collect()
+    }
+
+    fn one_for_each_check(patches: Vec<SolutionPatch>) -> Vec<SolutionPatch> {
+        one_of_each(patches, |patch| patch.checks.clone())
     }
 
     /// Plays a sample of the stage, and the whole stage if that is not enough. The long tier always plays it whole.
@@ -119,7 +124,7 @@ mod slow {
     #[test]
     #[ignore = "slow"]
     fn legal_variants_pass() {
-        for (seed, variant) in (0..).zip(variants()) {
+        for (seed, variant) in (0..).zip(one_of_each(variants(), |variant| variant.stage)) {
             let start = process(&variant.command());
             if seed == 0 || is_long() {
                 assert_sample_passes(&variant.name, &start, seed);
@@ -136,13 +141,11 @@ mod slow {
     #[ignore = "slow"]
     fn legal_variants_pass_in_other_styles() {
         let drills = if is_long() { 20 } else { 2 };
-        for (nth, variant) in variants().iter().enumerate() {
-            for style in styles(nth, 8) {
-                let start = process(&variant.styled_command(style));
-                let suite = GuestTestSuite::new(&start, LIMIT, 1);
-                for one in CourseStage::ALL {
-                    passed_steps(&format!("{}, {style:?}", variant.name), sample(&suite, one, 0, drills));
-                }
+        for (variant, style) in in_other_styles(&variants()) {
+            let start = process(&variant.styled_command(style));
+            let suite = GuestTestSuite::new(&start, LIMIT, 1);
+            for one in CourseStage::ALL {
+                passed_steps(&format!("{}, {style:?}", variant.name), sample(&suite, one, 0, drills));
             }
         }
     }
@@ -150,7 +153,8 @@ mod slow {
     #[test]
     #[ignore = "slow"]
     fn each_mistake_is_named_in_its_own_stage_with_a_short_script() {
-        let (mistakes, seeds) = (mistakes(), 0..if is_long() { 10 } else { 1 });
+        let mistakes = one_for_each_check(mistakes());
+        let seeds = 0..if is_long() { 10 } else { 1 };
         let results =
             seeds.flat_map(|seed| mistakes.iter().map(move |mistake| find_mistake(mistake, PLAIN, seed)));
         let mut inputs = assert_all_found(results);
@@ -185,38 +189,36 @@ mod slow {
     #[test]
     #[ignore = "slow"]
     fn mistakes_get_the_same_verdict_in_other_styles() {
-        let mistakes = mistakes();
-        // Mistakes with timers are always tried with polling too, since polling changes how they show.
-        let is_about_timers = |mistake: &SolutionPatch| mistake.checks[0].contains("Time");
-        let styles = |nth, mistake| {
-            if is_about_timers(mistake) && !is_long() { vec![OTHER_STYLES[0]] } else { styles(nth, 6) }
-        };
-        let results = mistakes.iter().enumerate().flat_map(|(nth, mistake)| {
-            styles(nth, mistake).into_iter().map(|style| find_mistake(mistake, style, 0))
-        });
+        let mistakes = one_for_each_check(mistakes());
+        // The checks of timers are always tried with polling too, since polling changes how a mistake shows.
+        let about_timers = mistakes.iter().filter(|mistake| mistake.checks[0].contains("Time") && !is_long());
+        let cases = in_other_styles(&mistakes)
+            .into_iter()
+            .chain(about_timers.map(|mistake| (mistake, OTHER_STYLES[0])));
+        let results = cases.map(|(mistake, style)| find_mistake(mistake, style, 0));
         assert_all_found(results);
     }
 
     #[test]
     #[ignore = "slow"]
     fn a_habit_is_a_note_unless_the_tests_are_strict() {
-        for (nth, habit) in habits().iter().enumerate() {
+        let habits = one_for_each_check(habits());
+        let styled = in_other_styles(&habits).into_iter().take(if is_long() { usize::MAX } else { 1 });
+        for (habit, style) in habits.iter().map(|habit| (habit, PLAIN)).chain(styled) {
             let SolutionPatch { name, checks, stage: Some(own), .. } = habit else {
                 panic!("{}", habit.name)
             };
-            for style in [PLAIN].into_iter().chain(styles(nth, 4)) {
-                let start = process(&habit.styled_command(style));
-                let outcome = play_until(&GuestTestSuite::new(&start, LIMIT, 1), *own, 0, |it| {
-                    it.failure.is_some() || it.notes.iter().any(|note| note.check == checks[0])
-                });
-                let notes = outcome.notes.clone();
-                passed_steps(&format!("{name}, {style:?}"), outcome);
-                let note = notes.iter().find(|note| note.check == checks[0]).expect(name);
-                assert_eq!(note.cost.contains("safe only among"), name == "commitsUpToOwnLength");
-                let suite = GuestTestSuite::new(&start, LIMIT, 1).strict().stopping_early();
-                let strict = play_until(&suite, *own, 0, |it| fails_with(it, checks));
-                assert_eq!(strict.failure.expect(name).verdict.check, checks[0], "{name}, {style:?}");
-            }
+            let start = process(&habit.styled_command(style));
+            let outcome = play_until(&GuestTestSuite::new(&start, LIMIT, 1), *own, 0, |it| {
+                it.failure.is_some() || it.notes.iter().any(|note| note.check == checks[0])
+            });
+            let notes = outcome.notes.clone();
+            passed_steps(&format!("{name}, {style:?}"), outcome);
+            let note = notes.iter().find(|note| note.check == checks[0]).expect(name);
+            assert_eq!(note.cost.contains("safe only among"), name == "commitsUpToOwnLength");
+            let suite = GuestTestSuite::new(&start, LIMIT, 1).strict().stopping_early();
+            let strict = play_until(&suite, *own, 0, |it| fails_with(it, checks));
+            assert_eq!(strict.failure.expect(name).verdict.check, checks[0], "{name}, {style:?}");
         }
     }
 
