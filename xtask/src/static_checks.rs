@@ -132,6 +132,7 @@ fn run_lint_script(script: &str) -> TaskResult {
 fn clippy_native() -> TaskResult {
     let mut clippy = cargo();
     clippy.args(["clippy", "--workspace", "--all-targets", "--features", "bench,cli,page,npm"]);
+    clippy.args(crate::testing::SLOW_PROGRAMS);
     run(clippy.args(["--", "-D", "warnings"]))
 }
 

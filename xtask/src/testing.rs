@@ -12,6 +12,7 @@ use crate::options::TaskArguments;
 use crate::subprocess::{TaskResult, format_duration};
 use crate::{repo_files, trunk};
 use counts::TestCounts;
+pub use rust::SLOW_PROGRAMS;
 use slowest::TestFileDurations;
 use std::path::PathBuf;
 use std::process::Command;

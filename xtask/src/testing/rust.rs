@@ -14,12 +14,15 @@ use std::process::Command;
 const RANDOMISED: &str = "randomised";
 const STANDALONE: &str = "figure2";
 
+/// Cargo's arguments for the test programs that plain `cargo test` leaves out (`test = false` in Cargo.toml).
+pub const SLOW_PROGRAMS: [&str; 3] = ["--test=cli", "--test=guest", "--test=fuzz"];
+
 /// In the other packages, slow tests have this in their module path, and are marked `#[ignore]`.
 const SLOW_MODULE: &str = "slow::";
 /// These tests are ignored too, until the phase `peers` has built their adapters.
 const THIRD_PARTY_MODULE: &str = "third_party::";
 
-/// Runs what plain `cargo test` does: the engine, the command line, and the parts of the page that need no browser.
+/// Runs what plain `cargo test` does: the engine, and the parts of the page that need no browser.
 pub fn native(selection: TestSelection) -> TaskResult<TestCounts> {
     let mut test = prepare_native(selection)?;
     // The slow tests have their own phase, and so must not count as skipped.
@@ -31,15 +34,20 @@ pub fn native(selection: TestSelection) -> TaskResult<TestCounts> {
 pub fn slow(selection: TestSelection) -> TaskResult<TestCounts> {
     let mut modules = prepare_native(selection)?;
     modules.args(["--tests", selection.filter.unwrap_or(SLOW_MODULE)]);
-    modules.args(["--", "--include-ignored", "--skip", THIRD_PARTY_MODULE]);
-    modules.env("PATH", setup::add_go_to_path()?);
+    modules.args(["--", "--include-ignored"]);
+    let mut programs = prepare_native(selection)?;
+    programs.args(SLOW_PROGRAMS).args(selection.filter);
+    programs.args(["--", "--include-ignored", "--skip", THIRD_PARTY_MODULE]);
+    programs.env("PATH", setup::add_go_to_path()?);
     // With `--package`, the engine would get other features and be built again.
     let mut randomised = prepare_native(selection)?;
     randomised.args(["--workspace", "--test", RANDOMISED]).args(selection.filter);
     let mut standalone = prepare_native(selection)?;
     standalone.args(["--package", STANDALONE]).args(selection.filter);
-    let rust: TaskResult<TestCounts> =
-        [modules, randomised, standalone].iter_mut().map(|tests| run_rust(tests, selection.times)).sum();
+    let rust: TaskResult<TestCounts> = [modules, programs, randomised, standalone]
+        .iter_mut()
+        .map(|tests| run_rust(tests, selection.times))
+        .sum();
     Ok([rust?, go_kit(selection)?].into_iter().sum())
 }
 
@@ -82,10 +90,8 @@ pub fn wasm(selection: TestSelection) -> TaskResult<TestCounts> {
         .args(setup::FOR_WASM);
     // The other packages' tests have dependencies that do not compile to WebAssembly.
     test.args(["--package", "wavetank", "--profile", "dev-wasm"]);
-    // These tests hardly run these crates, so optimising them would only cost time.
-    for name in ["explain", "explore"] {
-        test.arg(format!("--config=profile.dev-wasm.package.wavetank-{name}.opt-level=0"));
-    }
+    // These tests hardly search, so optimising that would only cost time.
+    test.arg("--config=profile.dev-wasm.package.wavetank-explore.opt-level=0");
     test.args(selection.filter)
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
         .env("CHROMEDRIVER", &browser.driver)
@@ -136,4 +142,18 @@ fn compare(mode: &str) -> TaskResult<TestCounts> {
     run.args(["run", "--release", "--manifest-path", "peers/Cargo.toml", "--", mode]);
     println!("xtask: {}", format_command_line(&run));
     run_streaming(&mut run, |_| ()).map(TestCounts::single)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_slow_phase_runs_every_program_that_plain_cargo_test_leaves_out() {
+        let manifest = repo_files::read("Cargo.toml").unwrap();
+        let tables = manifest.split("[[test]]\n").skip(1).filter_map(|rest| rest.split("\n\n").next());
+        let left_out = tables.filter(|table| table.contains("test = false"));
+        let arguments = left_out.map(|table| format!("--test={}", table.split('"').nth(1).unwrap()));
+        assert_eq!(Vec::from_iter(arguments), SLOW_PROGRAMS);
+    }
 }
