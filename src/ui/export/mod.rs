@@ -7,7 +7,7 @@
 mod css_colour_to_hex;
 mod dialog;
 mod form_fields;
-mod handout;
+pub mod handout;
 mod logs_picture;
 pub(super) mod png_and_clipboard;
 mod settings;

@@ -264,10 +264,9 @@ pub fn ConsolePanel() -> Html {
     let output =
         use_element(store.read().next, |output: Element| output.set_scroll_top(output.scroll_height()));
 
-    let onsubmit = on_submit(clone!([run_store, store, input], move || {
+    let onsubmit = on_submit(clone!([run_store, input], move || {
         let Some(input) = input.cast::<HtmlInputElement>() else { return };
-        let line = input.value();
-        store.update(|state| state.execute_line(&run_store, &line, parse(&line)));
+        execute(&run_store, &input.value());
         input.set_value("");
     }));
     let onkeydown = clone!([store], move |event| store.update(|state| press_key(state, &run_store, &event)));
@@ -371,4 +370,9 @@ fn table(head: &[String], rows: &[Vec<String>]) -> Html {
             </table>
         </div>
     }
+}
+
+/// Executes a line that was typed into the console.
+pub fn execute(run_store: &RunStore, line: &str) {
+    run_store.panel_store::<ConsoleStore>().update(|state| state.execute_line(run_store, line, parse(line)));
 }

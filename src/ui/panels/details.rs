@@ -168,17 +168,22 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
     }
 }
 
-/// Draws the field that edits the latency of one direction of a link.
-fn latency_field(run_store: &RunStore, from: ServerId, to: ServerId, link: NetworkLinkOptions) -> Html {
-    let run_store = run_store.clone();
-    let onchange = move |event: Event| match range(&value_of(&event)) {
+/// Gives one direction of a link the latency that was typed.
+pub fn set_latency(run_store: &RunStore, from: ServerId, to: ServerId, link: NetworkLinkOptions, text: &str) {
+    match range(text) {
         Ok(latency) => commands::dispatch_action(
-            &run_store,
+            run_store,
             Action::SetLink { from: Some(from), to: Some(to), link: NetworkLinkOptions { latency, ..link } },
         ),
         Err(why) => run_store
             .notify(NoticeKind::Error, say!("panel-unchanged", field = say!("panel-link-latency"), why)),
-    };
+    }
+}
+
+/// Draws the field that edits the latency of one direction of a link.
+fn latency_field(run_store: &RunStore, from: ServerId, to: ServerId, link: NetworkLinkOptions) -> Html {
+    let run_store = run_store.clone();
+    let onchange = move |event: Event| set_latency(&run_store, from, to, link, &value_of(&event));
     html! {
         <label class="link-latency">{ say!("panel-link-latency").into_html() }
             <input class="field" type="text" name="link-latency" value={range_text(link.latency)} {onchange} autocomplete="off" />

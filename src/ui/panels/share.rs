@@ -1,6 +1,6 @@
 //! The dialog that shares a run as a link or a file.
 
-mod source;
+pub mod source;
 
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::timeline::{InitialPlayback, RunDocument};

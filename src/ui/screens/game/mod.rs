@@ -6,7 +6,7 @@ mod picture;
 mod receipts;
 mod replay;
 mod rules;
-mod screen;
+pub mod screen;
 mod share;
 mod source;
 mod state;

@@ -104,7 +104,7 @@ fn draw_onward(page: &PageHandle, game: &Game) -> Html {
 }
 
 /// The course passes the game once it is stored, even without a move.
-fn leave_for_course(page: &PageHandle) {
+pub fn leave_for_course(page: &PageHandle) {
     store::save(page, store::read_progress(page).unwrap_or_default());
     course_path::continue_course(page);
 }

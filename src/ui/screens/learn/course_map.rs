@@ -42,19 +42,24 @@ pub fn CourseScreen(props: &ChildrenProps) -> Html {
 pub fn CourseMap(props: &ChildrenProps) -> Html {
     let page = use_page();
     let rows = course_index::use_rows(&page);
-    let progress = use_store(lesson_progress_store::get(&page));
-    let code = use_store(page.store::<LearnerCodeStore>());
-    let path = CoursePath { rows: &rows, progress: &progress.read() };
-    let map = MapView { page: &page, path, code: &code.read(), upcoming: path.upcoming(&code.read()) };
+    use_store(lesson_progress_store::get(&page));
+    use_store(page.store::<LearnerCodeStore>());
+    draw_map(&page, &rows, props.children.clone())
+}
+
+pub fn draw_map(page: &PageHandle, rows: &[CourseIndexEntry], children: Html) -> Html {
+    let (progress, code) = (lesson_progress_store::get(page), page.store::<LearnerCodeStore>());
+    let path = CoursePath { rows, progress: &progress.read() };
+    let map = MapView { page, path, code: &code.read(), upcoming: path.upcoming(&code.read()) };
 
     html! {
         <div class="course-map">
             <div class="course-about course-text">{ draw_text(&course_index::introduction()) }</div>
             <SearchField />
             { map.draw_continue() }
-            { if course_index::is_built_in(&rows) { map.draw_built_in() } else { map.draw_teachers() } }
+            { if course_index::is_built_in(rows) { map.draw_built_in() } else { map.draw_teachers() } }
             <MissingRuleLab />
-            <div class="chapters">{ props.children.clone() }</div>
+            <div class="chapters">{ children }</div>
             <StudentWorkControls />
         </div>
     }

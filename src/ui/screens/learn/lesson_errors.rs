@@ -45,12 +45,23 @@ struct LessonValidationProps {
 fn LessonValidation(props: &LessonValidationProps) -> Html {
     let page = use_page();
     let (update, retry) = use_job(WorkerJob::Lesson(props.text.clone()), Vec::new());
-    match &*update {
+    draw_check(&page, &props.file, props.source, &update, retry)
+}
+
+/// Draws the progress or the result of the worker's check.
+pub fn draw_check(
+    page: &PageHandle,
+    file: &str,
+    source: LessonSource,
+    update: &JobUpdate,
+    retry: Callback<()>,
+) -> Html {
+    match update {
         JobUpdate::Lesson { errors, warnings } => {
             // Links go to learners, who can't mend a lesson that works.
-            let warnings = if props.source == LessonSource::Link { &[][..] } else { warnings };
+            let warnings = if source == LessonSource::Link { &[][..] } else { warnings };
             let all = [errors, warnings].concat();
-            html! { if !all.is_empty() { { draw_errors(&page, &props.file, &all, true) } } }
+            html! { if !all.is_empty() { { draw_errors(page, file, &all, true) } } }
         }
         JobUpdate::CheckingLesson { percent } => html! {
             <label class="panel slow-check">
@@ -60,7 +71,7 @@ fn LessonValidation(props: &LessonValidationProps) -> Html {
         },
         // Silence would mean that the lesson has no errors.
         JobUpdate::Failed(why) | JobUpdate::WorkerFailed(why) => {
-            let why = say!("own-not-checked", file = props.file.as_str(), why = why.as_str());
+            let why = say!("own-not-checked", file, why = why.as_str());
             html! { <div class="panel slow-check">{ draw_retry(&why.to_string(), retry) }</div> }
         }
         _ => Html::default(),

@@ -68,14 +68,19 @@ fn add_linked_lesson(page: &PageHandle, hash: &str) -> Option<String> {
     )
 }
 
+/// Makes the lesson of a question at the learner's level.
+pub fn generate_question(page: &PageHandle, seed: u64) -> Result<LoadedLesson, String> {
+    // The seed's remainder chooses the kind, so the kinds take turns.
+    let CourseProgress { asked, level, .. } = *lesson_progress_store::get(page).read().record();
+    let quiz = question(seed * QUIZ_KINDS + u64::from(asked), level);
+    let GeneratedQuizQuestion { lesson, evidence } = require_question(quiz)?;
+    Ok(LoadedLesson { evidence, ..lesson.into() })
+}
+
 /// Makes the lesson of a question or an experiment.
 async fn generate(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
     if name == QUIZ {
-        // The seed's remainder chooses the kind, so the kinds take turns.
-        let CourseProgress { asked, level, .. } = *lesson_progress_store::get(page).read().record();
-        let quiz = question(fresh_seed().0 * QUIZ_KINDS + u64::from(asked), level);
-        let GeneratedQuizQuestion { lesson, evidence } = require_question(quiz)?;
-        return Ok(LoadedLesson { evidence, ..lesson.into() });
+        return generate_question(page, fresh_seed().0);
     }
 
     if name == SORT {

@@ -89,8 +89,7 @@ pub fn LessonToolbox(LessonToolboxProps { open }: &LessonToolboxProps) -> Html {
             let run_store = run_store.clone();
             html! { <div key="ask"><RequestField on_submit={move |()| resume_time(&run_store)} /><CommandAnswer /></div> }
         }
-        // An experiment may need an action between two events.
-        "manual" => clock_switch(&run_store, manual, open.experiment.is_none()),
+        "manual" => clock_switch(&run_store, open, manual),
         _ if act.target_kind == CommandTargetKind::All => {
             html! { <CommandButton key={act.name} {act} on={CommandTarget::All} /> }
         }
@@ -152,12 +151,15 @@ fn resume_time(run_store: &RunStore) {
     }
 }
 
-fn clock_switch(run_store: &RunStore, manual: bool, plays: bool) -> Html {
-    let run_store = run_store.clone();
-    let onclick = move |_: MouseEvent| {
-        commands::dispatch_action(&run_store, Action::Manual { on: !manual });
-        if manual && plays { run_store.play() } else { run_store.pause() }
-    };
+pub fn set_manual(run_store: &RunStore, open: &OpenLessonState, on: bool) {
+    commands::dispatch_action(run_store, Action::Manual { on });
+    // An experiment may need an action between two events.
+    if on || open.experiment.is_some() { run_store.pause() } else { run_store.play() }
+}
+
+fn clock_switch(run_store: &RunStore, open: &OpenLessonState, manual: bool) -> Html {
+    let (run_store, open) = (run_store.clone(), open.clone());
+    let onclick = move |_: MouseEvent| set_manual(&run_store, &open, !manual);
     html! { <button key="manual" type="button" class="button" data-tool="manual" {onclick}>{ say!("learn-time", manual).into_html() }</button> }
 }
 
@@ -196,6 +198,21 @@ struct LessonControlInputProps {
     is_primary: bool,
 }
 
+/// Presses a button of the lesson's own, or moves its slider to `value`.
+pub fn perform_control(run_store: &RunStore, control: &LessonButtonOrSlider, value: u32) {
+    match source::control_actions(run_store, control, value) {
+        Ok(actions) => {
+            actions.into_iter().for_each(|action| commands::dispatch_action(run_store, action));
+            if control.plays {
+                resume_time(run_store);
+            }
+        }
+        // Moving a slider back to the current value is not an error.
+        Err(_) if control.range.is_some() => {}
+        Err(why) => run_store.notify(NoticeKind::Error, why),
+    }
+}
+
 /// A button or a slider of the lesson's own.
 #[component]
 fn LessonControlInput(
@@ -211,17 +228,7 @@ fn LessonControlInput(
     });
 
     let own = control.clone();
-    let perform = move |value: u32| match source::control_actions(&run_store, &own, value) {
-        Ok(actions) => {
-            actions.into_iter().for_each(|action| commands::dispatch_action(&run_store, action));
-            if own.plays {
-                resume_time(&run_store);
-            }
-        }
-        // Moving a slider back to the current value is not an error.
-        Err(_) if own.range.is_some() => {}
-        Err(why) => run_store.notify(NoticeKind::Error, why),
-    };
+    let perform = move |value: u32| perform_control(&run_store, &own, value);
 
     let Some(range) = &control.range else {
         let idle = why_not.is_some();

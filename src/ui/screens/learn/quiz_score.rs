@@ -67,7 +67,7 @@ fn draw_miss(page: &PageHandle, question: &PredictionQuestion, number: usize, an
     }
 }
 
-fn take_again(page: &PageHandle) {
+pub fn take_again(page: &PageHandle) {
     lesson_progress_store::get(page).update(|store| {
         for result in store.results(course_index::FINAL_QUIZ) {
             store.repeat_answer(course_index::FINAL_QUIZ, result.step, None);

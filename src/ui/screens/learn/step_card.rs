@@ -267,7 +267,7 @@ fn draw_button_if(
     html! { <button type="button" class="button quiet" data-do={name} disabled={!is_possible} onclick={move |_: MouseEvent| action(&page.latest())}>{ label.into_html() }</button> }
 }
 
-fn find_destination(page: &PageHandle, open: &OpenLessonState) -> Destination {
+pub fn find_destination(page: &PageHandle, open: &OpenLessonState) -> Destination {
     let progress = lesson_progress_store::get(page);
     let path = CoursePath { rows: &course_index::loaded_rows(page), progress: &progress.read() };
     match open.reviewed_lesson() {
