@@ -22,5 +22,13 @@ mod waiting_messages;
 // group c
 
 // group d
+mod challenges;
+mod course;
+mod course_map;
+mod handouts;
+mod learner;
+mod lesson_steps;
+mod manual_links;
+mod teachers_lessons;
 
 // group e
