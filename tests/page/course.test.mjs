@@ -1,22 +1,28 @@
-// Every lesson is solved from start to finish. Each picture has to be clear, and on a phone each task in view.
+// Lessons are solved from start to finish. Each picture has to be clear, and on a phone each task in view. The chosen lessons have
+// every kind of step and control among them, and `--long` takes all. src/ui/page/tests/course.rs solves each one natively.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LESSONS, answer, assertTaskInView, atStep, card, press, settle, showsExperiment, solve, solved, stepsInOrder, useKeyboard } from "./course.mjs";
-import { SIZES, UNLESS_LONG, controls, harness, playUntil, resize } from "./lib.mjs";
+import { SIZES, UNLESS_LONG, controls, harness, playUntil, resize, withLong } from "./lib.mjs";
 import { assertPictureIsClear } from "./picture.mjs";
 
 const { open } = harness();
 
 const ALL = LESSONS.map(({ lesson }) => lesson);
 const PATH = LESSONS.filter(({ track }) => track !== "optional");
-const OPTIONAL = LESSONS.filter(({ track }) => track === "optional").map(({ lesson }) => lesson);
 
-/** Lessons that are also solved with animations, chosen for their kinds of controls. `--long` takes all lessons. */
+/** The tour's own layout; a slider and the view of messages; the views of clients and of a server's inside. */
+const AT_EACH_SIZE = ["tour", "split-votes", "sessions"];
+
+/** Lessons that are solved with animations. */
 const WAYS = [
-  { input: "pointer", size: SIZES.wide, language: "en", lessons: ["lost-write", "disruption"] },
-  { input: "touch", size: SIZES.phone, language: "en", lessons: ["same-index"] },
-  { input: "keyboard", size: SIZES.phone, language: "zh", lessons: ["lost-write", "replication", "read-index", "continent"] },
+  // Drop on a card, and tools for servers; a tool for links.
+  { input: "pointer", size: SIZES.wide, language: "en", lessons: ["old-bug", "sabotage"] },
+  // Drop in an inbox's list; majorities; the proof; sites.
+  { input: "touch", size: SIZES.phone, language: "en", lessons: ["same-index", "elections", "proof", "sites"] },
+  // Tools and Play; a plot's slider; a lesson's own buttons, and cards. learn.test.mjs has More and the clock's switch.
+  { input: "keyboard", size: SIZES.phone, language: "zh", lessons: ["stale-read", "continent", "replication"] },
 ];
 
 async function checkPicture(page) {
@@ -107,7 +113,7 @@ async function review(page, { lesson, step, right }) {
   await pressMain(page);
 }
 
-test("the main button leads from the tour to the score, and each step fits all screens", async (t) => {
+test("the main button leads from the tour to the score, and each step fits all screens", { skip: UNLESS_LONG }, async (t) => {
   const page = await open(t, { touch: true, tools: false, reducedMotion: true, query: "?learn", frameMs: 0 });
   await page.locator(".course-continue .primary").click();
   let reviewed = 0;
@@ -139,8 +145,7 @@ test("the main button leads from the tour to the score, and each step fits all s
   assert.equal(await page.locator(".course-continue b").innerText(), "Write your own");
 });
 
-// The test above has solved the others.
-for (const lesson of UNLESS_LONG ? OPTIONAL : ALL) {
+for (const lesson of UNLESS_LONG ? AT_EACH_SIZE : ALL) {
   test(`${lesson} is solved, and fits a desktop, a laptop, a projector and a phone`, async (t) => {
     const page = await open(t, { touch: true, tools: false, reducedMotion: true, query: `?lesson=${lesson}`, frameMs: 0 });
     await solveLesson(page, lesson, "en", AT_ALL_SIZES);
@@ -160,7 +165,7 @@ for (const { input, size, language, lessons } of WAYS) {
   }
 }
 
-for (const [name, control] of [["quiz", ".choice"], ["sort", ".sorting"], ["lab:oneVotePerTerm.json", ".toolbox"]]) {
+for (const [name, control] of withLong([["sort", ".sorting"]], [["quiz", ".choice"], ["lab:oneVotePerTerm.json", ".toolbox"]])) {
   test(`the practice ${name} is in view at ${SIZES.phone.width} px`, async (t) => {
     const page = await open(t, { size: SIZES.phone, touch: true, tools: false, query: `?lesson=${name}`, frameMs: 0 });
     await card(page).locator(control).first().waitFor();

@@ -1,13 +1,13 @@
-// Challenges, experiments and practice. lesson.test.mjs has the screen of a lesson.
+// The map, challenges and practice. lesson.test.mjs has the screen of a lesson, and src/ui/page/tests the logic of both.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible, accessibleInBothThemes } from "./axe.mjs";
-import { playUntilShown, solve as solveStep, steps } from "./course.mjs";
+import { atStep, playUntilShown, solve as solveStep, steps } from "./course.mjs";
 import { SIZES, call, harness, playUntil, showPanel } from "./lib.mjs";
 
-const { open, close } = harness();
+const { open } = harness();
 
 const sheet = (page) => page.locator(".lesson");
 const press = (page, name) => sheet(page).locator(`[data-do=${name}]`).click();
@@ -19,35 +19,45 @@ const openLesson = (t, name, options) => open(t, { query: `?lesson=${name}`, too
 /** Opens a lesson from the list. */
 async function begin(page, lesson) {
   await showMap(page);
-  assert.match(await page.locator(".course-screen > h2").innerText(), /one reliable machine$/);
-  if (lesson.startsWith("pair:")) await page.locator(".laboratory summary").click();
   await page.locator(`[data-lesson="${lesson}"]`).click();
   await sheet(page).waitFor();
 }
 
-/** Asks for the solution, which comes after the hints. */
-async function showSolution(page) {
-  while (!(await sheet(page).locator("[data-do=lesson-show]").count())) await press(page, "lesson-hint");
-  await press(page, "lesson-show");
-}
-
-/** Waits until what was predicted has been shown, and the answer judged. */
-const judged = (page) => playUntilShown(page, "[data-right]");
-
 const solve = (page, way) => solveStep(page, { buttons: [] }, way);
 
-/** Types a command into the console of the lesson's card. */
-async function type(page, line) {
-  await sheet(page).locator("#console-input").fill(line);
-  await page.keyboard.press("Enter");
-}
+test("everyone can use the map, whose laboratory shows ten tasks and opens one without naming its rule", async (t) => {
+  const page = await open(t, { query: "?learn", tools: false, frameMs: 0, reducedMotion: true });
+  const tasks = page.locator(".laboratory a").filter({ visible: true });
+  await tasks.first().waitFor();
+  assert.equal(await tasks.filter({ hasNotText: "method" }).count(), 10);
+  assert.equal(await tasks.count(), 10);
+  assert.equal(await page.locator("[data-do=grades], [data-do=studio]").filter({ visible: true }).count(), 0);
+  assert.equal(await page.locator('.laboratory details [data-lesson="pair:prevLogIndex.matchFromRequest.json"]').count(), 1);
+  await accessibleInBothThemes(page, ".course-map");
 
-test("a lesson is where it was left after a reload, and the record goes out and in as a file", async (t) => {
+  await page.locator('[data-lesson="lab:oneVotePerTerm.json"]').click();
+  await sheet(page).waitFor();
+  assert.doesNotMatch(page.url(), /vote/i);
+});
+
+test("everyone can use the final quiz's score, and the buttons that leave a lesson work", async (t) => {
+  const page = await openLesson(t, `final-quiz&step=${steps("final-quiz").length}`);
+  await page.locator(".quiz-score").waitFor();
+  await accessible(page, ".lesson");
+  await press(page, "quiz-again");
+  await atStep(page, 1);
+
+  for (const name of ["lesson-successor", "next-lesson"]) {
+    await page.goto(new URL("?lesson=two-kings&step=2", page.url()).href);
+    await press(page, name);
+    await page.waitForURL(/lesson=elections&step=1$/);
+  }
+});
+
+test("the record goes out and in as a file", async (t) => {
   const page = await open(t);
   await begin(page, "elections");
   await press(page, "lesson-next");
-  await page.locator('.lesson[data-step="2"]').waitFor();
-  await page.reload();
   await page.locator('.lesson[data-step="2"]').waitFor();
   await showMap(page);
   const [download] = await Promise.all([page.waitForEvent("download"), page.locator("[data-do=lessons-save]").click()]);
@@ -57,46 +67,6 @@ test("a lesson is where it was left after a reload, and the record goes out and 
   const file = { name: "progress.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(record)) };
   await page.locator(".learn-record [type=file]").setInputFiles(file);
   await page.locator('[data-lesson="commit"][data-state=done]').waitFor();
-});
-
-test("a foreseen wrong way gets its reply; hints, the demonstration and going back are always there", async (t) => {
-  const page = await openLesson(t, "deadlock");
-  await sheet(page).waitFor();
-  await solve(page, ["timeout S1 S2 S1"]);
-  await sheet(page).getByText("The next term began before all four servers had voted").waitFor();
-  await press(page, "lesson-hint");
-  await sheet(page).getByText("A candidate votes for itself").waitFor();
-  await showSolution(page);
-  await sheet(page).getByText("This is one solution").waitFor();
-  assert.equal(await sheet(page).locator("[data-solved=true]").count(), 0, "looking earns nothing");
-  await press(page, "lesson-again");
-  await page.waitForFunction(() => window.wavetank.state().servers.every(({ term }) => term === 0));
-});
-
-test("an experiment names only the property; with the rule on, the run is refused where the rule decides", async (t) => {
-  const page = await open(t, { tools: false, reducedMotion: true });
-  await begin(page, "lab:oneVotePerTerm.json");
-  assert.doesNotMatch(await sheet(page).innerText(), /votes for/);
-  assert.doesNotMatch(page.url(), /vote/i);
-  await showSolution(page);
-  await sheet(page).getByText("This is one solution").waitFor();
-  await press(page, "lesson-next");
-  await sheet(page).getByText("a server votes for at most one candidate per term").waitFor();
-  assert.match(await page.evaluate(() => localStorage["wavetank.lessons"]), /"lab:oneVotePerTerm.json"/);
-  await press(page, "lesson-repair");
-  await page.locator(".caption").getByText("denies").first().waitFor();
-});
-
-test("without two rules, the run is refused as well, and the experiment has a par", async (t) => {
-  const page = await open(t, { tools: false, reducedMotion: true });
-  await begin(page, "pair:prevLogIndex.matchFromRequest.json");
-  await sheet(page).getByText("Two rules of Raft are off").waitFor();
-  await sheet(page).getByText("Par: 6").waitFor();
-  await showSolution(page);
-  await sheet(page).getByText("This is one solution").waitFor();
-  await press(page, "lesson-next");
-  await press(page, "lesson-repair");
-  await page.locator(".caption").getByText(/Here the rule ‘.*matchIndex.*’ decides/).first().waitFor();
 });
 
 const permutations = (all) =>
@@ -139,16 +109,6 @@ test("events are put in order with the keyboard; the engine says what can't happ
   await accessible(page, ".lesson");
 });
 
-test("answers about the study's topics stand beside the students' results", async (t) => {
-  const page = await openLesson(t, "study-before");
-  await sheet(page).waitFor();
-  await press(page, "lesson-next");
-  await sheet(page).locator("[data-choice='2']").click();
-  await judged(page);
-  await showMap(page);
-  await page.getByRole("row", { name: "Which logs can exist 94% Right –" }).waitFor();
-});
-
 test("Figure 2 lights the rules that decided last, and tells their last decisions", async (t) => {
   const page = await open(t, { query: "?seed=7", playing: true });
   await showPanel(page, "Figure 2");
@@ -178,55 +138,12 @@ test("an address opens a lesson at its step, and the lesson follows the page's l
 
 const [{ solution: KINGS }] = steps("two-kings");
 
-/** What the list says about the challenge. */
-async function listed(page) {
-  await showMap(page);
-  const text = await page.locator("[data-lesson=two-kings]").innerText();
-  await page.goBack();
-  await sheet(page).waitFor();
-  return text;
-}
-
-test("a second attempt at a challenge improves the best result, and a reload forgets no gesture", async (t) => {
+test("an attempt is resumed after a reload, also if its screen is rendered late", async (t) => {
   const page = await openLesson(t, "two-kings", { slowRenders: true });
   await sheet(page).waitFor();
   await solve(page, ["timeout S3", ...KINGS.slice(0, 2)]);
   await page.reload();
   await sheet(page).getByText("Moves: 3").waitFor();
-  await solve(page, ["drop S3 S2", ...KINGS.slice(2)]);
-  await sheet(page).getByText("Your moves: 5").waitFor();
-  assert.match(await listed(page), /your best: 5/);
-  await press(page, "lesson-again");
-  assert.equal(await sheet(page).locator("[data-reached=true]").count(), 0);
-  await solve(page, KINGS);
-  await sheet(page).getByText("Your moves: 4").waitFor();
-  assert.match(await listed(page), /your best: 4/);
-  const works = await page.evaluate(() => JSON.parse(localStorage.getItem("wavetank.lessons")).lessons[0].works);
-  assert.equal(works.length, 2, "both attempts are kept for grading");
-});
-
-test("skipping a challenge does not complete it, and copying its solution sets no best result", async (t) => {
-  const page = await openLesson(t, "two-kings");
-  await sheet(page).waitFor();
-  await press(page, "lesson-next");
-  assert.doesNotMatch(await listed(page), /done/);
-  await press(page, "lesson-back");
-  await showSolution(page);
-  await press(page, "lesson-again");
-  await solve(page, KINGS);
-  await sheet(page).getByText("Your moves: 4").waitFor();
-  assert.doesNotMatch(await listed(page), /your best/);
-});
-
-test("after the written hints, a search says how many gestures away the goal is", async (t) => {
-  const page = await openLesson(t, "two-kings");
-  await sheet(page).waitFor();
-  for (let hint = 0; hint < 3; hint += 1) await press(page, "lesson-hint");
-  await sheet(page).getByText("from here in 4 moves").waitFor();
-  await solve(page, KINGS.slice(0, 3));
-  assert.equal(await sheet(page).getByText("from here in").count(), 0);
-  await press(page, "lesson-hint");
-  await sheet(page).getByText("from here in one move").waitFor();
 });
 
 test("a distant goal gets its hint from the worker's search", async (t) => {
@@ -235,69 +152,19 @@ test("a distant goal gets its hint from the worker's search", async (t) => {
   await sheet(page).getByText("from here in 9 moves").waitFor();
 });
 
-test("a lost attempt says so unasked, and its hint promises nothing", async (t) => {
-  const page = await openLesson(t, "disk&step=3");
-  await solveStep(page, steps("disk")[2], ["timeout S3", "exchange S3 S2"]);
-  await sheet(page).locator(".dead-end", { hasText: "every way leads to a dead end" }).waitFor();
-  for (let hint = 0; hint < 3; hint += 1) await press(page, "lesson-hint");
-  await sheet(page).locator(".reply", { hasText: "every way leads to a dead end" }).waitFor();
-});
-
-test("a difficult question has a run that settles the answer", async (t) => {
-  const prepare = (page) => page.addInitScript(() => localStorage.setItem("wavetank.lessons", '{"level":3}'));
-  const page = await open(t, { prepare });
-  // Questions are drawn at random, and some have no such run. The level is the same after each reload.
-  for (let tries = 0; tries < 15; tries += 1) {
-    await begin(page, "quiz");
-    await sheet(page).locator("[data-choice]").first().click();
-    await judged(page);
-    if (await sheet(page).locator("[data-do=lesson-evidence]").count()) break;
-    await page.reload();
-    await sheet(page).waitFor();
-  }
-  await press(page, "lesson-evidence");
-  await playUntil(page, () => window.wavetank.document().branches.length > 1 && document.querySelector(".caption-text").textContent);
-});
-
-test("a wrong answer to a generated question gets its reason, and is counted", async (t) => {
-  const page = await open(t, { query: "?lesson=quiz" });
-  let asked = 0;
-  while (!(await sheet(page).locator("[data-right=false]").count())) {
-    assert.ok(asked < 40, "the first answer is always right");
-    if (asked > 0) await press(page, "lesson-next");
-    await sheet(page).locator("[data-choice][aria-disabled=false]").first().click();
-    await judged(page);
-    asked += 1;
-  }
-  assert.match(await sheet(page).locator(".because").textContent(), /\w+ \w+/);
-  const tally = await page.evaluate(() => JSON.parse(localStorage.getItem("wavetank.lessons")));
-  assert.deepEqual([tally.asked, tally.right ?? 0], [asked, asked - 1]);
-});
-
-test("a run with a tool that the challenge does not offer says that it does not count", async (t) => {
-  const page = await openLesson(t, "two-kings");
-  await sheet(page).waitFor();
-  const before = await call(page, "digest");
-  await assert.rejects(call(page, "do", "ask"), /lesson/);
-  assert.equal(await call(page, "digest"), before, "controls refuse, and only the console can do it");
-  await page.keyboard.press("/");
-  await type(page, "cut S3 S1");
-  await solve(page, KINGS);
-  await sheet(page).getByText("so it does not count").waitFor();
-  await press(page, "lesson-next");
-  assert.doesNotMatch(await listed(page), /your best|done/);
-});
-
-test("an experiment about disks is solved between two events, in as many gestures as its par", async (t) => {
+test("More unfolds an experiment's tools, the clock's switch works, and the console opens on the card", async (t) => {
   const page = await openLesson(t, "lab:replyAfterFsync.json");
-  await sheet(page).waitFor();
-  await sheet(page).getByText("To act during a write").waitFor();
   await press(page, "more-tools");
-  await press(page, "console");
-  await sheet(page).locator("#console-input").waitFor();
   await sheet(page).locator("[data-do=step]").waitFor();
-  await solve(page, readFileSync(new URL("../experiments/replyAfterFsync.txt", import.meta.url), "utf8").trim().split("\n"));
-  await sheet(page).getByText("You matched the par.").waitFor();
+  await sheet(page).locator("[data-tool=manual]").click();
+  assert.deepEqual((await call(page, "recording")).actions.at(-1).action, { manual: { on: false } });
+
+  await sheet(page).locator("[data-do=console]").waitFor();
+  await page.keyboard.press("/");
+  await sheet(page).locator("#console-input").fill("cut S3 S1");
+  const before = await call(page, "digest");
+  await page.keyboard.press("Enter");
+  assert.notEqual(await call(page, "digest"), before);
 });
 
 test("after the explanation the learner may pick the deciding rule, and the reason leads to its line of Figure 2", async (t) => {

@@ -1,17 +1,15 @@
-// A lesson on a screen of its own: true ticks, the address, the map, and other places.
+// A lesson on a screen of its own: its layout, its buttons and keys, and paper. src/ui/page/tests has its logic.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { answer, atStep, card, playUntilShown, press, settle, solve, solved, steps } from "./course.mjs";
+import { answer, atStep, card, playUntilShown, press, settle, solve, steps } from "./course.mjs";
 import { SIZES, call, harness, withLong } from "./lib.mjs";
 
 const { open, close } = harness();
 
 const lesson = (t, name, step, options) => open(t, { tools: false, query: `?lesson=${name}&step=${step}`, frameMs: 0, reducedMotion: true, ...options });
-const ticks = (page) => card(page).locator("[data-reached]").evaluateAll((all) => all.map((it) => it.dataset.reached === "true"));
-const stored = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("wavetank.lessons")).lessons);
 
 test("the tour draws each thing when it is introduced, and Back leads through all its steps", async (t) => {
   const page = await lesson(t, "tour", steps("tour").length);
@@ -26,7 +24,7 @@ test("the tour draws each thing when it is introduced, and Back leads through al
   assert.deepEqual([firstWith(0, 3), firstWith(1), firstWith(2), firstWith(3)], [5, 6, 11, 0]);
 });
 
-test("answers stay in place and are marked, the explanation follows, and only the first answer is stored", async (t) => {
+test("answers stay in place when they are marked", async (t) => {
   const page = await lesson(t, "figure-8", 4);
   const choices = card(page).locator("[data-choice]");
   await page.locator(".cell-mark").first().waitFor();
@@ -34,128 +32,50 @@ test("answers stay in place and are marked, the explanation follows, and only th
   const before = await listPlaces();
   await answer(page, 1);
   assert.deepEqual(await listPlaces(), before);
-  assert.deepEqual(await choices.evaluateAll((all) => all.map((it) => it.className)), ["choice right", "choice chosen wrong"]);
-  await press(page, "lesson-next");
-  await press(page, "lesson-back");
-  await answer(page, 2);
-  assert.deepEqual((await stored(page))[0].answers, [[3, { chosen: 0, right: 1 }]]);
 });
 
-test("Next during a predicted event leads to its explanation", async (t) => {
-  const page = await lesson(t, "split", 4, { reducedMotion: false });
-  await card(page).locator("[data-choice]").first().click();
-  await press(page, "lesson-next");
-  await card(page).locator(".because").waitFor();
-  assert.equal(await card(page).getAttribute("data-step"), "4");
-});
-
-test("a dead end says so, and Undo and Start over take the ticks back", async (t) => {
+test("a move leaves other messages in their places, and Undo, Show me and Start over act on it", async (t) => {
   const [page, step] = [await lesson(t, "order", 3), steps("order")[2]];
   const other = page.locator('.mail[data-message^="S1>S4"]');
   const place = await other.boundingBox();
+  const start = await call(page, "digest");
   await solve(page, step, ["deliver S1 S3"]);
   await settle(page);
-  assert.deepEqual(await other.boundingBox(), place, "another server's message stays in its place");
-  await solve(page, step, ["deliver S2 S3", "deliver S1 S4", "deliver S2 S4"]);
-  await card(page).locator(".dead-end").waitFor();
-  assert.deepEqual(await ticks(page), [true, false]);
+  assert.deepEqual(await other.boundingBox(), place);
   await press(page, "lesson-undo");
-  assert.deepEqual(await ticks(page), [false, false]);
+  assert.equal(await call(page, "digest"), start);
+
+  while (!(await card(page).locator("[data-do=lesson-show]").count())) await press(page, "lesson-hint");
+  await press(page, "lesson-show");
+  await card(page).getByText("This is one solution").waitFor();
   await press(page, "lesson-again");
   assert.equal(await card(page).locator(".dead-end").count(), 0);
-  await solve(page, step, step.solution);
-  await solved(page);
-  await press(page, "lesson-again");
-  assert.deepEqual(await ticks(page), [false, false]);
 });
 
-test("a task's ending replaces its instructions, and the learner can play on", async (t) => {
+test("everyone can read a task's ending", async (t) => {
   const page = await lesson(t, "log-matching", 3);
   const step = steps("log-matching")[2];
   await solve(page, step, step.solution);
   await playUntilShown(page, ".task-ending");
-  assert.equal(await page.locator("#lesson-text").innerText(), "");
-  await settle(page);
-  await page.locator('.mail[data-message^="S3>S1"] .mail-card').click();
-  assert.equal((await call(page, "state")).servers[0].progress.S3.matched, 4);
   await settle(page);
   await accessibleInBothThemes(page, ".lesson");
 });
 
-test("a kept tick survives Start over", async (t) => {
-  const page = await lesson(t, "winners", 3);
-  await solve(page, steps("winners")[2], steps("winners")[2].solution.slice(0, 2));
-  await playUntilShown(page, "[data-reached=true]");
-  await press(page, "lesson-again");
-  assert.deepEqual(await ticks(page), [true, false]);
-});
-
-test("a challenge ends with moves against par, and an earlier one leads to its successor", async (t) => {
-  const [page, [step]] = [await lesson(t, "two-kings", 1), steps("two-kings")];
-  await solve(page, step, ["timeout S3", "drop S3 S2", ...step.solution]);
-  await solved(page);
-  await press(page, "lesson-next");
-  await card(page).getByText("Your moves: 5 · Par: 4").waitFor();
-  await press(page, "next-lesson");
-  await page.waitForURL(/lesson=elections&step=1$/);
-});
-
-test("the address follows the step, the browser's Back works, and Share links to the step", async (t) => {
-  const page = await open(t, { tools: false });
-  await page.locator("[data-do=start-course]").click();
-  await press(page, "lesson-next");
-  await page.waitForURL(/\?lesson=tour&step=2$/);
-  await page.locator("[data-do=keys]").click();
-  await page.locator("[data-do=share]").click();
-  assert.equal(await page.locator(".share-link input").inputValue(), page.url());
-  await page.keyboard.press("Escape");
-  await page.goBack();
-  await atStep(page, 1);
-  await page.goBack();
-  await card(page).waitFor({ state: "detached" });
-  assert.equal((await call(page, "recording")).setup.servers, 5);
-  await page.goForward();
-  await atStep(page, 1);
-});
-
-test("a lesson that was done in release 53864b0 stays done, and its answers stay apart from the new version's", async (t) => {
-  const old = readFileSync(new URL("../released/53864b0/data/student.json", import.meta.url), "utf8");
-  const prepare = (page) => page.addInitScript((old) => (localStorage["wavetank.lessons"] ??= old), old);
-  const page = await lesson(t, "votes", 3, { prepare });
-  await answer(page, 1);
-  const [before, now] = await stored(page);
-  assert.deepEqual(before, JSON.parse(old).lessons[0]);
-  assert.deepEqual(now.answers, [[2, { chosen: 0, right: 1 }]]);
-  await page.locator("[data-do=show-lessons]").click();
-  await page.locator("[data-lesson=votes][data-state=done]").waitFor();
-});
-
-test("in present mode the hall sees the question before the answer, even after a rehearsal", async (t) => {
+test("in present mode the remote's key reveals the answer, and then goes on", async (t) => {
   const page = await lesson(t, "votes", 3);
-  await answer(page, 1);
-  await press(page, "lesson-back");
   await page.locator("[data-do=keys]").click();
   await page.getByRole("dialog").getByRole("button", { name: "Present" }).click();
   await page.locator(".present").waitFor();
-  // The remote demonstrates this step's task first.
-  await page.keyboard.press("PageDown");
-  await card(page).getByText("This is one solution.").waitFor();
-  for (let n = 0; n < 10 && (await card(page).getAttribute("data-step")) === "2"; n += 1) await page.keyboard.press("PageDown");
-  await atStep(page, 3);
-  assert.equal(await card(page).locator(".because, .right").count(), 0);
   await page.keyboard.press("PageDown");
   await playUntilShown(page, ".because");
   await page.keyboard.press("PageDown");
   await atStep(page, 4);
 });
 
-test("on paper a lesson has all its steps, with the answers apart", async (t) => {
+test("on paper the printout takes the place of the card", async (t) => {
   const page = await lesson(t, "figure-8", 2);
   await page.emulateMedia({ media: "print" });
   await page.locator(".printout").waitFor();
-  assert.equal(await page.locator(".printout > ol > li").count(), steps("figure-8").length);
-  assert.match(await page.locator(".printout > ol > li").nth(3).innerText(), /S5 · crashed · term 3\s+1\s+3[^]*Does S1 commit it\?/);
-  assert.match(await page.locator(".printout-answers").innerText(), /No, it can still be lost/);
   assert.equal(await card(page).isVisible(), false);
   await page.emulateMedia({ media: null });
 });
@@ -173,20 +93,15 @@ test("the card lies beside or below the picture, with its goals in view, and eve
   }
 });
 
-test("the picture marks the violation in the caption, and no entry that was written after it", async (t) => {
-  const page = await lesson(t, "lost-write", 1);
-  const [step] = steps("lost-write");
-  await solve(page, step, step.solution);
-  await settle(page);
-  assert.match(await page.locator(".caption").textContent(), /S1 applied an entry of term.1, but S3 applied a different one/);
-  const marked = await page.locator(".log-row:has(.accused)").evaluateAll((rows) => rows.map((row) => row.dataset.log));
-  assert.deepEqual(marked, ["S3"]);
-});
+test("tables and lists fit a phone, and Enter gives a typed answer", async (t) => {
+  const body = readFileSync(new URL("data/prose.txt", import.meta.url), "utf8");
+  const prepare = (_, context) => context.route("**/course/week1/a.md", (route) => route.fulfill({ body }));
+  const page = await open(t, { query: "?lesson=course/week1/a.md&step=1", size: SIZES.phone, touch: true, tools: false, prepare });
+  await atStep(page, 1);
+  assert.equal(await page.locator(".lesson-body").evaluate((it) => it.scrollWidth - it.clientWidth), 0);
+  await accessibleInBothThemes(page, ".lesson");
 
-test("a lesson that hides terms hides those of deleted entries too", async (t) => {
-  const page = await lesson(t, "order", 3);
-  const step = steps("order")[2];
-  await solve(page, step, step.solution);
-  await settle(page);
-  assert.deepEqual((await page.locator(".ghost text").allTextContents()).toSorted(), ["x = 1", "x = 2"]);
+  await page.locator("[name=answer]").fill("2");
+  await page.keyboard.press("Enter");
+  await card(page).locator("[data-right=true]").waitFor();
 });

@@ -10,7 +10,6 @@ async function followLinks([site, start]) {
   };
   const files = new Map();
   const broken = [];
-  const live = new Set();
   const queue = start.map((link) => ({ from: site, link, tag: "a" }));
 
   for (const { from, link, tag } of queue) {
@@ -19,9 +18,7 @@ async function followLinks([site, start]) {
     if (tag === "a" && /^https?:/.test(link)) continue;
     if (!link || !address.startsWith(site)) {
       broken.push(`${from}: "${link}" leaves the site`);
-    } else if (address === site) {
-      live.add(url.search + url.hash);
-    } else {
+    } else if (address !== site) {
       const isNew = !files.has(address);
       if (isNew) files.set(address, await load(address));
       const { isFound, type, html } = files.get(address);
@@ -32,13 +29,13 @@ async function followLinks([site, start]) {
       }
     }
   }
-  return { broken, live: [...live], files: [...files.keys()].map((address) => address.slice(site.length)) };
+  return { broken, files: [...files.keys()].map((address) => address.slice(site.length)) };
 }
 
 /**
  * @param {import("playwright-core").Page} page It shows a page of the manual.
  * @param {string[]} start Links from the site's root.
- * @returns {Promise<{ broken: string[], live: string[], files: string[] }>} `live` has the queries of links to the simulator.
+ * @returns {Promise<{ broken: string[], files: string[] }>}
  */
 export const crawlManual = (page, start = ["manual/"]) => page.evaluate(followLinks, [new URL("..", page.url()).href, start]);
 

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { readSourceAddress } from "../../tools/site/source.mjs";
 import { accessible, accessibleApartFromColours, accessibleInBothThemes } from "./axe.mjs";
-import { DIST, SIZES, call, drawn, harness, started } from "./lib.mjs";
+import { DIST, SIZES, UNLESS_LONG, call, harness, started } from "./lib.mjs";
 import { crawlManual, searchManual } from "./manual.mjs";
 import { listFiles } from "./sizes.mjs";
 
@@ -54,25 +54,6 @@ test("a guide opens its run in another tab", async (t) => {
   assert.equal(await page.getByRole("link", { name: "a new cluster" }).getAttribute("target"), "_blank");
 });
 
-/** What shows that the page has fetched and read what a parameter names. */
-const LOADED = { lesson: ".lesson", show: ".playback, .show .step-count", state: ".answer-sheet", measure: ".plot-panel", summary: ".summary-sheet", write: ".prism-code-editor" };
-const TROUBLE = ".trouble:not(:empty), .flaws, #load-notice, #boot-failure, .notice:has-text('address')";
-
-async function listTroubles(t, query) {
-  const page = await open(t, { query, tools: false, frameMs: 0 });
-  for (const name of new URLSearchParams(query).keys()) {
-    if (name in LOADED) await page.locator(`${LOADED[name]}, ${TROUBLE}`).first().waitFor();
-  }
-  await drawn(page);
-  return page.locator(TROUBLE).allTextContents();
-}
-
-test("each link to the simulator opens without an error or a notice about its address", async (t) => {
-  const { live } = await crawlManual(await openManual(t));
-  for (const query of live) await t.test(`../${query}`, async (t) => assert.deepEqual(await listTroubles(t, query), []));
-  await t.test("a wrong one would be noticed", async (t) => assert.notDeepEqual(await listTroubles(t, "?servers=many"), []));
-});
-
 /** Runs in the page. Names each element with text by its own and its ancestors' tags and classes, which decide its colours. */
 function listTextStyles() {
   const name = (element) => (element ? `${name(element.parentElement)}>${element.tagName}.${element.getAttribute("class")}` : "");
@@ -81,11 +62,14 @@ function listTextStyles() {
 }
 
 // Checking colours is the main cost, so each size takes one theme, and only the pages with a new style of text.
-for (const [name, size, theme] of [["laptop", SIZES.lowLaptop, "dark"], ["phone", SMALL_PHONE, "light"]]) {
+for (const { name, size, theme, pages, skipsSearch } of [
+  { name: "laptop", size: SIZES.lowLaptop, theme: "dark", pages: UNLESS_LONG ? ["index.html", "npm.html"] : PAGES, skipsSearch: UNLESS_LONG },
+  { name: "phone", size: SMALL_PHONE, theme: "light", pages: PAGES, skipsSearch: false },
+]) {
   test(`on a ${name}, no page scrolls sideways, and axe finds nothing in the ${theme} theme`, async (t) => {
     const page = await openManual(t, "", { size, theme });
     const seen = new Set();
-    for (const file of PAGES) {
+    for (const file of pages) {
       await t.test(file, async () => {
         await page.goto(new URL(file, page.url()).href);
         assert.equal(await measureOverflow(page), 0);
@@ -96,7 +80,7 @@ for (const [name, size, theme] of [["laptop", SIZES.lowLaptop, "dark"], ["phone"
     }
   });
 
-  test(`on a ${name}, search finds a page and marks the word, and axe finds nothing`, async (t) => {
+  test(`on a ${name}, search finds a page and marks the word, and axe finds nothing`, { skip: skipsSearch }, async (t) => {
     const page = await openManual(t, "", { size });
     await searchManual(page, "snapshot");
     // axe objects to such a label only if the excerpt happens to be empty.

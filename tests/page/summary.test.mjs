@@ -1,9 +1,9 @@
-// Raft on one page, the search field and citations. tests/locale/summary.rs checks the summary's links.
+// Raft on one page, and the search field. tests/locale/summary.rs checks the summary's links.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { atStep, card } from "./course.mjs";
+import { atStep } from "./course.mjs";
 import { SIZES, harness, poll } from "./lib.mjs";
 
 const { open } = harness();
@@ -63,19 +63,3 @@ test("a summary that did not arrive can be asked for again, and falls back to En
   await atHeading(page, "Raft on one page");
   assert.match(await page.locator("article .roles-diagram").textContent(), /跟随者/);
 });
-
-const LESSON = "# A\nformat: 3\nminutes: 1\nsource: §5.3\n\nA.\n\n---\n\nSee Figure 1 and D6.4.\n\n```start\nS1:L4 12 / S2:F4 12 / S3:F4 1\nmanual\n```\n";
-
-for (const [title, name, citations, notes] of [
-  ["a built-in lesson links its citations, and has no note on a later rule", "figure-8", ["Figure 1", "D6.4", "§5.3"], 0],
-  ["a teacher's lesson keeps its citations as text, and all notes", "course/figure-8.md", [], 1],
-]) {
-  test(title, async (t) => {
-    const prepare = (_, context) => context.route((url) => url.pathname.endsWith("/figure-8.md"), (route) => route.fulfill({ body: LESSON }));
-    const page = await open(t, { query: `?lesson=${name}&step=2`, tools: false, prepare });
-    await atStep(page, 2);
-    await page.locator(".log-row").first().waitFor();
-    assert.deepEqual([await card(page).locator(".citation").allTextContents(), await page.locator(".log-note").count()], [citations, notes]);
-    assert.match(await card(page).innerText(), /See Figure 1 and D6\.4\./);
-  });
-}

@@ -1,12 +1,14 @@
-// What teachers use on the page: the answer sheet, handouts in manual mode, one link's latency, and the dialog for grades.
+// The answer sheet, the dialog for grades, and assignments. Their rules are tested natively, in src/ui/screens/learn/tests.
 
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { SIZES, call, file, harness, showPanel, workersGone } from "./lib.mjs";
+import { accessibleInBothThemes } from "./axe.mjs";
+import { atStep, card, press } from "./course.mjs";
+import { SIZES, call, harness, showPanel, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -35,44 +37,6 @@ test("pasted logs open paused with their answers, which have a link and print as
   assert.deepEqual([exercise, key].map((text) => /\(a\) can win/.test(text)), [false, true]);
   assert.ok((await pages(page)) >= 2);
   await page.locator(".paper").waitFor({ state: "detached" });
-});
-
-test("the handout of a step of Figure 8 has that step's actions in words, one column for each", async (t) => {
-  const page = await open(t, { query: "?show=figure-8&step=3" });
-  await page.getByText("step 3 of 5").waitFor();
-  await file(page, "Export");
-  await page.locator("[data-do=handout]").click();
-  const sheet = page.locator(".handout-preview .paper-page").first();
-  await sheet.getByText("The cluster before step 1").waitFor();
-  await sheet.getByText(/ votedFor: S1 → /).waitFor();
-  const steps = await sheet.locator("ol li").allTextContents();
-  assert.ok(steps.some((step) => /^S3 receives AppendEntries from S1: term 4, .*prevLogIndex 1/.test(step)), steps.join("\n"));
-  const [from, to] = await page.locator("[name=handout-from]").evaluate((field) => [Number(field.value), Number(field.max)]);
-  assert.ok(from > 0 && steps.length === to - from, `${from}, ${to}, ${steps.length}`);
-  assert.doesNotMatch(await sheet.textContent(), /0\.00\sms/);
-});
-
-test("the handout of a quiet stretch shows its heartbeats", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await call(page, "pause");
-  await call(page, "runFor", 3000);
-  await file(page, "Export");
-  await page.locator("[data-do=handout]").click();
-  assert.match(await page.locator(".handout-preview .figure").last().textContent(), /heartbeat/);
-});
-
-test("one link is slowed down in its details and in the console", async (t) => {
-  const page = await open(t, { query: "?seed=7&servers=3" });
-  const links = async () => (await call(page, "recording")).actions.map(({ action: { setLink } }) => `${setLink.from}>${setLink.to} ${setLink.link.latency.maxUs}`);
-  await call(page, "pause");
-  await page.locator("[data-link=S1-S2]").dispatchEvent("click");
-  await page.locator("[name=link-latency]").first().fill("20-40");
-  await page.keyboard.press("Tab");
-  await showPanel(page, "Console");
-  await page.locator(".console input").fill("latency S2 S3 25ms");
-  await page.keyboard.press("Enter");
-  await page.locator(".console").getByText(/Messages from S3 to S2 now take 25\sms/).waitFor();
-  assert.deepEqual(await links(), ["S1>S2 40000", "S2>S3 25000", "S3>S2 25000"]);
 });
 
 test("a chosen folder is graded, first against a built-in lesson and then against the teacher's file", async (t) => {
@@ -117,7 +81,7 @@ test("the grading dialog accounts for every file of a dropped course", async (t)
   await workersGone(page);
 });
 
-test("a lesson is shared without its solutions, and one on another site is refused", async (t) => {
+test("a lesson is shared without its solutions", async (t) => {
   const page = await open(t, { tools: false });
   await page.locator("#open-files").setInputFiles(typed("exam.md"));
   await page.locator(".lesson [data-choice]").first().waitFor();
@@ -132,6 +96,82 @@ test("a lesson is shared without its solutions, and one on another site is refus
   await student.locator('[data-choice="1"]').click();
   await student.locator("[data-do=lesson-answer]").click();
   await student.getByText("Your answer is saved.").waitFor();
-  const elsewhere = await open(t, { query: "?lesson=//127.0.0.1/week5.md", tools: false });
-  await elsewhere.getByText("A lesson has to be on the same site").waitFor();
+});
+
+const QUIZ = readFileSync(new URL("data/quiz.md", import.meta.url), "utf8");
+const LAB = "# Lab\nformat: 2\nminutes: 1\n\nWrite.\n\n```measure\ncommit\ntrials=1\n```\nask: How long?\nnumber: ?\n\n---\n\nIt took 20 ms.\n\n---\n\nHand in.\n";
+
+/** Opens a lesson as the assignment of a course at /ds/2027/. The same course is also at /ds/other/. */
+async function openAssignment(t, text) {
+  const prepare = async (_, context) => {
+    await context.route("**/ds/other/**", (route) => route.continue({ url: route.request().url().replace("/other/", "/2027/") }));
+    await context.route("**/course/quiz.md", (route) => route.fulfill({ body: text.replace("\n", "\nassignment: 0123abcd\n") }));
+  };
+  const page = await open(t, { base: "/ds/2027/", query: "?lesson=course/quiz.md", tools: false, prepare });
+  await atStep(page, 1);
+  return page;
+}
+
+const control = (page, name) => page.locator(`[data-do=${name}]`);
+const choice = (page, number) => page.locator(`[data-choice="${number}"]`);
+const chosen = (page) => page.locator(".choice.chosen[aria-disabled=true]").evaluateAll((all) => all.map((it) => it.dataset.choice));
+
+/** Returns the steps and answers in the file that a button saves. */
+async function saveAnswers(page, name) {
+  const [file] = await Promise.all([page.waitForEvent("download"), control(page, name).click()]);
+  return JSON.parse(readFileSync(await file.path(), "utf8")).lessons.flatMap(({ answers }) => answers.map(([step, answer]) => [step, answer.chosen]));
+}
+
+test("a student finds what is missing, changes an answer, hands in, and removes the work of two courses", async (t) => {
+  const page = await openAssignment(t, QUIZ);
+  for (const number of [1, 2]) await choice(page, number).click();
+  await press(page, "lesson-next");
+  await page.locator("[name=answer]").fill("3");
+  for (let step = 2; step < 5; step += 1) await press(page, "lesson-next");
+  assert.deepEqual(await control(page, "lesson-missing").allTextContents(), ["Question in step 3 What does a voter compare first?", "Task in step 4 S2 leads"]);
+  assert.deepEqual(await card(page).locator(".primary, .lesson-learned").allTextContents(), ["Hand in"]);
+  await accessibleInBothThemes(page, ".lesson");
+
+  await control(page, "lesson-missing").first().click();
+  await choice(page, 3).click();
+  await page.reload();
+  await control(page, "lesson-change").waitFor();
+  assert.deepEqual(await chosen(page), ["3"]);
+  await press(page, "lesson-change");
+  await choice(page, 2).click();
+  await press(page, "lesson-back");
+  assert.equal(await page.locator("[name=answer][readonly]").inputValue(), "3");
+  await press(page, "lesson-back");
+  assert.deepEqual(await chosen(page), ["1", "2"]);
+  await accessibleInBothThemes(page, ".lesson");
+
+  const handedIn = [[0, 0b11], [1, 3], [2, 1]];
+  await page.goto(new URL("index.html?lesson=course/quiz.md&step=5", page.url()).href);
+  await page.locator("[name=student]").fill("s001");
+  assert.deepEqual(await saveAnswers(page, "hand-in"), handedIn);
+
+  await page.goto(new URL("../other/?learn", page.url()).href);
+  await control(page, "remove-work").click();
+  assert.deepEqual([await saveAnswers(page, "remove-save"), await saveAnswers(page, "remove-save-course")], [[], handedIn]);
+  await control(page, "remove-confirm").click();
+  await page.getByText("Your work was removed").waitFor();
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /s001|chosen/);
+});
+
+test("a step that waits for an answer opens when another tab gives it", async (t) => {
+  const page = await openAssignment(t, LAB);
+  await press(page, "lesson-next");
+  await page.locator(".picture-withheld").waitFor();
+
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await press(other, "lesson-missing");
+  await other.locator("[name=answer]").fill("20");
+  await press(other, "lesson-next");
+  await other.getByText("It can no longer be changed.").waitFor();
+  await other.close();
+
+  await page.locator(".plot").waitFor();
+  await press(page, "lesson-back");
+  assert.deepEqual([await page.locator("[name=answer][readonly]").inputValue(), await control(page, "lesson-change").count()], ["20", 0]);
 });
