@@ -95,8 +95,8 @@ pub fn request_persistent_storage() {
     thread_local! {
         static ASKED: Cell<bool> = const { Cell::new(false) };
     }
-    if !ASKED.replace(true) {
-        let storage = get_property(&get_property(&js_sys::global(), "navigator"), "storage");
+    if let Some(window) = host::window().filter(|_| !ASKED.replace(true)) {
+        let storage = get_property(&get_property(&window, "navigator"), "storage");
         let none = JsValue::UNDEFINED;
         call_method(&storage, "persist", &none, &none);
     }

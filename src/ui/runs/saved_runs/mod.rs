@@ -16,7 +16,10 @@
 //! is never overwritten, and continuing it makes a copy.
 
 mod action_journal;
+#[cfg_attr(test, path = "simulated/clock.rs")]
+mod clock;
 pub mod eviction;
+#[cfg_attr(test, path = "simulated/indexed_db.rs")]
 pub mod indexed_db;
 mod resume;
 pub mod run_list_operations;
@@ -35,8 +38,9 @@ use crate::ui::browser::event_listeners::listen;
 use crate::ui::browser::host::spawn_local;
 use crate::ui::browser::panic_flag::has_panicked;
 use crate::ui::state::run_store::{Autosave, NoticeKind, RunAuthor, RunStore};
+use clock::now_ms;
 use eviction::StoredRunHeader;
-use gloo_timers::callback::{Interval, Timeout};
+use gloo_timers::callback::Interval;
 use gloo_timers::future::TimeoutFuture;
 use indexed_db::RunStorageError;
 use std::cell::RefCell;
@@ -65,8 +69,7 @@ struct OpenRunSaveState {
 
 impl OpenRunSaveState {
     fn new(record: SavedRunMetadata, author: RunAuthor) -> OpenRunSaveState {
-        let chance = (js_sys::Math::random() * f64::from(u32::MAX)) as u32;
-        let id = format!("{:x}-{chance:08x}", now_ms());
+        let id = clock::create_id();
         let record = SavedRunMetadata { began_ms: now_ms(), stored_ms: now_ms(), line: 0, ..record };
         OpenRunSaveState { run: StoredRunHeader { id, record, author }, is_stored: false, is_copy: false }
     }
@@ -121,10 +124,6 @@ fn shown() -> OpenRunSaveState {
 
 fn set_next(next: Option<OpenRunSaveState>) {
     with_database(|database| database.next = next);
-}
-
-fn now_ms() -> u64 {
-    js_sys::Date::now() as u64
 }
 
 /// Saves Explore's run to the journal and IndexedDB.
@@ -293,14 +292,18 @@ fn show(run_store: &RunStore, run: OpenRunSaveState, document: &RunDocument) -> 
     result.map_err(|why| why.to_string())
 }
 
-/// Starts saving Explore's run, for as long as the tab lives.
-pub fn install(run_store: &RunStore) {
+/// Makes this the run that is stored after each action.
+pub fn attach(run_store: &RunStore) {
     with_database(|database| database.run_store = Some(run_store.clone()));
     // After a slow start, a write may have failed when there was nowhere to say so.
     if with_database(|database| database.last_error.take()).is_some() {
         store_soon();
     }
+}
 
+/// Starts saving Explore's run, for as long as the tab lives.
+pub fn install(run_store: &RunStore) {
+    attach(run_store);
     let flush = |_: &Event| {
         if !has_panicked() {
             write_position();
@@ -314,7 +317,7 @@ pub fn install(run_store: &RunStore) {
     Interval::new(TICK_MS, tick).forget();
     resume::recover_orphaned_journals();
     // The run has opened, so reset the count of failed attempts.
-    Timeout::new(SAVE_DELAY_MS, resume::reset_failures).forget();
+    clock::call_later(SAVE_DELAY_MS, resume::reset_failures);
 }
 
 fn write_position() {
@@ -363,7 +366,7 @@ fn store_soon() {
                 spawn_local(store_now())
             }
         };
-        Timeout::new(SAVE_DELAY_MS, store).forget();
+        clock::call_later(SAVE_DELAY_MS, store);
     }
 }
 
