@@ -176,10 +176,8 @@ fn export(
 ) {
     status.set(ExportStatus::Busy(0));
     let progress = Callback::from(clone!([status], move |at_us| status.set(ExportStatus::Busy(at_us))));
-    let (end, kind) = file_of(choice);
+    let (name, kind) = file_of(run_store, choice);
     let kind = if to_clipboard && kind != "image/png" { "text/plain" } else { kind };
-    let run = recording_to_export(run_store, choice);
-    let name = settings::file_name(run.setup.seed, run.end.at_us, &end);
     let made = create_blob(run_store.clone(), choice.clone(), room, kind, Rc::clone(job_slot), progress);
 
     let status = status.clone();
@@ -220,14 +218,16 @@ fn export(
     });
 }
 
-/// Returns the file name suffix and the media type of the export.
-fn file_of(choice: &ExportSettings) -> (String, &'static str) {
-    match (choice.subject, choice.image_format) {
+/// Returns the file name and the media type of the export.
+pub(super) fn file_of(run_store: &RunStore, choice: &ExportSettings) -> (String, &'static str) {
+    let (end, kind) = match (choice.subject, choice.image_format) {
         (ExportSubject::Text(text), _) => {
             let (_, end, kind) = text.file();
             (end.to_owned(), kind)
         }
         (ExportSubject::Recording, _) => ("recording.json".into(), "application/json"),
         (picture, form) => (settings::picture_suffix(picture, form), form.media_type()),
-    }
+    };
+    let run = recording_to_export(run_store, choice);
+    (settings::file_name(run.setup.seed, run.end.at_us, &end), kind)
 }

@@ -13,6 +13,8 @@ pub(super) mod png_and_clipboard;
 mod settings;
 pub mod standalone_svg;
 pub mod svg_helpers;
+#[cfg(test)]
+mod tests;
 mod text_export_job;
 
 pub use dialog::ExportDialog;
@@ -82,6 +84,17 @@ fn recording_to_export(run_store: &RunStore, choice: &ExportSettings) -> Recordi
     }
 }
 
+/// Returns what the worker is to write in this format.
+fn request_text(run_store: &RunStore, choice: &ExportSettings, form: export::ExportFormat) -> ExportRequest {
+    let form = match form {
+        export::ExportFormat::Words(_) if choice.filtered => {
+            export::ExportFormat::Words(crate::ui::panels::event_feed::filter(run_store))
+        }
+        form => form,
+    };
+    ExportRequest { recording: recording_to_export(run_store, choice), form }
+}
+
 /// Creates the chosen export as a blob with the media type `kind`.
 async fn create_blob(
     run_store: RunStore,
@@ -104,13 +117,10 @@ async fn create_blob(
                 ImageFormat::Png(scale) => png_and_clipboard::render_png(picture, scale).await,
             };
         }
-        ExportSubject::Text(export::ExportFormat::Words(_)) if choice.filtered => {
-            export::ExportFormat::Words(crate::ui::panels::event_feed::filter(&run_store))
-        }
         ExportSubject::Text(form) => form,
     };
 
-    let order = ExportRequest { recording: recording_to_export(&run_store, &choice), form };
+    let order = request_text(&run_store, &choice, form);
     let blob =
         wasm_bindgen_futures::JsFuture::from(text_export_job::start_export(order, kind, &job_slot, progress))
             .await;

@@ -34,7 +34,15 @@ pub fn import_logs(
         }
         before += file.size();
     }
+    describe_logs(readings, unread, goal.as_ref())
+}
 
+/// Merges the files that were read into a view of each cluster. `unread` has a sentence for each other file.
+pub fn describe_logs(
+    readings: Vec<ParsedLogFile>,
+    mut unread: Vec<String>,
+    goal: Option<&Goal>,
+) -> Result<JobUpdate, String> {
     let cluster_logs = merge_files(readings);
     let advice = nothing_read(&cluster_logs).map(String::from);
     if advice.is_some() && !cluster_logs.iter().any(has_server_remarks) {
@@ -43,7 +51,7 @@ pub fn import_logs(
     }
 
     let views = cluster_logs.iter().map(|cluster_log| {
-        let mut view = ClusterLogView::with_goal(cluster_log, goal.as_ref());
+        let mut view = ClusterLogView::with_goal(cluster_log, goal);
         view.notes.extend(advice.clone());
         view
     });

@@ -34,7 +34,7 @@ const FRACTIONS_UNTIL_MS: u64 = 10_000;
 
 /// The filter that the user has chosen, if any. It outlives the panel.
 #[derive(Default)]
-struct ChosenEventFilter(Option<EventFilter>);
+pub struct ChosenEventFilter(pub Option<EventFilter>);
 
 /// Returns the feed's current filter, which defaults to key events.
 #[must_use]

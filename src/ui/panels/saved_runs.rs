@@ -5,7 +5,7 @@ use crate::timeline::saved_run_list::{BYTES_MAX, UNNAMED_MAX, UNTOUCHED_MAX};
 use crate::timeline::{NAME_MAX, saved_run_list::SavedRunMetadata};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::browser::host::spawn_local;
+use crate::ui::browser::host::{self, spawn_local};
 use crate::ui::labels::clause_to_sentence;
 use crate::ui::runs::saved_runs::indexed_db::{self, RunStorageError};
 use crate::ui::runs::saved_runs::run_list_operations::{self, RunOwnerTab, SavedRunListEntry};
@@ -81,17 +81,18 @@ fn use_entries(revision: u32) -> UseStateHandle<LoadedRunList> {
     entries
 }
 
+/// Returns the ids and titles for *Delete all*, which spares the runs that are open in a tab.
+pub fn list_unshown(all: &[SavedRunListEntry]) -> Vec<(String, String)> {
+    let unshown = all.iter().filter(|entry| entry.owner_tab == RunOwnerTab::Nowhere);
+    unshown.map(|entry| (entry.id.clone(), entry.record.title())).collect()
+}
+
 fn rows(all: &Rc<Vec<SavedRunListEntry>>, list: &SavedRunListContext) -> Html {
     let bytes: u64 = all.iter().map(|entry| entry.record.bytes).sum();
     let titles: Rc<Vec<String>> = Rc::new(all.iter().map(|entry| entry.record.title()).collect());
     let save_all = list.change_handler(async |_| run_list_operations::export_all().await);
 
-    // *Delete all* spares the runs that are open in a tab.
-    let unshown: Vec<(String, String)> = all
-        .iter()
-        .filter(|entry| entry.owner_tab == RunOwnerTab::Nowhere)
-        .map(|entry| (entry.id.clone(), entry.record.title()))
-        .collect();
+    let unshown = list_unshown(all);
     let none = unshown.is_empty().then(|| say!("panel-runs-none-to-delete"));
     let delete_all = list.change_handler(async move |_| run_list_operations::delete(unshown.clone()).await);
 
@@ -124,13 +125,14 @@ fn size(bytes: u64) -> i18n::LocalizedText {
 
 /// Formats a Unix time in milliseconds for the browser's locale.
 fn format_date(ms: u64) -> String {
+    let Some(window) = host::window() else { return String::new() };
     let options = Object::new();
     for (name, value) in [("dateStyle", "medium"), ("timeStyle", "short")] {
         // If this fails, the date merely has a longer format.
         let _ = Reflect::set(&options, &name.into(), &value.into());
     }
 
-    let language = web_sys::window().and_then(|window| window.navigator().language());
+    let language = window.navigator().language();
     let date = Date::new(&(ms as f64).into());
     date.to_locale_string(language.as_deref().unwrap_or("en"), &options).into()
 }
@@ -258,6 +260,58 @@ fn UndoDeleteButton(list: &SavedRunListContext) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ui::page::tests::probes::render_within;
+    use crate::ui::page::tests::tab::Tab;
+
+    #[derive(PartialEq, Properties)]
+    struct RowsProps {
+        entry: SavedRunListEntry,
+    }
+
+    #[component]
+    fn Rows(props: &RowsProps) -> Html {
+        let outcome = use_state(|| (0, None));
+        rows(&Rc::new(vec![props.entry.clone()]), &SavedRunListContext { outcome })
+    }
+
+    #[test]
+    fn a_row_says_why_its_run_cannot_be_opened_copied_or_deleted() {
+        let (open, broken) = ("This run is open now", "This run cannot be read");
+        for (owner_tab, read_error, seed, title, reasons) in [
+            (RunOwnerTab::Nowhere, None, "7", "Seed 7", [None; 4]),
+            (RunOwnerTab::Here, None, "7", "Seed 7", [Some(open), None, None, Some(open)]),
+            (
+                RunOwnerTab::Nowhere,
+                Some("Why."),
+                "",
+                "Unreadable run",
+                [Some(broken), Some(broken), None, None],
+            ),
+        ] {
+            let record = SavedRunMetadata { seed: seed.into(), actions: 1, ..SavedRunMetadata::default() };
+            let entry = SavedRunListEntry {
+                id: "a".into(),
+                record,
+                owner_tab,
+                read_error: read_error.map(String::from),
+            };
+            let row = render_within(&Tab::open("?seed=7").page(), html! { <Rows {entry} /> });
+            assert_eq!(row.attribute(".run-name", "placeholder").unwrap(), title);
+            row.assert_says(".run-facts", read_error.unwrap_or("1 action"));
+            assert_eq!(row.texts(".run-place") == ["open now"], owner_tab == RunOwnerTab::Here);
+            assert_eq!(row.texts(".run-row button"), ["Open", "Duplicate", "Save as file", "Delete"]);
+
+            for (number, reason) in (1..).zip(reasons) {
+                let read =
+                    |name| row.attribute(&format!(".run-row button:nth-child({number})"), name).unwrap();
+                assert_eq!(read("aria-disabled"), reason.is_some().to_string(), "{title}, button {number}");
+                assert!(
+                    read("aria-description").contains(reason.unwrap_or_default()),
+                    "{title}, button {number}"
+                );
+            }
+        }
+    }
 
     #[test]
     fn a_size_has_the_unit_that_fits() {

@@ -42,7 +42,7 @@ pub fn PrintedLink() -> Html {
 
 /// The point of the run at which a shared link opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum ShareStartPoint {
+pub enum ShareStartPoint {
     /// The current step of a lesson or built-in recording, which a short link can name.
     Step,
     Here,
@@ -64,7 +64,8 @@ fn ShareForm() -> Html {
         (None, None) => ShareStartPoint::End,
     });
     let playing = use_state(|| shared.document.open.playing);
-    let made = use_async((*at, *playing), make_link(Rc::clone(&shared), *at, *playing));
+    let made =
+        use_async((*at, *playing), make_link(Rc::clone(&shared), *at, *playing, link_compression::run_link));
 
     let note = use_state(String::new);
     let link = match &*made {
@@ -125,22 +126,24 @@ fn radio_button(name: &'static str, text: LocalizedText, checked: bool, choose: 
     }
 }
 
-/// Builds the link for the chosen options. Asynchronous, because the run is compressed.
-async fn make_link(shared: Rc<ShareableRun>, at: ShareStartPoint, playing: bool) -> ShareLinkStatus {
+/// Builds the link for the chosen options. `pack` compresses a run into a fragment.
+pub async fn make_link(
+    shared: Rc<ShareableRun>,
+    at: ShareStartPoint,
+    playing: bool,
+    pack: impl AsyncFn(&RunDocument) -> Result<String, String>,
+) -> ShareLinkStatus {
     let events = match (at, &shared.step) {
         (ShareStartPoint::Step, Some(address)) => return ShareLinkStatus::Link(address.clone().into()),
         (ShareStartPoint::Step | ShareStartPoint::Here, _) => Some(shared.events),
         (ShareStartPoint::End, _) => None,
         (ShareStartPoint::Start, _) => Some(0),
     };
-    match link_compression::run_link(&RunDocument {
-        open: InitialPlayback { events, playing },
-        ..shared.document.clone()
-    })
-    .await
-    .and_then(|link| {
-        shared.script.as_ref().map_or(Ok(link.clone()), |script| address_bar::with_script(&link, script))
-    }) {
+    match pack(&RunDocument { open: InitialPlayback { events, playing }, ..shared.document.clone() })
+        .await
+        .and_then(|link| {
+            shared.script.as_ref().map_or(Ok(link.clone()), |script| address_bar::with_script(&link, script))
+        }) {
         Ok(link) => {
             ShareLinkStatus::Link(address_bar::with_query(&format!("{}#{link}", shared.query)).into())
         }

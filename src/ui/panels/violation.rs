@@ -101,7 +101,7 @@ pub fn ViolationButtons(props: &ViolationButtonsProps) -> Html {
 }
 
 /// Repeats the run with `rules` switched on. Ignores those that were never off.
-fn replay_with_rules_on(run_store: &RunStore, rules: &[Rule]) -> Result<(), RecordingError> {
+pub fn replay_with_rules_on(run_store: &RunStore, rules: &[Rule]) -> Result<(), RecordingError> {
     let recording = run_store.whole_recording();
     let switched = recording.actions.iter().filter_map(|stamped| match &stamped.action {
         Action::SetRules { off } => Some(*off),

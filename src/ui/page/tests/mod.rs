@@ -4,6 +4,8 @@
 mod released_commands;
 mod rendered;
 mod tab;
+pub mod rendered;
+pub mod tab;
 
 // group a
 mod addresses;
@@ -20,6 +22,13 @@ mod waiting_messages;
 // group b
 
 // group c
+mod cluster_controls;
+mod presented_runs;
+pub mod probes;
+mod saved_runs;
+mod scripts;
+mod shared_runs;
+mod violations;
 
 // group d
 mod challenges;

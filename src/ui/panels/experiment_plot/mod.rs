@@ -7,6 +7,8 @@ mod point_selection;
 mod results_store;
 mod slider;
 mod table;
+#[cfg(test)]
+mod tests;
 mod trial_schedule;
 mod worker_pool;
 

@@ -97,3 +97,19 @@ fn VirtualTimeDisplay(props: &VirtualTimeDisplayProps) -> Html {
     });
     html! { <output ref={place} aria-live="off"></output> }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::page::tests::tab::Tab;
+
+    #[test]
+    fn the_speed_goes_from_a_thousandth_to_ten_times_and_stays_where_it_was_put() {
+        let tab = Tab::open("?seed=7");
+        for (stop, label) in [(SPEEDS[0], "1/1000 ×"), (SPEEDS[SPEEDS.len() - 1], "10 ×")] {
+            tab.run().set_speed(stop as f64 / US_PER_SECOND);
+            tab.wait(1500);
+            assert_eq!(tab.render().text(".speed-text"), label);
+        }
+    }
+}

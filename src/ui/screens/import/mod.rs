@@ -13,6 +13,8 @@ mod shared_panel_props;
 mod space_time_diagram;
 mod store;
 mod term_history;
+#[cfg(test)]
+mod tests;
 
 pub use store::ImportTask;
 

@@ -1,7 +1,7 @@
 //! The screen that runs and plots an experiment. The URL holds its state.
 
 mod experiment_picker;
-mod opened_trial;
+pub mod opened_trial;
 
 pub use opened_trial::draw_trial_controls;
 
