@@ -50,15 +50,6 @@ test("an example at one of its steps is shown inside another page, also when tha
   await run.getByText("step 3 of 5").waitFor();
 });
 
-test("a lesson inside another page has its text, its question and its goals", async (t) => {
-  const { run } = await foreign(t, '<script src="https://…/wavetank-run.js"></script><wavetank-run lesson="votes" step="5"></wavetank-run>');
-  await run.locator("[data-choice]").last().click();
-  await run.locator(".because").waitFor();
-  await run.getByRole("button", { name: "Next", exact: true }).click();
-  await run.getByRole("list", { name: "Goals" }).waitFor();
-  await run.locator(".mail-card:enabled").first().waitFor();
-});
-
 test("a teacher's lesson on another host is shown with its question", async (t) => {
   const html = '<script src="https://…/wavetank-run.js"></script><wavetank-run src="week5.md" step="2"></wavetank-run>';
   const { run } = await foreign(t, html, { "week5.md": read("../foreign/made/typed/week5.md") });

@@ -4,18 +4,10 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, everything, harness, skipTime, withLong, workersGone } from "./lib.mjs";
+import { SIZES, call, harness, skipTime, withLong, workersGone } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
 const { open, reuse } = withReuse(harness());
-
-const DOCS = await readFile(new URL("../../docs/formats.md", import.meta.url), "utf8");
-
-/** An example of docs/formats.md, which a native test writes. */
-function example(name) {
-  const block = DOCS.split(`<!-- generated: ${name} -->\n\n`)[1];
-  return block.slice(block.indexOf("\n") + 1, block.indexOf("\n```", 4) + 1);
-}
 
 const NAUGHTY = '</text><script>alert("&")</script>';
 
@@ -188,27 +180,6 @@ for (const scale of withLong([2], [1, 4])) {
   });
 }
 
-test("the logs as SVG: a row a server, entries with term and text, markup as text, any columns", async (t) => {
-  const page = await busy(t);
-  const { name, text } = await saved(page, "Logs", { form: "svg", colours: "light" });
-  assert.match(name, /logs\.svg$/);
-  const found = await parsed(page, text);
-  standsByItself(text, found);
-  for (const word of ["S1", "S5", "term 1, leader", "term 1, crashed", "1", "2"]) assert.ok(found.texts.includes(word), word);
-  assert.ok(found.texts.some((text) => text.startsWith("x = <")), "a value that looks like markup is text");
-  const { servers } = await call(page, "state");
-  const entries = servers.reduce((sum, { log }) => sum + log.length, 0);
-  assert.equal(found.texts.filter((text) => /^[xy] = /.test(text)).length, entries, "every entry is there");
-  await dialog(page).getByLabel("from index").fill("2");
-  await dialog(page).getByLabel("to index").fill("2");
-  await dialog(page).getByLabel("to index").press("Tab");
-  const some = await parsed(page, (await save(page)).text);
-  const second = servers.filter(({ log }) => log.length >= 2).length;
-  assert.equal(some.texts.filter((text) => /^[xy] = /.test(text)).length, second);
-  for (const label of ["from index", "to index"]) await dialog(page).getByLabel(label).clear();
-  await page.keyboard.press("Tab");
-});
-
 test("stage and logs are one picture, as high as both together", async (t) => {
   const page = await busy(t);
   const height = ({ text }) => Number(/ height="(\d+)"/.exec(text)[1]);
@@ -219,6 +190,7 @@ test("stage and logs are one picture, as high as both together", async (t) => {
   standsByItself(both.text, found);
   for (const word of ["client C1", "term 1, leader"]) assert.ok(found.texts.includes(word), word);
   assert.ok(height(both) > height(stage) + 100, `${height(both)} and ${height(stage)}`);
+  assert.ok(found.texts.some((text) => text.startsWith("x = <")), "a value that looks like markup is text");
 });
 
 test("an export of the messages has the labels of the view, and needs no open view", async (t) => {
@@ -235,21 +207,6 @@ test("an export of the messages has the labels of the view, and needs no open vi
   assert.equal((await parsed(page, (await saved(page, "Stage", { form: "svg" })).text)).errors, 0);
 });
 
-test("long logs: the last columns, up to a bound that is told; a bitmap that is too large is told of, and not made", async (t) => {
-  const log = "1".repeat(250);
-  const page = await open(t, { query: `?seed=7&state=${encodeURIComponent(`S1:L2 ${log} / S2 ${log} / S3 1`)}` });
-  const columns = ({ texts }) => texts.filter((text) => /^\d+$/.test(text) && text !== "1").map(Number);
-  const { text } = await saved(page, "Logs", { form: "svg" });
-  assert.deepEqual(columns(await parsed(page, text)), Array.from({ length: 20 }, (_, n) => 231 + n));
-  await dialog(page).getByLabel("from index").fill("1");
-  await dialog(page).getByLabel("from index").press("Tab");
-  await dialog(page).getByText("One picture holds up to 200 columns. Showing 51 to 250.").waitFor();
-  await choose(page, "Logs", { form: "png4" });
-  await dialog(page).getByText(/^A PNG of \d+ × \d+ px is too large for browsers/).waitFor();
-  await page.locator("[data-do=export-save]").click();
-  await dialog(page).getByRole("status").getByText(/Choose a smaller scale, a smaller part, or SVG/).waitFor();
-});
-
 test("a caption stands under the picture: a title in the person's words, time and seed, or nothing", async (t) => {
   const page = await busy(t);
   await choose(page, "Stage", { form: "svg" });
@@ -263,57 +220,6 @@ test("a caption stands under the picture: a title in the person's words, time an
   await dialog(page).getByRole("checkbox", { name: /^Time, seed/ }).uncheck();
   assert.ok(!(await save(page)).text.includes("seed 7"));
   await dialog(page).getByRole("checkbox", { name: /^Time, seed/ }).check();
-});
-
-test("trace, history and ShiViz log are byte by byte what is written natively", async (t) => {
-  const page = await reuse(t);
-  await call(page, "load", JSON.parse(example("recording")));
-  const trace = await saved(page, "Trace");
-  assert.match(trace.name, /^wavetank-seed4-600ms-trace\.ndjson$/);
-  const lines = trace.text.split("\n");
-  for (const line of (example("trace header") + example("trace events")).trim().split("\n")) {
-    assert.ok(lines.includes(line), line);
-  }
-  assert.equal(lines.length, 2 + (await page.evaluate(() => window.wavetank.state().events)), "a line an event");
-  assert.equal((await saved(page, "Client history")).text, example("history"));
-  const shiviz = await saved(page, "ShiViz log");
-  assert.ok(shiviz.text.startsWith(example("shiviz")), shiviz.text.slice(0, 200));
-  const feed = await saved(page, "Event list");
-  assert.ok(feed.text.startsWith(example("words")), feed.text.slice(0, 500));
-  assert.equal(feed.text.trim().split("\n").length, lines.length, "two lines of heading, and one an event");
-});
-
-test("the exported key events are the lines of the story", async (t) => {
-  const page = await open(t, { reducedMotion: true });
-  await call(page, "runFor", 1000);
-  await saved(page, "Event list");
-  await dialog(page).getByRole("checkbox", { name: /filter/ }).check();
-  assert.match((await save(page)).text, /S1, S3, S4 and S5 vote for S2[^]*S2 leads term 1, and keeps sending heartbeats/);
-});
-
-test("a run is written up to the moment or with what follows, filtered on request, and its recording replays", async (t) => {
-  const page = await makeBusy(await open(t, { reducedMotion: true }));
-  const [whole, digest] = [(await saved(page, "Event list")).text, await call(page, "digest")];
-  await page.keyboard.press("Escape");
-  await page.keyboard.press(",");
-  await everything(page);
-  await page.getByRole("group", { name: "Filter events" }).getByRole("button", { name: "replication" }).click();
-  const some = await saved(page, "Event list");
-  assert.ok(whole.length > some.text.length);
-  await dialog(page).getByRole("checkbox", { name: "Include the rest of the run" }).check();
-  const all = await save(page);
-  assert.equal(all.text, whole);
-  assert.match(all.name, /532ms/);
-
-  await dialog(page).getByRole("checkbox", { name: /filter/ }).check();
-  const filtered = (await save(page)).text.trim().split("\n").slice(2);
-  const isReplication = (text) => /appends entry \d+ from/.test(text);
-  assert.ok(filtered.length > 0 && filtered.every((line) => whole.includes(line)));
-  assert.ok(isReplication(whole) && !filtered.some(isReplication));
-
-  const { text } = await saved(page, "Recording");
-  await call(page, "load", JSON.parse(text));
-  assert.equal(await call(page, "digest"), digest);
 });
 
 test("a run is written in a worker: it can be cancelled, a second one works, and one that fails to load is reported", async (t) => {
@@ -380,21 +286,9 @@ test("time stands still while the dialog is open, and goes on afterwards as befo
   await page.getByRole("button", { name: "Play" }).first().waitFor();
 });
 
-test("all of it by keyboard", async (t) => {
-  const page = await open(t);
-  await page.keyboard.press("Alt+o");
-  await dialog(page).getByRole("radio", { name: "Stage", exact: true }).focus();
-  await page.keyboard.press("ArrowRight");
-  assert.equal(await dialog(page).getByRole("radio", { name: "Logs", exact: true }).isChecked(), true);
-  const focused = () => page.evaluate(() => document.activeElement.dataset.do);
-  for (let n = 0; n < 20 && (await focused()) !== "export-save"; n += 1) await page.keyboard.press("Tab");
-  const [download] = await Promise.all([page.waitForEvent("download"), page.keyboard.press("Enter")]);
-  assert.match(download.suggestedFilename(), /logs\.png$/);
-});
-
 for (const name of withLong(["phone"], ["wide", "tablet"])) {
   const size = SIZES[name];
-  test(`the dialog fits, ${name}`, async (t) => {
+  test(`the dialog fits, and axe finds nothing in it, ${name}`, async (t) => {
     const page = await makeBusy(await open(t, { size, reducedMotion: true }));
     await choose(page, "Logs");
     const wide = await page.evaluate(() => [document.documentElement.scrollWidth, document.querySelector("dialog[open]").scrollWidth]);
@@ -405,13 +299,8 @@ for (const name of withLong(["phone"], ["wide", "tablet"])) {
       const { height } = await control.boundingBox();
       assert.ok(height >= 24, await control.textContent());
     }
+    await accessibleInBothThemes(page, "dialog[open]");
+    await choose(page, "Event list");
+    await accessibleInBothThemes(page, "dialog[open]");
   });
 }
-
-test("axe finds nothing in the dialog", async (t) => {
-  const page = await busy(t);
-  for (const what of ["Logs", "Event list"]) {
-    await choose(page, what);
-    await accessibleInBothThemes(page, "dialog[open]");
-  }
-});

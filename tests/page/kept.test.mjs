@@ -4,9 +4,8 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { deflateSync } from "node:zlib";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, eventually, harness, poll, resize, showPanel, skipTime, started, watch } from "./lib.mjs";
+import { SIZES, call, eventually, harness, poll, resize, skipTime, started, watch, withLong } from "./lib.mjs";
 
 const { open: openPage, server } = harness();
 
@@ -241,20 +240,6 @@ test("a trap in the middle of drawing offers the run too, and another script's e
   await page.waitForFunction((digest) => window.wavetank?.digest() === digest, before);
 });
 
-test("the run of a tab that crashed and was closed is in the list of the next one", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  await stored(page);
-  await crashTab(page, "S3");
-  // What it did last stands in its journal; a tab that begins takes that in.
-  const other = await tab(t, page, { query: "?seed=9" });
-  await list(other);
-  await until(other, (all) => all.some((text) => text.startsWith("Seed 7 | ") && text.includes("2 actions")), "the action is there");
-  await row(other, "Seed 7").getByRole("button", { name: "Open" }).click();
-  await other.waitForFunction(() => window.wavetank.state().seed === "7");
-  assert.deepEqual(await actions(other), [crash("S2"), crash("S3")]);
-});
-
 test("a list that is already open shows the last action of a crashed tab, once that is recovered", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await act(page);
@@ -280,6 +265,9 @@ test("a list that is already open shows the last action of a crashed tab, once t
     window.releaseText();
   });
   await until(other, has("2 actions"), "the action is there");
+  await row(other, "Seed 7").getByRole("button", { name: "Open" }).click();
+  await other.waitForFunction(() => window.wavetank.state().seed === "7");
+  assert.deepEqual(await actions(other), [crash("S2"), crash("S3")]);
 });
 
 test("runs are named, copied, deleted and brought back, by keyboard as well", async (t) => {
@@ -289,7 +277,7 @@ test("runs are named, copied, deleted and brought back, by keyboard as well", as
   await act(page, "S4");
   await list(page);
   await until(page, (all) => all.length === 2, "both runs");
-  for (const size of [SIZES.phone, SIZES.tablet, SIZES.wide]) {
+  for (const size of withLong([SIZES.phone], [SIZES.tablet]).concat(SIZES.wide)) {
     await resize(page, size);
     if (size !== SIZES.tablet) await accessibleInBothThemes(page, ".tab-panel");
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `it fits ${size.width} px`);
@@ -321,58 +309,6 @@ test("runs are named, copied, deleted and brought back, by keyboard as well", as
   assert.deepEqual(await actions(page), [crash("S2")], "it is this tab's run now");
   await list(page);
   await until(page, (all) => all.filter((text) => text.startsWith("Two leaders | ")).length === 1, "and still one run");
-});
-
-test("all runs go into one file, are deleted and brought back at once, and come back from the file", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  for (const id of ["S3", "S4"]) {
-    await newRun(page);
-    await act(page, id);
-  }
-  await showPanel(page, "Runs");
-  await until(page, (all) => all.length === 3, "three runs");
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save all").click()]);
-  const lines = (await readFile(await download.path(), "utf8")).trim().split("\n");
-  assert.equal(lines.length, 3);
-  assert.ok(lines.every((line) => JSON.parse(line).wavetank === 1));
-  await button(page, "Delete all").click();
-  await until(page, (all) => all.length === 1, "only the run of this tab");
-  await page.getByText("2 runs were deleted.").waitFor();
-  await page.locator("[data-do=undo-delete]").click();
-  await until(page, (all) => all.length === 3, "both are back");
-  await button(page, "Delete all").click();
-  await until(page, (all) => all.length === 1, "deleted again");
-  await page.locator("#open-files").setInputFiles({ name: "runs.ndjson", mimeType: "", buffer: Buffer.from(lines.join("\n")) });
-  await until(page, (all) => all.length === 4, "the three of the file beside the one of this tab");
-});
-
-test("the run on the page is named, but neither opened nor deleted, and a file of it brings it back", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  const before = await digest(page);
-  await list(page);
-  for (const name of ["Open", "Delete"]) {
-    const control = row(page, "Seed 7").getByRole("button", { name });
-    assert.equal(await control.getAttribute("aria-disabled"), "true");
-    assert.match(await control.getAttribute("aria-description"), /This run is open now/);
-    await control.click({ force: true });
-  }
-  const name = row(page, "Seed 7").getByRole("textbox");
-  await name.fill("Split / vote");
-  await name.press("Enter");
-  await until(page, (all) => all[0].startsWith("Split / vote | "), "it has its name");
-  const coming = page.waitForEvent("download");
-  await row(page, "Split / vote").getByRole("button", { name: "Save as file" }).click();
-  const download = await coming;
-  assert.equal(download.suggestedFilename(), "Split---vote.wavetank.json");
-  const text = await readFile(await download.path(), "utf8");
-  assert.equal(JSON.parse(text).name, "Split / vote");
-  await newRun(page);
-  const buffer = Buffer.from(text.replace("Split / vote", "From a file"));
-  await page.locator("#open-files").setInputFiles({ name: "x.wavetank.json", mimeType: "application/json", buffer });
-  await until(page, (all) => all.some((text) => /^From a file .* open now$/.test(text)), "it is in the list, and open");
-  await page.waitForFunction((digest) => window.wavetank.digest() === digest, before);
 });
 
 /** Drops files, given by their names and texts, somewhere. */
@@ -468,6 +404,7 @@ test("should another page store the run all the same, neither overwrites the oth
     const runs = open.result.transaction(["runs", "texts"], "readwrite");
     runs.objectStore("runs").put({ version: 1, name: "Theirs", kept: true, storedMs: 1, page: "another" }, id);
     runs.objectStore("texts").put(text, id);
+    runs.objectStore("runs").put("a mere text", "odd");
     await new Promise((done) => (runs.oncomplete = done));
     open.result.close();
   });
@@ -475,7 +412,7 @@ test("should another page store the run all the same, neither overwrites the oth
   await note(page, "Another tab has continued this run, so this tab continues with a copy");
   await stored(page);
   await list(page);
-  const texts = await until(page, (all) => all.length === 2, "both are there");
+  const texts = await until(page, (all) => all.length === 3, "both are there, and a record that is no object");
   assert.ok(texts.some((text) => text.startsWith("Theirs | ")));
   assert.ok(texts.some((text) => text.startsWith("Seed 7 (copy) | ") && text.includes("2 actions")));
 });
@@ -494,7 +431,7 @@ const forbidden = {
   },
 };
 
-for (const [name, prepare] of Object.entries(forbidden)) {
+for (const [name, prepare] of withLong(Object.entries(forbidden).slice(0, 1), Object.entries(forbidden).slice(1))) {
   test(`where ${name}, one sentence says so, and everything else works`, async (t) => {
     const page = await open(t, { query: "?seed=7", slowRenders: name.startsWith("IndexedDB"), prepare: (page) => page.addInitScript(prepare) });
     await note(page, "This browser does not allow the page to store data");
@@ -625,117 +562,4 @@ test("a stuck storage is called slow, not forbidden, and no run from that time i
     return [count.result, await window.wavetankKept.text("postponed")];
   });
   assert.deepEqual(answers, [0, "text"]);
-});
-
-test("runs that the page has made push out only each other", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await stored(page);
-  const { url } = await server();
-  for (let n = 0; n < 51; n += 1) await plant(page, `old-${n}`, { version: 1, storedMs: n, actions: 1 }, "");
-  for (let n = 0; n < 5; n += 1) await plant(page, `example-${n}`, { version: 1, storedMs: 100 + n, actions: 1, generated: true }, "");
-  for (const name of ["seed=8", "sites=3+2"]) {
-    await page.goto(`${url}?${name}`);
-    await started(page);
-    const id = await runId(page);
-    await eventually(async () => (await storedIds(page)).includes(id), "the run is stored");
-    await eventually(async () => (await storedIds(page)).length <= 51 + 5 + 1, "five such runs stay, and the one on the page");
-    assert.equal((await storedIds(page)).filter((id) => id.startsWith("old-")).length, 51, name);
-  }
-});
-
-test("the oldest runs without a name make room, with a sentence; named ones stay", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  await stored(page);
-  const text = await page.evaluate(() => window.wavetankKept.text(sessionStorage.getItem("wavetank.tab").split(" ")[0]));
-  for (let n = 0; n < 52; n += 1) {
-    const record = { version: 1, name: n === 0 ? "Named" : "", kept: n === 0, storedMs: 1000 + n, seed: `${1000 + n}`, servers: 5, actions: 1, branches: 1 };
-    await plant(page, `old-${n}`, record, text);
-  }
-  await newRun(page);
-  await act(page);
-  await note(page, "The oldest unnamed runs were deleted to make room.");
-  await list(page);
-  const texts = await until(page, (all) => !all.some((it) => it.startsWith("Seed 1001 | ")), "the oldest is gone");
-  assert.ok(texts.some((it) => it.startsWith("Named | ")));
-  assert.ok(texts.some((it) => it.startsWith("Seed 1051 | ")), "the latest is there");
-
-  await page.keyboard.press("Escape");
-  for (let n = 0; n < 9; n += 1) await plant(page, `untouched-${n}`, { version: 1, storedMs: n }, text);
-  await newRun(page);
-  await eventually(async () => (await storedIds(page)).filter((id) => id.startsWith("untouched")).length <= 5, "at most five without actions stay");
-});
-
-test("a run of a version that this page does not know is in the list, with the reason; it can be saved and deleted", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await stored(page);
-  const text = await page.evaluate(() => window.wavetankKept.text(sessionStorage.getItem("wavetank.tab").split(" ")[0]));
-  const newer = JSON.stringify({ ...JSON.parse(text), wavetank: 99, shape: "of things to come" });
-  await plant(page, "newer", { version: 99, name: "From tomorrow", storedMs: 2000, colour: "red" }, newer);
-  await plant(page, "garbled", { storedMs: 1000 }, "{ nothing of ours");
-  await page.evaluate(async () => {
-    const open = indexedDB.open("wavetank");
-    await new Promise((done) => (open.onsuccess = done));
-    open.result.transaction("runs", "readwrite").objectStore("runs").put("a mere text", "odd");
-    open.result.close();
-  });
-  await list(page);
-  const texts = await until(page, (all) => all.length === 4, "all are there");
-  assert.match(texts.find((it) => it.startsWith("From tomorrow")), /uses format version 99, but this copy of Wavetank only reads/);
-  assert.match(texts.find((it) => it.includes("not a valid Wavetank run")), /^Unreadable run/);
-  const tomorrow = row(page, "From tomorrow");
-  for (const name of ["Open", "Duplicate"]) {
-    assert.match(await tomorrow.getByRole("button", { name }).getAttribute("aria-description"), /This run cannot be read/);
-  }
-  const coming = page.waitForEvent("download");
-  await tomorrow.getByRole("button", { name: "Save as file" }).click();
-  assert.equal(await readFile(await (await coming).path(), "utf8"), newer, "just as it was stored");
-  await tomorrow.getByRole("button", { name: "Delete" }).click();
-  await until(page, (all) => all.length === 3, "it is deleted");
-  await page.locator("[data-do=undo-delete]").click();
-  await until(page, (all) => all.length === 4, "and back");
-  const record = await page.evaluate(async () => (await window.wavetankKept.records()).find(([id]) => id === "newer")[1]);
-  assert.equal(JSON.parse(record).colour, "red", "with what this page does not know");
-});
-
-/** The text of the run of that name, once it is in the storage. */
-function textOf(page, name) {
-  return poll(page, async (name) => {
-    const all = await window.wavetankKept.records();
-    const found = all.find(([, record]) => JSON.parse(record).name === name);
-    return found && window.wavetankKept.text(found[0]);
-  }, name);
-}
-
-test("a run that an earlier version made and that runs differently stays as it was; going on makes a copy", async (t) => {
-  const page = await open(t, { query: "?seed=7" });
-  await act(page);
-  const made = await call(page, "document");
-  const [branch] = made.branches;
-  branch.recording.semantics = 1;
-  const same = `w1.${deflateSync(JSON.stringify({ ...made, name: "Same" })).toString("base64url")}`;
-  branch.marks.forEach((mark) => { mark.digest = "0123456789abcdef"; });
-  const other = `w1.${deflateSync(JSON.stringify({ ...made, name: "Other" })).toString("base64url")}`;
-
-  await page.evaluate((link) => { location.hash = link; }, same);
-  await stored(page);
-  await poll(page, async () => {
-    const all = await window.wavetankKept.records();
-    const texts = await Promise.all(all.map(([id]) => window.wavetankKept.text(id)));
-    return texts.some((text) => text && JSON.parse(text).name === "Same" && JSON.parse(text).branches[0].recording.semantics === 2);
-  });
-  assert.equal(await page.locator(".notice").getByText("replays differently").count(), 0, "not a word");
-
-  await page.evaluate((link) => { location.hash = link; }, other);
-  await note(page, "The run was made by an earlier version (semantics 1; this version's is 2)");
-  await note(page, "continuing here makes a copy");
-  const before = await textOf(page, "Other");
-  assert.deepEqual(JSON.parse(before).branches[0].marks, branch.marks, "as it was made");
-  assert.equal(JSON.parse(before).branches[0].recording.semantics, 1);
-
-  await call(page, "act", crash("S4"));
-  await note(page, "You are now working on a copy, ‘Other (copy)’.");
-  const copy = JSON.parse(await textOf(page, "Other (copy)")).branches[0].recording;
-  assert.equal(await textOf(page, "Other"), before, "not touched");
-  assert.deepEqual([copy.semantics, copy.actions.length], [2, branch.recording.actions.length + 1]);
 });

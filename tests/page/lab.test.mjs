@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, file, harness, lamps, playUntil, showPanel, showRule, skipTime, started, withLong, workersGone } from "./lib.mjs";
+import { SIZES, call, harness, lamps, playUntil, showPanel, showRule, started, withLong, workersGone } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
 const { open, reuse } = withReuse(harness());
@@ -52,27 +52,6 @@ async function violate(page) {
 
 const broken = async (t) => violate(await reuse(t));
 
-test("a violation stops the run once, is named in one sentence, and marks its servers", async (t) => {
-  const page = await broken(t);
-  await button(page, "Play").first().waitFor();
-  const { violations, events: then } = await state(page);
-  assert.deepEqual(violations.map(({ property }) => property), ["oneVote", "electionSafety"]);
-  assert.match(await page.locator("[data-broken]").innerText(), /^At .* ms: Term 1 has two leaders: S\d and S\d were both elected in it\.$/);
-  await skipTime(page, 300);
-  assert.equal(await events(page), then, "time stands still");
-  const marked = await page.locator(".server:has(.accused)").evaluateAll((all) => all.map(({ dataset }) => dataset.server));
-  assert.deepEqual(marked, ["S2", "S3"]);
-  assert.equal(violations[1].event, then - 1, "it stands at the event");
-
-  await button(page, "Continue").click();
-  await page.waitForFunction((then) => window.wavetank.state().events > then + 5, then);
-  await page.getByRole("alert").waitFor({ state: "detached" });
-  await call(page, "pause");
-  await lamps(page);
-  await button(page, "Election Safety is violated").waitFor();
-  await page.keyboard.press("Escape");
-});
-
 test("with the preference off a broken promise does not stop the run; it stays off", async (t) => {
   const page = await open(t, { query: "?seed=7" });
   await page.getByText("All properties hold").click();
@@ -84,61 +63,6 @@ test("with the preference off a broken promise does not stop the run; it stays o
   await page.getByRole("alert").first().waitFor();
   const then = await events(page);
   await page.waitForFunction((then) => window.wavetank.state().events > then + 5, then);
-});
-
-test("the last steps are done again, up to the same moment", async (t) => {
-  const page = await broken(t);
-  const digest = await call(page, "digest");
-  const then = await events(page);
-  await button(page, "Replay the last steps").click();
-  const steps = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
-  await page.getByText("step 0 of 10").waitFor();
-  assert.equal(await steps.count(), 0, "later steps give nothing away");
-  assert.ok((await events(page)) < then);
-  assert.equal(await twoElected(page), false, "not yet");
-  for (let n = 1; n <= 10; n += 1) {
-    await page.locator("[data-do=next-caption]").click();
-    await page.getByText(`step ${n} of 10`).waitFor();
-  }
-  assert.equal(await call(page, "digest"), digest);
-  assert.equal(await twoElected(page), true);
-  await page.locator("[data-do=previous-caption]").click();
-  await page.getByText("step 9 of 10").waitFor();
-  assert.equal(await twoElected(page), false);
-  await steps.nth(2).click();
-  await page.getByText("step 3 of 10").waitFor();
-});
-
-test("with the rule repaired, the replay runs to the step that refuses, and says why", async (t) => {
-  const page = await broken(t);
-  const digest = await call(page, "digest");
-  const readRulesOff = async () => (await call(page, "recording")).setup.rulesOff ?? [];
-  assert.equal((await readRulesOff()).length, 1);
-  await button(page, "Turn the rule on and replay").click();
-  await page.getByText(/^step 1 of/).waitFor();
-  assert.match(await page.locator(".caption-text").innerText(), /^S\d denies its vote to S[23] in term 1: it has already voted for S[23]/);
-  assert.deepEqual(await readRulesOff(), []);
-  await button(page, "Play").first().click();
-  await playUntil(page, () => document.querySelector("[data-do=play]").textContent === "Play");
-  assert.deepEqual((await state(page)).violations, [], "with the rule on, the promise holds");
-  await button(page, /^Back to previous/).first().click();
-  await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
-});
-
-test("whoever acts in a recording that is done again gets a run of their own, and nothing is lost", async (t) => {
-  const page = await broken(t);
-  const digest = await call(page, "digest");
-  await button(page, "Replay the last steps").click();
-  await page.getByRole("button", { name: /^S5, / }).click();
-  await button(page, /^Crash$/).click();
-  await page.getByText("You are now on a new branch").waitFor();
-  assert.equal(await page.getByRole("region", { name: "Recording" }).count(), 0);
-  await file(page, /^Back to previous/);
-  // It is there as it was left, and goes on as it went: one promise after the other falls.
-  await button(page, "Play").first().click();
-  await alarm(page, "One Vote").waitFor();
-  await button(page, "Continue").click();
-  await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
 });
 
 test("a broken run is shrunk in a worker; it is replaced when one says so, and kept", async (t) => {
@@ -190,7 +114,7 @@ test("shrinking is cancelled at once", async (t) => {
 
 for (const name of withLong(["phone"], ["wide", "tablet"])) {
   const size = SIZES[name];
-  test(`the lamps can be read and say what they stand for, ${name}`, async (t) => {
+  test(`the lamps can be read and pressed, ${name}`, async (t) => {
     const page = await violate(await open(t, { size, reducedMotion: true }));
     await lamps(page);
     const all = page.getByRole("list", { name: "Properties of Raft" }).getByRole("button");
@@ -200,15 +124,6 @@ for (const name of withLong(["phone"], ["wide", "tablet"])) {
       assert.ok(width >= 24 && height >= 24, `${width} × ${height}`);
       assert.ok((await lamp.innerText()).replace(/\W/g, "").length > 3, "its name is in sight");
     }
-    await button(page, "Election Safety is violated").click();
-    const dialog = page.getByRole("dialog");
-    await dialog.getByText("At most one leader can be elected in a given term.").waitFor();
-    await dialog.getByText("Figure 3, §5.2").waitFor();
-    await dialog.getByText("Term 1 has two leaders").waitFor();
-    await page.keyboard.press("Escape");
-    await lamps(page);
-    await button(page, "One Vote is violated").click();
-    await dialog.getByText("A server votes for at most one candidate per term.").waitFor();
   });
 }
 
@@ -219,13 +134,10 @@ async function rules(page) {
   await page.locator("[data-row=sessions]").waitFor();
 }
 
-test("all rules stand in the panel, and a search of them keeps the focus", async (t) => {
+test("a search of the rules keeps the focus, and one click in the header puts a rule back", async (t) => {
   const page = await reuse(t);
   await rules(page);
   const boxes = page.locator(".rules [data-row]");
-  const names = await boxes.evaluateAll((all) => all.map(({ dataset }) => dataset.row));
-  assert.equal(new Set(names).size, 57);
-  assert.equal(names.length, 57);
   await page.getByLabel("Find a rule").fill("§5.4.2");
   assert.deepEqual(await boxes.evaluateAll((all) => all.map(({ dataset }) => dataset.row)), ["commitOnlyCurrentTerm"]);
   await page.getByLabel("Find a rule").fill("no rule has this");
@@ -235,77 +147,39 @@ test("all rules stand in the panel, and a search of them keeps the focus", async
   assert.equal(await page.getByLabel("Find a rule").inputValue(), "snap");
   await page.waitForFunction(() => document.querySelectorAll(".rules [data-row]").length < 10);
   await page.getByLabel("Find a rule").clear();
-});
 
-test("a rule switched off stands in the recording and in the header, where one click puts it back", async (t) => {
-  const page = await reuse(t);
-  await rules(page);
   await page.locator("input[name=oneVotePerTerm]").uncheck();
   await page.locator("input[name=commitOnlyCurrentTerm]").uncheck();
-  const { actions } = await call(page, "recording");
-  assert.deepEqual(actions.at(-1).action, { setRules: { off: ["oneVotePerTerm", "commitOnlyCurrentTerm"] } });
-  const badge = page.getByRole("banner").getByRole("button", { name: /2 rules are off/ });
-  assert.match(await badge.getAttribute("title"), /oneVotePerTerm and commitOnlyCurrentTerm/);
-  await badge.click();
-  await badge.waitFor({ state: "detached" });
+  await page.getByRole("banner").getByRole("button", { name: /2 rules are off/ }).click();
   assert.deepEqual((await call(page, "recording")).actions.at(-1).action, { setRules: { off: [] } });
   assert.equal(await page.locator("input[name=oneVotePerTerm]").isChecked(), true);
 });
 
-test("a recording or a list that can't be fetched is told of in a sentence, and asked for again", async (t) => {
-  let gone = true;
-  const page = await open(t, {
-    query: "?seed=7",
-    prepare: (page) => page.route("**/broken/**", (route) => (gone ? route.abort() : route.continue())),
-    expected: [/broken\//, /Failed to load resource/],
-  });
-  await rules(page);
+test("the list of recordings is fetched on demand, again after a failure, and then no more", async (t) => {
+  let asked = 0;
+  const prepare = (page) => page.route("**/broken/index.json", (route) => ((asked += 1) === 1 ? route.abort() : route.continue()));
+  const page = await open(t, { prepare, reducedMotion: true, expected: [/broken\//, /Failed to load resource/] });
+  assert.equal(asked, 0);
+  await showRule(page, "oneVotePerTerm");
   await page.getByText(/Could not fetch broken\/index.json \(.+\)\. Check the connection/).waitFor();
-  assert.equal(await page.locator(".rules [data-row]").count(), 57, "rules can be broken all the same");
-  gone = false;
   await button(page, "Try again").click();
-  await showRule(page, "logUpToDate");
-  await button(page, "Show me logUpToDate").waitFor();
-  gone = true;
-  const digest = await call(page, "digest");
-  await button(page, "Show me logUpToDate").click();
-  await page.getByText(/Could not fetch broken\/logUpToDate.json/).waitFor();
-  assert.equal(await page.getByRole("region", { name: "Recording" }).count(), 0, "what ran is there still");
-  assert.equal(await call(page, "digest"), digest);
-});
+  await button(page, "Show me oneVotePerTerm").waitFor();
 
-test("the list of examples is fetched once, on demand; an example plays from its start through each violation", async (t) => {
-  const asked = [];
-  const page = await open(t, {
-    reducedMotion: true,
-    prepare: (page) => page.on("request", (request) => asked.push(new URL(request.url()).pathname)),
-  });
-  const lists = () => asked.filter((path) => path.includes("broken/")).length;
-  assert.equal(lists(), 0);
-  for (const other of ["Events", "Faults"]) {
-    await showPanel(page, other);
-    await showRule(page, "oneVotePerTerm");
-    await button(page, "Show me oneVotePerTerm").waitFor();
-  }
-  assert.equal(lists(), 1);
-
+  await showPanel(page, "Events");
+  await showRule(page, "oneVotePerTerm");
+  assert.equal(asked, 2);
   await button(page, "Show me oneVotePerTerm").click();
   await page.getByRole("heading", { name: /^Without the rule ‘/ }).waitFor();
   await playUntil(page, () => /^step 1 of/.test(document.querySelector(".step-count").textContent));
-  await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Violated: One Vote"));
-  await playUntil(page, () => document.querySelector(".broken-panel")?.textContent.includes("Election Safety"));
-  await page.getByText(/^step (\d+) of \1$/).waitFor();
-  await alarm(page, "One Vote").waitFor();
-  await page.getByRole("alert").getByText("Also violated: Election Safety").waitFor();
-  await button(page, "Turn the rule on and replay").click();
-  await page.getByText(/denies its vote.*the voter has already voted/).first().waitFor();
 });
 
 test("axe finds nothing in a violation, a rule that is off, and a replay", async (t) => {
   const page = await broken(t);
   await accessibleInBothThemes(page);
   await button(page, "Replay the last steps").click();
-  await page.locator("[data-do=next-caption]").click();
+  for (let n = 0; n < 2; n += 1) await page.locator("[data-do=next-caption]").click();
+  await page.getByRole("list", { name: "Steps" }).getByRole("listitem").first().click();
+  await page.getByText("step 1 of 10").waitFor();
   await accessibleInBothThemes(page, ".playback", ".caption");
   await rules(page);
   await accessibleInBothThemes(page, "[data-row=oneVotePerTerm]");

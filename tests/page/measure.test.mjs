@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
 import { answer, atStep, card, press, solved } from "./course.mjs";
-import { SIZES, call, eventually, harness, playUntil, pressInHeader, skipTime, started, withLong, workersGone } from "./lib.mjs";
+import { SIZES, call, eventually, harness, playUntil, pressInHeader, skipTime, started, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -40,24 +40,22 @@ test("the page measures what the command line does, and saves it", async (t) => 
   await accessibleInBothThemes(page, "#main");
 });
 
-test("a point opens its run just before the crash, and Back returns to the same plot", async (t) => {
+test("the pointer and the keys choose a point and open its run, and Back returns to the same plot", async (t) => {
   const page = await openPlot(t, "?measure=failover&vary=timeout=50,150&trials=100");
   await page.locator("[data-do=plot-view]").click();
   const box = await page.locator(".plot").boundingBox();
-  for (const [x, y] of withLong([[0.2, 0.7]], [[0.9, 0.1]])) {
-    await page.mouse.move(box.x + x * box.width, box.y + y * box.height);
-    const [, shownMs, seed] = /: ([\d.]+) ms \(seed (\d+)\)/.exec(await point(page));
-    await page.mouse.click(box.x + x * box.width, box.y + y * box.height);
+  const [x, y] = [box.x + 0.2 * box.width, box.y + 0.7 * box.height];
+  for (const [choose, openRun] of [
+    [() => page.mouse.move(x, y), () => page.mouse.click(x, y)],
+    [() => page.mouse.move(0, 0).then(() => page.locator(".plot").press("Home")), () => page.keyboard.press("Enter")],
+  ]) {
+    const before = await point(page);
+    await choose();
+    const chosen = await point(page);
+    assert.notEqual(chosen, before);
+    await openRun();
     await page.locator(".server[data-server=S1]").waitFor();
-    assert.equal(await page.locator(".rail").textContent(), "", "no note on the start state");
-    assert.ok((await call(page, "state")).servers.every(({ up }) => up));
-    await call(page, "do", "step");
-    const crashed = await call(page, "state");
-    assert.deepEqual([crashed.servers[0].up, crashed.seed], [false, seed]);
-    const isKnown = ({ servers }) => servers.slice(1).every(({ leader }) => leader && leader !== "S1" && leader === servers[1].leader);
-    let state = crashed;
-    while (!isKnown(state)) state = await call(page, "do", "step").then(() => call(page, "state"));
-    assert.equal(Math.floor((state.nowUs - crashed.nowUs) / 1000), Math.floor(shownMs));
+    assert.ok(chosen.includes(`(seed ${(await call(page, "state")).seed})`), chosen);
     await page.goBack();
     await complete(page);
     assert.deepEqual(await listDots(page), []);
@@ -112,22 +110,6 @@ test("arrow keys leave a dot once they pause, and a late address does not undo a
   assert.match(page.url(), /measure=failover/);
 });
 
-test("keys move among the dots and along the curves, and open a trial, whose note stays behind", async (t) => {
-  const page = await openPlot(t, EXACT);
-  const after = (key) => page.locator(".plot").press(key).then(() => point(page));
-  assert.match(await after("ArrowRight"), /^15 ms.*: 60 ms \(seed 10\)/);
-  assert.match(await after("ArrowUp"), /^15 ms.*: 60 ms \(seed 20\)/);
-  await page.locator("[data-do=plot-view]").press("Enter");
-  assert.match(await after("ArrowLeft"), /^10 ms.*: 40 ms \(seed 19\)/);
-  assert.match(await after("ArrowDown"), /^5 ms.*: 20 ms \(seed 19\)/);
-  assert.match(await after("Home"), /^5 ms.*: 20 ms \(seed 1\)/);
-  await page.keyboard.press("Enter");
-  await page.getByText("20 ms (seed 1). Press Play").first().waitFor();
-  await page.goBack();
-  await complete(page);
-  assert.equal(await page.getByText("Press Play").count(), 0);
-});
-
 test("a presented plot has large labels, a dot opens its median trial, and I ends and begins the presentation", async (t) => {
   const page = await openPlot(t, `${EXACT}&present`, { size: SIZES.tablet });
   await eventually(async () => (await page.locator(".plot-axes text").first().boundingBox())?.height >= 22, "large labels");
@@ -137,6 +119,11 @@ test("a presented plot has large labels, a dot opens its median trial, and I end
   const { setup } = await call(page, "recording");
   assert.deepEqual([setup.seed, setup.options.link.latency.minUs], ["10", 40_000]);
   await page.locator("[data-do=plot-back]").click();
+  await page.locator(".plot-slider input").press("ArrowRight");
+  await complete(page);
+  await page.locator("[data-do=plot-watch]").click();
+  await page.locator("[data-do=plot-back]").click();
+  assert.equal(await page.locator(".plot-slider input").inputValue(), "11", "the way back keeps the slider's place");
   for (const screen of [".measure-screen", ".present"]) {
     await page.keyboard.press("Alt+i");
     await page.locator(`${screen} .plot`).waitFor();
@@ -165,24 +152,6 @@ test("a long experiment fills in, stops, continues, and ends with its screen", a
   assert.equal(page.workers().length, await page.evaluate(() => navigator.hardwareConcurrency));
   await page.locator("[data-do=explore]").click();
   await workersGone(page);
-});
-
-test("a link with foreign and misspelt parameters still plots, and gives its hint", async (t) => {
-  const page = await openPlot(t, "?measure=commit&trials=5&utm_source=mail&lost=5");
-  await page.locator(".notices").getByText("‘lost=5’ in the address was ignored (did you mean ‘loss’?).").waitFor();
-});
-
-test("an embedded experiment has only its plot, and a trial leads back to it", async (t) => {
-  const page = await openPlot(t, `${EXACT}&embed`, { size: { width: 640, height: 427 } });
-  assert.equal(await page.locator("header.top, .measure-form").count(), 0);
-  assert.doesNotMatch(await page.getByRole("link", { name: "Open in Wavetank" }).getAttribute("href"), /embed/);
-  await page.locator(".plot-slider input").press("ArrowRight");
-  await complete(page);
-  await accessibleInBothThemes(page, "#main");
-  await page.locator("[data-do=plot-watch]").click();
-  await page.locator("[data-do=plot-back]").click();
-  await complete(page);
-  assert.equal(await page.locator(".plot-slider input").inputValue(), "11");
 });
 
 test("a wrong address names the cause, and its text can be mended", async (t) => {

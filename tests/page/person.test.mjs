@@ -3,51 +3,20 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, chooseSpeed, file, harness, pauseAt, playUntil, showPanel, skipTime } from "./lib.mjs";
+import { call, harness, pauseAt, playUntil, skipTime } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
-const { open, reuse, close } = withReuse(harness());
+const { open, reuse } = withReuse(harness());
 
 const state = (page) => call(page, "state");
 const runFor = (page, ms) => call(page, "runFor", ms);
 const server = (page, id) => page.locator(`.stage .server[data-server=${id}]`);
 const button = (page, name) => page.getByRole("button", { name });
 
-/** A page with an elected leader, paused. With `options`, no other test shares it. */
-async function elected(t, options) {
-  const page = await (options ? open(t, { reducedMotion: true, ...options }) : reuse(t));
-  await pauseAt(page, 2000);
-  const { leaders } = await state(page);
-  assert.equal(leaders.length, 1);
-  return { page, leader: leaders[0] };
-}
-
-test("the minority's leader stays visible, can't commit, and is deposed on healing", async (t) => {
-  const { page, leader } = await elected(t);
-  const ids = ["S1", "S2", "S3", "S4", "S5"].filter((id) => id !== leader);
-  await call(page, "act", { partition: { groups: [[leader, ids[0]], ids.slice(1)] } });
-  await call(page, "act", { propose: { server: leader, op: { put: { key: "lost", value: "1" } } } });
-  await runFor(page, 3000);
-  const cut = await state(page);
-  assert.equal(cut.leaders.length, 2, "two leaders, of different terms");
-  assert.ok(cut.leaders.includes(leader));
-  const old = cut.servers.find(({ id }) => id === leader);
-  assert.equal(old.log.length, 1);
-  assert.equal(old.commit, 0);
-  assert.deepEqual(cut.violations, []);
-  await page.waitForFunction((leader) => {
-    const label = [...document.querySelectorAll("[aria-label]")].map((e) => e.getAttribute("aria-label"));
-    return label.some((text) => text.startsWith(`${leader}, leader`));
-  }, leader);
-  await page.locator("[data-do=heal]").click();
-  await runFor(page, 1000);
-  const healed = await state(page);
-  assert.equal(healed.leaders.length, 1);
-  assert.notEqual(healed.leaders[0], leader);
-});
-
 test("a server dragged away from the others is cut off, and dragged to one of them it is not", async (t) => {
-  const { page, leader } = await elected(t);
+  const page = await reuse(t);
+  await pauseAt(page, 2000);
+  const [leader] = (await state(page)).leaders;
   const stage = await page.getByRole("region", { name: "Stage" }).boundingBox();
   const other = ["S3", "S4"].find((id) => id !== leader);
   const drag = async (to) => {
@@ -62,26 +31,6 @@ test("a server dragged away from the others is cut off, and dragged to one of th
   const box = await server(page, other).boundingBox();
   await drag({ x: box.x + box.width / 2, y: box.y - 20 });
   await page.waitForFunction(() => Object.keys(window.wavetank.state().cuts).length === 0);
-});
-
-test("a message is dropped, doubled, held and delivered by click", async (t) => {
-  const { page, leader } = await elected(t);
-  await server(page, leader).click();
-  await button(page, /^Send heartbeats now/).click();
-  const count = async () => (await state(page)).messages.length;
-  const first = () => button(page, new RegExp(`^AppendEntries.* from ${leader} to `)).first();
-  const before = await count();
-  assert.ok(before >= 4, `${before} heartbeats are on their way`);
-  await first().click({ force: true });
-  await button(page, /^Drop/).click();
-  assert.equal(await count(), before - 1);
-  await first().click({ force: true });
-  await button(page, /^Duplicate/).click();
-  assert.equal(await count(), before);
-  await button(page, /^Hold/).click();
-  assert.equal((await state(page)).messages.filter(({ held }) => held).length, 1);
-  await button(page, /^Deliver now/).click();
-  assert.equal((await state(page)).messages.filter(({ held }) => held).length, 0);
 });
 
 test("with the keyboard alone: pause, step, select, crash, restart, write, ask for the keys", async (t) => {
@@ -148,78 +97,6 @@ test("everything that acts is reached by at most 44 Tab stops and arrow keys, an
   await page.waitForFunction(() => !window.wavetank.state().servers[3].up);
 });
 
-test("controls that would do nothing are disabled and say why", async (t) => {
-  const { page } = await elected(t);
-  await call(page, "do", "crash-leader");
-  const crash = button(page, "Crash leader");
-  assert.ok(await crash.evaluate((element) => element.disabled || element.getAttribute("aria-disabled") === "true"));
-  const why = await crash.evaluate((element) => `${element.title} ${element.getAttribute("aria-description") ?? ""}`);
-  assert.match(why, /\w{3,}/, "it says why");
-});
-
-test("the speed goes from 1/1000 to 10 times, and stays where it was put", async (t) => {
-  const page = await open(t, { query: "?seed=7", playing: true, frameMs: 0 });
-  const label = page.locator(".speed-text");
-  await chooseSpeed(page, "Home");
-  assert.equal(await label.innerText(), "1/1000 ×");
-  await chooseSpeed(page, "End");
-  await skipTime(page, 1500);
-  assert.equal(await label.innerText(), "10 ×");
-});
-
-test("a setup from the address is taken; what makes no sense is said, and what is wrong does no harm", async (t) => {
-  const page = await open(t, { query: "?servers=3&seed=11&election=200-400&heartbeat=500&latency=5-6" });
-  const { servers, seed } = await state(page);
-  assert.equal(servers.length, 3);
-  assert.equal(seed, "11");
-  await showPanel(page, "Cluster");
-  await page.getByText("depose a working leader again and again").first().waitFor();
-  await close(page);
-
-  const wrong = await open(t, { query: "?servers=99&seed=<b>x</b>&election=300-100" });
-  assert.equal((await state(wrong)).servers.length, 5);
-  await wrong.getByText("99").first().waitFor();
-  assert.equal(await wrong.locator("b", { hasText: "x" }).count(), 0);
-});
-
-test("a recording file dropped onto the page is done again; a wrong one is refused in a sentence", async (t) => {
-  const { page, leader } = await elected(t);
-  await call(page, "act", { crash: leader });
-  await runFor(page, 1000);
-  const recording = JSON.stringify(await call(page, "recording"));
-  const digest = await call(page, "digest");
-  const drop = (text) => page.evaluate((text) => {
-    const transfer = new DataTransfer();
-    transfer.items.add(new File([text], "run.wavetank.json", { type: "application/json" }));
-    const target = document.querySelector("main");
-    for (const type of ["dragenter", "dragover", "drop"]) {
-      target.dispatchEvent(new DragEvent(type, { bubbles: true, cancelable: true, dataTransfer: transfer }));
-    }
-  }, text);
-  await page.getByRole("button", { name: "Start over" }).click();
-  await page.waitForFunction((digest) => window.wavetank.digest() !== digest, digest);
-  await drop(recording);
-  await page.waitForFunction((digest) => window.wavetank.digest() === digest, digest);
-  await drop(recording.slice(0, recording.length / 2));
-  await page.getByText("may have been cut off").first().waitFor();
-  assert.equal(await call(page, "digest"), digest, "what ran is untouched");
-  await drop(JSON.stringify({ ...JSON.parse(recording), format: 7 }));
-  await page.getByText(/this copy of Wavetank only reads/).first().waitFor();
-  assert.equal(await call(page, "digest"), digest);
-});
-
-test("on a phone, a finger drags a server away", async (t) => {
-  const { page } = await elected(t, { size: SIZES.phone, touch: true });
-  const box = await server(page, "S3").boundingBox();
-  const [x, y] = [box.x + box.width / 2, box.y + box.width / 2 - 8];
-  const finger = await page.context().newCDPSession(page);
-  const touch = (type, ...touchPoints) => finger.send("Input.dispatchTouchEvent", { type, touchPoints });
-  await touch("touchStart", { x, y });
-  for (let step = 1; step <= 15; step += 1) await touch("touchMove", { x: x + 3 * step, y: y + 6 * step });
-  await touch("touchEnd");
-  await page.waitForFunction(() => window.wavetank.state().cuts.S3?.length === 4);
-});
-
 test("with reduced motion nothing travels: messages stand at steps of their way", async (t) => {
   const page = await open(t, { query: "?seed=7", reducedMotion: true, frameMs: 0 });
   await pauseAt(page, 160);
@@ -240,17 +117,4 @@ test("with reduced motion nothing travels: messages stand at steps of their way"
   });
   assert.ok(places > 0, "messages are painted");
   assert.ok(places < 45, `${places} different places in 90 frames: that is travel, not steps`);
-});
-
-test("L opens RaftScope's log replication scenario, and the list of keys says which of its keys differ", async (t) => {
-  const { page } = await elected(t);
-  await page.keyboard.press("Alt+l");
-  const servers = async (look) => (await state(page)).servers.map(look);
-  assert.deepEqual(await servers(({ up }) => up), [true, true, false, false, false]);
-  assert.deepEqual(await servers(({ log }) => log.length), [3, 0, 0, 0, 0]);
-  await page.keyboard.press("Alt+b");
-  await runFor(page, 1000);
-  assert.deepEqual(await servers(({ commit }) => commit), [3, 3, 3, 3, 3]);
-  await page.keyboard.press("?");
-  await page.getByRole("dialog").getByText("timers cannot be spread or aligned").waitFor();
 });

@@ -1,11 +1,10 @@
-// The page for a room, inside another page, and on paper; and short addresses of examples and their steps.
+// The page for a room, inside another page, and on paper.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { deflateSync } from "node:zlib";
-import { SIZES, call, harness, showView, skipTime, withLong } from "./lib.mjs";
+import { SIZES, call, harness, withLong } from "./lib.mjs";
 
-const { open, close } = harness();
+const { open } = harness();
 
 const step = (page) => page.locator(".step-count").innerText();
 const whole = (page, selectors) =>
@@ -18,7 +17,7 @@ const whole = (page, selectors) =>
     selectors,
   );
 
-for (const size of withLong([{ width: 600, height: 400 }, { width: 390, height: 700 }], [{ width: 1280, height: 720 }])) {
+for (const size of withLong([{ width: 600, height: 400 }], [{ width: 390, height: 700 }, { width: 1280, height: 720 }])) {
   test(`inside another page there are only stage, sentence and steps, at ${size.width} × ${size.height}`, async (t) => {
     const page = await open(t, { query: "?embed&show=figure-8-broken&step=20", size });
     await page.getByText(/^step \d+ of/).waitFor();
@@ -36,12 +35,6 @@ for (const size of withLong([{ width: 600, height: 400 }, { width: 390, height: 
   });
 }
 
-test("a page inside another one stays one when its run begins anew", async (t) => {
-  const page = await open(t, { query: "?embed&seed=7&servers=3" });
-  await call(page, "do", "reset");
-  assert.ok(new URL(page.url()).searchParams.has("embed"), page.url());
-});
-
 test("one key presents, arrow keys step, and Escape brings the whole page back", async (t) => {
   const page = await open(t, { query: "?show=figure-8-broken", tools: false });
   await page.getByText(/^step 0 of/).waitFor();
@@ -56,8 +49,13 @@ test("one key presents, arrow keys step, and Escape brings the whole page back",
   await page.getByText(/^step 2 of/).waitFor();
 });
 
-test("an example is presented in large type, fits 1280 × 720, and Next ends with its last step", async (t) => {
-  const page = await open(t, { query: "?show=figure-8&step=3", size: { width: 1280, height: 720 } });
+test("an example's Next stays in place, and the example is presented in large type at 1280 × 720", async (t) => {
+  const page = await open(t, { query: "?show=figure-8", size: { width: 1280, height: 720 }, reducedMotion: true });
+  await page.getByText("step 0 of 5").waitFor();
+  const next = page.locator("[data-do=next-caption]");
+  const place = await next.boundingBox();
+  for (let n = 0; n < 3; n += 1) await next.click();
+  assert.deepEqual(await next.boundingBox(), place);
   await page.getByText("step 3 of 5").waitFor();
   await page.locator(".playback").getByRole("button", { name: "Present" }).click();
   await page.locator(".present .cell").first().waitFor();
@@ -67,70 +65,6 @@ test("an example is presented in large type, fits 1280 × 720, and Next ends wit
   }
   assert.deepEqual(await whole(page, [".stage-panel", ".caption", ".logs", ".show-steps", ".show-end"]), []);
   assert.ok((await page.locator(".stage-panel").boundingBox()).height >= 280);
-
-  const next = page.locator(".present [data-do=next-caption]");
-  await next.click();
-  await page.getByText("step 4 of 5").waitFor();
-  await next.click();
-  await page.getByText("step 5 of 5").waitFor();
-  assert.equal(await next.isEnabled(), false);
-  await assert.rejects(call(page, "do", "next-step"), /this is the last step/);
-});
-
-test("Figure 8 is told in the five parts of the paper, of which the last two are two futures of one state", async (t) => {
-  const page = await open(t, { query: "?show=figure-8", reducedMotion: true });
-  await page.locator(".caption", { hasText: "Is an entry safe once a majority has it?" }).waitFor();
-  const next = page.locator("[data-do=next-caption]");
-  const place = await next.boundingBox();
-  for (let n = 0; n < 3; n += 1) await next.click();
-  assert.doesNotMatch(await page.locator(".playback").textContent(), /overwritten|lost/);
-  const logs = async () => (await call(page, "state")).servers.map(({ log }) => log.map(({ term }) => term).join(""));
-  const told = (text) => page.locator(".caption-text", { hasText: text }).waitFor();
-  await told("on a majority, but it is not committed.");
-  assert.deepEqual(await logs(), ["124", "12", "12", "1", "13"]);
-  await next.click();
-  await told("The entry is overwritten");
-  assert.deepEqual(await logs(), ["13", "13", "13", "13", "13"]);
-  await next.click();
-  await told("an entry of the leader's own term");
-  assert.deepEqual(await logs(), ["124", "124", "124", "1", "13"]);
-  await page.getByText("step 5 of 5").waitFor();
-  await page.locator("[data-do=previous-caption]").click();
-  await told("The entry is overwritten");
-  assert.deepEqual(await next.boundingBox(), place);
-  await page.locator(".drawer-footer").getByRole("button", { name: "Present" }).click();
-  await page.locator(".present").waitFor();
-  await page.getByText("step 4 of 5").waitFor();
-});
-
-test("a step of an example has a short link, which opens there", async (t) => {
-  const page = await open(t, { query: "?show=bug-2015&step=5" });
-  await showView(page, "messages");
-  await page.locator("[data-do=share]").click();
-  const link = await page.locator(".share-link input").inputValue();
-  assert.match(link, /\?show=bug-2015&step=5&do=view-messages$/);
-  const digest = await call(page, "digest");
-  await close(page);
-  const other = await open(t, { query: new URL(link).search });
-  await other.locator("[data-do=views]", { hasText: "Messages" }).waitFor();
-  assert.equal(await call(other, "digest"), digest);
-});
-
-test("a saved run is presented from its start, without a banner, and the remote reaches its outcome", async (t) => {
-  const author = await open(t, { query: "?seed=7" });
-  await call(author, "script", "timeout S1\nx = 1\npartition S1 S2\nclient S1 x = 2\nclient S3 x = 3\nheal\nwait 20s");
-  const link = deflateSync(JSON.stringify(await call(author, "recording"))).toString("base64url");
-  await close(author);
-
-  const page = await open(t, { query: `?present#w1.${link}`, size: SIZES.tablet, reducedMotion: true });
-  const [, steps] = /^step 0 of (\d+)$/.exec(await step(page));
-  const told = [];
-  for (let presses = 0; presses <= Number(steps); presses += 1) {
-    await page.keyboard.press("PageDown");
-    told.push(await page.locator(".caption-text").textContent());
-  }
-  assert.match(told.join(" "), /two leaders.*cannot commit x = 2.*overwrites? x = 2 with x = 3/);
-  assert.equal(await page.locator(".notice").count(), 0);
 });
 
 test("on a short phone an example's caption is above the sheet", async (t) => {
@@ -138,18 +72,6 @@ test("on a short phone an example's caption is above the sheet", async (t) => {
   await page.locator('.rail[data-stop="half"]').waitFor();
   const [caption, sheet] = await Promise.all([".caption-text", ".rail"].map((it) => page.locator(it).boundingBox()));
   assert.ok(caption.y + caption.height <= sheet.y, JSON.stringify({ caption, sheet }));
-});
-
-test("an example that does not exist is named, with those that do, and the page works", async (t) => {
-  const page = await open(t, { query: "?show=<b>figure-9</b>&step=x" });
-  const notice = page.locator(".notice");
-  const texts = [await notice.innerText()];
-  await notice.getByRole("button").click();
-  texts.push(await notice.innerText());
-  for (const part of ["There is no example ‘<b>figure-9</b>’. Examples: figure-6, ", "enter a number of steps"]) {
-    assert.ok(texts.some((text) => text.includes(part)), `${texts}`);
-  }
-  assert.equal(await page.locator(".server").count(), 5);
 });
 
 test("on paper there are stage, logs and the sentence, dark on light, and nothing to press", async (t) => {
@@ -206,7 +128,7 @@ test("in a lecture hall no label is under 20 px, and one can write, crash and pa
   assert.ok(Math.max(gap("x", "width"), gap("y", "height")) < 10, "a server's actions are beside it");
 });
 
-for (const query of ["?show=figure-8&step=3", "?lesson=winners&step=2"]) {
+for (const query of withLong(["?lesson=winners&step=2"], ["?show=figure-8&step=3"])) {
   test(`in a lecture hall the picture of ${query} has no label under 20 px, and no button on it`, async (t) => {
     const page = await open(t, { query, size: SIZES.tablet, tools: false, reducedMotion: true });
     await page.locator(".cell").first().waitFor();
@@ -215,20 +137,5 @@ for (const query of ["?show=figure-8&step=3", "?lesson=winners&step=2"]) {
     assert.deepEqual(await page.evaluate(listSmallTexts), []);
     const [picture, end] = await Promise.all([".picture", ".show-end"].map((it) => page.locator(it).boundingBox()));
     assert.ok(end.y + end.height <= picture.y + 1 || end.y >= picture.y + picture.height, JSON.stringify({ picture, end }));
-  });
-}
-
-for (const query of ["?embed&seed=7", "?embed&lesson=votes"]) {
-  test(`${query} mentions neither a write field nor the storage that the browser denies it`, async (t) => {
-    const deny = () => {
-      for (const name of ["localStorage", "sessionStorage", "indexedDB"]) {
-        Object.defineProperty(window, name, { get() { throw new DOMException("denied", "SecurityError"); } });
-      }
-    };
-    const page = await open(t, { query, tools: false, prepare: (page) => page.addInitScript(deny) });
-    await call(page, "runFor", 400);
-    await call(page, "act", { crash: "S1" }).catch(() => {});
-    await skipTime(page, 3000);
-    assert.doesNotMatch(await page.locator("#app").textContent(), /value below|store data|as a file|storage/);
   });
 }

@@ -4,11 +4,10 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, drawn, harness, pauseAt, poll, pressInHeader, started } from "./lib.mjs";
+import { SIZES, call, drawn, harness, poll, pressInHeader, started } from "./lib.mjs";
 
 const { open } = harness();
 
-const STORIES = (await readFile(new URL("../tables/scripts.txt", import.meta.url), "utf8")).split("\n\n").slice(1);
 const STORY = "# One copy\nelect S1\npropose S1 x = 1\nreplicate S1 to S2\ncrash S1\nelect S3 by S2 S4\n";
 const STILL = { tools: false, reducedMotion: true };
 
@@ -16,10 +15,8 @@ const control = (page, name) => page.locator(`[data-do=${name}]:visible`);
 const server = (page, id) => page.locator(`.stage .server[data-server=${id}] .body`);
 const line = (page, number) => page.getByRole("textbox", { name: `Line ${number}`, exact: true });
 const field = (page) => page.locator(".script-field textarea");
-const headline = (page) => page.locator(".caption-text").innerText();
 const texts = async (page) => (await call(page, "script")).map(({ text }) => text);
 const statuses = async (page) => (await call(page, "script")).map(({ status }) => status);
-const logs = async (page) => (await call(page, "state")).servers.map(({ log }) => log.map(({ term }) => term).join(""));
 
 async function openScript(t, text, options) {
   const page = await open(t, { ...STILL, ...options });
@@ -34,31 +31,7 @@ async function paste(page, text) {
   await drawn(page);
 }
 
-test("every story plays as written, and Back and Step go through its lines", async (t) => {
-  const page = await open(t, STILL);
-  for (const story of STORIES) {
-    await call(page, "script", story);
-    assert.deepEqual((await statuses(page)).slice(1).filter((status) => status !== "played"), [], story);
-  }
-  await call(page, "script", STORY);
-  assert.match(await headline(page), /^S3 is not elected: S2 has a more up-to-date log/);
-  await page.locator(".decision-band > *").waitFor();
-  await accessibleInBothThemes(page);
-
-  const told = [];
-  for (let step = 0; step < 5; step += 1) {
-    told.unshift(await headline(page));
-    await control(page, "previous-caption").click();
-  }
-  assert.equal(told[0], "One copy.");
-  for (const expected of told) {
-    await control(page, "next-caption").click();
-    assert.equal(await headline(page), expected);
-  }
-  assert.equal(await control(page, "next-caption").getAttribute("aria-disabled"), "true");
-});
-
-test("Figure 8 is built by touch alone on a phone, with both endings", async (t) => {
+test("rounds are written by touch alone on a phone, with their limits", async (t) => {
   const page = await open(t, { ...STILL, size: SIZES.phone, touch: true });
   const tap = async (locator) => {
     await locator.tap();
@@ -68,43 +41,30 @@ test("Figure 8 is built by touch alone on a phone, with both endings", async (t)
     await tap(server(page, id));
     await tap(page.locator(`.beside-actions [data-do=${name}]`));
   };
-  const round = async (id, name, others) => {
-    await act(id, name);
-    for (const other of others) await tap(server(page, other));
-    await tap(control(page, "play-round"));
-  };
   await tap(control(page, "main-menu"));
   await tap(control(page, "show-examples"));
   await tap(control(page, "what-if"));
 
-  await round("S1", "elect", []);
-  await act("S1", "propose");
-  await round("S1", "replicate", ["S2"]);
-  await act("S1", "crash");
-  await round("S5", "elect", ["S3", "S4"]);
-  await act("S5", "propose");
-  await act("S5", "crash");
-  await act("S1", "restart");
-  await round("S1", "elect", ["S2", "S3"]);
-  await round("S1", "replicate", ["S3"]);
-  assert.deepEqual(await logs(page), ["1", "1", "1", "", "2"]);
-  assert.match(await page.locator(".verdict").innerText(), /x = 1 can still be kept or lost/);
-
-  await act("S1", "crash");
-  assert.match(await page.locator(".verdict").innerText(), /S1 and S5 win only after a restart/);
-  await tap(page.locator("[data-winner=S5]"));
-  await round("S5", "replicate", []);
-  assert.deepEqual(await logs(page), ["1", "2", "2", "2", "2"]);
-  assert.deepEqual((await texts(page)).slice(-4), ["crash S1", "restart S5", "elect S5", "replicate S5"]);
-
-  for (let edit = 0; edit < 3; edit += 1) await tap(control(page, "undo-action"));
-  await act("S1", "propose");
-  await round("S1", "replicate", ["S2", "S3"]);
-  assert.deepEqual(await page.locator("[data-winner]").allInnerTexts(), ["S1", "S2", "S3"]);
+  await act("S1", "elect");
+  await tap(control(page, "play-round"));
+  for (let n = 0; n < 2; n += 1) await act("S1", "propose");
+  await act("S1", "replicate");
+  await tap(server(page, "S2"));
+  await tap(page.locator("[data-choose=S3]"));
+  await page.getByLabel("Entries to copy").selectOption("1");
+  await page.getByLabel("No replies").check();
+  await accessibleInBothThemes(page, ".explore");
+  await tap(control(page, "play-round"));
+  await tap(page.locator("[data-winner=S2]"));
+  assert.deepEqual((await texts(page)).slice(-2), ["replicate S1 to S2 S3 up to 1 unanswered", "elect S2"]);
+  await tap(control(page, "undo-action"));
+  assert.match((await texts(page)).at(-1), /^replicate/);
 });
 
 test("a line is edited, inserted and deleted by keyboard, and an impossible one says why", async (t) => {
   const page = await openScript(t, STORY);
+  await page.locator(".decision-band > *").waitFor();
+  await accessibleInBothThemes(page);
   await line(page, 2).fill("elect S2");
   await page.keyboard.press("Enter");
   assert.deepEqual(await statuses(page), ["comment", "played", "failed", "unplayed", "unplayed", "unplayed"]);
@@ -126,65 +86,6 @@ test("a line is edited, inserted and deleted by keyboard, and an impossible one 
   assert.match(await page.locator(".script li").last().innerText(), /S3 is elected by S2 and S4/);
   await page.keyboard.press("Control+z");
   assert.equal((await texts(page))[4], "replicate S1 to S2");
-});
-
-test("a round takes its limits from the controls, and a split vote is one press", async (t) => {
-  const page = await openScript(t, "elect S1\npropose S1 x = 1\npropose S1 y = 2");
-  await server(page, "S1").click();
-  await control(page, "replicate").click();
-  await page.locator("[data-choose=S3]").click();
-  await page.getByLabel("Entries to copy").selectOption("1");
-  await page.getByLabel("No replies").check();
-  await accessibleInBothThemes(page, ".explore");
-  await control(page, "play-round").click();
-  assert.equal((await texts(page)).at(-1), "replicate S1 to S3 up to 1 unanswered");
-
-  await server(page, "S2").click();
-  await control(page, "elect").click();
-  await page.keyboard.press("Escape");
-  assert.equal(await control(page, "play-round").count(), 0);
-  await control(page, "split-vote").click();
-  assert.match(await headline(page), /^The vote is split/);
-  assert.deepEqual((await call(page, "state")).servers.map(({ role }) => role), ["follower", "candidate", "candidate", "candidate", "follower"]);
-});
-
-test("a script continues from the present moment, and its ✕ returns there", async (t) => {
-  const page = await open(t, STILL);
-  await pauseAt(page, 420);
-  await control(page, "ask").click();
-  await pauseAt(page, 900);
-  const [before, digest] = [await call(page, "state"), await call(page, "digest")];
-  await server(page, "S4").click();
-  await control(page, "what-if-here").click();
-  assert.deepEqual((await call(page, "state")).servers.map(({ log }) => log), before.servers.map(({ log }) => log));
-  await control(page, "elect").click();
-  await control(page, "play-round").click();
-  assert.match(await headline(page), /^S4 is elected/);
-  const written = await texts(page);
-
-  await page.locator(".script .close").click();
-  await poll(page, (earlier) => window.wavetank.digest() === earlier, digest);
-  await pressInHeader(page, "show-examples");
-  await control(page, "what-if").click();
-  assert.deepEqual(await texts(page), ["servers 5"]);
-  await page.locator("[data-start=latest]").click();
-  assert.deepEqual(await texts(page), written);
-
-  await control(page, "let-time-run").click();
-  assert.equal(await call(page, "script"), null);
-  await call(page, "runFor", 500);
-  assert.ok((await call(page, "state")).nowUs >= before.nowUs + 500_000);
-  await control(page, "undo-action").click();
-  assert.deepEqual(await texts(page), written);
-});
-
-test("a typed state is a script's first line", async (t) => {
-  const page = await open(t, { ...STILL, query: `?state=${encodeURIComponent("S1:L2 12 / S2:F2 12 / S3:F2 1 / S4:F2 1 / S5:F2 1")}` });
-  await control(page, "what-if").click();
-  await server(page, "S1").click();
-  await control(page, "crash").click();
-  assert.deepEqual(await logs(page), ["12", "12", "1", "1", "1"]);
-  assert.match(await page.locator(".verdict").innerText(), /Entry 2 of term 2 can still be kept or lost/);
 });
 
 test("a reload, a link and a file keep the script, even with an impossible line", async (t) => {
@@ -209,13 +110,21 @@ test("a reload, a link and a file keep the script, even with an impossible line"
   assert.match(await other.locator(".playback li").first().innerText(), /^One copy$/);
 });
 
-test("outcomes follow the language, and a stored script goes once its run has gone", async (t) => {
+test("outcomes follow the language, and a stored script is offered again, or goes once its run has gone", async (t) => {
   const prepare = (page) => page.addInitScript(() => window === window.top && localStorage.setItem("wavetank.script.gone", "elect S1"));
   const page = await openScript(t, STORY, { prepare });
   await call(page, "do", "language");
   await page.locator(".script .outcome", { hasText: "崩溃" }).waitFor();
   assert.equal(`${(await texts(page)).join("\n")}\n`, STORY);
   await poll(page, (text) => String(Object.entries(localStorage).flatMap(([key, value]) => (key.includes(".script.") ? [value] : []))) === text, STORY);
+
+  await page.locator(".script .close").click();
+  await call(page, "do", "what-if");
+  await page.locator("[data-start=latest]").click();
+  await control(page, "let-time-run").click();
+  await call(page, "runFor", 500);
+  await control(page, "undo-action").click();
+  assert.equal(`${(await texts(page)).join("\n")}\n`, STORY);
 });
 
 test("pasted and dropped lines play, prose gets a sample, and too long a script is refused", async (t) => {

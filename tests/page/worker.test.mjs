@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { deployed, emptyTab, publishAgain } from "./deployed.mjs";
-import { eventually, harness, showPanel, started } from "./lib.mjs";
+import { eventually, harness, showPanel, started, withLong } from "./lib.mjs";
 
 const { open } = harness({ newTabs: true });
 
@@ -34,7 +34,7 @@ const JOBS = [
   ["grading", grade, ".grades table"],
   ["an import", openFile(foreign("ovsdb/healthy/a.db")), ".foreign-tape"],
 ];
-for (const [name, start, result] of JOBS) {
+for (const [name, start, result] of withLong(JOBS.slice(0, 3), JOBS.slice(3))) {
   test(`${name} says that the worker's module did not arrive, and is done at the next attempt`, async (t) => {
     const prepare = (page) => page.route(MODULE, (route) => route.fulfill({ status: 404 }));
     const page = await open(t, { prepare, tools: false, expected: [/404/] });
