@@ -8,6 +8,9 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlElement, Node};
 
+#[cfg(test)]
+pub use super::simulated_sandbox::taken_parts;
+
 // What `static/write/main.js` offers, once `load` has succeeded.
 #[wasm_bindgen]
 extern "C" {
@@ -18,6 +21,7 @@ extern "C" {
     #[wasm_bindgen(catch, js_namespace = wavetankWrite, js_name = takePart)]
     pub fn take_part(language: &str, code: &str, stage: u8) -> Result<String, JsValue>;
     /// Lists the stages for which the code is marked as using the reference solution.
+    #[cfg(not(test))]
     #[wasm_bindgen(js_namespace = wavetankWrite, js_name = takenParts)]
     pub fn taken_parts(code: &str) -> Vec<u32>;
 

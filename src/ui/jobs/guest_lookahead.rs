@@ -1,17 +1,21 @@
 //! Runs a learner's servers in the sandbox slightly ahead of the displayed time, so that the run can be
 //! watched live, and has the displayed step traced.
 
-use super::sandbox::{CodeSandbox, SandboxError};
+use super::sandbox::SandboxError;
+#[cfg(test)]
+use super::simulated_sandbox::{CodeSandbox, TimeoutFuture, spawn_loop as spawn_local};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::ServerId;
 use crate::timeline::{BranchId, Timeline};
-use crate::ui::browser::host::spawn_local;
 use crate::ui::state::run_store::{NoticeKind, RunStore, SelectedItem};
-use gloo_timers::future::TimeoutFuture;
 use std::rc::Rc;
 use wavetank_guest::live_run::{LIVE_STEPS_MAX, LearnerCodeRunRequest, LearnerCodeRunResult};
 use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestResult};
 use wavetank_guest::{CourseStage, ShownStep, StepLines};
+#[cfg(not(test))]
+use {
+    super::sandbox::CodeSandbox, crate::ui::browser::host::spawn_local, gloo_timers::future::TimeoutFuture,
+};
 
 /// The minimum lead of the sandbox over the display, in virtual microseconds. It is topped up when half is
 /// used.

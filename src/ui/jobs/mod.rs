@@ -11,5 +11,7 @@ mod linearizability;
 pub mod log_import;
 pub mod run_export;
 pub mod sandbox;
+#[cfg(test)]
+pub mod simulated_sandbox;
 mod teacher_jobs;
 pub mod worker;

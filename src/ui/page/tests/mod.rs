@@ -41,3 +41,8 @@ mod manual_links;
 mod teachers_lessons;
 
 // group e
+mod assumptions;
+mod guest_recordings;
+mod write_live;
+mod write_results;
+mod write_screen;

@@ -9,7 +9,11 @@ use crate::sim::Setup;
 use crate::timeline::RunDocument;
 use crate::ui::browser::files;
 use crate::ui::browser::host::spawn_local;
-use crate::ui::jobs::sandbox::{CodeSandbox, SandboxError};
+#[cfg(not(test))]
+use crate::ui::jobs::sandbox::CodeSandbox;
+use crate::ui::jobs::sandbox::SandboxError;
+#[cfg(test)]
+use crate::ui::jobs::simulated_sandbox::CodeSandbox;
 use crate::ui::jobs::{editor_bindings, guest_lookahead};
 use crate::ui::runs::examples::{self, Opening};
 use crate::ui::runs::new_run;

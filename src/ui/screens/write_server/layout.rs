@@ -121,13 +121,13 @@ fn draw_outdated(store: &WriteServerStore, run: Option<&ShownRun>, code: &str) -
 }
 
 #[derive(PartialEq, Properties)]
-struct ServerEditorLayoutProps {
-    isolation_problem: Option<String>,
+pub struct ServerEditorLayoutProps {
+    pub isolation_problem: Option<String>,
 }
 
 /// The screen's content, once the editor's scripts have loaded.
 #[component]
-fn ServerEditorLayout(props: &ServerEditorLayoutProps) -> Html {
+pub fn ServerEditorLayout(props: &ServerEditorLayoutProps) -> Html {
     let page = use_page();
     let screen = use_memo((), |()| ServerEditorController::new(page.clone()));
     use_signal(&screen.store.changed);

@@ -18,3 +18,8 @@ mod tests;
 pub use file_menu::open_file;
 pub use guest_badge::GuestServersBadge;
 pub use layout::WriteYourOwn;
+#[cfg(test)]
+pub use {
+    code_run_controller::ServerEditorController, layout::ServerEditorLayout, shown_run::LiveScene,
+    source::shown_step, stage_guide::open_stage_lesson, store::LearnerCodeTestOutcome,
+};

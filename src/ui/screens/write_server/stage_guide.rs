@@ -6,6 +6,7 @@ use super::file_menu::show_replaced;
 use super::store::stage_number;
 use crate::i18n::{LocalizedText, say};
 use crate::ui::jobs::editor_bindings;
+use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::run_store::NoticeKind;
 use crate::ui::widgets::html_builders::{element, join, wrap_in_element};
 use crate::ui::widgets::localized_html::IntoHtml;
@@ -16,6 +17,10 @@ use yew::prelude::*;
 /// The lesson that teaches each stage.
 const LESSONS: [&str; 7] =
     ["elections", "split-votes", "faults", "log-matching", "replication", "persistence", "figure-8"];
+
+pub fn open_stage_lesson(page: &PageHandle, stage: CourseStage) {
+    page.open_lesson(LESSONS[stage as usize - 1], 0);
+}
 
 /// Draws a text, with the parts between backticks as code.
 pub fn draw_inline_code(text: &str) -> Html {
@@ -61,7 +66,7 @@ fn hints(screen: &ServerEditorController, stage: CourseStage, can_skip: bool) ->
 /// Draws the rules, the lesson link and the hints for a stage of the course.
 pub fn draw_guide(screen: &ServerEditorController, stage: CourseStage, assigned: &AssignedStages) -> Html {
     let page = screen.page.clone();
-    let onclick = move |_: MouseEvent| page.open_lesson(LESSONS[stage as usize - 1], 0);
+    let onclick = move |_: MouseEvent| open_stage_lesson(&page, stage);
     let rules = draw_list_items(screen, say!("course-figure", stage = stage_number(stage)));
     html! {
         <section class="write-guide" key={stage_number(stage)}>
