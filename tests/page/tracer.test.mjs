@@ -1,4 +1,5 @@
-// The lines that a JavaScript server ran, from both tracers: the kit's in Node, and the page's in its sandbox.
+// The lines that a JavaScript server ran, from both tracers: the kit's and the page's. The page's runs in Node too, and
+// for what depends on the engine in its sandbox.
 // The tests need no built site. They bundle static/write beside a mock judge, which only passes inputs on.
 
 import assert from "node:assert/strict";
@@ -9,7 +10,7 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { bundle } from "../../static/write/build.mjs";
 import { ENGINES } from "./engines.mjs";
-import { withLong } from "./lib.mjs";
+import { UNLESS_LONG, withLong } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 import { CASES, STARTS } from "./tracer_cases.mjs";
 
@@ -40,6 +41,8 @@ before(async () => {
   writeFileSync(join(folder, "index.html"), '<!doctype html><link rel="icon" href="data:,"><body>');
   writeFileSync(join(folder, "judge.js"), "let wasm_bindgen = { initSync() {}, work: (job, _, ask) => `[${JSON.parse(job).map((line) => ask(line) ?? null)}]` };");
   writeFileSync(join(folder, "judge_bg.wasm"), "\0asm\x01\0\0\0");
+  writeFileSync(join(folder, "write/package.json"), '{ "type": "module" }');
+  writeFileSync(join(folder, "runtime.mjs"), `await (${runPageRuntime})();`);
   site = await serve(folder, { compress: false });
 });
 
@@ -53,6 +56,25 @@ function askNode(source, inputs, flags = []) {
   const { stdout, stderr, status } = spawnSync(process.execPath, [...flags, "server.mjs"], { cwd: folder, input: toLines([HELLO, ...inputs]).join("\n"), encoding: "utf8" });
   assert.equal(status, 0, stderr);
   return stdout.trim().split("\n").slice(1).map((line) => JSON.parse(line));
+}
+
+/** Runs in Node, and gives the page's runtime what it needs of a browser. */
+async function runPageRuntime() {
+  const { readFileSync, writeFileSync } = await import("node:fs");
+  const [source, lines] = JSON.parse(readFileSync(0, "utf8"));
+  delete globalThis.process;
+  // Node imports no blob: address.
+  globalThis.Blob = Array;
+  URL.createObjectURL = ([[text]]) => `data:text/javascript;base64,${Buffer.from(text).toString("base64")}`;
+  const { prepare } = await import("./write/javascript.js");
+  const answer = await (await prepare(readFileSync("write/tracer.js", "utf8")))(source);
+  writeFileSync("answers.json", `[${lines.map((line) => answer(line))}]`);
+}
+
+function askPageRuntime(source, inputs) {
+  const { stderr, status } = spawnSync(process.execPath, ["runtime.mjs"], { cwd: folder, input: JSON.stringify([source, toLines(inputs)]), encoding: "utf8" });
+  assert.equal(status, 0, stderr);
+  return JSON.parse(readFileSync(join(folder, "answers.json"), "utf8"));
 }
 
 /** Runs in the page. */
@@ -109,6 +131,31 @@ function playSolution() {
   ];
 }
 
+/** These depend on the engine's stack, or on the globals that the sandbox locks. */
+function defineEngineTests(ask) {
+  test("the solution answers as it does untraced, and each change and effect has a line", async () => {
+    const source = readFileSync(new URL("../guest/solution.mjs", import.meta.url), "utf8");
+    const [, ...steps] = await trace(ask, source, [{ in: "hello" }, ...playSolution().map(traced)]);
+    const lines = source.split("\n");
+    for (const { line, changed = {}, did } of steps.flat()) {
+      for (const field of Object.keys(changed)) assert.ok(lines[line - 1].includes(`this.${field}`), `${field}, line ${line}`);
+      if (did) assert.match(lines[line - 1], /this\.io\./);
+    }
+    const answers = await ask(source, playSolution());
+    assert.deepEqual(steps.map((ran) => ran.flatMap(({ did = [] }) => did)), answers.map((answer) => [...answer.do.keys()]));
+  });
+
+  test("a long loop and a deep recursion have no lines, and the next step has", async () => {
+    const source = server(`onCommand(command, depth = 0) {
+      if (command === "loop") for (let n = 0; n < 1e6; n++) this.n = n;
+      if (command === "deep" && depth < 3000) this.onCommand(command, depth + 1);
+    }`);
+    const [loop, deep] = ["loop", "deep"].map((command) => traced({ ...COMMAND, command }));
+    const steps = await trace(ask, source, [traced(START), loop, COMMAND, traced(COMMAND), deep]);
+    assert.deepEqual(steps.map(Boolean), [true, false, false, true, false]);
+  });
+}
+
 function defineTests(ask, isPage) {
   const traceCommand = async (source) => (await trace(ask, source, [traced(START), traced(COMMAND)]))[1];
 
@@ -141,28 +188,6 @@ function defineTests(ask, isPage) {
     ].map((entry) => ({ file: "server.mjs", ...entry })));
   });
 
-  test("the solution answers as it does untraced, and each change and effect has a line", async () => {
-    const source = readFileSync(new URL("../guest/solution.mjs", import.meta.url), "utf8");
-    const [, ...steps] = await trace(ask, source, [{ in: "hello" }, ...playSolution().map(traced)]);
-    const lines = source.split("\n");
-    for (const { line, changed = {}, did } of steps.flat()) {
-      for (const field of Object.keys(changed)) assert.ok(lines[line - 1].includes(`this.${field}`), `${field}, line ${line}`);
-      if (did) assert.match(lines[line - 1], /this\.io\./);
-    }
-    const answers = await ask(source, playSolution());
-    assert.deepEqual(steps.map((ran) => ran.flatMap(({ did = [] }) => did)), answers.map((answer) => [...answer.do.keys()]));
-  });
-
-  test("a long loop and a deep recursion have no lines, and the next step has", async () => {
-    const source = server(`onCommand(command, depth = 0) {
-      if (command === "loop") for (let n = 0; n < 1e6; n++) this.n = n;
-      if (command === "deep" && depth < 3000) this.onCommand(command, depth + 1);
-    }`);
-    const [loop, deep] = ["loop", "deep"].map((command) => traced({ ...COMMAND, command }));
-    const steps = await trace(ask, source, [traced(START), loop, COMMAND, traced(COMMAND), deep]);
-    assert.deepEqual(steps.map(Boolean), [true, false, false, true, false]);
-  });
-
   test("a loop that never stops calling io ends with the same error", async () => {
     await traceCommand(server("onCommand() { for (;;) this.io.apply(1); }"));
   });
@@ -187,6 +212,7 @@ function defineTests(ask, isPage) {
 
 describe("tracing in Node", () => {
   const traceCommand = defineTests(askNode, false);
+  defineEngineTests(askNode);
 
   test("the learner's other files have lines, and libraries have none", async () => {
     mkdirSync(join(folder, "node_modules/library"), { recursive: true });
@@ -208,6 +234,21 @@ describe("tracing in Node", () => {
   });
 });
 
+function definePageTests(ask) {
+  const traceCommand = defineTests(ask, true);
+
+  test("a file that must be a module has no lines", async () => {
+    assert.equal(await traceCommand(server("onCommand() {}", "await 0;")), undefined);
+  });
+
+  test("a twin that answers differently gives no lines", async () => {
+    const members = "get nextIndex() { this.reads = (this.reads ?? 0) + 1; return { S2: this.reads }; } onCommand() {}";
+    assert.equal(await traceCommand(server(members)), undefined);
+  });
+}
+
+describe("the page's tracer in Node", () => definePageTests(askPageRuntime));
+
 for (const engine of withLong(ENGINES.slice(0, 1), ENGINES.slice(1))) {
   describe(`tracing in ${engine.name}`, { skip: engine.skip }, () => {
     let page;
@@ -219,15 +260,7 @@ for (const engine of withLong(ENGINES.slice(0, 1), ENGINES.slice(1))) {
       }
       return JSON.parse(await page.evaluate(runInSandbox, source, toLines(inputs)));
     }
-    const traceCommand = defineTests(ask, true);
-
-    test("a file that must be a module has no lines", async () => {
-      assert.equal(await traceCommand(server("onCommand() {}", "await 0;")), undefined);
-    });
-
-    test("a twin that answers differently gives no lines", async () => {
-      const members = "get nextIndex() { this.reads = (this.reads ?? 0) + 1; return { S2: this.reads }; } onCommand() {}";
-      assert.equal(await traceCommand(server(members)), undefined);
-    });
+    defineEngineTests(ask);
+    if (!UNLESS_LONG) definePageTests(ask);
   });
 }
