@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DIST } from "./lib.mjs";
 import { serve, unpackXz } from "./serve.mjs";
+import { listFiles } from "./sizes.mjs";
 
 /** A file of the published page, unpacked if it is packed. */
 export async function readUnpacked(name) {
@@ -12,11 +13,33 @@ export async function readUnpacked(name) {
   return name.endsWith(".xz") ? unpackXz(bytes) : bytes;
 }
 
-/** A copy of the page in a folder of its own, at a sub-path, as GitHub Pages serves it. */
-export async function deployed(t, base = "/wavetank/", options = {}) {
+/** The files that a page needs to start, a lesson, and a page of the manual. */
+const START_FILES = /^((boot|page|words|icon)-\w+\.\w+|fonts\/.+|lessons\/en\/elections\.md|manual\/page\.html)$/;
+/** Takes the place of the page's module, which is most of the cost of loading and storing the site. */
+const EMPTY_MODULE = "\0asm\x01\0\0\0";
+const EMPTY_PAGE = 'export default () => document.querySelector("#app").replaceChildren(document.createElement("main"));';
+
+/** Copies the real loader and service worker, around a page that does nothing. */
+export async function copyEmptyPage(folder) {
+  const files = (await listFiles(DIST)).filter((name) => START_FILES.test(name));
+  for (const name of [...files, "index.html"]) await cp(join(DIST, name), join(folder, name));
+  await writeFile(join(folder, files.find((name) => /^page-\w+\.js$/.test(name))), EMPTY_PAGE);
+  await writeFile(join(folder, files.find((name) => /^page-\w+\.(xz|wasm)$/.test(name))), EMPTY_MODULE);
+  const worker = await readFile(join(DIST, "offline.js"), "utf8");
+  await writeFile(join(folder, "offline.js"), worker.replace(/^self\.FILES = .*/, `self.FILES = ${JSON.stringify(files)};`));
+}
+
+/** A copy of the page in a folder of its own, at a sub-path, as GitHub Pages serves it. With `isEmpty`, it is an empty page. */
+export async function deployed(t, base = "/wavetank/", { isEmpty = false, ...options } = {}) {
   const folder = await mkdtemp(join(tmpdir(), "wavetank-"));
-  await cp(DIST, folder, { recursive: true });
-  const server = await serve(folder, { base, compress: false, ...options });
+  await (isEmpty ? copyEmptyPage(folder) : cp(DIST, folder, { recursive: true }));
+  async function intercept(path, body, response) {
+    await options.intercept?.(path, body, response);
+    // Its type says that a module is not packed.
+    const isModule = body.length === EMPTY_MODULE.length && String(body) === EMPTY_MODULE;
+    if (isModule && !response.headersSent) response.writeHead(200, { "content-type": "application/wasm", "cache-control": "max-age=600" }).end(body);
+  }
+  const server = await serve(folder, { base, compress: false, ...options, intercept });
   t.after(async () => {
     await server.close();
     await rm(folder, { recursive: true });

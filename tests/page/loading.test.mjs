@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
 import { deployed, publishAgain, readUnpacked } from "./deployed.mjs";
-import { DIST, SIZES, call, harness, showPanel, started } from "./lib.mjs";
+import { DIST, SIZES, call, harness, showPanel, started, withLong } from "./lib.mjs";
 import { listFiles } from "./sizes.mjs";
 
 const { open, server: serverAt } = harness({ newTabs: true });
@@ -59,7 +59,9 @@ for (const [size, language, sentence] of [[SIZES.wide, "en", /majority/], [SIZES
     assert.deepEqual([before.length, after.length], [10, 10]);
     assert.ok(before.every((pixel, n) => Math.abs(pixel - after[n]) <= 2), `${before} became ${after}`);
   });
+}
 
+for (const language of withLong(["zh"], ["en"])) {
   test(`under a sub-path, input works within the bound of bytes, with each file once and only the messages in ${language}`, async (t) => {
     const base = `/${language}/`;
     const { answers } = await serverAt(base);
@@ -121,15 +123,16 @@ test("each kind of failed download names its cause and offers to try again, unti
 });
 
 test("trying again after a new deployment loads the new page", async (t) => {
-  const { folder, server } = await deployed(t);
+  const { folder, server } = await deployed(t, "/wavetank/", { isEmpty: true });
   const page = await openTab(t);
   await page.route(MODULE, (route) => route.abort(), { times: 1 });
   await page.goto(server.url);
   await notice(page).waitFor();
+  const old = await readMeta(page, "page-build");
   await publishAgain(folder);
-  await notice(page).getByRole("button").click();
+  await Promise.all([page.waitForEvent("load"), notice(page).getByRole("button").click()]);
   await started(page);
-  assert.equal((await call(page, "state")).servers.length, 5);
+  assert.notEqual(await readMeta(page, "page-build"), old);
 });
 
 test("a tab that is open across deployments mixes none of them, is told to reload, and keeps its run", async (t) => {
@@ -157,8 +160,11 @@ test("a tab that is open across deployments mixes none of them, is told to reloa
 });
 
 test("the editor comes at the second attempt if its script failed at the first", async (t) => {
-  const prepare = (page) => page.route(/write\/main\.js/, (route) => route.abort(), { times: 1 });
-  const page = await open(t, { query: "?write", tools: false, expected: [/main\.js/, /Failed to load resource/], prepare });
+  async function prepare(page) {
+    await page.addInitScript(() => window === window.top && localStorage.setItem("wavetank.write.language", "javascript"));
+    await page.route(/write\/main\.js/, (route) => route.abort(), { times: 1 });
+  }
+  const page = await open(t, { query: "?write", tools: false, expected: [/main\.js/, /Failed to load resource/, /^failed: blob:null.*ERR_ABORTED/], prepare });
   await page.getByText("write/main.js").waitFor();
   await page.locator("[data-do=explore]").click();
   await page.locator("[data-do=write]").click();

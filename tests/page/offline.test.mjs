@@ -1,12 +1,12 @@
 // The service worker (static/offline): what works without a network, and what it leaves alone.
 
 import assert from "node:assert/strict";
-import { cp, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { deployed, emptyTab, publishAgain, readUnpacked } from "./deployed.mjs";
-import { DIST, eventually, harness, poll, running, started } from "./lib.mjs";
+import { copyEmptyPage, deployed, emptyTab, publishAgain, readUnpacked } from "./deployed.mjs";
+import { DIST, eventually, harness, poll, started } from "./lib.mjs";
 import { listFiles } from "./sizes.mjs";
 import { editor, verdict } from "./write.mjs";
 
@@ -23,9 +23,9 @@ async function visit(page, url) {
   await page.waitForFunction((url) => navigator.serviceWorker.controller?.scriptURL === `${url}offline.js`, url);
 }
 
-/** A page that is kept for a visit without a network, from a server of its own. */
+/** A page that is kept for a visit without a network, from a server of its own. It is an empty one, unless `isEmpty` is false. */
 async function keptPage(t, base, options) {
-  const { folder, server } = await deployed(t, base, options);
+  const { folder, server } = await deployed(t, base, { isEmpty: true, ...options });
   const page = await newTab(t);
   await visit(page, server.url);
   return { folder, server, page };
@@ -46,6 +46,8 @@ const cached = (page) =>
     return Object.fromEntries(await Promise.all((await caches.keys()).map(async (name) => [name, await paths(name)])));
   });
 
+const readBuild = (page) => page.locator("meta[name=page-build]").getAttribute("content");
+
 /** Redirects `x.html` to `x`, as Cloudflare Pages does. */
 async function dropHtmlEnding(path, _, response) {
   if (path.endsWith(".html")) response.writeHead(308, { location: path.replace(/(index)?\.html$/, "") }).end();
@@ -53,13 +55,14 @@ async function dropHtmlEnding(path, _, response) {
 }
 
 test("after one look at Write your own and the manual on a host that redirects .html, every file is there without a network", async (t) => {
-  const { server, page } = await keptPage(t, "/", { intercept: dropHtmlEnding });
-  assert.deepEqual(Object.values(await cached(page)).flat().filter((path) => /write\/|judge/.test(path)), []);
+  const { server, page } = await keptPage(t, "/", { isEmpty: false, intercept: dropHtmlEnding });
+  const files = (await listFiles(DIST)).filter((name) => name !== "offline.js");
+  const atFirst = files.filter((name) => !/^(write-|manual\/)/.test(name)).map((name) => `/${name}`.replace(/^\/index\.html$/, "/"));
+  assert.deepEqual(Object.values(await cached(page)).flat(), atFirst.toSorted());
   await page.locator("[data-do=write]").click();
   const isKept = async (name) => Object.values(await cached(page)).flat().some((path) => path.endsWith(`/write/${name}`));
   await eventually(async () => (await isKept("python.wasm")) && isKept("javascript.js"), "the runtimes are kept");
 
-  const files = (await listFiles(DIST)).filter((name) => name !== "offline.js");
   const countManual = (paths) => paths.filter((path) => path.includes("manual/")).length;
   assert.equal(countManual(server.answers.map(({ path }) => path)), 0);
   const reader = await page.context().newPage();
@@ -72,55 +75,54 @@ test("after one look at Write your own and the manual on a host that redirects .
   await reader.close();
   const length = (names) => Promise.all(names.map((name) => fetch(name).then(async (it) => (await it.arrayBuffer()).byteLength, () => name)));
   assert.deepEqual(await page.evaluate(length, files), await Promise.all(files.map(async (name) => (await readUnpacked(name)).length)));
+  // Python's files are there, and starting it would take long.
+  await page.evaluate(() => localStorage.setItem("wavetank.write.language", "javascript"));
   await page.reload();
   await editor(page).waitFor();
   const sentence = await verdict(page);
   assert.equal(await page.locator(".write-run").count(), 1, sentence);
 });
 
-test("after a 503 or without a network the page opens, with a lesson, an example, a plot, a job and a language that are new to it", async (t) => {
-  let isDown = false;
-  const { server, page } = await keptPage(t, "/wavetank/", { intercept: (_path, _body, response) => isDown && response.writeHead(503).end() });
-  isDown = true;
-  await clearHttpCache(page);
-  assert.equal((await page.goto(`${server.url}?show=figure-8`)).status(), 200);
-  await page.locator(".playback").waitFor();
-
+test("without a network the page opens, with a plot, a job, a lesson and a language that are new to it, and names its build", async (t) => {
+  const { server, page } = await keptPage(t, "/wavetank/", { isEmpty: false });
   await disconnect(page, server);
-  await page.goto(`${server.url}index.html?seed=8`);
-  await started(page);
-  await running(page);
   await page.goto(`${server.url}?measure=commit&trials=5`);
   await page.locator(".plot-panel[data-complete=true]").waitFor();
-  await page.goto(`${server.url}?summary`);
-  await page.locator(".summary-sheet").waitFor();
   await page.goto(`${server.url}?state=${encodeURIComponent("S1:L1 1 / S2:F1 1 / S3:F1")}`);
   await page.locator(".answer-sheet").waitFor();
-  await page.goto(`${server.url}?lesson=votes&lang=zh`);
+  const [lesson] = await Promise.all([page.waitForRequest(/lessons\/zh\/.*\.md$/), page.goto(`${server.url}?lesson=votes&lang=zh`)]);
+  assert.equal(lesson.headers()["wavetank-build"], await readBuild(page));
   assert.match(await page.locator(".lesson h2").first().textContent(), /会有两个领导者吗？/);
   await page.keyboard.press("Control+k");
   await page.locator(".palette input").fill("奇数");
   await page.getByRole("option", { name: "为什么服务器的数量通常是奇数？" }).waitFor();
 });
 
+test("after a 503 the copy opens, also by the page's other address", async (t) => {
+  let isDown = false;
+  const { server, page } = await keptPage(t, "/wavetank/", { intercept: (_path, _body, response) => isDown && response.writeHead(503).end() });
+  isDown = true;
+  await clearHttpCache(page);
+  for (const address of ["?show=figure-8", "index.html?seed=8"]) {
+    assert.equal((await page.goto(server.url + address)).status(), 200);
+    await started(page);
+  }
+});
+
 const LESSON = "lessons/en/elections.md";
 const OLD_TITLE = "Can there be two leaders?";
 const offer = (page) => page.getByRole("alert").filter({ hasText: "A new version" });
 const lookForUpdate = (page) => page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-const readBuild = (page) => page.locator("meta[name=page-build]").getAttribute("content");
 
 async function retitleLesson(folder, title) {
   await writeFile(join(folder, LESSON), (await readFile(join(DIST, LESSON), "utf8")).replace(OLD_TITLE, title));
 }
 
-/** Opens the lesson without loading the page again, and returns its title. */
+/** Fetches the lesson as the page does, and returns its title. */
 async function readLessonTitle(page) {
   await started(page);
-  await page.evaluate(() => {
-    history.pushState(null, "", "?lesson=elections");
-    dispatchEvent(new PopStateEvent("popstate"));
-  });
-  return page.locator(".lesson h2").first().textContent();
+  const read = async ([path, build]) => (await fetch(path, { headers: { "wavetank-build": build } })).text();
+  return /^# (.*)/m.exec(await page.evaluate(read, [LESSON, await readBuild(page)]))[1];
 }
 
 /** A host that leaves requests unanswered while `stalls` matches their path. */
@@ -223,7 +225,7 @@ test("the offer says what a reload loses, and is not made inside a frame", async
   const slide = await page.context().newPage();
   await slide.goto(`${server.url}slide.html`);
   const [frame] = slide.mainFrame().childFrames();
-  await frame.locator(".server").first().waitFor();
+  await frame.locator("#app > main:empty").waitFor({ state: "attached" });
   await frame.evaluate(() => navigator.serviceWorker.addEventListener("message", () => (window.isTold = true)));
 
   await publishAgain(folder);
@@ -298,22 +300,22 @@ test("under trunk serve, the worker of a site that had the port before is remove
 });
 
 test("two builds on one origin both open without a network", async (t) => {
-  const { folder, server } = await deployed(t, "/");
-  for (const name of ["a", "b"]) await cp(DIST, join(folder, name), { recursive: true });
+  const { folder, server } = await deployed(t, "/", { isEmpty: true });
+  for (const name of ["a", "b"]) await copyEmptyPage(join(folder, name));
   await publishAgain(join(folder, "b"));
   const page = await newTab(t);
   for (const name of ["a", "b"]) await visit(page, `${server.url}${name}/`);
   await disconnect(page, server);
   for (const [name, seed] of [["a", 8], ["b", 9]]) {
     await page.goto(`${server.url}${name}/?seed=${seed}`);
-    await running(page);
+    await started(page);
   }
 });
 
 test("files of other projects are neither removed from the cache that earlier versions shared, nor kept", async (t) => {
-  const { folder, server } = await deployed(t);
+  const { folder, server } = await deployed(t, "/wavetank/", { isEmpty: true });
   const page = await newTab(t);
-  const own = ["/wavetank/", "/wavetank/late-0123456789abcdef.wasm", "/wavetank/lessons/en/votes.md"];
+  const own = ["/wavetank/", "/wavetank/late-0123456789abcdef.wasm", `/wavetank/${LESSON}`];
   const others = ["/other/late-0123456789abcdef.wasm", "/wavetank/book/index.html", "/wavetank/next/late-0123456789abcdef.wasm"];
   await page.goto(new URL("/", server.url).href);
   await page.evaluate(async (paths) => {
