@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, beforeEach, describe, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ENGINES, TIMEOUT_MS } from "./engines.mjs";
-import { DIST, harness } from "./lib.mjs";
+import { DIST, harness, withLong } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 import { listFiles } from "./sizes.mjs";
 import { SOLUTIONS, verdict } from "./write.mjs";
@@ -156,7 +156,8 @@ function defineJourney(engine) {
   });
 }
 
-for (const engine of ENGINES) describe(`in ${engine.name}`, { skip: engine.skip }, () => defineJourney(engine));
+// In Chromium, the journeys and the other files take the same steps.
+for (const engine of withLong(ENGINES.slice(1), ENGINES.slice(0, 1))) describe(`in ${engine.name}`, { skip: engine.skip }, () => defineJourney(engine));
 
 describe("in a browser that ignores the sandbox's policy", () => {
   const { open } = harness();
@@ -169,7 +170,7 @@ describe("in a browser that ignores the sandbox's policy", () => {
     await page.route("**/guest.html", (route) => route.fulfill({ contentType: "text/html", body }));
   }
 
-  for (const [language, warning] of [["en", /can't keep code away from the network/], ["zh", /无法把代码与网络/]]) {
+  for (const [language, warning] of withLong([["en", /can't keep code away from the network/]], [["zh", /无法把代码与网络/]])) {
     test(`the editor opens with a warning, and nothing runs (${language})`, async (t) => {
       const page = await open(t, { query: `?write&lang=${language}`, tools: false, prepare });
       const atFirst = await page.waitForFunction(() => document.querySelector(".write-code")?.textContent);

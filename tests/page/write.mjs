@@ -90,6 +90,19 @@ export const judge = (page, language, source, job) =>
     return pool.run(given.source, [given.job], "", () => {}).finally(() => pool.close());
   }, { language, source, job: JSON.stringify(job) }).then(([reply]) => JSON.parse(reply));
 
+export const STAGES = ["Vote", "Win", "Lead", "Follow", "Commit", "Survive"];
+
+export const assertPassed = (reply, name) => assert.deepEqual(Object.keys(reply), ["Passed"], `${name}: ${JSON.stringify(reply.Failed?.verdict ?? reply)}`);
+
+/** Adds our part for each stage in turn, and has the judge test that stage. */
+export async function checkOurParts(page, language) {
+  let source = await page.evaluate((name) => window.wavetankWrite.starter(name), language);
+  for (const [index, stage] of STAGES.entries()) {
+    source = await page.evaluate((args) => window.wavetankWrite.takePart(...args), [language, source, index + 1]);
+    assertPassed(await judge(page, language, source, { Test: [stage] }), stage);
+  }
+}
+
 /** Runs the code beside the editor: "scene", "alone" or "mixed". */
 export async function watchItRun(page, how = "alone") {
   await control(page, "watch").click();

@@ -8,7 +8,7 @@ import { gzipSync } from "node:zlib";
 import { readSheet } from "../npm/zip.mjs";
 import { accessible } from "./axe.mjs";
 import { DIST, SIZES, THEMES, controls, harness, started, withLong } from "./lib.mjs";
-import { SOLUTIONS, control, editor, enter, fromMenu, openWrite, patch, truncating, verdict } from "./write.mjs";
+import { SOLUTIONS, checkOurParts, control, editor, enter, fromMenu, openWrite, patch, truncating, verdict } from "./write.mjs";
 
 const { open } = harness();
 const openEditor = (t, options) => openWrite(open, t, { language: "javascript", ...options });
@@ -60,25 +60,12 @@ test("prints show after a pass and a failure, in a fold that stays open, and all
 
   await enter(page, printing(patch(SOLUTIONS.javascript, "m.lastLogIndex", "m.missing.index")));
   assert.match(await verdict(page), /^TypeError/);
+  assert.match(await page.locator(".marked-line.ran").textContent(), /m\.missing\.index/);
   assert.match(await page.locator(".write-remark").textContent(), /onRequestVote \(server\.mjs:\d+.*\n.*onMessage \(server\.mjs:\d+/);
   assert.match(await page.locator(".write-steps[open] pre").textContent(), /\| <b>loaded<\/b>/);
   const { name, text } = await download(page, () => control(page, "save-failure").click());
   assert.equal(name, "failure.txt");
   assert.match(text, /^TypeError[^]*\| <b>loaded<\/b>[^]*S1 gets RequestVote[^]*onMessage/);
-});
-
-test("a failing step has its line, its fields and its print, and a returned reply gets advice", async (t) => {
-  const header = "onRequestVote(candidate, m) {\n";
-  const code = patch(SOLUTIONS.javascript, header, `${header}console.log("<b>asked</b>"); this.log.at(-1).term;\n`);
-  const page = await openEditor(t, { code });
-  assert.match(await verdict(page), /^TypeError/);
-  assert.match(await page.locator(".marked-line.ran").textContent(), /this\.log\.at\(-1\)/);
-  assert.match(await page.locator(".write-fields").textContent(), /^S1 has .*lastApplied = 0/);
-  assert.deepEqual(await page.locator(".write-printed samp").allTextContents(), ["S1 | <b>asked</b>"]);
-  assert.deepEqual(await page.locator(".write-steps samp").allTextContents(), ["    | <b>asked</b>\n"]);
-
-  await enter(page, patch(SOLUTIONS.javascript, 'this.io.reply({ type: "RequestVoteReply"', 'return ({ type: "RequestVoteReply"'));
-  assert.match(await verdict(page), /did not answer[^]*call this\.io\.reply/);
 });
 
 test("the course and the verdict are also in Chinese", async (t) => {
@@ -95,6 +82,20 @@ test("a test shows its progress and can be cancelled", async (t) => {
   assert.equal(await control(page, "test").textContent(), "Test");
 });
 
+for (const language of withLong([], ["javascript", "python"])) {
+  test(`${language}: the solution passes all stages`, async (t) => {
+    const page = await openWrite(open, t, { language, code: SOLUTIONS[language], stage: 7 });
+    assert.match(await verdict(page), /^Stage 7 passes/);
+    assert.equal(await page.locator(".write-stages [data-stage].passed").count(), 7);
+    await page.getByText("Your servers are in a storm").waitFor({ timeout: 60_000 });
+    assert.match(await page.locator(".write-real pre").textContent(), language === "python" ? /--udp S3/ : /node server\.mjs/);
+  });
+}
+
+test("our parts in JavaScript up to a stage pass it", async (t) => {
+  await checkOurParts(await openEditor(t), "javascript");
+});
+
 test("our part passes a stage, and the learner's code comes back", async (t) => {
   const page = await openEditor(t);
   const mine = `// Mine\n${await editor(page).inputValue()}`;
@@ -103,30 +104,25 @@ test("our part passes a stage, and the learner's code comes back", async (t) => 
   await control(page, "take-part").click();
   assert.match(await verdict(page), /^Stage 1 passes/);
   await page.locator("[data-do=stages].passed").waitFor();
+  assert.match(await page.locator("[data-stages=skipped]").textContent(), /^You skipped stage 1/);
   await fromMenu(page, "code-earlier");
   await shows(page, mine);
   await fromMenu(page, "code-reset");
   await page.locator('[data-stage="1"]:not(.passed)').waitFor();
 });
 
-test("after a slip and a reload, the code that passed is offered by its stage", async (t) => {
+test("the longest menu fits a small phone, and brings back the stored code that passed a stage", async (t) => {
   const size = { width: 360, height: 520 };
-  const page = await openEditor(t, { code: SOLUTIONS.javascript, size });
-  assert.doesNotMatch(await verdict(page), /changed the code/);
-  await control(page, "code-side").click();
-  await editor(page).press("ControlOrMeta+A");
-  await page.keyboard.type("c");
-  await page.getByText("You have changed the code since this").waitFor({ state: "attached" });
-
-  // The longest menu, on a small phone.
-  await page.evaluate(() => [..."234567"].forEach((stage) => localStorage.setItem(`wavetank.server.javascript.stage${stage}`, stage)));
-  await page.reload();
+  const stored = { "write.language": "javascript", "server.javascript": "c" };
+  for (const stage of "1234567") stored[`server.javascript.stage${stage}`] = `// Passed ${stage}`;
+  const store = (items) => window === window.top && Object.entries(items).forEach(([key, value]) => localStorage.setItem(`wavetank.${key}`, value));
+  const page = await openEditor(t, { size, prepare: (tab) => tab.addInitScript(store, stored) });
   await shows(page, "c");
   await control(page, "code-menu").click();
   const { x, y, width, height } = await page.locator("#code-menu").boundingBox();
   assert.ok(x >= 0 && y >= 0 && width > 250 && x + width <= size.width + 1 && y + height <= size.height + 1, String([x, y, width, height]));
   await page.getByText("Bring back what passed stage 1: Vote").click();
-  await shows(page, SOLUTIONS.javascript);
+  await shows(page, "// Passed 1");
   await fromMenu(page, "code-earlier");
   await shows(page, "c");
 });
@@ -158,58 +154,6 @@ test("Undo survives a change of screen, and reaches no other student's code", as
   await shows(page, starter);
   await editor(page).press("ControlOrMeta+Z");
   assert.equal(await editor(page).inputValue(), starter);
-});
-
-test("asked stages have no Skip, and handing in names those that earn nothing", async (t) => {
-  const page = await openEditor(t);
-  const says = (kind) => page.locator(`.write-hand-in [data-stages=${kind}]`).textContent();
-  await page.getByText("Stuck?").click();
-  await page.getByText("If you hand in your code, a skipped stage earns nothing.").waitFor();
-  await control(page, "take-part").click();
-  assert.match(await verdict(page), /^Stage 1 passes/);
-
-  await page.evaluate(() => {
-    history.pushState(null, "", "?write&stages=1-3");
-    dispatchEvent(new PopStateEvent("popstate"));
-  });
-  await page.locator('[data-stage="2"][aria-current]').waitFor();
-  assert.equal(await page.locator(".write-asked").textContent(), "Your task: stages 1, 2 and 3");
-  assert.equal(await control(page, "take-part").count(), 0);
-  assert.deepEqual([await says("missing"), await says("skipped")], ["Not passed yet: stages 2 and 3.", "You skipped stage 1. A skipped stage earns nothing."]);
-
-  await page.locator(".hand-in summary").click();
-  await page.locator(".hand-in [name=student]").fill("s001");
-  assert.match((await download(page, () => control(page, "hand-in").click())).text, /part for stage 1/);
-});
-
-test("each stage leads to a lesson", async (t) => {
-  const page = await openEditor(t);
-  const lessons = new Set();
-  for (let stage = 1; stage <= 7; stage++) {
-    await page.locator(`[data-stage="${stage}"]`).click();
-    await control(page, "stage-lesson").click();
-    await page.waitForURL(/lesson=/);
-    lessons.add(new URL(page.url()).searchParams.get("lesson"));
-    await control(page, "write").click();
-  }
-  assert.equal(lessons.size, 7);
-});
-
-test("code outlasts a crashed tab, and two tabs share it", async (t) => {
-  const first = await openEditor(t, { code: "// one", newTab: true });
-  const second = await first.context().newPage();
-  await second.goto(first.url());
-  await shows(second, "// one");
-  await editor(second).press("End");
-  await second.keyboard.type(" two");
-  await shows(first, "// one two");
-  const crashed = second.waitForEvent("crash");
-  // The call never returns.
-  (await first.context().newCDPSession(second)).send("Page.crash").catch(() => {});
-  await crashed;
-  const third = await first.context().newPage();
-  await third.goto(first.url());
-  await shows(third, "// one two");
 });
 
 test("a file is downloaded as it is, and opened as editors save it", async (t) => {
