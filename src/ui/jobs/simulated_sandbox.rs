@@ -14,11 +14,13 @@ use wavetank_guest::{
 /// The time limit for one step. It is ample even on a busy machine.
 const LIMIT: Duration = Duration::from_secs(60);
 
+type Task = Pin<Box<dyn Future<Output = ()>>>;
+
 thread_local! {
     /// What `taken_parts` answers. The page asks a script, which `tests/page/parts.test.mjs` tests.
     pub static TAKEN_PARTS: RefCell<Vec<u32>> = RefCell::default();
     /// The loops of live runs. They never end by themselves, so `host::run_tasks` can't have them.
-    pub static LOOPS: RefCell<Vec<Pin<Box<dyn Future<Output = ()>>>>> = RefCell::default();
+    pub static LOOPS: RefCell<Vec<Task>> = RefCell::default();
 }
 
 pub fn taken_parts(_code: &str) -> Vec<u32> {

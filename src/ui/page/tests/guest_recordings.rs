@@ -61,7 +61,7 @@ fn of_a_labs_black_boxes_only_terms_leaders_and_applied_commands_are_shown_as_kn
     assert!(details.contains("S3's votedFor, log and commitIndex are unknown"), "{details}");
     assert!(!details.contains("follower") && !details.contains("Presumed leader"), "{details}");
 
-    // The picture's room beside the drawer, in a window of 1100 by 768 pixels.
+    // On a small laptop, the drawer leaves the picture about this much room.
     store_size(&tab.page(), PixelSize { width: 700.0, height: 400.0 });
     tab.render().assert_says(".logs-head", "applied commands");
 }
