@@ -55,6 +55,12 @@ impl WorkerHandle {
     /// gets the error at once.
     #[must_use]
     pub fn start(job: &WorkerJob, files: &[File], report: Box<dyn Fn(JobUpdate)>) -> Option<WorkerHandle> {
+        // Native tests have no workers, so there a job is done at once.
+        if cfg!(all(test, not(target_arch = "wasm32"))) {
+            job_runner::run(job.clone(), files, &report);
+            return None;
+        }
+
         let language = if job.is_for_programs() { &ENGLISH } else { PageLanguage::current() };
         let catalogue = language.meta_name();
         // A page that was built around `ui::start` is its own worker.

@@ -2,9 +2,9 @@
 //! and glossary terms.
 
 mod drawer_index;
-mod lesson_and_example_index;
+pub(super) mod lesson_and_example_index;
 mod ranking;
-mod source;
+pub(super) mod source;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod tokenizer;
@@ -33,7 +33,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Closes the palette, and opens the chosen result.
-fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarget) {
+pub(super) fn open_result(run_store: &RunStore, page: &PageHandle, goal: CommandPaletteTarget) {
     page.dispatch(PageStateChange::Close(DialogKind::Palette));
     match goal {
         CommandPaletteTarget::Question(asked) => {

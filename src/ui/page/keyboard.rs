@@ -150,7 +150,12 @@ fn handle_key_press(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) 
         return true;
     }
 
-    let context = CommandContext { run_store, page };
+    perform_shortcut(CommandContext { run_store, page }, &name)
+}
+
+/// Does what the key with this name stands for. Returns whether it stands for anything now.
+pub(super) fn perform_shortcut(context: CommandContext, name: &str) -> bool {
+    let run_store = context.run_store;
     if let Some(number) = name.parse().ok().and_then(ServerId::new) {
         return select_server(&context, number);
     }

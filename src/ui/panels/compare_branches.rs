@@ -1,6 +1,6 @@
 //! Compares two branches: where they diverge, and how their final states differ.
 
-mod source;
+pub mod source;
 
 use crate::explain::difference;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
@@ -104,7 +104,7 @@ pub fn BranchComparisonPanel() -> Html {
     }
 }
 
-fn draw_comparison(
+pub fn draw_comparison(
     run_store: &RunStore,
     result: &BranchComparisonView,
     ids: PerComparedRun<BranchId>,

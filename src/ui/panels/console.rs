@@ -131,7 +131,7 @@ fn common_prefix(lines: &[String]) -> String {
 }
 
 /// Prints anything new since the last call: a new run, replies to the user's clients, or the result of fuzzing.
-fn poll(run_store: &RunStore) {
+pub fn poll(run_store: &RunStore) {
     let store = run_store.panel_store::<ConsoleStore>();
     if store.read().generation != Some(run_store.generation()) {
         return store.update(|state| {

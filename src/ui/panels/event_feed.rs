@@ -3,7 +3,7 @@
 //! By default it shows only key events, and folds each election into one line. It follows new events unless
 //! the user has scrolled up. Clicking a line shows the rules that were applied in its event.
 
-mod source;
+pub mod source;
 
 use crate::explain::{EventCategory, EventFilter, decides, describe_guard};
 use crate::i18n::{LocalizedTextArgument, say};
@@ -338,7 +338,7 @@ fn draw_event_buttons(run_store: &RunStore, id: EventId, sections: String) -> Ht
 }
 
 /// Draws the rule decisions of event `id`, or a note if the trace no longer has it.
-fn draw_decisions_of(run_store: &RunStore, id: EventId) -> Html {
+pub fn draw_decisions_of(run_store: &RunStore, id: EventId) -> Html {
     let Some(event) = run_store.event(id) else {
         return html! { <p class="feed-guards">{ say!("panel-feed-gone").into_html() }</p> };
     };

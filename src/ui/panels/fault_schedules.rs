@@ -32,15 +32,7 @@ pub fn FaultSchedulesForm() -> Html {
     let choose = clone!([fault], move |chosen| fault.set(chosen));
 
     let onsubmit = on_submit(clone!([run_store, fault = *fault, every, length], move || {
-        let for_good = length.trim().is_empty() || !fault.ends();
-        let length = if for_good { Ok(None) } else { ms(&length).map(Some) };
-        match ms(&every).and_then(|every_us| Ok((every_us, length?))) {
-            Ok((0, _)) => run_store.notify(NoticeKind::Error, say!("panel-schedule-short")),
-            Ok((every_us, for_us)) => {
-                commands::dispatch_action(&run_store, Action::Schedule { fault, every_us, for_us })
-            }
-            Err(why) => run_store.notify(NoticeKind::Error, say!("panel-schedule-bad", why)),
-        }
+        start_schedule(&run_store, fault, &every, &length)
     }));
 
     html! {
@@ -67,7 +59,7 @@ pub fn FaultSchedulesForm() -> Html {
             <ul class="schedules" aria-live="polite">
                 { for running.iter().map(|schedule| {
                     let (run_store, fault) = (run_store.clone(), schedule.fault);
-                    let stop = move |_: MouseEvent| commands::dispatch_action(&run_store, Action::Schedule { fault, every_us: 0, for_us: None });
+                    let stop = move |_: MouseEvent| stop_schedule(&run_store, fault);
                     html! {
                         <li key={fault.to_string()}>
                             <span>{ schedule_text(schedule).into_html() }</span>
@@ -79,6 +71,23 @@ pub fn FaultSchedulesForm() -> Html {
             { commands::draw_named("calm") }
         </div>
     }
+}
+
+/// Starts a schedule from the milliseconds that were typed, or says why it cannot.
+pub fn start_schedule(run_store: &RunStore, fault: ScheduledFaultKind, every: &str, length: &str) {
+    let for_good = length.trim().is_empty() || !fault.ends();
+    let length = if for_good { Ok(None) } else { ms(length).map(Some) };
+    match ms(every).and_then(|every_us| Ok((every_us, length?))) {
+        Ok((0, _)) => run_store.notify(NoticeKind::Error, say!("panel-schedule-short")),
+        Ok((every_us, for_us)) => {
+            commands::dispatch_action(run_store, Action::Schedule { fault, every_us, for_us })
+        }
+        Err(why) => run_store.notify(NoticeKind::Error, say!("panel-schedule-bad", why)),
+    }
+}
+
+pub fn stop_schedule(run_store: &RunStore, fault: ScheduledFaultKind) {
+    commands::dispatch_action(run_store, Action::Schedule { fault, every_us: 0, for_us: None });
 }
 
 #[cfg(test)]

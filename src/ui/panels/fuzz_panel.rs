@@ -54,7 +54,7 @@ pub fn start(run_store: &RunStore, plan: FuzzFeatureSet, runs: u64) {
     begin(run_store, plan, runs, SECONDS);
 }
 
-fn begin(run_store: &RunStore, plan: FuzzFeatureSet, runs: u64, seconds: u64) {
+pub fn begin(run_store: &RunStore, plan: FuzzFeatureSet, runs: u64, seconds: u64) {
     job_manager::start(
         run_store,
         WorkerJob::Hunt(FuzzRequest { from: run_store.recording(), plan, runs, seconds }),
@@ -142,21 +142,7 @@ fn draw_fuzz_status(run_store: &RunStore, task: &BackgroundJobStatus) -> Html {
     };
 
     let open = |caught: &FuzzJobFinding| {
-        clone!([run_store, caught], move |_: MouseEvent| {
-            let title = say!("panel-hunt-title", property = caught.property.name()).to_string();
-            let until = caught.until.saturating_sub(TOLD_EVENTS);
-            let lead_in =
-                (until > caught.from).then(|| Caption { until, text: say!("panel-hunt-lead-in").into() });
-            report_error(
-                &run_store,
-                run_store.open_as_walkthrough(
-                    caught.recording.clone(),
-                    title,
-                    Vec::from_iter(lead_in),
-                    caught.from,
-                ),
-            );
-        })
+        clone!([run_store, caught], move |_: MouseEvent| open_finding(&run_store, &caught))
     };
     html! {
         <div class="search-result">
@@ -164,4 +150,13 @@ fn draw_fuzz_status(run_store: &RunStore, task: &BackgroundJobStatus) -> Html {
             if let Some(JobUpdate::Hunted(_, Some(caught))) = task.result.as_deref() { <button type="button" class="button primary" onclick={open(caught)}>{ say!("panel-hunt-show").into_html() }</button> }
         </div>
     }
+}
+
+pub fn open_finding(run_store: &RunStore, caught: &FuzzJobFinding) {
+    let title = say!("panel-hunt-title", property = caught.property.name()).to_string();
+    let until = caught.until.saturating_sub(TOLD_EVENTS);
+    let lead_in = (until > caught.from).then(|| Caption { until, text: say!("panel-hunt-lead-in").into() });
+    let opened =
+        run_store.open_as_walkthrough(caught.recording.clone(), title, Vec::from_iter(lead_in), caught.from);
+    report_error(run_store, opened);
 }

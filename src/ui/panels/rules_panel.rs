@@ -73,10 +73,10 @@ pub fn label(rule: Rule) -> LocalizedText {
 
 /// The index of recordings, kept while the tab is closed. `None` until it is fetched.
 #[derive(Clone, Default)]
-struct RuleRecordingIndex(Option<Result<Rc<Vec<BrokenRuleRecordingEntry>>, String>>);
+pub struct RuleRecordingIndex(Option<Result<Rc<Vec<BrokenRuleRecordingEntry>>, String>>);
 
 /// Fetches the index of recordings, unless it is already loaded.
-fn load_index(store: &StoreRef<RuleRecordingIndex>) {
+pub fn load_index(store: &StoreRef<RuleRecordingIndex>) {
     if !matches!(store.read().0, Some(Ok(_))) {
         spawn_local(clone!([store], async move {
             let index = fetch_index().await;
@@ -193,14 +193,18 @@ fn draw_rule(
 /// Offers the run without a rule, or says why nothing breaks.
 fn draw_recording(page: &PageHandle, row: &BrokenRuleRecordingEntry) -> Html {
     let Some(file) = &row.recording else { return html! { <p>{ row.description().into_html() }</p> } };
-    let (page, name, rule) = (page.clone(), file.trim_end_matches(".json").to_owned(), row.rule);
-    let onclick = move |_: MouseEvent| examples::open(&page, &name, Opening::Playing);
+    let (page, file, rule) = (page.clone(), file.clone(), row.rule);
+    let onclick = move |_: MouseEvent| play_recording(&page, &file);
     html! {
         <p>
             <button type="button" class="button small primary" {onclick} aria-label={say!("panel-show-rule", rule = rule.name()).to_string()}>{ say!("panel-show-me").into_html() }</button>
             { " " }{ row.description() }
         </p>
     }
+}
+
+pub fn play_recording(page: &PageHandle, file: &str) {
+    examples::open(page, file.trim_end_matches(".json"), Opening::Playing);
 }
 
 #[cfg(test)]

@@ -71,13 +71,13 @@ const RATE_MS_MIN: f64 = 1000.0;
 
 /// The search form's values, which outlive the panel.
 #[derive(Clone, Debug, PartialEq)]
-struct StateSearchForm {
-    goal: String,
-    from_current_state: bool,
+pub struct StateSearchForm {
+    pub goal: String,
+    pub from_current_state: bool,
     /// Whether a search step is a single message rather than a whole RPC.
-    step_per_message: bool,
+    pub step_per_message: bool,
     /// The text of each numeric field, in the order of [`NUMBERS`].
-    numbers: [String; NUMBERS.len()],
+    pub numbers: [String; NUMBERS.len()],
 }
 
 impl Default for StateSearchForm {
@@ -101,7 +101,7 @@ impl StateSearchForm {
     }
 
     /// Starts the search, or returns a message if the form is invalid.
-    fn start(&self, run_store: &RunStore) -> Result<(), String> {
+    pub fn start(&self, run_store: &RunStore) -> Result<(), String> {
         let goal: Goal = self.goal.parse().map_err(|error: GoalParseError| error.to_string())?;
         let servers = if self.from_current_state {
             run_store.server_count()
@@ -278,17 +278,7 @@ fn draw_found_run(
     let steps = found.marks.len();
     let goal = wanted.state.as_ref().unwrap_or(&wanted.goal).clone();
     let title = say!("panel-search-title", shortest = found.states.is_some(), goal).to_string();
-    let onclick = clone!([run_store, found], move |_: MouseEvent| {
-        report_error(
-            &run_store,
-            run_store.open_as_walkthrough(
-                found.recording.clone(),
-                title.clone(),
-                found.marks.clone(),
-                found.from,
-            ),
-        );
-    });
+    let onclick = clone!([run_store, found], move |_: MouseEvent| open_found_run(&run_store, &found, &title));
 
     html! {
         <div class="search-result">
@@ -301,6 +291,12 @@ fn draw_found_run(
             <button type="button" class="button primary" {onclick}>{ say!("panel-search-show").into_html() }</button>
         </div>
     }
+}
+
+pub fn open_found_run(run_store: &RunStore, found: &SearchJobResult, title: &str) {
+    let opened =
+        run_store.open_as_walkthrough(found.recording.clone(), title, found.marks.clone(), found.from);
+    report_error(run_store, opened);
 }
 
 #[cfg(test)]

@@ -88,7 +88,7 @@ pub fn open(run_store: &RunStore, text: &str) -> Result<String, String> {
     )
 }
 
-fn open_pasted(run_store: &RunStore, text: &str) -> Result<String, String> {
+pub fn open_pasted(run_store: &RunStore, text: &str) -> Result<String, String> {
     let pattern = parse_state(text).map_err(|refusal| refusal.why);
     let start =
         if pattern.is_ok() { notation::start_text_with_terms(text.trim_end()) } else { String::new() };
@@ -209,7 +209,7 @@ fn ReachStateSearch(props: &ReachStateSearchProps) -> Html {
 #[derive(Default)]
 struct TypedStateDraft(String);
 
-fn set_draft(run_store: &RunStore, text: String) {
+pub fn set_draft(run_store: &RunStore, text: String) {
     run_store.panel_store::<TypedStateDraft>().update(|draft| draft.0 = text);
 }
 

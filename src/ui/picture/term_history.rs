@@ -2,13 +2,13 @@
 //! moving in time.
 
 mod colours;
-mod descriptions;
+pub mod descriptions;
 mod dimensions;
 mod event_dots;
 mod frame_state;
 mod jump_buttons;
 mod paint;
-mod source;
+pub mod source;
 mod thumbnail;
 mod view_model;
 

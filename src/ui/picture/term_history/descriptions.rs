@@ -1,5 +1,6 @@
 //! Describes positions in the term history, for tooltips and screen readers.
 
+use super::view_model::BranchExtentAndSelection;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::layout::term_history::{TermHistoryAxisUnit, VisibleAxisRange, at, cut_off, sides};
 use crate::raft::{RoleName, ServerId};
@@ -161,4 +162,16 @@ fn describe_nearest_mark<T: Display>(
         1 => text,
         several => say!("tape-mark-more", text, count = several - 1).into(),
     })
+}
+
+/// Returns the tooltip for a place that the run has not been played to, or `None` if it has.
+#[must_use]
+pub fn unknown_place_lines(
+    markers: &BranchExtentAndSelection,
+    window: &VisibleAxisRange,
+    x: f64,
+) -> Option<Vec<String>> {
+    let place = window.place(x);
+    let why = if place > markers.end { say!("tape-to-come") } else { say!("tape-not-replayed-click") };
+    (place > markers.known).then(|| vec![place_text(window.measure, place), why.into()])
 }
