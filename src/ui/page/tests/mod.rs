@@ -20,6 +20,22 @@ mod staging;
 mod waiting_messages;
 
 // group b
+mod branches;
+mod captions;
+mod cluster_commands;
+mod console;
+mod details;
+mod drawer;
+mod event_feed;
+mod help_links;
+mod missing_files;
+mod questions;
+mod run_limits;
+mod searches;
+mod steps;
+mod term_history;
+mod typed_states;
+mod window_api;
 
 // group c
 mod cluster_controls;

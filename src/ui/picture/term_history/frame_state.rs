@@ -4,6 +4,9 @@
 //! **Yew renders none of this.** A frame updates the canvas, two transforms and, occasionally, the text for
 //! screen readers, and only if they have changed.
 
+#[cfg(test)]
+mod tests;
+
 use super::colours::TermHistoryColours;
 use super::dimensions::{AXIS, GUTTER, TermHistoryDimensions};
 use super::event_dots::NearbyEventCache;
@@ -470,15 +473,8 @@ impl TermHistoryCanvasState {
         let x = (pointer.x - GUTTER).max(0.0);
         let lines = source::with_view(run_store, self.window.measure, |view| {
             let nth_action = |n| source::action_text(run_store, n);
-            let run = view.position;
-            let place = self.window.place(x);
-            if place > run.markers.known {
-                let why = if place > run.markers.end {
-                    say!("tape-to-come")
-                } else {
-                    say!("tape-not-replayed-click")
-                };
-                return vec![descriptions::place_text(self.window.measure, place), why.into()];
+            if let Some(lines) = descriptions::unknown_place_lines(&view.position.markers, &self.window, x) {
+                return lines;
             }
 
             let lane = frame.lane_at(pointer.y);
