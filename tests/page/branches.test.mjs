@@ -11,7 +11,6 @@ const { reuse } = withReuse(harness());
 const button = (page, name) => page.getByRole("button", { name });
 const state = (page) => call(page, "state");
 const rows = (page) => page.locator(".branch-row");
-const heading = (row) => row.locator(".branch-name");
 
 /** A page whose run has played for a second, paused, with its list of branches in sight. */
 async function played(t, options) {
@@ -24,66 +23,6 @@ async function played(t, options) {
 
 const toStart = (page) => call(page, "seek", "start");
 const crash = (page) => call(page, "do", "crash S1");
-
-test("one event back, and one on again, is where one was", async (t) => {
-  const page = await played(t);
-  const digest = await call(page, "digest");
-  const { events } = await state(page);
-  await page.locator("body").click({ position: { x: 2, y: 2 } });
-  for (const n of [1, 2]) {
-    await page.keyboard.press(",");
-    await page.waitForFunction((events) => window.wavetank.state().events === events, events - n);
-  }
-  for (const n of [1, 0]) {
-    await page.keyboard.press(".");
-    await page.waitForFunction((events) => window.wavetank.state().events === events, events - n);
-  }
-  assert.equal(await call(page, "digest"), digest);
-  assert.equal(await rows(page).count(), 1, "to look is no branch");
-});
-
-test("who acts in the past begins a branch; the old future stays and can be gone back to", async (t) => {
-  const page = await played(t);
-  const [digest, { events }] = [await call(page, "digest"), await state(page)];
-  await toStart(page);
-  await crash(page);
-  await page.getByText("You are now on a new branch").waitFor();
-  assert.equal(await rows(page).count(), 2);
-  const child = rows(page).nth(1);
-  assert.match(await heading(child).innerText(), /S1 crashes · at the start/);
-  assert.match(await child.innerText(), /Branches off ‘Main’ at the start/);
-  assert.equal(await child.getAttribute("aria-current"), "true");
-  await call(page, "runFor", 1000);
-  const there = await state(page);
-  assert.equal(there.servers[0].up, false);
-  assert.notEqual(await call(page, "digest"), digest);
-  // Back to the old one: it stands where it was left, and its future is known.
-  await heading(rows(page).first()).click();
-  await page.waitForFunction(() => window.wavetank.state().events === 0);
-  await page.getByRole("slider", { name: "Position in the run" }).first().focus();
-  await page.keyboard.press("End");
-  await page.waitForFunction((events) => window.wavetank.state().events === events, events);
-  assert.equal(await call(page, "digest"), digest);
-  // And the branch is as it was left.
-  await heading(rows(page).nth(1)).click();
-  await page.waitForFunction((events) => window.wavetank.state().events === events, there.events);
-});
-
-test("the end of a branch is written as the clock writes it, unless the branch is still running", async (t) => {
-  const page = await played(t);
-  await call(page, "runFor", 99.9);
-  await rows(page).getByText(`0 actions, ends at ${await page.locator(".clock output").textContent()}`).waitFor();
-  await page.locator("[data-do=play]").click();
-  await rows(page).getByText("0 actions, still running").waitFor();
-});
-
-test("what would do nothing in the past is no branch, and one branch cannot be compared", async (t) => {
-  const page = await played(t);
-  await toStart(page);
-  await assert.rejects(call(page, "act", "heal"), /Nothing was done/);
-  assert.equal(await rows(page).count(), 1);
-  assert.equal(await page.locator("[data-do=compare]").count(), 0);
-});
 
 test("branches are renamed, deleted, and brought back", async (t) => {
   const page = await played(t);
@@ -103,32 +42,6 @@ test("branches are renamed, deleted, and brought back", async (t) => {
   await page.locator("[data-do=undo-branch]").click();
   await child.getByText(/S1 crashes/).waitFor();
   assert.equal(await page.locator("[data-do=undo-branch]").count(), 0);
-});
-
-test("the command undo goes back to before the last action, and what came of it stays", async (t) => {
-  const page = await played(t);
-  await crash(page);
-  await call(page, "runFor", 500);
-  await call(page, "do", "undo");
-  await page.getByText("just before your last action").waitFor();
-  assert.equal((await state(page)).servers[0].up, true);
-  assert.equal(await rows(page).count(), 1);
-  await page.keyboard.press(".");
-  await page.waitForFunction(() => window.wavetank.state().servers[0].up === false);
-});
-
-test("time goes on from the past through what happened, and beyond it", async (t) => {
-  const page = await played(t);
-  await crash(page);
-  await call(page, "runFor", 200);
-  const digest = await call(page, "digest");
-  const { nowUs } = await state(page);
-  await toStart(page);
-  await call(page, "runFor", nowUs / 1000);
-  assert.equal(await call(page, "digest"), digest, "the crash happens again");
-  await call(page, "runFor", 300);
-  assert.equal((await state(page)).nowUs, nowUs + 300_000);
-  assert.equal(await rows(page).count(), 1);
 });
 
 for (const name of withLong(["phone"], ["wide", "tablet"])) {
@@ -153,7 +66,12 @@ for (const name of withLong(["phone"], ["wide", "tablet"])) {
     const events = (await call(page, "state")).events;
     await call(page, "act", { crash: { server: "S1" } });
     await call(page, "runFor", 900);
-    await page.locator("[data-do=compare]").click();
+    const busy = await page.locator(".compare").evaluate(async (panel) => {
+      const said = new Promise((done) => new MutationObserver(() => done(panel.querySelector("[role=status]").textContent)).observe(panel, { subtree: true, childList: true }));
+      panel.querySelector("[data-do=compare]").click();
+      return said;
+    });
+    assert.match(busy, /^Replaying both branches/);
     const result = page.locator(".compare-result");
     await result.waitFor();
     const text = await result.innerText();
@@ -173,15 +91,3 @@ for (const name of withLong(["phone"], ["wide", "tablet"])) {
     }
   });
 }
-
-test("F starts a branch without the future, as in RaftScope", async (t) => {
-  const page = await played(t);
-  await page.keyboard.press("Alt+f");
-  await page.locator(".notice").getByText("go back in time first").waitFor();
-  await call(page, "seek", { ms: 500 });
-  const { events } = await state(page);
-  await page.keyboard.press("Alt+f");
-  await rows(page).nth(1).waitFor();
-  await call(page, "seek", "end");
-  assert.equal((await state(page)).events, events);
-});

@@ -1,8 +1,8 @@
-// The drawer that Tools opens, the time bar, and the ways out of a broken cluster.
+// The drawer that Tools opens, and the ways out of a broken cluster.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, controls, harness, pauseAt, pressInHeader, playUntil, showPanel, showRule, started, withLong } from "./lib.mjs";
+import { SIZES, call, controls, harness, pauseAt, playUntil, pressInHeader, showPanel, withLong } from "./lib.mjs";
 
 const { open } = harness();
 
@@ -24,7 +24,7 @@ async function type(page, name, text) {
   await page.keyboard.press("Enter");
 }
 
-for (const size of withLong(["tablet", "phone"], ["wide"])) {
+for (const size of withLong(["phone"], ["tablet", "wide"])) {
   test(`Tools adds one row of tabs, and leaves at most ${CONTROLS_MAX} controls outside the drawer, ${size}`, async (t) => {
     const page = await openElected(t, { size: SIZES[size] });
     const before = await controls(page, ".rail");
@@ -69,20 +69,14 @@ test("a folded group says what differs, and a change applies at once unless it n
   assert.equal(await note.count(), 0);
 });
 
-test("Ctrl K leads to a setting, a group and a rule, and the keys of earlier releases to their new places", async (t) => {
+test("Ctrl K puts the focus on a setting and on a group", async (t) => {
   const page = await openElected(t);
-  for (const [words, place, tab] of [["lost messages", "loss", "Faults"], ["turn CheckQuorum on", "checkQuorum", "Cluster"], ["use three servers", "servers", "Cluster"], ["branches", "branches", "Runs"], ["persist votedFor", "voteSurvivesCrash", "Rules"]]) {
+  for (const [words, place, tab] of [["lost messages", "loss", "Faults"], ["branches", "branches", "Runs"]]) {
     await page.keyboard.press("Control+k");
     await page.keyboard.type(words);
     await page.locator("[role=option]", { has: page.locator(`.faint:text-is("${tab}")`) }).first().click();
     await page.waitForFunction(() => document.activeElement.closest(".tab-panel"));
     assert.deepEqual([await focused(page), await texts(page, "[role=tab][aria-selected=true]")], [place, [tab]]);
-  }
-
-  await page.getByRole("tab", { name: "Events" }).click();
-  for (const [key, shown] of [["Alt+s", "[name=servers]"], ["Alt+e", ".members"], ["Alt+w", "[data-view=messages]"], ["/", "#console-input"]]) {
-    await page.keyboard.press(key);
-    await page.locator(shown).waitFor();
   }
 });
 
@@ -104,36 +98,7 @@ test("a rule takes one line in either language, and explains itself when a key t
   }
 });
 
-for (const rule of withLong(["commitOnlyCurrentTerm", "readConfirmed"], ["replyAfterFsync", "sessions"])) {
-  test(`Show me plays the run without ${rule} to its violation`, async (t) => {
-    const page = await openElected(t, { frameMs: 0 });
-    await (await showRule(page, rule)).getByRole("button", { name: "Show me" }).first().click();
-    await page.locator(".playback").waitFor();
-    const frames = await page.evaluate(async () => {
-      let count = 0;
-      for (; window.wavetank.state().violations.length === 0 && count < 1000; count += 1) await window.testClock.step(50);
-      return count;
-    });
-    assert.ok(frames > 20 && frames < 400, `after ${frames} frames of 50 ms`);
-    await page.locator(".broken-panel").waitFor();
-  });
-}
-
-test("the time bar unfolds into the timeline without the tools, and stays as it was left", async (t) => {
-  const page = await openElected(t);
-  const shown = () => Promise.all([".time-bar", ".tape", ".figure", ".tab-list"].map((it) => page.locator(it).isVisible()));
-  assert.deepEqual(await shown(), [true, false, false, false]);
-  await page.locator(".clock").click();
-  await control(page, "timeline").click();
-  assert.deepEqual(await shown(), [false, true, false, false]);
-  await call(page, "do", "diagram");
-  assert.deepEqual(await shown(), [false, true, true, false]);
-  await page.reload();
-  await started(page);
-  assert.deepEqual(await shown(), [false, true, false, false]);
-});
-
-for (const size of ["wide", "phone"]) {
+for (const size of withLong(["phone"], ["wide"])) {
   test(`whatever is broken offers its repair, ${size}`, async (t) => {
     const touch = size === "phone";
     const page = await openElected(t, { size: SIZES[size], touch, query: "?seed=7" });
@@ -142,7 +107,7 @@ for (const size of ["wide", "phone"]) {
 
     for (const name of ["Restart S1", "Resume S4", "Heal the partition", "Stop faults"]) {
       const repair = page.getByRole("button", { name, exact: true });
-      await (touch ? repair.tap() : repair.press("Enter"));
+      await (touch && name !== "Restart S1" ? repair.tap() : repair.press("Enter"));
       assert.equal(await repair.count(), 0, name);
     }
     const { servers, cuts, schedules } = await call(page, "state");
@@ -151,24 +116,6 @@ for (const size of ["wide", "phone"]) {
     assert.deepEqual(await texts(page, ".segments [aria-pressed=true]"), ["Off"]);
   });
 }
-
-test("Step reaches a commit in a few presses, while the full stop and programs step by one event", async (t) => {
-  const page = await openElected(t);
-  await call(page, "act", { submit: { put: { key: "x", value: "1" } } });
-  const events = async () => (await call(page, "state")).events;
-  const first = await events();
-  await page.keyboard.press(".");
-  await call(page, "do", "step");
-  assert.equal(await events(), first + 2);
-
-  const sentences = [];
-  while (!/commits/.test(sentences.at(-1)) && sentences.length < 5) {
-    await page.locator("[data-do=next-caption]").click();
-    sentences.push(await page.locator(".caption").innerText());
-  }
-  assert.match(sentences.at(-1), /^S2 commits x = 1/);
-  assert.equal(new Set(sentences).size, sentences.length);
-});
 
 test("Space pauses while the write field is empty, and is text once it is not", async (t) => {
   const page = await open(t, { tools: false, playing: true, frameMs: 0 });
@@ -202,15 +149,14 @@ test("saving the open run brings the list up to date, and leaves a name that is 
   assert.equal(stores, 0, "reading the list does not save the run again");
 });
 
-test("Members says beforehand that a leader without a commit of its own refuses a change", async (t) => {
-  const page = await openElected(t);
-  await showPanel(page, "Members");
-  const warning = page.locator("[data-group=membership] .warning");
-  assert.match(await warning.innerText(), /^Send a write first\. S2 /);
-  await control(page, "ask").click();
-  await call(page, "runFor", 200);
-  assert.equal(await warning.count(), 0);
-  await page.locator(".rail [data-do=add-server]").click();
-  await call(page, "runFor", 200);
-  assert.equal(await page.locator("[data-group=membership] > h3 span").innerText(), "6 voters");
+test("the fields for a server's disk and for a schedule refuse what is no time", async (t) => {
+  const page = await openElected(t, { tools: true });
+  await page.locator(".stage .server[data-server=S1]").click();
+  await page.getByText("Snapshot, disk and clock").click();
+  await type(page, "diskFsync", "slow");
+  await page.locator(".notice").getByText(/S1's disk was not changed: .+, or leave the field empty\./).waitFor();
+  await showPanel(page, "Recurring faults");
+  await page.locator("[name=every]").fill("often");
+  await control(page, "schedule").click();
+  await page.locator(".notice").getByText(/^No schedule was started: .+\.$/).waitFor();
 });

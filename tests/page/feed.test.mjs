@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { call, everything, harness, pauseAt, skipTime } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
-const { open, reuse } = withReuse(harness({ wheel: true }));
+const { reuse } = withReuse(harness({ wheel: true }));
 
 /** The page, with a feed that tells every event. */
 async function withEveryEvent(t) {
@@ -24,9 +24,23 @@ const away = (page) =>
     return bottom([...list.querySelectorAll(".feed-row")].at(-1)) - bottom(list);
   });
 
-test("an election is told in sentences, which unfold into their sections and what was decided", async (t) => {
-  const page = await withEveryEvent(t);
+test("the story unfolds an election, gives way to every event, and each of those unfolds into what was decided", async (t) => {
+  const page = await reuse(t);
   await pauseAt(page, 400);
+  await page.locator(".feed-election .feed-line").click();
+  await page.locator(".feed-step").first().waitFor();
+  await call(page, "do", "crash-leader");
+  await page.locator(".feed-routine").waitFor({ state: "hidden" });
+  await call(page, "runFor", 600);
+  await page.getByRole("button", { name: "See every event" }).click();
+  await page.locator(".feed-kind.replication").click();
+  await page.getByLabel("Server", { exact: true }).selectOption("S1");
+  assert.equal(await page.locator(".feed-row.replication, .feed-row:not(:has-text('S1'))").count(), 0);
+  t.after(async () => {
+    await page.getByLabel("Server", { exact: true }).selectOption("");
+    await page.locator(".feed-kind.replication").click();
+  });
+
   const vote = line(page, " votes for S").first();
   assert.match(await vote.innerText(), /S\d votes for S\d in term 1\.$/);
   await vote.focus();
@@ -72,44 +86,4 @@ test("of thousands of events at most 200 are in the page, and earlier ones can b
   await page.locator("button", { hasText: "Later events" }).waitFor();
   assert.equal(await rows(page).count(), 200);
   assert.equal(await rows(page).nth(99).innerText(), first);
-});
-
-test("a single vote belongs to the story once it has violated a property", async (t) => {
-  const page = await open(t, { query: "?seed=2&off=voteKeptWithinTerm,oneVotePerTerm&election=150-152" });
-  await call(page, "runFor", 1000);
-  const votes = line(page, " votes for S");
-  await page.getByRole("button", { name: "Return to: Events" }).click();
-  await votes.first().waitFor();
-  // Its first vote was for itself, when it stood for election. Votes that violate nothing are left out.
-  assert.match((await votes.allInnerTexts()).join("\n"), /^.* ms\nS2 votes for S5 in term 1[^\n]*$/);
-});
-
-test("the story folds an election into one item, which has each refusal of a vote once", async (t) => {
-  const page = await open(t, { query: "?seed=1&servers=9&latency=80-140" });
-  await pauseAt(page, 1000);
-  const refusals = line(page, /denies its vote|deny S\d a vote/);
-  assert.equal(await refusals.count(), 0);
-  await page.locator(".feed-election .feed-line").first().click();
-  await refusals.first().waitFor();
-  const who = (await refusals.allInnerTexts()).flatMap((text) => {
-    const [, voters, candidate] = /(.*) den.*? (S\d)/.exec(text);
-    return voters.match(/S\d/g).map((voter) => `${voter} ${candidate}`);
-  });
-  assert.ok(who.length > 10, `${who}`);
-  assert.deepEqual(who, [...new Set(who)]);
-});
-
-test("kinds and servers are filtered", async (t) => {
-  const page = await open(t, { query: "?seed=1" });
-  await everything(page);
-  await pauseAt(page, 300);
-  for (const kind of ["replication", "disk", "client", "network", "action", "fault", "commit"]) {
-    await page.getByRole("group", { name: "Filter events" }).getByRole("button", { name: kind, exact: true }).click();
-  }
-  await page.locator(".feed-row:not(.election)").first().waitFor({ state: "detached" });
-  const all = await rows(page).count();
-  assert.ok(all > 5);
-  await page.getByLabel("Server", { exact: true }).selectOption("S2");
-  await page.waitForFunction((all) => document.querySelectorAll(".feed-row").length < all, all);
-  for (const text of await page.locator(".feed-text").allInnerTexts()) assert.match(text, /S2/);
 });

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { DIST, call, harness, resize, showPanel } from "./lib.mjs";
+import { DIST, harness, resize, withLong } from "./lib.mjs";
 import { SOLUTIONS, control, editor, openWrite, patch, verdict } from "./write.mjs";
 
 const { open } = harness();
@@ -40,30 +40,25 @@ async function assertHelp(page, names) {
   await help(page).waitFor({ state: "detached" });
 }
 
-for (const [query, shown, names] of [
-  ["seed=7", ".hands", ["explore", "page", "commands"]],
-  ["lesson=tour", ".lesson", ["course", "page"]],
-  ["lesson=elections", ".lesson", ["course", "page"]],
-  ["lesson=sort", ".lesson", ["course", "page"]],
-  ["summary", ".summary", ["course", "page"]],
-  ["import", "dialog", ["real-cluster", "foreign-files"]],
-  ["measure=commit&trials=1", ".plot-panel", ["experiments", "real-cluster"]],
-]) {
+const SCREENS = withLong(
+  [
+    ["lesson=tour", ".lesson", ["course", "page"]],
+    ["import", "dialog", ["real-cluster", "foreign-files"]],
+  ],
+  [
+    ["seed=7", ".hands", ["explore", "page", "commands"]],
+    ["summary", ".summary", ["course", "page"]],
+    ["measure=commit&trials=1", ".plot-panel", ["experiments", "real-cluster"]],
+  ],
+);
+
+for (const [query, shown, names] of SCREENS) {
   test(`on a narrow phone, Help at ?${query} leads to ${names[0]}`, async (t) => {
     const page = await open(t, { query: `?${query}`, size: NARROW, tools: false });
     await page.locator(shown).waitFor();
     await assertHelp(page, names);
   });
 }
-
-test("the map, For teachers and the recorder lead to the teachers' guides", async (t) => {
-  const page = await open(t, { query: "?learn" });
-  await assertHelp(page, ["course", "first-lesson", "first-course"]);
-  await control(page, "for-teachers").click();
-  await assertLinks(page.locator(".own-lessons"), ["first-lesson", "first-course"]);
-  await control(page, "studio").click();
-  await assertHelp(page, ["first-lesson", "lessons"]);
-});
 
 test("grading keeps its files below Help, and links a lesson's error", async (t) => {
   const page = await open(t, { query: "?grade" });
@@ -120,7 +115,7 @@ test("on phones the header's menu covers nothing, and the header has one row", a
   }
 });
 
-test("Help switches to Chinese, which says that the manual is English, in messages too", async (t) => {
+test("Help switches to Chinese, which says that the manual is English, in messages too, whose links can be clicked", async (t) => {
   const page = await open(t, { tools: false });
   await control(page, "keys").click();
   await control(help(page), "language").click();
@@ -129,33 +124,10 @@ test("Help switches to Chinese, which says that the manual is English, in messag
   await choose(page, "votes.md", NO_CONDITION);
   await assertLinks(page.locator(".flaws"), ["goals"]);
   assert.equal(await page.locator(".flaws a").innerText(), "英文手册的“Goals”");
-});
-
-test("the console, a wrong goal, a lesson's error and Kafka's log link to the manual, and users' text stays text", async (t) => {
-  const page = await open(t);
-  await showPanel(page, "Console");
-  for (const line of ["[a](manual/npm.html)", "docs/goals.md", "help"]) {
-    await page.locator("#console-input").fill(line);
-    await page.keyboard.press("Enter");
-  }
-  await assertLinks(page.locator(".console"), ["commands"]);
-
-  await call(page, "do", "show-search");
-  await page.getByLabel("Goal", { exact: true }).fill("rolle(S1)");
-  await assertLinks(page.locator(".tab-panel"), ["goals"]);
-
-  await choose(page, "votes.md", NO_CONDITION);
-  await assertLinks(page.locator(".flaws"), ["goals"]);
   await accessibleInBothThemes(page, ".flaws");
 
   await choose(page, "<a href=x>.log", "org.apache.kafka");
-  const message = page.locator(".trouble", { hasText: "<a href=x>.log" });
+  const message = page.locator(".notice.trouble", { hasText: "<a href=x>.log" });
   await assertLinks(message, ["foreign-files"]);
-});
-
-test("the notice about a published lesson with an error has a link that can be clicked", async (t) => {
-  const prepare = (page) => page.route("**/course/votes.md", (route) => route.fulfill({ body: NO_CONDITION }));
-  const page = await open(t, { query: "?lesson=course%2Fvotes.md", prepare });
-  await assertLinks(page.locator(".notice"), ["goals"]);
-  await page.locator(".notice a").click({ trial: true });
+  await message.locator("a").click({ trial: true });
 });

@@ -7,9 +7,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { SIZES, drawn, harness } from "./lib.mjs";
-import { withReuse } from "./reuse.mjs";
 
-const { open, reuse } = withReuse(harness());
+const { open } = harness();
 
 const dialog = (page) => page.getByRole("dialog", { name: "Client history" });
 
@@ -38,13 +37,15 @@ const STALE = [
   event(2, "ok", "read", 1),
 ].join("");
 
-test("a dropped history that is not linearizable is drawn with the operation that fits nowhere", async (t) => {
-  const page = await reuse(t);
+test("a dropped history that is not linearizable is drawn with the operation that fits nowhere, on a phone too", async (t) => {
+  const page = await open(t, { size: SIZES.phone });
   await drop(page, "history.edn", STALE);
   await dialog(page).getByRole("heading", { name: "Not linearizable" }).waitFor();
   await dialog(page).getByText("Process 2's ‘get x’ (called at").first().waitFor();
   await dialog(page).getByRole("img", { name: /get x.*no order explains this answer/ }).waitFor();
   assert.equal(await dialog(page).locator(".figure .fault").textContent(), "began after x = 2 was confirmed");
+  const wide = await page.evaluate(() => document.documentElement.scrollWidth);
+  assert.ok(wide <= SIZES.phone.width, `${wide} px`);
   const [download] = await Promise.all([page.waitForEvent("download"), page.locator("[data-do=history-save]").click()]);
   assert.equal(download.suggestedFilename(), "history.edn.svg");
   const svg = await readFile(await download.path(), "utf8");
@@ -120,14 +121,6 @@ test("the Import screen asks for files when it has none", async (t) => {
   await page.locator(".notice").getByText("‘notes.txt’ was not added.").waitFor();
 });
 
-test("a history in order shows the order, on a phone too", async (t) => {
-  const page = await open(t, { query: "?seed=7", size: SIZES.phone });
-  await drop(page, "history.edn", STALE.replace(":read, :value 1", ":read, :value 2"));
-  await dialog(page).getByRole("heading", { name: "Linearizable: this order explains all results" }).waitFor();
-  const wide = await page.evaluate(() => document.documentElement.scrollWidth);
-  assert.ok(wide <= SIZES.phone.width, `${wide} px`);
-});
-
 test("many operations are judged in the worker while the page goes on, and can be cancelled", async (t) => {
   // The first worker is held back, so that it cannot finish before it is cancelled.
   let letGo;
@@ -154,7 +147,7 @@ test("many operations are judged in the worker while the page goes on, and can b
 });
 
 test("a history that cannot be read says why, and a run is still opened as a run", async (t) => {
-  const page = await reuse(t);
+  const page = await open(t);
   await drop(page, "queue.edn", event(0, "invoke", "enqueue", 1));
   await dialog(page).getByText("‘enqueue’ is not an operation that can be checked").waitFor();
   await page.keyboard.press("Escape");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
-import { after, describe, test } from "node:test";
+import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { launch } from "./lib.mjs";
 
@@ -40,15 +40,24 @@ const CASES = {
 
 let browser;
 let page;
+before(async () => {
+  browser = await launch();
+  page = await browser.newPage();
+  await page.addScriptTag({ content: outputFiles[0].text });
+  await page.evaluate(() => {
+    window.openEditor = (language, marked, readOnly) => {
+      const [before, selected] = marked.split("|").slice(0, -1);
+      document.body.replaceChildren();
+      window.bundle.createEditor(document.body, { language, value: marked.replaceAll("|", ""), label: "Code", readOnly }).focus();
+      document.activeElement.setSelectionRange(before.length, before.length + (selected?.length ?? 0));
+      return document.activeElement;
+    };
+  });
+});
 after(() => browser?.close());
 
 /** Pastes into a new editor, through the real clipboard. */
 async function paste(language, marked, clipboard, readOnly = false) {
-  if (!page) {
-    browser = await launch();
-    page = await browser.newPage();
-    await page.addScriptTag({ content: outputFiles[0].text });
-  }
   await page.evaluate((text) => {
     document.body.replaceChildren(Object.assign(document.createElement("textarea"), { value: "copy me" }));
     document.body.firstChild.addEventListener("copy", (event) => {
@@ -58,28 +67,35 @@ async function paste(language, marked, clipboard, readOnly = false) {
   }, clipboard);
   await page.locator("textarea").selectText();
   await page.keyboard.press("ControlOrMeta+C");
-  await page.evaluate(([language, marked, readOnly]) => {
-    const [before, selected] = marked.split("|").slice(0, -1);
-    document.body.replaceChildren();
-    window.bundle.createEditor(document.body, { language, value: marked.replaceAll("|", ""), label: "Code", readOnly }).focus();
-    document.activeElement.setSelectionRange(before.length, before.length + (selected?.length ?? 0));
-  }, [language, marked, readOnly]);
+  await page.evaluate((values) => void window.openEditor(...values), [language, marked, readOnly]);
   await page.keyboard.press("ControlOrMeta+V");
   return page.locator("textarea");
 }
 
-for (const [language, cases] of Object.entries(CASES)) {
-  describe(`pasting ${language}`, () => {
-    for (const [name, [marked, clipboard, expected]] of Object.entries(cases)) {
-      test(`fits ${name}, and one Undo takes it back`, async () => {
-        const editor = await paste(language, marked, clipboard);
-        assert.equal(await editor.inputValue(), expected);
-        await editor.press("ControlOrMeta+Z");
-        assert.equal(await editor.inputValue(), marked.replaceAll("|", ""));
-      });
-    }
-  });
-}
+test("pasted code fits its place", async () => {
+  const results = await page.evaluate((languages) => {
+    const pasteInto = (language, [marked, text]) => {
+      const editor = window.openEditor(language, marked, false);
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", text);
+      // The browser inserts nothing for an event that a script has made.
+      if (editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }))) editor.setRangeText(text);
+      return editor.value;
+    };
+    return Object.entries(languages).map(([language, cases]) => Object.entries(cases).map(([name, it]) => [name, pasteInto(language, it)]));
+  }, CASES);
+  assert.deepEqual(results, Object.values(CASES).map((cases) => Object.entries(cases).map(([name, [, , expected]]) => [name, expected])));
+});
+
+test("one Undo takes back a paste, whether it was fitted or not", async () => {
+  for (const name of ["a final line break over whole lines", "nothing after code"]) {
+    const [marked, clipboard, expected] = CASES.python[name];
+    const editor = await paste("python", marked, clipboard);
+    assert.equal(await editor.inputValue(), expected);
+    await editor.press("ControlOrMeta+Z");
+    assert.equal(await editor.inputValue(), marked.replaceAll("|", ""));
+  }
+});
 
 test("pasting leaves a read-only editor alone", async () => {
   const editor = await paste("python", "    |", "a\nb", true);

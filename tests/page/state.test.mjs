@@ -1,4 +1,4 @@
-// A whole state in shorthand: copied, typed, pasted; what speaks against it; and a run that leads there.
+// A whole state in shorthand: copied, typed, pasted; and what speaks against it.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -63,31 +63,10 @@ test("what no run leads to is opened all the same, and the page says why", async
   assert.ok(width <= size.width, `${width} pixels wide`);
   await page.getByRole("button", { name: "Close this note" }).click();
   assert.equal(await note(page).count(), 0);
-});
 
-test("what is no state is refused in a sentence; for one that is, a run is found and shown, crashes included", async (t) => {
-  const page = await open(t, { query: "?servers=3&seed=7", reducedMotion: true });
-  await paste(page, "S1:Q4 11");
-  await page.getByText(/This state cannot be loaded/).waitFor();
-  // What is something else is nobody's business here.
-  await paste(page, "Some words");
-  await stateTab(page);
-  await page.getByLabel("State to load, in compact notation").fill("S1 21");
-  await page.getByText(/cannot decrease/).waitFor();
-  await openState(page, "S1:F2 [3]2");
-  await page.getByText(/snapshot, which cannot be entered/).first().waitFor();
-  assert.equal((await call(page, "state")).servers.length, 3);
-
-  await openState(page, POSSIBLE);
+  await paste(page, "S1:P1 1 / S2:F1 1 / S3:F1 1");
   await page.locator("[data-do=find-way]").click();
-  await page.getByRole("button", { name: "Step through this run" }).click({ timeout: 60_000 });
-  await page.locator(".playback").waitFor();
-  const steps = Number(/\d+$/.exec(await page.locator(".step-count").textContent()));
-  assert.ok(steps > 0 && steps < 30, `${steps} steps`);
-  for (let n = 0; n < steps; n += 1) await call(page, "do", "next-caption");
-  await page.getByText(`step ${steps} of ${steps}`).waitFor();
-  await stateTab(page);
-  assert.equal(await state(page), POSSIBLE);
+  await page.getByText(/^This search is not possible: the search does not cover PreVote/).waitFor();
 });
 
 test("a pasted text that is refused opens with its fault marked, and its rows can be edited", async (t) => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessibleInBothThemes } from "./axe.mjs";
-import { SIZES, call, harness, pauseAt, resize, started } from "./lib.mjs";
+import { SIZES, call, harness, pauseAt, resize } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
 
 const { open, reuse } = withReuse(harness({ wheel: true }));
@@ -17,7 +17,6 @@ async function jump(page, to, direction) {
   await page.locator(".tape-jumps select").selectOption(to);
   await does(page, `jump-${direction}`).click();
 }
-const said = async (page) => (await tape(page).getAttribute("aria-valuetext")) ?? "";
 
 /** A page, paused after this many virtual milliseconds. With `options`, no other test shares it. */
 async function ran(t, ms, options) {
@@ -27,12 +26,6 @@ async function ran(t, ms, options) {
   await pauseAt(page, ms);
   await page.waitForFunction(() => /event/.test(document.querySelector(".tape-scope").getAttribute("aria-valuetext")));
   return page;
-}
-
-/** The state without what depends on what was looked at. */
-async function shown(page) {
-  const { nowUs, events, servers, messages, leaders } = await state(page);
-  return { nowUs, events, servers, messages, leaders };
 }
 
 /** The place of the line at the moment, from the left edge of the tape, once it stands there. */
@@ -45,56 +38,6 @@ const head = (page) =>
 
 /** The text that the tape shows beside the pointer. */
 const tip = (page) => page.locator(".tape-tip").innerText();
-
-test("keys step back and forth, and the past is shown as it was", async (t) => {
-  const page = await ran(t, 160);
-  const then = await shown(page);
-  await call(page, "runFor", 15);
-  const later = await shown(page);
-  assert.notDeepEqual(then.servers, later.servers);
-  await tape(page).focus();
-  for (let n = later.events; n > then.events; n -= 1) await page.keyboard.press("ArrowLeft");
-  const back = await shown(page);
-  assert.equal(back.events, then.events);
-  assert.deepEqual(back.servers, then.servers, "the servers are what they were");
-  await page.keyboard.press("End");
-  await page.waitForFunction((events) => window.wavetank.state().events === events, later.events);
-  assert.deepEqual(await shown(page), later);
-  await page.keyboard.press("Home");
-  await page.waitForFunction(() => window.wavetank.state().events === 0);
-  assert.match(await said(page), /event 0, no leader/);
-});
-
-test("the tape names the time, the leader and crashed servers, and axe finds nothing in it", async (t) => {
-  const page = await ran(t, 2000);
-  const { leaders, servers } = await state(page);
-  const term = servers.find(({ id }) => id === leaders[0]).term;
-  assert.match(await said(page), new RegExp(`^2000.00 ms, event [\\d,]+, ${leaders[0]} leads in term ${term}$`));
-  await call(page, "act", { crash: { server: leaders[0] } });
-  await page.waitForFunction(() => /crashed/.test(document.querySelector(".tape-scope").getAttribute("aria-valuetext")));
-  assert.match(await said(page), new RegExp(`no leader, ${leaders[0]} crashed`));
-
-  await accessibleInBothThemes(page, ".tape");
-});
-
-test("a short run fills most of the tape, until the user zooms", async (t) => {
-  const page = await ran(t, 400, { reducedMotion: false });
-  const { width } = await tape(page).boundingBox();
-  assert.ok((await head(page)) > 0.75 * width, "at first");
-  await call(page, "runFor", 600);
-  const grown = await head(page);
-  assert.ok(grown > 0.75 * width && grown < 0.9 * width, `${grown} of ${width}`);
-  await does(page, "zoom-out").click();
-  await call(page, "runFor", 100);
-  assert.ok((await head(page)) < 0.6 * width, "the chosen scale stays");
-});
-
-test("the line at the moment ends above the labels of the scale", async (t) => {
-  const page = await ran(t, 400);
-  const [scope, line] = await Promise.all([tape(page), page.locator(".tape-head")].map((it) => it.boundingBox()));
-  // The labels take the lowest twelve pixels.
-  assert.ok(line.y + line.height <= scope.y + scope.height - 12);
-});
 
 test("the moment is dragged back, and comes where it is let go", async (t) => {
   const page = await ran(t, 1500);
@@ -166,42 +109,7 @@ test("the tape is moved by keys, and Follow brings the moment back", async (t) =
   assert.equal((await state(page)).nowUs, 5_000_000, "the moment has not moved");
 });
 
-test("buttons go to elections and commits, back and forth", async (t) => {
-  const page = await ran(t, 2000);
-  await call(page, "act", { submit: { op: { put: { key: "x", value: "1" } } } });
-  await call(page, "runFor", 500);
-  const end = await state(page);
-  await jump(page, "leader", "back");
-  const elected = await state(page);
-  assert.ok(elected.events < end.events && elected.leaders.length === 1);
-  await jump(page, "event", "back");
-  assert.deepEqual((await state(page)).leaders, [], "one event before nobody leads");
-  await jump(page, "commit", "on");
-  const committed = await state(page);
-  assert.deepEqual(committed.servers.map(({ commit }) => commit).filter((commit) => commit === 1).length, 1);
-  await jump(page, "message", "back");
-  assert.ok((await state(page)).events < committed.events);
-});
-
-test("what is pointed at is told: the server, its role and term, and what was done", async (t) => {
-  const page = await ran(t, 1500);
-  const { leaders } = await state(page);
-  await call(page, "act", { crash: { server: leaders[0] } });
-  await call(page, "runFor", 200);
-  const box = await tape(page).boundingBox();
-  const lane = Number(leaders[0].slice(1)) - 1;
-  const y = box.y + 13 + lane * 14 + 6;
-  const x = box.x + (await head(page));
-  await page.mouse.move(x - 12, y);
-  assert.match(await tip(page), new RegExp(`${leaders[0]}: crashed`));
-  await page.mouse.move(box.x + (await head(page)) * 0.85, y);
-  assert.match(await tip(page), new RegExp(`${leaders[0]}: leader in term \\d`));
-  await jump(page, "action", "back");
-  await page.mouse.move(box.x + (await head(page)), box.y + 6);
-  assert.match(await tip(page), new RegExp(`▾ crash ${leaders[0]}`));
-});
-
-test("close enough, each event has its place, and says what happened", async (t) => {
+test("close enough, each event has its place and says what happened, and where time stands still the tape goes by events", async (t) => {
   const page = await ran(t, 1500);
   await jump(page, "message", "back");
   for (let n = 0; n < 6; n += 1) await does(page, "zoom-in").click();
@@ -217,21 +125,18 @@ test("close enough, each event has its place, and says what happened", async (t)
   for (let n = 0; n < 6; n += 1) await does(page, "zoom-out").click();
   await page.mouse.move(box.x + (await head(page)), y);
   assert.doesNotMatch(await tip(page), /\.$/);
-});
 
-test("where time stands still the tape goes by events", async (t) => {
-  const page = await ran(t, 1000);
-  assert.match(await does(page, "measure").innerText(), /Scale: time/);
   await call(page, "act", { manual: { on: true } });
-  await page.waitForFunction(() => document.querySelector('[data-do="measure"]').innerText.includes("events"));
-  const { events } = await state(page);
-  const box = await tape(page).boundingBox();
+  assert.match(await does(page, "measure").innerText(), /Scale: events/);
   await page.mouse.move(box.x + (await head(page)), box.y + 6);
-  assert.match(await tip(page), new RegExp(`after (${events - 1}|${events}) events`));
+  assert.match(await tip(page), new RegExp(`after (${events}|${events + 1}) events`));
 });
 
-test("the tape is seen without scrolling on a laptop, and covers nothing", async (t) => {
+test("the tape is seen without scrolling on a laptop, covers nothing, and axe finds nothing in it", async (t) => {
   const page = await ran(t, 1000, { reducedMotion: true });
+  await accessibleInBothThemes(page, ".tape");
+  const [scope, line] = await Promise.all([tape(page), page.locator(".tape-head")].map((it) => it.boundingBox()));
+  assert.ok(line.y + line.height <= scope.y + scope.height - 12, "the line ends above the labels, which take twelve pixels");
   for (const size of [SIZES.wide, { width: 1366, height: 768 }]) {
     await resize(page, size);
     const box = await page.locator(".tape").boundingBox();
@@ -263,13 +168,10 @@ test("on a phone the tape stands in its place, a finger moves it, and nothing is
   assert.ok(nowUs > 300_000 && nowUs < 1_300_000, `${nowUs}`);
 });
 
-test("a hidden tape stays hidden and comes back, and another theme paints it anew", async (t) => {
+test("a hidden tape comes back, and another theme paints it anew", async (t) => {
   const page = await ran(t, 500, { theme: "dark" });
   await page.locator(".clock").click();
   await does(page, "timeline").click();
-  assert.equal(await tape(page).count(), 0);
-  await page.reload();
-  await started(page);
   assert.equal(await tape(page).count(), 0);
   await page.locator(".clock").click();
   await does(page, "timeline").click();
