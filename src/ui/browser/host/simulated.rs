@@ -52,7 +52,9 @@ pub fn download_text(text: &str, _kind: &str, name: &str) -> Result<(), wasm_bin
 
 pub async fn fetch_text(path: &str) -> Result<String, String> {
     let replaced = BROWSER.with_borrow(|browser| browser.files.get(path).cloned());
-    let text = replaced.unwrap_or_else(|| std::fs::read_to_string(format!("static/{path}")).ok());
+    let read = |path: &str| std::fs::read_to_string(format!("static/{path}")).ok();
+    // The build puts the earlier lessons beside the others.
+    let text = replaced.unwrap_or_else(|| read(path).or_else(|| read(&format!("earlier-{path}"))));
     text.ok_or_else(|| say!("page-status-code", code = "404").into())
 }
 

@@ -1,6 +1,7 @@
 //! What the buttons and menus of Explore do, and what the page says about it.
 
-use super::staging::{act, actions, assert_label, enter_and_run, id, paused_at, state};
+use super::staging::{assert_label, enter_and_run, paused_at};
+use super::steps::{act, actions, server as id, state};
 use super::tab::Tab;
 use crate::ui::commands::{self, RequestRoute};
 use crate::ui::panels::console;

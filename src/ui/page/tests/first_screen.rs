@@ -1,8 +1,7 @@
 //! What the logs, the messages, the caption and the notices of Explore say, and how fast its story goes.
 
-use super::staging::{
-    PHONE, act, enter_and_run, headline, of_servers, paused_at, put, resize, run_until, state, submit,
-};
+use super::staging::{PHONE, enter_and_run, headline, of_servers, paused_at, put, resize, run_until, submit};
+use super::steps::{act, state};
 use super::tab::Tab;
 use crate::ui::state::run_store::SelectedItem;
 use crate::why_questions::{self, QuestionSearchMatch};

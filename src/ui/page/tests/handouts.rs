@@ -1,7 +1,7 @@
 //! What a teacher prepares from a run: a handout, and a slow link.
 
-use super::learner::render_part;
 use super::rendered::Rendered;
+use super::steps::render_part;
 use super::tab::Tab;
 use crate::sim::Action;
 use crate::ui::export::handout::Handout;

@@ -1,6 +1,7 @@
 //! Takes a lesson as a learner does, with the controls that its card and its picture offer.
 
 use super::rendered::Rendered;
+use super::steps::render_part;
 use super::tab::Tab;
 use crate::learn::progress::CourseProgress;
 use crate::ui::browser::host::{self, BROWSER, block_on};
@@ -9,8 +10,7 @@ use crate::ui::screens::learn::{
     attempt_tracking, course_index, course_map, distance_hint, lesson_loading, lesson_progress_store,
     lesson_step_controls, quiz_score, scripted_run_playback, step_card, step_navigation,
 };
-use crate::ui::state::page_handle::PageHandle;
-use crate::ui::state::run_store::{RunStore, SelectedItem};
+use crate::ui::state::run_store::SelectedItem;
 use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::state::store::ChangeSubscription;
 use crate::ui::state::store::namespaced_storage::MemoryStorage;
@@ -23,34 +23,6 @@ const UNTIL_MS: u64 = 500;
 
 pub fn publish(path: &str, text: &str) {
     BROWSER.with_borrow_mut(|browser| browser.files.insert(path.into(), Some(text.into())));
-}
-
-/// The build copies these beside the other lessons.
-pub fn publish_earlier_lessons() {
-    for file in std::fs::read_dir("static/earlier-lessons/en").unwrap().map(Result::unwrap) {
-        let text = std::fs::read_to_string(file.path()).unwrap_or_default();
-        publish(&format!("lessons/en/{}", file.file_name().display()), &text);
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct PartProps {
-    page: PageHandle,
-    part: Html,
-}
-
-#[component]
-fn Part(PartProps { page, part }: &PartProps) -> Html {
-    html! {
-        <ContextProvider<RunStore> context={page.run_store()}>
-            <ContextProvider<PageHandle> context={page.clone()}>{ part.clone() }</ContextProvider<PageHandle>>
-        </ContextProvider<RunStore>>
-    }
-}
-
-/// Renders what the page shows only after an effect or a click.
-pub fn render_part(tab: &Tab, part: Html) -> Rendered {
-    Rendered::of::<Part>(PartProps { page: tab.page(), part })
 }
 
 /// A tab in which the goals follow the run, as they do while the lesson's screen is mounted.
@@ -69,12 +41,10 @@ impl Deref for Learner {
 
 impl Learner {
     pub fn open(address: &str) -> Learner {
-        publish_earlier_lessons();
         Learner::in_tab(Tab::open(address))
     }
 
     pub fn with_progress(address: &str, progress: &str) -> Learner {
-        publish_earlier_lessons();
         let storage = Rc::<MemoryStorage>::default();
         storage.items.borrow_mut().insert("lessons".into(), progress.into());
         Learner::in_tab(Tab::with_storage(address, &storage))

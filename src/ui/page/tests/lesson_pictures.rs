@@ -1,8 +1,7 @@
 //! What the picture draws in the steps of lessons: decisions, lost entries, majorities and the proof.
 
-use super::staging::{
-    PHONE, answer, lesson, of_servers, open_step, resize, serve_earlier_lesson, state, use_control, watch,
-};
+use super::staging::{PHONE, answer, lesson, of_servers, open_step, resize, use_control, watch};
+use super::steps::state;
 use super::tab::Tab;
 use super::waiting_messages::{read_card, tap_card};
 use crate::ui::picture::geometry::PixelSize;
@@ -173,7 +172,6 @@ fn a_challenge_shows_the_newest_messages_and_resumes_however_one_returns() {
     go_back(&tab);
     assert_eq!(read_terms(), [1, 2, 0]);
     let choose = |name| {
-        serve_earlier_lesson(name);
         tab.page().open_lesson(name, 0);
         tab.finish_loading();
     };

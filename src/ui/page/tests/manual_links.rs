@@ -1,6 +1,6 @@
 //! The manual's links to the simulator.
 
-use super::learner::{publish, publish_earlier_lessons};
+use super::learner::publish;
 use super::tab::Tab;
 use std::collections::BTreeSet;
 use std::fs::{read_dir, read_to_string};
@@ -24,7 +24,6 @@ fn list_troubles(query: &str) -> Vec<String> {
 
 #[test]
 fn each_link_to_the_simulator_opens_without_an_error_or_a_notice_about_its_address() {
-    publish_earlier_lessons();
     publish("manual/examples/votes.md", &read_to_string("docs/examples/votes.md").unwrap());
     let files = read_dir("docs").unwrap().map(|file| file.unwrap().path());
     let pages = files.filter(|path| path.extension().is_some_and(|it| it == "md"));

@@ -1,6 +1,7 @@
 //! What the dissertation adds: members, transfers, snapshots, disks, options and sites.
 
-use super::staging::{act, actions, assert_label, id, of_servers, paused_at, state, submit};
+use super::staging::{assert_label, of_servers, paused_at, submit};
+use super::steps::{act, actions, server as id, state};
 use super::tab::Tab;
 use crate::sim::sites::SiteLayout;
 use crate::ui::commands;

@@ -1,64 +1,54 @@
 //! Tests of the whole page without a browser. They open an address in a [`tab::Tab`], act in it, and read the HTML that
 //! Yew renders. Layout, focus, input events and the browser's storage are tested in `tests/page`.
 
-mod released_commands;
-mod rendered;
-mod tab;
+// What the tests share.
+mod learner;
+pub mod probes;
 pub mod rendered;
-pub mod tab;
-
-// group a
-mod addresses;
-mod cluster_gestures;
-mod first_screen;
-mod lesson_pictures;
-mod members_and_disks;
-mod partition_sides;
-mod run_views;
-mod screen_changes;
 mod staging;
-mod waiting_messages;
+mod steps;
+pub mod tab;
+mod write_screen;
 
-// group b
+mod addresses;
+mod assumptions;
 mod branches;
 mod captions;
+mod challenges;
 mod cluster_commands;
+mod cluster_controls;
+mod cluster_gestures;
 mod console;
+mod course;
+mod course_map;
 mod details;
 mod drawer;
 mod event_feed;
-mod help_links;
-mod missing_files;
-mod questions;
-mod run_limits;
-mod searches;
-mod steps;
-mod term_history;
-mod typed_states;
-mod window_api;
-
-// group c
-mod cluster_controls;
-mod presented_runs;
-pub mod probes;
-mod saved_runs;
-mod scripts;
-mod shared_runs;
-mod violations;
-
-// group d
-mod challenges;
-mod course;
-mod course_map;
+mod first_screen;
+mod guest_recordings;
 mod handouts;
-mod learner;
+mod help_links;
+mod lesson_pictures;
 mod lesson_steps;
 mod manual_links;
+mod members_and_disks;
+mod missing_files;
+mod partition_sides;
+mod presented_runs;
+mod questions;
+mod released_commands;
+mod run_limits;
+mod run_views;
+mod saved_runs;
+mod screen_changes;
+mod scripts;
+mod searches;
+mod shared_runs;
 mod teachers_lessons;
-
-// group e
-mod assumptions;
-mod guest_recordings;
+mod term_history;
+mod typed_states;
+mod violations;
+mod waiting_messages;
+mod window_api;
 mod write_live;
 mod write_results;
-mod write_screen;

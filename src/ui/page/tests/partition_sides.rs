@@ -1,9 +1,10 @@
 //! A partition with a client on each side, and what the write field does with its input.
 
 use super::staging::{
-    act, actions, enter_and_run, headline, id, lesson, of_servers, open_lesson_file, open_step, paused_at,
-    put, state, use_control, watch,
+    enter_and_run, headline, lesson, of_servers, open_lesson_file, open_step, paused_at, put, use_control,
+    watch,
 };
+use super::steps::{act, actions, server as id, state};
 use super::tab::Tab;
 use crate::ui::commands::RequestRoute;
 use crate::ui::panels::console;

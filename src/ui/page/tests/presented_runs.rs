@@ -4,7 +4,6 @@ use super::probes::{assert_contains, logs, take_notices};
 use super::tab::Tab;
 use crate::learn::what_if::Transcript;
 use crate::timeline::RunDocument;
-use crate::ui::browser::host::BROWSER;
 use crate::ui::runs::saved_runs::indexed_db::RunStorageError;
 use crate::ui::state::run_store::NoticeKind;
 use crate::ui::state::store::namespaced_storage::MemoryStorage;
@@ -75,15 +74,8 @@ fn an_example_that_does_not_exist_is_named_with_those_that_do_and_the_page_works
     assert_eq!(tab.render().count(".server"), 5);
 }
 
-/// The build puts this lesson beside the current ones.
-fn publish_votes() {
-    let text = std::fs::read_to_string("static/earlier-lessons/en/votes.md").unwrap();
-    BROWSER.with_borrow_mut(|browser| browser.files.insert("lessons/en/votes.md".into(), Some(text)));
-}
-
 #[test]
 fn an_embedded_page_mentions_neither_a_write_field_nor_the_storage_that_it_is_denied() {
-    publish_votes();
     for address in ["?embed&seed=7", "?embed&lesson=votes"] {
         let storage = Rc::<MemoryStorage>::default();
         storage.is_full.set(true);
@@ -100,7 +92,6 @@ fn an_embedded_page_mentions_neither_a_write_field_nor_the_storage_that_it_is_de
 
 #[test]
 fn an_embedded_lesson_has_its_question_and_then_its_goals_and_messages() {
-    publish_votes();
     let question = Tab::open("?embed&lesson=votes&step=5").render();
     assert!(question.has(".lesson-body") && question.has("[data-choice]") && !question.has(".top"));
     let task = Tab::open("?embed&lesson=votes&step=6").render();

@@ -1,6 +1,7 @@
 //! Moving between screens: whose run, tools and modes they are.
 
-use super::staging::{of_servers, open_step, paused_at, serve_earlier_lesson, state, use_control, watch};
+use super::staging::{of_servers, open_step, paused_at, use_control, watch};
+use super::steps::state;
 use super::tab::Tab;
 use crate::learn::stored_progress::StoredProgress;
 use crate::ui::page::router;
@@ -9,7 +10,6 @@ use crate::ui::state::setup::screen_route::ScreenRoute;
 use serde_json::{Value, json};
 
 fn open_lesson(tab: &Tab, name: &str) {
-    serve_earlier_lesson(name);
     tab.page().show(ScreenRoute::Course);
     tab.page().open_lesson(name, 0);
     tab.finish_loading();

@@ -1,9 +1,7 @@
 //! Brings a tab to the scene that a test looks at, and reads its run as `window.wavetank` does.
 
+use super::steps::{act, state};
 use super::tab::Tab;
-use crate::raft::ServerId;
-use crate::timeline::RunStateDump;
-use crate::ui::browser::host::BROWSER;
 use crate::ui::commands;
 use crate::ui::picture::cluster_and_logs::store_size;
 use crate::ui::picture::geometry::PixelSize;
@@ -15,10 +13,6 @@ use serde_json::{Value, json};
 /// The picture's room on a phone.
 pub const PHONE: PixelSize = PixelSize { width: 382.0, height: 530.0 };
 
-pub fn id(number: u8) -> ServerId {
-    ServerId::new(number).unwrap()
-}
-
 pub fn paused_at(address: &str, ms: u64) -> Tab {
     let tab = Tab::open(address);
     tab.run_for(ms);
@@ -27,11 +21,6 @@ pub fn paused_at(address: &str, ms: u64) -> Tab {
 
 pub fn resize(tab: &Tab, room: PixelSize) {
     store_size(&tab.page(), room);
-}
-
-#[track_caller]
-pub fn act(tab: &Tab, action: Value) {
-    commands::try_dispatch_raw(&tab.run(), serde_json::from_value(action).unwrap()).unwrap();
 }
 
 pub fn put(key: &str, value: &str) -> Value {
@@ -62,17 +51,9 @@ pub fn run_until(tab: &Tab, is_reached: impl Fn(&Value) -> bool) {
     panic!("that has not happened within three seconds");
 }
 
-pub fn state(tab: &Tab) -> Value {
-    tab.run().with_run(|run| json!(RunStateDump::of(run)))
-}
-
 /// Lists one field of each server.
 pub fn of_servers(state: &Value, field: &str) -> Vec<Value> {
     state["servers"].as_array().unwrap().iter().map(|server| server[field].clone()).collect()
-}
-
-pub fn actions(tab: &Tab) -> Vec<Value> {
-    tab.run().recording().actions.iter().map(|timed| json!(timed.action)).collect()
 }
 
 pub fn headline(tab: &Tab) -> String {
@@ -86,17 +67,8 @@ pub fn assert_label(tab: &Tab, server: &str, part: &str) {
     assert!(label.contains(part), "{label}");
 }
 
-/// The site has the earlier lessons in the same folder as the others.
-pub fn serve_earlier_lesson(lesson: &str) {
-    if let Ok(text) = std::fs::read_to_string(format!("static/earlier-lessons/en/{lesson}.md")) {
-        BROWSER
-            .with_borrow_mut(|browser| browser.files.insert(format!("lessons/en/{lesson}.md"), Some(text)));
-    }
-}
-
 #[track_caller]
 pub fn open_step(lesson: &str, step: usize) -> Tab {
-    serve_earlier_lesson(lesson);
     let tab = Tab::open(&format!("?lesson={lesson}&step={step}"));
     assert!(tab.page().screen.is_lesson(), "{lesson}");
     tab.run().frame(0.0);

@@ -1,17 +1,17 @@
 //! Steps that the tests of Explore and its tools share.
 
+use super::probes;
 use super::rendered::Rendered;
 use super::tab::Tab;
 use crate::js::args;
 use crate::raft::ServerId;
 use crate::sim::PacketName;
-use crate::timeline::{Run, RunStateDump, SeekTarget};
+use crate::timeline::SeekTarget;
 use crate::ui::commands::{self, CommandContext};
 use crate::ui::page::keyboard;
 use crate::ui::state::drawer::DrawerPlace;
-use crate::ui::state::page_handle::PageHandle;
 use crate::ui::state::page_state::PageStateChange;
-use crate::ui::state::run_store::{RunStore, SelectedItem};
+use crate::ui::state::run_store::SelectedItem;
 use serde_json::{Value, json};
 use yew::prelude::*;
 
@@ -45,11 +45,11 @@ pub fn propose(tab: &Tab, server: &str, key: &str, value: &str) {
 
 /// What `window.wavetank.state` returns.
 pub fn state(tab: &Tab) -> Value {
-    tab.run().with_run(|run| serde_json::to_value(RunStateDump::of(run)).unwrap())
+    probes::state(&tab.run())
 }
 
 pub fn digest(tab: &Tab) -> String {
-    tab.run().with_run(Run::digest).to_string()
+    probes::digest(&tab.run())
 }
 
 /// The actions so far, as a recording has them.
@@ -93,22 +93,7 @@ pub fn assert_notice(tab: &Tab, part: &str) {
     tab.run().dismiss_notice(tab.run().notice().unwrap().id);
 }
 
-#[derive(PartialEq, Properties)]
-struct PartProps {
-    page: PageHandle,
-    part: Html,
-}
-
-#[component]
-fn Part(props: &PartProps) -> Html {
-    html! {
-        <ContextProvider<RunStore> context={props.page.run_store()}>
-            <ContextProvider<PageHandle> context={props.page.clone()}>{ props.part.clone() }</ContextProvider<PageHandle>>
-        </ContextProvider<RunStore>>
-    }
-}
-
 /// Renders a part of the page alone.
 pub fn render_part(tab: &Tab, part: Html) -> Rendered {
-    Rendered::of::<Part>(PartProps { page: tab.page(), part })
+    probes::render_within(&tab.page(), part)
 }

@@ -1,7 +1,8 @@
 //! Lessons from a teacher's site, a file or a link: their text, their errors, and what an assignment shows.
 
-use super::learner::{Learner, publish, render_part};
+use super::learner::{Learner, publish};
 use super::rendered::Rendered;
+use super::steps::render_part;
 use crate::timeline::link::link_of_lesson;
 use crate::ui::jobs::job_runner::{self, WorkerJob};
 use crate::ui::screens::learn::custom_lesson_library::{

@@ -192,7 +192,7 @@ fn a_violation_by_lying_disks_is_marked_on_the_tape_and_can_be_neither_repaired_
             "is already violated here. Go back to a moment before the violation.",
         );
         page.assert_says(".broken-panel button", button);
-        violation::replay_with_rules_on(&tab.run(), &Rule::ALL).unwrap();
+        violation::replay_with_rules_on(&tab.run(), Rule::ALL).unwrap();
         assert_notice(&tab, answer);
     }
 }

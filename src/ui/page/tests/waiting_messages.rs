@@ -1,6 +1,7 @@
 //! The cards of messages that wait in manual mode.
 
-use super::staging::{act, open_step, paused_at};
+use super::staging::{open_step, paused_at};
+use super::steps::act;
 use super::tab::Tab;
 use crate::ui::commands::CommandContext;
 use crate::ui::picture::cluster_view::inbox::card;
