@@ -1,12 +1,13 @@
 //! Reads files that the user drops or picks, and offers files for download.
 
+pub use super::downloads::{blob_from_parts, download_as, download_blob};
 pub use super::host::download_text;
 use crate::i18n::{LocalizedText, say};
 use crate::import;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, BlobPropertyBag, DataTransfer, File, FileList, HtmlAnchorElement, HtmlElement, Url};
+use web_sys::{Blob, DataTransfer, File, FileList, HtmlElement, Url};
 
 #[must_use]
 pub fn list(files: &FileList) -> Vec<File> {
@@ -127,35 +128,9 @@ pub fn open_picker(id: &str) {
     }
 }
 
-/// Concatenates `parts` into a blob of the media type `kind`.
-///
-/// # Errors
-/// When the browser has no room for it.
-pub fn blob_from_parts(parts: &Array, kind: &str) -> Result<Blob, JsValue> {
-    let options = BlobPropertyBag::new();
-    options.set_type(kind);
-    // Despite its name, this constructor also accepts blobs as parts.
-    Blob::new_with_str_sequence_and_options(parts, &options)
-}
-
-/// Downloads a blob as a file called `name`.
-pub fn download_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
-    let address = Url::create_object_url_with_blob(blob)?;
-    let link: HtmlAnchorElement = gloo_utils::document().create_element("a")?.dyn_into()?;
-    link.set_href(&address);
-    link.set_download(name);
-    link.click();
-    Url::revoke_object_url(&address)
-}
-
 /// Downloads JSON text as a file called `name`.
 pub fn download_json(text: &str, name: &str) -> Result<(), JsValue> {
     download_text(text, "application/json", name)
-}
-
-/// Downloads text or bytes of the media type `kind` as a file called `name`.
-pub fn download_as(content: &JsValue, kind: &str, name: &str) -> Result<(), JsValue> {
-    download_blob(&blob_from_parts(&Array::of1(content), kind)?, name)
 }
 
 /// Returns an object URL for an SVG. The caller must revoke it.

@@ -1,8 +1,8 @@
 //! What the page needs from its tab in order to open and render. Native tests get `host/simulated.rs` instead.
 
-use super::{dom, files};
+use super::downloads;
 use crate::i18n::say;
-use js_sys::{Function, Promise};
+use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Request, Response};
@@ -30,7 +30,7 @@ pub fn matches_media(query: &str) -> bool {
 
 /// Downloads text of the media type `kind` as a file called `name`.
 pub fn download_text(text: &str, kind: &str, name: &str) -> Result<(), JsValue> {
-    files::download_as(&text.into(), kind, name)
+    downloads::download_as(&text.into(), kind, name)
 }
 
 /// Fetches a text file, or returns the browser's reason why it could not.
@@ -45,7 +45,8 @@ async fn request(path: &str) -> Result<String, JsValue> {
     let window = window().ok_or(JsValue::NULL)?;
     let request = Request::new_with_str(path)?;
     // The offline copy may hold a newer build too (static/offline/worker.js).
-    if let Some(build) = dom::read_meta("page-build") {
+    let meta = gloo_utils::document().query_selector("meta[name=page-build]")?;
+    if let Some(build) = meta.and_then(|meta| meta.get_attribute("content")) {
         request.headers().set("wavetank-build", &build)?;
     }
 
@@ -62,6 +63,6 @@ fn read_text(path: &str, response: &Response) -> Result<Promise, JsValue> {
     if !path.ends_with(".xz") {
         return response.text();
     }
-    let read: Function = files::get_property(&js_sys::global(), "wavetankReadText").dyn_into()?;
+    let read: Function = Reflect::get(&js_sys::global(), &"wavetankReadText".into())?.dyn_into()?;
     read.call2(&JsValue::NULL, &path.into(), response)?.dyn_into()
 }

@@ -2,6 +2,7 @@
 
 pub mod canvas;
 pub mod dom;
+mod downloads;
 pub mod event_listeners;
 pub mod fetch;
 pub mod files;

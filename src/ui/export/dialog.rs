@@ -219,7 +219,7 @@ fn export(
 }
 
 /// Returns the file name and the media type of the export.
-pub(super) fn file_of(run_store: &RunStore, choice: &ExportSettings) -> (String, &'static str) {
+pub fn file_of(run_store: &RunStore, choice: &ExportSettings) -> (String, &'static str) {
     let (end, kind) = match (choice.subject, choice.image_format) {
         (ExportSubject::Text(text), _) => {
             let (_, end, kind) = text.file();

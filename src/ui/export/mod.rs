@@ -5,16 +5,14 @@
 //! page.
 
 mod css_colour_to_hex;
-mod dialog;
-mod form_fields;
+pub mod dialog;
+pub mod form_fields;
 pub mod handout;
 mod logs_picture;
 pub(super) mod png_and_clipboard;
-mod settings;
+pub mod settings;
 pub mod standalone_svg;
 pub mod svg_helpers;
-#[cfg(test)]
-mod tests;
 mod text_export_job;
 
 pub use dialog::ExportDialog;
@@ -76,7 +74,7 @@ fn build_picture(
 }
 
 /// Returns the recording to export: up to the current moment, or the whole run.
-fn recording_to_export(run_store: &RunStore, choice: &ExportSettings) -> Recording {
+pub fn recording_to_export(run_store: &RunStore, choice: &ExportSettings) -> Recording {
     if choice.includes_whole_run && !choice.subject.is_picture() {
         run_store.whole_recording()
     } else {
@@ -85,7 +83,11 @@ fn recording_to_export(run_store: &RunStore, choice: &ExportSettings) -> Recordi
 }
 
 /// Returns what the worker is to write in this format.
-fn request_text(run_store: &RunStore, choice: &ExportSettings, form: export::ExportFormat) -> ExportRequest {
+pub fn request_text(
+    run_store: &RunStore,
+    choice: &ExportSettings,
+    form: export::ExportFormat,
+) -> ExportRequest {
     let form = match form {
         export::ExportFormat::Words(_) if choice.filtered => {
             export::ExportFormat::Words(crate::ui::panels::event_feed::filter(run_store))

@@ -22,7 +22,7 @@ mod router;
 pub mod startup;
 mod storage_and_history;
 #[cfg(test)]
-pub mod tests;
+mod tests;
 mod title;
 pub mod toolbar_focus;
 pub mod window_api;

@@ -21,9 +21,9 @@ type LoadedRunList = Option<Result<Rc<Vec<SavedRunListEntry>>, RunStorageError>>
 
 /// The state that the rows of the run list share.
 #[derive(Clone, PartialEq, Properties)]
-struct SavedRunListContext {
+pub struct SavedRunListContext {
     /// Counts the changes to the list, and holds the error of the last one.
-    outcome: UseStateHandle<(u32, Option<String>)>,
+    pub outcome: UseStateHandle<(u32, Option<String>)>,
 }
 
 impl SavedRunListContext {
@@ -87,7 +87,7 @@ pub fn list_unshown(all: &[SavedRunListEntry]) -> Vec<(String, String)> {
     unshown.map(|entry| (entry.id.clone(), entry.record.title())).collect()
 }
 
-fn rows(all: &Rc<Vec<SavedRunListEntry>>, list: &SavedRunListContext) -> Html {
+pub fn rows(all: &Rc<Vec<SavedRunListEntry>>, list: &SavedRunListContext) -> Html {
     let bytes: u64 = all.iter().map(|entry| entry.record.bytes).sum();
     let titles: Rc<Vec<String>> = Rc::new(all.iter().map(|entry| entry.record.title()).collect());
     let save_all = list.change_handler(async |_| run_list_operations::export_all().await);
@@ -260,58 +260,6 @@ fn UndoDeleteButton(list: &SavedRunListContext) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::page::tests::probes::render_within;
-    use crate::ui::page::tests::tab::Tab;
-
-    #[derive(PartialEq, Properties)]
-    struct RowsProps {
-        entry: SavedRunListEntry,
-    }
-
-    #[component]
-    fn Rows(props: &RowsProps) -> Html {
-        let outcome = use_state(|| (0, None));
-        rows(&Rc::new(vec![props.entry.clone()]), &SavedRunListContext { outcome })
-    }
-
-    #[test]
-    fn a_row_says_why_its_run_cannot_be_opened_copied_or_deleted() {
-        let (open, broken) = ("This run is open now", "This run cannot be read");
-        for (owner_tab, read_error, seed, title, reasons) in [
-            (RunOwnerTab::Nowhere, None, "7", "Seed 7", [None; 4]),
-            (RunOwnerTab::Here, None, "7", "Seed 7", [Some(open), None, None, Some(open)]),
-            (
-                RunOwnerTab::Nowhere,
-                Some("Why."),
-                "",
-                "Unreadable run",
-                [Some(broken), Some(broken), None, None],
-            ),
-        ] {
-            let record = SavedRunMetadata { seed: seed.into(), actions: 1, ..SavedRunMetadata::default() };
-            let entry = SavedRunListEntry {
-                id: "a".into(),
-                record,
-                owner_tab,
-                read_error: read_error.map(String::from),
-            };
-            let row = render_within(&Tab::open("?seed=7").page(), html! { <Rows {entry} /> });
-            assert_eq!(row.attribute(".run-name", "placeholder").unwrap(), title);
-            row.assert_says(".run-facts", read_error.unwrap_or("1 action"));
-            assert_eq!(row.texts(".run-place") == ["open now"], owner_tab == RunOwnerTab::Here);
-            assert_eq!(row.texts(".run-row button"), ["Open", "Duplicate", "Save as file", "Delete"]);
-
-            for (number, reason) in (1..).zip(reasons) {
-                let read =
-                    |name| row.attribute(&format!(".run-row button:nth-child({number})"), name).unwrap();
-                assert_eq!(read("aria-disabled"), reason.is_some().to_string(), "{title}, button {number}");
-                assert!(
-                    read("aria-description").contains(reason.unwrap_or_default()),
-                    "{title}, button {number}"
-                );
-            }
-        }
-    }
 
     #[test]
     fn a_size_has_the_unit_that_fits() {

@@ -3,6 +3,7 @@
 use super::probes::{act, assert_contains, logs, of_servers, state, take_notices};
 use super::tab::Tab;
 use crate::ui::commands;
+use crate::ui::screens::explore::playback_controls::{SPEEDS, US_PER_SECOND};
 use crate::ui::state::run_store::SelectedItem;
 use serde_json::json;
 
@@ -104,4 +105,14 @@ fn the_key_l_opens_the_replication_scenario_of_raftscope_and_help_says_which_key
     assert_eq!(of_servers(&tab.run(), "commit"), json!([3, 3, 3, 3, 3]));
     press("?");
     tab.render().assert_says("dialog", "timers cannot be spread or aligned");
+}
+
+#[test]
+fn the_speed_goes_from_a_thousandth_to_ten_times_and_stays_where_it_was_put() {
+    let tab = Tab::open("?seed=7");
+    for (stop, label) in [(SPEEDS[0], "1/1000 ×"), (SPEEDS[SPEEDS.len() - 1], "10 ×")] {
+        tab.run().set_speed(stop as f64 / US_PER_SECOND);
+        tab.wait(1500);
+        assert_eq!(tab.render().text(".speed-text"), label);
+    }
 }

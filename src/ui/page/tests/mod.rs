@@ -3,11 +3,11 @@
 
 // What the tests share.
 mod learner;
-pub mod probes;
-pub mod rendered;
+mod probes;
+mod rendered;
 mod staging;
 mod steps;
-pub mod tab;
+mod tab;
 mod write_screen;
 
 mod addresses;
@@ -24,10 +24,13 @@ mod course_map;
 mod details;
 mod drawer;
 mod event_feed;
+mod experiments;
+mod exports;
 mod first_screen;
 mod guest_recordings;
 mod handouts;
 mod help_links;
+mod imported_logs;
 mod lesson_pictures;
 mod lesson_steps;
 mod manual_links;

@@ -1,13 +1,15 @@
 //! The list of saved runs, in the simulated database of `runs/saved_runs/simulated`.
 
 use super::probes::{act, assert_contains, digest, render_within, take_notices};
+use super::tab::Tab;
 use crate::learn::what_if::start;
 use crate::timeline::RunDocument;
+use crate::timeline::saved_run_list::SavedRunMetadata;
 use crate::ui::browser::host::{self, BROWSER, SITE, block_on};
 use crate::ui::commands::{self, CommandContext};
 use crate::ui::page::startup;
 use crate::ui::page::storage_and_history::BrowserHistory;
-use crate::ui::panels::saved_runs::{SavedRunsPanel, list_unshown};
+use crate::ui::panels::saved_runs::{SavedRunListContext, SavedRunsPanel, list_unshown, rows};
 use crate::ui::runs::saved_runs::run_list_operations::{self as list, RunOwnerTab, SavedRunListEntry};
 use crate::ui::runs::saved_runs::{self, BrowserAutosave, indexed_db};
 use crate::ui::runs::{address_bar, new_run};
@@ -15,7 +17,7 @@ use crate::ui::state::page_handle::{BrowserServices, PageHandle};
 use crate::ui::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
 use serde_json::{Value, json};
 use std::rc::Rc;
-use yew::html;
+use yew::prelude::*;
 
 /// Opens a page that saves its run, which a `Tab` does not.
 fn open(address: &str) -> PageHandle {
@@ -269,4 +271,43 @@ fn closing_a_script_returns_to_the_moment_from_which_it_continued() {
 
     perform(&page, "what-if");
     assert_eq!(run.script().unwrap().played.transcript.text().trim(), start::empty(5).trim());
+}
+
+#[derive(PartialEq, Properties)]
+struct RowsProps {
+    entry: SavedRunListEntry,
+}
+
+#[component]
+fn Rows(props: &RowsProps) -> Html {
+    let outcome = use_state(|| (0, None));
+    rows(&Rc::new(vec![props.entry.clone()]), &SavedRunListContext { outcome })
+}
+
+#[test]
+fn a_row_says_why_its_run_cannot_be_opened_copied_or_deleted() {
+    let (open, broken) = ("This run is open now", "This run cannot be read");
+    for (owner_tab, read_error, seed, title, reasons) in [
+        (RunOwnerTab::Nowhere, None, "7", "Seed 7", [None; 4]),
+        (RunOwnerTab::Here, None, "7", "Seed 7", [Some(open), None, None, Some(open)]),
+        (RunOwnerTab::Nowhere, Some("Why."), "", "Unreadable run", [Some(broken), Some(broken), None, None]),
+    ] {
+        let record = SavedRunMetadata { seed: seed.into(), actions: 1, ..SavedRunMetadata::default() };
+        let entry =
+            SavedRunListEntry { id: "a".into(), record, owner_tab, read_error: read_error.map(String::from) };
+        let row = render_within(&Tab::open("?seed=7").page(), html! { <Rows {entry} /> });
+        assert_eq!(row.attribute(".run-name", "placeholder").unwrap(), title);
+        row.assert_says(".run-facts", read_error.unwrap_or("1 action"));
+        assert_eq!(row.texts(".run-place") == ["open now"], owner_tab == RunOwnerTab::Here);
+        assert_eq!(row.texts(".run-row button"), ["Open", "Duplicate", "Save as file", "Delete"]);
+
+        for (number, reason) in (1..).zip(reasons) {
+            let read = |name| row.attribute(&format!(".run-row button:nth-child({number})"), name).unwrap();
+            assert_eq!(read("aria-disabled"), reason.is_some().to_string(), "{title}, button {number}");
+            assert!(
+                read("aria-description").contains(reason.unwrap_or_default()),
+                "{title}, button {number}"
+            );
+        }
+    }
 }

@@ -2,13 +2,11 @@
 //! it.
 
 mod canvas;
-mod plot_layout;
-mod point_selection;
-mod results_store;
+pub mod plot_layout;
+pub mod point_selection;
+pub mod results_store;
 mod slider;
 mod table;
-#[cfg(test)]
-mod tests;
 mod trial_schedule;
 mod worker_pool;
 

@@ -62,7 +62,7 @@ impl PlottedResults {
 /// The results outlive the plot, so that Back shows them at once.
 #[derive(Default)]
 pub struct ExperimentResultsStore {
-    pub(super) plotted: Option<PlottedResults>,
+    pub plotted: Option<PlottedResults>,
     /// Whether the user has stopped the trials, or a worker has failed.
     pub(super) is_stopped: bool,
     pub(super) failure: Option<String>,
@@ -79,7 +79,7 @@ impl PerScreenStore for ExperimentResultsStore {
 
 impl ExperimentResultsStore {
     /// The results of an experiment, as far as they are known.
-    pub(super) fn results_of(&self, experiment: &Experiment, coverage: SweepCoverage) -> PlottedResults {
+    pub fn results_of(&self, experiment: &Experiment, coverage: SweepCoverage) -> PlottedResults {
         let view = PlotView::choose_default(experiment);
         let Some(known) = &self.plotted else {
             return PlottedResults {
@@ -108,7 +108,7 @@ impl ExperimentResultsStore {
         }
     }
 
-    pub(super) fn switch_view(&mut self) {
+    pub fn switch_view(&mut self) {
         if let Some(PlottedResults { view, .. }) = &mut self.plotted {
             *view = if *view == PlotView::Sweep { PlotView::Cumulative } else { PlotView::Sweep };
         }

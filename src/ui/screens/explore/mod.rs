@@ -3,7 +3,7 @@
 mod cluster_controls;
 mod drawer;
 mod network_sliders;
-mod playback_controls;
+pub mod playback_controls;
 mod script_controls;
 mod sidebar;
 mod sidebar_divider;

@@ -18,8 +18,9 @@ use yew::prelude::*;
 /// The element id of the menu with the speeds and the timeline.
 const SPEED_MENU: &str = "speed-menu";
 /// The stops of the speed, in virtual microseconds per real second.
-const SPEEDS: [u64; 9] = [1_000, 3_333, 10_000, 33_333, 100_000, 333_333, 1_000_000, 3_000_000, 10_000_000];
-const US_PER_SECOND: f64 = 1e6;
+pub const SPEEDS: [u64; 9] =
+    [1_000, 3_333, 10_000, 33_333, 100_000, 333_333, 1_000_000, 3_000_000, 10_000_000];
+pub const US_PER_SECOND: f64 = 1e6;
 
 #[component]
 pub fn PlaybackControls() -> Html {
@@ -96,20 +97,4 @@ fn VirtualTimeDisplay(props: &VirtualTimeDisplayProps) -> Html {
         })
     });
     html! { <output ref={place} aria-live="off"></output> }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::ui::page::tests::tab::Tab;
-
-    #[test]
-    fn the_speed_goes_from_a_thousandth_to_ten_times_and_stays_where_it_was_put() {
-        let tab = Tab::open("?seed=7");
-        for (stop, label) in [(SPEEDS[0], "1/1000 ×"), (SPEEDS[SPEEDS.len() - 1], "10 ×")] {
-            tab.run().set_speed(stop as f64 / US_PER_SECOND);
-            tab.wait(1500);
-            assert_eq!(tab.render().text(".speed-text"), label);
-        }
-    }
 }

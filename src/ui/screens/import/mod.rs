@@ -3,18 +3,16 @@
 //! The files are read in the worker, which sends views of a bounded size.
 
 mod goal_search_form;
-mod imported_cluster_view;
-mod key_events;
+pub mod imported_cluster_view;
+pub mod key_events;
 mod linearizability_check;
-mod log_grid;
-mod log_viewer;
-mod server_inspector;
-mod shared_panel_props;
-mod space_time_diagram;
+pub mod log_grid;
+pub mod log_viewer;
+pub mod server_inspector;
+pub mod shared_panel_props;
+pub mod space_time_diagram;
 mod store;
-mod term_history;
-#[cfg(test)]
-mod tests;
+pub mod term_history;
 
 pub use store::ImportTask;
 
@@ -167,7 +165,7 @@ fn draw_logs(task: &ImportTask<File>, restart: &Callback<Option<String>>, retry:
     }
 }
 
-fn draw_status(update: &JobUpdate, retry: Callback<()>) -> Html {
+pub fn draw_status(update: &JobUpdate, retry: Callback<()>) -> Html {
     match update {
         JobUpdate::Reading { percent } => html! {
             <p class="foreign-reading" role="status">

@@ -1,16 +1,19 @@
 //! What the export dialog offers and draws, and the texts that it asks the worker for.
 
-use super::dialog::file_of;
-use super::form_fields::ExportFields;
-use super::*;
+use super::probes::{act, assert_contains, digest, logs, render_within};
+use super::rendered::Rendered;
+use super::tab::Tab;
 use crate::explain::{EventCategory, EventFilter};
 use crate::export::ExportFormat;
+use crate::timeline::Recording;
 use crate::ui::browser::host::block_on;
+use crate::ui::export::dialog::file_of;
+use crate::ui::export::form_fields::ExportFields;
+use crate::ui::export::settings::{ExportSettings, ExportSubject, ImageFormat};
+use crate::ui::export::standalone_svg::StandaloneSvg;
+use crate::ui::export::*;
 use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::jobs::run_export;
-use crate::ui::page::tests::probes::{act, assert_contains, digest, logs, render_within};
-use crate::ui::page::tests::rendered::Rendered;
-use crate::ui::page::tests::tab::Tab;
 use crate::ui::panels::event_feed::ChosenEventFilter;
 use crate::ui::state::setup::url_query;
 use serde_json::json;

@@ -1,12 +1,15 @@
 //! The screen of an experiment whose trials have all run.
 
-use super::point_selection::{move_by_key, select_worst};
-use super::*;
-use crate::explore::measure::Experiment;
-use crate::ui::page::tests::probes::{assert_contains, of_servers, take_notices};
-use crate::ui::page::tests::tab::Tab;
+use super::probes::{assert_contains, of_servers, take_notices};
+use super::tab::Tab;
+use crate::explore::measure::{Experiment, PlotPoint, ResultFocus, SweepCoverage};
+use crate::ui::panels::experiment_plot::plot_layout::PlotLayout;
+use crate::ui::panels::experiment_plot::point_selection::{move_by_key, select_worst};
+use crate::ui::panels::experiment_plot::results_store::ExperimentResultsStore;
+use crate::ui::panels::experiment_plot::*;
 use crate::ui::screens::measure::opened_trial::open_trial;
 use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::state::store::StoreRef;
 use serde_json::json;
 
 /// A write takes four times the latency.

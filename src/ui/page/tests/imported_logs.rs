@@ -1,19 +1,23 @@
 //! What the viewer shows of the logs of real clusters, step by step.
 
-use super::imported_cluster_view::ImportedCluster;
-use super::key_events::ImportedKeyEvents;
-use super::log_grid::ImportedLogs;
-use super::server_inspector::ImportedServerInspector;
-use super::shared_panel_props::LogViewerSelectionProps;
-use super::space_time_diagram::ImportedDiagram;
-use super::term_history::ImportedTermHistory;
-use super::*;
+use super::probes::{assert_contains, render_within};
+use super::rendered::Rendered;
+use super::tab::Tab;
 use crate::import::{ClusterLogView, StreamingLogImporter};
+use crate::ui::jobs::job_update::JobUpdate;
 use crate::ui::jobs::log_import::describe_logs;
-use crate::ui::page::tests::probes::{assert_contains, render_within};
-use crate::ui::page::tests::rendered::Rendered;
-use crate::ui::page::tests::tab::Tab;
+use crate::ui::screens::import::draw_status;
+use crate::ui::screens::import::imported_cluster_view::ImportedCluster;
+use crate::ui::screens::import::key_events::ImportedKeyEvents;
+use crate::ui::screens::import::log_grid::ImportedLogs;
+use crate::ui::screens::import::log_viewer::ClusterLogViewer;
+use crate::ui::screens::import::server_inspector::ImportedServerInspector;
+use crate::ui::screens::import::shared_panel_props::LogViewerSelectionProps;
+use crate::ui::screens::import::space_time_diagram::ImportedDiagram;
+use crate::ui::screens::import::term_history::ImportedTermHistory;
 use serde_json::json;
+use std::rc::Rc;
+use yew::prelude::*;
 
 const REPLACED: [&str; 3] = ["ovsdb/replaced/a.db", "ovsdb/replaced/b.db", "ovsdb/replaced/c.db"];
 const UNKNOWN: &str = "not in these files so far";
