@@ -19,7 +19,7 @@ jobs:
     uses: ./.github/workflows/xtask.yml
     with:
       name: check
-      arguments: check
+      arguments: check --long
 
   native:
     uses: ./.github/workflows/xtask.yml

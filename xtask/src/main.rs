@@ -46,7 +46,8 @@ Usage: cargo xtask <command>
   test [FILTER]                           the quick tier: native and wasm
        [--full | --long]                  all that CI runs; also more seeds and outside programs
        [--only PHASE,…] [--shard K/N]     some phases, of any tier; a part of the page's test files
-  check [--only WHAT]                     formatting, lints, types, layers, words, links, versions, docs
+  check [--only WHAT]                     formatting, lints, types, layers, words, links, versions
+        [--long]                          also rustdoc, and Clippy on peers/
   kit                                     join the modules of the Python kit into wavetank.py
   pars                                    the fewest moves of every challenge, by search, into its lesson
   words LANGUAGE                          what a language lacks, to be translated (docs/languages.md)
@@ -90,9 +91,8 @@ fn dispatch(arguments: &[String]) -> TaskResult {
     match command.as_str() {
         "serve" => trunk::serve(&TaskArguments::parse(rest, &["--open", "--release"], &["--port"])?),
         "test" => testing::test(rest),
-        "check" => {
-            TaskArguments::parse(rest, &[], &["--only"]).and_then(|options| static_checks::check(&options))
-        }
+        "check" => TaskArguments::parse(rest, &["--long"], &["--only"])
+            .and_then(|options| static_checks::check(&options)),
         "kit" => TaskArguments::parse(rest, &[], &[]).and_then(|_| python_kit::write()),
         "pars" => TaskArguments::parse(rest, &[], &[]).and_then(|_| fewest_moves::update_lessons()),
         "words" => match rest {

@@ -9,7 +9,10 @@ use crate::{
 use std::path::Path;
 use std::time::Instant;
 
-/// Runs every check, or the one called `--only`, then says which failed.
+/// The checks that only `--long` includes. Each compiles the engine once more, for code that rarely changes.
+const LONG_CHECKS: [&str; 2] = ["clippy, peers", "docs"];
+
+/// Runs the checks, or the one called `--only`, then says which failed.
 pub fn check(options: &TaskArguments) -> TaskResult {
     let only = options.value("--only");
     if only.is_none() {
@@ -49,7 +52,11 @@ pub fn check(options: &TaskArguments) -> TaskResult {
         return Err(format!("`--only` takes one of: {}.", checks.map(|(name, _)| name).join("; ")));
     }
     let mut failed = Vec::new();
-    for (name, check) in checks.into_iter().filter(|(name, _)| only.is_none_or(|only| only == *name)) {
+    let is_wanted = |name: &str| match only {
+        Some(only) => only == name,
+        None => options.has("--long") || !LONG_CHECKS.contains(&name),
+    };
+    for (name, check) in checks.into_iter().filter(|(name, _)| is_wanted(name)) {
         println!("xtask: checking {name} …");
         let start = Instant::now();
         match check() {
