@@ -227,3 +227,13 @@ test("code travels in the progress file, and grading runs it again", async (t) =
   const rows = await teacher.locator(".grades tr:has(td)").evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
   assert.deepEqual(rows.map((row) => [row[0], row[2]]), [["a.json", "3"], ["b.mjs", "0"], ["c.json", ""]]);
 });
+
+test("an open editor follows what is typed in another tab", async (t) => {
+  const first = await openEditor(t, { code: "// one", newTab: true });
+  const second = await first.context().newPage();
+  await second.goto(first.url());
+  await shows(second, "// one");
+  await editor(second).press("End");
+  await second.keyboard.type(" two");
+  await shows(first, "// one two");
+});
