@@ -44,6 +44,18 @@ test("branches are renamed, deleted, and brought back", async (t) => {
   assert.equal(await page.locator("[data-do=undo-branch]").count(), 0);
 });
 
+test("the details of a selected event change when an action in the past leaves its branch", async (t) => {
+  const page = await reuse(t);
+  await pauseAt(page, 1000);
+  await call(page, "do", "diagram");
+  await page.locator(".figure text", { hasText: "leader of term" }).last().click();
+  await call(page, "do", "diagram");
+  await page.locator("#details .event-sentence").waitFor();
+  await call(page, "seek", "start");
+  await call(page, "act", { crash: { server: "S1" } });
+  await page.locator("#details").getByText("This event belongs to another run or another branch.").waitFor();
+});
+
 for (const name of withLong(["phone"], ["wide", "tablet"])) {
   const size = SIZES[name];
   test(`the branches can be read, ${name}`, async (t) => {

@@ -82,6 +82,16 @@ fn explore_runs_after_a_visit_that_began_with_practice_and_stands_still_while_it
 }
 
 #[test]
+fn an_untouched_run_that_is_restored_behind_practice_plays_in_explore_without_a_note() {
+    let explore = Tab::open("?seed=7").run();
+    let tab = Tab::open("?lesson=quiz").resume(&explore);
+    tab.page().show(ScreenRoute::Explore);
+    assert!(tab.run().notice().is_none());
+    assert!(tab.run().is_playing());
+    tab.play_until(|| state(&tab)["leaders"] != json!([]));
+}
+
+#[test]
 fn a_lesson_has_neither_the_workbench_nor_the_sides_of_a_partition() {
     let tab = Tab::with_tools("?seed=7");
     tab.perform("partition");

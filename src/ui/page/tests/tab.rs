@@ -11,7 +11,7 @@ use crate::ui::page::{router, startup};
 use crate::ui::panels::{console, request_field};
 use crate::ui::runs::{address_bar, examples, new_run};
 use crate::ui::state::page_handle::{AddressBar, BrowserServices, PageHandle};
-use crate::ui::state::run_store::{NoAutosave, RunStore};
+use crate::ui::state::run_store::{NoAutosave, NoticeKind, RunStore};
 use crate::ui::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
 use std::rc::Rc;
 
@@ -29,6 +29,15 @@ impl AddressBar for History {
     fn set_address(&self, address: &str, is_new_entry: bool) {
         let (query, hash) = address.split_at(address.find('#').unwrap_or(address.len()));
         address_bar::go_to(query, hash, is_new_entry);
+    }
+}
+
+fn create_services(storage: &Rc<MemoryStorage>, tab_storage: &Rc<MemoryStorage>) -> BrowserServices {
+    BrowserServices {
+        storage: NamespacedStorage::new(storage.clone()),
+        tab_storage: NamespacedStorage::new(tab_storage.clone()),
+        address_bar: Rc::new(History),
+        is_course_site: false,
     }
 }
 
@@ -64,13 +73,20 @@ impl Tab {
         Tab::load(self.storage, self.tab_storage)
     }
 
+    /// Reloads with Explore's run restored as from IndexedDB: paused, and with a note.
+    pub fn resume(self, explore: &RunStore) -> Tab {
+        let recording = explore.recording();
+        let run_store = RunStore::new(&recording.setup, recording.start.clone(), &NoAutosave).unwrap();
+        run_store.load(&recording).unwrap();
+        run_store.notify(NoticeKind::Note, String::from("Your run is restored."));
+        let services = create_services(&self.storage, &self.tab_storage);
+        let tab = Tab { handle: block_on(startup::create_page(services, &run_store, None)), ..self };
+        tab.finish_loading();
+        tab
+    }
+
     fn load(storage: Rc<MemoryStorage>, tab_storage: Rc<MemoryStorage>) -> Tab {
-        let services = BrowserServices {
-            storage: NamespacedStorage::new(storage.clone()),
-            tab_storage: NamespacedStorage::new(tab_storage.clone()),
-            address_bar: Rc::new(History),
-            is_course_site: false,
-        };
+        let services = create_services(&storage, &tab_storage);
         let wanted = new_run::read_url_query();
         let run_store = block_on(startup::create_addressed_run(&wanted, &NoAutosave)).unwrap();
         let handle = block_on(startup::create_page(services, &run_store, Some(&wanted)));
