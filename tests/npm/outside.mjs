@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { started } from "../page/lib.mjs";
@@ -49,9 +49,15 @@ export function workplace({ withRust = false, name = "work" } = {}) {
   };
 }
 
+/** Packing takes seconds, so the tests of a file share one archive. */
+let archive;
+
 /** Puts the package there as a release has it. */
 export function pack(place) {
-  renameSync(join(place.folder, place.must(`npm pack --silent "${PACKAGE}"`).trim()), join(place.folder, "wavetank.tgz"));
+  const target = join(place.folder, "wavetank.tgz");
+  if (archive) return writeFileSync(target, archive);
+  renameSync(join(place.folder, place.must(`npm pack --silent "${PACKAGE}"`).trim()), target);
+  archive = readFileSync(target);
 }
 
 /** The page at this address elects a leader, and commits what is typed. */
