@@ -13,8 +13,6 @@ pub const SITE: &str = "https://wavetank.test/";
 pub struct Browser {
     /// The history up to the current entry.
     pub history: Vec<String>,
-    /// The media queries that match.
-    pub media: Vec<&'static str>,
     /// Files that replace those of the site, by path. `None` stands for a missing one.
     pub files: BTreeMap<String, Option<String>>,
     /// The name and the text of each downloaded file.
@@ -41,8 +39,8 @@ pub fn set_href(href: &str, is_new_entry: bool) {
     });
 }
 
-pub fn matches_media(query: &str) -> bool {
-    BROWSER.with_borrow(|browser| browser.media.contains(&query))
+pub fn matches_media(_query: &str) -> bool {
+    false
 }
 
 pub fn download_text(text: &str, _kind: &str, name: &str) -> Result<(), wasm_bindgen::JsValue> {

@@ -3,7 +3,8 @@
 use super::tab::Tab;
 use crate::explore::measure::{Experiment, ExperimentResults, SweepCoverage, SweepResults};
 use crate::ui::commands::try_dispatch_raw;
-use crate::ui::panels::experiment_plot::store_sweep;
+use crate::ui::panels::experiment_plot::PlottedResults;
+use crate::ui::panels::experiment_plot::results_store::{ExperimentResultsStore, PlotView};
 use crate::ui::state::setup::screen_route::ScreenRoute;
 
 /// S3 starts an election in term 2, which S1 leads. Only S2 receives its request.
@@ -38,7 +39,9 @@ fn a_sweep_names_its_best_range_once_it_is_complete() {
     assert!(!tab.render().has(".plot-best"));
     let ScreenRoute::Measure(text) = &tab.page().screen else { panic!("another screen is open") };
     let results = ExperimentResults::new(Experiment::parse_interactive(text).unwrap());
-    store_sweep(&tab.page(), SweepResults::new(results, SweepCoverage::WholeCurve).complete(1, |_| true));
+    let sweep = SweepResults::new(results, SweepCoverage::WholeCurve).complete(1, |_| true);
+    let plotted = PlottedResults { sweep, view: PlotView::Sweep };
+    tab.page().store::<ExperimentResultsStore>().update(|store| store.plotted = Some(plotted));
     let best = tab.render().text(".plot-best");
     assert!(best.starts_with("Median write time is best with ") && best.contains("0%"), "{best}");
 }

@@ -7,9 +7,10 @@ use super::rendered::Rendered;
 use crate::ui::browser::host::{self, BROWSER, SITE, block_on};
 use crate::ui::commands::{self, CommandContext};
 use crate::ui::page::app::{self, App, AppProps};
+use crate::ui::page::storage_and_history::BrowserHistory;
 use crate::ui::page::{router, startup};
 use crate::ui::panels::{console, request_field};
-use crate::ui::runs::{address_bar, examples, new_run};
+use crate::ui::runs::{examples, new_run};
 use crate::ui::state::page_handle::{AddressBar, BrowserServices, PageHandle};
 use crate::ui::state::run_store::{NoAutosave, NoticeKind, RunStore};
 use crate::ui::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
@@ -19,24 +20,11 @@ const FRAME_MS: f64 = 50.0;
 /// Five minutes of frames.
 const FRAMES_MAX: usize = 6000;
 
-struct History;
-
-impl AddressBar for History {
-    fn address(&self) -> String {
-        address_bar::query() + &address_bar::hash()
-    }
-
-    fn set_address(&self, address: &str, is_new_entry: bool) {
-        let (query, hash) = address.split_at(address.find('#').unwrap_or(address.len()));
-        address_bar::go_to(query, hash, is_new_entry);
-    }
-}
-
 fn create_services(storage: &Rc<MemoryStorage>, tab_storage: &Rc<MemoryStorage>) -> BrowserServices {
     BrowserServices {
         storage: NamespacedStorage::new(storage.clone()),
         tab_storage: NamespacedStorage::new(tab_storage.clone()),
-        address_bar: Rc::new(History),
+        address_bar: Rc::new(BrowserHistory),
         is_course_site: false,
     }
 }
@@ -115,7 +103,7 @@ impl Tab {
     }
 
     pub fn address(&self) -> String {
-        History.address()
+        BrowserHistory.address()
     }
 
     pub fn render(&self) -> Rendered {

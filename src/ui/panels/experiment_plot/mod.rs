@@ -107,16 +107,6 @@ pub fn ExperimentPlotPanel(
     }
 }
 
-/// Stands in for the workers, which would fill in this sweep.
-#[cfg(test)]
-pub fn store_sweep(
-    page: &crate::ui::state::page_handle::PageHandle,
-    sweep: crate::explore::measure::SweepResults,
-) {
-    let plotted = PlottedResults { sweep, view: PlotView::Sweep };
-    page.store::<ExperimentResultsStore>().update(|store| store.plotted = Some(plotted));
-}
-
 /// Returns the slider's ends in percent of the plot's width.
 fn place_slider(plot: &PlotLayout, width: f64) -> (f64, f64) {
     let PlotLayout::Sweep(plot) = plot else { return CENTRED_SLIDER };
