@@ -6,7 +6,7 @@ use super::new_and_test_server::in_folder;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use wavetank::grading::{ClassGrades, CourseGrader, LearningPlatform};
-use wavetank::learn::lesson::parse_presented;
+use wavetank::learn::lesson::{ShownLesson, parse_presented};
 use wavetank::learn::stored_progress::StoredProgress;
 
 /// A lesson with one question, whose first choice is right.
@@ -159,11 +159,12 @@ fn a_course_that_cannot_be_graded_says_why() {
 #[test]
 fn an_export_names_what_the_platform_would_skip_or_misread() {
     let folder = folder("export-cautions");
-    write(&folder, "quiz.md", quiz("Quiz (2026)"));
+    write(&folder, "quiz.md", quiz("Final Score (2026)"));
     for (path, format, line, code, message) in [
         ("Ada_1_assignsubmission_file/w", "moodle", "Participant 1,Ada,0.00,-", 0, "Ada (1) has 0 points"),
         ("Team 1_7_assignsubmission_file/w", "moodle", "Identifier", 1, "“Team 1” looks like a team"),
-        ("ada_1_2_w", "canvas", "ada,1,,0", 0, "Canvas takes the 2026 in “Quiz (2026)”"),
+        ("ada_1_2_w", "canvas", "ada,1,,0", 0, "Canvas takes the 2026 in “Final Score (2026)”"),
+        ("ada_1_2_w", "canvas", "ada,1,,0", 0, "“Final Score” is the name of one of its totals"),
         ("doe_jo101_question_2026_11_7_w", "canvas", "doe_jo,101,,0", 0, "If a name ends in a digit"),
         ("101_question_555_9001_w", "canvas", "101,101,,0", 0, "uploads to a quiz"),
         ("s007101_question_555_9001_w", "canvas", "Points", 1, "where the ID begins"),
@@ -177,6 +178,38 @@ fn an_export_names_what_the_platform_would_skip_or_misread() {
         assert!(output.out.lines().last().unwrap().starts_with(line), "{path}: {}", output.out);
         assert!(output.code == code && output.err.contains(message), "{path}: {}", output.err);
     }
+}
+
+#[test]
+fn decisions_beside_the_outline_count_for_the_course_and_for_a_lesson_below_it() {
+    let folder = create_course("course-decisions");
+    let mut work = progress(&[("a/quiz.md", 0)]);
+    work.claim_name(&work.record.lessons[0].lesson.clone(), &ShownLesson::of(&quiz("Quiz")));
+    write(&folder, "in/ada_1_11_w.json", work.to_file());
+    write(&folder, "c/a/quiz.md", quiz("Quiz").replace("a majority", "enough"));
+    let grade = |options: &str| in_folder(&folder, &format!("grade in --format json --assignment {options}"));
+
+    let asked = grade("c");
+    assert!(asked.code == 1 && asked.err.contains("grading-decisions.txt"), "{}", asked.err);
+    assert_eq!([grade("c --assume-same").code, grade("c/a/quiz.md --assume-same").code], [0, 0]);
+    write(
+        &folder,
+        "c/grading-decisions.txt",
+        asked.err.lines().find(|it| it.starts_with("    new ")).unwrap(),
+    );
+    assert!(grade("c").out.contains("excused from") && grade("c/a/quiz.md").out.contains(r#""excused":[1]"#));
+
+    write(&folder, "c/grading-decisions.txt", "\nyes");
+    let refused = grade("c");
+    assert!(refused.code == 2 && refused.err.contains("grading-decisions.txt:2: "), "{}", refused.err);
+}
+
+#[test]
+fn a_file_that_is_no_progress_is_reported_under_its_own_name() {
+    let folder = create_course("course-roster");
+    write(&folder, "roster.csv", "name,id\nAda,1\n");
+    let output = in_folder(&folder, "grade roster.csv --assignment c");
+    assert!(output.code == 1 && output.out.contains("roster.csv"), "{}", output.out);
 }
 
 #[test]

@@ -77,6 +77,17 @@ test("choices that move get a warning only on a site of 0.5", (t) => {
   assert.match(publish({ "c/quiz.md": LESSON, "site/lessons/en/index.json": "[]" }), /quiz\.md: warning: The choice “S2” has moved/);
 });
 
+test("publishing asks about a changed question, and gives the site the decision without its comment", (t) => {
+  const { place, publish, text } = createCourse(t);
+  publish({ "c/course.md": "- quiz.md (assignment)\n", "c/quiz.md": LESSON });
+  const [, line] = /^ +(same .*)/m.exec(publish({ "c/quiz.md": LESSON.replace("longest log", "most entries") }));
+  assert.match(publish({ "c/grading-decisions.txt": "same" }, 2), /grading-decisions\.txt:1: /);
+  publish({ "c/quiz.md": LESSON, "c/grading-decisions.txt": `${line} # SECRET\r\n` });
+  assert.doesNotMatch(publish({ "c/quiz.md": LESSON.replace("longest log", "most entries") }), /warning/);
+  assert.equal(JSON.parse(text("site/lessons/en/index.json"))[0].decisions, `${line}\n`);
+  assert.match(place.run(`${PROGRAM} grade c/quiz.md --assignment c/quiz.md -o c/grading-decisions.txt`).stderr, /would overwrite/);
+});
+
 test("links publish their files, and those that lead nowhere stop only a lesson of format 3", (t) => {
   const { publish, published } = createCourse(t);
   const links = "[a](a%20b.pdf#page=2) [r](run.wavetank.json) [q](../quiz.md)\n\n[u](unlisted.md)\n\n[m](missing.pdf)";
@@ -140,12 +151,12 @@ test("the address of each item is checked", (t) => {
 });
 
 test("a script opens in the player, and other texts stay files", (t) => {
-  const { publish, text, published } = createCourse(t);
-  const files = { "c/a story.txt": "elect S1\ncrash S1\n", "c/stops.txt": "elect S1\ncrash S9\n", "c/notes.txt": "Read section 5 first.\n" };
+  const { publish, text } = createCourse(t);
+  const files = { "c/a story.txt": "elect S1\rcrash S1\r", "c/stops.txt": "elect S1\ncrash S9\n", "c/notes.txt": "Read section 5 first.\n" };
   assert.match(publish({ "c/course.md": "- [A](a%20story.txt)\n- stops.txt\n- notes.txt\n", ...files }), /stops\.txt:2: .*The script stops here/);
   const hrefs = [...text("site/lessons/en/index.json").matchAll(/"href":\s*"([^"]*)"/g)].map(([, href]) => href);
   assert.deepEqual(hrefs, ["?script=course/a%20story.txt", "course/stops.txt", "course/notes.txt"]);
-  assert.ok(published().includes("a story.txt"));
+  assert.equal(text("site/course/a story.txt"), "elect S1\ncrash S1\n");
 });
 
 test("a full disk leaves the earlier site whole", (t) => {

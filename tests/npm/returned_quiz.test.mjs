@@ -75,15 +75,37 @@ test("a corrected quiz keeps its marks, and comes back with the key", async (t) 
   await press(page, "lesson-next");
   await handIn();
 
-  assert.match(publish("assignment", true), /quiz\.md: warning: the question in step 3 may ask for something else.*7 servers.*9 servers/);
-  for (const [assignment, words] of [["c", CHINESE], ["c/quiz.md", ENGLISH]]) {
+  assert.match(publish("assignment", true), /quiz\.md: warning: the question in step 3 has changed[^]*7 servers[^]*9 servers/);
+  for (const assignment of ["c", "c/quiz.md"]) {
     const { status, stdout, stderr } = grade(assignment);
     assert.deepEqual([status, stdout.includes(",101,")], [1, false]);
-    assert.ok([words.crashes(7), words.crashes(9), "the rest earns 6"].every((part) => stderr.includes(part)), stderr);
+    assert.ok([ENGLISH.crashes(7), ENGLISH.crashes(9), "the rest earns 6"].every((part) => stderr.includes(part)), stderr);
+    assert.match(grade(`${assignment} --assume-same`).stdout, /^ada,101,,6$/m);
   }
 
-  await visit("lesson=course/quiz.md&lang=en&step=3");
-  await card(page).getByText("please do it again").waitFor();
+  // The teacher decides on the page, and the program and the site read the saved file.
+  await visit("grade&lang=en");
+  await page.locator("[name=grade-folder]").setInputFiles(join(place.folder, "c"));
+  await page.locator("[name=grade-files]").setInputFiles(join(place.folder, "ada_101_9001_work.json"));
+  await page.locator("[data-do=edit-new]").click();
+  await page.locator(".grades-table", { hasText: "excused from the new question in step 3" }).waitFor();
+  await page.locator("[data-do=decisions-undo]").click();
+  await page.locator("[data-do=edit-same]").click();
+  await page.getByText("Graded: 1 of 1.").waitFor();
+  const [decisions] = await Promise.all([page.waitForEvent("download"), page.locator("[data-do=decisions-save]").click()]);
+  await decisions.saveAs(join(place.folder, "c", decisions.suggestedFilename()));
+  assert.match(grade("c").stdout, /^ada,101,,6$/m);
+
+  await visit("lesson=course/quiz.md&step=3");
+  await card(page).getByText("please answer it again").waitFor();
+  publish("assignment", true);
+  await visit("grade");
+  await page.locator("[name=grade-folder]").setInputFiles(join(place.folder, "c"));
+  await page.locator("[name=grade-files]").setInputFiles(join(place.folder, "ada_101_9001_work.json"));
+  await page.getByText("Graded: 1 of 1.").waitFor();
+  await visit("lesson=course/quiz.md&step=3");
+  await card(page).getByText("Your answer still counts.").waitFor();
+  await press(page, "lesson-change");
   await answer("5");
   await visit("lesson=course/quiz.md&step=5");
   await page.locator('[data-missing="0"]').waitFor();

@@ -10,6 +10,7 @@ use super::submission_paths::{SubmissionPath, SubmittedFile};
 use super::submission_walker::{FileReadResult, walk_class};
 use crate::i18n::{LocalizedText, say};
 use crate::import;
+use crate::learn::edits::Decisions;
 use crate::learn::progress::RECORD_MAX;
 use crate::learn::stored_progress::StoredProgress;
 
@@ -21,7 +22,7 @@ pub type ServerFinder = fn(&str, &str) -> Vec<Result<SubmittedCode, LocalizedTex
 pub struct CourseGrader {
     columns: Vec<MarkColumn>,
     /// The lessons, each with the index of its column.
-    lessons: Vec<(usize, ClassGrades)>,
+    pub(super) lessons: Vec<(usize, ClassGrades)>,
     /// `None` where code can't be run.
     find_servers: Option<ServerFinder>,
     remarks: Vec<String>,
@@ -98,6 +99,11 @@ impl CourseGrader {
         course
     }
 
+    /// See [`ClassGrades::set_decisions`].
+    pub fn set_decisions(&mut self, decisions: &Decisions) {
+        self.lessons.iter_mut().for_each(|(_, lesson)| lesson.set_decisions(decisions.clone()));
+    }
+
     /// Whether an assignment was left out because its file is missing, or it or its marker has a flaw.
     #[must_use]
     pub fn has_flaws(&self) -> bool {
@@ -172,7 +178,7 @@ impl CourseGrader {
                 .chain(class.remarks.into_iter().map(String::from))
                 .collect(),
         };
-        sheet.remarks.extend(sheet.list_edits());
+        sheet.remarks.extend(sheet.describe_settled_edits());
         Ok(sheet)
     }
 

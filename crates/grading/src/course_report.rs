@@ -21,6 +21,9 @@ impl CourseGrader {
         if !self.is_chosen && sheet.columns.len() > 1 {
             report.warnings.insert(0, say!("grade-whole-course").into());
         }
+        if let Some((_, lesson)) = self.lessons.first() {
+            report.warnings.extend(sheet.ask_about_edits(lesson.decisions()));
+        }
         report.note_system_files(format, sheet.system_files);
         // Gradebooks omit all notes, so those become warnings.
         if !has_work || matches!(format, GradeReportFormat::Canvas | GradeReportFormat::Moodle) {

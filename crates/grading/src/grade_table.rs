@@ -2,6 +2,7 @@
 
 use super::lesson_grades::{ClassGrades, GradedFile};
 use crate::i18n::{LocalizedText, say};
+use crate::learn::edits::ItemChange;
 use crate::learn::grade::{QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
 
 /// How many columns come before those of single questions and tasks.
@@ -91,8 +92,11 @@ impl ClassGrades {
         let questions = self.assignment.questions.iter().map(|(step, _)| (*step, false));
         let items = questions.chain(self.assignment.tasks().map(|step| (step, true)));
         for ((step, is_task), (worth, is_earned)) in items.zip(self.assignment.points(grade)) {
-            let points = (!row.is_uncertain(step, is_task)).then_some(worth * u32::from(is_earned));
-            line.push(points.map(|points| points.to_string()).unwrap_or_default());
+            line.push(match row.change(step, is_task) {
+                Some(change) if change.is_uncertain() => String::new(),
+                Some(ItemChange::Excused) => worth.to_string(),
+                _ => (worth * u32::from(is_earned)).to_string(),
+            });
         }
         for ((step, _), answer) in self.assignment.questions.iter().zip(&grade.answers) {
             line.push(answer.map(|answer| self.answer_text(*step, answer)).unwrap_or_default());

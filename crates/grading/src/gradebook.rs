@@ -8,6 +8,18 @@ use super::mark_sheet::{MarkSheet, MarkedFile, StudentMark, StudentMarks};
 use super::submitter::{LearningPlatform, PlatformStudent, Submitter};
 use crate::i18n::{LocalizedText, all, say};
 
+/// Canvas takes a column whose title contains one of these for a total, and skips it.
+const CANVAS_TOTALS: [&str; 8] = [
+    "Current Score",
+    "Current Points",
+    "Current Grade",
+    "Final Score",
+    "Final Points",
+    "Final Grade",
+    "Override Score",
+    "Override Grade",
+];
+
 /// A CSV file of marks that a learning platform imports.
 #[derive(Debug, Default)]
 #[non_exhaustive]
@@ -74,6 +86,9 @@ impl MarkSheet {
         for column in &self.columns {
             titles.push(escape_formula(&column.title));
             points.push(column.most.to_string());
+            if let Some(words) = CANVAS_TOTALS.into_iter().find(|words| column.title.contains(words)) {
+                cautions.push(say!("grade-canvas-total", title = column.title.as_str(), words));
+            }
             if let Some(id) = find_assignment_id(&column.title) {
                 cautions.push(say!("grade-canvas-title", title = column.title.as_str(), id));
             }

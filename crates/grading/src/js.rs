@@ -6,7 +6,8 @@ use super::{
 };
 use crate::i18n::say;
 use crate::import;
-use crate::learn::lesson::TEXT_MAX;
+use crate::learn::edits::{CarriedWork, Decisions};
+use crate::learn::lesson::{ShownLesson, TEXT_MAX};
 use js_sys::{Function, Uint8Array};
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 use wavetank_js::bridge::{JsResult, plain};
@@ -17,6 +18,35 @@ pub fn read_outline(text: &str, exists: &Function) -> JsResult {
     plain(&CourseOutline::parse_in(text, &|name| call_with(exists, name).is_truthy()))
 }
 
+/// A teacher's decisions about changed questions.
+#[wasm_bindgen]
+pub struct DecisionFile(Decisions);
+
+#[wasm_bindgen]
+impl DecisionFile {
+    /// See [`Decisions::parse`]. It throws a text when it fails.
+    #[wasm_bindgen(constructor)]
+    pub fn new(file: &str, bytes: &[u8], assumes_same: bool) -> Result<DecisionFile, String> {
+        let text = import::text(bytes, TEXT_MAX).map_err(|why| say!("grade-refused", file, why))?;
+        Ok(DecisionFile(Decisions { assumes_same, ..Decisions::parse(file, &text)? }))
+    }
+
+    /// The decisions without the teacher's comments.
+    pub fn print(&self) -> String {
+        self.0.lines.iter().map(|line| format!("{line}\n")).collect()
+    }
+
+    /// Asks about each edit of a published lesson that is not decided yet.
+    #[wasm_bindgen(js_name = askAboutEdits)]
+    pub fn ask_about_edits(&self, published: &str, now: &str) -> Vec<String> {
+        let published = ShownLesson::of(published);
+        let work =
+            CarriedWork::of(&[(&Default::default(), Some(&published))], &ShownLesson::of(now), &self.0);
+        let open = work.edits.iter().filter(|edit| edit.change.is_open());
+        open.map(|edit| edit.summarise() + &edit.print_options(&self.0)).collect()
+    }
+}
+
 /// A class that is being graded. Its methods throw a text when they fail.
 #[wasm_bindgen]
 pub struct Grader(ClassGrades);
@@ -25,9 +55,15 @@ pub struct Grader(ClassGrades);
 impl Grader {
     /// See [`ClassGrades::new`] and [`ClassGrades::set_address`].
     #[wasm_bindgen(constructor)]
-    pub fn new(file: &str, lesson: &[u8], address: Option<String>) -> Result<Grader, String> {
+    pub fn new(
+        file: &str,
+        lesson: &[u8],
+        address: Option<String>,
+        decisions: &DecisionFile,
+    ) -> Result<Grader, String> {
         let mut class = ClassGrades::new(file, &import::text(lesson, TEXT_MAX)?)?;
         address.iter().for_each(|address| class.set_address(address));
+        class.set_decisions(decisions.0.clone());
         Ok(Grader(class))
     }
 
@@ -61,12 +97,13 @@ impl WholeCourseGrader {
         read: &Function,
         read_built_in: &Function,
         only: Vec<String>,
+        decisions: &DecisionFile,
     ) -> Result<WholeCourseGrader, String> {
         let read_built_in = |name: &str| call_with(read_built_in, name).as_string();
-        Ok(WholeCourseGrader(
-            CourseGrader::with_built_in(&paths, &|at| call_read(read, at), &read_built_in, &only, None)?,
-            MarkSheet::default(),
-        ))
+        let mut course =
+            CourseGrader::with_built_in(&paths, &|at| call_read(read, at), &read_built_in, &only, None)?;
+        course.set_decisions(&decisions.0);
+        Ok(WholeCourseGrader(course, MarkSheet::default()))
     }
 
     /// See [`CourseGrader::grade`].

@@ -9,7 +9,7 @@ use super::submitter::Submitter;
 use crate::collections::by_key;
 use crate::i18n::{LocalizedText, all, say};
 use crate::import;
-use crate::learn::edits::{CarriedWork, ItemEdit};
+use crate::learn::edits::{CarriedWork, Decisions, ItemChange, ItemEdit};
 use crate::learn::grade::{AssignmentGrader, QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
 use crate::learn::lesson::{list_key_flaws, parse_presented};
 use crate::learn::progress::{ProgressFileIntegrity, RECORD_MAX};
@@ -41,9 +41,12 @@ pub struct GradedFile {
 }
 
 impl GradedFile {
-    /// Whether the work on an item can't be marked.
-    pub(super) fn is_uncertain(&self, step: usize, is_task: bool) -> bool {
-        self.uncertain().any(|edit| (edit.step, edit.is_task) == (step, is_task))
+    pub(super) fn change(&self, step: usize, is_task: bool) -> Option<ItemChange> {
+        self.edits.iter().find(|edit| (edit.step, edit.is_task) == (step, is_task)).map(|edit| edit.change)
+    }
+
+    pub(super) fn excused(&self) -> impl Iterator<Item = &ItemEdit> {
+        self.edits.iter().filter(|edit| edit.change == ItemChange::Excused)
     }
 
     pub(super) fn uncertain(&self) -> impl Iterator<Item = &ItemEdit> {
@@ -103,17 +106,31 @@ impl ClassGrades {
         self.identity.set_address(address);
     }
 
+    /// Says what the teacher has decided about changed questions, before files are added.
+    pub fn set_decisions(&mut self, decisions: Decisions) {
+        self.identity.decisions = decisions;
+    }
+
+    pub(super) fn decisions(&self) -> &Decisions {
+        &self.identity.decisions
+    }
+
     /// Adds a translation of the lesson, so that answers are matched in the language in which they were given.
     pub(super) fn add_translation(&mut self, text: &str) {
         self.identity.add_translation(text);
     }
 
-    /// Returns warnings about flaws and edits of the lesson, the names of the files, and files that disagree.
+    /// Returns warnings about flaws and settled edits of the lesson, the names of the files, and files that disagree.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let marks = self.marks();
         let conflicts = marks.students().into_iter().flat_map(|student| marks.list_conflicts(&student));
-        self.remarks.iter().map(ToString::to_string).chain(marks.list_edits()).chain(conflicts).collect()
+        self.remarks
+            .iter()
+            .map(ToString::to_string)
+            .chain(marks.describe_settled_edits())
+            .chain(conflicts)
+            .collect()
     }
 
     /// Grades files, and those in the archives among them. `read` takes an index into `files`, and is called only for files
@@ -129,7 +146,7 @@ impl ClassGrades {
     ) -> Result<(), LocalizedText> {
         let is_work = |row: &GradedFile| !row.is_unrelated;
         let mut class = walk_class(files, read, progress, is_work, |path, bytes| {
-            let file = path.name.strip_suffix(".json").unwrap_or(&path.name).into();
+            let file = path.without_extension().into();
             let mut row =
                 GradedFile { file, is_unrelated: !path.suggests_progress(), ..GradedFile::default() };
             let graded = bytes.and_then(|bytes| self.grade(&bytes, &mut row));
@@ -187,28 +204,38 @@ impl ClassGrades {
         let grade = self.assignment.grade_carried(&mut work);
         row.edits = work.edits;
         row.notes.extend(self.explain_tasks(&grade).into_iter().map(String::from));
+        for edit in Vec::from_iter(row.excused().cloned()) {
+            let points = self.worth(&edit);
+            row.notes.push(say!("grade-excused", step = edit.step + 1, task = edit.is_task, points).into());
+        }
 
         let mut steps = by_key(self.list_unmarked(row).into_iter().map(|(step, _)| step + 1), |step| *step);
         steps.dedup();
         if !steps.is_empty() {
-            let points = self.points(&grade).0;
+            let points = self.earned(row, &grade);
             row.notes.push(say!("grade-uncertain", count = steps.len(), steps = all(steps), points).into());
         }
         row.grade = Some(grade);
     }
 
+    fn worth(&self, edit: &ItemEdit) -> u32 {
+        let step = &self.assignment.presentation().steps[edit.step];
+        (if edit.is_task { step.goal_points } else { step.question_points }).unwrap_or(1)
+    }
+
+    /// An excused item earns its points, since a gradebook has one maximum for the whole class.
+    fn earned(&self, row: &GradedFile, grade: &StudentGrade) -> u32 {
+        self.points(grade).0 + row.excused().map(|edit| self.worth(edit)).sum::<u32>()
+    }
+
     /// Lists the uncertain items that are worth points, as their steps and whether they are tasks.
     fn list_unmarked(&self, row: &GradedFile) -> Vec<(usize, bool)> {
-        let has_points = |edit: &&ItemEdit| {
-            let step = &self.assignment.presentation().steps[edit.step];
-            (if edit.is_task { step.goal_points } else { step.question_points }) != Some(0)
-        };
-        row.uncertain().filter(has_points).map(|edit| (edit.step, edit.is_task)).collect()
+        row.uncertain().filter(|edit| self.worth(edit) > 0).map(|edit| (edit.step, edit.is_task)).collect()
     }
 
     /// Returns a file's points, unless it was not graded, or they depend on an uncertain item.
     pub(super) fn total(&self, row: &GradedFile) -> Option<u32> {
-        row.grade.as_ref().filter(|_| self.list_unmarked(row).is_empty()).map(|grade| self.points(grade).0)
+        row.grade.as_ref().filter(|_| self.list_unmarked(row).is_empty()).map(|grade| self.earned(row, grade))
     }
 
     fn mark(&self, row: &GradedFile) -> MarkedWork {
@@ -226,10 +253,10 @@ impl ClassGrades {
             .filter(|(_, outcome)| **outcome == TaskGradingOutcome::Reached)
             .map(|(step, _)| DoneItem { step, is_task: true, is_right: true });
         MarkedWork {
-            points: Some(self.points(grade).0),
+            points: Some(self.earned(row, grade)),
             done: answered.chain(solved).collect(),
             uncertain: self.list_unmarked(row),
-            edits: row.edits.iter().map(|edit| edit.describe().into()).collect(),
+            edits: row.edits.clone(),
             ..MarkedWork::default()
         }
     }

@@ -7,9 +7,11 @@
 use super::lesson_path_normalisation::NormalisedLessonPath;
 use crate::i18n::{LocalizedText, all, say};
 use crate::learn::custom_lesson_ids::{OWN, name_of, title_suffix};
-use crate::learn::edits::{CarriedWork, StoredWork, is_related};
+use crate::learn::edits::{CarriedWork, Decisions, StoredWork, is_related};
 use crate::learn::grade::AssignmentGrader;
-use crate::learn::lesson::{Lesson, LessonPresentation, ShownLesson, unversioned, without_solutions};
+use crate::learn::lesson::{
+    Lesson, LessonPresentation, ShownLesson, parse_presented, unversioned, without_solutions,
+};
 use crate::learn::progress::LessonProgress;
 use crate::learn::stored_progress::StoredProgress;
 
@@ -59,6 +61,7 @@ pub(super) struct LessonProgressMatcher {
     /// The suffixes of a stored version that are derived from the title, and from former ones.
     titles: Vec<String>,
     shown: ShownLesson,
+    pub(super) decisions: Decisions,
 }
 
 /// How closely stored progress matches the graded lesson, from weakest to strongest.
@@ -113,12 +116,16 @@ impl LessonProgressMatcher {
             versions,
             own_names,
             titles,
-            shown: ShownLesson::with_key(text),
+            shown: ShownLesson::of(text),
+            decisions: Decisions::default(),
         }
     }
 
     pub(super) fn add_translation(&mut self, text: &str) {
-        self.shown.add_language(ShownLesson::with_key(text));
+        // An outdated translation has its questions in other places, or under another key.
+        if parse_presented(text).is_ok_and(|(_, presentation)| presentation.version == self.versions[0]) {
+            self.shown.add_translation(text);
+        }
     }
 
     pub(super) fn set_address(&mut self, address: &str) {
@@ -301,7 +308,7 @@ impl LessonProgressMatcher {
                 None => groups.push(vec![stored]),
             }
         }
-        groups.iter().map(|group| CarriedWork::of(group, &self.shown)).collect()
+        groups.iter().map(|group| CarriedWork::of(group, &self.shown, &self.decisions)).collect()
     }
 }
 

@@ -5,6 +5,7 @@
 //! [`MarkSheet`], from which the files for learning platforms are written.
 
 mod assignments;
+mod class_edits;
 mod course_grader;
 mod course_outline;
 mod course_report;
@@ -29,6 +30,7 @@ mod workbook;
 mod zip_reader;
 
 pub use assignments::{AssignmentName, BuiltInReader, list_assignments};
+pub use class_edits::ClassEdit;
 pub use course_grader::{CourseGrader, ServerFinder};
 pub use course_outline::{
     COURSE_FOLDER, CourseOutline, OUTLINE_FILE, OutlineHeading, OutlineItem, OutlineItemKind, OutlineText,

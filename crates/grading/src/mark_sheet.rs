@@ -3,6 +3,7 @@
 use super::stage_range::StageRange;
 use super::submitter::{PlatformStudent, Submitter};
 use crate::i18n::{LocalizedText, say};
+use crate::learn::edits::{ItemChange, ItemEdit};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -54,7 +55,7 @@ pub(super) struct MarkedWork {
     /// The items that can't be marked, and so are not in `points`: each step, and whether it is its task.
     pub uncertain: Vec<(usize, bool)>,
     /// How the lesson has changed since this work.
-    pub edits: Vec<String>,
+    pub edits: Vec<ItemEdit>,
 }
 
 /// An answered question, or a solved task. Which wrong answer was given matters to no mark.
@@ -67,9 +68,16 @@ pub(super) struct DoneItem {
 }
 
 impl MarkedWork {
-    /// Whether this has all of the `other` work on a lesson, and perhaps more.
+    /// Whether this has all of the `other` work on a lesson, and perhaps more. Having seen a new question is more
+    /// than being excused from it.
     fn includes(&self, other: &MarkedWork) -> bool {
+        let is_excused = |work: &MarkedWork, edit: &ItemEdit| {
+            work.edits
+                .iter()
+                .any(|it| (it.step, it.is_task, it.change) == (edit.step, edit.is_task, ItemChange::Excused))
+        };
         other.done.iter().all(|item| self.done.contains(item))
+            && self.edits.iter().all(|edit| !is_excused(self, edit) || is_excused(other, edit))
     }
 }
 
@@ -193,10 +201,13 @@ impl<'a> StudentMarks<'a> {
 
         if is_code && best < column.most && points.contains(&None) || self.has_uncertain_item(at) {
             StudentMark::Ungraded
-        } else if !is_code && self.fullest_attempts(at).iter().any(|(_, work)| work.points != Some(best)) {
-            StudentMark::Conflicting
-        } else {
+        } else if is_code {
             StudentMark::Points(best)
+        } else {
+            let fullest = self.fullest_attempts(at);
+            let points =
+                fullest[0].1.points.filter(|it| fullest.iter().all(|(_, work)| work.points == Some(*it)));
+            points.map_or(StudentMark::Conflicting, StudentMark::Points)
         }
     }
 }
@@ -241,20 +252,6 @@ impl MarkSheet {
             }
         }
         students
-    }
-
-    /// Names each edit of a lesson once, with the number of files whose work came before it.
-    pub(super) fn list_edits(&self) -> Vec<String> {
-        let mut counts: BTreeMap<(usize, &str), usize> = BTreeMap::new();
-        for work in self.files.iter().flat_map(|file| &file.works) {
-            for edit in &work.edits {
-                *counts.entry((work.column, edit)).or_default() += 1;
-            }
-        }
-        let describe = |((column, edit), files): ((usize, &str), usize)| {
-            say!("grade-edit", title = self.columns[column].title.as_str(), edit, files).into()
-        };
-        counts.into_iter().map(describe).collect()
     }
 
     /// Says how many students were graded.

@@ -80,7 +80,8 @@ impl ClassGrades {
                 row.notes.join("; ")
             )
         };
-        let warnings = self.warnings().into_iter().chain(unlisted.iter().map(warning)).collect();
+        let questions = self.marks().ask_about_edits(self.decisions());
+        let warnings = [self.warnings(), questions, unlisted.iter().map(warning).collect()].concat();
         let mut report = GradeReport { text: None, warnings, is_complete };
         report.note_system_files(format, self.system_files);
 
@@ -182,6 +183,9 @@ fn format_json(class: &ClassGrades, lesson: &str, rows: &[&GradedFile]) -> Strin
         /// The steps, from 1, whose question or task can't be marked.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         uncertain: Vec<usize>,
+        /// The steps whose points were given because their question or task is new.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        excused: Vec<usize>,
         notes: &'a [String],
     }
     #[derive(Serialize)]
@@ -202,6 +206,7 @@ fn format_json(class: &ClassGrades, lesson: &str, rows: &[&GradedFile]) -> Strin
             reached,
             points: class.total(row),
             uncertain: row.uncertain().map(|edit| edit.step + 1).collect(),
+            excused: row.excused().map(|edit| edit.step + 1).collect(),
             notes: &row.notes,
         }
     });

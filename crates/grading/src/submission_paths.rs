@@ -20,17 +20,28 @@ pub struct SubmittedFile {
 pub(super) struct SubmissionPath {
     pub name: String,
     pub whole: String,
+    /// A file that the teacher has named by itself is meant as progress, whatever its extension.
+    pub is_named: bool,
 }
 
 impl SubmissionPath {
     /// Returns the path of a file in the archive at this path.
     pub fn join(&self, inner: &str) -> SubmissionPath {
-        SubmissionPath { name: join(&self.name, inner), whole: join(&self.whole, inner) }
+        SubmissionPath { name: join(&self.name, inner), whole: join(&self.whole, inner), is_named: false }
     }
 
     /// Whether the extension is that of saved progress, or of an archive that may hold some.
     pub fn suggests_progress(&self) -> bool {
-        self.name.to_lowercase().ends_with(".json") || is_archive(&self.name)
+        self.is_named || self.name.to_lowercase().ends_with(".json") || is_archive(&self.name)
+    }
+
+    /// Returns the name without its extension, if the file is meant as progress.
+    pub fn without_extension(&self) -> &str {
+        match self.name.rsplit_once('.') {
+            Some((stem, "json")) => stem,
+            Some((stem, end)) if self.is_named && !stem.is_empty() && !end.contains('/') => stem,
+            _ => &self.name,
+        }
     }
 }
 
@@ -55,29 +66,23 @@ impl SubmittedFile {
     }
 
     /// Returns the folder, and the short name within it.
-    fn split_name(&self) -> (&str, String) {
-        if let Some(below) = &self.below {
-            return (&self.argument, below.clone());
+    fn split_name(&self) -> (&str, &str) {
+        match &self.below {
+            Some(below) => (&self.argument, below),
+            None => self.argument.rsplit_once('/').unwrap_or(("", &self.argument)),
         }
-        let (folder, name) = self.argument.rsplit_once('/').unwrap_or(("", &self.argument));
-        if is_archive(name) {
-            return (folder, name.into());
-        }
-
-        // A file that is named by itself is meant as progress, whatever its extension.
-        let stem = name.rsplit_once('.').map(|(stem, _)| stem).filter(|stem| !stem.is_empty());
-        (folder, format!("{}.json", stem.unwrap_or(name)))
     }
 }
 
 /// Names each file by its path below its argument. If two such names are equal, all names include their folders.
 pub(super) fn name_files(files: &[SubmittedFile]) -> Vec<SubmissionPath> {
-    let short_names: BTreeSet<String> = files.iter().map(|file| file.split_name().1).collect();
+    let short_names: BTreeSet<&str> = files.iter().map(|file| file.split_name().1).collect();
     let mut paths = Vec::new();
     for file in files {
         let (folder, short) = file.split_name();
-        let name = if short_names.len() == files.len() { short } else { join(folder, &short) };
-        paths.push(SubmissionPath { name, whole: file.whole_path.clone() });
+        let name = if short_names.len() == files.len() { short.into() } else { join(folder, short) };
+        let is_named = file.below.is_none() && !is_archive(short);
+        paths.push(SubmissionPath { name, whole: file.whole_path.clone(), is_named });
     }
     paths
 }

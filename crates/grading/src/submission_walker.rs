@@ -86,7 +86,8 @@ impl SubmissionWalker<'_> {
         if let [file] = files
             && file.is_chosen_archive()
         {
-            let path = SubmissionPath { name: String::new(), whole: file.whole_path.clone() };
+            let path =
+                SubmissionPath { name: String::new(), whole: file.whole_path.clone(), is_named: false };
             let result = read_within_limit(&path.whole, file.size, &|| read(0))
                 .and_then(|bytes| self.visit_class_archive(&path, &bytes, 0, progress));
             let name = file.below.as_deref().unwrap_or(&file.argument);

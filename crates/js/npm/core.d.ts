@@ -7,8 +7,6 @@ export function checkLesson(
   onProgress: (percent: number, notice: string) => void,
 ): { flaws: [number, string][]; warnings: [number, string][]; key: string; text: string; isStrict: boolean; links: [number, string][]; hasSolutions: boolean; title: string; minutes: number; par: number | null; version: string; pictures: string[] };
 
-export function describeEdits(published: string, now: string): string[];
-
 export function describeStates(text: string): string;
 
 export function findPar(text: string, limits: string): { text: string | null; isExhausted: boolean };
@@ -50,15 +48,21 @@ export type CourseLink = { href: string } & ({ needs: "nothing" } | { needs: "me
 export function readLink(address: string, source: string): CourseLink;
 export function readScript(text: string): { failure: [line: number, why: string] | null } | null;
 
+export class DecisionFile {
+  constructor(file: string, bytes: Uint8Array, assumesSame: boolean);
+  print(): string;
+  askAboutEdits(published: string, now: string): string[];
+}
+
 export class Grader {
-  constructor(file: string, lesson: Uint8Array, address: string | undefined);
+  constructor(file: string, lesson: Uint8Array, address: string | undefined, decisions: DecisionFile);
   addFiles(files: string, read: (at: number) => Uint8Array | string): void;
   report(format: string, lesson: string): { text: string | null; warnings: string[]; isComplete: boolean };
   workbook(): Uint8Array;
 }
 
 export class WholeCourseGrader {
-  constructor(paths: string[], read: (at: number) => Uint8Array | string, readBuiltIn: (name: string) => string | undefined, only: string[]);
+  constructor(paths: string[], read: (at: number) => Uint8Array | string, readBuiltIn: (name: string) => string | undefined, only: string[], decisions: DecisionFile);
   addFiles: Grader["addFiles"];
   report(format: string): ReturnType<Grader["report"]>;
   workbook(): Uint8Array;

@@ -6,10 +6,7 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wavetank_formats::import;
-use wavetank_learn::learn::edits::list_edits;
-use wavetank_learn::learn::lesson::{
-    self, LessonError, ShownLesson, TEXT_MAX, describe_slow_check, parse_presented,
-};
+use wavetank_learn::learn::lesson::{self, LessonError, TEXT_MAX, describe_slow_check, parse_presented};
 use wavetank_learn::learn::page_address::check_experiment_address;
 
 /// The result of checking a lesson: its errors, and if it can be read, its metadata and the text to publish.
@@ -49,13 +46,6 @@ pub fn check_lesson(bytes: &[u8], is_assignment: bool, on_progress: &Function) -
 #[wasm_bindgen(js_name = describeStates)]
 pub fn describe_states(text: &str) -> String {
     lesson::describe_states(text)
-}
-
-/// Says what an edit means for the work that students have done. `published` is the earlier text.
-#[wasm_bindgen(js_name = describeEdits)]
-pub fn describe_edits(published: &str, now: &str) -> Vec<String> {
-    let edits = list_edits(&ShownLesson::of(published), &ShownLesson::with_key(now));
-    edits.iter().map(|edit| edit.describe().into()).collect()
 }
 
 /// Returns what is wrong with an experiment's address, if anything is.

@@ -465,9 +465,11 @@ assignment-item = { $task ->
 }
 assignment-hand-in = Hand in
 learn-request = Request, such as x = 5 or x?
-assignment-edited = { $counts ->
-    [yes] Your teacher has edited this step since you worked on it. Check that you still agree.
-   *[no] Your teacher has changed this step since you worked on it, so please do it again.
+assignment-edited = { $state ->
+    [counts] Your teacher has edited this question since you answered it. Your answer still counts.
+    [question] Your teacher has changed this question since you answered it, so please answer it again.
+    [task] Your teacher has changed this task since you solved it. Your earlier run may not solve it any more, so please do it again.
+   *[returned] Your teacher changed this step after you worked on it.
 }
 assignment-edited-from = It read “{ $before }”.
 returned-score = { $points } of { $most ->
@@ -485,6 +487,8 @@ returned-result = { $result ->
     [wrong] wrong
     [solved] solved
     [unsolved] not solved
+    [excused] excused
+    [outdated] not redone
     [uncertain] changed after your work
    *[blank] no answer
 }
@@ -493,6 +497,8 @@ returned-item = { $result ->
     [wrong] Your answer earned no points.
     [solved] Your solution earned { $points }.
     [unsolved] You did not solve this task. You can try it now, without points.
+    [excused] Your teacher has excused you from this step and given you its { $points }.
+    [outdated] Your earlier work doesn't apply to this version, so it earned no points.
     [uncertain] This step was changed after you worked on it, so your teacher decides on its points.
    *[blank] You gave no answer.
 }

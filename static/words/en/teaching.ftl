@@ -181,6 +181,7 @@ grade-moodle-zero = { $name } ({ $id }) has 0 points, which recent versions of M
 grade-moodle-sum = Moodle's worksheet takes one mark, so the file has the sum of all columns, out of { $most }.
 grade-moodle-ids = { $name } has two IDs, { $one } and { $other }, and so two rows. Moodle's IDs belong to one assignment: unless these are two students, grade each download alone, for its own assignment.
 grade-canvas-quiz = In uploads to a quiz, Canvas joins each student's name and ID. If a name ends in a digit, put a hyphen before the ID in that file's name.
+grade-canvas-total = Canvas skips the column “{ $title }”, because “{ $words }” is the name of one of its totals. Rename the assignment here and in Canvas.
 grade-canvas-title = Canvas takes the { $id } in “{ $title }” for the ID of an assignment. If it is not, change that heading.
 grade-system-files = System files left out, such as .DS_Store: { $system }.
 grade-no-outline = This folder has no course.md, which says what the assignments are.
@@ -251,24 +252,59 @@ grade-uncertain = { $count ->
    *[other] steps { $steps } have
 } no mark, so there is no total; the rest earns { $points }
 grade-edit = { $title }, { $edit } Files: { $files }.
-edit-item = { $task ->
-    [yes] the task
-   *[no] the question
-} in step { $step } { $change ->
-    [picture] stands beside another cluster now. Earlier answers are still graded.
-    [words] was reworded. Earlier work is still graded.
-    [added] is new. It earns nothing for students who have not come back to it.
-    [subject] has another cluster or experiment now. Earlier work on it gets no mark.
-    [meaning] may ask for something else now. Earlier work on it gets no mark.
-    [choice] has lost a choice. Earlier answers with that choice get no mark.
-    [key] has a right choice that students did not see. Their answers get no mark.
+grade-excused = excused from the new { edit-noun } in step { $step }, and given its { $points ->
+    [one] point
+   *[other] { $points } points
+}
+edit-noun = { $task ->
+    [yes] task
+   *[no] question
+}
+edit-item = the { edit-noun } in step { $step } { $change ->
+    [same] has changed, but counts as the same one. Earlier work is marked with today's key.
+    [replaced] is new. It earns nothing for students who came back to the lesson and left it open.
+    [added] was added. It earns nothing for students who haven't come back to it.
+    [excused] is new. Students who haven't seen it are excused.
+    [undecided] has changed, so earlier work gets no mark until you decide whether it is still the same one.
     [secondKey] has several right choices, and answers with a later one get no mark. To accept each, add “select: any”.
-    [run] is no longer solved by runs from before the edit. They get no mark.
    *[conflict] has two answers from different computers, which get no mark.
-}{ $has_words ->
-    [yes] {" "}It read “{ $before }”, and now reads “{ $now }”.
+}
+edit-before = Before
+edit-now = Now
+edit-differs = { $in_scene ->
+    [yes] It was shown with another cluster or experiment.
+   *[no] {""}
+}{ $in_kind ->
+    [yes] {" "}It took another kind of answer.
    *[no] {""}
 }
+edit-if-same = If it is the same { edit-noun }, add { $count ->
+    [one] this line
+   *[other] the line with that { edit-noun }'s ID
+} to { $file }, and earlier work will be marked with today's key.{ $has_gaps ->
+    [yes] {" "}Replace each ? with the number that the choice has now, or with “none”.
+   *[no] {""}
+}
+edit-if-new = If it is a new { edit-noun } and you want to give its points to students who haven't seen it, add this line to { $file }.
+edit-bad-decision = { $file }:{ $line }: { $is_unfinished ->
+    [yes] Replace each ? with the number that the choice has now, or with “none”.
+   *[no] This line isn't a decision. Copy one from the output of “grade”, such as “same 1a2b3c4d 5e6f7a8b a=2 b=1” or “new 1a2b3c4d 5e6f7a8b”.
+}
+edit-same = Same { edit-noun }
+edit-new = New { edit-noun }
+edit-explained = { $can_be_same ->
+    [yes] “{ edit-same }” marks the earlier work with today's key.{" "}
+   *[no] {""}
+}“{ edit-new }” excuses the students who haven't seen it and gives them its points.
+edit-choice-open = Choose what it is now…
+edit-choice-gone = was removed
+edit-choice-now = is now “{ $text }”
+edit-unsaved = The marks below include { $count ->
+    [one] the decision
+   *[other] the { $count } decisions
+} that you made here. Save { $file } beside your lessons and publish again, so that students see the same result.
+edit-save = Save decisions
+edit-undo = Undo the last decision
 grade-other-text = done with another text of the lesson, and recognised by its runs
 grade-edited = the file was edited after it was saved
 grade-no-digest = the file's digest is missing, so it was edited

@@ -449,9 +449,11 @@ assignment-item = { $task ->
 }
 assignment-hand-in = 提交
 learn-request = 请求，例如 x = 5 或 x?
-assignment-edited = { $counts ->
-    [yes] 你作答之后，老师修改了这一步。请确认你的作答是否仍然合适。
-   *[no] 你作答之后，老师更改了这一步，请重新完成。
+assignment-edited = { $state ->
+    [counts] 你作答之后，老师修改了这个问题。你的答案仍然有效。
+    [question] 你作答之后，老师更改了这个问题，请重新作答。
+    [task] 你完成之后，老师更改了这个任务。此前的运行可能不再符合要求，请重新完成。
+   *[returned] 你作答之后，老师更改了这一步。
 }
 assignment-edited-from = 原为“{ $before }”。
 returned-score = { $points } 分，满分 { $most } 分
@@ -463,6 +465,8 @@ returned-result = { $result ->
     [wrong] 错误
     [solved] 已完成
     [unsolved] 未完成
+    [excused] 免做
+    [outdated] 未重做
     [uncertain] 作答后有更改
    *[blank] 未作答
 }
@@ -471,6 +475,8 @@ returned-item = { $result ->
     [wrong] 你的答案没有得分。
     [solved] 你的解法得 { $points }。
     [unsolved] 你没有完成这个任务。现在可以再试，但不计分。
+    [excused] 老师让你免做这一步，并给了你 { $points }。
+    [outdated] 你此前的作答不适用于这个版本，因此没有得分。
     [uncertain] 这一步在你作答之后有更改，分数由老师决定。
    *[blank] 你没有作答。
 }

@@ -171,6 +171,7 @@ grade-moodle-zero = { $name }（{ $id }）得 0 分，较新版本的 Moodle 会
 grade-moodle-sum = Moodle 的评分表只接受一个分数，因此文件中是各列的总和，满分 { $most }。
 grade-moodle-ids = { $name } 有 { $one } 和 { $other } 两个 ID，因此占两行。Moodle 的 ID 只属于一项作业：除非这是两名学生，否则请按各自的作业分别为每次下载评分。
 grade-canvas-quiz = 对于上传到测验的文件，Canvas 会把学生的姓名和 ID 连在一起。如果姓名以数字结尾，请在该文件名的 ID 前加一个连字符。
+grade-canvas-total = Canvas 会跳过“{ $title }”这一列，因为“{ $words }”是它的一项总分的名称。请在这里和 Canvas 中重命名该作业。
 grade-canvas-title = Canvas 会把“{ $title }”中的 { $id } 当作作业的 ID。如果它不是，请修改这个列标题。
 grade-system-files = 已略过的系统文件（如 .DS_Store）：{ $system } 个。
 grade-no-outline = 此文件夹中没有 course.md，无法知道有哪些作业。
@@ -234,24 +235,56 @@ grade-uncertain = { $count ->
    *[other] 第 { $steps } 步
 }没有分数，因此没有总分；其余部分得 { $points } 分
 grade-edit = { $title }，{ $edit }文件数：{ $files }。
-edit-item = 第 { $step } 步的{ $task ->
+grade-excused = 第 { $step } 步的新{ edit-noun }免做，并获得该题的 { $points ->
+   *[other] { $points } 分
+}
+edit-noun = { $task ->
     [yes] 任务
    *[no] 问题
-}{ $change ->
-    [picture] 旁边的集群已更换。此前的答案照常评分。
-    [words] 改了措辞。此前的作答照常评分。
+}
+edit-item = 第 { $step } 步的{ edit-noun }{ $change ->
+    [same] 已更改，但仍算作同一题。此前的作答按现在的答案评分。
+    [replaced] 是新题。回到本课却没有作答的学生在此不得分。
     [added] 是新增的。没有回来作答的学生在此不得分。
-    [subject] 所针对的集群或实验已更换。此前的作答不予评分。
-    [meaning] 的题意可能已改变。此前的作答不予评分。
-    [choice] 少了一个选项。此前选了该项的答案不予评分。
-    [key] 有一个学生未见过的正确选项。他们的答案不予评分。
+    [excused] 是新题。没有见过它的学生免做。
+    [undecided] 已更改。在你决定它是否仍是同一题之前，此前的作答不予评分。
     [secondKey] 有多个正确选项，选了靠后一项的答案不予评分。若要接受每一项，请添加“select: any”。
-    [run] 无法再由修改前的运行完成。这些运行不予评分。
    *[conflict] 有来自不同电脑的两个答案，均不予评分。
-}{ $has_words ->
-    [yes] 原为“{ $before }”，现为“{ $now }”。
+}
+edit-before = 原来
+edit-now = 现在
+edit-differs = { $in_scene ->
+    [yes] 当时显示的是另一个集群或实验。
+   *[no] {""}
+}{ $in_kind ->
+    [yes] 当时的作答方式不同。
    *[no] {""}
 }
+edit-if-same = 如果是同一个{ edit-noun }，请把{ $count ->
+   *[other] 对应的一行
+}加入 { $file }，此前的作答将按现在的答案评分。{ $has_gaps ->
+    [yes] 请把每个 ? 换成该选项现在的编号，或“none”。
+   *[no] {""}
+}
+edit-if-new = 如果是新{ edit-noun }，且你想把分数给没有见过它的学生，请把这一行加入 { $file }。
+edit-bad-decision = { $file }:{ $line }：{ $is_unfinished ->
+    [yes] 请把每个 ? 换成该选项现在的编号，或“none”。
+   *[no] 这一行不是决定。请从“grade”的输出中复制一行，例如“same 1a2b3c4d 5e6f7a8b a=2 b=1”或“new 1a2b3c4d 5e6f7a8b”。
+}
+edit-same = 同一个{ edit-noun }
+edit-new = 新{ edit-noun }
+edit-explained = { $can_be_same ->
+    [yes] “{ edit-same }”会按现在的答案给此前的作答评分。
+   *[no] {""}
+}“{ edit-new }”会让没有见过它的学生免做，并把分数给他们。
+edit-choice-open = 请选择它现在是哪一项…
+edit-choice-gone = 已删除
+edit-choice-now = 现在是“{ $text }”
+edit-unsaved = 下面的分数包含你在这里做出的 { $count ->
+   *[other] { $count } 个决定
+}。请把 { $file } 保存到课程文件旁边并重新发布，学生才能看到相同的结果。
+edit-save = 保存决定
+edit-undo = 撤销上一个决定
 grade-other-text = 使用了本课的另一份文本，已根据其运行识别
 grade-edited = 文件在保存后被编辑过
 grade-no-digest = 文件缺少摘要，因此被编辑过

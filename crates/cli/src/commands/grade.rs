@@ -15,6 +15,8 @@ use wavetank_grading::{
     ARCHIVE_MAX, ClassGrades, CourseGrader, FILES_MAX, FileReadResult, GradeReport, GradeReportFormat,
     OUTLINE_FILE, SubmittedFile, workbook,
 };
+use wavetank_learn::learn::edits::{DECISIONS_FILE, Decisions};
+use wavetank_learn::learn::lesson::TEXT_MAX;
 
 #[derive(Args)]
 #[command(after_help = HELP_NOTES)]
@@ -31,6 +33,9 @@ pub struct GradeArgs {
     /// Where students opened the lesson, such as course/week2/quiz.md [default: by its place below a course.md]
     #[arg(long)]
     address: Option<String>,
+    /// Count each changed question as the same one, wherever it is clear which question it replaces
+    #[arg(long)]
+    assume_same: bool,
     /// How to write the result [default: table, or csv or json if --out ends so]
     #[arg(long, alias = "to", value_enum)]
     format: Option<GradeFormatArg>,
@@ -166,9 +171,12 @@ fn grade_lesson(arguments: &GradeArgs) -> Result<GradingOutput, CliError> {
     let file = std::path::absolute(&**lesson).ok().filter(|file| file.is_file());
     let class = ClassGrades::new(&file.as_deref().unwrap_or(lesson).to_string_lossy(), &read_lesson(lesson)?);
     let mut class = class.map_err(|why| file_error(lesson, why))?;
-    if let Some(address) = arguments.address.clone().or_else(|| address_in_course(&file?)) {
-        class.set_address(&address);
+    let place = file.as_deref().and_then(place_in_course);
+    if let Some(address) = arguments.address.as_ref().or(place.as_ref().map(|(_, address)| address)) {
+        class.set_address(address);
     }
+    let folder = place.map_or_else(|| lesson.with_file_name(""), |(course, _)| course);
+    class.set_decisions(read_decisions(&folder, arguments)?);
 
     let work = list_files(&arguments.files)?;
     work.check_outputs(arguments, &["xlsx"])?;
@@ -193,7 +201,8 @@ fn grade_course(folder: &InputFile, arguments: &GradeArgs) -> Result<GradingOutp
         .map(|name| own.locate(Path::new(name)).unwrap_or_else(|| name.clone()))
         .collect();
     let course = CourseGrader::with_built_in(&paths, &|at| own.read(at), &read_built_in, &only, None);
-    let course = course.map_err(|why| file_error(&arguments.assignment, why))?;
+    let mut course = course.map_err(|why| file_error(&arguments.assignment, why))?;
+    course.set_decisions(&read_decisions(folder, arguments)?);
 
     let work = list_files(&arguments.files)?;
     own.check_outputs(arguments, &["xlsx", "csv"])?;
@@ -203,12 +212,21 @@ fn grade_course(folder: &InputFile, arguments: &GradeArgs) -> Result<GradingOutp
     Ok((course.report(&sheet, arguments.format()), sheet.table()))
 }
 
-/// Where `wavetank course` publishes a lesson, if it lies below a course's outline.
-fn address_in_course(file: &Path) -> Option<String> {
+fn read_decisions(folder: &Path, arguments: &GradeArgs) -> Result<Decisions, CliError> {
+    let file = InputFile::new(folder.join(DECISIONS_FILE));
+    check_outputs(arguments.xlsx.iter().chain(&arguments.out), [&file])?;
+    let text = if file.exists() { file.read_text(TEXT_MAX as u64)? } else { String::new() };
+    let decisions =
+        Decisions::parse(&file.to_string_lossy(), &text).map_err(|why| CliError::Message(why.into()))?;
+    Ok(Decisions { assumes_same: arguments.assume_same, ..decisions })
+}
+
+/// Returns the course's folder and the lesson's address in its site, if the lesson lies below an outline.
+fn place_in_course(file: &Path) -> Option<(PathBuf, String)> {
     let folder = fs::canonicalize(file.parent()?).ok()?;
     let course = folder.ancestors().find(|folder| folder.join(OUTLINE_FILE).is_file())?;
     let below = folder.strip_prefix(course).ok()?.join(file.file_name()?);
-    Some(format!("course/{}", below.to_string_lossy()))
+    Some((course.into(), format!("course/{}", below.to_string_lossy())))
 }
 
 /// Lists the files that the arguments name or contain, sorted by path.

@@ -27,8 +27,10 @@ export const USAGE = `Usage:
       Print a lesson, or the students' copy
   wavetank grade FILE… --assignment LESSON [--only NAME]… [--address ADDRESS]
            [--format table|csv|json|canvas|moodle] [-o|--out FILE] [--xlsx FILE]
+           [--assume-same]
       Grade files, folders or a zip against a lesson, or a course's folder;
-      --only names the course's assignment that they are for, by file or title
+      --only names the course's assignment that they are for, by file or title;
+      --assume-same counts each changed question as the one that it replaces
   wavetank help TOPIC
       Print a page of the manual
   wavetank --version
@@ -49,6 +51,7 @@ const OPTIONS = /** @type {const} */ ({
   assignment: { type: "string" },
   only: { type: "string", multiple: true },
   address: { type: "string" },
+  "assume-same": { type: "boolean" },
   format: { type: "string" },
   xlsx: { type: "string" },
   "no-solutions": { type: "boolean" },
@@ -75,7 +78,7 @@ const COMMANDS = new Map([
   ["lesson list", { options: [], pathsMax: 0 }],
   ["lesson par", { options: ["max", "terms", "logs", "restarts", "messages"], needs: "FILE", pathsMax: 1 }],
   ["lesson export", { options: ["no-solutions"], needs: "FILE", pathsMax: 1 }],
-  ["grade", { options: ["assignment", "only", "address", "format", "out", "xlsx"], needs: "FILE", pathsMax: Infinity }],
+  ["grade", { options: ["assignment", "only", "address", "assume-same", "format", "out", "xlsx"], needs: "FILE", pathsMax: Infinity }],
 ]);
 
 /** @param {string} why */

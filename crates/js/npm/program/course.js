@@ -2,7 +2,7 @@
 
 import { basename, join, posix, resolve } from "node:path";
 import { deflateSync } from "node:zlib";
-import { checkExperiment, checkLesson, readLink, readOutline, readProse, readScript, readText } from "../core.js";
+import { DecisionFile, checkExperiment, checkLesson, readLink, readOutline, readProse, readScript, readText } from "../core.js";
 import { Simulation } from "../node.js";
 import { Attachments, hasSolutions } from "./attachments.js";
 import { Mistake } from "./mistake.js";
@@ -12,13 +12,14 @@ import { findLessonLine, isReading, withoutComments } from "./readings.js";
 /**
  * @typedef {import("../core.js").OutlineItem} OutlineItem
  * @typedef {OutlineItem | (Omit<OutlineItem, "kind"> & { kind: "reading" })} Item
- * @typedef {{ lesson: string, title: string, minutes: number, par?: number | null, file?: string, original?: string, href?: string }} Row
+ * @typedef {{ lesson: string, title: string, minutes: number, par?: number | null, file?: string, original?: string, decisions?: string, href?: string }} Row
  * @typedef {(language: string) => Row} Rows An item's row in the map of each language. The page replaces an empty title.
  */
 
 /** Where the teacher's files are in the site. */
 export const FOLDER = "course";
 export const OUTLINE = "course.md";
+export const DECISIONS = "grading-decisions.txt";
 const PICTURE = /\.(png|jpe?g|gif|webp|svg)$/i;
 const LESSON = /\.md$/;
 const ALL_STAGES = "1-7";
@@ -84,6 +85,7 @@ export class Course {
     this.#checkFile = check;
     this.languages = [...this.#builtIn.keys()];
     this.attachments = new Attachments(folder);
+    this.decisions = this.#readDecisions();
 
     const outline = this.#readOutline();
     this.#items = outline.items.map((item) => (this.#isReading(item) ? { ...item, kind: "reading" } : item));
@@ -106,6 +108,15 @@ export class Course {
     if (outline.items.length === 0) this.#flaw(OUTLINE, 1, "The course has no lessons. List them in lines such as “- week1.md”.");
     this.#noteLeftOut();
     this.#noteNamesakes();
+  }
+
+  #readDecisions() {
+    const bytes = this.#folder.has(DECISIONS) ? this.#folder.read(DECISIONS) : new Uint8Array();
+    try {
+      return new DecisionFile(join(this.#folder.root, DECISIONS), bytes, false);
+    } catch (error) {
+      throw typeof error === "string" ? new Mistake(error) : error;
+    }
   }
 
   /** @returns {import("../core.js").Outline} */
@@ -330,9 +341,13 @@ export class Course {
    * @param {string} path
    */
   #isScript(path) {
-    const script = /\.txt$/i.test(path) && readScript(this.#folder.read(path).toString());
-    if (script && script.failure) this.#warn(path, script.failure[0], `The script stops here: ${script.failure[1]}`);
-    return !!script && !script.failure;
+    const text = /\.txt$/i.test(path) ? readText(this.#folder.read(path), TEXT_MAX) : undefined;
+    const script = text && readScript(text);
+    if (!script) return false;
+    if (script.failure) this.#warn(path, script.failure[0], `The script stops here: ${script.failure[1]}`);
+    // The page expects UTF-8 and the usual line ends.
+    else this.attachments.files.set(path, Buffer.from(text));
+    return !script.failure;
   }
 
   /**
@@ -419,7 +434,7 @@ export class Course {
     if (item.isAssignment) this.graded.set(paths[0], this.#text(paths[0]));
     return (language) => {
       const { path, checked: { title, minutes, par } } = texts.find((text) => text.path === translate(plain, language)) ?? texts[0];
-      return { lesson: `${FOLDER}/${plain}`, file: `${FOLDER}/${path}`, original: `${FOLDER}/${paths[0]}`, title, minutes, par };
+      return { lesson: `${FOLDER}/${plain}`, file: `${FOLDER}/${path}`, original: `${FOLDER}/${paths[0]}`, decisions: this.decisions.print() || undefined, title, minutes, par };
     };
   }
 

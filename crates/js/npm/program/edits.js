@@ -2,7 +2,6 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describeEdits } from "../core.js";
 import { FOLDER } from "./course.js";
 
 /** @param {string} path */
@@ -57,7 +56,7 @@ export function listEdits(course, folder, out) {
     const published = text === undefined ? "" : readIfPresent(join(out, original));
     if (text === undefined || published === "") return [];
 
-    const warnings = describeEdits(published, text);
+    const warnings = course.decisions.askAboutEdits(published, text);
     if (isPositional(out)) warnings.push(...describePositionalEdit(published, course.files.get(path) ?? "", { lesson, out }));
     return warnings.map((warning) => `${join(folder, path)}: warning: ${warning}`);
   });

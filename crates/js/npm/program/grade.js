@@ -2,13 +2,13 @@
 
 import { existsSync, readFileSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, extname, join, parse, relative, resolve, sep } from "node:path";
-import { Grader, WholeCourseGrader } from "../core.js";
-import { FOLDER, OUTLINE } from "./course.js";
+import { DecisionFile, Grader, WholeCourseGrader } from "../core.js";
+import { DECISIONS, FOLDER, OUTLINE } from "./course.js";
 import { findBuiltIn, isFile, readLesson } from "./lesson.js";
 import { Mistake } from "./mistake.js";
 import { isSameFile, isSameOutput, writeOutput } from "./output_file.js";
 
-/** @typedef {{ assignment: string, only?: string[], address?: string, format?: string, out?: string, xlsx?: string }} GradeOptions */
+/** @typedef {{ assignment: string, only?: string[], address?: string, "assume-same"?: boolean, format?: string, out?: string, xlsx?: string }} GradeOptions */
 
 const FILES_MAX = 5000;
 
@@ -24,13 +24,13 @@ const sizeOf = (path) => statSync(path, { throwIfNoEntry: false })?.size ?? 0;
 const printable = (text) => text.replaceAll(/[^\P{Cc}\n\t]/gu, " ");
 
 /**
- * Where `course` publishes a lesson, if it lies below a course's outline.
+ * The course's folder and the lesson's address in its site, if the lesson lies below an outline.
  * @param {string} file
  */
-function findAddress(file) {
+function findPlace(file) {
   const folder = realpathSync(dirname(file));
   for (let course = folder; ; course = dirname(course)) {
-    if (existsSync(join(course, OUTLINE))) return join(FOLDER, relative(course, folder), basename(file));
+    if (existsSync(join(course, OUTLINE))) return { course, address: join(FOLDER, relative(course, folder), basename(file)) };
     if (course === dirname(course)) return undefined;
   }
 }
@@ -86,12 +86,25 @@ function findCourseFolder(assignment) {
   return existsSync(join(assignment, OUTLINE)) || !findBuiltIn(assignment) ? assignment : undefined;
 }
 
+/**
+ * @param {string} folder
+ * @param {GradeOptions} options
+ */
+function readDecisions(folder, options) {
+  const file = join(folder, DECISIONS);
+  checkOutputs([file], options);
+  return new DecisionFile(file, existsSync(file) ? readFileSync(file) : new Uint8Array(), options["assume-same"] === true);
+}
+
 /** @param {GradeOptions} options */
-function createLessonGrader({ assignment, address, only }) {
+function createLessonGrader(options) {
+  const { assignment, address, only } = options;
   if (only) throw new Mistake("--only chooses among a course's assignments. Give the course's folder as --assignment.");
   const file = isFile(assignment) ? resolve(assignment) : undefined;
+  const place = file ? findPlace(file) : undefined;
+  const decisions = readDecisions(place?.course ?? dirname(assignment), options);
   try {
-    return new Grader(file ?? assignment, readLesson(assignment), address ?? (file && findAddress(file)));
+    return new Grader(file ?? assignment, readLesson(assignment), address ?? place?.address, decisions);
   } catch (error) {
     throw typeof error === "string" ? new Mistake(`${assignment}: ${error}`) : error;
   }
@@ -105,13 +118,14 @@ function readBuiltIn(name) {
 
 /**
  * @param {ReturnType<typeof listFiles>} own The course's files.
+ * @param {DecisionFile} decisions
  * @param {GradeOptions} options
  */
-function createCourseGrader(own, { address, only = [] }) {
+function createCourseGrader(own, decisions, { address, only = [] }) {
   if (address !== undefined) throw new Mistake("--address is for one lesson. A course knows its addresses.");
   // A shell completes a path from the current folder, which need not be the course's.
   const names = only.map((name) => (existsSync(name) && own.find(({ file }) => isSameFile(file, name))?.below) || name);
-  return new WholeCourseGrader(own.map(({ below }) => below ?? ""), (at) => tryToRead(own[at].file), readBuiltIn, names);
+  return new WholeCourseGrader(own.map(({ below }) => below ?? ""), (at) => tryToRead(own[at].file), readBuiltIn, names, decisions);
 }
 
 /**
@@ -147,7 +161,7 @@ export function grade(paths, options) {
   const graded = [...files, ...own.filter(({ file }) => !file.endsWith(".csv"))].map(({ file }) => file).filter((file) => !file.endsWith(".xlsx"));
   checkOutputs([assignment, ...paths, ...graded], options);
   try {
-    const grader = folder === undefined ? createLessonGrader(options) : createCourseGrader(own, options);
+    const grader = folder === undefined ? createLessonGrader(options) : createCourseGrader(own, readDecisions(folder, options), options);
     grader.addFiles(JSON.stringify(files), (at) => tryToRead(files[at].file));
     const { text, warnings, isComplete } = grader.report(chooseFormat(options), parse(assignment).name);
     for (const warning of warnings) console.error(`wavetank: ${printable(warning)}`);

@@ -181,11 +181,17 @@ impl AssignmentGrader {
         }
     }
 
-    /// Grades work that was carried over from other texts of the lesson. Whatever the key or a replay shows to be
-    /// uncertain is first taken out of `work`.
+    /// Grades work that was carried over from other texts of the lesson. A run that solves a changed task
+    /// settles its edit in `work`, and an answer that a flawed key can't mark gets one.
     #[doc(hidden)]
     pub fn grade_carried(&self, work: &mut CarriedWork) -> StudentGrade {
-        for solution in work.progress.works.iter_mut().filter(|it| work.matched_tasks.contains(&it.step)) {
+        for (solution, has_same_scene) in std::mem::take(&mut work.earlier_runs) {
+            // A slider's position means nothing in another experiment.
+            if has_same_scene || self.presentation.steps[solution.step].measure.is_none() {
+                work.progress.works.push(solution);
+            }
+        }
+        for solution in &mut work.progress.works {
             let task = self.tasks.iter().find(|(step, _)| *step == solution.step);
             if let Some(run) = task.and_then(|(_, task)| task.add_votes(&solution.run)) {
                 solution.run = run.into();
@@ -194,18 +200,20 @@ impl AssignmentGrader {
 
         let mut grade = self.grade(&work.progress);
         for (((step, _), key), answer) in self.questions.iter().zip(&self.keys).zip(&mut grade.answers) {
-            let source = work.sources.iter().find(|it| it.step == *step && it.is_certain);
-            let Some((chosen, seen)) = answer.zip(source.and_then(|it| it.seen.as_ref())) else { continue };
-            if let Some(change) = key.doubt(&self.presentation.steps[*step].answer_kind, chosen, seen) {
-                work.doubt(*step, false, change);
+            let has_words = work.sources.iter().any(|it| it.step == *step && it.has_words);
+            let is_single = self.presentation.steps[*step].answer_kind == AnswerKind::One;
+            let is_second = |chosen| key.right_choices.contains(&chosen) && !key.accepted.contains(&chosen);
+            if has_words && is_single && answer.is_some_and(is_second) {
+                work.doubt(*step, ItemChange::SecondKey);
                 *answer = None;
             }
         }
 
         for (step, outcome) in self.tasks().zip(&mut grade.tasks) {
-            let has_failed = !matches!(outcome, TaskGradingOutcome::Reached | TaskGradingOutcome::Missing);
-            if has_failed && work.earlier_tasks.contains(&step) {
-                work.doubt(step, true, ItemChange::Run);
+            let Some(at) = work.edits.iter().position(|it| it.step == step && it.is_task) else { continue };
+            if *outcome == TaskGradingOutcome::Reached {
+                work.edits.remove(at);
+            } else if work.edits[at].change != ItemChange::Same {
                 *outcome = TaskGradingOutcome::Missing;
             }
         }
@@ -337,20 +345,6 @@ impl AssignmentGrader {
             }
         };
         self.questions.iter().enumerate().map(item).collect()
-    }
-}
-
-impl QuestionKey {
-    /// Says why an answer that earns nothing may not be the student's fault. `seen` are the choices that they had.
-    fn doubt(&self, kind: &AnswerKind, chosen: usize, seen: &[usize]) -> Option<ItemChange> {
-        let mut is_seen = self.right_choices.iter().map(|choice| seen.contains(choice));
-        match kind {
-            _ if self.accepted.contains(&chosen) => None,
-            AnswerKind::One if self.right_choices.contains(&chosen) => Some(ItemChange::SecondKey),
-            AnswerKind::One if !is_seen.any(|it| it) => Some(ItemChange::Key),
-            AnswerKind::Several if !is_seen.all(|it| it) => Some(ItemChange::Key),
-            _ => None,
-        }
     }
 }
 

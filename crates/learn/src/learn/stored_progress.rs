@@ -1,6 +1,6 @@
 //! Reads, merges and writes stored progress, without losing what another tab or a later version wrote.
 
-use super::edits::{CarriedWork, StoredWork};
+use super::edits::{CarriedWork, Decisions, StoredWork};
 use super::game::GameProgress;
 use super::lesson::{ShownLesson, unversioned};
 use super::progress::{
@@ -252,7 +252,13 @@ impl StoredProgress {
     /// releases up to 0.5 counts only under that name, or with one of the `versions`.
     #[doc(hidden)]
     #[must_use]
-    pub fn carry(&self, name: &str, versions: &[&str], shown: &ShownLesson) -> Option<CarriedWork> {
+    pub fn carry(
+        &self,
+        name: &str,
+        versions: &[&str],
+        shown: &ShownLesson,
+        decisions: &Decisions,
+    ) -> Option<CarriedWork> {
         let counts = |(one, shown): &StoredWork| {
             let version = one.lesson.strip_prefix(unversioned(name)).and_then(|rest| rest.strip_prefix('@'));
             one.lesson == name
@@ -261,7 +267,7 @@ impl StoredProgress {
         let all = self.record.lessons.iter().map(|one| (one, self.shown(&one.lesson)));
         let stored: Vec<StoredWork> = all.filter(counts).collect();
 
-        let mut work = (!stored.is_empty()).then(|| CarriedWork::of(&stored, shown))?;
+        let mut work = (!stored.is_empty()).then(|| CarriedWork::of(&stored, shown, decisions))?;
         work.progress.lesson = name.into();
         Some(work)
     }
@@ -269,8 +275,14 @@ impl StoredProgress {
     /// Removes the answers to these questions from all texts of a lesson, before the student gives others. Uncertain
     /// ones stay, since they may belong to a question that returns.
     #[doc(hidden)]
-    pub fn withdraw_answers(&mut self, name: &str, shown: &ShownLesson, steps: &[usize]) {
-        let sources = self.carry(name, &[], shown).map(|work| work.sources).unwrap_or_default();
+    pub fn withdraw_answers(
+        &mut self,
+        name: &str,
+        shown: &ShownLesson,
+        decisions: &Decisions,
+        steps: &[usize],
+    ) {
+        let sources = self.carry(name, &[], shown, decisions).map(|work| work.sources).unwrap_or_default();
         for source in sources.iter().filter(|source| source.is_certain && steps.contains(&source.step)) {
             let (name, step) = &source.stored;
             for progress in self.record.lessons.iter_mut().filter(|progress| progress.lesson == *name) {

@@ -50,8 +50,15 @@ pub enum WorkerJob {
     Lesson(String),
     /// Builds the answer sheet of exam questions about a typed state.
     Sheet(String),
-    /// Grades the attached files against a lesson: its name, its text, and its URL if known.
-    Grade(String, String, Option<String>),
+    /// Grades the attached files against a lesson.
+    Grade {
+        name: String,
+        text: String,
+        /// Where students opened it, if that is known.
+        address: Option<String>,
+        /// The text of the teacher's decisions.
+        decisions: String,
+    },
     /// Lists a course's assignments. These are the paths of its attached files.
     ListAssignments(Vec<String>),
     /// Grades a course.
@@ -62,6 +69,7 @@ pub enum WorkerJob {
         only: Vec<String>,
         /// The texts of the built-in lessons that it sets as work, each after its name.
         built_in: Vec<(String, String)>,
+        decisions: String,
     },
     /// Extracts the students' server code from the attached files.
     Servers,
@@ -164,11 +172,11 @@ pub fn run(job: WorkerJob, files: &[File], report: &dyn Fn(JobUpdate)) {
         WorkerJob::Sheet(state) => teacher_jobs::build_answer_sheet(&state),
         WorkerJob::Servers => teacher_jobs::extract_servers(files, report),
         WorkerJob::ListAssignments(paths) => teacher_jobs::read_assignments(&paths, files),
-        WorkerJob::GradeCourse { paths, only, built_in } => {
-            teacher_jobs::grade_course(&paths, &only, &built_in, files, report)
+        WorkerJob::GradeCourse { paths, only, built_in, decisions } => {
+            teacher_jobs::grade_course(&paths, &only, &built_in, &decisions, files, report)
         }
-        WorkerJob::Grade(name, lesson, address) => {
-            teacher_jobs::grade(&name, &lesson, address.as_deref(), files, report)
+        WorkerJob::Grade { name, text, address, decisions } => {
+            teacher_jobs::grade(&name, &text, address.as_deref(), &decisions, files, report)
         }
         WorkerJob::Lesson(text) => Ok(teacher_jobs::list_lesson_errors(&text, report)),
     };

@@ -8,6 +8,7 @@ use wavetank_explore::sheet::AnswerSheet;
 use wavetank_grading::{
     ARCHIVE_MAX, ClassGrades, CourseGrader, SubmittedFile, list_assignments, submitted_servers,
 };
+use wavetank_learn::learn::edits::{DECISIONS_FILE, Decisions};
 use wavetank_learn::learn::lesson::{LessonCheck, check_lesson};
 use wavetank_sim::sim::notation::ClusterStatePattern;
 use web_sys::File;
@@ -39,12 +40,14 @@ pub fn grade(
     name: &str,
     lesson: &str,
     address: Option<&str>,
+    decisions: &str,
     files: &[File],
     report: &dyn Fn(JobUpdate),
 ) -> Result<JobUpdate, String> {
     let about = |file: &str, why: String| String::from(say!("grade-refused", file, why));
     let mut class = ClassGrades::new(name, lesson).map_err(|why| about(name, why))?;
     address.inspect(|address| class.set_address(address));
+    class.set_decisions(Decisions::parse(DECISIONS_FILE, decisions)?);
     class.add_files(&list_files(files), &|at| read(&files[at]), &report_progress(report))?;
 
     Ok(JobUpdate::Graded(Box::new(ClassGradeReport {
@@ -66,18 +69,20 @@ pub fn grade_course(
     paths: &[String],
     only: &[String],
     built_in: &[(String, String)],
+    decisions: &str,
     files: &[File],
     report: &dyn Fn(JobUpdate),
 ) -> Result<JobUpdate, String> {
     let (own, class) = files.split_at(paths.len());
     let read_built_in = |name: &str| built_in.iter().find(|it| it.0 == name).map(|(_, text)| text.clone());
-    let course = CourseGrader::with_built_in(
+    let mut course = CourseGrader::with_built_in(
         paths,
         &|at| read(&own[at]),
         &read_built_in,
         only,
         Some(submitted_servers::find),
     )?;
+    course.set_decisions(&Decisions::parse(DECISIONS_FILE, decisions)?);
     mark(&course, class, report)
 }
 

@@ -28,9 +28,11 @@ pub fn open_files(page: &PageHandle, files: Vec<File>) {
 
 /// Opens the files. `report` has those that were left out already.
 pub async fn open_and_report(page: &PageHandle, files: Vec<File>, mut report: OpenedFilesReport) {
+    // The grading dialog takes every file. Reading a large folder first would let a later choice overtake it.
+    let is_grading = FileDropContext::of(&page.latest()) == FileDropContext::Grading;
     let mut kinds = Vec::new();
     for file in &files {
-        kinds.push((file.name(), classify(file).await));
+        kinds.push((file.name(), if is_grading { OpenedFileKind::Other } else { classify(file).await }));
     }
     let context = FileDropContext::of(&page.latest());
 

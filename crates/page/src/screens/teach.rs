@@ -5,6 +5,7 @@ mod course_folder;
 mod course_grades;
 mod course_grading;
 mod custom_lessons;
+mod edit_decisions;
 mod grade_table;
 mod grades_dialog;
 mod grading_store;

@@ -1,7 +1,7 @@
 //! A student's work on all texts of a lesson, in the terms of the present one.
 
-use super::matching::{ItemMatch, is_task, match_items, match_options};
-use super::{ItemChange, ItemEdit};
+use super::matching::{ItemMatch, Predecessor, list_items, match_items};
+use super::{ChoiceFate, Decisions, ItemChange, ItemEdit};
 use crate::learn::lesson::shown_lesson::{ItemKind, ShownItem};
 use crate::learn::lesson::{AnswerKind, HIDDEN, ShownLesson};
 use crate::learn::progress::{LessonProgress, RecordedAnswer, SubmittedSolution};
@@ -15,14 +15,12 @@ pub struct CarriedWork {
     /// The answers and solutions, with the present numbers of steps, choices and goals. Those that are uncertain
     /// are left out.
     pub progress: LessonProgress,
-    /// The items that have changed since the student worked on them.
+    /// The items that the student has only seen in another form, or not at all.
     pub edits: Vec<ItemEdit>,
     /// Where each answer is stored.
     pub sources: Vec<AnswerSource>,
-    /// The steps whose solutions were stored with what the student saw.
-    pub(in crate::learn) matched_tasks: Vec<usize>,
-    /// Those of them whose solutions come from another text.
-    pub(in crate::learn) earlier_tasks: Vec<usize>,
+    /// Solutions to tasks that have changed, which only a replay can judge. Each says whether its scene is today's.
+    pub(in crate::learn) earlier_runs: Vec<(SubmittedSolution, bool)>,
 }
 
 /// Where the answer to a question is stored.
@@ -34,18 +32,21 @@ pub struct AnswerSource {
     pub stored: (String, usize),
     /// Whether the answer counts.
     pub is_certain: bool,
-    /// The present choices that the student had. `None` if that is not known.
-    pub(in crate::learn) seen: Option<Vec<usize>>,
+    /// Whether it is stored with the question's words.
+    pub(in crate::learn) has_words: bool,
 }
 
-/// One stored answer to a present question.
-struct Candidate {
-    source: AnswerSource,
-    answer: Option<RecordedAnswer>,
+/// What one stored text has for one of today's items.
+#[derive(Default)]
+struct Attempt {
+    /// `None` if the student saw today's item.
     edit: Option<ItemEdit>,
+    answer: Option<RecordedAnswer>,
+    has_work: bool,
+    has_words: bool,
 }
 
-impl Candidate {
+impl Attempt {
     fn change(&self) -> Option<ItemChange> {
         self.edit.as_ref().map(|edit| edit.change)
     }
@@ -59,184 +60,173 @@ impl From<LessonProgress> for CarriedWork {
 }
 
 impl CarriedWork {
-    /// Combines the work on one lesson. Progress without a [`ShownLesson`] has to be of the present version.
+    /// Combines the work on one lesson, which is given from oldest to newest. Progress without a [`ShownLesson`] has
+    /// to be of the present version.
     #[must_use]
-    pub fn of(stored: &[StoredWork], now: &ShownLesson) -> CarriedWork {
+    pub fn of(stored: &[StoredWork], now: &ShownLesson, decisions: &Decisions) -> CarriedWork {
         let mut work = CarriedWork::default();
-        let mut candidates = Vec::new();
-        let mut added: Option<Vec<ItemEdit>> = None;
+        let items = list_items(now);
+        let mut attempts: Vec<Vec<Attempt>> = items.iter().map(|_| Vec::new()).collect();
         for &(progress, shown) in stored {
-            let new = match shown {
-                Some(shown) => work.add_matched(progress, &match_items(shown, now), &mut candidates),
-                None => work.add_by_position(progress, &mut candidates),
-            };
-            let is_unseen = |edit: &ItemEdit| added.as_ref().is_none_or(|added| added.contains(edit));
-            added = Some(new.into_iter().filter(is_unseen).collect());
+            if let Some(shown) = shown {
+                let earlier = list_items(shown);
+                for (found, attempts) in match_items(&earlier, &items, decisions).iter().zip(&mut attempts) {
+                    attempts.push(work.add_match(progress, found));
+                }
+            } else {
+                let tasks = LessonProgress { answers: Vec::new(), ..progress.clone() };
+                work.progress.merge(&LessonProgress::default(), &tasks);
+                for (item, attempts) in items.iter().zip(&mut attempts) {
+                    attempts.push(work.add_by_position(progress, item[0].shown));
+                }
+            }
             work.progress.lesson.clone_from(&progress.lesson);
             work.progress.step = progress.step;
             work.progress.done |= progress.done;
         }
 
-        // A solution that counts settles what became of any other.
-        let CarriedWork { progress, edits, .. } = &mut work;
-        edits.retain(|edit| {
-            !edit.change.is_uncertain() || progress.works.iter().all(|it| it.step != edit.step)
-        });
-        edits.dedup();
-        work.choose_answers(&candidates);
-        work.edits.extend(added.unwrap_or_default());
+        for (item, attempts) in items.iter().zip(&attempts) {
+            work.choose(item[0].shown.step, attempts);
+        }
         work
     }
 
-    fn add_by_position(
-        &mut self,
-        progress: &LessonProgress,
-        candidates: &mut Vec<Candidate>,
-    ) -> Vec<ItemEdit> {
-        self.progress
-            .merge(&LessonProgress::default(), &LessonProgress { answers: Vec::new(), ..progress.clone() });
-        candidates.extend(progress.answers.iter().map(|&(step, answer)| Candidate {
-            source: AnswerSource {
-                step,
-                stored: (progress.lesson.clone(), step),
-                is_certain: true,
-                seen: None,
-            },
-            answer: Some(answer),
-            edit: None,
+    fn add_by_position(&mut self, from: &LessonProgress, item: &ShownItem) -> Attempt {
+        let step = item.step;
+        let answer = find_answer(from, step).filter(|_| !item.is_task());
+        let stored = (from.lesson.clone(), step);
+        self.sources.extend(answer.map(|_| AnswerSource {
+            step,
+            stored,
+            is_certain: true,
+            has_words: false,
         }));
-        Vec::new()
+        Attempt { answer, has_work: answer.is_some(), ..Attempt::default() }
     }
 
-    /// Adds the solutions, and the answers as candidates. Returns the items that this text did not have.
-    fn add_matched(
-        &mut self,
-        progress: &LessonProgress,
-        matches: &[ItemMatch],
-        candidates: &mut Vec<Candidate>,
-    ) -> Vec<ItemEdit> {
-        let is_unedited = matches.iter().all(|it| it.change.is_none() && it.before[0].step == it.now.step);
-        for found in matches {
-            for before in &found.before {
-                if is_task(before) {
-                    self.add_task(progress, before, found, is_unedited);
-                } else {
-                    candidates.extend(carry_answer(progress, before, found));
+    fn add_match(&mut self, from: &LessonProgress, found: &ItemMatch) -> Attempt {
+        let step = found.now[0].shown.step;
+        let mut change = found.change;
+        let mut attempt = Attempt { has_words: true, ..Attempt::default() };
+        for earlier in &found.before {
+            if earlier.seen.is_task() {
+                attempt.has_work |= self.add_runs(from, earlier);
+            } else if let Some(stored) = find_answer(from, earlier.seen.step) {
+                let is_same = matches!(change, None | Some(ItemChange::Same));
+                let is_certain = is_same && !has_unpaired_choice(stored.chosen, earlier);
+                if is_certain {
+                    let right = renumber(stored.right, earlier).filter(|_| stored.right != HIDDEN);
+                    let right = right.unwrap_or(stored.right);
+                    attempt.answer =
+                        renumber(stored.chosen, earlier).map(|chosen| RecordedAnswer { chosen, right });
+                } else if is_same {
+                    change = Some(ItemChange::Undecided);
                 }
+                attempt.has_work = true;
+                let stored = (from.lesson.clone(), earlier.seen.step);
+                self.sources.push(AnswerSource { step, stored, is_certain, has_words: true });
             }
         }
-        let added = matches.iter().filter(|found| found.before.is_empty());
-        added.map(|found| ItemEdit::new(None, found.now, ItemChange::Added)).collect()
+        attempt.edit = change.map(|change| ItemEdit::new(found, change, attempt.has_work));
+        attempt
     }
 
-    fn add_task(&mut self, from: &LessonProgress, before: &ShownItem, found: &ItemMatch, is_unedited: bool) {
-        let step = found.now.step;
+    /// Adds the solutions to an earlier task, and returns whether there are any.
+    fn add_runs(&mut self, from: &LessonProgress, earlier: &Predecessor) -> bool {
+        let (before, now) = (earlier.seen, earlier.now.shown);
+        let step = now.step;
         let works = from.works.iter().filter(|work| work.step == before.step);
-        if works.clone().next().is_some() {
-            self.edits.extend(found.change.map(|change| ItemEdit::new(Some(before), found.now, change)));
-            self.matched_tasks.push(step);
-            self.earlier_tasks.extend((!is_unedited).then_some(step));
-        }
-        if found.change.is_some_and(ItemChange::is_uncertain) {
-            return;
+        let with_goals = |work: &SubmittedSolution, goals| SubmittedSolution { step, goals, ..work.clone() };
+        let has_runs = works.clone().next().is_some();
+
+        let has_same_scene = before.scene == now.scene;
+        if !has_same_scene || before.options != now.options {
+            let goals = || (0..now.options.len()).collect();
+            self.earlier_runs.extend(works.map(|work| (with_goals(work, goals()), has_same_scene)));
+            return has_runs;
         }
 
-        let goals = match_options(before, found.now);
-        let renumber = |goal: &usize| *goals.get(*goal)?;
         let reached = from.reached.iter().filter(|(at, _)| *at == before.step);
         let task = LessonProgress {
-            reached: reached.filter_map(|(_, goal)| Some((step, renumber(goal)?))).collect(),
-            works: Vec::from_iter(works.map(|work| SubmittedSolution {
-                step,
-                goals: work.goals.iter().filter_map(renumber).collect(),
-                ..work.clone()
-            })),
+            reached: reached.map(|(_, goal)| (step, *goal)).collect(),
+            works: works.map(|work| with_goals(work, work.goals.clone())).collect(),
             best: from.best,
             looked: from.looked,
             ..LessonProgress::default()
         };
         self.progress.merge(&LessonProgress::default(), &task);
+        has_runs
     }
 
-    /// Takes the answer to each question that has changed least.
-    fn choose_answers(&mut self, candidates: &[Candidate]) {
-        for (at, first) in candidates.iter().enumerate() {
-            let step = first.source.step;
-            self.sources.push(first.source.clone());
-            if candidates[..at].iter().any(|other| other.source.step == step) {
-                continue;
-            }
-
-            let all = candidates[at..].iter().filter(|it| it.source.step == step);
-            let best = all.clone().min_by_key(|it| it.change()).unwrap_or(first);
+    /// Takes the work on today's item if there is any, and otherwise the latest that may still count.
+    fn choose(&mut self, step: usize, attempts: &[Attempt]) {
+        let worked = || attempts.iter().filter(|it| it.has_work);
+        let on_today = || worked().filter(|it| it.edit.is_none());
+        let counting =
+            on_today().next().or_else(|| worked().rfind(|it| it.change() != Some(ItemChange::Excused)));
+        if let Some(counting) = counting {
             // Two hidden answers arise only by loading a file from another computer, and neither is the first.
-            let is_recorded =
-                |it: &Candidate| it.source.seen.is_some() && it.answer.is_some_and(|it| it.right == HIDDEN);
-            let is_rival =
-                |it: &Candidate| is_recorded(it) && it.change() == best.change() && it.answer != best.answer;
-            if is_recorded(best) && all.clone().any(is_rival) {
-                let words = Default::default();
-                self.edits.push(ItemEdit { step, is_task: false, change: ItemChange::Conflict, words });
-            } else {
-                self.progress.answers.extend(best.answer.map(|answer| (step, answer)));
-                self.edits.extend(best.edit.clone());
+            let is_hidden = |it: &Attempt| it.has_words && it.answer.is_some_and(|it| it.right == HIDDEN);
+            if is_hidden(counting) && on_today().any(|it| is_hidden(it) && it.answer != counting.answer) {
+                return self.doubt(step, ItemChange::Conflict);
             }
+            self.progress.answers.extend(counting.answer.map(|answer| (step, answer)));
+            return self.edits.extend(counting.edit.clone());
         }
-    }
 
-    /// Takes back the answer or the solution of an item, since it can't be marked.
-    pub(in crate::learn) fn doubt(&mut self, step: usize, is_task: bool, change: ItemChange) {
-        if is_task {
-            self.progress.works.retain(|work| work.step != step);
+        // A student who has had today's item is not excused from it.
+        let has_seen = attempts.iter().any(|it| matches!(it.change(), None | Some(ItemChange::Same)));
+        let edit = if has_seen {
+            let replaced = worked().next_back().and_then(|it| it.edit.clone());
+            replaced.map(|edit| ItemEdit { change: ItemChange::Replaced, ..edit })
         } else {
-            self.progress.answers.retain(|(at, _)| *at != step);
-        }
-        let earlier = self.edits.extract_if(.., |edit| (edit.step, edit.is_task) == (step, is_task)).last();
-        self.edits.push(ItemEdit {
-            step,
-            is_task,
-            change,
-            words: earlier.map(|it| it.words).unwrap_or_default(),
-        });
+            attempts.iter().max_by_key(|it| (it.change(), it.has_work)).and_then(|it| it.edit.clone())
+        };
+        self.edits.extend(edit);
     }
 
-    /// Whether the student's work on an item can't be marked.
-    #[must_use]
-    pub fn is_uncertain(&self, step: usize, is_task: bool) -> bool {
-        self.edits.iter().any(|it| (it.step, it.is_task) == (step, is_task) && it.change.is_uncertain())
+    /// Takes back the answer to a question, since it can't be marked.
+    pub(in crate::learn) fn doubt(&mut self, step: usize, change: ItemChange) {
+        self.progress.answers.retain(|(at, _)| *at != step);
+        self.edits.retain(|edit| edit.step != step || edit.is_task);
+        self.edits.push(ItemEdit { step, change, has_work: true, ..ItemEdit::default() });
     }
 }
 
-/// Translates the answer to an earlier question, if there is one.
-fn carry_answer(progress: &LessonProgress, before: &ShownItem, found: &ItemMatch) -> Option<Candidate> {
-    let (_, stored) = progress.answers.iter().find(|(step, _)| *step == before.step)?;
-    let options = match_options(before, found.now);
-    let is_same_question = !found.change.is_some_and(ItemChange::is_uncertain);
-    let chosen = renumber(stored.chosen, before.kind, &options).filter(|_| is_same_question);
-    let right = renumber(stored.right, before.kind, &options).filter(|_| stored.right != HIDDEN);
-
-    let change = if is_same_question && chosen.is_none() { Some(ItemChange::Choice) } else { found.change };
-    Some(Candidate {
-        source: AnswerSource {
-            step: found.now.step,
-            stored: (progress.lesson.clone(), before.step),
-            is_certain: chosen.is_some(),
-            seen: Some(options.into_iter().flatten().collect()),
-        },
-        answer: chosen.map(|chosen| RecordedAnswer { chosen, right: right.unwrap_or(stored.right) }),
-        edit: change.map(|change| ItemEdit::new(Some(before), found.now, change)),
-    })
+fn find_answer(progress: &LessonProgress, step: usize) -> Option<RecordedAnswer> {
+    progress.answers.iter().find(|(at, _)| *at == step).map(|(_, answer)| *answer)
 }
 
-/// Gives the choices of an answer their present numbers.
-fn renumber(answer: usize, kind: ItemKind, options: &[Option<usize>]) -> Option<usize> {
-    match kind {
-        ItemKind::One => *options.get(answer)?,
-        ItemKind::Several => {
-            let mut chosen =
-                options.iter().enumerate().filter(|(at, _)| AnswerKind::Several.has(answer, *at));
-            chosen.try_fold(0, |bits, (_, now)| Some(bits | 1_usize.checked_shl((*now)? as u32)?))
+/// Lists what became of each choice in an earlier answer, with the positions of today's file.
+fn follow_choices(answer: usize, earlier: &Predecessor) -> Vec<ChoiceFate> {
+    let kind = if earlier.seen.kind == ItemKind::Several { AnswerKind::Several } else { AnswerKind::One };
+    let chosen = earlier.before.choices.iter().enumerate().filter(|(_, (_, at))| kind.has(answer, *at));
+    let follow = |(index, _): (usize, _)| match earlier.choices[index] {
+        ChoiceFate::Kept(to) => ChoiceFate::Kept(earlier.now.choices[to].1),
+        fate => fate,
+    };
+    chosen.map(follow).collect()
+}
+
+fn has_unpaired_choice(answer: usize, earlier: &Predecessor) -> bool {
+    follow_choices(answer, earlier).contains(&ChoiceFate::Unpaired)
+}
+
+/// Returns an earlier answer in today's numbers, unless today's question can't be answered that way.
+fn renumber(answer: usize, earlier: &Predecessor) -> Option<usize> {
+    let kept = follow_choices(answer, earlier).into_iter().filter_map(|fate| match fate {
+        ChoiceFate::Kept(at) => Some(at),
+        ChoiceFate::Removed | ChoiceFate::Unpaired => None,
+    });
+    let kept: Vec<usize> = kept.collect();
+    match (earlier.seen.kind, earlier.now.shown.kind) {
+        (ItemKind::Number, ItemKind::Number) => Some(answer),
+        (ItemKind::One | ItemKind::Several, ItemKind::One) => {
+            kept.first().copied().filter(|_| kept.len() == 1)
         }
-        ItemKind::Number | ItemKind::Task => Some(answer),
+        (ItemKind::One | ItemKind::Several, ItemKind::Several) => {
+            kept.iter().try_fold(0, |bits, at| Some(bits | 1_usize.checked_shl(*at as u32)?))
+        }
+        _ => None,
     }
 }

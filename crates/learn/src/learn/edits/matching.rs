@@ -1,199 +1,235 @@
-//! Finds the questions and tasks of one text of a lesson in another.
+//! Finds the questions and tasks of one text of a lesson in another. Only an identical item counts by itself. Any
+//! other pair is a proposal, on which the teacher decides.
 
-use super::ItemChange;
-use super::wording::{ALIKE, Trigrams, is_alike, is_negated, replaces_number};
-use crate::collections::{by_key, sort_by_key};
-use crate::learn::lesson::shown_lesson::{ItemKind, ShownItem, ShownLesson};
-use std::cmp::Reverse;
+use super::words::Words;
+use super::{ChoiceFate, Decisions, ItemChange};
+use crate::collections::sort;
+use crate::learn::lesson::shown_lesson::{ShownItem, ShownLesson, digest};
 
-/// Words of this many bytes identify a question, unlike “True or false?”.
-const DISTINCTIVE: usize = 25;
-/// The least part of their trigrams, in percent, that two texts of a lesson in one language share.
-const SAME_LANGUAGE: u32 = 25;
-/// By how much a pair's score has to lead, for the pair to be certain.
-const MARGIN: u32 = 30;
-/// Pairs are scored only up to this number, since files come from outside. Beyond it, edited items are uncertain.
-const PAIRS_MAX: usize = 10_000;
+/// How much two items have in common. Each level includes those before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Overlap {
+    Nothing,
+    /// Both are questions, or both are tasks.
+    Role,
+    Text,
+    Intro,
+    Choices,
+    Everything,
+}
 
-/// An item of the present lesson, and what it was before.
+/// A question or a task in one language, ready to be compared.
+pub(super) struct Version<'a> {
+    pub shown: &'a ShownItem,
+    pub id: String,
+    intro: Words,
+    text: Words,
+    /// Each with its position in the file. They are sorted, so that decisions survive a reordering.
+    pub choices: Vec<(Words, usize)>,
+}
+
+/// An item in the student's language first, and in the original last.
+pub(super) type Item<'a> = Vec<Version<'a>>;
+
+pub(super) fn list_items(lesson: &ShownLesson) -> Vec<Item<'_>> {
+    let count = lesson.0.first().map_or(0, Vec::len);
+    let item = |at| lesson.0.iter().filter_map(|items| items.get(at)).map(Version::of).collect();
+    (0..count).map(item).collect()
+}
+
+impl<'a> Version<'a> {
+    fn of(shown: &'a ShownItem) -> Version<'a> {
+        let intro = Words::of_markdown(&shown.intro);
+        let text = Words::of(&shown.text);
+        let mut choices: Vec<_> = shown.options.iter().map(|it| Words::of(it)).zip(0..).collect();
+        sort(&mut choices);
+
+        let kind = (shown.kind as u8).to_string();
+        let parts = [&kind, &shown.scene, &intro.0, &text.0].into_iter();
+        let id = digest(parts.chain(choices.iter().map(|(words, _)| &words.0)).map(String::as_str));
+        Version { shown, id, intro, text, choices }
+    }
+
+    fn overlap(&self, now: &Version) -> Overlap {
+        if self.shown.is_task() != now.shown.is_task() {
+            Overlap::Nothing
+        } else if !self.text.matches(&now.text) {
+            Overlap::Role
+        } else if !self.intro.matches(&now.intro) {
+            Overlap::Text
+        } else if self.choices.len() != now.choices.len() || self.pair_equal_choices(now).contains(&None) {
+            Overlap::Intro
+        } else if (self.shown.kind, &self.shown.scene) != (now.shown.kind, &now.shown.scene) {
+            Overlap::Choices
+        } else {
+            Overlap::Everything
+        }
+    }
+
+    fn pair_equal_choices(&self, now: &Version) -> Vec<Option<usize>> {
+        let mut pairs = Pairs { partners: vec![None; now.choices.len()], earlier: self.choices.len() };
+        pairs.add_first(&|from, to| {
+            self.shown.options[self.choices[from].1] == now.shown.options[now.choices[to].1]
+        });
+        pairs.add_unique(&|from, to| self.choices[from].0.matches(&now.choices[to].0));
+        pairs.partners
+    }
+
+    fn pair_choices(&self, now: &Version) -> Vec<ChoiceFate> {
+        let mut pairs = Pairs { partners: self.pair_equal_choices(now), earlier: self.choices.len() };
+        pairs.add_unique(&|_, _| true);
+        let left = if pairs.partners.contains(&None) { ChoiceFate::Unpaired } else { ChoiceFate::Removed };
+        let fate =
+            |from| pairs.partners.iter().position(|it| *it == Some(from)).map_or(left, ChoiceFate::Kept);
+        (0..pairs.earlier).map(fate).collect()
+    }
+}
+
+/// Pairs today's items or choices with earlier ones. The conditions take an earlier index and one of today's.
+struct Pairs {
+    /// The earlier partner of each of today's.
+    partners: Vec<Option<usize>>,
+    /// How many earlier ones there are.
+    earlier: usize,
+}
+
+impl Pairs {
+    fn leftovers(&self) -> impl Iterator<Item = usize> {
+        (0..self.earlier).filter(|from| !self.partners.contains(&Some(*from)))
+    }
+
+    fn add_first(&mut self, fits: &dyn Fn(usize, usize) -> bool) {
+        for to in 0..self.partners.len() {
+            let found = self.partners[to].or_else(|| self.leftovers().find(|from| fits(*from, to)));
+            self.partners[to] = found;
+        }
+    }
+
+    /// Pairs only leftovers that fit each other and nothing else.
+    fn add_unique(&mut self, fits: &dyn Fn(usize, usize) -> bool) {
+        let free: Vec<usize> = (0..self.partners.len()).filter(|to| self.partners[*to].is_none()).collect();
+        for &to in &free {
+            let found: Vec<usize> = self.leftovers().filter(|from| fits(*from, to)).take(2).collect();
+            if let [from] = found[..]
+                && free.iter().all(|other| *other == to || !fits(from, *other))
+            {
+                self.partners[to] = Some(from);
+            }
+        }
+    }
+}
+
+/// An earlier item beside one of today's, in the language in which they were compared.
+pub(super) struct Predecessor<'a> {
+    /// The item as the student saw it.
+    pub seen: &'a ShownItem,
+    pub before: &'a Version<'a>,
+    pub now: &'a Version<'a>,
+    /// Indexes are those of the sorted choices.
+    pub choices: Vec<ChoiceFate>,
+}
+
+/// One of today's items, and what it was before.
 pub(super) struct ItemMatch<'a> {
-    pub now: &'a ShownItem,
-    /// One item if that is known, else all that it may have been. A new item has none.
-    pub before: Vec<&'a ShownItem>,
-    /// `None` if only its place, or that of its options, differs.
+    pub now: &'a Item<'a>,
+    /// One item if that is known or proposed, and else all that it may have been. An added item has none.
+    pub before: Vec<Predecessor<'a>>,
+    /// `None` if the student saw the same item.
     pub change: Option<ItemChange>,
 }
 
-/// Matches each item of `now` with those of `before`.
-pub(super) fn match_items<'a>(before: &'a ShownLesson, now: &'a ShownLesson) -> Vec<ItemMatch<'a>> {
-    let (old, new) = choose_language(before, now);
-    let mut partners: Vec<Option<usize>> = vec![None; new.len()];
-    let mut is_taken = vec![false; old.len()];
-    for (at, item) in new.iter().enumerate() {
-        partners[at] = (0..old.len()).find(|other| !is_taken[*other] && is_same(&old[*other], item));
-        partners[at].into_iter().for_each(|other| is_taken[other] = true);
+/// Lists two items side by side in each combination of languages, since those aren't stored.
+fn combine<'a>(
+    old: &'a [Version<'a>],
+    new: &'a [Version<'a>],
+) -> impl Iterator<Item = (&'a Version<'a>, &'a Version<'a>)> {
+    old.iter().flat_map(move |before| new.iter().map(move |now| (before, now)))
+}
+
+/// Chooses the language in which two items are compared: the student's if they are identical in it, and else the
+/// original, unless only the translation has changed.
+fn choose_language<'a>(old: &'a Item<'a>, new: &'a Item<'a>) -> (&'a Version<'a>, &'a Version<'a>) {
+    let is_identical = |(before, now): &(&Version, &Version)| before.overlap(now) == Overlap::Everything;
+    let originals = (&old[old.len() - 1], &new[new.len() - 1]);
+    let changed = if is_identical(&originals) && new.len() > 1 { (&old[0], &new[0]) } else { originals };
+    combine(&old[..1], new).find(is_identical).unwrap_or(changed)
+}
+
+pub(super) fn overlap<'a>(old: &'a Item<'a>, new: &'a Item<'a>) -> Overlap {
+    let (before, now) = choose_language(old, new);
+    before.overlap(now)
+}
+
+/// Matches each of today's items with the earlier ones.
+pub(super) fn match_items<'a>(
+    old: &'a [Item<'a>],
+    new: &'a [Item<'a>],
+    decisions: &Decisions,
+) -> Vec<ItemMatch<'a>> {
+    let find_decided = |from: usize, to: usize| {
+        let mut alike =
+            combine(&old[from], &new[to]).filter(|(before, now)| before.overlap(now) > Overlap::Nothing);
+        alike.find_map(|(before, now)| {
+            let choices = decisions.find_same(&before.id, &now.id)?;
+            // After a typo in the choices, the teacher is asked again.
+            let exists = |fate: &ChoiceFate| match fate {
+                ChoiceFate::Kept(at) => *at < now.choices.len(),
+                other => *other == ChoiceFate::Removed,
+            };
+            let is_whole =
+                now.shown.is_task() || choices.len() == before.choices.len() && choices.iter().all(exists);
+            is_whole.then_some(Predecessor { seen: old[from][0].shown, before, now, choices })
+        })
+    };
+    let propose = |from: usize, to: usize| {
+        let (before, now) = choose_language(&old[from], &new[to]);
+        Predecessor { seen: old[from][0].shown, before, now, choices: before.pair_choices(now) }
+    };
+    let shares = |level, from: usize, to: usize| overlap(&old[from], &new[to]) >= level;
+
+    let mut pairs = Pairs { partners: vec![None; new.len()], earlier: old.len() };
+    pairs.add_first(&|from, to| {
+        combine(&old[from], &new[to]).any(|(before, now)| before.id == now.id)
+            && shares(Overlap::Everything, from, to)
+    });
+    pairs.add_unique(&|from, to| shares(Overlap::Everything, from, to));
+    let identical = pairs.partners.clone();
+    pairs.add_first(&|from, to| find_decided(from, to).is_some());
+    for level in [Overlap::Choices, Overlap::Intro, Overlap::Text, Overlap::Role] {
+        pairs.add_unique(&|from, to| shares(level, from, to));
     }
 
-    let pairs = rank_pairs(old, new, &is_taken, &partners);
-    let mut is_doubtful = vec![false; new.len()];
-    for (rank, &(score, from, to)) in pairs.iter().enumerate() {
-        if is_taken[from] || partners[to].is_some() {
-            continue;
+    let describe = |(to, now): (usize, &'a Item<'a>)| {
+        if let Some(from) = identical[to] {
+            return ItemMatch { now, before: vec![propose(from, to)], change: None };
         }
-        let is_rival = |&(_, other_from, other_to): &(u32, usize, usize)| {
-            (other_from == from || other_to == to) && !is_taken[other_from] && partners[other_to].is_none()
+        let partner = pairs.partners[to];
+        if let Some(decided) = partner.and_then(|from| find_decided(from, to)) {
+            return ItemMatch { now, before: vec![decided], change: Some(ItemChange::Same) };
+        }
+
+        let candidates: Vec<usize> = match partner {
+            Some(from) => vec![from],
+            None => pairs.leftovers().filter(|from| shares(Overlap::Role, *from, to)).collect(),
         };
-        let rivals = pairs[rank + 1..].iter().take_while(|pair| pair.0 + MARGIN > score);
-        for (_, _, other) in rivals.filter(|pair| is_rival(pair)) {
-            (is_doubtful[to], is_doubtful[*other]) = (true, true);
-        }
-        if !is_doubtful[to] {
-            (is_taken[from], partners[to]) = (true, Some(from));
-        }
-    }
-
-    let describe = |(now, partner): (&'a ShownItem, Option<usize>)| match partner {
-        Some(from) => ItemMatch { now, before: vec![&old[from]], change: compare(&old[from], now) },
-        None => {
-            let left =
-                old.iter().zip(&is_taken).filter(|(it, is_taken)| !**is_taken && is_task(it) == is_task(now));
-            let before: Vec<_> = left.map(|(it, _)| it).collect();
-            let change = Some(if before.is_empty() { ItemChange::Added } else { ItemChange::Meaning });
-            ItemMatch { now, before, change }
+        let is_unlike = |from: &usize| {
+            combine(&old[*from], now).any(|(before, now)| decisions.is_new(Some(&before.id), &now.id))
+        };
+        let change =
+            if now.iter().any(|it| decisions.is_new(None, &it.id)) && candidates.iter().all(is_unlike) {
+                ItemChange::Excused
+            } else if candidates.is_empty() {
+                ItemChange::Added
+            } else if partner.is_some() && decisions.assumes_same {
+                ItemChange::Same
+            } else {
+                ItemChange::Undecided
+            };
+        ItemMatch {
+            now,
+            before: candidates.iter().map(|from| propose(*from, to)).collect(),
+            change: Some(change),
         }
     };
-    new.iter().zip(partners).map(describe).collect()
-}
-
-pub(super) fn is_task(item: &ShownItem) -> bool {
-    item.kind == ItemKind::Task
-}
-
-/// Returns the items of both in one language: the student's, if the present lesson has it.
-fn choose_language<'a>(before: &'a ShownLesson, now: &'a ShownLesson) -> (&'a [ShownItem], &'a [ShownItem]) {
-    let words =
-        |items: &[ShownItem]| Trigrams::of(&items.iter().map(|it| it.text.as_str()).collect::<String>());
-    let mut best = (0, (&[][..], &[][..]));
-    for old in &before.0 {
-        for new in &now.0 {
-            let likeness = if old == new { 101 } else { words(old).likeness(&words(new)) + 1 };
-            if likeness > best.0 {
-                best = (likeness, (old, new));
-            }
-        }
-        if best.0 > SAME_LANGUAGE {
-            break;
-        }
-    }
-    best.1
-}
-
-fn sorted_options(item: &ShownItem) -> Vec<&str> {
-    by_key(item.options.iter().map(String::as_str), |option| *option)
-}
-
-fn has_same_words(one: &ShownItem, other: &ShownItem) -> bool {
-    (one.kind, &one.text, &one.intro) == (other.kind, &other.text, &other.intro)
-        && sorted_options(one) == sorted_options(other)
-}
-
-fn is_same(one: &ShownItem, other: &ShownItem) -> bool {
-    one.scene == other.scene && has_same_words(one, other)
-}
-
-/// Lists the pairs of unmatched items that may be one, with their scores, from the best down.
-fn rank_pairs(
-    old: &[ShownItem],
-    new: &[ShownItem],
-    is_taken: &[bool],
-    partners: &[Option<usize>],
-) -> Vec<(u32, usize, usize)> {
-    let parts = |at: usize, item: &ShownItem| {
-        (at, [&item.text, &item.intro, &item.options.join(" ")].map(|words| Trigrams::of(words)))
-    };
-    let froms: Vec<_> = (0..old.len()).filter(|at| !is_taken[*at]).map(|at| parts(at, &old[at])).collect();
-    let tos: Vec<_> =
-        (0..new.len()).filter(|at| partners[*at].is_none()).map(|at| parts(at, &new[at])).collect();
-    if froms.len() * tos.len() > PAIRS_MAX {
-        return Vec::new();
-    }
-
-    let mut pairs = Vec::new();
-    for (from, old_parts) in &froms {
-        for (to, new_parts) in &tos {
-            let (before, now) = (&old[*from], &new[*to]);
-            let [text, intro, options] = [0, 1, 2].map(|part| old_parts[part].likeness(&new_parts[part]));
-            if is_task(before) == is_task(now) && (text >= ALIKE || is_recognisable(before, now)) {
-                let exact =
-                    50 * u32::from(before.scene == now.scene) + 200 * u32::from(has_same_words(before, now));
-                // Questions often differ in one number alone, which changes few trigrams.
-                let numbers = 100 * u32::from(!replaces_number(&before.text, &now.text));
-                pairs.push((2 * text + intro + options + exact + numbers, *from, *to));
-            }
-        }
-    }
-    sort_by_key(&mut pairs, |pair| Reverse(pair.0));
-    pairs
-}
-
-/// Whether two items are so alike that the later is the earlier in other words.
-fn is_recognisable(before: &ShownItem, now: &ShownItem) -> bool {
-    let has_same_options = sorted_options(before) == sorted_options(now);
-    let is_distinctive = |words: &str| words.len() >= DISTINCTIVE;
-    let is_asked_above = !is_distinctive(&before.text) && !before.intro.is_empty();
-    let whole = |item: &ShownItem| format!("{} {}", item.intro, item.text);
-
-    has_same_options && (is_task(now) || is_distinctive(&now.options.concat()))
-        || is_alike(&before.text, &now.text) && (!is_asked_above || is_alike(&before.intro, &now.intro))
-        || !is_distinctive(&now.text) && is_asked_above && is_alike(&whole(before), &whole(now))
-}
-
-/// Says how an item has changed.
-fn compare(before: &ShownItem, now: &ShownItem) -> Option<ItemChange> {
-    let has_other_meaning = if is_task(now) {
-        // A run is judged by the conditions, whatever their words.
-        sorted_options(before) != sorted_options(now)
-    } else {
-        before.kind != now.kind
-            || !is_recognisable(before, now)
-            || is_negated(&before.text, &now.text)
-            || replaces_number(&before.text, &now.text)
-            || replaces_number(&before.intro, &now.intro)
-    };
-
-    let has_other_scene = before.scene != now.scene;
-    if has_other_meaning {
-        Some(ItemChange::Meaning)
-    } else if has_other_scene && (before.pictured || now.pictured) {
-        Some(ItemChange::Subject)
-    } else if !has_same_words(before, now) {
-        Some(ItemChange::Words)
-    } else {
-        has_other_scene.then_some(ItemChange::Picture)
-    }
-}
-
-/// Returns the present number of each earlier option, if it has one for certain.
-pub(super) fn match_options(before: &ShownItem, now: &ShownItem) -> Vec<Option<usize>> {
-    let (old, new) = (&before.options, &now.options);
-    let mut exact: Vec<Option<usize>> = Vec::new();
-    for option in old {
-        exact.push((0..new.len()).find(|at| new[*at] == *option && !exact.contains(&Some(*at))));
-    }
-
-    let is_pair = |from: usize, to: usize| {
-        let (one, other) = (&old[from], &new[to]);
-        exact[from].is_none()
-            && !exact.contains(&Some(to))
-            && is_alike(one, other)
-            && !is_negated(one, other)
-            && !replaces_number(one, other)
-    };
-    let find_reworded = |from: usize| {
-        let mut found = (0..new.len()).filter(|to| is_pair(from, *to));
-        let to = found.next().filter(|_| found.next().is_none())?;
-        (0..old.len()).all(|other| other == from || !is_pair(other, to)).then_some(to)
-    };
-    let is_small = old.len() * new.len() <= PAIRS_MAX;
-    (0..old.len()).map(|from| exact[from].or_else(|| is_small.then(|| find_reworded(from))?)).collect()
+    new.iter().enumerate().map(describe).collect()
 }

@@ -6,7 +6,7 @@
 use super::line_roles::LineRole;
 use super::markdown_line_parser::fence_name;
 use super::parser::ParsedLesson;
-use super::{AnswerKind, ChoiceCorrectnessRule, LabelledGoal, LessonStep, StepPresentation};
+use super::{AnswerKind, LabelledGoal, LessonStep, StepPresentation};
 use crate::learn::markdown::to_plain_text;
 use crate::sim::Digest;
 use crate::sim::notation::VotedState;
@@ -30,8 +30,23 @@ pub(in crate::learn) struct ShownItem {
     pub options: Vec<String>,
     /// A digest of the blocks that make the step's picture.
     pub scene: String,
-    /// Whether the item is known to be about that picture.
-    pub pictured: bool,
+    pictured: UnusedFlag,
+}
+
+impl ShownItem {
+    pub fn is_task(&self) -> bool {
+        self.kind == ItemKind::Task
+    }
+}
+
+/// A field that the stored format requires, and that tells no two items apart.
+#[derive(Clone, Debug, Eq, Serialize, Deserialize)]
+struct UnusedFlag(bool);
+
+impl PartialEq for UnusedFlag {
+    fn eq(&self, _: &UnusedFlag) -> bool {
+        true
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -47,19 +62,12 @@ impl ShownLesson {
     /// Reads a lesson or its students' copy.
     #[must_use]
     pub fn of(text: &str) -> ShownLesson {
-        ShownLesson(vec![list_items(text, false)])
+        ShownLesson(vec![list_items(text)])
     }
 
-    /// Like [`Self::of`], but a question also counts as being about its picture if the simulator computes its key.
-    /// The result is for comparing, and must not be stored.
-    #[must_use]
-    pub fn with_key(text: &str) -> ShownLesson {
-        ShownLesson(vec![list_items(text, true)])
-    }
-
-    /// Adds the same lesson in another language.
-    pub fn add_language(&mut self, other: ShownLesson) {
-        self.0.extend(other.0);
+    /// Adds a translation of the lesson.
+    pub fn add_translation(&mut self, text: &str) {
+        self.0.insert(0, list_items(text));
     }
 
     pub(in crate::learn) fn digest(&self) -> String {
@@ -67,7 +75,7 @@ impl ShownLesson {
     }
 }
 
-fn digest<'a>(lines: impl IntoIterator<Item = &'a str>) -> String {
+pub(in crate::learn) fn digest<'a>(lines: impl IntoIterator<Item = &'a str>) -> String {
     let mut digest = Digest::default();
     for line in lines {
         digest.bytes(line.as_bytes());
@@ -80,7 +88,7 @@ fn join_words(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-fn list_items(text: &str, uses_key: bool) -> Vec<ShownItem> {
+fn list_items(text: &str) -> Vec<ShownItem> {
     let Ok(parsed) = ParsedLesson::of(text) else { return Vec::new() };
     let ParsedLesson { lesson, presentation, .. } = &parsed;
     let mut items = Vec::new();
@@ -92,16 +100,11 @@ fn list_items(text: &str, uses_key: bool) -> Vec<ShownItem> {
         if step.opening.is_some() {
             run = read_blocks(&parsed, step, &["start"]);
         }
-        let events = read_blocks(&parsed, step, &["play", "then"]);
-        run.extend_from_slice(&events);
+        run.extend(read_blocks(&parsed, step, &["play", "then"]));
         let drawing = read_blocks(&parsed, step, &["measure", "majorities"]);
         let scene = digest(if drawing.is_empty() { &run } else { &drawing }.iter().map(String::as_str));
 
-        if let Some(mut item) = describe_question(&parsed, at, &scene) {
-            item.pictured |= step.opening.is_some() || !events.is_empty() || !drawing.is_empty();
-            item.pictured |= uses_key && has_computed_key(step, shown);
-            items.push(item);
-        }
+        items.extend(describe_question(&parsed, at, &scene));
         items.extend(describe_task(step, shown, at, scene));
     }
     items
@@ -143,20 +146,7 @@ fn describe_question(parsed: &ParsedLesson, at: usize, scene: &str) -> Option<Sh
         AnswerKind::Several => ItemKind::Several,
         AnswerKind::Number(_) => ItemKind::Number,
     };
-    let pictured = options.iter().chain([&intro, &text]).any(|words| names_server(words));
-    Some(ShownItem { step: at, kind, intro, text, options, scene: scene.into(), pictured })
-}
-
-fn names_server(words: &str) -> bool {
-    words.as_bytes().windows(2).any(|pair| pair[0] == b'S' && pair[1].is_ascii_digit())
-}
-
-fn has_computed_key(step: &LessonStep, shown: &StepPresentation) -> bool {
-    let mut choices = step.question.iter().flat_map(|question| &question.choices);
-    choices.any(|choice| matches!(choice.right, ChoiceCorrectnessRule::If(_)))
-        || !shown.marked_conditions.is_empty()
-        || shown.asks_reachability
-        || matches!(&shown.answer_kind, AnswerKind::Number(Some(it)) if it.to_string().parse::<u64>().is_err())
+    Some(ShownItem { step: at, kind, intro, text, options, scene: scene.into(), pictured: UnusedFlag(true) })
 }
 
 fn describe_task(step: &LessonStep, shown: &StepPresentation, at: usize, scene: String) -> Option<ShownItem> {
@@ -172,6 +162,6 @@ fn describe_task(step: &LessonStep, shown: &StepPresentation, at: usize, scene: 
         text: goals.join("; "),
         options: step.goals.iter().map(condition).collect(),
         scene,
-        pictured: true,
+        pictured: UnusedFlag(true),
     })
 }

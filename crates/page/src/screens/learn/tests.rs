@@ -20,6 +20,7 @@ use crate::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wavetank_grading::{ClassGrades, SubmittedFile};
+use wavetank_learn::learn::edits::{ChoiceFate, Decisions, ItemEdit};
 use wavetank_learn::learn::lesson::{ShownLesson, parse_presented, without_solutions};
 use wavetank_learn::learn::stored_progress::StoredProgress;
 use wavetank_sim::sim::Setup;
@@ -75,23 +76,46 @@ impl StudentTab {
     }
 
     fn open_lesson(&self, text: &str, step: usize) {
-        self.open_shown(text, ShownLesson::of(text), false, step + 1);
+        self.open_shown(text, ShownLesson::of(text), &Decisions::default(), false, step + 1);
+    }
+
+    fn open_returned(&self, text: &str, decisions: &Decisions) {
+        self.open_shown(text, ShownLesson::of(text), decisions, true, 0);
     }
 
     /// The step counts from 1, and 0 is the lesson's own choice.
-    fn open_shown(&self, text: &str, shown: ShownLesson, is_returned: bool, step: usize) {
+    fn open_shown(
+        &self,
+        text: &str,
+        shown: ShownLesson,
+        decisions: &Decisions,
+        is_returned: bool,
+        step: usize,
+    ) {
         let (lesson, presentation) = parse_presented(text).unwrap();
         let (versioned_name, shown) = (Some(presentation.progress_name(ADDRESS)), Some(Rc::new(shown)));
+        let decisions = Rc::new(decisions.clone());
         self.0.open_lesson(ADDRESS, step);
         step_navigation::open_loaded(
             &self.0.latest(),
-            Some(LoadedLesson { presentation, versioned_name, shown, is_returned, ..lesson.into() }),
+            Some(LoadedLesson {
+                presentation,
+                versioned_name,
+                shown,
+                decisions,
+                is_returned,
+                ..lesson.into()
+            }),
         );
     }
 
     /// Grades the student's file against the teacher's text.
     fn grade(&self, text: &str) -> ClassGrades {
-        grade_file(text, &self.file().to_file())
+        self.grade_decided(text, &Decisions::default())
+    }
+
+    fn grade_decided(&self, text: &str, decisions: &Decisions) -> ClassGrades {
+        grade_files(text, &[&self.file().to_file()], decisions)
     }
 
     fn lesson(&self) -> OpenLessonState {
@@ -128,13 +152,23 @@ impl StudentTab {
 }
 
 fn grade_file(text: &str, file: &str) -> ClassGrades {
+    grade_files(text, &[file], &Decisions::default())
+}
+
+/// Grades files that one student has uploaded to Canvas.
+fn grade_files(text: &str, files: &[&str], decisions: &Decisions) -> ClassGrades {
     let mut class = ClassGrades::new("quiz.md", text).unwrap();
     class.set_address(ADDRESS);
-    let name = String::from("ada_101_9001_work.json");
-    let files =
-        [SubmittedFile { argument: name.clone(), below: None, whole_path: name, size: file.len() as u64 }];
-    class.add_files(&files, &|_| Ok(file.into()), &|_| ()).unwrap();
+    class.set_decisions(decisions.clone());
+    let name = |at| SubmittedFile::dropped(&format!("ada_101_900{at}_work.json"), 0);
+    let names: Vec<_> = (0..files.len()).map(name).collect();
+    class.add_files(&names, &|at| Ok(files[at].into()), &|_| ()).unwrap();
     class
+}
+
+/// The edits that the teacher is asked about.
+fn open_edits(class: &ClassGrades) -> Vec<ItemEdit> {
+    class.marks().list_edits(true).into_iter().map(|open| open.edit).collect()
 }
 
 /// Returns the cell of the only student in the column whose head begins so.

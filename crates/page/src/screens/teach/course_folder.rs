@@ -1,9 +1,11 @@
 //! Tells a course's own files from the students' files that were dropped with them.
 
 use wavetank_grading::{OUTLINE_FILE, has_platform_name};
+use wavetank_learn::learn::edits::DECISIONS_FILE;
 
-/// How the names of the saved runs, pictures, slides and readings in a course end.
-const ATTACHMENT_ENDINGS: [&str; 15] = [
+/// How the names of the saved runs, scripts, pictures, slides and readings in a course end.
+const ATTACHMENT_ENDINGS: [&str; 16] = [
+    ".txt",
     ".wavetank.json",
     ".png",
     ".jpg",
@@ -47,6 +49,11 @@ impl DroppedCourseFolder {
         format!("{}{OUTLINE_FILE}", self.path)
     }
 
+    /// The one place for the teacher's decisions. A student can't hand in a file there.
+    pub fn decisions_path(&self) -> String {
+        format!("{}{DECISIONS_FILE}", self.path)
+    }
+
     /// Returns the path below the folder of a file that a course can hold. Teachers keep students' work there too.
     pub fn locate(&self, path: &str) -> Option<String> {
         let below = path.strip_prefix(&self.path).filter(|_| !has_platform_name(path))?;
@@ -73,8 +80,8 @@ mod tests {
     fn students_files_stay_theirs_beside_a_course_and_inside_it() {
         let inside = "c/course.md c/w/a.md c/a.png c/r.wavetank.json c/class.zip c/in/ada.json c/in/cy.py c/bo_1_2_a.py x.md";
         assert_eq!(own_files(inside).unwrap(), "course.md w/a.md a.png r.wavetank.json");
-        let slides = "c/course.md c/a.pdf c/deck/index.html c/deck/a.js c/deck/ada.json c/bo.js";
-        assert_eq!(own_files(slides).unwrap(), "course.md a.pdf deck/index.html deck/a.js");
+        let slides = "c/course.md c/a.pdf c/s.txt c/deck/index.html c/deck/a.js c/deck/ada.json c/bo.js";
+        assert_eq!(own_files(slides).unwrap(), "course.md a.pdf s.txt deck/index.html deck/a.js");
         assert_eq!(own_files("course.md a.md server.py class.zip").unwrap(), "course.md a.md");
         assert_eq!(own_files("Ada_1_assignsubmission_file/course.md my-course.md"), None);
     }

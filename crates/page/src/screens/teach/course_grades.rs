@@ -1,5 +1,6 @@
 //! Shows the marks of a whole course. Its servers run one by one in sandboxes, once the teacher asks for it.
 
+use super::edit_decisions::draw_open_edits;
 use super::grade_table::{draw_progress, draw_remarks, draw_results};
 use crate::browser::host::spawn_local;
 use crate::jobs::editor_bindings;
@@ -127,6 +128,7 @@ fn CourseMarks(props: &CourseMarksProps) -> Html {
                 if all > 0 { <p>{ say!("grade-servers-done", done, all).to_string() }</p> }
                 if done == all { <p>{ sheet.summary().to_string() }</p> }
             </div>
+            { draw_open_edits(&sheet) }
             if all > 0 {
                 <p><button type="button" class="button" data-do="grade-servers" {onclick}>{ say!("grade-servers-run", is_running).to_string() }</button></p>
             }

@@ -26,6 +26,8 @@ pub struct CourseGradingProps {
     pub chosen: Vec<String>,
     /// The students' files.
     pub students_files: Vec<File>,
+    /// The text of the teacher's decisions.
+    pub decisions: String,
 }
 
 #[derive(Default)]
@@ -51,7 +53,7 @@ async fn fetch_lessons(page: PageHandle, names: Vec<String>) -> BuiltInLessons {
 /// Offers the assignments, and shows the marks.
 #[component]
 pub fn CourseGrading(
-    CourseGradingProps { paths, files, chosen, students_files }: &CourseGradingProps,
+    CourseGradingProps { paths, files, chosen, students_files, decisions }: &CourseGradingProps,
 ) -> Html {
     let page = use_page();
     let (update, retry) = use_job(WorkerJob::ListAssignments(paths.clone()), files.clone());
@@ -73,6 +75,7 @@ pub fn CourseGrading(
         paths: paths.clone(),
         only: chosen.clone(),
         built_in: lessons.texts.clone(),
+        decisions: decisions.clone(),
     };
     html! {
         <>

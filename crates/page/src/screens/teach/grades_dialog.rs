@@ -3,8 +3,9 @@
 use super::course_folder::DroppedCourseFolder;
 use super::course_grades::CourseGrades;
 use super::course_grading::CourseGrading;
+use super::edit_decisions::{draw_open_edits, draw_unsaved_decisions};
 use super::grade_table::{draw_progress, draw_results};
-use super::grading_store::{GradedAssignmentKind, GradingStore};
+use super::grading_store::{GradedAssignmentKind, GradingStore, lesson_job};
 use crate::browser::files;
 use crate::browser::host::spawn_local;
 use crate::commands;
@@ -26,6 +27,7 @@ use wavetank_base::collections::sort_by_key;
 use wavetank_base::i18n::say;
 use wavetank_grading::SUMMARY_COLUMNS;
 use wavetank_learn::learn::custom_lesson_ids::is_lesson;
+use wavetank_learn::learn::edits::DECISIONS_FILE;
 use wavetank_learn::learn::lesson::TEXT_MAX;
 use web_sys::File;
 use yew::prelude::*;
@@ -36,18 +38,29 @@ pub async fn open_class(page: &PageHandle, mut files: Vec<File>, left_out: Vec<S
     let store = page.store::<GradingStore<File>>();
     sort_by_key(&mut files, File::name);
 
-    if let Some(course) = DroppedCourseFolder::find(&files.iter().map(File::name).collect::<Vec<_>>()) {
+    let course = DroppedCourseFolder::find(&files.iter().map(File::name).collect::<Vec<_>>());
+    let path = course.as_ref().map_or(DECISIONS_FILE.into(), DroppedCourseFolder::decisions_path);
+    let decisions = files.extract_if(.., |file| file.name() == path).next();
+    if let Some(course) = course {
         let own = files.extract_if(.., |file| course.locate(&file.name()).is_some()).collect::<Vec<_>>();
         let paths = own.iter().filter_map(|file| course.locate(&file.name())).collect();
         store.update(|store| store.choose_course(course.name(), paths, own));
     } else if let Some((at, text)) = find_lesson(&files).await {
         let name = files.remove(at).name();
-        let job = WorkerJob::Grade(name.clone(), text, None);
+        let job = lesson_job(name.clone(), text);
         store.update(|store| store.choose(GradedAssignmentKind::Lesson(name), Some(job)));
     }
 
     store.update(|store| store.set_files(files, left_out));
     page.show(ScreenRoute::Teach);
+    if let Some(file) = decisions {
+        match files::read_text(&file, TEXT_MAX).await {
+            Ok(text) => store.update(|store| store.saved_decisions = text),
+            Err(why) => {
+                store.update(|store| store.left_out.push(say!("grade-refused", file = path, why).into()))
+            }
+        }
+    }
 }
 
 /// Returns the index and the text of the first lesson. A file inside a folder always counts as a student's.
@@ -101,8 +114,9 @@ pub fn GradesDialog() -> Html {
     let files = given.files.clone();
     let result = match &given.job {
         Some(Err(why)) => wrap_in_element("p", "trouble", with_manual_links(why)),
-        Some(Ok(job @ WorkerJob::Grade(..))) if !files.is_empty() => {
-            html! { <LessonGrades job={job.clone()} {files} /> }
+        Some(Ok(WorkerJob::Grade { name, text, address, .. })) if !files.is_empty() => {
+            let (name, text, address) = (name.clone(), text.clone(), address.clone());
+            html! { <LessonGrades job={WorkerJob::Grade { name, text, address, decisions: given.decisions() }} {files} /> }
         }
         Some(Ok(WorkerJob::GradeCourse { .. })) if !files.is_empty() => Html::default(),
         Some(Ok(job)) if !files.is_empty() => html! { <CourseGrades job={job.clone()} {files} /> },
@@ -121,8 +135,9 @@ pub fn GradesDialog() -> Html {
                     <select class="field" name="grade-lesson" aria-label={say!("learn-lesson").to_string()} {onchange}>{ join(options.into_iter().map(option).collect()) }</select>
                     { file_pickers("grade") }
                 </p>
+                { draw_unsaved_decisions(&store) }
                 if let Some(Ok(WorkerJob::GradeCourse { paths, only, .. })) = &given.job {
-                    <CourseGrading paths={paths.clone()} files={given.course_files.clone()} chosen={only.clone()} students_files={given.files.clone()} />
+                    <CourseGrading paths={paths.clone()} files={given.course_files.clone()} chosen={only.clone()} students_files={given.files.clone()} decisions={given.decisions()} />
                 }
                 { result }
                 { for given.left_out.iter().map(|sentence| element("p", sentence)) }
@@ -151,7 +166,12 @@ async fn choose_subject(page: PageHandle, subject: GradedAssignmentKind) {
     store.update(|store| store.choose(subject.clone(), job));
     if let GradedAssignmentKind::Lesson(name) = subject {
         let text = lesson_loading::load_text(&page, &name).await;
-        store.update(|store| store.set_downloaded_lesson(name, text));
+        let rows = course_index::loaded_rows(&page);
+        let published = rows.iter().find(|row| row.lesson == name && !row.decisions.is_empty());
+        store.update(|store| {
+            published.inspect(|row| store.saved_decisions.clone_from(&row.decisions));
+            store.set_downloaded_lesson(name, text);
+        });
     }
 }
 
@@ -168,7 +188,10 @@ fn LessonGrades(props: &LessonGradesProps) -> Html {
     let (status, details) = match &*update {
         JobUpdate::Graded(sheet) => {
             let results = draw_results(&sheet.rows, SUMMARY_COLUMNS, &sheet.marks, &sheet.remarks);
-            (element("p", &sheet.summary), join(vec![draw_addresses(&page, &props.job, sheet), results]))
+            (
+                element("p", &sheet.summary),
+                join(vec![draw_addresses(&page, &props.job, sheet), draw_open_edits(&sheet.marks), results]),
+            )
         }
         update => (draw_progress(update, retry), Html::default()),
     };
@@ -177,7 +200,7 @@ fn LessonGrades(props: &LessonGradesProps) -> Html {
 
 /// Asks where students opened the lesson, if its file's name does not say. A dropped file has no folder.
 fn draw_addresses(page: &PageHandle, job: &WorkerJob, sheet: &ClassGradeReport) -> Html {
-    let WorkerJob::Grade(name, _, chosen) = job else { return Html::default() };
+    let WorkerJob::Grade { name, address: chosen, .. } = job else { return Html::default() };
     let is_plain = |address: &String| address == name || !address.trim_start_matches("course/").contains('/');
     if chosen.is_none() && sheet.addresses.len() < 2 && sheet.addresses.iter().all(is_plain) {
         return Html::default();

@@ -44,6 +44,10 @@ pub struct GradingStore<F> {
     pub files: Vec<F>,
     /// What was left out of the dropped folders, and why.
     pub left_out: Vec<String>,
+    /// The text of the teacher's file of decisions.
+    pub saved_decisions: String,
+    /// The lines that were decided in the dialog. Closing it keeps them, since they may not be saved yet.
+    pub new_decisions: Vec<String>,
 }
 
 impl<F: 'static> PerScreenStore for GradingStore<F> {
@@ -60,7 +64,16 @@ impl<F> GradingStore<F> {
             course_files: Vec::new(),
             files: Vec::new(),
             left_out: Vec::new(),
+            saved_decisions: String::new(),
+            new_decisions: Vec::new(),
         }
+    }
+
+    /// Returns all decisions as the text of a file.
+    pub fn decisions(&self) -> String {
+        let saved = || self.saved_decisions.lines();
+        let new = self.new_decisions.iter().map(String::as_str).filter(|line| saved().all(|it| it != *line));
+        saved().chain(new).map(|line| format!("{line}\n")).collect()
     }
 
     /// Chooses what to grade. `job` is `None` while the lesson's text is loading.
@@ -74,7 +87,12 @@ impl<F> GradingStore<F> {
     pub fn choose_course(&mut self, outline: String, paths: Vec<String>, files: Vec<F>) {
         self.choose(
             GradedAssignmentKind::Course(outline),
-            Some(WorkerJob::GradeCourse { paths, only: Vec::new(), built_in: Vec::new() }),
+            Some(WorkerJob::GradeCourse {
+                paths,
+                only: Vec::new(),
+                built_in: Vec::new(),
+                decisions: String::new(),
+            }),
         );
         self.course_files = files;
     }
@@ -91,13 +109,13 @@ impl<F> GradingStore<F> {
     /// Stores a downloaded lesson, unless the teacher has chosen another meanwhile.
     pub fn set_downloaded_lesson(&mut self, lesson: String, text: Result<String, String>) {
         if matches!(&self.subject, Some(GradedAssignmentKind::Lesson(name)) if *name == lesson) {
-            self.job = Some(text.map(|text| WorkerJob::Grade(lesson, text, None)));
+            self.job = Some(text.map(|text| lesson_job(lesson, text)));
         }
     }
 
     /// Says where students opened the lesson.
     pub fn set_address(&mut self, address: Option<String>) {
-        if let Some(Ok(WorkerJob::Grade(_, _, known))) = &mut self.job {
+        if let Some(Ok(WorkerJob::Grade { address: known, .. })) = &mut self.job {
             *known = address;
         }
     }
@@ -116,8 +134,14 @@ impl<F> GradingStore<F> {
     }
 
     pub fn clear(&mut self) {
-        *self = GradingStore::empty();
+        *self =
+            GradingStore { new_decisions: std::mem::take(&mut self.new_decisions), ..GradingStore::empty() };
     }
+}
+
+/// The dialog adds the decisions when it starts the job.
+pub fn lesson_job(name: String, text: String) -> WorkerJob {
+    WorkerJob::Grade { name, text, address: None, decisions: String::new() }
 }
 
 #[cfg(test)]
@@ -132,7 +156,7 @@ mod tests {
         store.set_files(Vec::new(), Vec::new());
         store.set_downloaded_lesson("fast".into(), Ok("# Fast".into()));
         store.set_downloaded_lesson("slow".into(), Err("offline".into()));
-        assert_eq!(store.job, Some(Ok(WorkerJob::Grade("fast".into(), "# Fast".into(), None))));
+        assert_eq!(store.job, Some(Ok(lesson_job("fast".into(), "# Fast".into()))));
         assert_eq!(store.files, ["ada.json"]);
 
         store.clear();

@@ -16,6 +16,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
 use wavetank_learn::learn::custom_lesson_ids::{OWN, version_of};
+use wavetank_learn::learn::edits::{DECISIONS_FILE, Decisions};
 use wavetank_learn::learn::lesson::{
     FewestMoves, GeneratedQuizQuestion, LessonError, ShownLesson, experiment, parse_presented, question,
     sorting,
@@ -163,12 +164,13 @@ async fn read(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
         (Some(presentation.progress_name(name)), Some(course_index::position_of(&rows, name)));
     let row = rows.iter().find(|row| row.lesson == name);
     let is_returned = row.is_some_and(|row| row.returned) && !presentation.is_assignment;
-    let shown =
-        if is_address(name) { Some(Rc::new(read_shown(&text, row, is_returned).await?)) } else { None };
+    let shown = if is_address(name) { Some(Rc::new(read_shown(&text, row).await?)) } else { None };
+    let decisions = Decisions::parse(DECISIONS_FILE, row.map_or("", |row| &row.decisions))?;
     Ok(LoadedLesson {
         presentation,
         versioned_name: versioned,
         shown,
+        decisions: Rc::new(decisions),
         is_returned,
         course_position: place,
         ..lesson.into()
@@ -176,16 +178,13 @@ async fn read(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
 }
 
 /// Reads what a student sees of a teacher's lesson, and of its original if it is a translation.
-async fn read_shown(
-    text: &str,
-    row: Option<&CourseIndexEntry>,
-    is_returned: bool,
-) -> Result<ShownLesson, String> {
-    let read = if is_returned { ShownLesson::with_key } else { ShownLesson::of };
-    let mut shown = read(text);
-    if let Some(original) = row.and_then(|row| row.original.as_ref().filter(|_| row.original != row.file)) {
-        shown.add_language(read(&fetch::text(&fetch::escape_path(original)).await?));
-    }
+async fn read_shown(text: &str, row: Option<&CourseIndexEntry>) -> Result<ShownLesson, String> {
+    let Some(original) = row.and_then(|row| row.original.as_ref().filter(|_| row.original != row.file))
+    else {
+        return Ok(ShownLesson::of(text));
+    };
+    let mut shown = ShownLesson::of(&fetch::text(&fetch::escape_path(original)).await?);
+    shown.add_translation(text);
     Ok(shown)
 }
 

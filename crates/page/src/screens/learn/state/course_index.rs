@@ -66,6 +66,9 @@ pub struct CourseIndexEntry {
     pub file: Option<String>,
     /// The file of which the others are translations.
     pub original: Option<String>,
+    /// What the teacher has decided about changed questions, as the lines of their file.
+    #[serde(default)]
+    pub decisions: String,
     /// Whether the teacher has published the key of this assignment.
     #[serde(default)]
     pub returned: bool,

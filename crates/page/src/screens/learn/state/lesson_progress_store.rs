@@ -131,7 +131,7 @@ impl LessonProgressStore {
     /// Returns the work that counts for a lesson whose progress has this name, if it is begun.
     pub fn work(&self, name: &str, loaded: &LoadedLesson) -> Option<CarriedWork> {
         let Some(shown) = &loaded.shown else { return self.progress(name).map(CarriedWork::from) };
-        self.combined.carry(name, &[&loaded.presentation.students_version], shown)
+        self.combined.carry(name, &[&loaded.presentation.students_version], shown, &loaded.decisions)
     }
 
     /// Returns what an open lesson has to know of the work on its earlier texts.

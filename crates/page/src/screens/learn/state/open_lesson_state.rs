@@ -10,7 +10,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_learn::learn::custom_lesson_ids::OWN;
-use wavetank_learn::learn::edits::ItemEdit;
+use wavetank_learn::learn::edits::{Decisions, ItemEdit};
 use wavetank_learn::learn::lesson::{
     AnswerKind, LearnerStuckReason, Lesson, LessonPresentation, LessonStep, LessonTask, NUMBER_MAX,
     OrderingPuzzle, Paragraph, PredictionQuestion, QuizEvidenceRun, ShownLesson, StepPresentation,
@@ -49,6 +49,8 @@ pub struct LoadedLesson {
     pub versioned_name: Option<String>,
     /// What is stored with the work on a teacher's lesson, so that it outlasts edits.
     pub shown: Option<Rc<ShownLesson>>,
+    /// Which earlier answers count for changed questions.
+    pub decisions: Rc<Decisions>,
     /// Whether the teacher has returned this assignment.
     pub is_returned: bool,
     /// The position in the course. `None` for custom and generated lessons.
@@ -68,6 +70,7 @@ impl From<Lesson> for LoadedLesson {
             presentation,
             versioned_name: None,
             shown: None,
+            decisions: Rc::default(),
             is_returned: false,
             course_position: None,
             experiment: None,

@@ -2,6 +2,7 @@
 
 use super::open_lesson_state::OpenLessonState;
 use std::rc::Rc;
+use wavetank_learn::learn::edits::Decisions;
 use wavetank_learn::learn::lesson::ShownLesson;
 use wavetank_learn::learn::progress::LessonProgress;
 use wavetank_learn::learn::stored_progress::StoredProgress;
@@ -11,6 +12,7 @@ pub struct ProgressChange {
     before: LessonProgress,
     after: LessonProgress,
     shown: Option<Rc<ShownLesson>>,
+    decisions: Rc<Decisions>,
     /// What the change is made to if the record does not have the lesson yet.
     start: LessonProgress,
     /// The questions of an assignment that were answered. There the latest answer counts, and else the first.
@@ -39,7 +41,14 @@ impl ProgressChange {
             .iter()
             .find(|it| it.lesson == after.lesson && combined.shown(&it.lesson).is_none());
         let start = if new.shown.is_some() { own.cloned().unwrap_or_default() } else { before.clone() };
-        ProgressChange { before, after, shown: new.shown.clone(), start, answered }
+        ProgressChange {
+            before,
+            after,
+            shown: new.shown.clone(),
+            decisions: Rc::clone(&new.decisions),
+            start,
+            answered,
+        }
     }
 
     pub fn is_empty(&self) -> bool {
@@ -51,7 +60,7 @@ impl ProgressChange {
         let name =
             shown.as_ref().map_or(after.lesson.clone(), |shown| saved.claim_name(&after.lesson, shown));
         if let Some(shown) = shown.as_ref().filter(|_| !answered.is_empty()) {
-            saved.withdraw_answers(&after.lesson, shown, answered);
+            saved.withdraw_answers(&after.lesson, shown, &self.decisions, answered);
         }
 
         let lessons = &mut saved.record.lessons;

@@ -1,7 +1,7 @@
 //! What a student's work on a returned assignment has earned.
 
 use super::given_answer::ChosenAndCorrectAnswer;
-use wavetank_learn::learn::edits::CarriedWork;
+use wavetank_learn::learn::edits::{CarriedWork, ItemChange};
 use wavetank_learn::learn::grade::{AssignmentGrader, TaskGradingOutcome};
 use wavetank_learn::learn::lesson::{Lesson, LessonError, LessonPresentation};
 
@@ -11,6 +11,9 @@ pub enum ItemResult {
     Wrong,
     /// There is no answer, or no solution.
     Blank,
+    /// The student has only worked on an earlier form of the item, and that work doesn't count.
+    Outdated,
+    Excused,
     Uncertain,
 }
 
@@ -49,11 +52,14 @@ impl ReturnedWork {
             .zip(&grade.tasks)
             .map(|(step, it)| (step, true, *it != TaskGradingOutcome::Missing));
         let mark = |((step, is_task, is_done), (worth, is_earned))| {
-            let result = match () {
-                () if is_earned => ItemResult::Earned,
-                () if work.is_uncertain(step, is_task) => ItemResult::Uncertain,
-                () if is_done => ItemResult::Wrong,
-                () => ItemResult::Blank,
+            let edit = work.edits.iter().find(|it| (it.step, it.is_task) == (step, is_task));
+            let result = match edit {
+                _ if is_earned => ItemResult::Earned,
+                Some(edit) if edit.change.is_uncertain() => ItemResult::Uncertain,
+                Some(edit) if edit.change == ItemChange::Excused => ItemResult::Excused,
+                _ if is_done => ItemResult::Wrong,
+                Some(edit) if edit.has_work => ItemResult::Outdated,
+                _ => ItemResult::Blank,
             };
             ReturnedItem { step, is_task, worth, result }
         };
@@ -70,7 +76,8 @@ impl ReturnedWork {
 
     /// The points earned, and the most.
     pub fn score(&self) -> (u32, u32) {
-        let earned = self.items.iter().filter(|item| item.result == ItemResult::Earned);
+        let earned =
+            self.items.iter().filter(|item| matches!(item.result, ItemResult::Earned | ItemResult::Excused));
         (earned.map(|item| item.worth).sum(), self.items.iter().map(|item| item.worth).sum())
     }
 }

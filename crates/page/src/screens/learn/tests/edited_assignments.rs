@@ -27,79 +27,212 @@ fn swap_choices() -> String {
     edit(&format!("{WRONG}{RIGHT}"), &format!("{RIGHT}{WRONG}"))
 }
 
+/// Returns the student's mark in the export for Canvas, which is complete exactly if there is one.
+fn export(class: &ClassGrades) -> Option<u32> {
+    let report = class.report(GradeReportFormat::Canvas, "");
+    let mark = report.text.unwrap().split_once("ada,101,,").map(|(_, mark)| mark.trim().parse().unwrap());
+    assert_eq!(report.is_complete, mark.is_some());
+    mark
+}
+
+/// Copies the printed lines that begin with a word into a file of decisions, and fills their gaps in order.
+fn decide(class: &ClassGrades, word: &str, gaps: &[&str]) -> Decisions {
+    let printed = class.report(GradeReportFormat::Canvas, "").warnings.join("\n");
+    let lines: Vec<&str> = printed.lines().filter(|line| line.starts_with(&format!("    {word} "))).collect();
+    let text = gaps.iter().fold(lines.join("\n"), |text, gap| text.replacen('?', gap, 1));
+    Decisions::parse("file", &text).unwrap()
+}
+
+fn nine_servers() -> String {
+    edit("cluster of seven", "cluster of nine").replace("number: 3", "number: 4")
+}
+
 #[test]
-fn an_edit_that_keeps_the_meaning_keeps_the_marks_and_is_named() {
+fn an_edit_that_leaves_the_questions_as_they_were_keeps_the_marks() {
     let tab = finish_quiz();
-    for (text, warning) in [
-        (swap_choices(), ""),
-        (format!("{QUIZ}\n---\n\nSee you on Tuesday.\n"), ""),
-        (edit("Back to three.", "A pause.\n\n---\n\nBack to three."), ""),
-        (edit("format: 2", "format: 3"), ""),
-        (edit(WRONG, "- [x] The length of the logs\n").replace("order:", "select: any\norder:"), ""),
-        (edit("number: 3", "number: 2 or 3"), ""),
-        (
-            edit("a voter compare first", "a voter look at first"),
-            "It read “What does a voter compare first?”, and now",
-        ),
-        (edit("of the last entries", "of their last entries"), "step 3 was reworded"),
-        (
-            edit("That is all.", "ask: Is 2 a majority of 3?\n- [x] Yes\n- [ ] No\n\n---\n\nThat is all."),
-            "step 5 is new",
-        ),
+    for text in [
+        swap_choices(),
+        format!("{QUIZ}\n---\n\nSee you on Tuesday.\n"),
+        edit("Back to three.", "A pause.\n\n---\n\nBack  to *three*."),
+        edit("format: 2", "format: 3"),
+        edit(WRONG, "- [x] The length of the logs\n").replace("order:", "select: any\norder:"),
+        edit("number: 3", "number: 2 or 3"),
+        edit("The terms of the last entries", "Terms of last entries"),
     ] {
         let class = tab.grade(&text);
-        assert_eq!(read_cell(&class, "Points"), "5", "{text}");
-        let warnings = class.warnings().concat();
-        assert!(warnings.contains(warning) && warnings.is_empty() == warning.is_empty(), "{warnings}");
-
+        assert_eq!(
+            (export(&class), class.warnings(), open_edits(&class)),
+            (Some(5), vec![], vec![]),
+            "{text}"
+        );
         tab.open_assignment(&text, 0);
-        assert_eq!(tab.lesson().assignment().unwrap().missing().len(), usize::from(warning.contains("new")));
+        assert_eq!(tab.lesson().assignment().unwrap().missing(), []);
     }
 }
 
 #[test]
-fn an_uncertain_item_gets_no_mark_and_leaves_the_others_theirs() {
+fn any_other_edit_waits_for_the_teacher_and_either_decision_completes_the_export() {
     let tab = finish_quiz();
-    for (text, head, warning) in [
+    let reworded = edit(RIGHT, "- [x] Their last terms\n").replace("The length of the logs", "Their lengths");
+    // The gaps in the line for “same”, and the marks with that line and with `--assume-same`.
+    for (text, gaps, same, assumed) in [
+        (nine_servers(), &[][..], 4, Some(4)),
+        (edit("a voter compare first", "a voter look at first"), &[], 5, Some(5)),
+        (edit("Back to three.", "| three |\n|---|\n\nBack to three."), &[], 5, Some(5)),
+        (edit("Back to three.", "Back to three.\n\n```text\nx\n```"), &[], 5, Some(5)),
+        (edit("of the last entries", "of their last entries"), &[], 5, Some(5)),
+        (edit("order: 3, 1, 2", "select: all"), &[], 5, Some(5)),
         (
-            edit("cluster of seven", "cluster of nine"),
-            "Step 2: question",
-            "It read “Think of a cluster of seven.",
+            edit(RIGHT, "").replace("[ ] The length", "[x] The length").replace("3, 1, 2", "2, 1"),
+            &[],
+            4,
+            Some(4),
         ),
-        (
-            edit("What does a voter compare", "What does a voter not compare"),
-            "Step 3: question",
-            "something else",
-        ),
-        (edit(RIGHT, "- [x] Whose turn it is\n"), "Step 3: question", "has lost a choice"),
-        (
-            edit(RIGHT, &format!("{}- [x] Whose turn it is\n", RIGHT.replace('x', " ")))
-                .replace("1, 2\n", "1, 2, 4\n"),
-            "Step 3: question",
-            "did not see",
-        ),
-        (edit(WRONG, "- [x] The length of the logs\n"), "Step 3: question", "add “select: any”"),
-        (edit("role(S2) = leader", "role(S2) = leader and term(S2) = 4"), "Step 4: task", "something else"),
+        (reworded.clone(), &["3", "2"], 5, None),
+        (reworded, &["3", "none"], 4, None),
+        (edit("role(S2) = leader", "role(S2) = leader and term(S2) = 5"), &[], 4, Some(4)),
     ] {
         let class = tab.grade(&text);
-        assert_eq!([read_cell(&class, head), read_cell(&class, "Points")], ["", ""], "{text}");
+        assert_eq!(export(&class), None, "{text}");
         assert!(read_cell(&class, "Notes").ends_with("the rest earns 4"), "{text}");
-        assert!(class.warnings().concat().contains(warning), "{:?}", class.warnings());
+        assert_eq!(export(&tab.grade_decided(&text, &decide(&class, "same", gaps))), Some(same), "{text}");
 
-        let export = class.report(GradeReportFormat::Canvas, "");
-        assert!(!export.is_complete && !export.text.unwrap().contains("101"));
+        let excused = tab.grade_decided(&text, &decide(&class, "new", &[]));
+        assert_eq!(export(&excused), Some(5), "{text}");
+        assert!(read_cell(&excused, "Notes").starts_with("excused from the new"), "{text}");
+
+        let assuming = Decisions { assumes_same: true, ..Decisions::default() };
+        assert_eq!(export(&tab.grade_decided(&text, &assuming)), assumed, "{text}");
     }
-
-    let without_points =
-        edit("cluster of seven", "cluster of nine").replace("number: 3", "number: 4\npoints: 0");
-    assert_eq!(read_cell(&tab.grade(&without_points), "Points"), "4");
 }
 
 #[test]
-fn another_cluster_affects_only_what_is_about_it() {
-    let class = finish_quiz().grade(&edit("S3:F3 1\n", "S3:F3 122\n"));
-    let cells = ["Step 1: q", "Step 2: q", "Step 3: q", "Step 4: t"].map(|head| read_cell(&class, head));
-    assert_eq!(cells, ["", "1", "1", ""]);
+fn an_added_question_earns_nothing_unless_the_teacher_excuses_it() {
+    let tab = finish_quiz();
+    let text = edit("That is all.", "ask: Is 2 a majority of 3?\n- [x] Yes\n- [ ] No\n\n---\n\nThat is all.");
+    let class = tab.grade(&text);
+    assert_eq!(
+        [export(&class), export(&tab.grade_decided(&text, &decide(&class, "new", &[])))],
+        [Some(5), Some(6)]
+    );
+}
+
+#[test]
+fn an_item_without_points_needs_no_decision_and_a_second_key_gets_no_mark() {
+    let tab = finish_quiz();
+    assert_eq!(export(&tab.grade(&nine_servers().replace("number: 4", "number: 4\npoints: 0"))), Some(4));
+    let class = tab.grade(&edit(WRONG, "- [x] The length of the logs\n"));
+    assert!(export(&class).is_none() && class.warnings().concat().contains("add “select: any”"));
+}
+
+#[test]
+fn another_cluster_pairs_each_question_with_itself_and_one_flag_accepts_them() {
+    let (tab, text) = (finish_quiz(), edit("manual\n", "manual\nseed 2\n"));
+    let edits = open_edits(&tab.grade(&text));
+    assert!(
+        edits.len() == 4
+            && edits.iter().all(|it| it.before.len() == 1 && it.before[0].remark.contains("cluster"))
+    );
+    let assuming = Decisions { assumes_same: true, ..Decisions::default() };
+    assert_eq!(export(&tab.grade_decided(&text, &assuming)), Some(4));
+}
+
+#[test]
+fn the_teacher_pairs_two_rewritten_questions() {
+    let tab = finish_quiz();
+    let text = edit("may fail", "can crash").replace("compare first", "look at");
+    let assuming = Decisions { assumes_same: true, ..Decisions::default() };
+    let edits = open_edits(&tab.grade_decided(&text, &assuming));
+    assert_eq!(edits.iter().map(|it| it.before.len()).collect::<Vec<_>>(), [2, 2]);
+
+    let lines = edits
+        .iter()
+        .enumerate()
+        .map(|(at, it)| it.decide_same(&it.before[at], it.before[at].choices.clone()));
+    assert_eq!(
+        export(&tab.grade_decided(&text, &Decisions { lines: lines.collect(), ..Decisions::default() })),
+        Some(5)
+    );
+}
+
+#[test]
+fn a_run_that_reaches_the_corrected_goal_earns_its_points() {
+    let class = finish_quiz().grade(&edit("S2 leads :: role(S2) = leader", "Term 4 :: term(S2) = 4"));
+    assert_eq!((export(&class), open_edits(&class)), (Some(5), vec![]));
+}
+
+#[test]
+fn decisions_add_up_over_several_edits() {
+    let second = edit("of the last entries", "of their last entries");
+    let third = second.replace("The terms of their last entries", "Last terms");
+    let later = StudentTab::in_assignment(&Rc::default(), &second, CHOICE);
+    later.answer(0);
+    let tab = finish_quiz();
+    for (word, note) in [("same", ""), ("new", "excused")] {
+        let mut decisions = decide(&tab.grade(&second), word, &[]);
+        decisions.lines.extend(decide(&later.grade(&third), "same", &[]).lines);
+        let class = tab.grade_decided(&third, &decisions);
+        assert!(export(&class) == Some(5) && read_cell(&class, "Notes").starts_with(note), "{word}");
+    }
+
+    // Calling the third new beside the first says nothing about the second.
+    assert_eq!(export(&later.grade_decided(&third, &decide(&tab.grade(&third), "new", &[]))), None);
+}
+
+#[test]
+fn a_flawed_decision_is_refused_or_asked_again() {
+    let (tab, text) =
+        (finish_quiz(), edit(RIGHT, "- [x] Last terms\n").replace("The length of the logs", "Lengths"));
+    assert_eq!(export(&tab.grade_decided(&text, &decide(&tab.grade(&text), "same", &["9", "9"]))), None);
+    for (text, error) in
+        [("# Quiz\n\nsame 1a2b3c4d 5e6f7a8b a=?", "f:3: Replace each ?"), ("same 12", "f:1: This line isn't")]
+    {
+        assert!(Decisions::parse("f", text).unwrap_err().to_string().starts_with(error));
+    }
+}
+
+#[test]
+fn a_student_who_comes_back_to_a_new_question_is_no_longer_excused() {
+    let (tab, text) = (finish_quiz(), nine_servers());
+    let decisions = decide(&tab.grade(&text), "new", &[]);
+    let first = tab.file().to_file();
+    tab.open_returned(&text, &decisions);
+    assert_eq!(tab.lesson().returned.as_ref().unwrap().score(), (5, 5));
+
+    tab.open_assignment(&text, NUMBER);
+    tab.go_to(LAST);
+    let second = tab.file().to_file();
+    for files in [[&*first, &second], [&second, &first]] {
+        assert_eq!(export(&grade_files(&text, &files, &decisions)), Some(4));
+    }
+    tab.open_returned(&text, &decisions);
+    assert_eq!(tab.lesson().returned.as_ref().unwrap().items[NUMBER].result, ItemResult::Outdated);
+}
+
+#[test]
+fn a_question_whose_translation_alone_has_changed_is_not_the_same() {
+    let [before, after] =
+        ["它先比较什么？", "它最后比较什么？"].map(|it| edit("What does a voter compare first?", it));
+    let translate = |text: &str| {
+        let mut shown = ShownLesson::of(QUIZ);
+        shown.add_translation(text);
+        shown
+    };
+    let tab = StudentTab::at(&Rc::default(), "/");
+    let open = |text: &str| {
+        tab.open_shown(
+            &without_solutions(text).unwrap(),
+            translate(text),
+            &Decisions::default(),
+            false,
+            CHOICE + 1,
+        );
+    };
+    open(&before);
+    tab.answer(1);
+    assert_eq!(export(&tab.grade(&before)), Some(1));
+    open(&after);
+    assert_eq!((tab.shown_answer(), export(&tab.grade(&after))), (None, None));
 }
 
 #[test]
@@ -120,8 +253,7 @@ fn pasting_the_votes_that_the_checker_suggests_changes_no_mark() {
 
 #[test]
 fn a_changed_question_is_asked_again_and_the_new_answer_counts() {
-    let (tab, text) =
-        (finish_quiz(), edit("cluster of seven", "cluster of nine").replace("number: 3", "number: 4"));
+    let (tab, text) = (finish_quiz(), nine_servers());
     tab.open_assignment(&text, NUMBER);
     assert_eq!((tab.shown_answer(), tab.lesson().edit(false).is_some()), (None, true));
     tab.answer(4);
@@ -187,7 +319,7 @@ fn a_returned_assignment_shows_the_answers_beside_the_key_and_stores_nothing() {
     tab.answer(0);
     let (file, text) = (tab.file().to_file(), swap_choices());
 
-    tab.open_shown(&text, ShownLesson::with_key(&text), true, 0);
+    tab.open_returned(&text, &Decisions::default());
     let open = tab.lesson();
     let work = open.returned.as_ref().unwrap();
     let results: Vec<_> = work.items.iter().map(|item| item.result).collect();
@@ -209,7 +341,7 @@ fn work_of_an_earlier_release_is_returned_too() {
     let tab = StudentTab::at(&Rc::default(), "/");
     let file = StoredProgress::parse(&finish_quiz().file_of_earlier_release()).unwrap();
     student_profiles::merge_file(&tab.0, file);
-    tab.open_shown(QUIZ, ShownLesson::with_key(QUIZ), true, 0);
+    tab.open_returned(QUIZ, &Decisions::default());
     assert_eq!(tab.lesson().returned.as_ref().unwrap().score(), (5, 5));
 }
 

@@ -1,6 +1,6 @@
 //! A remote control demonstrates a lesson's tasks.
 
-use super::{CHOICE, QUIZ, ShownLesson, StudentTab, TASK};
+use super::{CHOICE, Decisions, QUIZ, StudentTab, TASK};
 use crate::screens::learn::playing::attempt_tracking;
 use crate::screens::learn::playing::step_navigation::{move_as_presenter, reopen_returned_question};
 use crate::state::page_state::PageStateChange;
@@ -58,7 +58,7 @@ fn a_remote_demonstrates_nothing_of_an_assignment() {
 #[test]
 fn a_returned_quiz_is_presented_without_its_key_until_the_next_press() {
     let tab = StudentTab::at(&Rc::default(), "/");
-    tab.open_shown(QUIZ, ShownLesson::with_key(QUIZ), true, 0);
+    tab.open_returned(QUIZ, &Decisions::default());
     tab.go_to(CHOICE);
     let has_key = || tab.lesson().step_state.answer.is_some();
     let present = |is_on| {

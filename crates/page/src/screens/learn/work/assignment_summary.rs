@@ -7,7 +7,6 @@ use crate::screens::learn::text::prose::to_plain_text;
 use crate::state::page_handle::PageHandle;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::edits::{ItemChange, ItemEdit};
 use yew::prelude::*;
 
 /// Draws the last step's list of what is missing.
@@ -37,18 +36,19 @@ pub fn draw_waiting(page: &PageHandle, assignment: AssignmentProgress, question:
 
 /// Tells a student that the teacher has edited the open step's question or task since they worked on it.
 pub fn draw_edit(open: &OpenLessonState, is_task: bool) -> Html {
-    let Some(ItemEdit { change, words: [before, now], .. }) = open.edit(is_task) else {
-        return Html::default();
+    let Some(edit) = open.edit(is_task).filter(|edit| edit.has_work) else { return Html::default() };
+    let state = match open.assignment() {
+        Some(assignment) if is_task && !assignment.has_solved(edit.step) => "task",
+        Some(_) if !is_task && open.saved_answer().is_some() => "counts",
+        Some(_) if !is_task => "question",
+        None if open.is_returned => "returned",
+        _ => return Html::default(),
     };
-    let asks = open.presentation.is_assignment && *change != ItemChange::Added;
-    let quotes = before != now && (asks || open.is_returned);
     html! {
-        if asks || quotes {
-            <p class="par edited">
-                if asks { { say!("assignment-edited", counts = !change.is_uncertain()).into_html() }{ " " } }
-                if quotes { { say!("assignment-edited-from", before = before.as_str()).to_string() } }
-            </p>
-        }
+        <p class="par edited">
+            { say!("assignment-edited", state).into_html() }
+            if !edit.quote.is_empty() { { " " }{ say!("assignment-edited-from", before = edit.quote.as_str()).to_string() } }
+        </p>
     }
 }
 

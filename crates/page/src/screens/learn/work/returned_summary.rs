@@ -40,6 +40,8 @@ impl ReturnedItem {
     fn name(&self) -> &'static str {
         match (self.result, self.is_task) {
             (ItemResult::Uncertain, _) => "uncertain",
+            (ItemResult::Excused, _) => "excused",
+            (ItemResult::Outdated, _) => "outdated",
             (ItemResult::Earned, true) => "solved",
             (_, true) => "unsolved",
             (ItemResult::Earned, _) => "right",
