@@ -1,15 +1,19 @@
 // Rewrites a learner's module into a function that reports its lines. With acorn, this is a bundle of its own.
 //
 // Each statement, and each later line of an expression, begins with `at(line)`. Each expression that can change
-// something is wrapped in `after(line, value)`, so a change is seen before any other line can be blamed for it.
+// something is wrapped in `leave(enter(line), value)`, so a change is seen before any other line can be blamed for it.
+// A helper notes which line it was entered from.
 
 import { parse } from "acorn";
 
 /**
- * What the rewritten code calls. `after` returns its value, and takes 0 for a line that is not known.
+ * What the rewritten code calls. `enter` returns its line and `leave` its value. A line that is not known is 0.
  * @typedef {object} Probe
  * @property {(line: number) => void} at
- * @property {(line: number, value?: unknown) => unknown} after
+ * @property {(line: number, caller?: number) => void} after
+ * @property {(line: number) => number} enter
+ * @property {(line: number, value: unknown, caller: number) => unknown} leave
+ * @property {() => number} caller The line that was entered last, and not left yet.
  * @property {(object: unknown) => void} watch
  */
 
@@ -23,7 +27,7 @@ const DEFINITION = /^(?:Function|ArrowFunction|Class)Expression$/;
 /** The places, as `Type.key`, in which any expression may stand. A callee, for example, would lose its `this`. */
 const VALUE = /\.(?:arguments|expressions|test|update|discriminant|consequent|alternate|right)$|^(?:ArrayExpression\.elements|(?:Binary|Logical)Expression\.left|(?:ReturnStatement|ThrowStatement|SpreadElement)\.argument|VariableDeclarator\.init)$/;
 /** The places whose code runs at another time than the statement around it. */
-const DEFERRED = /^(?:(?:For|While|DoWhile)Statement\.(?:test|update)|SwitchCase\.test|AssignmentPattern\.right|ArrowFunctionExpression\.body|PropertyDefinition\.value)$/;
+const DEFERRED = /^(?:(?:For|While|DoWhile)Statement\.(?:test|update)|AssignmentPattern\.right|ArrowFunctionExpression\.body|PropertyDefinition\.value)$/;
 
 /**
  * Returns a function that runs the module's top level. Throws if the source needs to be a module, as for `import.meta`.
@@ -35,7 +39,7 @@ export function instrument(source) {
   while (source.includes(name)) name += "$";
   const rewriter = new Rewriter(source, name);
   const body = rewriter.rewrite(parse(source, { ecmaVersion: "latest", sourceType: "module", locations: true }), []);
-  const code = `"use strict";${rewriter.imports.join("")}${body.replace(/^#!/, "//")}`;
+  const code = `"use strict";const ${name}Caller = 0;${rewriter.imports.join("")}${body.replace(/^#!/, "//")}`;
   return /** @type {any} */ (new Function(name, `${name}Kit`, code));
 }
 
@@ -146,7 +150,10 @@ class Rewriter {
     if (parent.type.includes("Function")) {
       // Only a plain function can be a constructor without being in a class.
       const mayConstruct = parent.type !== "ArrowFunctionExpression" && path.at(-2)?.parent.type !== "MethodDefinition";
-      return mayConstruct ? `{new.target && ${probe}.watch(this);${code.slice(1)}` : code;
+      // A callback is a part of the function around it, and a handler such as `onRequestVote` is no helper.
+      const name = (parent.id ?? path.at(-2)?.parent.key)?.name;
+      const caller = name ? `const ${probe}Caller = ${/^on[A-Z]/.test(name) ? 0 : `${probe}.caller()`};` : "";
+      return `{${caller}${mayConstruct ? `new.target && ${probe}.watch(this);` : ""}${code.slice(1)}`;
     }
     // What an exception has interrupted must not be credited to a later line.
     if (parent.type === "CatchClause" || key === "finalizer") return `{${probe}.after(0);${code.slice(1)}`;
@@ -167,10 +174,11 @@ class Rewriter {
    */
   wrapWrite(node, path, code) {
     const { parent, key } = path[path.length - 1];
+    const { probe } = this;
     // A chain may have calls in it. One that is itself called or deleted must stay a reference.
     const isChain = node.type === "ChainExpression" && key !== "callee" && key !== "tag" && parent.operator !== "delete";
     const isWrite = WRITE.test(node.type) || node.operator === "delete" || isChain;
-    return isWrite && !isInChain(path) ? `(${this.probe}.after(${findWritingLine(node)}, ${code}))` : code;
+    return isWrite && !isInChain(path) ? `(${probe}.leave(${probe}.enter(${findWritingLine(node)}), ${code}, ${probe}Caller))` : code;
   }
 
   /**

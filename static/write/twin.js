@@ -83,6 +83,8 @@ function createTwin(file, source, tracerScript) {
 function createProbe(file) {
   /** @type {Recorder | undefined} */
   let recorder;
+  /** @type {number[]} The lines of the calls and assignments that have begun, the innermost last. */
+  const entered = [];
   /** @type {Probe} */
   const probe = {
     at(line) {
@@ -91,13 +93,23 @@ function createProbe(file) {
       recorder.mark({ file, line });
       recorder.countLine();
     },
-    after(line, value) {
-      if (!recorder?.isListening) return value;
-      const place = line > 0 ? { file, line } : undefined;
+    after(line, caller) {
+      if (!recorder?.isListening) return;
+      const place = line > 0 ? { file, line, caller: caller || undefined } : undefined;
       if (place) recorder.mark(place);
       recorder.credit(() => place, place);
+    },
+    enter(line) {
+      if (recorder) entered.push(line);
+      return line;
+    },
+    leave(line, value, caller) {
+      // An exception leaves its lines behind.
+      entered.length = Math.max(0, entered.lastIndexOf(line));
+      probe.after(line, caller);
       return value;
     },
+    caller: () => entered.at(-1) ?? 0,
     watch(object) {
       if (recorder?.isListening) recorder.watch(object);
     },
@@ -105,6 +117,7 @@ function createProbe(file) {
   /** @type {Tracer} */
   const tracer = (current) => {
     recorder = current;
+    entered.length = 0;
     return () => (recorder = undefined);
   };
   return { probe, tracer };

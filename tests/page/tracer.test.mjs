@@ -188,6 +188,18 @@ function defineTests(ask, isPage) {
     ].map((entry) => ({ file: "server.mjs", ...entry })));
   });
 
+  test("a change in a helper names its caller, also in a callback and after an exception, but one in a handler doesn't", async () => {
+    const ran = await traceCommand(server(`onCommand() {
+      try { this.fail(); } catch { /* expected */ }
+      this.help();
+      this.onOther();
+    }
+    fail() { throw new Error("no"); }
+    help() { this.peers.forEach((peer) => { this.io.send(peer, { type: "Ping", term: 0 }); }); }
+    onOther() { this.other = 1; }`));
+    assert.deepEqual(ran.filter(({ did, changed }) => did || changed).map(({ line, caller }) => [line, caller]), [[11, 7], [12, undefined]]);
+  });
+
   test("a loop that never stops calling io ends with the same error", async () => {
     await traceCommand(server("onCommand() { for (;;) this.io.apply(1); }"));
   });

@@ -204,7 +204,7 @@ export const CASES = {
   switch: `
     onCommand(command) {
       switch (command) { //+
-        case "other": //~
+        case "other":
           this.x = 1;
           break;
         case (this.seen = "go"): //+ seen

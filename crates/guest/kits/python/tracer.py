@@ -45,7 +45,7 @@ class _Tracer:
         self.fields = _read_fields(server)
         self.credited_effects = 0
         self.count = 0
-        # The line at which each running function of the server is.
+        # The line at which each running function of the server is, and a helper's caller.
         self.stack: list[_Json] = []
         self.entries: list[_Json] = []
         self.seen: set[tuple[str, int]] = set()
@@ -78,18 +78,25 @@ class _Tracer:
         self.credit_changes()
 
         file, line = os.path.basename(frame.f_code.co_filename), frame.f_lineno
-        place = {"file": _valid_unicode(file), "line": line}
+        place: _Json = {"file": _valid_unicode(file), "line": line}
         # A generator returns at each yield, and is called again to go on.
         if event == "call":
-            self.stack.append(place)
+            self.stack.append({**place, **self.find_caller(frame.f_code.co_name, place["file"])})
         elif event == "return":
             self.stack.pop()
         elif event == "line":
-            self.stack[-1] = place
+            self.stack[-1] = {**self.stack[-1], **place}
             self.count += 1
             if (file, line) not in self.seen:
                 self.seen.add((file, line))
                 self.entries.append(place)
+
+    def find_caller(self, function: str, file: str) -> _Json:
+        """A handler such as `on_request_vote` is no helper, and a comprehension is a part of its function."""
+        if not self.stack or self.stack[-1]["file"] != file or function.startswith("on_"):
+            return {}
+        caller = self.stack[-1].get("caller" if function.startswith("<") else "line")
+        return {"caller": caller} if caller else {}
 
     def find_new_server(self, frame: types.FrameType) -> None:
         """While a server starts, only its `__init__` knows it."""
