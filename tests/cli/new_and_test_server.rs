@@ -106,7 +106,7 @@ fn real_chance_and_huge_numbers_are_named() {
             "import os; self.io.set_timer('x', 1 + os.urandom(1)[0])",
             "The same inputs gave two different answers",
         ),
-        ("self.commit_index = 10**18", "`commitIndex` must be a whole number from 0 to 1,000,000,000"),
+        ("self.commit_index = 10**18", "`commit_index` must be a whole number from 0 to 1,000,000,000"),
         ("import os; os._exit(7)", "exited with code 7"),
     ];
     for (nth, (line, expected)) in cases.into_iter().enumerate() {

@@ -136,7 +136,7 @@ fn messages_and_states_show_the_learners_own_fields() {
     assert_says(&failure, "vote_granted True, last_log_term 9, why_not None)");
     // The step in the middle shows only what changed.
     let fields: Vec<&str> = failure.script.iter().map(|step| step.outcome.last().unwrap().as_str()).collect();
-    let rest = "last_applied = 0, leader = None, majority = 3, votes = set()";
+    let rest = "last_applied = 0, majority = 3, votes = set()";
     assert_eq!(
         fields,
         [

@@ -19,12 +19,12 @@ fn fail(start: ProgramLauncher, stage: CourseStage) -> GuestTestFailure {
 }
 
 /// Returns the report of a patched solution, and its code.
-fn fail_with(hunks: &str, stage: CourseStage) -> (GuestTestFailure, String) {
+pub fn fail_with(hunks: &str, stage: CourseStage) -> (GuestTestFailure, String) {
     let patch = patch(hunks);
     (fail(&process(&patch.command()), stage), patch.source())
 }
 
-fn line_of(code: &str, piece: &str) -> usize {
+pub fn line_of(code: &str, piece: &str) -> usize {
     assert_eq!(code.matches(piece).count(), 1, "{piece}");
     code[..code.find(piece).unwrap()].matches('\n').count() + 1
 }
@@ -43,7 +43,7 @@ fn a_verdict_names_the_lines_that_touched_its_subject_or_says_that_none_did() {
     let [deletes, appends] = ["del self.log", "self.log.append(entry)"].map(|piece| line_of(&code, piece));
     assert_says(
         &failure,
-        &format!("Last step: Lines {deletes} and {appends} changed `log`. (server.py:{appends})"),
+        &format!("Deciding step: Lines {deletes} and {appends} changed `log`. (server.py:{appends})"),
     );
     assert_says(&failure, &format!("server.py:{deletes}  log: [1 1] → []"));
     let last = failure.steps.last().unwrap();
@@ -52,7 +52,10 @@ fn a_verdict_names_the_lines_that_touched_its_subject_or_says_that_none_did() {
     assert_eq!(note_at(last, &code, "self.current_term += 1"), None);
 
     let hunks = "-        self.leader = leader\n-        self.reset_election_timer()\n+        self.leader = leader\n";
-    assert_says(&fail_with(hunks, CourseStage::Lead).0, "Last step: No line of this step set a timer.\n");
+    assert_says(
+        &fail_with(hunks, CourseStage::Lead).0,
+        "Deciding step: No line of this step set the timer `election`.\n",
+    );
 
     let (failure, code) = fail_with(
         "-        self.voted_for = disk.voted_for\n+        self.voted_for = None  # Lost\n",

@@ -3,6 +3,7 @@
 mod builtin_server;
 mod builtin_server_as_guest;
 mod debugging;
+mod deciding_steps;
 mod failure_recordings;
 #[cfg(unix)]
 #[path = "../common/folders.rs"]

@@ -47,7 +47,7 @@ fn a_leader_that_cannot_commit_one_command_is_shown_on_three_servers_with_its_in
     assert!(failure.test.contains("one command on three servers"), "{}", failure.test);
     let indexes =
         failure.steps.last().unwrap().indexes.replace("S1", "S").replace("S2", "S").replace("S3", "S");
-    assert_eq!(indexes, "next_index {S 2, S 2}, match_index {S 1, S 1}");
+    assert_eq!(indexes, "next_index {S 1, S 2}, match_index {S 0, S 1}");
 }
 
 #[test]

@@ -7,6 +7,7 @@
 
 mod candidate;
 mod deferred_obligations;
+mod flood;
 mod follower;
 mod leader;
 mod persistence;
@@ -16,12 +17,16 @@ mod tests;
 mod timers;
 mod voter;
 
+pub use flood::explain_flood;
+
 use crate::check::{Property, Violation};
 use crate::i18n::{LocalizedText, LocalizedTextArgument};
 use crate::protocol::field_naming::FieldNaming;
-use crate::protocol::server_step_record::{DeclaredExtensions, GuestInput, GuestStep, UnansweredRequest};
+use crate::protocol::server_step_record::{
+    DeclaredExtensions, GuestInput, GuestStep, StepKey, UnansweredRequest,
+};
 use crate::raft::{Index, Payload, RaftOrUnknownMessage, ServerId, Term};
-use crate::stages_and_checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
+use crate::stages_and_checks::{CheckSubject, FindingSeverity, JudgeCheck, LineFocus, MistakeConsequence};
 use crate::verdict_text::{say, with_hint};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -43,6 +48,12 @@ pub struct GuestTestFinding {
     pub habit: Option<MistakeConsequence>,
     /// The property that is violated, if the checker of properties found this.
     pub property: Option<Property>,
+    /// The server to which something should have been sent, or whose reply was ignored.
+    pub peer: Option<ServerId>,
+    /// The deciding step, if that is an earlier one.
+    pub step: Option<StepKey>,
+    /// What to look for in that step's lines, if the check doesn't say it exactly enough.
+    pub focus: Option<LineFocus>,
 }
 
 impl GuestTestFinding {
@@ -61,7 +72,16 @@ impl GuestTestFinding {
             server: server.into(),
             habit: None,
             property: None,
+            peer: None,
+            step: None,
+            focus: None,
         }
+    }
+
+    pub fn focus(&self) -> LineFocus {
+        let subjects = self.check.subjects();
+        let request = self.peer.filter(|_| subjects == [CheckSubject::Message]).map(LineFocus::Request);
+        self.focus.or(request).unwrap_or(LineFocus::Subjects(subjects))
     }
 
     pub fn of_violation(violation: &Violation, server: Option<ServerId>) -> GuestTestFinding {
@@ -273,6 +293,13 @@ impl GuestStepChecker<'_> {
             ambiguity: doubt,
             ..GuestTestFinding::new(check, self.me, message.into())
         });
+    }
+
+    /// Runs checks whose findings are all about the same lines.
+    fn check_with_focus(&mut self, focus: LineFocus, check: impl FnOnce(&mut Self)) {
+        let known = self.findings.len();
+        check(self);
+        self.findings[known..].iter_mut().for_each(|finding| finding.focus = Some(focus));
     }
 
     fn majority(&self) -> usize {

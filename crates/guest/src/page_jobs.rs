@@ -91,8 +91,12 @@ pub struct PageFailureReport {
     pub example: Option<Rule>,
     /// The line at which a handler failed.
     pub line: Option<u64>,
-    /// The steps that the run shows one by one. The last decided the verdict.
+    /// The steps that the run shows one by one.
     pub steps: Vec<ShownStep>,
+    /// The index of the step that decided the verdict.
+    pub deciding: Option<usize>,
+    /// The number of events after which the run opens, unless it opens at its end.
+    pub opens_at: Option<u64>,
     /// The faults and steps that led to the failure. A step's effects and printed output are indented.
     pub script: Vec<TranscriptLine>,
     /// More facts about the run, such as an exception's traceback.
@@ -139,6 +143,11 @@ fn failed(stage: CourseStage, failure: GuestTestFailure) -> SandboxTestResult {
         rule: failure.rule,
         example: failure.check.and_then(|check| check.example()),
         line: failure.line,
+        opens_at: failure
+            .deciding
+            .filter(|_| failure.is_decided_earlier)
+            .map(|at| failure.steps[at].event + 1),
+        deciding: failure.deciding,
         steps: failure.steps,
         script,
         remarks: failure.remarks,

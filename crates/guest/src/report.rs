@@ -1,5 +1,6 @@
 //! Reports how a test or a stage ended.
 
+mod deciding_step;
 pub mod failure_report;
 pub mod print_samples;
 pub mod situation_coverage;

@@ -1,7 +1,7 @@
 //! The stages of the course, and the table of all checks that a server under test can fail.
 
 use crate::i18n::LocalizedText;
-use crate::raft::Rule;
+use crate::raft::{Rule, ServerId};
 use crate::verdict_text::say;
 use serde::Serialize;
 
@@ -142,8 +142,26 @@ pub enum CheckSubject {
     Match,
     Message,
     Timer,
+    ElectionTimer,
     Save,
     Apply,
+}
+
+/// Which lines of a step a verdict names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LineFocus {
+    /// Those that touched the first of these subjects that any line did.
+    Subjects(&'static [CheckSubject]),
+    /// Those that sent a request to this server.
+    Request(ServerId),
+    /// The one that caused the effect at this position in the answer.
+    Effect(usize),
+}
+
+impl Default for LineFocus {
+    fn default() -> LineFocus {
+        LineFocus::Subjects(&[])
+    }
 }
 
 macro_rules! checks {
@@ -207,7 +225,7 @@ checks! {
     OneVotePerTerm Vote Vote2, TwoLeaders, Vote Message;
     VoteKeptWithinTerm Vote State, TwoLeaders, Vote;
     RecordVote Vote State, TwoLeaders, Vote;
-    GrantVote Vote Vote2, NoLeader, Vote Message;
+    GrantVote Vote Vote2, NoLeader, Message;
     LogUpToDate Vote UpToDate, LostWrite, Vote Message;
     LastTermFirst Vote UpToDate, WrongWinner, Vote Message;
     LengthBreaksTies Vote UpToDate, LostWrite, Vote Message;
@@ -217,7 +235,7 @@ checks! {
 
     StartElection Win Candidate1, NoLeader, Term;
     NewElectionOnTimeout Win Candidate4, NoLeader, Term;
-    ElectionTimerRuns Win FollowerTimeout, NoLeader, Timer;
+    ElectionTimerRuns Win FollowerTimeout, NoLeader, ElectionTimer;
     VoteForSelf Win Candidate1, TwoLeaders, Vote;
     AskAllServers Win Candidate1, NoLeader, Message;
     DescribeLastEntry Win VoteArguments, LostWrite, Message;
@@ -225,15 +243,15 @@ checks! {
     CountOnlyGranted Win Candidate2, TwoLeaders, Role;
     CountVotesOnce Win Candidate2, TwoLeaders, Role;
     LeadOnMajority Win Candidate2, NoLeader, Role;
-    ResetTimerOnGrant Win FollowerTimeout, Elections, Timer;
-    VoteTimerOnlyOnGrant Win FollowerTimeout, LateLeader, Timer;
-    RandomisedTimeouts Win Election, SplitVotes, Timer;
+    ResetTimerOnGrant Win FollowerTimeout, Elections, ElectionTimer;
+    VoteTimerOnlyOnGrant Win FollowerTimeout, LateLeader, ElectionTimer;
+    RandomisedTimeouts Win Election, SplitVotes, ElectionTimer;
     ElectLeader Win Election, NoLeader, Role;
 
     RefuseStaleAppend Lead Append1, StaleLeader, Message;
     CandidateStepsBack Lead Candidate3, Elections, Role;
-    ResetTimerOnAppend Lead FollowerTimeout, Elections, Timer;
-    AppendTimerOnlyCurrent Lead FollowerTimeout, LateElection, Timer;
+    ResetTimerOnAppend Lead FollowerTimeout, Elections, ElectionTimer;
+    AppendTimerOnlyCurrent Lead FollowerTimeout, LateElection, ElectionTimer;
     LeaderKeepsOffice Lead Figure4, Elections, Role;
     OnlyLeaderSends Lead Append, TwoLeaders, Message;
     SendHeartbeats Lead Leader1, Elections, Message;
@@ -278,7 +296,7 @@ checks! {
     Property Vote Figure3, BrokenGuarantee;
     HandlerFails Vote Handler, Crash;
     Deadlock Vote Handler, Frozen;
-    EndlessMessages Storm Lab, Flood;
+    EndlessMessages Storm Limit, Flood;
     StartResult Storm Lab, WrongState;
     RestoreSnapshot Storm Compaction, WrongState;
     SaveSnapshot Storm Snapshot5, LostWrite;

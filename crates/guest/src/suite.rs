@@ -1,6 +1,6 @@
 //! Runs the tests of a stage of the course in parallel. The result does not depend on the number of threads.
 
-use crate::cluster::protocol_host::{FindingTolerance, GuestUnderTest, RunDetail};
+use crate::cluster::protocol_host::{FindingTolerance, GuestUnderTest, RunDetail, STEPS_MAX};
 use crate::cluster::test_cluster_run::GuestTestRun;
 use crate::explore::for_seeds;
 use crate::i18n::LocalizedText;
@@ -11,6 +11,7 @@ use crate::program::process::lock;
 use crate::program::program_pool::{GuestLauncher, ProgramPool};
 use crate::protocol::codec;
 use crate::protocol::field_naming::FieldNaming;
+use crate::protocol::server_step_record::GuestStep;
 use crate::raft::ServerId;
 use crate::replay::step_replay::ShownStep;
 use crate::report::failure_report::{FindingDescription, FindingListener, GuestTestFailure, count_inputs};
@@ -148,6 +149,7 @@ impl<'a> GuestTestSuite<'a> {
                 timing,
                 tolerance: self.tolerance,
                 detail: RunDetail::Checks,
+                steps_max: STEPS_MAX,
             })
         })
     }
@@ -164,8 +166,9 @@ impl<'a> GuestTestSuite<'a> {
             let (test, trial) = play(examinee);
             let finding = trial.host().finding.clone();
             let is_broken = lock(examinee.guest).is_broken;
+            // Shrinking a flood would take minutes.
             let is_final =
-                is_broken || finding.as_ref().is_some_and(|finding| finding.check == JudgeCheck::Protocol);
+                is_broken || finding.as_ref().is_some_and(|it| it.check == JudgeCheck::EndlessMessages);
 
             let difference = (!is_final && (twice || finding.is_some()))
                 .then(|| find_nondeterminism(&trial, &play(examinee).1));
@@ -174,9 +177,16 @@ impl<'a> GuestTestSuite<'a> {
                     GuestTestFailure { test: name.to_string(), ..GuestTestFailure::without_run(&difference) }
                         .into(),
                 )),
-                (None, Some(finding)) if is_final => Some(DetectedFailure::Final(
-                    GuestTestFailure::of(&trial, &finding, name.to_string()).into(),
-                )),
+                (None, Some(finding)) if is_final => {
+                    let steps_max = count_steps_until(&trial, &finding).filter(|_| !is_broken);
+                    let short = steps_max
+                        .map(|steps_max| play(GuestUnderTest { steps_max, ..examinee.with_fields() }).1);
+                    let failure =
+                        GuestTestFailure::of(short.as_ref().unwrap_or(&trial), &finding, name.to_string());
+                    Some(DetectedFailure::Final(
+                        GuestTestFailure { inputs: count_inputs(&trial), ..failure }.into(),
+                    ))
+                }
                 (None, finding) => {
                     finding.map(|finding| DetectedFailure::Repeatable(finding, test, count_inputs(&trial)))
                 }
@@ -453,7 +463,14 @@ impl<'a> GuestTestSuite<'a> {
     ) -> Result<LearnerCodeRunResult, Box<GuestTestFailure>> {
         self.with_program(|guest| {
             let (stage, timing, tolerance) = (watch.stage, GuestTimeScale::PAPER, self.tolerance);
-            let examinee = GuestUnderTest { guest, stage, timing, tolerance, detail: RunDetail::Checks };
+            let examinee = GuestUnderTest {
+                guest,
+                stage,
+                timing,
+                tolerance,
+                detail: RunDetail::Checks,
+                steps_max: STEPS_MAX,
+            };
             let mut watched = lock(&self.live_run);
             watched.take_if(|trial| !watch.extends_run(trial));
             watch.play(watched.get_or_insert_with(|| watch.begin(examinee.for_live_run())))
@@ -503,6 +520,13 @@ impl<'a> GuestTestSuite<'a> {
         }
         self.trace_outcome(tally.finish(None))
     }
+}
+
+/// Counts a run's active steps up to a finding's deciding one, so that a replay can stop there.
+fn count_steps_until(trial: &GuestTestRun, finding: &GuestTestFinding) -> Option<usize> {
+    let is_deciding =
+        |step: &&GuestStep| (Some(step.server), Some(step.key())) == (finding.server, finding.step);
+    Some(trial.host().steps.decoded().iter().position(is_deciding)? + 1)
 }
 
 /// The seeds of `count` tests, which no other `seed` shares.

@@ -191,7 +191,10 @@ verdict-cause-old-reply = because of a reply from an earlier term
 verdict-cause-refusal = because of a refusal
 verdict-cause-reply = after a reply
 verdict-cause-no-reply = without a reply
-verdict-next-below-one = { $server } set { -nextIndex }[{ $peer }] to { $next }, although the first entry has index 1. The same refusal can arrive more than once
+verdict-next-below-one = { $server } set { -nextIndex }[{ $peer }] to { $next }, although the first entry has index 1{ $is_refusal ->
+    [yes] {". "}The same refusal can arrive more than once
+   *[no] {""}
+}
 verdict-next-for-other-server = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next } because of a refusal from { $from }
 verdict-next-for-old-refusal = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next } because of a refusal from an earlier term
 verdict-next-for-old-request = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next }, although { $peer } only refused a request of an earlier term
@@ -293,6 +296,17 @@ verdict-stray-output = the program wrote `{ $line }` to standard output, which i
 verdict-never-started = { $server } was never started
 verdict-in-handler = In the { $handler } handler, when { $input }, { $what }
 verdict-step-limit = the run reached its limit of { $limit } steps. Look for messages that cause each other without end
+verdict-flood = { $cause ->
+    [rejection] Your leader retries after a rejection that it has already handled
+    [success] Your leader keeps answering successful replies with new requests
+    [timer] Your timer “{ $name }” fires too often
+   *[other] Your servers keep answering { $name } with more messages
+}. The run was stopped after { $limit } steps, and { $count } of them { $cause ->
+    [rejection] sent a request after a rejection. A rejection can arrive twice or late, and each copy starts another chain of retries. Retry only if the rejected request is still the one for that peer's { -nextIndex }
+    [success] sent a request after a success. Send again only if the peer still needs entries that you haven't sent
+    [timer] were this timer's. Timers count milliseconds, and about 50 is enough for a heartbeat
+   *[other] did that. The step shown is the first in which { $server } got the same message again
+}
 verdict-timer-limit = it has more than { $limit } timers running
 verdict-invalid-answer = the answer is not valid: { $why }
 
@@ -374,14 +388,22 @@ verdict-line-set = set `{ $field }` to { $value }
 verdict-line = Line { $line } { $did }.
 verdict-lines = Lines { $lines } { $subject ->
     [Message] sent messages
+    [Request] sent requests to { $field }
     [Timer] set or cancelled timers
+    [ElectionTimer] set or cancelled the timer `election`
     [Save] saved
     [Apply] applied entries
    *[other] changed `{ $field }`
 }.
+verdict-line-callers = That code was called from { $is_one ->
+    [yes] line
+   *[no] lines
+} { $lines }.
 verdict-no-line = No line of this step { $subject ->
     [Message] sent a message
+    [Request] sent a request to { $field }
     [Timer] set a timer
+    [ElectionTimer] set the timer `election`
     [Save] saved
     [Apply] applied an entry
    *[other] changed `{ $field }`
@@ -443,6 +465,7 @@ verdict-source = { $source ->
     [Snapshot5] Figure 13, step 5; §7
     [Snapshot6] Figure 13, step 6
     [Snapshot7] Figure 13, step 7
+    [Limit] Wavetank's limit on the steps of a run
     [Lab] { -manual-go-lab }
     [Figure3] Figure 3
     [AppendOnly] Figure 3, Leader Append-Only

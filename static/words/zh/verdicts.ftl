@@ -191,7 +191,10 @@ verdict-cause-old-reply = 因较早任期的回复而
 verdict-cause-refusal = 因一次拒绝而
 verdict-cause-reply = 在收到回复后
 verdict-cause-no-reply = 没有收到回复就
-verdict-next-below-one = { $server } 把 { -nextIndex }[{ $peer }] 设成了 { $next }，但第一个条目的索引是 1。同一次拒绝可能到达不止一次
+verdict-next-below-one = { $server } 把 { -nextIndex }[{ $peer }] 设成了 { $next }，但第一个条目的索引是 1{ $is_refusal ->
+    [yes] {"。"}同一次拒绝可能到达不止一次
+   *[no] {""}
+}
 verdict-next-for-other-server = { $server } 因 { $from } 的拒绝，把 { -nextIndex }[{ $peer }] 从 { $old } 降到了 { $next }
 verdict-next-for-old-refusal = { $server } 因较早任期的一次拒绝，把 { -nextIndex }[{ $peer }] 从 { $old } 降到了 { $next }
 verdict-next-for-old-request = { $server } 把 { -nextIndex }[{ $peer }] 从 { $old } 降到了 { $next }，但 { $peer } 拒绝的只是较早任期的请求
@@ -293,6 +296,17 @@ verdict-stray-output = 程序向标准输出写了 `{ $line }`，但标准输出
 verdict-never-started = { $server } 从未启动
 verdict-in-handler = { $input }时，在 { $handler } 处理函数中，{ $what }
 verdict-step-limit = 运行达到了 { $limit } 步的上限。请检查是否有消息在无休止地相互触发
+verdict-flood = { $cause ->
+    [rejection] 你的领导者对已经处理过的拒绝再次重试
+    [success] 你的领导者不断用新请求回应成功的回复
+    [timer] 你的定时器“{ $name }”触发得太频繁
+   *[other] 你的服务器不断用更多消息回应 { $name }
+}。运行在 { $limit } 步后被停止，其中 { $count } 步{ $cause ->
+    [rejection] 在收到拒绝后发送了请求。拒绝可能重复或迟到，每一份都会引发又一串重试。只有被拒绝的请求仍然对应该服务器的 { -nextIndex } 时才重试
+    [success] 在收到成功回复后发送了请求。只有对方还需要尚未发送的条目时才再次发送
+    [timer] 属于这个定时器。定时器以毫秒计，心跳用 50 左右就够了
+   *[other] 是这样的。所示的这一步是 { $server } 第一次再度收到同一条消息
+}
 verdict-timer-limit = 它同时运行的定时器超过了 { $limit } 个
 verdict-invalid-answer = 回答无效：{ $why }
 
@@ -374,14 +388,22 @@ verdict-line-set = 把 `{ $field }` 设为 { $value }
 verdict-line = 第 { $line } 行{ $did }。
 verdict-lines = 第 { $lines } 行{ $subject ->
     [Message] 发送了消息
+    [Request] 向 { $field } 发送了请求
     [Timer] 设置或取消了定时器
+    [ElectionTimer] 设置或取消了定时器 `election`
     [Save] 进行了保存
     [Apply] 应用了条目
    *[other] 改变了 `{ $field }`
 }。
+verdict-line-callers = 这段代码由{ $is_one ->
+    [yes] 第
+   *[no] 第
+} { $lines } 行调用。
 verdict-no-line = 这一步没有任何一行{ $subject ->
     [Message] 发送消息
+    [Request] 向 { $field } 发送请求
     [Timer] 设置定时器
+    [ElectionTimer] 设置定时器 `election`
     [Save] 进行保存
     [Apply] 应用条目
    *[other] 改变 `{ $field }`
@@ -443,6 +465,7 @@ verdict-source = { $source ->
     [Snapshot5] 图 13，第 5 步；§7
     [Snapshot6] 图 13，第 6 步
     [Snapshot7] 图 13，第 7 步
+    [Limit] Wavetank 对一次运行的步数上限
     [Lab] { -manual-go-lab }
     [Figure3] Figure 3
     [AppendOnly] Figure 3，领导者只追加

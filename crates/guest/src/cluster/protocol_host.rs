@@ -5,10 +5,12 @@ use super::guest_host::GuestHost;
 use super::server_state::GuestServerState;
 use crate::check::Violation;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, NameSpellingStyle};
-use crate::judge::{GuestTestFinding, StepCheckContext, judge};
+use crate::judge::{GuestTestFinding, StepCheckContext, explain_flood, judge};
 use crate::program::connection::{GuestConnection, describe_error};
 use crate::program::process::lock;
-use crate::protocol::codec::{MessageDecodingContext, ProtocolCodec, has_negative_placeholder};
+use crate::protocol::codec::{
+    InvalidAnswer, MessageDecodingContext, ProtocolCodec, has_negative_placeholder,
+};
 use crate::protocol::own_fields::OwnFields;
 use crate::protocol::printed_output::{read_output, read_prints};
 use crate::protocol::protocol_steps::{GuestInputAndAnswer, ProtocolSteps};
@@ -33,7 +35,7 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, Mutex};
 
-const STEPS_MAX: usize = 100_000;
+pub const STEPS_MAX: usize = 100_000;
 /// The most steps in a run, including the idle ticks of a server that polls its timeouts.
 const TICKS_MAX: usize = 2_000_000;
 
@@ -45,6 +47,8 @@ pub struct GuestUnderTest<'a> {
     pub timing: GuestTimeScale,
     pub tolerance: FindingTolerance,
     pub detail: RunDetail,
+    /// The most steps in a run, apart from idle ticks.
+    pub steps_max: usize,
 }
 
 /// How much a run keeps of its steps. Each level takes more time than the one before.
@@ -96,6 +100,7 @@ pub struct JsonProtocolGuestHost {
     pub timing: GuestTimeScale,
     tolerance: FindingTolerance,
     detail: RunDetail,
+    steps_max: usize,
     /// How long a server may defer required work, such as a reply.
     pub max_delay_us: Option<u64>,
     codec: ProtocolCodec,
@@ -238,7 +243,7 @@ impl GuestHost for JsonProtocolGuestHost {
 
 impl JsonProtocolGuestHost {
     pub fn new(examinee: GuestUnderTest, servers: u8, committed: Index) -> JsonProtocolGuestHost {
-        let GuestUnderTest { guest, stage, timing, tolerance, detail } = examinee;
+        let GuestUnderTest { guest, stage, timing, tolerance, detail, steps_max } = examinee;
         let hello = lock(guest).hello.clone();
         JsonProtocolGuestHost {
             guest: Arc::clone(guest),
@@ -248,6 +253,7 @@ impl JsonProtocolGuestHost {
             timing,
             tolerance,
             detail,
+            steps_max,
             max_delay_us: Some(timing.scale_short(100_000)),
             codec: ProtocolCodec::new(servers),
             servers: BTreeMap::new(),
@@ -486,9 +492,13 @@ impl JsonProtocolGuestHost {
         server_state: &GuestServerState,
         disk: &DurableState,
     ) -> Result<GuestStep, GuestTestFinding> {
-        if self.steps.active.len() >= STEPS_MAX || self.answers.0.len() >= TICKS_MAX {
-            let what = say!("verdict-step-limit", limit = self.answers.0.len());
-            return Err(self.handler_finding(turn, JudgeCheck::Protocol, what));
+        if self.steps.active.len() >= self.steps_max || self.answers.0.len() >= TICKS_MAX {
+            let limit = self.answers.0.len();
+            let flood = explain_flood(&self.steps.decoded(), limit).filter(|_| limit < TICKS_MAX);
+            let what = say!("verdict-step-limit", limit);
+            let finding =
+                flood.unwrap_or_else(|| self.handler_finding(turn, JudgeCheck::EndlessMessages, what));
+            return Err(GuestTestFinding { naming: self.hello.naming, ..finding });
         }
 
         let wish = if self.detail == RunDetail::Fields { r#","wantsFields":true"# } else { "" };
@@ -532,8 +542,10 @@ impl JsonProtocolGuestHost {
             let effects = self.codec.read_effects(&answer, &mut sender, disk);
             Ok((after, if has_known_cause { effects.unwrap_or_default() } else { effects? }))
         });
-        let invalid =
-            |why| self.handler_finding(turn, JudgeCheck::Protocol, say!("verdict-invalid-answer", why));
+        let invalid = |InvalidAnswer { why, focus }| {
+            let what = say!("verdict-invalid-answer", why = self.hello.naming.spell_quoted(&why));
+            GuestTestFinding { focus, ..self.handler_finding(turn, JudgeCheck::Protocol, what) }
+        };
         let (after, effects) = read.map_err(invalid)?;
 
         let (server, input, before) = (turn.server, turn.input.clone(), server_state.state.clone());

@@ -154,7 +154,10 @@ impl<H: GuestHost> GuestTestRun<H> {
         server: impl Into<Option<ServerId>>,
         sentence: LocalizedTextArgument,
     ) {
-        let mut finding = GuestTestFinding { kind, ..GuestTestFinding::new(check, server, sentence) };
+        self.fail_with(GuestTestFinding { kind, ..GuestTestFinding::new(check, server, sentence) });
+    }
+
+    pub fn fail_with(&mut self, mut finding: GuestTestFinding) {
         if let Some(timeout) = self.timing().unsupported {
             finding = timeout.revise(finding);
         }

@@ -4,7 +4,7 @@
 
 use super::GuestStepChecker;
 use crate::i18n::{LocalizedText, all};
-use crate::protocol::server_step_record::{ELECTION, GuestInput, UnansweredRequest};
+use crate::protocol::server_step_record::{ELECTION, GuestInput, StepKey, UnansweredRequest};
 use crate::raft::{AppendOutcome, MessageBody, RoleName, ServerId};
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::verdict_text::{say, with_hint};
@@ -30,15 +30,13 @@ pub(super) enum DeferrableObligation {
 #[derive(Debug)]
 pub(super) struct PendingObligation {
     obligation: DeferrableObligation,
-    since_us: u64,
+    /// The step in which the work became due.
+    since: StepKey,
 }
 
 impl GuestStepChecker<'_> {
     pub(super) fn add_obligation(&mut self, duty: DeferrableObligation) {
-        self.observed
-            .term
-            .obligations
-            .push(PendingObligation { obligation: duty, since_us: self.step.at_us });
+        self.observed.term.obligations.push(PendingObligation { obligation: duty, since: self.step.key() });
     }
 
     /// Tracks unanswered requests, and checks that a late reply claims success only if the server accepted
@@ -101,13 +99,18 @@ impl GuestStepChecker<'_> {
             }
             let Some((check, message)) = unmet else { continue };
 
-            let ms = (self.step.at_us - open.since_us) / 1000;
+            let ms = (self.step.at_us - open.since.at_us) / 1000;
             let message = if ms > 0 { with_hint(message, say!("verdict-hint-overdue", ms)) } else { message };
             match open.obligation {
                 DeferrableObligation::SendHeartbeat => {
                     self.note_habit(check, MistakeConsequence::EarlyElection, message)
                 }
                 _ => self.report_error(check, message),
+            }
+            let unasked = self.peers().find(|peer| !self.observed.term.asked.contains(peer));
+            if let Some(finding) = self.findings.last_mut() {
+                finding.step = Some(open.since);
+                finding.peer = unasked.filter(|_| check == JudgeCheck::AskAllServers);
             }
         }
     }
@@ -122,12 +125,12 @@ impl GuestStepChecker<'_> {
         }
     }
 
-    fn can_wait(&self, PendingObligation { obligation: duty, since_us }: &PendingObligation) -> bool {
+    fn can_wait(&self, PendingObligation { obligation: duty, since }: &PendingObligation) -> bool {
         // The first heartbeat gets half the time, because the other servers' election timers have been
         // running since they voted.
         let share = if matches!(duty, DeferrableObligation::SendHeartbeat) { 2 } else { 1 };
         let deadline_us =
-            self.context.max_delay_us.map_or(u64::MAX, |patience_us| since_us + patience_us / share);
+            self.context.max_delay_us.map_or(u64::MAX, |patience_us| since.at_us + patience_us / share);
         let mut timers =
             self.observed.timers.iter().filter(|(name, _)| *name != ELECTION || self.context.polls);
         timers.any(|(_, due_us)| *due_us <= deadline_us)

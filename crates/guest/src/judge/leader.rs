@@ -4,11 +4,13 @@
 use super::deferred_obligations::DeferrableObligation;
 use super::{GuestStepChecker, last_entry};
 use crate::i18n::all;
-use crate::protocol::server_step_record::{GuestInput, ReportedState, common_prefix};
+use crate::protocol::server_step_record::{
+    GuestEffect, GuestInput, GuestMessage, ReportedState, common_prefix,
+};
 use crate::raft::{
     AppendOutcome, Entry, Index, Message, MessageBody, Payload, RaftOrUnknownMessage, RoleName, ServerId,
 };
-use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
+use crate::stages_and_checks::{JudgeCheck, LineFocus, MistakeConsequence};
 use crate::transcript_text::{role, terms};
 use crate::verdict_text::{say, with_hint};
 
@@ -225,7 +227,13 @@ impl GuestStepChecker<'_> {
         if next < 1 {
             return self.report_error(
                 JudgeCheck::NextIndexAtLeastOne,
-                say!("verdict-next-below-one", server = self.me, peer, next = next.to_string()),
+                say!(
+                    "verdict-next-below-one",
+                    server = self.me,
+                    peer,
+                    next = next.to_string(),
+                    is_refusal = reply.is_some_and(|it| !it.is_success)
+                ),
             );
         }
 
@@ -336,65 +344,65 @@ impl GuestStepChecker<'_> {
 
     /// Checks that each sent message matches the sender's role, term and log.
     pub(super) fn check_sent_messages(&mut self) {
+        for (at, effect) in self.step.effects.iter().enumerate() {
+            if let GuestEffect::Send(mail) = effect {
+                self.check_with_focus(LineFocus::Effect(at), |judge| judge.check_sent_message(mail));
+            }
+        }
+    }
+
+    fn check_sent_message(&mut self, mail: &GuestMessage) {
         let (before, after) = (&self.step.before, &self.step.after);
-        for mail in self.step.sent() {
-            let Message { to, term, body, .. } = &mail.message;
-            // One step may send a last request, and then step down or time out.
-            let stands_again =
-                before.role == RoleName::Candidate && self.step.times_out() && self.context.polls;
-            let is_earlier = *term == before.term && (before.leads() && !after.leads() || stands_again);
-            if matches!(body, MessageBody::AppendEntries { .. })
-                && !after.leads()
-                && !(is_earlier && before.leads())
-            {
-                let message =
-                    say!("verdict-sent-without-office", server = self.me, to = *to, role = role(after.role));
-                self.report_error(JudgeCheck::OnlyLeaderSends, message);
-                continue;
-            }
+        let Message { to, term, body, .. } = &mail.message;
+        // One step may send a last request, and then step down or time out.
+        let stands_again = before.role == RoleName::Candidate && self.step.times_out() && self.context.polls;
+        let is_earlier = *term == before.term && (before.leads() && !after.leads() || stands_again);
+        if matches!(body, MessageBody::AppendEntries { .. })
+            && !after.leads()
+            && !(is_earlier && before.leads())
+        {
+            let message =
+                say!("verdict-sent-without-office", server = self.me, to = *to, role = role(after.role));
+            return self.report_error(JudgeCheck::OnlyLeaderSends, message);
+        }
 
-            let sender = if is_earlier && mail.message.is_request() { before } else { after };
-            let is_as_then = mail.earlier.as_ref().is_some_and(|request| request.term == *term);
-            if *term != sender.term && !is_as_then && mail.message.protocol() == RaftOrUnknownMessage::Raft {
-                let message = say!(
-                    "verdict-sent-wrong-term",
-                    server = self.me,
-                    to = *to,
-                    kind = mail.kind(),
-                    term = *term,
-                    own = after.term
-                );
-                // A reply with a stale term is at worst dropped. But if a refusal echoes the request's term,
-                // a deposed leader mistakes it for a log mismatch.
-                let is_echo = matches!(body, MessageBody::AppendEntriesReply { asked, outcome, .. }
+        let sender = if is_earlier && mail.message.is_request() { before } else { after };
+        let is_as_then = mail.earlier.as_ref().is_some_and(|request| request.term == *term);
+        if *term != sender.term && !is_as_then && mail.message.protocol() == RaftOrUnknownMessage::Raft {
+            let message = say!(
+                "verdict-sent-wrong-term",
+                server = self.me,
+                to = *to,
+                kind = mail.kind(),
+                term = *term,
+                own = after.term
+            );
+            // A reply with a stale term is at worst dropped. But if a refusal echoes the request's term,
+            // a deposed leader mistakes it for a log mismatch.
+            let is_echo = matches!(body, MessageBody::AppendEntriesReply { asked, outcome, .. }
                     if asked == term && *outcome != AppendOutcome::Success);
-                if *term < sender.term && !mail.message.is_request() && !is_echo {
-                    self.note_habit(
-                        JudgeCheck::SendCurrentTerm,
-                        MistakeConsequence::LikeLostMessage,
-                        message,
-                    );
-                } else {
-                    self.report_error(JudgeCheck::SendCurrentTerm, message);
-                }
+            if *term < sender.term && !mail.message.is_request() && !is_echo {
+                self.note_habit(JudgeCheck::SendCurrentTerm, MistakeConsequence::LikeLostMessage, message);
+            } else {
+                self.report_error(JudgeCheck::SendCurrentTerm, message);
             }
+        }
 
-            match body {
-                MessageBody::RequestVote { last_index, last_term, .. } => {
-                    let own = (sender.log.last_term(), sender.log.last_index());
-                    if (*last_term, *last_index) != own {
-                        let message = say!(
-                            "verdict-sent-wrong-last",
-                            server = self.me,
-                            last_index = *last_index,
-                            last_term = *last_term,
-                            end = last_entry(own)
-                        );
-                        self.report_error(JudgeCheck::DescribeLastEntry, message);
-                    }
+        match body {
+            MessageBody::RequestVote { last_index, last_term, .. } => {
+                let own = (sender.log.last_term(), sender.log.last_index());
+                if (*last_term, *last_index) != own {
+                    let message = say!(
+                        "verdict-sent-wrong-last",
+                        server = self.me,
+                        last_index = *last_index,
+                        last_term = *last_term,
+                        end = last_entry(own)
+                    );
+                    self.report_error(JudgeCheck::DescribeLastEntry, message);
                 }
-                _ => self.check_sent_entries(*to, body, sender),
             }
+            _ => self.check_sent_entries(*to, body, sender),
         }
     }
 

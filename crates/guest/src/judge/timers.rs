@@ -3,7 +3,7 @@
 use super::GuestStepChecker;
 use crate::protocol::server_step_record::{ELECTION, GuestEffect, GuestInput};
 use crate::raft::{Message, MessageBody, RoleName};
-use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
+use crate::stages_and_checks::{CheckSubject, JudgeCheck, LineFocus, MistakeConsequence};
 use crate::transcript_text::role;
 use crate::verdict_text::say;
 
@@ -24,7 +24,9 @@ impl GuestStepChecker<'_> {
 
         // A server that polls a deadline shows its resets only over time, so the timed scenarios check those.
         if !self.context.polls {
-            self.check_running_timers();
+            let timer =
+                if self.step.after.leads() { &[CheckSubject::Timer] } else { &[CheckSubject::ElectionTimer] };
+            self.check_with_focus(LineFocus::Subjects(timer), Self::check_running_timers);
             self.check_timer_resets();
         }
     }

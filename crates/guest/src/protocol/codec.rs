@@ -13,6 +13,7 @@ use crate::raft::{
     AppendOutcome, DurableState, Entry, HardState, HeartbeatRound, Index, Log, Message, MessageBody, Payload,
     RoleName, ServerId, Term, TimerRange,
 };
+use crate::stages_and_checks::{CheckSubject, LineFocus};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, HashMap, VecDeque};
 use std::sync::Arc;
@@ -25,6 +26,23 @@ const TIMER_MS: std::ops::RangeInclusive<f64> = 1.0..=3_600_000.0;
 
 /// A decoded value, or a clause that says why the JSON is invalid.
 pub type DecodeResult<T> = Result<T, String>;
+
+/// Why an answer is invalid, and which of the step's lines can have written that part.
+#[derive(Debug)]
+pub struct InvalidAnswer {
+    pub why: String,
+    pub focus: Option<LineFocus>,
+}
+
+impl From<String> for InvalidAnswer {
+    fn from(why: String) -> InvalidAnswer {
+        InvalidAnswer { why, focus: None }
+    }
+}
+
+fn in_field(field: &'static [CheckSubject]) -> impl Fn(String) -> InvalidAnswer {
+    move |why| InvalidAnswer { why, focus: Some(LineFocus::Subjects(field)) }
+}
 
 /// Shortens text from the server under test, so that it fits into a sentence.
 pub fn excerpt(text: &str) -> String {
@@ -263,25 +281,29 @@ impl ProtocolCodec {
         }
     }
 
-    pub fn read_state(&mut self, answer: &Value, before: &ReportedState) -> DecodeResult<ReportedState> {
+    pub fn read_state(
+        &mut self,
+        answer: &Value,
+        before: &ReportedState,
+    ) -> Result<ReportedState, InvalidAnswer> {
         let state = &answer["state"];
         if !state.is_object() {
-            return invalid_field("state", "an object", state);
+            return Ok(invalid_field("state", "an object", state)?);
         }
 
         let role = serde_json::from_value::<RoleName>(state["role"].clone())
-            .or_else(|_| invalid_field("role", r#""follower", "candidate" or "leader""#, &state["role"]))?;
+            .or_else(|_| invalid_field("role", r#""follower", "candidate" or "leader""#, &state["role"]));
+        let commit = number(state, "commitIndex")
+            .map_err(|why| format!("{why}. Log indexes begin at 1, so it is 0 until an entry is committed"));
         Ok(ReportedState {
-            role,
-            term: Term(number(state, "currentTerm")?),
-            vote: self.optional_server(state, "votedFor")?,
-            log: self.log(&state["log"], &before.log)?,
-            commit: Index(number(state, "commitIndex").map_err(|why| {
-                format!("{why}. Log indexes begin at 1, so it is 0 until an entry is committed")
-            })?),
+            role: role.map_err(in_field(&[CheckSubject::Role]))?,
+            term: Term(number(state, "currentTerm").map_err(in_field(&[CheckSubject::Term]))?),
+            vote: self.optional_server(state, "votedFor").map_err(in_field(&[CheckSubject::Vote]))?,
+            log: self.log(&state["log"], &before.log).map_err(in_field(&[CheckSubject::Log]))?,
+            commit: Index(commit.map_err(in_field(&[CheckSubject::Commit]))?),
             leader: self.optional_server(state, "leader")?,
-            next: self.read_peer_indexes(state, "nextIndex")?,
-            matched: self.read_peer_indexes(state, "matchIndex")?,
+            next: self.read_peer_indexes(state, "nextIndex").map_err(in_field(&[CheckSubject::Next]))?,
+            matched: self.read_peer_indexes(state, "matchIndex").map_err(in_field(&[CheckSubject::Match]))?,
         })
     }
 
@@ -290,13 +312,18 @@ impl ProtocolCodec {
         answer: &Value,
         sender: &mut MessageDecodingContext,
         disk: &DurableState,
-    ) -> DecodeResult<Vec<GuestEffect>> {
+    ) -> Result<Vec<GuestEffect>, InvalidAnswer> {
         let listed = read_list_field(answer, "do")?;
         if listed.len() > EFFECTS_MAX {
-            return Err(format!("it has {} effects, and the limit is {EFFECTS_MAX}", listed.len()));
+            let why = format!("it has {} effects, and the limit is {EFFECTS_MAX}", listed.len());
+            return Err(InvalidAnswer { why, focus: Some(LineFocus::Effect(EFFECTS_MAX)) });
         }
         let mut disk = disk.clone();
-        listed.iter().map(|effect| self.read_effect(effect, sender, &mut disk)).collect()
+        let read = |(at, effect)| {
+            let invalid = |why| InvalidAnswer { why, focus: Some(LineFocus::Effect(at)) };
+            self.read_effect(effect, sender, &mut disk).map_err(invalid)
+        };
+        listed.iter().enumerate().map(read).collect()
     }
 
     fn read_effect(

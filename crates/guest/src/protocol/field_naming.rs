@@ -62,6 +62,14 @@ impl FieldNaming {
         spelling
     }
 
+    /// Respells the field that an error begins by quoting. The rest may be the learner's own text.
+    pub(crate) fn spell_quoted(self, error: &str) -> String {
+        match error.splitn(3, '`').collect::<Vec<_>>()[..] {
+            [before, field, after] => format!("{before}`{}`{after}", self.spell(field)),
+            _ => error.into(),
+        }
+    }
+
     fn find_spelling(self, name: &str) -> Option<&'static str> {
         let spellings: &[_] = if self == FieldNaming::Python { &PYTHON_NAMES } else { &[] };
         spellings.iter().find(|(usual, _)| *usual == name).map(|(_, spelling)| *spelling)

@@ -20,7 +20,10 @@ impl OwnFields {
             let text = value.as_str().map_or_else(|| value.to_string(), String::from);
             (name.clone(), text)
         };
-        OwnFields(fields.as_object().into_iter().flatten().map(read).collect())
+        // The starter's optional field would be listed under nearly every step.
+        let is_news =
+            |(name, text): &(String, String)| name != "leader" || !["None", "null"].contains(&&**text);
+        OwnFields(fields.as_object().into_iter().flatten().map(read).filter(is_news).collect())
     }
 
     /// Lists the fields that differ from `before`, or all without it.

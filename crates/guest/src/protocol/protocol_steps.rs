@@ -51,6 +51,11 @@ impl ProtocolSteps {
         self.ticks.push((self.count(), tick));
     }
 
+    /// Returns the active steps whose answers were valid.
+    pub fn decoded(&self) -> Vec<&GuestStep> {
+        self.active.iter().filter_map(|turn| turn.step.as_ref()).collect()
+    }
+
     fn count(&self) -> usize {
         self.active.len() + self.ticks.len()
     }

@@ -141,7 +141,18 @@ pub struct GuestStep {
     pub effects: Vec<GuestEffect>,
 }
 
+/// Tells a server's steps apart. Their numbers alone begin again after a restart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StepKey {
+    number: u64,
+    pub at_us: u64,
+}
+
 impl GuestStep {
+    pub fn key(&self) -> StepKey {
+        StepKey { number: self.number, at_us: self.at_us }
+    }
+
     pub fn received(&self) -> Option<&Message> {
         match &self.input {
             GuestInput::Message(mail) => Some(&mail.message),

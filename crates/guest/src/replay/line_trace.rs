@@ -3,7 +3,8 @@
 use crate::i18n::{LocalizedText, all};
 use crate::protocol::codec::excerpt;
 use crate::protocol::field_naming::FieldNaming;
-use crate::stages_and_checks::CheckSubject;
+use crate::protocol::server_step_record::ELECTION;
+use crate::stages_and_checks::{CheckSubject, LineFocus};
 use crate::verdict_text::say;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -36,6 +37,19 @@ pub struct LineFact {
     pub file: String,
     /// The lines that it names.
     pub lines: Vec<u32>,
+    /// If those are in a helper, the lines that called it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub callers: Vec<u32>,
+}
+
+impl LineFact {
+    /// Says in a sentence where the helper was called, if the lines are in one.
+    #[must_use]
+    pub fn describe_callers(&self) -> Option<LocalizedText> {
+        let lines = all(self.callers.iter().map(u32::to_string));
+        (!self.callers.is_empty())
+            .then(|| say!("verdict-line-callers", lines, is_one = self.callers.len() == 1))
+    }
 }
 
 /// One item of `ran`. It has no place if the guest can't tell which line made a change.
@@ -44,6 +58,8 @@ struct TraceEntry {
     #[serde(default)]
     file: String,
     line: Option<u32>,
+    /// The line of the same file that called this line's function.
+    caller: Option<u32>,
     /// Each field's text before and after.
     #[serde(default)]
     changed: BTreeMap<String, (Option<String>, String)>,
@@ -78,6 +94,9 @@ impl CheckSubject {
         let keys: &[&str] = match self {
             CheckSubject::Message => &["send", "reply"],
             CheckSubject::Timer => &["timer", "cancel"],
+            CheckSubject::ElectionTimer => {
+                return effect["timer"] == ELECTION || effect["cancel"] == ELECTION;
+            }
             CheckSubject::Save => &["save"],
             CheckSubject::Apply => &["apply"],
             _ => &[],
@@ -125,10 +144,15 @@ impl<'a> LineTrace<'a> {
 
     /// Writes the note of a line from its entries. Its requests share one clause.
     fn write_note(&self, entries: &[&TraceEntry]) -> String {
-        let mut notes = Vec::new();
+        // In a loop, only a field's first and last values are of interest.
+        let mut changes: BTreeMap<&str, (Option<String>, String)> = BTreeMap::new();
+        for (name, change) in entries.iter().flat_map(|entry| &entry.changed) {
+            changes.entry(name).or_insert_with(|| change.clone()).1.clone_from(&change.1);
+        }
+        let mut notes: Vec<String> =
+            changes.iter().map(|(name, change)| describe_change(name, change)).collect();
         let mut receivers = BTreeSet::new();
         for entry in entries {
-            notes.extend(entry.changed.iter().map(|(name, change)| describe_change(name, change)));
             for effect in self.effects(entry) {
                 match effect.get("send").and(effect.get("to")) {
                     Some(to) => drop(receivers.insert(quote(to))),
@@ -163,32 +187,52 @@ impl<'a> LineTrace<'a> {
         lines.into_iter().map(mark).collect()
     }
 
-    /// Says what an entry did to a subject, if anything.
-    fn describe_touch(&self, entry: &TraceEntry, subject: CheckSubject) -> Option<LocalizedText> {
-        match subject.field().map(|field| self.naming.spell(field)) {
-            Some(field) => {
-                let (_, value) = entry.changed.get(field)?;
-                Some(say!("verdict-line-set", field, value = excerpt(value)))
-            }
-            None => self.describe_effect(self.effects(entry).filter(|it| subject.covers(it)).last()?, false),
-        }
+    /// Lists the entries that had an effect which fits, each with what it did last. `fits` also gets the position.
+    fn find_effects(&self, fits: &dyn Fn(usize, &Value) -> bool) -> Vec<(&TraceEntry, LocalizedText)> {
+        let touches = self.entries.iter().filter_map(|entry| {
+            let nth = entry.did.iter().rfind(|nth| fits(**nth, &self.answer["do"][**nth]))?;
+            Some((entry, self.describe_effect(&self.answer["do"][*nth], false)?))
+        });
+        touches.collect()
     }
 
-    /// Names the lines that touched the first of `subjects` that any did, or says that none touched the last.
-    pub fn state_fact(&self, subjects: &[CheckSubject]) -> Option<LineFact> {
-        let touches = |subject| {
-            let touch = move |entry| Some((entry, self.describe_touch(entry, subject)?));
-            Vec::from_iter(self.entries.iter().filter_map(touch))
+    /// Lists the entries that touched a subject, each with what it did.
+    fn find_touches(&self, subject: CheckSubject) -> Vec<(&TraceEntry, LocalizedText)> {
+        let Some(field) = subject.field().map(|field| self.naming.spell(field)) else {
+            return self.find_effects(&|_, effect| subject.covers(effect));
         };
-        let subject = *subjects.iter().find(|it| !touches(**it).is_empty()).or(subjects.last())?;
-        let field = self.naming.spell(subject.field().unwrap_or_default());
-        let mut touches = touches(subject);
+        let touches = self.entries.iter().filter_map(|entry| {
+            Some((entry, say!("verdict-line-set", field, value = excerpt(&entry.changed.get(field)?.1))))
+        });
+        touches.collect()
+    }
+
+    /// Names the lines in focus, or says that no line did what the focus is about.
+    pub fn state_fact(&self, focus: LineFocus) -> Option<LineFact> {
+        let (mut touches, subject, field) = match focus {
+            LineFocus::Subjects(subjects) => {
+                let touched = subjects.iter().find(|it| !self.find_touches(**it).is_empty());
+                let subject = *touched.or(subjects.last())?;
+                let field = self.naming.spell(subject.field().unwrap_or_default());
+                (self.find_touches(subject), format!("{subject:?}"), field.to_owned())
+            }
+            LineFocus::Request(to) => {
+                let to = to.to_string();
+                (self.find_effects(&|_, it| it.get("send").is_some() && it["to"] == to), "Request".into(), to)
+            }
+            LineFocus::Effect(at) => (self.find_effects(&|nth, _| nth == at), String::new(), String::new()),
+        };
 
         let Some((last, did)) = touches.pop() else {
             // A start may have set fields before the guest could watch them.
-            let is_known = field.is_empty() || self.input["in"] != "start";
-            let text = say!("verdict-no-line", subject = format!("{subject:?}"), field).into();
-            return is_known.then(|| LineFact { text, file: String::new(), lines: Vec::new() });
+            let is_known = !subject.is_empty() && (field.is_empty() || self.input["in"] != "start");
+            let text = say!("verdict-no-line", subject, field).into();
+            return is_known.then(|| LineFact {
+                text,
+                file: String::new(),
+                lines: Vec::new(),
+                callers: Vec::new(),
+            });
         };
 
         let mut lines = vec![last.line?];
@@ -204,15 +248,22 @@ impl<'a> LineTrace<'a> {
             [line] => say!("verdict-line", line, did),
             _ => {
                 let numbers = all(lines.iter().map(u32::to_string));
-                say!("verdict-lines", lines = numbers, subject = format!("{subject:?}"), field)
+                say!("verdict-lines", lines = numbers, subject, field)
             }
         };
-        Some(LineFact { text: text.into(), file: excerpt(&last.file), lines })
+
+        let named = touches.iter().map(|(it, _)| *it).chain([last]);
+        let named =
+            named.filter(|it| it.file == last.file && it.line.is_some_and(|line| lines.contains(&line)));
+        let callers: BTreeSet<u32> =
+            named.filter_map(|it| it.caller).filter(|it| !lines.contains(it)).collect();
+        let callers = callers.into_iter().take(NAMED_MAX).collect();
+        Some(LineFact { text: text.into(), file: excerpt(&last.file), lines, callers })
     }
 }
 
-/// Writes marked lines for a terminal: their numbers for each file, and with `notes` what each did.
-pub fn write_marks(marks: &[MarkedLine], notes: bool) -> Vec<String> {
+/// Writes marked lines for a terminal: their numbers for each file, and what each did.
+pub fn write_marks(marks: &[MarkedLine]) -> Vec<String> {
     let mut text = Vec::new();
     for in_file in marks.chunk_by(|one, next| one.file == next.file) {
         let spans = in_file.chunk_by(|one, next| next.line - one.line == 1).map(|span| match span {
@@ -221,7 +272,7 @@ pub fn write_marks(marks: &[MarkedLine], notes: bool) -> Vec<String> {
         });
         let lines = Vec::from_iter(spans).join(", ");
         text.push(say!("verdict-step-runs", file = in_file[0].file.as_str(), lines).into());
-        let noted = in_file.iter().filter(|it| notes && !it.note.is_empty());
+        let noted = in_file.iter().filter(|it| !it.note.is_empty());
         text.extend(noted.map(|it| format!("  {}:{}  {}", it.file, it.line, it.note)));
     }
     text

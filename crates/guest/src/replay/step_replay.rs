@@ -6,7 +6,7 @@ use crate::program::connection::GuestConnection;
 use crate::protocol::own_fields::OwnFields;
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::Digest;
-use crate::stages_and_checks::CheckSubject;
+use crate::stages_and_checks::LineFocus;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -83,13 +83,18 @@ impl InputLog {
         (start..=last).filter(own)
     }
 
-    /// Fills in the lines and fields of these steps. This restarts their servers.
-    pub fn trace(&self, guest: &mut GuestConnection, steps: &mut [ShownStep], subjects: &[CheckSubject]) {
+    /// Fills in the lines and fields of these steps. This restarts their servers. `focus` takes a position in this log.
+    pub fn trace(
+        &self,
+        guest: &mut GuestConnection,
+        steps: &mut [ShownStep],
+        focus: &dyn Fn(usize) -> LineFocus,
+    ) {
         for server in steps.iter().map(|step| step.server).collect::<ServerSet>().iter() {
             let mut own: Vec<&mut ShownStep> = steps.iter_mut().filter(|it| it.server == server).collect();
             let logged = || own.iter().filter_map(|step| step.logged);
             if let Some((first, last)) = logged().min().zip(logged().max()) {
-                self.replay(guest, self.list_inputs(server, first, last), &mut own, subjects);
+                self.replay(guest, self.list_inputs(server, first, last), &mut own, focus);
             }
         }
     }
@@ -98,7 +103,7 @@ impl InputLog {
     pub fn trace_live(&self, guest: &mut GuestConnection, step: &mut ShownStep) -> bool {
         let Some(first) = step.logged else { return true };
         let inputs = self.list_inputs(step.server, first, self.0.len() - 1);
-        self.replay(guest, inputs, &mut [step], &[])
+        self.replay(guest, inputs, &mut [step], &|_| LineFocus::default())
     }
 
     /// Gives one server these inputs, and returns whether it answered all as before.
@@ -107,7 +112,7 @@ impl InputLog {
         guest: &mut GuestConnection,
         inputs: impl Iterator<Item = usize>,
         steps: &mut [&mut ShownStep],
-        subjects: &[CheckSubject],
+        focus: &dyn Fn(usize) -> LineFocus,
     ) -> bool {
         for nth in inputs {
             let logged = &self.0[nth];
@@ -133,7 +138,7 @@ impl InputLog {
             let input = serde_json::from_str(&line).unwrap_or_default();
             step.fields = OwnFields::read(&answer["fields"]).list(None);
             if let Some(trace) = LineTrace::read(&input, &answer, guest.hello.naming) {
-                step.lines = StepLines::Ran(trace.mark_lines(), trace.state_fact(subjects));
+                step.lines = StepLines::Ran(trace.mark_lines(), trace.state_fact(focus(nth)));
             }
         }
         true

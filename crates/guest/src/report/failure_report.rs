@@ -1,6 +1,7 @@
 //! The report of a failed test: the verdict, a transcript of the steps that show it, and a recording for the
 //! page.
 
+use super::deciding_step::find_deciding_step;
 use super::print_samples::describe_top_level;
 use super::transcript::{describe_faults, describe_step, find_last_prints, find_last_steps, write_whole_run};
 use crate::cluster::guest_host::GuestHost;
@@ -13,7 +14,7 @@ use crate::protocol::server_step_record::{GuestHandshake, GuestInput};
 use crate::replay::line_trace::{LineFact, write_marks};
 use crate::replay::step_replay::{InputLog, ShownStep, StepLines};
 use crate::sim::EventId;
-use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
+use crate::stages_and_checks::{CheckSubject, FindingSeverity, JudgeCheck, LineFocus};
 use crate::timeline::{Caption, RunDocument};
 use crate::transcript_step::FailureTranscriptStep;
 use crate::verdict_text::say;
@@ -53,7 +54,7 @@ pub struct GuestTestFailure {
     pub inputs: usize,
     /// The last faults that were injected into the run.
     pub faults: Vec<String>,
-    /// The last steps of the server at fault, and the last in which any server printed.
+    /// The steps of the server at fault up to the deciding one, and the last in which any server printed.
     pub script: Vec<FailureTranscriptStep>,
     /// More facts about the run, which need not be the failure's cause.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -81,6 +82,14 @@ pub struct GuestTestFailure {
     /// The steps at the end of `script`, with their lines once they are traced.
     #[serde(skip)]
     pub steps: Vec<ShownStep>,
+    /// The index of the deciding step in `steps`.
+    #[serde(skip)]
+    pub deciding: Option<usize>,
+    /// Whether that step came before the one in which the problem showed.
+    #[serde(skip)]
+    pub(crate) is_decided_earlier: bool,
+    #[serde(skip)]
+    pub(crate) focus: LineFocus,
     /// The run's inputs, until the steps are traced.
     #[serde(skip)]
     pub(crate) inputs_to_trace: InputLog,
@@ -155,6 +164,9 @@ impl GuestTestFailure {
             line: None,
             line_fact: None,
             steps: Vec::new(),
+            deciding: None,
+            is_decided_earlier: false,
+            focus: finding.focus(),
             inputs_to_trace: InputLog::default(),
         }
     }
@@ -200,14 +212,24 @@ impl GuestTestFailure {
         let mut page = PageVerdict::of(finding, &naming);
         page.caption.detail += &remarks;
 
-        let mut shown = if trial.world.is_manual() {
-            trial.host().steps.active_positions().collect()
-        } else {
-            find_last_steps(&trial.host().list_steps(), finding.server, EventId(trial.world.events()))
+        let earlier = find_earlier_step(trial, finding);
+        let summaries = trial.host().list_steps();
+        let mut shown = match earlier {
+            _ if trial.world.is_manual() => trial.host().steps.active_positions().collect(),
+            Some((nth, _)) => find_last_steps(&summaries, Some(summaries[nth].server), summaries[nth].event),
+            None => find_last_steps(&summaries, finding.server, EventId(trial.world.events())),
         };
-        let last = shown.last().map(|nth| trial.host().steps.get(*nth).clone());
-        let (line, trace) = last.map(|turn| (turn.line, turn.trace)).unwrap_or_default();
-        shown.extend(find_last_prints(&trial.host().list_steps()));
+        let deciding = earlier.map(|(nth, _)| nth).or(shown.last().copied());
+        let turn = deciding.map(|nth| trial.host().steps.get(nth).clone());
+        let (line, trace) = turn.map(|turn| (turn.line, turn.trace)).unwrap_or_default();
+
+        let mut focus = earlier.map_or(finding.focus(), |(_, focus)| focus);
+        // A server that polls a deadline restarts it in a field of its own.
+        if trial.timing().polls && focus == LineFocus::Subjects(&[CheckSubject::ElectionTimer]) {
+            focus = LineFocus::default();
+        }
+
+        shown.extend(find_last_prints(&summaries));
         let steps = {
             let host = trial.host();
             shown.iter().map(|nth| host.show_step(host.steps.get(*nth))).collect()
@@ -218,6 +240,9 @@ impl GuestTestFailure {
             inputs: count_inputs(trial),
             line,
             steps,
+            deciding: shown.iter().position(|nth| Some(*nth) == deciding),
+            is_decided_earlier: earlier.is_some(),
+            focus,
             inputs_to_trace,
             ..GuestTestFailure::with_steps(trial, finding, shown, (verdict, &naming), page)
         };
@@ -237,9 +262,14 @@ impl GuestTestFailure {
 
     /// Adds the lines that ran in the steps that are shown. The program must be the one that failed.
     pub(crate) fn trace(&mut self, guest: &mut GuestConnection) {
-        let subjects = self.check.map_or(&[][..], JudgeCheck::subjects);
-        std::mem::take(&mut self.inputs_to_trace).trace(guest, &mut self.steps, subjects);
-        if let Some(StepLines::Ran(_, fact)) = self.steps.last().map(|step| &step.lines) {
+        let deciding = self.deciding.and_then(|at| self.steps[at].logged);
+        let others = match self.focus {
+            LineFocus::Effect(_) => LineFocus::default(),
+            focus => focus,
+        };
+        let focus = |logged| if Some(logged) == deciding { self.focus } else { others };
+        std::mem::take(&mut self.inputs_to_trace).trace(guest, &mut self.steps, &focus);
+        if let Some(StepLines::Ran(_, fact)) = self.deciding.map(|at| &self.steps[at].lines) {
             self.line_fact.clone_from(fact);
         }
     }
@@ -249,12 +279,13 @@ impl GuestTestFailure {
         self.steps.iter().any(|step| step.logged.is_some())
     }
 
-    /// Returns the transcript, in which each step ends with its lines. The last also says what each line did.
+    /// Returns the transcript, in which the deciding step ends with its lines and what each of them did.
     pub(crate) fn script_with_lines(&self) -> Vec<FailureTranscriptStep> {
         let mut script = self.script.clone();
-        for (nth, (told, step)) in script.iter_mut().rev().zip(self.steps.iter().rev()).enumerate() {
-            match &step.lines {
-                StepLines::Ran(marks, _) => told.outcome.extend(write_marks(marks, nth == 0)),
+        if let Some(at) = self.deciding {
+            let told = &mut script[self.script.len() - self.steps.len() + at];
+            match &self.steps[at].lines {
+                StepLines::Ran(marks, _) => told.outcome.extend(write_marks(marks)),
                 StepLines::Differs => told.outcome.push(say!("verdict-step-differs").into()),
                 StepLines::Unknown => {}
             }
@@ -267,9 +298,10 @@ impl GuestTestFailure {
     pub fn to_terminal_text(&self) -> String {
         let FindingDescription { sentence, source, check, cost, .. } = &self.verdict;
         let mut text = format!("{sentence}\n\n  Rule: {source} ({check})\n  Cost: {cost}\n");
-        if let Some(LineFact { text: fact, file, lines }) = &self.line_fact {
+        if let Some(fact @ LineFact { text: said, file, lines, .. }) = &self.line_fact {
             let place = lines.last().map(|line| format!(" ({file}:{line})")).unwrap_or_default();
-            text += &format!("  Last step: {fact}{place}\n");
+            let callers = fact.describe_callers().map(|it| format!(" {it}")).unwrap_or_default();
+            text += &format!("  Deciding step: {said}{place}{callers}\n");
         }
         if self.script.is_empty() {
             return text;
@@ -285,7 +317,7 @@ impl GuestTestFailure {
             0 => "The start shows it:\n".into(),
             1 => "One input shows it:\n".into(),
             inputs if inputs < self.script.len() => format!("{inputs} inputs show it:\n"),
-            inputs => format!("The last steps, of {inputs} in the run:\n"),
+            inputs => format!("The steps up to the deciding one, of {inputs} in the run:\n"),
         };
 
         text.extend(self.script_with_lines().iter().map(FailureTranscriptStep::to_text));
@@ -293,6 +325,15 @@ impl GuestTestFailure {
         text.extend(self.remarks.iter().map(|remark| format!("\n{remark}\n")));
         text
     }
+}
+
+/// Returns the position of the deciding step among the kept ones, unless it is simply the server's last.
+fn find_earlier_step(trial: &GuestTestRun, finding: &GuestTestFinding) -> Option<(usize, LineFocus)> {
+    let host = trial.host();
+    let (step, focus) = find_deciding_step(&host.steps.decoded(), finding, trial.world.servers().len())?;
+    let position =
+        host.steps.iter().position(|turn| turn.step.as_ref().is_some_and(|it| std::ptr::eq(it, step)));
+    Some((position?, focus))
 }
 
 /// Returns the run as a document for the page, with the transcript's steps and the verdict as captions.

@@ -4,6 +4,7 @@
 use crate::cluster::guest_host::GuestHost;
 use crate::cluster::test_cluster_run::GuestTestRun;
 use crate::i18n::{LocalizedText, all};
+use crate::judge::GuestTestFinding;
 use crate::kv::{KvCommand, Op};
 use crate::protocol::server_step_record::common_prefix;
 use crate::raft::{Index, Payload, ServerId, Term};
@@ -97,13 +98,10 @@ pub fn replicate(trial: &mut GuestTestRun, applies: bool) {
 
         let stayed = wait_while_leader(trial, leader, patience_us, is_done);
         if stayed && !is_done(trial) {
-            let (check, server, what) = diagnose_stall(trial, leader, index);
-            trial.fail(
-                FindingSeverity::Stall,
-                check,
-                server,
-                say!("verdict-stall", seconds = patience_us.div_ceil(SECOND_US), what).into(),
-            );
+            let (check, server, peer, what) = diagnose_stall(trial, leader, index);
+            let sentence = say!("verdict-stall", seconds = patience_us.div_ceil(SECOND_US), what).into();
+            let finding = GuestTestFinding::new(check, server, sentence);
+            trial.fail_with(GuestTestFinding { kind: FindingSeverity::Stall, peer, ..finding });
         }
         stayed
     });
@@ -140,12 +138,13 @@ fn running(trial: &GuestTestRun) -> impl Iterator<Item = &Server> {
     trial.world.servers().iter().filter(|server| server.up)
 }
 
-/// Finds the first phase of replicating an entry that did not happen, and the server responsible for it.
+/// Finds the first phase of replicating an entry that did not happen, the server responsible for it, and the
+/// follower that a leader has neglected.
 fn diagnose_stall(
     trial: &GuestTestRun,
     leader: ServerId,
     index: Index,
-) -> (JudgeCheck, ServerId, LocalizedText) {
+) -> (JudgeCheck, ServerId, Option<ServerId>, LocalizedText) {
     let (host, own) = (trial.host(), &trial.server(leader).node);
     let nodes = || running(trial).map(|server| &server.node);
 
@@ -159,15 +158,19 @@ fn diagnose_stall(
             leaders = terms(own.log())
         );
         return match host.servers.get(&leader) {
-            None => (JudgeCheck::AcceptMatchingEntries, id, with_hint(logs, say!("verdict-hint-reply"))),
+            None => {
+                (JudgeCheck::AcceptMatchingEntries, id, None, with_hint(logs, say!("verdict-hint-reply")))
+            }
             Some(server_state) if server_state.observed.term.refusing.contains(&id) => (
                 JudgeCheck::RetryAfterMismatch,
                 leader,
+                Some(id),
                 with_hint(logs, say!("verdict-hint-go-back", server = id, leader)),
             ),
             Some(_) => (
                 JudgeCheck::SendNewEntries,
                 leader,
+                Some(id),
                 with_hint(logs, say!("verdict-hint-send", leader, server = id)),
             ),
         };
@@ -181,7 +184,7 @@ fn diagnose_stall(
     });
     if let Some((peer, matched)) = uncounted {
         let what = say!("verdict-stall-match", leader, peer = *peer, matched = matched.to_string(), index);
-        return (JudgeCheck::RaiseMatchIndex, leader, what);
+        return (JudgeCheck::RaiseMatchIndex, leader, Some(*peer), what);
     }
 
     if own.commit() < index {
@@ -192,7 +195,7 @@ fn diagnose_stall(
             index,
             names = all(nodes().map(|node| node.id()))
         );
-        return (JudgeCheck::CommitOnMajority, leader, what);
+        return (JudgeCheck::CommitOnMajority, leader, None, what);
     }
 
     if let Some(behind) = nodes().find(|node| node.commit() < index) {
@@ -206,11 +209,13 @@ fn diagnose_stall(
             Some(leader_commit) => (
                 JudgeCheck::FollowLeaderCommit,
                 id,
+                None,
                 say!("verdict-stall-follower-commit", server = id, commit, index, told = leader_commit),
             ),
             None => (
                 JudgeCheck::SendCommitIndex,
                 leader,
+                Some(id),
                 say!("verdict-stall-leader-commit", leader, server = id, index),
             ),
         };
@@ -221,6 +226,7 @@ fn diagnose_stall(
     (
         JudgeCheck::ApplyCommitted,
         id,
+        None,
         say!("verdict-stall-apply", server = id, applied, commit = late.node.commit()),
     )
 }
