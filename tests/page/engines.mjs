@@ -15,8 +15,11 @@ const VIEWPORT = { width: 1280, height: 800 };
 const WEBDRIVER_ENTER = "\uE007";
 /** Optimising WebAssembly does not pay in visits this short. */
 const NO_OPTIMISER = { firefox: { "javascript.options.wasm_optimizingjit": false }, webkit: { JSC_useOMGJIT: "0" } };
-/** On x86-64 Linux, moving a running function to compiled code can corrupt memory: https://bugs.webkit.org/289009 */
-const NO_STACK_REPLACEMENT = { JSC_useWasmOSR: "0" };
+/**
+ * On x86-64 Linux, WebKit now and then traps in correct code that it moves from its interpreter to a compiler
+ * (https://bugs.webkit.org/289009). With a single tier, such a fault can't depend on timing.
+ */
+const SINGLE_TIER = { JSC_useWasmIPInt: "0", JSC_useWasmLLInt: "0" };
 
 function findProgram(name) {
   return (process.env.PATH ?? "").split(delimiter).map((folder) => join(folder, name)).find(existsSync);
@@ -67,7 +70,7 @@ async function startWebDriver(onClose) {
   const port = await findFreePort();
   // There is no graphics card, and no bus for screen readers.
   const env = { ...process.env, DISPLAY: `:${display}`, WEBKIT_DISABLE_COMPOSITING_MODE: "1", WEBKIT_DISABLE_DMABUF_RENDERER: "1", NO_AT_BRIDGE: "1" };
-  const driver = spawn("WebKitWebDriver", [`--port=${port}`], { env: { ...env, ...NO_OPTIMISER.webkit, ...NO_STACK_REPLACEMENT }, stdio: "ignore" });
+  const driver = spawn("WebKitWebDriver", [`--port=${port}`], { env: { ...env, ...NO_OPTIMISER.webkit, ...SINGLE_TIER }, stdio: "ignore" });
   onClose(() => driver.kill());
 
   async function send(method, path, body) {
