@@ -8,6 +8,9 @@
 const MARGIN_LINES = 1;
 /** A line with a note is worth seeing as much as this many without one. */
 const NOTE_WEIGHT = 4;
+/** The editor's font has a fixed width, and a note's is this much smaller. Its margins take a few letters more. */
+const NOTE_SCALE = 0.9;
+const NOTE_PADDING = 4;
 
 /**
  * Returns the first line of the view that has the most marks, among those that have `named`. The `current` view
@@ -48,10 +51,13 @@ export function addStepMarks({ container, lines, textarea }) {
   const overview = document.createElement("div");
   overview.className = "step-overview";
   container.after(overview);
+  let hasScrolled = false;
+  for (const gesture of ["wheel", "touchmove", "pointerdown"]) container.addEventListener(gesture, () => (hasScrolled = true), { passive: true });
 
   function clear() {
     for (const element of container.querySelectorAll(".ran")) {
       element.classList.remove("ran", "named");
+      element.removeAttribute("data-note-place");
       element.removeAttribute("data-note");
     }
     overview.replaceChildren();
@@ -74,6 +80,21 @@ export function addStepMarks({ container, lines, textarea }) {
   }
 
   /**
+   * Moves a note that would be cut off to the right edge: of a neighbouring line that has room, or else of its own.
+   * @param {MarkedLine} mark
+   */
+  function keepNoteInView({ line, note }) {
+    const element = lines[line];
+    const letterWidth = measureText(element) / (element.textContent?.trimEnd().length || 1);
+    const room = container.clientWidth - Number.parseFloat(getComputedStyle(element).paddingLeft);
+    const fits = (/** @type {HTMLElement} */ row) => measureText(row) + NOTE_SCALE * letterWidth * (note.length + NOTE_PADDING) <= room;
+    if (fits(element)) return;
+    const isFree = (/** @type {number} */ at) => at >= 1 && at < lines.length && !lines[at].dataset.note && fits(lines[at]);
+    element.dataset.notePlace = isFree(line + 1) ? "below" : isFree(line - 1) ? "above" : "over";
+    element.style.setProperty("--room", `${room}px`);
+  }
+
+  /**
    * @param {MarkedLine[]} marked
    * @param {number | undefined} named
    */
@@ -82,20 +103,22 @@ export function addStepMarks({ container, lines, textarea }) {
     const height = lines.length > 2 ? (offsetTop - lines[1].offsetTop) / (lines.length - 2) : offsetHeight;
     const current = Math.ceil(container.scrollTop / height) + 1;
     const first = chooseFirstLine(marked, named, Math.floor(container.clientHeight / height) - 1, current);
-    if (first !== current) container.scrollTo(0, (first - 1) * height);
+    container.scrollTo(0, first === current ? container.scrollTop : (first - 1) * height);
   }
 
   return {
     /**
      * @param {MarkedLine[]} marks
      * @param {number[]} named the lines that the verdict speaks of
-     * @param {boolean} isLive whether the marks move by themselves, and so must not take the view from the caret
+     * @param {boolean} isLive whether the marks move by themselves, and so must not take the view from a reader
      */
     set(marks, named, isLive) {
       clear();
       const known = marks.filter(({ line }) => line >= 1 && line < lines.length);
       for (const mark of known) markLine(mark, named.includes(mark.line));
-      const isReading = isLive && document.activeElement === textarea;
+      for (const mark of known) if (mark.note && named.includes(mark.line)) keepNoteInView(mark);
+      hasScrolled &&= isLive;
+      const isReading = hasScrolled || (isLive && document.activeElement === textarea);
       if (known.length > 0 && !isReading) scrollTo(known, named.at(-1));
     },
     clear,

@@ -108,5 +108,5 @@ export async function watchItRun(page, how = "alone") {
   await control(page, "watch").click();
   await control(page, `watch-${how}`).click();
   // Like a verdict, this includes the start of Python.
-  await control(page, "our-servers").waitFor({ timeout: 300_000 });
+  await page.locator(".write-scene").waitFor({ timeout: 300_000 });
 }

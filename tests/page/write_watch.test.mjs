@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SIZES, call, controls, harness, playUntil } from "./lib.mjs";
-import { SOLUTIONS, control, enter, marks, openWrite, truncating, verdict, watchItRun } from "./write.mjs";
+import { SOLUTIONS, control, enter, marks, openWrite, patch, truncating, verdict, watchItRun } from "./write.mjs";
 
 const { open } = harness();
 const servers = async (page) => (await call(page, "state")).servers;
@@ -74,4 +74,24 @@ test("a pass plays its scene, with few controls, and the editor marks the lines 
   await noted("role: 'follower' → 'candidate'").waitFor();
   await control(page, "next-caption").click();
   await noted("replies to").waitFor();
+
+  const view = page.locator(".write-editor .prism-code-editor");
+  await view.hover();
+  await page.mouse.wheel(0, -9000);
+  await page.waitForFunction((element) => element.scrollTop === 0, await view.elementHandle());
+  await control(page, "next-caption").click();
+  await noted("→ 'leader'").waitFor();
+  assert.equal(await view.evaluate((element) => element.scrollTop), 0, "the code stays where its reader has put it");
+});
+
+test("on a small laptop, the verdict, its line and the note of a long line are all in view", async (t) => {
+  const code = patch(SOLUTIONS.javascript, "this.commitIndex = 0;", `this.commitIndex = -1; // ${"long ".repeat(30)}`);
+  const page = await openWrite(open, t, { language: "javascript", code, size: { width: 1280, height: 720 } });
+  await verdict(page);
+  const line = page.locator(".pce-line.named");
+  const [fact, editor, box] = [await page.locator(".write-fact").boundingBox(), await page.locator(".write-editor").boundingBox(), await line.boundingBox()];
+  const { left, top, height, translate } = await line.evaluate((element) => JSON.parse(JSON.stringify(getComputedStyle(element, "::after"), ["left", "top", "height", "translate"])));
+  assert.ok(fact.y + fact.height <= 720 && box.y >= editor.y);
+  assert.match(translate, /^-100%/);
+  assert.ok(Number.parseFloat(left) <= editor.width && box.y + Number.parseFloat(top) + Number.parseFloat(height) <= editor.y + editor.height);
 });

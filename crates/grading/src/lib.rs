@@ -28,6 +28,7 @@ pub mod submitted_servers;
 mod submitter;
 mod workbook;
 mod zip_reader;
+mod zip_writer;
 
 pub use assignments::{AssignmentName, BuiltInReader, list_assignments};
 pub use class_edits::ClassEdit;
@@ -46,6 +47,7 @@ pub use submission_walker::{FILES_MAX, FileReadResult};
 pub use submitter::{LearningPlatform, has_platform_name};
 pub use workbook::workbook;
 pub use zip_reader::{ARCHIVE_MAX, is_zip};
+pub use zip_writer::write_zip;
 
 use wavetank_base::{collections, i18n};
 use wavetank_formats::import;

@@ -4,9 +4,7 @@
 //! It is five small files in a zip. The XML is our own, because with rust_xlsxwriter the page
 //! exceeds its bound of 2.5 MB.
 
-use miniz_oxide::deflate::{CompressionLevel, compress_to_vec};
-use rawzip::{CompressionMethod, ZipArchiveWriter};
-use std::io::{self, Write};
+use super::zip_writer::write_zip;
 use wavetank_explain::layout::escape_xml;
 
 const SCHEMAS: &str = "http://schemas.openxmlformats.org";
@@ -31,14 +29,16 @@ pub fn workbook(table: &[Vec<String>]) -> Vec<u8> {
     let book = format!(
         r#"<workbook xmlns="{SCHEMAS}/spreadsheetml/2006/main" xmlns:r="{office}"><sheets><sheet name="Wavetank" sheetId="1" r:id="rId1"/></sheets></workbook>"#
     );
-    write_zip(&[
+    let files = [
         ("[Content_Types].xml", types),
         ("_rels/.rels", relation("officeDocument", "xl/workbook.xml")),
         ("xl/workbook.xml", book),
         ("xl/_rels/workbook.xml.rels", relation("worksheet", "worksheets/sheet1.xml")),
         ("xl/worksheets/sheet1.xml", write_sheet(table)),
-    ])
-    .expect("writing to memory never fails")
+    ];
+    let declare =
+        |(name, xml)| (name, format!(r#"<?xml version="1.0" encoding="UTF-8" standalone="yes"?>{xml}"#));
+    write_zip(&files.map(declare))
 }
 
 fn write_sheet(table: &[Vec<String>]) -> String {
@@ -69,21 +69,4 @@ fn write_sheet(table: &[Vec<String>]) -> String {
 fn column_name(column: usize) -> String {
     let before = (column / 26).checked_sub(1).map(column_name).unwrap_or_default();
     format!("{before}{}", char::from(b'A' + (column % 26) as u8))
-}
-
-/// Deflates each file. Its size is written after it, so a streaming reader could not find a stored file's end.
-fn write_zip(files: &[(&str, String)]) -> Result<Vec<u8>, rawzip::Error> {
-    let mut archive = ZipArchiveWriter::new(Vec::new());
-    for (name, xml) in files {
-        let text = format!(r#"<?xml version="1.0" encoding="UTF-8" standalone="yes"?>{xml}"#);
-        let (mut entry, config) =
-            archive.new_file(*name).compression_method(CompressionMethod::DEFLATE).start()?;
-        entry.write_all(&compress_to_vec(text.as_bytes(), CompressionLevel::DefaultLevel as u8))?;
-
-        let mut checksum = config.wrap(io::sink());
-        checksum.write_all(text.as_bytes())?;
-        let (_, descriptor) = checksum.finish()?;
-        entry.finish(descriptor)?;
-    }
-    archive.finish()
 }

@@ -6,6 +6,7 @@ stage-title = Stage
 stage-cluster = The cluster
 
 # What a server is, beside its name and at the beginning of its description.
+stage-guest = yours
 stage-role = { $role ->
     [follower] follower
     [candidate] candidate
@@ -158,7 +159,10 @@ stage-client-misled = { $says } ✕ stale
 
 ## Waiting messages
 
-inbox-title = Waiting messages
+inbox-title = { $is_handled ->
+    [yes] Being handled
+   *[no] Waiting messages
+}
 inbox-message = { $text }: { $kind } from { $from } to { $to }
 inbox-list = { $count ->
     [one] List the message for { $to }

@@ -40,6 +40,8 @@ write-rules = { $is_last ->
     [yes] What a storm does
    *[no] What Figure 2 asks for
 }
+write-way-in = This program has its own network or threads, but Wavetank supplies those, so you need to move your Raft logic into handlers for messages, timers and commands.
+write-way-in-link = See a short example
 write-lesson = Open the lesson that teaches this
 write-hint = { $is_first ->
     [yes] { $can_skip ->
@@ -98,7 +100,7 @@ write-switch = Switch to { $language }
 write-download = Download { $file }
 write-open = Open a file …
 write-link = Copy a link to this code
-write-reset = Start again
+write-reset = Replace with the starter code
 write-earlier = Bring back the previous version
 write-restore = Bring back what passed stage { $stage }: { $name }
 write-replaced = The code has been replaced. The menu under { $file } brings back the previous version.
@@ -144,9 +146,10 @@ write-real = { $has_udp ->
     [yes] Now run it as real processes
    *[no] Now run it outside the page
 }
-write-real-how = Run `wavetank new { $language }` in an empty folder, and replace its { $file } with yours. { $has_udp ->
-    [yes] Then start each of these in a terminal of its own:
-   *[no] This tests it in Node:
+write-real-download = Download { $file } with its library
+write-real-how = { $has_udp ->
+    [yes] Unpack the zip, and start each of these in its own terminal in that folder:
+   *[no] Unpack the zip. With Wavetank's native program installed, this tests it in Node:
 }
 write-real-then = { $has_udp ->
     [yes] Type `set x 1` in one, stop the leader with Ctrl+C, and type `get x` in another.

@@ -5,6 +5,7 @@
 stage-title = 集群视图
 stage-cluster = 集群
 
+stage-guest = 你的
 stage-role = { $role ->
     [follower] 跟随者
     [candidate] 候选人
@@ -143,7 +144,10 @@ stage-voted = 已投给 { $vote }
 stage-voted-short = 投 { $vote }
 stage-client-misled = { $says } ✕ 过期
 
-inbox-title = 等待中的消息
+inbox-title = { $is_handled ->
+    [yes] 正在处理
+   *[no] 等待中的消息
+}
 inbox-message = { $text }：{ $from } 发给 { $to } 的{ $kind }
 inbox-list = 列出发给 { $to } 的全部 { $count } 条消息
 inbox-origin = 来自 { $from }

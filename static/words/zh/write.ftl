@@ -40,6 +40,8 @@ write-rules = { $is_last ->
     [yes] 风暴会做什么
    *[no] 图 2 的要求
 }
+write-way-in = 这个程序自带网络或线程，而这些由 Wavetank 提供，所以你需要把 Raft 逻辑移到处理消息、定时器和命令的处理函数中。
+write-way-in-link = 查看简短示例
 write-lesson = 打开讲这部分的课程
 write-hint = { $is_first ->
     [yes] { $can_skip ->
@@ -95,7 +97,7 @@ write-switch = 改用 { $language }
 write-download = 下载 { $file }
 write-open = 打开文件……
 write-link = 复制这份代码的链接
-write-reset = 重新开始
+write-reset = 换成起始代码
 write-earlier = 恢复上一个版本
 write-restore = 恢复通过第 { $stage } 阶段（{ $name }）的代码
 write-replaced = 代码已被替换。可在 { $file } 的菜单中恢复上一个版本。
@@ -141,9 +143,10 @@ write-real = { $has_udp ->
     [yes] 现在把它作为真实进程运行
    *[no] 现在在页面之外运行它
 }
-write-real-how = 在空文件夹中运行 `wavetank new { $language }`，再用你的文件替换其中的 { $file }。{ $has_udp ->
-    [yes] 然后在各自的终端中分别启动：
-   *[no] 这条命令在 Node 中测试它：
+write-real-download = 下载 { $file } 及其依赖的库
+write-real-how = { $has_udp ->
+    [yes] 解压 zip，然后在该文件夹中用各自的终端分别启动：
+   *[no] 解压 zip。安装 Wavetank 的原生程序后，这条命令可在 Node 中测试它：
 }
 write-real-then = { $has_udp ->
     [yes] 在一个终端输入 `set x 1`，用 Ctrl+C 停止领导者，再在另一个终端输入 `get x`。

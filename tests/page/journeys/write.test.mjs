@@ -45,7 +45,7 @@ for (const [language, { header, body, free, always }] of Object.entries(HANDLERS
     assert.match((await marks(page, "named"))[0][0], /voted_?for = candidate/i);
     await enter(page, written(free));
     assert.match(await verdict(page), /^Stage 1 passes/);
-    await control(page, "our-servers").waitFor({ timeout: 60_000 });
+    await page.locator(".write-scene").waitFor({ timeout: 60_000 });
     await playUntil(page, () => document.querySelector(".caption").textContent.includes("S1 votes for S2"));
     await control(page, "next-stage").click();
     await page.getByText("Let your server win an election").waitFor();

@@ -70,7 +70,8 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     let run_store = use_run_store();
     let extent = use_view(source::index_range);
     let has_steps = *use_view(|run_store| run_store.has_walkthrough());
-    let invites = use_page().layout == PageDisplayMode::Workbench && !has_steps;
+    let has_guests = *use_view(source::has_guests);
+    let invites = use_page().layout == PageDisplayMode::Workbench && !has_steps && !has_guests;
     let is_untouched = *use_view(source::is_untouched);
     let deletions = use_view(source::recent_truncations);
     // Memoised, since looking up deleted entries is costly.

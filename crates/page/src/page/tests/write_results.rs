@@ -140,6 +140,38 @@ fn where_no_storm_finds_a_disaster_the_cost_is_played_with_our_server_and_a_noti
 }
 
 #[test]
+fn a_stall_opens_at_the_reply_that_should_have_committed_and_the_picture_assumes_nothing() {
+    let code = patch(PYTHON, "+ 1\n            self.advance_commit_index()", "+ 1");
+    let write = WriteTab::open("python", CourseStage::Commit, &code);
+    let page = write.test();
+    page.assert_says(".write-input", "AppendEntriesReply(term 1, success True)");
+    assert!(Some(write.screen.run_store().count_events()) == read_failure(&write).opens_at);
+    assert_eq!((page.count(".mail"), page.count(".log-note")), (1, 0));
+}
+
+#[test]
+fn a_drill_draws_only_the_handled_message_and_says_which_server_is_the_learners() {
+    let code = patch(PYTHON, " and self.term_at(index) != entry.term", "");
+    let page = WriteTab::open("python", CourseStage::Follow, &code).test();
+    assert_eq!(page.attribute(".inboxes", "aria-label").unwrap(), "Being handled");
+    assert_eq!(page.attributes("[data-inbox]", "data-inbox"), ["S1"]);
+    assert_eq!((page.count(".mail"), page.text(".servers").matches("yours").count()), (1, 1));
+    page.assert_says("[data-do=show-caller]", "That code was called from line");
+}
+
+#[test]
+fn a_program_with_its_own_network_is_shown_the_way_to_handlers() {
+    let write = WriteTab::open("python", CourseStage::Vote, PYTHON);
+    assert!(!write.render().has(".write-way-in"));
+    write.enter("from flask import Flask\napp = Flask(__name__)\n");
+    let address = write.render().attribute(".write-way-in a", "href").unwrap();
+    assert_eq!(address, "manual/write-your-own.html#from-sockets-to-handlers");
+    assert!(
+        include_str!("../../../../../docs/write-your-own.md").contains("\n### From sockets to handlers\n")
+    );
+}
+
+#[test]
 fn a_result_says_that_the_code_has_changed_since() {
     let write = WriteTab::open("python", CourseStage::Vote, PYTHON);
     pass(&write);

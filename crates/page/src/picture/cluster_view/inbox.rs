@@ -38,6 +38,8 @@ pub struct InboxesProps {
 #[derive(PartialEq)]
 struct InboxesView {
     cards: Vec<MessageCard>,
+    /// Whether the cards have been delivered already.
+    is_handled: bool,
     movement: Option<(AnimatedMovement, f64)>,
     selected: Option<SelectedItem>,
     offers_delivery: bool,
@@ -46,8 +48,10 @@ struct InboxesView {
 
 fn read_view(scene: &CommandContext, layers: Option<&LessonDisplaySettings>) -> InboxesView {
     let cards = source::list_cards(scene.run_store, layers);
-    let any = cards.first().map(|card| card.name);
+    let is_handled = source::is_handled(scene.run_store);
+    let any = cards.first().map(|card| card.name).filter(|_| !is_handled);
     InboxesView {
+        is_handled,
         movement: scene.run_store.movement(),
         selected: scene.run_store.selection().get(),
         offers_delivery: any.is_some_and(|name| card::offers_delivery(scene, name)),
@@ -211,10 +215,10 @@ pub fn Inboxes(props: &InboxesProps) -> Html {
     );
 
     html! {
-        <div ref={root} class={classes!("inboxes", has_room_for_actions(geometry).then_some("roomy"))} role="group" tabindex="-1" aria-label={say!("inbox-title").to_string()}
+        <div ref={root} class={classes!("inboxes", has_room_for_actions(geometry).then_some("roomy"))} role="group" tabindex="-1" aria-label={say!("inbox-title", is_handled = view.is_handled).to_string()}
             data-moving={view.movement.is_some().to_string()} onclick={keep_focus}>
             if has_title && !view.cards.is_empty() {
-                <span class="inbox-title" aria-hidden="true" data-style={title_style}>{ say!("inbox-title").to_string() }</span>
+                <span class="inbox-title" aria-hidden="true" data-style={title_style}>{ say!("inbox-title", is_handled = view.is_handled).to_string() }</span>
             }
             <div>{ inboxes }</div>
             { list.unwrap_or_default() }

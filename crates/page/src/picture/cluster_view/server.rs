@@ -88,6 +88,7 @@ pub fn ServerGlyph(props: &ServerGlyphProps) -> Html {
             // The gap between the server and its labels takes clicks too.
             if geometry.labels() == ServerLabelPlacement::Beside { <rect x={format!("{radius:.0}")} y="-18" width="24" height="36" fill="transparent" /> }
             { draw_labels(server, labels) }
+            if server.is_guest { { draw_guest_badge(radius) } }
             { for server.waiting.iter().enumerate().map(|(n, waiting)| draw_waiting_message(server, n, waiting, places, radius)) }
             if let Some(side) = side { { draw_side(*side, radius) } }
         </g>
@@ -115,6 +116,16 @@ fn draw_queue(count: usize) -> Html {
         <g class="inbox" transform="translate(-38 24)">
             <rect x="-15" y="-10" width="30" height="20" rx="4" />
             <text y="5">{ format!("✉{count}") }</text>
+        </g>
+    }
+}
+
+/// Marks a server that runs the learner's code, opposite its term.
+fn draw_guest_badge(radius: f64) -> Html {
+    html! {
+        <g class="guest-badge" transform={format!("translate({:.0} {:.0})", 2.0 - 0.6 * radius, radius - 2.0)}>
+            <rect x="-21" y="-8" width="42" height="16" rx="8" />
+            <text y="4">{ say!("stage-guest").into_html() }</text>
         </g>
     }
 }

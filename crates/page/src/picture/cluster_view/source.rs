@@ -319,6 +319,7 @@ fn read_server(
         configuration: None,
         votes,
         voted_for: None,
+        is_guest: world.guest_ids().contains(id) && !world.is_black_box(),
         side: sides::side_of(world, id),
         reaches: reachable_minority(world, server),
         snapshot: snapshot_progress(world, server),

@@ -105,6 +105,8 @@ pub struct ServerView {
     pub votes: Vec<(ServerId, VoteStatus)>,
     /// The other server that this one has voted for, shown until it knows a leader.
     pub voted_for: Option<ServerId>,
+    /// Whether it runs the learner's code.
+    pub is_guest: bool,
     /// During a partition, the servers on this one's side.
     pub side: Option<ServerSet>,
     /// For a leader that cannot reach a majority, how many voters it reaches.
@@ -153,6 +155,7 @@ impl ServerView {
             configuration: None,
             votes: Vec::new(),
             voted_for: None,
+            is_guest: false,
             side: None,
             reaches: None,
             snapshot: None,

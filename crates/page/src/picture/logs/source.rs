@@ -6,6 +6,7 @@ use super::view_model::{
 use crate::labels::command_text;
 use crate::picture::area_layout::{LogEntriesOrigin, VisualizationLayoutInputs};
 use crate::picture::cluster_view::client::source::list_shown_clients;
+use crate::picture::cluster_view::inbox::source::shows_handled_message;
 use crate::picture::cluster_view::source::reachable_minority;
 use crate::picture::geometry::{ClientLines, row_order};
 use crate::picture::lesson_display_settings::LessonDisplaySettings;
@@ -95,12 +96,16 @@ pub fn layout_inputs(run_store: &RunStore, given: u64, is_framed: bool) -> Visua
             entries,
             last_index,
             has_logs: true,
-            is_manual: world.is_manual() && !is_watched,
+            is_manual: world.is_manual() && !is_watched || shows_handled_message(run_store, world),
             has_cuts: world.network().any_cut(),
             has_requests: world.clients().iter().any(|client| client.serial > 0),
             is_changing_members: membership::is_changing(world, &membership::displayed_configuration(world)),
         }
     })
+}
+
+pub fn has_guests(run_store: &RunStore) -> bool {
+    run_store.with_shown(|run| !run.world().guest_ids().is_empty())
 }
 
 /// Whether this is a new cluster of our servers, in which nobody has acted.
@@ -119,13 +124,13 @@ pub fn count_given_entries(run_store: &RunStore) -> u64 {
     })
 }
 
-/// Returns why a leader's last entry is not committed yet. `None` if a rule is off, since the reason may then
-/// differ.
+/// Returns why a leader's last entry is not committed yet. `None` if a rule is off or a learner's code runs,
+/// since the reason may then differ.
 fn commit_blocker(world: &World, server: &Server) -> Option<CommitBlocker> {
     let node = &server.node;
     let log = server.node.log();
-    if !(server.up && node.is_leader() && log.last_index() > node.commit() && world.rules() == Rules::ALL_ON)
-    {
+    let is_correct = world.rules() == Rules::ALL_ON && world.guest_ids().is_empty();
+    if !(server.up && node.is_leader() && log.last_index() > node.commit() && is_correct) {
         return None;
     }
     if log.last_term() != node.term() {

@@ -186,7 +186,7 @@ impl ServerEditorController {
         self.store.update(|store| store.run = Some(run));
     }
 
-    /// Opens the run of a report at its end, if it has one.
+    /// Opens the run of a report at its deciding step, if it has a run.
     pub fn open_recording(&self, kind: RunKind, code: String) {
         let (RunKind::Failure(report) | RunKind::Cost(report)) = &kind else { return };
         let Some(text) = &report.run else { return };
@@ -195,7 +195,7 @@ impl ServerEditorController {
         match document.and_then(|it| run_store.open_document(&it).map_err(|why| why.to_string())) {
             Ok(()) => {
                 run_store.pass_violations_in_walkthrough();
-                run_store.show_step(usize::MAX);
+                run_store.show_moment(report.opens_at.unwrap_or(u64::MAX));
                 self.show_opened_run(kind, code);
             }
             Err(why) => run_store.notify(NoticeKind::Error, why),

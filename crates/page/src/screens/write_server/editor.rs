@@ -106,22 +106,24 @@ pub fn use_editor(screen: &ServerEditorController, step: Option<Rc<ShownStep>>) 
     });
 
     let line = match &store.outcome {
-        // The line of an exception belongs to the last step.
-        LearnerCodeTestOutcome::Failed(report) => {
-            report.line.filter(|_| step.as_deref().is_none_or(|step| Some(step) == report.steps.last()))
-        }
+        // The line of an exception belongs to the deciding step.
+        LearnerCodeTestOutcome::Failed(report) => report.line.filter(|_| {
+            step.as_deref().is_none_or(|step| Some(step) == report.deciding.map(|at| &report.steps[at]))
+        }),
         LearnerCodeTestOutcome::Stopped(_, line) => *line,
         _ => None,
     };
     let line = line.filter(|_| is_current).map(|line| line as u32);
-    use_effect_with((kind, step, line), move |(_, step, line)| {
+    use_effect_with((kind, step, line, is_live), move |(_, step, line, _)| {
         let (marks, fact) = match step.as_deref().map(|step| &step.lines) {
             Some(StepLines::Ran(marks, fact)) => (&marks[..], fact.as_ref()),
             _ => (&[][..], None),
         };
         let marks = serde_json::to_string(marks).unwrap_or_default();
+        // The editor keeps the last of these in view.
+        let named = fact.map(|fact| [&fact.callers[..], &fact.lines].concat()).unwrap_or_default();
         mark(&|editor| {
-            editor.mark_step(&marks, fact.map_or(&[], |fact| &fact.lines), is_live);
+            editor.mark_step(&marks, &named, is_live);
             editor.mark_line(*line);
         })
     });

@@ -13,6 +13,7 @@ use crate::widgets::menu::Menu;
 use crate::widgets::share_link_field::copy_to_clipboard;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_grading::submitted_servers::{CODE_MAX, normalise_code};
+use wavetank_grading::write_zip;
 
 use crate::browser::host::spawn_local;
 use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
@@ -62,6 +63,17 @@ pub fn open_file(page: &PageHandle, file: File) {
 pub fn download(screen: &ServerEditorController) {
     // With a more specific MIME type, a browser may append that type's extension to the name.
     if files::download_text(&screen.shown_code(), "application/octet-stream", screen.language().file).is_err()
+    {
+        screen.page.run_store().notify(NoticeKind::Error, say!("run-not-saved"));
+    }
+}
+
+/// Downloads the code together with the library that it imports.
+pub fn download_with_kit(screen: &ServerEditorController) {
+    let language = screen.language();
+    let kit = language.file.replace("server", "wavetank");
+    let zip = write_zip(&[(language.file, screen.shown_code()), (&kit, editor_bindings::kit(language.name))]);
+    if files::download_as(&js_sys::Uint8Array::from(&zip[..]), "application/zip", "raft-server.zip").is_err()
     {
         screen.page.run_store().notify(NoticeKind::Error, say!("run-not-saved"));
     }

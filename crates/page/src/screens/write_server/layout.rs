@@ -6,7 +6,7 @@ use super::code_run_controller::{self, ServerEditorController};
 use super::editor::use_editor;
 use super::run_panel::{RunPanel, describe_marks, draw_line_fact};
 use super::shown_run::{LiveScene, ShownRun};
-use super::stage_guide::{draw_guide, draw_inline_code};
+use super::stage_guide::{draw_guide, draw_inline_code, draw_way_in, has_own_network, uses_kit};
 use super::store::{LearnerCodeTestOutcome, WriteServerStore, stage_number};
 use super::{file_menu, source, test_result};
 use crate::browser::hooks::clone;
@@ -187,7 +187,9 @@ pub fn ServerEditorLayout(props: &ServerEditorLayoutProps) -> Html {
                     { draw_asked_stages(&assigned) }
                     { draw_stages(&screen, store) }
                 }
-                if store.linked.is_none() || marked.is_some() {
+                if has_own_network(&code) && !uses_kit(&code) {
+                    { draw_way_in() }
+                } else if store.linked.is_none() || marked.is_some() {
                     { wrap_in_element("p", if marked.is_some() { "write-task is-marks" } else { "write-task" }, draw_inline_code(&task.to_string())) }
                 }
                 if let Some(why) = props.isolation_problem.clone() {

@@ -18,7 +18,7 @@ use crate::widgets::html_builders::{element, join, wrap_in_element};
 use crate::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_guest::{ShownStep, StepLines};
+use wavetank_guest::{CourseStage, ShownStep, StepLines};
 use yew::prelude::*;
 
 /// Says what the marks in the editor are, or why there are none.
@@ -31,14 +31,20 @@ pub fn describe_marks(step: &ShownStep, is_live: bool) -> LocalizedText {
     }
 }
 
-/// Draws the sentence about the lines that touched the check's subject. Pressing it shows the first of them.
+/// Draws the sentences about the lines that touched the check's subject and their callers. Pressing one shows its line.
 pub fn draw_line_fact(step: Option<&ShownStep>, show_line: Callback<u32>) -> Html {
+    let draw = |name: &'static str, text: &str, lines: &[u32]| match lines.first().copied() {
+        Some(line) => html! {
+            <button type="button" class="text-button" data-do={name} onclick={show_line.reform(move |_| line)}>{ draw_inline_code(text) }</button>
+        },
+        None => draw_inline_code(text),
+    };
     let content = match step.map(|step| (step, &step.lines)) {
-        Some((_, StepLines::Ran(_, Some(fact)))) => match fact.lines.first().copied() {
-            Some(line) => html! {
-                <button type="button" class="text-button" data-do="show-line" onclick={show_line.reform(move |_| line)}>{ draw_inline_code(&fact.text) }</button>
-            },
-            None => draw_inline_code(&fact.text),
+        Some((_, StepLines::Ran(_, Some(fact)))) => html! {
+            <>
+                { draw("show-line", &fact.text, &fact.lines) }
+                if let Some(callers) = fact.describe_callers() { { " " }{ draw("show-caller", &callers.to_string(), &fact.callers) } }
+            </>
         },
         Some((step, StepLines::Differs)) => describe_marks(step, false).into_html(),
         _ => Html::default(),
@@ -93,7 +99,7 @@ fn ServerOutput(props: &ServerOutputProps) -> Html {
     }
 }
 
-/// Says what a live run shows, beside the button that stops it.
+/// Says what a live run shows. A cluster that the learner has started also has a button that stops it.
 #[component]
 fn SceneHeader(&SceneHeaderProps { scene }: &SceneHeaderProps) -> Html {
     let screen = ServerEditorController::new(use_page());
@@ -102,7 +108,7 @@ fn SceneHeader(&SceneHeaderProps { scene }: &SceneHeaderProps) -> Html {
     html! {
         <div class="write-scene">
             <p>{ describe_scene(scene, lacks_timers).into_html() }</p>
-            { button("our-servers", say!("watch-seats", seats, is_live), "quiet", stop) }
+            if matches!(scene, LiveScene::Cluster(_)) { { button("our-servers", say!("watch-seats", seats, is_live), "quiet", stop) } }
         </div>
     }
 }
@@ -117,11 +123,17 @@ pub fn RunPanel(props: &RunPanelProps) -> Html {
     let RunPanelProps { run, step, on_start_over } = props;
     let scene = if let RunKind::Live(scene) = run.kind { Some(scene) } else { None };
     let start_over = on_start_over.clone();
+    let stage = match &run.kind {
+        RunKind::Failure(report) | RunKind::Cost(report) => report.stage,
+        RunKind::Live(LiveScene::Stage(stage, _)) => *stage,
+        RunKind::Live(LiveScene::Cluster(_)) => CourseStage::Commit,
+    };
+    let has_writes = stage >= CourseStage::Commit;
     html! {
-        <div class="write-run">
+        <div class={classes!("write-run", (!has_writes).then_some("takes-no-writes"))}>
             <div>if let Some(scene) = scene { <SceneHeader {scene} /> }</div>
-            // A verdict may speak of nextIndex and matchIndex. Half a screen is too small for a ring above the logs.
-            <div class="scene"><ClusterAndLogs detailed={scene.is_none()} has_details=false arrangement={ServerArrangement::Rows} /></div>
+            // From stage 5 on, a verdict may speak of nextIndex and matchIndex. Half a screen is too small for a ring above the logs.
+            <div class="scene"><ClusterAndLogs detailed={scene.is_none() && has_writes} has_details=false arrangement={ServerArrangement::Rows} /></div>
             <div>
                 if let Some(step) = step.as_ref().filter(|_| scene.is_none()) {
                     { wrap_in_element("p", "write-input", draw_inline_code(&step.input)) }

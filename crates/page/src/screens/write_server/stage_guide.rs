@@ -9,7 +9,7 @@ use crate::state::page_handle::PageHandle;
 use crate::state::run_store::NoticeKind;
 use crate::widgets::html_builders::{element, join, wrap_in_element};
 use crate::widgets::localized_html::IntoHtml;
-use crate::widgets::manual_links::with_manual_links;
+use crate::widgets::manual_links::{link_in_new_tab, with_manual_links};
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_guest::{CourseStage, FieldNaming};
 use yew::prelude::*;
@@ -17,6 +17,42 @@ use yew::prelude::*;
 /// The lesson that teaches each stage.
 const LESSONS: [&str; 7] =
     ["elections", "split-votes", "faults", "log-matching", "replication", "persistence", "figure-8"];
+
+/// The modules with which a program brings its own network or threads.
+const NETWORK_MODULES: [&str; 12] = [
+    "socket",
+    "socketserver",
+    "threading",
+    "asyncio",
+    "flask",
+    "zmq",
+    "grpc",
+    "xmlrpc",
+    "net",
+    "dgram",
+    "http",
+    "express",
+];
+
+/// Whether the code imports one of those modules.
+pub fn has_own_network(code: &str) -> bool {
+    let mut imports = code.lines().filter(|line| line.contains("import ") || line.contains("require("));
+    imports
+        .any(|line| line.split(|it: char| !it.is_alphanumeric()).any(|word| NETWORK_MODULES.contains(&word)))
+}
+
+pub fn uses_kit(code: &str) -> bool {
+    code.contains("wavetank")
+}
+
+/// Says how a program with its own network becomes a server that Wavetank can test.
+pub fn draw_way_in() -> Html {
+    let link = link_in_new_tab(
+        "manual/write-your-own.html#from-sockets-to-handlers",
+        &say!("write-way-in-link").to_string(),
+    );
+    html! { <p class="write-task write-way-in">{ say!("write-way-in").into_html() }{ " " }{ link }</p> }
+}
 
 pub fn open_stage_lesson(page: &PageHandle, stage: CourseStage) {
     page.open_lesson(LESSONS[stage as usize - 1], 0);

@@ -4,7 +4,7 @@
 use super::code_run_controller::ServerEditorController;
 use super::file_menu;
 use super::shown_run::{LiveScene, RunKind};
-use super::stage_guide::draw_inline_code;
+use super::stage_guide::{draw_inline_code, draw_way_in, has_own_network, uses_kit};
 use super::store::{LearnerCodeTestOutcome, SandboxJobKind, WriteServerStore, stage_number};
 use crate::runs::new_run;
 use crate::widgets::html_builders::{element, join, wrap_in_element};
@@ -135,6 +135,12 @@ pub fn draw_lead(screen: &ServerEditorController, store: &WriteServerStore) -> H
                 screen.watch(LiveScene::Stage(CourseStage::Storm, new_run::fresh_seed().0))
             }),
         }),
+        // Code without the kit already has this note above the editor.
+        LearnerCodeTestOutcome::Stopped(..)
+            if store.judged_code.as_deref().is_some_and(|code| has_own_network(code) && uses_kit(code)) =>
+        {
+            draw_way_in()
+        }
         _ => Html::default(),
     }
 }
@@ -172,10 +178,10 @@ fn draw_real_cluster(screen: &ServerEditorController) -> Html {
     html! {
         <section class="write-real">
             { element("h2", &say!("write-real", has_udp).to_string()) }
-            { wrap_in_element("p", "", draw_inline_code(&say!("write-real-how", has_udp, language = language.name, file).to_string())) }
+            <p>{ screen.button("real-download", say!("write-real-download", file), file_menu::download_with_kit) }</p>
+            { wrap_in_element("p", "", draw_inline_code(&say!("write-real-how", has_udp).to_string())) }
             { element("pre", &commands) }
             { wrap_in_element("p", "", draw_inline_code(&say!("write-real-then", has_udp).to_string())) }
-            <p>{ screen.button("real-download", say!("write-download", file), file_menu::download) }</p>
         </section>
     }
 }

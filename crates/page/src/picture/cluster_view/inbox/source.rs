@@ -8,7 +8,8 @@ use crate::state::run_store::RunStore;
 use wavetank_base::collections::by_key;
 use wavetank_base::i18n::say;
 use wavetank_raft::{Effect, Index, Input, Message, MessageBody, Node, Role, Term, Unobserved};
-use wavetank_sim::sim::{ClientId, Endpoint, Packet, PacketContent, PacketName, World};
+use wavetank_sim::sim::{ClientId, Endpoint, EventId, EventKind, Packet, PacketContent, PacketName, World};
+use wavetank_sim::timeline::Run;
 
 /// The entry that a request names, for its receiver to compare with its own log.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -48,11 +49,37 @@ pub struct MessageCard {
     pub is_needed: bool,
 }
 
+/// Whether this is the recording of a learner's failed test. Its only card is the message that a step handles.
+pub fn shows_handled_message(run_store: &RunStore, world: &World) -> bool {
+    run_store.has_walkthrough() && !world.guest_ids().is_empty() && !world.is_black_box()
+}
+
+/// Returns the message that a learner's server has just got.
+fn read_handled(run: &Run) -> Option<MessageCard> {
+    let world = run.world();
+    let event = run.event(EventId(world.events().checked_sub(1)?))?;
+    let EventKind::Delivered { message: name, content } = &event.what else { return None };
+    let card = read_content(world, (*name, content, false), None, true);
+    // The receiver has already acted on the leaderCommit, so only the named entry is still news.
+    world.guest_ids().contains(name.to.server()?).then_some(MessageCard {
+        is_cut_off: false,
+        leader_commit: None,
+        ..card
+    })
+}
+
+pub fn is_handled(run_store: &RunStore) -> bool {
+    run_store.with_shown(|run| shows_handled_message(run_store, run.world()))
+}
+
 /// Returns the undelivered messages, oldest first. While the clock runs, only held messages count.
 pub fn list_cards(run_store: &RunStore, layers: Option<&LessonDisplaySettings>) -> Vec<MessageCard> {
     let move_start = run_store.move_start().unwrap_or(u64::MAX);
     run_store.with_shown(|run| {
         let world = run.world();
+        if shows_handled_message(run_store, world) {
+            return Vec::from_iter(read_handled(run));
+        }
         let all_wait = world.is_manual() || !run_store.is_playing();
         let focus = layers.and_then(|layers| layers.focus);
         let shows = |end: Endpoint| focus.zip(end.server()).is_none_or(|(focus, id)| focus.contains(id));
@@ -69,7 +96,16 @@ pub fn read_card(
     layers: Option<&LessonDisplaySettings>,
     is_new: bool,
 ) -> MessageCard {
-    let message = if let PacketContent::Raft(message) = &packet.content { Some(message) } else { None };
+    read_content(world, (packet.name, &packet.content, packet.held), layers, is_new)
+}
+
+fn read_content(
+    world: &World,
+    (name, content, is_held): (PacketName, &PacketContent, bool),
+    layers: Option<&LessonDisplaySettings>,
+    is_new: bool,
+) -> MessageCard {
+    let message = if let PacketContent::Raft(message) = content { Some(message) } else { None };
     let is_heartbeat = match message.map(|message| &message.body) {
         Some(MessageBody::AppendEntries { entries, .. }) => entries.is_empty(),
         body => matches!(body, Some(MessageBody::AppendEntriesReply { count: 0, .. })),
@@ -77,13 +113,13 @@ pub fn read_card(
 
     // Always show requests other than heartbeats, and new replies to them: that they have no effect may be
     // the point.
-    let is_needed = layers.is_some_and(|layers| layers.needed_messages.contains(&packet.name));
+    let is_needed = layers.is_some_and(|layers| layers.needed_messages.contains(&name));
     let may_fold =
-        |message: &&Message| !packet.held && !is_needed && (is_heartbeat || !message.is_request() && !is_new);
+        |message: &&Message| !is_held && !is_needed && (is_heartbeat || !message.is_request() && !is_new);
     let is_folded =
         world.guest_ids().is_empty() && message.filter(may_fold).is_some_and(|it| is_idle(world, it, 2));
 
-    let drawn = glyph(&packet.content, Some(12.0));
+    let drawn = glyph(content, Some(12.0));
     let describe = |is_short| match (message.map(|message| &message.body), &drawn.label) {
         (Some(body @ MessageBody::AppendEntries { .. }), _) => describe_append(body, layers, is_short),
         (_, MessageLabel::Text(text)) => text.to_string(),
@@ -91,7 +127,7 @@ pub fn read_card(
         (_, MessageLabel::None) => say!("stage-message-word", kind = "acknowledged").into(),
     };
     // Name the receiving client, since all clients share one inbox.
-    let [text, short_text] = [false, true].map(describe).map(|text: String| match packet.name.to {
+    let [text, short_text] = [false, true].map(describe).map(|text: String| match name.to {
         Endpoint::Client(client) if client != ClientId::PERSON => format!("{}: {text}", client.short_name()),
         _ => text,
     });
@@ -101,16 +137,16 @@ pub fn read_card(
     });
     let term = message.map(|message| message.term);
     MessageCard {
-        name: packet.name,
+        name,
         term: term.filter(|_| layers.is_none_or(|layers| layers.shows(HideablePictureLayer::Terms))),
         colour: term,
         text,
         short_text,
         named_entry: message.filter(|_| shows_entries).and_then(|message| find_named_entry(&message.body)),
         leader_commit: message.filter(|_| shows_entries).and_then(|message| find_new_commit(world, message)),
-        kind: kind_label(content_name(&packet.content)).into(),
-        is_held: packet.held,
-        is_cut_off: world.network().is_cut(packet.name.from, packet.name.to),
+        kind: kind_label(content_name(content)).into(),
+        is_held,
+        is_cut_off: world.network().is_cut(name.from, name.to),
         is_request: message.is_some_and(Message::is_request),
         is_folded,
         is_new,
