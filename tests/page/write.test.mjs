@@ -1,12 +1,15 @@
 // Write your own: the editor, the verdicts, and how the learner's code is kept, shared and graded.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { readSheet } from "../npm/zip.mjs";
 import { accessible } from "./axe.mjs";
+import { PYTHON } from "./guide.mjs";
 import { DIST, SIZES, THEMES, controls, harness, started, withLong } from "./lib.mjs";
 import { SOLUTIONS, checkOurParts, control, editor, enter, fromMenu, openWrite, patch, truncating, verdict } from "./write.mjs";
 
@@ -89,6 +92,15 @@ for (const language of withLong([], ["javascript", "python"])) {
     assert.equal(await page.locator(".write-stages [data-stage].passed").count(), 7);
     await page.getByText("Your servers are in a storm").waitFor({ timeout: 60_000 });
     assert.match(await page.locator(".write-real pre").textContent(), language === "python" ? /--udp S3/ : /node server\.mjs/);
+
+    // Python unpacks the download, and the server has to start with nothing but what is in it.
+    const folder = mkdtempSync(join(tmpdir(), "wavetank-"));
+    t.after(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, "server.zip"), (await download(page, () => control(page, "real-download").click())).bytes);
+    execFileSync(PYTHON, ["-m", "zipfile", "-e", "server.zip", "."], { cwd: folder });
+    const [program, ending] = language === "python" ? [PYTHON, "py"] : [process.execPath, "mjs"];
+    assert.deepEqual(readdirSync(folder).toSorted(), [`server.${ending}`, "server.zip", `wavetank.${ending}`]);
+    execFileSync(program, [`server.${ending}`], { cwd: folder, input: "" });
   });
 }
 

@@ -50,8 +50,8 @@ pub struct GuestTestFinding {
     pub property: Option<Property>,
     /// The server to which something should have been sent, or whose reply was ignored.
     pub peer: Option<ServerId>,
-    /// The deciding step, if that is an earlier one.
-    pub step: Option<StepKey>,
+    /// The deciding step, if that is an earlier one. It is boxed because every step's `Result` has room for a finding.
+    pub step: Option<Box<StepKey>>,
     /// What to look for in that step's lines, if the check doesn't say it exactly enough.
     pub focus: Option<LineFocus>,
 }

@@ -524,8 +524,9 @@ impl<'a> GuestTestSuite<'a> {
 
 /// Counts a run's active steps up to a finding's deciding one, so that a replay can stop there.
 fn count_steps_until(trial: &GuestTestRun, finding: &GuestTestFinding) -> Option<usize> {
-    let is_deciding =
-        |step: &&GuestStep| (Some(step.server), Some(step.key())) == (finding.server, finding.step);
+    let is_deciding = |step: &&GuestStep| {
+        (Some(step.server), Some(&step.key())) == (finding.server, finding.step.as_deref())
+    };
     Some(trial.host().steps.decoded().iter().position(is_deciding)? + 1)
 }
 

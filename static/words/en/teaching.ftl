@@ -252,15 +252,15 @@ grade-uncertain = { $count ->
    *[other] steps { $steps } have
 } no mark, so there is no total; the rest earns { $points }
 grade-edit = { $title }, { $edit } Files: { $files }.
-grade-excused = excused from the new { edit-noun } in step { $step }, and given its { $points ->
+grade-excused = excused from the new { -edit-noun } in step { $step }, and given its { $points ->
     [one] point
    *[other] { $points } points
 }
-edit-noun = { $task ->
+-edit-noun = { $task ->
     [yes] task
    *[no] question
 }
-edit-item = the { edit-noun } in step { $step } { $change ->
+edit-item = the { -edit-noun } in step { $step } { $change ->
     [same] has changed, but counts as the same one. Earlier work is marked with today's key.
     [replaced] is new. It earns nothing for students who came back to the lesson and left it open.
     [added] was added. It earns nothing for students who haven't come back to it.
@@ -278,24 +278,24 @@ edit-differs = { $in_scene ->
     [yes] {" "}It took another kind of answer.
    *[no] {""}
 }
-edit-if-same = If it is the same { edit-noun }, add { $count ->
+edit-if-same = If it is the same { -edit-noun }, add { $count ->
     [one] this line
-   *[other] the line with that { edit-noun }'s ID
+   *[other] the line with that { -edit-noun }'s ID
 } to { $file }, and earlier work will be marked with today's key.{ $has_gaps ->
     [yes] {" "}Replace each ? with the number that the choice has now, or with “none”.
    *[no] {""}
 }
-edit-if-new = If it is a new { edit-noun } and you want to give its points to students who haven't seen it, add this line to { $file }.
+edit-if-new = If it is a new { -edit-noun } and you want to give its points to students who haven't seen it, add this line to { $file }.
 edit-bad-decision = { $file }:{ $line }: { $is_unfinished ->
     [yes] Replace each ? with the number that the choice has now, or with “none”.
    *[no] This line isn't a decision. Copy one from the output of “grade”, such as “same 1a2b3c4d 5e6f7a8b a=2 b=1” or “new 1a2b3c4d 5e6f7a8b”.
 }
-edit-same = Same { edit-noun }
-edit-new = New { edit-noun }
+edit-same = Same { -edit-noun }
+edit-new = New { -edit-noun }
 edit-explained = { $can_be_same ->
-    [yes] “{ edit-same }” marks the earlier work with today's key.{" "}
+    [yes] “Same { -edit-noun }” marks the earlier work with today's key.{" "}
    *[no] {""}
-}“{ edit-new }” excuses the students who haven't seen it and gives them its points.
+}“New { -edit-noun }” excuses the students who haven't seen it and gives them its points.
 edit-choice-open = Choose what it is now…
 edit-choice-gone = was removed
 edit-choice-now = is now “{ $text }”

@@ -235,14 +235,14 @@ grade-uncertain = { $count ->
    *[other] 第 { $steps } 步
 }没有分数，因此没有总分；其余部分得 { $points } 分
 grade-edit = { $title }，{ $edit }文件数：{ $files }。
-grade-excused = 第 { $step } 步的新{ edit-noun }免做，并获得该题的 { $points ->
+grade-excused = 第 { $step } 步的新{ -edit-noun }免做，并获得该题的 { $points ->
    *[other] { $points } 分
 }
-edit-noun = { $task ->
+-edit-noun = { $task ->
     [yes] 任务
    *[no] 问题
 }
-edit-item = 第 { $step } 步的{ edit-noun }{ $change ->
+edit-item = 第 { $step } 步的{ -edit-noun }{ $change ->
     [same] 已更改，但仍算作同一题。此前的作答按现在的答案评分。
     [replaced] 是新题。回到本课却没有作答的学生在此不得分。
     [added] 是新增的。没有回来作答的学生在此不得分。
@@ -260,23 +260,23 @@ edit-differs = { $in_scene ->
     [yes] 当时的作答方式不同。
    *[no] {""}
 }
-edit-if-same = 如果是同一个{ edit-noun }，请把{ $count ->
+edit-if-same = 如果是同一个{ -edit-noun }，请把{ $count ->
    *[other] 对应的一行
 }加入 { $file }，此前的作答将按现在的答案评分。{ $has_gaps ->
     [yes] 请把每个 ? 换成该选项现在的编号，或“none”。
    *[no] {""}
 }
-edit-if-new = 如果是新{ edit-noun }，且你想把分数给没有见过它的学生，请把这一行加入 { $file }。
+edit-if-new = 如果是新{ -edit-noun }，且你想把分数给没有见过它的学生，请把这一行加入 { $file }。
 edit-bad-decision = { $file }:{ $line }：{ $is_unfinished ->
     [yes] 请把每个 ? 换成该选项现在的编号，或“none”。
    *[no] 这一行不是决定。请从“grade”的输出中复制一行，例如“same 1a2b3c4d 5e6f7a8b a=2 b=1”或“new 1a2b3c4d 5e6f7a8b”。
 }
-edit-same = 同一个{ edit-noun }
-edit-new = 新{ edit-noun }
+edit-same = 同一个{ -edit-noun }
+edit-new = 新{ -edit-noun }
 edit-explained = { $can_be_same ->
-    [yes] “{ edit-same }”会按现在的答案给此前的作答评分。
+    [yes] “同一个{ -edit-noun }”会按现在的答案给此前的作答评分。
    *[no] {""}
-}“{ edit-new }”会让没有见过它的学生免做，并把分数给他们。
+}“新{ -edit-noun }”会让没有见过它的学生免做，并把分数给他们。
 edit-choice-open = 请选择它现在是哪一项…
 edit-choice-gone = 已删除
 edit-choice-now = 现在是“{ $text }”

@@ -109,7 +109,7 @@ impl GuestStepChecker<'_> {
             }
             let unasked = self.peers().find(|peer| !self.observed.term.asked.contains(peer));
             if let Some(finding) = self.findings.last_mut() {
-                finding.step = Some(open.since);
+                finding.step = Some(Box::new(open.since));
                 finding.peer = unasked.filter(|_| check == JudgeCheck::AskAllServers);
             }
         }

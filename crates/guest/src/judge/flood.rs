@@ -45,7 +45,7 @@ pub fn explain_flood(steps: &[&GuestStep], limit: usize) -> Option<GuestTestFind
     };
     let sentence = say!("verdict-flood", limit, count, cause, name, server = repeat.server);
     Some(GuestTestFinding {
-        step: Some(repeat.key()),
+        step: Some(Box::new(repeat.key())),
         focus: repeat.effects.iter().position(continues).map(LineFocus::Effect),
         ..GuestTestFinding::new(JudgeCheck::EndlessMessages, repeat.server, sentence.into())
     })

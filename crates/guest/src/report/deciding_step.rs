@@ -14,7 +14,7 @@ pub fn find_deciding_step<'a>(
     let own = || steps.iter().copied().filter(|step| finding.server.is_none_or(|it| it == step.server));
     let last = |fits: &dyn Fn(&GuestStep) -> bool| own().rfind(|step| fits(step));
     let focus = finding.focus();
-    if let Some(key) = finding.step {
+    if let Some(&key) = finding.step.as_deref() {
         return Some((last(&|step| step.key() == key)?, focus));
     }
     // An early timeout shows that a message before it didn't restart the timer.

@@ -151,7 +151,7 @@ pub fn InboxList(props: &InboxListProps) -> Html {
     };
 
     html! {
-        <div ref={root} class="menu at-pointer inbox-list" popover="manual" role="group" tabindex="-1" aria-label={say!("inbox-title").to_string()} onclick={props.on_close.reform(|_| ())}>
+        <div ref={root} class="menu at-pointer inbox-list" popover="manual" role="group" tabindex="-1" aria-label={say!("inbox-title", is_handled = false).to_string()} onclick={props.on_close.reform(|_| ())}>
             <ul class="plain">{ for props.cards.iter().map(row) }</ul>
         </div>
     }

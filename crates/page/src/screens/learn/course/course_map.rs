@@ -292,7 +292,7 @@ impl MapView<'_> {
             action,
             lesson: Some(row.lesson.clone()),
             state: Some(state),
-            ..self.entry_for(Destination::Entry(row.clone()), is_optional.then_some("optional"))
+            ..self.entry_for(Destination::entry(row), is_optional.then_some("optional"))
         }
         .draw()
     }

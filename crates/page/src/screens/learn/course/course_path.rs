@@ -13,7 +13,7 @@ use wavetank_learn::learn::page_address::encode;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Destination {
-    Entry(CourseIndexEntry),
+    Entry(Box<CourseIndexEntry>),
     /// A missed question. Its step counts from 0.
     Review {
         lesson: String,
@@ -26,6 +26,10 @@ pub enum Destination {
 }
 
 impl Destination {
+    pub fn entry(row: &CourseIndexEntry) -> Destination {
+        Destination::Entry(Box::new(row.clone()))
+    }
+
     pub fn open(&self, page: &PageHandle) {
         match self {
             Destination::Entry(row) => row.open(page),
@@ -96,7 +100,7 @@ impl CoursePath<'_> {
             Track::Earlier if row.is_study_quiz() => None,
             Track::Earlier => self.rows.iter().find(|new| Some(&new.lesson) == row.successor.as_ref()),
         };
-        next.cloned().map_or(Destination::Map, Destination::Entry)
+        next.map_or(Destination::Map, Destination::entry)
     }
 
     /// Returns what follows a repeated question. One that is missed again does not return in the same review.
@@ -118,7 +122,7 @@ impl CoursePath<'_> {
 
     fn after_chapter(self, group: &str) -> Destination {
         match self.rows.iter().skip_while(|row| row.group != group).find(|row| row.group != group) {
-            Some(next) if next.track == Track::Core => Destination::Entry(next.clone()),
+            Some(next) if next.track == Track::Core => Destination::entry(next),
             _ => Destination::Summary,
         }
     }
@@ -131,26 +135,26 @@ impl CoursePath<'_> {
         };
         let due = &self.rows[at];
         if due.track == Track::Teacher || self.has_begun(due) {
-            return Some(Destination::Entry(due.clone()));
+            return Some(Destination::entry(due));
         }
 
         // The beginner's path, a challenge, a review and the summary come first, until the lesson after them is begun.
         if let Some(before) = self.rows[..at].last().filter(|before| before.group != due.group) {
             if before.track == Track::Tour {
                 return Some(match self.game() {
-                    Some(game) if game.is_repeat => Destination::Entry(due.clone()),
-                    None if !is_done(before) => Destination::Entry(before.clone()),
+                    Some(game) if game.is_repeat => Destination::entry(due),
+                    None if !is_done(before) => Destination::entry(before),
                     _ => Destination::Game,
                 });
             }
             if !is_done(before) && !self.has_skipped(before) {
-                return Some(Destination::Entry(before.clone()));
+                return Some(Destination::entry(before));
             }
             if let Some(review) = self.find_missed(&before.group, &|_, missed| !missed.is_repeated) {
                 return Some(review);
             }
         }
-        Some(if due.track == Track::End { Destination::Summary } else { Destination::Entry(due.clone()) })
+        Some(if due.track == Track::End { Destination::Summary } else { Destination::entry(due) })
     }
 
     pub fn game(self) -> Option<GameProgress> {
@@ -208,6 +212,6 @@ pub fn continue_course(page: &PageHandle) {
         let code = page.store::<LearnerCodeStore>();
         let upcoming = CoursePath { rows: &rows, progress: &progress.read() }.upcoming(&code.read());
         let first = rows.iter().find(|row| row.href.is_none() && !row.is_study_quiz());
-        upcoming.or(first.cloned().map(Destination::Entry)).unwrap_or(Destination::Map).open(&page);
+        upcoming.or(first.map(Destination::entry)).unwrap_or(Destination::Map).open(&page);
     });
 }
