@@ -4,10 +4,6 @@
 import javascriptStarter from "../../crates/guest/kits/server.mjs" with { type: "text" };
 // @ts-expect-error -- The bundler imports this file as text.
 import pythonStarter from "../../crates/guest/kits/server.py";
-// @ts-expect-error -- The bundler imports this file as text.
-import javascriptKit from "../../crates/guest/kits/wavetank.mjs" with { type: "text" };
-// @ts-expect-error -- The bundler imports this file as text.
-import pythonKit from "../../crates/guest/kits/wavetank.py";
 import { createEditor, createHistory } from "./editor.js";
 import { keepOffline } from "./files.js";
 import "./screen.css";
@@ -25,15 +21,6 @@ function starter(language) {
   return language === "python" ? pythonStarter : javascriptStarter;
 }
 
-/**
- * The library that a learner's file imports.
- * @param {"python" | "javascript"} language
- * @returns {string}
- */
-function kit(language) {
-  return language === "python" ? pythonKit : javascriptKit;
-}
-
 keepOffline("write");
 
-Object.assign(window, { wavetankWrite: { checkIsolation, createEditor, createHistory, createPool, kit, starter, takePart, takenParts, watchPython } });
+Object.assign(window, { wavetankWrite: { checkIsolation, createEditor, createHistory, createPool, starter, takePart, takenParts, watchPython } });

@@ -48,7 +48,7 @@ for (const name of withLong(["wide", "phone"], ["tablet"])) {
     // The named line comes into view, on a narrow screen in its own tab.
     assert.equal(await editor(page).isVisible(), name !== "phone");
     await control(page, "show-line").click();
-    const [line, box] = await Promise.all([".pce-line.named", ".write-editor"].map((it) => page.locator(it).first().boundingBox()));
+    const [line, box] = await Promise.all([".pce-line.named[data-note]", ".write-editor"].map((it) => page.locator(it).first().boundingBox()));
     assert.ok(line.y >= box.y && line.y + line.height <= box.y + box.height && (await editor(page).isVisible()));
     await accessible(page, ".write-code");
   });

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { SIZES, call, controls, harness, playUntil } from "./lib.mjs";
 import { SOLUTIONS, control, enter, marks, openWrite, patch, truncating, verdict, watchItRun } from "./write.mjs";
 
-const { open } = harness();
+const { open } = harness({ wheel: true });
 const servers = async (page) => (await call(page, "state")).servers;
 const elected = (page, term) => playUntil(page, (least) => window.wavetank.state().servers.some((it) => it.role === "leader" && it.term >= least), term);
 
@@ -46,7 +46,8 @@ test("a failure opens at its deciding step, Back moves the marks, and an edit ta
   const page = await openWrite(open, t, { language: "javascript", stage: 4, code });
   await verdict(page);
   await page.locator(".pce-line.named").first().waitFor();
-  assert.deepEqual((await marks(page, "named")).map(([, note]) => note), ["log: [1 1] → []", "log: [] → [1]"]);
+  const [[caller], ...named] = await marks(page, "named");
+  assert.deepEqual([caller, ...named.map(([, note]) => note)], ["this.storeEntries(m);", "log: [1 1] → []", "log: [] → [1]"]);
 
   await control(page, "previous-caption").click();
   await page.locator(".write-input", { hasText: "S1 starts" }).waitFor();
@@ -79,6 +80,7 @@ test("a pass plays its scene, with few controls, and the editor marks the lines 
   await view.hover();
   await page.mouse.wheel(0, -9000);
   await page.waitForFunction((element) => element.scrollTop === 0, await view.elementHandle());
+  await control(page, "next-caption").click();
   await control(page, "next-caption").click();
   await noted("→ 'leader'").waitFor();
   assert.equal(await view.evaluate((element) => element.scrollTop), 0, "the code stays where its reader has put it");

@@ -17,9 +17,6 @@ extern "C" {
     /// The file that a learner begins with.
     #[wasm_bindgen(js_namespace = wavetankWrite)]
     pub fn starter(language: &str) -> String;
-    /// The library that a learner's file imports.
-    #[wasm_bindgen(js_namespace = wavetankWrite)]
-    pub fn kit(language: &str) -> String;
     /// Inserts the reference solution of a stage into the code. Fails if the code has no class to hold it.
     #[wasm_bindgen(catch, js_namespace = wavetankWrite, js_name = takePart)]
     pub fn take_part(language: &str, code: &str, stage: u8) -> Result<String, JsValue>;

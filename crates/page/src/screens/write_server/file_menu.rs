@@ -15,6 +15,7 @@ use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_grading::submitted_servers::{CODE_MAX, normalise_code};
 use wavetank_grading::write_zip;
 
+use crate::browser::fetch;
 use crate::browser::host::spawn_local;
 use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
 use web_sys::File;
@@ -70,13 +71,18 @@ pub fn download(screen: &ServerEditorController) {
 
 /// Downloads the code together with the library that it imports.
 pub fn download_with_kit(screen: &ServerEditorController) {
-    let language = screen.language();
-    let kit = language.file.replace("server", "wavetank");
-    let zip = write_zip(&[(language.file, screen.shown_code()), (&kit, editor_bindings::kit(language.name))]);
-    if files::download_as(&js_sys::Uint8Array::from(&zip[..]), "application/zip", "raft-server.zip").is_err()
-    {
-        screen.page.run_store().notify(NoticeKind::Error, say!("run-not-saved"));
-    }
+    let (run_store, file, code) = (screen.page.run_store(), screen.language().file, screen.shown_code());
+    spawn_local(async move {
+        let name = file.replace("server", "wavetank");
+        let saved = fetch::text(&format!("kits/{name}")).await.and_then(|kit| {
+            let zip = js_sys::Uint8Array::from(&write_zip(&[(file, code), (&name, kit)])[..]);
+            files::download_as(&zip, "application/zip", "raft-server.zip")
+                .map_err(|_| say!("run-not-saved").into())
+        });
+        if let Err(why) = saved {
+            run_store.notify(NoticeKind::Error, why);
+        }
+    });
 }
 
 fn copy_link(screen: &ServerEditorController) {
