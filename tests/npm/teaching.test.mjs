@@ -120,6 +120,8 @@ test("a teacher publishes the course of docs/first-course.md, two students do it
   await started(page);
   const moodle = { "Ada_1_assignsubmission_file/work.json": ada, "Bob_2_assignsubmission_file/work.json": bob, "Cy_3_assignsubmission_file/essay.md": "An essay." };
   await drop(page, { "week1.md": LESSON.replace("longest log", "most entries"), "moodle.zip": zip(moodle) });
+  await page.getByText("Graded: 0 of 3.").waitFor();
+  await page.locator("[data-do=edit-same]").click();
   await page.getByText("Graded: 2 of 3.").waitFor();
   const [first, second, third] = await rows(page);
   assert.deepEqual([first, second], [["Ada_1_assignsubmission_file/work", "=Ada <b>", "3", "1", "1", ""], ["Bob_2_assignsubmission_file/work", "007", "0", "0", "0", ""]]);
